@@ -1,10 +1,11 @@
 //! A lesson goes to a class and comes back as grades.
 
-use quorate::class::{Grades, Grading, Source, Work, is_class_list, scorm_manifest};
+use quorate::class::{Grades, Grading, LessonSource, StudentWork, is_class_list, scorm_manifest};
 use quorate::course::{EXERCISES, scenario_of};
 use quorate::model::Lang;
 use quorate::scenario::{
-    Scenario, Task, Words, find, from_json, from_link, gallery, lesson_of, of_goal, replay, to_json, to_link,
+    LocalizedText, ReaderTask, Scenario, find, from_json, from_link, gallery, goal_link_params, lesson_of,
+    replay, to_json, to_link,
 };
 
 const SITE: &str = "https://example.org/";
@@ -14,8 +15,8 @@ fn lesson() -> &'static Scenario {
 }
 
 /// The work of a student who reaches the first goals as the teacher does, and always picks the same answer.
-fn work(lesson: &Scenario, copy: &Scenario, goals: usize, answer: Option<usize>) -> Work {
-    let mut work = Work::new(copy);
+fn work(lesson: &Scenario, copy: &Scenario, goals: usize, answer: Option<usize>) -> StudentWork {
+    let mut work = StudentWork::new(copy);
     copy.questions().for_each(|(beat, _)| work.answer(beat, answer));
     for (beat, goal) in lesson.goals().take(goals) {
         work.attempt(copy, beat, &copy.solved(goal).expect("a scenario"), true);
@@ -33,7 +34,8 @@ fn grades(list: &str) -> Grades {
 }
 
 fn reached(grades: &Grades) -> Vec<Option<usize>> {
-    let count = |person: &quorate::class::Person| person.reached().filter(|is_reached| *is_reached).count();
+    let count =
+        |person: &quorate::class::Person| person.goals_reached().filter(|is_reached| *is_reached).count();
     grades.people.iter().map(|person| person.is_graded.then(|| count(person))).collect()
 }
 
@@ -88,7 +90,10 @@ fn the_table_has_goals_answers_identical_work_and_each_run() {
 
     let run = &grades.people[1].attempts[0].as_ref().expect("an attempt").link;
     let solved = lesson().solved(lesson().goals().next().expect("a goal").1).expect("a scenario");
-    assert_eq!(from_link(run).expect("a link").map(|(copy, _)| copy.unsaid()), Some(solved.unsaid()));
+    assert_eq!(
+        from_link(run).expect("a link").map(|(copy, _)| copy.without_annotations()),
+        Some(solved.without_annotations())
+    );
     assert_eq!(lesson_of(run).as_ref(), Some(lesson()));
 
     let csv = grades.csv(Lang::En);
@@ -112,7 +117,7 @@ fn a_copied_link_does_not_pass_if_the_lesson_varies() {
         format!("{SITE}{}", to_link(&attempt, None)),
         format!("{SITE}{}", work(lesson(), &ann, 1, None).link(&bob)),
         format!("{SITE}{}", work(lesson(), &renamed, 1, None).link(&renamed)),
-        format!("{SITE}{}{}", to_link(&attempt, None), of_goal(&to_link(&bob, None), beat)),
+        format!("{SITE}{}{}", to_link(&attempt, None), goal_link_params(&to_link(&bob, None), beat)),
     ];
     for copied in copied {
         let grades = grades(&format!("name,link\n\"Lee, Ann\",{own}\nBob,{copied}\n"));
@@ -120,7 +125,7 @@ fn a_copied_link_does_not_pass_if_the_lesson_varies() {
     }
     let group = link(true, "Ann Bob", 1, None);
     assert_eq!(reached(&grades(&format!("Ann,{group}\nBob,{group}\n"))), [None; 2]);
-    let mut taken = Work::new(&bob);
+    let mut taken = StudentWork::new(&bob);
     taken.attempt(&bob, beat, &attempt, true);
     assert!(!taken.is_done(beat), "nor does it when it is opened in the copier's page");
     // Without names in the list, a link counts unless two hand it in.
@@ -170,15 +175,15 @@ fn a_name_may_be_typed_with_or_without_accents_and_hyphens() {
 #[test]
 fn a_student_has_one_vote_on_what_was_handed_out_however_many_links_they_paste() {
     let other = find("raft/in-both").expect("a lesson").handed_out(false).signed("Cy");
-    let of_other = format!("{SITE}{}", Work::new(&other).link(&other));
+    let of_other = format!("{SITE}{}", StudentWork::new(&other).link(&other));
     for (varies, odd) in
         [(true, link(false, "Ann", 1, None)), (false, link(true, "Cy", 1, None)), (false, of_other)]
     {
         let (ann, bob) = (link(varies, "Ann", 1, None), link(varies, "Bob", 1, None));
         let list = format!("Ann,{ann}\nBob,{bob}\nCy,{odd} {odd} {odd}\nCy,{odd}\n");
         let grades =
-            Grading::new(lesson().clone(), "list", &list).expect("a list").or_by_their_lesson().finish();
-        assert_eq!((grades.source, &reached(&grades)[..2]), (Source::Given, &[Some(1); 2][..]));
+            Grading::new(lesson().clone(), "list", &list).expect("a list").with_lesson_inference().finish();
+        assert_eq!((grades.source, &reached(&grades)[..2]), (LessonSource::Given, &[Some(1); 2][..]));
         assert!(!varies || !grades.people[2].is_graded);
     }
 }
@@ -187,15 +192,15 @@ fn a_student_has_one_vote_on_what_was_handed_out_however_many_links_they_paste()
 fn nothing_that_a_link_says_of_itself_is_believed() {
     let copy = lesson().handed_out(false).signed("Eve");
     let (beat, _) = copy.goals().next().expect("a goal");
-    let mut boast = Work::new(&copy);
+    let mut boast = StudentWork::new(&copy);
     let missed = Scenario { weights: vec![3, 3, 1, 1, 1], ..copy.untold() };
-    assert_eq!(quorate::scenario::graded(lesson(), &missed).first(), Some(&false));
+    assert_eq!(quorate::scenario::grade_goals(lesson(), &missed).first(), Some(&false));
     boast.attempt(&copy, beat, &missed, true);
     let graded = grades(&format!("Eve,{SITE}{}", boast.link(&copy)));
     assert_eq!(graded.people[0].attempts[0].as_ref().map(|attempt| attempt.is_reached), Some(false));
 
     let mut easy = copy.clone();
-    if let Task::Reach(goal) = &mut easy.story[beat].task {
+    if let ReaderTask::Reach(goal) = &mut easy.story[beat].task {
         goal.claims = vec![quorate::scenario::Claim::CLEAN];
     }
     let whole = link(false, "Eve", 1, None);
@@ -209,7 +214,7 @@ fn nothing_that_a_link_says_of_itself_is_believed() {
         assert!(graded.problems[0].why.en.contains(why), "{:?}", graded.problems);
     }
     let led = Scenario { leader: Some(quorate::model::NodeId(2)), ..copy.untold() };
-    assert_eq!(copy.fixed(copy.goals().next().expect("a goal").1, &led), Some("leader"));
+    assert_eq!(copy.first_forbidden_change(copy.goals().next().expect("a goal").1, &led), Some("leader"));
 }
 
 #[test]
@@ -226,19 +231,20 @@ fn the_first_answer_and_a_reached_goal_stay() {
     let mut stored = work(lesson(), &copy, 0, Some(right()));
     stored.merge(&work(lesson(), &copy, 1, None));
     assert_eq!(stored, before, "also if another tab has stored them");
-    let brief = Work::unpacked(&done.packed_within(0)).expect("work");
+    let brief = StudentWork::unpacked(&done.packed_within(0)).expect("work");
     assert!(brief != done && brief.score(&copy) == done.score(&copy) && done.score(&copy) > 0.0);
     let list = format!("Ann,{}\nAnn,{}", link(false, "Ann", 0, None), link(false, "Ann", 1, Some(right())));
     let person = &grades(&list).people[0];
-    assert_eq!((person.answers[0], person.reached().next()), (None, Some(true)));
+    assert_eq!((person.answers[0], person.goals_reached().next()), (None, Some(true)));
 }
 
 #[test]
 fn the_links_name_the_lesson_if_another_one_is_open() {
     let list = format!("Ann,{}\nBob,{}", link(true, "Ann", 1, None), link(true, "Bob", 0, None));
-    for (open, source) in [("raft/in-both", Source::Links), ("raft/leader-crash", Source::Given)] {
+    for (open, source) in [("raft/in-both", LessonSource::Links), ("raft/leader-crash", LessonSource::Given)]
+    {
         let open = find(open).expect("a scenario").clone();
-        let grades = Grading::new(open, "list", &list).expect("a list").or_by_their_lesson().finish();
+        let grades = Grading::new(open, "list", &list).expect("a list").with_lesson_inference().finish();
         assert_eq!((grades.source, reached(&grades)), (source, vec![Some(1), Some(0)]));
         assert_eq!((&grades.lesson.title, grades.lesson.names.len()), (&lesson().title, 0));
     }
@@ -277,7 +283,8 @@ fn no_name_completes_a_truncated_link() {
 fn a_link_may_be_wrapped_within_its_fields() {
     let (beat, goal) = lesson().goals().next().expect("a goal");
     let run = to_link(&lesson().solved(goal).expect("a scenario"), None);
-    let attempt = format!("{SITE}{run}&t=100&open=workbench{}", of_goal(&to_link(lesson(), None), beat));
+    let attempt =
+        format!("{SITE}{run}&t=100&open=workbench{}", goal_link_params(&to_link(lesson(), None), beat));
     for (link, goals, letters) in [(attempt, 1, 50), (link(false, "Ann", 0, None), 0, 9)] {
         let fields = link.find('&').expect("a field");
         let places = fields - 3..fields + letters;
@@ -318,7 +325,7 @@ fn two_students_never_become_one_in_silence() {
 fn a_manifest_is_xml_without_controls_whatever_the_title() {
     let odd = "\0\u{8}\u{1b}\u{7f}\u{9b}\u{61c}\u{200f}\u{2028}\u{202e}\u{2066}\u{ffff}";
     let title = format!("R&D{odd}\n\"</title>]]> 投票");
-    let handout = Scenario { title: Words::new(&title, &title), ..lesson().handed_out(true) };
+    let handout = Scenario { title: LocalizedText::new(&title, &title), ..lesson().handed_out(true) };
     let manifest = scorm_manifest(&handout, Lang::Zh);
     assert!(!manifest.contains(|letter| odd.contains(letter)), "{manifest:?}");
     let xml = roxmltree::Document::parse(&manifest).expect("XML");
@@ -330,11 +337,11 @@ fn a_manifest_is_xml_without_controls_whatever_the_title() {
 fn an_answer_to_other_goals_for_the_same_run_is_named() {
     let (beat, _) = lesson().goals().next().expect("a goal");
     let mut other = Scenario { id: String::new(), ..lesson().clone() };
-    if let Task::Reach(goal) = &mut other.story[beat].task {
+    if let ReaderTask::Reach(goal) = &mut other.story[beat].task {
         goal.claims = vec![quorate::scenario::Claim::CLEAN];
     }
     let run = to_link(&Scenario { weights: vec![3, 3, 1, 1, 1], ..lesson().untold() }, None);
-    let row = |name, of| format!("{name},{SITE}{run}{}\n", of_goal(&to_link(of, None), beat));
+    let row = |name, of| format!("{name},{SITE}{run}{}\n", goal_link_params(&to_link(of, None), beat));
     let grades = grades(&(row("Ann", lesson()) + &row("Bob", &other)));
     assert_eq!(reached(&grades), [Some(0), None]);
     assert!(grades.problems[0].why.en.contains("a different lesson"), "{:?}", grades.problems);
@@ -362,8 +369,9 @@ fn an_exercise_is_graded_by_its_test() {
         ("Gus", code_link("", wrong)),
     ];
     let list = rows.map(|(name, link)| format!("{name},{link}\n")).concat();
-    let grades = Grading::new(lesson().clone(), "list", &list).expect("a list").or_by_their_lesson().finish();
-    assert_eq!((grades.source, &grades.lesson.title), (Source::Links, &skeleton.title));
+    let grades =
+        Grading::new(lesson().clone(), "list", &list).expect("a list").with_lesson_inference().finish();
+    assert_eq!((grades.source, &grades.lesson.title), (LessonSource::Links, &skeleton.title));
     assert_eq!(reached(&grades), [Some(1), Some(0), Some(1), None, None, None, None]);
     let groups: Vec<_> = grades.people.iter().take(3).map(|person| person.group).collect();
     assert_eq!(groups, [Some(1), None, Some(1)]);
@@ -404,10 +412,10 @@ fn code_whose_test_does_not_finish_gets_no_mark_and_the_others_do() {
     let code = skeleton.script().expect("code");
     let list = format!("Ann,{}\nBob,{}", code_link("Ann", &format!("{code}//")), code_link("Bob", code));
     let mut grading = Grading::new(skeleton.clone(), "list", &list).expect("a list");
-    while grading.untested().is_none() {
+    while grading.next_untested_script().is_none() {
         assert!(!grading.advance());
     }
-    grading.take_report(&grading.untested().expect("Ann's code"), None);
+    grading.record_test_report(&grading.next_untested_script().expect("Ann's code"), None);
     let grades = grading.finish();
     assert_eq!(reached(&grades), [None, Some(0)]);
     assert_eq!(grades.problems[0].why.en, "the tests for this code did not finish.");

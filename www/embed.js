@@ -12,7 +12,7 @@
   const WRONG = { en: "Expected a JSON scenario: ", zh: "此处应为 JSON 格式的场景：" };
 
   // Heights are reserved with padding, whose percentages refer to the width. `--quorate-room` estimates the height
-  // that src/page/shell/embed/around.rs will ask for.
+  // that src/page/shell/embed/parent_page.rs will ask for.
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
     :host { display: block; flex: auto; margin: 1em 0; column-rule-color: Canvas; background: none !important; box-shadow: none !important; }

@@ -1,5 +1,5 @@
 // The first picture until the wasm is there to draw it: the words are in index.html, and the nodes are placed as
-// src/quorate/view/scene/places.rs places five servers between a client and their logs.
+// src/quorate/view/scene/positions.rs places five servers between a client and their logs.
 // tests/browser/specs/shell/first.spec.mjs holds all of it against the real one.
 
 const TURN = (2 * Math.PI) / 5;

@@ -2,7 +2,8 @@
 //! histories, both synthetic ones with much overlap and the files in the folder that `QUORATE_HISTORIES` names.
 
 use quorate::check::linear::{
-    Answer, Budget, Call, Clients, Datum, Doing, Lineariser, Model, Object, Texts, Verdict, check,
+    Budget, Call, ClientHistoryChecker, Datum, Lineariser, LinearizabilityVerdict, Model, Object,
+    ObjectOperation, ObjectResponse, Texts, check,
 };
 use quorate::model::{ClientId, Command, Key, Op, Outcome, RequestId, Time, Value};
 use std::time::Instant;
@@ -80,7 +81,7 @@ fn running(operations: u32, clients: u16) {
     let events = events(operations, clients);
     let mut places = vec![0; operations as usize + 1];
     let mut times = Vec::with_capacity(events.len());
-    let mut run = Clients::new(Model::Kv);
+    let mut run = ClientHistoryChecker::new(Model::Kv);
     for (at, command, outcome) in &events {
         let place = &mut places[command.request.seq as usize];
         let start = Instant::now();
@@ -127,12 +128,12 @@ fn store(
     clients: usize,
     keys: usize,
     wrong: bool,
-    doing: impl Fn(&mut Chance, usize, Datum) -> Doing,
+    doing: impl Fn(&mut Chance, usize, Datum) -> ObjectOperation,
 ) -> (Object, Vec<Call>) {
     let mut texts = Texts::default();
     (0..operations).for_each(|number| _ = texts.number(&format!("x {number} y")));
     let mut object = Object::with(model, Datum::NIL, texts);
-    let (mut chance, mut states) = (Chance(7), vec![object.first(); keys]);
+    let (mut chance, mut states) = (Chance(7), vec![object.initial_state(); keys]);
     let (mut calls, mut busy): (Vec<Call>, _) = (Vec::new(), vec![None; clients]);
     let (mut now, mut old) = (0, vec![Datum::NIL; keys]);
     while calls.len() < operations || busy.iter().any(Option::is_some) {
@@ -162,8 +163,10 @@ fn store(
                 busy[client] = Some((place, Some(answer)));
             }
             Some((place, Some(answer))) => {
-                let is_old = wrong && place > operations - 2 * clients && calls[place].doing == Doing::Read;
-                let told = if is_old { Answer::Value(old[calls[place].key as usize]) } else { answer };
+                let is_old =
+                    wrong && place > operations - 2 * clients && calls[place].doing == ObjectOperation::Read;
+                let told =
+                    if is_old { ObjectResponse::Value(old[calls[place].key as usize]) } else { answer };
                 calls[place].returned = Some((now, told));
                 busy[client] = None;
             }
@@ -172,12 +175,12 @@ fn store(
     // Each value that was read is stored among the history's texts.
     let mut texts = object.texts().clone();
     for call in &mut calls {
-        if let Some((_, Answer::Value(value))) = &mut call.returned
+        if let Some((_, ObjectResponse::Value(value))) = &mut call.returned
             && *value != Datum::NIL
         {
             *value = Datum(texts.number(&object.text(*value)));
         }
-        if let Doing::Cas { expect, .. } = &mut call.doing
+        if let ObjectOperation::Cas { expect, .. } = &mut call.doing
             && *expect != Datum::NIL
         {
             *expect = Datum(texts.number(&object.text(*expect)));
@@ -190,8 +193,8 @@ fn store(
 fn heap(
     model: Model,
     count: u32,
-    doing: fn(Datum) -> Doing,
-    after: &[(Doing, Answer)],
+    doing: fn(Datum) -> ObjectOperation,
+    after: &[(ObjectOperation, ObjectResponse)],
 ) -> (Object, Vec<Call>) {
     let call = |process, doing, called, returned, told| Call {
         process,
@@ -201,8 +204,9 @@ fn heap(
         returned: Some((returned, told)),
     };
     let end = 2 * u64::from(count);
-    let mut calls: Vec<Call> =
-        (0..count).map(|n| call(n, doing(Datum(n)), n.into(), end - u64::from(n), Answer::Done)).collect();
+    let mut calls: Vec<Call> = (0..count)
+        .map(|n| call(n, doing(Datum(n)), n.into(), end - u64::from(n), ObjectResponse::Done))
+        .collect();
     for (at, (doing, told)) in (end + 1..).step_by(2).zip(after) {
         calls.push(call(0, *doing, at, at + 1, *told));
     }
@@ -214,11 +218,11 @@ fn heap(
 }
 
 /// A read, a write, or a compare-and-set that expects the present value.
-fn cas(chance: &mut Chance, n: usize, now: Datum) -> Doing {
+fn cas(chance: &mut Chance, n: usize, now: Datum) -> ObjectOperation {
     match chance.below(4) {
-        0 => Doing::Read,
-        1 => Doing::Write(Datum(n as u32)),
-        _ => Doing::Cas { expect: now, value: Datum(n as u32) },
+        0 => ObjectOperation::Read,
+        1 => ObjectOperation::Write(Datum(n as u32)),
+        _ => ObjectOperation::Cas { expect: now, value: Datum(n as u32) },
     }
 }
 
@@ -229,7 +233,10 @@ pub fn large() {
     let timed = |_| {
         let start = Instant::now();
         let verdict = check(&object, &calls, Budget::default()).verdict;
-        assert!(matches!(verdict, Verdict::Linearizable { .. }), "the history is linearizable");
+        assert!(
+            matches!(verdict, LinearizabilityVerdict::Linearizable { .. }),
+            "the history is linearizable"
+        );
         start.elapsed().as_secs_f64()
     };
     let seconds = crate::median((0..3).map(timed).collect());
@@ -250,41 +257,43 @@ pub fn in_memory(path: &str) {
     let start = Instant::now();
     let verdict = check(&history.object, &history.calls, history.budget()).verdict;
     println!("{}", start.elapsed().as_secs_f64());
-    assert!(matches!(verdict, Verdict::Linearizable { .. }), "the history is linearizable");
+    assert!(matches!(verdict, LinearizabilityVerdict::Linearizable { .. }), "the history is linearizable");
 }
 
 /// Times the check of histories with much overlap, both as a whole and event by event.
 fn heaps() {
-    let taken: Vec<(Doing, Answer)> = (0..12).rev().map(|n| (Doing::Take, Answer::Value(Datum(n)))).collect();
-    let read = |value| [(Doing::Read, Answer::Value(Datum(value)))];
+    let taken: Vec<(ObjectOperation, ObjectResponse)> =
+        (0..12).rev().map(|n| (ObjectOperation::Take, ObjectResponse::Value(Datum(n)))).collect();
+    let read = |value| [(ObjectOperation::Read, ObjectResponse::Value(Datum(value)))];
     let appends = |chance: &mut Chance, n: usize, _: Datum| {
-        if chance.below(2) == 0 { Doing::Read } else { Doing::Append(Datum(n as u32)) }
+        if chance.below(2) == 0 { ObjectOperation::Read } else { ObjectOperation::Append(Datum(n as u32)) }
     };
     let late = |chance: &mut Chance, n: usize, now: Datum| match chance.below(4) {
-        0 => Doing::Read,
-        1 => Doing::Write(Datum(n as u32)),
-        2 => Doing::Cas { expect: now, value: Datum(n as u32) },
-        _ => Doing::Cas { expect: Datum(n.saturating_sub(60) as u32), value: Datum(n as u32) },
+        0 => ObjectOperation::Read,
+        1 => ObjectOperation::Write(Datum(n as u32)),
+        2 => ObjectOperation::Cas { expect: now, value: Datum(n as u32) },
+        _ => ObjectOperation::Cas { expect: Datum(n.saturating_sub(60) as u32), value: Datum(n as u32) },
     };
     let mixed = |chance: &mut Chance, n: usize, _: Datum| match chance.below(20) {
-        0 => Doing::Write(Datum(n as u32)),
-        1..10 => Doing::Append(Datum(n as u32)),
-        _ => Doing::Read,
+        0 => ObjectOperation::Write(Datum(n as u32)),
+        1..10 => ObjectOperation::Append(Datum(n as u32)),
+        _ => ObjectOperation::Read,
     };
     let items = |chance: &mut Chance, n: usize, _: Datum| {
-        if chance.below(2) == 0 { Doing::Take } else { Doing::Put(Datum(n as u32)) }
+        if chance.below(2) == 0 { ObjectOperation::Take } else { ObjectOperation::Put(Datum(n as u32)) }
     };
     let equal = |chance: &mut Chance, n: usize, _: Datum| {
-        if chance.below(2) == 0 { Doing::Take } else { Doing::Put(Datum(n as u32 % 10)) }
+        if chance.below(2) == 0 { ObjectOperation::Take } else { ObjectOperation::Put(Datum(n as u32 % 10)) }
     };
     let elements = |chance: &mut Chance, _: usize, _: Datum| {
         let value = Datum(chance.below(20) as u32);
-        [Doing::Add(value), Doing::Remove(value), Doing::Has(value)][chance.below(3)]
+        [ObjectOperation::Add(value), ObjectOperation::Remove(value), ObjectOperation::Has(value)]
+            [chance.below(3)]
     };
     let histories = [
-        ("10 appends, read in reverse", heap(Model::Kv, 10, Doing::Append, &read(10))),
-        ("12 enqueues, dequeued in reverse", heap(Model::Queue, 12, Doing::Put, &taken)),
-        ("20 writes, the first is read", heap(Model::Kv, 20, Doing::Write, &read(0))),
+        ("10 appends, read in reverse", heap(Model::Kv, 10, ObjectOperation::Append, &read(10))),
+        ("12 enqueues, dequeued in reverse", heap(Model::Queue, 12, ObjectOperation::Put, &taken)),
+        ("20 writes, the first is read", heap(Model::Kv, 20, ObjectOperation::Write, &read(0))),
         ("2,000 appends and reads of 50 clients", store(Model::Kv, 2_000, 50, 10, false, appends)),
         ("the same with old answers", store(Model::Kv, 2_000, 50, 10, true, appends)),
         ("2,000 compare-and-sets, writes and reads", store(Model::Kv, 2_000, 50, 10, false, cas)),
@@ -303,9 +312,9 @@ fn heaps() {
         let checked = check(&object, &calls, Budget::default());
         let ms = start.elapsed().as_secs_f64() * 1e3;
         let verdict = match checked.verdict {
-            Verdict::Linearizable { .. } => "linearizable",
-            Verdict::Not(_) => "not linearizable",
-            Verdict::Undecided => "not decided",
+            LinearizabilityVerdict::Linearizable { .. } => "linearizable",
+            LinearizabilityVerdict::Not(_) => "not linearizable",
+            LinearizabilityVerdict::Undecided => "not decided",
         };
         let mut events: Vec<(u64, bool, u32)> = Vec::new();
         for (place, call) in (0..).zip(&calls) {

@@ -9,8 +9,8 @@ use quorate::quorum::Rule;
 use quorate::scenario::{Planned, Scenario};
 use quorate::session::{Action, Edit, Session};
 use quorate::sim::{
-    ClientPlan, Delay, Fault, FaultKind, Force, Intervention, Network, Nodes, Pace, Plan, Progress, Recorder,
-    Stream, World,
+    ClientPlan, Delay, Fault, FaultKind, ManualAction, Network, Nodes, Pace, Plan, Progress, RandomSource,
+    RandomStream, Recorder, World,
 };
 use std::sync::Arc;
 
@@ -84,9 +84,9 @@ fn bounded_raft() -> Call {
 /// Visits every state; a fingerprint of the counts.
 pub fn explored(system: Box<dyn System>) -> u64 {
     let mut explorer = Explorer::new(system, Limits::default());
-    while explorer.advance(1 << 16) == explore::Progress::Running {}
+    while explorer.advance(1 << 16) == explore::ExplorationStatus::Running {}
     let counts = explorer.counts();
-    assert_eq!(explorer.progress(), explore::Progress::Complete);
+    assert_eq!(explorer.progress(), explore::ExplorationStatus::Complete);
     counts.distinct << 32 | counts.generated
 }
 
@@ -136,7 +136,7 @@ impl Busy {
                 fifo: true,
                 ..Network::default()
             },
-            interventions: vec![Intervention::Timeout { node: LEADER, timer: 0, at: Time(1) }],
+            interventions: vec![ManualAction::Timeout { node: LEADER, timer: 0, at: Time(1) }],
             clients: vec![ClientPlan {
                 start: Time::ms(1),
                 target: Some(LEADER),
@@ -232,11 +232,11 @@ fn drag() -> Call {
     };
     scenario.faults.push(Planned { fault: crash(Time::ms(500)), enabled: true });
     let mut session = Session::new(scenario, Some(Time::ms(2_500)));
-    session.settle();
+    session.compute_to_completion();
     Box::new(move |call| {
         let moved = crash(Time::ms(510 + 10 * u64::from(call)));
         session.apply(Action::Edit(Edit::SetFault(0, moved), Some(1)));
-        session.settle();
+        session.compute_to_completion();
         session.run().trace().digest() ^ u64::from(session.frame().event)
     })
 }
@@ -245,7 +245,7 @@ fn drag() -> Call {
 #[must_use]
 pub fn long() -> Session {
     let mut session = Session::new(steady(Span::ms(210_000), Span::ms(2)), None);
-    session.settle();
+    session.compute_to_completion();
     session
 }
 
@@ -258,7 +258,7 @@ fn seek() -> Call {
         session.run().trace().events()
     );
     Box::new(move |call| {
-        let at = Stream::of(SEED, Force::Storm, 0, call).below(session.run().end().0);
+        let at = RandomStream::of(SEED, RandomSource::Storm, 0, call).below(session.run().end().0);
         session.apply(Action::Seek(Time(at)));
         u64::from(session.frame().event)
     })

@@ -8,7 +8,7 @@
 mod script;
 
 use js_sys::{Array, Error, JSON, Object, Reflect};
-use quorate::ask::{self, Wrong};
+use quorate::ask::{self, ApiError};
 use quorate::catalogue;
 use quorate::scenario::{self, Scenario, from_json};
 use serde::Serialize;
@@ -26,111 +26,122 @@ pub fn start() {
 }
 
 /// The result of an API call, which may have to wait for a wasm part to load.
-type Answer = Pin<Box<dyn Future<Output = Result<JsValue, JsValue>>>>;
+type ResponseFuture = Pin<Box<dyn Future<Output = Result<JsValue, JsValue>>>>;
 
 /// The lazily loaded entry points that need the gallery or protocols other than Raft.
-struct Rest {
-    scenario: fn(&str) -> Result<Scenario, Wrong>,
-    answer: fn(String, String, String) -> Answer,
+struct LazyEntryPoints {
+    parse_scenario: fn(&str) -> Result<Scenario, ApiError>,
+    dispatch_call: fn(String, String, String) -> ResponseFuture,
 }
 
 #[wasm_split(rest, fallible)]
-fn open_rest() -> Result<Rest, SplitLoaderError> {
+fn open_rest() -> Result<LazyEntryPoints, SplitLoaderError> {
     catalogue::fill();
-    scenario::fill();
-    Ok(Rest { scenario: ask::scenario, answer: |name, text, options| Box::pin(answer(name, text, options)) })
+    scenario::register_readers();
+    Ok(LazyEntryPoints {
+        parse_scenario: ask::scenario,
+        dispatch_call: |name, text, options| Box::pin(dispatch_call(name, text, options)),
+    })
 }
 
 /// Calls the function named `name` in [`ask`].
-async fn answer(name: String, text: String, options: String) -> Result<JsValue, JsValue> {
+async fn dispatch_call(name: String, text: String, options: String) -> Result<JsValue, JsValue> {
     let job = |job| JsValue::from(Job(job));
     if !matches!(name.as_str(), "check" | "survive" | "link")
         && let Ok(scenario) = ask::scenario(&text)
     {
-        script::prepare(&scenario).await?;
+        script::ensure_interpreter(&scenario).await?;
     }
     let value = match name.as_str() {
-        "link" => return part(open_link().await)?(&text, &options).map(JsValue::from).map_err(error),
-        "render" => return part(open_render().await)?(&text, &options).map(JsValue::from).map_err(error),
-        "sweep" => return part(open_sweep().await)?(&text, &options).map(job).map_err(error),
-        "find" => return part(open_find().await)?(&text, &options).map(job).map_err(error),
+        "link" => {
+            return require_loaded(open_link().await)?(&text, &options)
+                .map(JsValue::from)
+                .map_err(to_js_error);
+        }
+        "render" => {
+            return require_loaded(open_render().await)?(&text, &options)
+                .map(JsValue::from)
+                .map_err(to_js_error);
+        }
+        "sweep" => return require_loaded(open_sweep().await)?(&text, &options).map(job).map_err(to_js_error),
+        "find" => return require_loaded(open_find().await)?(&text, &options).map(job).map_err(to_js_error),
         "verify" => ask::scenario(&text).map(|scenario| ask::verify(&scenario)),
         "compare" => ask::scenario(&text).and_then(|scenario| ask::compare(&scenario, &options)),
         "check" => ask::check(&text, &options),
         "survive" => ask::survive(&text, &options),
         _ => unreachable!("index.js has no function {name}"),
     };
-    object(&value.map_err(error)?)
+    to_js_object(&value.map_err(to_js_error)?)
 }
 
-type Quorum = fn(&str) -> Result<JsValue, JsValue>;
+type QuorumAnalysisFn = fn(&str) -> Result<JsValue, JsValue>;
 
 #[wasm_split(quorum, fallible)]
-fn open_quorum() -> Result<Quorum, SplitLoaderError> {
+fn open_quorum() -> Result<QuorumAnalysisFn, SplitLoaderError> {
     Ok(|system| {
-        let mut known = ask::quorum(system).map_err(error)?;
-        hold(&mut known);
-        object(&known)
+        let mut analysis = ask::quorum(system).map_err(to_js_error)?;
+        stringify_large_integers(&mut analysis);
+        to_js_object(&analysis)
     })
 }
 
 /// An API function that takes a scenario's text and options. Each of these functions is in its own lazily loaded
 /// wasm file.
-type Question<T> = fn(&str, &str) -> Result<T, Wrong>;
+type ScenarioApiFn<T> = fn(&str, &str) -> Result<T, ApiError>;
 
 #[wasm_split(link, fallible)]
-fn open_link() -> Result<Question<String>, SplitLoaderError> {
+fn open_link() -> Result<ScenarioApiFn<String>, SplitLoaderError> {
     Ok(ask::link)
 }
 
 #[wasm_split(render, fallible)]
-fn open_render() -> Result<Question<String>, SplitLoaderError> {
+fn open_render() -> Result<ScenarioApiFn<String>, SplitLoaderError> {
     quorate::draw::fill();
     Ok(ask::render)
 }
 
 #[wasm_split(sweep, fallible)]
-fn open_sweep() -> Result<Question<ask::Job>, SplitLoaderError> {
+fn open_sweep() -> Result<ScenarioApiFn<ask::Job>, SplitLoaderError> {
     Ok(ask::sweep)
 }
 
 #[wasm_split(find, fallible)]
-fn open_find() -> Result<Question<ask::Job>, SplitLoaderError> {
+fn open_find() -> Result<ScenarioApiFn<ask::Job>, SplitLoaderError> {
     Ok(ask::find)
 }
 
 /// Converts a failure to fetch a lazily loaded wasm file into a JavaScript error.
-fn part<T>(fetched: Result<T, SplitLoaderError>) -> Result<T, JsValue> {
+fn require_loaded<T>(fetched: Result<T, SplitLoaderError>) -> Result<T, JsValue> {
     Ok(fetched.map_err(|_| Error::new("Could not load one of Quorate's WebAssembly modules."))?)
 }
 
 /// Parses a scenario. If that fails with only Raft loaded, fetches the other protocols and tries again.
-async fn scenario(text: &str) -> Result<Scenario, JsValue> {
+async fn parse_scenario(text: &str) -> Result<Scenario, JsValue> {
     match from_json(text) {
         Ok(scenario) => Ok(scenario),
-        Err(_) => (part(open_rest().await)?.scenario)(text).map_err(error),
+        Err(_) => (require_loaded(open_rest().await)?.parse_scenario)(text).map_err(to_js_error),
     }
 }
 
-fn error(Wrong { path, sentence }: Wrong) -> JsValue {
+fn to_js_error(ApiError { path, sentence }: ApiError) -> JsValue {
     let error = Error::new(&sentence);
     // Setting a field of a plain object cannot fail.
     let _ = Reflect::set(&error, &"path".into(), &path.into());
     error.into()
 }
 
-fn object(value: &impl Serialize) -> Result<JsValue, JsValue> {
+fn to_js_object(value: &impl Serialize) -> Result<JsValue, JsValue> {
     Ok(value.serialize(&Serializer::json_compatible())?)
 }
 
 /// Converts integers that JavaScript cannot represent exactly to strings.
-fn hold(value: &mut Value) {
+fn stringify_large_integers(value: &mut Value) {
     match value {
         Value::Number(number) if number.as_u64().is_some_and(|whole| whole > 1 << 53) => {
             *value = number.to_string().into();
         }
-        Value::Array(items) => items.iter_mut().for_each(hold),
-        Value::Object(fields) => fields.values_mut().for_each(hold),
+        Value::Array(items) => items.iter_mut().for_each(stringify_large_integers),
+        Value::Object(fields) => fields.values_mut().for_each(stringify_large_integers),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
     }
 }
@@ -144,9 +155,9 @@ pub fn encoding(bytes: &[u8]) -> String {
 /// Simulates a scenario and returns its trace and digest. See [`ask::run`].
 #[wasm_bindgen]
 pub async fn run(text: String, options: String) -> Result<Object, JsValue> {
-    let scenario = scenario(&text).await?;
-    script::prepare(&scenario).await?;
-    let (run, lang) = ask::run(&scenario, &options).map_err(error)?;
+    let scenario = parse_scenario(&text).await?;
+    script::ensure_interpreter(&scenario).await?;
+    let (run, lang) = ask::run(&scenario, &options).map_err(to_js_error)?;
     // Parsing JSON in the browser is faster than creating many small objects one by one.
     let trace = Array::new();
     for event in run.events(lang) {
@@ -162,14 +173,14 @@ pub async fn run(text: String, options: String) -> Result<Object, JsValue> {
 /// Analyses a quorum system. See [`ask::quorum`].
 #[wasm_bindgen]
 pub async fn quorum(system: String) -> Result<JsValue, JsValue> {
-    part(open_quorum().await)?(&system)
+    require_loaded(open_quorum().await)?(&system)
 }
 
 /// Calls a function of [`ask`] by name, for the functions that have no export of their own. More exports would make
 /// the main wasm file larger.
 #[wasm_bindgen]
 pub async fn call(name: String, text: String, options: String) -> Result<JsValue, JsValue> {
-    (part(open_rest().await)?.answer)(name, text, options).await
+    (require_loaded(open_rest().await)?.dispatch_call)(name, text, options).await
 }
 
 /// A parameter sweep or counterexample search in progress (see [`ask::Job`]). `index.js` drives the job, and must
@@ -181,21 +192,21 @@ pub struct Job(ask::Job);
 impl Job {
     /// Performs the next slice of the job's work. See [`ask::Job::advance`].
     pub fn advance(&mut self, elapsed_ms: f64) -> Result<bool, JsValue> {
-        self.0.advance(Duration::from_micros((elapsed_ms * 1e3) as u64)).map_err(error)
+        self.0.advance(Duration::from_micros((elapsed_ms * 1e3) as u64)).map_err(to_js_error)
     }
 
     /// Returns the job's progress as a JavaScript value. See [`ask::Job::progress`].
     pub fn progress(&self) -> Result<JsValue, JsValue> {
-        parsed(self.0.progress())
+        json_to_js(self.0.progress())
     }
 
     /// Consumes the job and returns its result. See [`ask::Job::answer`].
     pub fn answer(self) -> Result<JsValue, JsValue> {
-        parsed(self.0.answer())
+        json_to_js(self.0.answer())
     }
 }
 
-fn parsed(mut value: Value) -> Result<JsValue, JsValue> {
-    hold(&mut value);
+fn json_to_js(mut value: Value) -> Result<JsValue, JsValue> {
+    stringify_large_integers(&mut value);
     JSON::parse(&value.to_string())
 }

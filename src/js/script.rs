@@ -14,7 +14,7 @@ extern "C" {
 }
 
 /// Loads the interpreter if the scenario has a script and the interpreter is not loaded yet.
-pub(crate) async fn prepare(scenario: &Scenario) -> Result<(), JsValue> {
+pub(crate) async fn ensure_interpreter(scenario: &Scenario) -> Result<(), JsValue> {
     if scenario.has_script() && !sandbox::is_ready() {
         binding::install(read_interpreter().await?);
     }

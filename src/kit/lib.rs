@@ -34,18 +34,25 @@
 //! The items of this crate follow semantic versioning. `Spec`, `Details`, `Inspection` and `Goals` can gain fields in
 //! any release, so end their literals with `..`, as the generated package does.
 
-mod examine;
 mod guard;
 mod playground;
 mod replayed;
 #[cfg(not(target_arch = "wasm32"))]
 mod site;
+mod validate;
 
 pub use playground::Playground;
-pub use quorate::catalogue::{About, Details, Listed, Problem, Unpromised, scenarios};
-pub use quorate::sim::{Heard, Nodes, Step};
+pub use quorate::catalogue::{Details, Listed, Problem, ProtocolSummary, UnguaranteedProperty, scenarios};
+pub use quorate::sim::{Nodes, ObservedClientEvent, ObservedStep};
 pub use quorate::{check, machines, model, quorum};
 pub use replayed::{Replay, Replayed};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ObservedClientEvent as Heard, ObservedStep as Step, ProtocolSummary as About,
+    UnguaranteedProperty as Unpromised,
+};
 
 /// The names that nearly every protocol needs.
 pub mod prelude {
@@ -54,10 +61,16 @@ pub mod prelude {
         timers, variants,
     };
     pub use crate::model::{
-        Command, Durable, Fact, Field, Index, Input, Inspection, NodeId, NodeSet, Op, Outcome, PropertyWord,
-        Protocol, RequestId, Setup, Span, SpanRange, Spec, Turn, Value, Weight, Witness,
+        Command, Durable, Fact, Index, Input, Inspection, InspectorField, NodeId, NodeSet, Op, Outcome,
+        PropertySpec, Protocol, RequestId, Setup, Span, SpanRange, Spec, StepContext, Value, Weight, Witness,
     };
-    pub use crate::{Details, Listed, Nodes, Step, check, model, scenarios};
+    pub use crate::{Details, Listed, Nodes, ObservedStep, check, model, scenarios};
+
+    // Names from earlier releases.
+    #[doc(hidden)]
+    pub use self::{
+        InspectorField as Field, ObservedStep as Step, PropertySpec as PropertyWord, StepContext as Turn,
+    };
 }
 
 /// Creates a text that is the same in every interface language. The declaration macros also use this macro, so

@@ -45,14 +45,14 @@ pub struct Replayed<M: Replay> {
     start: Rc<M::Start>,
     inputs: Vec<Rc<M::Input>>,
     /// A hash of the starting data and all inputs, which makes comparisons take constant time.
-    history: u64,
+    history_hash: u64,
     machine: Option<Box<M>>,
 }
 
 impl<M: Replay> Replayed<M> {
     /// Creates a machine that has received no inputs.
     pub fn new(start: M::Start) -> Self {
-        Self { history: hash(&start), start: Rc::new(start), inputs: Vec::new(), machine: None }
+        Self { history_hash: hash(&start), start: Rc::new(start), inputs: Vec::new(), machine: None }
     }
 
     /// Handles an input and records it for replay.
@@ -66,7 +66,7 @@ impl<M: Replay> Replayed<M> {
             machine
         });
         let output = machine.step(&input);
-        self.history = hash(&(self.history, &input));
+        self.history_hash = hash(&(self.history_hash, &input));
         self.inputs.push(Rc::new(input));
         output
     }
@@ -83,7 +83,7 @@ impl<M: Replay> Clone for Replayed<M> {
         Self {
             start: Rc::clone(&self.start),
             inputs: self.inputs.clone(),
-            history: self.history,
+            history_hash: self.history_hash,
             machine: None,
         }
     }
@@ -91,7 +91,7 @@ impl<M: Replay> Clone for Replayed<M> {
 
 impl<M: Replay> PartialEq for Replayed<M> {
     fn eq(&self, other: &Self) -> bool {
-        self.history == other.history
+        self.history_hash == other.history_hash
     }
 }
 
@@ -99,7 +99,7 @@ impl<M: Replay> Eq for Replayed<M> {}
 
 impl<M: Replay> Hash for Replayed<M> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.history.hash(state);
+        self.history_hash.hash(state);
     }
 }
 

@@ -5,7 +5,7 @@
 //! 1. [`model::Protocol`] is what a node implements: [`boot`](model::Protocol::boot) starts it,
 //!    [`step`](model::Protocol::step) handles one [`Input`](model::Input), and nothing else changes it. It does no I/O,
 //!    reads no clock and draws no random number.
-//! 2. [`model::Turn`] is what a handler gets: the configuration, the node's own time, and the
+//! 2. [`model::StepContext`] is what a handler gets: the configuration, the node's own time, and the
 //!    [`Effects`](model::Effects) in which it sends messages, sets timers, writes to disk, answers clients, and gives
 //!    the reason for each step.
 //! 3. [`model::declare`] has the macros that declare messages, timers, settings and rules together with their

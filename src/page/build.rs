@@ -5,7 +5,7 @@ use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 /// The source files of the tools that post-process the compiled wasm.
-const TOOLS: [&str; 5] = [
+const WASM_TOOL_SOURCES: [&str; 5] = [
     "../../xtask/wasm-bindgen/main.rs",
     "../../xtask/wasm-bindgen/merge.rs",
     "../../xtask/wasm-bindgen/pack.rs",
@@ -23,7 +23,7 @@ fn main() {
     // Trunk names its output files after a hash of the linked binary. The build ID makes that hash depend on the
     // tools too, so that files processed by different tool versions have different names in caches.
     let mut tools = DefaultHasher::new();
-    for file in TOOLS {
+    for file in WASM_TOOL_SOURCES {
         println!("cargo::rerun-if-changed={file}");
         fs::read(file).unwrap_or_default().hash(&mut tools);
     }

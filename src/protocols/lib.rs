@@ -10,9 +10,9 @@ mod disk_tests;
 mod inside;
 pub mod locking;
 mod papers;
+mod redirects;
 #[cfg(test)]
 pub(crate) mod rig;
-mod sent_on;
 
 // The protocols. The list in `catalogue/mod.rs` puts them into the menus.
 pub mod abd;

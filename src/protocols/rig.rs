@@ -8,20 +8,21 @@
 use crate::catalogue;
 use crate::check::{Monitor, Property};
 use crate::model::{
-    Ballot, Command, Durable, Effects, Fact, Held, InForce, Index, Input, Inspection, LocalTime, NodeId,
-    NodeSet, Op, Outcome, Protocol, RequestId, Settings, Setup, SpanRange, TimerKind, Turn, Violation,
+    ActiveConfiguration, Ballot, Command, Durable, Effects, Fact, Index, Input, Inspection, LocalTime,
+    NodeId, NodeSet, Op, Outcome, Protocol, RegisterVersion, RequestId, Settings, Setup, SpanRange,
+    StepContext, TimerKind, Violation,
 };
-use crate::model::{ClientId, Context, Key, Message, Value};
+use crate::model::{CausalContext, ClientId, Key, Message, Value};
 use crate::quorum::Rule;
 use crate::sim::{Nodes, Observer, Plan, Writes};
 use std::collections::{BTreeMap, VecDeque};
 
 mod effects;
+mod fault_injection;
 pub mod invariants;
-mod slips;
 
-pub use slips::Play;
-use slips::Slips;
+pub use fault_injection::FaultInjectionTest;
+use fault_injection::FaultInjector;
 
 /// Returns the ID of node `S1`, `S2` and so on, numbered from 1 as in the papers.
 pub fn s(number: u8) -> NodeId {
@@ -35,16 +36,16 @@ pub fn write(value: u32) -> Op {
 
 /// Returns the properties that the catalogue lists for the protocol.
 pub fn properties<P: Protocol>() -> Vec<Box<dyn Property>> {
-    (registered::<P>().properties)()
+    (catalogue_entry::<P>().properties)()
 }
 
 /// The protocol's entry in the catalogue.
-pub fn registered<P: Protocol>() -> &'static catalogue::Entry {
+pub fn catalogue_entry<P: Protocol>() -> &'static catalogue::Entry {
     catalogue::find(P::SPEC.id).expect("registered")
 }
 
 /// A message that has been sent and not yet delivered.
-pub struct Parcel<P: Protocol> {
+pub struct RigMessage<P: Protocol> {
     /// The sender.
     pub from: NodeId,
     /// The receiver.
@@ -53,10 +54,10 @@ pub struct Parcel<P: Protocol> {
     pub message: P::Message,
 }
 
-struct Site<P: Protocol> {
+struct RigNode<P: Protocol> {
     node: P,
     disk: P::Durable,
-    writes: Writes<P>,
+    pending_writes: Writes<P>,
     up: bool,
     timers: BTreeMap<u8, (P::Timer, SpanRange)>,
 }
@@ -65,82 +66,84 @@ struct Site<P: Protocol> {
 pub struct Rig<P: Protocol> {
     config: P::Config,
     settings: Settings,
-    began: Vec<u8>,
-    cluster: Cluster<P>,
-    pool: VecDeque<Parcel<P>>,
-    requested: Vec<Command>,
-    decides: Vec<(NodeId, Index, Command)>,
+    initial_weights: Vec<u8>,
+    cluster: RigCluster<P>,
+    in_flight: VecDeque<RigMessage<P>>,
+    requested_commands: Vec<Command>,
+    decisions: Vec<(NodeId, Index, Command)>,
     replies: Vec<(NodeId, RequestId, Outcome)>,
     /// The causal context that each client has received for each key.
-    given: BTreeMap<(ClientId, Key), Context>,
+    client_contexts: BTreeMap<(ClientId, Key), CausalContext>,
     /// The causal context sent with each request, which retries reuse.
-    handed: BTreeMap<RequestId, Option<Context>>,
-    reasons: Vec<(NodeId, Fact)>,
+    request_contexts: BTreeMap<RequestId, Option<CausalContext>>,
+    fired_rule_log: Vec<(NodeId, Fact)>,
     monitor: Monitor,
-    after_each: Option<fn(&P, &P::Config)>,
-    slips: Slips<P>,
+    invariant_check: Option<fn(&P, &P::Config)>,
+    fault_injector: FaultInjector<P>,
     slow_disks: bool,
-    event: u32,
-    seq: u32,
-    out: Effects<P>,
+    event_count: u32,
+    last_request_seq: u32,
+    effects_buffer: Effects<P>,
 }
 
 /// The part of the rig that property checks can inspect.
-struct Cluster<P: Protocol> {
-    sites: Vec<Site<P>>,
+struct RigCluster<P: Protocol> {
+    nodes: Vec<RigNode<P>>,
     rule: Rule,
     /// The quorum rules of the planned configuration changes.
-    later: Vec<Rule>,
+    planned_rules: Vec<Rule>,
 }
 
-impl<P: Protocol> Nodes for Cluster<P> {
+impl<P: Protocol> Nodes for RigCluster<P> {
     fn count(&self) -> usize {
-        self.sites.len()
+        self.nodes.len()
     }
     fn inspect(&self, node: NodeId) -> Inspection<'_> {
-        self.sites[node.index()].node.inspect()
+        self.nodes[node.index()].node.inspect()
     }
     fn accepted(&self, node: NodeId) -> Option<(Ballot, Command)> {
-        self.sites[node.index()].disk.accepted()
+        self.nodes[node.index()].disk.accepted()
     }
-    fn held(&self, node: NodeId) -> Option<Held> {
-        self.sites[node.index()].disk.held()
+    fn held(&self, node: NodeId) -> Option<RegisterVersion> {
+        self.nodes[node.index()].disk.held()
     }
     fn up(&self) -> NodeSet {
-        NodeId::all(self.sites.len()).filter(|node| self.sites[node.index()].up).collect()
+        NodeId::all(self.nodes.len()).filter(|node| self.nodes[node.index()].up).collect()
     }
     fn rule(&self) -> &Rule {
         &self.rule
     }
     fn rule_of(&self, node: NodeId) -> Rule {
-        let at = |place: u8| place.checked_sub(1).map_or(&self.rule, |place| &self.later[usize::from(place)]);
-        let InForce { now, next } = self.sites[node.index()].node.in_force();
+        let at = |index: u8| {
+            index.checked_sub(1).map_or(&self.rule, |index| &self.planned_rules[usize::from(index)])
+        };
+        let ActiveConfiguration { now, next } = self.nodes[node.index()].node.in_force();
         next.map_or_else(|| at(now).clone(), |next| Rule::joint(at(now), at(next)))
     }
     fn rules(&self) -> Vec<Rule> {
-        [&self.rule].into_iter().chain(&self.later).cloned().collect()
+        [&self.rule].into_iter().chain(&self.planned_rules).cloned().collect()
     }
 }
 
 impl<P: Protocol> Rig<P> {
     /// Starts a cluster with equal weights, majority quorums and default settings.
     pub fn majority(nodes: usize) -> Self {
-        Self::tuned(nodes, |_| {})
+        Self::with_settings(nodes, |_| {})
     }
 
     /// Starts a cluster with equal weights and majority quorums, letting `tune` change settings or enable flaws.
-    pub fn tuned(nodes: usize, tune: impl FnOnce(&mut Settings)) -> Self {
+    pub fn with_settings(nodes: usize, tune: impl FnOnce(&mut Settings)) -> Self {
         let thresholds = vec![nodes as u32 / 2 + 1; P::SPEC.phases.len()];
         Self::new(&vec![1; nodes], &thresholds, tune)
     }
 
     /// Starts a cluster with the given weights and quorum thresholds.
     pub fn new(weights: &[u8], thresholds: &[u32], tune: impl FnOnce(&mut Settings)) -> Self {
-        Self::planned(weights, thresholds, &[], tune)
+        Self::with_planned_configs(weights, thresholds, &[], tune)
     }
 
     /// Starts a cluster that can switch to any of the quorum rules in `later` through a membership change.
-    pub fn planned(
+    pub fn with_planned_configs(
         weights: &[u8],
         thresholds: &[u32],
         later: &[Rule],
@@ -150,74 +153,80 @@ impl<P: Protocol> Rig<P> {
         tune(&mut settings);
         let mut config = P::configure(&Setup::new(&Rule::new(weights, thresholds), &settings));
         P::plan(&mut config, later);
-        let mut out = Effects::default();
+        let mut effects_buffer = Effects::default();
         // Boot placeholder nodes and discard their effects. The restart below is the real start.
-        let sites = NodeId::all(weights.len())
+        let nodes = NodeId::all(weights.len())
             .map(|me| {
-                let turn = &mut Turn { me, config: &config, now: LocalTime(0), out: &mut out };
-                let node = P::boot(P::Durable::default(), turn);
-                let (disk, writes) = (P::Durable::default(), Writes::default());
-                Site { node, disk, writes, up: false, timers: BTreeMap::new() }
+                let ctx =
+                    &mut StepContext { me, config: &config, now: LocalTime(0), out: &mut effects_buffer };
+                let node = P::boot(P::Durable::default(), ctx);
+                let (disk, pending_writes) = (P::Durable::default(), Writes::default());
+                RigNode { node, disk, pending_writes, up: false, timers: BTreeMap::new() }
             })
             .collect();
-        out = Effects::default();
+        effects_buffer = Effects::default();
         let mut rig = Self {
             config,
             settings,
-            began: weights.to_vec(),
-            cluster: Cluster { sites, rule: Rule::new(weights, thresholds), later: later.to_vec() },
-            pool: VecDeque::new(),
-            requested: Vec::new(),
-            decides: Vec::new(),
+            initial_weights: weights.to_vec(),
+            cluster: RigCluster {
+                nodes,
+                rule: Rule::new(weights, thresholds),
+                planned_rules: later.to_vec(),
+            },
+            in_flight: VecDeque::new(),
+            requested_commands: Vec::new(),
+            decisions: Vec::new(),
             replies: Vec::new(),
-            given: BTreeMap::new(),
-            handed: BTreeMap::new(),
-            reasons: Vec::new(),
+            client_contexts: BTreeMap::new(),
+            request_contexts: BTreeMap::new(),
+            fired_rule_log: Vec::new(),
             monitor: Monitor::new(Vec::new()),
-            after_each: None,
-            slips: Slips::default(),
+            invariant_check: None,
+            fault_injector: FaultInjector::default(),
             slow_disks: false,
-            event: 0,
-            seq: 0,
-            out,
+            event_count: 0,
+            last_request_seq: 0,
+            effects_buffer,
         };
         rig.ids().for_each(|node| rig.restart(node));
         rig
     }
 
     /// Makes the test cluster check `properties` whenever a node has handled an input.
-    pub fn watch(mut self, properties: Vec<Box<dyn Property>>) -> Self {
+    pub fn with_property_checks(mut self, properties: Vec<Box<dyn Property>>) -> Self {
         self.monitor = Monitor::new(properties);
         self
     }
 
     /// Checks all properties that the catalogue lists for the protocol.
     pub fn watch_all(self) -> Self {
-        self.watch(properties::<P>())
+        self.with_property_checks(properties::<P>())
     }
 
     /// Checks only the properties that the protocol guarantees without further assumptions.
-    pub fn watch_promised(self) -> Self {
+    pub fn watch_guaranteed(self) -> Self {
         let mut promised = properties::<P>();
         // A rig can fire timers at any time.
         let plan = Plan { timers_by_hand: true, ..Plan::calm(self.cluster.rule.clone(), 0) };
-        let entry = registered::<P>();
-        let holds = |id| entry.unpromised(id).is_none() && entry.unmet(id, &plan, &self.settings).is_none();
+        let entry = catalogue_entry::<P>();
+        let holds =
+            |id| entry.unpromised(id).is_none() && entry.unmet_condition(id, &plan, &self.settings).is_none();
         promised.retain(|property| holds(property.word().id));
-        self.watch(promised)
+        self.with_property_checks(promised)
     }
 
     /// Checks all properties except integrity and validity. Use it with
     /// [`restart_with_disk`](Self::restart_with_disk), whose disk contents were never requested or broadcast.
-    pub fn watch_reseeded(self) -> Self {
+    pub fn watch_with_preloaded_disks(self) -> Self {
         let mut properties = properties::<P>();
         properties.retain(|property| !["integrity", "validity"].contains(&property.word().id));
-        self.watch(properties)
+        self.with_property_checks(properties)
     }
 
     /// Calls a protocol's own invariants after each step of a node.
     pub fn after_each(mut self, check: fn(&P, &P::Config)) -> Self {
-        self.after_each = Some(check);
+        self.invariant_check = Some(check);
         self
     }
 
@@ -236,13 +245,13 @@ impl<P: Protocol> Rig<P> {
 
     /// Delivers the oldest message from one node to another, if there is one.
     pub fn try_deliver(&mut self, from: NodeId, to: NodeId) -> bool {
-        let place = self.pool.iter().position(|parcel| parcel.from == from && parcel.to == to);
-        place.inspect(|place| self.deliver_at(*place)).is_some()
+        let index = self.in_flight.iter().position(|pending| pending.from == from && pending.to == to);
+        index.inspect(|index| self.deliver_at(*index)).is_some()
     }
 
     /// Delivers the in-flight message at `index`, where 0 is the oldest. The message is lost if its receiver is down.
-    pub fn deliver_at(&mut self, place: usize) {
-        let Some(Parcel { from, to, message }) = self.pool.remove(place) else { return };
+    pub fn deliver_at(&mut self, index: usize) {
+        let Some(RigMessage { from, to, message }) = self.in_flight.remove(index) else { return };
         self.inject(from, to, message);
     }
 
@@ -257,50 +266,50 @@ impl<P: Protocol> Rig<P> {
     }
 
     /// Delivers matching messages, oldest first, until none are left. This includes messages sent in response.
-    pub fn deliver_where(&mut self, fits: impl Fn(&Parcel<P>) -> bool) {
+    pub fn deliver_where(&mut self, fits: impl Fn(&RigMessage<P>) -> bool) {
         for _ in 0..100_000 {
-            let Some(place) = self.pool.iter().position(&fits) else { return };
-            self.deliver_at(place);
+            let Some(index) = self.in_flight.iter().position(&fits) else { return };
+            self.deliver_at(index);
         }
         panic!("the messages never end");
     }
 
     /// Delivers the messages in flight between some nodes, until none is left.
     pub fn deliver_among(&mut self, nodes: &[NodeId]) {
-        self.deliver_where(|parcel| nodes.contains(&parcel.from) && nodes.contains(&parcel.to));
+        self.deliver_where(|pending| nodes.contains(&pending.from) && nodes.contains(&pending.to));
     }
 
     /// Drops all messages in flight.
     pub fn drop_all(&mut self) {
-        self.pool.clear();
+        self.in_flight.clear();
     }
 
     /// Drops all messages that a node has sent.
     pub fn drop_from(&mut self, node: NodeId) {
-        self.pool.retain(|parcel| parcel.from != node);
+        self.in_flight.retain(|pending| pending.from != node);
     }
 
     /// Drops all messages in flight to a node.
     pub fn drop_to(&mut self, node: NodeId) {
-        self.pool.retain(|parcel| parcel.to != node);
+        self.in_flight.retain(|pending| pending.to != node);
     }
 
     /// Drops all messages in flight between two nodes, either way.
     pub fn drop_between(&mut self, a: NodeId, b: NodeId) {
-        self.pool.retain(|parcel| ![(a, b), (b, a)].contains(&(parcel.from, parcel.to)));
+        self.in_flight.retain(|pending| ![(a, b), (b, a)].contains(&(pending.from, pending.to)));
     }
 
     /// Duplicates the oldest message from `from` to `to`, and queues the copy last.
-    pub fn double(&mut self, from: NodeId, to: NodeId) {
-        let found = self.pool.iter().find(|parcel| parcel.from == from && parcel.to == to);
-        let message = found.map(|parcel| parcel.message.clone()).expect("nothing is on its way");
-        self.pool.push_back(Parcel { from, to, message });
+    pub fn duplicate(&mut self, from: NodeId, to: NodeId) {
+        let found = self.in_flight.iter().find(|pending| pending.from == from && pending.to == to);
+        let message = found.map(|pending| pending.message.clone()).expect("nothing is on its way");
+        self.in_flight.push_back(RigMessage { from, to, message });
     }
 
     /// Removes and returns the oldest message from `from` to `to`, so that it can be injected later.
-    pub fn take(&mut self, from: NodeId, to: NodeId) -> P::Message {
-        let place = self.pool.iter().position(|parcel| parcel.from == from && parcel.to == to);
-        place.and_then(|place| self.pool.remove(place)).expect("nothing is on its way").message
+    pub fn take_message(&mut self, from: NodeId, to: NodeId) -> P::Message {
+        let index = self.in_flight.iter().position(|pending| pending.from == from && pending.to == to);
+        index.and_then(|index| self.in_flight.remove(index)).expect("nothing is on its way").message
     }
 
     /// Fires a timer. Panics if the timer is not set.
@@ -312,14 +321,14 @@ impl<P: Protocol> Rig<P> {
 
     /// Fires a timer even if it is not set.
     pub fn fire(&mut self, node: NodeId, timer: P::Timer) {
-        self.cluster.sites[node.index()].timers.remove(&timer.code());
+        self.cluster.nodes[node.index()].timers.remove(&timer.code());
         self.input(node, Input::Timer(timer));
     }
 
     /// Sends a client request to a node and returns the request's ID.
     pub fn request(&mut self, node: NodeId, op: Op) -> RequestId {
-        self.seq += 1;
-        let id = RequestId { client: ClientId(0), seq: self.seq };
+        self.last_request_seq += 1;
+        let id = RequestId { client: ClientId(0), seq: self.last_request_seq };
         self.request_as(node, id, op);
         id
     }
@@ -327,45 +336,47 @@ impl<P: Protocol> Rig<P> {
     /// Sends a client request with a given ID, for example to retry it.
     pub fn request_as(&mut self, node: NodeId, id: RequestId, op: Op) {
         let command = Command { request: id, op };
-        if !self.requested.contains(&command) {
-            self.requested.push(command);
+        if !self.requested_commands.contains(&command) {
+            self.requested_commands.push(command);
         }
-        let known = op.key().and_then(|key| self.given.get(&(id.client, key)));
-        let context = self.handed.entry(id).or_insert_with(|| known.cloned()).clone();
-        self.react(node, |state, turn| state.asked(id, op, context.as_ref(), turn));
+        let known = op.key().and_then(|key| self.client_contexts.get(&(id.client, key)));
+        let context = self.request_contexts.entry(id).or_insert_with(|| known.cloned()).clone();
+        self.step_node(node, |state, turn| state.asked(id, op, context.as_ref(), turn));
     }
 
     /// Stops a node; its messages stay in flight.
     pub fn crash(&mut self, node: NodeId) {
-        let site = &mut self.cluster.sites[node.index()];
+        let site = &mut self.cluster.nodes[node.index()];
         site.up = false;
-        site.writes = Writes::default();
+        site.pending_writes = Writes::default();
         site.timers.clear();
     }
 
     /// Starts a node from its disk.
     pub fn restart(&mut self, node: NodeId) {
-        let mut out = std::mem::take(&mut self.out);
+        let mut out = std::mem::take(&mut self.effects_buffer);
         let now = self.now();
-        let site = &mut self.cluster.sites[node.index()];
+        let site = &mut self.cluster.nodes[node.index()];
         site.up = true;
-        site.node =
-            P::boot(site.disk.clone(), &mut Turn { me: node, config: &self.config, now, out: &mut out });
-        self.finish(node, out, true);
+        site.node = P::boot(
+            site.disk.clone(),
+            &mut StepContext { me: node, config: &self.config, now, out: &mut out },
+        );
+        self.finish_step(node, out, true);
     }
 
     /// Replaces the weights and thresholds on all nodes at once, as if an operator had edited their configuration
     /// files.
-    pub fn edit(&mut self, weights: &[u8], thresholds: &[u32]) {
+    pub fn set_weights(&mut self, weights: &[u8], thresholds: &[u32]) {
         self.cluster.rule = Rule::new(weights, thresholds);
         let setup = Setup::new(&self.cluster.rule, &self.settings);
-        self.config = P::configure(&Setup { began: Some(&self.began), ..setup });
+        self.config = P::configure(&Setup { began: Some(&self.initial_weights), ..setup });
     }
 
     /// Crashes a node, replaces the contents of its disk, and starts it again.
-    pub fn reseed(&mut self, node: NodeId, disk: P::Durable) {
+    pub fn restart_with_disk(&mut self, node: NodeId, disk: P::Durable) {
         self.crash(node);
-        self.cluster.sites[node.index()].disk = disk;
+        self.cluster.nodes[node.index()].disk = disk;
         self.restart(node);
     }
 
@@ -373,12 +384,12 @@ impl<P: Protocol> Rig<P> {
 
     /// Returns a node's protocol state.
     pub fn node(&self, node: NodeId) -> &P {
-        &self.cluster.sites[node.index()].node
+        &self.cluster.nodes[node.index()].node
     }
 
     /// The contents of a node's disk.
     pub fn disk(&self, node: NodeId) -> &P::Durable {
-        &self.cluster.sites[node.index()].disk
+        &self.cluster.nodes[node.index()].disk
     }
 
     /// Returns the view of a node that property checks use.
@@ -388,12 +399,12 @@ impl<P: Protocol> Rig<P> {
 
     /// Every node of the cluster.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<P> {
-        NodeId::all(self.cluster.sites.len())
+        NodeId::all(self.cluster.nodes.len())
     }
 
     /// Returns whether a node is running.
     pub fn is_up(&self, node: NodeId) -> bool {
-        self.cluster.sites[node.index()].up
+        self.cluster.nodes[node.index()].up
     }
 
     /// The configuration of the run.
@@ -402,18 +413,18 @@ impl<P: Protocol> Rig<P> {
     }
 
     /// The messages in flight, oldest first.
-    pub fn pool(&self) -> &VecDeque<Parcel<P>> {
-        &self.pool
+    pub fn in_flight(&self) -> &VecDeque<RigMessage<P>> {
+        &self.in_flight
     }
 
     /// Returns the timeout range of a node's timer, or `None` if the timer is not set.
     pub fn timer(&self, node: NodeId, timer: P::Timer) -> Option<SpanRange> {
-        self.cluster.sites[node.index()].timers.get(&timer.code()).map(|(_, range)| *range)
+        self.cluster.nodes[node.index()].timers.get(&timer.code()).map(|(_, range)| *range)
     }
 
     /// Returns every decision so far as the deciding node, the log index and the decided command.
-    pub fn decides(&self) -> &[(NodeId, Index, Command)] {
-        &self.decides
+    pub fn decisions(&self) -> &[(NodeId, Index, Command)] {
+        &self.decisions
     }
 
     /// Returns every reply to a client so far as the replying node, the request's ID and the outcome.
@@ -427,20 +438,20 @@ impl<P: Protocol> Rig<P> {
     }
 
     /// Returns the names of the protocol rules that a node has reported as reasons for its actions, oldest first.
-    pub fn rules(&self, node: NodeId) -> Vec<&'static str> {
-        let fired = self.reasons.iter().filter(|(at, _)| *at == node);
+    pub fn fired_rules(&self, node: NodeId) -> Vec<&'static str> {
+        let fired = self.fired_rule_log.iter().filter(|(at, _)| *at == node);
         fired.map(|(_, fact)| P::SPEC.rules[usize::from(fact.code)].name).collect()
     }
 
     /// Returns how often a node has reported the named protocol rule as the reason for an action.
-    pub fn fired(&self, node: NodeId, rule: &str) -> usize {
-        self.rules(node).into_iter().filter(|name| *name == rule).count()
+    pub fn times_fired(&self, node: NodeId, rule: &str) -> usize {
+        self.fired_rules(node).into_iter().filter(|name| *name == rule).count()
     }
 
     /// The names of the messages on their way from one node to another, oldest first.
-    pub fn on_way(&self, from: NodeId, to: NodeId) -> Vec<&'static str> {
-        let parcels = self.pool.iter().filter(|parcel| parcel.from == from && parcel.to == to);
-        parcels.map(|parcel| P::SPEC.messages[usize::from(parcel.message.brief().code)].name).collect()
+    pub fn in_flight_names(&self, from: NodeId, to: NodeId) -> Vec<&'static str> {
+        let parcels = self.in_flight.iter().filter(|pending| pending.from == from && pending.to == to);
+        parcels.map(|pending| P::SPEC.messages[usize::from(pending.message.brief().code)].name).collect()
     }
 
     /// The violations found so far.
@@ -449,39 +460,39 @@ impl<P: Protocol> Rig<P> {
     }
 
     /// Returns the IDs of the violated properties, in order of detection.
-    pub fn broken(&self) -> Vec<&'static str> {
+    pub fn violated_properties(&self) -> Vec<&'static str> {
         self.violations().iter().map(|violation| violation.property.id).collect()
     }
 
     fn now(&self) -> LocalTime {
-        LocalTime(u64::from(self.event) * 1_000)
+        LocalTime(u64::from(self.event_count) * 1_000)
     }
 
     fn input(&mut self, node: NodeId, input: Input<P>) {
-        self.react(node, |state, turn| state.step(input, turn));
+        self.step_node(node, |state, turn| state.step(input, turn));
     }
 
-    fn react(&mut self, node: NodeId, act: impl FnOnce(&mut P, &mut Turn<'_, P>)) {
+    fn step_node(&mut self, node: NodeId, act: impl FnOnce(&mut P, &mut StepContext<'_, P>)) {
         let now = self.now();
-        let site = &mut self.cluster.sites[node.index()];
+        let site = &mut self.cluster.nodes[node.index()];
         if !site.up {
             return;
         }
-        let mut out = std::mem::take(&mut self.out);
-        act(&mut site.node, &mut Turn { me: node, config: &self.config, now, out: &mut out });
-        self.finish(node, out, false);
+        let mut out = std::mem::take(&mut self.effects_buffer);
+        act(&mut site.node, &mut StepContext { me: node, config: &self.config, now, out: &mut out });
+        self.finish_step(node, out, false);
     }
 }
 
 /// The relative frequencies of the events in a random test run.
 #[derive(Clone, Copy, Debug)]
-pub struct Storm {
+pub struct RandomEventMix {
     /// The relative frequency of delivering a random message.
     pub deliver: u32,
     /// The relative frequency of dropping a random message.
     pub lose: u32,
     /// The relative frequency of duplicating a random message.
-    pub double: u32,
+    pub duplicate: u32,
     /// The relative frequency of firing a random running timer.
     pub timeout: u32,
     /// The relative frequency of crashing a random node.
@@ -491,42 +502,42 @@ pub struct Storm {
     /// The relative frequency of client writes to a random node.
     pub request: u32,
     /// The relative frequency of asking a random node to switch to one of the planned cluster configurations.
-    pub reweigh: u32,
+    pub change_config: u32,
     /// The relative frequency of client transactions that write two registers, following a redirect if necessary.
-    pub pair: u32,
+    pub write_pair: u32,
     /// The relative frequency of completing a random node's pending disk write.
-    pub written: u32,
+    pub complete_write: u32,
 }
 
-impl Default for Storm {
+impl Default for RandomEventMix {
     fn default() -> Self {
         Self {
             deliver: 800,
             lose: 60,
-            double: 40,
+            duplicate: 40,
             timeout: 60,
             crash: 6,
             restart: 12,
             request: 30,
-            reweigh: 0,
-            pair: 0,
-            written: 0,
+            change_config: 0,
+            write_pair: 0,
+            complete_write: 0,
         }
     }
 }
 
-impl Storm {
+impl RandomEventMix {
     /// Returns a mix with slow disks and more crashes, so that crashes often fall between a message and a disk write.
     pub fn over_slow_disks() -> Self {
-        Self { written: 800, crash: 30, restart: 90, ..Self::default() }
+        Self { complete_write: 800, crash: 30, restart: 90, ..Self::default() }
     }
 }
 
 /// A small random number generator for tests (splitmix64).
 #[derive(Clone, Copy, Debug)]
-pub struct Chance(pub u64);
+pub struct TestRng(pub u64);
 
-impl Chance {
+impl TestRng {
     /// Returns a random number below `bound`.
     pub fn below(&mut self, bound: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
@@ -539,37 +550,38 @@ impl Chance {
 
 impl<P: Protocol> Rig<P> {
     /// Takes `steps` random steps; the same seed gives the same run. Stops at the first violation.
-    pub fn storm(&mut self, seed: u64, steps: u32, mix: Storm) {
-        self.slow_disks |= mix.written > 0;
-        let mut chance = Chance(seed);
-        let often = [mix.deliver, mix.lose, mix.double, mix.timeout, mix.crash, mix.restart, mix.request];
-        let total = often.iter().sum::<u32>() + mix.reweigh + mix.pair + mix.written;
+    pub fn run_random_steps(&mut self, seed: u64, steps: u32, mix: RandomEventMix) {
+        self.slow_disks |= mix.complete_write > 0;
+        let mut rng = TestRng(seed);
+        let frequencies =
+            [mix.deliver, mix.lose, mix.duplicate, mix.timeout, mix.crash, mix.restart, mix.request];
+        let total = frequencies.iter().sum::<u32>() + mix.change_config + mix.write_pair + mix.complete_write;
         for _ in 0..steps {
             if !self.violations().is_empty() {
                 return;
             }
-            let node = NodeId::at(chance.below(self.cluster.sites.len()));
-            let parcel = chance.below(self.pool.len());
-            let mut roll = chance.below(total as usize) as u32;
+            let node = NodeId::at(rng.below(self.cluster.nodes.len()));
+            let pending = rng.below(self.in_flight.len());
+            let mut roll = rng.below(total as usize) as u32;
             let mut falls_in = |share: u32| {
                 let hit = roll < share;
                 roll = if hit { u32::MAX } else { roll - share };
                 hit
             };
             if falls_in(mix.deliver) {
-                self.deliver_at(parcel);
+                self.deliver_at(pending);
             } else if falls_in(mix.lose) {
-                self.pool.remove(parcel);
-            } else if falls_in(mix.double) {
-                if let Some(Parcel { from, to, message }) = self.pool.get(parcel) {
-                    let copy = Parcel { from: *from, to: *to, message: message.clone() };
-                    self.pool.push_back(copy);
+                self.in_flight.remove(pending);
+            } else if falls_in(mix.duplicate) {
+                if let Some(RigMessage { from, to, message }) = self.in_flight.get(pending) {
+                    let copy = RigMessage { from: *from, to: *to, message: message.clone() };
+                    self.in_flight.push_back(copy);
                 }
             } else if falls_in(mix.timeout) {
                 let set: Vec<P::Timer> =
-                    self.cluster.sites[node.index()].timers.values().map(|(timer, _)| *timer).collect();
+                    self.cluster.nodes[node.index()].timers.values().map(|(timer, _)| *timer).collect();
                 if !set.is_empty() {
-                    self.timeout(node, set[chance.below(set.len())]);
+                    self.timeout(node, set[rng.below(set.len())]);
                 }
             } else if falls_in(mix.crash) {
                 self.crash(node);
@@ -578,18 +590,18 @@ impl<P: Protocol> Rig<P> {
                     self.restart(node);
                 }
             } else if falls_in(mix.request) {
-                self.request(node, write(self.seq));
-            } else if falls_in(mix.written) {
-                self.written(node);
-            } else if falls_in(mix.pair) {
-                let (a, b) = (chance.below(3) as u8, chance.below(2) as u8);
-                let op = Op::Pair { a: Key(a), b: Key((a + 1 + b) % 3), value: Value(self.seq) };
+                self.request(node, write(self.last_request_seq));
+            } else if falls_in(mix.complete_write) {
+                self.complete_write(node);
+            } else if falls_in(mix.write_pair) {
+                let (a, b) = (rng.below(3) as u8, rng.below(2) as u8);
+                let op = Op::Pair { a: Key(a), b: Key((a + 1 + b) % 3), value: Value(self.last_request_seq) };
                 let id = self.request(node, op);
                 if let Some(Outcome::Redirect(Some(to))) = self.reply(id) {
                     self.request_as(to, id, op);
                 }
             } else {
-                let to = chance.below(self.cluster.later.len()) as u8;
+                let to = rng.below(self.cluster.planned_rules.len()) as u8;
                 self.request(node, Op::Reweigh { to });
             }
         }

@@ -266,7 +266,7 @@ fn quorum_answers_every_good_line_and_tells_every_bad_one() {
     let expected: Vec<String> = [rows[0], rows[2], rows[5]]
         .iter()
         .map(|row| {
-            quorate::quorum::spec::Row::parse(row).expect("a row").report().expect("small").to_string()
+            quorate::quorum::spec::RuleQuery::parse(row).expect("a row").report().expect("small").to_string()
         })
         .collect();
     assert_eq!(text.lines().collect::<Vec<_>>(), expected);

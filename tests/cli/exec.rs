@@ -243,7 +243,10 @@ fn every_written_field_is_applied_or_named() {
 }
 
 #[test]
-fn a_stalled_disk_is_refused() { let scenario = json!({"faults": [{"disk_stall": "S1", "from": 0}]}); Folder::new("stall", scenario).shell("cat").is(2, "cannot stall the disk of an external program"); }
+fn a_stalled_disk_is_refused() {
+    let scenario = json!({"faults": [{"disk_stall": "S1", "from": 0}]});
+    Folder::new("stall", scenario).shell("cat").is(2, "cannot stall the disk of an external program");
+}
 
 #[test]
 fn a_paused_node_answers_when_it_resumes() {

@@ -1,7 +1,7 @@
 //! Files as people save them: encodings, class lists, and text that must stay text.
 #![cfg(feature = "cli")]
 
-use quorate::scenario::{find, from_json, of_goal, to_link};
+use quorate::scenario::{find, from_json, goal_link_params, to_link};
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -39,7 +39,7 @@ fn answers() -> [String; 2] {
     let lesson = find(LESSON).expect("a lesson");
     let mut links = lesson.goals().map(|(beat, goal)| {
         let link = to_link(&lesson.solved(goal).expect("a scenario"), None);
-        format!("https://example.org/quorate/{link}{}", of_goal(&to_link(lesson, None), beat))
+        format!("https://example.org/quorate/{link}{}", goal_link_params(&to_link(lesson, None), beat))
     });
     [(); 2].map(|()| links.next().expect("a goal"))
 }
@@ -332,13 +332,13 @@ fn the_full_table_is_the_one_that_the_page_saves() {
     quiz.story.truncate(whole.goals().next().expect("a goal").0);
     for (lesson, goals) in [(whole, 3), (&quiz, 0)] {
         let copy = lesson.handed_out(false).signed("Ann");
-        let mut work = quorate::class::Work::new(&copy);
+        let mut work = quorate::class::StudentWork::new(&copy);
         for (beat, question) in lesson.questions() {
             work.answer(beat, question.answers.iter().position(|(_, is_right)| *is_right));
         }
         let (link, list) = (to_link(lesson, None), format!("Ann,{}\n", work.link(&copy)));
         let grading = quorate::class::Grading::new(lesson.clone(), "table.csv", &list).expect("a list");
-        let grades = grading.or_by_their_lesson().finish();
+        let grades = grading.with_lesson_inference().finish();
         assert_eq!((grades.points(&grades.people[0]), lesson.goals().count()), (Some(1), goals));
         let saved = grades.csv(quorate::model::Lang::En).replace("\r\n", "\n");
         assert_eq!(with_file(&["grade", &link, "--table"], "table.csv", &list), (0, saved, String::new()));

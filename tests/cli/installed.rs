@@ -277,7 +277,7 @@ fn every_name_that_is_listed_opens() {
     let scripts = 1 + 2 * quorate::course::EXERCISES.len();
     assert_eq!(
         (code, all.lines().count()),
-        (0, quorate::scenario::gallery().len() + quorate::survive::READY.len() + scripts)
+        (0, quorate::scenario::gallery().len() + quorate::survive::CLUSTER_PRESETS.len() + scripts)
     );
     let (_, some) = ran(&folder, &["list", "TWO-SITES"]);
     assert!(some.starts_with("cluster/two-sites "), "{some}");

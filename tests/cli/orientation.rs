@@ -33,7 +33,7 @@ fn help_has_one_line_for_each_subcommand_in_groups() {
     let lines: Vec<_> = groups.lines().filter_map(|line| line.strip_prefix("  ")).collect();
     assert!(lines.iter().all(|line| line.len() <= 98), "{help}");
     let mut listed: Vec<_> = lines.iter().filter_map(|line| line.split(' ').next()).collect();
-    let whole = quorate::cli::whole();
+    let whole = quorate::cli::full_command();
     let mut all: Vec<_> = whole.get_subcommands().map(|own| own.get_name()).chain(["help"]).collect();
     assert_eq!(listed[listed.len() - 2..], ["completions", "help"]);
     assert!(groups.contains("Other:\n  completions "), "a subcommand has no group: {help}");
@@ -45,7 +45,7 @@ fn help_has_one_line_for_each_subcommand_in_groups() {
 
 #[test]
 fn like_options_are_spelled_alike() {
-    for subcommand in quorate::cli::whole().get_subcommands() {
+    for subcommand in quorate::cli::full_command().get_subcommands() {
         for option in subcommand.get_arguments() {
             assert_eq!(option.get_short() == Some('o'), option.get_long() == Some("out"), "{option}");
         }

@@ -1,7 +1,7 @@
 //! The text that `quorate survive` prints.
 
 use super::commands::{code, fed, out};
-use quorate::survive::READY;
+use quorate::survive::CLUSTER_PRESETS;
 
 const SENTINEL: &str = "sentinel monitor shop 192.0.2.1 6379 2\n";
 const ENSEMBLE: &str = "server.1=zk1:2888:3888\nserver.2=zk2:2888:3888\nserver.3=zk3:2888:3888\n";
@@ -13,7 +13,7 @@ fn survive(input: &str, options: &[&str]) -> (i32, String) {
 
 #[test]
 fn the_summary_fits_a_screen_and_states_its_premise() {
-    for input in READY.iter().map(|ready| ready.document).chain([SENTINEL, ENSEMBLE]) {
+    for input in CLUSTER_PRESETS.iter().map(|ready| ready.document).chain([SENTINEL, ENSEMBLE]) {
         let (_, text) = survive(input, &[]);
         let height: usize = text.lines().map(|line| line.chars().count().div_ceil(80).max(1)).sum();
         assert!(height <= 24 && text.contains("\nAssumes ") && !text.contains("per year"), "{text}");

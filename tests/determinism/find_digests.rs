@@ -7,7 +7,7 @@
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::Fingerprint;
 use quorate::scenario::{Scenario, find, to_json};
-use quorate::search::{Finder, Options, Schedules, Search, Shrinker};
+use quorate::search::{Finder, FinderStatus, Options, Schedules, Shrinker};
 use std::fmt::Write as _;
 use std::hash::Hasher as _;
 
@@ -29,11 +29,13 @@ fn table() -> String {
         writeln!(table, "{id} schedules {all:016x}").expect("text grows");
         // The last flaw is found quickly in nearly every protocol.
         // The stored digests predate the last flaw of Raft.
-let Some(flaw) = entry.spec.flaws.iter().rfind(|flaw| flaw.id != "acks-before-durable") else { continue };
+        let Some(flaw) = entry.spec.flaws.iter().rfind(|flaw| flaw.id != "acks-before-durable") else {
+            continue;
+        };
         let mut around = around.clone();
         around.settings.set_flaw(flaw.id, true);
         let mut finder = Finder::new(&around, Options { schedules: Some(200), ..Options::default() });
-        while finder.advance(100_000) == Search::Running {}
+        while finder.advance(100_000) == FinderStatus::Running {}
         let Some(found) = finder.found() else {
             writeln!(table, "{id} {} not found", flaw.id).expect("text grows");
             continue;

@@ -4,7 +4,7 @@
 use crate::support::folders;
 use quorate::catalogue;
 use quorate::check::LINEARIZABLE;
-use quorate::explore::{Bounds, Choice, Explorer, Limits, Progress};
+use quorate::explore::{Bounds, ExplorationStatus, ExploredEvent, Explorer, Limits};
 use quorate::model::{Arg, Lang, Violation};
 use quorate::scenario::{self, Scenario, from_json, to_json};
 use quorate::search;
@@ -62,7 +62,7 @@ fn explorations() -> impl Iterator<Item = (String, Scenario, Exploration)> {
 
 fn explore(scenario: &Scenario, bounds: Bounds) -> Explorer {
     let mut explorer = search::explorer(scenario, bounds, Limits::default());
-    while explorer.advance(100_000) == Progress::Running {}
+    while explorer.advance(100_000) == ExplorationStatus::Running {}
     explorer
 }
 
@@ -70,12 +70,12 @@ fn explore(scenario: &Scenario, bounds: Bounds) -> Explorer {
 fn what_is_found_opens_in_the_player() {
     for (id, base, broken) in explorations().filter(|(.., one)| !one.breaks.is_empty()) {
         let mut explorer = explore(&base, broken.bounds());
-        assert_eq!(explorer.progress(), Progress::Violated, "{id}: {:?}", explorer.counts());
+        assert_eq!(explorer.progress(), ExplorationStatus::Violated, "{id}: {:?}", explorer.counts());
         let found = explorer.violation().expect("a violation");
         let property = explorer.properties()[found.property].word;
         assert!(broken.breaks.iter().any(|known| known == property.id), "{id} breaks {}", property.id);
         let path = explorer.path(found.state);
-        let made = search::shortest(&mut explorer, &base).expect("a violation");
+        let made = search::shortest_counterexample(&mut explorer, &base).expect("a violation");
         let made = made.unwrap_or_else(|odd| panic!("{id}: {}", odd.sentence(Lang::En)));
         // The scenario can be written and read like any other.
         let read = from_json(&to_json(&made)).unwrap_or_else(|e| panic!("{id}: {}", e.sentence(Lang::En)));
@@ -102,7 +102,7 @@ fn what_is_found_opens_in_the_player() {
 fn shown(scenario: &Scenario) -> String {
     let mut run = scenario.run();
     while run.advance(10_000) == sim::Progress::Running {}
-    run.seek(sim::Moment::Time(run.end()));
+    run.seek(sim::RunPosition::Time(run.end()));
     let mut frame = sim::Frame::default();
     run.frame(&mut frame);
     let spec = scenario.spec();
@@ -112,20 +112,20 @@ fn shown(scenario: &Scenario) -> String {
         let down = frame.nodes[place].health == sim::Health::Crashed;
         let role = if down { "down" } else { spec.roles[usize::from(seen.role)].name.en };
         text += &format!("{}{node} {role} ", if place == 0 { "" } else { ", " });
-        quorate::model::shown(&mut text, Arg::Packed(spec.epoch.kind, seen.epoch), Lang::En);
+        quorate::model::write_arg(&mut text, Arg::Packed(spec.epoch.kind, seen.epoch), Lang::En);
     }
     text + &format!("; {} in flight", frame.flights.len())
 }
 
-fn kind(choice: &Choice) -> &'static str {
+fn kind(choice: &ExploredEvent) -> &'static str {
     match choice {
-        Choice::Deliver { .. } => "deliver",
-        Choice::Lose { .. } => "lose",
-        Choice::Duplicate { .. } => "duplicate",
-        Choice::Timeout { .. } => "timeout",
-        Choice::Crash { .. } => "crash",
-        Choice::Restart { .. } => "restart",
-        Choice::Request { .. } => "request",
+        ExploredEvent::Deliver { .. } => "deliver",
+        ExploredEvent::Lose { .. } => "lose",
+        ExploredEvent::Duplicate { .. } => "duplicate",
+        ExploredEvent::Timeout { .. } => "timeout",
+        ExploredEvent::Crash { .. } => "crash",
+        ExploredEvent::Restart { .. } => "restart",
+        ExploredEvent::Request { .. } => "request",
     }
 }
 
@@ -141,11 +141,12 @@ fn the_simulator_comes_to_the_same_states() {
         let go_on = !entry.unpromised.is_empty() || entry.conditions.is_some();
         let mut explorer = search::explorer(&base, bounds, Limits { go_on, ..Limits::default() });
         explorer.advance(60_000);
-        assert_eq!(explorer.progress(), Progress::Running, "{}", entry.spec.id);
+        assert_eq!(explorer.progress(), ExplorationStatus::Running, "{}", entry.spec.id);
         let broken = explorer.violation().map(|found| explorer.properties()[found.property].word.id);
         let by_hand = Scenario { timers_by_hand: true, ..base.clone() }.plan();
-        let may_break =
-            |id| entry.unpromised(id).is_some() || entry.unmet(id, &by_hand, &base.settings).is_some();
+        let may_break = |id| {
+            entry.unpromised(id).is_some() || entry.unmet_condition(id, &by_hand, &base.settings).is_some()
+        };
         assert!(broken.is_none_or(may_break), "{}: {broken:?}", entry.spec.id);
         let mut kinds = BTreeSet::new();
         let count = explorer.counts().distinct as u32;
@@ -154,7 +155,9 @@ fn the_simulator_comes_to_the_same_states() {
             kinds.extend(explorer.walk(&path).expect("choices").iter().map(kind));
             let last = path.last().expect("a state");
             let expected = explorer.show(&last.state, Lang::En);
-            let made = search::way_to(&mut explorer, state, &base).expect("a way").expect("a scenario");
+            let made = search::scenario_reaching_state(&mut explorer, state, &base)
+                .expect("a way")
+                .expect("a scenario");
             assert_eq!(shown(&made), expected, "{} {state}", entry.spec.id);
         }
         assert_eq!(kinds.len(), 7, "{}: {kinds:?}", entry.spec.id);
@@ -168,7 +171,10 @@ fn what_is_left_out_is_counted() {
     let raft = Scenario::plain(catalogue::find("raft").expect("a protocol"), 3);
     let one = explore(&raft, Bounds { timeouts: 1, in_flight: 1, ..NOTHING });
     // Each node may time out, and then sends requests to two others.
-    assert_eq!((one.progress(), one.counts().distinct, one.counts().outside), (Progress::Bounded, 1, 3));
+    assert_eq!(
+        (one.progress(), one.counts().distinct, one.counts().outside),
+        (ExplorationStatus::Bounded, 1, 3)
+    );
     let sentences = [Lang::En, Lang::Zh].map(|lang| one.sentence(lang));
     assert!(sentences[0].contains("outside the bounds (3 in total)."), "{}", sentences[0]);
     assert!(sentences[1].contains("3 个"), "{}", sentences[1]);
@@ -183,7 +189,7 @@ fn what_is_left_out_is_counted() {
         assert_eq!(explorer.counts().outside, outside);
     }
     let roomy = explore(&raft, Bounds { timeouts: 1, duplicates: 1, ..NOTHING });
-    assert_eq!((roomy.progress(), roomy.counts().outside), (Progress::Complete, 0));
+    assert_eq!((roomy.progress(), roomy.counts().outside), (ExplorationStatus::Complete, 0));
 }
 
 /// Each property of a protocol has a bit of its own in the explorer.
@@ -204,14 +210,14 @@ fn memory_is_looked_at_with_every_state() {
         let bounds = Bounds { timeouts: 2, requests: 1, ..Bounds::USUAL };
         let mut explorer = search::explorer(&raft, bounds, limits);
         let mut distinct = u64::MAX;
-        while explorer.advance(1) == Progress::Running {
+        while explorer.advance(1) == ExplorationStatus::Running {
             let counts = explorer.counts();
             assert!(counts.distinct <= distinct, "{megabytes} MB: a state was kept beyond the limit");
             if explorer.bytes() > limits.memory {
                 distinct = counts.distinct;
             }
         }
-        assert_eq!(explorer.progress(), Progress::OutOfMemory);
+        assert_eq!(explorer.progress(), ExplorationStatus::OutOfMemory);
         assert!(explorer.counts().distinct <= distinct);
     }
 }
@@ -222,7 +228,7 @@ fn small_clusters_are_safe_in_every_order() {
     let mut other = Vec::new();
     for (id, scenario, safe) in explorations().filter(|(.., one)| one.breaks.is_empty()) {
         let explorer = explore(&scenario, safe.bounds());
-        assert_eq!(explorer.progress(), Progress::Complete, "{id}");
+        assert_eq!(explorer.progress(), ExplorationStatus::Complete, "{id}");
         assert_eq!((explorer.violation(), explorer.counts().outside), (None, 0), "{id}");
         let states = explorer.counts().distinct;
         if states != safe.states {

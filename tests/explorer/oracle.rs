@@ -4,7 +4,7 @@
 //! of `tests/oracles/states.jsonl` that is marked as highly portable.
 
 use crate::support::oracles;
-use quorate::explore::{Constants, Explorer, Limits, MODELS, Progress, model};
+use quorate::explore::{Constants, ExplorationStatus, Explorer, Limits, MODELS, model};
 use quorate::model::Lang;
 use std::collections::BTreeSet;
 
@@ -75,7 +75,7 @@ fn explore(row: &Row, go_on: bool) -> Explorer {
     let constants = Constants::read(model, constants, quorums).unwrap_or_else(|e| panic!("{id}: {e}"));
     let system = model.build(&constants).expect("a system");
     let mut explorer = Explorer::new(system, Limits { symmetry, go_on, ..Limits::default() });
-    while explorer.advance(100_000) == Progress::Running {}
+    while explorer.advance(100_000) == ExplorationStatus::Running {}
     explorer
 }
 
@@ -87,7 +87,7 @@ fn counts_are_those_of_the_oracle() {
         // The queues of the alternating-bit protocol could grow without limit, so its module restricts them
         // by a constraint.
         let cut = row.1 == "alternating-bit";
-        let end = if cut { Progress::Bounded } else { Progress::Complete };
+        let end = if cut { ExplorationStatus::Bounded } else { ExplorationStatus::Complete };
         assert_eq!((explorer.progress(), counts.outside > 0), (end, cut), "{}", row.0);
         assert_eq!(explorer.violation(), None, "{} holds", row.0);
         assert_eq!(counts.distinct, *distinct, "{}: distinct", row.0);
@@ -101,7 +101,7 @@ fn counts_are_those_of_the_oracle() {
 fn broken_specifications_break_in_as_few_steps() {
     for (row, property, steps) in BROKEN {
         let mut explorer = explore(row, false);
-        assert_eq!(explorer.progress(), Progress::Violated, "{}", row.0);
+        assert_eq!(explorer.progress(), ExplorationStatus::Violated, "{}", row.0);
         let found = explorer.violation().expect("a violation");
         assert_eq!(explorer.properties()[found.property].word.id, *property, "{}", row.0);
         let path = explorer.path(found.state);
@@ -136,7 +136,7 @@ fn symmetry_is_used_however_many_there_are() {
         let constants = Constants::read(model, &constants, &[]).expect("constants");
         let limits = Limits { symmetry: true, ..Limits::default() };
         let mut explorer = Explorer::begin(model.build(&constants).expect("a system"), limits).expect("one");
-        while explorer.advance(100_000) == Progress::Running {}
+        while explorer.advance(100_000) == ExplorationStatus::Running {}
         assert!(explorer.symmetry());
         assert_eq!(explorer.counts().distinct, choose(n + 3, 3) + n + 1 + choose(n + 5, 5), "{n}");
     }
@@ -212,12 +212,12 @@ fn memory_has_a_limit() {
     let constants = Constants::read(model, "", &[]).expect("defaults");
     let limits = Limits { memory: 4 << 20, go_on: true, ..Limits::default() };
     let mut explorer = Explorer::new(model.build(&constants).expect("a system"), limits);
-    while explorer.advance(10_000) == Progress::Running {}
-    assert_eq!(explorer.progress(), Progress::OutOfMemory);
+    while explorer.advance(10_000) == ExplorationStatus::Running {}
+    assert_eq!(explorer.progress(), ExplorationStatus::OutOfMemory);
     assert!(explorer.bytes() <= limits.memory, "{} bytes", explorer.bytes());
     let counts = explorer.counts();
     assert!(counts.distinct > 10_000, "{counts:?}");
-    assert_eq!(explorer.advance(10_000), Progress::OutOfMemory);
+    assert_eq!(explorer.advance(10_000), ExplorationStatus::OutOfMemory);
     assert_eq!(explorer.counts(), counts);
     let last = u32::try_from(counts.distinct - 1).expect("a number");
     assert_eq!(explorer.path(last).len() as u32, counts.depth);
@@ -230,7 +230,7 @@ fn slices_do_not_matter() {
     let run = |work: u64| {
         let constants = Constants::read(model, "acceptors=3,values=2,ballots=2", &[]).expect("constants");
         let mut explorer = Explorer::new(model.build(&constants).expect("a system"), Limits::default());
-        while explorer.advance(work) == Progress::Running {}
+        while explorer.advance(work) == ExplorationStatus::Running {}
         (explorer.counts(), explorer.path(3_920))
     };
     assert_eq!(run(1), run(1_000_000));

@@ -70,29 +70,27 @@ impl Protocol for Node {
         Some(Set::of(setup.settings).vice).filter(|vice| *vice != Vice::Misconfigures).expect("no way")
     }
 
-    fn boot((): (), turn: &mut Turn<'_, Self>) -> Self {
-        turn.set_timer(Timer::Act, Span::ms(50 + 50 * u64::from(turn.me.0)));
+    fn boot((): (), ctx: &mut StepContext<'_, Self>) -> Self {
+        ctx.set_timer(Timer::Act, Span::ms(50 + 50 * u64::from(ctx.me.0)));
         Self { role: Role::Before as u8, drawn: Vec::new() }
     }
 
-    fn step(&mut self, _: Input<Self>, turn: &mut Turn<'_, Self>) {
+    fn step(&mut self, _: Input<Self>, ctx: &mut StepContext<'_, Self>) {
         self.role = Role::After as u8;
-        match turn.config {
-            Vice::Floods => {
-                (0..100).for_each(|_| turn.send(NodeId((turn.me.0 + 1) % 3), my_protocol::Ask {}))
-            }
-            _ if turn.me != NodeId(1) => {}
+        match ctx.config {
+            Vice::Floods => (0..100).for_each(|_| ctx.send(NodeId((ctx.me.0 + 1) % 3), my_protocol::Ask {})),
+            _ if ctx.me != NodeId(1) => {}
             Vice::None | Vice::Misconfigures => {}
-            Vice::Panics => panic!("<b>{} is upset</b>", turn.me),
+            Vice::Panics => panic!("<b>{} is upset</b>", ctx.me),
             Vice::Loops => while black_box(true) {},
             Vice::Recurses => _ = depth(0),
             Vice::Draws => self.drawn.extend((0..50).collect::<HashSet<u8>>()),
-            Vice::Spins => turn.send(turn.me, my_protocol::Ask {}),
-            Vice::Strays => turn.send(NodeId(200), my_protocol::Ask {}),
+            Vice::Spins => ctx.send(ctx.me, my_protocol::Ask {}),
+            Vice::Strays => ctx.send(NodeId(200), my_protocol::Ask {}),
             Vice::Babbles => loop {
-                turn.send(NodeId(0), my_protocol::Ask {});
+                ctx.send(NodeId(0), my_protocol::Ask {});
             },
-            Vice::Leaps => turn.decide(Index::MAX, Command::NOOP),
+            Vice::Leaps => ctx.decide(Index::MAX, Command::NOOP),
             Vice::Poses => self.role = 7,
         }
     }

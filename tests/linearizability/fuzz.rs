@@ -3,7 +3,7 @@
 use super::jepsen::{RUN, edn, log, objects};
 use crate::support::fuzz::{Random, fuzz};
 use quorate::ask::{self, Run};
-use quorate::check::linear::{Budget, Verdict};
+use quorate::check::linear::{Budget, LinearizabilityVerdict};
 use quorate::history::{Format, Options, read_with, recording};
 use quorate::model::Lang;
 use quorate::task::is_history;
@@ -135,7 +135,10 @@ fn recorded(random: &mut Random) -> String {
 fn plays(text: &str) -> Option<bool> {
     let is_fine = Run::of(&recording::read(text.as_bytes()).ok()?).cluster.violations().is_empty();
     if let Ok(history) = read_with(text.as_bytes(), &Options::default()) {
-        assert_eq!(matches!(history.check(Budget::default()).verdict, Verdict::Linearizable { .. }), is_fine);
+        assert_eq!(
+            matches!(history.check(Budget::default()).verdict, LinearizabilityVerdict::Linearizable { .. }),
+            is_fine
+        );
     }
     Some(is_fine)
 }

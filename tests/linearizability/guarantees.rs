@@ -1,7 +1,8 @@
 //! Session guarantees and staleness, on small written histories and on runs.
 
 use quorate::check::guarantees::{
-    GUARANTEES, MONOTONIC_READS, MONOTONIC_WRITES, READ_YOUR_WRITES, Sessions, WRITES_FOLLOW_READS,
+    GUARANTEES, MONOTONIC_READS, MONOTONIC_WRITES, READ_YOUR_WRITES, SessionGuaranteeReport,
+    WRITES_FOLLOW_READS,
 };
 use quorate::model::{ClientId, Command, Key, Lang, NodeId, Op, Outcome, RequestId, Span, Time, Value};
 use quorate::scenario::gallery;
@@ -31,9 +32,9 @@ fn operation(line: &str) -> Operation {
     }
 }
 
-fn sessions(lines: &[&str]) -> Sessions {
+fn sessions(lines: &[&str]) -> SessionGuaranteeReport {
     let operations: Vec<Operation> = lines.iter().map(|line| operation(line)).collect();
-    Sessions::of(&operations, Time(u64::MAX))
+    SessionGuaranteeReport::of(&operations, Time(u64::MAX))
 }
 
 /// The violated guarantees, each with the read that shows it, in order.
@@ -118,7 +119,7 @@ fn runs_of_the_gallery_keep_them_where_nothing_is_broken() {
     for (id, scenario) in gallery() {
         let mut run = scenario.run();
         while run.advance(10_000) == Progress::Running {}
-        let sessions = Sessions::of(run.history().operations(), Time(u64::MAX));
+        let sessions = SessionGuaranteeReport::of(run.history().operations(), Time(u64::MAX));
         // Local reads are not checked for linearizability and promise less.
         let promised = run.standings().iter().any(|standing| standing.word.id == "linearizable");
         if promised && run.violations().is_empty() {

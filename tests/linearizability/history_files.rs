@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 use quorate::catalogue::PROTOCOLS;
-use quorate::check::linear::{Budget, Model, Verdict};
+use quorate::check::linear::{Budget, LinearizabilityVerdict, Model};
 use quorate::history::{Format, History, OPERATIONS_MAX, read, to_jsonl};
 use quorate::model::Lang;
 use quorate::scenario::gallery;
@@ -12,15 +12,15 @@ fn history(text: &str) -> History {
     read(text.as_bytes(), None, None).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-fn verdict(text: &str) -> Verdict {
+fn verdict(text: &str) -> LinearizabilityVerdict {
     history(text).check(Budget::default()).verdict
 }
 
 fn is_linearizable(text: &str) -> bool {
     match verdict(text) {
-        Verdict::Linearizable { .. } => true,
-        Verdict::Not(_) => false,
-        Verdict::Undecided => panic!("small"),
+        LinearizabilityVerdict::Linearizable { .. } => true,
+        LinearizabilityVerdict::Not(_) => false,
+        LinearizabilityVerdict::Undecided => panic!("small"),
     }
 }
 
@@ -107,7 +107,7 @@ fn what_failed_names_the_lines_and_the_values() {
     ]);
     let history = history(&text);
     let checked = history.check(Budget::default());
-    let Verdict::Not(failure) = &checked.verdict else { panic!("{checked:?}") };
+    let LinearizabilityVerdict::Not(failure) = &checked.verdict else { panic!("{checked:?}") };
     assert_eq!((failure.stuck, failure.unordered.as_slice()), (2, [0, 1, 2].as_slice()));
     assert_eq!(
         history.sentence(&checked, Lang::En).as_deref(),
@@ -264,7 +264,7 @@ fn what_nobody_can_order_leaves_only_its_own_stretch_undecided() {
     let budget = Budget { looks: 200_000, ..Budget::default() };
     let fine = history(&(first.to_owned() + &knot("x") + &written_and_read("x", 77, 77)));
     let checked = fine.check(budget);
-    assert_eq!(checked.verdict, Verdict::Undecided);
+    assert_eq!(checked.verdict, LinearizabilityVerdict::Undecided);
     assert_eq!(
         fine.sentence(&checked, Lang::En).as_deref(),
         Some("There are too many concurrent operations to try every ordering (on x in lines 65–129).")
@@ -297,7 +297,10 @@ fn queues_and_locks() {
     let release = ["0 invoke acquire nil", "0 ok acquire nil", "1 invoke release nil", "1 ok release nil"];
     assert!(is_linearizable(&edn(&release)), "anybody gives a mutex back");
     let owned = read(edn(&release).as_bytes(), None, Some(Model::Lock)).expect("a history");
-    assert!(matches!(owned.check(Budget::default()).verdict, Verdict::Not(_)), "and nobody else a lock");
+    assert!(
+        matches!(owned.check(Budget::default()).verdict, LinearizabilityVerdict::Not(_)),
+        "and nobody else a lock"
+    );
 }
 
 #[test]
@@ -335,7 +338,7 @@ fn runs_are_written_and_read_again() {
         let Some(model) = model.filter(known) else { continue };
         let operations = run.history().operations();
         let text = to_jsonl(operations, model);
-        let calls = quorate::check::linear::of_history(run.history(), model).0;
+        let calls = quorate::check::linear::calls_from_history(run.history(), model).0;
         // The run has no operations of this model.
         if calls.is_empty() {
             continue;
@@ -343,7 +346,8 @@ fn runs_are_written_and_read_again() {
         let history = history(&text);
         assert_eq!(history.object.model(), model, "{id}");
         assert_eq!(history.calls.len(), calls.len(), "{id}");
-        let same = |verdict: Verdict| matches!(verdict, Verdict::Linearizable { .. });
+        let same =
+            |verdict: LinearizabilityVerdict| matches!(verdict, LinearizabilityVerdict::Linearizable { .. });
         let object = quorate::check::linear::Object::new(model);
         let direct = quorate::check::linear::check(&object, &calls, Budget::default()).verdict;
         assert_eq!(same(history.check(Budget::default()).verdict), same(direct), "{id}");
@@ -410,7 +414,7 @@ fn more_than_a_million_operations_are_too_many() {
     let most = one.repeat(OPERATIONS_MAX);
     let history = history(&most);
     assert_eq!(history.calls.len(), OPERATIONS_MAX);
-    assert!(matches!(history.check(Budget::default()).verdict, Verdict::Linearizable { .. }));
+    assert!(matches!(history.check(Budget::default()).verdict, LinearizabilityVerdict::Linearizable { .. }));
     let refused = read((most + one).as_bytes(), None, None).expect_err("too many");
     assert_eq!(refused.to_string(), "Line 2000001: the history exceeds the limit of 1000000 operations.");
 }

@@ -2,7 +2,8 @@
 //! histories with pending operations and wrong answers.
 
 use quorate::check::linear::{
-    Answer, Budget, Call, Checked, Datum, Doing, Model, Object, State, Verdict, check,
+    Budget, Call, Datum, LinearizabilityReport, LinearizabilityVerdict, Model, Object, ObjectOperation,
+    ObjectResponse, State, check,
 };
 
 /// Puts every value only once, as there are more values than operations.
@@ -27,7 +28,7 @@ fn is_possible(object: &mut Object, calls: &[Call], done: &mut [bool], state: St
     left.into_iter().filter(|n| calls[*n].called < first).any(|n| {
         let Call { process, key, doing, returned, .. } = calls[n];
         let after = match returned {
-            Some((_, told)) => object.explain(state, process, key, doing, told),
+            Some((_, told)) => object.state_after_response(state, process, key, doing, told),
             None => Some(object.apply(state, process, key, doing).0),
         };
         done[n] = true;
@@ -48,9 +49,9 @@ fn history(
     values: usize,
 ) -> Vec<Call> {
     let mut object = Object::new(model);
-    let (mut state, mut calls, mut now) = (object.first(), Vec::<Call>::new(), 0);
+    let (mut state, mut calls, mut now) = (object.initial_state(), Vec::<Call>::new(), 0);
     // For each process, its pending operation, and the answer once it has taken effect.
-    let mut busy: Vec<Option<(usize, Option<Answer>)>> = vec![None; processes];
+    let mut busy: Vec<Option<(usize, Option<ObjectResponse>)>> = vec![None; processes];
     while calls.len() < operations || busy.iter().any(Option::is_some) {
         now += 1;
         let process = chance.below(processes);
@@ -58,11 +59,11 @@ fn history(
             None if calls.len() < operations => {
                 let (own, any) = (Datum((calls.len() % values) as u32), Datum(chance.below(2) as u32));
                 let doing = match (model, chance.below(6)) {
-                    (Model::Set, 0 | 1) => Doing::Add(any),
-                    (Model::Set, 2 | 3) => Doing::Remove(any),
-                    (Model::Set, _) => Doing::Has(any),
-                    (_, 0..3) => Doing::Put(own),
-                    _ => Doing::Take,
+                    (Model::Set, 0 | 1) => ObjectOperation::Add(any),
+                    (Model::Set, 2 | 3) => ObjectOperation::Remove(any),
+                    (Model::Set, _) => ObjectOperation::Has(any),
+                    (_, 0..3) => ObjectOperation::Put(own),
+                    _ => ObjectOperation::Take,
                 };
                 busy[process] = Some((calls.len(), None));
                 calls.push(Call { process: process as u32, key: 0, doing, called: now, returned: None });
@@ -88,13 +89,16 @@ fn spoil(calls: &mut [Call], chance: &mut Chance) {
     let (Some((at, told)), Some((later, second))) = (calls[one].returned, calls[other].returned) else {
         return;
     };
-    let is_take = |n: usize| calls[n].doing == Doing::Take;
+    let is_take = |n: usize| calls[n].doing == ObjectOperation::Take;
     if is_take(one) && is_take(other) {
         (calls[one].returned, calls[other].returned) = (Some((at, second)), Some((later, told)));
     } else if is_take(one) {
-        calls[one].returned = Some((at, Answer::Value(Datum(chance.below(9) as u32))));
-    } else if matches!(calls[one].doing, Doing::Add(_) | Doing::Remove(_) | Doing::Has(_)) {
-        let wrong = if told == Answer::Done { Answer::Differs } else { Answer::Done };
+        calls[one].returned = Some((at, ObjectResponse::Value(Datum(chance.below(9) as u32))));
+    } else if matches!(
+        calls[one].doing,
+        ObjectOperation::Add(_) | ObjectOperation::Remove(_) | ObjectOperation::Has(_)
+    ) {
+        let wrong = if told == ObjectResponse::Done { ObjectResponse::Differs } else { ObjectResponse::Done };
         calls[one].returned = Some((at, wrong));
     }
 }
@@ -103,13 +107,13 @@ fn spoil(calls: &mut [Call], chance: &mut Chance) {
 /// object.
 fn holds(model: Model, calls: &[Call], order: &[u32]) {
     let mut object = Object::new(model);
-    let (mut state, mut now) = (object.first(), 0);
+    let (mut state, mut now) = (object.initial_state(), 0);
     for place in order {
         let Call { process, key, doing, called, returned } = calls[*place as usize];
         now = now.max(called);
         assert!(returned.is_none_or(|(at, _)| now < at), "{calls:?} {order:?}");
         let after = match returned {
-            Some((_, told)) => object.explain(state, process, key, doing, told),
+            Some((_, told)) => object.state_after_response(state, process, key, doing, told),
             None => Some(object.apply(state, process, key, doing).0),
         };
         state = after.unwrap_or_else(|| panic!("{calls:?} {order:?}"));
@@ -131,20 +135,21 @@ fn agrees(model: Model, rounds: u64, seed: u64, values: usize) -> (u32, u32) {
         if round % 3 > 0 {
             spoil(&mut calls, &mut chance);
         }
-        let Checked { verdict, configurations, .. } = check(&Object::new(model), &calls, Budget::default());
+        let LinearizabilityReport { verdict, configurations, .. } =
+            check(&Object::new(model), &calls, Budget::default());
         let mut object = Object::new(model);
-        let first = object.first();
+        let first = object.initial_state();
         let is_possible = is_possible(&mut object, &calls, &mut vec![false; calls.len()], first);
         match verdict {
-            Verdict::Linearizable { order, .. } => {
+            LinearizabilityVerdict::Linearizable { order, .. } => {
                 assert!(is_possible, "{calls:?} {order:?}");
                 holds(model, &calls, &order);
             }
-            Verdict::Not(failure) => {
+            LinearizabilityVerdict::Not(failure) => {
                 assert!(!is_possible, "{calls:?} {failure:?}");
                 broken += 1;
             }
-            Verdict::Undecided => panic!("{calls:?}"),
+            LinearizabilityVerdict::Undecided => panic!("{calls:?}"),
         }
         searched += u32::from(configurations > 0);
     }
@@ -169,23 +174,25 @@ fn queues_of_equal_values_agree() {
 /// process that returns later, or never, although the other take returns first.
 #[test]
 fn a_queue_of_equal_values_may_be_empty_in_between() {
-    let (seven, empty) = (Datum(7), Answer::Value(Datum::NIL));
-    for late in [None, Some((13, Answer::Value(seven)))] {
+    let (seven, empty) = (Datum(7), ObjectResponse::Value(Datum::NIL));
+    for late in [None, Some((13, ObjectResponse::Value(seven)))] {
         let mut calls = vec![
-            call(Doing::Put(seven), 1, 2, Answer::Done),
-            Call { returned: late, ..call(Doing::Take, 3, 0, empty) },
-            call(Doing::Take, 4, 12, empty),
-            call(Doing::Put(seven), 5, 6, Answer::Done),
-            call(Doing::Put(seven), 7, 8, Answer::Done),
-            call(Doing::Take, 9, 10, Answer::Value(seven)),
+            call(ObjectOperation::Put(seven), 1, 2, ObjectResponse::Done),
+            Call { returned: late, ..call(ObjectOperation::Take, 3, 0, empty) },
+            call(ObjectOperation::Take, 4, 12, empty),
+            call(ObjectOperation::Put(seven), 5, 6, ObjectResponse::Done),
+            call(ObjectOperation::Put(seven), 7, 8, ObjectResponse::Done),
+            call(ObjectOperation::Take, 9, 10, ObjectResponse::Value(seven)),
         ];
         let checked = check(&Object::new(Model::Queue), &calls, Budget::default());
-        let Verdict::Linearizable { order, .. } = checked.verdict else { panic!("{checked:?}") };
+        let LinearizabilityVerdict::Linearizable { order, .. } = checked.verdict else {
+            panic!("{checked:?}")
+        };
         holds(Model::Queue, &calls, &order);
         // Nobody finds it empty if nobody can have taken the first value.
         calls[1].called = 11;
         let checked = check(&Object::new(Model::Queue), &calls, Budget::default());
-        assert!(matches!(checked.verdict, Verdict::Not(_)), "{checked:?}");
+        assert!(matches!(checked.verdict, LinearizabilityVerdict::Not(_)), "{checked:?}");
     }
 }
 
@@ -196,7 +203,7 @@ fn queues_of_equal_values_take_little_search() {
     for (clients, hang, values) in [(50, 0, 2), (50, 0, 10), (10, 0, 10)] {
         let calls = history(Model::Queue, &mut Chance(5), 2_000, clients, hang, values);
         let checked = check(&Object::new(Model::Queue), &calls, Budget::default());
-        let Verdict::Linearizable { order, .. } = checked.verdict else {
+        let LinearizabilityVerdict::Linearizable { order, .. } = checked.verdict else {
             panic!("{clients} {hang} {values}")
         };
         assert!(checked.configurations < 5_000, "{clients} {hang} {values}: {}", checked.configurations);
@@ -224,14 +231,16 @@ fn many_operations_of_many_clients_take_no_search() {
         for (clients, hang) in [(50, 0), (800, 1)] {
             let calls = history(model, &mut Chance(5), 20_000, clients, hang, DISTINCT);
             let checked = check(&Object::new(model), &calls, Budget::default());
-            let Verdict::Linearizable { order, .. } = checked.verdict else { panic!("{model:?} {clients}") };
+            let LinearizabilityVerdict::Linearizable { order, .. } = checked.verdict else {
+                panic!("{model:?} {clients}")
+            };
             assert_eq!(checked.configurations, 0, "{model:?} {clients}");
             holds(model, &calls, &order);
         }
     }
 }
 
-fn call(doing: Doing, called: u64, returned: u64, told: Answer) -> Call {
+fn call(doing: ObjectOperation, called: u64, returned: u64, told: ObjectResponse) -> Call {
     Call { process: called as u32, key: 0, doing, called, returned: Some((returned, told)) }
 }
 
@@ -241,9 +250,9 @@ fn filled(count: u32, is_at_once: bool, order: impl Iterator<Item = u32>) -> Vec
         let at = u64::from(n);
         let (called, returned) =
             if is_at_once { (at, 4 * u64::from(count) - at) } else { (2 * at, 2 * at + 1) };
-        call(Doing::Put(Datum(n)), called, returned, Answer::Done)
+        call(ObjectOperation::Put(Datum(n)), called, returned, ObjectResponse::Done)
     };
-    let take = |(n, value)| call(Doing::Take, n, n + 1, Answer::Value(Datum(value)));
+    let take = |(n, value)| call(ObjectOperation::Take, n, n + 1, ObjectResponse::Value(Datum(value)));
     (0..count).map(put).chain((4 * u64::from(count) + 1..).step_by(2).zip(order).map(take)).collect()
 }
 
@@ -260,10 +269,11 @@ fn what_is_taken_in_the_wrong_order_is_told() {
     ] {
         let order: Vec<u32> = if is_reversed { (0..COUNT).rev().collect() } else { (0..COUNT).collect() };
         let mut calls = filled(COUNT, is_at_once, order.into_iter());
-        let Checked { verdict, configurations, .. } = check(&Object::new(model), &calls, Budget::default());
+        let LinearizabilityReport { verdict, configurations, .. } =
+            check(&Object::new(model), &calls, Budget::default());
         assert_eq!(configurations, 0, "{model:?}");
-        let Verdict::Linearizable { order, .. } = verdict else {
-            let Verdict::Not(failure) = verdict else { panic!("{model:?}") };
+        let LinearizabilityVerdict::Linearizable { order, .. } = verdict else {
+            let LinearizabilityVerdict::Not(failure) = verdict else { panic!("{model:?}") };
             // The first value taken is wrong.
             assert!(!is_fine && failure.is_exact && failure.stuck == COUNT, "{model:?} {failure:?}");
             assert!(failure.unordered.len() <= 3, "{failure:?}");
@@ -279,8 +289,9 @@ fn what_is_taken_in_the_wrong_order_is_told() {
         let told = |place: usize| calls[place].returned.expect("it returned");
         let ((at, first), (later, second)) = (told(late), told(late + 5));
         (calls[late].returned, calls[late + 5].returned) = (Some((at, second)), Some((later, first)));
-        let Checked { verdict, configurations, .. } = check(&Object::new(model), &calls, Budget::default());
-        let Verdict::Not(failure) = verdict else { panic!("{model:?}") };
+        let LinearizabilityReport { verdict, configurations, .. } =
+            check(&Object::new(model), &calls, Budget::default());
+        let LinearizabilityVerdict::Not(failure) = verdict else { panic!("{model:?}") };
         assert_eq!((configurations, failure.stuck as usize, failure.prefix.len()), (0, late, late));
     }
 }
@@ -293,13 +304,15 @@ fn one_wrong_answer_of_a_large_set_is_told() {
         let end = |call: &Call| call.returned.map_or(u64::MAX, |(at, _)| at);
         let near = &calls[n - 9..n + 9];
         let overlapping = |call: &&Call| call.called < end(&calls[*n]) && calls[*n].called < end(call);
-        matches!(calls[*n].doing, Doing::Has(_)) && near.iter().filter(overlapping).count() == 1
+        matches!(calls[*n].doing, ObjectOperation::Has(_)) && near.iter().filter(overlapping).count() == 1
     };
     let wrong = (15_000..).find(is_alone).expect("somebody is alone");
     let (at, told) = calls[wrong].returned.expect("it returned");
-    calls[wrong].returned = Some((at, if told == Answer::Done { Answer::Differs } else { Answer::Done }));
-    let Checked { verdict, configurations, .. } = check(&Object::new(Model::Set), &calls, Budget::default());
-    let Verdict::Not(failure) = verdict else { panic!("it is wrong") };
+    calls[wrong].returned =
+        Some((at, if told == ObjectResponse::Done { ObjectResponse::Differs } else { ObjectResponse::Done }));
+    let LinearizabilityReport { verdict, configurations, .. } =
+        check(&Object::new(Model::Set), &calls, Budget::default());
+    let LinearizabilityVerdict::Not(failure) = verdict else { panic!("it is wrong") };
     assert_eq!((configurations, failure.stuck as usize), (0, wrong));
 }
 
@@ -308,8 +321,8 @@ fn one_wrong_answer_of_a_large_set_is_told() {
 #[test]
 fn what_can_be_taken() {
     let (one, two) = (Datum(1), Datum(2));
-    let put = |value, at| call(Doing::Put(value), at, at + 1, Answer::Done);
-    let take = |value, at| call(Doing::Take, at, at + 1, Answer::Value(value));
+    let put = |value, at| call(ObjectOperation::Put(value), at, at + 1, ObjectResponse::Done);
+    let take = |value, at| call(ObjectOperation::Take, at, at + 1, ObjectResponse::Value(value));
     let hangs = |at| Call { returned: None, ..take(one, at) };
     for (calls, is_fine, is_searched) in [
         (vec![put(one, 0), take(Datum::NIL, 2)], false, false),
@@ -323,9 +336,13 @@ fn what_can_be_taken() {
         (vec![put(one, 0), put(one, 2), take(one, 4), take(one, 6)], true, true),
     ] {
         for model in [Model::Queue, Model::Stack] {
-            let Checked { verdict, configurations, .. } =
+            let LinearizabilityReport { verdict, configurations, .. } =
                 check(&Object::new(model), &calls, Budget::default());
-            assert_eq!(matches!(verdict, Verdict::Linearizable { .. }), is_fine, "{model:?} {calls:?}");
+            assert_eq!(
+                matches!(verdict, LinearizabilityVerdict::Linearizable { .. }),
+                is_fine,
+                "{model:?} {calls:?}"
+            );
             // For a queue it does not matter which of two equal values was taken.
             let is_searched = is_searched && model == Model::Stack;
             assert_eq!(configurations > 0, is_searched, "{model:?} {calls:?}");

@@ -1,7 +1,7 @@
 //! Histories as Jepsen, Maelstrom and elle-cli write them, and what the verdict says about them.
 
 use quorate::ask;
-use quorate::task::{Answer, CheckOrder, Order, Report, Task, is_history};
+use quorate::task::{CheckRequest, HistoryCheckStatus, Task, TaskReport, TaskRequest, is_history};
 use serde_json::{Value, json};
 
 /// The process, type, operation and value of a line such as `0 invoke read nil`.
@@ -88,19 +88,19 @@ fn registers_start_at_nil_and_the_verdict_says_where_that_matters() {
 
 #[test]
 fn the_page_takes_an_initial_value_and_tells_the_same() {
-    let report = |order: CheckOrder| {
-        let mut task = Task::new(&Order::Check(order));
+    let report = |order: CheckRequest| {
+        let mut task = Task::new(&TaskRequest::Check(order));
         while task.advance() {}
-        let Report::Check(report) = task.report() else { panic!("a verdict") };
+        let TaskReport::Check(report) = task.report() else { panic!("a verdict") };
         report
     };
-    let order = CheckOrder { text: edn(&serial(&[("read", "nil", "0")])), format: None, model: None };
+    let order = CheckRequest { text: edn(&serial(&[("read", "nil", "0")])), format: None, model: None };
     let from_nil = report(order.clone());
-    assert_eq!(from_nil.answer, Answer::NotOrderable);
+    assert_eq!(from_nil.answer, HistoryCheckStatus::NotOrderable);
     assert!(from_nil.sentence.en.ends_with("the history would be linearizable."), "{from_nil:?}");
-    assert_eq!(report(order.clone().with_initial("0")).answer, Answer::Orderable);
-    let named = report(CheckOrder { model: Some("register".into()), ..order }.with_initial("0"));
-    assert_eq!((named.answer, named.model.en.as_str()), (Answer::Orderable, "register"));
+    assert_eq!(report(order.clone().with_initial("0")).answer, HistoryCheckStatus::Orderable);
+    let named = report(CheckRequest { model: Some("register".into()), ..order }.with_initial("0"));
+    assert_eq!((named.answer, named.model.en.as_str()), (HistoryCheckStatus::Orderable, "register"));
 }
 
 #[test]

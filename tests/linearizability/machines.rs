@@ -2,14 +2,16 @@
 //! that protocols replicate: the models accept what a machine answers, and reject what it never would.
 
 use quorate::catalogue::find;
-use quorate::check::linear::{Clients, Model, SoFar};
+use quorate::check::linear::{ClientHistoryChecker, Model, OnlineVerdict};
 use quorate::machines::{Machine, MachineKind, MachineSetup};
 use quorate::model::{
-    ClientId, Command, Fate, Key, Lang, NodeSet, Op, Outcome, Path, RequestId, SettingValue, Span, SpanRange,
-    Time, TreeOp, Value,
+    ClientId, Command, Key, Lang, NodeSet, Op, Outcome, Path, PropertyStatus, RequestId, SettingValue, Span,
+    SpanRange, Time, TreeOp, Value,
 };
 use quorate::scenario::{Planned, Scenario};
-use quorate::sim::{Asks, ClientPlan, Clock, Cluster, Delay, Fault, FaultKind, Pace, Progress, storm};
+use quorate::sim::{
+    ClientPlan, Clock, Delay, Fault, FaultKind, Pace, Progress, SimulatedRun, WorkloadKind, random_faults,
+};
 
 /// A deterministic random source.
 struct Dice(u64);
@@ -30,8 +32,8 @@ fn path(text: &str) -> Path {
 }
 
 /// Checks operations that follow each other without overlap, with these answers.
-fn fits(model: Model, deeds: &[(u16, Op, Outcome)]) -> (SoFar, Option<String>) {
-    let mut clients = Clients::new(model);
+fn fits(model: Model, deeds: &[(u16, Op, Outcome)]) -> (OnlineVerdict, Option<String>) {
+    let mut clients = ClientHistoryChecker::new(model);
     for (n, (client, op, outcome)) in (1..).zip(deeds) {
         let place = clients.called(Time::ms(10 * n), &command(*client, n as u32, *op));
         clients.returned(Time::ms(10 * n + 5), place, *outcome);
@@ -60,7 +62,7 @@ fn a_lock_is_granted_to_one_and_its_tokens_grow() {
         (1, ACQUIRE, Granted(2)),
     ];
     for model in [Model::Leased, Model::Fenced] {
-        assert_eq!(told(model, &fine), SoFar::Linearizable);
+        assert_eq!(told(model, &fine), OnlineVerdict::Linearizable);
         for wrong in [
             // A token that decreases, skips a number, or is granted twice.
             &[(0, ACQUIRE, Granted(1)), (0, release(1), Done), (1, ACQUIRE, Granted(1))][..],
@@ -76,14 +78,14 @@ fn a_lock_is_granted_to_one_and_its_tokens_grow() {
             &[(0, ACQUIRE, Granted(1)), (0, release(1), Differs)],
             &[(0, ACQUIRE, Granted(1)), (0, ACQUIRE, Held)],
         ] {
-            assert_eq!(told(model, wrong), SoFar::Not, "{model:?} {wrong:?}");
+            assert_eq!(told(model, wrong), OnlineVerdict::Not, "{model:?} {wrong:?}");
         }
     }
     // The lease is over, which is possible only in the model with leases.
     let over = [(0, ACQUIRE, Granted(1)), (1, ACQUIRE, Granted(2)), (0, release(1), Differs)];
-    assert_eq!(told(Model::Leased, &over), SoFar::Linearizable);
+    assert_eq!(told(Model::Leased, &over), OnlineVerdict::Linearizable);
     let (so_far, witness) = fits(Model::Fenced, &over);
-    assert_eq!(so_far, SoFar::Not);
+    assert_eq!(so_far, OnlineVerdict::Not);
     assert_eq!(
         witness.as_deref(),
         Some(
@@ -97,17 +99,19 @@ fn a_lock_is_granted_to_one_and_its_tokens_grow() {
 #[test]
 fn what_comes_late_is_told_no() {
     for model in [Model::Leased, Model::Fenced] {
-        let mut clients = Clients::new(model);
-        let told = |clients: &mut Clients, at, place, outcome| clients.returned(Time::ms(at), place, outcome);
+        let mut clients = ClientHistoryChecker::new(model);
+        let told = |clients: &mut ClientHistoryChecker, at, place, outcome| {
+            clients.returned(Time::ms(at), place, outcome)
+        };
         let first = clients.called(Time::ms(0), &command(0, 1, ACQUIRE));
         told(&mut clients, 1, first, Outcome::Granted(1));
         let again = clients.called(Time::ms(2), &command(0, 2, ACQUIRE));
         let back = clients.called(Time::ms(3), &command(0, 3, release(1)));
         told(&mut clients, 4, back, Outcome::Done);
-        assert_eq!(told(&mut clients, 5, again, Outcome::Held), SoFar::Linearizable);
+        assert_eq!(told(&mut clients, 5, again, Outcome::Held), OnlineVerdict::Linearizable);
         // No client has asked for the lock since.
         let last = clients.called(Time::ms(6), &command(0, 4, ACQUIRE));
-        assert_eq!(told(&mut clients, 7, last, Outcome::Held), SoFar::Not);
+        assert_eq!(told(&mut clients, 7, last, Outcome::Held), OnlineVerdict::Not);
     }
 }
 
@@ -126,7 +130,7 @@ fn a_rename_is_seen_whole_or_not_at_all() {
     let with = |more: &[(u16, Op, Outcome)]| fits(Model::Tree, &[&before[..], more].concat()).0;
     let found = Outcome::Value(Some(Value(3)));
     let fine = [(1, list("/"), names(0b100)), (1, list("/c/b"), found), (1, list("/a"), Outcome::Differs)];
-    assert_eq!(with(&fine), SoFar::Linearizable);
+    assert_eq!(with(&fine), OnlineVerdict::Linearizable);
     for wrong in [
         // Both places, neither, a file left behind, an empty file.
         (1, list("/"), names(0b101)),
@@ -138,7 +142,7 @@ fn a_rename_is_seen_whole_or_not_at_all() {
         (1, tree(TreeOp::Remove(path("/c"))), Outcome::Done),
         (1, tree(TreeOp::Move(path("/c"), path("/c/d"))), Outcome::Done),
     ] {
-        assert_eq!(with(&[wrong]), SoFar::Not, "{wrong:?}");
+        assert_eq!(with(&[wrong]), OnlineVerdict::Not, "{wrong:?}");
     }
 }
 
@@ -158,26 +162,29 @@ fn two_registers_are_written_at_once() {
             (1, read(1), held(2)),
             (1, read(2), held(2)),
         ]),
-        SoFar::Linearizable
+        OnlineVerdict::Linearizable
     );
-    assert_eq!(told(&[(0, pair(0, 1, 1), Outcome::Done), (1, read(1), Outcome::Value(None))]), SoFar::Not);
+    assert_eq!(
+        told(&[(0, pair(0, 1, 1), Outcome::Done), (1, read(1), Outcome::Value(None))]),
+        OnlineVerdict::Not
+    );
     // Two concurrent pairs are seen in different orders; each register alone would be correct.
-    let mut clients = Clients::new(Model::Store);
+    let mut clients = ClientHistoryChecker::new(Model::Store);
     let one = clients.called(Time(0), &command(0, 1, pair(0, 1, 1)));
     let other = clients.called(Time(1), &command(1, 1, pair(0, 1, 2)));
     clients.returned(Time(2), one, Outcome::Done);
     clients.returned(Time(3), other, Outcome::Done);
     let first = clients.called(Time(4), &command(2, 1, read(0)));
-    assert_eq!(clients.returned(Time(5), first, held(1)), SoFar::Linearizable);
+    assert_eq!(clients.returned(Time(5), first, held(1)), OnlineVerdict::Linearizable);
     let second = clients.called(Time(6), &command(2, 2, read(1)));
-    assert_eq!(clients.returned(Time(7), second, held(2)), SoFar::Not);
+    assert_eq!(clients.returned(Time(7), second, held(2)), OnlineVerdict::Not);
     // Half of a pair is seen before the pair is answered.
-    let mut clients = Clients::new(Model::Store);
+    let mut clients = ClientHistoryChecker::new(Model::Store);
     clients.called(Time(0), &command(0, 1, pair(0, 1, 1)));
     let first = clients.called(Time(1), &command(1, 1, read(0)));
-    assert_eq!(clients.returned(Time(2), first, held(1)), SoFar::Linearizable);
+    assert_eq!(clients.returned(Time(2), first, held(1)), OnlineVerdict::Linearizable);
     let second = clients.called(Time(3), &command(1, 2, read(1)));
-    assert_eq!(clients.returned(Time(4), second, Outcome::Value(None)), SoFar::Not);
+    assert_eq!(clients.returned(Time(4), second, Outcome::Value(None)), OnlineVerdict::Not);
 }
 
 fn draw(kind: MachineKind, dice: &mut Dice, last: Option<u32>) -> Op {
@@ -215,7 +222,8 @@ fn what_machines_answer_is_accepted_and_what_they_do_not_is_found() {
         let (mut refused, mut given_up, mut tried, mut yes, mut no) = (0, 0, 0, 0, 0);
         for seed in 0..120 {
             let (mut dice, mut machine) = (Dice(seed * 77 + 5), Machine::new(setup(kind)));
-            let (mut clients, mut broken) = (Clients::new(model), Clients::new(model));
+            let (mut clients, mut broken) =
+                (ClientHistoryChecker::new(model), ClientHistoryChecker::new(model));
             let spoilt = 20 + dice.below(40) as u32;
             // The pending operations: index, command, and the machine's answer if it has one.
             let mut open: Vec<(u32, Command, Option<Outcome>)> = Vec::new();
@@ -250,7 +258,7 @@ fn what_machines_answer_is_accepted_and_what_they_do_not_is_found() {
                         }
                         let so_far = clients.returned(now, place, told);
                         let witness = clients.witness();
-                        assert!(so_far != SoFar::Not, "{kind:?} seed {seed}: {witness:?}");
+                        assert!(so_far != OnlineVerdict::Not, "{kind:?} seed {seed}: {witness:?}");
                         if told.is_yes() {
                             yes += 1
                         } else {
@@ -262,8 +270,8 @@ fn what_machines_answer_is_accepted_and_what_they_do_not_is_found() {
                     }
                 }
             }
-            refused += u32::from(broken.run().so_far() == SoFar::Not);
-            given_up += u32::from(clients.run().so_far() == SoFar::Undecided);
+            refused += u32::from(broken.run().so_far() == OnlineVerdict::Not);
+            given_up += u32::from(clients.run().so_far() == OnlineVerdict::Undecided);
         }
         assert!(yes > 1_000 && no > 500, "{kind:?}: {yes}, {no}");
         assert!(given_up < 6, "{kind:?}: {given_up} given up");
@@ -286,7 +294,7 @@ fn spoil(op: Op, told: Outcome) -> Outcome {
 
 /// A protocol that replicates this machine, with clients that use it, under faults that end before the run
 /// does.
-fn stormy(protocol: &str, machine: u8, asks: Asks, seed: u64) -> Scenario {
+fn stormy(protocol: &str, machine: u8, asks: WorkloadKind, seed: u64) -> Scenario {
     let entry = find(protocol).expect("a protocol");
     let mut scenario = Scenario::plain(entry, 5);
     scenario.settings.set("machine", SettingValue::Choice(machine));
@@ -304,20 +312,20 @@ fn stormy(protocol: &str, machine: u8, asks: Asks, seed: u64) -> Scenario {
         ..ClientPlan::default()
     };
     scenario.clients = vec![client; 3];
-    scenario.faults = storm(seed, 5, 10, Time(0), Time::ms(3_000))
+    scenario.faults = random_faults(seed, 5, 10, Time(0), Time::ms(3_000))
         .into_iter()
         .map(|fault| Planned { fault, enabled: true })
         .collect();
     scenario
 }
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
     run
 }
 
-fn fate(run: &dyn Cluster) -> Fate {
+fn fate(run: &dyn SimulatedRun) -> PropertyStatus {
     let standing = run.standings().into_iter().find(|one| one.word.id == "linearizable");
     standing.expect("it is watched").fate
 }
@@ -326,15 +334,16 @@ fn fate(run: &dyn Cluster) -> Fate {
 #[test]
 fn in_storms_what_is_replicated_is_one_copy() {
     let logs = ["raft", "multi-paxos", "zab"];
-    let cases = logs.into_iter().flat_map(|log| [(log, 2, Asks::Locks), (log, 3, Asks::Tree)]);
-    let commits = ["two-phase-commit", "paxos-commit"].map(|protocol| (protocol, 0, Asks::Pairs));
+    let cases =
+        logs.into_iter().flat_map(|log| [(log, 2, WorkloadKind::Locks), (log, 3, WorkloadKind::Tree)]);
+    let commits = ["two-phase-commit", "paxos-commit"].map(|protocol| (protocol, 0, WorkloadKind::Pairs));
     for (protocol, machine, asks) in cases.chain(commits) {
         let (mut yes, mut no) = (0, 0);
         for seed in 0..25 {
             let run = finished(&stormy(protocol, machine, asks, seed));
             let broken =
                 run.violations().iter().map(|one| one.witness.sentence(Lang::En)).collect::<Vec<_>>();
-            assert!(fate(&*run) == Fate::Open, "{protocol} {asks:?} seed {seed}: {broken:?}");
+            assert!(fate(&*run) == PropertyStatus::Open, "{protocol} {asks:?} seed {seed}: {broken:?}");
             let outcomes = run.history().operations().iter().filter_map(|one| one.returned);
             for (_, _, outcome) in outcomes {
                 if outcome.is_yes() { yes += 1 } else { no += 1 }
@@ -347,11 +356,11 @@ fn in_storms_what_is_replicated_is_one_copy() {
 /// A leader that was elected without comparing logs has lost locks and files, which clients notice.
 #[test]
 fn who_forgets_what_is_replicated_is_found_out() {
-    for (machine, asks) in [(2, Asks::Locks), (3, Asks::Tree)] {
+    for (machine, asks) in [(2, WorkloadKind::Locks), (3, WorkloadKind::Tree)] {
         let found = (0..60).any(|seed| {
             let mut scenario = stormy("raft", machine, asks, seed);
             scenario.settings.set_flaw("votes-without-log", true);
-            matches!(fate(&*finished(&scenario)), Fate::Broken(_))
+            matches!(fate(&*finished(&scenario)), PropertyStatus::Broken(_))
         });
         assert!(found, "{asks:?}");
     }
@@ -421,7 +430,7 @@ fn a_version_is_read_as_it_was_until_it_is_collected() {
 #[test]
 fn a_lock_is_free_again_only_where_a_lease_can_be_over() {
     let model = |change: &dyn Fn(&mut Scenario)| {
-        let mut scenario = stormy("raft", 2, Asks::Locks, 1);
+        let mut scenario = stormy("raft", 2, WorkloadKind::Locks, 1);
         (scenario.duration, scenario.faults) = (Span::ms(990), Vec::new());
         change(&mut scenario);
         let run = scenario.run();

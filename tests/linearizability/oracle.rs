@@ -2,7 +2,7 @@
 //! histories are not in the repository. Those in `history_files.rs` need no other folder.
 
 use crate::support::oracles;
-use quorate::check::linear::{Budget, Verdict};
+use quorate::check::linear::{Budget, LinearizabilityVerdict};
 use quorate::history::{Format, Options, read_with};
 use std::fs;
 use std::time::{Duration, Instant};
@@ -25,12 +25,12 @@ fn verdicts_are_those_of_the_authors() {
         let checked = history.check(Budget::default());
         let took = start.elapsed();
         let linearizable = match &checked.verdict {
-            Verdict::Linearizable { .. } => true,
-            Verdict::Not(failure) => {
+            LinearizabilityVerdict::Linearizable { .. } => true,
+            LinearizabilityVerdict::Not(failure) => {
                 assert!(failure.unordered.contains(&failure.stuck), "{id}");
                 false
             }
-            Verdict::Undecided => panic!("{id}: unknown"),
+            LinearizabilityVerdict::Undecided => panic!("{id}: unknown"),
         };
         assert_eq!(Some(linearizable), row["linearizable"].as_bool(), "{id}");
         let pending = history.calls.iter().filter(|call| call.returned.is_none()).count();

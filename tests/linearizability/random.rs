@@ -3,7 +3,8 @@
 
 use proptest::prelude::*;
 use quorate::check::linear::{
-    Answer, Budget, Call, Datum, Doing, Lineariser, Model, Object, SoFar, State, Texts, Verdict, check,
+    Budget, Call, Datum, Lineariser, LinearizabilityVerdict, Model, Object, ObjectOperation, ObjectResponse,
+    OnlineVerdict, State, Texts, check,
 };
 use quorate::model::{Path, TreeOp, Value};
 
@@ -23,7 +24,7 @@ fn group(model: Model, key: u32) -> usize {
 fn after(object: &mut Object, state: State, call: Call) -> Option<State> {
     let Call { process, key, doing, returned, .. } = call;
     match returned {
-        Some((_, told)) => object.explain(state, process, key, doing, told),
+        Some((_, told)) => object.state_after_response(state, process, key, doing, told),
         None => Some(object.apply(state, process, key, doing).0),
     }
 }
@@ -56,7 +57,7 @@ fn brute(object: &mut Object, calls: &[Call], done: &mut Vec<bool>, states: &mut
 }
 
 fn is_linearizable(object: &Object, calls: &[Call]) -> bool {
-    let states = vec![object.first(); 2];
+    let states = vec![object.initial_state(); 2];
     brute(&mut object.clone(), calls, &mut vec![false; calls.len()], &mut states.clone())
 }
 
@@ -64,7 +65,7 @@ fn is_linearizable(object: &Object, calls: &[Call]) -> bool {
 /// object, and all answered operations are included.
 fn holds(object: &Object, calls: &[Call], order: &[u32], points: &[Option<u64>]) {
     let (mut object, mut now) = (object.clone(), 0);
-    let mut states = [object.first(); 2];
+    let mut states = [object.initial_state(); 2];
     for place in order {
         let call = calls[*place as usize];
         let at = points[*place as usize].expect("a moment");
@@ -93,32 +94,47 @@ enum Event {
     Refused(usize),
 }
 
-fn doing(model: Model, what: u8, value: u8) -> Doing {
+fn doing(model: Model, what: u8, value: u8) -> ObjectOperation {
     let (value, other) = (Datum(u32::from(value % 3)), Datum(u32::from(value / 3 % 3)));
     match model {
-        Model::Register | Model::Once => [Doing::Read, Doing::Write(value)][usize::from(what % 2)],
-        Model::CasRegister => {
-            [Doing::Read, Doing::Write(value), Doing::Cas { expect: other, value }][usize::from(what % 3)]
+        Model::Register | Model::Once => {
+            [ObjectOperation::Read, ObjectOperation::Write(value)][usize::from(what % 2)]
         }
-        Model::Kv => {
-            [Doing::Read, Doing::Write(value), Doing::Cas { expect: other, value }, Doing::Append(value)]
-                [usize::from(what % 4)]
+        Model::CasRegister => [
+            ObjectOperation::Read,
+            ObjectOperation::Write(value),
+            ObjectOperation::Cas { expect: other, value },
+        ][usize::from(what % 3)],
+        Model::Kv => [
+            ObjectOperation::Read,
+            ObjectOperation::Write(value),
+            ObjectOperation::Cas { expect: other, value },
+            ObjectOperation::Append(value),
+        ][usize::from(what % 4)],
+        Model::Queue | Model::Stack => {
+            [ObjectOperation::Put(value), ObjectOperation::Take][usize::from(what % 2)]
         }
-        Model::Queue | Model::Stack => [Doing::Put(value), Doing::Take][usize::from(what % 2)],
-        Model::Set => [Doing::Add(value), Doing::Remove(value), Doing::Has(value)][usize::from(what % 3)],
-        Model::Lock | Model::Mutex => [Doing::Acquire, Doing::Release][usize::from(what % 2)],
-        Model::Leased | Model::Fenced => [Doing::Acquire, Doing::Return(1 + value.0)][usize::from(what % 2)],
+        Model::Set => {
+            [ObjectOperation::Add(value), ObjectOperation::Remove(value), ObjectOperation::Has(value)]
+                [usize::from(what % 3)]
+        }
+        Model::Lock | Model::Mutex => {
+            [ObjectOperation::Acquire, ObjectOperation::Release][usize::from(what % 2)]
+        }
+        Model::Leased | Model::Fenced => {
+            [ObjectOperation::Acquire, ObjectOperation::Return(1 + value.0)][usize::from(what % 2)]
+        }
         Model::Store => [
-            Doing::Read,
-            Doing::Write(value),
-            Doing::Cas { expect: other, value },
-            Doing::Both { other: u32::from(what / 4 % 2), value },
+            ObjectOperation::Read,
+            ObjectOperation::Write(value),
+            ObjectOperation::Cas { expect: other, value },
+            ObjectOperation::Both { other: u32::from(what / 4 % 2), value },
         ][usize::from(what % 4)],
         Model::Tree => {
             let path = |text| Path::parse(text).expect("a path");
             let paths = ["/a", "/b", "/a/a", "/b/a", "/"].map(path);
             let (one, two) = (paths[value.0 as usize], paths[other.0 as usize + 2]);
-            Doing::Tree(match what % 6 {
+            ObjectOperation::Tree(match what % 6 {
                 0 => TreeOp::Make(two),
                 1 => TreeOp::MakeDir(one),
                 2 => TreeOp::Put(two, Value(value.0)),
@@ -131,27 +147,27 @@ fn doing(model: Model, what: u8, value: u8) -> Doing {
 }
 
 /// The same operation with a unique value, if it writes one.
-fn distinct(doing: Doing, count: usize) -> Doing {
+fn distinct(doing: ObjectOperation, count: usize) -> ObjectOperation {
     let own = Datum(5 + count as u32);
     match doing {
-        Doing::Write(_) => Doing::Write(own),
+        ObjectOperation::Write(_) => ObjectOperation::Write(own),
         // The expected value is one that was written recently.
-        Doing::Cas { expect, .. } => {
+        ObjectOperation::Cas { expect, .. } => {
             let lately = (count as u32 + 4).saturating_sub(expect.0);
-            Doing::Cas { expect: if lately < 5 { Datum::NIL } else { Datum(lately) }, value: own }
+            ObjectOperation::Cas { expect: if lately < 5 { Datum::NIL } else { Datum(lately) }, value: own }
         }
-        Doing::Append(_) => Doing::Append(own),
-        Doing::Put(_) => Doing::Put(own),
-        Doing::Both { other, .. } => Doing::Both { other, value: own },
-        Doing::Read
-        | Doing::Take
-        | Doing::Add(_)
-        | Doing::Remove(_)
-        | Doing::Has(_)
-        | Doing::Acquire
-        | Doing::Release
-        | Doing::Return(_)
-        | Doing::Tree(_) => doing,
+        ObjectOperation::Append(_) => ObjectOperation::Append(own),
+        ObjectOperation::Put(_) => ObjectOperation::Put(own),
+        ObjectOperation::Both { other, .. } => ObjectOperation::Both { other, value: own },
+        ObjectOperation::Read
+        | ObjectOperation::Take
+        | ObjectOperation::Add(_)
+        | ObjectOperation::Remove(_)
+        | ObjectOperation::Has(_)
+        | ObjectOperation::Acquire
+        | ObjectOperation::Release
+        | ObjectOperation::Return(_)
+        | ObjectOperation::Tree(_) => doing,
     }
 }
 
@@ -171,10 +187,10 @@ fn history(
         ('A'..='Z').for_each(|letter| _ = texts.number(&letter.to_string()));
     }
     let mut object = Object::with(model, Datum::NIL, texts.clone());
-    let mut states = [object.first(); 2];
+    let mut states = [object.initial_state(); 2];
     let (mut calls, mut events) = (Vec::<Call>::new(), Vec::new());
     // For each process, its pending operation, and the answer once it has taken effect.
-    let mut at: [Option<(usize, Option<Answer>)>; PROCESSES] = [None; PROCESSES];
+    let mut at: [Option<(usize, Option<ObjectResponse>)>; PROCESSES] = [None; PROCESSES];
     for (time, (who, what, value, luck)) in (1..).zip(steps) {
         let who = usize::from(*who) % PROCESSES;
         match at[who] {
@@ -199,7 +215,7 @@ fn history(
                 let Call { process, key, doing, .. } = call;
                 let state = &mut states[group(model, key)];
                 // Occasionally a lease is over.
-                let seen = object.seen(*state, process, key, doing)[0].filter(|_| *luck < 200);
+                let seen = object.read_only_responses(*state, process, key, doing)[0].filter(|_| *luck < 200);
                 let (after, answer) = match seen {
                     Some(answer) => (*state, answer),
                     None => object.apply(*state, process, key, doing),
@@ -208,17 +224,25 @@ fn history(
                 at[who] = Some((place, Some(answer)));
             }
             Some((place, Some(answer))) => {
-                let early = |back: usize| Answer::Value(Datum(5 + calls.len().saturating_sub(back) as u32));
-                let known =
-                    if is_distinct { [early(2), early(3)] } else { [0, 1].map(|n| Answer::Value(Datum(n))) };
-                let wrong = [Answer::Done, Answer::Differs, known[0], known[1]];
+                let early =
+                    |back: usize| ObjectResponse::Value(Datum(5 + calls.len().saturating_sub(back) as u32));
+                let known = if is_distinct {
+                    [early(2), early(3)]
+                } else {
+                    [0, 1].map(|n| ObjectResponse::Value(Datum(n)))
+                };
+                let wrong = [ObjectResponse::Done, ObjectResponse::Differs, known[0], known[1]];
                 let told = match *luck {
                     // A client that is refused may have asked again and get the answer to its later request.
-                    230..=232 if answer == Answer::Differs => Answer::Late,
+                    230..=232 if answer == ObjectResponse::Differs => ObjectResponse::Late,
                     ..=235 => answer,
                     _ => wrong[usize::from(*what) % 4],
                 };
-                let told = if told == Answer::Late && !may_be_late(model) { Answer::Differs } else { told };
+                let told = if told == ObjectResponse::Late && !may_be_late(model) {
+                    ObjectResponse::Differs
+                } else {
+                    told
+                };
                 calls[place].returned = Some((time, told));
                 events.push((time, Event::Returned(place)));
                 at[who] = None;
@@ -227,7 +251,7 @@ fn history(
     }
     // A combined text that was read gets a number of its own.
     for call in &mut calls {
-        if let Some((_, Answer::Value(value))) = &mut call.returned
+        if let Some((_, ObjectResponse::Value(value))) = &mut call.returned
             && model == Model::Kv
             && *value != Datum::NIL
         {
@@ -241,16 +265,16 @@ fn may_be_late(model: Model) -> bool {
     matches!(model, Model::Leased | Model::Fenced)
 }
 
-fn standing(verdict: &Verdict) -> SoFar {
+fn standing(verdict: &LinearizabilityVerdict) -> OnlineVerdict {
     match verdict {
-        Verdict::Linearizable { .. } => SoFar::Linearizable,
-        Verdict::Not(_) => SoFar::Not,
-        Verdict::Undecided => SoFar::Undecided,
+        LinearizabilityVerdict::Linearizable { .. } => OnlineVerdict::Linearizable,
+        LinearizabilityVerdict::Not(_) => OnlineVerdict::Not,
+        LinearizabilityVerdict::Undecided => OnlineVerdict::Undecided,
     }
 }
 
 /// Checks that the statements of a failure are true.
-fn explains(object: &Object, calls: &[Call], failure: &quorate::check::linear::Failure) {
+fn explains(object: &Object, calls: &[Call], failure: &quorate::check::linear::LinearizabilityViolation) {
     let is_of = |key| group(object.model(), key) == group(object.model(), failure.key);
     let alone = |call: Call| if object.model() == Model::Store { call } else { Call { key: 0, ..call } };
     let forgotten = |but: &[u32]| {
@@ -281,11 +305,11 @@ fn a_text_lacks_an_append() {
     let texts = [6, 7].map(Datum);
     for effort in [0, u64::MAX] {
         let mut run = Lineariser::with(Object::new(Model::Kv), effort);
-        let read = run.called(1, 0, 0, Doing::Read);
-        let first = run.called(2, 1, 0, Doing::Append(texts[0]));
-        run.returned(4, first, Answer::Done);
-        run.called(5, 1, 0, Doing::Append(texts[1]));
-        assert_eq!(run.returned(8, read, Answer::Value(texts[1])), SoFar::Not, "{effort}");
+        let read = run.called(1, 0, 0, ObjectOperation::Read);
+        let first = run.called(2, 1, 0, ObjectOperation::Append(texts[0]));
+        run.returned(4, first, ObjectResponse::Done);
+        run.called(5, 1, 0, ObjectOperation::Append(texts[1]));
+        assert_eq!(run.returned(8, read, ObjectResponse::Value(texts[1])), OnlineVerdict::Not, "{effort}");
     }
 }
 
@@ -325,18 +349,18 @@ proptest! {
                 .map(|n| Call { returned: calls[n].returned.filter(|(at, _)| at <= now), ..calls[n] })
                 .collect();
             fine &= is_linearizable(&object, &so_far);
-            let expected = if fine { SoFar::Linearizable } else { SoFar::Not };
+            let expected = if fine { OnlineVerdict::Linearizable } else { OnlineVerdict::Not };
             prop_assert_eq!(run.so_far(), expected, "{:?}", so_far);
-            is_sure &= hasty.so_far() != SoFar::Undecided;
-            prop_assert!(!fine || hasty.so_far() != SoFar::Not, "a false alarm: {:?}", so_far);
+            is_sure &= hasty.so_far() != OnlineVerdict::Undecided;
+            prop_assert!(!fine || hasty.so_far() != OnlineVerdict::Not, "a false alarm: {:?}", so_far);
             prop_assert!(!is_sure || hasty.so_far() == expected, "{:?}", so_far);
             let verdict = check(&object, &so_far, Budget::default()).verdict;
             prop_assert_eq!(standing(&verdict), expected, "{:?}", so_far);
             prop_assert_eq!(standing(&run.settle(Budget::default())), expected);
             match verdict {
-                Verdict::Linearizable { order, points } => holds(&object, &so_far, &order, &points),
-                Verdict::Not(failure) => explains(&object, &so_far, &failure),
-                Verdict::Undecided => {}
+                LinearizabilityVerdict::Linearizable { order, points } => holds(&object, &so_far, &order, &points),
+                LinearizabilityVerdict::Not(failure) => explains(&object, &so_far, &failure),
+                LinearizabilityVerdict::Undecided => {}
             }
             if fine {
                 let points: Vec<Option<u64>> = names.iter().zip(&refused).filter(|(name, refused)| **name != u32::MAX && !**refused)
@@ -382,8 +406,8 @@ proptest! {
                 _ => numbered[m].called = number,
             }
         }
-        prop_assert_eq!(standing(&verdict) == SoFar::Linearizable, is_linearizable(&object, &numbered));
-        if let Verdict::Linearizable { order, points } = verdict {
+        prop_assert_eq!(standing(&verdict) == OnlineVerdict::Linearizable, is_linearizable(&object, &numbered));
+        if let LinearizabilityVerdict::Linearizable { order, points } = verdict {
             holds(&object, &calls, &order, &points);
         }
     }
@@ -407,22 +431,30 @@ fn writes_of_what_is_there_agree() {
         for now in 0..14 {
             let process = below(3) as usize;
             if let Some(place) = under_way[process].take() {
-                let told = if matches!(calls[place].doing, Doing::Write(_)) {
-                    Answer::Done
+                let told = if matches!(calls[place].doing, ObjectOperation::Write(_)) {
+                    ObjectResponse::Done
                 } else {
-                    Answer::Value(Datum(below(2) as u32))
+                    ObjectResponse::Value(Datum(below(2) as u32))
                 };
                 calls[place].returned = Some((now, told));
                 run.returned(now, place as u32, told);
             } else {
-                let doing = if below(3) > 0 { Doing::Write(Datum(below(2) as u32)) } else { Doing::Read };
+                let doing = if below(3) > 0 {
+                    ObjectOperation::Write(Datum(below(2) as u32))
+                } else {
+                    ObjectOperation::Read
+                };
                 under_way[process] = Some(calls.len());
                 calls.push(Call { process: process as u32, key: 0, doing, called: now, returned: None });
                 run.called(now, process as u32, 0, doing);
             }
-            let expected = if is_linearizable(&object, &calls) { SoFar::Linearizable } else { SoFar::Not };
+            let expected = if is_linearizable(&object, &calls) {
+                OnlineVerdict::Linearizable
+            } else {
+                OnlineVerdict::Not
+            };
             assert_eq!(run.so_far(), expected, "{calls:?}");
-            if expected == SoFar::Not {
+            if expected == OnlineVerdict::Not {
                 broken += 1;
                 break;
             }

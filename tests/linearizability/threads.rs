@@ -1,6 +1,6 @@
 //! Checking keys on several threads changes neither the verdict, nor its witness, nor the work that is counted.
 
-use quorate::check::linear::{Budget, Limit, Verdict};
+use quorate::check::linear::{Budget, Limit, LinearizabilityVerdict};
 use quorate::history::{History, read};
 use serde_json::{Value, json};
 use std::collections::VecDeque;
@@ -56,12 +56,18 @@ fn findings_do_not_depend_on_the_number_of_threads() {
             let budget = Budget { looks, words };
             let expected = history.examine(budget);
             for threads in [1, 2, 64] {
-                assert_eq!(history.examine_on(threads, budget), expected, "{seed}, {budget:?}, {threads}");
+                assert_eq!(
+                    history.examine_parallel(threads, budget),
+                    expected,
+                    "{seed}, {budget:?}, {threads}"
+                );
             }
             seen.push(expected);
         }
     }
-    assert!(seen.iter().any(|found| matches!(found.checked.verdict, Verdict::Linearizable { .. })));
+    assert!(
+        seen.iter().any(|found| matches!(found.checked.verdict, LinearizabilityVerdict::Linearizable { .. }))
+    );
     assert!(seen.iter().any(|found| found.failures.len() > 1));
     for limit in [Limit::Looks, Limit::Memory] {
         assert!(seen.iter().any(|found| found.checked.limit == Some(limit)), "{limit:?}");

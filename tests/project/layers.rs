@@ -302,7 +302,7 @@ fn every_way_to_a_higher_floor_is_found() {
         // What `lib.rs` re-exports may come from any floor.
         ("stage/mod.rs", "use crate::App;", &["App"]),
         ("stage/mod.rs", "use super::*;", &["*"]),
-        ("stage/live.rs", "use crate as page;", &["*"]),
+        ("stage/diagram_state.rs", "use crate as page;", &["*"]),
     ];
     for (file, source, expected) in cases {
         let found: Vec<String> =
@@ -313,7 +313,7 @@ fn every_way_to_a_higher_floor_is_found() {
 
 /// The modules of `survive`. Each imports only those before it.
 const SURVIVE: &[&str] =
-    &["model", "input", "simulation", "systems", "table", "import", "runs", "ready", "links", "answer"];
+    &["model", "input", "simulation", "systems", "table", "import", "runs", "presets", "links", "answer"];
 
 #[test]
 fn survive_has_layers_and_only_systems_name_a_system() {

@@ -6,7 +6,10 @@ use std::path::Path;
 
 /// Whether a line names the field `stops` or `fork_stops`. The narrator has stops of another kind.
 fn names_the_storage(line: &str) -> bool {
-    let is_field = |(at, _)| !line[..at].ends_with("telling") && !line[at..].starts_with(".stops(");
+    let is_field = |(at, name): (usize, &str)| {
+        let is_narration = ["telling", "narration"].iter().any(|owner| line[..at].ends_with(owner));
+        !is_narration && !line[at + name.len()..].starts_with(['(', '_'])
+    };
     line.contains("fork_stops") || line.match_indices(".stops").any(is_field)
 }
 

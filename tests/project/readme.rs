@@ -2,7 +2,7 @@
 //! are those that the modules cite.
 
 use quorate::catalogue::PROTOCOLS;
-use quorate::model::Source;
+use quorate::model::Citation;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -65,7 +65,7 @@ fn folder(id: &str) -> String {
 }
 
 /// A paper by surnames and year: `Howard et al. 2016`.
-fn cited(source: &Source) -> String {
+fn cited(source: &Citation) -> String {
     let surname = |name: &str| {
         let parts: Vec<&str> = name.split(' ').skip_while(|part| part.ends_with('.')).collect();
         parts.join(" ")

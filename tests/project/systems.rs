@@ -1,6 +1,6 @@
 //! The book's table of real systems agrees with the gallery and its search.
 
-use quorate::lookup::{named_system, search};
+use quorate::lookup::{search, system_named_in_query};
 use quorate::model::Lang;
 use quorate::scenario::find;
 
@@ -28,7 +28,7 @@ fn searching_for_a_system_finds_its_story() {
             let scenario = find(id).unwrap_or_else(|| panic!("no scenario {id}"));
             assert!(!scenario.story.is_empty(), "{system}: {id}");
             assert_eq!(search(system, lang)[0].name, id, "{system}");
-            assert_eq!(named_system(system, scenario), Some(system));
+            assert_eq!(system_named_in_query(system, scenario), Some(system));
             assert_eq!(scenario.title.get(lang), title, "{system}");
         }
     }
@@ -43,7 +43,7 @@ fn both_languages_list_the_same_systems_and_stories() {
 
 #[test]
 fn a_system_is_known_by_its_first_five_letters() {
-    let named = |query| named_system(query, find(&search(query, Lang::En).first()?.name)?);
+    let named = |query| system_named_in_query(query, find(&search(query, Lang::En).first()?.name)?);
     assert_eq!(
         [named("postgres failover"), named("consensus"), named("red")],
         [Some("PostgreSQL"), None, None]

@@ -5,7 +5,7 @@ use crate::support::any_scenario::Dice;
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{Key, Lang, NodeId, Op, SettingKind, SettingValue, Span, SpanRange, Time, Value};
 use quorate::scenario::{Planned, Scenario, find, from_json, to_json};
-use quorate::sim::{Clock, Delay, Fault, FaultKind, Intervention, Progress};
+use quorate::sim::{Clock, Delay, Fault, FaultKind, ManualAction, Progress};
 
 /// The number of scenarios tried per protocol; `QUORATE_CONDITIONS` overrides it.
 const CONDITIONS: u64 = 200;
@@ -80,7 +80,7 @@ fn conditions(entry: &'static Entry, seed: u64) -> Scenario {
         let (node, key) = (NodeId::at(dice.below(nodes as u64) as usize), dice.below(3) as u8);
         let op = Op::Write { key: Key(key), value: Value(700 + number as u32) };
         let at = Time(dice.below(made.duration.0 / 2));
-        made.interventions.push(Intervention::Propose { node, op, at });
+        made.interventions.push(ManualAction::Propose { node, op, at });
     }
     made
 }

@@ -2,7 +2,7 @@
 
 use crate::support::systems;
 use quorate::catalogue::{Entry, PROTOCOLS};
-use quorate::check::lost;
+use quorate::check::find_lost_writes;
 use quorate::model::{
     ClientId, Command, Index, Lang, NodeId, Op, Outcome, PropertyKind, RequestId, SettingKind, SettingValue,
     Span, SpanRange, Text, Time,
@@ -10,8 +10,8 @@ use quorate::model::{
 use quorate::quorum::{Rule, verdict};
 use quorate::scenario::{Planned, Scenario};
 use quorate::sim::{
-    Asks, Change, ClientPlan, Cluster, Delay, Force, Kind, Moment, Network, Pace, Progress, Stream, Way,
-    storm,
+    ClientPlan, Delay, Network, Pace, PlannedReconfiguration, Progress, RandomSource, RandomStream,
+    ReconfigurationMethod, RecordKind, RunPosition, SimulatedRun, WorkloadKind, random_faults,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -34,7 +34,7 @@ fn protocols() -> impl Iterator<Item = &'static Entry> {
     PROTOCOLS.iter().filter(|entry| crate::support::folders::is_chosen(entry.id))
 }
 
-fn finish(run: &mut dyn Cluster) {
+fn finish(run: &mut dyn SimulatedRun) {
     while run.advance(10_000) == Progress::Running {}
 }
 
@@ -42,7 +42,7 @@ fn finish(run: &mut dyn Cluster) {
 /// switches are varied. Faults come at random and end before the run does.
 fn stormy(entry: &'static Entry, seed: u64) -> Scenario {
     let mut scenario = systems::plain(entry, 5);
-    let mut stream = Stream::of(seed, Force::Storm, 1 << 20, 0);
+    let mut stream = RandomStream::of(seed, RandomSource::Storm, 1 << 20, 0);
     let pairs: Vec<(usize, usize)> = entry.spec.must_meet.iter().map(|rule| (rule.a, rule.b)).collect();
     loop {
         scenario.weights = (0..5).map(|_| stream.below(6) as u8).collect();
@@ -73,7 +73,7 @@ fn stormy(entry: &'static Entry, seed: u64) -> Scenario {
             scenario.settings.set(setting.id, SettingValue::Switch(on));
         }
     }
-    vary(&mut scenario, &pairs, &mut Stream::of(seed, Force::Storm, 1 << 21, 0));
+    vary(&mut scenario, &pairs, &mut RandomStream::of(seed, RandomSource::Storm, 1 << 21, 0));
     scenario.seed = seed;
     scenario.duration = END;
     let (law, loss, duplicates) = (stream.below(3), stream.below(3) as u32, stream.below(3) as u32);
@@ -118,19 +118,22 @@ fn stormy(entry: &'static Entry, seed: u64) -> Scenario {
     };
     // Serialisable transactions are only tested if they use more than one register. Protocols with logs below
     // the transactions do not accept requests for a single register.
-    let known: Vec<&str> = entry.words().into_iter().map(|(_, word)| word.id).collect();
+    let known: Vec<&str> = entry.property_specs().into_iter().map(|(_, word)| word.id).collect();
     let over_logs = known.contains(&"commit-agreement") && known.contains(&"log-matching");
     let transacts = over_logs || known.contains(&"serializable");
-    let other = if transacts { ClientPlan { asks: Asks::Pairs, ..client.clone() } } else { client.clone() };
+    let other =
+        if transacts { ClientPlan { asks: WorkloadKind::Pairs, ..client.clone() } } else { client.clone() };
     scenario.clients = vec![client, other];
-    scenario.faults =
-        storm(seed, 5, 14, Time(0), CALM).into_iter().map(|fault| Planned { fault, enabled: true }).collect();
+    scenario.faults = random_faults(seed, 5, 14, Time(0), CALM)
+        .into_iter()
+        .map(|fault| Planned { fault, enabled: true })
+        .collect();
     scenario
 }
 
 /// In half of the cases uses another choice for each setting, snapshots, and weights that change through the
 /// log. The replicated machine stays the same, as the clients here use registers.
-fn vary(scenario: &mut Scenario, pairs: &[(usize, usize)], stream: &mut Stream) {
+fn vary(scenario: &mut Scenario, pairs: &[(usize, usize)], stream: &mut RandomStream) {
     for setting in scenario.entry.spec.settings {
         let other = stream.chance(500_000);
         let value = if let SettingKind::Choice { options, .. } = setting.kind
@@ -158,7 +161,7 @@ fn vary(scenario: &mut Scenario, pairs: &[(usize, usize)], stream: &mut Stream) 
             let rule = Rule::new(&weights, &thresholds);
             if total > 0 && verdict(&rule, pairs).is_safe() {
                 let at = Time(stream.below(CALM.0));
-                scenario.changes.push(Change { at, by: Way::Log, rule });
+                scenario.changes.push(PlannedReconfiguration { at, by: ReconfigurationMethod::Log, rule });
             }
         }
     }
@@ -199,7 +202,7 @@ fn storms(entry: &'static Entry, seeds: Range<u64>) {
             .violations()
             .iter()
             .filter(|v| entry.unpromised(v.property.id).is_none())
-            .filter(|v| entry.unmet(v.property.id, run.plan(), &scenario.settings).is_none())
+            .filter(|v| entry.unmet_condition(v.property.id, run.plan(), &scenario.settings).is_none())
             .map(|v| format!("{}: {}", v.property.id, v.witness.sentence(Lang::En)))
             .collect();
         assert!(
@@ -209,9 +212,9 @@ fn storms(entry: &'static Entry, seeds: Range<u64>) {
             scenario.weights,
             scenario.thresholds
         );
-        run.seek(Moment::Time(LATE));
+        run.seek(RunPosition::Time(LATE));
         let by_then = known_to_groups(&scenario, &*run);
-        run.seek(Moment::Time(Time(END.0)));
+        run.seek(RunPosition::Time(Time(END.0)));
         let gone = gone(&scenario, &*run);
         assert!(gone.is_empty(), "{} seed {seed}: acknowledged and gone: {gone:?}", entry.spec.id);
         for (node, known) in scenario.nodes().zip(by_then) {
@@ -240,8 +243,8 @@ fn storms(entry: &'static Entry, seeds: Range<u64>) {
 
 /// Acknowledged writes that were lost according to the clients, in protocols that keep versions and do not
 /// resolve conflicts by clocks.
-fn gone(scenario: &Scenario, run: &dyn Cluster) -> Vec<Command> {
-    let kept = scenario.entry.words().iter().any(|(_, word)| word.id == "acknowledged-kept");
+fn gone(scenario: &Scenario, run: &dyn SimulatedRun) -> Vec<Command> {
+    let kept = scenario.entry.property_specs().iter().any(|(_, word)| word.id == "acknowledged-kept");
     if !kept || scenario.settings.choice("conflicts") != 0 {
         return Vec::new();
     }
@@ -252,13 +255,13 @@ fn gone(scenario: &Scenario, run: &dyn Cluster) -> Vec<Command> {
         there.extend(now.versions.iter().chain(held).map(|version| (version.key, version.value)));
     }
     let operations = run.history().operations();
-    let gone = lost(operations, Time(END.0), &there);
+    let gone = find_lost_writes(operations, Time(END.0), &there);
     gone.into_iter().map(|place| operations[place as usize].command).collect()
 }
 
 /// For each node of a group with a log of its own, the greatest commit index that any member of the group
 /// knows.
-fn known_to_groups(scenario: &Scenario, run: &dyn Cluster) -> Vec<Index> {
+fn known_to_groups(scenario: &Scenario, run: &dyn SimulatedRun) -> Vec<Index> {
     let known = |node: NodeId| {
         run.inspect(node).group.iter().map(|other| run.inspect(other).commit).max().unwrap_or(Index(0))
     };
@@ -284,12 +287,12 @@ fn are_answered_later(scenario: &Scenario, open: &[RequestId]) -> bool {
 }
 
 /// The progress that is still missing long after a storm; `None` if all is well.
-fn stuck_by(scenario: &Scenario, run: &dyn Cluster) -> Option<&'static str> {
+fn stuck_by(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<&'static str> {
     // Requests must be answered, and not all of them refused.
     let asked = run.history().operations().iter();
     let asked: Vec<_> = asked.filter(|asked| (SETTLED..LATE).contains(&asked.called)).collect();
     // A request for a lock may have to wait until several other clients have had it.
-    let of_locks = scenario.entry.words().iter().any(|(_, word)| word.id == "lock-for-each");
+    let of_locks = scenario.entry.property_specs().iter().any(|(_, word)| word.id == "lock-for-each");
     let due = if of_locks { TURNS } else { LATE };
     let due = asked.iter().filter(|operation| operation.called < due && operation.returned.is_none());
     let open: Vec<RequestId> = due.map(|operation| operation.command.request).collect();
@@ -328,7 +331,7 @@ fn stuck_by(scenario: &Scenario, run: &dyn Cluster) -> Option<&'static str> {
     if slots.is_empty() {
         // Some protocols answer requests without deciding slots.
         let decides = ["command-committed", "value-learned", "motion-carried"];
-        let decides = scenario.entry.words().iter().any(|(_, word)| decides.contains(&word.id));
+        let decides = scenario.entry.property_specs().iter().any(|(_, word)| decides.contains(&word.id));
         return decides.then_some("nothing is decided");
     }
     // If groups keep logs of their own, the decisions are about transactions, in which not all nodes take
@@ -381,20 +384,21 @@ fn seeking_shows_what_playing_shows() {
     for entry in protocols() {
         let mut run = stormy(entry, 5).run();
         finish(&mut *run);
-        let look = |run: &mut dyn Cluster, to: Moment| {
+        let look = |run: &mut dyn SimulatedRun, to: RunPosition| {
             run.seek(to);
             let mut frame = quorate::sim::Frame::default();
             run.frame(&mut frame);
             format!("{frame:?}")
         };
         let times: Vec<Time> = (0..40).map(|i| Time::ms(i * 130)).collect();
-        let forward: Vec<String> = times.iter().map(|at| look(&mut *run, Moment::Time(*at))).collect();
-        let backward: Vec<String> = times.iter().rev().map(|at| look(&mut *run, Moment::Time(*at))).collect();
+        let forward: Vec<String> = times.iter().map(|at| look(&mut *run, RunPosition::Time(*at))).collect();
+        let backward: Vec<String> =
+            times.iter().rev().map(|at| look(&mut *run, RunPosition::Time(*at))).collect();
         assert!(forward.iter().eq(backward.iter().rev()), "{}", entry.spec.id);
         for event in [1, 7, 300, 299, 1_000, 17] {
-            let there = look(&mut *run, Moment::Event(event));
-            run.seek(Moment::Event(event + 40));
-            assert_eq!(there, look(&mut *run, Moment::Event(event)), "{}", entry.spec.id);
+            let there = look(&mut *run, RunPosition::Event(event));
+            run.seek(RunPosition::Event(event + 40));
+            assert_eq!(there, look(&mut *run, RunPosition::Event(event)), "{}", entry.spec.id);
         }
     }
 }
@@ -407,8 +411,10 @@ fn every_transition_has_a_reason() {
         let trace = run.trace();
         for event in 1..=trace.events() {
             let records = trace.event(event);
-            let stimulus = records.iter().any(|r| matches!(r.kind, Kind::Arrive | Kind::Timer | Kind::Boot));
-            let reason = records.iter().any(|r| r.kind == Kind::Because);
+            let stimulus = records
+                .iter()
+                .any(|r| matches!(r.kind, RecordKind::Arrive | RecordKind::Timer | RecordKind::Boot));
+            let reason = records.iter().any(|r| r.kind == RecordKind::Because);
             let lines: Vec<String> = records.iter().map(|r| trace.line(r, entry.spec)).collect();
             assert!(!stimulus || reason, "{}: no reason in {lines:#?}", entry.spec.id);
         }
@@ -458,13 +464,13 @@ fn every_description_is_whole() {
         }
         for flaw in spec.flaws {
             both(flaw.name, flaw.id);
-            let mut words = entry.words().into_iter();
+            let mut words = entry.property_specs().into_iter();
             let known = words.any(|(kind, word)| kind == PropertyKind::Always && word.id == flaw.breaks);
             assert!(known, "{}: {}", flaw.id, flaw.breaks);
         }
         for unpromised in entry.unpromised {
             both(unpromised.why, unpromised.property);
-            let always = entry.words().into_iter().filter(|(kind, _)| *kind == PropertyKind::Always);
+            let always = entry.property_specs().into_iter().filter(|(kind, _)| *kind == PropertyKind::Always);
             let known: Vec<&str> = always.map(|(_, word)| word.id).collect();
             assert!(known.contains(&unpromised.property), "{}: {}", spec.id, unpromised.property);
             // A flaw may break an unpromised property only if that is promised under assumptions.

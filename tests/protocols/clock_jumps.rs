@@ -4,9 +4,9 @@ use crate::support::systems;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{NodeId, NodeSet, Span, Time};
 use quorate::scenario::{Planned, Scenario};
-use quorate::sim::{ClientPlan, Cluster, Fault, FaultKind, Force, Progress, Stream};
+use quorate::sim::{ClientPlan, Fault, FaultKind, Progress, RandomSource, RandomStream, SimulatedRun};
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
     run
@@ -19,7 +19,7 @@ fn jump(nodes: NodeSet, by_ms: i32, from: u64, until: Option<u64>) -> Planned {
 
 /// Adds clock jumps of up to some seconds in both directions, most of which are undone later.
 fn jumpy(scenario: &mut Scenario, seed: u64) {
-    let mut stream = Stream::of(seed, Force::Storm, 1 << 22, 0);
+    let mut stream = RandomStream::of(seed, RandomSource::Storm, 1 << 22, 0);
     let nodes = scenario.weights.len();
     scenario.seed = seed;
     scenario.duration = Span::ms(3_000);
@@ -46,7 +46,8 @@ fn only_what_rests_on_clocks_breaks() {
             assert!(run.history().operations().len() > 2, "{} seed {seed}", entry.spec.id);
             for violation in run.violations() {
                 let id = violation.property.id;
-                if entry.unpromised(id).is_none() && entry.unmet(id, run.plan(), &scenario.settings).is_none()
+                if entry.unpromised(id).is_none()
+                    && entry.unmet_condition(id, run.plan(), &scenario.settings).is_none()
                 {
                     broken.insert((entry.spec.id, id));
                 }
@@ -69,7 +70,7 @@ fn first_election(fault: Option<Planned>) -> u64 {
     scenario.faults = fault.into_iter().collect();
     let run = finished(&scenario);
     let mut records = run.trace().records().iter();
-    let role = records.find(|record| record.kind == quorate::sim::Kind::Role && record.at() > Time(0));
+    let role = records.find(|record| record.kind == quorate::sim::RecordKind::Role && record.at() > Time(0));
     role.expect("an election").at().0 / 1_000
 }
 

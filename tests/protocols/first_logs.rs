@@ -3,7 +3,7 @@
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Index, Term, Time, Violation};
 use quorate::scenario::{Planned, Scenario, from_json, to_json};
-use quorate::sim::{Cluster, Force, Moment, Progress, Stream, storm};
+use quorate::sim::{Progress, RandomSource, RandomStream, RunPosition, SimulatedRun, random_faults};
 use serde_json::{Value, json};
 
 /// The logs of Figure 7 of the Raft paper.
@@ -18,15 +18,15 @@ const FIGURE_7: &str = r#"{"version": 1, "protocol": "raft", "nodes": 7,
     "S7": [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]
   }}"#;
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
-    run.seek(Moment::Time(run.end()));
+    run.seek(RunPosition::Time(run.end()));
     run
 }
 
 /// The first violation of a property that the protocol promises.
-fn broken(scenario: &Scenario, run: &dyn Cluster) -> Option<Violation> {
+fn broken(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<Violation> {
     run.violations().iter().find(|violation| scenario.promises(violation.property.id)).cloned()
 }
 
@@ -39,7 +39,7 @@ fn with_figure_7() -> impl Iterator<Item = Scenario> {
         let usual = from_json(entry.scenarios[0].1).expect("a scenario").weights;
         if usual.contains(&0) {
             scenario.weights = vec![1, 1, 1, 1, 1, 0, 0];
-            scenario.thresholds = entry.spec.usual(&scenario.weights);
+            scenario.thresholds = entry.spec.default_thresholds(&scenario.weights);
         }
         scenario
     })
@@ -84,7 +84,7 @@ fn different_logs_become_equal() {
 
 /// Logs that a series of leaders leaves behind. Each begins with the front of an earlier one's log.
 fn drawn_logs(seed: u64, nodes: usize) -> Vec<Vec<Term>> {
-    let mut dice = Stream::of(seed, Force::Storm, 0, 0);
+    let mut dice = RandomStream::of(seed, RandomSource::Storm, 0, 0);
     let mut leaders = vec![Vec::new()];
     let mut front = |leaders: &[Vec<Term>]| {
         let log = &leaders[dice.below(leaders.len() as u64) as usize];
@@ -114,7 +114,7 @@ fn any_logs_are_repaired_in_time() {
 fn storms_break_no_promise() {
     for mut scenario in with_figure_7().filter(|scenario| scenario.entry.takes_logs) {
         for seed in 0..20 {
-            let faults = storm(seed, 7, 10, Time(0), Time::ms(2_000)).into_iter();
+            let faults = random_faults(seed, 7, 10, Time(0), Time::ms(2_000)).into_iter();
             scenario.faults = faults.map(|fault| Planned { fault, enabled: true }).collect();
             scenario.seed = seed;
             assert_eq!(broken(&scenario, &*finished(&scenario)), None, "{}, seed {seed}", scenario.entry.id);

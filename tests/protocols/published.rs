@@ -2,9 +2,9 @@
 //! runs than the documents ask for, always with the same seeds, and allow for that.
 
 use quorate::model::Key;
-use quorate::scenario::{Measure, PUBLISHED, Scenario, from_json};
+use quorate::scenario::{PUBLISHED_EXPERIMENTS, Scenario, SweepStatistic, from_json};
 use quorate::sim::Progress;
-use quorate::sweep::{Group, Sweep, grouped};
+use quorate::sweep::{Sweep, SweepGroup, group_samples};
 use std::fmt::Write as _;
 use std::fs;
 use std::path::PathBuf;
@@ -27,7 +27,7 @@ fn documents() -> Vec<(String, Scenario)> {
         })
         .collect();
     documents.sort_by(|one, other| one.0.cmp(&other.0));
-    assert_eq!(documents.len(), PUBLISHED.len(), "the page lists each of them");
+    assert_eq!(documents.len(), PUBLISHED_EXPERIMENTS.len(), "the page lists each of them");
     documents
 }
 
@@ -45,7 +45,7 @@ fn allowed(name: &str) -> (u64, f64, f64) {
 }
 
 /// Whether our figure can be the published one, give or take a share `off` of it and three standard errors.
-fn agrees(group: &Group, measure: Measure, theirs: f64, off: f64) -> bool {
+fn agrees(group: &SweepGroup, measure: SweepStatistic, theirs: f64, off: f64) -> bool {
     let runs = group.runs as f64;
     let error = |share: f64| 3.0 * (share * (1.0 - share) / runs).sqrt();
     let quantile = |times: &[f64], ppm: u32| {
@@ -57,18 +57,19 @@ fn agrees(group: &Group, measure: Measure, theirs: f64, off: f64) -> bool {
     let near = |ours: Option<f64>, by: f64| ours.is_some_and(|ours| (ours - theirs).abs() <= by);
     match measure {
         _ if group.runs == 1 => near(group.measured(measure), off * theirs),
-        Measure::Within(ppm) => quantile(&group.ms, ppm),
-        Measure::Read(ppm) => quantile(&group.reads, ppm),
-        Measure::Write(ppm) => quantile(&group.writes, ppm),
-        Measure::By(_) | Measure::Fresh => near(group.measured(measure), 0.007 + error(theirs)),
-        Measure::Mean => {
+        SweepStatistic::Within(ppm) => quantile(&group.ms, ppm),
+        SweepStatistic::Read(ppm) => quantile(&group.reads, ppm),
+        SweepStatistic::Write(ppm) => quantile(&group.writes, ppm),
+        SweepStatistic::By(_) | SweepStatistic::Fresh => near(group.measured(measure), 0.007 + error(theirs)),
+        SweepStatistic::Mean => {
             let Some(mean) = group.mean() else { return false };
             let squares: f64 = group.ms.iter().map(|ms| (ms - mean).powi(2)).sum();
             near(Some(mean), off * theirs + 3.0 * squares.sqrt() / runs)
         }
-        Measure::Shortest | Measure::Longest | Measure::Messages | Measure::Disk => {
-            near(group.measured(measure), off * theirs)
-        }
+        SweepStatistic::Shortest
+        | SweepStatistic::Longest
+        | SweepStatistic::Messages
+        | SweepStatistic::Disk => near(group.measured(measure), off * theirs),
     }
 }
 
@@ -80,12 +81,12 @@ fn published_figures_are_reached() {
         let mut fewer = series.clone();
         fewer.seeds = seeds;
         let sweep = Sweep::of(&scenario, &fewer).unwrap_or_else(|refusal| panic!("{name}: {refusal}"));
-        let groups = grouped((0..sweep.points()).map(|point| sweep.run(point).expect("a run")));
+        let groups = group_samples((0..sweep.run_count()).map(|point| sweep.run(point).expect("a run")));
         assert_eq!(groups.len(), series.published.len(), "{name}");
         for (group, published) in groups.iter().zip(&series.published) {
             assert!(!published.is_empty(), "{name}");
             for (measure, theirs) in published {
-                let is_middle = matches!(measure, Measure::Mean | Measure::Within(500_000));
+                let is_middle = matches!(measure, SweepStatistic::Mean | SweepStatistic::Within(500_000));
                 let agrees = agrees(group, *measure, *theirs, if is_middle { middle } else { rest });
                 let ours = group.measured(*measure);
                 assert!(agrees, "{name}, {:?}: {measure} {ours:?}, not {theirs}", group.vary);

@@ -72,7 +72,7 @@ fn changed_fields(released: &BTreeMap<String, Vec<String>>, output: &str) -> Vec
 fn options_and_their_values_are_accepted() {
     for file in frozen("options.txt") {
         for line in text(&file).lines() {
-            let parsed = quorate::cli::whole().try_get_matches_from(line.split(' '));
+            let parsed = quorate::cli::full_command().try_get_matches_from(line.split(' '));
             // `--help` and `--version` are errors with the exit code 0.
             if let Some(error) = parsed.err().filter(|error| error.exit_code() != 0) {
                 panic!("{line}\n{error}");

@@ -3,9 +3,9 @@
 //! `QUORATE_BLESS=1 cargo test --test all released::lessons::editions` writes the editions that grading needs.
 
 use super::{frozen, text, values};
-use quorate::class::{Grades, Grading, Source, Work, original_of};
-use quorate::scenario::{Scenario, find, from_json, from_link, of_goal, to_link};
-use quorate::session::{Action, Starting};
+use quorate::class::{Grades, Grading, LessonSource, StudentWork, original_lesson};
+use quorate::scenario::{Scenario, find, from_json, from_link, goal_link_params, to_link};
+use quorate::session::{Action, SessionLoader};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::fs;
@@ -39,7 +39,7 @@ fn handed_in(lesson: &Scenario, goals: usize) -> String {
 }
 
 fn work_on(copy: Scenario, lesson: &Scenario, goals: usize) -> String {
-    let mut work = Work::new(&copy);
+    let mut work = StudentWork::new(&copy);
     for (beat, question) in lesson.questions() {
         work.answer(beat, question.answers.iter().position(|(_, is_right)| *is_right));
     }
@@ -52,8 +52,9 @@ fn work_on(copy: Scenario, lesson: &Scenario, goals: usize) -> String {
 /// The link to each goal's solution, as the page shares it: it names the lesson, but not the release.
 fn solutions(lesson: &Scenario) -> Vec<String> {
     let name = format!("#scenario={}", lesson.id);
-    let link =
-        |(beat, goal)| to_link(&lesson.solved(goal).expect("a scenario"), None) + &of_goal(&name, beat);
+    let link = |(beat, goal)| {
+        to_link(&lesson.solved(goal).expect("a scenario"), None) + &goal_link_params(&name, beat)
+    };
     lesson.goals().map(link).collect()
 }
 
@@ -62,7 +63,7 @@ fn rows(name: &str, links: &[String]) -> String {
 }
 
 fn marks(grades: &Grades) -> Vec<Vec<bool>> {
-    grades.people.iter().map(|person| person.reached().collect()).collect()
+    grades.people.iter().map(|person| person.goals_reached().collect()).collect()
 }
 
 /// Whether a lesson has the run and the tasks of another one, so that it grades the work on that one's handout.
@@ -106,10 +107,10 @@ fn the_page_opens_a_released_solution_with_its_goal_reached() {
     for (_, lesson) in lessons() {
         for ((beat, _), link) in lesson.goals().zip(solutions(&lesson)) {
             let (copy, _) = from_link(&link).ok().flatten().expect("a scenario");
-            let mut starting = Starting::new(copy, None, || 0.0);
+            let mut starting = SessionLoader::new(copy, None, || 0.0);
             while starting.advance() {}
             let mut session = starting.finish();
-            session.apply(Action::MadeFrom(Box::new(original_of(&link, None).expect("a lesson"))));
+            session.apply(Action::MadeFrom(Box::new(original_lesson(&link, None).expect("a lesson"))));
             session.apply(Action::Try(beat));
             session.tick(0.0, || true);
             let trial = session.trial().map(|(_, trial)| (trial.beat, trial.is_reached()));
@@ -123,7 +124,7 @@ fn a_stored_attempt_keeps_its_edition() {
     let own = today("average/five-numbers");
     for lesson in [&released(&own.id), own] {
         for link in solutions(lesson) {
-            assert_eq!(original_of(&link, Some(own.clone())).as_ref(), Some(lesson));
+            assert_eq!(original_lesson(&link, Some(own.clone())).as_ref(), Some(lesson));
         }
     }
 }
@@ -158,7 +159,8 @@ fn a_mixed_list_gives_the_same_points_in_the_page_and_names_who_loses_any() {
             ["Ann", "Bo", "Cy"].iter().zip(class).map(|(name, (links, _))| rows(name, links)).collect();
         let command = grades(lesson, &list);
         for open in [lesson, today("raft/leader-crash")] {
-            let page = Grading::new(open.clone(), "class.csv", &list).expect("a list").or_by_their_lesson();
+            let page =
+                Grading::new(open.clone(), "class.csv", &list).expect("a list").with_lesson_inference();
             assert_eq!(points(&page.finish()), points(&command), "mix {mix}, with {} open", open.id);
         }
         for grades in [command, grades(&lesson.handed_out(false), &list)] {
@@ -185,9 +187,9 @@ fn one_answer_to_a_removed_goal_tells_the_edition_of_a_class() {
     let list = [rows("Ann", &links[..1]), rows("Bo", &links[..1]), rows("Cy", &links[2..])].concat();
     let lesson = today("average/five-numbers");
     // The page lets the links choose the lesson, and the command does not.
-    let in_page = Grading::new(lesson.clone(), "class.csv", &list).expect("a list").or_by_their_lesson();
+    let in_page = Grading::new(lesson.clone(), "class.csv", &list).expect("a list").with_lesson_inference();
     for grades in [grades(lesson, &list), in_page.finish()] {
-        assert_eq!(grades.source, Source::Edition);
+        assert_eq!(grades.source, LessonSource::Edition);
         assert_eq!(marks(&grades), [[true, false, false], [true, false, false], [false, false, true]]);
     }
 }
@@ -196,16 +198,16 @@ fn one_answer_to_a_removed_goal_tells_the_edition_of_a_class() {
 fn a_mistake_that_fits_an_earlier_edition_changes_nobody_else_s_grade() {
     let lesson = today("vote/weights-decide");
     let crash = from_json(r#"{"version": 1, "protocol": "vote", "faults": [{"crash": "S5", "from": 1}]}"#);
-    let mistake = Scenario { faults: crash.expect("a document").faults, ..lesson.unsaid() };
+    let mistake = Scenario { faults: crash.expect("a document").faults, ..lesson.without_annotations() };
     let bare = to_link(&mistake, None);
     let (beat, _) = lesson.goals().next().expect("a goal");
-    let named = bare.clone() + &of_goal("#scenario=vote/weights-decide", beat);
+    let named = bare.clone() + &goal_link_params("#scenario=vote/weights-decide", beat);
     let zed = rows("Zed", &[bare, named]);
-    assert_eq!(grades(lesson, &zed).source, Source::Edition, "only an earlier goal allows the crash");
+    assert_eq!(grades(lesson, &zed).source, LessonSource::Edition, "only an earlier goal allows the crash");
     let right = solutions(lesson);
     for solved in 0..=right.len() {
         let grades = grades(lesson, &(rows("Ann", &right) + &rows("Zed", &right[..solved]) + &zed));
-        assert_eq!(grades.source, Source::Given, "beside {solved} right answers");
+        assert_eq!(grades.source, LessonSource::Given, "beside {solved} right answers");
         assert_eq!(marks(&grades)[0], [true, true]);
     }
 }
@@ -216,12 +218,12 @@ fn attempts_that_only_todays_lesson_allows_outvote_one_answer_to_a_removed_goal(
     let bare = |link: &String| link.split('&').next().expect("a link").to_owned();
     let crash =
         from_json(r#"{"version": 1, "protocol": "average", "faults": [{"crash": "S5", "from": 1799}]}"#);
-    let missed = Scenario { faults: crash.expect("a document").faults, ..lesson.unsaid() };
+    let missed = Scenario { faults: crash.expect("a document").faults, ..lesson.without_annotations() };
     let own = [bare(solutions(lesson).last().expect("a goal")), to_link(&missed, None)];
     let removed = [bare(&solutions(&released("average/five-numbers"))[0])];
-    assert_eq!(grades(lesson, &rows("Cy", &removed)).source, Source::Edition);
+    assert_eq!(grades(lesson, &rows("Cy", &removed)).source, LessonSource::Edition);
     let list = [rows("Ann", &own), rows("Bo", &own), rows("Cy", &removed)].concat();
-    assert_eq!(grades(lesson, &list).source, Source::Given);
+    assert_eq!(grades(lesson, &list).source, LessonSource::Given);
 }
 
 #[test]
@@ -229,7 +231,7 @@ fn answers_to_todays_lesson_are_graded_by_it() {
     for (_, lesson) in lessons().iter().filter(|(_, lesson)| !stands_for(today(&lesson.id), lesson)) {
         let own = today(&lesson.id);
         for link in solutions(own) {
-            assert_eq!(grades(own, &rows("Ann", &[link])).source, Source::Given, "{}", own.id);
+            assert_eq!(grades(own, &rows("Ann", &[link])).source, LessonSource::Given, "{}", own.id);
         }
     }
 }
@@ -238,7 +240,8 @@ fn answers_to_todays_lesson_are_graded_by_it() {
 fn a_missed_goal_of_an_edition_is_shown_as_attempted() {
     let lesson = released("average/five-numbers");
     let (beat, _) = lesson.goals().last().expect("a goal");
-    let link = to_link(&lesson.unsaid(), None) + &of_goal("#scenario=average/five-numbers", beat);
+    let link = to_link(&lesson.without_annotations(), None)
+        + &goal_link_params("#scenario=average/five-numbers", beat);
     let grades = grades(today(&lesson.id), &rows("Ann", &[link]));
     let attempts = grades.people[0].attempts.iter().map(|attempt| Some(attempt.as_ref()?.is_reached));
     assert_eq!(attempts.collect::<Vec<_>>(), [None, None, Some(false)]);
@@ -265,7 +268,7 @@ fn classes_keep_their_grades() {
             let lesson = find(&lesson).cloned().or_else(|| from_json(&beside(&lesson)).ok());
             let grades = grades(&lesson.expect("a lesson"), &beside(&list));
             let today = grades.people.iter().map(|one| {
-                (one.name.clone(), (one.reached().collect(), one.answers.clone(), grades.points(one)))
+                (one.name.clone(), (one.goals_reached().collect(), one.answers.clone(), grades.points(one)))
             });
             assert_eq!(today.collect::<BTreeMap<_, _>>(), people, "{list}: {:?}", grades.problems);
         }
@@ -281,8 +284,9 @@ fn stored_work_is_found_by_its_handout() {
         let Some(student) = items.get("quorate.student") else { continue };
         let (handout, _) = from_link(&items["quorate.session"]).ok().flatten().expect("a handout");
         let handout = handout.signed(student);
-        let stored = items.get(&format!("quorate.work.{}", Work::key(&handout))).expect("the same key");
-        assert_eq!(Work::unpacked(stored).map(|work| work.score(&handout)), Some(100.0));
+        let stored =
+            items.get(&format!("quorate.work.{}", StudentWork::key(&handout))).expect("the same key");
+        assert_eq!(StudentWork::unpacked(stored).map(|work| work.score(&handout)), Some(100.0));
         found += 1;
     }
     assert!(found > 0);

@@ -4,7 +4,7 @@ use super::{frozen, listed, lost, text, values};
 use quorate::ask::Run;
 use quorate::history::recording;
 use quorate::model::{Lang, Time};
-use quorate::scenario::{self, Scenario, from_address, from_json, graded, lesson_of, replay, to_json};
+use quorate::scenario::{self, Scenario, from_address, from_json, grade_goals, lesson_of, replay, to_json};
 use quorate::survive;
 use quorate::sweep::Sweep;
 use serde::Deserialize;
@@ -100,7 +100,7 @@ fn links_open_their_documents() {
             assert_eq!(from_address(&link), Ok(Some((scenario.clone(), at.map(Time)))), "{link}");
             assert_eq!(lesson_of(&link), lesson.as_deref().map(named), "{link}");
             if reaches.is_some() {
-                assert_eq!(lesson_of(&link).map(|lesson| graded(&lesson, &scenario)), reaches, "{link}");
+                assert_eq!(lesson_of(&link).map(|lesson| grade_goals(&lesson, &scenario)), reaches, "{link}");
             }
         }
     }

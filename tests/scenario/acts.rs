@@ -3,9 +3,9 @@
 use quorate::ask::Run;
 use quorate::model::{Key, Lang, NodeId, NodeSet, Span, Time};
 use quorate::scenario::{Planned, Scenario, find, from_json};
-use quorate::session::{Action, Edit, Session, Touch};
-use quorate::sim::{Fault, FaultKind, Intervention, MessageName, Which};
-use quorate::tell::Tale;
+use quorate::session::{Action, Edit, MessageAction, Session};
+use quorate::sim::{Fault, FaultKind, ManualAction, MessageName, MessageSelector};
+use quorate::tell::Narration;
 
 fn session() -> Session {
     let scenario = from_json(r#"{"version": 1, "protocol": "raft", "nodes": 5, "duration": 1000}"#);
@@ -36,16 +36,18 @@ fn a_split_replaces_the_present_one_and_mending_ends_it() {
     let [two, one] = [0b11, 0b100].map(NodeSet::from_bits);
     // A fault begins after the events that are on show.
     let after = |ms| Time(Time::ms(ms).0 + 1);
-    assert!(session.splitting(all).is_empty() && session.mending(two, one).is_empty());
-    act(&mut session, 200, |session| session.splitting(all.minus(two)));
+    assert!(session.edits_to_partition(all).is_empty() && session.edits_to_repair_links(two, one).is_empty());
+    act(&mut session, 200, |session| session.edits_to_partition(all.minus(two)));
     assert_eq!(partitions(&session), [(two, after(200), None)]);
-    act(&mut session, 400, |session| session.splitting(one));
-    act(&mut session, 500, |session| session.mending(NodeSet::only(NodeId(0)), NodeSet::only(NodeId(1))));
-    act(&mut session, 600, Session::healing);
+    act(&mut session, 400, |session| session.edits_to_partition(one));
+    act(&mut session, 500, |session| {
+        session.edits_to_repair_links(NodeSet::only(NodeId(0)), NodeSet::only(NodeId(1)))
+    });
+    act(&mut session, 600, Session::edits_to_heal_partition);
     let expected = [(two, after(200), Some(Time::ms(400))), (one, after(400), Some(Time::ms(600)))];
     assert_eq!(partitions(&session), expected);
-    act(&mut session, 700, |session| session.splitting(two));
-    act(&mut session, 700, Session::healing);
+    act(&mut session, 700, |session| session.edits_to_partition(two));
+    act(&mut session, 700, Session::edits_to_heal_partition);
     assert_eq!(partitions(&session), expected, "a partition that is healed at once leaves nothing");
 }
 
@@ -60,7 +62,7 @@ fn a_node_is_renamed_unless_the_name_is_taken_or_edits_are_restricted() {
     assert_eq!(name(&session, 1), "S2");
     session.allow(vec!["faults"]);
     session.rename(NodeId(1), "ams").expect("a free name");
-    assert_eq!((name(&session, 1).as_str(), session.take_fixed()), ("S2", Some("names")));
+    assert_eq!((name(&session, 1).as_str(), session.take_rejected_field()), ("S2", Some("names")));
 }
 
 #[test]
@@ -72,15 +74,15 @@ fn an_intervention_is_moved_in_its_place_and_a_drop_goes_to_another_message() {
         Some((at, session.frame().flights.first()?.name()))
     });
     let (at, name) = flying.expect("a message in flight");
-    act(&mut session, at, |_| vec![Edit::Touch(name, Touch::Drop)]);
+    act(&mut session, at, |_| vec![Edit::Touch(name, MessageAction::Drop)]);
     let before = session.scenario().interventions.clone();
     let shift = |session: &mut Session, place: usize, by: i64, is_step: bool| {
         session.move_intervention(place, &before[place], by, is_step, 1);
         session.tick(0.0, || true);
         session.scenario().interventions.clone()
     };
-    let dropped = |hands: &[Intervention]| match hands[1].message() {
-        Some(Which::Named(other)) if MessageName { nth: name.nth, ..other } == name => other.nth,
+    let dropped = |hands: &[ManualAction]| match hands[1].message() {
+        Some(MessageSelector::Named(other)) if MessageName { nth: name.nth, ..other } == name => other.nth,
         other => panic!("{other:?}"),
     };
     let hands = shift(&mut session, 0, -100_000, false);
@@ -89,9 +91,12 @@ fn an_intervention_is_moved_in_its_place_and_a_drop_goes_to_another_message() {
     assert_eq!(dropped(&shift(&mut session, 1, -1, true)), name.nth - 1);
     assert!(dropped(&shift(&mut session, 1, 200_000, false)) > name.nth + 1);
     let (scenario, trace) = (session.scenario(), session.run().trace());
-    let mut journeys = scenario.journeys(trace);
+    let mut journeys = scenario.start_message_search(trace);
     assert!(journeys.follow(trace, scenario.spec(), usize::MAX));
-    assert!(scenario.hits_of(trace, &journeys).iter().all(Option::is_some), "both still have an effect");
+    assert!(
+        scenario.manual_action_times(trace, &journeys).iter().all(Option::is_some),
+        "both still have an effect"
+    );
     session.apply(Action::Undo);
     assert_eq!(session.scenario().interventions, before);
     session.allow(vec!["faults"]);
@@ -108,27 +113,27 @@ fn mending_leaves_the_other_links_as_they_are() {
         act(session, at, |_| Vec::new());
         cut_off(session)
     };
-    act(&mut session, 100, |session| session.splitting(far));
+    act(&mut session, 100, |session| session.edits_to_partition(far));
     let split = now(&mut session, 150);
     act(&mut session, 200, |_| vec![Edit::Break(FaultKind::Partition { groups: vec![s1] }, Edit::FOR_GOOD)]);
-    act(&mut session, 300, |session| session.mending(s1, all.minus(s1)));
+    act(&mut session, 300, |session| session.edits_to_repair_links(s1, all.minus(s1)));
     assert_eq!(now(&mut session, 350), split, "S1 rejoins its side");
     act(&mut session, 400, |_| vec![Edit::Break(FaultKind::Cut { from: s1.or(s2), to: s3 }, Edit::FOR_GOOD)]);
-    act(&mut session, 500, Session::healing);
-    act(&mut session, 600, |session| session.mending(s3, s1));
+    act(&mut session, 500, Session::edits_to_heal_partition);
+    act(&mut session, 600, |session| session.edits_to_repair_links(s3, s1));
     let none = NodeSet::EMPTY;
     assert_eq!(now(&mut session, 650), [none, s3, none, none, none]);
 }
 
 #[test]
 fn a_split_late_in_a_story_is_told_with_what_follows() {
-    let mut scenario = find("raft/in-both").expect("a scenario of the gallery").unsaid();
+    let mut scenario = find("raft/in-both").expect("a scenario of the gallery").without_annotations();
     scenario.duration = Span::ms(3_000);
     let kind = FaultKind::Partition { groups: vec![NodeSet::from_bits(0b110)] };
     scenario.faults.push(Planned { fault: Fault { kind, from: Time::ms(800), until: None }, enabled: true });
     let run = Run::of(&scenario).cluster;
-    let tale = Tale::of(&scenario, &[], true, &*run);
-    let later = tale.stops().iter().filter(|stop| stop.at >= Time::ms(800));
+    let tale = Narration::of(&scenario, &[], true, &*run);
+    let later = tale.steps().iter().filter(|stop| stop.at >= Time::ms(800));
     let said: Vec<String> = later.map(|stop| stop.caption(&scenario, &*run, Lang::En).text).collect();
     assert_eq!(
         said[0],
@@ -144,11 +149,11 @@ fn a_split_late_in_a_story_is_told_with_what_follows() {
 
 #[test]
 fn a_cut_within_a_partition_is_not_told() {
-    let mut scenario = find("raft/in-both").expect("a scenario of the gallery").unsaid();
+    let mut scenario = find("raft/in-both").expect("a scenario of the gallery").without_annotations();
     let tells_cut = |scenario: &Scenario| {
         let run = Run::of(scenario).cluster;
-        let tale = Tale::of(scenario, &[], true, &*run);
-        tale.stops()
+        let tale = Narration::of(scenario, &[], true, &*run);
+        tale.steps()
             .iter()
             .any(|stop| stop.caption(scenario, &*run, Lang::En).text.contains("The link from S1"))
     };
@@ -169,7 +174,7 @@ fn a_hold_that_is_dragged_gets_an_end_and_keeps_its_start() {
     assert_eq!(session.scenario().interventions, [held]);
     session.move_intervention(0, &held, 50_000, false, 2);
     let message = held.message().expect("a message");
-    let ended = Intervention::Hold { message, at: Time::ms(15), until: Some(Time::ms(65)) };
+    let ended = ManualAction::Hold { message, at: Time::ms(15), until: Some(Time::ms(65)) };
     assert_eq!(session.scenario().interventions, [ended]);
 }
 

@@ -2,14 +2,14 @@
 
 use quorate::ask::Run;
 use quorate::model::{Lang, NodeId, Time};
-use quorate::scenario::{Refusal, Scenario, from_json, to_json, told};
+use quorate::scenario::{InputError, Scenario, from_json, locate_story_steps, to_json};
 use quorate::session::Action;
 use quorate::sim::Frame;
-use quorate::tell::{Said, Tale};
+use quorate::tell::{Narration, NarrationSubject};
 use serde_json::{Value, json};
 
 /// S1 starts an election at 20 ms and is cut off at 700 ms. Each message takes 10 ms.
-fn story(field: &str, cues: &[Value]) -> Result<Scenario, Refusal> {
+fn story(field: &str, cues: &[Value]) -> Result<Scenario, InputError> {
     let story: Vec<Value> = cues.iter().map(|cue| json!({field: cue, "say": "Look."})).collect();
     let document = json!({"version": 1, "protocol": "raft", "nodes": 3, "duration": 800, "clients": [],
         "network": {"delay": 10}, "disk": 0, "by_hand": [{"timeout": "S1", "timer": "Election", "at": 20}],
@@ -32,7 +32,7 @@ fn steps_are_placed_and_survive_saving() {
         ("before", [4_999, 19_999, 299_999, 499_999, 799_999]),
     ] {
         let scenario = story(field, &cues).expect("a scenario");
-        let places = told(&scenario.story, scenario.start, &*Run::of(&scenario).cluster);
+        let places = locate_story_steps(&scenario.story, scenario.start, &*Run::of(&scenario).cluster);
         assert_eq!(places.iter().flatten().map(|told| told.at.0).collect::<Vec<_>>(), expected);
         assert_eq!(from_json(&to_json(&scenario)).as_ref(), Ok(&scenario));
         let smaller = Scenario::plain(scenario.entry, 2);
@@ -46,10 +46,10 @@ fn the_message_is_in_flight_even_if_it_is_a_lost_heartbeat() {
     let scenario = story("when", &[heartbeat(0), heartbeat(0), heartbeat(700)]).expect("a scenario");
     let (mut run, mut frame) = (Run::of(&scenario).cluster, Frame::default());
     let mut numbers = Vec::new();
-    for stop in Tale::of(&scenario, &scenario.story, true, &*run).stops() {
+    for stop in Narration::of(&scenario, &scenario.story, true, &*run).steps() {
         run.seek(stop.moment(&*run));
         run.frame(&mut frame);
-        let message = stop.message(&scenario, &frame).expect("a message in flight");
+        let message = stop.anchor_message(&scenario, &frame).expect("a message in flight");
         assert_eq!(message.to, NodeId::at(2));
         numbers.push(message.nth);
     }
@@ -62,7 +62,11 @@ fn seeking_distinguishes_steps_with_no_event_between_them() {
     let mut session = super::parameters::told(&scenario);
     for (at, beat) in [(9, 2), (5, 0), (6, 1), (8, 1)] {
         session.apply(Action::Seek(Time::ms(at)));
-        assert_eq!(session.telling(Lang::En).expect("a step").stop.said, Said::Beat(beat), "at {at} ms");
+        assert_eq!(
+            session.telling(Lang::En).expect("a step").stop.said,
+            NarrationSubject::Beat(beat),
+            "at {at} ms"
+        );
     }
 }
 

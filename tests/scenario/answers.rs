@@ -3,11 +3,11 @@
 use super::parameters::{S1, headline, set, told};
 use quorate::explain::{Fact, facts};
 use quorate::model::{self, Lang, NodeId, NodeSet, Time};
-use quorate::scenario::{Parameter, Path, find};
-use quorate::session::{Action, Edit, Intent, Session, Starting};
+use quorate::scenario::{GalleryTour, Parameter, find};
+use quorate::session::{Action, Edit, Intent, Session, SessionLoader};
 use quorate::sim::{Fault, FaultKind, Operation};
 use quorate::tell::Reader;
-use quorate::verdict::{Outcome, RunSummary};
+use quorate::verdict::{RunOutcome, RunSummary};
 
 pub(super) fn story(id: &str) -> Session {
     told(find(id).expect("a scenario"))
@@ -26,13 +26,14 @@ pub(super) fn row(session: &Session, label: &str) -> Option<[String; 2]> {
 fn add(session: &mut Session, kind: FaultKind, from: u64, until: u64) {
     let fault = Fault { kind, from: Time::ms(from), until: Some(Time::ms(until)) };
     session.apply(Action::Edit(Edit::AddFault(fault), None));
-    session.settle();
+    session.compute_to_completion();
 }
 
 #[test]
 fn the_smallest_quorum_that_is_reported_is_the_smallest_of_all_sets_of_nodes() {
     let mut reported = 0;
-    for scenario in Path::Start.scenarios().into_iter().filter(|scenario| scenario.rules().len() == 1) {
+    for scenario in GalleryTour::Start.scenarios().into_iter().filter(|scenario| scenario.rules().len() == 1)
+    {
         for (node, step) in scenario.nodes().flat_map(|node| [(node, 1), (node, 2)]) {
             let mut session = told(scenario);
             set(&mut session, Parameter::Weight(node), u64::from(scenario.weights[node.index()]) + step);
@@ -102,9 +103,9 @@ fn an_abort_that_a_crash_causes_is_not_stuck() {
     let mut session = story("three-phase-commit/nobody-waits");
     set(&mut session, Parameter::Start(0), 25_000);
     assert_eq!(headline(&session), "A transaction now aborts, and write “a” is rejected.");
-    assert_eq!(Outcome::of(session.run()), Outcome::Fine);
+    assert_eq!(RunOutcome::of(session.run()), RunOutcome::Fine);
     set(&mut session, Parameter::Start(0), 10_000);
-    assert_eq!(Outcome::of(session.run()), Outcome::Fine, "nor is a crash before the request");
+    assert_eq!(RunOutcome::of(session.run()), RunOutcome::Fine, "nor is a crash before the request");
 }
 
 #[test]
@@ -165,7 +166,7 @@ fn a_much_longer_outage_is_told_with_its_cause() {
 fn a_shard_without_a_quorum_is_stuck() {
     let mut session = story("replicated-commit/coordinator-crash");
     set(&mut session, S1, 2);
-    assert_eq!(Outcome::of(session.run()), Outcome::Stuck);
+    assert_eq!(RunOutcome::of(session.run()), RunOutcome::Stuck);
 }
 
 #[test]
@@ -189,13 +190,14 @@ fn a_late_check_of_the_run_leaves_the_playhead_at_the_answer() {
     static NOW: AtomicU32 = AtomicU32::new(0);
     // So slow that no action completes a run.
     let clock = || f64::from(NOW.fetch_add(100, Ordering::Relaxed));
-    let mut session = Starting::new(find("raft/in-both").expect("a scenario").clone(), None, clock).finish();
+    let mut session =
+        SessionLoader::new(find("raft/in-both").expect("a scenario").clone(), None, clock).finish();
     session.apply(Action::Read(Reader { answers: true, ..Reader::default() }));
-    session.settle();
+    session.compute_to_completion();
     let lowered = Intent::Set { parameter: Parameter::Threshold(None), value: 2, gesture: None };
     session.perform(lowered).expect("no refusal");
     session.apply(Action::Check);
-    session.settle();
+    session.compute_to_completion();
     assert!(headline(&session).contains("3 acknowledged writes are lost"));
     assert_eq!(session.frame().at, session.run().violations()[0].at);
 }

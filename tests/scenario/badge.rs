@@ -5,40 +5,42 @@ use quorate::catalogue::PROTOCOLS;
 use quorate::history::recording;
 use quorate::model::{NodeId, Span, Time};
 use quorate::scenario::{Planned, Scenario, find, from_json};
-use quorate::session::{Action, Edit, Session, Starting};
-use quorate::sim::{Fault, FaultKind, storm};
-use quorate::sweep::{Outcome, Sweep};
+use quorate::session::{Action, Edit, Session, SessionLoader};
+use quorate::sim::{Fault, FaultKind, random_faults};
+use quorate::sweep::{RunOutcome, Sweep};
 use quorate::verdict::Finding;
-use quorate::view::{Badge, Face};
+use quorate::view::{StatusStyle, VerdictBadge};
 use serde_json::json;
 use std::collections::BTreeSet;
 
 fn settled(scenario: &Scenario) -> Session {
     let mut session = Session::new(scenario.clone(), None);
-    session.settle();
+    session.compute_to_completion();
     session
 }
 
-fn badge_at(session: &mut Session, at: Time) -> Badge {
+fn badge_at(session: &mut Session, at: Time) -> VerdictBadge {
     session.apply(Action::SeekPast(at));
-    session.settle();
+    session.compute_to_completion();
     session.focused().badge()
 }
 
 /// The outcome in a sweep, after checking that the badge states it at the start, in the middle and at the end.
-fn agreed(scenario: &Scenario) -> Outcome {
+fn agreed(scenario: &Scenario) -> RunOutcome {
     let outcome =
         Sweep::new(scenario, Vec::new(), 1, None).and_then(|sweep| sweep.run(0)).expect("a run").outcome;
     let (mut session, end) = (settled(scenario), scenario.duration.0);
-    let (before, at_end): (&[Face], _) = match outcome {
-        Outcome::Fine => (&[Face::Good], Face::Good),
-        Outcome::Undecided => (&[Face::Unknown], Face::Unknown),
-        Outcome::Lost | Outcome::Unsafe | Outcome::Stuck => (&[Face::Later, Face::Bad], Face::Bad),
+    let (before, at_end): (&[StatusStyle], _) = match outcome {
+        RunOutcome::Fine => (&[StatusStyle::Good], StatusStyle::Good),
+        RunOutcome::Undecided => (&[StatusStyle::Unknown], StatusStyle::Unknown),
+        RunOutcome::Lost | RunOutcome::Unsafe | RunOutcome::Stuck => {
+            (&[StatusStyle::Later, StatusStyle::Bad], StatusStyle::Bad)
+        }
     };
     for (at, faces) in [(0, before), (end / 2, before), (end, &[at_end])] {
         let badge = badge_at(&mut session, Time(at));
         assert!(
-            badge.outcome() == outcome && faces.contains(&badge.face),
+            badge.outcome() == outcome && faces.contains(&badge.style),
             "{outcome:?}, {badge:?} at {at}: {scenario:?}"
         );
     }
@@ -56,16 +58,16 @@ fn without_quorum(duration: u32) -> Scenario {
 #[test]
 fn a_run_that_ends_without_a_quorum_is_stuck_though_no_property_fails() {
     let scenario = without_quorum(1_600);
-    assert_eq!(agreed(&scenario), Outcome::Stuck);
+    assert_eq!(agreed(&scenario), RunOutcome::Stuck);
     let mut session = settled(&scenario);
     assert!(session.run().violations().is_empty() && session.run().stuck().is_empty());
     let seen =
-        [500, 1_600].map(|ms| badge_at(&mut session, Time::ms(ms))).map(|badge| (badge.finding, badge.face));
-    assert_eq!(seen, [Face::Later, Face::Bad].map(|face| (Some(Finding::NoService), face)));
+        [500, 1_600].map(|ms| badge_at(&mut session, Time::ms(ms))).map(|badge| (badge.finding, badge.style));
+    assert_eq!(seen, [StatusStyle::Later, StatusStyle::Bad].map(|face| (Some(Finding::NoService), face)));
     session.apply(Action::Edit(Edit::RemoveFault(0), None));
     assert_eq!(
-        badge_at(&mut session, Time::ms(1_600)).face,
-        Face::Good,
+        badge_at(&mut session, Time::ms(1_600)).style,
+        StatusStyle::Good,
         "the verdict is that of the new run"
     );
 }
@@ -76,7 +78,7 @@ fn they_agree_on_random_runs_of_every_protocol() {
     for (entry, first) in PROTOCOLS.iter().zip((0..).step_by(4)) {
         for seed in first..first + 4 {
             let mut scenario = Scenario { seed, duration: Span::ms(1_200), ..systems::plain(entry, 4) };
-            let mut faults = storm(seed, 4, 3, Time::ms(100), Time::ms(900));
+            let mut faults = random_faults(seed, 4, 3, Time::ms(100), Time::ms(900));
             // Some faults last for good, and up to three nodes stay down.
             faults.iter_mut().step_by(2).filter(|_| seed % 3 == 0).for_each(|fault| fault.until = None);
             let crash = |node| FaultKind::Crash { node, amnesia: false };
@@ -86,29 +88,29 @@ fn they_agree_on_random_runs_of_every_protocol() {
             seen.insert(agreed(&scenario));
         }
     }
-    assert!(seen.contains(&Outcome::Fine) && seen.contains(&Outcome::Stuck), "{seen:?}");
+    assert!(seen.contains(&RunOutcome::Fine) && seen.contains(&RunOutcome::Stuck), "{seen:?}");
 }
 
 #[test]
 fn they_agree_on_each_outcome() {
     let story = |id| agreed(find(id).expect("a story"));
-    assert_eq!(story("raft/leader-crash"), Outcome::Fine);
-    assert_eq!(story("vote/blocked"), Outcome::Stuck);
-    assert_eq!(story("paxos/unsafe-thresholds"), Outcome::Unsafe);
-    assert_eq!(story("raft/figure-8"), Outcome::Lost);
+    assert_eq!(story("raft/leader-crash"), RunOutcome::Fine);
+    assert_eq!(story("vote/blocked"), RunOutcome::Stuck);
+    assert_eq!(story("paxos/unsafe-thresholds"), RunOutcome::Unsafe);
+    assert_eq!(story("raft/figure-8"), RunOutcome::Lost);
     let twin = json!({"version": 1, "protocol": "paxos", "duration": 100, "liars": [{"twin": "S1"}]});
-    assert_eq!(agreed(&from_json(&twin.to_string()).expect("a scenario")), Outcome::Fine);
+    assert_eq!(agreed(&from_json(&twin.to_string()).expect("a scenario")), RunOutcome::Fine);
     let flooded = json!({"version": 1, "protocol": "pbft", "duration": 20, "clients": vec![json!({"window": 1000}); 5]});
-    assert_eq!(agreed(&from_json(&flooded.to_string()).expect("a scenario")), Outcome::Undecided);
+    assert_eq!(agreed(&from_json(&flooded.to_string()).expect("a scenario")), RunOutcome::Undecided);
 }
 
 #[test]
 fn a_property_is_named_before_it_breaks_and_with_the_write_that_it_loses() {
     let mut session = settled(find("raft/figure-8").expect("a story"));
-    for (at, face) in [(Time(0), Face::Later), (session.run().end(), Face::Bad)] {
+    for (at, face) in [(Time(0), StatusStyle::Later), (session.run().end(), StatusStyle::Bad)] {
         let badge = badge_at(&mut session, at);
         let named = badge.finding.and_then(Finding::property).map(|property| property.id);
-        assert_eq!((named, badge.face, badge.also_loses), (Some("leader-completeness"), face, true));
+        assert_eq!((named, badge.style, badge.also_lost_write), (Some("leader-completeness"), face, true));
     }
 }
 
@@ -116,10 +118,11 @@ fn a_property_is_named_before_it_breaks_and_with_the_write_that_it_loses() {
 fn the_end_of_a_run_is_not_judged_before_it_is_computed() {
     // This clock leaves no time to compute at once.
     thread_local!(static NOW: std::cell::Cell<f64> = const { std::cell::Cell::new(0.0) });
-    let mut session = Starting::new(without_quorum(1_600), None, || NOW.replace(NOW.get() + 100.0)).finish();
+    let mut session =
+        SessionLoader::new(without_quorum(1_600), None, || NOW.replace(NOW.get() + 100.0)).finish();
     let mut slices = 0;
     while session.computing().is_some() {
-        assert_eq!(session.focused().badge().face, Face::Good);
+        assert_eq!(session.focused().badge().style, StatusStyle::Good);
         session.tick(0.0, || false);
         slices += 1;
     }
@@ -132,12 +135,12 @@ fn a_follower_that_reaches_only_its_leader_is_not_left_behind() {
     let faults = json!([{"cut": {"from": ["S5"], "to": ["S2", "S3", "S4"]}, "from": 0}]);
     let document = json!({"version": 1, "protocol": "raft", "nodes": 5, "leader": "S1", "faults": faults});
     let badge = settled(&from_json(&document.to_string()).expect("a scenario")).focused().badge();
-    assert_eq!((badge.finding, badge.behind), (None, 0));
+    assert_eq!((badge.finding, badge.lagging_node_count), (None, 0));
 }
 
 #[test]
 fn a_recording_is_judged_by_its_properties() {
     let etcd =
         recording::read(include_bytes!("../../examples/etcd/leader-killed.jsonl")).expect("a recording");
-    assert_eq!(settled(&etcd).focused().badge().face, Face::Good);
+    assert_eq!(settled(&etcd).focused().badge().style, StatusStyle::Good);
 }

@@ -7,13 +7,13 @@ use crate::support::runs::{any_run, fault};
 use quorate::cause::{Cause, VotesBar};
 use quorate::explain::{Effect, Fact, facts};
 use quorate::model::{Lang, NodeId, OutageCause, Time};
-use quorate::rounds::Answer;
+use quorate::rounds::VoterResponse;
 use quorate::scenario::{Parameter, Scenario, find, from_json};
 use quorate::session::{Action, Edit, Intent, Session};
-use quorate::sim::{Cluster, Detail, Fault, FaultKind, Kind, Loss, Progress};
-use quorate::task::{CompareOrder, Order, Task};
-use quorate::tell::Tale;
-use quorate::verdict::{Outcome, RunSummary, Service};
+use quorate::sim::{Fault, FaultKind, LossReason, Progress, RecordDetail, RecordKind, SimulatedRun};
+use quorate::task::{CompareRequest, Task, TaskRequest};
+use quorate::tell::Narration;
+use quorate::verdict::{RunOutcome, RunSummary, ServiceStatus};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ pub(super) fn scenario(mut document: Value) -> Scenario {
     from_json(&document.to_string()).expect("a scenario")
 }
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(100_000) == Progress::Running {}
     run
@@ -40,8 +40,8 @@ fn causes(summary: &RunSummary) -> Vec<&'static str> {
 fn narration(document: Value) -> String {
     let scenario = scenario(document);
     let run = finished(&scenario);
-    let tale = Tale::of(&scenario, &[], false, &*run);
-    let captions = tale.stops().iter().map(|stop| stop.caption(&scenario, &*run, Lang::En));
+    let tale = Narration::of(&scenario, &[], false, &*run);
+    let captions = tale.steps().iter().map(|stop| stop.caption(&scenario, &*run, Lang::En));
     captions.map(|caption| format!("{} {}\n", caption.text, caption.small)).collect()
 }
 
@@ -53,7 +53,7 @@ pub(super) fn assert_has(text: &str, part: &str) {
 fn add(session: &mut Session, kind: FaultKind, from: u64, until: Option<u64>) {
     let fault = Fault { kind, from: Time::ms(from), until: until.map(Time::ms) };
     session.apply(Action::Edit(Edit::AddFault(fault), None));
-    session.settle();
+    session.compute_to_completion();
 }
 
 const fn crash(node: u8) -> FaultKind {
@@ -70,7 +70,7 @@ fn a_client_finds_the_new_leader_although_the_old_one_keeps_a_follower() {
     let raft = summary(json!({"protocol": "raft", "nodes": 5, "duration": 4000,
         "by_hand": [{"timeout": "S2", "timer": "Election", "at": 20}],
         "faults": [{"partition": [["S2", "S3"]], "from": 1000}]}));
-    assert_eq!((raft.verdict.outcome(), raft.outages.len()), (Outcome::Fine, 1));
+    assert_eq!((raft.verdict.outcome(), raft.outages.len()), (RunOutcome::Fine, 1));
     assert!(raft.outages[0].until < Time::ms(1_500), "the outage ends with the election");
     let kafka =
         summary(json!({"protocol": "kafka", "nodes": 4, "duration": 4000, "clients": [{"think": 90}],
@@ -83,7 +83,7 @@ fn a_client_finds_the_new_leader_although_the_old_one_keeps_a_follower() {
     );
     for run in [raft, kafka, apart] {
         assert!(!causes(&run).contains(&"other"), "{:?}", run.outages);
-        assert!(run.requests.iter().any(|one| one.succeeded() > Some(Time::ms(3_500))));
+        assert!(run.requests.iter().any(|one| one.succeeded_at() > Some(Time::ms(3_500))));
     }
 }
 
@@ -106,7 +106,7 @@ fn a_side_with_a_quorum_is_never_stuck_after_one_partition() {
     };
     fuzz(300, document, |document, _| {
         let run = finished(&from_json(document).expect("a scenario"));
-        assert_eq!(Outcome::of(&*run), Outcome::Fine, "{document}");
+        assert_eq!(RunOutcome::of(&*run), RunOutcome::Fine, "{document}");
     });
 }
 
@@ -167,8 +167,8 @@ fn a_stuck_run_with_writes_ends_in_an_outage_that_is_explained() {
     fuzz(150, any_run, |document, _| {
         let scenario = from_json(document).expect("a scenario");
         let run = finished(&scenario);
-        if RunSummary::of(&*run).is_stuck() && quorate::check::writes_end(&*run).is_none() {
-            let cause = Cause::of_outage(&scenario, &*run, run.end());
+        if RunSummary::of(&*run).is_stuck() && quorate::check::writes_end_time(&*run).is_none() {
+            let cause = Cause::for_outage(&scenario, &*run, run.end());
             assert!(cause.is_some_and(|cause| !cause.text(Lang::En).is_empty()), "{document}");
         }
     });
@@ -219,7 +219,7 @@ fn a_participant_that_is_cut_off_after_its_vote_is_in_doubt() {
 fn a_split_brain_has_no_side_that_can_continue() {
     let run = summary(json!({"protocol": "primary-backup", "nodes": 4,
         "faults": [{"partition": [["S1"]], "from": 500}, {"crash": "S4", "from": 500}]}));
-    assert_eq!(run.survivors, None);
+    assert_eq!(run.available_and_excluded_servers, None);
 }
 
 #[test]
@@ -239,7 +239,7 @@ fn the_narrator_says_why_each_kind_of_fault_is_harmless() {
 #[test]
 fn a_comparison_of_protocols_says_whose_leader_the_faults_miss() {
     let document = quorate::scenario::to_json(find("raft/in-both").expect("a scenario"));
-    let mut task = Task::new(&Order::Compare(CompareOrder {
+    let mut task = Task::new(&TaskRequest::Compare(CompareRequest {
         document,
         protocols: ["raft", "zab", "abd"].map(String::from).into(),
     }));
@@ -283,7 +283,7 @@ fn a_recovery_after_more_than_ten_minutes_is_stuck_with_any_client() {
 fn a_cluster_without_a_quorum_is_stuck_with_manual_timers_too() {
     let run = summary(json!({"protocol": "raft", "nodes": 3, "timers": "by-hand", "duration": 9000,
         "faults": [{"crash": "S1", "from": 300}, {"crash": "S2", "from": 300}]}));
-    assert_eq!(run.verdict.outcome(), Outcome::Stuck);
+    assert_eq!(run.verdict.outcome(), RunOutcome::Stuck);
 }
 
 #[test]
@@ -291,7 +291,7 @@ fn an_edit_replaces_a_cause_that_is_still_being_computed() {
     let [mut hurried, mut patient] = [(); 2].map(|()| story("raft/in-both"));
     set(&mut patient, S1, 4);
     hurried.perform(Intent::Set { parameter: S1, value: 2, gesture: None }).expect("no refusal");
-    while !hurried.what_changed().is_some_and(|changed| changed.is_pending) {
+    while !hurried.what_changed().is_some_and(|changed| changed.is_cause_pending) {
         hurried.tick(0.0, || false);
     }
     set(&mut hurried, S1, 4);
@@ -338,7 +338,7 @@ fn a_missed_deadline_is_not_checked_if_timers_only_fire_manually() {
         {"drop": {"from": "S1", "to": "S2", "kind": "Accept"}, "at": 35},
         {"drop": {"from": "S1", "to": "S3", "kind": "Accept"}, "at": 35}]});
     let run = summary(document.clone());
-    assert_eq!((run.verdict.outcome(), run.verdict.unchecked.len()), (Outcome::Fine, 2));
+    assert_eq!((run.verdict.outcome(), run.verdict.skipped_checks.len()), (RunOutcome::Fine, 2));
     assert_has(&narration(document), "it is not checked, because timers only fire manually");
 }
 
@@ -347,12 +347,12 @@ fn the_recovery_check_gives_the_same_result_in_slices() {
     let scenario = scenario(json!({"protocol": "pbft", "nodes": 7, "duration": 600,
         "faults": [{"partition": [["S1", "S2", "S3"]], "from": 300}]}));
     let (mut run, mut slices) = (finished(&scenario), 0);
-    while Service::advance_with(&mut *run, 1) == Progress::Running {
-        assert!(RunSummary::finished(&*run).is_none(), "no summary is made from half a check");
+    while ServiceStatus::advance_run_and_check(&mut *run, 1) == Progress::Running {
+        assert!(RunSummary::if_finished(&*run).is_none(), "no summary is made from half a check");
         slices += 1;
     }
     assert!(slices > 1, "{slices}");
-    assert_eq!(RunSummary::finished(&*run), Some(RunSummary::of(&*finished(&scenario))));
+    assert_eq!(RunSummary::if_finished(&*run), Some(RunSummary::of(&*finished(&scenario))));
 }
 
 #[test]
@@ -392,12 +392,15 @@ fn a_heavy_node_is_missing_from_the_election_that_both_runs_have() {
         "S1 (4 votes) is down (330–700 ms), so S3 has 4 of the 5 votes that it needs for “Election, term 2” at 498 ms."
     );
     let [original, edited] = bars(&session);
-    assert_eq!((original.is_won, original.needed, edited.is_won, edited.needed), (true, 3, false, 5));
+    assert_eq!(
+        (original.is_won, original.votes_needed, edited.is_won, edited.votes_needed),
+        (true, 3, false, 5)
+    );
     assert!(
         edited
-            .shares
+            .segments
             .iter()
-            .any(|share| (share.node, share.votes, share.answer) == (NodeId(0), 4, Answer::Down))
+            .any(|share| (share.node, share.votes, share.answer) == (NodeId(0), 4, VoterResponse::Down))
     );
     let comparison = &session.what_changed().expect("a comparison").comparison;
     assert!(comparison.rows(Lang::En).iter().all(|row| row.cells[0] != row.cells[1]));
@@ -416,7 +419,7 @@ fn another_chosen_value_is_traced_to_the_missing_promise_and_not_to_an_irrelevan
         &more(&session),
         "S3 is down (from 64 ms on), so “Prepare 2” at 71 ms goes without S3. S2 proposes its own value",
     );
-    assert_eq!(bars(&session).map(|bar| bar.note.en), ["adopts a", "Accept 2: b"]);
+    assert_eq!(bars(&session).map(|bar| bar.outcome_note.en), ["adopts a", "Accept 2: b"]);
     add(&mut session, crash(4), 180, Some(190));
     assert_has(&more(&session), "Changing only the crash of S3 is enough to cause this.");
     assert!(!more(&session).contains("S5"), "{}", more(&session));
@@ -461,7 +464,7 @@ fn a_race_of_timers_is_neither_a_gain_nor_a_cost_but_longer_timeouts_are_a_cost(
         scenario(json!({"protocol": "raft", "nodes": 3, "settings": {"election": [600, 900]}})).settings;
     let mut session = Session::new(edited, None);
     session.apply(Action::MadeFrom(Box::new(original)));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(outage(&session).map(|row| row.effect), Some(Effect::Worse));
 }
 
@@ -469,7 +472,7 @@ fn a_race_of_timers_is_neither_a_gain_nor_a_cost_but_longer_timeouts_are_a_cost(
 fn a_comparison_of_protocols_has_the_outages_of_the_summary() {
     let document = json!({"version": 1, "protocol": "raft", "nodes": 3, "duration": 2000,
         "faults": [{"crash": "S1", "from": 800}, {"crash": "S2", "from": 900, "until": 1200}]});
-    let mut task = Task::new(&Order::Compare(CompareOrder {
+    let mut task = Task::new(&TaskRequest::Compare(CompareRequest {
         document: document.to_string(),
         protocols: vec!["raft".into()],
     }));
@@ -507,14 +510,16 @@ fn a_paused_holder_loses_the_lock_when_its_lease_expires() {
 
 /// Whether the trace shows that a fault stops or delays a node or a message of a round while that is open, or else the leader
 /// that the round has to replace.
-fn acts_on(fault: &Fault, bar: &VotesBar, run: &dyn Cluster) -> bool {
+fn acts_on(fault: &Fault, bar: &VotesBar, run: &dyn SimulatedRun) -> bool {
     // Dynamic voting and a sloppy quorum only ask the nodes that they can reach.
     let needs_all = ["dynamic-voting", "version-store"].contains(&run.spec().id);
-    let takes_part =
-        |node: NodeId| needs_all || node == bar.asker || bar.shares.iter().any(|share| share.node == node);
+    let takes_part = |node: NodeId| {
+        needs_all || node == bar.requester || bar.segments.iter().any(|share| share.node == node)
+    };
     let (summary, trace) = (RunSummary::of(run), run.trace());
-    let outage = summary.outages.iter().find(|one| one.from() <= bar.period.1 && bar.period.0 <= one.until);
-    let since = outage.map_or(bar.period.0, |outage| outage.from().min(bar.period.0));
+    let outage =
+        summary.outages.iter().find(|one| one.start_time() <= bar.period.1 && bar.period.0 <= one.until);
+    let since = outage.map_or(bar.period.0, |outage| outage.start_time().min(bar.period.0));
     let records = trace.records()[..trace.after(bar.period.1)].iter();
     let mut own = records
         .filter(|record| record.at() >= fault.from.max(since))
@@ -526,14 +531,18 @@ fn acts_on(fault: &Fault, bar: &VotesBar, run: &dyn Cluster) -> bool {
             FaultKind::Partition { .. } | FaultKind::Cut { .. } => {
                 needs_all
                     || own.any(|record| {
-                        matches!(record.detail(), Detail::Vanish { why: Loss::Cut | Loss::Broken, .. })
+                        matches!(
+                            record.detail(),
+                            RecordDetail::Vanish { why: LossReason::Cut | LossReason::Broken, .. }
+                        )
                     })
             }
             FaultKind::Slow { from, to, .. } => own.any(|record| {
-                record.kind == Kind::Send && from.contains(record.node) && to.contains(record.peer)
+                record.kind == RecordKind::Send && from.contains(record.node) && to.contains(record.peer)
             }),
             FaultKind::Loss { .. } => own.any(|record| {
-                run.plan().network.fifo || matches!(record.detail(), Detail::Vanish { why: Loss::Chance, .. })
+                run.plan().network.fifo
+                    || matches!(record.detail(), RecordDetail::Vanish { why: LossReason::Chance, .. })
             }),
             FaultKind::Jump { .. } => false,
         }
@@ -550,7 +559,7 @@ fn a_fault_that_is_named_as_a_cause_acts_on_the_deciding_round() {
         let Ok(edited) = from_json(&changed.to_string()) else { return };
         let mut session = Session::new(edited, None);
         session.apply(Action::MadeFrom(Box::new(original.clone())));
-        session.settle();
+        session.compute_to_completion();
         let Some(cause) = session.what_changed().map(|changed| &changed.cause) else { return };
         // A lost write has two rounds, and only its replication is shown.
         let has_loss = |changed: &&std::rc::Rc<quorate::session::WhatChanged>| {
@@ -569,8 +578,9 @@ fn a_fault_that_is_named_as_a_cause_acts_on_the_deciding_round() {
                 .iter()
                 .zip([&*before, session.run()])
                 .filter(|(_, run)| run.faults().contains(fault));
-            let acts =
-                runs.filter_map(|(bar, run)| Some(acts_on(&fault.to_released(), bar.as_ref()?, run))).any(|acts| acts);
+            let acts = runs
+                .filter_map(|(bar, run)| Some(acts_on(&fault.to_released(), bar.as_ref()?, run)))
+                .any(|acts| acts);
             assert!(acts, "{fault:?} in “{}”\n{changed}", cause.text(Lang::En));
             checked.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
         }

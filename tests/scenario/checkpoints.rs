@@ -2,18 +2,18 @@
 
 use quorate::check::resume;
 use quorate::model::Time;
-use quorate::scenario::{Parameter, Path, Scenario, find, gallery};
-use quorate::sim::{Cluster, Progress};
+use quorate::scenario::{GalleryTour, Parameter, Scenario, find, gallery};
+use quorate::sim::{Progress, SimulatedRun};
 use quorate::verdict::RunSummary;
 
 /// Simulates a scenario up to its first event at or after a time.
-fn paused(scenario: &Scenario, at: Time) -> Box<dyn Cluster> {
+fn paused(scenario: &Scenario, at: Time) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.computed() < at && run.advance(1) == Progress::Running {}
     run
 }
 
-fn assert_same(mut resumed: Box<dyn Cluster>, scenario: &Scenario) {
+fn assert_same(mut resumed: Box<dyn SimulatedRun>, scenario: &Scenario) {
     let mut fresh = scenario.run();
     let [one, other] = [&mut resumed, &mut fresh].map(|run| {
         while run.advance(10_000) == Progress::Running {}
@@ -63,7 +63,8 @@ fn compare(scenario: &Scenario, fault: usize, fifths: &[u64]) -> usize {
 
 #[test]
 fn a_resumed_run_of_a_first_story_equals_a_fresh_one() {
-    let count: usize = Path::Start.scenarios().into_iter().map(|story| compare(story, 0, &[1, 3])).sum();
+    let count: usize =
+        GalleryTour::Start.scenarios().into_iter().map(|story| compare(story, 0, &[1, 3])).sum();
     assert!(count > 60, "only {count} runs were compared");
 }
 

@@ -1,12 +1,12 @@
 //! Claims: those of the gallery are true, and each kind of claim can fail.
 
-use quorate::model::{Fate, Lang, Time};
-use quorate::scenario::{Claim, Kept, from_json, replay};
-use quorate::sim::{Moment, Progress};
+use quorate::model::{Lang, PropertyStatus, Time};
+use quorate::scenario::{Claim, ClaimResult, from_json, replay};
+use quorate::sim::{Progress, RunPosition};
 use serde_json::{Value, json};
 
 /// Checks a claim against a calm run of three nodes with one client and no faults.
-fn kept(claim: Value) -> Kept {
+fn kept(claim: Value) -> ClaimResult {
     let document = json!({
         "version": 1, "protocol": "raft", "nodes": 3, "duration": 1000,
         "clients": [{ "limit": 3, "start": 500 }], "claims": [claim],
@@ -53,13 +53,13 @@ fn the_next_moment_at_which_a_claim_comes_true_is_after_the_one_on_show() {
     let mut run = scenario.run();
     while run.advance(1_000) == Progress::Running {}
     let claim = Claim::from_json("{\"answered\": \"c1\"}", &scenario).expect("a claim");
-    run.seek(Moment::Time(Time(0)));
-    let census = quorate::scenario::Census::of(&[claim], &*run);
+    run.seek(RunPosition::Time(Time(0)));
+    let census = quorate::scenario::OccurrenceIndex::of(&[claim], &*run);
     let first = claim.next_true(&census, &*run).expect("an answer");
-    run.seek(Moment::Time(first));
+    run.seek(RunPosition::Time(first));
     let second = claim.next_true(&census, &*run).expect("another");
     assert!(Time::ms(500) < first && first < second);
-    run.seek(Moment::Time(run.end()));
+    run.seek(RunPosition::Time(run.end()));
     assert_eq!(claim.next_true(&census, &*run), None);
 }
 
@@ -113,7 +113,10 @@ fn what_is_stuck_says_what_lacks_and_when_its_time_was_up() {
     let (kept, short) = run(stuck.at.0 as u32 / 1_000 - 1);
     assert!(kept.iter().all(|kept| !kept.ok) && short.stuck().is_empty(), "{kept:?}");
     let standing = short.standings().into_iter().find(|standing| standing.word.id == "leader-in-time");
-    assert_eq!(standing.map(|standing| (standing.fate, standing.due)), Some((Fate::Open, Some(stuck.at))));
+    assert_eq!(
+        standing.map(|standing| (standing.fate, standing.due)),
+        Some((PropertyStatus::Open, Some(stuck.at)))
+    );
 }
 
 #[test]

@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use quorate::catalogue::{self, PROTOCOLS};
 use quorate::model::{Lang, Time};
 use quorate::scenario::{
-    LINK_MAX, Review, Scenario, from_json, from_link, gallery, to_json, to_json_pretty, to_link,
+    LINK_MAX, Scenario, StoryChecker, from_json, from_link, gallery, to_json, to_json_pretty, to_link,
 };
 use serde_json::{Map, Value, json};
 
@@ -104,7 +104,7 @@ fn thresholds_left_out_are_majorities_of_the_weight() {
     let read = from_json(store).expect("a scenario");
     assert_eq!((read.thresholds.as_slice(), read.settings.number("copies")), ([2, 2].as_slice(), 3));
     assert!(!to_json(&read).contains("thresholds"));
-    assert_eq!(read.under(catalogue::find("raft").expect("a protocol")).thresholds, [3, 3]);
+    assert_eq!(read.with_protocol(catalogue::find("raft").expect("a protocol")).thresholds, [3, 3]);
 }
 
 #[test]
@@ -201,11 +201,11 @@ fn a_lesson_with_an_invalid_solution_opens_at_any_size_and_names_the_mistake() {
         let lesson = lesson(faults).expect("it opens");
         assert_eq!(lesson.invalid_solution().expect("an invalid seed").path, "story[1].solution.seed");
         assert_eq!(from_json(&to_json(&lesson)).as_ref(), Ok(&lesson));
-        let (mut review, run) = Review::quick(&lesson).expect("a short run");
+        let (mut review, run) = StoryChecker::run_and_start_check(&lesson).expect("a short run");
         while !review.advance(&lesson, &*run) {}
-        let untrue = review.untrue(&lesson, &*run).expect("a mistake");
+        let untrue = review.first_error(&lesson, &*run).expect("a mistake");
         assert!(untrue.en.contains("story[1].solution"), "{}", untrue.en);
-        let checked = review.checked(&lesson, &*run);
+        let checked = review.results(&lesson, &*run);
         let reason = &checked.iter().rfind(|line| !line.kept.ok).expect("a failed check").kept.reason;
         assert!(reason.en.starts_with("`story[1].solution.seed` must be"), "{}", reason.en);
     }

@@ -46,8 +46,7 @@ struct Sample {
 
 fn samples() -> Vec<Sample> {
     let (liars, sites) = (json!([{"twin": "S5"}]), json!({"east": ["S1", "S2"], "west": ["S5"]}));
-    let stop =
-        json!([{"crash": "S5", "from": 100, "clean": true}, {"crash": "S2", "from": 200}, {"crash": "S2", "from": 200, "power_cut": true}]);
+    let stop = json!([{"crash": "S5", "from": 100, "clean": true}, {"crash": "S2", "from": 200}, {"crash": "S2", "from": 200, "power_cut": true}]);
     let alone = [
         ("id", json!("raft/sample")),
         ("title", json!("A title")),
@@ -139,12 +138,12 @@ fn another_protocol_gets_all_but_what_is_said_and_what_is_the_first_ones_own() {
         kept.retain(|member| !SAID.contains(member) && !own.contains(member));
         // Those of a fork are stored with the run's own.
         kept.retain(|member| field != "beside" || !["other_manners", "manner_overrides"].contains(member));
-        let mut lost = differing(&with, &with.under(with.entry));
+        let mut lost = differing(&with, &with.with_protocol(with.entry));
         lost.retain(|member| kept.contains(member));
         assert_eq!(lost, [].into(), "{field}");
         // These are given by phase, and the other protocol has other phases.
         if !["thresholds", "quorums"].contains(&field) {
-            assert_eq!(differing(&without.under(other), &with.under(other)), kept, "{field}");
+            assert_eq!(differing(&without.with_protocol(other), &with.with_protocol(other)), kept, "{field}");
         }
     }
 }
@@ -152,10 +151,10 @@ fn another_protocol_gets_all_but_what_is_said_and_what_is_the_first_ones_own() {
 #[test]
 fn both_runs_of_a_fork_have_every_field() {
     for Sample { field, with, .. } in samples() {
-        let (alone, forked) = (with.alone(), with.forked());
+        let (alone, forked) = (with.without_second_run(), with.forked());
         assert_eq!(linked(&forked), forked, "{field}");
-        assert_eq!(differing(&alone, &forked.alone()), [].into(), "{field}");
-        let second = forked.swapped().expect("two runs").alone();
+        assert_eq!(differing(&alone, &forked.without_second_run()), [].into(), "{field}");
+        let second = forked.swapped().expect("two runs").without_second_run();
         // Claims are about one run.
         assert_eq!(second, Scenario { claims: Vec::new(), ..alone }, "{field}");
     }
@@ -176,9 +175,9 @@ fn a_field_is_only_words_or_else_changes_the_run_and_is_noticed_by_a_goal() {
         let is_words = is_said || changed.iter().all(|member| SHOWN.contains(member));
         let run =
             |own: &Scenario| (own.entry, own.plan(), own.settings.clone(), own.duration, own.beside.clone());
-        assert_eq!(with.unsaid() == without, is_said, "{field}");
+        assert_eq!(with.without_annotations() == without, is_said, "{field}");
         assert_eq!(run(&with) == run(&without), is_words, "{field}");
-        assert_eq!(without.fixed(&goal, &with).is_none(), is_words, "{field}");
+        assert_eq!(without.first_forbidden_change(&goal, &with).is_none(), is_words, "{field}");
     }
 }
 

@@ -20,7 +20,7 @@ fn figure(fields: &str, vary: &str) -> Figure {
 }
 
 fn sentence(figure: &Figure, index: usize) -> String {
-    figure.captioned(index, statement(figure, index)).sentence.en
+    figure.apply_caption(index, statement(figure, index)).sentence.en
 }
 
 /// The first value, the label and the colour of each range of the bar.
@@ -30,7 +30,7 @@ fn ranges(figure: &Figure) -> String {
             "{}: {} ({})",
             figure.value_text(range.indices.start, Lang::En),
             range.label.en,
-            &range.tone[5..]
+            &range.colour_class[5..]
         )
     });
     ranges.collect::<Vec<_>>().join("; ")
@@ -39,12 +39,12 @@ fn ranges(figure: &Figure) -> String {
 #[test]
 fn the_reader_chooses_what_fails_and_whether_it_does() {
     let which = figure(SITES, "faults[0].crash=none,West,East");
-    assert_eq!((which.initial(), which.has_choices()), (1, true));
+    assert_eq!((which.initial_index(), which.uses_choice_buttons()), (1, true));
     assert_eq!([0, 1, 2].map(|index| which.scenario(index).plan().faults.len()), [0, 1, 2]);
     assert_eq!(ranges(&which), "none: available (good); East: writes stop (warn)");
     for vary in ["faults[0]=off,on", "faults[0].enabled=false,true"] {
         let whether = figure(SITES, vary);
-        assert_eq!((whether.initial(), whether.scenario(0).plan().faults.len()), (1, 0), "{vary}");
+        assert_eq!((whether.initial_index(), whether.scenario(0).plan().faults.len()), (1, 0), "{vary}");
     }
 }
 
@@ -53,7 +53,7 @@ fn a_flaw_is_switched_and_both_sentences_say_what_the_storage_does() {
     for vary in ["flaws.no-fencing=off,on", "flaws=none,no-fencing"] {
         let figure =
             Figure::new(find("lock-service/no-fencing").expect("a story"), vary, View::Scene).expect(vary);
-        assert_eq!(figure.initial(), 1);
+        assert_eq!(figure.initial_index(), 1);
         assert!(sentence(&figure, 0).contains("rejected token 33"), "{}", sentence(&figure, 0));
         assert!(sentence(&figure, 1).starts_with("Storage accepted a write"), "{}", sentence(&figure, 1));
     }
@@ -66,7 +66,9 @@ fn a_delay_changes_the_latency_until_another_voter_is_nearer() {
         "latencies": [{"between": ["A", "B"], "delay": 20}, {"between": ["A", "C"], "delay": 45}, {"between": ["B", "C"], "delay": 50}]"#;
     let figure = figure(regions, "latencies[0].delay=10..70/7");
     assert_eq!(ranges(&figure), "10 ms: waits for S2 (good); 50 ms: waits for S3 (good)");
-    assert!(sentence(&figure, figure.initial()).ends_with("needs 2 of 3 votes, and waits 40 ms for S2."));
+    assert!(
+        sentence(&figure, figure.initial_index()).ends_with("needs 2 of 3 votes, and waits 40 ms for S2.")
+    );
     assert!(sentence(&figure, 6).ends_with("waits 90 ms for S3."));
 }
 
@@ -115,8 +117,8 @@ fn captions_replace_sentences_and_labels_but_not_colours() {
         ["Too early.", "The acknowledged write “a” is lost, because S2 takes over without it.", ""]
     );
     assert!(
-        long.has_sentences()
-            && !figure(&format!(r#"{BACKUP}, "captions": [{{"say": ""}}]"#), "none").has_sentences()
+        long.has_caption_text()
+            && !figure(&format!(r#"{BACKUP}, "captions": [{{"say": ""}}]"#), "none").has_caption_text()
     );
     let named = format!(r#"{BACKUP}, "captions": [{{"name": "async"}}, {{"values": true, "name": "sync"}}]"#);
     assert_eq!(

@@ -2,11 +2,13 @@
 
 use quorate::ask::Run;
 use quorate::catalogue::PROTOCOLS;
-use quorate::figure::{BarRange, BarSearch, Figure, Statement, vary_of};
+use quorate::figure::{
+    Figure, OutcomeBarSearch, OutcomeBarSegment, OutcomeStatement, suggest_vary_attribute,
+};
 use quorate::model::{Lang, NodeId};
 use quorate::scenario::{Parameter, Scenario, View, find, from_json, gallery};
 use quorate::sweep::{Axis, RangeSearch, Sweep};
-use quorate::verdict::Outcome;
+use quorate::verdict::RunOutcome;
 
 /// A scenario of the book without its captions, so that its outcomes have their computed labels.
 fn of_book(name: &str) -> Scenario {
@@ -16,13 +18,13 @@ fn of_book(name: &str) -> Scenario {
     scenario
 }
 
-pub(super) fn statement(figure: &Figure, index: usize) -> Statement {
+pub(super) fn statement(figure: &Figure, index: usize) -> OutcomeStatement {
     let scenario = figure.scenario(index);
-    figure.statement(&scenario, &*Run::of(&scenario).cluster)
+    figure.describe_outcome(&scenario, &*Run::of(&scenario).cluster)
 }
 
-pub(super) fn bar(figure: &Figure) -> Vec<BarRange> {
-    let mut search = BarSearch::new(figure);
+pub(super) fn bar(figure: &Figure) -> Vec<OutcomeBarSegment> {
+    let mut search = OutcomeBarSearch::new(figure);
     std::iter::repeat_with(|| search.advance()).flatten().next().expect("it ends")
 }
 
@@ -72,15 +74,16 @@ fn the_bar_of_a_long_range_agrees_with_running_every_value() {
 #[test]
 fn no_run_of_the_gallery_looks_better_than_its_verdict() {
     for (id, scenario) in gallery() {
-        let scenario = scenario.alone();
+        let scenario = scenario.without_second_run();
         let run = Run::of(&scenario).cluster;
-        let tones: &[&str] = match Outcome::of(&*run) {
-            Outcome::Lost | Outcome::Unsafe => &["tone-bad"],
-            Outcome::Stuck | Outcome::Undecided => &["tone-bad", "tone-warn", "tone-unknown"],
-            Outcome::Fine => continue,
+        let tones: &[&str] = match RunOutcome::of(&*run) {
+            RunOutcome::Lost | RunOutcome::Unsafe => &["tone-bad"],
+            RunOutcome::Stuck | RunOutcome::Undecided => &["tone-bad", "tone-warn", "tone-unknown"],
+            RunOutcome::Fine => continue,
         };
         for view in [View::Scene, View::Quorums] {
-            let statement = Figure::new(&scenario, "none", view).expect(id).statement(&scenario, &*run);
+            let statement =
+                Figure::new(&scenario, "none", view).expect(id).describe_outcome(&scenario, &*run);
             assert!(tones.contains(&statement.tone), "{id}: {statement:?}");
         }
     }
@@ -89,11 +92,11 @@ fn no_run_of_the_gallery_looks_better_than_its_verdict() {
 #[test]
 fn a_suggested_control_starts_with_the_scenario_and_its_story() {
     for entry in PROTOCOLS {
-        let scenario = find(entry.scenarios[0].0).expect("a story").alone();
-        let vary = vary_of(&scenario, Parameter::Weight(NodeId(0))).expect(entry.id);
+        let scenario = find(entry.scenarios[0].0).expect("a story").without_second_run();
+        let vary = suggest_vary_attribute(&scenario, Parameter::Weight(NodeId(0))).expect(entry.id);
         let figure = Figure::new(&scenario, &vary, View::Scene).expect(entry.id);
-        assert!(figure.scenario(figure.initial()) == scenario, "{}", entry.id);
-        assert!(figure.scenario(usize::from(figure.initial() == 0)).story.is_empty(), "{}", entry.id);
+        assert!(figure.scenario(figure.initial_index()) == scenario, "{}", entry.id);
+        assert!(figure.scenario(usize::from(figure.initial_index() == 0)).story.is_empty(), "{}", entry.id);
     }
 }
 
@@ -121,7 +124,7 @@ fn a_sweep_takes_whole_ranges_nodes_and_dotted_settings() {
         Sweep::new(scenario, vec![Axis::parse(vary).expect(vary)], 1, None).expect(vary)
     };
     let sizes = sweep(&of_book("quorums/heavy-node"), "nodes=2..7");
-    assert_eq!((sizes.points(), sizes.scenario(1).expect("a scenario").1.weights), (6, vec![4, 1, 1]));
+    assert_eq!((sizes.run_count(), sizes.scenario(1).expect("a scenario").1.weights), (6, vec![4, 1, 1]));
     let kafka = sweep(find("kafka/last-replica").expect("a story"), "settings.min.insync.replicas=1..3");
     let settings = |point| kafka.scenario(point).expect("a scenario").1.settings;
     assert_ne!(settings(0).get("min.insync.replicas"), settings(2).get("min.insync.replicas"));
@@ -169,7 +172,7 @@ fn a_sentence_does_not_leave_out_what_would_make_it_misleading() {
 #[test]
 fn a_value_that_a_script_has_decided_is_not_lost() {
     let run = Run::of(find("script/weighted-vote-solved").expect("an exercise")).cluster;
-    assert_eq!(Outcome::of(&*run), Outcome::Fine);
+    assert_eq!(RunOutcome::of(&*run), RunOutcome::Fine);
 }
 
 #[test]

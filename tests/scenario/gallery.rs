@@ -1,12 +1,13 @@
 //! The gallery: the claims of every scenario are true, every flaw has a scenario, and the texts are right.
 
 use quorate::catalogue::PROTOCOLS;
-use quorate::model::{Lang, NodeId, PropertyWord, SettingValue, Span, SpanRange, Time};
-use quorate::quorum::{Rule, apart, verdict};
+use quorate::model::{Lang, NodeId, PropertySpec, SettingValue, Span, SpanRange, Time};
+use quorate::quorum::{Rule, find_disjoint_quorums, verdict};
 use quorate::scenario::{
-    Claim, Scenario, What, find, from_json, from_link, gallery, replay, to_json, to_json_pretty, to_link,
+    Claim, EventPattern, Scenario, find, from_json, from_link, gallery, replay, to_json, to_json_pretty,
+    to_link,
 };
-use quorate::sim::{Cluster, FaultKind, Kind, Progress, Record, Way};
+use quorate::sim::{FaultKind, Progress, ReconfigurationMethod, Record, RecordKind, SimulatedRun};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,13 +17,13 @@ const EVENTS_MAX: u32 = 20_000;
 /// The longest title that fits a line of a menu, in characters.
 const TITLE_MAX: usize = 40;
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
     run
 }
 
-fn broken(run: &dyn Cluster) -> Vec<&'static str> {
+fn broken(run: &dyn SimulatedRun) -> Vec<&'static str> {
     run.violations().iter().map(|violation| violation.property.id).collect()
 }
 
@@ -30,9 +31,15 @@ fn broken(run: &dyn Cluster) -> Vec<&'static str> {
 fn is_safe(scenario: &Scenario) -> bool {
     let pairs: Vec<(usize, usize)> = scenario.spec().must_meet.iter().map(|rule| (rule.a, rule.b)).collect();
     // Weights edited by hand are safe as long as the quorums before and after meet.
-    let edited = scenario.changes.iter().filter(|change| change.by == Way::Hand).map(|change| &change.rule);
+    let edited = scenario
+        .changes
+        .iter()
+        .filter(|change| change.by == ReconfigurationMethod::Hand)
+        .map(|change| &change.rule);
     let rules: Vec<Rule> = [scenario.rule()].into_iter().chain(edited.cloned()).collect();
-    let misses = |one: &Rule, (a, b): (usize, usize)| rules.iter().any(|two| apart(one, a, two, b).is_some());
+    let misses = |one: &Rule, (a, b): (usize, usize)| {
+        rules.iter().any(|two| find_disjoint_quorums(one, a, two, b).is_some())
+    };
     let by_hand = rules.len() > 1 && rules.iter().any(|one| pairs.iter().any(|pair| misses(one, *pair)));
     // Nothing is promised if clocks differ by more than the setting allows.
     let allowed = match scenario.settings.get("drift") {
@@ -65,7 +72,7 @@ fn what_breaks_unpromised_breaks_an_assumption() {
             continue;
         }
         for claim in &scenario.claims {
-            let What::Violated(Some(word)) = claim.what else { continue };
+            let EventPattern::Violated(Some(word)) = claim.what else { continue };
             let Some(known) = scenario.entry.unpromised(word.id).filter(|known| !known.assumes.is_empty())
             else {
                 continue;
@@ -181,18 +188,18 @@ fn what_is_safe_and_without_flaw_is_clean_and_the_rest_says_what_breaks() {
 }
 
 /// The properties that are violated according to the scenario's claims.
-fn claimed(scenario: &Scenario) -> impl Iterator<Item = &'static PropertyWord> {
+fn claimed(scenario: &Scenario) -> impl Iterator<Item = &'static PropertySpec> {
     scenario.claims.iter().filter_map(|claim| match claim.what {
-        What::Violated(property) if claim.at_least > 0 => property,
-        What::Violated(_)
-        | What::Stuck(_)
-        | What::Reached(_)
-        | What::Role { .. }
-        | What::Rule { .. }
-        | What::Decided { .. }
-        | What::Fault { .. }
-        | What::Hand(_)
-        | What::Answered { .. } => None,
+        EventPattern::Violated(property) if claim.at_least > 0 => property,
+        EventPattern::Violated(_)
+        | EventPattern::Stuck(_)
+        | EventPattern::Reached(_)
+        | EventPattern::Role { .. }
+        | EventPattern::Rule { .. }
+        | EventPattern::Decided { .. }
+        | EventPattern::Fault { .. }
+        | EventPattern::Hand(_)
+        | EventPattern::Answered { .. } => None,
     })
 }
 
@@ -223,7 +230,7 @@ fn every_flaw_breaks_what_it_says_and_without_it_nothing_breaks() {
 
 // The experiments that the texts of the scenarios suggest.
 
-fn changed(id: &str, change: impl FnOnce(&mut Scenario)) -> Box<dyn Cluster> {
+fn changed(id: &str, change: impl FnOnce(&mut Scenario)) -> Box<dyn SimulatedRun> {
     let mut scenario = find(id).unwrap_or_else(|| panic!("no scenario {id}")).clone();
     change(&mut scenario);
     finished(&scenario)
@@ -234,7 +241,7 @@ fn set(setting: &'static str, value: SettingValue) -> impl FnOnce(&mut Scenario)
 }
 
 /// The number of times that a rule fired.
-fn fired(run: &dyn Cluster, rule: &str) -> usize {
+fn fired(run: &dyn SimulatedRun, rule: &str) -> usize {
     let place = run
         .spec()
         .rules
@@ -246,7 +253,7 @@ fn fired(run: &dyn Cluster, rule: &str) -> usize {
 }
 
 /// The names of all values decided at any node.
-fn decided(run: &dyn Cluster) -> BTreeSet<String> {
+fn decided(run: &dyn SimulatedRun) -> BTreeSet<String> {
     let commands = run.trace().records().iter().filter_map(Record::decides).map(|(_, command)| command);
     commands.filter_map(|command| command.op.value()).map(|value| value.to_string()).collect()
 }
@@ -362,17 +369,17 @@ fn without_the_first_leader_nobody_reports_what_it_proposed() {
 
 #[test]
 fn larger_accept_quorums_stop_earlier_and_smaller_prepare_quorums_elect_earlier() {
-    let times = |run: &dyn Cluster, kind: Kind, from: u64, until: u64| {
+    let times = |run: &dyn SimulatedRun, kind: RecordKind, from: u64, until: u64| {
         let records = run.trace().records().iter();
         let ours = records.filter(|r| r.kind == kind && (Time::ms(from)..Time::ms(until)).contains(&r.at()));
-        ours.filter(|r| kind != Kind::Role || r.leads()).map(|r| r.at()).collect::<Vec<Time>>()
+        ours.filter(|r| kind != RecordKind::Role || r.leads()).map(|r| r.at()).collect::<Vec<Time>>()
     };
     let (two, three) = (
         changed("multi-paxos/flexible", |_| {}),
         changed("multi-paxos/flexible", |s| s.thresholds = vec![3, 3]),
     );
-    let last = |run| times(run, Kind::Decide, 0, 1_200).last().copied();
-    let next = |run| times(run, Kind::Role, 1_200, 2_600).first().copied();
+    let last = |run| times(run, RecordKind::Decide, 0, 1_200).last().copied();
+    let next = |run| times(run, RecordKind::Role, 1_200, 2_600).first().copied();
     assert!(last(&*three) < last(&*two) && next(&*three) < next(&*two));
 }
 
@@ -397,7 +404,7 @@ fn a_later_crash_lets_the_decision_out() {
         let fault = &mut scenario.faults[0].fault;
         fault.from = Time(fault.from.0 + 10_000);
     });
-    let others = run.trace().records().iter().filter(|r| r.kind == Kind::Decide && r.node.0 > 0);
+    let others = run.trace().records().iter().filter(|r| r.kind == RecordKind::Decide && r.node.0 > 0);
     assert_eq!(others.filter(|record| record.at() < Time::ms(100)).count(), 4);
 }
 
@@ -411,7 +418,7 @@ fn a_token_that_comes_before_the_next_one_is_fine() {
 
 #[test]
 fn a_leader_that_lives_grants_the_lock_of_the_dead_sooner() {
-    let second_holder = |run: &dyn Cluster| {
+    let second_holder = |run: &dyn SimulatedRun| {
         let hold = run.spec().rules.iter().position(|rule| rule.name == "Hold").expect("a rule");
         let is_it = |record: &&Record| record.rule().is_some_and(|rule| usize::from(rule.code) == hold);
         run.trace().records().iter().filter(is_it).nth(1).expect("another holder").at()
@@ -436,7 +443,7 @@ fn witnesses_of_unsafe_thresholds_name_quorums_apart() {
 
 #[test]
 fn what_clients_see_fits_no_order_where_two_values_were_told() {
-    let breaks = |run: &dyn Cluster| broken(run).contains(&"linearizable");
+    let breaks = |run: &dyn SimulatedRun| broken(run).contains(&"linearizable");
     let shown: Vec<&str> =
         gallery().iter().filter(|(_, scenario)| breaks(&*finished(scenario))).map(|(id, _)| *id).collect();
     assert!(["paxos/unsafe-thresholds", "paxos/ignores-accepted"].iter().all(|id| shown.contains(id)));

@@ -2,14 +2,14 @@
 
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{PropertyKind, Span, Time};
-use quorate::scenario::{Census, Claim, Scenario, Task, What, find, graded};
-use quorate::sim::{Cluster, Progress};
+use quorate::scenario::{Claim, EventPattern, OccurrenceIndex, ReaderTask, Scenario, find, grade_goals};
+use quorate::sim::{Progress, SimulatedRun};
 
 /// The finished run, and the conditions that the goal editor offers for it.
-fn offered(scenario: &Scenario) -> (Box<dyn Cluster>, Vec<Claim>) {
+fn offered(scenario: &Scenario) -> (Box<dyn SimulatedRun>, Vec<Claim>) {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
-    let census = Census::of(&scenario.goal_claims(Time(0)), &*run);
+    let census = OccurrenceIndex::of(&scenario.goal_claims(Time(0)), &*run);
     let claims = scenario.open_claims(&census, &*run, Time(0));
     (run, claims)
 }
@@ -42,12 +42,12 @@ fn violating_another_property_earns_no_point() {
     for (id, has_two_leaders) in [("raft/two-leaders", true), ("raft/votes-without-log", false)] {
         let mut lesson = find(id).expect("a scenario").clone();
         lesson.story.clear();
-        for claim in [named, Claim::once(What::Violated(None))] {
+        for claim in [named, Claim::once(EventPattern::Violated(None))] {
             let (mut step, mut goal) = (story.story[step].clone(), goal.clone());
             goal.claims = vec![claim];
-            step.task = Task::Reach(goal);
+            step.task = ReaderTask::Reach(goal);
             lesson.story.push(step);
         }
-        assert_eq!(graded(&lesson, &lesson), [has_two_leaders, true], "{id}");
+        assert_eq!(grade_goals(&lesson, &lesson), [has_two_leaders, true], "{id}");
     }
 }

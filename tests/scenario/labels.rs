@@ -2,11 +2,11 @@
 //! are drawn, and share no geometry with the label placer.
 
 use quorate::ask::Run;
-use quorate::draw::{Shape, Sight, Stage};
+use quorate::draw::{ClusterDiagram, DiagramInput, Shape};
 use quorate::model::{Lang, NodeId, Time};
-use quorate::scenario::{Path, Scenario, find, from_json};
-use quorate::sim::{Cluster, Frame, Moment};
-use quorate::tell::{Stop, Tale, poster};
+use quorate::scenario::{GalleryTour, Scenario, find, from_json};
+use quorate::sim::{Frame, RunPosition, SimulatedRun};
+use quorate::tell::{Narration, NarrationStep, poster};
 
 type Point = [f64; 2];
 /// The size of a stage, and its zoom.
@@ -215,19 +215,19 @@ fn flatten(shape: &Shape, outer: &str, mut owner: Option<usize>, mut origin: Poi
 /// The marks of the moment that a run is at, as a story shows it.
 fn draw(
     scenario: &Scenario,
-    run: &mut dyn Cluster,
-    stop: Option<&Stop>,
+    run: &mut dyn SimulatedRun,
+    stop: Option<&NarrationStep>,
     (size, zoom): Screen,
     lang: Lang,
-    stage: &mut Stage,
+    stage: &mut ClusterDiagram,
 ) -> Vec<Mark> {
     let (layout, mut frame, mut marks) = (scenario.layout(), Frame::default(), Vec::new());
     run.frame(&mut frame);
-    let mut sight = Sight::new(&layout, run, &frame, lang, size);
+    let mut sight = DiagramInput::new(&layout, run, &frame, lang, size);
     (sight.is_told, sight.has_votes_beside, sight.zoom) = (true, true, zoom);
-    sight.shown = stop.map(|stop| stop.show(scenario)).unwrap_or_default();
+    sight.shown = stop.map(|stop| stop.story_highlights(scenario)).unwrap_or_default();
     stage.set(&sight);
-    flatten(&stage.still(&sight), "", None, [0.0; 2], &mut marks);
+    flatten(&stage.still_image(&sight), "", None, [0.0; 2], &mut marks);
     let [wide, high] = [size.0, size.1].map(|length| length / stage.drawing().zoom);
     flatten(
         &Shape::path("edge-of-stage", format!("M0 0h{wide}v{high}h-{wide}v-{high}")),
@@ -315,15 +315,15 @@ fn strays(marks: &[Mark]) -> Vec<String> {
 #[test]
 fn every_label_of_a_first_story_is_attached_and_uncrossed() {
     let (mut faults, mut pictures) = (Vec::new(), 0);
-    for scenario in Path::Start.scenarios() {
+    for scenario in GalleryTour::Start.scenarios() {
         let mut run = Run::of(scenario).cluster;
-        let tale = Tale::of(scenario, &scenario.story, true, &*run);
+        let tale = Narration::of(scenario, &scenario.story, true, &*run);
         for (screen, lang) in
             SCREENS.into_iter().flat_map(|screen| Lang::ALL.iter().map(move |lang| (screen, *lang)))
         {
             // As in the page, labels remember their places from one moment to the next.
-            let mut stage = Stage::default();
-            for stop in tale.stops() {
+            let mut stage = ClusterDiagram::default();
+            for stop in tale.steps() {
                 run.seek(stop.moment(&*run));
                 let marks = draw(scenario, &mut *run, Some(stop), screen, lang, &mut stage);
                 let place = format!("{} at {} ms, {:?}, {lang:?}", scenario.id, stop.at.as_ms(), screen.0);
@@ -346,7 +346,7 @@ fn lecture() -> Vec<Scenario> {
 }
 
 /// The term and vote of a node after an event, according to the rules in the trace.
-fn term_and_vote(run: &dyn Cluster, node: NodeId, event: u32) -> (u32, Option<NodeId>) {
+fn term_and_vote(run: &dyn SimulatedRun, node: NodeId, event: u32) -> (u32, Option<NodeId>) {
     let (mut term, mut vote) = (0, None);
     let records = &run.trace().records()[..run.trace().records_until(event)];
     for rule in records.iter().filter(|record| record.node == node).filter_map(|record| record.rule()) {
@@ -364,11 +364,11 @@ fn term_and_vote(run: &dyn Cluster, node: NodeId, event: u32) -> (u32, Option<No
 fn votes_for_two_leaders_of_one_term_have_different_colors() {
     let scenario = find("raft/two-leaders").expect("a scenario");
     let mut run = Run::of(scenario).cluster;
-    let tale = Tale::of(scenario, &scenario.story, true, &*run);
+    let tale = Narration::of(scenario, &scenario.story, true, &*run);
     let violated = run.violations()[0].event;
-    let stop = tale.stops().iter().find(|stop| stop.event >= violated).expect("a step");
+    let stop = tale.steps().iter().find(|stop| stop.event >= violated).expect("a step");
     run.seek(stop.moment(&*run));
-    let marks = draw(scenario, &mut *run, Some(stop), SCREENS[1], Lang::En, &mut Stage::default());
+    let marks = draw(scenario, &mut *run, Some(stop), SCREENS[1], Lang::En, &mut ClusterDiagram::default());
     let [one, other] = ["vote: S1", "vote: S2"].map(|text| {
         let vote = marks.iter().find(|mark| mark.text == text).expect("a vote");
         vote.classes.split(' ').rfind(|class| class.starts_with("hue-")).expect("a color")
@@ -382,8 +382,8 @@ fn the_lecture_shows_every_term_and_vote_beside_the_logs() {
     let mut faults = Vec::new();
     for scenario in lecture() {
         let mut run = Run::of(&scenario).cluster;
-        let tale = Tale::of(&scenario, &scenario.story, true, &*run);
-        assert_eq!(tale.stops().len(), scenario.story.len(), "{}", scenario.id);
+        let tale = Narration::of(&scenario, &scenario.story, true, &*run);
+        assert_eq!(tale.steps().len(), scenario.story.len(), "{}", scenario.id);
         let screens = projectors.into_iter().chain([SCREENS[0], ((374.0, 445.0), 1.15)]);
         for (screen, lang) in screens.flat_map(|screen| [(screen, Lang::En), (screen, Lang::Zh)]) {
             let [term_word, voted, no_vote] = if lang == Lang::En {
@@ -391,8 +391,8 @@ fn the_lecture_shows_every_term_and_vote_beside_the_logs() {
             } else {
                 ["任期", "投给", "未投票"]
             };
-            let mut stage = Stage::default();
-            for stop in tale.stops() {
+            let mut stage = ClusterDiagram::default();
+            for stop in tale.steps() {
                 run.seek(stop.moment(&*run));
                 let marks = draw(&scenario, &mut *run, Some(stop), screen, lang, &mut stage);
                 let mut found = [crossings(&marks), strays(&marks)].concat();
@@ -421,12 +421,12 @@ fn the_lecture_shows_every_term_and_vote_beside_the_logs() {
 fn the_lecture_names_the_node_of_every_timeout_vote_and_refusal() {
     for scenario in lecture() {
         let run = Run::of(&scenario).cluster;
-        let tale = Tale::of(&scenario, &scenario.story, true, &*run);
+        let tale = Narration::of(&scenario, &scenario.story, true, &*run);
         for record in run.trace().records() {
             let rule = record.rule().map_or("", |rule| run.spec().rules[usize::from(rule.code)].name);
             let verbs = [("Campaign", "times out"), ("GrantVote", "vote"), ("RefuseVote", "refuse")];
             let Some((_, verb)) = verbs.iter().find(|(name, _)| rule.starts_with(name)) else { continue };
-            let stops = tale.stops().iter().filter(|stop| stop.at == record.at());
+            let stops = tale.steps().iter().filter(|stop| stop.at == record.at());
             let mut captions = stops.map(|stop| stop.caption(&scenario, &*run, Lang::En).text);
             let is_told = captions.any(|text| text.contains(verb) && text.contains(&record.node.to_string()));
             assert!(is_told, "{}: {rule} on {} at {}", scenario.id, record.node, record.at());
@@ -471,7 +471,8 @@ fn key_moments_say_what_has_happened() {
         let stop = poster(scenario, &*run).expect("a key moment");
         run.seek(stop.moment(&*run));
         for screen in SCREENS {
-            let marks = draw(scenario, &mut *run, Some(&stop), screen, Lang::En, &mut Stage::default());
+            let marks =
+                draw(scenario, &mut *run, Some(&stop), screen, Lang::En, &mut ClusterDiagram::default());
             let texts = marks.iter().map(|mark| mark.text.as_str()).collect::<Vec<_>>().join(" ");
             assert!(wanted.iter().all(|text| texts.contains(text)), "{id}, {screen:?}: {texts}");
         }
@@ -482,9 +483,9 @@ fn key_moments_say_what_has_happened() {
 fn a_loss_is_stated_on_every_screen() {
     let scenario = find("kafka/last-replica").expect("a story");
     let mut run = Run::of(scenario).cluster;
-    run.seek(Moment::Time(Time::ms(2_245)));
+    run.seek(RunPosition::Time(Time::ms(2_245)));
     for screen in SCREENS {
-        let marks = draw(scenario, &mut *run, None, screen, Lang::En, &mut Stage::default());
+        let marks = draw(scenario, &mut *run, None, screen, Lang::En, &mut ClusterDiagram::default());
         assert!(marks.iter().any(|mark| mark.text == "lost: a"), "{screen:?}");
     }
 }
@@ -500,9 +501,9 @@ fn a_client_is_drawn_on_its_own_side_of_a_partition() {
         .map(|id| (find(id).expect("a story").clone(), "S1"));
     for (scenario, node) in ["S1", "S4"].map(local).into_iter().chain(stories) {
         let mut run = Run::of(&scenario).cluster;
-        run.seek(Moment::Time(Time::ms(800)));
+        run.seek(RunPosition::Time(Time::ms(800)));
         for screen in SCREENS {
-            let marks = draw(&scenario, &mut *run, None, screen, Lang::En, &mut Stage::default());
+            let marks = draw(&scenario, &mut *run, None, screen, Lang::En, &mut ClusterDiagram::default());
             let wall = &marks.iter().find(|mark| mark.is("sc-wall")).expect("a wall").points;
             let (from, to) = (wall[0], wall[wall.len() - 1]);
             let side = |class: &str, text: &str| {

@@ -1,11 +1,11 @@
 //! The picture can be read at every size, and shows only what holds.
 
 use quorate::ask::Run;
-use quorate::draw::{Shape, Sight, Stage};
+use quorate::draw::{ClusterDiagram, DiagramInput, Shape};
 use quorate::model::{Lang, Time};
-use quorate::scenario::{Path, Scenario, View, find, from_json};
-use quorate::sim::{Cluster, Frame, Moment};
-use quorate::tell::Tale;
+use quorate::scenario::{GalleryTour, Scenario, View, find, from_json};
+use quorate::sim::{Frame, RunPosition, SimulatedRun};
+use quorate::tell::Narration;
 
 /// The pictures of a phone, a laptop and a slide, each with its zoom.
 const SIZES: [((f64, f64), f64); 3] =
@@ -14,29 +14,29 @@ const SIZES: [((f64, f64), f64); 3] =
 /// All shapes of a moment as a story shows it, and the zoom.
 fn shapes(
     scenario: &Scenario,
-    run: &mut dyn Cluster,
-    moment: Moment,
-    look: impl FnOnce(&mut Sight),
+    run: &mut dyn SimulatedRun,
+    moment: RunPosition,
+    look: impl FnOnce(&mut DiagramInput),
 ) -> (Vec<Shape>, f64) {
     fn collect(shape: &Shape, all: &mut Vec<Shape>) {
         all.push(shape.clone());
         shape.inside.iter().for_each(|inner| collect(inner, all));
     }
     let (layout, mut frame, mut stage, mut all) =
-        (scenario.layout(), Frame::default(), Stage::default(), Vec::new());
+        (scenario.layout(), Frame::default(), ClusterDiagram::default(), Vec::new());
     run.seek(moment);
     run.frame(&mut frame);
-    let mut sight = Sight::new(&layout, run, &frame, Lang::En, SIZES[1].0);
+    let mut sight = DiagramInput::new(&layout, run, &frame, Lang::En, SIZES[1].0);
     (sight.is_told, sight.has_votes_beside, sight.zoom) = (true, true, SIZES[1].1);
     look(&mut sight);
     stage.set(&sight);
-    collect(&stage.still(&sight), &mut all);
+    collect(&stage.still_image(&sight), &mut all);
     (all, stage.drawing().zoom)
 }
 
 fn at(id: &str, us: u64) -> Vec<Shape> {
     let scenario = find(id).expect("a scenario");
-    shapes(scenario, &mut *Run::of(scenario).cluster, Moment::Time(Time(us)), |_| ()).0
+    shapes(scenario, &mut *Run::of(scenario).cluster, RunPosition::Time(Time(us)), |_| ()).0
 }
 
 fn count(shapes: &[Shape], text: &str) -> usize {
@@ -56,13 +56,13 @@ fn assert_legible((shapes, zoom): &(Vec<Shape>, f64), place: &str) {
 
 #[test]
 fn no_text_of_a_first_story_is_under_11_px_and_every_node_keeps_its_name() {
-    for scenario in Path::Start.scenarios() {
+    for scenario in GalleryTour::Start.scenarios() {
         let mut run = Run::of(scenario).cluster;
-        for stop in Tale::of(scenario, &scenario.story, true, &*run).stops() {
+        for stop in Narration::of(scenario, &scenario.story, true, &*run).steps() {
             let moment = stop.moment(&*run);
             for ((size, zoom), lang) in SIZES.into_iter().zip([Lang::En, Lang::Zh].into_iter().cycle()) {
                 for (_, view) in View::NAMED {
-                    let look = |sight: &mut Sight| {
+                    let look = |sight: &mut DiagramInput| {
                         (sight.size, sight.zoom, sight.lang, sight.view) = (size, zoom, lang, view)
                     };
                     let (drawn, place) = (
@@ -86,8 +86,8 @@ fn many_nodes_in_a_small_picture_lose_their_names_before_these_shrink() {
         let scenario = from_json(&document).expect("a scenario");
         let mut run = Run::of(&scenario).cluster;
         for size in [(390.0, 404.0), (300.0, 160.0)] {
-            let look = |sight: &mut Sight| (sight.size, sight.has_votes_beside) = (size, false);
-            let drawn = shapes(&scenario, &mut *run, Moment::Time(Time::ms(350)), look);
+            let look = |sight: &mut DiagramInput| (sight.size, sight.has_votes_beside) = (size, false);
+            let drawn = shapes(&scenario, &mut *run, RunPosition::Time(Time::ms(350)), look);
             assert_legible(&drawn, &document);
             assert_eq!(
                 drawn.0.iter().filter(|shape| shape.class == "node-body").count(),
@@ -118,9 +118,9 @@ fn a_wall_ends_before_the_logs() {
     for (id, ms) in [("redis-sentinel/wait", 1_100), ("kafka/last-replica", 1_550)] {
         let scenario = find(id).expect("a scenario");
         for (axis, (size, zoom)) in [(1, SIZES[0]), (0, SIZES[1])] {
-            let look = |sight: &mut Sight| (sight.size, sight.zoom) = (size, zoom);
+            let look = |sight: &mut DiagramInput| (sight.size, sight.zoom) = (size, zoom);
             let (all, _) =
-                shapes(scenario, &mut *Run::of(scenario).cluster, Moment::Time(Time::ms(ms)), look);
+                shapes(scenario, &mut *Run::of(scenario).cluster, RunPosition::Time(Time::ms(ms)), look);
             let wall =
                 all.iter().find(|shape| shape.class == "sc-wall").and_then(|wall| attribute(wall, "d"));
             let numbers =
@@ -156,7 +156,7 @@ fn signed_votes_and_a_primary_component_are_drawn_as_quorums() {
 fn both_primary_components_of_a_split_brain_are_drawn() {
     let scenario = find("dynamic-voting/half-is-enough").expect("a scenario");
     let mut run = Run::of(scenario).cluster;
-    let moment = Moment::Event(run.violations()[0].event);
+    let moment = RunPosition::Event(run.violations()[0].event);
     let (shapes, _) = shapes(scenario, &mut *run, moment, |_| ());
     assert_eq!([count(&shapes, "last primary component"), count(&shapes, "no overlap")], [2, 1]);
 }
@@ -168,7 +168,7 @@ fn a_paused_leader_of_an_earlier_component_is_no_split_brain() {
         {"pause": "S1", "from": 1200}, {"crash": "S2", "from": 2300}, {"crash": "S3", "from": 3300}]}"#;
     let scenario = quorate::scenario::from_json(document).expect("a document");
     let mut run = Run::of(&scenario).cluster;
-    let (shapes, _) = shapes(&scenario, &mut *run, Moment::Time(Time::ms(4_800)), |_| ());
+    let (shapes, _) = shapes(&scenario, &mut *run, RunPosition::Time(Time::ms(4_800)), |_| ());
     assert_eq!([count(&shapes, "last primary component"), count(&shapes, "no overlap")], [1, 0]);
 }
 
@@ -176,7 +176,7 @@ fn a_paused_leader_of_an_earlier_component_is_no_split_brain() {
 fn a_double_vote_is_named() {
     let scenario = find("raft/forgets-vote").expect("a scenario");
     let mut run = Run::of(scenario).cluster;
-    let moment = Moment::Event(run.violations()[0].event);
+    let moment = RunPosition::Event(run.violations()[0].event);
     let (shapes, _) = shapes(scenario, &mut *run, moment, |_| ());
     assert_eq!([count(&shapes, "voted twice"), count(&shapes, "no overlap")], [1, 0]);
 }
@@ -190,7 +190,7 @@ fn a_dropped_message_leaves_a_cross() {
         );
         let scenario = from_json(&document).expect("a scenario");
         let (shapes, _) =
-            shapes(&scenario, &mut *Run::of(&scenario).cluster, Moment::Time(Time::ms(16)), |_| ());
+            shapes(&scenario, &mut *Run::of(&scenario).cluster, RunPosition::Time(Time::ms(16)), |_| ());
         shapes.iter().filter(|shape| attribute(shape, "stroke-width") == Some("2.4")).count()
     };
     assert_eq!(

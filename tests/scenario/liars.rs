@@ -2,15 +2,15 @@
 
 use crate::support::systems;
 use quorate::catalogue::PROTOCOLS;
-use quorate::draw::{Sight, Stage, Target};
+use quorate::draw::{ClusterDiagram, DiagramInput, TapTarget};
 use quorate::model::{Forgery, Lang, Lie, NodeId, Time};
-use quorate::scenario::{Refusal, Scenario, find, from_json, replay, to_json};
-use quorate::search::{Finder, Options, Schedules, Search};
-use quorate::session::{Action, Arrange, Edit, Session};
-use quorate::sim::{Frame, Moment, Progress};
+use quorate::scenario::{InputError, Scenario, find, from_json, replay, to_json};
+use quorate::search::{Finder, FinderStatus, Options, Schedules};
+use quorate::session::{Action, Edit, Session, TopologyEdit};
+use quorate::sim::{Frame, Progress, RunPosition};
 use serde_json::{Value, json};
 
-fn read(more: Value) -> Result<Scenario, Refusal> {
+fn read(more: Value) -> Result<Scenario, InputError> {
     let mut document =
         json!({"version": 1, "protocol": "raft", "nodes": 3, "duration": 1000, "liars": [{"twin": "S1"}]});
     document.as_object_mut().expect("an object").extend(more.as_object().expect("an object").clone());
@@ -102,12 +102,14 @@ fn every_protocol_runs_and_is_drawn_with_twins() {
             );
             let (mut run, mut frame, layout) = (scenario.run(), Frame::default(), scenario.layout());
             while run.advance(10_000) == Progress::Running {}
-            run.seek(Moment::Time(Time(scenario.duration.0 / 2)));
+            run.seek(RunPosition::Time(Time(scenario.duration.0 / 2)));
             run.frame(&mut frame);
-            let (sight, mut stage) =
-                (Sight::new(&layout, &*run, &frame, Lang::En, (900.0, 600.0)), Stage::default());
+            let (sight, mut stage) = (
+                DiagramInput::new(&layout, &*run, &frame, Lang::En, (900.0, 600.0)),
+                ClusterDiagram::default(),
+            );
             stage.set(&sight);
-            assert!(stage.area(&sight, Target::Node(NodeId(6))).is_some(), "{}", entry.id);
+            assert!(stage.area(&sight, TapTarget::Node(NodeId(6))).is_some(), "{}", entry.id);
         }
     }
 }
@@ -116,7 +118,7 @@ fn every_protocol_runs_and_is_drawn_with_twins() {
 fn the_search_finds_the_sides_on_which_a_twin_breaks_raft() {
     let options = Options { schedules: Some(3_000), ..Options::default() };
     let mut finder = Finder::new(&read(json!({})).expect("a scenario"), options);
-    while finder.advance(100_000) == Search::Running {}
+    while finder.advance(100_000) == FinderStatus::Running {}
     assert_eq!(finder.found().expect("a failure").scenario.twins, [NodeId(0)]);
 }
 
@@ -128,11 +130,11 @@ fn twins_come_and_go_with_what_names_them() {
     let is_readable =
         |session: &Session| from_json(&to_json(session.scenario())).as_ref() == Ok(&**session.scenario());
     for node in [1, 1, 3] {
-        session.arrange(&Arrange::Twin(NodeId(node))).expect("a change");
+        session.arrange(&TopologyEdit::Twin(NodeId(node))).expect("a change");
     }
     session.apply(Action::Edit(Edit::Timeout(NodeId(4), 0), None));
     assert!(session.scenario().twins == [NodeId(0), NodeId(1)] && is_readable(&session));
-    session.arrange(&Arrange::Honest).expect("a change");
+    session.arrange(&TopologyEdit::Honest).expect("a change");
     assert!(session.scenario().twins.is_empty() && is_readable(&session));
     assert_eq!(session.scenario().interventions, story.interventions);
     session.apply(Action::Undo);
@@ -213,11 +215,11 @@ fn lies_are_told_and_retracted_and_go_with_their_liar() {
         how: Forgery::Value,
     };
     for told in [lie(4), lie(4), lie(2), Lie::Answers { from: NodeId(0) }] {
-        _ = session.arrange(&Arrange::Tell(told));
+        _ = session.arrange(&TopologyEdit::Tell(told));
     }
     assert_eq!(session.scenario().lies, [lie(4), Lie::Answers { from: NodeId(0) }]);
-    session.arrange(&Arrange::Retract(Lie::Answers { from: NodeId(0) })).expect("a change");
+    session.arrange(&TopologyEdit::Retract(Lie::Answers { from: NodeId(0) })).expect("a change");
     assert_eq!(from_json(&to_json(session.scenario())).expect("a scenario").lies, [lie(4)]);
-    session.arrange(&Arrange::Honest).expect("a change");
+    session.arrange(&TopologyEdit::Honest).expect("a change");
     assert_eq!(session.scenario().lies, []);
 }

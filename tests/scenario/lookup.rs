@@ -1,6 +1,6 @@
 //! The search of the gallery and of `quorate list`.
 
-use quorate::lookup::{items, notes, search};
+use quorate::lookup::{items, search, search_notes};
 use quorate::model::Lang;
 
 fn names(query: &str, lang: Lang) -> Vec<String> {
@@ -114,7 +114,7 @@ fn an_absent_protocol_is_named_with_the_closest_scenario() {
     let lines = include_str!("../../src/quorate/lookup/absent.list").lines();
     for (nearest, queries) in lines.filter_map(|line| line.split_once(": ")) {
         for (query, lang) in queries.split(", ").flat_map(|query| [(query, Lang::En), (query, Lang::Zh)]) {
-            let (first, notes) = (&search(query, lang)[0], notes(query, lang));
+            let (first, notes) = (&search(query, lang)[0], search_notes(query, lang));
             assert_eq!(first.name, nearest, "{query}");
             assert!(notes.len() == 1 && notes[0].contains(first.title), "{query}: {notes:?}");
         }
@@ -122,7 +122,9 @@ fn an_absent_protocol_is_named_with_the_closest_scenario() {
     for query in ["how does Chain-Replication work?", "chain replicaton", "chain repl", "什么是链式复制"]
     {
         assert!(
-            notes(query, Lang::En).concat().starts_with("Quorate does not simulate chain replication."),
+            search_notes(query, Lang::En)
+                .concat()
+                .starts_with("Quorate does not simulate chain replication."),
             "{query}"
         );
     }
@@ -143,7 +145,7 @@ fn nothing_that_is_present_is_called_absent() {
         "区块链复制",
     ];
     for query in all.chain(protocols.chain(similar).map(str::to_owned)) {
-        assert!(!notes(&query, Lang::En).concat().contains("does not simulate"), "{query}");
+        assert!(!search_notes(&query, Lang::En).concat().contains("does not simulate"), "{query}");
     }
 }
 
@@ -152,8 +154,8 @@ fn lamport_clocks_lead_to_the_sequence_view() {
     for query in ["Lamport clocks", "Lamport's clock", "lamport timestamps", "Lamport时钟", "兰伯特时钟"]
     {
         assert_eq!(names(query, Lang::En)[0], "raft/first-election", "{query}");
-        assert!(notes(query, Lang::En).concat().contains("“Sequence”"), "{query}");
-        assert!(notes(query, Lang::Zh).concat().contains("“时序图”"), "{query}");
+        assert!(search_notes(query, Lang::En).concat().contains("“Sequence”"), "{query}");
+        assert!(search_notes(query, Lang::Zh).concat().contains("“时序图”"), "{query}");
     }
-    assert_eq!(notes("Lamport", Lang::En), [""; 0]);
+    assert_eq!(search_notes("Lamport", Lang::En), [""; 0]);
 }

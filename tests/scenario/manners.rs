@@ -4,9 +4,9 @@ use quorate::ask::Run;
 use quorate::catalogue::find;
 use quorate::model::{Manner, NodeId, Time};
 use quorate::scenario::{Planned, Scenario, from_json, from_link, to_json, to_link};
-use quorate::search::{Found, Schedules, Shrinker};
+use quorate::search::{FailingSchedule, Schedules, Shrinker};
 use quorate::session::{Action, Edit, Session, Side};
-use quorate::sim::{Fault, FaultKind, Kind};
+use quorate::sim::{Fault, FaultKind, RecordKind};
 use quorate::sweep::{Axis, Sweep};
 use serde_json::json;
 
@@ -68,7 +68,7 @@ fn a_clean_stop_survives_forking_and_each_run_has_its_own() {
 fn a_clean_stop_survives_sweeping() {
     let axis = Axis::parse("faults[0]=0..200/3").expect("an axis");
     let sweep = Sweep::new(&stop_and_crash(), vec![axis], 1, None).expect("a sweep");
-    let all = (0..sweep.points()).map(|point| manners(&sweep.scenario(point).expect("a point").1));
+    let all = (0..sweep.run_count()).map(|point| manners(&sweep.scenario(point).expect("a point").1));
     assert_eq!(Vec::from_iter(all), [0, 100, 200].map(|ms| [(ms, Clean), (900, Plain)]));
 }
 
@@ -91,7 +91,7 @@ fn a_clean_stop_survives_shrinking() {
         json!({"version": 1, "protocol": "raft", "weights": [1, 0, 0], "leader": "S1", "faults": faults});
     let scenario = from_json(&document.to_string()).expect("a scenario");
     let violation = Run::of(&scenario).cluster.violations().first().cloned().expect("a violation");
-    let mut shrinker = Shrinker::new(&Found { schedule: 0, scenario, violation });
+    let mut shrinker = Shrinker::new(&FailingSchedule { schedule: 0, scenario, violation });
     while !shrinker.advance(100_000) {}
     let shrunk = manners(&shrinker.shrunk().expect("a failure").scenario);
     assert!(matches!(shrunk[..], [(..613, Clean)]), "{shrunk:?}");
@@ -123,45 +123,56 @@ fn a_power_cut_and_a_pause_of_an_agent_survive_dragging_forking_and_a_link() {
 
 #[test]
 fn a_node_without_an_agent_pauses_whole_and_the_document_keeps_the_manner() {
-    let raft = cut_and_frozen().under(find("raft").expect("a protocol"));
+    let raft = cut_and_frozen().with_protocol(find("raft").expect("a protocol"));
     assert_eq!(manners(&raft), [(500, PowerCut), (600, Plain), (900, Plain)]);
-    assert_eq!(manners(&raft.under(cut_and_frozen().entry)), manners(&cut_and_frozen()));
+    assert_eq!(manners(&raft.with_protocol(cut_and_frozen().entry)), manners(&cut_and_frozen()));
 }
 
 fn patroni(faults: serde_json::Value) -> Scenario {
-let document = json!({"version": 1, "protocol": "postgresql-patroni", "faults": faults});
-from_json(&document.to_string()).expect("a scenario") }
+    let document = json!({"version": 1, "protocol": "postgresql-patroni", "faults": faults});
+    from_json(&document.to_string()).expect("a scenario")
+}
 
 /// Returns the times in ms of a run's records of one kind.
-fn times_of(kind: Kind, scenario: &Scenario) -> Vec<u64> { Run::of(scenario).cluster.trace().of_kind(kind).map(|(_, record)| record.at().0 / 1_000).collect() }
+fn times_of(kind: RecordKind, scenario: &Scenario) -> Vec<u64> {
+    Run::of(scenario).cluster.trace().of_kind(kind).map(|(_, record)| record.at().0 / 1_000).collect()
+}
 
 #[test]
 fn an_agent_pause_and_a_full_pause_that_start_together_both_take_effect() {
-let agent = json!({"pause": "S1", "from": 500, "until": 900, "agent": true});
-for until in [700, 900] {
-let full = json!({"pause": "S1", "from": 500, "until": until});
-for (faults, expected) in [([&agent, &full], [Agent, Plain]), ([&full, &agent], [Plain, Agent])] {
-let scenario = patroni(json!(faults));
-assert_eq!(manners(&scenario), expected.map(|manner| (500, manner)));
-assert_eq!([Kind::Pause, Kind::Resume].map(|kind| times_of(kind, &scenario)), [[500], [until]]);
-for edit in [Edit::RemoveFault(0), Edit::EnableFault(0, false)] {
-let mut session = Session::new(scenario.clone(), None);
-session.apply(Action::Edit(edit, None));
-assert_eq!(manners(session.scenario()), [(500, expected[1])]);
-} } } }
+    let agent = json!({"pause": "S1", "from": 500, "until": 900, "agent": true});
+    for until in [700, 900] {
+        let full = json!({"pause": "S1", "from": 500, "until": until});
+        for (faults, expected) in [([&agent, &full], [Agent, Plain]), ([&full, &agent], [Plain, Agent])] {
+            let scenario = patroni(json!(faults));
+            assert_eq!(manners(&scenario), expected.map(|manner| (500, manner)));
+            assert_eq!(
+                [RecordKind::Pause, RecordKind::Resume].map(|kind| times_of(kind, &scenario)),
+                [[500], [until]]
+            );
+            for edit in [Edit::RemoveFault(0), Edit::EnableFault(0, false)] {
+                let mut session = Session::new(scenario.clone(), None);
+                session.apply(Action::Edit(edit, None));
+                assert_eq!(manners(session.scenario()), [(500, expected[1])]);
+            }
+        }
+    }
+}
 
 #[test]
 fn a_crash_and_a_power_failure_that_start_together_stay_distinct() {
-let power = json!({"crash": "S1", "from": 500, "until": 600, "power_cut": true});
-let scenario = patroni(json!([{"crash": "S1", "from": 500, "until": 900}, power]));
-assert_eq!(manners(&scenario), [(500, Plain), (500, PowerCut)]);
-assert_eq!(times_of(Kind::Boot, &scenario).last(), Some(&900)); }
+    let power = json!({"crash": "S1", "from": 500, "until": 600, "power_cut": true});
+    let scenario = patroni(json!([{"crash": "S1", "from": 500, "until": 900}, power]));
+    assert_eq!(manners(&scenario), [(500, Plain), (500, PowerCut)]);
+    assert_eq!(times_of(RecordKind::Boot, &scenario).last(), Some(&900));
+}
 
 #[test]
 fn programs_can_write_to_the_released_fields() {
-let mut scenario = cut_and_frozen();
-scenario.faults[0].fault.until = None;
-scenario.stops.push((NodeId(2), Time::ms(900)));
-let fault = Fault { kind: FaultKind::Pause { node: NodeId(1) }, from: Time::ms(600), until: None };
-scenario.faults.push(Planned { fault, enabled: true });
-assert_eq!(manners(&scenario), [(500, PowerCut), (600, Agent), (900, Clean), (600, Plain)]); }
+    let mut scenario = cut_and_frozen();
+    scenario.faults[0].fault.until = None;
+    scenario.stops.push((NodeId(2), Time::ms(900)));
+    let fault = Fault { kind: FaultKind::Pause { node: NodeId(1) }, from: Time::ms(600), until: None };
+    scenario.faults.push(Planned { fault, enabled: true });
+    assert_eq!(manners(&scenario), [(500, PowerCut), (600, Agent), (900, Clean), (600, Plain)]);
+}

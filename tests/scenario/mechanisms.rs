@@ -19,12 +19,12 @@ fn edited(original: Value, patch: Value) -> Session {
     }
     let mut session = Session::new(scenario(document), None);
     session.apply(Action::MadeFrom(Box::new(scenario(original))));
-    session.settle();
+    session.compute_to_completion();
     session
 }
 
 fn story(id: &str) -> Value {
-    serde_json::from_str(&to_json(&find(id).expect("a scenario").unsaid())).expect("JSON")
+    serde_json::from_str(&to_json(&find(id).expect("a scenario").without_annotations())).expect("JSON")
 }
 
 fn with_settings(id: &str, settings: Value) -> String {

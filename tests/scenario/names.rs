@@ -2,15 +2,15 @@
 //! and they stay text in a picture.
 
 use quorate::ask::Run;
-use quorate::draw::{Picture, Seen, Show, Theme};
+use quorate::draw::{Picture, PictureContent, PictureSubject, Theme};
 use quorate::model::{Lang, NodeId};
-use quorate::scenario::{Refusal, Scenario, find, from_json, gallery, replay, to_json};
+use quorate::scenario::{InputError, Scenario, find, from_json, gallery, replay, to_json};
 use quorate::session::{Action, Edit, Session};
 use quorate::sim::Frame;
 use quorate::sweep::{Axis, Sweep};
 use serde_json::{Value, json};
 
-fn named(names: Value, node: &str) -> Result<Scenario, Refusal> {
+fn named(names: Value, node: &str) -> Result<Scenario, InputError> {
     let document = json!({
         "version": 1, "protocol": "raft", "nodes": 3, "duration": 900, "names": names,
         "by_hand": [{"timeout": node, "timer": "Election", "at": 10}],
@@ -53,9 +53,20 @@ fn markup_in_a_name_stays_text() {
     scenario.names = vec!["<i>&".into()];
     let (run, mut frame) = (Run::of(&scenario).cluster, Frame::default());
     run.frame(&mut frame);
-    let picture =
-        Picture { show: Show::Both, theme: Theme::Light, lang: Lang::En, width: 1_000.0, has_ground: true };
-    let svg = picture.draw(&Seen { scenario: &scenario, run: &*run, frame: &frame, stop: None, won: None });
+    let picture = Picture {
+        show: PictureContent::Both,
+        theme: Theme::Light,
+        lang: Lang::En,
+        width: 1_000.0,
+        has_ground: true,
+    };
+    let svg = picture.draw(&PictureSubject {
+        scenario: &scenario,
+        run: &*run,
+        frame: &frame,
+        stop: None,
+        won: None,
+    });
     let document = roxmltree::Document::parse(&svg).expect("well-formed XML");
     assert!(document.descendants().any(|node| node.text() == Some("<i>&")));
     assert!(document.descendants().all(|node| node.tag_name().name() != "i"));
@@ -79,7 +90,7 @@ fn solutions_and_sweeps_go_on_working_when_nodes_are_named() {
     }
 }
 
-fn raft(mut document: Value) -> Result<Scenario, Refusal> {
+fn raft(mut document: Value) -> Result<Scenario, InputError> {
     (document["version"], document["protocol"]) = (1.into(), "raft".into());
     from_json(&document.to_string())
 }
@@ -129,7 +140,7 @@ fn generated_text_gets_the_names_and_an_authors_text_does_not() {
         assert_eq!(scenario.names(lang).apply(text), shown);
     }
     let sentence = scenario.story[0].say.get(Lang::En);
-    assert_eq!(scenario.names(Lang::En).apply(&scenario.quoted(sentence)), sentence);
+    assert_eq!(scenario.names(Lang::En).apply(&scenario.mark_as_authored(sentence)), sentence);
     assert_eq!(scenario.warnings(), []);
 }
 
@@ -142,10 +153,13 @@ fn names_change_no_run_and_stay_with_their_client() {
         raft(json!({"clients": [{"limit": 1}, {"limit": 2}]})).expect("a scenario").plan()
     );
     let (run, names) = (Run::of(&scenario).cluster, scenario.names(Lang::En));
-    let written =
-        run.history().requested().iter().filter(|command| names.client(command.request.client) == Some("Bo"));
+    let written = run
+        .history()
+        .requested()
+        .iter()
+        .filter(|command| names.client_name(command.request.client) == Some("Bo"));
     assert_eq!(
-        written.filter_map(|command| Some(names.value(command.op.value()?))).collect::<Vec<_>>(),
+        written.filter_map(|command| Some(names.value_name(command.op.value()?))).collect::<Vec<_>>(),
         ["rice", "soup"]
     );
     let mut session = Session::new(scenario.clone(), None);

@@ -2,7 +2,7 @@
 
 use super::answers::more;
 use quorate::model::{Lang, NodeId, Time};
-use quorate::scenario::{Parameter, Path, Scenario, View, find, from_json, from_link, to_link};
+use quorate::scenario::{GalleryTour, Parameter, Scenario, View, find, from_json, from_link, to_link};
 use quorate::session::{Action, Edit, Intent, Session, Side};
 use quorate::tell::Reader;
 
@@ -12,7 +12,7 @@ pub(super) const S1: Parameter = Parameter::Weight(NodeId(0));
 pub(super) fn told(scenario: &Scenario) -> Session {
     let mut session = Session::new(scenario.clone(), None);
     session.apply(Action::Read(Reader { answers: true, ..Reader::default() }));
-    session.settle();
+    session.compute_to_completion();
     session
 }
 
@@ -22,11 +22,11 @@ fn in_both() -> Session {
 
 pub(super) fn set(session: &mut Session, parameter: Parameter, value: u64) {
     session.perform(Intent::Set { parameter, value, gesture: None }).expect("no refusal");
-    session.settle();
+    session.compute_to_completion();
 }
 
 pub(super) fn headline(session: &Session) -> &str {
-    &session.headlined().expect("an answer").headline.en
+    &session.what_changed_for_headline().expect("an answer").headline.en
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn a_majority_follows_the_weights_but_not_an_edit_of_a_weight() {
     );
     session.apply(Action::Undo);
     session.apply(Action::Edit(Edit::Weight(NodeId(0), 3), None));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.scenario().thresholds, [3, 3]);
     let reply = session.reply(Side::First, Lang::En).expect("a reply");
     assert_eq!(reply, "Quorums no longer overlap, which is unsafe.");
@@ -48,12 +48,16 @@ fn a_majority_follows_the_weights_but_not_an_edit_of_a_weight() {
 
 #[test]
 fn no_weights_make_majorities_miss_each_other() {
-    for scenario in Path::Start.scenarios().into_iter().filter(|scenario| scenario.gap().is_none()) {
+    for scenario in GalleryTour::Start
+        .scenarios()
+        .into_iter()
+        .filter(|scenario| scenario.find_disjoint_quorums().is_none())
+    {
         let mut changed = scenario.clone();
         for (node, weight) in [(0, 9), (1, 0), (2, 4), (0, 2), (1, 200)] {
             let node = node % scenario.weights.len() as u8;
             changed = Parameter::Weight(NodeId(node)).with(&changed, weight).expect("a node");
-            assert!(changed.gap().is_none(), "{} with {:?}", scenario.id, changed.weights);
+            assert!(changed.find_disjoint_quorums().is_none(), "{} with {:?}", scenario.id, changed.weights);
         }
     }
 }
@@ -70,7 +74,7 @@ fn a_pinned_threshold_stays_also_where_it_is_a_majority_by_chance_and_in_a_link(
         set(&mut session, S1, 5);
         assert_eq!(session.scenario().thresholds, [4, 5]);
         assert_eq!(
-            session.headlined().map(|told| (told.comparison.is_alarming(), told.view)),
+            session.what_changed_for_headline().map(|told| (told.comparison.is_alarming(), told.view)),
             Some((true, View::Quorums))
         );
         session.perform(Intent::Unpin).expect("no refusal");
@@ -88,10 +92,10 @@ fn a_written_threshold_is_pinned_and_so_is_every_one_in_a_goal_or_where_only_wei
     for (mut session, thresholds) in
         [(told(&written.expect("a scenario")), [4, 3]), (in_goal, [3, 3]), (embedded, [3, 3])]
     {
-        let foretold = S1.with(&session.to_vary(), 3).expect("a node");
+        let foretold = S1.with(&session.scenario_for_sweep(), 3).expect("a node");
         set(&mut session, S1, 3);
         assert_eq!(session.scenario().thresholds, thresholds);
-        assert_eq!(foretold, session.scenario().unsaid());
+        assert_eq!(foretold, session.scenario().without_annotations());
     }
 }
 
@@ -124,15 +128,15 @@ fn a_lowered_threshold_is_answered_with_what_broke_at_its_moment() {
 fn a_moved_crash_is_told_until_the_run_moves_on_and_undo_returns_to_the_story() {
     let mut session = in_both();
     session.apply(Action::Tell(2));
-    let place = (session.frame().at, session.stop());
+    let place = (session.frame().at, session.narration_step_index());
     set(&mut session, Parameter::Start(1), 314_000);
     assert_eq!(headline(&session), "Write “c” times out and needs a retry.");
     assert!((Time::ms(314)..Time::ms(500)).contains(&session.frame().at));
     session.apply(Action::Tell(1));
-    assert_eq!(session.headlined(), None);
+    assert_eq!(session.what_changed_for_headline(), None);
     session.apply(Action::Undo);
-    session.settle();
-    assert_eq!((session.frame().at, session.stop()), place);
+    session.compute_to_completion();
+    assert_eq!((session.frame().at, session.narration_step_index()), place);
 }
 
 #[test]
@@ -193,10 +197,11 @@ fn each_side_of_a_fork_has_its_own_pins() {
 
 #[test]
 fn the_pins_of_a_fork_are_undone_and_linked_with_their_side() {
-    let forked = find("raft/in-both").expect("a scenario").unsaid().forked();
+    let forked = find("raft/in-both").expect("a scenario").without_annotations().forked();
     let mut session = Session::new(forked.clone(), None);
-    let pins =
-        |scenario: &Scenario| [scenario.is_pinned(0), scenario.swapped().expect("a fork").is_pinned(0)];
+    let pins = |scenario: &Scenario| {
+        [scenario.is_threshold_pinned(0), scenario.swapped().expect("a fork").is_threshold_pinned(0)]
+    };
     session.apply(Action::Look(Side::Second));
     set(&mut session, Parameter::Threshold(None), 4);
     session.apply(Action::Look(Side::First));
@@ -222,14 +227,14 @@ fn a_swipe_that_reaches_a_goal_is_played_first() {
         let mut session = in_both();
         session.apply(Action::SeekPast(Time::ms(800)));
         session.apply(Action::Try(8));
-        for edit in session.splitting([NodeId(1), NodeId(2)].into_iter().collect()) {
+        for edit in session.edits_to_partition([NodeId(1), NodeId(2)].into_iter().collect()) {
             session.apply(Action::Edit(edit, Some(1)));
         }
-        assert!(session.is_proving() && session.frame().at < Time::ms(810));
+        assert!(session.is_playing_to_goal() && session.frame().at < Time::ms(810));
         session
     };
     let (mut watched, mut frames) = (swiped(), 0);
-    while watched.is_proving() {
+    while watched.is_playing_to_goal() {
         watched.tick(20.0, || true);
         frames += 1;
     }
@@ -251,7 +256,7 @@ fn a_swipe_that_reaches_a_goal_is_played_first() {
 
 #[test]
 fn every_first_story_ends_with_a_goal_for_the_votes_or_a_fault() {
-    for scenario in Path::Start.scenarios() {
+    for scenario in GalleryTour::Start.scenarios() {
         let (beat, goal) = scenario.goals().last().expect("a goal");
         // Without quorums, the deciding setting stands in the place of the votes, and a lossy network puts it to the test.
         let has_setting = scenario.thresholds.is_empty() && scenario.entry.deciding.is_some();

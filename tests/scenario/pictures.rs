@@ -1,12 +1,12 @@
 //! The picture shows what stories, violations and recordings speak of.
 
 use quorate::ask::Run;
-use quorate::draw::{Clocks, Shape, Sight, Stage, Target};
+use quorate::draw::{Clocks, ClusterDiagram, DiagramInput, Shape, TapTarget};
 use quorate::history::recording::read;
 use quorate::model::{Lang, NodeId, NodeSet, Time};
 use quorate::scenario::{Scenario, View, find, from_json, gallery};
-use quorate::sim::{Cluster, Frame, Moment};
-use quorate::tell::Tale;
+use quorate::sim::{Frame, RunPosition, SimulatedRun};
+use quorate::tell::Narration;
 
 /// The words after which a sentence has the number of an epoch.
 const EPOCHS: [&str; 10] =
@@ -15,24 +15,24 @@ const EPOCHS: [&str; 10] =
 /// The stage at a moment as a story shows it, and its texts without the indices above the logs.
 fn drawn(
     scenario: &Scenario,
-    run: &mut dyn Cluster,
-    moment: Moment,
-    look: impl FnOnce(&mut Sight),
-) -> (Stage, Vec<String>) {
+    run: &mut dyn SimulatedRun,
+    moment: RunPosition,
+    look: impl FnOnce(&mut DiagramInput),
+) -> (ClusterDiagram, Vec<String>) {
     fn collect(shape: &Shape, texts: &mut Vec<String>) {
         let is_index = shape.class == "sc-text dim" && shape.text.parse::<u32>().is_ok();
         texts.extend((!shape.text.is_empty() && !is_index).then(|| shape.text.clone()));
         shape.inside.iter().for_each(|inner| collect(inner, texts));
     }
     let (layout, mut frame, mut stage, mut texts) =
-        (scenario.layout(), Frame::default(), Stage::default(), Vec::new());
+        (scenario.layout(), Frame::default(), ClusterDiagram::default(), Vec::new());
     run.seek(moment);
     run.frame(&mut frame);
-    let mut sight = Sight::new(&layout, run, &frame, Lang::En, (1_200.0, 620.0));
+    let mut sight = DiagramInput::new(&layout, run, &frame, Lang::En, (1_200.0, 620.0));
     sight.is_told = true;
     look(&mut sight);
     stage.set(&sight);
-    collect(&stage.still(&sight), &mut texts);
+    collect(&stage.still_image(&sight), &mut texts);
     (stage, texts)
 }
 
@@ -67,8 +67,8 @@ fn each_node_value_and_ballot_of_a_sentence_is_in_the_scene() {
     let (mut missing, mut checked) = (Vec::new(), 0);
     for (id, scenario) in gallery().iter().filter(|(_, scenario)| !scenario.story.is_empty()) {
         let mut run = Run::of(scenario).cluster;
-        let tale = Tale::of(scenario, &scenario.story, true, &*run);
-        let beats = tale.stops().iter().filter_map(|stop| Some((stop.said.beat()?, stop)));
+        let tale = Narration::of(scenario, &scenario.story, true, &*run);
+        let beats = tale.steps().iter().filter_map(|stop| Some((stop.said.story_step_index()?, stop)));
         for (beat, stop) in beats {
             for &lang in Lang::ALL {
                 let view = scenario.staging(beat).map_or(View::Scene, |staging| staging.view);
@@ -96,7 +96,7 @@ fn each_node_value_and_ballot_of_a_sentence_is_in_the_scene() {
 fn replicas_show_timestamps_instead_of_vectors_if_the_last_writer_wins() {
     let scenario = find("version-store/cassandra").expect("a story");
     let (_, mut texts) =
-        drawn(scenario, &mut *Run::of(scenario).cluster, Moment::Time(Time::ms(105)), |_| ());
+        drawn(scenario, &mut *Run::of(scenario).cluster, RunPosition::Time(Time::ms(105)), |_| ());
     texts.retain(|text| text.starts_with(['@', '[']));
     assert_eq!(texts, ["@50", "@50", "@100"]);
 }
@@ -108,8 +108,8 @@ fn every_scenario_is_drawn_in_every_view_from_its_start() {
         let end = run.end();
         for (_, view) in View::NAMED {
             for (at, size) in [(Time(0), (1_440.0, 700.0)), (Time(end.0 / 2), (390.0, 470.0))] {
-                let look = |sight: &mut Sight| (sight.view, sight.size) = (view, size);
-                let (_, texts) = drawn(scenario, &mut *run, Moment::Time(at), look);
+                let look = |sight: &mut DiagramInput| (sight.view, sight.size) = (view, size);
+                let (_, texts) = drawn(scenario, &mut *run, RunPosition::Time(at), look);
                 assert!(!texts.is_empty(), "{id}, {view:?}, {size:?}");
             }
         }
@@ -133,7 +133,7 @@ fn a_violation_names_the_quorums_of_its_run() {
     for (one, other) in pairs {
         assert!([[one, other], [other, one]].contains(&[set(&[1, 4]), set(&[2, 3, 5])]), "{one:?} {other:?}");
     }
-    let moment = Moment::Event(run.violations()[0].event);
+    let moment = RunPosition::Event(run.violations()[0].event);
     let (stage, texts) = drawn(&scenario, &mut *run, moment, |sight| sight.violation = Some(0));
     assert!(texts.iter().any(|text| text == "no overlap"), "{texts:?}");
     let spoken = &stage.drawing().spoken;
@@ -162,7 +162,7 @@ fn a_side_is_promised_only_nodes_that_are_up_and_would_make_it_a_quorum() {
         let document = format!(r#"{{"version": 1, "protocol": "{protocol}", {grid}, "faults": [{faults}]}}"#);
         let scenario = from_json(&document).expect("a scenario");
         let (_, texts) =
-            drawn(&scenario, &mut *Run::of(&scenario).cluster, Moment::Time(Time::ms(50)), |_| ());
+            drawn(&scenario, &mut *Run::of(&scenario).cluster, RunPosition::Time(Time::ms(50)), |_| ());
         texts.into_iter().filter(|text| text.contains("to form one")).collect::<Vec<_>>()
     };
     let split = r#"{"partition": [["S1", "S2"]], "from": 0}"#;
@@ -174,7 +174,7 @@ fn a_side_is_promised_only_nodes_that_are_up_and_would_make_it_a_quorum() {
 fn two_leaders_of_a_term_are_shown_with_their_voters() {
     let scenario = find("raft/two-leaders").expect("a scenario of the gallery");
     let mut run = Run::of(scenario).cluster;
-    let moment = Moment::Event(run.violations()[0].event);
+    let moment = RunPosition::Event(run.violations()[0].event);
     let (_, texts) = drawn(scenario, &mut *run, moment, |sight| sight.violation = Some(0));
     for caption in ["voted for S1", "voted for S2", "no overlap"] {
         assert!(texts.iter().any(|text| text == caption), "{caption}: {texts:?}");
@@ -196,7 +196,7 @@ fn a_recording_has_its_own_names_and_boxes() {
         )
     };
     let scenario = recording(r#"{"Europe": ["fra", "ams"]}"#).expect("a recording");
-    let (_, texts) = drawn(&scenario, &mut *Run::of(&scenario).cluster, Moment::Time(Time(0)), |_| ());
+    let (_, texts) = drawn(&scenario, &mut *Run::of(&scenario).cluster, RunPosition::Time(Time(0)), |_| ());
     for name in ["fra", "ams", "<b>", "Europe"] {
         assert!(texts.iter().any(|text| text == name), "{name}: {texts:?}");
     }
@@ -217,10 +217,10 @@ fn the_sequence_diagram_has_lamport_and_vector_clocks() {
     .expect("a scenario");
     let mut run = Run::of(&scenario).cluster;
     let mut stamps = |clocks| {
-        let look = |sight: &mut Sight| (sight.view, sight.clocks) = (View::Sequence, clocks);
-        let (stage, _) = drawn(&scenario, &mut *run, Moment::Time(Time::ms(45)), look);
+        let look = |sight: &mut DiagramInput| (sight.view, sight.clocks) = (View::Sequence, clocks);
+        let (stage, _) = drawn(&scenario, &mut *run, RunPosition::Time(Time::ms(45)), look);
         let things = stage.drawing().things.iter();
-        let steps = things.filter(|thing| matches!(thing.target, Target::Step(_) | Target::Answer(_)));
+        let steps = things.filter(|thing| matches!(thing.target, TapTarget::Step(_) | TapTarget::Reply(_)));
         let ends = steps.filter_map(|step| step.name.split(' ').next_back());
         ends.filter(|end| end.ends_with(|last: char| last == ']' || last.is_ascii_digit()))
             .map(str::to_owned)
@@ -260,7 +260,9 @@ fn a_pre_vote_is_no_election_and_a_quorum_keeps_the_votes_of_its_time() {
     );
     let polled = polled.expect("a scenario");
     let texts = |scenario: &Scenario, at| {
-        drawn(scenario, &mut *Run::of(scenario).cluster, Moment::Time(Time::ms(at)), |_| ()).1.join(" | ")
+        drawn(scenario, &mut *Run::of(scenario).cluster, RunPosition::Time(Time::ms(at)), |_| ())
+            .1
+            .join(" | ")
     };
     assert!(texts(&polled, 15).contains("would vote for S1"));
     assert!(texts(&polled, 35).contains("voted for S1 | 1 of 3 votes"), "{}", texts(&polled, 35));
@@ -284,7 +286,7 @@ fn the_holders_of_a_write_and_those_that_may_be_promoted_meet_or_leave_a_gap() {
     let spoken = |id: &str, ms: u64| {
         let scenario = find(id).expect("a story");
         let mut run = Run::of(scenario).cluster;
-        let (stage, texts) = drawn(scenario, &mut *run, Moment::Time(Time::ms(ms)), |_| {});
+        let (stage, texts) = drawn(scenario, &mut *run, RunPosition::Time(Time::ms(ms)), |_| {});
         [stage.drawing().spoken.clone(), texts].concat()
     };
     let moments: [(&str, u64, &[&str], &str); 7] = [
@@ -329,7 +331,7 @@ fn a_loss_is_drawn_among_many_writes_and_too_few_sentinels_promote_nobody() {
             "settings": {"down-after-milliseconds": 300, "failover-timeout": 600, "quorum": quorum}, "faults": [fault],
             "clients": [{"target": "S1", "local": true, "think": 20}, {"target": "S3", "local": true, "think": 5}]});
         let scenario = from_json(&document.to_string()).expect("a scenario");
-        drawn(&scenario, &mut *Run::of(&scenario).cluster, Moment::Time(Time::ms(5_000)), |_| {}).1
+        drawn(&scenario, &mut *Run::of(&scenario).cluster, RunPosition::Time(Time::ms(5_000)), |_| {}).1
     };
     let split = texts(2, serde_json::json!({"partition": [["S1", "S2", "S4"]], "from": 400, "until": 6000}));
     assert!(split.iter().any(|text| text.starts_with("leader without")), "{split:?}");
@@ -351,7 +353,7 @@ fn one_line_cuts_the_versions_of_both_shards_unless_they_read_their_latest() {
             let (scenario, mut found) = (find(id).expect("a story"), Default::default());
             let mut run = Run::of(scenario).cluster;
             let (stage, texts) =
-                drawn(scenario, &mut *run, Moment::Time(Time::ms(ms)), |sight| sight.size = size);
+                drawn(scenario, &mut *run, RunPosition::Time(Time::ms(ms)), |sight| sight.size = size);
             stage.drawing().under.iter().for_each(|layer| collect(layer, class, &mut found));
             assert!(texts.iter().any(|text| text == "value @ commit timestamp"), "{size:?}: {texts:?}");
             (found.0, found.1, texts.into_iter().find(|text| text.starts_with("got")))
@@ -375,7 +377,7 @@ fn only_a_wrong_snapshot_read_is_said_to_miss_a_write() {
     for (story, is_wrong) in [("snapshot-read", false), ("reads-latest", true), ("no-commit-wait", true)] {
         let scenario = find(&format!("replicated-commit/{story}")).expect("a story");
         let (_, texts) =
-            drawn(scenario, &mut *Run::of(scenario).cluster, Moment::Time(Time::ms(500)), |_| {});
+            drawn(scenario, &mut *Run::of(scenario).cluster, RunPosition::Time(Time::ms(500)), |_| {});
         assert_eq!(
             texts.iter().any(|text| text == "the read should see “b” but misses it"),
             is_wrong,

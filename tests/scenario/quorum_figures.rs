@@ -2,10 +2,10 @@
 
 use quorate::ask::Run;
 use quorate::catalogue::PROTOCOLS;
-use quorate::figure::{Figure, QuorumPicture, Statement};
+use quorate::figure::{Figure, OutcomeStatement, QuorumPicture};
 use quorate::model::{Lang, NodeSet, Time};
 use quorate::scenario::{Scenario, View, from_json, from_link, to_json, to_link};
-use quorate::sim::{Frame, Moment};
+use quorate::sim::{Frame, RunPosition};
 
 const AURORA: &str = r#""nodes": 6, "thresholds": {"read": 3, "write": 4},
     "sites": {"AZ-a": ["S1", "S2"], "AZ-b": ["S3", "S4"], "AZ-c": ["S5", "S6"]},
@@ -20,14 +20,14 @@ fn figure(scenario: &Scenario, vary: &str) -> Figure {
     Figure::new(scenario, vary, View::Quorums).expect(vary)
 }
 
-fn statement(figure: &Figure, index: usize) -> Statement {
+fn statement(figure: &Figure, index: usize) -> OutcomeStatement {
     let scenario = figure.scenario(index);
-    figure.statement(&scenario, &*Run::of(&scenario).cluster)
+    figure.describe_outcome(&scenario, &*Run::of(&scenario).cluster)
 }
 
-fn tapped(scenario: &Scenario, ask: impl Fn(&QuorumPicture) -> Option<Statement>) -> String {
+fn tapped(scenario: &Scenario, ask: impl Fn(&QuorumPicture) -> Option<OutcomeStatement>) -> String {
     let (mut run, mut frame) = (Run::of(scenario).cluster, Frame::default());
-    run.seek(Moment::Time(Time::ms(900)));
+    run.seek(RunPosition::Time(Time::ms(900)));
     run.frame(&mut frame);
     ask(&QuorumPicture::new(scenario, &*run, &frame))
         .map(|said| said.sentence.get(Lang::En).to_owned())
@@ -41,13 +41,14 @@ fn each_phase_is_counted_at_the_moment_that_is_drawn() {
     assert_eq!(more.sentence.get(Lang::En), "3 of 6 nodes are up: enough to read (3), too few to write (4).");
     assert_eq!([&zone, &more].map(|one| one.label.get(Lang::En)), ["read and write", "read only"]);
     assert_ne!(zone.tone, more.tone);
-    let earlier = statement(&aurora.with_moment(Some(Time::ms(400))), 1);
+    let earlier = statement(&aurora.with_time(Some(Time::ms(400))), 1);
     assert!(earlier.sentence.get(Lang::En).starts_with("4 of 6 nodes are up"), "{earlier:?}");
 }
 
 #[test]
 fn a_tap_takes_a_node_down_or_brings_it_back() {
-    let after = |bits| tapped(&read("abd", AURORA), |picture| picture.survivors(NodeSet::from_bits(bits)));
+    let after =
+        |bits| tapped(&read("abd", AURORA), |picture| picture.describe_survivors(NodeSet::from_bits(bits)));
     assert_eq!(after(0b0100), "4 of 6 nodes are up: enough to read (3) and write (4).");
     assert_eq!(after(0b1000), "2 of 6 nodes are up: too few to read (3) or write (4).");
 }
@@ -55,7 +56,8 @@ fn a_tap_takes_a_node_down_or_brings_it_back() {
 #[test]
 fn no_protocol_has_a_quorum_without_nodes() {
     for entry in PROTOCOLS {
-        let said = tapped(&read(entry.id, r#""nodes": 6"#), |picture| picture.survivors(NodeSet::full(6)));
+        let said =
+            tapped(&read(entry.id, r#""nodes": 6"#), |picture| picture.describe_survivors(NodeSet::full(6)));
         assert!(said.is_empty() || said.contains("0 of") && !said.contains("enough"), "{}: {said}", entry.id);
     }
 }
@@ -84,7 +86,7 @@ fn only_votes_that_can_be_gathered_count() {
 fn two_picked_majorities_share_a_node_but_smaller_quorums_need_not() {
     let after = |size: u32, bits| {
         let scenario = read("raft", &format!(r#""thresholds": {{"elect": {size}, "commit": {size}}}"#));
-        tapped(&scenario, |picture| picture.groups([NodeSet::EMPTY, NodeSet::from_bits(bits)]))
+        tapped(&scenario, |picture| picture.describe_groups([NodeSet::EMPTY, NodeSet::from_bits(bits)]))
     };
     assert_eq!(
         after(3, 0b100),

@@ -1,9 +1,9 @@
 //! The ranges of a parameter, held against runs with every value.
 
 use quorate::model::{NodeId, Op, Time};
-use quorate::scenario::{Parameter, Path, Scenario, find, from_json};
-use quorate::sim::{Cluster, Kind, Progress};
-use quorate::sweep::{Outcome, OutcomeRange, RangeSearch};
+use quorate::scenario::{GalleryTour, Parameter, Scenario, find, from_json};
+use quorate::sim::{Progress, RecordKind, SimulatedRun};
+use quorate::sweep::{OutcomeRange, RangeSearch, RunOutcome};
 use std::ops::RangeInclusive;
 
 fn ranges(
@@ -19,14 +19,14 @@ fn ranges(
         found.first().zip(found.last()).map(|(first, last)| *first.values.start()..=*last.values.end());
     assert_eq!(ends, Some(range), "{}", scenario.id);
     assert!(found.windows(2).all(|pair| pair[0].values.end() + 1 == *pair[1].values.start()), "{found:?}");
-    let has_words = |words: &quorate::scenario::Words| {
+    let has_words = |words: &quorate::scenario::LocalizedText| {
         [&words.en, &words.zh].iter().all(|text| !text.is_empty() && !text.contains('{'))
     };
     assert!(found.iter().all(|range| has_words(&range.label) && has_words(&range.description)), "{found:?}");
     found
 }
 
-fn run(scenario: &Scenario, parameter: Parameter, value: u64) -> Box<dyn Cluster> {
+fn run(scenario: &Scenario, parameter: Parameter, value: u64) -> Box<dyn SimulatedRun> {
     let mut run = parameter.with(scenario, value).expect("a valid value").run();
     while run.advance(10_000) == Progress::Running {}
     run
@@ -61,7 +61,7 @@ fn a_crash_of_the_leader_leaves_the_client_in_doubt_between_request_and_answer()
             .expect("the write of c");
         assert!(matches!(write.command.op, Op::Write { .. }));
         assert_eq!(
-            run.trace().of_kind(Kind::Unheard).any(|(_, record)| record.at() == Time::ms(301)),
+            run.trace().of_kind(RecordKind::Unheard).any(|(_, record)| record.at() == Time::ms(301)),
             is_unheard
         );
         assert_eq!(write.tries > 1, tries_again, "at {value} µs");
@@ -71,7 +71,7 @@ fn a_crash_of_the_leader_leaves_the_client_in_doubt_between_request_and_answer()
 /// The page's few tries must find what a run with each millisecond near the fault shows.
 #[test]
 fn the_ranges_of_every_first_story_hold_at_every_millisecond_near_its_faults() {
-    for scenario in Path::Start.scenarios() {
+    for scenario in GalleryTour::Start.scenarios() {
         for parameter in
             (0..scenario.faults.len()).flat_map(|place| [Parameter::Start(place), Parameter::End(place)])
         {
@@ -82,7 +82,7 @@ fn the_ranges_of_every_first_story_hold_at_every_millisecond_near_its_faults() {
             for value in near.chain(borders).filter(|value| range.contains(value)) {
                 let own = found.iter().find(|own| own.values.contains(&value)).expect("a range");
                 let context = format!("{} {parameter:?} at {value} µs: {:?}", scenario.id, told(&found));
-                let outcome = Outcome::of(&*run(scenario, parameter, value));
+                let outcome = RunOutcome::of(&*run(scenario, parameter, value));
                 assert!(outcome == own.outcome || !own.is_examined, "{context}");
                 // The description of a single value lists all that is true of its run.
                 let alone = ranges(scenario, parameter, value..=value, 1).remove(0);
@@ -102,7 +102,7 @@ fn the_ranges_of_every_first_story_hold_at_every_millisecond_near_its_faults() {
 fn a_weight_can_break_only_a_pinned_threshold() {
     let free = find("raft/in-both").expect("a scenario");
     let weight = Parameter::Weight(NodeId(0));
-    assert!(ranges(free, weight, 1..=5, 400).iter().all(|own| own.tone != "tone-bad"));
+    assert!(ranges(free, weight, 1..=5, 400).iter().all(|own| own.color_class != "tone-bad"));
     let pinned =
         from_json(r#"{"version": 1, "protocol": "raft", "duration": 600, "thresholds": {"elect": 3}}"#);
     let found = ranges(&pinned.expect("a scenario"), weight, 1..=5, 400);
@@ -118,7 +118,7 @@ fn values_far_from_the_fault_are_not_examined_if_there_are_too_few_tries() {
     let found = ranges(scenario, Parameter::Fault(0), 0..=2_000_000, 96);
     let [first, examined @ .., last] = &found[..] else { panic!("{found:?}") };
     assert!(
-        [first, last].iter().all(|own| !own.is_examined && own.outcome == Outcome::Undecided),
+        [first, last].iter().all(|own| !own.is_examined && own.outcome == RunOutcome::Undecided),
         "{found:?}"
     );
     assert!(examined.len() > 6 && examined.iter().all(|own| own.is_examined), "{:?}", told(&found));
@@ -131,7 +131,7 @@ fn a_stake_that_can_fork_alone_is_a_range_of_its_own() {
     let found = ranges(scenario, Parameter::Weight(NodeId(0)), 0..=61, 400);
     let last = found.last().expect("a range");
     assert_eq!(
-        (last.label.en.as_str(), last.tone),
+        (last.label.en.as_str(), last.color_class),
         ("Mallory could fork the log if it were Byzantine", "tone-bad")
     );
     let forks = |votes| {
@@ -158,8 +158,10 @@ fn a_pause_that_is_fenced_off_is_told_from_one_that_is_harmless() {
         from_json(r#"{"version": 1, "protocol": "lock-service", "claims": [{"rule": "RefuseToken"}]}"#);
     let claims = refused.expect("a document").claims;
     let is_refused = |value| {
-        let moved =
-            Scenario { claims: claims.clone(), ..pause.with(&scenario.unsaid(), value).expect("a time") };
+        let moved = Scenario {
+            claims: claims.clone(),
+            ..pause.with(&scenario.without_annotations(), value).expect("a time")
+        };
         quorate::scenario::replay(&moved).iter().all(|kept| kept.ok)
     };
     let stale = found.iter().find(|own| own.values.contains(&500_000)).expect("a range");
@@ -199,7 +201,7 @@ fn a_partition_loses_a_write_from_some_length_on() {
     let (first, last) = (&found[0], &found[found.len() - 1]);
     assert_eq!(
         (first.outcome, last.label.en.as_str()),
-        (Outcome::Fine, "a write is lost"),
+        (RunOutcome::Fine, "a write is lost"),
         "{:?}",
         told(&found)
     );

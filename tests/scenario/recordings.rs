@@ -1,12 +1,12 @@
 //! Recordings of real clusters: reading, playing, checking and refusing them.
 
 use quorate::ask::Run;
-use quorate::check::linear::{Budget, Verdict};
+use quorate::check::linear::{Budget, LinearizabilityVerdict};
 use quorate::history::recording::{Reader, is_recording, read};
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{self, Scenario};
 use quorate::session::{Action, Edit, Session};
-use quorate::sim::{Frame, Health, Kind, Moment};
+use quorate::sim::{Frame, Health, RecordKind, RunPosition};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -18,7 +18,7 @@ fn opened(text: &str) -> Scenario {
     read(text.as_bytes()).expect("a recording")
 }
 
-fn frame(run: &mut Run, moment: Moment) -> Frame {
+fn frame(run: &mut Run, moment: RunPosition) -> Frame {
     let mut frame = Frame::default();
     run.cluster.seek(moment);
     run.cluster.frame(&mut frame);
@@ -32,7 +32,7 @@ fn verdicts(text: &str) -> [bool; 2] {
     assert!(run.undecided().is_empty());
     [
         run.violations().is_empty(),
-        matches!(history.check(Budget::default()).verdict, Verdict::Linearizable { .. }),
+        matches!(history.check(Budget::default()).verdict, LinearizabilityVerdict::Linearizable { .. }),
     ]
 }
 
@@ -45,7 +45,7 @@ fn example(chapter: &str) -> &str {
 fn etcd_replaces_its_killed_leader() {
     let mut run = Run::of(&opened(ETCD));
     let spec = run.cluster.spec();
-    let mut at = |ms| frame(&mut run, Moment::Time(Time::ms(ms)));
+    let mut at = |ms| frame(&mut run, RunPosition::Time(Time::ms(ms)));
     let leaders = |frame: Frame| -> Vec<_> {
         frame.nodes.iter().filter(|node| node.leads).map(|node| (node.id.0, node.epoch)).collect()
     };
@@ -65,12 +65,16 @@ fn the_messages_in_a_frame_are_those_sent_and_not_ended() {
     for event in 1..=trace.events() {
         let record = &trace.event(event)[0];
         if let Some(name) = trace.message(record, spec) {
-            assert!(if record.kind == Kind::Send { under_way.insert(name) } else { under_way.remove(&name) });
+            assert!(if record.kind == RecordKind::Send {
+                under_way.insert(name)
+            } else {
+                under_way.remove(&name)
+            });
         }
-        let flights = frame(&mut run, Moment::Event(event)).flights;
+        let flights = frame(&mut run, RunPosition::Event(event)).flights;
         assert_eq!(flights.iter().map(|flight| flight.name()).collect::<BTreeSet<_>>(), under_way);
     }
-    let sent = trace.records().iter().filter(|record| record.kind == Kind::Send);
+    let sent = trace.records().iter().filter(|record| record.kind == RecordKind::Send);
     assert_eq!((sent.count(), under_way.len()), (ETCD.matches("\"send\"").count(), 0));
 }
 
@@ -104,7 +108,8 @@ fn faults_last_from_their_first_line_to_their_last() {
     let mut run = Run::of(&opened(&format!("{HEAD}{lines}")));
     let ends: Vec<_> = run.cluster.plan().faults.iter().map(|fault| fault.until).collect();
     assert_eq!(ends, [20, 20, 50, 30, 40].map(|ms| Some(Time::ms(ms))));
-    let states = [10, 20, 30, 40, 50].map(|ms| frame(&mut run, Moment::Time(Time::ms(ms))).nodes.remove(0));
+    let states =
+        [10, 20, 30, 40, 50].map(|ms| frame(&mut run, RunPosition::Time(Time::ms(ms))).nodes.remove(0));
     assert_eq!(
         states.map(|node| (node.health, node.unreachable.len())),
         [(Health::Paused, 2), (Health::Up, 1), (Health::Crashed, 1), (Health::Up, 1), (Health::Up, 0)]
@@ -162,7 +167,7 @@ fn the_example_of_the_book_has_a_stale_read_and_no_change_to_it_panics() {
                 let mut lines = lines.clone();
                 lines[place][field] = odd.parse().expect("JSON");
                 match read(lines.iter().map(|line| line.to_string() + "\n").collect::<String>().as_bytes()) {
-                    Ok(scenario) => Session::new(scenario, Some(Time::ms(20))).settle(),
+                    Ok(scenario) => Session::new(scenario, Some(Time::ms(20))).compute_to_completion(),
                     Err(refusal) => assert!(refusal.line > Some(place as u32), "{refusal}"),
                 }
             }
@@ -179,7 +184,7 @@ fn a_session_refuses_edits_and_keeps_the_work_before() {
     assert!(session.frame().nodes[0].leads);
     for edit in [Edit::Weight(NodeId(0), 2), Edit::RemoveFault(0), Edit::Nodes(5)] {
         session.apply(Action::Edit(edit, None));
-        assert!(session.take_fixed().is_some() && !session.is_edited());
+        assert!(session.take_rejected_field().is_some() && !session.is_edited());
     }
     session.apply(Action::Undo);
     assert!(Rc::ptr_eq(session.scenario(), &work) && session.may_change());

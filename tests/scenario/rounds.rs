@@ -4,11 +4,11 @@ use crate::support::fuzz::{Random, fuzz};
 use crate::support::runs::any_configured_run;
 use quorate::ask::Run;
 use quorate::catalogue::{PROTOCOLS, find};
-use quorate::model::rounds::{Needs, RoundKind};
+use quorate::model::rounds::{RequiredReplies, RoundKind};
 use quorate::model::{ArgKind, NodeId, Spec};
-use quorate::rounds::{Answer, Part, Round, RoundResult, Rounds};
+use quorate::rounds::{MessageRole, Round, RoundResult, Rounds, VoterResponse};
 use quorate::scenario::{Scenario, from_json};
-use quorate::sim::{Cluster, Detail, Kind, Loss, Moment};
+use quorate::sim::{LossReason, RecordDetail, RecordKind, RunPosition, SimulatedRun};
 use serde_json::{Value, json};
 
 /// A scenario of any protocol with faults, random weights, and at times a slow disk or a lossy network.
@@ -66,16 +66,28 @@ fn every_protocol_declares_its_rounds_in_the_words_of_its_trace() {
         let is_own =
             |kind: &&RoundKind| spec.id == "raft" || raft.iter().all(|own| own.heading != kind.heading);
         for kind in spec.rounds.iter().flat_map(|table| table.kinds).filter(is_own) {
-            [kind.requests, kind.grants].concat().iter().for_each(|name| check(is_message(name), name));
-            kind.refusals.iter().for_each(|name| check(is_message(name) || is_rule(name), name));
-            let rules = [kind.opens, kind.counts, kind.wins, kind.loses, kind.gives_up].concat();
+            [kind.requests, kind.granting_replies]
+                .concat()
+                .iter()
+                .for_each(|name| check(is_message(name), name));
+            kind.rejections.iter().for_each(|name| check(is_message(name) || is_rule(name), name));
+            let rules = [
+                kind.round_start_rules,
+                kind.vote_counting_rules,
+                kind.quorum_reached_rules,
+                kind.round_failed_rules,
+                kind.round_abandoned_rules,
+            ]
+            .concat();
             rules.iter().for_each(|name| check(is_rule(name), name));
             let facts = placeholders(kind.heading.en)
                 .filter(|name| *name != "entry")
-                .chain(kind.subject.iter().copied());
-            facts.for_each(|fact| check(has_fact(&[kind.requests, kind.opens].concat(), fact), fact));
+                .chain(kind.identifying_args.iter().copied());
+            facts.for_each(|fact| {
+                check(has_fact(&[kind.requests, kind.round_start_rules].concat(), fact), fact)
+            });
         }
-        for (rules, text) in spec.rounds.iter().flat_map(|table| table.notes) {
+        for (rules, text) in spec.rounds.iter().flat_map(|table| table.rule_notes) {
             for rule in *rules {
                 check(is_rule(rule), rule);
                 placeholders(text.en)
@@ -87,72 +99,81 @@ fn every_protocol_declares_its_rounds_in_the_words_of_its_trace() {
 }
 
 /// A round is won if its asker has acted, and then on a quorum.
-fn assert_results(scenario: &Scenario, run: &dyn Cluster, round: &Round, place: &str) {
+fn assert_results(scenario: &Scenario, run: &dyn SimulatedRun, round: &Round, place: &str) {
     let Some(kind) = round.kind else { return assert!(round.tallies.is_empty(), "{place}") };
     let is_plain = scenario.changes.is_empty()
         && run.rule().liars().is_empty()
         && scenario.entry.id != "replicated-commit";
     for tally in &round.tallies {
         let (count, is_won) = (&tally.count, tally.result == RoundResult::Won);
-        assert_eq!(tally.end.is_none(), tally.result == RoundResult::Open, "{place}");
+        assert_eq!(tally.end_record.is_none(), tally.result == RoundResult::Open, "{place}");
         assert!(count.votes <= count.total, "{place}");
-        if let Some(end) = tally.end.filter(|_| is_won).map(|end| &run.trace().records()[end]) {
+        if let Some(end) = tally.end_record.filter(|_| is_won).map(|end| &run.trace().records()[end]) {
             let rule = end.rule().map(|rule| run.spec().rules[usize::from(rule.code)].name);
-            assert!(end.node == tally.node && kind.wins.contains(&rule.expect("a rule")), "{place}");
+            assert!(
+                end.node == tally.node && kind.quorum_reached_rules.contains(&rule.expect("a rule")),
+                "{place}"
+            );
             assert!(count.votes >= count.needed, "won without a quorum: {place}");
         }
-        let Needs::Quorum(phase) = kind.needs else { continue };
-        if is_plain && kind.reports.is_none() && kind.grants.len() <= 1 && !kind.is_all_to_all {
-            assert_eq!(run.rule().is_quorum(phase, count.yes), is_won, "{place}");
+        let RequiredReplies::Quorum(phase) = kind.required_replies else { continue };
+        if is_plain
+            && kind.vote_count_arg.is_none()
+            && kind.granting_replies.len() <= 1
+            && !kind.is_all_to_all
+        {
+            assert_eq!(run.rule().is_quorum(phase, count.granted_by), is_won, "{place}");
         }
     }
 }
 
 /// Each answer that did not come has its reason in the trace.
-fn assert_answers(run: &dyn Cluster, all: &Rounds, round: &Round, place: &str) {
+fn assert_answers(run: &dyn SimulatedRun, all: &Rounds, round: &Round, place: &str) {
     let (records, last) = (run.trace().records(), all.last_record(round));
-    let since = || records[round.start..].iter();
-    let vanishes = |voter: NodeId, losses: &[Loss]| {
+    let since = || records[round.start_record..].iter();
+    let vanishes = |voter: NodeId, losses: &[LossReason]| {
         since().any(|record| {
-            let Detail::Vanish { sent, why } = record.detail() else { return false };
-            let is_of_round = round.messages.iter().any(|message| all.messages[*message].sent == sent);
+            let RecordDetail::Vanish { sent, why } = record.detail() else { return false };
+            let is_of_round = round.messages.iter().any(|message| all.messages[*message].send_record == sent);
             losses.contains(&why) && [record.node, record.peer].contains(&voter) && is_of_round
         })
     };
     let was_down = |voter: NodeId| {
         let mut lives = records[..=last].iter().enumerate().filter(|(_, record)| record.node == voter);
-        let before = lives
-            .clone()
-            .rfind(|(at, record)| *at <= round.start && matches!(record.kind, Kind::Boot | Kind::Crash));
-        before.is_some_and(|(_, record)| record.kind == Kind::Crash)
-            || lives.any(|(at, record)| at > round.start && record.kind == Kind::Crash)
+        let before = lives.clone().rfind(|(at, record)| {
+            *at <= round.start_record && matches!(record.kind, RecordKind::Boot | RecordKind::Crash)
+        });
+        before.is_some_and(|(_, record)| record.kind == RecordKind::Crash)
+            || lives.any(|(at, record)| at > round.start_record && record.kind == RecordKind::Crash)
     };
-    for (voter, answer, _) in all.answers(round, run) {
+    for (voter, answer, _) in all.voter_responses(round, run) {
         let replies = |part| {
             round
                 .messages
                 .iter()
                 .map(|id| &all.messages[*id])
-                .any(|own| own.from == voter && own.part == part)
+                .any(|own| own.from == voter && own.role == part)
         };
         let holds = match answer {
-            Answer::Down => vanishes(voter, &[Loss::Down]) || was_down(voter),
-            Answer::Cut => vanishes(voter, &[Loss::Cut]),
-            Answer::Lost => vanishes(voter, &[Loss::Chance, Loss::Broken, Loss::Hand]),
-            Answer::No => replies(Part::Refusal) || round.is_all_to_all(),
-            Answer::Yes | Answer::Late | Answer::Waiting | _ => true,
+            VoterResponse::Down => vanishes(voter, &[LossReason::Down]) || was_down(voter),
+            VoterResponse::Cut => vanishes(voter, &[LossReason::Cut]),
+            VoterResponse::Lost => {
+                vanishes(voter, &[LossReason::Chance, LossReason::Broken, LossReason::Hand])
+            }
+            VoterResponse::No => replies(MessageRole::Refusal) || round.is_all_to_all(),
+            VoterResponse::Yes | VoterResponse::Late | VoterResponse::Waiting | _ => true,
         };
         assert!(holds, "{voter} is {answer:?}: {place}");
     }
 }
 
 /// The simulator finds quorums in the nodes' state, and not in their rules. Each of them has won a round.
-fn assert_quorums(run: &dyn Cluster, all: &Rounds) {
+fn assert_quorums(run: &dyn SimulatedRun, all: &Rounds) {
     for quorum in run.quorums() {
         let is_own = |round: &&Round| {
             let is_there = |end: usize| run.trace().event_of(end) == quorum.event;
             let mut won = round.tallies.iter().filter(|tally| tally.result == RoundResult::Won);
-            won.any(|tally| tally.node == quorum.by && tally.end.is_some_and(is_there))
+            won.any(|tally| tally.node == quorum.by && tally.end_record.is_some_and(is_there))
         };
         assert!(all.rounds.iter().find(is_own).is_some(), "no round for {quorum:?}");
     }
@@ -163,15 +184,16 @@ fn a_round_is_won_exactly_when_its_asker_acts_on_a_quorum_and_each_missing_answe
     fuzz(1_500, any_run, |text, _| {
         let scenario = from_json(text).expect("a scenario");
         let mut run = Run::of(&scenario).cluster;
-        run.seek(Moment::Time(run.end()));
-        let all = Rounds::of(&*run, 0..usize::MAX);
+        run.seek(RunPosition::Time(run.end()));
+        let all = Rounds::from_records(&*run, 0..usize::MAX);
         for round in &all.rounds {
             let counts: Vec<_> = round
                 .tallies
                 .iter()
-                .map(|own| (own.node, own.result, own.count.yes, own.count.votes))
+                .map(|own| (own.node, own.result, own.count.granted_by, own.count.votes))
                 .collect();
-            let place = format!("at {} ms: {counts:?}", run.trace().records()[round.start].at().as_ms());
+            let place =
+                format!("at {} ms: {counts:?}", run.trace().records()[round.start_record].at().as_ms());
             assert_results(&scenario, &*run, round, &place);
             assert_answers(&*run, &all, round, &place);
         }
@@ -190,7 +212,7 @@ fn a_candidate_outside_the_nearest_quorum_still_has_its_own_vote() {
         "by_hand": [{"timeout": "S3", "timer": "Election", "at": 1}]}"#,
     )
     .expect("a scenario");
-    let all = Rounds::of(&*Run::of(&scenario).cluster, 0..usize::MAX);
+    let all = Rounds::from_records(&*Run::of(&scenario).cluster, 0..usize::MAX);
     let count = &all.rounds[0].tallies[0].count;
     assert_eq!((count.votes, count.needed), (1, 3));
 }

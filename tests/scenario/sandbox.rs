@@ -6,16 +6,16 @@ mod truth;
 use quorate::catalogue::{PROTOCOLS, find};
 use quorate::model::{Lang, NodeId, NodeSet, SettingValue, Span, Time};
 use quorate::scenario::{Parameter, Scenario, from_json, from_link, read, to_json, to_link};
-use quorate::session::{Action, Edit, Intent, LiveIntent, Session, Side, Speed, Starting};
+use quorate::session::{Action, Edit, Intent, LiveIntent, Session, SessionLoader, Side, Speed};
 use quorate::sim::{Health, Progress};
-use quorate::status::{State, Status, Suggestion};
+use quorate::status::{LiveStatus, ServiceState, Suggestion};
 use quorate::verdict::RunSummary;
 
 /// The wall time of a frame, in ms.
 const FRAME_MS: f64 = 50.0;
 
 fn live(scenario: Scenario, at: Option<Time>) -> Session {
-    let mut session = Starting::live(scenario, at, || 0.0).finish();
+    let mut session = SessionLoader::live(scenario, at, || 0.0).finish();
     session.apply(Action::Play);
     settle(&mut session);
     session
@@ -26,7 +26,7 @@ fn sandbox(protocol: &str) -> Session {
 }
 
 fn settle(session: &mut Session) {
-    session.settle();
+    session.compute_to_completion();
     session.tick(0.0, || true);
 }
 
@@ -44,11 +44,11 @@ fn perform(session: &mut Session, intent: LiveIntent) {
 }
 
 fn act(session: &mut Session, edit: Edit) {
-    perform(session, LiveIntent::Act(vec![edit]));
+    perform(session, LiveIntent::ApplyEdits(vec![edit]));
 }
 
 fn cut_off(session: &mut Session, nodes: NodeSet) {
-    perform(session, LiveIntent::Act(session.splitting(nodes)));
+    perform(session, LiveIntent::ApplyEdits(session.edits_to_partition(nodes)));
 }
 
 fn set(session: &mut Session, parameter: Parameter, value: u64) {
@@ -56,7 +56,7 @@ fn set(session: &mut Session, parameter: Parameter, value: u64) {
     settle(session);
 }
 
-fn status(session: &Session) -> &Status {
+fn status(session: &Session) -> &LiveStatus {
     session.status().expect("a status")
 }
 
@@ -89,15 +89,15 @@ fn raft_has_a_leader_within_three_seconds_and_writes_consecutive_values() {
 #[test]
 fn every_sandbox_works_at_every_size_and_grows_into_the_run_of_its_document() {
     for entry in PROTOCOLS {
-        for nodes in [entry.sandbox.least_nodes.max(2), entry.sandbox.weights.len(), 9] {
+        for nodes in [entry.sandbox.min_nodes.max(2), entry.sandbox.weights.len(), 9] {
             let mut session = sandbox(entry.id);
-            perform(&mut session, LiveIntent::Nodes(nodes));
+            perform(&mut session, LiveIntent::SetNodeCount(nodes));
             session.apply(Action::SetSpeed(Speed::Ratio(1.0)));
             session.apply(Action::Play);
             play(&mut session, 3_500);
             let is_fine = matches!(
                 status(&session).facts.state,
-                State::Serving | State::Chosen(_) | State::Averaging(_)
+                ServiceState::Serving | ServiceState::Chosen(_) | ServiceState::Averaging(_)
             );
             assert!(is_fine && session.playback().playing, "{} × {nodes}: {}", entry.id, text(&session));
             let document = to_json(&Scenario {
@@ -119,7 +119,7 @@ fn growing_is_neither_an_edit_nor_an_undo_step() {
     settle(&mut session);
     assert_eq!((session.is_edited(), session.can_undo_redo()), (false, (false, false)));
     assert_eq!(session.scenario().duration.0, (session.frame().at + Span::ms(2_000)).0);
-    assert_eq!(to_link(session.revision(), None), "#scenario=raft/sandbox");
+    assert_eq!(to_link(session.scenario_at_last_edit(), None), "#scenario=raft/sandbox");
     assert!(session.run().memo().is_none(), "the recovery check needs a finished run");
     let paused = session.frame().at;
     session.apply(Action::Seek(Time::ms(9_000)));
@@ -137,7 +137,7 @@ fn a_crash_lasts_until_the_restart_and_an_action_after_a_rewind_replaces_the_fut
     play(&mut session, 2_000);
     assert_eq!(
         (status(&session).facts.state, status(&session).suggestion),
-        (State::Serving, Suggestion::Restart(first))
+        (ServiceState::Serving, Suggestion::Restart(first))
     );
     act(&mut session, Edit::Recover(first));
     play(&mut session, 200);
@@ -190,7 +190,7 @@ fn two_nodes_carry_on_against_three_in_raft_and_then_in_multi_paxos() {
             "{}",
             text(&session)
         );
-        perform(&mut session, LiveIntent::Protocol(find(next).expect("a protocol")));
+        perform(&mut session, LiveIntent::SwitchProtocol(find(next).expect("a protocol")));
         session.apply(Action::Play);
     }
 }
@@ -216,7 +216,7 @@ fn a_link_opens_at_its_moment_and_starting_again_can_be_undone() {
     play(&mut session, 600);
     act(&mut session, Edit::Crash(NodeId(4)));
     play(&mut session, 4_000);
-    let link = to_link(session.revision(), Some(session.frame().at)) + "&live=1";
+    let link = to_link(session.scenario_at_last_edit(), Some(session.frame().at)) + "&live=1";
     let (scenario, at) = from_link(&link).expect("a valid link").expect("a scenario");
     let opened = live(scenario, at);
     assert_eq!((opened.frame().event, text(&opened)), (session.frame().event, text(&session)));
@@ -232,11 +232,13 @@ fn a_run_stops_before_it_becomes_large() {
     let mut session = sandbox("dynamic-voting");
     session.apply(Action::SetSpeed(Speed::Ratio(Speed::MOST)));
     play(&mut session, 600_000);
-    assert!(session.is_full() && !session.is_large() && !session.playback().playing);
+    assert!(session.has_reached_live_limit() && !session.is_large() && !session.playback().playing);
     perform(&mut session, LiveIntent::StartAgain);
-    assert!(!session.is_full());
+    assert!(!session.has_reached_live_limit());
     let linked = live(Scenario::clone(session.scenario()), Some(Time::ms(590_000)));
-    assert!(linked.is_full() && !linked.is_large() && linked.end() == linked.frame().at);
+    assert!(
+        linked.has_reached_live_limit() && !linked.is_large() && linked.seekable_end() == linked.frame().at
+    );
 }
 
 #[test]
@@ -255,7 +257,7 @@ fn transactions_that_abort_are_not_said_to_commit() {
     session.apply(Action::Edit(Edit::Setting("no_voters", SettingValue::Number(1)), None));
     session.apply(Action::Play);
     play(&mut session, 1_000);
-    assert_eq!(status(&session).facts.state, State::Failing);
+    assert_eq!(status(&session).facts.state, ServiceState::Failing);
 }
 
 #[test]
@@ -290,7 +292,7 @@ fn a_what_if_ignores_later_repairs_and_can_be_stepped_through() {
         set(&mut session, Parameter::Weight(NodeId(1)), 5);
         session.apply(Action::Seek(Time::ms(400)));
         session.apply(Action::Step(1));
-        assert_eq!(session.end(), Time::ms(1_000));
+        assert_eq!(session.seekable_end(), Time::ms(1_000));
         session.what_changed().expect("a comparison").headline.clone()
     });
     assert_eq!(headlines[0], headlines[1]);
@@ -304,7 +306,7 @@ fn mysql_needs_a_promotion() {
     let Suggestion::Promote(node, timer) = status(&session).suggestion else { panic!("{}", text(&session)) };
     act(&mut session, Edit::Timeout(node, timer));
     play(&mut session, 1_500);
-    assert_eq!((leader(&session), status(&session).facts.state), (node, State::Serving));
+    assert_eq!((leader(&session), status(&session).facts.state), (node, ServiceState::Serving));
     act(&mut session, Edit::Recover(NodeId(0)));
     play(&mut session, 500);
     assert!(text(&session).contains("can diverge"), "{}", text(&session));
@@ -332,9 +334,9 @@ fn the_recent_summary_agrees_with_that_of_the_whole_run() {
                 session.apply(Action::SeekPast(now));
                 settle(&mut session);
                 let facts = |summary: &RunSummary| {
-                    let periods = summary.outages.iter().flat_map(|outage| outage.joined_periods());
+                    let periods = summary.outages.iter().flat_map(|outage| outage.merged_periods());
                     let outages = periods.filter(|(start, end, _)| *start < now && *end > from).map(
-                        |(start, end, cause)| (start.max(from), end.min(now), cause.without_elections()),
+                        |(start, end, cause)| (start.max(from), end.min(now), cause.electing_as_no_leader()),
                     );
                     let leaders = summary
                         .leaders
@@ -344,7 +346,7 @@ fn the_recent_summary_agrees_with_that_of_the_whole_run() {
                 };
                 assert_eq!(
                     facts(&session.summary_since(from).expect("a summary")),
-                    facts(&RunSummary::observed(session.run())),
+                    facts(&RunSummary::without_recovery_check(session.run())),
                     "{} without {lost} at {ms} ms",
                     entry.id
                 );

@@ -5,20 +5,20 @@ use crate::support::runs::{CALM, any_configured_run, any_run, fault, node};
 use crate::support::systems;
 use quorate::ask::Run;
 use quorate::catalogue::PROTOCOLS;
-use quorate::compare::Figures;
+use quorate::compare::RunMetrics;
 use quorate::model::{self, Lang, NodeId, Span, Time};
 use quorate::scenario::{Scenario, from_json};
-use quorate::sim::{ClientPlan, Cluster, Operation};
-use quorate::verdict::Outcome;
+use quorate::sim::{ClientPlan, Operation, SimulatedRun};
+use quorate::verdict::RunOutcome;
 use serde_json::{Value, json};
 use std::cell::Cell;
 
-fn run_for(scenario: &Scenario, duration: u64) -> Box<dyn Cluster> {
+fn run_for(scenario: &Scenario, duration: u64) -> Box<dyn SimulatedRun> {
     Run::of(&Scenario { duration: Span(duration), ..scenario.clone() }).cluster
 }
 
 /// For each client that asks anything, whether it gets nothing done from a time on, although it wants to.
-fn starving(run: &dyn Cluster, from: Time) -> Vec<bool> {
+fn starving(run: &dyn SimulatedRun, from: Time) -> Vec<bool> {
     let told = |one: &Operation| one.returned.map(|(.., told)| told);
     let is_done = |one: &&Operation| {
         told(one).is_some_and(|told| !matches!(told, model::Outcome::Unknown | model::Outcome::Refused))
@@ -60,21 +60,22 @@ fn stuck_runs_serve_nobody_later(inputs: u64, any_run: fn(&mut Random) -> String
         let end = Time::ms(CALM as u64 + 500).0 + deadline + random.below(deadline as usize / 2) as u64;
         let short = Time::ms(CALM as u64 + 1 + random.below(200) as u64).0;
         let verdict_at = if is_short { short } else { end };
-        let outcome = Outcome::of(&*run_for(&scenario, verdict_at));
+        let outcome = RunOutcome::of(&*run_for(&scenario, verdict_at));
         let more = (4 * deadline).max(Span::ms(10_000).0);
         let longer = run_for(&with_a_client_of_each_shard(&scenario, Time(end)), end + more);
         let starving = starving(&*longer, Time(end + more / 4));
         let is_bound = scenario.clients.iter().any(|client| client.local);
         // Whether one of two bound clients may starve depends on its place, which a longer run does not tell.
         let is_clear = !is_bound || starving.iter().all(|one| *one == starving[0]);
-        if starving.is_empty() || !is_clear || outcome < Outcome::Stuck || longer.computed() < longer.end() {
+        if starving.is_empty() || !is_clear || outcome < RunOutcome::Stuck || longer.computed() < longer.end()
+        {
             return;
         }
         let (is_stuck, mut seen) = (starving.contains(&true), counts.get());
         seen[usize::from(is_stuck)] += 1;
         counts.set(seen);
         stuck_protocols.borrow_mut().extend(is_stuck.then_some(scenario.entry.id));
-        if outcome != if is_stuck { Outcome::Stuck } else { Outcome::Fine } {
+        if outcome != if is_stuck { RunOutcome::Stuck } else { RunOutcome::Fine } {
             wrong.borrow_mut().push(format!("{outcome:?} at {} ms: {text}", verdict_at / 1_000));
         }
     });
@@ -158,11 +159,12 @@ fn cures_work(inputs: u64) {
             let leader = NodeId::all(run.rule().nodes()).find(is_blamed).expect("a node");
             assert!(with("checkquorum", json!(true)).inspect_last(leader).is_some_and(|seen| !seen.leads));
         }
-        let is_failure = Outcome::of(&*run) == Outcome::Stuck;
+        let is_failure = RunOutcome::of(&*run) == RunOutcome::Stuck;
         if is_failure && said.iter().any(|sentence| sentence.contains("can be as short as")) {
             seen[1] += 1;
             assert!(
-                Figures::of(&*with("election", json!([1000, 2000]))).answered > Figures::of(&*run).answered
+                RunMetrics::of(&*with("election", json!([1000, 2000]))).answered
+                    > RunMetrics::of(&*run).answered
             );
         }
         counts.set(seen);

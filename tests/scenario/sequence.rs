@@ -3,11 +3,11 @@
 use crate::support::fuzz::fuzz;
 use crate::support::runs::any_configured_run;
 use quorate::ask::Run;
-use quorate::draw::{Sequence, Shape, Sight, Target};
+use quorate::draw::{DiagramInput, SequenceDrawing, Shape, TapTarget};
 use quorate::model::{Lang, Time};
 use quorate::scenario::{Scenario, View, find, from_json, gallery};
-use quorate::sim::{Cluster, Frame, Moment};
-use quorate::tell::Tale;
+use quorate::sim::{Frame, RunPosition, SimulatedRun};
+use quorate::tell::Narration;
 
 /// The sizes of a laptop's stage and of a phone's.
 const WIDE: (f64, f64) = (900.0, 380.0);
@@ -15,20 +15,20 @@ const NARROW: (f64, f64) = (360.0, 420.0);
 
 pub(super) fn seen<T>(
     scenario: &Scenario,
-    run: &mut dyn Cluster,
-    moment: Moment,
-    look: impl FnOnce(Sight) -> T,
+    run: &mut dyn SimulatedRun,
+    moment: RunPosition,
+    look: impl FnOnce(DiagramInput) -> T,
 ) -> T {
     let (layout, mut frame) = (scenario.layout(), Frame::default());
     run.seek(moment);
     run.frame(&mut frame);
-    let mut sight = Sight::new(&layout, run, &frame, Lang::En, WIDE);
+    let mut sight = DiagramInput::new(&layout, run, &frame, Lang::En, WIDE);
     sight.view = View::Sequence;
     look(sight)
 }
 
-fn at<T>(scenario: &Scenario, ms: u64, look: impl FnOnce(Sight) -> T) -> T {
-    seen(scenario, &mut *Run::of(scenario).cluster, Moment::Time(Time::ms(ms)), look)
+fn at<T>(scenario: &Scenario, ms: u64, look: impl FnOnce(DiagramInput) -> T) -> T {
+    seen(scenario, &mut *Run::of(scenario).cluster, RunPosition::Time(Time::ms(ms)), look)
 }
 
 /// The texts of a diagram, each with its left, top, right and bottom. Latin letters are as wide as in a wide font.
@@ -60,13 +60,13 @@ pub(super) fn texts_of(shapes: &[Shape]) -> Vec<(String, [f64; 4])> {
     all
 }
 
-fn texts(sequence: &Sequence, sight: &Sight) -> Vec<(String, [f64; 4])> {
+fn texts(sequence: &SequenceDrawing, sight: &DiagramInput) -> Vec<(String, [f64; 4])> {
     let mut shapes = sequence.draw(sight, f64::MIN..f64::MAX).under;
-    shapes.extend((!sequence.wraps()).then(|| sequence.names()));
+    shapes.extend((!sequence.wraps()).then(|| sequence.draw_lane_names()));
     texts_of(&shapes)
 }
 
-fn words(sequence: &Sequence, sight: &Sight) -> Vec<String> {
+fn words(sequence: &SequenceDrawing, sight: &DiagramInput) -> Vec<String> {
     texts(sequence, sight).into_iter().map(|(text, _)| text).collect()
 }
 
@@ -84,8 +84,8 @@ pub(super) fn covered(all: &[(String, [f64; 4])]) -> Vec<String> {
 }
 
 /// The same in the page and in a file.
-fn overlaps(sight: &Sight) -> Vec<String> {
-    let both = [Sequence::scrolling(sight, None), Sequence::growing(sight)];
+fn overlaps(sight: &DiagramInput) -> Vec<String> {
+    let both = [SequenceDrawing::new_scrolling(sight, None), SequenceDrawing::new_auto_height(sight)];
     let pairs = both.iter().flat_map(|sequence| covered(&texts(sequence, sight)));
     pairs.map(|pair| format!("{pair} in {:?}", sight.size)).collect()
 }
@@ -95,9 +95,9 @@ fn no_text_covers_another_in_any_story() {
     let mut found = Vec::new();
     for (_, scenario) in gallery() {
         let mut run = Run::of(scenario).cluster;
-        let tale = Tale::of(scenario, &scenario.story, true, &*run);
+        let tale = Narration::of(scenario, &scenario.story, true, &*run);
         // The strip at the last stop also has the steps of the earlier ones.
-        let stops = [tale.stops().get(tale.stops().len() / 2), tale.stops().last()];
+        let stops = [tale.steps().get(tale.steps().len() / 2), tale.steps().last()];
         for (stop, langs) in stops.into_iter().flatten().zip([[Lang::En, Lang::Zh], [Lang::Zh, Lang::En]]) {
             let moment = stop.moment(&*run);
             seen(scenario, &mut *run, moment, |mut sight| {
@@ -126,7 +126,9 @@ fn no_text_covers_another_in_random_runs() {
 #[test]
 fn a_file_shows_the_whole_exchange_and_nothing_after_its_moment() {
     let drawn = |ms| {
-        at(find("paxos/adopts").expect("a story"), ms, |sight| words(&Sequence::growing(&sight), &sight))
+        at(find("paxos/adopts").expect("a story"), ms, |sight| {
+            words(&SequenceDrawing::new_auto_height(&sight), &sight)
+        })
     };
     let has = |texts: &[String], text: &str| texts.iter().any(|own| own.starts_with(text));
     let (before, after) = (drawn(90), drawn(120));
@@ -142,15 +144,15 @@ fn a_file_shows_the_whole_exchange_and_nothing_after_its_moment() {
 fn a_long_run_can_be_scrolled_back_to_its_start_without_a_gap() {
     let document = r#"{"version": 1, "protocol": "raft", "duration": 30000, "clients": [{"think": 20}]}"#;
     at(&from_json(document).expect("a scenario"), 30_000, |sight| {
-        let (mut sequence, mut pages) = (Sequence::scrolling(&sight, None), 0);
-        assert!(!sequence.has_later());
-        while let Some(start) = sequence.earlier(&sight) {
-            let earlier = Sequence::scrolling(&sight, Some(start));
+        let (mut sequence, mut pages) = (SequenceDrawing::new_scrolling(&sight, None), 0);
+        assert!(!sequence.has_later_records());
+        while let Some(start) = sequence.previous_window_start(&sight) {
+            let earlier = SequenceDrawing::new_scrolling(&sight, Some(start));
             assert!(earlier.first_record() < sequence.first_record());
-            assert!(earlier.position_of(sequence.first_record()).is_some(), "the pages overlap");
+            assert!(earlier.position_of_record(sequence.first_record()).is_some(), "the pages overlap");
             (sequence, pages) = (earlier, pages + 1);
         }
-        assert!(pages > 1 && sequence.later(&sight).is_some());
+        assert!(pages > 1 && sequence.next_window_start(&sight).is_some());
         assert!(words(&sequence, &sight).iter().any(|text| text.ends_with("Election, term 1")));
     });
 }
@@ -160,7 +162,7 @@ fn a_hundred_voters_share_lanes() {
     let document = r#"{"version": 1, "protocol": "raft", "nodes": 101, "duration": 100, "clients": [],
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 10}], "network": {"delay": 10}}"#;
     at(&from_json(document).expect("a scenario"), 35, |sight| {
-        let drawn = words(&Sequence::growing(&sight), &sight);
+        let drawn = words(&SequenceDrawing::new_auto_height(&sight), &sight);
         for text in ["S1", "100 nodes", "51 of 101 ✓"] {
             assert!(drawn.iter().any(|own| own == text), "{text}: {drawn:?}");
         }
@@ -170,17 +172,17 @@ fn a_hundred_voters_share_lanes() {
 #[test]
 fn a_crash_lands_in_the_gap_to_which_it_is_moved() {
     let scenario = find("two-phase-commit/blocked").expect("a story");
-    let look = |sight: Sight| {
-        let sequence = Sequence::scrolling(&sight, None);
-        let positions = sequence.positions(&sight, sequence.crashes()[0].0);
-        let is_won = |thing: &quorate::draw::Thing| {
-            matches!(thing.target, Target::Round(_)) && thing.name.contains("Won")
+    let look = |sight: DiagramInput| {
+        let sequence = SequenceDrawing::new_scrolling(&sight, None);
+        let positions = sequence.crash_positions(&sight, sequence.crash_markers()[0].0);
+        let is_won = |thing: &quorate::draw::InteractiveItem| {
+            matches!(thing.target, TapTarget::Round(_)) && thing.name.contains("Won")
         };
         (positions, sequence.draw(&sight, 0.0..1e6).things.iter().any(is_won))
     };
     let (positions, is_won) = at(scenario, 100, look);
     let current = positions.iter().position(|position| position.is_current).expect("its own place");
-    assert!(!is_won && positions[current].text.contains("after sending “prepare"), "{positions:?}");
+    assert!(!is_won && positions[current].description.contains("after sending “prepare"), "{positions:?}");
     // After the last vote has arrived, the coordinator has decided.
     for (place, is_won) in [(0, false), (current + 1, true)] {
         let mut moved = scenario.clone();

@@ -2,11 +2,11 @@
 
 use super::sequence::{covered, seen, texts_of};
 use quorate::ask::Run;
-use quorate::draw::{Drawing, Excerpt, SequenceFigure};
+use quorate::draw::{Drawing, SequenceExcerpt, SequenceFigure};
 use quorate::figure::Figure;
 use quorate::model::{Lang, Time};
 use quorate::scenario::{View, find, from_json, gallery};
-use quorate::sim::Moment;
+use quorate::sim::RunPosition;
 
 /// The sizes of the diagram in a column of text and on a phone.
 const SIZES: [(f64, f64); 2] = [(700.0, 271.0), (360.0, 294.0)];
@@ -47,7 +47,7 @@ fn drawn(figure: &Figure, index: usize, look: ((f64, f64), Lang), now: Option<Ti
 }
 
 fn drawn_without(
-    hide: &str,
+    hidden_messages: &str,
     figure: &Figure,
     index: usize,
     (size, lang): ((f64, f64), Lang),
@@ -55,10 +55,15 @@ fn drawn_without(
 ) -> Drawing {
     let scenario = figure.scenario(index);
     let run = &mut *Run::of(&scenario).cluster;
-    let about = figure.statement(&scenario, run).at;
-    let mut sequence =
-        SequenceFigure::new(figure, &scenario, run, (about, None), Excerpt { since: None, hide });
-    let drawing = seen(&scenario, run, Moment::Time(now.unwrap_or(sequence.moment())), |mut sight| {
+    let about = figure.describe_outcome(&scenario, run).at;
+    let mut sequence = SequenceFigure::new(
+        figure,
+        &scenario,
+        run,
+        (about, None),
+        SequenceExcerpt { since: None, hidden_messages },
+    );
+    let drawing = seen(&scenario, run, RunPosition::Time(now.unwrap_or(sequence.end_time())), |mut sight| {
         (sight.size, sight.lang, sight.is_figure) = (size, lang, true);
         sequence.draw(&sight)
     });
@@ -154,7 +159,7 @@ fn each_note_is_placed_on_its_own_and_only_where_it_holds() {
 #[test]
 fn only_a_note_that_appears_at_no_value_is_a_mistake() {
     let warning = |vary| {
-        let scenario = figure(&format!("{COMMIT}, {NOTES}"), vary).to_check();
+        let scenario = figure(&format!("{COMMIT}, {NOTES}"), vary).scenario_to_verify();
         scenario.story_warning(&*Run::of(&scenario).cluster)
     };
     assert_eq!(warning("faults[0].from=35,70"), None);

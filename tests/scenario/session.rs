@@ -7,7 +7,8 @@ use quorate::quorum::Rule;
 use quorate::scenario::{DOCUMENT_MAX, Planned, Scenario, from_json, to_json, to_json_pretty};
 use quorate::session::{Action, Edit, Selection, Session, Speed};
 use quorate::sim::{
-    Asks, Change, ClientPlan, Delay, Fault, FaultKind, Intervention, MessageName, Network, Pace, Way, Which,
+    ClientPlan, Delay, Fault, FaultKind, ManualAction, MessageName, MessageSelector, Network, Pace,
+    PlannedReconfiguration, ReconfigurationMethod, WorkloadKind,
 };
 
 /// Values that no slider produces.
@@ -66,7 +67,7 @@ fn odd_client(dice: &mut Dice) -> ClientPlan {
         in_turn: dice.below(2) == 0,
         target: (dice.below(2) == 0).then(|| NodeId(dice.below(121) as u8)),
         local: dice.below(2) == 0,
-        asks: Asks::ALL[dice.below(5) as usize],
+        asks: WorkloadKind::ALL[dice.below(5) as usize],
         reads: dice.below(256) as u8,
         cas: dice.below(256) as u8,
         key: Key(dice.below(256) as u8),
@@ -75,32 +76,32 @@ fn odd_client(dice: &mut Dice) -> ClientPlan {
     }
 }
 
-fn odd_change(dice: &mut Dice) -> Change {
+fn odd_change(dice: &mut Dice) -> PlannedReconfiguration {
     let weights: Vec<u8> = (0..dice.below(12)).map(|_| odd(dice) as u8).collect();
     let thresholds: Vec<u32> = (0..dice.below(4)).map(|_| odd(dice) as u32).collect();
-    let by = if dice.below(2) == 0 { Way::Log } else { Way::Hand };
-    Change { at: Time(odd(dice)), by, rule: Rule::new(&weights, &thresholds) }
+    let by = if dice.below(2) == 0 { ReconfigurationMethod::Log } else { ReconfigurationMethod::Hand };
+    PlannedReconfiguration { at: Time(odd(dice)), by, rule: Rule::new(&weights, &thresholds) }
 }
 
-fn odd_hand(dice: &mut Dice) -> Intervention {
+fn odd_hand(dice: &mut Dice) -> ManualAction {
     let (node, to) = (NodeId(dice.below(121) as u8), NodeId(dice.below(121) as u8));
     let (kind, nth, copy) = (dice.below(40) as u8, odd(dice) as u32, dice.below(2) == 0);
     let message = match dice.below(2) {
-        0 => Which::Numbered(odd(dice) as u32),
-        _ => Which::Named(MessageName { from: node, to, kind, nth, copy }),
+        0 => MessageSelector::Numbered(odd(dice) as u32),
+        _ => MessageSelector::Named(MessageName { from: node, to, kind, nth, copy }),
     };
     let (at, by) = (Time(odd(dice)), Span(odd(dice)));
     let (key, value) = (Key(dice.below(256) as u8), Value(odd(dice) as u32));
     let timer = dice.below(256) as u8;
     match dice.below(8) {
-        0 => Intervention::Drop { message, at },
-        1 => Intervention::Deliver { message, at },
-        2 => Intervention::Delay { message, by },
-        3 => Intervention::Duplicate { message, by },
-        4 => Intervention::Timeout { node, timer, at },
-        5 => Intervention::PutOff { node, timer, by, at },
-        6 => Intervention::Hold { message, at, until: (dice.below(2) == 0).then_some(Time(by.0)) },
-        _ => Intervention::Propose { node, op: Op::Cas { key, expect: value, value }, at },
+        0 => ManualAction::Drop { message, at },
+        1 => ManualAction::Deliver { message, at },
+        2 => ManualAction::Delay { message, by },
+        3 => ManualAction::Duplicate { message, by },
+        4 => ManualAction::Timeout { node, timer, at },
+        5 => ManualAction::PutOff { node, timer, by, at },
+        6 => ManualAction::Hold { message, at, until: (dice.below(2) == 0).then_some(Time(by.0)) },
+        _ => ManualAction::Propose { node, op: Op::Cas { key, expect: value, value }, at },
     }
 }
 
@@ -259,7 +260,7 @@ fn whatever_is_done_nothing_breaks() {
 fn hurried(scenario: Scenario) -> Session {
     static NOW: std::sync::atomic::AtomicU32 = std::sync::atomic::AtomicU32::new(0);
     let clock = || f64::from(NOW.fetch_add(100, std::sync::atomic::Ordering::Relaxed));
-    quorate::session::Starting::new(scenario, None, clock).finish()
+    quorate::session::SessionLoader::new(scenario, None, clock).finish()
 }
 
 #[test]

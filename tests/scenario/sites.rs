@@ -3,16 +3,16 @@
 use crate::support::systems;
 use quorate::ask::Run;
 use quorate::catalogue::PROTOCOLS;
-use quorate::draw::{Sight, Stage, Target};
+use quorate::draw::{ClusterDiagram, DiagramInput, TapTarget};
 use quorate::model::{Lang, NodeId, NodeSet, Span, Time};
-use quorate::scenario::{Refusal, Scenario, from_json, replay, to_json, to_link};
+use quorate::scenario::{InputError, Scenario, from_json, replay, to_json, to_link};
 use quorate::search::Schedules;
-use quorate::session::{Action, Arrange, Edit, Session};
-use quorate::sim::{Detail, Frame, storm};
+use quorate::session::{Action, Edit, Session, TopologyEdit};
+use quorate::sim::{Frame, RecordDetail, random_faults};
 use quorate::survive;
 use serde_json::{Value, json};
 
-fn read(more: Value) -> Result<Scenario, Refusal> {
+fn read(more: Value) -> Result<Scenario, InputError> {
     let mut document = json!({
         "version": 1, "protocol": "raft", "duration": 4000,
         "names": ["fra-1", "fra-2", "ams-1", "ams-2", "par-1"],
@@ -62,7 +62,7 @@ fn a_latency_is_the_delay_between_its_sites_only() {
     let scenario = holds(json!({ "latencies": [{"between": ["Paris", "Frankfurt"], "delay": 40}] }));
     let (run, mut seen) = (Run::of(&scenario), [0; 3]);
     for record in run.cluster.trace().records().iter().filter(|record| record.node != record.peer) {
-        let Detail::Send { takes, .. } = record.detail() else { continue };
+        let RecordDetail::Send { takes, .. } = record.detail() else { continue };
         let (kind, range) =
             match [record.node.min(record.peer), record.node.max(record.peer)].map(|node| node.0 / 2) {
                 [0, 2] => (0, 40_000..=40_000),
@@ -135,7 +135,7 @@ fn duties_and_clean_stops_break_no_promise_in_a_storm() {
             "network": {"duplicates": 0.1, "loss": 0.05},
         }))
         .expect("a scenario");
-        for fault in storm(seed, 5, 10, Time(0), Time::ms(3_000)) {
+        for fault in random_faults(seed, 5, 10, Time(0), Time::ms(3_000)) {
             if let quorate::sim::FaultKind::Crash { node, .. } = fault.kind {
                 scenario.stops.extend((node.0 % 2 == 0).then_some((node, fault.from)));
             }
@@ -173,7 +173,7 @@ fn a_claim_stays_with_its_site_when_a_node_leaves_it() {
     let scenario = read(json!({"claims": [{"role": "leader", "node": "Frankfurt"}]})).expect("a scenario");
     let mut session = Session::new(scenario, None);
     session.apply(Action::Write(true));
-    session.arrange(&Arrange::Put(NodeSet::only(NodeId(0)), "Paris".into())).expect("a change");
+    session.arrange(&TopologyEdit::Put(NodeSet::only(NodeId(0)), "Paris".into())).expect("a change");
     assert!(to_json(session.scenario()).contains(r#"{"role":"leader","node":"Frankfurt"}"#));
 }
 
@@ -263,15 +263,15 @@ fn the_answer_for_a_row_goes_when_its_run_is_changed() {
 fn sites_are_made_filled_and_named_in_a_session() {
     let mut session = Session::new(Scenario::plain(&PROTOCOLS[0], 3), None);
     let changes = [
-        Arrange::Put(NodeSet::only(NodeId(2)), "west".into()),
-        Arrange::Put(NodeSet::full(2), session.new_site(Lang::En)),
-        Arrange::Latency(["west".into(), "Site 1".into()], Some(Span::ms(7))),
-        Arrange::Rename("Site 1".into(), "east".into()),
-        Arrange::Leader(Some(NodeId(2))),
-        Arrange::Arbiter(NodeId(2), true),
+        TopologyEdit::Put(NodeSet::only(NodeId(2)), "west".into()),
+        TopologyEdit::Put(NodeSet::full(2), session.new_site(Lang::En)),
+        TopologyEdit::Latency(["west".into(), "Site 1".into()], Some(Span::ms(7))),
+        TopologyEdit::Rename("Site 1".into(), "east".into()),
+        TopologyEdit::Leader(Some(NodeId(2))),
+        TopologyEdit::Arbiter(NodeId(2), true),
     ];
     changes.iter().for_each(|change| session.arrange(change).expect("a change"));
-    assert!(session.arrange(&Arrange::Rename("east".into(), "West".into())).is_err());
+    assert!(session.arrange(&TopologyEdit::Rename("east".into(), "West".into())).is_err());
     let written = r#""sites":{"east":["S1","S2"],"west":["S3"]},"latencies":[{"between":["west","east"],"delay":7}],"arbiters":["S3"]}"#;
     assert!(to_json(session.scenario()).ends_with(written), "{}", to_json(session.scenario()));
     session.apply(Action::Edit(Edit::Nodes(1), None));
@@ -299,12 +299,12 @@ fn every_protocol_runs_on_one_and_two_nodes_and_with_the_greatest_weights() {
 /// The areas of the nodes and of the sites in a picture of a size.
 fn areas(scenario: &Scenario, size: (f64, f64)) -> (Vec<[f64; 4]>, Vec<[f64; 4]>) {
     let (run, layout, mut frame, mut stage) =
-        (scenario.run(), scenario.layout(), Frame::default(), Stage::default());
+        (scenario.run(), scenario.layout(), Frame::default(), ClusterDiagram::default());
     run.frame(&mut frame);
-    let sight = Sight::new(&layout, &*run, &frame, Lang::En, size);
+    let sight = DiagramInput::new(&layout, &*run, &frame, Lang::En, size);
     stage.set(&sight);
-    let nodes = scenario.nodes().filter_map(|node| stage.area(&sight, Target::Node(node)));
-    let sites = (0..scenario.sites.len()).filter_map(|site| stage.area(&sight, Target::Site(site)));
+    let nodes = scenario.nodes().filter_map(|node| stage.area(&sight, TapTarget::Node(node)));
+    let sites = (0..scenario.sites.len()).filter_map(|site| stage.area(&sight, TapTarget::Site(site)));
     (nodes.collect(), sites.collect())
 }
 

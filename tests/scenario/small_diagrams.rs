@@ -2,10 +2,10 @@
 
 use quorate::ask::Run;
 use quorate::catalogue::PROTOCOLS;
-use quorate::draw::{Shape, Sight, Stage, Target};
+use quorate::draw::{ClusterDiagram, DiagramInput, Shape, TapTarget};
 use quorate::model::{ClientId, Lang, Time};
 use quorate::scenario::{Scenario, View, from_json};
-use quorate::sim::{Frame, Moment};
+use quorate::sim::{Frame, RunPosition};
 use serde_json::{Value, json};
 
 /// A column of text, and a phone.
@@ -18,24 +18,29 @@ fn read(protocol: &str, mut document: Value) -> Scenario {
 }
 
 /// Draws a figure at each size, and passes the stage and its texts to a check.
-fn draw(scenario: &Scenario, look: impl Fn(&mut Sight), check: impl Fn(&Stage, &Sight, &[String])) {
+fn draw(
+    scenario: &Scenario,
+    look: impl Fn(&mut DiagramInput),
+    check: impl Fn(&ClusterDiagram, &DiagramInput, &[String]),
+) {
     fn texts(shape: &Shape) -> Vec<String> {
         let own = Some(shape.text.clone()).filter(|text| !text.is_empty());
         own.into_iter().chain(shape.inside.iter().flat_map(texts)).collect()
     }
     let (mut run, layout, mut frame) = (Run::of(scenario).cluster, scenario.layout(), Frame::default());
-    run.seek(Moment::Time(Time::ms(1_500)));
+    run.seek(RunPosition::Time(Time::ms(1_500)));
     run.frame(&mut frame);
     for size in SIZES {
-        let (mut sight, mut stage) = (Sight::new(&layout, &*run, &frame, Lang::En, size), Stage::default());
+        let (mut sight, mut stage) =
+            (DiagramInput::new(&layout, &*run, &frame, Lang::En, size), ClusterDiagram::default());
         (sight.is_told, sight.is_figure) = (true, true);
         look(&mut sight);
         stage.set(&sight);
-        check(&stage, &sight, &texts(&stage.still(&sight)));
+        check(&stage, &sight, &texts(&stage.still_image(&sight)));
     }
 }
 
-fn assert_says(scenario: &Scenario, look: impl Fn(&mut Sight), wanted: &[&str], unwanted: &[&str]) {
+fn assert_says(scenario: &Scenario, look: impl Fn(&mut DiagramInput), wanted: &[&str], unwanted: &[&str]) {
     draw(scenario, look, |_, sight, texts| {
         let all = texts.join(" ");
         let has = |text: &&str| all.contains(text);
@@ -43,9 +48,9 @@ fn assert_says(scenario: &Scenario, look: impl Fn(&mut Sight), wanted: &[&str], 
     });
 }
 
-fn is_in_site(stage: &Stage, sight: &Sight, target: Target, site: usize) -> bool {
+fn is_in_site(stage: &ClusterDiagram, sight: &DiagramInput, target: TapTarget, site: usize) -> bool {
     let [[x, y, w, h], [left, top, wide, high]] =
-        [target, Target::Site(site)].map(|target| stage.area(sight, target).expect("an area"));
+        [target, TapTarget::Site(site)].map(|target| stage.area(sight, target).expect("an area"));
     x >= left && y >= top && x + w <= left + wide && y + h <= top + high
 }
 
@@ -55,11 +60,11 @@ fn every_protocol_has_one_named_box_for_each_site() {
         let sites = json!({"East": ["S1", "S4"], "West": ["S2", "S5"], "North": ["S3", "S6"]});
         let scenario = read(entry.id, json!({"nodes": 6, "sites": sites}));
         for look in [(View::Scene, true), (View::Scene, false), (View::Quorums, true)] {
-            let check = |stage: &Stage, sight: &Sight, texts: &[String]| {
+            let check = |stage: &ClusterDiagram, sight: &DiagramInput, texts: &[String]| {
                 for (place, site) in scenario.sites.iter().enumerate() {
                     assert_eq!(texts.iter().filter(|text| **text == site.name).count(), 1, "{}", entry.id);
                     for node in scenario.nodes() {
-                        let is_inside = is_in_site(stage, sight, Target::Node(node), place);
+                        let is_inside = is_in_site(stage, sight, TapTarget::Node(node), place);
                         assert_eq!(is_inside, site.nodes.contains(node), "{} {node}", entry.id);
                     }
                 }
@@ -80,7 +85,7 @@ fn a_client_is_cut_off_in_the_box_of_the_old_primary() {
     draw(
         &scenario,
         |_| (),
-        |stage, sight, _| assert!(is_in_site(stage, sight, Target::Client(ClientId(0)), 0)),
+        |stage, sight, _| assert!(is_in_site(stage, sight, TapTarget::Client(ClientId(0)), 0)),
     );
 }
 
@@ -102,12 +107,13 @@ fn each_side_counts_its_votes_only_if_votes_decide() {
 
 #[test]
 fn a_figure_of_quorums_shows_who_may_crash_or_the_overlap() {
-    let quorums = |sight: &mut Sight| sight.view = View::Quorums;
+    let quorums = |sight: &mut DiagramInput| sight.view = View::Quorums;
     for nodes in 3..=9 {
         let (scenario, size) =
             (read("raft", json!({"nodes": nodes})), format!("{} of {nodes} nodes", nodes / 2 + 1));
         assert_says(&scenario, quorums, &[&size, "may crash"], &["in both", "must stay up"]);
-        let overlap = |sight: &mut Sight| (sight.view, sight.shows_overlap) = (View::Quorums, true);
+        let overlap =
+            |sight: &mut DiagramInput| (sight.view, sight.shows_quorum_overlap) = (View::Quorums, true);
         assert_says(&scenario, overlap, &[&size, "in both"], &["may crash"]);
     }
     assert_says(
@@ -123,7 +129,7 @@ fn a_figure_of_quorums_shows_who_may_crash_or_the_overlap() {
 
 #[test]
 fn protocols_without_phases_do_not_deny_their_quorums() {
-    let look = |sight: &mut Sight| {
+    let look = |sight: &mut DiagramInput| {
         (sight.view, sight.is_figure, sight.size) = (View::Quorums, false, (900.0, 500.0))
     };
     let weighted = read("dynamic-voting", json!({"weights": [3, 1, 1]}));
@@ -203,7 +209,7 @@ fn a_request_has_no_arrow_after_its_node_has_crashed() {
         let document = json!({"nodes": 3, "leader": "S1", "network": {"delay": 10},
             "clients": [{"start": 1_400, "limit": 1, "reads": 0, "target": "S1", "retry": 2_000}],
             "faults": crashed.map(|node| json!({"crash": node, "from": 1_405}))});
-        let wide = |sight: &mut Sight| sight.size = (900.0, 280.0);
+        let wide = |sight: &mut DiagramInput| sight.size = (900.0, 280.0);
         draw(&read("raft", document), wide, |_, _, texts| {
             assert_eq!(texts.iter().any(|text| text == "write a"), has_arrow)
         });
@@ -212,7 +218,7 @@ fn a_request_has_no_arrow_after_its_node_has_crashed() {
 
 #[test]
 fn a_figure_of_quorums_draws_the_faults_and_no_node_moves_on_a_tap() {
-    let quorums = |sight: &mut Sight| sight.view = View::Quorums;
+    let quorums = |sight: &mut DiagramInput| sight.view = View::Quorums;
     let zone = json!({"nodes": 3, "sites": {"East": ["S1", "S2"], "West": ["S3"]}, "faults": [{"crash": "East", "from": 600}]});
     assert_says(&read("raft", zone), quorums, &["down", "no quorum"], &["may crash"]);
     let heavy = read("raft", json!({"weights": [4, 1, 1, 1, 1]}));
@@ -220,12 +226,12 @@ fn a_figure_of_quorums_draws_the_faults_and_no_node_moves_on_a_tap() {
         &heavy,
         |sight| (sight.view, sight.size.1) = (View::Quorums, 180.0),
         |stage, sight, _| {
-            let areas = |stage: &Stage| {
-                Vec::from_iter(heavy.nodes().filter_map(|node| stage.area(sight, Target::Node(node))))
+            let areas = |stage: &ClusterDiagram| {
+                Vec::from_iter(heavy.nodes().filter_map(|node| stage.area(sight, TapTarget::Node(node))))
             };
             assert!(areas(stage)[0][2] > 1.9 * areas(stage)[1][2], "four votes have four times the area");
             for bits in 1..32 {
-                let (mut tapped, mut other) = (*sight, Stage::default());
+                let (mut tapped, mut other) = (*sight, ClusterDiagram::default());
                 tapped.down = quorate::model::NodeSet::from_bits(bits);
                 other.set(&tapped);
                 assert_eq!(areas(&other), areas(stage));
@@ -236,7 +242,7 @@ fn a_figure_of_quorums_draws_the_faults_and_no_node_moves_on_a_tap() {
 
 #[test]
 fn a_byzantine_node_is_shown_only_if_it_is_tolerated() {
-    let quorums = |sight: &mut Sight| sight.view = View::Quorums;
+    let quorums = |sight: &mut DiagramInput| sight.view = View::Quorums;
     assert_says(&read("pbft", json!({"nodes": 3})), quorums, &[], &["Byzantine"]);
     for nodes in [4, 7, 10] {
         assert_says(
@@ -259,7 +265,7 @@ fn a_split_brain_is_not_green_and_logs_have_no_empty_entries() {
         &split,
         |_| (),
         |stage, sight, _| {
-            assert_eq!(format!("{:?}", stage.still(sight)).matches("sc-side failed").count(), 2);
+            assert_eq!(format!("{:?}", stage.still_image(sight)).matches("sc-side failed").count(), 2);
         },
     );
     assert_says(

@@ -3,13 +3,14 @@
 
 use quorate::model::Time;
 use quorate::scenario::{
-    Beat, Review, Scenario, Task, Words, find, from_json, gallery, graded, replay, to_json, told,
+    LocalizedText, ReaderTask, Scenario, StoryChecker, StoryStep, find, from_json, gallery, grade_goals,
+    locate_story_steps, replay, to_json,
 };
-use quorate::sim::{Cluster, Moment, Progress};
-use quorate::tell::{Said, Tale};
+use quorate::sim::{Progress, RunPosition, SimulatedRun};
+use quorate::tell::{Narration, NarrationSubject};
 use serde_json::{Value, json};
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
     run
@@ -35,15 +36,15 @@ fn tried(lesson: &Scenario, goal: usize, way: &Value) -> bool {
     let (_, changed) = other.goals().nth(goal).expect("a goal");
     let copy = other.solved(changed).expect("a scenario");
     let (_, own) = lesson.goals().nth(goal).expect("a goal");
-    assert_eq!(lesson.fixed(own, &copy), None, "{way} is a way that the goal allows");
-    graded(lesson, &copy)[goal]
+    assert_eq!(lesson.first_forbidden_change(own, &copy), None, "{way} is a way that the goal allows");
+    grade_goals(lesson, &copy)[goal]
 }
 
 /// The first false statement of a story, as the page names it in a notice.
-fn untrue(scenario: &Scenario) -> Option<Words> {
-    let (mut review, run) = Review::quick(scenario).expect("a short run with a story");
+fn untrue(scenario: &Scenario) -> Option<LocalizedText> {
+    let (mut review, run) = StoryChecker::run_and_start_check(scenario).expect("a short run with a story");
     while !review.advance(scenario, &*run) {}
-    review.untrue(scenario, &*run)
+    review.first_error(scenario, &*run)
 }
 
 #[test]
@@ -83,7 +84,7 @@ fn each_goal_is_reached_by_its_solution_and_not_by_a_wrong_way() {
         for (goal, way) in ways.iter().enumerate() {
             let (_, own) = lesson.goals().nth(goal).expect("a goal");
             let solved = lesson.solved(own).expect("a scenario");
-            assert!(graded(lesson, &solved)[goal], "{id}, goal {goal}: its solution");
+            assert!(grade_goals(lesson, &solved)[goal], "{id}, goal {goal}: its solution");
             assert!(!tried(lesson, goal, way), "{id}, goal {goal}: {way}");
             goals += 1;
         }
@@ -96,7 +97,10 @@ fn what_a_goal_does_not_allow_to_change_has_to_be_as_it_was() {
     let (_, goal) = minute().goals().next().expect("a goal");
     let mut copy = minute().solved(goal).expect("a scenario");
     copy.seed += 1;
-    assert_eq!((minute().fixed(goal, &copy), graded(minute(), &copy)[0]), (Some("seed"), false));
+    assert_eq!(
+        (minute().first_forbidden_change(goal, &copy), grade_goals(minute(), &copy)[0]),
+        (Some("seed"), false)
+    );
 }
 
 /// With another seed S2 wins, so the story must not talk about S1 and its votes.
@@ -110,12 +114,12 @@ fn a_story_ends_where_the_run_goes_another_way() {
             document.as_object_mut().expect("an object").extend(fields);
         });
         let run = finished(&copy);
-        let places = told(&copy.story, copy.start, &*run);
+        let places = locate_story_steps(&copy.story, copy.start, &*run);
         let is_told: Vec<bool> = places.iter().map(Option::is_some).collect();
         let expected: Vec<bool> = (0..copy.story.len()).map(|beat| beat < beats).collect();
         assert_eq!(is_told, expected, "{change}");
-        let tale = Tale::of(&copy, &copy.story, true, &*run);
-        let own = tale.stops().iter().filter(|stop| matches!(stop.said, Said::Record(_))).count();
+        let tale = Narration::of(&copy, &copy.story, true, &*run);
+        let own = tale.steps().iter().filter(|stop| matches!(stop.said, NarrationSubject::Record(_))).count();
         assert!(beats > 2 || own > 0, "{change}: the narrator goes on");
     }
 }
@@ -189,13 +193,13 @@ fn a_beat_that_is_written_at_a_moment_comes_there() {
     let mut run = finished(&copy);
     let mut kinds = Vec::new();
     for at in [180, 180, 180, 220, 1_010, 1_252] {
-        run.seek(Moment::Time(Time::ms(at)));
-        let mut beat = Beat::at(&copy, &*run);
+        run.seek(RunPosition::Time(Time::ms(at)));
+        let mut beat = StoryStep::at(&copy, &*run);
         kinds.push(beat.cue.map(|cue| cue.when.text(copy.spec()).en));
         beat.say.en = "Look.".into();
         copy.story.push(beat);
     }
-    let places = told(&copy.story, copy.start, &*run);
+    let places = locate_story_steps(&copy.story, copy.start, &*run);
     assert!(places.iter().all(Option::is_some), "{kinds:#?}");
     assert!(places.is_sorted_by_key(|place| place.map(|place| place.event)));
     let kinds: Vec<&str> = kinds.iter().map(|kind| kind.as_deref().unwrap_or("at once")).collect();
@@ -208,5 +212,5 @@ fn a_beat_that_is_written_at_a_moment_comes_there() {
         "S3 becomes “leader”: at least once.",
     ];
     assert_eq!(kinds, expected);
-    assert!(copy.story.iter().all(|beat| beat.task == Task::Listen));
+    assert!(copy.story.iter().all(|beat| beat.task == ReaderTask::Listen));
 }

@@ -3,9 +3,9 @@
 use quorate::ask::{self, Run};
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{Parameter, Scenario, find, from_json, to_json};
-use quorate::sweep::{Outcome, OutcomeRange, RangeSearch};
-use quorate::tell::Tale;
-use quorate::verdict::{RequestOutcome, RunSummary};
+use quorate::sweep::{OutcomeRange, RangeSearch, RunOutcome};
+use quorate::tell::Narration;
+use quorate::verdict::{RequestStatus, RunSummary};
 use serde_json::{Value, json};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -24,15 +24,15 @@ fn outages(summary: &RunSummary) -> Vec<(u64, u64, &'static str)> {
     summary
         .outages
         .iter()
-        .map(|outage| (outage.from().0 / 1_000, outage.until.0 / 1_000, outage.cause().id()))
+        .map(|outage| (outage.start_time().0 / 1_000, outage.until.0 / 1_000, outage.cause().id()))
         .collect()
 }
 
 fn narration(document: Value) -> String {
     let scenario = read(document);
     let run = Run::of(&scenario).cluster;
-    let captions = Tale::of(&scenario, &[], true, &*run)
-        .stops()
+    let captions = Narration::of(&scenario, &[], true, &*run)
+        .steps()
         .to_vec()
         .into_iter()
         .map(|stop| stop.caption(&scenario, &*run, Lang::En));
@@ -87,7 +87,7 @@ fn a_write_on_the_disk_of_a_crashed_node_is_not_lost() {
 fn a_write_that_no_disk_has_is_lost_although_its_nodes_are_down() {
     let faults = ["S1", "S2", "S3"].map(|node| json!({"crash": node, "from": 1000, "amnesia": true}));
     let summary = summary(json!({"protocol": "raft", "nodes": 3, "faults": faults}));
-    let acknowledged = summary.requests.iter().filter_map(|request| request.succeeded()).count();
+    let acknowledged = summary.requests.iter().filter_map(|request| request.succeeded_at()).count();
     assert!(acknowledged > 5 && summary.lost_values().len() == acknowledged, "{summary:?}");
 }
 
@@ -99,8 +99,8 @@ fn a_write_that_the_last_primary_has_is_not_lost() {
         "settings": {"down-after-milliseconds": 300, "failover-timeout": 600, "min-replicas-max-lag": 100, "repl-ping-replica-period": 100, "save": false},
         "faults": [{"crash": "S1", "from": 400, "until": 770}], "by_hand": [write("p", 120), write("q", 220)]}),
     );
-    assert_eq!((summary.lost_values(), summary.detects_loss), (vec![], true));
-    assert_ne!(summary.verdict.outcome(), Outcome::Lost);
+    assert_eq!((summary.lost_values(), summary.can_detect_lost_writes), (vec![], true));
+    assert_ne!(summary.verdict.outcome(), RunOutcome::Lost);
 }
 
 #[test]
@@ -111,7 +111,8 @@ fn a_restart_of_the_last_leader_undoes_no_loss() {
         ("raft/votes-without-log", "S5", 980),
     ] {
         let mut document: Value =
-            serde_json::from_str(&to_json(&find(id).expect("a scenario").unsaid())).expect("JSON");
+            serde_json::from_str(&to_json(&find(id).expect("a scenario").without_annotations()))
+                .expect("JSON");
         let faults = document["faults"].as_array_mut().expect("faults");
         let crash = faults.iter_mut().find(|fault| fault["crash"] == "S1").expect("a crash");
         crash.as_object_mut().expect("a fault").remove("until");
@@ -136,7 +137,7 @@ fn packet_loss_cuts_no_link_that_behaves_like_tcp() {
 fn a_large_cluster_that_replaces_its_leader_is_decided() {
     let document =
         json!({"protocol": "pbft", "nodes": 40, "duration": 1200, "faults": crashes(&["S1"], 500)});
-    assert_eq!(summary(document).verdict.outcome(), Outcome::Fine);
+    assert_eq!(summary(document).verdict.outcome(), RunOutcome::Fine);
 }
 
 #[test]
@@ -156,7 +157,7 @@ fn a_cluster_without_a_running_server_is_stuck() {
     let summary = summary(patroni(crashes(&["S1", "S2", "S3"], 800)));
     assert_eq!(
         (summary.verdict.outcome(), outages(&summary)),
-        (Outcome::Stuck, vec![(800, 3000, "no-server-running")])
+        (RunOutcome::Stuck, vec![(800, 3000, "no-server-running")])
     );
 }
 
@@ -165,7 +166,7 @@ fn a_primary_that_will_lose_its_lease_after_the_run_is_stuck() {
     let summary = summary(patroni(crashes(&["S4"], 2990)));
     assert_eq!(
         (summary.verdict.outcome(), outages(&summary)),
-        (Outcome::Stuck, vec![(2999, 3000, "controller-unreachable")])
+        (RunOutcome::Stuck, vec![(2999, 3000, "controller-unreachable")])
     );
 }
 
@@ -175,7 +176,7 @@ fn a_fault_that_ends_after_the_run_leaves_nothing_stuck() {
     let summary = summary(json!({"protocol": "raft", "nodes": 3, "duration": 6000, "faults": faults}));
     assert_eq!(
         (summary.verdict.outcome(), outages(&summary)),
-        (Outcome::Fine, vec![(1000, 6000, "no-quorum")])
+        (RunOutcome::Fine, vec![(1000, 6000, "no-quorum")])
     );
 }
 
@@ -186,7 +187,7 @@ fn continuing_a_run_changes_neither_its_trace_nor_its_standings() {
     let summary = RunSummary::of(&*run);
     assert_eq!(
         (summary.verdict.outcome(), summary.outages[0].cause().id()),
-        (Outcome::Stuck, "competing-proposers")
+        (RunOutcome::Stuck, "competing-proposers")
     );
     assert_eq!((run.trace().digest(), run.standings(), run.history().operations().len()), before);
     assert!(Arc::ptr_eq(&summary, &RunSummary::of(&*run)), "it is computed once");
@@ -195,13 +196,13 @@ fn continuing_a_run_changes_neither_its_trace_nor_its_standings() {
 #[test]
 fn three_phase_commit_is_not_stuck_without_its_coordinator() {
     let document = json!({"protocol": "three-phase-commit", "nodes": 3, "clients": [{"asks": "pair", "target": "S2"}], "faults": crashes(&["S1"], 2700)});
-    assert_eq!(summary(document).verdict.outcome(), Outcome::Fine);
+    assert_eq!(summary(document).verdict.outcome(), RunOutcome::Fine);
     let once = json!({"protocol": "three-phase-commit", "nodes": 3, "duration": 1500, "network": {"delay": 10}, "faults": crashes(&["S1"], 45),
         "clients": [{"start": 40, "limit": 1, "target": "S2", "asks": "pair", "retry": 3000}]});
     let found = ranges(once, Parameter::Fault(0), 0..=48_000, 400);
     assert_eq!(
         Vec::from_iter(found.iter().map(|range| (range.outcome, range.label.en.as_str()))),
-        [(Outcome::Fine, "transactions abort")]
+        [(RunOutcome::Fine, "transactions abort")]
     );
 }
 
@@ -267,13 +268,13 @@ fn a_redirect_is_no_retry_and_a_late_reply_is_no_first_try() {
         "faults": crashes(&["S1"], 1000)}),
     );
     let first = &summary.requests[0];
-    assert_eq!((first.operation.tries, first.outcome), (2, RequestOutcome::Succeeded));
+    assert_eq!((first.operation.tries, first.outcome), (2, RequestStatus::Succeeded));
     let retried: Vec<_> = summary
         .requests
         .iter()
-        .filter(|request| request.outcome == RequestOutcome::SucceededAfterRetry)
+        .filter(|request| request.outcome == RequestStatus::SucceededAfterRetry)
         .collect();
-    assert!(matches!(retried[..], [one] if one.timed_out > Some(Time::ms(1000))), "{retried:?}");
+    assert!(matches!(retried[..], [one] if one.first_timeout_at > Some(Time::ms(1000))), "{retried:?}");
 }
 
 #[test]
@@ -285,12 +286,15 @@ fn no_fine_range_contains_a_crash_that_loses_a_write() {
     };
     let all = ranges(document.clone(), Parameter::Fault(0), 0..=3_000_000, 1_000);
     assert!(
-        all.iter().all(|range| range.is_examined) && at(&all, 506_000).outcome == Outcome::Lost,
+        all.iter().all(|range| range.is_examined) && at(&all, 506_000).outcome == RunOutcome::Lost,
         "{all:?}"
     );
     let some = ranges(document, Parameter::Fault(0), 0..=3_000_000, 20);
     let far = at(&some, 506_000);
-    assert_eq!((far.outcome, far.is_examined, far.tone), (Outcome::Undecided, false, "tone-unknown"));
+    assert_eq!(
+        (far.outcome, far.is_examined, far.color_class),
+        (RunOutcome::Undecided, false, "tone-unknown")
+    );
 }
 
 #[test]
@@ -379,7 +383,7 @@ fn erasing_every_disk_loses_writes_also_without_a_log() {
             summary(json!({"protocol": protocol, "nodes": 3, "clients": [{"limit": 1}], "faults": faults}));
         assert_eq!(
             (summary.verdict.outcome(), summary.lost_values().len()),
-            (Outcome::Lost, 1),
+            (RunOutcome::Lost, 1),
             "{protocol}"
         );
     }
@@ -391,8 +395,8 @@ fn a_range_that_only_loses_a_write_is_red() {
         "faults": [{"crash": "S1", "from": 800, "until": 810, "amnesia": true}]});
     let found = ranges(document, Parameter::Fault(0), 700_000..=900_000, 20);
     assert_eq!(
-        Vec::from_iter(found.iter().map(|range| (range.outcome, range.tone))),
-        [(Outcome::Lost, "tone-bad")]
+        Vec::from_iter(found.iter().map(|range| (range.outcome, range.color_class))),
+        [(RunOutcome::Lost, "tone-bad")]
     );
 }
 
@@ -410,7 +414,7 @@ fn the_search_for_ranges_keeps_its_released_names() {
 #[test]
 fn a_script_without_clients_is_not_fine_without_a_quorum() {
     let script = Scenario::of_script(include_str!("../script/other-election.js")).expect("a scenario");
-    for (down, outcome) in [(1, Outcome::Fine), (2, Outcome::Undecided), (3, Outcome::Stuck)] {
+    for (down, outcome) in [(1, RunOutcome::Fine), (2, RunOutcome::Undecided), (3, RunOutcome::Stuck)] {
         let document = json!({"protocol": "script", "script": script.script(), "nodes": 3, "clients": [], "duration": 1500,
             "faults": crashes(&["S1", "S2", "S3"][..down], 800)});
         assert_eq!(summary(document.clone()).verdict.outcome(), outcome);
@@ -426,7 +430,7 @@ fn a_short_run_is_stuck_if_its_fault_takes_effect_later_or_on_another_key() {
         json!({"protocol": "version-store", "nodes": 6, "settings": {"sloppy": false}, "clients": [{"keys": 6}], "duration": 505,
             "faults": crashes(&["S4", "S5"], 500)}),
     ] {
-        assert_eq!(summary(document.clone()).verdict.outcome(), Outcome::Stuck, "{document}");
+        assert_eq!(summary(document.clone()).verdict.outcome(), RunOutcome::Stuck, "{document}");
     }
 }
 
@@ -434,7 +438,7 @@ fn a_short_run_is_stuck_if_its_fault_takes_effect_later_or_on_another_key() {
 fn a_large_cluster_without_a_quorum_is_stuck() {
     let faults = Vec::from_iter((1..=15).map(|node| json!({"crash": format!("S{node}"), "from": 300})));
     let summary = summary(json!({"protocol": "pbft", "nodes": 40, "duration": 500, "faults": faults}));
-    assert_eq!(summary.verdict.outcome(), Outcome::Stuck);
+    assert_eq!(summary.verdict.outcome(), RunOutcome::Stuck);
 }
 
 #[test]
@@ -442,7 +446,7 @@ fn messages_that_are_still_delayed_leave_nothing_stuck() {
     let faults = json!([{"slow": {"by": 5000}, "from": 800, "until": 2500}]);
     assert_eq!(
         summary(json!({"protocol": "zab", "nodes": 3, "faults": faults})).verdict.outcome(),
-        Outcome::Fine
+        RunOutcome::Fine
     );
 }
 
@@ -497,9 +501,9 @@ fn an_attempt_at_a_goal_is_narrated_with_its_outages() {
         json!({"protocol": "raft", "weights": [3, 1, 1], "faults": [{"crash": "S1", "from": 800, "until": 2200}]}),
     );
     let run = Run::of(&scenario).cluster;
-    let tale = Tale::plain(&scenario, &*run);
+    let tale = Narration::plain(&scenario, &*run);
     let told: String =
-        tale.stops().iter().map(|stop| stop.caption(&scenario, &*run, Lang::En).text).collect();
+        tale.steps().iter().map(|stop| stop.caption(&scenario, &*run, Lang::En).text).collect();
     assert!(told.contains("S1 is down. Writes are unavailable (votes reachable: 2, needed: 3)."), "{told}");
     assert!(told.contains("S1 is back up. Writes are available again after 1400 ms."), "{told}");
 }
@@ -522,6 +526,7 @@ fn the_ranges_of_a_weight_show_where_one_crash_is_too_many() {
 #[test]
 fn a_write_that_only_reaches_the_store_has_not_arrived() {
     let summary = summary(patroni(crashes(&["S1", "S2", "S3"], 0)));
-    let timed_out: Vec<_> = summary.requests.iter().filter(|request| request.timed_out.is_some()).collect();
+    let timed_out: Vec<_> =
+        summary.requests.iter().filter(|request| request.first_timeout_at.is_some()).collect();
     assert!(timed_out.len() > 4 && timed_out.iter().all(|request| request.is_undelivered), "{timed_out:?}");
 }

@@ -7,10 +7,10 @@ use quorate::cause::Cause;
 use quorate::model::{self, Lang, NodeSet, OutageCause, Span, Time};
 use quorate::scenario::{Parameter, Scenario, from_json};
 use quorate::session::Session;
-use quorate::sim::{Cluster, Detail, Fault, FaultKind, Kind};
-use quorate::sweep::{Outcome, RangeSearch, Sweep};
-use quorate::tell::Tale;
-use quorate::verdict::{Request, RunSummary};
+use quorate::sim::{Fault, FaultKind, RecordDetail, RecordKind, SimulatedRun};
+use quorate::sweep::{RangeSearch, RunOutcome, Sweep};
+use quorate::tell::Narration;
+use quorate::verdict::{RequestSummary, RunSummary};
 use serde_json::{Value, json};
 use std::cell::{Cell, RefCell};
 
@@ -29,25 +29,25 @@ fn check(
     assert!(found.is_empty(), "{} of {inputs}:\n{}", found.len(), found.join("\n"));
 }
 
-fn is_of_shard(write: &Request, shard: NodeSet, run: &dyn Cluster) -> bool {
+fn is_of_shard(write: &RequestSummary, shard: NodeSet, run: &dyn SimulatedRun) -> bool {
     let shards = quorate::check::shards(run);
     let mut keys = write.operation.command.op.writes().into_iter().flatten();
     shards.len() == 1 || keys.any(|key| shards[usize::from(key.0) % shards.len()] == shard)
 }
 
 /// Whether a fault affects a node that a request was sent to, or that works on it. A node that is back needs a moment to catch up.
-fn is_on_path(fault: &Fault, write: &Request, run: &dyn Cluster) -> bool {
-    let (from, until) = (write.operation.called, write.ended().unwrap_or(run.end()));
+fn is_on_path(fault: &Fault, write: &RequestSummary, run: &dyn SimulatedRun) -> bool {
+    let (from, until) = (write.operation.called, write.ended_at().unwrap_or(run.end()));
     // A lease that the fault has left behind must expire first.
     let has_locks = ["lock-service", "majority-lock"].contains(&run.spec().id);
     let recovery = Span::ms(if has_locks { 800 } else { 200 });
     if fault.from > until || fault.until.is_some_and(|end| end + recovery < from) {
         return false;
     }
-    let is_own = |record: &&quorate::sim::Record| matches!(record.detail(), Detail::Call { command, .. } if command == write.operation.command);
+    let is_own = |record: &&quorate::sim::Record| matches!(record.detail(), RecordDetail::Call { command, .. } if command == write.operation.command);
     let asked: NodeSet = run
         .trace()
-        .of_kind(Kind::Call)
+        .of_kind(RecordKind::Call)
         .map(|(_, record)| record)
         .filter(is_own)
         .map(|record| record.node)
@@ -80,10 +80,11 @@ fn outages_agree_with_the_history(inputs: u64) {
         let mut seen = counts.get();
         for outage in &summary.outages {
             seen[usize::from(outage.cause() == OutageCause::Other)] += 1;
-            assert!(outage.from() < outage.until && outage.until <= run.end(), "{outage:?}");
-            let is_inside = |write: &&Request| {
+            assert!(outage.start_time() < outage.until && outage.until <= run.end(), "{outage:?}");
+            let is_inside = |write: &&RequestSummary| {
                 let done = write.operation.returned.filter(|(.., outcome)| *outcome == model::Outcome::Done);
-                write.operation.called >= outage.from() && done.is_some_and(|(at, ..)| at <= outage.until)
+                write.operation.called >= outage.start_time()
+                    && done.is_some_and(|(at, ..)| at <= outage.until)
             };
             if let Some(write) =
                 writes().filter(is_inside).find(|write| is_of_shard(write, outage.shard, &*run))
@@ -92,7 +93,7 @@ fn outages_agree_with_the_history(inputs: u64) {
             }
         }
         // Start-up is no outage, and a Byzantine node or a change of weights is no fault.
-        let started = writes().find_map(|write| write.succeeded()).unwrap_or(run.end());
+        let started = writes().find_map(|write| write.succeeded_at()).unwrap_or(run.end());
         let loses_messages =
             run.plan().faults.iter().any(|fault| matches!(fault.kind, FaultKind::Loss { .. }));
         let is_plain = !loses_messages
@@ -100,18 +101,18 @@ fn outages_agree_with_the_history(inputs: u64) {
             && scenario.twins.is_empty()
             && scenario.changes.is_empty();
         let mut timed_out = writes()
-            .filter(|write| is_plain && write.timed_out.is_some() && write.operation.called > started);
+            .filter(|write| is_plain && write.first_timeout_at.is_some() && write.operation.called > started);
         let unexplained = timed_out.find(|write| {
             seen[2] += 1;
-            let (from, until) = (write.operation.called, write.ended().unwrap_or(run.end()));
+            let (from, until) = (write.operation.called, write.ended_at().unwrap_or(run.end()));
             // The other nodes learn of a new leader one round trip later.
             let overlaps = |outage: &quorate::verdict::Outage| {
-                outage.from() <= until
+                outage.start_time() <= until
                     && from <= outage.until + run.plan().round_trip()
                     && is_of_shard(write, outage.shard, &*run)
             };
             // A held lock is no outage. One client can wait for it too, since the nodes that it has tried before still compete.
-            let holds = |holder: &quorate::verdict::Tenure| {
+            let holds = |holder: &quorate::verdict::RolePeriod| {
                 holder.from.0 <= until
                     && holder.until.is_none_or(|(end, _)| end >= from)
                     && holder.node != write.operation.node
@@ -125,7 +126,7 @@ fn outages_agree_with_the_history(inputs: u64) {
                         .is_some_and(|sent| run.spec().messages[usize::from(sent.code)].name == "Granted")
             };
             !summary.outages.iter().any(overlaps)
-                && (run.spec().id != "lock-service" || !run.trace().of_kind(Kind::Send).any(grants))
+                && (run.spec().id != "lock-service" || !run.trace().of_kind(RecordKind::Send).any(grants))
                 && !summary.lock_holders.iter().any(holds)
                 && !run.plan().faults.iter().any(|fault| is_on_path(fault, write, &*run))
         });
@@ -144,26 +145,26 @@ fn all_reports_agree(inputs: u64) {
         let rows = ask::compare(scenario, &json!({"protocols": [scenario.entry.id]}).to_string())
             .expect("a comparison");
         let mut session = Session::new(scenario.clone(), None);
-        session.settle();
+        session.compute_to_completion();
         let (badge, lost) = (session.focused().badge(), sample.figures.lost);
         outcomes.borrow_mut().insert(sample.outcome);
         let is_alike = (&rows[0]["outcome"], &rows[0]["lost"]) == (&json!(sample.outcome), &json!(lost))
             && badge.outcome() == sample.outcome
-            && (lost > Some(0)) == (sample.outcome == Outcome::Lost);
+            && (lost > Some(0)) == (sample.outcome == RunOutcome::Lost);
         // No generated fault erases a disk, so an honest cluster that violates nothing loses only what it keeps in memory.
         let is_durable = scenario.twins.is_empty() && scenario.entry.id != "redis-sentinel";
         let is_groundless = is_durable && lost > Some(0) && session.run().violations().is_empty();
         (!is_alike || is_groundless).then(|| format!("{sample:?}, {rows}, {badge:?}"))
     });
-    assert!([Outcome::Stuck, Outcome::Fine].iter().all(|outcome| outcomes.borrow().contains(outcome)));
+    assert!([RunOutcome::Stuck, RunOutcome::Fine].iter().all(|outcome| outcomes.borrow().contains(outcome)));
 }
 
 fn the_narrator_tells_consequences(inputs: u64) {
     check(inputs, any_configured_run, |scenario, _| {
         let run = Run::of(scenario).cluster;
-        let (summary, tale) = (RunSummary::of(&*run), Tale::of(scenario, &[], true, &*run));
+        let (summary, tale) = (RunSummary::of(&*run), Narration::of(scenario, &[], true, &*run));
         let [told, zh] = [Lang::En, Lang::Zh].map(|lang| {
-            let captions = tale.stops().iter().map(|stop| (stop.at, stop.caption(scenario, &*run, lang)));
+            let captions = tale.steps().iter().map(|stop| (stop.at, stop.caption(scenario, &*run, lang)));
             captions
                 .map(|(at, caption)| (at, format!("{} {}", caption.text, caption.small)))
                 .collect::<Vec<_>>()
@@ -179,11 +180,12 @@ fn the_narrator_tells_consequences(inputs: u64) {
             && (lost.len() <= 20 || says(&format!("{} acknowledged writes are lost", lost.len())));
         let tells_outage = summary.longest_outages(1).iter().all(|outage| {
             // An outage that only the continued run shows has no stop of its own, so the ending must give its cause.
-            let cause = Cause::of_outage(scenario, &*run, summary.end).filter(|_| outage.length() == Span(1));
+            let cause =
+                Cause::for_outage(scenario, &*run, summary.end).filter(|_| outage.length() == Span(1));
             let is_in_ending = cause
                 .map(|cause| cause.text(Lang::En))
                 .is_some_and(|cause| !cause.is_empty() && ending.contains(&cause));
-            (is_in_ending || says_at(outage.from(), "unavailable because"))
+            (is_in_ending || says_at(outage.start_time(), "unavailable because"))
                 && (outage.end_event.is_none() || says_at(outage.until, "available again"))
         });
         let stuck = ["The cluster is stuck", "the run is reported as stuck"];
@@ -230,18 +232,18 @@ fn strips_miss_no_window(inputs: u64) {
         while search.advance() {}
         let (ranges, mut seen) = (search.ranges(), counts.get());
         assert!(
-            ranges.iter().all(|own| own.outcome > Outcome::Stuck || own.tone == "tone-bad"),
+            ranges.iter().all(|own| own.outcome > RunOutcome::Stuck || own.color_class == "tone-bad"),
             "{ranges:?}"
         );
         let missed =
             (range.start().next_multiple_of(1_000)..=*range.end()).step_by(1_000).find_map(|value| {
                 let own = ranges.iter().find(|own| own.values.contains(&value)).expect("a range");
-                seen[usize::from(own.is_examined) + usize::from(own.outcome <= Outcome::Unsafe)] += 1;
-                let outcome = (own.outcome == Outcome::Fine).then(|| {
-                    Outcome::of(&*Run::of(&parameter.with(scenario, value).expect("a value")).cluster)
+                seen[usize::from(own.is_examined) + usize::from(own.outcome <= RunOutcome::Unsafe)] += 1;
+                let outcome = (own.outcome == RunOutcome::Fine).then(|| {
+                    RunOutcome::of(&*Run::of(&parameter.with(scenario, value).expect("a value")).cluster)
                 });
                 outcome
-                    .filter(|outcome| *outcome <= Outcome::Unsafe)
+                    .filter(|outcome| *outcome <= RunOutcome::Unsafe)
                     .map(|outcome| format!("{outcome:?} at {parameter:?} = {value} µs in {:?}", own.values))
             });
         counts.set(seen);

@@ -1,12 +1,12 @@
 //! A run is called stuck, unsafe or lost only if it is, for the reason that is given, and as its document is written.
 
 use quorate::ask::Run;
-use quorate::check::all_left_behind;
-use quorate::compare::Figures;
+use quorate::check::all_lagging_nodes;
+use quorate::compare::RunMetrics;
 use quorate::model::Lang;
 use quorate::scenario::{Scenario, from_json, replay};
-use quorate::sweep::{Axis, Outcome, Sweep};
-use quorate::tell::Tale;
+use quorate::sweep::{Axis, RunOutcome, Sweep};
+use quorate::tell::Narration;
 use serde_json::{Value, json};
 
 fn read(mut document: Value) -> Scenario {
@@ -15,16 +15,16 @@ fn read(mut document: Value) -> Scenario {
 }
 
 /// The outcome, and the number of nodes that are left behind.
-fn verdict(document: Value) -> (Outcome, usize) {
+fn verdict(document: Value) -> (RunOutcome, usize) {
     let run = Run::of(&read(document)).cluster;
-    (Outcome::of(&*run), all_left_behind(&*run).len())
+    (RunOutcome::of(&*run), all_lagging_nodes(&*run).len())
 }
 
 fn told(document: Value) -> String {
     let scenario = read(document);
     let run = Run::of(&scenario).cluster;
-    let tale = Tale::of(&scenario, &[], true, &*run);
-    tale.stops().iter().map(|stop| stop.caption(&scenario, &*run, Lang::En).text + "\n").collect()
+    let tale = Narration::of(&scenario, &[], true, &*run);
+    tale.steps().iter().map(|stop| stop.caption(&scenario, &*run, Lang::En).text + "\n").collect()
 }
 
 fn claims_hold(document: Value) {
@@ -41,13 +41,13 @@ fn a_node_that_is_cut_off_is_behind_and_the_cluster_is_not_stuck() {
     let faults = json!([{"partition": [["S5"]], "from": 1000}]);
     for protocol in ["raft", "multi-paxos", "zab"] {
         let document = json!({"protocol": protocol, "duration": 6000, "faults": faults});
-        assert_eq!(verdict(document), (Outcome::Fine, 1), "{protocol}");
+        assert_eq!(verdict(document), (RunOutcome::Fine, 1), "{protocol}");
     }
     let bound = |clients: Value| {
         verdict(json!({"protocol": "abd", "duration": 6000, "faults": faults, "clients": clients}))
     };
-    assert_eq!(bound(json!([{"target": "S5", "local": true}, {"target": "S1"}])), (Outcome::Fine, 1));
-    assert_eq!(bound(json!([{"target": "S5", "local": true}])).0, Outcome::Stuck, "no client is answered");
+    assert_eq!(bound(json!([{"target": "S5", "local": true}, {"target": "S1"}])), (RunOutcome::Fine, 1));
+    assert_eq!(bound(json!([{"target": "S5", "local": true}])).0, RunOutcome::Stuck, "no client is answered");
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn a_client_that_reaches_a_quorum_and_gets_no_answer_is_stuck() {
     let document = json!({"protocol": "raft", "nodes": 3, "duration": 6000, "settings": {"prevote": true},
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 30}], "faults": severed("S1", "S2", 400),
         "clients": [{"target": "S2", "local": true}, {"target": "S1"}]});
-    assert_eq!(verdict(document).0, Outcome::Stuck);
+    assert_eq!(verdict(document).0, RunOutcome::Stuck);
 }
 
 #[test]
@@ -65,14 +65,14 @@ fn a_client_that_is_cut_off_hides_no_other_that_waits() {
     let at = |node: &str, start: u32| json!({"target": node, "local": true, "start": start});
     let document = json!({"protocol": "raft", "duration": 15_000, "settings": {"prevote": true}, "faults": faults,
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 30}], "clients": [at("S1", 0), at("S2", 5000), at("S5", 0)]});
-    assert_eq!(verdict(document).0, Outcome::Stuck);
+    assert_eq!(verdict(document).0, RunOutcome::Stuck);
 }
 
 #[test]
 fn a_voter_in_doubt_is_behind_while_the_others_are_served() {
     let document = json!({"protocol": "vote", "nodes": 5, "duration": 8000, "faults": [{"partition": [["S5"]], "from": 0}],
         "clients": [{"target": "S5"}, {"target": "S1"}]});
-    assert_eq!(verdict(document), (Outcome::Fine, 1));
+    assert_eq!(verdict(document), (RunOutcome::Fine, 1));
 }
 
 #[test]
@@ -80,15 +80,15 @@ fn a_run_that_ends_without_service_is_stuck_before_its_deadline() {
     let crashes = ["S1", "S2", "S3"].map(|node| json!({"crash": node, "from": 2000}));
     let dead =
         |duration: u32| json!({"protocol": "raft", "nodes": 3, "duration": duration, "faults": crashes});
-    assert_eq!(verdict(dead(2400)).0, Outcome::Stuck);
+    assert_eq!(verdict(dead(2400)).0, RunOutcome::Stuck);
     let split = json!([{"partition": [["S1"], ["S2"], ["S3"]], "from": 500}]);
     assert_eq!(
         verdict(json!({"protocol": "caspaxos", "nodes": 3, "duration": 3000, "faults": split})).0,
-        Outcome::Stuck
+        RunOutcome::Stuck
     );
     let busy = json!({"protocol": "raft", "duration": 3000, "faults": [{"crash": "S1", "from": 2990}],
         "clients": [{"window": 40}]});
-    assert_eq!(verdict(busy).0, Outcome::Fine, "requests in flight have not failed");
+    assert_eq!(verdict(busy).0, RunOutcome::Fine, "requests in flight have not failed");
     assert!(told(dead(10_000)).contains("no node is up"));
 }
 
@@ -108,7 +108,7 @@ fn only_a_client_that_is_tied_to_the_minority_gets_no_reply() {
 fn each_crash_that_ends_a_quorum_is_told() {
     let faults = ["S3", "S4", "S5"].map(|node| json!({"crash": node, "from": 500}));
     let document = json!({"protocol": "raft", "duration": 4000, "faults": faults});
-    assert_eq!(verdict(document.clone()).0, Outcome::Stuck);
+    assert_eq!(verdict(document.clone()).0, RunOutcome::Stuck);
     let said = told(document);
     assert!(["S3 crashes", "S4 crashes", "S5 crashes"].iter().all(|crash| said.contains(crash)), "{said}");
 }
@@ -145,7 +145,7 @@ fn wherever_the_lack_of_check_quorum_is_blamed_more_is_answered_with_it() {
         let without = run(false);
         if without.stuck().iter().any(|missed| missed.witness.sentence(Lang::En).contains("CheckQuorum")) {
             blamed += 1;
-            assert!(Figures::of(&*run(true)).answered > Figures::of(&*without).answered, "{faults:?}");
+            assert!(RunMetrics::of(&*run(true)).answered > RunMetrics::of(&*without).answered, "{faults:?}");
         }
     }
     assert!(blamed > 0);
@@ -172,7 +172,10 @@ fn wherever_a_short_time_out_is_blamed_more_is_answered_with_a_long_one() {
         if short.stuck().iter().any(|missed| missed.witness.sentence(Lang::En).contains("can be as short as"))
         {
             blamed += 1;
-            assert!(Figures::of(&*run([1000, 2000])).answered > Figures::of(&*short).answered, "{faults:?}");
+            assert!(
+                RunMetrics::of(&*run([1000, 2000])).answered > RunMetrics::of(&*short).answered,
+                "{faults:?}"
+            );
         }
     }
     assert!(blamed > 0);
@@ -204,7 +207,7 @@ fn a_write_in_doubt_is_not_lost() {
     let document = json!({"protocol": "two-phase-commit", "nodes": 3, "settings": {"layout": "together"}, "duration": 4000,
         "network": {"delay": 10}, "clients": [], "faults": [{"partition": [["S2"]], "from": 315}],
         "by_hand": [{"propose": "S2", "at": 302, "write": {"key": "y", "value": "b"}}]});
-    let figures = Figures::of(&*Run::of(&read(document)).cluster);
+    let figures = RunMetrics::of(&*Run::of(&read(document)).cluster);
     assert_eq!((figures.answered, figures.lost), (1, Some(0)));
 }
 
@@ -240,7 +243,7 @@ fn the_version_store_keeps_a_written_rule() {
         read(json!({"protocol": "version-store", "nodes": 4, "quorums": {"grid": {"rows": 2, "columns": 2}},
         "settings": {"copies": 4}}))
         .rule();
-    assert_eq!(quorate::quorum::apart(&rule, 0, &rule, 1), None);
+    assert_eq!(quorate::quorum::find_disjoint_quorums(&rule, 0, &rule, 1), None);
 }
 
 #[test]
@@ -249,12 +252,12 @@ fn another_protocol_gets_no_quorums_that_miss_each_other() {
         json!({"protocol": "raft", "quorums": {"elect": "S1*S2*S3*S4 + S2*S3*S4*S5", "commit": "dual"}});
     for document in [written, json!({"protocol": "raft", "thresholds": {"elect": 4, "commit": 2}})] {
         for entry in quorate::catalogue::PROTOCOLS.iter() {
-            let rule = read(document.clone()).under(entry).rule();
+            let rule = read(document.clone()).with_protocol(entry).rule();
             let miss = entry
                 .spec
                 .must_meet
                 .iter()
-                .find_map(|pair| quorate::quorum::apart(&rule, pair.a, &rule, pair.b));
+                .find_map(|pair| quorate::quorum::find_disjoint_quorums(&rule, pair.a, &rule, pair.b));
             assert_eq!(miss, None, "{}", entry.spec.id);
         }
     }
@@ -293,7 +296,7 @@ fn the_weights_in_force_at_the_end_decide_who_is_left_behind() {
     let at = |node: &str| json!({"target": node, "local": true});
     let document = json!({"protocol": "raft", "duration": 5000, "leader": "S2", "changes": [{"at": 200, "weights": [7, 1, 1, 1, 1]}],
         "faults": [{"partition": [["S1"]], "from": 900}], "clients": [at("S1"), at("S4")]});
-    assert_eq!(verdict(document), (Outcome::Fine, 4));
+    assert_eq!(verdict(document), (RunOutcome::Fine, 4));
 }
 
 #[test]
@@ -305,8 +308,8 @@ fn a_cluster_that_misses_a_deadline_and_goes_on_is_not_stuck() {
         .cluster
     });
     let late: Vec<_> =
-        late.filter(|run| !run.stuck().is_empty() && Figures::of(&**run).answered > 20).take(2).collect();
-    assert!(!late.is_empty() && late.iter().all(|run| Outcome::of(&**run) == Outcome::Fine));
+        late.filter(|run| !run.stuck().is_empty() && RunMetrics::of(&**run).answered > 20).take(2).collect();
+    assert!(!late.is_empty() && late.iter().all(|run| RunOutcome::of(&**run) == RunOutcome::Fine));
 }
 
 #[test]
@@ -314,7 +317,7 @@ fn pbft_may_take_a_view_for_each_light_primary_that_is_down() {
     let faults: Vec<Value> = (1..=6).map(|node| json!({"crash": format!("S{node}"), "from": 300})).collect();
     let document =
         json!({"protocol": "pbft", "weights": [1, 1, 1, 1, 1, 1, 30], "duration": 5000, "faults": faults});
-    assert_eq!(verdict(document).0, Outcome::Fine);
+    assert_eq!(verdict(document).0, RunOutcome::Fine);
 }
 
 #[test]
@@ -323,7 +326,7 @@ fn dynamic_voting_is_stuck_without_half_of_its_last_component_and_a_twin_has_its
         nodes.iter().map(|node| json!({"crash": node, "from": from})).collect::<Value>()
     };
     let dead = json!({"protocol": "dynamic-voting", "nodes": 3, "duration": 2000, "faults": crashes(&["S1", "S3"], 1500)});
-    assert_eq!(verdict(dead).0, Outcome::Stuck);
+    assert_eq!(verdict(dead).0, RunOutcome::Stuck);
     let twin = json!({"protocol": "dynamic-voting", "nodes": 3, "liars": [{"twin": "S2"}], "faults": crashes(&["S2", "S3"], 0)});
     assert!(
         Run::of(&read(twin)).cluster.stuck().iter().all(|missed| missed.property.id != "primary-in-time")
@@ -345,10 +348,10 @@ fn a_check_that_does_not_apply_is_named_and_leaves_the_outcome_to_the_others() {
     let run =
         Run::of(&read(json!({"protocol": "paxos", "duration": 600, "liars": [{"twin": "S2"}]}))).cluster;
     let verdict = &quorate::verdict::RunSummary::of(&*run).verdict;
-    assert_eq!(verdict.outcome(), Outcome::Fine);
+    assert_eq!(verdict.outcome(), RunOutcome::Fine);
     assert!(
-        !verdict.unchecked.is_empty()
-            && verdict.unchecked.iter().all(|check| check.why.en.contains("Byzantine"))
+        !verdict.skipped_checks.is_empty()
+            && verdict.skipped_checks.iter().all(|check| check.why.en.contains("Byzantine"))
     );
 }
 
@@ -392,14 +395,14 @@ fn sentences_fit_a_total_loss_a_fault_at_zero_an_arbiter_and_a_single_node() {
 fn a_cluster_that_aborts_every_transaction_is_stuck() {
     let document =
         json!({"protocol": "paxos-commit", "duration": 6000, "faults": [{"crash": "S1", "from": 5}]});
-    assert_eq!(verdict(document).0, Outcome::Stuck);
+    assert_eq!(verdict(document).0, RunOutcome::Stuck);
 }
 
 #[test]
 fn answered_reads_do_not_make_up_for_writes_that_wait_for_good() {
     let document = json!({"protocol": "version-store", "nodes": 4, "duration": 6000, "thresholds": {"read": 1, "write": 4},
         "clients": [{"target": "S1", "reads": 70, "every": 100, "retry": 200}]});
-    assert_eq!(verdict(document).0, Outcome::Stuck);
+    assert_eq!(verdict(document).0, RunOutcome::Stuck);
 }
 
 #[test]
@@ -407,12 +410,12 @@ fn a_client_that_seldom_asks_or_is_rightly_refused_makes_no_run_stuck() {
     for duration in [7000, 9000, 11_000] {
         let document = json!({"protocol": "raft", "nodes": 3, "leader": "S1", "duration": duration,
             "faults": [{"partition": [["S2"]], "from": 400}], "clients": [{"target": "S2", "local": true}, {"target": "S1", "every": 4000}]});
-        assert_eq!(verdict(document), (Outcome::Fine, 1), "{duration}");
+        assert_eq!(verdict(document), (RunOutcome::Fine, 1), "{duration}");
     }
     let asks = |at: u32| json!({"propose": "S1", "acquire": {}, "at": at});
     let document = json!({"protocol": "raft", "nodes": 3, "leader": "S1", "duration": 5000, "clients": [],
         "faults": [{"crash": "S2", "from": 400}], "by_hand": [{"propose": "S1", "write": {"value": "a"}, "at": 200}, asks(700), asks(3000)]});
-    assert_eq!(verdict(document).0, Outcome::Fine);
+    assert_eq!(verdict(document).0, RunOutcome::Fine);
 }
 
 #[test]
@@ -426,7 +429,7 @@ fn a_liar_is_not_left_behind() {
 #[test]
 fn a_single_copy_is_a_quorum_unless_a_document_asks_for_more() {
     let store = |thresholds: Value| json!({"protocol": "version-store", "settings": {"copies": 1}, "thresholds": thresholds});
-    assert_eq!(verdict(store(json!({}))).0, Outcome::Fine);
+    assert_eq!(verdict(store(json!({}))).0, RunOutcome::Fine);
     let asked = read(store(json!({"write": 2})));
     assert_eq!(asked.thresholds, [1, 2]);
     let unwritten = Scenario { thresholds: vec![2, 2], ..read(store(json!({}))) };

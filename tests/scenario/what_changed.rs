@@ -6,11 +6,12 @@ use quorate::catalogue::{self, PROTOCOLS};
 use quorate::explain::Effect;
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{
-    Deviation, Parameter, Scenario, find, from_address, of_original, original_in, to_link,
+    Parameter, Scenario, ScenarioDifference, find, from_address, original_from_link, original_link_param,
+    to_link,
 };
-use quorate::session::{Action, Edit, Intent, Session, Side, titled};
+use quorate::session::{Action, Edit, Intent, Session, Side, with_variant_title};
 use quorate::sweep::RangeSearch;
-use quorate::verdict::Outcome;
+use quorate::verdict::RunOutcome;
 
 fn first_stories() -> impl Iterator<Item = &'static Scenario> {
     PROTOCOLS.iter().filter_map(|entry| find(entry.scenarios.first()?.0))
@@ -24,10 +25,10 @@ fn setting(session: &Session, id: &str) -> Parameter {
 
 fn edit(session: &mut Session, edit: Edit) {
     session.apply(Action::Edit(edit, None));
-    session.settle();
+    session.compute_to_completion();
 }
 
-fn edits(session: &Session) -> Vec<Deviation> {
+fn edits(session: &Session) -> Vec<ScenarioDifference> {
     session.what_changed().map(|changed| changed.edits.clone()).unwrap_or_default()
 }
 
@@ -43,12 +44,12 @@ fn a_setting_that_saves_a_write_by_refusing_all_is_reported_with_both_and_has_a_
     );
     assert_eq!(row(&session, "Succeeded on first try").expect("requests"), ["1 of 2", "0 of 2"]);
     assert_eq!(session.frame().at, Time::ms(652));
-    let scenario = session.to_vary();
+    let scenario = session.scenario_for_sweep();
     let mut search = RangeSearch::new(&scenario, min_isr, min_isr.range(&scenario).expect("a range"), 400)
         .expect("a search");
     while search.advance() {}
     let ranges: Vec<_> = search.ranges().into_iter().map(|range| (range.values, range.outcome)).collect();
-    assert_eq!(ranges, [(1..=2, Outcome::Lost), (3..=3, Outcome::Fine)]);
+    assert_eq!(ranges, [(1..=2, RunOutcome::Lost), (3..=3, RunOutcome::Fine)]);
 }
 
 #[test]
@@ -89,13 +90,14 @@ fn a_link_gives_the_same_answer_and_taking_back_all_edits_gives_the_original() {
         edit(&mut session, Edit::RemoveIntervention(0));
         edit(&mut session, Edit::Seed(99));
 
-        let link = to_link(&titled(session.scenario(), original), None) + &of_original(original);
+        let link =
+            to_link(&with_variant_title(session.scenario(), original), None) + &original_link_param(original);
         let mut received = told(&from_address(&link).expect("a valid link").expect("a scenario").0);
         assert_eq!(received.what_changed(), None);
         received.apply(Action::MadeFrom(Box::new(
-            original_in(&link).expect("an original").expect("a valid one"),
+            original_from_link(&link).expect("an original").expect("a valid one"),
         )));
-        received.settle();
+        received.compute_to_completion();
         let [sent, got] = [&session, &received].map(|session| session.what_changed().expect("a comparison"));
         assert!(sent.comparison == got.comparison && sent.edits == got.edits, "{}", original.id);
 
@@ -104,7 +106,7 @@ fn a_link_gives_the_same_answer_and_taking_back_all_edits_gives_the_original() {
             assert!(all.len() <= left, "{}: {all:?}", original.id);
             if let Some(edit) = all.get(turn % all.len().max(1)) {
                 session.perform(Intent::Revert(*edit)).expect("no refusal");
-                session.settle();
+                session.compute_to_completion();
             }
         }
         assert!(!session.is_edited(), "{}: {:?}", original.id, edits(&session));
@@ -114,9 +116,10 @@ fn a_link_gives_the_same_answer_and_taking_back_all_edits_gives_the_original() {
 #[test]
 fn the_original_in_a_link_has_no_solutions() {
     let lesson = Scenario { id: String::new(), ..find("raft/in-both").expect("a scenario").clone() };
-    let linked = original_in(&of_original(&lesson)).expect("an original").expect("a valid one");
-    assert!(linked.story.is_empty() && linked.unsaid() == lesson.unsaid());
-    assert!(original_in("#scenario=raft/in-both&original=1.xyz").is_some_and(|found| found.is_err()));
+    let linked =
+        original_from_link(&original_link_param(&lesson)).expect("an original").expect("a valid one");
+    assert!(linked.story.is_empty() && linked.without_annotations() == lesson.without_annotations());
+    assert!(original_from_link("#scenario=raft/in-both&original=1.xyz").is_some_and(|found| found.is_err()));
 }
 
 #[test]
@@ -127,14 +130,14 @@ fn each_side_is_compared_with_its_own_original_and_another_protocol_has_none() {
     set(&mut session, S1, 4);
     assert_eq!(
         (edits(&session), session.reply(Side::First, Lang::En)),
-        (vec![Deviation::Weight(NodeId(0))], None)
+        (vec![ScenarioDifference::Weight(NodeId(0))], None)
     );
 
     let mut session = story("raft/in-both");
     edit(&mut session, Edit::Beside(catalogue::find("multi-paxos")));
     set(&mut session, S1, 4);
     session.apply(Action::Look(Side::Second));
-    assert_eq!(edits(&session), [Deviation::Weight(NodeId(0))]);
+    assert_eq!(edits(&session), [ScenarioDifference::Weight(NodeId(0))]);
 
     let mut session = story("raft/in-both");
     edit(&mut session, Edit::Protocol(catalogue::find("multi-paxos").expect("a protocol")));
@@ -148,12 +151,13 @@ fn no_weight_that_a_control_allows_changes_a_name_or_a_role() {
         for (parameter, weight) in
             original.nodes().map(Parameter::Weight).flat_map(|one| [(one, 0), (one, 3)])
         {
-            let edited = parameter.with(original, session.keeping_roles(parameter, weight)).expect("a node");
+            let edited =
+                parameter.with(original, session.clamp_to_preserve_roles(parameter, weight)).expect("a node");
             assert_eq!(edited.layout().groups, original.layout().groups, "{}: {parameter:?}", original.id);
         }
     }
-    assert_eq!(story("raft/in-both").keeping_roles(S1, 0), 0);
-    assert_eq!(story("majority-lock/two-clients").keeping_roles(S1, 0), 1);
+    assert_eq!(story("raft/in-both").clamp_to_preserve_roles(S1, 0), 0);
+    assert_eq!(story("majority-lock/two-clients").clamp_to_preserve_roles(S1, 0), 1);
 }
 
 #[test]
@@ -180,8 +184,8 @@ fn a_blocked_transaction_a_lost_write_and_a_shorter_run_are_no_gains() {
 fn fewer_nodes_are_one_edit_and_so_is_a_weight_in_a_goal_that_is_reloaded() {
     let mut session = story("raft/in-both");
     edit(&mut session, Edit::Nodes(3));
-    assert_eq!(edits(&session), [Deviation::Nodes]);
-    session.perform(Intent::Revert(Deviation::Nodes)).expect("no refusal");
+    assert_eq!(edits(&session), [ScenarioDifference::Nodes]);
+    session.perform(Intent::Revert(ScenarioDifference::Nodes)).expect("no refusal");
     assert!(!session.is_edited());
 
     session.apply(Action::Try(9));
@@ -189,10 +193,10 @@ fn fewer_nodes_are_one_edit_and_so_is_a_weight_in_a_goal_that_is_reloaded() {
     let mut reloaded = told(session.scenario());
     reloaded.apply(Action::MadeFrom(Box::new((**session.opened()).clone())));
     reloaded.apply(Action::Try(9));
-    assert_eq!(edits(&reloaded), [Deviation::Weight(NodeId(0))]);
+    assert_eq!(edits(&reloaded), [ScenarioDifference::Weight(NodeId(0))]);
     reloaded.allow(vec!["faults"]);
-    reloaded.perform(Intent::Revert(Deviation::Weight(NodeId(0)))).expect("no refusal");
-    assert_eq!(reloaded.take_fixed(), Some("weights"));
+    reloaded.perform(Intent::Revert(ScenarioDifference::Weight(NodeId(0)))).expect("no refusal");
+    assert_eq!(reloaded.take_rejected_field(), Some("weights"));
 }
 
 #[test]

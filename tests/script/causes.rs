@@ -1,10 +1,10 @@
 //! A failure names the step that went wrong, the rule that it breaks and the line of the script.
 
 use super::node::finished;
-use quorate::course::{EXERCISES, Failure, Test};
+use quorate::course::{EXERCISES, Test, TestFailure};
 use quorate::model::Lang;
 use quorate::scenario::{Scenario, from_json};
-use quorate::tell::{Tale, wrong_line};
+use quorate::tell::{Narration, faulty_event_and_line};
 use serde_json::{Value, json};
 
 fn solution(id: &str) -> String {
@@ -30,8 +30,8 @@ pub(super) fn scenario(source: &str, fields: Value) -> Scenario {
 /// The narration, with one line for each stop.
 pub(super) fn narration(scenario: &Scenario, lang: Lang) -> String {
     let run = finished(scenario);
-    let tale = Tale::of(scenario, &[], false, &*run);
-    let captions = tale.stops().iter().map(|stop| stop.caption(scenario, &*run, lang));
+    let tale = Narration::of(scenario, &[], false, &*run);
+    let captions = tale.steps().iter().map(|stop| stop.caption(scenario, &*run, lang));
     Vec::from_iter(captions.map(|caption| format!("{} {}", caption.text, caption.small))).join("\n")
 }
 
@@ -73,7 +73,7 @@ fn the_removal_of_a_committed_entry_is_narrated_with_any_message_names() {
         );
         assert!(narration(&scenario, Lang::Zh).contains("S2 从日志中删除了条目 3"));
         assert!(
-            code(&source, wrong_line(&scenario, &*finished(&scenario)).map(|(_, line)| line))
+            code(&source, faulty_event_and_line(&scenario, &*finished(&scenario)).map(|(_, line)| line))
                 .contains("log.length = body.prev")
         );
     }
@@ -129,7 +129,7 @@ fn a_missed_deadline_names_the_step_that_prevents_progress() {
     }
 }
 
-pub(super) fn failure_of(source: &str) -> Failure {
+pub(super) fn failure_of(source: &str) -> TestFailure {
     let mut test = Test::sample(&Scenario::of_script(source).expect("a script"), 0, 0);
     while test.advance() {}
     test.report().failure.expect("a failure")

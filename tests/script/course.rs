@@ -1,11 +1,11 @@
 //! The course: solutions pass, and skeletons and the typical mistakes of `mistakes.json` fail in short runs.
 
-use quorate::course::{EXERCISES, Exercise, Failure, Test, TestReport, example, exercise_of};
+use quorate::course::{EXERCISES, Exercise, Test, TestFailure, TestReport, example, exercise_of};
 use quorate::model::Lang;
 use quorate::scenario::{Scenario, find, from_json, from_link, replay, to_link};
-use quorate::search::{Finder, Options, Search};
+use quorate::search::{Finder, FinderStatus, Options};
 use quorate::sim::Progress;
-use quorate::tell::Tale;
+use quorate::tell::Narration;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -61,7 +61,7 @@ fn assert_passes(scenario: &Scenario) {
 }
 
 /// The failure of a script. It has that script, and a true claim of a violation or else a false claim.
-fn failure(scenario: &Scenario, name: &str) -> (Failure, Scenario) {
+fn failure(scenario: &Scenario, name: &str) -> (TestFailure, Scenario) {
     let report = tested(scenario);
     assert!(report.checks.iter().any(|check| check.passed == Some(false)), "{name} passes");
     let failure = report.failure.expect("a failure");
@@ -74,8 +74,8 @@ fn failure(scenario: &Scenario, name: &str) -> (Failure, Scenario) {
 fn sentences(scenario: &Scenario) -> Vec<String> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
-    let tale = Tale::of(scenario, &[], false, &*run);
-    tale.stops().iter().map(|stop| stop.caption(scenario, &*run, Lang::En).text).collect()
+    let tale = Narration::of(scenario, &[], false, &*run);
+    tale.steps().iter().map(|stop| stop.caption(scenario, &*run, Lang::En).text).collect()
 }
 
 /// The solution passes, and each mistake fails. Violations, which are shrunk, are told in at most so many sentences.
@@ -128,7 +128,7 @@ fn solutions_survive_the_general_search() {
     for exercise in EXERCISES {
         let options = Options { schedules: Some(4), ..Options::default() };
         let mut finder = Finder::new(&exercise.solution(Lang::En), options);
-        while finder.advance(10_000) == Search::Running {}
+        while finder.advance(10_000) == FinderStatus::Running {}
         assert_eq!(finder.found(), None, "{}", exercise.id);
     }
 }
@@ -249,7 +249,7 @@ fn assert_caught(solution: &Scenario, design: &[&str], mistake: &str, sign: &str
     let mut test = Test::sample(&variant(&variant(solution, design), &[mistake]), 0, 0);
     while test.advance() {}
     let failure = test.report().failure.unwrap_or_else(|| panic!("{design:?}: “{mistake}” passes"));
-    let Failure { property, sentence, document, .. } = failure;
+    let TestFailure { property, sentence, document, .. } = failure;
     assert!(
         property.as_deref() == Some(sign) || sentence.en.contains(sign),
         "{design:?}, {mistake}: {}",

@@ -2,7 +2,7 @@
 
 use super::node::{finished, lines, scenario};
 use quorate::model::{NodeId, Time};
-use quorate::sim::Moment;
+use quorate::sim::RunPosition;
 use serde_json::json;
 
 /// A script that names this is never frozen, so its whole disk is written in every step.
@@ -102,7 +102,7 @@ fn observed(source: &str) -> Vec<String> {
     let mut seen = lines(&*run);
     seen.extend(run.violations().iter().map(|violation| format!("{violation:?}")));
     for ms in 0..45 {
-        run.seek(Moment::Time(Time::ms(ms)));
+        run.seek(RunPosition::Time(Time::ms(ms)));
         let log =
             run.inspect_last(NodeId(0)).and_then(|node| node.log).map(|log| log.chain(log.last_index()));
         seen.push(format!("{ms}: {:?} {log:?}", run.variables(NodeId(0))));

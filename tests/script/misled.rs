@@ -4,7 +4,7 @@ use super::causes::{code, failure_of, mutant, narration, scenario};
 use super::node::finished;
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
-use quorate::tell::wrong_line;
+use quorate::tell::faulty_event_and_line;
 use serde_json::json;
 
 const LAST_TERM: &str = "lastLogTerm: this.termOf(this.lastIndex)";
@@ -19,7 +19,7 @@ fn paper(old: &str, new: &str) -> String {
 fn marked(scenario: &Scenario) -> &str {
     code(
         scenario.script().expect("a script"),
-        wrong_line(scenario, &*finished(scenario)).map(|(_, line)| line),
+        faulty_event_and_line(scenario, &*finished(scenario)).map(|(_, line)| line),
     )
 }
 

@@ -3,7 +3,7 @@
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{Scenario, from_json, to_json};
 use quorate::script::{defect, line_of};
-use quorate::sim::{Cluster, Moment, Progress};
+use quorate::sim::{Progress, RunPosition, SimulatedRun};
 use serde_json::{Value, json};
 
 /// Three nodes for 200 ms, without clients. Its document is read again as it is written.
@@ -18,22 +18,22 @@ pub fn scenario(source: &str, more: Value) -> Scenario {
     scenario
 }
 
-pub fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+pub fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
     run
 }
 
-fn run(source: &str, more: Value) -> Box<dyn Cluster> {
+fn run(source: &str, more: Value) -> Box<dyn SimulatedRun> {
     finished(&scenario(source, more))
 }
 
-pub fn lines(run: &dyn Cluster) -> Vec<String> {
+pub fn lines(run: &dyn SimulatedRun) -> Vec<String> {
     run.trace().records().iter().map(|record| run.trace().line(record, run.spec())).collect()
 }
 
 /// What S1 has printed.
-fn printed(run: &dyn Cluster) -> Vec<String> {
+fn printed(run: &dyn SimulatedRun) -> Vec<String> {
     let text = |line: &String| Some(line.split_once("S1 : Print ")?.1.splitn(3, ' ').last()?.to_owned());
     lines(run).iter().filter_map(text).collect()
 }
@@ -107,7 +107,7 @@ fn a_rewind_shows_the_state_of_code_that_awaits() {
         export const timer = () => wake();";
     let mut run = run(source, json!({}));
     for (ms, seen) in [(35, "[10,20,30]"), (15, "[10]"), (25, "[10,20]")] {
-        run.seek(Moment::Time(Time::ms(ms)));
+        run.seek(RunPosition::Time(Time::ms(ms)));
         assert_eq!(run.variables(NodeId(1)), [("seen".to_owned(), seen.to_owned(), false)]);
     }
 }

@@ -3,7 +3,7 @@
 use super::node::{finished, lines, scenario};
 use quorate::ask;
 use quorate::model::Time;
-use quorate::scenario::{Scenario, from_json, graded, to_json};
+use quorate::scenario::{Scenario, from_json, grade_goals, to_json};
 use quorate::session::{Action, Session};
 use serde_json::json;
 
@@ -26,7 +26,7 @@ fn a_twin_runs_the_script_and_a_lie_changes_its_body() {
     let story = json!([{"say": "Agree.", "goal": ["clean"], "solution": {"script": null}}]);
     let lesson = scenario(GREETS, json!({"liars": liars, "lies": [lie], "story": story}));
     assert_eq!(
-        graded(&lesson, &Scenario { lies: Vec::new(), ..lesson.unsaid() }),
+        grade_goals(&lesson, &Scenario { lies: Vec::new(), ..lesson.without_annotations() }),
         [false],
         "the lie must stay"
     );
@@ -39,11 +39,11 @@ fn an_edit_keeps_the_moment_and_the_interventions_that_still_have_a_message() {
     session.set_script(&format!("const other = {{type: 'first'}};\n{GREETS}")).expect("a short source");
     assert!(lines(&*finished(session.scenario())).iter().any(|line| line.ends_with("hello #1 dropped")));
     session.set_script(&GREETS.replace("hello", "hi")).expect("a short source");
-    assert_eq!((session.scenario().interventions.len(), session.take_left_out()), (0, 1));
+    assert_eq!((session.scenario().interventions.len(), session.take_removed_action_count()), (0, 1));
     session.set_script(&format!("{GREETS};")).expect("a short source");
     assert_eq!(session.scenario().interventions, original.interventions, "they come back with the name");
     assert_eq!(session.set_script(&" ".repeat(70_000)).map_err(|refusal| refusal.path), Err("script".into()));
-    assert_eq!(session.wanted(), Time::ms(7));
+    assert_eq!(session.playhead_target(), Time::ms(7));
     session.apply(Action::Undo);
     assert_eq!(**session.scenario(), original);
 }
@@ -56,7 +56,9 @@ fn a_goal_is_graded_by_the_students_code() {
         |solution| json!({"say": "Lead.", "goal": [{"role": "leader"}, "clean"], "solution": solution});
     let lesson = with_a_drop(json!([goal(json!({"script": leads})), goal(json!({"seed": 2}))]));
     assert_eq!(lesson.invalid_solution(), None);
-    let grade = |source: &str| graded(&lesson, &lesson.unsaid().with_script(source).expect("a short source"));
+    let grade = |source: &str| {
+        grade_goals(&lesson, &lesson.without_annotations().with_script(source).expect("a short source"))
+    };
     assert_eq!(grade(GREETS), [false, false]);
     assert_eq!(grade(leads), [true, false]);
     assert_eq!(grade(&format!("{leads} // type: 'hello'")), [true, false]);
@@ -66,7 +68,7 @@ fn a_goal_is_graded_by_the_students_code() {
 #[test]
 fn a_script_stands_beside_others() {
     let both = scenario(GREETS, json!({"beside": "raft"}));
-    for run in [both.swapped().expect("two"), both.alone().forked()] {
+    for run in [both.swapped().expect("two"), both.without_second_run().forked()] {
         assert!(run.has_script());
         assert_eq!(from_json(&to_json(&run)).as_ref(), Ok(&run));
         let rows = ask::compare(&run, r#"{"protocols": ["script", "paxos"]}"#).expect("a comparison");
@@ -104,7 +106,7 @@ fn a_goal_knows_a_role_by_its_name() {
         [(becomes("boss"), true), (format!("// role: 'new'\n{}", becomes("idle")), false)]
     {
         assert_eq!(
-            graded(&lesson, &lesson.unsaid().with_script(&source).expect("a short source")),
+            grade_goals(&lesson, &lesson.without_annotations().with_script(&source).expect("a short source")),
             [is_reached]
         );
     }

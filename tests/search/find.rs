@@ -5,8 +5,8 @@ use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{Lang, SettingValue};
 use quorate::quorum::verdict;
 use quorate::scenario::{Scenario, find, from_json, from_link, gallery, replay, to_json, to_link};
-use quorate::search::{Finder, Found, Options, Search, Shard, Shrinker, Shrunk};
-use quorate::sim::{FaultKind, Progress, Way};
+use quorate::search::{FailingSchedule, Finder, FinderStatus, Options, Shard, ShrinkResult, Shrinker};
+use quorate::sim::{FaultKind, Progress, ReconfigurationMethod};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -26,11 +26,11 @@ fn default_scenario(entry: &Entry) -> Scenario {
 
 fn searched(around: &Scenario, options: Options) -> Finder {
     let mut finder = Finder::new(around, options);
-    while finder.advance(100_000) == Search::Running {}
+    while finder.advance(100_000) == FinderStatus::Running {}
     finder
 }
 
-fn shrunk(found: &Found) -> Shrunk {
+fn shrunk(found: &FailingSchedule) -> ShrinkResult {
     let mut shrinker = Shrinker::new(found);
     while !shrinker.advance(100_000) {}
     shrinker.shrunk().expect("what was found breaks what it is said to break")
@@ -47,7 +47,7 @@ fn broken(scenario: &Scenario, also: &str) -> Vec<&'static str> {
 fn is_safe(scenario: &Scenario) -> bool {
     let pairs: Vec<(usize, usize)> = scenario.spec().must_meet.iter().map(|rule| (rule.a, rule.b)).collect();
     // Nothing is promised if weights are edited by hand, or if clocks differ by more than the setting allows.
-    let by_hand = scenario.changes.iter().any(|change| change.by == Way::Hand);
+    let by_hand = scenario.changes.iter().any(|change| change.by == ReconfigurationMethod::Hand);
     let allowed = match scenario.settings.get("drift") {
         Some(SettingValue::Number(percent)) => percent * 10_000,
         _ => u32::MAX,
@@ -58,8 +58,8 @@ fn is_safe(scenario: &Scenario) -> bool {
 }
 
 /// Checks that must hold for every simplified failure.
-fn is_a_lesson(small: &Shrunk, around: &Scenario, name: &str) {
-    let Shrunk { scenario, violation, interesting, .. } = small;
+fn is_a_lesson(small: &ShrinkResult, around: &Scenario, name: &str) {
+    let ShrinkResult { scenario, violation, interesting, .. } = small;
     assert!(*interesting <= INTERESTING_MAX, "{name}: {interesting} events to follow");
     assert_eq!(scenario.settings, around.settings, "{name}: the settings and flaws are the user's");
     assert_eq!(scenario.claims.len(), 1);
@@ -93,8 +93,10 @@ fn every_flaw_is_found_from_the_default_scenario_and_made_small() {
                 around = find("raft/leader-crash").expect("a scenario").clone();
             }
             if (entry.id, flaw.id) == ("raft", "acks-before-durable") {
-// This flaw rarely shows without a stalled disk, which the search only adds if the scenario has one.
-around = find("raft/stalled-disk").expect("a scenario").clone(); } if ["reads-latest", "no-commit-wait"].contains(&flaw.id) {
+                // This flaw rarely shows without a stalled disk, which the search only adds if the scenario has one.
+                around = find("raft/stalled-disk").expect("a scenario").clone();
+            }
+            if ["reads-latest", "no-commit-wait"].contains(&flaw.id) {
                 // A search changes no clock, and these need a reader beside the writers.
                 around = find("replicated-commit/snapshot-read").expect("a scenario").clone();
                 around.clients[2].start = quorate::model::Time::ms(20);
@@ -226,7 +228,7 @@ fn what_is_not_promised_is_found_broken_from_the_default_scenario_and_made_small
 }
 
 /// A search around a scenario with thresholds for which quorums can miss each other.
-fn unsafe_search(id: &str, thresholds: &[u32], property: &'static str) -> Shrunk {
+fn unsafe_search(id: &str, thresholds: &[u32], property: &'static str) -> ShrinkResult {
     let mut around = find(id).expect("a scenario").clone();
     around.thresholds = thresholds.to_vec();
     assert!(!is_safe(&around) && around.settings.flaws().next().is_none());
@@ -295,7 +297,8 @@ fn shrinking_in_slices_of_any_size_gives_the_same() {
     while !sliced.advance(1) {}
     assert_eq!(sliced.shrunk(), Some(whole.clone()));
     // A failure that was simplified cannot get larger by doing it again.
-    let again = Found { schedule: found.schedule, scenario: whole.scenario, violation: whole.violation };
+    let again =
+        FailingSchedule { schedule: found.schedule, scenario: whole.scenario, violation: whole.violation };
     assert!(shrunk(&again).interesting <= whole.interesting);
 }
 

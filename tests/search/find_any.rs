@@ -3,7 +3,7 @@
 
 use crate::support::any_scenario;
 use quorate::scenario::{Scenario, from_json, replay, to_json};
-use quorate::search::{Finder, Options, Schedules, Search, Shrinker};
+use quorate::search::{Finder, FinderStatus, Options, Schedules, Shrinker};
 
 /// The number of slices after which a search or simplification is stopped.
 const SLICES: usize = 40;
@@ -29,9 +29,9 @@ fn any_scenario_can_be_searched_around() {
             assert_eq!(from_json(&to_json(&drawn)).as_ref(), Ok(&drawn), "{seed}: schedule {number}");
         }
         let mut finder = Finder::new(&around, Options { schedules: Some(4), ..Options::default() });
-        let stopped = (0..SLICES).map(|_| finder.advance(SLICE)).find(|now| *now != Search::Running);
+        let stopped = (0..SLICES).map(|_| finder.advance(SLICE)).find(|now| *now != FinderStatus::Running);
         let Some(failure) = finder.found() else { continue };
-        assert_eq!(stopped, Some(Search::Found));
+        assert_eq!(stopped, Some(FinderStatus::Found));
         found += 1;
         let mut shrinker = Shrinker::new(failure);
         let done = (0..SLICES).any(|_| shrinker.advance(SLICE));

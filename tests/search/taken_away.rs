@@ -4,7 +4,7 @@
 //! `QUORATE_BLESS=1 cargo test --test all taken_away::` updates it.
 
 use quorate::scenario::find;
-use quorate::search::{Finder, Options, Search, Shrinker, as_test};
+use quorate::search::{Finder, FinderStatus, Options, Shrinker, as_test};
 use std::fs;
 use std::path::Path;
 
@@ -20,7 +20,7 @@ fn what_is_pasted_is_what_is_written() {
     let mut around = find("paxos/two-proposers").expect("a scenario").clone();
     around.settings.set_flaw("forgets-promise", true);
     let mut finder = Finder::new(&around, Options { property: Some("agreement"), ..Options::default() });
-    while finder.advance(100_000) == Search::Running {}
+    while finder.advance(100_000) == FinderStatus::Running {}
     let mut shrinker = Shrinker::new(finder.found().expect("a failure"));
     while !shrinker.advance(100_000) {}
     let written = as_test(&shrinker.shrunk().expect("the failure, small").scenario);

@@ -3,8 +3,8 @@
 use quorate::ask::Run;
 use quorate::model::{NodeId, NodeSet, Time};
 use quorate::scenario::{Scenario, from_json};
-use quorate::sim::Kind;
-use quorate::view::{History, drawn_reigns, reigns};
+use quorate::sim::RecordKind;
+use quorate::view::{LaneHistory, leader_bars, visible_leader_bars};
 
 fn raft(fields: &str) -> Scenario {
     from_json(&format!(r#"{{"version": 1, "protocol": "raft", {fields}}}"#)).expect("a scenario")
@@ -16,24 +16,24 @@ fn selected_records_are_those_of_the_kinds_and_rules() {
     let (trace, rules) = (run.trace(), [true, false].repeat(128));
     let is_wanted = |place: &usize| {
         let record = &trace.records()[*place];
-        record.kind == Kind::Role || record.rule().is_some_and(|rule| rule.code % 2 == 0)
+        record.kind == RecordKind::Role || record.rule().is_some_and(|rule| rule.code % 2 == 0)
     };
     let plain: Vec<usize> = (12..200).filter(is_wanted).collect();
     assert!(plain.len() > 5);
-    assert_eq!(trace.select(12..200, &[Kind::Role], &rules), plain);
+    assert_eq!(trace.select(12..200, &[RecordKind::Role], &rules), plain);
 }
 
 #[test]
 fn lanes_are_the_same_when_read_in_pieces() {
     let run = Run::of(&raft(r#""faults": [{"crash": "S1", "from": 300, "until": 700}]"#)).cluster;
-    let (mut whole, mut pieces) = (History::default(), History::default());
+    let (mut whole, mut pieces) = (LaneHistory::default(), LaneHistory::default());
     whole.follow(&*run);
-    while !pieces.follow_some(&*run, 7) {}
+    while !pieces.read_new_records_up_to(&*run, 7) {}
     for node in NodeId::all(whole.nodes()) {
         assert_eq!(pieces.lane(node, Time(0), run.end()), whole.lane(node, Time(0), run.end()));
     }
     assert_eq!(pieces.decided(Time(0), run.end()), whole.decided(Time(0), run.end()));
-    assert_eq!(drawn_reigns(&pieces, run.spec()), reigns(&whole, run.spec()));
+    assert_eq!(visible_leader_bars(&pieces, run.spec()), leader_bars(&whole, run.spec()));
 }
 
 #[test]

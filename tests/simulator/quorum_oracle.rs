@@ -3,7 +3,7 @@
 #![cfg(feature = "strategies")]
 
 use crate::support::oracles;
-use quorate::quorum::spec::Row;
+use quorate::quorum::spec::RuleQuery;
 use serde_json::Value;
 
 /// Compares numbers with a tolerance of 10⁻⁶, which is relative for numbers above 1; all else must be equal.
@@ -29,7 +29,7 @@ fn every_field_is_answered() {
     let (lines, mut wrong) = (oracles::lines("quorums.jsonl"), Vec::new());
     for line in &lines {
         let expected: Value = serde_json::from_str(line).expect("the oracle is JSON");
-        let seen = Row::parse(line).expect("a question").report().expect("small enough");
+        let seen = RuleQuery::parse(line).expect("a question").report().expect("small enough");
         for (key, expected) in expected.as_object().expect("an object") {
             if !seen.get(key).is_some_and(|seen| same(seen, expected)) {
                 wrong.push(format!("{}: {key}: {:?}, not {expected}", seen["id"], seen.get(key)));

@@ -4,8 +4,8 @@
 use proptest::prelude::*;
 use quorate::model::{NodeId, NodeSet};
 use quorate::quorum::{
-    Phase, Rule, Standing, Tally, availability, live_sets_by_size, meeting, minimal_profile, minimal_quorums,
-    power, smallest_quorums, survival, swings, verdict,
+    Phase, Rule, Tally, VoteResult, availability, check_intersection, live_sets_by_size, minimal_profile,
+    minimal_quorums, power, smallest_quorums, survival, swings, verdict,
 };
 
 /// Rules with two phases: small weights, for which sums often coincide, and large ones. Thresholds range from
@@ -75,7 +75,7 @@ proptest! {
     #[test]
     fn quorums_meet_or_the_first_pair_apart_is_named(rule in rules(8)) {
         for (a, b) in [(0, 1), (1, 0), (0, 0), (1, 1)] {
-            let seen = meeting(&rule, a, b);
+            let seen = check_intersection(&rule, a, b);
             prop_assert_eq!(seen.disjoint, disjoint(&rule, a, b));
             prop_assert_eq!(seen.meets, seen.disjoint.is_none());
             prop_assert_eq!(
@@ -197,7 +197,7 @@ proptest! {
         let everyone = NodeSet::full(rule.nodes());
         let (mut yes, mut no) = (NodeSet::EMPTY, NodeSet::EMPTY);
         let mut tally = Tally::new(1);
-        let mut said = Standing::Pending;
+        let mut said = VoteResult::Pending;
         for (node, agrees) in answers {
             let node = NodeId(node);
             let standing = tally.record(&rule, node, agrees);
@@ -207,17 +207,17 @@ proptest! {
             } else if counts {
                 no.insert(node);
             }
-            let stands = if !counts || said != Standing::Pending {
-                Standing::Pending
+            let stands = if !counts || said != VoteResult::Pending {
+                VoteResult::Pending
             } else if is_quorum(&rule, 1, yes) {
-                Standing::Won
+                VoteResult::Won
             } else if !is_quorum(&rule, 1, everyone.minus(no)) {
-                Standing::Lost
+                VoteResult::Lost
             } else {
-                Standing::Pending
+                VoteResult::Pending
             };
             prop_assert_eq!(standing, stands);
-            if stands != Standing::Pending {
+            if stands != VoteResult::Pending {
                 said = stands;
             }
             prop_assert_eq!((tally.yes(), tally.no()), (yes, no));

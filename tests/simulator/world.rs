@@ -2,13 +2,13 @@
 
 use crate::support::systems;
 use quorate::catalogue::PROTOCOLS;
-use quorate::model::{Lang, NodeId, NodeSet, Notice, Span, Spec, Time};
+use quorate::model::{Lang, NodeId, NodeSet, NoticeLevel, Span, Spec, Time};
 use quorate::scenario::{Planned, Scenario, from_json, replay};
 use quorate::sim::{
-    Cluster, Delay, Detail, Fault, FaultKind, Intervention, Kind, Loss, MessageName, Moment, Network,
-    Progress, Record, Trace, storm,
+    Delay, Fault, FaultKind, LossReason, ManualAction, MessageName, Network, Progress, Record, RecordDetail,
+    RecordKind, RunPosition, SimulatedRun, Trace, random_faults,
 };
-use quorate::view::{of_record, of_stuck};
+use quorate::view::{record_caption, stuck_caption};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
@@ -25,7 +25,7 @@ fn read(document: &str) -> Scenario {
     from_json(document).expect("a valid document")
 }
 
-fn raft(change: impl Fn(&mut Scenario)) -> Box<dyn Cluster> {
+fn raft(change: impl Fn(&mut Scenario)) -> Box<dyn SimulatedRun> {
     let mut scenario = read(r#"{"version": 1, "protocol": "raft", "nodes": 5, "duration": 3000}"#);
     change(&mut scenario);
     let mut run = scenario.run();
@@ -50,13 +50,14 @@ struct Fate {
 fn fates(trace: &Trace, spec: &Spec) -> BTreeMap<(NodeId, NodeId), Vec<Fate>> {
     let records = trace.records();
     let name = |record| trace.message(record, spec).expect("a message");
-    let told = |kinds: &'static [Kind]| {
+    let told = |kinds: &'static [RecordKind]| {
         records.iter().enumerate().filter(move |(_, record)| kinds.contains(&record.kind))
     };
-    let ends: BTreeMap<MessageName, usize> =
-        told(&[Kind::Arrive, Kind::Vanish]).map(|(place, record)| (name(record), place)).collect();
+    let ends: BTreeMap<MessageName, usize> = told(&[RecordKind::Arrive, RecordKind::Vanish])
+        .map(|(place, record)| (name(record), place))
+        .collect();
     let mut links: BTreeMap<_, Vec<Fate>> = BTreeMap::new();
-    for (sent, record) in told(&[Kind::Send]).filter(|(_, record)| record.node != record.peer) {
+    for (sent, record) in told(&[RecordKind::Send]).filter(|(_, record)| record.node != record.peer) {
         let message = name(record);
         let fate = Fate { message, sent, end: ends.get(&message).copied() };
         links.entry((record.node, record.peer)).or_default().push(fate);
@@ -73,18 +74,21 @@ fn fates(trace: &Trace, spec: &Spec) -> BTreeMap<(NodeId, NodeId), Vec<Fate>> {
 /// breaks a connection before a message on it would have arrived, only the network knows; and the messages
 /// lost in a node's second crash may be older than some that arrived between the two crashes, on a later
 /// connection.
-fn assert_like_tcp(run: &dyn Cluster) {
+fn assert_like_tcp(run: &dyn SimulatedRun) {
     let (id, records) = (run.spec().id, run.trace().records());
     for (link, messages) in fates(run.trace(), run.spec()) {
         let (mut last, mut gaps) = (0, BTreeSet::new());
         for Fate { message, sent, end } in messages {
             let Some(end) = end else { continue };
-            if records[end].kind == Kind::Arrive {
+            if records[end].kind == RecordKind::Arrive {
                 assert!(end > last, "{id}, {link:?}: {message:?} overtakes");
                 let gap = gaps.range(sent..end).next().map(|place: &usize| records[*place].at());
                 assert_eq!(gap, None, "{id}, {link:?}: {message:?} arrives after a gap");
                 last = end;
-            } else if matches!(records[end].detail(), Detail::Vanish { why: Loss::Hand | Loss::Down, .. }) {
+            } else if matches!(
+                records[end].detail(),
+                RecordDetail::Vanish { why: LossReason::Hand | LossReason::Down, .. }
+            ) {
                 gaps.insert(end);
             }
         }
@@ -98,7 +102,7 @@ fn a_fifo_link_has_no_gaps_and_keeps_the_order() {
             let mut scenario = systems::plain(entry, 5);
             (scenario.seed, scenario.network) = (seed, FIFO);
             scenario.clients = vec![scenario.clients[0].clone(); 3];
-            let faults = storm(seed, 5, 14, Time(0), Time::ms(2_500));
+            let faults = random_faults(seed, 5, 14, Time(0), Time::ms(2_500));
             scenario.faults = faults.into_iter().map(|fault| Planned { fault, enabled: true }).collect();
             let mut run = scenario.run();
             while run.advance(10_000) == Progress::Running {}
@@ -113,7 +117,7 @@ fn what_a_cut_swallows_takes_what_is_behind_it_along() {
     let run = raft(|scenario| {
         scenario.network = Network { delay: Delay::Constant(300_000), ..FIFO };
         scenario.faults = vec![cut(1_000, 1_020)];
-        scenario.interventions = vec![Intervention::Timeout { node: NodeId(0), timer: 0, at: Time(0) }];
+        scenario.interventions = vec![ManualAction::Timeout { node: NodeId(0), timer: 0, at: Time(0) }];
         scenario.clients[0].start = Time::ms(650);
     });
     assert_like_tcp(&*run);
@@ -122,8 +126,8 @@ fn what_a_cut_swallows_takes_what_is_behind_it_along() {
     for messages in fates(run.trace(), run.spec()).values() {
         let meets = |fate: &&Fate| (Time::ms(700)..Time::ms(1_020)).contains(&records[fate.sent].at());
         let ends = messages.iter().filter(meets).map(|fate| records[fate.end.unwrap()].kind);
-        for (place, end) in ends.skip_while(|end| *end == Kind::Arrive).enumerate() {
-            assert_eq!(end, Kind::Vanish);
+        for (place, end) in ends.skip_while(|end| *end == RecordKind::Arrive).enumerate() {
+            assert_eq!(end, RecordKind::Vanish);
             behind += place;
         }
     }
@@ -146,7 +150,7 @@ fn a_new_connection_does_not_wait_for_the_old_one() {
     });
     let between = run.trace().records().iter().filter(|record| record.node != record.peer);
     let takes = between.filter(|record| record.at() > Time::ms(510)).filter_map(|record| {
-        let Detail::Send { takes, .. } = record.detail() else { return None };
+        let RecordDetail::Send { takes, .. } = record.detail() else { return None };
         Some(takes)
     });
     assert!(takes.clone().count() > 0);
@@ -155,16 +159,16 @@ fn a_new_connection_does_not_wait_for_the_old_one() {
 
 /// The first message between nodes after a time. It is the same in every run until an intervention changes
 /// something.
-fn first_message(run: &dyn Cluster, after: Time) -> (Record, MessageName) {
-    let mut sent = run.trace().records().iter().filter(|record| record.kind == Kind::Send);
+fn first_message(run: &dyn SimulatedRun, after: Time) -> (Record, MessageName) {
+    let mut sent = run.trace().records().iter().filter(|record| record.kind == RecordKind::Send);
     let sent = *sent.find(|record| record.at() >= after && record.node != record.peer).expect("a message");
     (sent, run.trace().message(&sent, run.spec()).expect("its name"))
 }
 
-fn end_of(run: &dyn Cluster, message: MessageName) -> Record {
+fn end_of(run: &dyn SimulatedRun, message: MessageName) -> Record {
     let trace = run.trace();
     let ends = |record: &&Record| {
-        matches!(record.kind, Kind::Arrive | Kind::Vanish)
+        matches!(record.kind, RecordKind::Arrive | RecordKind::Vanish)
             && trace.message(record, run.spec()) == Some(message)
     };
     *trace.records().iter().find(ends).expect("its end")
@@ -178,10 +182,10 @@ fn hands_keep_the_order_of_a_fifo_link() {
             let (sent, message) = first_message(&*calm, Time::ms(200 + 10 * skipped));
             let (message, at) = (message.into(), sent.at());
             let hand = match hand {
-                0 => Intervention::Drop { message, at: at + Span::ms(60) },
-                1 => Intervention::Deliver { message, at },
-                2 => Intervention::Delay { message, by: Span::ms(300) },
-                _ => Intervention::Duplicate { message, by: Span::ms(100) },
+                0 => ManualAction::Drop { message, at: at + Span::ms(60) },
+                1 => ManualAction::Deliver { message, at },
+                2 => ManualAction::Delay { message, by: Span::ms(300) },
+                _ => ManualAction::Duplicate { message, by: Span::ms(100) },
             };
             let run = raft(|scenario| {
                 scenario.network = FIFO;
@@ -201,12 +205,12 @@ fn delivered_by_hand_passes_a_cut_but_not_a_crash() {
             (scenario.network, scenario.faults) = (network.clone(), vec![cut.clone()]);
         });
         let (sent, message) = first_message(&*plain, Time::ms(100));
-        assert_eq!(end_of(&*plain, message).kind, Kind::Vanish);
+        assert_eq!(end_of(&*plain, message).kind, RecordKind::Vanish);
         let at = sent.at() + Span::ms(1);
         let by_hand = |crash: bool| {
             raft(|scenario| {
                 (scenario.network, scenario.faults) = (network.clone(), vec![cut.clone()]);
-                scenario.interventions = vec![Intervention::Deliver { message: message.into(), at }];
+                scenario.interventions = vec![ManualAction::Deliver { message: message.into(), at }];
                 if crash {
                     let kind = FaultKind::Crash { node: sent.peer, amnesia: false };
                     let fault = Fault { kind, from: sent.at(), until: None };
@@ -215,9 +219,9 @@ fn delivered_by_hand_passes_a_cut_but_not_a_crash() {
             })
         };
         let end = end_of(&*by_hand(false), message);
-        assert_eq!((end.kind, end.at()), (Kind::Arrive, at));
+        assert_eq!((end.kind, end.at()), (RecordKind::Arrive, at));
         let end = end_of(&*by_hand(true), message);
-        assert!(matches!(end.detail(), Detail::Vanish { why: Loss::Down, .. }), "{end:?}");
+        assert!(matches!(end.detail(), RecordDetail::Vanish { why: LossReason::Down, .. }), "{end:?}");
     }
 }
 
@@ -225,22 +229,22 @@ fn delivered_by_hand_passes_a_cut_but_not_a_crash() {
 fn a_touched_message_stays_the_same_whatever_is_done_to_others() {
     let even = |scenario: &mut Scenario| scenario.network.delay = Delay::Constant(10_000);
     let calm = raft(even);
-    let sent = |run: &dyn Cluster, wanted: MessageName| {
-        let mut journeys = quorate::sim::Journeys::new(&[wanted.into()], run.trace(), run.spec());
+    let sent = |run: &dyn SimulatedRun, wanted: MessageName| {
+        let mut journeys = quorate::sim::MessageRecordSearch::new(&[wanted.into()], run.trace(), run.spec());
         journeys.follow(run.trace(), run.spec(), usize::MAX);
         let place = journeys.of(wanted.into(), run.trace(), run.spec()).expect("it is sent").sent;
         run.trace().records()[place]
     };
     let (_, touched) = first_message(&*calm, Time::ms(700));
     let before = sent(&*calm, touched);
-    let drop = Intervention::Drop { message: touched.into(), at: before.at() + Span::ms(5) };
+    let drop = ManualAction::Drop { message: touched.into(), at: before.at() + Span::ms(5) };
     // Duplicates all messages before it, by intervention or at random.
     let earlier = calm.trace().records().iter().take_while(|record| record.at() < before.at());
-    let others = earlier.filter(|record| record.kind == Kind::Send && record.node != record.peer);
+    let others = earlier.filter(|record| record.kind == RecordKind::Send && record.node != record.peer);
     let others: Vec<MessageName> =
         others.filter_map(|record| calm.trace().message(record, calm.spec())).collect();
     assert!(others.len() > 50, "only {}", others.len());
-    let doubled = |name: &MessageName| Intervention::Duplicate { message: (*name).into(), by: Span(1) };
+    let doubled = |name: &MessageName| ManualAction::Duplicate { message: (*name).into(), by: Span(1) };
     let by_hand = raft(|scenario| {
         even(scenario);
         scenario.interventions = others.iter().map(doubled).chain([drop]).collect();
@@ -251,7 +255,7 @@ fn a_touched_message_stays_the_same_whatever_is_done_to_others() {
     });
     for run in [by_hand, by_chance] {
         let (end, now) = (end_of(&*run, touched), sent(&*run, touched));
-        assert!(matches!(end.detail(), Detail::Vanish { why: Loss::Hand, .. }), "{end:?}");
+        assert!(matches!(end.detail(), RecordDetail::Vanish { why: LossReason::Hand, .. }), "{end:?}");
         assert_eq!(end.at(), before.at() + Span::ms(5));
         assert_eq!((now.at(), now.sends()), (before.at(), before.sends()));
     }
@@ -265,9 +269,12 @@ fn of_a_message_that_arrives_twice_either_is_dropped_alone() {
         let (dropped, other) = (MessageName { copy, ..name }, MessageName { copy: !copy, ..name });
         let run = raft(|scenario| {
             double(scenario);
-            scenario.interventions = vec![Intervention::Drop { message: dropped.into(), at: sent.at() }];
+            scenario.interventions = vec![ManualAction::Drop { message: dropped.into(), at: sent.at() }];
         });
-        assert_eq!((end_of(&*run, dropped).kind, end_of(&*run, other).kind), (Kind::Vanish, Kind::Arrive));
+        assert_eq!(
+            (end_of(&*run, dropped).kind, end_of(&*run, other).kind),
+            (RecordKind::Vanish, RecordKind::Arrive)
+        );
     }
 }
 
@@ -276,9 +283,9 @@ fn what_waited_for_a_paused_node_comes_before_what_arrives_as_it_goes_on() {
     let network = Network { delay: Delay::Constant(10_000), ..FIFO };
     let calm = raft(|scenario| scenario.network = network.clone());
     let since = Time::ms(1_000);
-    let arrivals = calm.trace().records().iter().filter(|record| record.kind == Kind::Arrive);
+    let arrivals = calm.trace().records().iter().filter(|record| record.kind == RecordKind::Arrive);
     for Record { node, .. } in arrivals.clone().filter(|record| record.at() > since).take(40) {
-        let comes_in = |record: &&Record| record.kind == Kind::Arrive && record.node == *node;
+        let comes_in = |record: &&Record| record.kind == RecordKind::Arrive && record.node == *node;
         let Some(third) = arrivals.clone().filter(comes_in).filter(|record| record.at() > since).nth(2)
         else {
             continue;
@@ -301,7 +308,7 @@ fn an_idle_leader_is_no_news() {
     let run = raft(|scenario| scenario.clients.clear());
     let (trace, spec) = (run.trace(), run.spec());
     let news =
-        |record: &&Record| record.at() > Time::ms(1_500) && trace.notice(record, spec) > Notice::Routine;
+        |record: &&Record| record.at() > Time::ms(1_500) && trace.notice(record, spec) > NoticeLevel::Routine;
     assert!(trace.events_until(Time::ms(3_000)) > trace.events_until(Time::ms(1_500)) + 50);
     assert_eq!(trace.records().iter().find(news), None);
 }
@@ -315,7 +322,7 @@ fn what_comes_to_nothing_is_told() {
         scenario.clients[0].target = Some(NodeId(1));
         scenario.clients[0].start = Time::ms(200);
         scenario.interventions = [(0, 50), (1, 150)]
-            .map(|(node, at)| Intervention::Timeout { node: NodeId(node), timer: 0, at: Time::ms(at) })
+            .map(|(node, at)| ManualAction::Timeout { node: NodeId(node), timer: 0, at: Time::ms(at) })
             .to_vec();
     });
     let (trace, spec) = (run.trace(), run.spec());
@@ -363,8 +370,8 @@ fn the_heaviest_runs_are_stopped_before_they_fill_the_memory() {
         assert!(calls >= least, "{calls} calls for {events} events and {records} records");
         let took = started.elapsed();
         let start = Instant::now();
-        run.seek(Moment::Event(events / 2));
-        run.seek(Moment::Event(events));
+        run.seek(RunPosition::Event(events / 2));
+        run.seek(RunPosition::Event(events));
         println!(
             "{events} events, {records} records: {calls} calls in {took:?}, worst {worst:?}; two seeks {:?}",
             start.elapsed()
@@ -375,18 +382,23 @@ fn the_heaviest_runs_are_stopped_before_they_fill_the_memory() {
 #[test]
 fn timers_by_hand_wait_for_a_hand() {
     let run = raft(|scenario| scenario.timers_by_hand = true);
-    let of =
-        |run: &dyn Cluster, kind| run.trace().records().iter().filter(|record| record.kind == kind).count();
-    assert_eq!((of(&*run, Kind::Timer), of(&*run, Kind::Send)), (0, 0), "nobody stands for election");
+    let of = |run: &dyn SimulatedRun, kind| {
+        run.trace().records().iter().filter(|record| record.kind == kind).count()
+    };
+    assert_eq!(
+        (of(&*run, RecordKind::Timer), of(&*run, RecordKind::Send)),
+        (0, 0),
+        "nobody stands for election"
+    );
     // The client asks once, is not answered, and does not ask again.
-    assert_eq!(of(&*run, Kind::Call), 1);
+    assert_eq!(of(&*run, RecordKind::Call), 1);
 
     let run = raft(|scenario| {
         scenario.timers_by_hand = true;
         let node = NodeId(2);
-        scenario.interventions = vec![Intervention::Timeout { node, timer: 0, at: Time::ms(500) }];
+        scenario.interventions = vec![ManualAction::Timeout { node, timer: 0, at: Time::ms(500) }];
     });
-    assert_eq!(of(&*run, Kind::Timer), 1);
+    assert_eq!(of(&*run, RecordKind::Timer), 1);
     let leads = run.trace().records().iter().filter(|record| record.leads());
     assert_eq!(leads.map(|record| record.node).collect::<Vec<_>>(), [NodeId(2)], "and leads in silence");
 }
@@ -438,7 +450,7 @@ fn a_client_reaches_other_nodes_over_the_links_of_its_own() {
 fn told(document: &str) -> Vec<String> {
     let mut run = read(document).run();
     while run.advance(10_000) == Progress::Running {}
-    run.trace().records().iter().map(|record| of_record(record, &*run, Lang::En).text).collect()
+    run.trace().records().iter().map(|record| record_caption(record, &*run, Lang::En).text).collect()
 }
 
 #[test]
@@ -504,7 +516,7 @@ fn behind_a_message_that_is_never_let_go_a_link_that_keeps_the_order_is_cut() {
             r#""version": 1, "protocol": "zab", "nodes": 3, "duration": 4000, "clients": [{"start": 300}]"#;
         let mut run = read(&format!("{{{known}, {breaks}}}")).run();
         while run.advance(10_000) == Progress::Running {}
-        run.stuck().iter().map(|stuck| of_stuck(stuck, Lang::En).text).collect::<Vec<_>>()
+        run.stuck().iter().map(|stuck| stuck_caption(stuck, Lang::En).text).collect::<Vec<_>>()
     };
     let held = document(
         r#""by_hand": [{"hold": {"from": "S3", "to": "S1", "kind": "PING", "nth": 5}, "at": 0},
@@ -519,16 +531,16 @@ fn what_comes_to_nothing_is_known_to_do_so() {
     let calm = raft(|_| {});
     let (sent, name) = first_message(&*calm, Time::ms(200));
     let arrives = end_of(&*calm, name).at();
-    let hold = |at| Intervention::Hold { message: name.into(), at, until: None };
+    let hold = |at| ManualAction::Hold { message: name.into(), at, until: None };
     let double =
-        |copy, by| Intervention::Duplicate { message: MessageName { copy, ..name }.into(), by: Span::ms(by) };
-    let hits = |interventions: Vec<Intervention>| {
+        |copy, by| ManualAction::Duplicate { message: MessageName { copy, ..name }.into(), by: Span::ms(by) };
+    let hits = |interventions: Vec<ManualAction>| {
         let run = raft(|scenario| scenario.interventions.clone_from(&interventions));
         let mut scenario = read(r#"{"version": 1, "protocol": "raft"}"#);
         scenario.interventions = interventions;
-        let mut journeys = scenario.journeys(run.trace());
+        let mut journeys = scenario.start_message_search(run.trace());
         journeys.follow(run.trace(), scenario.spec(), usize::MAX);
-        scenario.hits_of(run.trace(), &journeys)
+        scenario.manual_action_times(run.trace(), &journeys)
     };
     assert_eq!(hits(vec![hold(arrives + Span::ms(10))]), [None], "it has arrived by then");
     assert_eq!(hits(vec![hold(sent.at())]), [Some(sent.at())]);

@@ -6,20 +6,23 @@ use quorate::model::{
     Time, TreeOp, Value,
 };
 use quorate::quorum::Rule;
-use quorate::scenario::{Claim, Faults, Fork, Measure, Planned, Scenario, Series, What, Where, Words};
+use quorate::scenario::{
+    Claim, DecisionScope, EventPattern, FaultSelector, Fork, LocalizedText, Planned, Scenario, SweepSpec,
+    SweepStatistic,
+};
 use quorate::sim::{
-    Asks, Change, ClientPlan, Clock, Delay, Fault, FaultKind, Force, Intervention, MessageName, Network,
-    Pace, Stream, Way, Which,
+    ClientPlan, Clock, Delay, Fault, FaultKind, ManualAction, MessageName, MessageSelector, Network, Pace,
+    PlannedReconfiguration, RandomSource, RandomStream, ReconfigurationMethod, WorkloadKind,
 };
 
 use serde_json::{Map, Value as Json, json};
 
 /// A source of random numbers.
-pub struct Dice(Stream);
+pub struct Dice(RandomStream);
 
 impl Dice {
     pub fn new(seed: u64) -> Self {
-        Self(Stream::of(seed, Force::Storm, 1, 1))
+        Self(RandomStream::of(seed, RandomSource::Storm, 1, 1))
     }
 
     pub fn below(&mut self, bound: u64) -> u64 {
@@ -60,14 +63,14 @@ impl Dice {
         (0..self.from(0, most)).map(|_| make(self)).collect()
     }
 
-    fn words(&mut self) -> Words {
+    fn words(&mut self) -> LocalizedText {
         let text = |dice: &mut Self| match dice.below(4) {
             0 => String::new(),
             1 => "\"quoted\" \\ and\nbroken \u{7f}".into(),
             2 => "领导者崩溃 🗳".into(),
             _ => format!("text {}", dice.below(1_000)),
         };
-        Words::new(text(self), text(self))
+        LocalizedText::new(text(self), text(self))
     }
 }
 
@@ -123,16 +126,16 @@ fn fault(dice: &mut Dice, nodes: usize) -> Planned {
 }
 
 /// A message that the protocol can send, given by its name or by a number.
-fn message(dice: &mut Dice, nodes: usize, spec: &Spec) -> Which {
+fn message(dice: &mut Dice, nodes: usize, spec: &Spec) -> MessageSelector {
     let (from, to) = (dice.node(nodes), dice.node(nodes));
     if from == to || spec.messages.is_empty() || dice.coin() {
-        return Which::Numbered(dice.from(1, u32::MAX.into()) as u32);
+        return MessageSelector::Numbered(dice.from(1, u32::MAX.into()) as u32);
     }
     let kind = spec.message_kind(dice.below(spec.messages.len() as u64) as u8);
-    Which::Named(MessageName { from, to, kind, nth: dice.from(1, 900) as u32, copy: dice.coin() })
+    MessageSelector::Named(MessageName { from, to, kind, nth: dice.from(1, 900) as u32, copy: dice.coin() })
 }
 
-fn hand(dice: &mut Dice, nodes: usize, spec: &Spec) -> Intervention {
+fn hand(dice: &mut Dice, nodes: usize, spec: &Spec) -> ManualAction {
     let (message, timers) = (message(dice, nodes, spec), spec.timers.len());
     let at = Time(dice.us(0, 3_000_000));
     let by = Span(dice.us(0, 3_000_000));
@@ -140,13 +143,13 @@ fn hand(dice: &mut Dice, nodes: usize, spec: &Spec) -> Intervention {
     let key = Key(dice.below(256) as u8);
     let value = Value(dice.from(0, u32::MAX.into()) as u32);
     match dice.below(8) {
-        6 => Intervention::Hold { message, at, until: dice.coin().then(|| at + by) },
-        7 if timers > 0 => Intervention::PutOff { node, timer: dice.below(timers as u64) as u8, by, at },
-        0 => Intervention::Drop { message, at },
-        1 => Intervention::Deliver { message, at },
-        2 => Intervention::Delay { message, by },
-        3 => Intervention::Duplicate { message, by },
-        4 if timers > 0 => Intervention::Timeout { node, timer: dice.below(timers as u64) as u8, at },
+        6 => ManualAction::Hold { message, at, until: dice.coin().then(|| at + by) },
+        7 if timers > 0 => ManualAction::PutOff { node, timer: dice.below(timers as u64) as u8, by, at },
+        0 => ManualAction::Drop { message, at },
+        1 => ManualAction::Deliver { message, at },
+        2 => ManualAction::Delay { message, by },
+        3 => ManualAction::Duplicate { message, by },
+        4 if timers > 0 => ManualAction::Timeout { node, timer: dice.below(timers as u64) as u8, at },
         _ => {
             let other = Key(dice.below(256) as u8);
             let count = dice.from(0, u32::MAX.into()) as u32;
@@ -167,17 +170,17 @@ fn hand(dice: &mut Dice, nodes: usize, spec: &Spec) -> Intervention {
                 12 => Op::Tree(TreeOp::Remove(path)),
                 _ => Op::Tree(TreeOp::List(path)),
             };
-            Intervention::Propose { node, op, at }
+            ManualAction::Propose { node, op, at }
         }
     }
 }
 
-fn change(dice: &mut Dice, nodes: usize, phases: usize) -> Change {
+fn change(dice: &mut Dice, nodes: usize, phases: usize) -> PlannedReconfiguration {
     let weights: Vec<u8> = (0..nodes).map(|_| dice.from(0, 100) as u8).collect();
     let thresholds: Vec<u32> = (0..phases).map(|_| dice.from(1, 10_100) as u32).collect();
-    Change {
+    PlannedReconfiguration {
         at: Time(dice.us(0, 3_000_000)),
-        by: if dice.coin() { Way::Log } else { Way::Hand },
+        by: if dice.coin() { ReconfigurationMethod::Log } else { ReconfigurationMethod::Hand },
         rule: Rule::new(&weights, &thresholds),
     }
 }
@@ -199,7 +202,7 @@ fn client(dice: &mut Dice, nodes: usize) -> ClientPlan {
         in_turn: false,
         target: dice.coin().then(|| dice.node(nodes)),
         local: dice.below(3) == 0,
-        asks: Asks::ALL[dice.below(5) as usize],
+        asks: WorkloadKind::ALL[dice.below(5) as usize],
         reads,
         cas: dice.from(0, u64::from(100 - reads)) as u8,
         key: Key(if dice.coin() { 0 } else { dice.below(256) as u8 }),
@@ -209,10 +212,10 @@ fn client(dice: &mut Dice, nodes: usize) -> ClientPlan {
 }
 
 /// Runs that differ in a field, what is measured in them, and what was published.
-fn series(dice: &mut Dice, scenario: &Scenario) -> Series {
+fn series(dice: &mut Dice, scenario: &Scenario) -> SweepSpec {
     let field = |name: &str, value: Json| [(name.to_owned(), value)].into_iter().collect();
     let end = |dice: &mut Dice| dice.coin().then(|| claim(dice, scenario));
-    Series {
+    SweepSpec {
         vary: if dice.coin() {
             field("seed", json!([1, 2, 3]))
         } else {
@@ -225,7 +228,10 @@ fn series(dice: &mut Dice, scenario: &Scenario) -> Series {
         to: end(dice),
         uncounted: scenario.spec().message_kinds().take(1).map(|(_, kind)| kind).collect(),
         published: dice.times(3, |dice| {
-            vec![(Measure::Mean, 12.5), (Measure::Within(dice.from(0, 99_999) as u32 * 10), 8.0)]
+            vec![
+                (SweepStatistic::Mean, 12.5),
+                (SweepStatistic::Within(dice.from(0, 99_999) as u32 * 10), 8.0),
+            ]
         }),
     }
 }
@@ -238,39 +244,39 @@ fn claim(dice: &mut Dice, scenario: &Scenario) -> Claim {
     let place = |dice: &mut Dice, len: usize| dice.below(len as u64) as u8;
     let node = dice.coin().then(|| dice.node(nodes));
     let property = |dice: &mut Dice, kind: PropertyKind| {
-        let words = scenario.entry.words().into_iter();
+        let words = scenario.entry.property_specs().into_iter();
         let words: Vec<_> = words.filter(|(known, _)| *known == kind).map(|(_, word)| word).collect();
         words[usize::from(place(dice, words.len()))]
     };
     let what = match dice.below(9) {
-        0 => What::Violated(dice.coin().then(|| property(dice, PropertyKind::Always))),
-        5 => What::Stuck(dice.coin().then(|| property(dice, PropertyKind::Eventually))),
-        6 => What::Reached(property(dice, PropertyKind::Sometimes)),
-        1 => What::Role { role: place(dice, spec.roles.len()), node },
+        0 => EventPattern::Violated(dice.coin().then(|| property(dice, PropertyKind::Always))),
+        5 => EventPattern::Stuck(dice.coin().then(|| property(dice, PropertyKind::Eventually))),
+        6 => EventPattern::Reached(property(dice, PropertyKind::Sometimes)),
+        1 => EventPattern::Role { role: place(dice, spec.roles.len()), node },
         2 => {
             // If several rules have the same name, a document means all of them and is read as the first.
             let name = spec.rules[usize::from(place(dice, spec.rules.len()))].name;
             let rule = spec.rules.iter().position(|rule| rule.name == name).unwrap_or_default();
-            What::Rule { rule: rule as u8, node }
+            EventPattern::Rule { rule: rule as u8, node }
         }
-        3 => What::Decided {
+        3 => EventPattern::Decided {
             at: match dice.below(3) {
-                0 => Where::Anywhere,
-                1 => Where::Everywhere,
-                _ => Where::Node(dice.node(nodes)),
+                0 => DecisionScope::Anywhere,
+                1 => DecisionScope::Everywhere,
+                _ => DecisionScope::Node(dice.node(nodes)),
             },
             value: dice.coin().then(|| Value(dice.below(1_000) as u32)),
         },
-        4 => What::Answered {
+        4 => EventPattern::Answered {
             client: dice.coin().then(|| ClientId(dice.below(scenario.clients.len() as u64 + 1) as u16)),
             node,
         },
-        7 => What::Hand(dice.coin().then_some("put_off")),
-        _ => What::Fault {
+        7 => EventPattern::Hand(dice.coin().then_some("put_off")),
+        _ => EventPattern::Fault {
             which: match dice.below(3) {
-                0 => Faults::Nth(dice.from(1, 9) as u32),
-                1 => Faults::Kind("cut"),
-                _ => Faults::Any,
+                0 => FaultSelector::Nth(dice.from(1, 9) as u32),
+                1 => FaultSelector::Kind("cut"),
+                _ => FaultSelector::Any,
             },
             node,
         },
@@ -322,9 +328,9 @@ pub fn scenario(seed: u64) -> Scenario {
             },
         );
     }
-    for id in entry.per_write {
+    for id in entry.per_write_settings {
         let (write, usual) = (Value(dice.below(3) as u32), Scenario::plain(entry, nodes).settings.get(id));
-        made.settings.set_for(write, id, usual.expect("a setting"));
+        made.settings.set_write_override(write, id, usual.expect("a setting"));
     }
     for flaw in entry.spec.flaws {
         made.settings.set_flaw(flaw.id, dice.below(4) == 0);

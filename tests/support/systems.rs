@@ -1,13 +1,13 @@
 //! Redis, MySQL, Patroni and Kafka have the real programs' time-outs, which are longer than the runs of most tests.
 
 use quorate::catalogue::Entry;
-use quorate::model::PROMOTE;
+use quorate::model::PROMOTE_TIMER_NAME;
 use quorate::scenario::{Scenario, from_json};
 use serde_json::{Value, json};
 
 /// Whether a protocol is one of them.
 pub fn is_system(entry: &Entry) -> bool {
-    entry.spec.timer(PROMOTE).is_some()
+    entry.spec.timer_code(PROMOTE_TIMER_NAME).is_some()
 }
 
 /// The settings that make its time-outs a fraction of a second. Other protocols need none.

@@ -27,7 +27,7 @@ fn assert_down(healthy: &str, from: &str, to: &str) {
     assert_eq!(before["writes"], "yes", "{healthy}");
     let read = cluster(&text);
     assert_eq!(read.to_value()["nodes"][2]["down"], true, "{text}");
-    for saved in [text, read.to_value().to_string(), to_json(&read.opening(None))] {
+    for saved in [text, read.to_value().to_string(), to_json(&read.initial_scenario(None))] {
         let after = without_b(&saved);
         assert_eq!((&after["writes"], &after["need"]), (&json!("no"), &before["need"]), "{saved}");
         let table = answer(&saved, "").expect("a table").to_string();

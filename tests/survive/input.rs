@@ -42,7 +42,7 @@ fn an_address_without_a_port_loses_the_sentinels_on_that_machine() {
 sentinel known-replica m 10.1.0.2 6379
 sentinel known-sentinel m 10.1.0.1 26379 aa\nsentinel known-sentinel m 10.1.0.1 26380 bb";
     assert_eq!(after(text, "10.1.0.1").expect("a machine")["writes"], "no");
-    let names = import(text).expect("a cluster").names();
+    let names = import(text).expect("a cluster").names_by_address();
     assert_eq!(json!(names[0]), json!(["10.1.0.1", ["host-1", "redis-1"]]));
     assert!(names.iter().any(|(address, _)| address == "10.1.0.1:26380"));
     assert_ne!(after(text, "10.1.0.1:26380").expect("a sentinel")["writes"], "no");
@@ -55,7 +55,7 @@ fn addresses_are_shown_without_credentials_and_only_where_needed() {
     assert!(shown["addresses"]["etcd-1"].to_string().contains("10.1.0.1:2380"));
     assert!(["secret", "root"].iter().all(|private| !shown.to_string().contains(private)));
     let imported = import(&replica_set(&["oak.corp:1", "10.1.0.2:1"])).expect("a cluster");
-    assert_eq!(json!(imported.names()), json!([["10.1.0.2", ["mongo-2"]]]));
+    assert_eq!(json!(imported.names_by_address()), json!([["10.1.0.2", ["mongo-2"]]]));
 }
 
 #[test]

@@ -6,7 +6,7 @@
 //! credentials and unrelated settings.
 
 use quorate::survive::Answer::{self, Depends, No, Yes};
-use quorate::survive::{Step, import};
+use quorate::survive::{FailureStep, import};
 
 /// Checks whether writes are accepted. Commas separate simultaneous losses, and spaces separate steps.
 ///
@@ -24,7 +24,7 @@ fn check(fixture: &str, rows: &[(&str, Answer)]) {
                 step.split(',')
                     .map(|name| imported.cluster.loss(name).ok())
                     .collect::<Option<_>>()
-                    .map(Step::lose)
+                    .map(FailureStep::lose)
             };
             // A partial input may not mention every node.
             let steps: Option<Vec<_>> = losses.split(' ').map(step).collect();

@@ -6,7 +6,7 @@
 //! and every `redis.conf`.
 
 use quorate::survive::Answer::{self, Depends, No, Yes};
-use quorate::survive::{Cluster, Loss, Step, import};
+use quorate::survive::{Cluster, FailedComponent, FailureStep, import};
 
 /// Each layout, with sequences of failures and whether writes were accepted afterwards. Spaces separate the steps.
 const LAYOUTS: [(&str, [(&str, Answer); 3]); 6] = [
@@ -38,7 +38,7 @@ const LAYOUTS: [(&str, [(&str, Answer); 3]); 6] = [
 ];
 
 /// A process, or with `@` its host. `preferred` is the best replica, and `lone` is a sentinel on a host without a server.
-fn loss(cluster: &Cluster, name: &str) -> Loss {
+fn loss(cluster: &Cluster, name: &str) -> FailedComponent {
     let (nodes, mut all) = (&cluster.nodes, 0..cluster.nodes.len());
     let node = match name.trim_start_matches('@') {
         "preferred" => all
@@ -50,11 +50,14 @@ fn loss(cluster: &Cluster, name: &str) -> Loss {
         name => all.find(|own| nodes[*own].name == name),
     };
     let node = node.expect("a node");
-    nodes[node].site.filter(|_| name.starts_with('@')).map_or(Loss::Node(node), Loss::Site)
+    nodes[node]
+        .site
+        .filter(|_| name.starts_with('@'))
+        .map_or(FailedComponent::Node(node), FailedComponent::Site)
 }
 
 fn writes(cluster: &Cluster, steps: &str) -> Answer {
-    let step = |names: &str| Step::lose(names.split(',').map(|name| loss(cluster, name)).collect());
+    let step = |names: &str| FailureStep::lose(names.split(',').map(|name| loss(cluster, name)).collect());
     cluster.after(&steps.split(' ').map(step).collect::<Vec<_>>()).writes
 }
 

@@ -1,8 +1,8 @@
 //! Parses the command line.
 
 use crate::check::Tier;
-use crate::page::Effort;
-use crate::process::{Failure, Outcome};
+use crate::page::BuildMode;
+use crate::process::{XtaskError, XtaskResult};
 
 /// The default port of `serve`.
 pub const DEFAULT_PORT: u16 = 8080;
@@ -39,12 +39,12 @@ pub enum Task {
         /// The port on which the playground is served.
         port: u16,
         /// The process ID of the server.
-        server: u32,
+        server_pid: u32,
     },
     /// Build the page into `dist/`.
     Build {
         /// Whether to optimise the page.
-        effort: Effort,
+        mode: BuildMode,
     },
     /// Run all quick or full checks, or only the checks named on the command line.
     Test {
@@ -64,7 +64,7 @@ pub enum Task {
         arguments: Vec<String>,
     },
     /// Post-process a build of the playground. Only Trunk calls this.
-    Finish,
+    PostBuild,
     /// Report which tools are installed and which are missing.
     Doctor,
     /// Show the help text.
@@ -72,77 +72,83 @@ pub enum Task {
 }
 
 /// Reads the arguments that follow `cargo xtask`.
-pub fn parse(arguments: impl IntoIterator<Item = String>) -> Outcome<Task> {
+pub fn parse(arguments: impl IntoIterator<Item = String>) -> XtaskResult<Task> {
     let mut arguments = arguments.into_iter();
     let Some(name) = arguments.next() else {
         return Ok(Task::Help);
     };
     match name.as_str() {
-        "serve" => serve(arguments),
+        "serve" => parse_serve(arguments),
         "serve-book" => {
-            let port = read_port(&arguments.next().unwrap_or_default())?;
+            let port = parse_port(&arguments.next().unwrap_or_default())?;
             let server = arguments.next().unwrap_or_default();
-            alone(Task::ServeBook { port, server: server.parse().map_err(|_| unknown(&server))? }, arguments)
+            reject_extra_arguments(
+                Task::ServeBook {
+                    port,
+                    server_pid: server.parse().map_err(|_| unexpected_argument(&server))?,
+                },
+                arguments,
+            )
         }
-        "test" => Ok(test(arguments)),
-        "build" => build(arguments),
-        "book" => alone(Task::Book, arguments),
-        "npm" => alone(Task::Npm, arguments),
+        "test" => Ok(parse_test(arguments)),
+        "build" => parse_build(arguments),
+        "book" => reject_extra_arguments(Task::Book, arguments),
+        "npm" => reject_extra_arguments(Task::Npm, arguments),
         "bench" => Ok(Task::Bench { arguments: arguments.collect() }),
-        "finish" => alone(Task::Finish, arguments),
-        "doctor" => alone(Task::Doctor, arguments),
+        "finish" => reject_extra_arguments(Task::PostBuild, arguments),
+        "doctor" => reject_extra_arguments(Task::Doctor, arguments),
         "help" | "--help" | "-h" => Ok(Task::Help),
-        _ => Err(Failure::new(format!("Unknown task `{name}`."))),
+        _ => Err(XtaskError::new(format!("Unknown task `{name}`."))),
     }
 }
 
-fn serve(mut arguments: impl Iterator<Item = String>) -> Outcome<Task> {
+fn parse_serve(mut arguments: impl Iterator<Item = String>) -> XtaskResult<Task> {
     let mut port = DEFAULT_PORT;
     let mut open = false;
     while let Some(argument) = arguments.next() {
         if argument == "--open" {
             open = true;
         } else if argument == "--port" {
-            port = read_port(&arguments.next().unwrap_or_default())?;
+            port = parse_port(&arguments.next().unwrap_or_default())?;
         } else if let Some(value) = argument.strip_prefix("--port=") {
-            port = read_port(value)?;
+            port = parse_port(value)?;
         } else {
-            return Err(unknown(&argument));
+            return Err(unexpected_argument(&argument));
         }
     }
     Ok(Task::Serve { port, open })
 }
 
-fn test(arguments: impl Iterator<Item = String>) -> Task {
+fn parse_test(arguments: impl Iterator<Item = String>) -> Task {
     let (full, steps): (Vec<_>, _) = arguments.partition(|argument| argument == "--full");
     Task::Test { tier: if full.is_empty() { Tier::Quick } else { Tier::Full }, steps }
 }
 
-fn build(arguments: impl Iterator<Item = String>) -> Outcome<Task> {
+fn parse_build(arguments: impl Iterator<Item = String>) -> XtaskResult<Task> {
     let mut arguments = arguments.peekable();
     let quick = arguments.next_if(|argument| argument == "--quick").is_some();
-    let effort = if quick { Effort::Quick } else { Effort::Full };
-    alone(Task::Build { effort }, arguments)
+    let mode = if quick { BuildMode::Quick } else { BuildMode::Optimised };
+    reject_extra_arguments(Task::Build { mode }, arguments)
 }
 
-fn read_port(text: &str) -> Outcome<u16> {
+fn parse_port(text: &str) -> XtaskResult<u16> {
     match text.parse() {
         Ok(port) if port > 0 => Ok(port),
         Ok(_) | Err(_) => {
-            Err(Failure::new(format!("`--port` takes a number from 1 to 65535, not `{text}`.")))
+            Err(XtaskError::new(format!("`--port` takes a number from 1 to 65535, not `{text}`.")))
         }
     }
 }
 
-fn alone(task: Task, mut arguments: impl Iterator<Item = String>) -> Outcome<Task> {
+fn reject_extra_arguments(task: Task, mut arguments: impl Iterator<Item = String>) -> XtaskResult<Task> {
     match arguments.next() {
         None => Ok(task),
-        Some(argument) => Err(unknown(&argument)),
+        Some(argument) => Err(unexpected_argument(&argument)),
     }
 }
 
-fn unknown(argument: &str) -> Failure {
-    Failure::new(format!("Unexpected argument `{argument}`."))
+fn unexpected_argument(argument: &str) -> XtaskError {
+    XtaskError::new(format!("Unexpected argument `{argument}`."))
 }
 
 #[cfg(test)]
@@ -163,8 +169,8 @@ mod tests {
 
     #[test]
     fn build_can_be_quick() {
-        assert_eq!(read("build"), Ok(Task::Build { effort: Effort::Full }));
-        assert_eq!(read("build --quick"), Ok(Task::Build { effort: Effort::Quick }));
+        assert_eq!(read("build"), Ok(Task::Build { mode: BuildMode::Optimised }));
+        assert_eq!(read("build --quick"), Ok(Task::Build { mode: BuildMode::Quick }));
         assert!(read("build --quick 1").is_err());
     }
 

@@ -6,26 +6,26 @@ use std::process::Command;
 
 use crate::check::Tier;
 use crate::debian;
-use crate::machine::{self, NPM, modified};
-use crate::needs::Need;
-use crate::process::{Failure, Outcome, output, run};
+use crate::machine::{self, NPM, modified_time};
+use crate::needs::RequiredTool;
+use crate::process::{XtaskError, XtaskResult, capture_stdout, run};
 use crate::project::Project;
 
 /// The oldest version of Node that Playwright supports.
 const NODE_OLDEST: u32 = 20;
 
 /// Node.js, which runs the browser tests, the wasm tests and the npm build of wasm-opt.
-pub const NODE: Need = Need {
+pub const NODE: RequiredTool = RequiredTool {
     name: "Node and npm",
-    way: "install Node 20 or newer manually, from your system's packages or nodejs.org",
-    found: |_| {
-        let version = output(Command::new("node").arg("--version"))?;
-        let new_enough = machine::major(&version)? >= NODE_OLDEST;
-        let npm = !machine::on_path(NPM.trim_end_matches(".cmd")).is_empty();
+    install_hint: "install Node 20 or newer manually, from your system's packages or nodejs.org",
+    detect: |_| {
+        let version = capture_stdout(Command::new("node").arg("--version"))?;
+        let new_enough = machine::major_version(&version)? >= NODE_OLDEST;
+        let npm = !machine::find_on_path(NPM.trim_end_matches(".cmd")).is_empty();
         (new_enough && npm).then(|| version.trim().to_owned())
     },
-    get: |_| {
-        Err(Failure::new(
+    install: |_| {
+        Err(XtaskError::new(
             "Install Node 20 or newer with npm (your system's packages or nodejs.org), then run \
              this again.",
         ))
@@ -34,17 +34,17 @@ pub const NODE: Need = Need {
 
 /// The npm packages pinned in `package-lock.json`: QuickJS, CodeMirror and esbuild for the playground, and the test
 /// tools.
-pub const NODE_PACKAGES: Need = Need {
+pub const NODE_PACKAGES: RequiredTool = RequiredTool {
     name: "npm packages",
-    way: "npm (a few seconds)",
-    found: |project| {
-        let changed = |inside: &str| modified(&project.path(inside));
+    install_hint: "npm (a few seconds)",
+    detect: |project| {
+        let changed = |inside: &str| modified_time(&project.path(inside));
         let installed = changed("node_modules/.package-lock.json")?;
         let wanted = changed("package-lock.json")?;
-        let place = project.shown(&project.path("node_modules"));
+        let place = project.display_path(&project.path("node_modules"));
         (installed >= wanted).then_some(place)
     },
-    get: |project| {
+    install: |project| {
         let mut npm = Command::new(NPM);
         run(npm.args(["ci", "--no-audit", "--no-fund"]).current_dir(project.path("")))
     },
@@ -55,16 +55,16 @@ pub const NODE_PACKAGES: Need = Need {
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 /// Chromium, which runs the browser tests and benchmarks.
-pub const CHROMIUM: Need = Need {
+pub const CHROMIUM: RequiredTool = RequiredTool {
     name: "Chromium",
-    way: "apt-get on Debian, otherwise Playwright's download (about 30 s)",
-    found: |project| chromium(project).map(|path| project.shown(&path)),
-    get: |project| {
+    install_hint: "apt-get on Debian, otherwise Playwright's download (about 30 s)",
+    detect: |project| find_chromium(project).map(|path| project.display_path(&path)),
+    install: |project| {
         if debian::can_install() && install(HEADLESS_SHELL).is_ok() {
             return Ok(());
         }
-        run(playwright(project).args(["install", "chromium"])).map_err(|failure| {
-            Failure::new(format!(
+        run(playwright_command(project).args(["install", "chromium"])).map_err(|failure| {
+            XtaskError::new(format!(
                 "{failure}\nChromium is missing and could not be installed. Install Chromium or Chrome \
                  manually (on Debian, `apt-get install chromium`) or set CHROMIUM to its path, then run \
                  this again."
@@ -74,87 +74,87 @@ pub const CHROMIUM: Need = Need {
 };
 
 /// Installs a Debian browser package, along with the fonts needed to compare pages in Chinese.
-pub fn install(package: &str) -> Outcome {
+pub fn install(package: &str) -> XtaskResult {
     debian::install(&[package, "fonts-noto-cjk", "fonts-liberation"])
 }
 
 /// Runs the browser tests against the page in `dist/`.
-pub fn test(project: &Project, tier: Tier) -> Outcome {
-    run(tests(project)?.args(selection(tier)))
+pub fn test(project: &Project, tier: Tier) -> XtaskResult {
+    run(test_command(project)?.args(test_filter_args(tier)))
 }
 
 /// Returns the Playwright arguments that select a tier's tests. The documentation host tests run in a separate step.
-pub fn selection(tier: Tier) -> [&'static str; 2] {
+pub fn test_filter_args(tier: Tier) -> [&'static str; 2] {
     ["--grep-invert", if tier == Tier::Full { "@hosts" } else { "@full" }]
 }
 
 /// The command that runs the browser tests.
-pub fn tests(project: &Project) -> Outcome<Command> {
-    let mut tests = playwright(project);
+pub fn test_command(project: &Project) -> XtaskResult<Command> {
+    let mut tests = playwright_command(project);
     tests.arg("test").env("QUORATE_PORT", free_port()?.to_string());
     Ok(tests)
 }
 
 /// Runs ESLint and the type checker on all JavaScript that `xtask/exempt.txt` does not list.
-pub fn check_scripts(project: &Project) -> Outcome {
+pub fn check_scripts(project: &Project) -> XtaskResult {
     let node = |arguments: &[&str]| run(Command::new("node").args(arguments).current_dir(project.path("")));
     let lints = node(&["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]);
     lints.and(node(&["xtask/typecheck.mjs"]))
 }
 
 /// Runs the browser benchmarks; `benches/page/main.mjs` explains the arguments.
-pub fn bench(project: &Project, arguments: &[String]) -> Outcome {
+pub fn bench(project: &Project, arguments: &[String]) -> XtaskResult {
     let mut node = Command::new("node");
     node.arg("main.mjs").args(arguments).current_dir(project.path("benches/page"));
     with_chromium(&mut node, project).env("QUORATE_PORT", free_port()?.to_string());
     run(&mut node)
 }
 
-fn playwright(project: &Project) -> Command {
+fn playwright_command(project: &Project) -> Command {
     let mut node = Command::new("node");
-    node.arg(project.path("node_modules/@playwright/test/cli.js")).current_dir(folder(project));
+    node.arg(project.path("node_modules/@playwright/test/cli.js")).current_dir(tests_folder(project));
     with_chromium(&mut node, project);
     node
 }
 
 fn with_chromium<'a>(command: &'a mut Command, project: &Project) -> &'a mut Command {
-    command.env("PLAYWRIGHT_BROWSERS_PATH", project.tools("browsers"));
-    match chromium(project) {
+    command.env("PLAYWRIGHT_BROWSERS_PATH", project.tools_path("browsers"));
+    match find_chromium(project) {
         Some(path) => command.env("CHROMIUM_PATH", path),
         None => command,
     }
 }
 
-fn folder(project: &Project) -> PathBuf {
+fn tests_folder(project: &Project) -> PathBuf {
     project.path("tests/browser")
 }
 
 /// Finds Chromium by checking the `CHROMIUM` environment variable, `PATH`, the standard install locations and
 /// Playwright's download.
-fn chromium(project: &Project) -> Option<PathBuf> {
+fn find_chromium(project: &Project) -> Option<PathBuf> {
     let programs = [HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
     let usual = [
         "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
         "/Applications/Chromium.app/Contents/MacOS/Chromium",
         "C:/Program Files/Google/Chrome/Application/chrome.exe",
     ];
-    machine::installed("CHROMIUM", &programs, &usual).or_else(|| playwrights_own(project))
+    machine::find_program("CHROMIUM", &programs, &usual).or_else(|| find_playwright_chromium(project))
 }
 
-fn playwrights_own(project: &Project) -> Option<PathBuf> {
-    let browsers = project.tools("browsers");
+fn find_playwright_chromium(project: &Project) -> Option<PathBuf> {
+    let browsers = project.tools_path("browsers");
     if !browsers.exists() {
         return None;
     }
     let mut node = Command::new("node");
     node.args(["-p", "require('@playwright/test').chromium.executablePath()"]);
-    node.env("PLAYWRIGHT_BROWSERS_PATH", browsers).current_dir(folder(project));
-    let path = PathBuf::from(output(&mut node)?.trim());
+    node.env("PLAYWRIGHT_BROWSERS_PATH", browsers).current_dir(tests_folder(project));
+    let path = PathBuf::from(capture_stdout(&mut node)?.trim());
     path.is_file().then_some(path)
 }
 
 /// A free port for the test server, so that two test runs do not collide.
-fn free_port() -> Outcome<u16> {
+fn free_port() -> XtaskResult<u16> {
     let port = TcpListener::bind(("127.0.0.1", 0)).and_then(|socket| socket.local_addr());
-    port.map(|address| address.port()).map_err(Failure::io("There is no free port"))
+    port.map(|address| address.port()).map_err(XtaskError::io("There is no free port"))
 }

@@ -7,9 +7,9 @@ use crate::browser::{self, CHROMIUM, NODE, NODE_PACKAGES};
 use crate::cargo::{self, FMT_AND_CLIPPY, PROTOC};
 use crate::firefox::{self, FIREFOX};
 use crate::hosts::{self, PYTHON_PACKAGES};
-use crate::needs::{self, Need};
-use crate::page::{self, Effort};
-use crate::process::{Beside, Failure, Outcome, spoken};
+use crate::needs::{self, RequiredTool};
+use crate::page::{self, BuildMode};
+use crate::process::{BackgroundTask, XtaskError, XtaskResult, format_duration};
 use crate::project::Project;
 use crate::tools::{MDBOOK, TRUNK, WASM_BINDGEN, WASM_OPT};
 use crate::wasm_target::WASM_TARGET;
@@ -24,229 +24,234 @@ pub enum Tier {
     Full,
 }
 
-struct Step {
+struct CheckStep {
     name: &'static str,
-    what: &'static str,
+    description: &'static str,
     /// Whether this check runs in the quick test suite or only with `--full`.
     tier: Tier,
-    needs: &'static [&'static Need],
-    run: fn(&Project, Tier) -> Outcome,
+    required_tools: &'static [&'static RequiredTool],
+    run: fn(&Project, Tier) -> XtaskResult,
 }
 
-const PAGE: &str = "page";
+const PAGE_STEP_NAME: &str = "page";
 
-const STEPS: &[Step] = &[
-    Step {
+const STEPS: &[CheckStep] = &[
+    CheckStep {
         name: "fmt",
-        what: "the code is formatted",
+        description: "the code is formatted",
         tier: Tier::Quick,
-        needs: &[&FMT_AND_CLIPPY],
+        required_tools: &[&FMT_AND_CLIPPY],
         run: cargo::fmt,
     },
-    Step {
+    CheckStep {
         name: "js",
-        what: "new JavaScript passes ESLint and the type checker",
+        description: "new JavaScript passes ESLint and the type checker",
         tier: Tier::Quick,
-        needs: &[&NODE, &NODE_PACKAGES],
+        required_tools: &[&NODE, &NODE_PACKAGES],
         run: |project, _| browser::check_scripts(project),
     },
-    Step {
+    CheckStep {
         name: "clippy",
-        what: "no warnings, native and wasm32",
+        description: "no warnings, native and wasm32",
         tier: Tier::Quick,
-        needs: &[&FMT_AND_CLIPPY, &WASM_TARGET],
+        required_tools: &[&FMT_AND_CLIPPY, &WASM_TARGET],
         run: cargo::clippy,
     },
-    Step {
+    CheckStep {
         name: "doc",
-        what: "the documentation builds without warnings",
+        description: "the documentation builds without warnings",
         tier: Tier::Full,
-        needs: &[],
+        required_tools: &[],
         run: cargo::doc,
     },
-    Step {
+    CheckStep {
         name: "benches",
-        what: "every benchmark compiles",
+        description: "every benchmark compiles",
         tier: Tier::Full,
-        needs: &[&FMT_AND_CLIPPY, &WASM_TARGET, &PROTOC],
+        required_tools: &[&FMT_AND_CLIPPY, &WASM_TARGET, &PROTOC],
         run: bench::check,
     },
-    Step {
+    CheckStep {
         name: "native",
-        what: "unit, golden, property and documentation tests",
+        description: "unit, golden, property and documentation tests",
         tier: Tier::Quick,
-        needs: &[&NODE],
-        run: cargo::native,
+        required_tools: &[&NODE],
+        run: cargo::run_native_tests,
     },
-    Step {
+    CheckStep {
         name: "wasm",
-        what: "wasm gives the same results for every delay distribution and for searches",
+        description: "wasm gives the same results for every delay distribution and for searches",
         tier: Tier::Full,
-        needs: &[&WASM_TARGET, &WASM_BINDGEN, &NODE],
-        run: cargo::wasm,
+        required_tools: &[&WASM_TARGET, &WASM_BINDGEN, &NODE],
+        run: cargo::run_wasm_tests,
     },
-    Step {
-        name: PAGE,
-        what: "the page builds",
+    CheckStep {
+        name: PAGE_STEP_NAME,
+        description: "the page builds",
         tier: Tier::Quick,
-        needs: &[&NODE, &WASM_TARGET, &WASM_BINDGEN, &TRUNK],
+        required_tools: &[&NODE, &WASM_TARGET, &WASM_BINDGEN, &TRUNK],
         run: |project, tier| {
-            page::build(project, if tier == Tier::Full { Effort::Full } else { Effort::Quick })
+            page::build(project, if tier == Tier::Full { BuildMode::Optimised } else { BuildMode::Quick })
         },
     },
-    Step {
+    CheckStep {
         name: "book",
-        what: "the book's runs and links work",
+        description: "the book's runs and links work",
         tier: Tier::Full,
-        needs: &book::BOOK,
+        required_tools: &book::BOOK_TOOLS,
         run: book::test,
     },
-    Step {
+    CheckStep {
         name: "guests",
-        what: "external protocols, including TiKV's crate, build their own playgrounds",
+        description: "external protocols, including TiKV's crate, build their own playgrounds",
         tier: Tier::Full,
-        needs: &[&WASM_TARGET, &PROTOC],
-        run: cargo::guests,
+        required_tools: &[&WASM_TARGET, &PROTOC],
+        run: cargo::build_guest_playground,
     },
-    Step {
+    CheckStep {
         name: "npm",
-        what: "the JavaScript package builds",
+        description: "the JavaScript package builds",
         tier: Tier::Full,
-        needs: &npm::PACKAGE,
+        required_tools: &npm::PACKAGE_TOOLS,
         run: |project, _| npm::build(project),
     },
-    Step {
+    CheckStep {
         name: "browser",
-        what: "the page works in Chromium, and its traces match the native ones",
+        description: "the page works in Chromium, and its traces match the native ones",
         tier: Tier::Quick,
-        needs: &[&NODE, &NODE_PACKAGES, &CHROMIUM],
+        required_tools: &[&NODE, &NODE_PACKAGES, &CHROMIUM],
         run: browser::test,
     },
-    Step {
+    CheckStep {
         name: "hosts",
-        what: "the examples, the wheel and installs from git work in their host tools; Python passes ruff \
+        description: "the examples, the wheel and installs from git work in their host tools; Python passes ruff \
              and mypy",
         tier: Tier::Full,
-        needs: &[&NODE, &NODE_PACKAGES, &CHROMIUM, &MDBOOK, &PYTHON_PACKAGES],
+        required_tools: &[&NODE, &NODE_PACKAGES, &CHROMIUM, &MDBOOK, &PYTHON_PACKAGES],
         run: hosts::test,
     },
-    Step {
+    CheckStep {
         name: "firefox",
-        what: "the page gives the same traces in Firefox",
+        description: "the page gives the same traces in Firefox",
         tier: Tier::Full,
-        needs: &[&NODE, &NODE_PACKAGES, &FIREFOX],
+        required_tools: &[&NODE, &NODE_PACKAGES, &FIREFOX],
         run: firefox::test,
     },
 ];
 
-impl Step {
+impl CheckStep {
     /// Returns the names of the build steps whose output this check needs, such as the playground for the browser
     /// tests.
-    fn inputs(&self, tier: Tier) -> &'static [&'static str] {
-        const ALL: &[&str] = &[PAGE, "book", "guests", "npm"];
+    fn prerequisites(&self, tier: Tier) -> &'static [&'static str] {
+        const ALL_BUILD_STEPS: &[&str] = &[PAGE_STEP_NAME, "book", "guests", "npm"];
         match (self.name, tier) {
-            ("browser", Tier::Full) => ALL,
-            ("firefox", Tier::Full) if firefox::runs_all() => ALL,
-            ("browser" | "firefox", _) => &[PAGE],
-            ("hosts", _) => &[PAGE, "npm"],
+            ("browser", Tier::Full) => ALL_BUILD_STEPS,
+            ("firefox", Tier::Full) if firefox::should_run_all_tests() => ALL_BUILD_STEPS,
+            ("browser" | "firefox", _) => &[PAGE_STEP_NAME],
+            ("hosts", _) => &[PAGE_STEP_NAME, "npm"],
             _ => &[],
         }
     }
 }
 
 /// How a step ended.
-enum Verdict {
+enum CheckStepResult {
     Passed,
-    Failed(Failure),
+    Failed(XtaskError),
     /// The step could not run, for the given reason.
-    Skipped(Failure),
+    Skipped(XtaskError),
 }
 
-struct Report {
+struct CheckStepReport {
     name: &'static str,
     time: Duration,
-    verdict: Verdict,
+    result: CheckStepResult,
 }
 
 /// Runs the named steps, or every step in the tier if `names` is empty.
-pub fn test(project: &Project, tier: Tier, names: &[String]) -> Outcome {
+pub fn test(project: &Project, tier: Tier, names: &[String]) -> XtaskResult {
     let start = Instant::now();
     let mut steps = Vec::new();
-    for step in chosen(tier, names)? {
-        match needs::ensure(project, step.needs) {
+    for step in select_steps(tier, names)? {
+        match needs::ensure_installed(project, step.required_tools) {
             // Only steps that are exclusive to the full tier may be skipped because of missing tools.
             Err(failure) if tier == Tier::Quick || step.tier == Tier::Quick => return Err(failure),
             tools => steps.push((step, tools)),
         }
     }
-    if tier == Tier::Full && steps.iter().any(|(step, _)| step.name == PAGE) {
-        needs::ensure(project, &[&WASM_OPT])?;
+    if tier == Tier::Full && steps.iter().any(|(step, _)| step.name == PAGE_STEP_NAME) {
+        needs::ensure_installed(project, &[&WASM_OPT])?;
     }
     let installing = start.elapsed();
     // Builds often leave a core idle, so build the playground in parallel with the earlier steps.
-    let early = steps.iter().skip(1).any(|(step, _)| step.name == PAGE);
+    let early = steps.iter().skip(1).any(|(step, _)| step.name == PAGE_STEP_NAME);
     let build: &[&str] = if tier == Tier::Full { &["build"] } else { &["build", "--quick"] };
-    let mut page = early.then(|| Beside::start(build, project.tools("page.log"))).transpose()?;
-    let mut reports: Vec<Report> = Vec::new();
+    let mut page = early.then(|| BackgroundTask::start(build, project.tools_path("page.log"))).transpose()?;
+    let mut reports: Vec<CheckStepReport> = Vec::new();
     for (step, tools) in steps {
-        println!("\n── {}: {}", step.name, step.what);
+        println!("\n── {}: {}", step.name, step.description);
         let step_start = Instant::now();
-        let lacks_page =
-            step.inputs(tier).contains(&PAGE) && reports.iter().any(|one| one.name == PAGE && one.failed());
-        let verdict = match tools {
-            Err(reason) => Verdict::Skipped(reason),
-            Ok(()) if lacks_page => Verdict::Skipped(Failure::new("The page did not build.")),
+        let lacks_page = step.prerequisites(tier).contains(&PAGE_STEP_NAME)
+            && reports.iter().any(|one| one.name == PAGE_STEP_NAME && one.failed());
+        let result = match tools {
+            Err(reason) => CheckStepResult::Skipped(reason),
+            Ok(()) if lacks_page => CheckStepResult::Skipped(XtaskError::new("The page did not build.")),
             Ok(()) => {
-                let built = page.take_if(|_| step.name == PAGE).map(Beside::end);
+                let built = page.take_if(|_| step.name == PAGE_STEP_NAME).map(BackgroundTask::wait);
                 built
                     .unwrap_or_else(|| (step.run)(project, tier))
-                    .map_or_else(Verdict::Failed, |()| Verdict::Passed)
+                    .map_or_else(CheckStepResult::Failed, |()| CheckStepResult::Passed)
             }
         };
-        let report = Report { name: step.name, time: step_start.elapsed(), verdict };
-        println!("── {}", report.line());
+        let report = CheckStepReport { name: step.name, time: step_start.elapsed(), result };
+        println!("── {}", report.summary_line());
         let stops = tier == Tier::Quick && report.failed();
         reports.push(report);
         if stops {
             break;
         }
     }
-    println!("\n── summary\ntools    ready in {}", spoken(installing));
-    reports.iter().for_each(|report| println!("{}", report.line()));
+    println!("\n── summary\ntools    ready in {}", format_duration(installing));
+    reports.iter().for_each(|report| println!("{}", report.summary_line()));
     let on_github = env::var_os("GITHUB_ACTIONS").is_some();
-    println!("\n{}", conclusion(&reports, tier, on_github, start.elapsed())?);
+    println!("\n{}", overall_result(&reports, tier, on_github, start.elapsed())?);
     Ok(())
 }
 
-impl Report {
+impl CheckStepReport {
     fn failed(&self) -> bool {
-        matches!(self.verdict, Verdict::Failed(_))
+        matches!(self.result, CheckStepResult::Failed(_))
     }
 
     fn skipped(&self) -> bool {
-        matches!(self.verdict, Verdict::Skipped(_))
+        matches!(self.result, CheckStepResult::Skipped(_))
     }
 
-    fn line(&self) -> String {
-        let (name, time) = (self.name, spoken(self.time));
-        match &self.verdict {
-            Verdict::Passed => format!("{name:8} passed in {time}"),
-            Verdict::Failed(failure) => format!("{name:8} FAILED after {time}: {failure}"),
-            Verdict::Skipped(reason) => format!("{name:8} SKIPPED: {reason}"),
+    fn summary_line(&self) -> String {
+        let (name, time) = (self.name, format_duration(self.time));
+        match &self.result {
+            CheckStepResult::Passed => format!("{name:8} passed in {time}"),
+            CheckStepResult::Failed(failure) => format!("{name:8} FAILED after {time}: {failure}"),
+            CheckStepResult::Skipped(reason) => format!("{name:8} SKIPPED: {reason}"),
         }
     }
 }
 
 /// Returns the final line of the summary. On GitHub, every step must run, so a skipped step counts as a failure.
-fn conclusion(reports: &[Report], tier: Tier, on_github: bool, time: Duration) -> Outcome<String> {
-    let names = |which: &dyn Fn(&Report) -> bool| {
+fn overall_result(
+    reports: &[CheckStepReport],
+    tier: Tier,
+    on_github: bool,
+    time: Duration,
+) -> XtaskResult<String> {
+    let names = |which: &dyn Fn(&CheckStepReport) -> bool| {
         reports.iter().filter(|report| which(report)).map(|report| report.name).collect::<Vec<_>>().join(" ")
     };
     let failed = names(&|report| report.failed() || (on_github && report.skipped()));
-    let (skipped, time) = (names(&Report::skipped), spoken(time));
+    let (skipped, time) = (names(&CheckStepReport::skipped), format_duration(time));
     if !failed.is_empty() {
         let full = if tier == Tier::Full { "--full " } else { "" };
-        Err(Failure::new(format!(
+        Err(XtaskError::new(format!(
             "FAILED after {time}. To rerun the failed steps: cargo xtask test {full}{failed}"
         )))
     } else if skipped.is_empty() {
@@ -258,16 +263,17 @@ fn conclusion(reports: &[Report], tier: Tier, on_github: bool, time: Duration) -
 
 /// Returns the named steps, or all steps in the tier if `names` is empty, plus their prerequisites, in the order of
 /// [`STEPS`].
-fn chosen(tier: Tier, names: &[String]) -> Outcome<Vec<&'static Step>> {
+fn select_steps(tier: Tier, names: &[String]) -> XtaskResult<Vec<&'static CheckStep>> {
     if let Some(name) = names.iter().find(|name| STEPS.iter().all(|step| step.name != *name)) {
         let known: Vec<_> = STEPS.iter().map(|step| step.name).collect();
-        return Err(Failure::new(format!("Unknown step `{name}`. Available steps: {}.", known.join(" "))));
+        return Err(XtaskError::new(format!("Unknown step `{name}`. Available steps: {}.", known.join(" "))));
     }
-    let asked = |step: &Step| {
+    let is_requested = |step: &CheckStep| {
         if names.is_empty() { step.tier <= tier } else { names.iter().any(|name| name == step.name) }
     };
-    let is_input = |name| STEPS.iter().any(|step| asked(step) && step.inputs(tier).contains(&name));
-    Ok(STEPS.iter().filter(|step| asked(step) || is_input(step.name)).collect())
+    let is_input =
+        |name| STEPS.iter().any(|step| is_requested(step) && step.prerequisites(tier).contains(&name));
+    Ok(STEPS.iter().filter(|step| is_requested(step) || is_input(step.name)).collect())
 }
 
 #[cfg(test)]
@@ -275,9 +281,9 @@ mod tests {
     use super::*;
     use crate::arguments::HELP;
 
-    fn names(tier: Tier, asked: &str) -> String {
-        let asked: Vec<_> = asked.split_whitespace().map(str::to_owned).collect();
-        let steps = chosen(tier, &asked).expect("known steps");
+    fn names(tier: Tier, is_requested: &str) -> String {
+        let is_requested: Vec<_> = is_requested.split_whitespace().map(str::to_owned).collect();
+        let steps = select_steps(tier, &is_requested).expect("known steps");
         steps.iter().map(|step| step.name).collect::<Vec<_>>().join(" ")
     }
 
@@ -300,7 +306,8 @@ mod tests {
 
     #[test]
     fn an_unknown_step_is_refused_with_the_known_ones() {
-        let failure = chosen(Tier::Quick, &["fmt".into(), "lint".into()]).map(|_| ()).expect_err("unknown");
+        let failure =
+            select_steps(Tier::Quick, &["fmt".into(), "lint".into()]).map(|_| ()).expect_err("unknown");
         assert!(failure.to_string().contains("`lint`. Available steps: fmt js clippy"));
     }
 
@@ -312,7 +319,7 @@ mod tests {
             .map(|steps| names(Tier::Full, steps))
             .collect();
         for (place, text) in [("the help", HELP), ("test.yml", &run.join(" "))] {
-            for Step { name, .. } in STEPS {
+            for CheckStep { name, .. } in STEPS {
                 assert!(text.split_whitespace().any(|word| word == *name), "{place} lacks `{name}`");
             }
         }
@@ -320,14 +327,15 @@ mod tests {
 
     #[test]
     fn a_skipped_step_has_not_passed_and_fails_on_github() {
-        let report = |name, verdict| Report { name, time: Duration::ZERO, verdict };
-        let ended = |reports: &[Report], on_github| {
-            conclusion(reports, Tier::Full, on_github, Duration::ZERO).map_err(|failure| failure.to_string())
+        let report = |name, result| CheckStepReport { name, time: Duration::ZERO, result };
+        let ended = |reports: &[CheckStepReport], on_github| {
+            overall_result(reports, Tier::Full, on_github, Duration::ZERO)
+                .map_err(|failure| failure.to_string())
         };
         let reports = [
-            report("fmt", Verdict::Passed),
-            report("firefox", Verdict::Skipped(Failure::new("Install it."))),
-            report("doc", Verdict::Failed(Failure::new("A link."))),
+            report("fmt", CheckStepResult::Passed),
+            report("firefox", CheckStepResult::Skipped(XtaskError::new("Install it."))),
+            report("doc", CheckStepResult::Failed(XtaskError::new("A link."))),
         ];
         assert_eq!(ended(&reports[..1], true), Ok("PASSED in 0.0 s.".into()));
         assert_eq!(ended(&reports[..2], false), Ok("Nothing failed in 0.0 s, but SKIPPED: firefox.".into()));

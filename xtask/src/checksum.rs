@@ -3,18 +3,18 @@
 use std::path::Path;
 use std::process::Command;
 
-use crate::process::{Failure, Outcome, output};
+use crate::process::{XtaskError, XtaskResult, capture_stdout};
 
 /// Fails unless the file has the expected SHA-256 checksum, given in lowercase hexadecimal.
-pub fn verify_sha256(file: &Path, expected: &str) -> Outcome {
-    let report = output(Command::new("sha256sum").arg(file))
-        .or_else(|| output(Command::new("shasum").args(["-a", "256"]).arg(file)))
-        .or_else(|| output(Command::new("certutil").arg("-hashfile").arg(file).arg("SHA256")));
+pub fn verify_sha256(file: &Path, expected: &str) -> XtaskResult {
+    let report = capture_stdout(Command::new("sha256sum").arg(file))
+        .or_else(|| capture_stdout(Command::new("shasum").args(["-a", "256"]).arg(file)))
+        .or_else(|| capture_stdout(Command::new("certutil").arg("-hashfile").arg(file).arg("SHA256")));
     let file = file.display();
     match report {
         Some(report) if report.split(|c: char| !c.is_ascii_hexdigit()).any(|word| word == expected) => Ok(()),
-        Some(_) => Err(Failure::new(format!("{file} does not have the SHA-256 checksum {expected}."))),
-        None => Err(Failure::new(format!("Cannot verify {file} with sha256sum, shasum or certutil."))),
+        Some(_) => Err(XtaskError::new(format!("{file} does not have the SHA-256 checksum {expected}."))),
+        None => Err(XtaskError::new(format!("Cannot verify {file} with sha256sum, shasum or certutil."))),
     }
 }
 

@@ -4,39 +4,41 @@ use std::env;
 use std::path::PathBuf;
 
 use crate::check::Tier;
-use crate::needs::Need;
-use crate::process::{Failure, Outcome, run};
+use crate::needs::RequiredTool;
+use crate::process::{XtaskError, XtaskResult, run};
 use crate::project::Project;
 use crate::{browser, debian, machine};
 
 /// Stock Firefox, rather than Playwright's patched build.
-pub const FIREFOX: Need = Need {
+pub const FIREFOX: RequiredTool = RequiredTool {
     name: "Firefox",
-    way: "apt-get on Debian (about 20 s), otherwise install manually",
-    found: |project| firefox().map(|path| project.shown(&path)),
-    get: |_| if debian::can_install() { browser::install("firefox-esr") } else { Err(missing()) },
+    install_hint: "apt-get on Debian (about 20 s), otherwise install manually",
+    detect: |project| find_firefox().map(|path| project.display_path(&path)),
+    install: |_| {
+        if debian::can_install() { browser::install("firefox-esr") } else { Err(not_installed_error()) }
+    },
 };
 
 /// Runs the tests against the page in `dist/`.
-pub fn test(project: &Project, tier: Tier) -> Outcome {
-    let mut tests = browser::tests(project)?;
-    tests.env("FIREFOX_PATH", firefox().ok_or_else(missing)?);
-    run(tests.args(["--config", "firefox.config.mjs"]).args(browser::selection(tier)))
+pub fn test(project: &Project, tier: Tier) -> XtaskResult {
+    let mut tests = browser::test_command(project)?;
+    tests.env("FIREFOX_PATH", find_firefox().ok_or_else(not_installed_error)?);
+    run(tests.args(["--config", "firefox.config.mjs"]).args(browser::test_filter_args(tier)))
 }
 
 /// Returns whether to run every supported test in Firefox instead of only the core set.
-pub fn runs_all() -> bool {
+pub fn should_run_all_tests() -> bool {
     env::var_os("QUORATE_FIREFOX").is_some_and(|set| set == "all")
 }
 
-fn firefox() -> Option<PathBuf> {
+fn find_firefox() -> Option<PathBuf> {
     let usual =
         ["/Applications/Firefox.app/Contents/MacOS/firefox", "C:/Program Files/Mozilla Firefox/firefox.exe"];
-    machine::installed("FIREFOX", &["firefox-esr", "firefox"], &usual)
+    machine::find_program("FIREFOX", &["firefox-esr", "firefox"], &usual)
 }
 
-fn missing() -> Failure {
-    Failure::new(
+fn not_installed_error() -> XtaskError {
+    XtaskError::new(
         "Install a current Firefox (on Debian, `apt-get install firefox-esr`) or set FIREFOX to its path, \
          then run this again.",
     )

@@ -27,7 +27,7 @@ mod wasm_target;
 use std::process::ExitCode;
 
 use arguments::Task;
-use process::Outcome;
+use process::XtaskResult;
 use project::Project;
 
 fn main() -> ExitCode {
@@ -38,7 +38,7 @@ fn main() -> ExitCode {
             return ExitCode::from(2);
         }
     };
-    match perform(task) {
+    match run_task(task) {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
             eprintln!("\n{failure}");
@@ -47,17 +47,17 @@ fn main() -> ExitCode {
     }
 }
 
-fn perform(task: Task) -> Outcome {
+fn run_task(task: Task) -> XtaskResult {
     let project = Project::find()?;
     match task {
         Task::Serve { port, open } => serve::serve(&project, port, open),
-        Task::ServeBook { port, server } => serve::add_book(&project, port, server),
-        Task::Build { effort } => page::build(&project, effort),
+        Task::ServeBook { port, server_pid } => serve::add_book(&project, port, server_pid),
+        Task::Build { mode } => page::build(&project, mode),
         Task::Test { tier, steps } => check::test(&project, tier, &steps),
         Task::Book => book::build(&project),
         Task::Npm => npm::build(&project),
-        Task::Bench { arguments } => bench::measure(&project, &arguments),
-        Task::Finish => page::finish(&project),
+        Task::Bench { arguments } => bench::run_benchmarks(&project, &arguments),
+        Task::PostBuild => page::post_build(&project),
         Task::Doctor => {
             needs::doctor(&project);
             Ok(())

@@ -2,24 +2,24 @@
 
 use std::time::Instant;
 
-use crate::process::{Failure, Outcome, spoken};
+use crate::process::{XtaskError, XtaskResult, format_duration};
 use crate::project::Project;
 use crate::{browser, cargo, firefox, hosts, tools, wasm_target};
 
 /// A program or library that a task needs.
-pub struct Need {
+pub struct RequiredTool {
     /// The tool's display name.
     pub name: &'static str,
     /// A description of how the tool is installed and how long that usually takes.
-    pub way: &'static str,
+    pub install_hint: &'static str,
     /// Returns the tool's location and version if it is installed. This must be fast, because every task calls it.
-    pub found: fn(&Project) -> Option<String>,
+    pub detect: fn(&Project) -> Option<String>,
     /// Installs the tool, or returns an error with instructions for installing it manually.
-    pub get: fn(&Project) -> Outcome,
+    pub install: fn(&Project) -> XtaskResult,
 }
 
 /// All tools, in dependency order.
-const ALL: [&Need; 12] = [
+const ALL_TOOLS: [&RequiredTool; 12] = [
     &wasm_target::WASM_TARGET,
     &tools::WASM_BINDGEN,
     &tools::TRUNK,
@@ -35,33 +35,33 @@ const ALL: [&Need; 12] = [
 ];
 
 /// Installs any of the given tools that are missing.
-pub fn ensure(project: &Project, needs: &[&Need]) -> Outcome {
+pub fn ensure_installed(project: &Project, needs: &[&RequiredTool]) -> XtaskResult {
     // Another task may be using the build folder, so it is left alone unless there is something to install.
-    if needs.iter().all(|need| (need.found)(project).is_some()) {
+    if needs.iter().all(|tool| (tool.detect)(project).is_some()) {
         return Ok(());
     }
-    let outcome = needs.iter().try_for_each(|need| get_if_missing(project, need));
+    let outcome = needs.iter().try_for_each(|tool| install_if_missing(project, tool));
     tools::remove_build_folder(project);
     outcome
 }
 
-fn get_if_missing(project: &Project, need: &Need) -> Outcome {
-    if (need.found)(project).is_some() {
+fn install_if_missing(project: &Project, tool: &RequiredTool) -> XtaskResult {
+    if (tool.detect)(project).is_some() {
         return Ok(());
     }
-    println!("Missing: {}. To get it: {}.", need.name, need.way);
+    println!("Missing: {}. To get it: {}.", tool.name, tool.install_hint);
     let start = Instant::now();
-    (need.get)(project)?;
-    match (need.found)(project) {
+    (tool.install)(project)?;
+    match (tool.detect)(project) {
         Some(place) => {
-            let time = spoken(start.elapsed());
-            println!("Installed: {}, {place} ({time}).\n", need.name);
+            let time = format_duration(start.elapsed());
+            println!("Installed: {}, {place} ({time}).\n", tool.name);
             Ok(())
         }
-        None => Err(Failure::new(format!(
+        None => Err(XtaskError::new(format!(
             "{} was installed but still cannot be found. Run `cargo xtask doctor` to see which tools are \
              detected.",
-            need.name
+            tool.name
         ))),
     }
 }
@@ -69,12 +69,12 @@ fn get_if_missing(project: &Project, need: &Need) -> Outcome {
 /// Prints which tools are installed and how to install the missing ones.
 pub fn doctor(project: &Project) {
     let mut missing = 0;
-    for need in ALL {
-        match (need.found)(project) {
-            Some(place) => println!("found    {:22} {place}", need.name),
+    for tool in ALL_TOOLS {
+        match (tool.detect)(project) {
+            Some(place) => println!("found    {:22} {place}", tool.name),
             None => {
                 missing += 1;
-                println!("missing  {:22} to get it: {}", need.name, need.way);
+                println!("missing  {:22} to get it: {}", tool.name, tool.install_hint);
             }
         }
     }

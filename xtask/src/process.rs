@@ -10,12 +10,12 @@ use std::time::Duration;
 
 /// An error that stops a task, with a message for the user.
 #[derive(Debug)]
-pub struct Failure(String);
+pub struct XtaskError(String);
 
 /// The result of a task or one of its steps.
-pub type Outcome<T = ()> = Result<T, Failure>;
+pub type XtaskResult<T = ()> = Result<T, XtaskError>;
 
-impl Failure {
+impl XtaskError {
     /// Creates an error with the given message.
     pub fn new(message: impl Into<String>) -> Self {
         Self(message.into())
@@ -27,81 +27,81 @@ impl Failure {
     }
 }
 
-impl fmt::Display for Failure {
+impl fmt::Display for XtaskError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&self.0)
     }
 }
 
 /// Prints a command and runs it to completion. Returns an error if it fails.
-pub fn run(command: &mut Command) -> Outcome {
-    let line = line(command);
+pub fn run(command: &mut Command) -> XtaskResult {
+    let line = format_command(command);
     println!("$ {line}");
     match command.status() {
         Ok(status) if status.success() => Ok(()),
-        Ok(status) => Err(Failure::new(format!("`{line}` failed ({status})."))),
-        Err(error) => Err(Failure::new(format!("`{line}` did not start: {error}."))),
+        Ok(status) => Err(XtaskError::new(format!("`{line}` failed ({status})."))),
+        Err(error) => Err(XtaskError::new(format!("`{line}` did not start: {error}."))),
     }
 }
 
 /// Another xtask subcommand running in a background process.
-pub struct Beside {
-    task: Child,
+pub struct BackgroundTask {
+    child: Child,
     /// The file that captures the task's output, which is printed when the task ends.
     log: PathBuf,
 }
 
-impl Beside {
+impl BackgroundTask {
     /// Starts the task. It runs to completion even if `wait` is never called.
-    pub fn start(arguments: &[&str], log: PathBuf) -> Outcome<Self> {
+    pub fn start(arguments: &[&str], log: PathBuf) -> XtaskResult<Self> {
         let start = || {
             let file = File::create(&log)?;
-            let mut task = Command::new(env::current_exe()?);
-            task.args(arguments).stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).spawn()
+            let mut child = Command::new(env::current_exe()?);
+            child.args(arguments).stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).spawn()
         };
         let name = arguments.join(" ");
-        let task = start().map_err(Failure::io(format!("`cargo xtask {name}` did not start")))?;
-        Ok(Self { task, log })
+        let child = start().map_err(XtaskError::io(format!("`cargo xtask {name}` did not start")))?;
+        Ok(Self { child, log })
     }
 
     /// Waits for the task to end and prints its output.
-    pub fn end(mut self) -> Outcome {
+    pub fn wait(mut self) -> XtaskResult {
         println!(
             "This task has been running in the background since the first step. Its output is in {} until \
              it finishes.",
             self.log.display()
         );
-        let status = self.task.wait().map_err(Failure::io("Cannot wait for the background task"))?;
+        let status = self.child.wait().map_err(XtaskError::io("Cannot wait for the background task"))?;
         print!("{}", fs::read_to_string(&self.log).unwrap_or_default());
-        if status.success() { Ok(()) } else { Err(Failure::new("See above.")) }
+        if status.success() { Ok(()) } else { Err(XtaskError::new("See above.")) }
     }
 }
 
 /// The standard output of a command; `None` if it does not start or fails.
-pub fn output(command: &mut Command) -> Option<String> {
+pub fn capture_stdout(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     let text = String::from_utf8(output.stdout).ok()?;
     output.status.success().then_some(text)
 }
 
 /// Formats a command as a shell line, including its environment variables except `PATH`.
-pub fn line(command: &Command) -> String {
+pub fn format_command(command: &Command) -> String {
     let variables = command.get_envs().filter_map(|(name, value)| {
         let value = value?.to_string_lossy();
-        (name != "PATH").then(|| format!("{}={}", name.to_string_lossy(), quoted(&value)))
+        (name != "PATH").then(|| format!("{}={}", name.to_string_lossy(), shell_quote(&value)))
     });
     let words = std::iter::once(command.get_program())
         .chain(command.get_args())
-        .map(|word| quoted(&word.to_string_lossy()));
+        .map(|word| shell_quote(&word.to_string_lossy()));
     variables.chain(words).collect::<Vec<_>>().join(" ")
 }
 
-fn quoted(word: &str) -> String {
+fn shell_quote(word: &str) -> String {
     if word.is_empty() || word.contains([' ', '"', '$', '*']) { format!("'{word}'") } else { word.to_owned() }
 }
 
 /// Formats a duration, such as `0.4 s`, `12 s` or `3 min 08 s`.
-pub fn spoken(duration: Duration) -> String {
+pub fn format_duration(duration: Duration) -> String {
     let seconds = duration.as_secs();
     if seconds >= 60 {
         format!("{} min {:02} s", seconds / 60, seconds % 60)
@@ -121,12 +121,12 @@ mod tests {
         let mut command = Command::new("cargo");
         command.args(["doc", "--no-deps"]);
         command.env("RUSTDOCFLAGS", "-D warnings").env("PATH", "/x");
-        assert_eq!(line(&command), "RUSTDOCFLAGS='-D warnings' cargo doc --no-deps");
+        assert_eq!(format_command(&command), "RUSTDOCFLAGS='-D warnings' cargo doc --no-deps");
     }
 
     #[test]
     fn durations_are_spoken() {
-        let spoken = |millis| spoken(Duration::from_millis(millis));
+        let spoken = |millis| format_duration(Duration::from_millis(millis));
         assert_eq!(spoken(430), "0.4 s");
         assert_eq!(spoken(12_900), "12 s");
         assert_eq!(spoken(188_000), "3 min 08 s");

@@ -3,7 +3,7 @@
 use std::env;
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
-use crate::process::{Failure, Outcome};
+use crate::process::{XtaskError, XtaskResult};
 
 /// The repository that this task works on.
 pub struct Project {
@@ -12,27 +12,27 @@ pub struct Project {
 
 impl Project {
     /// The repository that contains this crate.
-    pub fn find() -> Outcome<Self> {
+    pub fn find() -> XtaskResult<Self> {
         let own = env::var_os("CARGO_MANIFEST_DIR")
             .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
         match own.parent() {
             Some(root) => Ok(Self { root: root.to_owned() }),
-            None => Err(Failure::new("The xtask crate is not inside a repository.")),
+            None => Err(XtaskError::new("The xtask crate is not inside a repository.")),
         }
     }
 
     /// A path inside the repository.
-    pub fn path(&self, inside: &str) -> PathBuf {
-        self.root.join(inside)
+    pub fn path(&self, relative: &str) -> PathBuf {
+        self.root.join(relative)
     }
 
     /// A path in the ignored folder `.tools/`, which contains everything installed for this project.
-    pub fn tools(&self, inside: &str) -> PathBuf {
-        self.root.join(".tools").join(inside)
+    pub fn tools_path(&self, relative: &str) -> PathBuf {
+        self.root.join(".tools").join(relative)
     }
 
     /// Formats a path for display, relative to the repository root if it is inside the repository.
-    pub fn shown(&self, path: &Path) -> String {
+    pub fn display_path(&self, path: &Path) -> String {
         let path = path.strip_prefix(&self.root).unwrap_or(path);
         path.display().to_string().replace(MAIN_SEPARATOR, "/")
     }
@@ -45,7 +45,7 @@ mod tests {
     #[test]
     fn paths_are_shown_from_the_root() {
         let project = Project { root: PathBuf::from("/repo") };
-        assert_eq!(project.shown(&project.tools("bin/trunk")), ".tools/bin/trunk");
-        assert_eq!(project.shown(Path::new("/usr/bin/trunk")), "/usr/bin/trunk");
+        assert_eq!(project.display_path(&project.tools_path("bin/trunk")), ".tools/bin/trunk");
+        assert_eq!(project.display_path(Path::new("/usr/bin/trunk")), "/usr/bin/trunk");
     }
 }

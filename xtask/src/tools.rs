@@ -9,9 +9,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::checksum;
-use crate::machine::{self, NPM, modified};
-use crate::needs::Need;
-use crate::process::{Failure, Outcome, output, run};
+use crate::machine::{self, NPM, modified_time};
+use crate::needs::RequiredTool;
+use crate::process::{XtaskError, XtaskResult, capture_stdout, run};
 use crate::project::Project;
 
 /// The pinned Trunk version. Newer versions need a newer compiler than `rust-version` in Cargo.toml.
@@ -32,63 +32,63 @@ const TRUNK_ARCHIVES: [(&str, &str); 5] = [
     ("trunk-x86_64-pc-windows-msvc.zip", "cd6ac15b9daff0365e5695036791ef2ce3c63f61c014f5a8c532363266e4569c"),
 ];
 const MDBOOK_VERSION: &str = "0.5.4";
-const BINARYEN_OF_CONDA: &str = "121";
-const BINARYEN_OF_NPM: &str = "132.0.0";
+const CONDA_BINARYEN_VERSION: &str = "121";
+const NPM_BINARYEN_VERSION: &str = "132.0.0";
 /// The oldest wasm-opt that supports every feature that the compiler enables.
-const WASM_OPT_OLDEST: u32 = 121;
+const WASM_OPT_VERSION_MIN: u32 = 121;
 
 /// This repository's own wasm-bindgen, which generates the JavaScript loader and splits the wasm into parts.
-pub const WASM_BINDGEN: Need = Need {
+pub const WASM_BINDGEN: RequiredTool = RequiredTool {
     name: "wasm-bindgen",
-    way: "built from xtask/wasm-bindgen (about 1 minute on 2 cores)",
-    found: |project| {
-        let program = machine::program_in(&project.tools("bin"), "wasm-bindgen")?;
-        let built = modified(&program)?;
+    install_hint: "built from xtask/wasm-bindgen (about 1 minute on 2 cores)",
+    detect: |project| {
+        let program = machine::program_in(&project.tools_path("bin"), "wasm-bindgen")?;
+        let built = modified_time(&program)?;
         let source = ["main.rs", "merge.rs", "pack.rs", "Cargo.toml", "Cargo.lock"]
-            .map(|file| bindgen(project).join(file));
-        let current = source.iter().all(|file| modified(file).is_some_and(|changed| changed <= built));
-        current.then(|| project.shown(&program))
+            .map(|file| bindgen_source_dir(project).join(file));
+        let current = source.iter().all(|file| modified_time(file).is_some_and(|changed| changed <= built));
+        current.then(|| project.display_path(&program))
     },
-    get: |project| {
+    install: |project| {
         let mut cargo = cargo_install(project);
-        run(cargo.arg("--locked").arg("--path").arg(bindgen(project)))
+        run(cargo.arg("--locked").arg("--path").arg(bindgen_source_dir(project)))
     },
 };
 
 /// Trunk, which builds and serves the playground.
-pub const TRUNK: Need = Need {
+pub const TRUNK: RequiredTool = RequiredTool {
     name: "trunk",
-    way: "the official binary or conda-forge's, or built from crates.io (about 3 minutes on 2 cores)",
-    found: |project| {
-        let path = trunk(project)?;
-        Some(format!("{TRUNK_VERSION}, {}", project.shown(&path)))
+    install_hint: "the official binary or conda-forge's, or built from crates.io (about 3 minutes on 2 cores)",
+    detect: |project| {
+        let path = find_trunk(project)?;
+        Some(format!("{TRUNK_VERSION}, {}", project.display_path(&path)))
     },
-    get: |project| {
+    install: |project| {
         let check_starts = |()| {
-            trunk(project)
+            find_trunk(project)
                 .map(drop)
-                .ok_or_else(|| Failure::new("The prebuilt Trunk does not start on this system."))
+                .ok_or_else(|| XtaskError::new("The prebuilt Trunk does not start on this system."))
         };
-        conda(project, "trunk", TRUNK_VERSION)
+        install_from_conda(project, "trunk", TRUNK_VERSION)
             .and_then(check_starts)
-            .or_else(|_| trunk_released(project).and_then(check_starts))
+            .or_else(|_| download_trunk(project).and_then(check_starts))
             .inspect_err(|failure| println!("{failure}"))
-            .or_else(|_| trunk_built(project))
+            .or_else(|_| build_trunk_from_source(project))
     },
 };
 
 /// wasm-opt, which makes the wasm smaller and faster.
-pub const WASM_OPT: Need = Need {
+pub const WASM_OPT: RequiredTool = RequiredTool {
     name: "wasm-opt",
-    way: "conda-forge's binaryen package (about 1 s), otherwise the npm package (which runs much slower)",
-    found: |project| Some(project.shown(&wasm_opt(project)?)),
-    get: |project| {
-        conda(project, "binaryen", BINARYEN_OF_CONDA).or_else(|_| {
+    install_hint: "conda-forge's binaryen package (about 1 s), otherwise the npm package (which runs much slower)",
+    detect: |project| Some(project.display_path(&find_wasm_opt(project)?)),
+    install: |project| {
+        install_from_conda(project, "binaryen", CONDA_BINARYEN_VERSION).or_else(|_| {
             let mut npm = Command::new(NPM);
             npm.args(["install", "--no-audit", "--no-fund", "--no-package-lock", "--prefix"]);
-            npm.arg(project.tools("node"));
-            run(npm.arg(format!("binaryen@{BINARYEN_OF_NPM}"))).map_err(|_| {
-                Failure::new(
+            npm.arg(project.tools_path("node"));
+            run(npm.arg(format!("binaryen@{NPM_BINARYEN_VERSION}"))).map_err(|_| {
+                XtaskError::new(
                     "wasm-opt is missing. Install Binaryen 121 or newer, or Node 20 or newer with npm, \
                      then run this again.",
                 )
@@ -98,76 +98,76 @@ pub const WASM_OPT: Need = Need {
 };
 
 /// mdBook, which builds the book.
-pub const MDBOOK: Need = Need {
+pub const MDBOOK: RequiredTool = RequiredTool {
     name: "mdbook",
-    way: "built from crates.io, without its server and search (about 1 minute on 2 cores)",
-    found: |project| Some(format!("{MDBOOK_VERSION}, {}", project.shown(&mdbook(project)?))),
-    get: |project| from_crates(project, "mdbook", MDBOOK_VERSION),
+    install_hint: "built from crates.io, without its server and search (about 1 minute on 2 cores)",
+    detect: |project| Some(format!("{MDBOOK_VERSION}, {}", project.display_path(&find_mdbook(project)?))),
+    install: |project| install_from_crates_io(project, "mdbook", MDBOOK_VERSION),
 };
 
 /// Returns the path of the pinned mdBook version, if it is installed.
-pub fn mdbook(project: &Project) -> Option<PathBuf> {
-    candidates(project, "mdbook").find(|path| version(path) == Some(format!("v{MDBOOK_VERSION}")))
+pub fn find_mdbook(project: &Project) -> Option<PathBuf> {
+    candidate_paths(project, "mdbook").find(|path| version(path) == Some(format!("v{MDBOOK_VERSION}")))
 }
 
 /// Returns the path of the pinned Trunk version, if it is installed.
-pub fn trunk(project: &Project) -> Option<PathBuf> {
-    candidates(project, "trunk").find(|path| version(path).as_deref() == Some(TRUNK_VERSION))
+pub fn find_trunk(project: &Project) -> Option<PathBuf> {
+    candidate_paths(project, "trunk").find(|path| version(path).as_deref() == Some(TRUNK_VERSION))
 }
 
 /// The source of our `wasm-bindgen`.
-fn bindgen(project: &Project) -> PathBuf {
+fn bindgen_source_dir(project: &Project) -> PathBuf {
     project.path("xtask/wasm-bindgen")
 }
 
 /// Returns the path of a wasm-opt version that supports the compiler's output, if one is installed.
-pub fn wasm_opt(project: &Project) -> Option<PathBuf> {
+pub fn find_wasm_opt(project: &Project) -> Option<PathBuf> {
     // The npm version is itself compiled to wasm and takes minutes instead of seconds, so it comes last.
-    let slow = machine::program_in(&project.tools("node/node_modules/.bin"), "wasm-opt");
-    candidates(project, "wasm-opt").chain(slow).find(|path| {
+    let slow = machine::program_in(&project.tools_path("node/node_modules/.bin"), "wasm-opt");
+    candidate_paths(project, "wasm-opt").chain(slow).find(|path| {
         // The output is `wasm-opt version 132 (…)`.
-        let text = output(Command::new(path).arg("--version")).unwrap_or_default();
-        let version = text.split_whitespace().nth(2).and_then(machine::major);
-        version.is_some_and(|version| version >= WASM_OPT_OLDEST)
+        let text = capture_stdout(Command::new(path).arg("--version")).unwrap_or_default();
+        let version = text.split_whitespace().nth(2).and_then(machine::major_version);
+        version.is_some_and(|version| version >= WASM_OPT_VERSION_MIN)
     })
 }
 
 /// A `PATH` on which Trunk finds our `wasm-bindgen`.
-pub fn path(project: &Project) -> OsString {
-    machine::path_with([project.tools("bin")])
+pub fn path_env_with_tools(project: &Project) -> OsString {
+    machine::prepend_to_path([project.tools_path("bin")])
 }
 
-fn candidates(project: &Project, program: &str) -> impl Iterator<Item = PathBuf> {
+fn candidate_paths(project: &Project, program: &str) -> impl Iterator<Item = PathBuf> {
     // On Windows, conda's programs are in `Library/bin`.
-    let conda = ["conda/trunk", "conda/binaryen"].map(|package| project.tools(package));
+    let conda = ["conda/trunk", "conda/binaryen"].map(|package| project.tools_path(package));
     let conda = conda.into_iter().flat_map(|prefix| [prefix.join("bin"), prefix.join("Library/bin")]);
-    let ours = std::iter::once(project.tools("bin")).chain(conda);
-    ours.filter_map(move |folder| machine::program_in(&folder, program)).chain(machine::on_path(program))
+    let ours = std::iter::once(project.tools_path("bin")).chain(conda);
+    ours.filter_map(move |folder| machine::program_in(&folder, program)).chain(machine::find_on_path(program))
 }
 
 /// Returns the second word of a program's `--version` output, such as `trunk 0.21.14`.
 fn version(program: &Path) -> Option<String> {
-    let text = output(Command::new(program).arg("--version"))?;
+    let text = capture_stdout(Command::new(program).arg("--version"))?;
     text.split_whitespace().nth(1).map(str::to_owned)
 }
 
 /// Installs a conda-forge package into `.tools/conda`. Fails unless micromamba, mamba or conda is available.
-pub fn conda(project: &Project, package: &str, version: &str) -> Outcome {
+pub fn install_from_conda(project: &Project, package: &str, version: &str) -> XtaskResult {
     let tools = ["micromamba", "mamba", "conda"];
-    let tool = tools.into_iter().flat_map(machine::on_path).next();
-    let tool = tool.ok_or_else(|| Failure::new("Cannot find conda."))?;
+    let tool = tools.into_iter().flat_map(machine::find_on_path).next();
+    let tool = tool.ok_or_else(|| XtaskError::new("Cannot find conda."))?;
     let mut create = Command::new(tool);
     create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);
-    let folder = project.tools("conda").join(package);
+    let folder = project.tools_path("conda").join(package);
     run(create.arg("--prefix").arg(folder).arg(format!("{package}={version}")))
 }
 
 /// Downloads the official Trunk binary for this platform.
-fn trunk_released(project: &Project) -> Outcome {
-    let (archive, sha256) =
-        trunk_archive(ARCH, OS).ok_or_else(|| Failure::new("No Trunk download is known for this system."))?;
-    let (folder, file) = (project.tools("bin"), project.tools(archive));
-    fs::create_dir_all(&folder).map_err(Failure::io("Cannot create .tools/bin"))?;
+fn download_trunk(project: &Project) -> XtaskResult {
+    let (archive, sha256) = trunk_archive(ARCH, OS)
+        .ok_or_else(|| XtaskError::new("No Trunk download is known for this system."))?;
+    let (folder, file) = (project.tools_path("bin"), project.tools_path(archive));
+    fs::create_dir_all(&folder).map_err(XtaskError::io("Cannot create .tools/bin"))?;
     let mut curl = Command::new("curl");
     curl.args(["--fail", "--location", "--silent", "--show-error", "--connect-timeout", "10", "--output"]);
     curl.arg(&file)
@@ -175,7 +175,7 @@ fn trunk_released(project: &Project) -> Outcome {
     run(&mut curl)?;
     checksum::verify_sha256(&file, sha256)?;
     run(Command::new("tar").arg("-xf").arg(&file).arg("-C").arg(folder))?;
-    fs::remove_file(file).map_err(Failure::io("Cannot remove Trunk's archive"))
+    fs::remove_file(file).map_err(XtaskError::io("Cannot remove Trunk's archive"))
 }
 
 /// Returns the name and checksum of Trunk's release archive for a system.
@@ -186,13 +186,13 @@ fn trunk_archive(arch: &str, os: &str) -> Option<(&'static str, &'static str)> {
         .find(|(name, _)| name.starts_with(&format!("trunk-{arch}-")) && name.contains(os))
 }
 
-fn trunk_built(project: &Project) -> Outcome {
+fn build_trunk_from_source(project: &Project) -> XtaskResult {
     println!("No prebuilt Trunk binary is available. Building it from source instead.");
-    from_crates(project, "trunk", TRUNK_VERSION)
+    install_from_crates_io(project, "trunk", TRUNK_VERSION)
 }
 
 /// Builds a program from crates.io, without its optional features.
-fn from_crates(project: &Project, name: &str, version: &str) -> Outcome {
+fn install_from_crates_io(project: &Project, name: &str, version: &str) -> XtaskResult {
     let install = || {
         let mut cargo = cargo_install(project);
         cargo.args([name, "--version", version, "--no-default-features"]);
@@ -209,8 +209,8 @@ fn from_crates(project: &Project, name: &str, version: &str) -> Outcome {
 /// or two.
 fn cargo_install(project: &Project) -> Command {
     let mut cargo = Command::new("cargo");
-    cargo.args(["install", "--force", "--root"]).arg(project.tools(""));
-    cargo.env("CARGO_TARGET_DIR", project.tools("build"));
+    cargo.args(["install", "--force", "--root"]).arg(project.tools_path(""));
+    cargo.env("CARGO_TARGET_DIR", project.tools_path("build"));
     for (setting, value) in [("LTO", "off"), ("CODEGEN_UNITS", "16"), ("OPT_LEVEL", "0"), ("DEBUG", "0")] {
         cargo.env(format!("CARGO_PROFILE_RELEASE_{setting}"), value);
     }
@@ -219,11 +219,11 @@ fn cargo_install(project: &Project) -> Command {
 
 /// Removes the build folder of `cargo install`; the installed programs are elsewhere.
 pub fn remove_build_folder(project: &Project) {
-    let folder = project.tools("build");
+    let folder = project.tools_path("build");
     if folder.exists()
         && let Err(error) = fs::remove_dir_all(&folder)
     {
-        println!("{} could not be removed: {error}.", project.shown(&folder));
+        println!("{} could not be removed: {error}.", project.display_path(&folder));
     }
 }
 

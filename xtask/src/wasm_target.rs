@@ -7,47 +7,47 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::debian::Suites;
+use crate::debian::IsolatedApt;
 use crate::machine;
-use crate::needs::Need;
-use crate::process::{Failure, Outcome, output, run};
+use crate::needs::RequiredTool;
+use crate::process::{XtaskError, XtaskResult, capture_stdout, run};
 use crate::project::Project;
 
 /// The target that the page is compiled for.
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The Debian suites that provide several versions of `rust-src`.
-const SUITES: &str = "trixie-backports sid";
+const RUST_SRC_SUITES: &str = "trixie-backports sid";
 
 /// The compiled standard library of [`TARGET`].
-pub const WASM_TARGET: Need = Need {
+pub const WASM_TARGET: RequiredTool = RequiredTool {
     name: "wasm32 target",
-    way: "rustup (a few seconds), or built from Debian's rust-src (about 1 minute)",
-    found: |_| {
-        let library = library()?;
-        holds_std(&library).then(|| library.display().to_string())
+    install_hint: "rustup (a few seconds), or built from Debian's rust-src (about 1 minute)",
+    detect: |_| {
+        let library = target_lib_dir()?;
+        contains_std(&library).then(|| library.display().to_string())
     },
-    get: |project| from_rustup().or_else(|_| from_debian(project)),
+    install: |project| install_with_rustup().or_else(|_| install_from_debian(project)),
 };
 
 /// Returns the folder in which rustc looks for the wasm32 standard library.
-fn library() -> Option<PathBuf> {
-    let sysroot = output(Command::new("rustc").args(["--print", "sysroot"]))?;
+fn target_lib_dir() -> Option<PathBuf> {
+    let sysroot = capture_stdout(Command::new("rustc").args(["--print", "sysroot"]))?;
     let sysroot = Path::new(sysroot.trim());
     Some(sysroot.join("lib/rustlib").join(TARGET).join("lib"))
 }
 
-fn holds_std(library: &Path) -> bool {
+fn contains_std(library: &Path) -> bool {
     let files = fs::read_dir(library).ok().into_iter().flatten().flatten();
     files.map(|file| file.file_name()).any(|name| name.to_string_lossy().starts_with("libstd-"))
 }
 
-fn from_rustup() -> Outcome {
+fn install_with_rustup() -> XtaskResult {
     run(Command::new("rustup").args(["target", "add", TARGET]))
 }
 
-fn from_debian(project: &Project) -> Outcome {
-    let by_hand = Failure::new(format!(
+fn install_from_debian(project: &Project) -> XtaskResult {
+    let by_hand = XtaskError::new(format!(
         "The {TARGET} target is missing, and neither rustup's server nor a matching Debian rust-src \
          package is reachable. Run `rustup target add {TARGET}` with internet access, or install your \
          system's package of Rust's {TARGET} library, then run this again."
@@ -56,25 +56,25 @@ fn from_debian(project: &Project) -> Outcome {
         return Err(by_hand);
     }
     println!("rustup could not install the target. Building it from Debian's rust-src instead.");
-    let scratch = project.tools("rust-src");
-    let outcome = build(&scratch);
+    let scratch = project.tools_path("rust-src");
+    let outcome = build_std(&scratch);
     let removed = fs::remove_dir_all(&scratch);
     if let (Ok(()), Err(error)) = (&outcome, removed) {
-        println!("{} could not be removed: {error}.", project.shown(&scratch));
+        println!("{} could not be removed: {error}.", project.display_path(&scratch));
     }
-    outcome.map_err(|failure| Failure::new(format!("{failure}\n{by_hand}")))
+    outcome.map_err(|failure| XtaskError::new(format!("{failure}\n{by_hand}")))
 }
 
 /// Downloads the source into `scratch`, compiles it there, and copies the result to where rustc looks for it.
-fn build(scratch: &Path) -> Outcome {
-    let unknown = || Failure::new("Cannot determine the `rustc` version.");
-    let text = output(Command::new("rustc").arg("-V")).ok_or_else(unknown)?;
+fn build_std(scratch: &Path) -> XtaskResult {
+    let unknown = || XtaskError::new("Cannot determine the `rustc` version.");
+    let text = capture_stdout(Command::new("rustc").arg("-V")).ok_or_else(unknown)?;
     let compiler = text.split_whitespace().nth(1).ok_or_else(unknown)?;
 
-    let suites = Suites::fetch(&scratch.join("apt"), SUITES)?;
+    let suites = IsolatedApt::fetch(&scratch.join("apt"), RUST_SRC_SUITES)?;
     let versions = suites.versions("rust-src");
-    let version = of_compiler(&versions, compiler).ok_or_else(|| {
-        Failure::new(format!("Debian currently has no rust-src package for version {compiler}."))
+    let version = version_matching_compiler(&versions, compiler).ok_or_else(|| {
+        XtaskError::new(format!("Debian currently has no rust-src package for version {compiler}."))
     })?;
     suites.unpack("rust-src", version, scratch)?;
 
@@ -88,20 +88,20 @@ fn build(scratch: &Path) -> Outcome {
     cargo.env("__CARGO_DEFAULT_LIB_METADATA", "quorate");
     run(cargo.env("CARGO_TARGET_DIR", &target))?;
 
-    let library = library().ok_or_else(unknown)?;
-    place(&target.join(TARGET).join("release/deps"), &library)
-        .map_err(Failure::io(format!("Cannot write to {}", library.display())))
+    let library = target_lib_dir().ok_or_else(unknown)?;
+    install_libraries(&target.join(TARGET).join("release/deps"), &library)
+        .map_err(XtaskError::io(format!("Cannot write to {}", library.display())))
 }
 
 /// The Debian version whose upstream part equals the compiler's version.
-fn of_compiler<'a>(versions: &'a [String], compiler: &str) -> Option<&'a str> {
+fn version_matching_compiler<'a>(versions: &'a [String], compiler: &str) -> Option<&'a str> {
     let start = format!("{compiler}+");
     versions.iter().map(String::as_str).find(|version| version.starts_with(&start))
 }
 
 /// Copies the compiled libraries. The folder is renamed into place only when it is complete, because its presence
 /// means that the target is installed.
-fn place(compiled: &Path, library: &Path) -> std::io::Result<()> {
+fn install_libraries(compiled: &Path, library: &Path) -> std::io::Result<()> {
     let partial = library.with_extension("partial");
     fs::create_dir_all(&partial)?;
     for file in fs::read_dir(compiled)? {
@@ -126,8 +126,8 @@ mod tests {
     fn only_the_compilers_own_version_will_do() {
         let versions = ["1.96.1+dfsg1-2", "1.95.0+dfsg1-2~bpo13+1", "1.95.0+dfsg1-1"];
         let versions = versions.map(str::to_owned);
-        assert_eq!(of_compiler(&versions, "1.95.0"), Some("1.95.0+dfsg1-2~bpo13+1"));
-        assert_eq!(of_compiler(&versions, "1.9"), None);
-        assert_eq!(of_compiler(&versions, "1.97.0-nightly"), None);
+        assert_eq!(version_matching_compiler(&versions, "1.95.0"), Some("1.95.0+dfsg1-2~bpo13+1"));
+        assert_eq!(version_matching_compiler(&versions, "1.9"), None);
+        assert_eq!(version_matching_compiler(&versions, "1.97.0-nightly"), None);
     }
 }

@@ -118,41 +118,41 @@ fn number_of(node: NodeId) -> u32 {
 }
 
 impl Node {
-    fn on_candidate(&mut self, number: u32, turn: &mut Turn<'_, Self>) {
-        let own = number_of(turn.me);
+    fn on_candidate(&mut self, number: u32, ctx: &mut StepContext<'_, Self>) {
+        let own = number_of(ctx.me);
         if number > self.best.max(own) {
-            turn.because(Why::Pass { number });
+            ctx.because(Why::Pass { number });
             (self.role, self.best) = (Role::Beaten, number);
-            self.send_best(turn);
+            self.send_best(ctx);
         } else if self.role == Role::Asleep {
-            self.stand(turn);
+            self.stand(ctx);
         } else if self.role == Role::Candidate && number == own {
-            turn.because(Why::Lead {});
+            ctx.because(Why::Lead {});
             self.role = Role::Leader;
         } else {
-            turn.because(Why::Drop { number, best: self.best });
+            ctx.because(Why::Drop { number, best: self.best });
         }
     }
 
-    fn on_silence(&mut self, turn: &mut Turn<'_, Self>) {
+    fn on_silence(&mut self, ctx: &mut StepContext<'_, Self>) {
         let silent = self.next;
-        if turn.config.set.skips {
-            self.next = turn.config.after(silent);
+        if ctx.config.set.skips {
+            self.next = ctx.config.after(silent);
         }
-        turn.because(Why::Retry { silent, next: self.next });
-        self.send_best(turn);
+        ctx.because(Why::Retry { silent, next: self.next });
+        self.send_best(ctx);
     }
 
-    fn stand(&mut self, turn: &mut Turn<'_, Self>) {
-        turn.because(Why::Stand {});
-        (self.role, self.best) = (Role::Candidate, number_of(turn.me));
-        self.send_best(turn);
+    fn stand(&mut self, ctx: &mut StepContext<'_, Self>) {
+        ctx.because(Why::Stand {});
+        (self.role, self.best) = (Role::Candidate, number_of(ctx.me));
+        self.send_best(ctx);
     }
 
-    fn send_best(&self, turn: &mut Turn<'_, Self>) {
-        turn.send(self.next, Candidate { number: self.best });
-        turn.cancel_timer(Timer::Wake);
-        turn.set_timer(Timer::Patience, turn.config.set.patience);
+    fn send_best(&self, ctx: &mut StepContext<'_, Self>) {
+        ctx.send(self.next, Candidate { number: self.best });
+        ctx.cancel_timer(Timer::Wake);
+        ctx.set_timer(Timer::Patience, ctx.config.set.patience);
     }
 }
 // ANCHOR_END: node
@@ -166,7 +166,7 @@ impl Protocol for Node {
 
     const SPEC: &'static Spec = &Spec {
         summary: text!("Nodes in a ring elect the node with the highest number."),
-        epoch: model::Epoch { name: text!("number"), kind: model::ArgKind::Number },
+        epoch: model::EpochSpec { name: text!("number"), kind: model::ArgKind::Number },
         roles: Role::WORDS,
         messages: Message::WORDS,
         rules: Why::WORDS,
@@ -179,26 +179,26 @@ impl Protocol for Node {
         Config { nodes: setup.rule.nodes(), set: Set::of(setup.settings) }
     }
 
-    fn boot((): (), turn: &mut Turn<'_, Self>) -> Self {
-        turn.set_timer(Timer::Wake, turn.config.set.wake);
-        Self { role: Role::Asleep, best: 0, next: turn.config.after(turn.me) }
+    fn boot((): (), ctx: &mut StepContext<'_, Self>) -> Self {
+        ctx.set_timer(Timer::Wake, ctx.config.set.wake);
+        Self { role: Role::Asleep, best: 0, next: ctx.config.after(ctx.me) }
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_, Self>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_, Self>) {
         match input {
-            Input::Timer(_) if self.role == Role::Asleep => self.stand(turn),
+            Input::Timer(_) if self.role == Role::Asleep => self.stand(ctx),
             Input::Timer(Timer::Wake) => {}
-            Input::Timer(Timer::Patience) => self.on_silence(turn),
+            Input::Timer(Timer::Patience) => self.on_silence(ctx),
             Input::Message { from, message: Message::Candidate(Candidate { number }) } => {
-                turn.send(from, Received { number });
-                self.on_candidate(number, turn);
+                ctx.send(from, Received { number });
+                self.on_candidate(number, ctx);
             }
             Input::Message { message: Message::Received(Received { number }), .. } => {
                 if number == self.best {
-                    turn.cancel_timer(Timer::Patience);
+                    ctx.cancel_timer(Timer::Patience);
                 }
             }
-            Input::Request { id, .. } => turn.reply(id, Outcome::Refused),
+            Input::Request { id, .. } => ctx.reply(id, Outcome::Refused),
         }
     }
 
@@ -214,8 +214,8 @@ impl Protocol for Node {
 struct OneLeader;
 
 impl check::Property for OneLeader {
-    fn word(&self) -> &'static PropertyWord {
-        const WORD: PropertyWord = PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
+        const WORD: PropertySpec = PropertySpec {
             id: "one-leader",
             name: text!("One leader"),
             statement: text!("at most one running node is the leader"),
@@ -223,7 +223,7 @@ impl check::Property for OneLeader {
         &WORD
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, _: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, _: &ObservedStep<'_>) -> Option<Witness> {
         let leaders: NodeSet = nodes.up().iter().filter(|node| nodes.inspect(*node).leads).collect();
         (leaders.len() > 1).then(|| Witness {
             args: vec![("leaders", leaders.into())],

@@ -44,7 +44,7 @@ impl Durable for Disk {
     }
 
     fn weight(&self) -> usize {
-        self.log.weight()
+        self.log.approx_bytes()
     }
 }
 

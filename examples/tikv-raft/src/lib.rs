@@ -8,7 +8,7 @@ mod words;
 use engine::{Call, Disk, Engine, Hard, Options, Soft};
 use quorate_kit::Replayed;
 use quorate_kit::machines::Machine;
-use quorate_kit::model::{Cell, Entry, Gathering, Rule};
+use quorate_kit::model::{Entry, QuorumProgress, Rule, StateCell};
 use quorate_kit::{prelude::*, text};
 use std::collections::BTreeSet;
 use wire::Message;
@@ -51,8 +51,8 @@ impl Protocol for Node {
 
     fn configure(setup: &Setup<'_>) -> Config {
         let set = Set::of(setup.settings);
-        let heads: Vec<u8> = setup.dealt().iter().map(|weight| u8::from(*weight > 0)).collect();
-        let majority = Rule::new(&heads, &Self::SPEC.usual(&heads));
+        let heads: Vec<u8> = setup.placement_weights().iter().map(|weight| u8::from(*weight > 0)).collect();
+        let majority = Rule::new(&heads, &Self::SPEC.default_thresholds(&heads));
         let lease = set.reads == Reads::Lease;
         let options = Options {
             voters: majority.voters(),
@@ -69,9 +69,9 @@ impl Protocol for Node {
         Some(&config.majority)
     }
 
-    fn boot(disk: Disk, turn: &mut Turn<'_, Self>) -> Self {
+    fn boot(disk: Disk, ctx: &mut StepContext<'_, Self>) -> Self {
         let mut node = Self {
-            engine: Replayed::new((turn.me, turn.config.options, disk.clone())),
+            engine: Replayed::new((ctx.me, ctx.config.options, disk.clone())),
             soft: Soft { role: Role::Follower, leader: None, yes: NodeSet::EMPTY, no: NodeSet::EMPTY },
             disk,
             store: Machine::default(),
@@ -80,23 +80,23 @@ impl Protocol for Node {
             reads: Vec::new(),
             requests: 0,
         };
-        turn.set_timer(Timer::Tick, turn.config.set.heartbeat);
-        node.call(Call::Look, turn);
+        ctx.set_timer(Timer::Tick, ctx.config.set.heartbeat);
+        node.call(Call::Look, ctx);
         node
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_, Self>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_, Self>) {
         match input {
-            Input::Message { message: Message::Raft(wire), .. } => self.call(Call::Step(wire), turn),
+            Input::Message { message: Message::Raft(wire), .. } => self.call(Call::Step(wire), ctx),
             Input::Message { message: Message::Persisted(number, _), .. } => {
-                self.call(Call::Persisted(number), turn)
+                self.call(Call::Persisted(number), ctx)
             }
-            Input::Timer(Timer::Election) => self.call(Call::Campaign, turn),
+            Input::Timer(Timer::Election) => self.call(Call::Campaign, ctx),
             Input::Timer(Timer::Tick) => {
-                turn.set_timer(Timer::Tick, turn.config.set.heartbeat);
-                self.call(Call::Tick, turn);
+                ctx.set_timer(Timer::Tick, ctx.config.set.heartbeat);
+                self.call(Call::Tick, ctx);
             }
-            Input::Request { id, op } => self.on_request(Command { request: id, op }, turn),
+            Input::Request { id, op } => self.on_request(Command { request: id, op }, ctx),
         }
     }
 
@@ -111,9 +111,9 @@ impl Protocol for Node {
         }
     }
 
-    fn gathering(&self, _: &Config) -> Option<Gathering> {
+    fn gathering(&self, _: &Config) -> Option<QuorumProgress> {
         let Soft { role, yes, no, .. } = self.soft;
-        (role == Role::Candidate).then_some(Gathering {
+        (role == Role::Candidate).then_some(QuorumProgress {
             phase: MAJORITY as u8,
             epoch: self.disk.hard.term,
             yes,
@@ -121,78 +121,78 @@ impl Protocol for Node {
         })
     }
 
-    fn fields(&self, _: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, _: &Config, out: &mut Vec<InspectorField>) {
         let Hard { term, vote, commit } = self.disk.hard;
         fields!(out; Disk "term" = term, Disk "vote" = vote, Disk "commit" = commit);
         fields!(out; Memory "leader" = self.soft.leader, Memory "applied" = self.applied);
     }
 
-    fn cells(&self, _: &Config, out: &mut Vec<Cell>) {
+    fn cells(&self, _: &Config, out: &mut Vec<StateCell>) {
         self.store.cells(out);
     }
 }
 
 impl Node {
     /// Hands a request to the crate, which forwards it to the leader.
-    fn on_request(&mut self, command: Command, turn: &mut Turn<'_, Self>) {
+    fn on_request(&mut self, command: Command, ctx: &mut StepContext<'_, Self>) {
         let Some(mut data) = wire::encode(command) else {
-            return turn.reply(command.request, Outcome::Refused);
+            return ctx.reply(command.request, Outcome::Refused);
         };
         self.requests += 1;
-        if let Some(value) = self.store.read(command.op).filter(|_| turn.config.flaws.reads_locally) {
-            turn.reply(command.request, value);
+        if let Some(value) = self.store.read(command.op).filter(|_| ctx.config.flaws.reads_locally) {
+            ctx.reply(command.request, value);
         } else if self.soft.leader.is_none() {
-            turn.reply(command.request, Outcome::Redirect(None));
-        } else if matches!(command.op, Op::Read { .. }) && turn.config.set.reads != Reads::Log {
+            ctx.reply(command.request, Outcome::Redirect(None));
+        } else if matches!(command.op, Op::Read { .. }) && ctx.config.set.reads != Reads::Log {
             // The crate tells reads apart by their context, so a client's retry gets a new one.
-            data.extend([wire::id(turn.me), turn.now.0, self.requests].map(u64::to_le_bytes).concat());
-            self.call(Call::ReadIndex(data), turn);
+            data.extend([wire::id(ctx.me), ctx.now.0, self.requests].map(u64::to_le_bytes).concat());
+            self.call(Call::ReadIndex(data), ctx);
         } else {
             self.proposed.insert(command.request);
-            self.call(Call::Propose(data), turn);
+            self.call(Call::Propose(data), ctx);
         }
     }
 
     /// Calls the crate, and does the work that it asks for.
-    fn call(&mut self, call: Call, turn: &mut Turn<'_, Self>) {
+    fn call(&mut self, call: Call, ctx: &mut StepContext<'_, Self>) {
         let ready = self.engine.step(call);
         let before = (std::mem::replace(&mut self.soft, ready.soft), self.disk.hard);
         let stored =
             ready.write.as_ref().and_then(|(_, write)| write.entries.last().map(|(index, _)| *index));
         if let Some((number, write)) = ready.write {
-            turn.persist(&mut self.disk, write);
-            turn.send(turn.me, Message::Persisted(number, self.disk.hard.term));
+            ctx.persist(&mut self.disk, write);
+            ctx.send(ctx.me, Message::Persisted(number, self.disk.hard.term));
         }
-        self.explain(before, stored, turn);
+        self.explain(before, stored, ctx);
         for wire in ready.messages {
-            turn.send(wire::node(wire.message.to).expect("a recipient"), Message::Raft(wire));
+            ctx.send(wire::node(wire.message.to).expect("a recipient"), Message::Raft(wire));
         }
         if matches!(self.soft.role, Role::Leader | Role::Learner) {
-            turn.cancel_timer(Timer::Election);
+            ctx.cancel_timer(Timer::Election);
         } else if ready.is_reset {
-            turn.set_timer(Timer::Election, turn.config.set.election);
+            ctx.set_timer(Timer::Election, ctx.config.set.election);
         }
         self.reads.extend(ready.reads);
-        self.apply(ready.committed, turn);
+        self.apply(ready.committed, ctx);
     }
 
-    fn apply(&mut self, committed: Vec<(u32, Entry)>, turn: &mut Turn<'_, Self>) {
+    fn apply(&mut self, committed: Vec<(u32, Entry)>, ctx: &mut StepContext<'_, Self>) {
         for (index, entry) in committed {
             let outcome = self.store.apply(&entry.command);
             self.applied = index;
-            turn.decide(Index(index), entry);
+            ctx.decide(Index(index), entry);
             if self.proposed.remove(&entry.command.request) {
-                turn.reply(entry.command.request, outcome);
+                ctx.reply(entry.command.request, outcome);
             }
         }
         for (index, read) in self.reads.extract_if(.., |(index, _)| *index <= self.applied) {
-            turn.because(Why::Read { index });
-            turn.reply(read.request, self.store.read(read.op).unwrap_or(Outcome::Refused));
+            ctx.because(Why::Read { index });
+            ctx.reply(read.request, self.store.read(read.op).unwrap_or(Outcome::Refused));
         }
     }
 
     /// Names the changes that a call has made.
-    fn explain(&self, (soft, hard): (Soft, Hard), stored: Option<u32>, turn: &mut Turn<'_, Self>) {
+    fn explain(&self, (soft, hard): (Soft, Hard), stored: Option<u32>, ctx: &mut StepContext<'_, Self>) {
         let (Soft { role, leader, .. }, Hard { term, vote, commit }) = (self.soft, self.disk.hard);
         let became = match role {
             Role::PreCandidate => Some(Why::PreCampaign {}),
@@ -200,14 +200,14 @@ impl Node {
             Role::Leader => Some(Why::Lead { term }),
             Role::Follower | Role::Learner => leader.map(|_| Why::Follow { leader, term }),
         };
-        let has_voted = (term, vote) != (hard.term, hard.vote) && vote.is_some_and(|vote| vote != turn.me);
+        let has_voted = (term, vote) != (hard.term, hard.vote) && vote.is_some_and(|vote| vote != ctx.me);
         let changes = [
             became.filter(|_| (role, leader, term) != (soft.role, soft.leader, hard.term)),
             has_voted.then_some(Why::Vote { candidate: vote, term }),
             stored.map(|index| Why::Store { index }),
             (commit > hard.commit).then_some(Why::Commit { index: commit }),
         ];
-        changes.into_iter().flatten().for_each(|why| turn.because(why));
+        changes.into_iter().flatten().for_each(|why| ctx.because(why));
     }
 }
 

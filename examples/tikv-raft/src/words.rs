@@ -2,7 +2,7 @@
 
 use crate::Node;
 use crate::wire::Message;
-use quorate_kit::model::{ArgKind, Epoch, MeetRule};
+use quorate_kit::model::{ArgKind, EpochSpec, OverlapRequirement};
 use quorate_kit::{prelude::*, text};
 
 pub(crate) const SPEC: Spec = Spec {
@@ -10,9 +10,13 @@ pub(crate) const SPEC: Spec = Spec {
         "TiKV's raft crate 0.7.0, unchanged. It knows no weights and thresholds: it needs a majority of the nodes \
          that have a vote, and the others are learners."
     ),
-    epoch: Epoch { name: text!("term"), kind: ArgKind::Number },
+    epoch: EpochSpec { name: text!("term"), kind: ArgKind::Number },
     phases: PHASES,
-    must_meet: &[MeetRule { a: MAJORITY, b: MAJORITY, why: text!("a term could have two leaders") }],
+    must_meet: &[OverlapRequirement {
+        a: MAJORITY,
+        b: MAJORITY,
+        why: text!("a term could have two leaders"),
+    }],
     roles: Role::WORDS,
     messages: Message::WORDS,
     rules: Why::WORDS,

@@ -1,7 +1,7 @@
 //! Runs third-party code in native builds. Panics are caught by unwinding. An infinite loop cannot be interrupted,
 //! so a watchdog thread reports it and exits the process.
 
-use super::{ENDLESS, Place};
+use super::{CallSite, INFINITE_LOOP_TEXT};
 use quorate::model::Lang;
 use std::io::{self, Write};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -12,44 +12,44 @@ use std::{env, process, thread};
 
 /// The watchdog's polling interval. The watchdog counts polls instead of measuring time, so that a suspended
 /// process is not mistaken for a hung one.
-const LOOK: Duration = Duration::from_millis(100);
-const LOOKS_MAX: u32 = 50;
+const WATCHDOG_INTERVAL: Duration = Duration::from_millis(100);
+const WATCHDOG_POLLS_MAX: u32 = 50;
 /// The environment variable that disables the watchdog.
-const PATIENT: &str = "QUORATE_PATIENT";
+const NO_WATCHDOG_ENV_VAR: &str = "QUORATE_PATIENT";
 
 /// The third-party call that a thread is executing, and the number of watchdog polls since the call started or last
 /// reported progress.
 #[derive(Default)]
-struct Running {
-    place: Option<Place>,
-    looks: u32,
+struct WatchdogState {
+    call_site: Option<CallSite>,
+    poll_count: u32,
 }
 
 thread_local! {
-    static RUNNING: Arc<Mutex<Running>> = watched();
+    static WATCHDOG_STATE: Arc<Mutex<WatchdogState>> = spawn_watchdog();
 }
 
-fn lock(running: &Mutex<Running>) -> MutexGuard<'_, Running> {
+fn lock(running: &Mutex<WatchdogState>) -> MutexGuard<'_, WatchdogState> {
     running.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Starts a watchdog for the current thread. The watchdog exits when the thread does.
-fn watched() -> Arc<Mutex<Running>> {
+fn spawn_watchdog() -> Arc<Mutex<WatchdogState>> {
     let running = Arc::default();
     let weak = Arc::downgrade(&running);
     thread::spawn(move || {
         while let Some(running) = weak.upgrade() {
-            thread::sleep(LOOK);
+            thread::sleep(WATCHDOG_INTERVAL);
             let mut running = lock(&running);
-            let Some(place) = running.place else { continue };
-            running.looks += 1;
-            if running.looks > LOOKS_MAX && env::var_os(PATIENT).is_none() {
-                let why = place.defect(ENDLESS, "").sentence(Lang::En);
+            let Some(place) = running.call_site else { continue };
+            running.poll_count += 1;
+            if running.poll_count > WATCHDOG_POLLS_MAX && env::var_os(NO_WATCHDOG_ENV_VAR).is_none() {
+                let why = place.defect(INFINITE_LOOP_TEXT, "").sentence(Lang::En);
                 let page = "The playground can interrupt infinite loops. Open the run there, or search there for \
                      the schedule that causes the loop.";
                 let _ = writeln!(
                     io::stderr(),
-                    "{why}\n{page}\nTo keep waiting, for example while debugging, set {PATIENT}=1."
+                    "{why}\n{page}\nTo keep waiting, for example while debugging, set {NO_WATCHDOG_ENV_VAR}=1."
                 );
                 process::exit(1);
             }
@@ -59,18 +59,21 @@ fn watched() -> Arc<Mutex<Running>> {
 }
 
 /// Runs `work` and returns `Some` if it panicked. The string is empty, because the panic hook stores the message.
-pub(super) fn run(place: Place, work: &mut dyn FnMut()) -> Option<String> {
-    let enter =
-        |place| RUNNING.with(|running| std::mem::replace(&mut *lock(running), Running { place, looks: 0 }));
-    let outer = enter(Some(place));
+pub(super) fn run(call_site: CallSite, work: &mut dyn FnMut()) -> Option<String> {
+    let enter = |call_site| {
+        WATCHDOG_STATE.with(|running| {
+            std::mem::replace(&mut *lock(running), WatchdogState { call_site, poll_count: 0 })
+        })
+    };
+    let outer = enter(Some(call_site));
     let ended = catch_unwind(AssertUnwindSafe(work));
-    enter(outer.place);
+    enter(outer.call_site);
     ended.err().map(|_| String::new())
 }
 
 /// Resets the watchdog, so that a long computation is not mistaken for an infinite loop.
 pub(crate) fn progress() {
-    RUNNING.with(|running| lock(running).looks = 0);
+    WATCHDOG_STATE.with(|running| lock(running).poll_count = 0);
 }
 
 /// Returns whether a caught panic should also be printed, which is the case if panics abort the process or a

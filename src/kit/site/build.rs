@@ -11,39 +11,44 @@ use std::process::{Command, Stdio};
 use wasm_bindgen_cli_support::Bindgen;
 
 const TARGET: &str = "wasm32-unknown-unknown";
-const SCRIPT: &str = r#"<script type="module" src="./start.js" data-module="./page.js" data-wasm="./page_bg.wasm" data-worker="./worker.js"></script>"#;
+const START_SCRIPT_TAG: &str = r#"<script type="module" src="./start.js" data-module="./page.js" data-wasm="./page_bg.wasm" data-worker="./worker.js"></script>"#;
 
 /// Compiles a binary to WebAssembly with a given Cargo profile.
-pub(super) struct Builder {
-    package: PathBuf,
-    program: OsString,
+pub(super) struct WasmBuilder {
+    package_dir: PathBuf,
+    binary_name: OsString,
     profile: String,
 }
 
-impl Builder {
+impl WasmBuilder {
     pub(super) fn new(profile: String) -> Result<Self> {
-        let package = env::var_os("CARGO_MANIFEST_DIR").map_or_else(|| PathBuf::from("."), PathBuf::from);
-        let program = env::current_exe()?
+        let package_dir = env::var_os("CARGO_MANIFEST_DIR").map_or_else(|| PathBuf::from("."), PathBuf::from);
+        let binary_name = env::current_exe()?
             .file_stem()
             .context("Cannot determine the name of this executable.")?
             .to_owned();
-        let builder = Self { package, program, profile };
-        builder.get_target()?;
+        let builder = Self { package_dir, binary_name, profile };
+        builder.ensure_wasm_target()?;
         Ok(builder)
     }
 
-    fn tool(&self, name: &str) -> Command {
+    fn tool_command(&self, name: &str) -> Command {
         let mut tool = Command::new(name);
-        tool.current_dir(&self.package).stderr(Stdio::inherit());
+        tool.current_dir(&self.package_dir).stderr(Stdio::inherit());
         tool
     }
 
     /// Installs Rust's standard library for WebAssembly if it is missing.
-    fn get_target(&self) -> Result<()> {
-        let asked = self.tool("rustc").args(["--print", "target-libdir", "--target", TARGET]).output();
+    fn ensure_wasm_target(&self) -> Result<()> {
+        let asked =
+            self.tool_command("rustc").args(["--print", "target-libdir", "--target", TARGET]).output();
         let folder = String::from_utf8(asked.context("rustc did not start")?.stdout)?;
-        let add =
-            || self.tool("rustup").args(["target", "add", TARGET]).status().is_ok_and(|end| end.success());
+        let add = || {
+            self.tool_command("rustup")
+                .args(["target", "add", TARGET])
+                .status()
+                .is_ok_and(|end| end.success())
+        };
         ensure!(
             Path::new(folder.trim()).is_dir() || add(),
             "Install the Rust target {TARGET}, then try again."
@@ -53,9 +58,9 @@ impl Builder {
 
     /// Runs Cargo, and returns the path of the wasm.
     pub(super) fn compile(&self) -> Result<PathBuf> {
-        let mut cargo = self.tool("cargo");
+        let mut cargo = self.tool_command("cargo");
         cargo.args(["build", "--message-format=json-render-diagnostics", "--target", TARGET]);
-        let built = cargo.args(["--profile", &self.profile, "--bin"]).arg(&self.program).output()?;
+        let built = cargo.args(["--profile", &self.profile, "--bin"]).arg(&self.binary_name).output()?;
         ensure!(
             built.status.success(),
             "The playground failed to compile. See Cargo's output in the terminal."
@@ -67,7 +72,7 @@ impl Builder {
 }
 
 /// Writes all of the playground's files to `folder`.
-pub(super) fn write(wasm: &Path, folder: &Path) -> Result<()> {
+pub(super) fn write_site(wasm: &Path, folder: &Path) -> Result<()> {
     let index = folder.join("index.html");
     let is_foreign = index.exists() && !folder.join("page_bg.wasm").exists();
     ensure!(
@@ -77,17 +82,17 @@ pub(super) fn write(wasm: &Path, folder: &Path) -> Result<()> {
     );
     let mut bound =
         Bindgen::new().input_path(wasm).out_name("page").web(true)?.typescript(false).generate_output()?;
-    fuel::add(bound.wasm_mut())?;
+    fuel::instrument_module(bound.wasm_mut())?;
     bound.emit(folder).with_context(|| format!("Cannot write to {}", folder.display()))?;
     www::FILES.iter().try_for_each(|(name, text)| write_file(&folder.join(name), text.as_ref()))?;
-    Ok(write_file(&index, page().as_bytes())?)
+    Ok(write_file(&index, render_index_html().as_bytes())?)
 }
 
 /// Returns Quorate's `index.html` without the Trunk directives and the placeholder image of its first story.
-fn page() -> String {
+fn render_index_html() -> String {
     let styled = www::INDEX.replace(r#"data-trunk rel="css" href="www/"#, r#"rel="stylesheet" href="./"#);
     let lines: Vec<&str> = styled.lines().filter(|line| !line.contains("data-trunk")).collect();
-    let mut page = lines.join("\n").replace("</head>", &format!("  {SCRIPT}\n</head>"));
+    let mut page = lines.join("\n").replace("</head>", &format!("  {START_SCRIPT_TAG}\n</head>"));
     if let Some((start, end)) = page.find("<!-- The first picture").zip(page.find("<noscript>")) {
         page.drain(start..end);
     }
@@ -98,7 +103,7 @@ fn page() -> String {
 mod tests {
     #[test]
     fn the_page_has_its_styles_and_no_picture_of_another_protocol() {
-        let page = super::page();
+        let page = super::render_index_html();
         assert!(
             page.contains(r#"<link rel="stylesheet" href="./base.css">"#) && page.contains("start.js"),
             "{page}"

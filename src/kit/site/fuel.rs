@@ -8,13 +8,14 @@ use anyhow::{Context, Result, ensure};
 use walrus::ir::{BinaryOp, InstrSeqId, Loop, UnaryOp, Value, Visitor, dfs_in_order};
 use walrus::{ConstExpr, Function, FunctionKind, GlobalId, LocalFunction, Module, ValType};
 
-const STRIPPED: &str = "The wasm module has no symbol names. Remove `strip` from the profile in Cargo.toml.";
+const STRIPPED_SYMBOLS_ERROR: &str =
+    "The wasm module has no symbol names. Remove `strip` from the profile in Cargo.toml.";
 
 /// Adds the `fuel` global and the loop checks. Exports the fuel and the stack pointer, which must be restored after
 /// a trap.
-pub(super) fn add(module: &mut Module) -> Result<()> {
+pub(super) fn instrument_module(module: &mut Module) -> Result<()> {
     let stack = module.globals.iter().find(|global| global.name.as_deref() == Some("__stack_pointer"));
-    module.exports.add("stack", stack.context(STRIPPED)?.id());
+    module.exports.add("stack", stack.context(STRIPPED_SYMBOLS_ERROR)?.id());
     let fuel = module.globals.add_local(ValType::I64, true, false, ConstExpr::Value(Value::I64(-1)));
     module.exports.add("fuel", fuel);
     // A trap inside the allocator would corrupt the heap.
@@ -23,7 +24,7 @@ pub(super) fn add(module: &mut Module) -> Result<()> {
     ensure!(module.funcs.iter().any(allocates), "The playground requires Rust's default allocator.");
     for function in module.funcs.iter_mut().filter(|function| !allocates(function)) {
         if let FunctionKind::Local(code) = &mut function.kind {
-            burn(code, fuel);
+            insert_fuel_checks(code, fuel);
         }
         // Remove function names, because they make up a large part of the download.
         function.name = None;
@@ -31,8 +32,8 @@ pub(super) fn add(module: &mut Module) -> Result<()> {
     Ok(())
 }
 
-fn burn(code: &mut LocalFunction, fuel: GlobalId) {
-    let mut loops = Loops(Vec::new());
+fn insert_fuel_checks(code: &mut LocalFunction, fuel: GlobalId) {
+    let mut loops = LoopBodies(Vec::new());
     dfs_in_order(&mut loops, code, code.entry_block());
     for body in loops.0 {
         code.builder_mut().instr_seq(body).block_at(0, None, |first| {
@@ -47,9 +48,9 @@ fn burn(code: &mut LocalFunction, fuel: GlobalId) {
 }
 
 /// The bodies of a function's loops.
-struct Loops(Vec<InstrSeqId>);
+struct LoopBodies(Vec<InstrSeqId>);
 
-impl Visitor<'_> for Loops {
+impl Visitor<'_> for LoopBodies {
     fn visit_loop(&mut self, found: &Loop) {
         self.0.push(found.seq);
     }

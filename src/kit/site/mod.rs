@@ -5,14 +5,14 @@ mod fuel;
 mod serve;
 
 use anyhow::{Context, Result, bail};
-use build::Builder;
+use build::WasmBuilder;
 use clap::{FromArgMatches, Subcommand};
 use quorate::cli;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 #[derive(Subcommand)]
-enum Site {
+enum SiteCommand {
     /// Build and serve the playground with this protocol. Reload the page to rebuild.
     Serve {
         /// The port to listen on at 127.0.0.1.
@@ -34,27 +34,27 @@ enum Site {
 }
 
 /// Runs the CLI, or prints the errors in the protocols' declarations if there are any.
-pub(crate) fn command(mistakes: Option<String>) -> ExitCode {
+pub(crate) fn run_cli(mistakes: Option<String>) -> ExitCode {
     execute(mistakes).unwrap_or_else(|error| {
         eprintln!("{error:#}");
-        ExitCode::from(cli::BAD_INPUT)
+        ExitCode::from(cli::EXIT_BAD_INPUT)
     })
 }
 
 fn execute(mistakes: Option<String>) -> Result<ExitCode> {
-    let arguments = cli::arguments(Site::augment_subcommands(cli::command()));
+    let arguments = cli::parse_arguments(SiteCommand::augment_subcommands(cli::command()));
     if let Some(mistakes) = mistakes {
         bail!(mistakes);
     }
-    if !arguments.subcommand_name().is_some_and(Site::has_subcommand) {
+    if !arguments.subcommand_name().is_some_and(SiteCommand::has_subcommand) {
         return Ok(cli::execute(&arguments));
     }
-    match Site::from_arg_matches(&arguments)? {
-        Site::Serve { port, profile } => serve::serve(&Builder::new(profile)?, port)?,
-        Site::Build { out, profile } => {
-            let builder = Builder::new(profile)?;
+    match SiteCommand::from_arg_matches(&arguments)? {
+        SiteCommand::Serve { port, profile } => serve::serve(&WasmBuilder::new(profile)?, port)?,
+        SiteCommand::Build { out, profile } => {
+            let builder = WasmBuilder::new(profile)?;
             std::fs::create_dir_all(&out).with_context(|| format!("Cannot write to {}", out.display()))?;
-            build::write(&builder.compile()?, &out)?;
+            build::write_site(&builder.compile()?, &out)?;
             println!(
                 "Exported the playground to {}. Use its embed.js to embed runs in other pages.",
                 out.display()

@@ -1,7 +1,7 @@
 //! The history of acceptances, used by [`super::ChosenStable`] and [`super::P2c`].
 
 use crate::model::{Ballot, Command, NodeSet};
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// The acceptors that have accepted each proposal.
@@ -11,35 +11,42 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Hash, Default)]
 pub(super) struct Acceptances {
     /// For each node, the last accepted proposal on its disk.
-    last: Vec<Option<(Ballot, Command)>>,
-    proposals: BTreeMap<(Ballot, Command), NodeSet>,
+    last_accepted: Vec<Option<(Ballot, Command)>>,
+    acceptors_by_proposal: BTreeMap<(Ballot, Command), NodeSet>,
 }
 
 impl Acceptances {
     /// Records and returns the proposal that the node has newly accepted in this step, if any.
-    pub(super) fn notice(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<(Ballot, Command)> {
-        self.last.resize(nodes.count(), None);
+    pub(super) fn record_acceptance(
+        &mut self,
+        nodes: &dyn Nodes,
+        step: &ObservedStep<'_>,
+    ) -> Option<(Ballot, Command)> {
+        self.last_accepted.resize(nodes.count(), None);
         let now = nodes.accepted(step.node);
-        let before = std::mem::replace(&mut self.last[step.node.index()], now);
+        let before = std::mem::replace(&mut self.last_accepted[step.node.index()], now);
         let proposal = now.filter(|_| now != before)?;
-        self.proposals.entry(proposal).or_default().insert(step.node).then_some(proposal)
+        self.acceptors_by_proposal.entry(proposal).or_default().insert(step.node).then_some(proposal)
     }
 
     /// Returns the acceptors that have accepted `proposal`.
-    pub(super) fn of(&self, proposal: (Ballot, Command)) -> NodeSet {
-        self.proposals.get(&proposal).copied().unwrap_or_default()
+    pub(super) fn acceptors_of(&self, proposal: (Ballot, Command)) -> NodeSet {
+        self.acceptors_by_proposal.get(&proposal).copied().unwrap_or_default()
     }
 
     /// All accepted proposals with a ballot below `below`, from the highest ballot
     /// down, with their acceptors.
-    pub(super) fn down_from(&self, below: Ballot) -> impl Iterator<Item = ((Ballot, Command), NodeSet)> + '_ {
-        let rest = self.proposals.range(..(below, Command::NOOP));
-        rest.rev().map(|(proposal, accepters)| (*proposal, *accepters))
+    pub(super) fn proposals_below(
+        &self,
+        below: Ballot,
+    ) -> impl Iterator<Item = ((Ballot, Command), NodeSet)> + '_ {
+        let rest = self.acceptors_by_proposal.range(..(below, Command::NOOP));
+        rest.rev().map(|(proposal, acceptors)| (*proposal, *acceptors))
     }
 
     /// Returns the ballots in which `value` was accepted, with their acceptors.
-    pub(super) fn of_value(&self, value: Command) -> impl Iterator<Item = (Ballot, NodeSet)> + '_ {
-        let same = self.proposals.iter().filter(move |((_, command), _)| *command == value);
-        same.map(|((ballot, _), accepters)| (*ballot, *accepters))
+    pub(super) fn ballots_for_value(&self, value: Command) -> impl Iterator<Item = (Ballot, NodeSet)> + '_ {
+        let same = self.acceptors_by_proposal.iter().filter(move |((_, command), _)| *command == value);
+        same.map(|((ballot, _), acceptors)| (*ballot, *acceptors))
     }
 }

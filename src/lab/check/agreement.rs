@@ -1,20 +1,20 @@
 //! Checks that nodes never decide different commands for the same slot.
 
 use super::Property;
-use super::lack::{apart, gathered, of_this_run};
-use crate::model::{Arg, Command, Entry, Inspection, NodeId, NodeSet, Packed as _, PropertyWord, Witness};
+use super::stall_cause::{actual_disjoint_quorums, last_quorum_of, possible_disjoint_quorums};
+use crate::model::{Arg, Command, Entry, Inspection, NodeId, NodeSet, Packed as _, PropertySpec, Witness};
 use crate::quorum::Phase;
-use crate::sim::{Gathered, Nodes, Step};
+use crate::sim::{CompletedQuorum, Nodes, ObservedStep};
 
 /// The name and description of [`Agreement`] for protocols that apply a log (Raft, Figure 3).
-pub static STATE_MACHINE_SAFETY: PropertyWord = PropertyWord {
+pub static STATE_MACHINE_SAFETY: PropertySpec = PropertySpec {
     id: "state-machine-safety",
     name: text!("State Machine Safety"),
     statement: text!("no two servers ever apply different commands at the same index"),
 };
 
 /// The name and description of [`Agreement`] for protocols that choose values.
-pub static AGREEMENT: PropertyWord = PropertyWord {
+pub static AGREEMENT: PropertySpec = PropertySpec {
     id: "agreement",
     name: text!("Agreement"),
     statement: text!("no two nodes decide differently"),
@@ -23,38 +23,38 @@ pub static AGREEMENT: PropertyWord = PropertyWord {
 /// No two nodes ever decide different commands in the same slot.
 #[derive(Clone, Debug, Hash)]
 pub struct Agreement {
-    word: &'static PropertyWord,
+    description: &'static PropertySpec,
     /// The two phases whose quorums must overlap.
-    meet: Option<(Phase, Phase)>,
-    slots: Vec<Option<(Command, NodeId)>>,
+    overlapping_phases: Option<(Phase, Phase)>,
+    first_decision_by_slot: Vec<Option<(Command, NodeId)>>,
 }
 
 impl Agreement {
     /// Creates the property under the protocol's own name for it, such as [`AGREEMENT`] or [`STATE_MACHINE_SAFETY`].
     #[must_use]
-    pub const fn new(word: &'static PropertyWord) -> Self {
-        Self { word, meet: None, slots: Vec::new() }
+    pub const fn new(description: &'static PropertySpec) -> Self {
+        Self { description, overlapping_phases: None, first_decision_by_slot: Vec::new() }
     }
 
     /// Sets the two phases whose quorums must overlap for the property to hold. If the quorums are disjoint, the
     /// witness of a violation reports them.
     #[must_use]
-    pub const fn resting_on(mut self, a: Phase, b: Phase) -> Self {
-        self.meet = Some((a, b));
+    pub const fn requiring_overlap(mut self, a: Phase, b: Phase) -> Self {
+        self.overlapping_phases = Some((a, b));
         self
     }
 }
 
 impl Property for Agreement {
-    fn word(&self) -> &'static PropertyWord {
-        self.word
+    fn word(&self) -> &'static PropertySpec {
+        self.description
     }
 
     fn is_of_honest_nodes(&self) -> bool {
         true
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
     }
 
@@ -62,36 +62,38 @@ impl Property for Agreement {
         &mut self,
         nodes: &dyn Nodes,
         now: &Inspection<'_>,
-        step: &Step<'_>,
+        step: &ObservedStep<'_>,
     ) -> Option<Box<Witness>> {
         step.decided.iter().find_map(|(slot, Entry { command, .. })| {
-            let place = slot.0 as usize;
-            if place >= self.slots.len() {
-                self.slots.resize(place + 1, None);
+            let index = slot.0 as usize;
+            if index >= self.first_decision_by_slot.len() {
+                self.first_decision_by_slot.resize(index + 1, None);
             }
-            let (first, by) = *self.slots[place].get_or_insert((*command, step.node));
+            let (first, by) = *self.first_decision_by_slot[index].get_or_insert((*command, step.node));
             if first == *command {
                 return None;
             }
-            let quorums = self.meet.and_then(|(a, b)| {
-                let possible = apart(nodes, (a, step.node), (b, by))?;
-                let counted = of_this_run(nodes, Some(possible), |all| {
+            let quorums = self.overlapping_phases.and_then(|(a, b)| {
+                let possible = possible_disjoint_quorums(nodes, (a, step.node), (b, by))?;
+                let counted = actual_disjoint_quorums(nodes, Some(possible), |all| {
                     // Find the quorum that started the later epoch, and the quorum that decided the slot in the
                     // earlier epoch.
                     let deciding = || all.iter().filter(|quorum| quorum.phase == b && quorum.covers(*slot));
                     let earlier = deciding().min_by_key(|quorum| quorum.epoch)?;
-                    let is_later = |quorum: &&Gathered| {
+                    let is_later = |quorum: &&CompletedQuorum| {
                         quorum.epoch > earlier.epoch
                             || quorum.epoch == earlier.epoch && quorum.by != earlier.by
                     };
                     // Other nodes may learn a decision before its proposer does.
                     let begun = match deciding().rfind(is_later) {
-                        Some(later) => gathered(all, a, later.by, later.epoch),
+                        Some(later) => last_quorum_of(all, a, later.by, later.epoch),
                         None => all.iter().filter(is_later).rfind(|quorum| quorum.phase == a),
                     };
                     Some((begun?, earlier))
                 });
-                counted.or_else(|| [first, *command].into_iter().find_map(|one| missed(nodes, (a, b), one)))
+                counted.or_else(|| {
+                    [first, *command].into_iter().find_map(|one| find_bypassed_quorum(nodes, (a, b), one))
+                })
             });
             let mut args = vec![
                 ("one", Arg::from(by)),
@@ -128,7 +130,7 @@ impl Property for Agreement {
 
 /// Finds a prepare quorum and a disjoint quorum of acceptors that still hold `chosen` from an earlier ballot. The
 /// earlier proposer may never have counted those acceptors, because they also notify the learners directly.
-fn missed(
+fn find_bypassed_quorum(
     nodes: &dyn Nodes,
     (prepare, accept): (Phase, Phase),
     chosen: Command,
@@ -142,15 +144,28 @@ fn missed(
     Some((later.map(|quorum| quorum.members).rfind(|promised| promised.and(holders).is_empty())?, holders))
 }
 
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Agreement {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `requiring_overlap`"]
+        pub const fn resting_on(self, a: Phase, b: Phase) -> Self {
+            self.requiring_overlap(a, b)
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, command};
+    use crate::check::stage::{FakeCluster, command};
     use crate::model::Index;
 
     #[test]
     fn deciding_the_same_again_is_fine() {
-        let stage = Stage::new(&[1; 3], &[2, 2]);
+        let stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = Agreement::new(&AGREEMENT);
         for node in [0, 1, 0] {
             let decided = [(Index(3), command(1).into()), (Index(9), command(2).into())];
@@ -161,8 +176,8 @@ mod tests {
     #[test]
     fn deciding_otherwise_is_found() {
         for (thresholds, quorums) in [([2, 2], false), ([2, 1], true)] {
-            let stage = Stage::new(&[1; 3], &thresholds);
-            let mut property = Agreement::new(&STATE_MACHINE_SAFETY).resting_on(0, 1);
+            let stage = FakeCluster::new(&[1; 3], &thresholds);
+            let mut property = Agreement::new(&STATE_MACHINE_SAFETY).requiring_overlap(0, 1);
             assert_eq!(property.word().id, "state-machine-safety");
             assert_eq!(property.observe(&stage, &stage.step(0, &[(Index(3), command(0).into())])), None);
             let witness = property

@@ -2,34 +2,34 @@
 //! commits.
 
 use super::Property;
-use super::preparations::Preparations;
-use crate::model::{Arg, Ballot, Command, Entry, NodeSet, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use super::preparations::TransactionVoteTracker;
+use crate::model::{Arg, Ballot, Command, Entry, NodeSet, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 
 /// A transaction is committed only if all its participants have been prepared for it.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct AllPrepared {
-    preparations: Preparations,
+    vote_tracker: TransactionVoteTracker,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "commit-validity",
     name: text!("AC3: commit is unanimous"),
     statement: text!("a transaction commits only if every participant has voted yes"),
 };
 
 impl Property for AllPrepared {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.preparations.note(nodes, step);
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        self.vote_tracker.record_votes(nodes, step);
         step.decided.iter().find_map(|(slot, Entry { command, .. })| {
             let tx = Ballot::of_slot(*slot, nodes.count());
-            let known = self.preparations.get(tx);
-            let missing = known.parties.minus(known.yes);
-            if *command == Command::NOOP || !known.parties.is_empty() && missing.is_empty() {
+            let known = self.vote_tracker.get(tx);
+            let missing = known.participants.minus(known.yes_voters);
+            if *command == Command::NOOP || !known.participants.is_empty() && missing.is_empty() {
                 return None;
             }
             Some(Witness {
@@ -54,16 +54,16 @@ impl Property for AllPrepared {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, entry};
+    use crate::check::stage::{FakeCluster, entry};
     use crate::model::{Lang, NodeId};
 
     #[test]
     fn it_says_who_has_not_voted_yes() {
-        let mut stage = Stage::new(&[1; 3], &[3]);
+        let mut stage = FakeCluster::new(&[1; 3], &[3]);
         let mut property = AllPrepared::default();
         let tx = Ballot::new(1, NodeId(0));
         let decided = [(tx.slot(3), entry(1, 1))];
-        let mut said = |stage: &Stage, lang| {
+        let mut said = |stage: &FakeCluster, lang| {
             let witness = property.observe(stage, &stage.step(0, &decided));
             witness.map(|witness| witness.sentence(lang)).unwrap_or_default()
         };

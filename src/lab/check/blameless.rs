@@ -2,55 +2,60 @@
 
 use super::Property;
 use crate::model::{
-    Arg, Command, Index, Inspection, NodeId, NodeSet, PropertyWord, SignedVote, Spec, Witness,
+    Arg, Command, Index, Inspection, NodeId, NodeSet, PropertySpec, SignedVote, Spec, Witness,
 };
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 use std::hash::{Hash, Hasher};
 
 /// No two votes of an honest node [contradict](SignedVote::contradicts) each other.
 #[derive(Clone, Debug)]
-pub struct Blameless {
+pub struct NoConflictingVotes {
     spec: &'static Spec,
     /// For each node, the most recent vote that has been checked.
-    last: Vec<Option<SignedVote>>,
+    last_checked_votes: Vec<Option<SignedVote>>,
     /// For each node, the highest slot for which it has voted. A replica of PBFT votes for slots in any order.
-    highest: Vec<Index>,
+    highest_voted_slots: Vec<Index>,
     /// For each node, the highest slot whose votes were lost when its disk was wiped.
-    lost: Vec<Index>,
+    highest_lost_slots: Vec<Index>,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "blameless",
     name: text!("No evidence against honest nodes"),
     statement: text!("an honest node never signs two conflicting votes"),
 };
 
-impl Blameless {
+impl NoConflictingVotes {
     /// Creates the property for a Byzantine fault-tolerant protocol. Violations are described using the terms in
     /// `spec`.
     #[must_use]
     pub const fn new(spec: &'static Spec) -> Self {
-        Self { spec, last: Vec::new(), highest: Vec::new(), lost: Vec::new() }
+        Self {
+            spec,
+            last_checked_votes: Vec::new(),
+            highest_voted_slots: Vec::new(),
+            highest_lost_slots: Vec::new(),
+        }
     }
 }
 
-impl Hash for Blameless {
+impl Hash for NoConflictingVotes {
     fn hash<H: Hasher>(&self, state: &mut H) {
         // `highest_voted_slots` only matters after a disk is lost, which never happens in the explorer.
-        (&self.last, &self.lost).hash(state);
+        (&self.last_checked_votes, &self.highest_lost_slots).hash(state);
     }
 }
 
-impl Property for Blameless {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+impl Property for NoConflictingVotes {
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
     fn is_of_honest_nodes(&self) -> bool {
         true
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
     }
 
@@ -58,15 +63,18 @@ impl Property for Blameless {
         &mut self,
         nodes: &dyn Nodes,
         now: &Inspection<'_>,
-        step: &Step<'_>,
+        step: &ObservedStep<'_>,
     ) -> Option<Box<Witness>> {
-        if self.last.is_empty() {
-            self.last.resize(nodes.count(), None);
-            self.highest.resize(nodes.count(), Index(0));
-            self.lost.resize(nodes.count(), Index(0));
+        if self.last_checked_votes.is_empty() {
+            self.last_checked_votes.resize(nodes.count(), None);
+            self.highest_voted_slots.resize(nodes.count(), Index(0));
+            self.highest_lost_slots.resize(nodes.count(), Index(0));
         }
-        let (last, lost) = (self.last.get_mut(step.node.index())?, self.lost.get_mut(step.node.index())?);
-        let highest = self.highest.get_mut(step.node.index())?;
+        let (last, lost) = (
+            self.last_checked_votes.get_mut(step.node.index())?,
+            self.highest_lost_slots.get_mut(step.node.index())?,
+        );
+        let highest = self.highest_voted_slots.get_mut(step.node.index())?;
         if step.booted && now.signed.is_empty() {
             *lost = *highest;
         }
@@ -88,7 +96,7 @@ impl Property for Blameless {
                 "{signed}. The node is honest, but these two votes would count as proof that it is \
                  Byzantine."
             ),
-            args: contradiction(self.spec, step.node, &votes).to_vec(),
+            args: conflicting_votes_args(self.spec, step.node, &votes).to_vec(),
             nodes: NodeSet::only(step.node),
             cells: Vec::new(),
             quorums: None,
@@ -97,12 +105,12 @@ impl Property for Blameless {
 }
 
 /// Returns a message argument that names the command voted for, or "nil".
-pub(super) fn voted_for(command: Option<Command>) -> Arg {
+pub(super) fn vote_value_arg(command: Option<Command>) -> Arg {
     command.map_or(Arg::Word(text!("nil")), |command| Arg::Op(command.op))
 }
 
 /// Returns the message arguments for `{signed}`, a clause that describes two conflicting votes by one node.
-pub(super) fn contradiction(
+pub(super) fn conflicting_votes_args(
     spec: &Spec,
     node: NodeId,
     [one, other]: &[SignedVote; 2],
@@ -125,7 +133,7 @@ pub(super) fn contradiction(
         ("late", Arg::from(other.round)),
         ("phase", phase(one)),
         ("next", phase(other)),
-        ("this", voted_for(one.command)),
-        ("that", voted_for(other.command)),
+        ("this", vote_value_arg(one.command)),
+        ("that", vote_value_arg(other.command)),
     ]
 }

@@ -2,21 +2,21 @@
 
 use super::Property;
 use super::acceptances::Acceptances;
-use crate::model::{Arg, ArgKind, Ballot, Command, NodeSet, PropertyWord, Witness};
+use crate::model::{Arg, ArgKind, Ballot, Command, NodeSet, PropertySpec, Witness};
 use crate::quorum::Phase;
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 
 /// A value is *chosen* once a quorum of the accept phase has accepted it in one ballot, on disk. No other
 /// value may be chosen later (Paxos Made Simple, P2), and learners may learn only the chosen value.
 #[derive(Clone, Debug, Hash)]
 pub struct ChosenStable {
-    prepare: Phase,
-    accept: Phase,
-    accepted: Acceptances,
+    prepare_phase: Phase,
+    accept_phase: Phase,
+    acceptances: Acceptances,
     chosen: Option<(Ballot, Command)>,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "chosen-stable",
     name: text!("Chosen value is stable"),
     statement: text!(
@@ -25,20 +25,20 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl ChosenStable {
-    /// `prepare` and `accept` are indices into the protocol's list of phases.
+    /// `prepare_phase` and `accept_phase` are indices into the protocol's list of phases.
     #[must_use]
-    pub fn new(prepare: Phase, accept: Phase) -> Self {
-        Self { prepare, accept, accepted: Acceptances::default(), chosen: None }
+    pub fn new(prepare_phase: Phase, accept_phase: Phase) -> Self {
+        Self { prepare_phase, accept_phase, acceptances: Acceptances::default(), chosen: None }
     }
 
     /// Reports a violation if a new acceptance gives `proposal` a quorum although a different value was already chosen.
-    fn accepted(&mut self, nodes: &dyn Nodes, proposal: (Ballot, Command)) -> Option<Witness> {
+    fn check_accepted(&mut self, nodes: &dyn Nodes, proposal: (Ballot, Command)) -> Option<Witness> {
         let rule = nodes.rule();
-        if !rule.is_quorum(self.accept, self.accepted.of(proposal)) {
+        if !rule.is_quorum(self.accept_phase, self.acceptances.acceptors_of(proposal)) {
             return None;
         }
         match self.chosen {
-            Some(first) if first.1 != proposal.1 => Some(self.chosen_twice(nodes, first, proposal)),
+            Some(first) if first.1 != proposal.1 => Some(self.chosen_twice_witness(nodes, first, proposal)),
             Some(_) => None,
             None => {
                 self.chosen = Some(proposal);
@@ -47,19 +47,24 @@ impl ChosenStable {
         }
     }
 
-    fn chosen_twice(
+    fn chosen_twice_witness(
         &self,
         nodes: &dyn Nodes,
         first: (Ballot, Command),
         second: (Ballot, Command),
     ) -> Witness {
-        let (one, two) = (self.accepted.of(first), self.accepted.of(second));
+        let (one, two) = (self.acceptances.acceptors_of(first), self.acceptances.acceptors_of(second));
         // The nodes that did not accept the first value could promise the second ballot without reporting it.
         let apart = NodeSet::full(nodes.count()).minus(one);
-        let may_miss = nodes.rule().is_quorum(self.prepare, apart);
+        let may_miss = nodes.rule().is_quorum(self.prepare_phase, apart);
         let prepared = may_miss.then(|| {
             let Some(all) = nodes.quorums() else { return Some(apart) };
-            let own = super::lack::gathered(&all, self.prepare, second.0.node(), second.0.bits())?;
+            let own = super::stall_cause::last_quorum_of(
+                &all,
+                self.prepare_phase,
+                second.0.node(),
+                second.0.bits(),
+            )?;
             own.members.and(one).is_empty().then_some(own.members)
         });
         let (missed, apart) = prepared.flatten().map_or((false, apart), |own| (true, own));
@@ -89,11 +94,11 @@ impl ChosenStable {
         Witness {
             text,
             args: vec![
-                ("first", value(first.1)),
-                ("early", ballot(first.0)),
+                ("first", value_arg(first.1)),
+                ("early", ballot_arg(first.0)),
                 ("one", Arg::Nodes(one)),
-                ("second", value(second.1)),
-                ("late", ballot(second.0)),
+                ("second", value_arg(second.1)),
+                ("late", ballot_arg(second.0)),
                 ("two", Arg::Nodes(two)),
                 ("apart", Arg::Nodes(apart)),
             ],
@@ -104,22 +109,27 @@ impl ChosenStable {
     }
 
     /// Reports a violation if a node has learned a value that is not the chosen value.
-    fn learned(&mut self, nodes: &dyn Nodes, step: &Step<'_>, command: Command) -> Option<Witness> {
+    fn check_learned(
+        &mut self,
+        nodes: &dyn Nodes,
+        step: &ObservedStep<'_>,
+        command: Command,
+    ) -> Option<Witness> {
         // A second chosen value would have been found when it was chosen.
         if self.chosen.is_some_and(|(_, chosen)| chosen == command) {
             return None;
         }
         let rule = nodes.rule();
         // The value's acceptors may have become a quorum in the meantime, because the weights were edited.
-        let enough = |(_, accepters): &(Ballot, NodeSet)| rule.is_quorum(self.accept, *accepters);
-        let chosen = self.accepted.of_value(command).find(enough);
+        let enough = |(_, acceptors): &(Ballot, NodeSet)| rule.is_quorum(self.accept_phase, *acceptors);
+        let chosen = self.acceptances.ballots_for_value(command).find(enough);
         if let Some((number, _)) = chosen {
-            return self.accepted(nodes, (number, command));
+            return self.check_accepted(nodes, (number, command));
         }
-        let accepters = self.accepted.of_value(command);
-        let behind = |set: NodeSet| rule.own_count(self.accept, set);
-        let (number, most) = accepters.max_by_key(|(_, set)| behind(*set).0).unwrap_or_default();
-        let (weight, needed) = behind(most);
+        let acceptors = self.acceptances.ballots_for_value(command);
+        let count_votes = |set: NodeSet| rule.own_count(self.accept_phase, set);
+        let (number, most) = acceptors.max_by_key(|(_, set)| count_votes(*set).0).unwrap_or_default();
+        let (weight, needed) = count_votes(most);
         let text = text!(
             "{node} learned “{second}”, which has not been chosen. That value got the most votes in ballot \
              {number}, but the nodes that accepted it ({most}) have only {weight} of the {needed} votes \
@@ -127,8 +137,8 @@ impl ChosenStable {
         );
         let args = vec![
             ("node", Arg::from(step.node)),
-            ("second", value(command)),
-            ("number", ballot(number)),
+            ("second", value_arg(command)),
+            ("number", ballot_arg(number)),
             ("most", Arg::Nodes(most)),
             ("weight", Arg::from(weight)),
             ("needed", Arg::from(needed)),
@@ -139,21 +149,23 @@ impl ChosenStable {
 }
 
 impl Property for ChosenStable {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        let accepted = self.accepted.notice(nodes, step);
-        let broken = accepted.and_then(|proposal| self.accepted(nodes, proposal));
-        broken.or_else(|| step.decided.iter().find_map(|(_, entry)| self.learned(nodes, step, entry.command)))
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        let accepted = self.acceptances.record_acceptance(nodes, step);
+        let violation = accepted.and_then(|proposal| self.check_accepted(nodes, proposal));
+        violation.or_else(|| {
+            step.decided.iter().find_map(|(_, entry)| self.check_learned(nodes, step, entry.command))
+        })
     }
 }
 
-fn value(command: Command) -> Arg {
+fn value_arg(command: Command) -> Arg {
     Arg::from(command.op.value())
 }
 
-const fn ballot(ballot: Ballot) -> Arg {
+const fn ballot_arg(ballot: Ballot) -> Arg {
     Arg::Packed(ArgKind::Ballot, ballot.bits())
 }

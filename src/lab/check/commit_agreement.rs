@@ -2,11 +2,11 @@
 //! same decision.
 
 use super::Property;
-use super::lack::of_this_run;
-use super::preparations::outcome;
-use crate::model::{Arg, ArgKind, Ballot, Command, Entry, Index, NodeId, Packed, PropertyWord, Witness};
-use crate::quorum::{Phase, meeting};
-use crate::sim::{Nodes, Step};
+use super::preparations::decision_text;
+use super::stall_cause::actual_disjoint_quorums;
+use crate::model::{Arg, ArgKind, Ballot, Command, Entry, Index, NodeId, Packed, PropertySpec, Witness};
+use crate::quorum::{Phase, check_intersection};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// No node commits a transaction that another node aborts. A decision's slot is the transaction number
@@ -14,13 +14,13 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default, Hash)]
 pub struct CommitAgreement {
     /// The two phases whose quorums must overlap.
-    meet: Option<(Phase, Phase)>,
+    overlapping_phases: Option<(Phase, Phase)>,
     /// For each slot, the first node that decided, and whether it committed.
-    first: BTreeMap<Index, (NodeId, bool)>,
+    first_decisions: BTreeMap<Index, (NodeId, bool)>,
 }
 
 /// The name and description of the commit agreement property (AC1).
-pub static COMMIT_AGREEMENT: PropertyWord = PropertyWord {
+pub static COMMIT_AGREEMENT: PropertySpec = PropertySpec {
     id: "commit-agreement",
     name: text!("AC1: agreement"),
     statement: text!("no node commits a transaction that another node aborts"),
@@ -30,13 +30,13 @@ impl CommitAgreement {
     /// Creates the property for a protocol in which the quorums of phases `a` and `b` must overlap. If they are
     /// disjoint, the witness of a violation reports them.
     #[must_use]
-    pub const fn resting_on(a: Phase, b: Phase) -> Self {
-        Self { meet: Some((a, b)), first: BTreeMap::new() }
+    pub const fn requiring_overlap(a: Phase, b: Phase) -> Self {
+        Self { overlapping_phases: Some((a, b)), first_decisions: BTreeMap::new() }
     }
 }
 
 impl Property for CommitAgreement {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &COMMIT_AGREEMENT
     }
 
@@ -44,10 +44,10 @@ impl Property for CommitAgreement {
         true
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         step.decided.iter().find_map(|(slot, Entry { command, .. })| {
             let commit = *command != Command::NOOP;
-            let (one, before) = *self.first.entry(*slot).or_insert((step.node, commit));
+            let (one, before) = *self.first_decisions.entry(*slot).or_insert((step.node, commit));
             if before == commit {
                 return None;
             }
@@ -55,11 +55,11 @@ impl Property for CommitAgreement {
                 ("one", Arg::from(one)),
                 ("other", Arg::from(step.node)),
                 ("tx", Arg::Packed(ArgKind::Ballot, Ballot::of_slot(*slot, nodes.count()).pack())),
-                ("first", Arg::Word(outcome(before))),
-                ("second", Arg::Word(outcome(commit))),
+                ("first", Arg::Word(decision_text(before))),
+                ("second", Arg::Word(decision_text(commit))),
             ];
-            let quorums = self.meet.and_then(|(a, b)| {
-                of_this_run(nodes, meeting(nodes.rule(), a, b).disjoint, |all| {
+            let quorums = self.overlapping_phases.and_then(|(a, b)| {
+                actual_disjoint_quorums(nodes, check_intersection(nodes.rule(), a, b).disjoint, |all| {
                     let tx = Ballot::of_slot(*slot, nodes.count()).pack();
                     let of =
                         |phase| all.iter().filter(move |quorum| (quorum.phase, quorum.epoch) == (phase, tx));
@@ -83,17 +83,30 @@ impl Property for CommitAgreement {
     }
 }
 
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl CommitAgreement {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `requiring_overlap`"]
+        pub const fn resting_on(a: Phase, b: Phase) -> Self {
+            Self::requiring_overlap(a, b)
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, command};
+    use crate::check::stage::{FakeCluster, command};
 
     #[test]
     fn one_commits_and_another_aborts() {
-        let stage = Stage::new(&[1; 3], &[2, 1]);
+        let stage = FakeCluster::new(&[1; 3], &[2, 1]);
         for (mut property, because) in [
             (CommitAgreement::default(), "."),
-            (CommitAgreement::resting_on(0, 1), ". This is possible because the quorums ("),
+            (CommitAgreement::requiring_overlap(0, 1), ". This is possible because the quorums ("),
         ] {
             for node in [0, 1, 0] {
                 assert_eq!(

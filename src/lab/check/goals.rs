@@ -1,12 +1,12 @@
 //! The goals of a run: liveness properties, which must be satisfied in the recovery phase (once conditions stop
 //! changing), and coverage points, which a run may reach.
 
-use crate::model::{Arg, Inspection, NodeId, PropertyWord, Span, Text, Time, Witness};
-use crate::sim::{Heard, Nodes, Plan, Step};
+use crate::model::{Arg, Inspection, NodeId, PropertySpec, Span, Text, Time, Witness};
+use crate::sim::{Nodes, ObservedClientEvent, ObservedStep, Plan};
 
 /// Whether a liveness property is currently waiting for something to happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wait {
+pub enum WaitState {
     /// The property is not waiting, because it has not been triggered yet or the awaited event has happened.
     Nothing,
     /// The property has been waiting since this time.
@@ -21,7 +21,7 @@ pub enum Wait {
 /// step and every client request from the start of the run.
 pub trait Eventually {
     /// Returns the property's name and description.
-    fn word(&self) -> &'static PropertyWord;
+    fn word(&self) -> &'static PropertySpec;
     /// Returns a copy of the property and its state. If this returns `None`, the runs of a parameter sweep cannot
     /// start from a checkpoint.
     #[doc(hidden)]
@@ -34,7 +34,7 @@ pub trait Eventually {
     }
     /// Examines the nodes after a step. `calm` is true in the recovery phase, when conditions no longer change.
     /// Returns whether [`Self::wait`] may have changed.
-    fn observe(&mut self, _nodes: &dyn Nodes, _step: &Step<'_>, _calm: bool) -> bool {
+    fn observe(&mut self, _nodes: &dyn Nodes, _step: &ObservedStep<'_>, _calm: bool) -> bool {
         false
     }
     /// Like [`Self::observe`], but reuses an existing inspection of the node that took the step.
@@ -43,15 +43,15 @@ pub trait Eventually {
         &mut self,
         nodes: &dyn Nodes,
         _now: &Inspection<'_>,
-        step: &Step<'_>,
+        step: &ObservedStep<'_>,
         calm: bool,
     ) -> bool {
         self.observe(nodes, step, calm)
     }
     /// Observes a client request or reply. `calm` is the start of the recovery phase, when conditions stop changing.
-    fn heard(&mut self, _heard: &Heard<'_>, _calm: Time) {}
+    fn heard(&mut self, _heard: &ObservedClientEvent<'_>, _calm: Time) {}
     /// Returns whether the property is waiting, and since when.
-    fn wait(&self) -> Wait;
+    fn wait(&self) -> WaitState;
     /// Returns whether a client or node gave up waiting. In that case, the property is neither satisfied nor violated.
     fn in_vain(&self) -> bool {
         false
@@ -66,7 +66,7 @@ pub trait Eventually {
 /// exercise a particular case.
 pub trait Sometimes {
     /// Returns the coverage point's name and description.
-    fn word(&self) -> &'static PropertyWord;
+    fn word(&self) -> &'static PropertySpec;
     /// Returns a copy of the coverage point and its state. If this returns `None`, the runs of a parameter sweep
     /// cannot start from a checkpoint.
     #[doc(hidden)]
@@ -74,9 +74,9 @@ pub trait Sometimes {
         None
     }
     /// Returns whether a step reached the coverage point. `now` is the state of the node that took the step.
-    fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &Step<'_>) -> bool;
+    fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &ObservedStep<'_>) -> bool;
     /// Observes a client request or reply. Returns the node at which the coverage point was reached, if it was.
-    fn heard(&mut self, _heard: &Heard<'_>) -> Option<NodeId> {
+    fn heard(&mut self, _heard: &ObservedClientEvent<'_>) -> Option<NodeId> {
         None
     }
 }
@@ -93,7 +93,7 @@ pub struct Goals {
 /// The final part of a run, in which no fault starts or ends, with the message and client delays that determine
 /// liveness deadlines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub struct Calm {
+pub struct RecoveryPhase {
     /// The start of the recovery phase, after which faults and other conditions no longer change.
     pub from: Time,
     /// The time allowed for the message exchanges needed to satisfy one liveness property, excluding the protocol's
@@ -102,12 +102,12 @@ pub struct Calm {
     /// The additional time allowed for client retries.
     pub asking: Span,
     /// A timeout that is too short for the run's network and disk latency, if any.
-    pub hasty: Option<Hasty>,
+    pub hasty: Option<TooShortTimeout>,
 }
 
 /// A timeout that can expire before a reply from another node arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Hasty {
+pub struct TooShortTimeout {
     /// The name of the timeout.
     pub name: Text,
     /// The timeout's minimum duration.
@@ -116,11 +116,11 @@ pub struct Hasty {
     pub answer: Span,
 }
 
-impl Hasty {
+impl TooShortTimeout {
     /// Appends a sentence about the timeout to the witness of a missed deadline, unless the witness already blames
     /// a fault.
-    pub(super) fn beside(self, mut witness: Witness) -> Witness {
-        if super::lack::names_a_fault(&witness) {
+    pub(super) fn append_to_witness(self, mut witness: Witness) -> Witness {
+        if super::stall_cause::blames_fault(&witness) {
             return witness;
         }
         let said = std::mem::replace(
@@ -138,11 +138,16 @@ impl Hasty {
     }
 }
 
-impl Calm {
+impl RecoveryPhase {
     /// Computes the recovery phase of a run of `plan` that ends at `end`. `retries` is whether clients may retry an
     /// update at another node.
     #[must_use]
     pub fn of(plan: &Plan, end: Time, retries: bool) -> Self {
-        Self { from: plan.calm_from(end), ways: plan.hops(), asking: plan.asking(retries), hasty: None }
+        Self {
+            from: plan.calm_from(end),
+            ways: plan.message_chain_time(),
+            asking: plan.client_failover_time(retries),
+            hasty: None,
+        }
     }
 }

@@ -22,34 +22,40 @@
 use crate::check::linear::events;
 use crate::check::linear::moments::Event;
 use crate::model::{
-    Arg, ClientId, Deed, Key, NodeSet, Op, Outcome, PropertyWord, Span, Time, Value, Witness,
+    Arg, ClientId, ClientOperation, Key, NodeSet, Op, Outcome, PropertySpec, Span, Time, Value, Witness,
 };
 use crate::sim::Operation;
 use std::collections::BTreeMap;
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    GuaranteeViolation as Lapse, SessionGuaranteeChecker as Judging, SessionGuaranteeReport as Sessions,
+};
+
 /// The name and description of the *read your writes* guarantee.
-pub static READ_YOUR_WRITES: PropertyWord = PropertyWord {
+pub static READ_YOUR_WRITES: PropertySpec = PropertySpec {
     id: "read-your-writes",
     name: text!("Read your writes"),
     statement: text!("a client never reads a value that is older than its own last write"),
 };
 
 /// The name and description of the *monotonic reads* guarantee.
-pub static MONOTONIC_READS: PropertyWord = PropertyWord {
+pub static MONOTONIC_READS: PropertySpec = PropertySpec {
     id: "monotonic-reads",
     name: text!("Monotonic reads"),
     statement: text!("a client never reads a value that is older than one it has already read"),
 };
 
 /// The name and description of the *monotonic writes* guarantee.
-pub static MONOTONIC_WRITES: PropertyWord = PropertyWord {
+pub static MONOTONIC_WRITES: PropertySpec = PropertySpec {
     id: "monotonic-writes",
     name: text!("Monotonic writes"),
     statement: text!("after seeing a client's later write, a reader never sees that client's earlier write"),
 };
 
 /// The name and description of the *writes follow reads* guarantee.
-pub static WRITES_FOLLOW_READS: PropertyWord = PropertyWord {
+pub static WRITES_FOLLOW_READS: PropertySpec = PropertySpec {
     id: "writes-follow-reads",
     name: text!("Writes follow reads"),
     statement: text!(
@@ -58,14 +64,14 @@ pub static WRITES_FOLLOW_READS: PropertyWord = PropertyWord {
 };
 
 /// The four session guarantees, in the order used by Terry et al. (1994).
-pub static GUARANTEES: [&PropertyWord; 4] =
+pub static GUARANTEES: [&PropertySpec; 4] =
     [&READ_YOUR_WRITES, &MONOTONIC_READS, &WRITES_FOLLOW_READS, &MONOTONIC_WRITES];
 
 /// A violation of a session guarantee.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Lapse {
+pub struct GuaranteeViolation {
     /// The guarantee that was violated.
-    pub guarantee: &'static PropertyWord,
+    pub guarantee: &'static PropertySpec,
     /// The index in the history of the read that violates the guarantee.
     pub read: u32,
     /// The indices in the history of the operations that the read contradicts.
@@ -87,115 +93,115 @@ pub struct Staleness {
 
 /// The session guarantee violations and read staleness found in a history.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Sessions {
+pub struct SessionGuaranteeReport {
     /// All violations, in the order in which the reads returned. A read has at most one violation per guarantee.
-    pub lapses: Vec<Lapse>,
+    pub lapses: Vec<GuaranteeViolation>,
     /// The staleness of each completed read, in the order in which the reads returned.
     pub reads: Vec<Staleness>,
 }
 
 /// A time and an event number, which breaks ties between simultaneous events.
-type Moment = (Time, usize);
+type EventTimestamp = (Time, usize);
 
 /// A write that took effect or may have done so.
 #[derive(Clone, Debug)]
 struct Version {
-    place: u32,
+    op_index: u32,
     client: ClientId,
-    called: Moment,
+    invoked_at: EventTimestamp,
     /// The earliest time by which the write is known to have taken effect.
-    done: Option<Moment>,
+    confirmed_at: Option<EventTimestamp>,
     /// The length of the writer's [`ClientSession::observations`] when the write was invoked.
-    context: usize,
+    prior_observation_count: usize,
 }
 
 /// A version number of a key, and the index of the operation through which a client learned of that version.
-type Known = Option<(u32, u32)>;
+type KnownVersion = Option<(u32, u32)>;
 
 /// Whether a client wrote or read a version.
 #[derive(Clone, Copy, Debug)]
-enum Way {
+enum VersionAccess {
     Wrote,
     Read,
 }
 
 /// For each key, the latest version that a client has written, and the latest that it has read.
 #[derive(Clone, Debug, Default)]
-struct Context(Vec<[Known; 2]>);
+struct LatestVersions(Vec<[KnownVersion; 2]>);
 
-impl Context {
-    fn get(&self, way: Way, key: Key) -> Known {
-        self.0.get(usize::from(key.0))?[way as usize]
+impl LatestVersions {
+    fn get(&self, access: VersionAccess, key: Key) -> KnownVersion {
+        self.0.get(usize::from(key.0))?[access as usize]
     }
 
     /// Records a version learned through operation `by`, unless the same or a later version is already recorded.
-    fn raise(&mut self, (way, key, version): News, by: u32) {
+    fn update_if_newer(&mut self, (access, key, version): VersionObservation, by: u32) {
         let key = usize::from(key.0);
         if self.0.len() <= key {
             self.0.resize(key + 1, [None; 2]);
         }
-        raise(&mut self.0[key][way as usize], version, by);
+        keep_newer_version(&mut self.0[key][access as usize], version, by);
     }
 }
 
 /// Replaces `known` if `version` is later. Versions are numbered in invocation order.
-fn raise(known: &mut Known, version: u32, by: u32) {
+fn keep_newer_version(known: &mut KnownVersion, version: u32, by: u32) {
     if known.is_none_or(|(known, _)| known < version) {
         *known = Some((version, by));
     }
 }
 
 /// Whether a client wrote or read a version, the version's key, and its index among that key's versions.
-type News = (Way, Key, u32);
+type VersionObservation = (VersionAccess, Key, u32);
 
 /// A client's context: its own reads and writes, and the contexts of the writers whose values it has read.
 #[derive(Clone, Debug, Default)]
-struct Client {
-    own: Context,
+struct ClientSession {
+    own_versions: LatestVersions,
     /// Every version added to `own_versions`, in order. A prefix of this list gives the client's context at an
     /// earlier time.
-    news: Vec<News>,
-    others: Context,
+    observations: Vec<VersionObservation>,
+    inherited_versions: LatestVersions,
     /// For each writing client, how many of its observed versions this client has inherited by reading that
     /// writer's values.
-    taken: BTreeMap<ClientId, usize>,
+    inherited_count_by_writer: BTreeMap<ClientId, usize>,
     /// For each key and writer, the last of the writer's versions that the client has read.
-    of_writer: BTreeMap<(Key, ClientId), Known>,
+    last_read_per_writer: BTreeMap<(Key, ClientId), KnownVersion>,
 }
 
-impl Client {
-    fn add(&mut self, news: News, by: u32) {
-        self.own.raise(news, by);
-        self.news.push(news);
+impl ClientSession {
+    fn record_observation(&mut self, observed: VersionObservation, by: u32) {
+        self.own_versions.update_if_newer(observed, by);
+        self.observations.push(observed);
     }
 }
 
 /// The oldest versions that a read may return, captured when the read is invoked.
 #[derive(Clone, Debug, Default)]
-struct Asked {
-    wrote: Known,
-    read: Known,
-    others_wrote: Known,
-    others_read: Known,
-    of_writer: Vec<(ClientId, Known)>,
+struct ReadLowerBounds {
+    last_own_write: KnownVersion,
+    last_own_read: KnownVersion,
+    inherited_write: KnownVersion,
+    inherited_read: KnownVersion,
+    last_read_per_writer: Vec<(ClientId, KnownVersion)>,
 }
 
 /// The versions of one key, in invocation order.
 #[derive(Clone, Debug, Default)]
 struct Register {
     versions: Vec<Version>,
-    by_value: BTreeMap<Value, u32>,
+    version_by_value: BTreeMap<Value, u32>,
     /// The versions that are not yet known to have taken effect, in ascending order.
-    open: Vec<u32>,
+    unconfirmed_versions: Vec<u32>,
     /// The versions that are known to have taken effect, in the order in which they were confirmed.
-    done: Vec<u32>,
+    confirmed_versions: Vec<u32>,
 }
 
 impl Register {
-    fn happened(&mut self, version: u32, at: Moment) {
-        if let Ok(place) = self.open.binary_search(&version) {
-            self.done.push(self.open.remove(place));
-            self.versions[version as usize].done = Some(at);
+    fn confirm_version(&mut self, version: u32, at: EventTimestamp) {
+        if let Ok(index) = self.unconfirmed_versions.binary_search(&version) {
+            self.confirmed_versions.push(self.unconfirmed_versions.remove(index));
+            self.versions[version as usize].confirmed_at = Some(at);
         }
     }
 
@@ -203,30 +209,34 @@ impl Register {
     /// state.
     fn is_before(&self, seen: Option<u32>, other: u32) -> bool {
         let Some(seen) = seen else { return true };
-        let called = self.versions[other as usize].called;
-        self.versions[seen as usize].done.is_some_and(|done| done < called)
+        let called = self.versions[other as usize].invoked_at;
+        self.versions[seen as usize].confirmed_at.is_some_and(|done| done < called)
     }
 
     /// Computes the staleness of a read that was invoked at `called` and returned version `seen`.
-    fn staleness(&self, read: u32, called: Moment, seen: Option<u32>) -> Staleness {
+    fn staleness(&self, read: u32, called: EventTimestamp, seen: Option<u32>) -> Staleness {
         // A write does not count as newer if it was invoked before the returned version was confirmed.
-        let from = match seen.map(|seen| self.versions[seen as usize].done) {
+        let from = match seen.map(|seen| self.versions[seen as usize].confirmed_at) {
             None => 0,
             Some(None) => self.versions.len(),
-            Some(Some(limit)) => self.versions.partition_point(|version| version.called <= limit),
+            Some(Some(limit)) => self.versions.partition_point(|version| version.invoked_at <= limit),
         };
         // Also exclude writes that were unconfirmed when the read was invoked.
-        let open = self.open.len() - self.open.partition_point(|open| (*open as usize) < from);
-        let since =
-            self.done.iter().rev().take_while(|done| self.versions[**done as usize].done > Some(called));
+        let open = self.unconfirmed_versions.len()
+            - self.unconfirmed_versions.partition_point(|open| (*open as usize) < from);
+        let since = self
+            .confirmed_versions
+            .iter()
+            .rev()
+            .take_while(|done| self.versions[**done as usize].confirmed_at > Some(called));
         let versions =
             self.versions.len() - from - open - since.filter(|done| **done as usize >= from).count();
         let mut first = called;
         for version in &self.versions[from..] {
-            if versions == 0 || version.called > first {
+            if versions == 0 || version.invoked_at > first {
                 break;
             }
-            first = version.done.map_or(first, |done| first.min(done));
+            first = version.confirmed_at.map_or(first, |done| first.min(done));
         }
         Staleness { read, versions: versions as u32, behind: Span(called.0.0 - first.0.0) }
     }
@@ -234,18 +244,18 @@ impl Register {
 
 /// The state of a single pass over a history.
 #[derive(Default)]
-struct Walk {
+struct HistoryScan {
     /// Whether to compute only staleness and skip tracking what each client has seen.
-    is_forgetful: bool,
+    staleness_only: bool,
     registers: BTreeMap<Key, Register>,
-    clients: BTreeMap<ClientId, Client>,
+    clients: BTreeMap<ClientId, ClientSession>,
     /// The invocation time and lower bounds of each pending read.
-    asked: BTreeMap<u32, (Moment, Asked)>,
-    versions: BTreeMap<u32, (Key, u32)>,
+    pending_reads: BTreeMap<u32, (EventTimestamp, ReadLowerBounds)>,
+    pending_writes: BTreeMap<u32, (Key, u32)>,
 }
 
-impl Walk {
-    fn called(&mut self, place: u32, operation: &Operation, called: Moment) {
+impl HistoryScan {
+    fn on_invoke(&mut self, op_index: u32, operation: &Operation, invoked_at: EventTimestamp) {
         let id = operation.command.request.client;
         let client = self.clients.entry(id).or_default();
         match operation.command.op {
@@ -261,71 +271,82 @@ impl Walk {
             | Op::Tree(_) => {}
             Op::Read { key } => {
                 self.registers.entry(key).or_default();
-                let of_writer = client.of_writer.range((key, ClientId(0))..=(key, ClientId(u16::MAX)));
-                let asked = Asked {
-                    wrote: client.own.get(Way::Wrote, key),
-                    read: client.own.get(Way::Read, key),
-                    others_wrote: client.others.get(Way::Wrote, key),
-                    others_read: client.others.get(Way::Read, key),
-                    of_writer: of_writer.map(|((_, writer), known)| (*writer, *known)).collect(),
+                let of_writer =
+                    client.last_read_per_writer.range((key, ClientId(0))..=(key, ClientId(u16::MAX)));
+                let bounds = ReadLowerBounds {
+                    last_own_write: client.own_versions.get(VersionAccess::Wrote, key),
+                    last_own_read: client.own_versions.get(VersionAccess::Read, key),
+                    inherited_write: client.inherited_versions.get(VersionAccess::Wrote, key),
+                    inherited_read: client.inherited_versions.get(VersionAccess::Read, key),
+                    last_read_per_writer: of_writer.map(|((_, writer), known)| (*writer, *known)).collect(),
                 };
-                self.asked.insert(place, (called, asked));
+                self.pending_reads.insert(op_index, (invoked_at, bounds));
             }
             Op::Write { key, value } | Op::Cas { key, value, .. } => {
                 let register = self.registers.entry(key).or_default();
                 let number = register.versions.len() as u32;
-                register.by_value.entry(value).or_insert(number);
-                register.open.push(number);
-                let context = client.news.len();
-                register.versions.push(Version { place, client: id, called, done: None, context });
-                self.versions.insert(place, (key, number));
+                register.version_by_value.entry(value).or_insert(number);
+                register.unconfirmed_versions.push(number);
+                let prior_observation_count = client.observations.len();
+                register.versions.push(Version {
+                    op_index,
+                    client: id,
+                    invoked_at,
+                    confirmed_at: None,
+                    prior_observation_count,
+                });
+                self.pending_writes.insert(op_index, (key, number));
             }
         }
     }
 
-    fn returned(
+    fn on_return(
         &mut self,
-        place: u32,
+        index: u32,
         operation: &Operation,
-        at: Moment,
+        at: EventTimestamp,
         outcome: Outcome,
-    ) -> Option<(Staleness, Vec<Found>)> {
+    ) -> Option<(Staleness, Vec<RawViolation>)> {
         let id = operation.command.request.client;
         match (operation.command.op, outcome) {
             (Op::Write { .. } | Op::Cas { .. }, Outcome::Done) => {
-                let (key, number) = self.versions.remove(&place)?;
+                let (key, number) = self.pending_writes.remove(&index)?;
                 let register = self.registers.get_mut(&key)?;
-                register.happened(number, at);
-                if !self.is_forgetful {
-                    self.clients.entry(id).or_default().add((Way::Wrote, key, number), place);
+                register.confirm_version(number, at);
+                if !self.staleness_only {
+                    self.clients
+                        .entry(id)
+                        .or_default()
+                        .record_observation((VersionAccess::Wrote, key, number), index);
                 }
                 None
             }
             (Op::Write { .. } | Op::Cas { .. }, Outcome::Differs | Outcome::Refused | Outcome::Value(_)) => {
                 // The write did not take effect.
-                self.versions.remove(&place);
+                self.pending_writes.remove(&index);
                 None
             }
             (Op::Read { key }, Outcome::Value(_) | Outcome::Siblings { .. }) => {
-                let (called, asked) = self.asked.remove(&place)?;
+                let (called, lower_bounds) = self.pending_reads.remove(&index)?;
                 let register = self.registers.get_mut(&key)?;
                 let (values, more) = outcome.found()?;
                 // A value that was never written is a violation of another kind.
-                let known = |value: Value| register.by_value.get(&value).copied();
+                let known = |value: Value| register.version_by_value.get(&value).copied();
                 let seen: Vec<u32> = values.into_iter().flatten().map(known).collect::<Option<_>>()?;
-                let each = seen.iter().map(|seen| register.staleness(place, called, Some(*seen)));
+                let each = seen.iter().map(|seen| register.staleness(index, called, Some(*seen)));
                 // The freshest of the siblings counts.
                 let freshest = each.min_by_key(|staleness| (staleness.versions, staleness.behind));
-                let staleness = freshest.unwrap_or_else(|| register.staleness(place, called, None));
-                let lapses = Read { seen: &seen, asked }.lapses(register);
+                let staleness = freshest.unwrap_or_else(|| register.staleness(index, called, None));
+                let violations =
+                    CompletedRead { returned_versions: &seen, lower_bounds }.find_violations(register);
                 for seen in &seen {
-                    register.happened(*seen, at);
+                    register.confirm_version(*seen, at);
                 }
                 for seen in seen {
-                    self.learn(id, key, seen, place);
+                    self.record_read(id, key, seen, index);
                 }
                 // Siblings omitted from the reply may be newer than the listed ones.
-                (more == 0).then_some((staleness, lapses))
+                (more == 0).then_some((staleness, violations))
             }
             (
                 Op::Noop
@@ -347,70 +368,84 @@ impl Walk {
     }
 
     /// Records that a client has read a version.
-    fn learn(&mut self, id: ClientId, key: Key, seen: u32, place: u32) {
-        let Some(register) = self.registers.get(&key).filter(|_| !self.is_forgetful) else { return };
-        let Version { client: writer, context, .. } = register.versions[seen as usize];
+    fn record_read(&mut self, id: ClientId, key: Key, seen: u32, index: u32) {
+        let Some(register) = self.registers.get(&key).filter(|_| !self.staleness_only) else { return };
+        let Version { client: writer, prior_observation_count, .. } = register.versions[seen as usize];
         let client = self.clients.entry(id).or_default();
-        client.add((Way::Read, key, seen), place);
-        raise(client.of_writer.entry((key, writer)).or_default(), seen, place);
-        let taken = client.taken.entry(writer).or_default();
-        let new = *taken..context.max(*taken);
+        client.record_observation((VersionAccess::Read, key, seen), index);
+        keep_newer_version(client.last_read_per_writer.entry((key, writer)).or_default(), seen, index);
+        let taken = client.inherited_count_by_writer.entry(writer).or_default();
+        let new = *taken..prior_observation_count.max(*taken);
         *taken = new.end;
-        let news = self.clients.get(&writer).map(|writer| writer.news[new].to_vec()).unwrap_or_default();
-        let others = &mut self.clients.entry(id).or_default().others;
-        news.into_iter().for_each(|news| others.raise(news, place));
+        let observed =
+            self.clients.get(&writer).map(|writer| writer.observations[new].to_vec()).unwrap_or_default();
+        let others = &mut self.clients.entry(id).or_default().inherited_versions;
+        observed.into_iter().for_each(|observed| others.update_if_newer(observed, index));
     }
 }
 
 /// A violated guarantee, the oldest version that the read was allowed to return, and the index of the operation
 /// through which the client learned of that version.
-type Found = (&'static PropertyWord, u32, u32);
+type RawViolation = (&'static PropertySpec, u32, u32);
 
 /// A read that received a reply.
-struct Read<'a> {
+struct CompletedRead<'a> {
     /// The versions that the read returned. There are several if they are siblings, and none if the key had no value.
-    seen: &'a [u32],
-    asked: Asked,
+    returned_versions: &'a [u32],
+    lower_bounds: ReadLowerBounds,
 }
 
-impl Read<'_> {
+impl CompletedRead<'_> {
     /// Returns whether all versions that the read returned are before version `other`.
     fn is_before(&self, register: &Register, other: u32) -> bool {
-        self.seen.iter().all(|seen| register.is_before(Some(*seen), other))
+        self.returned_versions.iter().all(|seen| register.is_before(Some(*seen), other))
     }
 
-    fn lapses(&self, register: &Register) -> Vec<Found> {
-        let Asked { wrote, read, others_wrote, others_read, of_writer, .. } = &self.asked;
-        let older = |known: &Known| known.filter(|(version, _)| self.is_before(register, *version));
+    fn find_violations(&self, register: &Register) -> Vec<RawViolation> {
+        let ReadLowerBounds {
+            last_own_write,
+            last_own_read,
+            inherited_write,
+            inherited_read,
+            last_read_per_writer,
+            ..
+        } = &self.lower_bounds;
+        let older = |known: &KnownVersion| known.filter(|(version, _)| self.is_before(register, *version));
         let mut found = Vec::new();
-        let mut add = |word, known: Known| found.extend(known.map(|(version, by)| (word, version, by)));
-        add(&READ_YOUR_WRITES, older(wrote));
-        add(&MONOTONIC_READS, older(read));
-        let itself = |known: &Known| {
+        let mut add =
+            |word, known: KnownVersion| found.extend(known.map(|(version, by)| (word, version, by)));
+        add(&READ_YOUR_WRITES, older(last_own_write));
+        add(&MONOTONIC_READS, older(last_own_read));
+        let itself = |known: &KnownVersion| {
             older(known).or_else(|| {
-                let known = known.filter(|(version, _)| *self.seen == [*version]);
+                let known = known.filter(|(version, _)| *self.returned_versions == [*version]);
                 // The read returned the version again, although its client has read a later one.
-                known.filter(|_| read.is_some_and(|(version, _)| self.is_before(register, version)))
+                known.filter(|_| last_own_read.is_some_and(|(version, _)| self.is_before(register, version)))
             })
         };
-        add(&WRITES_FOLLOW_READS, itself(others_read));
-        let again = self.seen.iter().find_map(|seen| {
+        add(&WRITES_FOLLOW_READS, itself(inherited_read));
+        let again = self.returned_versions.iter().find_map(|seen| {
             let client = register.versions[*seen as usize].client;
-            older(&of_writer.iter().find(|(writer, _)| *writer == client)?.1)
+            older(&last_read_per_writer.iter().find(|(writer, _)| *writer == client)?.1)
         });
-        add(&MONOTONIC_WRITES, older(others_wrote).or(again));
+        add(&MONOTONIC_WRITES, older(inherited_write).or(again));
         found
     }
 }
 
-fn has_read(read: &Deed, value: Value) -> bool {
+fn has_read(read: &ClientOperation, value: Value) -> bool {
     read.returned.is_some_and(|(_, outcome)| {
         outcome == Outcome::Value(Some(value))
             || matches!(outcome, Outcome::Siblings { first, second, .. } if first == value || second == value)
     })
 }
 
-fn witness(word: &'static PropertyWord, read: Deed, should: Deed, by: Deed) -> Witness {
+fn violation_witness(
+    word: &'static PropertySpec,
+    read: ClientOperation,
+    should: ClientOperation,
+    by: ClientOperation,
+) -> Witness {
     let text = if *word == READ_YOUR_WRITES {
         text!("{should}. {read}. This result is older than the client's own write.")
     } else if *word == MONOTONIC_READS {
@@ -426,11 +461,11 @@ fn witness(word: &'static PropertyWord, read: Deed, should: Deed, by: Deed) -> W
     Witness { text, args, nodes: NodeSet::EMPTY, cells: Vec::new(), quorums: None }
 }
 
-impl Sessions {
+impl SessionGuaranteeReport {
     /// Evaluates a history up to time `until`, in a single pass over its requests and replies.
     ///
     /// ```
-    /// use quorate_lab::check::guarantees::{READ_YOUR_WRITES, Sessions, Staleness};
+    /// use quorate_lab::check::guarantees::{READ_YOUR_WRITES, SessionGuaranteeReport, Staleness};
     /// use quorate_lab::model::{ClientId, Command, Key, NodeId, Op, Outcome, RequestId, Span, Time, Value};
     /// use quorate_lab::sim::Operation;
     /// let operation = |seq, op, called, returned, outcome| Operation {
@@ -442,82 +477,93 @@ impl Sessions {
     /// };
     /// let write = operation(1, Op::Write { key: Key(0), value: Value(0) }, 0, 4, Outcome::Done);
     /// let read = operation(2, Op::Read { key: Key(0) }, 7, 9, Outcome::Value(None));
-    /// let sessions = Sessions::of(&[write, read], Time::ms(100));
+    /// let sessions = SessionGuaranteeReport::of(&[write, read], Time::ms(100));
     /// assert_eq!(sessions.reads, [Staleness { read: 1, versions: 1, behind: Span::ms(3) }]);
     /// assert_eq!(*sessions.lapses[0].guarantee, READ_YOUR_WRITES);
     /// ```
     #[must_use]
     pub fn of(operations: &[Operation], until: Time) -> Self {
-        Judging::new(operations, until).advance(operations, usize::MAX).unwrap_or_default()
+        SessionGuaranteeChecker::new(operations, until).advance(operations, usize::MAX).unwrap_or_default()
     }
 
     /// The number of violations of each guarantee, in the order of [`GUARANTEES`].
     #[must_use]
     pub fn counts(&self) -> [usize; 4] {
-        GUARANTEES.map(|word| self.lapses.iter().filter(|lapse| *lapse.guarantee == *word).count())
+        GUARANTEES.map(|word| self.lapses.iter().filter(|violation| *violation.guarantee == *word).count())
     }
 }
 
 impl Staleness {
-    /// Computes the staleness of each read. The result equals the `reads` field from [`Sessions::of`], but this is
+    /// Computes the staleness of each read. The result equals the `reads` field from [`SessionGuaranteeReport::of`], but this is
     /// faster.
     #[must_use]
     pub fn of(operations: &[Operation], until: Time) -> Vec<Self> {
-        let mut judging = Judging::new(operations, until);
-        judging.walk.is_forgetful = true;
-        judging.advance(operations, usize::MAX).unwrap_or_default().reads
+        let mut checker = SessionGuaranteeChecker::new(operations, until);
+        checker.scan.staleness_only = true;
+        checker.advance(operations, usize::MAX).unwrap_or_default().reads
     }
 }
 
-/// An incremental version of [`Sessions::of`], for computing the result in time slices.
-pub struct Judging {
+/// An incremental version of [`SessionGuaranteeReport::of`], for computing the result in time slices.
+pub struct SessionGuaranteeChecker {
     /// The remaining invocations and returns, with their event numbers.
     events: std::iter::Enumerate<std::vec::IntoIter<Event>>,
-    walk: Walk,
-    sessions: Sessions,
+    scan: HistoryScan,
+    report: SessionGuaranteeReport,
 }
 
-impl Judging {
+impl SessionGuaranteeChecker {
     /// Creates a checker for the history up to time `until`.
     #[must_use]
     pub fn new(operations: &[Operation], until: Time) -> Self {
         let mut events = events(operations);
         events.truncate(events.partition_point(|event| event.at <= until.0));
-        Self { events: events.into_iter().enumerate(), walk: Walk::default(), sessions: Sessions::default() }
+        Self {
+            events: events.into_iter().enumerate(),
+            scan: HistoryScan::default(),
+            report: SessionGuaranteeReport::default(),
+        }
     }
 
     /// Processes up to `most` more events, and returns the result once all are processed. `operations` must be the
     /// same history in every call.
-    pub fn advance(&mut self, operations: &[Operation], most: usize) -> Option<Sessions> {
-        let Self { events, walk, sessions } = self;
-        let deed = |place: u32| {
+    pub fn advance(&mut self, operations: &[Operation], most: usize) -> Option<SessionGuaranteeReport> {
+        let Self { events, scan, report } = self;
+        let operation_at = |place: u32| {
             let Operation { command, called, returned, .. } = operations[place as usize];
-            Deed { command, called, returned: returned.map(|(at, _, outcome)| (at, outcome)) }
+            ClientOperation { command, called, returned: returned.map(|(at, _, outcome)| (at, outcome)) }
         };
-        let mut answered = |walk: &mut Walk, (at, place, outcome): (Moment, u32, Outcome)| {
+        let mut answered = |scan: &mut HistoryScan, (at, place, outcome): (EventTimestamp, u32, Outcome)| {
             let operation = &operations[place as usize];
-            let Some((staleness, found)) = walk.returned(place, operation, at, outcome) else { return };
-            sessions.reads.push(staleness);
+            let Some((staleness, found)) = scan.on_return(place, operation, at, outcome) else { return };
+            report.reads.push(staleness);
             for (guarantee, version, by) in found {
                 let key = operation.command.op.key();
-                let register = key.and_then(|key| walk.registers.get(&key));
-                let Some(should) = register.map(|register| register.versions[version as usize].place) else {
+                let register = key.and_then(|key| scan.registers.get(&key));
+                let Some(expected_write) =
+                    register.map(|register| register.versions[version as usize].op_index)
+                else {
                     continue;
                 };
-                let witness = witness(guarantee, deed(place), deed(should), deed(by));
-                let mut others = vec![should, by];
+                let witness = violation_witness(
+                    guarantee,
+                    operation_at(place),
+                    operation_at(expected_write),
+                    operation_at(by),
+                );
+                let mut others = vec![expected_write, by];
                 others.sort_unstable();
                 others.dedup();
-                sessions.lapses.push(Lapse { guarantee, read: place, others, witness });
+                report.lapses.push(GuaranteeViolation { guarantee, read: place, others, witness });
             }
         };
         for (number, Event { at, place, is_return }) in events.by_ref().take(most) {
             let (now, operation) = ((Time(at), number), &operations[place as usize]);
             match operation.returned {
-                Some((_, _, outcome)) if is_return => answered(walk, (now, place, outcome)),
-                Some(_) | None => walk.called(place, operation, now),
+                Some((_, _, outcome)) if is_return => answered(scan, (now, place, outcome)),
+                Some(_) | None => scan.on_invoke(place, operation, now),
             }
         }
-        (events.len() == 0).then(|| std::mem::take(sessions))
+        (events.len() == 0).then(|| std::mem::take(report))
     }
 }

@@ -1,47 +1,47 @@
 //! Restricts a property to the honest nodes, so that a Byzantine node's state and decisions can neither cause nor
 //! hide a violation.
 
-use super::{Memory, Property};
+use super::{Property, PropertyState};
 use crate::model::{
-    Ballot, Command, Evidence, Held, Index, Inspection, LocalTime, NodeId, NodeSet, PropertyWord, Rule,
-    SignedVote, Witness,
+    Ballot, Command, ForkEvidence, Index, Inspection, LocalTime, NodeId, NodeSet, PropertySpec,
+    RegisterVersion, Rule, SignedVote, Witness,
 };
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 use std::hash::Hasher;
 
 /// A wrapper that hides Byzantine nodes from a property.
-pub(super) struct OverHonest {
+pub(super) struct HonestOnlyProperty {
     pub(super) property: Box<dyn Property>,
-    pub(super) liars: NodeSet,
+    pub(super) byzantine_nodes: NodeSet,
 }
 
 /// A view of the cluster in which Byzantine nodes appear to have no state.
-struct Honest<'a> {
-    all: &'a dyn Nodes,
-    liars: NodeSet,
+struct HonestNodesView<'a> {
+    all_nodes: &'a dyn Nodes,
+    byzantine_nodes: NodeSet,
 }
 
-impl Property for OverHonest {
-    fn word(&self) -> &'static PropertyWord {
+impl Property for HonestOnlyProperty {
+    fn word(&self) -> &'static PropertySpec {
         self.property.word()
     }
 
-    fn observe(&mut self, all: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        if self.liars.contains(step.node) {
+    fn observe(&mut self, all_nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        if self.byzantine_nodes.contains(step.node) {
             // A defect in the node's code is not Byzantine behaviour, so it is still reported.
-            return all.inspect(step.node).defect.and_then(|_| self.property.observe(all, step));
+            return all_nodes.inspect(step.node).defect.and_then(|_| self.property.observe(all_nodes, step));
         }
-        self.property.observe(&Honest { all, liars: self.liars }, step)
+        self.property.observe(&HonestNodesView { all_nodes, byzantine_nodes: self.byzantine_nodes }, step)
     }
 
-    fn evidence(&self) -> Option<Evidence> {
+    fn evidence(&self) -> Option<ForkEvidence> {
         self.property.evidence()
     }
 }
 
-impl Memory for OverHonest {
+impl PropertyState for HonestOnlyProperty {
     fn boxed(&self) -> Box<dyn Property> {
-        Box::new(Self { property: self.property.boxed(), liars: self.liars })
+        Box::new(Self { property: self.property.boxed(), byzantine_nodes: self.byzantine_nodes })
     }
 
     fn remember(&self, into: &mut dyn Hasher) {
@@ -49,53 +49,53 @@ impl Memory for OverHonest {
     }
 }
 
-impl Nodes for Honest<'_> {
+impl Nodes for HonestNodesView<'_> {
     fn count(&self) -> usize {
-        self.all.rule().originals()
+        self.all_nodes.rule().originals()
     }
 
     fn inspect(&self, node: NodeId) -> Inspection<'_> {
-        if self.liars.contains(node) { Inspection::default() } else { self.all.inspect(node) }
+        if self.byzantine_nodes.contains(node) { Inspection::default() } else { self.all_nodes.inspect(node) }
     }
 
     fn accepted(&self, node: NodeId) -> Option<(Ballot, Command)> {
-        self.all.accepted(node).filter(|_| !self.liars.contains(node))
+        self.all_nodes.accepted(node).filter(|_| !self.byzantine_nodes.contains(node))
     }
 
-    fn held(&self, node: NodeId) -> Option<Held> {
-        self.all.held(node).filter(|_| !self.liars.contains(node))
+    fn held(&self, node: NodeId) -> Option<RegisterVersion> {
+        self.all_nodes.held(node).filter(|_| !self.byzantine_nodes.contains(node))
     }
 
     fn signed(&self, slot: Index) -> Vec<(SignedVote, NodeSet)> {
-        self.all.signed(slot)
+        self.all_nodes.signed(slot)
     }
 
     fn up(&self) -> NodeSet {
-        self.all.up()
+        self.all_nodes.up()
     }
 
     fn clock(&self, node: NodeId) -> LocalTime {
-        self.all.clock(node)
+        self.all_nodes.clock(node)
     }
 
     fn rule(&self) -> &Rule {
-        self.all.rule()
+        self.all_nodes.rule()
     }
 
     fn rule_of(&self, node: NodeId) -> Rule {
-        self.all.rule_of(node)
+        self.all_nodes.rule_of(node)
     }
 
     fn rules(&self) -> Vec<Rule> {
-        self.all.rules()
+        self.all_nodes.rules()
     }
 
     fn in_touch(&self, node: NodeId) -> NodeSet {
-        self.all.in_touch(node)
+        self.all_nodes.in_touch(node)
     }
 
     /// Reports no quorums, so that a witness never describes two quorums as disjoint when they share a Byzantine node.
-    fn quorums(&self) -> Option<Vec<crate::sim::Gathered>> {
+    fn quorums(&self) -> Option<Vec<crate::sim::CompletedQuorum>> {
         Some(Vec::new())
     }
 }

@@ -1,14 +1,14 @@
 //! Committed entries are in the log of every later leader.
 
 use super::Property;
-use super::lack::{apart, gathered, of_this_run};
 use super::log_matching::first_difference;
-use crate::model::{Arg, Index, Inspection, NodeId, NodeSet, Op, PropertyWord, Term, Witness};
+use super::stall_cause::{actual_disjoint_quorums, last_quorum_of, possible_disjoint_quorums};
+use crate::model::{Arg, Index, Inspection, NodeId, NodeSet, Op, PropertySpec, Term, Witness};
 use crate::quorum::Phase;
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 
 /// The name and description of Raft's Leader Completeness property.
-pub static LEADER_COMPLETENESS: PropertyWord = PropertyWord {
+pub static LEADER_COMPLETENESS: PropertySpec = PropertySpec {
     id: "leader-completeness",
     name: text!("Leader Completeness"),
     statement: text!("an entry committed in one term is present in the log of every leader of a later term"),
@@ -18,64 +18,79 @@ pub static LEADER_COMPLETENESS: PropertyWord = PropertyWord {
 /// of the longest committed log prefix in each epoch.
 #[derive(Clone, Debug, Hash)]
 pub struct LeaderCompleteness {
-    elect: Phase,
-    commit: Phase,
-    marks: Vec<Mark>,
+    election_phase: Phase,
+    commit_phase: Phase,
+    committed_prefixes: Vec<CommittedPrefix>,
     /// For each node, the epoch in which it is the leader, or 0 if it is not a leader.
-    leading: Vec<u32>,
-    highest: u32,
+    leader_epochs: Vec<u32>,
+    highest_leader_epoch: u32,
 }
 
 #[derive(Clone, Copy, Debug, Hash)]
-struct Mark {
+struct CommittedPrefix {
     epoch: u32,
     index: Index,
-    chain: u64,
+    prefix_hash: u64,
     /// The first node to learn that this prefix was committed.
-    by: NodeId,
+    committed_by: NodeId,
 }
 
 impl LeaderCompleteness {
     /// Creates the property for a protocol that elects leaders in `election_phase` and commits entries in
     /// `commit_phase`.
     #[must_use]
-    pub const fn new(elect: Phase, commit: Phase) -> Self {
-        Self { elect, commit, marks: Vec::new(), leading: Vec::new(), highest: 0 }
+    pub const fn new(election_phase: Phase, commit_phase: Phase) -> Self {
+        Self {
+            election_phase,
+            commit_phase,
+            committed_prefixes: Vec::new(),
+            leader_epochs: Vec::new(),
+            highest_leader_epoch: 0,
+        }
     }
 
     /// Records the node's committed log prefix, and returns whether it is longer than any recorded before.
-    fn note(&mut self, now: &Inspection<'_>, by: NodeId) -> bool {
+    fn record_commit(&mut self, now: &Inspection<'_>, committed_by: NodeId) -> bool {
         let Some(log) = now.log else { return false };
-        let last = self.marks.last();
+        let last = self.committed_prefixes.last();
         if last.is_some_and(|last| now.commit <= last.index) || now.commit == Index(0) {
             return false;
         }
-        let Some(chain) = log.chain(now.commit) else { return false };
-        let mark = Mark { epoch: now.epoch, index: now.commit, chain, by };
-        match self.marks.last_mut() {
-            Some(last) if last.epoch == now.epoch && !log.lacks(last.index, last.chain) => *last = mark,
-            _ => self.marks.push(mark),
+        let Some(prefix_hash) = log.chain(now.commit) else { return false };
+        let prefix = CommittedPrefix { epoch: now.epoch, index: now.commit, prefix_hash, committed_by };
+        match self.committed_prefixes.last_mut() {
+            Some(last) if last.epoch == now.epoch && !log.lacks(last.index, last.prefix_hash) => {
+                *last = prefix
+            }
+            _ => self.committed_prefixes.push(prefix),
         }
         true
     }
 
-    fn missing(&self, nodes: &dyn Nodes, leader: NodeId) -> Option<Witness> {
+    fn find_missing_entry(&self, nodes: &dyn Nodes, leader: NodeId) -> Option<Witness> {
         let now = nodes.inspect(leader);
         let log = now.log?;
-        let lost = |mark: &&Mark| mark.epoch < now.epoch && log.lacks(mark.index, mark.chain);
-        let mark = self.marks.iter().find(lost)?;
+        let lost = |prefix: &&CommittedPrefix| {
+            prefix.epoch < now.epoch && log.lacks(prefix.index, prefix.prefix_hash)
+        };
+        let prefix = self.committed_prefixes.iter().find(lost)?;
         // A node that still has the committed entries shows where the leader's log differs.
         let holder = NodeId::all(nodes.count()).find_map(|node| {
             let log = nodes.inspect(node).log?;
-            (log.chain(mark.index) == Some(mark.chain)).then_some((node, log))
+            (log.chain(prefix.index) == Some(prefix.prefix_hash)).then_some((node, log))
         });
-        let index = holder.map_or(mark.index, |(_, held)| first_difference(held, log, mark.index));
+        let index = holder.map_or(prefix.index, |(_, held)| first_difference(held, log, prefix.index));
         let committed = holder.and_then(|(_, held)| held.get(index));
-        let quorums = apart(nodes, (self.elect, leader), (self.commit, mark.by));
-        let quorums = of_this_run(nodes, quorums, |all| {
-            let mut commits = all.iter().filter(|quorum| quorum.phase == self.commit && quorum.covers(index));
-            gathered(all, self.elect, leader, now.epoch)
-                .zip(commits.rfind(|quorum| quorum.epoch <= mark.epoch))
+        let quorums = possible_disjoint_quorums(
+            nodes,
+            (self.election_phase, leader),
+            (self.commit_phase, prefix.committed_by),
+        );
+        let quorums = actual_disjoint_quorums(nodes, quorums, |all| {
+            let mut commits =
+                all.iter().filter(|quorum| quorum.phase == self.commit_phase && quorum.covers(index));
+            last_quorum_of(all, self.election_phase, leader, now.epoch)
+                .zip(commits.rfind(|quorum| quorum.epoch <= prefix.epoch))
         });
         let mut cells = vec![(leader, index)];
         cells.extend(holder.map(|(node, _)| (node, index)));
@@ -85,8 +100,8 @@ impl LeaderCompleteness {
             ("index", Arg::from(index)),
             ("value", Arg::Op(committed.map_or(Op::Noop, |entry| entry.command.op))),
             ("term", committed.map_or(Term(0), |entry| entry.term).into()),
-            ("when", Arg::from(mark.epoch)),
-            ("by", Arg::from(mark.by)),
+            ("when", Arg::from(prefix.epoch)),
+            ("by", Arg::from(prefix.committed_by)),
         ];
         let here = log.get(index);
         if let Some(entry) = here {
@@ -119,13 +134,13 @@ impl LeaderCompleteness {
             args.extend([("one", Arg::Nodes(one)), ("other", Arg::Nodes(other))]);
         }
         let mut involved = NodeSet::only(leader);
-        involved.insert(mark.by);
+        involved.insert(prefix.committed_by);
         Some(Witness { text, args, nodes: involved, cells, quorums })
     }
 }
 
 impl Property for LeaderCompleteness {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &LEADER_COMPLETENESS
     }
 
@@ -133,7 +148,7 @@ impl Property for LeaderCompleteness {
         true
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
     }
 
@@ -141,37 +156,39 @@ impl Property for LeaderCompleteness {
         &mut self,
         nodes: &dyn Nodes,
         now: &Inspection<'_>,
-        step: &Step<'_>,
+        step: &ObservedStep<'_>,
     ) -> Option<Box<Witness>> {
-        if self.leading.len() <= step.node.index() {
-            self.leading.resize(nodes.count(), 0);
+        if self.leader_epochs.len() <= step.node.index() {
+            self.leader_epochs.resize(nodes.count(), 0);
         }
         let leads = if now.leads { now.epoch } else { 0 };
-        let began = std::mem::replace(self.leading.get_mut(step.node.index())?, leads) != leads && now.leads;
-        self.highest = self.highest.max(leads);
-        let news = self.note(now, step.node);
-        if began && let Some(witness) = self.missing(nodes, step.node) {
+        let began =
+            std::mem::replace(self.leader_epochs.get_mut(step.node.index())?, leads) != leads && now.leads;
+        self.highest_leader_epoch = self.highest_leader_epoch.max(leads);
+        let has_new_commit = self.record_commit(now, step.node);
+        if began && let Some(witness) = self.find_missing_entry(nodes, step.node) {
             return Some(Box::new(witness));
         }
-        if !news || self.highest <= now.epoch {
+        if !has_new_commit || self.highest_leader_epoch <= now.epoch {
             return None;
         }
         // The new entries were committed in an earlier epoch, so the leaders of later epochs must already have them.
-        let mut later = NodeId::all(nodes.count()).filter(|node| self.leading[node.index()] > now.epoch);
-        later.find_map(|leader| self.missing(nodes, leader)).map(Box::new)
+        let mut later =
+            NodeId::all(nodes.count()).filter(|node| self.leader_epochs[node.index()] > now.epoch);
+        later.find_map(|leader| self.find_missing_entry(nodes, leader)).map(Box::new)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::Stage;
+    use crate::check::stage::FakeCluster;
     use crate::model::Weight;
     use crate::quorum::Rule;
 
     #[test]
     fn a_leader_with_what_was_committed_is_fine() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = LeaderCompleteness::new(0, 1);
         stage.log(0, &[1, 1, 1]);
         stage.leads(0, 1);
@@ -189,7 +206,7 @@ mod tests {
     #[test]
     fn a_leader_without_it_is_found_when_it_begins() {
         for (thresholds, quorums) in [([2, 2], false), ([2, 1], true)] {
-            let mut stage = Stage::new(&[1; 3], &thresholds);
+            let mut stage = FakeCluster::new(&[1; 3], &thresholds);
             let mut property = LeaderCompleteness::new(0, 1);
             stage.log(0, &[1, 1, 1]);
             stage.leads(0, 1);
@@ -210,7 +227,7 @@ mod tests {
     /// elected by the second one.
     #[test]
     fn each_quorum_is_said_to_have_done_what_its_rule_let_it_do() {
-        let mut stage = Stage::new(&[1, 1, 1, 0, 0], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1, 1, 1, 0, 0], &[2, 2]);
         stage.later = Some(Rule::new(&[0, 0, 1, 1, 1], &[2, 2]));
         let mut property = LeaderCompleteness::new(0, 1);
         stage.log(0, &[1, 1]);
@@ -226,7 +243,7 @@ mod tests {
 
     #[test]
     fn a_leader_without_it_is_found_when_it_is_committed() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = LeaderCompleteness::new(0, 1);
         stage.log(1, &[1]);
         stage.leads(1, 3);

@@ -1,14 +1,14 @@
 //! Safety properties of lock leases, which apply while their holders are not paused.
 
 use super::Property;
-use super::lack::{gathered, of_this_run};
-use crate::model::{Arg, Lease, NodeId, NodeSet, PropertyWord, Witness};
-use crate::quorum::{Phase, meeting};
-use crate::sim::{Nodes, Step};
+use super::stall_cause::{actual_disjoint_quorums, last_quorum_of};
+use crate::model::{Arg, Lease, NodeId, NodeSet, PropertySpec, Witness};
+use crate::quorum::{Phase, check_intersection};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// The name and description of [`LeaseExclusion`].
-pub static LEASE_EXCLUSION: PropertyWord = PropertyWord {
+pub static LEASE_EXCLUSION: PropertySpec = PropertySpec {
     id: "lease-exclusion",
     name: text!("One lease at a time"),
     statement: text!(
@@ -18,7 +18,7 @@ pub static LEASE_EXCLUSION: PropertyWord = PropertyWord {
 };
 
 /// The name and description of [`NoLateWrites`].
-pub static NO_LATE_WRITES: PropertyWord = PropertyWord {
+pub static NO_LATE_WRITES: PropertySpec = PropertySpec {
     id: "no-late-writes",
     name: text!("No writes after lease expiry"),
     statement: text!("a node that knows its lease has expired sends no more writes under that lease"),
@@ -31,7 +31,7 @@ pub static NO_LATE_WRITES: PropertyWord = PropertyWord {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct LeaseExclusion {
     /// The phase whose quorum grants a lease, or `None` if a leader grants leases.
-    acquire: Option<u8>,
+    acquire_phase: Option<u8>,
 }
 
 impl LeaseExclusion {
@@ -44,12 +44,12 @@ impl LeaseExclusion {
     /// Creates the property for leases that are granted by any quorum of `phase`.
     #[must_use]
     pub fn by_quorum(phase: Phase) -> Self {
-        Self { acquire: u8::try_from(phase).ok() }
+        Self { acquire_phase: u8::try_from(phase).ok() }
     }
 }
 
 impl Property for LeaseExclusion {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &LEASE_EXCLUSION
     }
 
@@ -57,7 +57,7 @@ impl Property for LeaseExclusion {
         true
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         // Compare the lease with the node's current clock, because a node that has just resumed or completed a disk
         // write has not read its clock yet.
         let held = |node: NodeId| nodes.inspect(node).lease.filter(|lease| lease.lasts(nodes.clock(node)));
@@ -68,11 +68,20 @@ impl Property for LeaseExclusion {
             .filter(|node| *node != step.node)
             .filter_map(|node| Some((node, held(node)?)))
             .find(|(_, other)| other.key == lease.key)?;
-        let quorums = self.acquire.and_then(|phase| {
+        let quorums = self.acquire_phase.and_then(|phase| {
             let phase = Phase::from(phase);
-            of_this_run(nodes, meeting(&nodes.rule_of(step.node), phase, phase).disjoint, |all| {
-                gathered(all, phase, step.node, lease.token).zip(gathered(all, phase, other, theirs.token))
-            })
+            actual_disjoint_quorums(
+                nodes,
+                check_intersection(&nodes.rule_of(step.node), phase, phase).disjoint,
+                |all| {
+                    last_quorum_of(all, phase, step.node, lease.token).zip(last_quorum_of(
+                        all,
+                        phase,
+                        other,
+                        theirs.token,
+                    ))
+                },
+            )
         });
         let mut args = vec![
             ("node", Arg::from(step.node)),
@@ -105,7 +114,7 @@ impl Property for LeaseExclusion {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct NoLateWrites {
     /// For each node, the lease that it knows has expired, including the number of writes sent by then.
-    over: BTreeMap<NodeId, Lease>,
+    expired_leases: BTreeMap<NodeId, Lease>,
 }
 
 impl NoLateWrites {
@@ -117,16 +126,16 @@ impl NoLateWrites {
 }
 
 impl Property for NoLateWrites {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &NO_LATE_WRITES
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         let Some(lease) = nodes.inspect(step.node).lease.filter(|lease| lease.over) else {
-            self.over.remove(&step.node);
+            self.expired_leases.remove(&step.node);
             return None;
         };
-        let known = self.over.insert(step.node, lease)?;
+        let known = self.expired_leases.insert(step.node, lease)?;
         let is_late = (known.key, known.token) == (lease.key, lease.token) && known.writes < lease.writes;
         is_late.then(|| Witness {
             text: text!(
@@ -148,12 +157,12 @@ impl Property for NoLateWrites {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, lease};
+    use crate::check::stage::{FakeCluster, lease};
     use crate::model::{Key, Lang, LocalTime};
 
     #[test]
     fn two_leases_at_once_are_found_when_the_second_begins() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = LeaseExclusion::new();
         stage.lease(0, lease(1));
         assert_eq!(property.observe(&stage, &stage.step(0, &[])), None);
@@ -180,7 +189,7 @@ mod tests {
 
     #[test]
     fn where_quorums_do_not_meet_two_are_named() {
-        let mut stage = Stage::new(&[1; 4], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 4], &[2, 2]);
         let mut property = LeaseExclusion::by_quorum(0);
         for node in [0, 3] {
             stage.lease(node, lease(1));
@@ -191,7 +200,7 @@ mod tests {
 
     #[test]
     fn a_write_after_the_end_is_found_and_one_that_was_held_up_is_not() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = NoLateWrites::new();
         for (token, over, writes, fine) in [
             (1, false, 1, true),

@@ -1,12 +1,12 @@
 //! Checks that two logs that have an entry with the same index and term are identical up to that index.
 
 use super::Property;
-use crate::model::{Arg, Index, Inspection, Log, NodeId, NodeSet, Op, PropertyWord, Term, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, Index, Inspection, Log, NodeId, NodeSet, Op, PropertySpec, Term, Witness};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// The name and description of Raft's Log Matching property.
-pub static LOG_MATCHING: PropertyWord = PropertyWord {
+pub static LOG_MATCHING: PropertySpec = PropertySpec {
     id: "log-matching",
     name: text!("Log Matching"),
     statement: text!(
@@ -19,43 +19,43 @@ pub static LOG_MATCHING: PropertyWord = PropertyWord {
 #[derive(Clone, Debug, Hash, Default)]
 pub struct LogMatching {
     /// For each index, the first term seen there, and the fingerprint of the log up to it.
-    first: Vec<(Term, u64)>,
+    first_term_hashes: Vec<(Term, u64)>,
     /// The log hashes for any other terms seen at an index.
-    further: BTreeMap<(Index, Term), u64>,
+    other_term_hashes: BTreeMap<(Index, Term), u64>,
     /// The last index and the fingerprint of each node's log after its last step.
-    seen: Vec<(Index, u64)>,
+    last_log_ends: Vec<(Index, u64)>,
 }
 
 impl LogMatching {
     /// Creates the property in its initial state.
     #[must_use]
     pub const fn new() -> Self {
-        Self { first: Vec::new(), further: BTreeMap::new(), seen: Vec::new() }
+        Self { first_term_hashes: Vec::new(), other_term_hashes: BTreeMap::new(), last_log_ends: Vec::new() }
     }
 
-    fn known(&self, index: Index, term: Term) -> Option<u64> {
-        match self.first.get(index.0 as usize - 1) {
-            Some((seen, chain)) if *seen == term && *chain != 0 => Some(*chain),
-            _ => self.further.get(&(index, term)).copied(),
+    fn recorded_hash(&self, index: Index, term: Term) -> Option<u64> {
+        match self.first_term_hashes.get(index.0 as usize - 1) {
+            Some((seen, hash)) if *seen == term && *hash != 0 => Some(*hash),
+            _ => self.other_term_hashes.get(&(index, term)).copied(),
         }
     }
 
-    fn learn(&mut self, index: Index, term: Term, chain: u64) {
+    fn record_hash(&mut self, index: Index, term: Term, hash: u64) {
         let place = index.0 as usize - 1;
-        if place >= self.first.len() {
-            self.first.resize(place + 1, (Term(0), 0));
+        if place >= self.first_term_hashes.len() {
+            self.first_term_hashes.resize(place + 1, (Term(0), 0));
         }
-        let first = &mut self.first[place];
+        let first = &mut self.first_term_hashes[place];
         if first.1 == 0 || first.0 == term {
-            *first = (term, chain);
+            *first = (term, hash);
         } else {
-            self.further.insert((index, term), chain);
+            self.other_term_hashes.insert((index, term), hash);
         }
     }
 }
 
 impl Property for LogMatching {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &LOG_MATCHING
     }
 
@@ -63,7 +63,7 @@ impl Property for LogMatching {
         true
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
     }
 
@@ -71,36 +71,36 @@ impl Property for LogMatching {
         &mut self,
         nodes: &dyn Nodes,
         now: &Inspection<'_>,
-        step: &Step<'_>,
+        step: &ObservedStep<'_>,
     ) -> Option<Box<Witness>> {
-        if self.seen.len() <= step.node.index() {
-            self.seen.resize(nodes.count(), (Index(0), 0));
+        if self.last_log_ends.len() <= step.node.index() {
+            self.last_log_ends.resize(nodes.count(), (Index(0), 0));
         }
         let log = now.log?;
         let end = (log.last_index(), log.chain(log.last_index())?);
-        let seen = self.seen.get_mut(step.node.index())?;
+        let seen = self.last_log_ends.get_mut(step.node.index())?;
         if *seen == end {
             return None;
         }
         *seen = end;
         // Scan backwards until an entry matches its recorded hash, which means that all earlier entries match too.
-        let mut clash = None;
+        let mut conflict = None;
         for index in Index(1).through(end.0).rev() {
-            let (Some(term), Some(chain)) = (log.term(index), log.chain(index)) else { break };
-            match self.known(index, term) {
-                Some(known) if known == chain => break,
+            let (Some(term), Some(hash)) = (log.term(index), log.chain(index)) else { break };
+            match self.recorded_hash(index, term) {
+                Some(known) if known == hash => break,
                 Some(_) => {
                     // The conflicting entry may have been overwritten long ago, or may still be in another log.
-                    let other = rival(nodes, step.node, index, term, chain);
+                    let other = find_conflicting_node(nodes, step.node, index, term, hash);
                     match other {
-                        Some(other) => clash = Some((other, index, term)),
-                        None => self.learn(index, term, chain),
+                        Some(other) => conflict = Some((other, index, term)),
+                        None => self.record_hash(index, term, hash),
                     }
                 }
-                None => self.learn(index, term, chain),
+                None => self.record_hash(index, term, hash),
             }
         }
-        let (other, index, term) = clash?;
+        let (other, index, term) = conflict?;
         let theirs = nodes.inspect(other).log?;
         let at = first_difference(log, theirs, index);
         let held = |log: &Log| Arg::Op(log.get(at).map_or(Op::Noop, |entry| entry.command.op));
@@ -129,10 +129,16 @@ impl Property for LogMatching {
 }
 
 /// Finds another node whose log has the same term at `index` but differs at or before that index.
-fn rival(nodes: &dyn Nodes, me: NodeId, index: Index, term: Term, chain: u64) -> Option<NodeId> {
+fn find_conflicting_node(
+    nodes: &dyn Nodes,
+    me: NodeId,
+    index: Index,
+    term: Term,
+    hash: u64,
+) -> Option<NodeId> {
     NodeId::all(nodes.count()).filter(|node| *node != me).find(|node| {
         let log = nodes.inspect(*node).log;
-        log.is_some_and(|log| log.term(index) == Some(term) && log.lacks(index, chain))
+        log.is_some_and(|log| log.term(index) == Some(term) && log.lacks(index, hash))
     })
 }
 
@@ -158,11 +164,11 @@ pub(super) fn first_difference(one: &Log, other: &Log, differs: Index) -> Index 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::Stage;
+    use crate::check::stage::FakeCluster;
 
     #[test]
     fn logs_that_grow_conflict_and_are_repaired_are_fine() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = LogMatching::new();
         for (node, terms) in [
             (0, &[1, 1, 2][..]),
@@ -180,7 +186,7 @@ mod tests {
 
     #[test]
     fn the_same_index_and_term_with_another_past_is_found() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = LogMatching::new();
         stage.log(0, &[1, 1, 2, 3, 3]);
         assert_eq!(property.observe(&stage, &stage.step(0, &[])), None);
@@ -194,7 +200,7 @@ mod tests {
     #[test]
     fn what_is_compacted_away_is_told_by_its_fingerprint() {
         for (theirs, found) in [(&[1, 1, 2, 3][..], None), (&[1, 2, 2, 3], Some(Index(3)))] {
-            let mut stage = Stage::new(&[1; 3], &[2, 2]);
+            let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
             let mut property = LogMatching::new();
             stage.log(0, &[1, 1, 2, 3, 3]);
             stage.compact(0, 3);
@@ -207,7 +213,7 @@ mod tests {
 
     #[test]
     fn an_entry_that_no_log_holds_any_more_does_not_count() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = LogMatching::new();
         for (node, terms) in [(0, &[1, 1, 2][..]), (0, &[1]), (1, &[1, 2, 2])] {
             stage.log(node, terms);

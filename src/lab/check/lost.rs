@@ -12,20 +12,20 @@ pub const WRITES_KEPT: &str = "writes-kept";
 
 /// An arena of sets of written values, with structural sharing. A set is identified by its index. Set 0 is empty,
 /// and every other entry holds at most one value and the indices of two earlier sets that it includes.
-struct Sets(Vec<(Option<Written>, [usize; 2])>);
+struct ValueSetArena(Vec<(Option<WrittenValue>, [usize; 2])>);
 
 /// A key and a value written to it.
-type Written = (Key, Value);
+type WrittenValue = (Key, Value);
 
-impl Sets {
+impl ValueSetArena {
     /// Replaces `set` by its union with a value and another set.
-    fn add(&mut self, set: &mut usize, value: Option<Written>, other: usize) {
+    fn extend_set(&mut self, set: &mut usize, value: Option<WrittenValue>, other: usize) {
         self.0.push((value, [*set, other]));
         *set = self.0.len() - 1;
     }
 
     /// Returns the values in the union of the given sets.
-    fn union(&self, sets: impl Iterator<Item = usize>) -> BTreeSet<Written> {
+    fn union(&self, sets: impl Iterator<Item = usize>) -> BTreeSet<WrittenValue> {
         let (mut values, mut is_part) = (BTreeSet::new(), vec![false; self.0.len()]);
         sets.for_each(|set| is_part[set] = true);
         for (set, (value, parts)) in self.0.iter().enumerate().rev() {
@@ -45,14 +45,18 @@ impl Sets {
 /// had seen. If a reply omits some siblings, the client may have seen any value. Version vectors are not used,
 /// because this function is used to verify them.
 #[must_use]
-pub fn lost(operations: &[Operation], until: Time, there: &BTreeSet<(Key, Value)>) -> Vec<u32> {
-    let mut sets = Sets(vec![(None, [0, 0])]);
+pub fn find_lost_writes(
+    operations: &[Operation],
+    until: Time,
+    surviving: &BTreeSet<(Key, Value)>,
+) -> Vec<u32> {
+    let mut sets = ValueSetArena(vec![(None, [0, 0])]);
     let mut seen: BTreeMap<(ClientId, Key), usize> = BTreeMap::new();
     // For each key, all values that any client has tried to write.
     let mut written: BTreeMap<Key, usize> = BTreeMap::new();
     // The values that the writer of each value had seen.
     let mut past: BTreeMap<(Key, Value), usize> = BTreeMap::new();
-    let mut done: Vec<(u32, Key, Value)> = Vec::new();
+    let mut acknowledged: Vec<(u32, Key, Value)> = Vec::new();
     for Event { place, is_return, .. } in
         events(operations).into_iter().take_while(|event| event.at <= until.0)
     {
@@ -62,20 +66,20 @@ pub fn lost(operations: &[Operation], until: Time, there: &BTreeSet<(Key, Value)
         let (key, values) = if let Op::Write { key, value } = operation.command.op {
             let Some(outcome) = returned else {
                 let known = seen.get(&(client, key)).copied().unwrap_or_default();
-                sets.add(written.entry(key).or_default(), Some((key, value)), 0);
+                sets.extend_set(written.entry(key).or_default(), Some((key, value)), 0);
                 past.entry((key, value)).or_insert(known);
                 continue;
             };
             if outcome != Outcome::Done {
                 continue;
             }
-            done.push((place, key, value));
+            acknowledged.push((place, key, value));
             (key, [Some(value), None])
         } else if let Op::Read { key } = operation.command.op {
             let Some((values, more)) = returned.and_then(Outcome::found) else { continue };
             if more > 0 {
                 let all = written.get(&key).copied().unwrap_or_default();
-                sets.add(seen.entry((client, key)).or_default(), None, all);
+                sets.extend_set(seen.entry((client, key)).or_default(), None, all);
             }
             (key, values)
         } else {
@@ -83,14 +87,14 @@ pub fn lost(operations: &[Operation], until: Time, there: &BTreeSet<(Key, Value)
         };
         let known = seen.entry((client, key)).or_default();
         for value in values.into_iter().flatten() {
-            sets.add(known, Some((key, value)), past.get(&(key, value)).copied().unwrap_or_default());
+            sets.extend_set(known, Some((key, value)), past.get(&(key, value)).copied().unwrap_or_default());
         }
     }
-    let replaced = sets.union(there.iter().filter_map(|value| past.get(value).copied()));
-    let gone = |(_, key, value): &&(u32, Key, Value)| {
-        !there.contains(&(*key, *value)) && !replaced.contains(&(*key, *value))
+    let replaced = sets.union(surviving.iter().filter_map(|value| past.get(value).copied()));
+    let is_lost = |(_, key, value): &&(u32, Key, Value)| {
+        !surviving.contains(&(*key, *value)) && !replaced.contains(&(*key, *value))
     };
-    done.iter().filter(gone).map(|(place, ..)| *place).collect()
+    acknowledged.iter().filter(is_lost).map(|(place, ..)| *place).collect()
 }
 
 #[cfg(test)]
@@ -126,19 +130,19 @@ mod tests {
             write(2, 2, 3, 20),
             write(3, 1, 4, 20),
         ];
-        let gone = |there: &[u32], until| {
-            let there = there.iter().map(|value| (X, Value(*value))).collect();
-            lost(&all, Time::ms(until), &there)
+        let is_lost = |surviving: &[u32], until| {
+            let surviving = surviving.iter().map(|value| (X, Value(*value))).collect();
+            find_lost_writes(&all, Time::ms(until), &surviving)
         };
-        assert_eq!(gone(&[3, 4], 100), [0; 0]);
-        assert_eq!(gone(&[3], 100), [4], "4 was lost: the writer of 3 had seen 1 and 2 only");
-        assert_eq!(gone(&[4], 100), [0, 1, 3]);
-        assert_eq!(gone(&[], 4), [0; 0], "nothing is acknowledged yet");
+        assert_eq!(is_lost(&[3, 4], 100), [0; 0]);
+        assert_eq!(is_lost(&[3], 100), [4], "4 was lost: the writer of 3 had seen 1 and 2 only");
+        assert_eq!(is_lost(&[4], 100), [0, 1, 3]);
+        assert_eq!(is_lost(&[], 4), [0; 0], "nothing is acknowledged yet");
     }
 
     #[test]
     fn a_long_chain_of_writes_is_followed_to_its_start() {
         let all: Vec<Operation> = (1..=50_000).map(|n| write(0, n, n, u64::from(n) * 10)).collect();
-        assert_eq!(lost(&all, Time(u64::MAX), &BTreeSet::from([(X, Value(49_999))])), [49_999]);
+        assert_eq!(find_lost_writes(&all, Time(u64::MAX), &BTreeSet::from([(X, Value(49_999))])), [49_999]);
     }
 }

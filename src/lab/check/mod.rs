@@ -13,24 +13,19 @@ crate::model::translations!(crate::check);
 mod acceptances;
 mod agreement;
 mod all_prepared;
-mod answers;
-mod behind;
 mod blameless;
 mod chosen_stable;
 mod commit_agreement;
-mod decides;
+mod coverage;
 mod election_safety;
-mod experiment;
 mod goals;
 pub mod guarantees;
 mod honest;
-mod lack;
+mod lagging;
 mod leader_append_only;
 mod leader_completeness;
-mod leads;
 mod leases;
 pub mod linear;
-mod lock_for_each;
 mod lock_granted;
 mod log_matching;
 mod lost;
@@ -40,42 +35,43 @@ mod no_fork;
 mod no_gap;
 mod no_needless_abort;
 mod no_reversal;
+mod no_starvation;
 mod p2c;
-mod points;
+mod participants_decide;
 mod preparations;
 mod reach;
+mod recovery_check;
 mod serializable;
 mod service;
-mod settles;
-mod spreads;
 pub mod stage;
 mod stale_read;
+mod stall_cause;
+mod timely_decision;
+mod timely_election;
+mod timely_propagation;
+mod timely_replies;
 mod validity;
 mod versions;
 mod well_behaved;
 
 pub use agreement::{AGREEMENT, Agreement, STATE_MACHINE_SAFETY};
 pub use all_prepared::AllPrepared;
-pub use answers::Answers;
-pub use behind::{
-    all_left_behind, cut_off_at_end, ends_without_service, is_stuck, left_behind, really_stuck,
-    stranded_client,
-};
-pub use blameless::Blameless;
+pub use blameless::NoConflictingVotes;
 pub use chosen_stable::ChosenStable;
 pub use commit_agreement::{COMMIT_AGREEMENT, CommitAgreement};
-pub use decides::Decides;
+pub use coverage::{ClientAnswered, CompetingBallots, CoveragePoint, KnownToAll, LeaderReplaced};
 pub use election_safety::{ELECTION_SAFETY, ElectionSafety};
-pub use goals::{Calm, Eventually, Goals, Hasty, Sometimes, Wait};
-pub use lack::Ground;
+pub use goals::{Eventually, Goals, RecoveryPhase, Sometimes, TooShortTimeout, WaitState};
+pub use lagging::{
+    all_lagging_nodes, cut_off_at_end, ends_without_service, first_stuck_deadline, is_stuck, lagging_nodes,
+    stranded_client,
+};
 pub use leader_append_only::{LEADER_APPEND_ONLY, LeaderAppendOnly};
 pub use leader_completeness::{LEADER_COMPLETENESS, LeaderCompleteness};
-pub use leads::Leads;
 pub use leases::{LEASE_EXCLUSION, LeaseExclusion, NO_LATE_WRITES, NoLateWrites};
-pub use lock_for_each::LockForEach;
 pub use lock_granted::LockGranted;
 pub use log_matching::{LOG_MATCHING, LogMatching};
-pub use lost::{WRITES_KEPT, lost};
+pub use lost::{WRITES_KEPT, find_lost_writes};
 #[doc(hidden)]
 pub use monitor::resume;
 pub use monitor::{LINEARIZABLE, Monitor};
@@ -84,31 +80,47 @@ pub use no_fork::NoFork;
 pub use no_gap::NoGap;
 pub use no_needless_abort::NoNeedlessAbort;
 pub use no_reversal::NoReversal;
+pub use no_starvation::NoStarvation;
 pub use p2c::P2c;
-pub use points::{Answered, Contended, KnownToAll, LeaderReplaced, Point};
+pub use participants_decide::AllParticipantsDecide;
 pub use serializable::Serializable;
 #[doc(hidden)]
-pub use service::{Service, shards, writes_end};
-pub use settles::Settles;
-pub use spreads::Spreads;
+pub use service::{ServiceStatus, shards, writes_end_time};
 pub use stale_read::StaleRead;
+pub use stall_cause::ProgressRequirements;
+pub use timely_decision::TimelyDecision;
+pub use timely_election::TimelyElection;
+pub use timely_propagation::TimelyPropagation;
+pub use timely_replies::TimelyReplies;
 pub use validity::Validity;
-pub use versions::{Versions, Written};
+pub use versions::{RegisterWriteTracker, Versions};
 pub use well_behaved::WellBehaved;
 
-use crate::model::{Evidence, Inspection, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{ForkEvidence, Inspection, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 use std::hash::{Hash, Hasher};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    AllParticipantsDecide as Settles, ClientAnswered as Answered, CompetingBallots as Contended,
+    CoveragePoint as Point, NoConflictingVotes as Blameless, NoStarvation as LockForEach,
+    ProgressRequirements as Ground, PropertyState as Memory, RecoveryPhase as Calm,
+    RegisterWriteTracker as Written, TimelyDecision as Decides, TimelyElection as Leads,
+    TimelyPropagation as Spreads, TimelyReplies as Answers, TooShortTimeout as Hasty, WaitState as Wait,
+    all_lagging_nodes as all_left_behind, find_lost_writes as lost, first_stuck_deadline as really_stuck,
+    lagging_nodes as left_behind,
+};
 
 /// A safety property, which must hold at all times.
 ///
 /// A property keeps any history that it needs in its own fields, and only examines what each step changed. It
 /// receives all steps in order, and reports at most one violation per step.
-pub trait Property: Memory {
+pub trait Property: PropertyState {
     /// Returns the property's name and description.
-    fn word(&self) -> &'static PropertyWord;
+    fn word(&self) -> &'static PropertySpec;
     /// Examines the nodes after a step. Returns a witness if the property is violated.
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness>;
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness>;
     /// Like [`Self::observe`], but also receives `now`, the state of the node that took the step. The monitor
     /// inspects that node once for all properties, so implementing this method saves time if the property needs
     /// that state after every step.
@@ -116,7 +128,7 @@ pub trait Property: Memory {
         &mut self,
         nodes: &dyn Nodes,
         _now: &Inspection<'_>,
-        step: &Step<'_>,
+        step: &ObservedStep<'_>,
     ) -> Option<Box<Witness>> {
         self.observe(nodes, step).map(Box::new)
     }
@@ -127,7 +139,7 @@ pub trait Property: Memory {
         false
     }
     /// Returns the evidence from signed votes for the violation that the property has just reported, if any.
-    fn evidence(&self) -> Option<Evidence> {
+    fn evidence(&self) -> Option<ForkEvidence> {
         None
     }
 }
@@ -137,14 +149,14 @@ pub trait Property: Memory {
 ///
 /// Every property that is `Clone` and `Hash` implements it. The hash must cover all fields that
 /// influence later results.
-pub trait Memory {
+pub trait PropertyState {
     /// A copy of the property.
     fn boxed(&self) -> Box<dyn Property>;
     /// Hashes the property's internal state.
     fn remember(&self, into: &mut dyn Hasher);
 }
 
-impl<T: Property + Clone + Hash + 'static> Memory for T {
+impl<T: Property + Clone + Hash + 'static> PropertyState for T {
     fn boxed(&self) -> Box<dyn Property> {
         Box::new(self.clone())
     }

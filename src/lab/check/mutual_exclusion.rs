@@ -1,12 +1,12 @@
 //! Mutual exclusion, checked at the resource that the lock protects.
 
 use super::Property;
-use crate::model::{Access, Arg, Key, NodeId, NodeSet, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, Key, NodeId, NodeSet, PropertySpec, ResourceAccess, Witness};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// The name and description of the mutual exclusion property.
-pub static MUTUAL_EXCLUSION: PropertyWord = PropertyWord {
+pub static MUTUAL_EXCLUSION: PropertySpec = PropertySpec {
     id: "mutual-exclusion",
     name: text!("Mutual exclusion in storage"),
     statement: text!(
@@ -20,14 +20,14 @@ pub static MUTUAL_EXCLUSION: PropertyWord = PropertyWord {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct MutualExclusion {
     /// The number of accesses seen so far at each resource.
-    seen: BTreeMap<NodeId, u32>,
+    access_counts: BTreeMap<NodeId, u32>,
     /// For each storage node, the accesses to the locked resource that are not on its disk yet.
-    waiting: BTreeMap<NodeId, Vec<Access>>,
+    unflushed_accesses: BTreeMap<NodeId, Vec<ResourceAccess>>,
     /// For each lock, the client that last accessed the resource, and its token.
-    inside: BTreeMap<Key, (NodeId, u32)>,
+    latest_accessors: BTreeMap<Key, (NodeId, u32)>,
     /// For each lock and client, the client's last token that was superseded by another client's access, followed
     /// by that other client and its token.
-    past: BTreeMap<(Key, NodeId), (u32, NodeId, u32)>,
+    superseded_grants: BTreeMap<(Key, NodeId), (u32, NodeId, u32)>,
 }
 
 impl MutualExclusion {
@@ -39,45 +39,48 @@ impl MutualExclusion {
 }
 
 impl Property for MutualExclusion {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &MUTUAL_EXCLUSION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         let node = step.node;
         let access = nodes.inspect(node).access;
         if step.booted {
-            self.waiting.remove(&node);
-            self.seen.insert(node, access.map_or(0, |access| access.count));
+            self.unflushed_accesses.remove(&node);
+            self.access_counts.insert(node, access.map_or(0, |access| access.count));
             return None;
         }
         let access = access?;
-        if self.seen.insert(node, access.count) != Some(access.count) {
-            self.waiting.entry(node).or_default().push(access);
+        if self.access_counts.insert(node, access.count) != Some(access.count) {
+            self.unflushed_accesses.entry(node).or_default().push(access);
         }
         let durable = nodes.accesses(node);
-        let waiting = self.waiting.entry(node).or_default();
+        let waiting = self.unflushed_accesses.entry(node).or_default();
         let on_disk = waiting.iter().take_while(|access| access.count <= durable).count();
-        let happened: Vec<Access> = waiting.drain(..on_disk).collect();
+        let happened: Vec<ResourceAccess> = waiting.drain(..on_disk).collect();
         // Record every access, but report only the first violation.
-        happened.into_iter().filter_map(|access| self.happened(node, access)).reduce(|first, _| first)
+        happened
+            .into_iter()
+            .filter_map(|access| self.check_durable_access(node, access))
+            .reduce(|first, _| first)
     }
 }
 
 impl MutualExclusion {
-    fn happened(&mut self, storage: NodeId, access: Access) -> Option<Witness> {
+    fn check_durable_access(&mut self, storage: NodeId, access: ResourceAccess) -> Option<Witness> {
         let (key, by, token) = (access.key, access.by, access.token);
-        let past = self.past.get(&(key, by)).copied().filter(|(past, ..)| token <= *past);
+        let past = self.superseded_grants.get(&(key, by)).copied().filter(|(past, ..)| token <= *past);
         let Some((_, other, later)) = past else {
-            match self.inside.get(&key).copied() {
+            match self.latest_accessors.get(&key).copied() {
                 // A client cannot conflict with itself, so a late write under its own earlier grant is harmless.
                 Some((other, latest)) if other == by => {
-                    self.inside.insert(key, (by, token.max(latest)));
+                    self.latest_accessors.insert(key, (by, token.max(latest)));
                 }
                 before => {
-                    self.inside.insert(key, (by, token));
+                    self.latest_accessors.insert(key, (by, token));
                     if let Some((other, earlier)) = before {
-                        self.past.insert((key, other), (earlier, by, token));
+                        self.superseded_grants.insert((key, other), (earlier, by, token));
                     }
                 }
             }
@@ -111,14 +114,17 @@ impl MutualExclusion {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::Stage;
-    use crate::model::{Access, Lang};
+    use crate::check::stage::FakeCluster;
+    use crate::model::{Lang, ResourceAccess};
 
     fn played(accesses: &[(u8, u32, bool)]) -> Option<String> {
-        let mut stage = Stage::new(&[1; 4], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 4], &[2, 2]);
         let mut property = MutualExclusion::new();
         for (count, (by, token, writes)) in (1..).zip(accesses) {
-            stage.access(3, Access { count, key: Key(0), by: NodeId(*by), token: *token, writes: *writes });
+            stage.access(
+                3,
+                ResourceAccess { count, key: Key(0), by: NodeId(*by), token: *token, writes: *writes },
+            );
             for _ in 0..2 {
                 if let Some(witness) = property.observe(&stage, &stage.step(3, &[])) {
                     assert!(!witness.sentence(Lang::Zh).contains('{'));
@@ -131,9 +137,10 @@ mod tests {
 
     #[test]
     fn what_a_crash_takes_back_has_not_happened() {
-        let mut stage = Stage::new(&[1; 4], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 4], &[2, 2]);
         let mut property = MutualExclusion::new();
-        let access = |count, by, token| Access { count, key: Key(0), by: NodeId(by), token, writes: true };
+        let access =
+            |count, by, token| ResourceAccess { count, key: Key(0), by: NodeId(by), token, writes: true };
         stage.access(3, access(1, 0, 1));
         assert_eq!(property.observe(&stage, &stage.step(3, &[])), None);
         stage.durable = Some(1);
@@ -142,7 +149,7 @@ mod tests {
         // The second access never reached the disk. The first one is the last again, and its
         // client may write once more.
         stage.access(3, access(1, 0, 1));
-        let boot = Step { booted: true, ..stage.step(3, &[]) };
+        let boot = ObservedStep { booted: true, ..stage.step(3, &[]) };
         assert_eq!(property.observe(&stage, &boot), None);
         stage.durable = None;
         for (count, by, token, fine) in [(2, 0, 1, true), (3, 1, 2, true), (4, 0, 1, false)] {

@@ -1,16 +1,16 @@
 //! Commands are executed in the order of their slots, without gaps.
 
 use super::Property;
-use crate::model::{Arg, Entry, Index, NodeId, NodeSet, Op, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, Entry, Index, NodeId, NodeSet, Op, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 
 /// Checks that every node executes the slots in order, by tracking each node's next slot.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct NoGap {
-    next: Vec<Index>,
+    next_slots: Vec<Index>,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "no-gap",
     name: text!("No gap"),
     statement: text!(
@@ -22,18 +22,18 @@ impl NoGap {
     /// Creates the property. Each node is expected to start at slot 1.
     #[must_use]
     pub const fn new() -> Self {
-        Self { next: Vec::new() }
+        Self { next_slots: Vec::new() }
     }
 }
 
 impl Property for NoGap {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.next.resize(nodes.count(), Index(1));
-        let next = self.next.get_mut(step.node.index())?;
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        self.next_slots.resize(nodes.count(), Index(1));
+        let next = self.next_slots.get_mut(step.node.index())?;
         if step.booted {
             *next = Index(1);
         }
@@ -42,7 +42,7 @@ impl Property for NoGap {
         for (slot, Entry { command, .. }) in step.decided {
             let gap = (*next).max(base + 1);
             if *slot > gap {
-                return Some(witness(step.node, *slot, gap, command.op));
+                return Some(gap_witness(step.node, *slot, gap, command.op));
             }
             *next = (*slot + 1).max(*next);
         }
@@ -51,7 +51,7 @@ impl Property for NoGap {
     }
 }
 
-fn witness(node: NodeId, slot: Index, gap: Index, op: Op) -> Witness {
+fn gap_witness(node: NodeId, slot: Index, gap: Index, op: Op) -> Witness {
     Witness {
         text: text!(
             "{node} executed “{op}” in slot {slot} without knowing which command was chosen in slot {gap}. \
@@ -72,18 +72,18 @@ fn witness(node: NodeId, slot: Index, gap: Index, op: Op) -> Witness {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, command};
+    use crate::check::stage::{FakeCluster, command};
 
     #[test]
     fn in_order_and_again_after_a_start_is_fine() {
-        let stage = Stage::new(&[1; 3], &[2, 2]);
+        let stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = NoGap::new();
         for slots in [&[1, 2][..], &[3]] {
             let decided: Vec<_> = slots.iter().map(|slot| (Index(*slot), command(*slot).into())).collect();
             assert_eq!(property.observe(&stage, &stage.step(0, &decided)), None);
         }
         let decided = [(Index(1), command(1).into())];
-        let boot = Step { booted: true, ..stage.step(0, &decided) };
+        let boot = ObservedStep { booted: true, ..stage.step(0, &decided) };
         assert_eq!(property.observe(&stage, &boot), None);
         let missing =
             property.observe(&stage, &stage.step(0, &[(Index(3), command(3).into())])).expect("slot 2");
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn behind_a_snapshot_it_goes_on() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = NoGap::new();
         stage.log(1, &[1, 1, 1, 1]);
         stage.compact(1, 3);

@@ -2,18 +2,18 @@
 //! suspected.
 
 use super::Property;
-use super::preparations::Preparations;
-use crate::model::{Arg, Ballot, Command, Entry, NodeSet, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use super::preparations::TransactionVoteTracker;
+use crate::model::{Arg, Ballot, Command, Entry, NodeSet, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 
 /// A transaction that all participants voted yes on is not aborted, unless a node was suspected of having
 /// failed. A suspicion counts only for the transaction that it concerns.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct NoNeedlessAbort {
-    preparations: Preparations,
+    vote_tracker: TransactionVoteTracker,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "no-needless-abort",
     name: text!("AC4: no abort without cause"),
     statement: text!(
@@ -22,21 +22,21 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl Property for NoNeedlessAbort {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.preparations.note(nodes, step);
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        self.vote_tracker.record_votes(nodes, step);
         step.decided.iter().find_map(|(slot, Entry { command, .. })| {
             let tx = Ballot::of_slot(*slot, nodes.count());
-            let known = self.preparations.get(tx);
-            let all = !known.parties.is_empty() && known.parties.minus(known.yes).is_empty();
-            if *command == Command::NOOP && known.parties.is_empty() {
+            let known = self.vote_tracker.get(tx);
+            let all = !known.participants.is_empty() && known.participants.minus(known.yes_voters).is_empty();
+            if *command == Command::NOOP && known.participants.is_empty() {
                 // The transaction can no longer commit, so nodes that prepare later are allowed to abort it.
-                self.preparations.rule_out(tx);
+                self.vote_tracker.record_early_abort(tx);
             }
-            if *command != Command::NOOP || known.suspected || !all {
+            if *command != Command::NOOP || known.is_failure_suspected || !all {
                 return None;
             }
             Some(Witness {
@@ -56,14 +56,14 @@ impl Property for NoNeedlessAbort {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, command};
+    use crate::check::stage::{FakeCluster, command};
     use crate::model::{Lang, NodeId};
 
     const TX: Ballot = Ballot::new(2, NodeId(1));
 
     /// These nodes vote yes, then one may act on a suspicion, and then the command is decided.
     fn decided(yes: &[u8], suspicious: Option<u8>, command: Command) -> Option<Witness> {
-        let (mut stage, mut property) = (Stage::new(&[1; 3], &[2]), NoNeedlessAbort::default());
+        let (mut stage, mut property) = (FakeCluster::new(&[1; 3], &[2]), NoNeedlessAbort::default());
         let parties = NodeSet::full(3);
         for node in yes {
             stage.prepares(*node, TX, parties);
@@ -92,7 +92,7 @@ mod tests {
     #[test]
     fn only_what_is_about_it_excuses() {
         for (other, booted) in [(true, false), (false, true), (false, false)] {
-            let (mut stage, mut property) = (Stage::new(&[1; 2], &[2]), NoNeedlessAbort::default());
+            let (mut stage, mut property) = (FakeCluster::new(&[1; 2], &[2]), NoNeedlessAbort::default());
             for node in [0, 1] {
                 stage.prepares(node, TX, NodeSet::full(2));
                 property.observe(&stage, &stage.step(node, &[]));
@@ -100,7 +100,7 @@ mod tests {
             let elsewhere = [Ballot::new(1, NodeId(0))];
             stage.suspects(0, if other { &elsewhere } else { &[] });
             property.observe(&stage, &stage.step(0, &[]));
-            property.observe(&stage, &Step { booted, ..stage.step(1, &[]) });
+            property.observe(&stage, &ObservedStep { booted, ..stage.step(1, &[]) });
             let abort = property.observe(&stage, &stage.step(1, &[(TX.slot(2), Command::NOOP.into())]));
             assert_eq!(abort.is_some(), !booted, "{other} {booted}");
         }

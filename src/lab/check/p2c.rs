@@ -2,9 +2,9 @@
 
 use super::Property;
 use super::acceptances::Acceptances;
-use crate::model::{Arg, Ballot, Command, NodeId, NodeSet, PropertyWord, Witness};
+use crate::model::{Arg, Ballot, Command, NodeId, NodeSet, PropertySpec, Witness};
 use crate::quorum::Phase;
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// If value v is proposed in ballot b, there is a quorum of the prepare phase in which no node has accepted
@@ -12,14 +12,14 @@ use std::collections::BTreeMap;
 /// only one value is proposed in each ballot.
 #[derive(Clone, Debug, Hash)]
 pub struct P2c {
-    prepare: Phase,
-    accepted: Acceptances,
-    proposed: BTreeMap<Ballot, Command>,
+    prepare_phase: Phase,
+    acceptances: Acceptances,
+    proposal_by_ballot: BTreeMap<Ballot, Command>,
     /// Each node's proposal as of its last step.
-    shown: Vec<Option<(Ballot, Command)>>,
+    last_proposals: Vec<Option<(Ballot, Command)>>,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "p2c",
     name: text!("P2c"),
     statement: text!(
@@ -29,39 +29,49 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl P2c {
-    /// `prepare` is an index into the protocol's list of phases.
+    /// `prepare_phase` is an index into the protocol's list of phases.
     #[must_use]
-    pub fn new(prepare: Phase) -> Self {
-        Self { prepare, accepted: Acceptances::default(), proposed: BTreeMap::new(), shown: Vec::new() }
+    pub fn new(prepare_phase: Phase) -> Self {
+        Self {
+            prepare_phase,
+            acceptances: Acceptances::default(),
+            proposal_by_ballot: BTreeMap::new(),
+            last_proposals: Vec::new(),
+        }
     }
 
     /// Returns the largest set of acceptors whose state permits the proposal. Also returns the highest earlier
     /// proposal of another value that excludes any acceptors, if there is one.
-    fn backers(&self, nodes: usize, number: Ballot, command: Command) -> (NodeSet, Option<Against>) {
+    fn permitting_acceptors(
+        &self,
+        nodes: usize,
+        number: Ballot,
+        command: Command,
+    ) -> (NodeSet, Option<ConflictingProposal>) {
         let mut rest = NodeSet::full(nodes);
-        let mut against: Option<Against> = None;
+        let mut conflict: Option<ConflictingProposal> = None;
         // Scan from the highest ballot down. `rest` contains the nodes that accepted nothing in the ballots scanned
         // so far.
-        for ((ballot, value), accepters) in self.accepted.down_from(number) {
+        for ((ballot, value), acceptors) in self.acceptances.proposals_below(number) {
             if rest.is_empty() {
                 break;
             }
-            let here = accepters.and(rest);
+            let here = acceptors.and(rest);
             if here.is_empty() {
                 continue;
             }
             if value == command {
                 // None of `rest` has accepted anything higher, and this proposal has our value.
-                return (rest, against);
+                return (rest, conflict);
             }
             rest = rest.minus(here);
-            against = against.or(Some(Against { ballot, value, by: here }));
+            conflict = conflict.or(Some(ConflictingProposal { ballot, value, accepted_by: here }));
         }
-        (rest, against)
+        (rest, conflict)
     }
 
-    fn proposed_twice(&self, node: NodeId, number: Ballot, one: Command, two: Command) -> Witness {
-        let set = |command| self.accepted.of((number, command));
+    fn ballot_reuse_witness(&self, node: NodeId, number: Ballot, one: Command, two: Command) -> Witness {
+        let set = |command| self.acceptances.acceptors_of((number, command));
         Witness {
             text: text!("{node} used ballot {ballot} twice. It first proposed “{one}” and then “{two}”."),
             args: vec![
@@ -79,39 +89,42 @@ impl P2c {
 
 /// An earlier proposal of another value.
 #[derive(Clone, Copy)]
-struct Against {
+struct ConflictingProposal {
     ballot: Ballot,
     value: Command,
-    by: NodeSet,
+    accepted_by: NodeSet,
 }
 
 impl Property for P2c {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.accepted.notice(nodes, step);
-        self.shown.resize(nodes.count(), None);
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        self.acceptances.record_acceptance(nodes, step);
+        self.last_proposals.resize(nodes.count(), None);
         let now = nodes.inspect(step.node).proposed;
-        let before = std::mem::replace(&mut self.shown[step.node.index()], now);
+        let before = std::mem::replace(&mut self.last_proposals[step.node.index()], now);
         let (number, command) = now.filter(|_| now != before)?;
-        match self.proposed.insert(number, command) {
+        match self.proposal_by_ballot.insert(number, command) {
             Some(earlier) if earlier != command => {
-                return Some(self.proposed_twice(step.node, number, earlier, command));
+                return Some(self.ballot_reuse_witness(step.node, number, earlier, command));
             }
             Some(_) | None => {}
         }
         let rule = nodes.rule();
-        let (backers, against) = self.backers(nodes.count(), number, command);
-        if rule.is_quorum(self.prepare, backers) {
+        let (backers, conflict) = self.permitting_acceptors(nodes.count(), number, command);
+        if rule.is_quorum(self.prepare_phase, backers) {
             return None;
         }
-        let (weight, needed) = rule.own_count(self.prepare, backers);
+        let (weight, needed) = rule.own_count(self.prepare_phase, backers);
         // If no proposal conflicts, all nodes permit this one. In that case, even the whole cluster is not a
         // quorum, so the proposer cannot have had one.
-        let against =
-            against.unwrap_or(Against { ballot: Ballot::ZERO, value: Command::NOOP, by: NodeSet::EMPTY });
+        let conflict = conflict.unwrap_or(ConflictingProposal {
+            ballot: Ballot::ZERO,
+            value: Command::NOOP,
+            accepted_by: NodeSet::EMPTY,
+        });
         Some(Witness {
             text: text!(
                 "{node} proposed “{value}” in ballot {ballot}, but {by} accepted “{other}” in ballot \
@@ -123,14 +136,14 @@ impl Property for P2c {
                 ("node", Arg::from(step.node)),
                 ("value", Arg::from(command.op.value())),
                 ("ballot", Arg::from(number)),
-                ("by", Arg::Nodes(against.by)),
-                ("other", Arg::from(against.value.op.value())),
-                ("earlier", Arg::from(against.ballot)),
+                ("by", Arg::Nodes(conflict.accepted_by)),
+                ("other", Arg::from(conflict.value.op.value())),
+                ("earlier", Arg::from(conflict.ballot)),
                 ("backers", Arg::Nodes(backers)),
                 ("weight", Arg::from(weight)),
                 ("needed", Arg::from(needed)),
             ],
-            nodes: NodeSet::only(step.node).or(against.by),
+            nodes: NodeSet::only(step.node).or(conflict.accepted_by),
             cells: Vec::new(),
             quorums: None,
         })

@@ -1,72 +1,74 @@
 //! The votes on transactions, used by several properties of atomic commitment.
 
 use crate::model::{Ballot, NodeSet, Text};
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// The votes cast on one transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Preparation {
+pub(super) struct TransactionVotes {
     /// The nodes that must vote yes for the transaction to commit.
-    pub(super) parties: NodeSet,
+    pub(super) participants: NodeSet,
     /// The nodes that have been prepared so far.
-    pub(super) yes: NodeSet,
+    pub(super) yes_voters: NodeSet,
     /// Whether a node has acted on this transaction because it suspected a failure, or a node has
     /// restarted since its first vote.
-    pub(super) suspected: bool,
+    pub(super) is_failure_suspected: bool,
 }
 
 /// The votes on all transactions.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Preparations {
-    known: BTreeMap<Ballot, Preparation>,
+pub(super) struct TransactionVoteTracker {
+    votes_by_transaction: BTreeMap<Ballot, TransactionVotes>,
 }
 
-impl Preparations {
+impl TransactionVoteTracker {
     /// Records the votes of the node that took a step. Call this before checking the decisions of the same step.
-    pub(super) fn note(&mut self, nodes: &dyn Nodes, step: &Step<'_>) {
+    pub(super) fn record_votes(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) {
         let now = nodes.inspect(step.node);
         if step.booted {
-            self.known.values_mut().for_each(|known| known.suspected = true);
+            self.votes_by_transaction.values_mut().for_each(|votes| votes.is_failure_suspected = true);
         }
         for tx in now.suspected {
-            self.known.entry(*tx).or_default().suspected = true;
+            self.votes_by_transaction.entry(*tx).or_default().is_failure_suspected = true;
         }
         for seen in now.transactions {
-            let known = self.known.entry(seen.id).or_default();
-            known.parties = seen.parties;
+            let votes = self.votes_by_transaction.entry(seen.id).or_default();
+            votes.participants = seen.parties;
             // If one node of a group has applied the vote, a quorum of the group has it, so it
             // counts for the whole group.
-            known.yes = known.yes.or(now.group).or(NodeSet::only(step.node));
+            votes.yes_voters = votes.yes_voters.or(now.group).or(NodeSet::only(step.node));
         }
     }
 
     /// Records that a transaction was aborted before any node was prepared.
-    pub(super) fn rule_out(&mut self, tx: Ballot) {
-        self.known.entry(tx).or_default().suspected = true;
+    pub(super) fn record_early_abort(&mut self, tx: Ballot) {
+        self.votes_by_transaction.entry(tx).or_default().is_failure_suspected = true;
     }
 
-    pub(super) fn get(&self, tx: Ballot) -> Preparation {
-        self.known.get(&tx).copied().unwrap_or_default()
+    pub(super) fn get(&self, tx: Ballot) -> TransactionVotes {
+        self.votes_by_transaction.get(&tx).copied().unwrap_or_default()
     }
 }
 
 /// Returns the text "committed" or "aborted".
-pub(super) const fn outcome(commit: bool) -> Text {
+pub(super) const fn decision_text(commit: bool) -> Text {
     if commit { text!("committed") } else { text!("aborted") }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, entry};
+    use crate::check::stage::{FakeCluster, entry};
     use crate::check::{AllPrepared, NoNeedlessAbort, Property};
-    use crate::model::{Command, Entry, Held, Inspection, Lang, NodeId, Transaction, TransactionStage};
+    use crate::model::{
+        Command, Entry, Inspection, Lang, NodeId, RegisterVersion, Transaction, TransactionStage,
+    };
     use crate::quorum::Rule;
 
     /// Three nodes. The one that takes a step is prepared for the transactions, or acts on a suspicion.
     struct Managers {
-        stage: Stage,
+        stage: FakeCluster,
         prepared: Vec<Transaction>,
         suspected: Vec<Ballot>,
     }
@@ -82,7 +84,7 @@ mod tests {
         fn accepted(&self, node: NodeId) -> Option<(Ballot, Command)> {
             self.stage.accepted(node)
         }
-        fn held(&self, node: NodeId) -> Option<Held> {
+        fn held(&self, node: NodeId) -> Option<RegisterVersion> {
             self.stage.held(node)
         }
         fn up(&self) -> NodeSet {
@@ -105,10 +107,10 @@ mod tests {
         entry: Entry,
     ) -> Option<String> {
         let mut managers =
-            Managers { stage: Stage::new(&[1; 3], &[2]), prepared: Vec::new(), suspected: Vec::new() };
+            Managers { stage: FakeCluster::new(&[1; 3], &[2]), prepared: Vec::new(), suspected: Vec::new() };
         for node in yes {
             let (command, stage) = (entry.command, TransactionStage::Prepared);
-            let known = Transaction {
+            let votes = Transaction {
                 id: TX,
                 command,
                 parties: NodeSet::full(3),
@@ -117,7 +119,7 @@ mod tests {
                 keys: [None; 2],
                 mine: false,
             };
-            managers.prepared = vec![known, Transaction { id: OTHER, ..known }];
+            managers.prepared = vec![votes, Transaction { id: OTHER, ..votes }];
             assert_eq!(property.observe(&managers, &managers.stage.step(*node, &[])), None);
         }
         managers.prepared.clear();

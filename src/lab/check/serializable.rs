@@ -1,8 +1,8 @@
 //! Serializability: the committed transactions could have run one after another.
 
 use super::Property;
-use crate::model::{Arg, ArgKind, Key, NodeSet, Packed, PropertyWord, RequestId, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, ArgKind, Key, NodeSet, Packed, PropertySpec, RequestId, Witness};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Checks that the conflict graph has no cycle. If one transaction overwrites another's value in one register, it
@@ -13,12 +13,12 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Serializable {
     /// For each register, the last version seen, and the request that wrote it.
-    last: BTreeMap<Key, (u32, RequestId)>,
+    last_writes: BTreeMap<Key, (u32, RequestId)>,
     /// For each transaction, the transactions that directly overwrote one of its values.
-    next: BTreeMap<RequestId, Vec<RequestId>>,
+    conflict_edges: BTreeMap<RequestId, Vec<RequestId>>,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "serializable",
     name: text!("Serialisable"),
     statement: text!(
@@ -29,14 +29,14 @@ static WORD: PropertyWord = PropertyWord {
 
 impl Serializable {
     /// Whether `to` can be reached from `from` by a chain of conflicts.
-    fn follows(&self, from: RequestId, to: RequestId) -> bool {
+    fn has_conflict_path(&self, from: RequestId, to: RequestId) -> bool {
         let (mut open, mut seen) = (vec![from], BTreeSet::new());
         while let Some(one) = open.pop() {
             if one == to {
                 return true;
             }
             if seen.insert(one) {
-                open.extend(self.next.get(&one).into_iter().flatten().copied());
+                open.extend(self.conflict_edges.get(&one).into_iter().flatten().copied());
             }
         }
         false
@@ -44,25 +44,25 @@ impl Serializable {
 }
 
 impl Property for Serializable {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         let mut found = None;
         for stored in nodes.inspect(step.node).stored {
-            let before = self.last.get(&stored.key).copied();
+            let before = self.last_writes.get(&stored.key).copied();
             // Skip versions that are not new. After a disk is lost, version numbers restart and cannot be related
             // to the old ones.
             if before.is_some_and(|(version, _)| version >= stored.version) {
                 continue;
             }
-            self.last.insert(stored.key, (stored.version, stored.by));
+            self.last_writes.insert(stored.key, (stored.version, stored.by));
             let Some((_, earlier)) = before.filter(|(_, earlier)| *earlier != stored.by) else { continue };
-            if self.follows(stored.by, earlier) {
+            if self.has_conflict_path(stored.by, earlier) {
                 found = Some((stored.key, earlier, stored.by));
             }
-            self.next.entry(earlier).or_default().push(stored.by);
+            self.conflict_edges.entry(earlier).or_default().push(stored.by);
         }
         let (key, earlier, later) = found?;
         let number = |number: u32| Arg::Packed(ArgKind::Number, number);
@@ -90,18 +90,18 @@ impl Property for Serializable {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, command};
-    use crate::model::{Lang, NodeId, Stored, Value};
+    use crate::check::stage::{FakeCluster, command};
+    use crate::model::{Lang, NodeId, StoredRegister, Value};
 
     /// A register with a version that this transaction wrote.
-    fn stored(key: u8, version: u32, by: u32) -> Stored {
-        Stored { key: Key(key), value: Value(by), version, by: command(by).request }
+    fn stored(key: u8, version: u32, by: u32) -> StoredRegister {
+        StoredRegister { key: Key(key), value: Value(by), version, by: command(by).request }
     }
 
     /// Plays steps to the property, each a node and the contents of its shard. Returns the index of the step
     /// that broke it, if one did.
-    fn broken(steps: &[(u8, &[Stored])]) -> Option<(usize, Witness)> {
-        let (mut stage, mut property) = (Stage::new(&[1; 3], &[2]), Serializable::default());
+    fn broken(steps: &[(u8, &[StoredRegister])]) -> Option<(usize, Witness)> {
+        let (mut stage, mut property) = (FakeCluster::new(&[1; 3], &[2]), Serializable::default());
         steps.iter().enumerate().find_map(|(place, (node, shard))| {
             stage.stores(*node, shard);
             Some((place, property.observe(&stage, &stage.step(*node, &[]))?))

@@ -1,24 +1,29 @@
 //! A fake cluster and other fixtures for testing properties.
 
-use super::Ground;
+use super::ProgressRequirements;
 use crate::model::{
-    Access, ArgKind, Ballot, ClientId, Command, Entry, Epoch, Held, Index, Inspection, Key, Lease, LocalTime,
-    Log, NodeId, NodeSet, Op, RequestId, Stored, Term, Time, Transaction, TransactionStage, Value,
+    ArgKind, Ballot, ClientId, Command, Entry, EpochSpec, Index, Inspection, Key, Lease, LocalTime, Log,
+    NodeId, NodeSet, Op, RegisterVersion, RequestId, ResourceAccess, StoredRegister, Term, Time, Transaction,
+    TransactionStage, Value,
 };
 use crate::quorum::Rule;
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{FakeCluster as Stage, TEST_REQUIREMENTS as GROUND};
 
 /// The progress requirements of a test protocol with an election phase and a commit phase.
-pub const GROUND: Ground = Ground {
+pub const TEST_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[(0, text!("Elect")), (1, text!("Commit"))],
-    epoch: Epoch { name: text!("term"), kind: ArgKind::Number },
+    epoch: EpochSpec { name: text!("term"), kind: ArgKind::Number },
     torn: None,
 };
 
 /// A cluster for tests, in which the state of each node is set directly.
-pub struct Stage {
+pub struct FakeCluster {
     rule: Rule,
-    nodes: Vec<Actor>,
+    nodes: Vec<FakeNode>,
     /// The number of resource accesses that are on disk, or `None` if all of them are.
     pub durable: Option<u32>,
     /// The quorum rule that has replaced the initial one, if any.
@@ -28,19 +33,19 @@ pub struct Stage {
 }
 
 #[derive(Clone, Default)]
-struct Actor {
+struct FakeNode {
     epoch: u32,
-    leads: bool,
+    is_leader: bool,
     log: Log,
-    commit: u32,
-    waits: Option<Key>,
+    commit_index: u32,
+    awaited_lock: Option<Key>,
     lease: Option<Lease>,
-    access: Option<Access>,
-    held: Option<Held>,
+    last_access: Option<ResourceAccess>,
+    last_persisted_register: Option<RegisterVersion>,
     transactions: Vec<Transaction>,
-    stored: Vec<Stored>,
-    suspected: Vec<Ballot>,
-    group: NodeSet,
+    shard_registers: Vec<StoredRegister>,
+    suspected_transactions: Vec<Ballot>,
+    replication_group: NodeSet,
 }
 
 /// A command that writes a value.
@@ -62,13 +67,13 @@ pub const fn lease(token: u32) -> Option<Lease> {
     Some(Lease { key: Key(0), token, until: LocalTime(9), over: false, writes: 0 })
 }
 
-impl Stage {
+impl FakeCluster {
     /// A cluster of nodes that are all up, with empty logs.
     #[must_use]
     pub fn new(weights: &[u8], thresholds: &[u32]) -> Self {
         Self {
             rule: Rule::new(weights, thresholds),
-            nodes: vec![Actor::default(); weights.len()],
+            nodes: vec![FakeNode::default(); weights.len()],
             durable: None,
             later: None,
             alone: None,
@@ -77,7 +82,7 @@ impl Stage {
 
     /// Sets the replication group (shard) that a node belongs to.
     pub fn group(&mut self, node: u8, group: &[u8]) {
-        self.nodes[usize::from(node)].group = group.iter().map(|node| NodeId(*node)).collect();
+        self.nodes[usize::from(node)].replication_group = group.iter().map(|node| NodeId(*node)).collect();
     }
 
     /// Makes a node the leader of an epoch.
@@ -87,8 +92,8 @@ impl Stage {
 
     /// Sets a node's epoch, and whether it leads.
     pub fn role(&mut self, node: u8, epoch: u32, leads: bool) {
-        let actor = &mut self.nodes[usize::from(node)];
-        (actor.epoch, actor.leads) = (epoch, leads);
+        let fake = &mut self.nodes[usize::from(node)];
+        (fake.epoch, fake.is_leader) = (epoch, leads);
     }
 
     /// Compacts a node's log up to and including an index.
@@ -110,12 +115,12 @@ impl Stage {
 
     /// Sets a node's commit index.
     pub fn commit(&mut self, node: u8, index: u32) {
-        self.nodes[usize::from(node)].commit = index;
+        self.nodes[usize::from(node)].commit_index = index;
     }
 
     /// Sets the lock that a node waits for.
     pub fn waits(&mut self, node: u8, key: Option<Key>) {
-        self.nodes[usize::from(node)].waits = key;
+        self.nodes[usize::from(node)].awaited_lock = key;
     }
 
     /// Sets the lease that a node holds.
@@ -124,13 +129,13 @@ impl Stage {
     }
 
     /// Sets the last access to the resource that a node stores.
-    pub fn access(&mut self, node: u8, access: Access) {
-        self.nodes[usize::from(node)].access = Some(access);
+    pub fn access(&mut self, node: u8, access: ResourceAccess) {
+        self.nodes[usize::from(node)].last_access = Some(access);
     }
 
     /// Sets the register that was written last to a node's disk.
-    pub fn holds(&mut self, node: u8, held: Held) {
-        self.nodes[usize::from(node)].held = Some(held);
+    pub fn holds(&mut self, node: u8, held: RegisterVersion) {
+        self.nodes[usize::from(node)].last_persisted_register = Some(held);
     }
 
     /// Makes a node prepared for a transaction with these participants.
@@ -149,49 +154,49 @@ impl Stage {
 
     /// Sets the transactions that a node has advanced because it suspects a failure.
     pub fn suspects(&mut self, node: u8, about: &[Ballot]) {
-        self.nodes[usize::from(node)].suspected = about.to_vec();
+        self.nodes[usize::from(node)].suspected_transactions = about.to_vec();
     }
 
     /// Sets the registers of a node's shard.
-    pub fn stores(&mut self, node: u8, stored: &[Stored]) {
-        self.nodes[usize::from(node)].stored = stored.to_vec();
+    pub fn stores(&mut self, node: u8, stored: &[StoredRegister]) {
+        self.nodes[usize::from(node)].shard_registers = stored.to_vec();
     }
 
     /// A step at time 0 in which a node decides these slots.
     #[must_use]
-    pub fn step<'a>(&self, node: u8, decided: &'a [(Index, Entry)]) -> Step<'a> {
-        Step { at: Time(0), event: 0, node: NodeId(node), decided, requested: &[], booted: false }
+    pub fn step<'a>(&self, node: u8, decided: &'a [(Index, Entry)]) -> ObservedStep<'a> {
+        ObservedStep { at: Time(0), event: 0, node: NodeId(node), decided, requested: &[], booted: false }
     }
 }
 
-impl Nodes for Stage {
+impl Nodes for FakeCluster {
     fn count(&self) -> usize {
         self.nodes.len()
     }
     fn inspect(&self, node: NodeId) -> Inspection<'_> {
-        let Actor {
+        let FakeNode {
             epoch,
-            leads,
+            is_leader,
             log,
-            commit,
-            waits,
+            commit_index,
+            awaited_lock,
             lease,
-            access,
-            group,
-            held: _,
+            last_access,
+            replication_group,
+            last_persisted_register: _,
             transactions,
-            stored,
-            suspected,
+            shard_registers: stored,
+            suspected_transactions: suspected,
         } = &self.nodes[node.index()];
         Inspection {
             epoch: *epoch,
-            leads: *leads,
+            leads: *is_leader,
             log: Some(log),
-            commit: Index(*commit),
-            waits: *waits,
+            commit: Index(*commit_index),
+            waits: *awaited_lock,
             lease: *lease,
-            group: *group,
-            access: *access,
+            group: *replication_group,
+            access: *last_access,
             transactions,
             stored,
             suspected,
@@ -201,11 +206,11 @@ impl Nodes for Stage {
     fn accepted(&self, _node: NodeId) -> Option<(Ballot, Command)> {
         None
     }
-    fn held(&self, node: NodeId) -> Option<Held> {
-        self.nodes[node.index()].held
+    fn held(&self, node: NodeId) -> Option<RegisterVersion> {
+        self.nodes[node.index()].last_persisted_register
     }
     fn accesses(&self, node: NodeId) -> u32 {
-        let all = self.nodes[node.index()].access.map_or(0, |access| access.count);
+        let all = self.nodes[node.index()].last_access.map_or(0, |access| access.count);
         self.durable.map_or(all, |durable| durable.min(all))
     }
     fn up(&self) -> NodeSet {

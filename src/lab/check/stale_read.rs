@@ -1,8 +1,8 @@
 //! A coverage point that is reached when a read misses a write that was acknowledged before the read began.
 
 use super::goals::Sometimes;
-use crate::model::{Inspection, Key, NodeId, Op, Outcome, PropertyWord, RequestId, Time, Value};
-use crate::sim::{Heard, Nodes, Step};
+use crate::model::{Inspection, Key, NodeId, Op, Outcome, PropertySpec, RequestId, Time, Value};
+use crate::sim::{Nodes, ObservedClientEvent, ObservedStep};
 use std::collections::BTreeMap;
 
 /// Detects a stale read. A read is stale if every value that it returns was acknowledged before another write
@@ -10,14 +10,14 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default)]
 pub struct StaleRead {
     /// For each key, the latest call time of any acknowledged write.
-    latest: BTreeMap<Key, Time>,
+    latest_write_starts: BTreeMap<Key, Time>,
     /// The time at which each value was acknowledged.
-    done: BTreeMap<(Key, Value), Time>,
+    acknowledged_at: BTreeMap<(Key, Value), Time>,
     /// For each pending read, the start time of the latest write that it must not miss.
-    reads: BTreeMap<RequestId, Time>,
+    pending_reads: BTreeMap<RequestId, Time>,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "stale-read",
     name: text!("A read is stale"),
     statement: text!("a read misses a write that was acknowledged before the read started"),
@@ -32,30 +32,32 @@ impl StaleRead {
 }
 
 impl Sometimes for StaleRead {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, _nodes: &dyn Nodes, _now: &Inspection<'_>, _step: &Step<'_>) -> bool {
+    fn observe(&mut self, _nodes: &dyn Nodes, _now: &Inspection<'_>, _step: &ObservedStep<'_>) -> bool {
         false
     }
 
-    fn heard(&mut self, heard: &Heard<'_>) -> Option<NodeId> {
+    fn heard(&mut self, heard: &ObservedClientEvent<'_>) -> Option<NodeId> {
         let command = heard.operation.command;
         let returned = heard.operation.returned;
         if let Op::Write { key, value } = command.op {
             if let Some((at, _, Outcome::Done)) = returned {
-                let latest = self.latest.entry(key).or_default();
+                let latest = self.latest_write_starts.entry(key).or_default();
                 *latest = heard.operation.called.max(*latest);
-                self.done.entry((key, value)).or_insert(at);
+                self.acknowledged_at.entry((key, value)).or_insert(at);
             }
         } else if let Op::Read { key } = command.op {
             let Some((_, node, outcome)) = returned else {
-                self.reads.extend(self.latest.get(&key).map(|latest| (command.request, *latest)));
+                self.pending_reads
+                    .extend(self.latest_write_starts.get(&key).map(|latest| (command.request, *latest)));
                 return None;
             };
-            let latest = self.reads.remove(&command.request)?;
-            let is_older = |value: Value| self.done.get(&(key, value)).is_some_and(|done| *done < latest);
+            let latest = self.pending_reads.remove(&command.request)?;
+            let is_older =
+                |value: Value| self.acknowledged_at.get(&(key, value)).is_some_and(|done| *done < latest);
             let (found, more) = outcome.found()?;
             let stale = more == 0 && found.into_iter().flatten().all(is_older);
             return stale.then_some(node);
@@ -83,7 +85,9 @@ mod tests {
             let called = Time::ms(called);
             let command = Command { request, op };
             let operation = Operation { command, called, node: NodeId(1), returned, tries: 1 };
-            point.heard(&Heard { at: called, event: 0, place: 0, operation: &operation }).is_some()
+            point
+                .heard(&ObservedClientEvent { at: called, event: 0, place: 0, operation: &operation })
+                .is_some()
         };
         let write = |value| Op::Write { key: Key(0), value: Value(value) };
         let read = Op::Read { key: Key(0) };

@@ -2,25 +2,26 @@
 
 use super::Property;
 use crate::model::{
-    Arg, ArgKind, Ballot, Held, Key, NodeId, NodeSet, Packed, PropertyWord, RequestId, Value, Witness,
+    Arg, ArgKind, Ballot, Key, NodeId, NodeSet, Packed, PropertySpec, RegisterVersion, RequestId, Value,
+    Witness,
 };
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// Detects new register writes by remembering the last version written to each node's disk.
 #[derive(Clone, Debug, Hash, Default)]
-pub struct Written {
-    last: Vec<Option<Held>>,
+pub struct RegisterWriteTracker {
+    last_persisted: Vec<Option<RegisterVersion>>,
 }
 
-impl Written {
+impl RegisterWriteTracker {
     /// The version that this step has written to its node's disk, if any.
     #[inline]
-    pub fn notice(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Held> {
-        if self.last.len() <= step.node.index() {
-            self.last.resize(nodes.count(), None);
+    pub fn notice(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<RegisterVersion> {
+        if self.last_persisted.len() <= step.node.index() {
+            self.last_persisted.resize(nodes.count(), None);
         }
-        let (last, now) = (&mut self.last[step.node.index()], nodes.held(step.node));
+        let (last, now) = (&mut self.last_persisted[step.node.index()], nodes.held(step.node));
         if *last == now {
             return None;
         }
@@ -33,18 +34,18 @@ impl Written {
 /// same version, because each version belongs to a single write.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct Versions {
-    written: Written,
-    newest: BTreeMap<(NodeId, Key), Ballot>,
-    values: BTreeMap<Key, BTreeMap<Ballot, First>>,
+    register_writes: RegisterWriteTracker,
+    newest_versions: BTreeMap<(NodeId, Key), Ballot>,
+    version_origins: BTreeMap<Key, BTreeMap<Ballot, VersionOrigin>>,
 }
 
 /// The request that wrote a version, its value, and the node that held it first.
-type First = (RequestId, Option<Value>, NodeId);
+type VersionOrigin = (RequestId, Option<Value>, NodeId);
 
 /// The number of versions that are remembered for each register; older ones are dropped.
 const VERSIONS_MAX: usize = 64;
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "versions",
     name: text!("Versions"),
     statement: text!(
@@ -54,12 +55,12 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl Property for Versions {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        let Held { key, version, by, value, .. } = self.written.notice(nodes, step)?;
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        let RegisterVersion { key, version, by, value, .. } = self.register_writes.notice(nodes, step)?;
         let shown = |value: Option<Value>| Arg::from(value);
         let mut args = vec![
             ("node", Arg::from(step.node)),
@@ -67,9 +68,9 @@ impl Property for Versions {
             ("value", shown(value)),
             ("version", Arg::from(version)),
         ];
-        let newest = self.newest.entry((step.node, key)).or_default();
+        let newest = self.newest_versions.entry((step.node, key)).or_default();
         let before = std::mem::replace(newest, version.max(*newest));
-        let known = self.values.entry(key).or_default();
+        let known = self.version_origins.entry(key).or_default();
         let (first, other, at) = *known.entry(version).or_insert((by, value, step.node));
         if known.len() > VERSIONS_MAX {
             known.pop_first();
@@ -98,14 +99,17 @@ impl Property for Versions {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::Stage;
+    use crate::check::stage::FakeCluster;
 
     fn broken(held: &[(u8, u32, u32)]) -> bool {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = Versions::default();
         held.iter().any(|(node, round, value)| {
             let version = Ballot::new(*round, NodeId(0));
-            stage.holds(*node, Held { version, value: Some(Value(*value)), ..Held::default() });
+            stage.holds(
+                *node,
+                RegisterVersion { version, value: Some(Value(*value)), ..RegisterVersion::default() },
+            );
             property.observe(&stage, &stage.step(*node, &[])).is_some()
         })
     }

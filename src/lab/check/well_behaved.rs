@@ -1,8 +1,8 @@
 //! No node is stopped by a defect in its own code.
 
 use super::Property;
-use crate::model::{PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 
 /// Reports a [defect](crate::model::Inspection::defect), such as a panic or an infinite loop, that was caught in a
 /// node's code.
@@ -11,8 +11,8 @@ use crate::sim::{Nodes, Step};
 pub struct WellBehaved;
 
 impl Property for WellBehaved {
-    fn word(&self) -> &'static PropertyWord {
-        &PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
+        &PropertySpec {
             id: "well-behaved",
             name: text!("Well-behaved code"),
             statement: text!(
@@ -21,7 +21,7 @@ impl Property for WellBehaved {
         }
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         nodes.inspect(step.node).defect.cloned()
     }
 

@@ -5,7 +5,7 @@ use crate::sim::MessageName;
 
 /// An event on an explored path, in a form that can be displayed or replayed in the simulator.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Choice {
+pub enum ExploredEvent {
     /// A message arrives.
     Deliver {
         /// The message that arrives.

@@ -21,8 +21,8 @@ pub struct Constant {
 /// A value for each constant of a model, and the quorum systems that it needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Constants {
-    pub(super) model: &'static str,
-    pub(super) numbers: Vec<(&'static str, u32)>,
+    pub(super) model_id: &'static str,
+    pub(super) values: Vec<(&'static str, u32)>,
     pub(super) quorums: Vec<Quorums>,
 }
 
@@ -30,19 +30,19 @@ impl Constants {
     /// The model that the constants belong to.
     #[must_use]
     pub const fn model(&self) -> &'static str {
-        self.model
+        self.model_id
     }
 
     /// The value of a constant; 0 if the model does not have it.
     #[must_use]
     pub fn get(&self, id: &str) -> u32 {
-        self.numbers.iter().find(|(known, _)| *known == id).map_or(0, |(_, number)| *number)
+        self.values.iter().find(|(known, _)| *known == id).map_or(0, |(_, number)| *number)
     }
 
     /// All constants with their values, in the order of the model.
     #[must_use]
     pub fn numbers(&self) -> &[(&'static str, u32)] {
-        &self.numbers
+        &self.values
     }
 
     /// Returns the quorum system at the given index in the model's list, or an empty system if the index is out of

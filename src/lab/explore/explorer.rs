@@ -1,9 +1,9 @@
 //! Breadth-first search over states, run in slices.
 
-use super::choice::Choice;
-use super::refusal::Refusal;
-use super::store::{Put, Store};
-use super::system::{Action, Expect, Next, PROPERTIES_MAX, Property, Symmetry, System};
+use super::choice::ExploredEvent;
+use super::error::ExploreError;
+use super::store::{StateInsertResult, StateStore};
+use super::system::{Action, Expect, PROPERTIES_MAX, StateProperty, SuccessorBuffer, Symmetry, System};
 use crate::model::{Lang, Text};
 
 /// The limits and options of a search.
@@ -27,7 +27,7 @@ impl Default for Limits {
 
 /// Whether the model checker is still running, or why it stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Progress {
+pub enum ExplorationStatus {
     /// There are states left to visit.
     Running,
     /// All states were visited.
@@ -41,9 +41,9 @@ pub enum Progress {
     OutOfMemory,
 }
 
-impl Progress {
+impl ExplorationStatus {
     /// Returns the status message, in which `{n}` is a placeholder for the number of successors outside the bounds.
-    const fn sentence(self) -> Text {
+    const fn message_template(self) -> Text {
         match self {
             Self::Running => text!("The search is running."),
             Self::Complete => {
@@ -81,7 +81,7 @@ pub struct Counts {
 
 /// The first state that violates an [`Expect::Always`] property or satisfies an [`Expect::Sometimes`] property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct PropertyDiscovery {
     /// The index of the property in the system's list.
     pub property: usize,
     /// The ID of the state in which the property was first violated or satisfied.
@@ -90,7 +90,7 @@ pub struct Found {
 
 /// A state on a path found by the model checker, and the action that led to that state.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct ExploredStep {
     /// The action that led to this state, or `None` for the initial state.
     pub action: Option<Action>,
     /// The system's state, packed into 64-bit words.
@@ -101,22 +101,22 @@ pub struct Step {
 pub struct Explorer {
     system: Box<dyn System>,
     limits: Limits,
-    store: Store,
-    next: Next,
+    store: StateStore,
+    successor_buffer: SuccessorBuffer,
     /// Buffers for the state being expanded, a permutation of its successor, and the smallest permutation.
-    scratch: [Vec<u64>; 3],
+    scratch_buffers: [Vec<u64>; 3],
     /// The symmetry reduction in use, or [`Symmetry::Nothing`] if there is none.
     symmetry: Symmetry,
     /// The first state that has not been expanded. `level_end` is the first state of the next level.
-    cursor: u32,
-    level_end: u32,
-    generated: u64,
-    outside: u64,
+    next_to_expand: u32,
+    bfs_level_end: u32,
+    generated_count: u64,
+    out_of_bounds_count: u64,
     depth: u32,
-    expects_always: u32,
-    seen: u32,
-    found: Vec<Found>,
-    progress: Progress,
+    invariant_mask: u32,
+    discovered_property_mask: u32,
+    discoveries: Vec<PropertyDiscovery>,
+    progress: ExplorationStatus,
 }
 
 impl Explorer {
@@ -127,10 +127,12 @@ impl Explorer {
     ///
     /// # Panics
     /// As for [`Explorer::new`].
-    pub fn begin(system: Box<dyn System>, limits: Limits) -> Result<Self, Refusal> {
+    pub fn begin(system: Box<dyn System>, limits: Limits) -> Result<Self, ExploreError> {
         match system.symmetry() {
-            Symmetry::Nothing if limits.symmetry => Err(Refusal::NoSymmetry),
-            Symmetry::TooMany { many, most } if limits.symmetry => Err(Refusal::Renamings { many, most }),
+            Symmetry::Nothing if limits.symmetry => Err(ExploreError::NoSymmetry),
+            Symmetry::TooMany { many, most } if limits.symmetry => {
+                Err(ExploreError::Renamings { many, most })
+            }
             Symmetry::Nothing | Symmetry::TooMany { .. } | Symmetry::Tried(_) | Symmetry::Sorted => {
                 Ok(Self::new(system, limits))
             }
@@ -149,79 +151,84 @@ impl Explorer {
         let always = system.properties().iter().enumerate();
         let always = always.filter(|(_, property)| property.expect == Expect::Always);
         let mut explorer = Self {
-            expects_always: always.map(|(place, _)| 1 << place).sum(),
+            invariant_mask: always.map(|(index, _)| 1 << index).sum(),
             symmetry: if limits.symmetry { system.symmetry() } else { Symmetry::Nothing },
             limits,
-            store: Store::new(width),
-            next: Next::new(width),
-            scratch: [vec![0; width], vec![0; width], vec![0; width]],
-            cursor: 0,
-            level_end: 0,
-            generated: 0,
-            outside: 0,
+            store: StateStore::new(width),
+            successor_buffer: SuccessorBuffer::new(width),
+            scratch_buffers: [vec![0; width], vec![0; width], vec![0; width]],
+            next_to_expand: 0,
+            bfs_level_end: 0,
+            generated_count: 0,
+            out_of_bounds_count: 0,
             depth: 0,
-            seen: 0,
-            found: Vec::new(),
-            progress: Progress::Running,
+            discovered_property_mask: 0,
+            discoveries: Vec::new(),
+            progress: ExplorationStatus::Running,
             system,
         };
-        explorer.system.initial(&mut explorer.next);
-        explorer.take(None);
-        explorer.level_end = explorer.store.len();
-        explorer.depth = u32::from(explorer.level_end > 0);
+        explorer.system.initial(&mut explorer.successor_buffer);
+        explorer.store_successors(None);
+        explorer.bfs_level_end = explorer.store.len();
+        explorer.depth = u32::from(explorer.bfs_level_end > 0);
         explorer
     }
 
     /// Continues until about `work` more successors are computed, or the search ends.
-    pub fn advance(&mut self, work: u64) -> Progress {
-        let until = self.generated.saturating_add(work.max(1));
-        while self.progress == Progress::Running && self.generated < until {
-            if self.cursor == self.level_end {
-                if self.level_end == self.store.len() {
-                    self.progress = if self.outside == 0 { Progress::Complete } else { Progress::Bounded };
+    pub fn advance(&mut self, work: u64) -> ExplorationStatus {
+        let until = self.generated_count.saturating_add(work.max(1));
+        while self.progress == ExplorationStatus::Running && self.generated_count < until {
+            if self.next_to_expand == self.bfs_level_end {
+                if self.bfs_level_end == self.store.len() {
+                    self.progress = if self.out_of_bounds_count == 0 {
+                        ExplorationStatus::Complete
+                    } else {
+                        ExplorationStatus::Bounded
+                    };
                     break;
                 }
-                self.level_end = self.store.len();
+                self.bfs_level_end = self.store.len();
                 self.depth += 1;
             }
-            let parent = self.cursor;
-            let [state, ..] = &mut self.scratch;
+            let parent = self.next_to_expand;
+            let [state, ..] = &mut self.scratch_buffers;
             state.copy_from_slice(self.store.get(parent));
-            self.next.clear();
-            self.system.successors(state, &mut self.next);
-            self.take(Some(parent));
-            self.cursor += 1;
+            self.successor_buffer.clear();
+            self.system.successors(state, &mut self.successor_buffer);
+            self.store_successors(Some(parent));
+            self.next_to_expand += 1;
         }
         self.progress
     }
 
     /// Stores the buffered successors that have not been seen before, and checks the properties on them.
-    fn take(&mut self, parent: Option<u32>) {
-        let Self { system, store, next, scratch, .. } = self;
-        let [_, image, least] = scratch;
-        self.generated += next.generated();
-        self.outside += next.left_out();
-        let base = next.bytes() + system.bytes();
-        for place in 0..next.len() {
-            let (_, mut state) = next.get(place);
-            if canonical(system.as_ref(), self.symmetry, state, image, least) {
+    fn store_successors(&mut self, parent: Option<u32>) {
+        let Self { system, store, successor_buffer, scratch_buffers, .. } = self;
+        let [_, image, least] = scratch_buffers;
+        self.generated_count += successor_buffer.generated_count();
+        self.out_of_bounds_count += successor_buffer.out_of_bounds_count();
+        let base = successor_buffer.allocated_bytes() + system.bytes();
+        for index in 0..successor_buffer.len() {
+            let (_, mut state) = successor_buffer.get(index);
+            if canonicalize(system.as_ref(), self.symmetry, state, image, least) {
                 state = least;
             }
-            let room = self.limits.memory.saturating_sub(store.bytes() + base);
-            match store.put(state, parent, room) {
-                Put::Known => {}
-                Put::Full => {
-                    self.progress = Progress::OutOfMemory;
+            let bytes_available = self.limits.memory.saturating_sub(store.allocated_bytes() + base);
+            match store.insert(state, parent, bytes_available) {
+                StateInsertResult::AlreadyStored => {}
+                StateInsertResult::Full => {
+                    self.progress = ExplorationStatus::OutOfMemory;
                     return;
                 }
-                Put::New(number) => {
-                    let fresh = system.noted(state) & !self.seen;
+                StateInsertResult::New(number) => {
+                    let fresh = system.noted(state) & !self.discovered_property_mask;
                     if fresh != 0 {
-                        self.seen |= fresh;
-                        let places = (0..32).filter(|place| fresh >> place & 1 == 1);
-                        self.found.extend(places.map(|property| Found { property, state: number }));
-                        if fresh & self.expects_always != 0 && !self.limits.go_on {
-                            self.progress = Progress::Violated;
+                        self.discovered_property_mask |= fresh;
+                        let places = (0..32).filter(|index| fresh >> index & 1 == 1);
+                        self.discoveries
+                            .extend(places.map(|property| PropertyDiscovery { property, state: number }));
+                        if fresh & self.invariant_mask != 0 && !self.limits.go_on {
+                            self.progress = ExplorationStatus::Violated;
                             return;
                         }
                     }
@@ -232,33 +239,33 @@ impl Explorer {
 
     /// The progress of the search.
     #[must_use]
-    pub const fn progress(&self) -> Progress {
+    pub const fn progress(&self) -> ExplorationStatus {
         self.progress
     }
 
     /// Describes the status of the search.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
-        self.progress.sentence().get(lang).replace("{n}", &self.outside.to_string())
+        self.progress.message_template().get(lang).replace("{n}", &self.out_of_bounds_count.to_string())
     }
 
     /// Returns the statistics so far.
     #[must_use]
     pub fn counts(&self) -> Counts {
         Counts {
-            generated: self.generated,
+            generated: self.generated_count,
             distinct: self.store.len().into(),
             // A level counts towards the depth as soon as one of its states is found.
-            depth: self.depth + u32::from(self.store.len() > self.level_end),
-            waiting: (self.store.len() - self.cursor).into(),
-            outside: self.outside,
+            depth: self.depth + u32::from(self.store.len() > self.bfs_level_end),
+            waiting: (self.store.len() - self.next_to_expand).into(),
+            outside: self.out_of_bounds_count,
         }
     }
 
     /// The memory used, in bytes.
     #[must_use]
     pub fn bytes(&self) -> usize {
-        self.store.bytes() + self.next.bytes() + self.system.bytes()
+        self.store.allocated_bytes() + self.successor_buffer.allocated_bytes() + self.system.bytes()
     }
 
     /// Returns whether symmetry reduction is in use.
@@ -278,28 +285,28 @@ impl Explorer {
 
     /// The properties that are checked.
     #[must_use]
-    pub fn properties(&self) -> &[Property] {
+    pub fn properties(&self) -> &[StateProperty] {
         self.system.properties()
     }
 
     /// Returns the first state that violated each property (or satisfied it, for [`Expect::Sometimes`]), in order
     /// of discovery.
     #[must_use]
-    pub fn found(&self) -> &[Found] {
-        &self.found
+    pub fn found(&self) -> &[PropertyDiscovery] {
+        &self.discoveries
     }
 
     /// Returns the first state found that violates a property.
     #[must_use]
-    pub fn violation(&self) -> Option<Found> {
-        self.found.iter().copied().find(|found| self.expects_always >> found.property & 1 == 1)
+    pub fn violation(&self) -> Option<PropertyDiscovery> {
+        self.discoveries.iter().copied().find(|found| self.invariant_mask >> found.property & 1 == 1)
     }
 
     /// A shortest path from an initial state to this state; empty if there is no such state.
     ///
     /// With symmetry reduction, a stored state represents all of its permutations. The path is therefore
     /// recomputed, so that each step is a real transition of the system.
-    pub fn path(&mut self, state: u32) -> Vec<Step> {
+    pub fn path(&mut self, state: u32) -> Vec<ExploredStep> {
         if state >= self.store.len() {
             return Vec::new();
         }
@@ -309,10 +316,10 @@ impl Explorer {
             numbers.push(parent);
             at = parent;
         }
-        let mut path: Vec<Step> = Vec::with_capacity(numbers.len());
-        let Self { system, store, scratch, .. } = self;
-        let [_, image, least] = scratch;
-        let mut next = Next::new(system.width().max(1));
+        let mut path: Vec<ExploredStep> = Vec::with_capacity(numbers.len());
+        let Self { system, store, scratch_buffers, .. } = self;
+        let [_, image, least] = scratch_buffers;
+        let mut next = SuccessorBuffer::new(system.width().max(1));
         for number in numbers.into_iter().rev() {
             next.clear();
             let begins = path.is_empty();
@@ -320,23 +327,23 @@ impl Explorer {
                 None => system.initial(&mut next),
                 Some(before) => system.successors(&before.state, &mut next),
             }
-            let kept = store.get(number);
-            let way = (0..next.len()).map(|place| next.get(place)).find(|(_, state)| {
-                if canonical(system.as_ref(), self.symmetry, state, image, least) {
-                    least == kept
+            let stored = store.get(number);
+            let transition = (0..next.len()).map(|index| next.get(index)).find(|(_, state)| {
+                if canonicalize(system.as_ref(), self.symmetry, state, image, least) {
+                    least == stored
                 } else {
-                    *state == kept
+                    *state == stored
                 }
             });
             // A state that was reached once can always be reached again.
-            let Some((action, state)) = way else { break };
-            path.push(Step { action: (!begins).then_some(action), state: state.into() });
+            let Some((action, state)) = transition else { break };
+            path.push(ExploredStep { action: (!begins).then_some(action), state: state.into() });
         }
         path
     }
 
     /// The events along a path, if the system runs a protocol.
-    pub fn walk(&mut self, path: &[Step]) -> Option<Vec<Choice>> {
+    pub fn walk(&mut self, path: &[ExploredStep]) -> Option<Vec<ExploredEvent>> {
         let actions: Vec<Action> = path.iter().filter_map(|step| step.action).collect();
         self.system.walk(&actions)
     }
@@ -362,7 +369,7 @@ impl std::fmt::Debug for Explorer {
 
 /// Writes the canonical representative of a state's permutations to `least`. Returns false if symmetry reduction is
 /// not in use.
-fn canonical(
+fn canonicalize(
     system: &dyn System,
     symmetry: Symmetry,
     state: &[u64],

@@ -14,7 +14,7 @@
 //! systems.
 //!
 //! There are two kinds of systems. Specifications ([`MODELS`]) are transcribed from published TLA+ modules or
-//! written for comparison. A bounded environment ([`Bounded`]) runs any [`Protocol`](crate::model::Protocol), using
+//! written for comparison. A bounded environment ([`BoundedSystem`]) runs any [`Protocol`](crate::model::Protocol), using
 //! the same code as the simulator. It tries every order of deliveries, and every loss, duplicate, crash and timeout
 //! within fixed bounds.
 //!
@@ -26,13 +26,13 @@
 //! the longest of all shortest paths.
 //!
 //! ```
-//! use quorate_lab::explore::{Constants, Explorer, Limits, Progress, model};
+//! use quorate_lab::explore::{Constants, Explorer, Limits, ExplorationStatus, model};
 //! let two_phase = model("two-phase").expect("a model");
 //! let system = two_phase.build(&Constants::read(two_phase, "rms=3", &[])?)?;
 //! let mut explorer = Explorer::new(system, Limits::default());
-//! while explorer.advance(10_000) == Progress::Running {}
+//! while explorer.advance(10_000) == ExplorationStatus::Running {}
 //! assert_eq!(explorer.counts().distinct, 288);
-//! # Ok::<(), quorate_lab::explore::Refusal>(())
+//! # Ok::<(), quorate_lab::explore::ExploreError>(())
 //! ```
 //!
 //! # References
@@ -46,22 +46,30 @@ crate::model::translations!(crate::explore);
 mod bounded;
 mod choice;
 mod constants;
+mod error;
+mod error_messages;
 mod explorer;
 mod layout;
 mod models;
 mod notation;
 mod quorums;
-mod refusal;
-mod rename;
 mod store;
+mod symmetry;
 mod system;
-mod words;
 
-pub use bounded::{Bounded, Bounds};
-pub use choice::Choice;
+pub use bounded::{BoundedSystem, Bounds};
+pub use choice::ExploredEvent;
 pub use constants::{ACCEPTORS, Constant, Constants};
-pub use explorer::{Counts, Explorer, Found, Limits, Progress, Step};
-pub use models::{MODELS, Model, model};
+pub use error::ExploreError;
+pub use explorer::{Counts, ExplorationStatus, ExploredStep, Explorer, Limits, PropertyDiscovery};
+pub use models::{MODELS, Specification, model};
 pub use quorums::{Quorums, SETS_MAX};
-pub use refusal::Refusal;
-pub use system::{Action, Expect, Next, PROPERTIES_MAX, Property, Symmetry, System};
+pub use system::{Action, Expect, PROPERTIES_MAX, StateProperty, SuccessorBuffer, Symmetry, System};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    BoundedSystem as Bounded, ExplorationStatus as Progress, ExploreError as Refusal,
+    ExploredEvent as Choice, ExploredStep as Step, PropertyDiscovery as Found, Specification as Model,
+    StateProperty as Property, SuccessorBuffer as Next,
+};

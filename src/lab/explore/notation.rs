@@ -1,9 +1,9 @@
 //! Parses a specification's constants from text such as `acceptors=3,values=2,ballots=2`.
 
 use super::constants::{ACCEPTORS, Constant, Constants};
-use super::models::Model;
+use super::error::ExploreError;
+use super::models::Specification;
 use super::quorums::Quorums;
-use super::refusal::Refusal;
 
 impl Constants {
     /// Parses constants. `text` is a comma-separated list of `name=value` pairs. Each item in `systems` is a quorum
@@ -27,94 +27,99 @@ impl Constants {
     ///
     /// # Errors
     /// Returns an error that describes the problem if the text is invalid.
-    pub fn read(model: &Model, text: &str, systems: &[&str]) -> Result<Self, Refusal> {
-        let mut numbers: Vec<(&'static str, u32)> =
+    pub fn read(model: &Specification, text: &str, systems: &[&str]) -> Result<Self, ExploreError> {
+        let mut values: Vec<(&'static str, u32)> =
             model.constants.iter().map(|constant| (constant.id, constant.default)).collect();
         let mut weights: Option<Vec<u8>> = None;
         let mut thresholds: Vec<Option<u32>> = vec![None; model.quorums.len()];
-        let mut counted = false;
+        let mut has_acceptor_count = false;
         let mut systems = systems.to_vec();
-        for part in parts(text) {
+        for part in split_assignments(text) {
             let (name, found) = part.split_once('=').unwrap_or((part, ""));
             let (name, found) = (name.trim(), found.trim());
             let number = |least: u32, most: u32| {
-                let number = count(found).filter(|number| (least..=most).contains(number));
-                number.ok_or_else(|| Refusal::Number { name: name.into(), least, most, found: found.into() })
+                let number = parse_count(found).filter(|number| (least..=most).contains(number));
+                number.ok_or_else(|| ExploreError::Number {
+                    name: name.into(),
+                    least,
+                    most,
+                    found: found.into(),
+                })
             };
-            if let Some(place) = model.constants.iter().position(|constant| alike(constant.id, name)) {
-                let Constant { id, least, most, .. } = model.constants[place];
-                numbers[place].1 = number(least, most)?;
-                counted |= id == ACCEPTORS;
-            } else if let Some(place) = model.quorums.iter().position(|phase| alike(phase, name)) {
+            if let Some(index) = model.constants.iter().position(|constant| names_match(constant.id, name)) {
+                let Constant { id, least, most, .. } = model.constants[index];
+                values[index].1 = number(least, most)?;
+                has_acceptor_count |= id == ACCEPTORS;
+            } else if let Some(index) = model.quorums.iter().position(|phase| names_match(phase, name)) {
                 if found.starts_with('{') {
                     systems.push(part);
                 } else {
-                    thresholds[place] = Some(number(1, u32::MAX)?);
+                    thresholds[index] = Some(number(1, u32::MAX)?);
                 }
-            } else if alike("weights", name) && !model.quorums.is_empty() {
-                weights = Some(read_weights(found, model)?);
+            } else if names_match("weights", name) && !model.quorums.is_empty() {
+                weights = Some(parse_weights(found, model)?);
             } else {
-                return Err(Refusal::Unknown { name: name.into(), known: known(model) });
+                return Err(ExploreError::Unknown { name: name.into(), known: list_valid_names(model) });
             }
         }
         if let Some(weights) = &weights {
-            let place = numbers.iter().position(|(id, _)| *id == ACCEPTORS);
-            let count = place.map_or(0, |place| numbers[place].1 as usize);
-            if counted && count != weights.len() {
+            let index = values.iter().position(|(id, _)| *id == ACCEPTORS);
+            let count = index.map_or(0, |index| values[index].1 as usize);
+            if has_acceptor_count && count != weights.len() {
                 let found = weights.iter().map(u8::to_string).collect::<Vec<_>>().join(":");
-                return Err(Refusal::Weights { found, most: count as u32 });
+                return Err(ExploreError::Weights { found, most: count as u32 });
             }
-            if let Some(place) = place {
-                numbers[place].1 = weights.len() as u32;
+            if let Some(index) = index {
+                values[index].1 = weights.len() as u32;
             }
         }
-        let mut constants = Self { model: model.id, numbers, quorums: Vec::new() };
+        let mut constants = Self { model_id: model.id, values, quorums: Vec::new() };
         let acceptors = constants.get(ACCEPTORS) as usize;
         let weights = weights.unwrap_or_else(|| vec![1; acceptors]);
         let total: u32 = weights.iter().map(|weight| u32::from(*weight)).sum();
         if !model.quorums.is_empty() {
-            once(model, &systems)?;
+            reject_duplicate_systems(model, &systems)?;
         }
-        for (place, phase) in model.quorums.iter().enumerate() {
+        for (index, phase) in model.quorums.iter().enumerate() {
             let named = |wanted: &dyn Fn(&str) -> bool| {
                 let mut pairs = systems.iter().map(|system| system.split_once('=').unwrap_or(("", system)));
                 pairs.find_map(|(name, sets)| wanted(name.trim()).then_some(sets))
             };
-            let own = named(&|name| alike(phase, name)).or_else(|| named(&str::is_empty));
+            let own = named(&|name| names_match(phase, name)).or_else(|| named(&str::is_empty));
             constants.quorums.push(match own {
                 Some(sets) => Quorums::parse(sets, acceptors)?,
-                None => Quorums::weighted(&weights, thresholds[place].unwrap_or(total / 2 + 1))?,
+                None => Quorums::weighted(&weights, thresholds[index].unwrap_or(total / 2 + 1))?,
             });
         }
         let mut stray =
             systems.iter().filter_map(|system| system.split_once('=')).map(|(name, _)| name.trim());
         if let Some(name) =
-            stray.find(|name| !name.is_empty() && !model.quorums.iter().any(|q| alike(q, name)))
+            stray.find(|name| !name.is_empty() && !model.quorums.iter().any(|q| names_match(q, name)))
         {
-            return Err(Refusal::Unknown { name: name.into(), known: known(model) });
+            return Err(ExploreError::Unknown { name: name.into(), known: list_valid_names(model) });
         }
         if model.quorums.is_empty() && !systems.is_empty() {
-            return Err(Refusal::Unknown { name: "quorums".into(), known: known(model) });
+            return Err(ExploreError::Unknown { name: "quorums".into(), known: list_valid_names(model) });
         }
         Ok(constants)
     }
 }
 
 /// Returns an error if two quorum systems have the same name or are both unnamed.
-fn once(model: &Model, systems: &[&str]) -> Result<(), Refusal> {
+fn reject_duplicate_systems(model: &Specification, systems: &[&str]) -> Result<(), ExploreError> {
     let name = |system: &&str| system.split_once('=').map_or("", |(name, _)| name.trim()).to_owned();
     let names: Vec<String> = systems.iter().map(name).collect();
-    for (place, name) in names.iter().enumerate() {
-        if names[..place].iter().any(|before| alike(before, name)) {
+    for (index, name) in names.iter().enumerate() {
+        if names[..index].iter().any(|before| names_match(before, name)) {
             let name = if name.is_empty() { model.quorums.join(", ") } else { name.clone() };
-            return Err(Refusal::Twice { name });
+            return Err(ExploreError::Twice { name });
         }
     }
     Ok(())
 }
 
 /// Splits text into assignments at commas and whitespace outside braces.
-fn parts(text: &str) -> impl Iterator<Item = &str> {
+fn split_assignments(text: &str) -> impl Iterator<Item = &str> {
     let mut depth = 0i32;
     let between = move |c: char| {
         depth += i32::from(c == '{') - i32::from(c == '}');
@@ -124,13 +129,13 @@ fn parts(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns whether two names are equal, ignoring case and a plural "s".
-fn alike(one: &str, other: &str) -> bool {
+fn names_match(one: &str, other: &str) -> bool {
     let bare = |name: &str| name.strip_suffix(['s', 'S']).unwrap_or(name).to_ascii_lowercase();
     one == other || bare(one) == bare(other)
 }
 
 /// Parses a number, or counts the elements of a range such as `0..2` or a set such as `{v1,v2}`.
-fn count(text: &str) -> Option<u32> {
+fn parse_count(text: &str) -> Option<u32> {
     if let Some((from, to)) = text.split_once("..") {
         let (from, to): (u32, u32) = (from.trim().parse().ok()?, to.trim().parse().ok()?);
         return to.checked_sub(from)?.checked_add(1);
@@ -142,7 +147,7 @@ fn count(text: &str) -> Option<u32> {
     text.parse().ok()
 }
 
-fn known(model: &Model) -> String {
+fn list_valid_names(model: &Specification) -> String {
     let mut known: Vec<&str> = model.constants.iter().map(|constant| constant.id).collect();
     known.extend(model.quorums);
     if !model.quorums.is_empty() {
@@ -151,10 +156,10 @@ fn known(model: &Model) -> String {
     known.join(", ")
 }
 
-fn read_weights(found: &str, model: &Model) -> Result<Vec<u8>, Refusal> {
+fn parse_weights(found: &str, model: &Specification) -> Result<Vec<u8>, ExploreError> {
     let most = model.constants.iter().find(|c| c.id == ACCEPTORS).map_or(0, |constant| constant.most);
-    let wrong = || Refusal::Weights { found: found.into(), most };
-    let weights: Result<Vec<u8>, Refusal> =
+    let wrong = || ExploreError::Weights { found: found.into(), most };
+    let weights: Result<Vec<u8>, ExploreError> =
         found.split(':').map(|w| w.trim().parse().map_err(|_| wrong())).collect();
     weights.and_then(|list| if list.len() <= most as usize { Ok(list) } else { Err(wrong()) })
 }
@@ -174,7 +179,7 @@ mod tests {
             (&["q1={{a1}}", "q2={{a2}}", "q1={{a1}}"], "q1"),
         ] {
             let refused = read(systems).expect_err(name);
-            assert_eq!(refused, Refusal::Twice { name: name.into() });
+            assert_eq!(refused, ExploreError::Twice { name: name.into() });
             assert!([Lang::En, Lang::Zh].iter().all(|lang| refused.sentence(*lang).contains(name)));
         }
         assert!(read(&["{{a1,a2}}", "q2={{a1}}"]).is_ok() && read(&["q2={{a1}}", "q1={{a1}}"]).is_ok());

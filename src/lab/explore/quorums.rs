@@ -1,6 +1,6 @@
 //! Quorum systems as lists of sets: majorities, thresholds, weights, or arbitrary sets.
 
-use super::refusal::Refusal;
+use super::error::ExploreError;
 use std::fmt;
 
 /// The largest number of sets in a quorum system.
@@ -18,7 +18,7 @@ impl Quorums {
     ///
     /// # Errors
     /// If there is no such set, or there are more than [`SETS_MAX`].
-    pub fn weighted(weights: &[u8], threshold: u32) -> Result<Self, Refusal> {
+    pub fn weighted(weights: &[u8], threshold: u32) -> Result<Self, ExploreError> {
         let weight = |set: u32| -> u32 {
             let members = weights.iter().enumerate().filter(|(place, _)| set >> place & 1 == 1);
             members.map(|(_, weight)| u32::from(*weight)).sum()
@@ -26,14 +26,14 @@ impl Quorums {
         let enough = |set: u32| weight(set) >= threshold.max(1);
         let least = |set: u32| (0..weights.len()).all(|n| set >> n & 1 == 0 || !enough(set & !(1 << n)));
         let all = if weights.len() < 32 { 1u32 << weights.len() } else { 0 };
-        Self::of((1..all).filter(|set| enough(*set) && least(*set)).collect())
+        Self::from_sets((1..all).filter(|set| enough(*set) && least(*set)).collect())
     }
 
     /// All minimal majorities.
     ///
     /// # Errors
     /// Returns an error if there are more than [`SETS_MAX`] majorities.
-    pub fn majorities(acceptors: usize) -> Result<Self, Refusal> {
+    pub fn majorities(acceptors: usize) -> Result<Self, ExploreError> {
         Self::weighted(&vec![1; acceptors], acceptors as u32 / 2 + 1)
     }
 
@@ -41,8 +41,8 @@ impl Quorums {
     ///
     /// # Errors
     /// If the notation is wrong, or an acceptor's number exceeds `acceptors`.
-    pub fn parse(text: &str, acceptors: usize) -> Result<Self, Refusal> {
-        let wrong = || Refusal::Quorums { text: text.into(), acceptors };
+    pub fn parse(text: &str, acceptors: usize) -> Result<Self, ExploreError> {
+        let wrong = || ExploreError::Quorums { text: text.into(), acceptors };
         let bare: String = text.chars().filter(|c| !c.is_whitespace()).collect();
         let inner = bare.strip_prefix("{{").and_then(|rest| rest.strip_suffix("}}")).ok_or_else(wrong)?;
         let mut sets = Vec::new();
@@ -57,16 +57,16 @@ impl Quorums {
             }
             sets.push(set);
         }
-        Self::of(sets)
+        Self::from_sets(sets)
     }
 
-    fn of(mut sets: Vec<u32>) -> Result<Self, Refusal> {
+    fn from_sets(mut sets: Vec<u32>) -> Result<Self, ExploreError> {
         sets.sort_unstable();
         sets.dedup();
         match sets.len() {
-            0 => Err(Refusal::NoQuorum),
+            0 => Err(ExploreError::NoQuorum),
             1..=SETS_MAX => Ok(Self { sets }),
-            many => Err(Refusal::ManyQuorums { many }),
+            many => Err(ExploreError::ManyQuorums { many }),
         }
     }
 
@@ -78,7 +78,7 @@ impl Quorums {
 
     /// Returns whether the acceptors in the bit mask `set` include a quorum.
     #[must_use]
-    pub fn within(&self, set: u32) -> bool {
+    pub fn has_quorum_in(&self, set: u32) -> bool {
         self.sets.iter().any(|quorum| quorum & !set == 0)
     }
 
@@ -90,7 +90,7 @@ impl Quorums {
 
     /// Whether a permutation of the acceptors leaves the quorum system unchanged.
     #[must_use]
-    pub fn keeps(&self, permutation: &[u8]) -> bool {
+    pub fn is_invariant_under(&self, permutation: &[u8]) -> bool {
         self.sets.iter().all(|set| {
             let members = permutation.iter().enumerate().filter(|(place, _)| set >> place & 1 == 1);
             let image = members.fold(0, |image, (_, to)| image | 1u32 << to);
@@ -112,6 +112,25 @@ impl fmt::Display for Quorums {
     }
 }
 
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Quorums {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `has_quorum_in`"]
+        pub fn within(&self, set: u32) -> bool {
+            self.has_quorum_in(set)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `is_invariant_under`"]
+        pub fn keeps(&self, permutation: &[u8]) -> bool {
+            self.is_invariant_under(permutation)
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -120,7 +139,7 @@ mod tests {
     fn majorities_are_the_smallest_ones() {
         assert_eq!(Quorums::majorities(3).map(|q| q.sets().to_vec()), Ok(vec![0b011, 0b101, 0b110]));
         assert_eq!(Quorums::weighted(&[3, 1, 1, 1], 4).map(|q| q.sets().to_vec()), Ok(vec![3, 5, 9]));
-        assert_eq!(Quorums::weighted(&[1, 1], 3), Err(Refusal::NoQuorum));
+        assert_eq!(Quorums::weighted(&[1, 1], 3), Err(ExploreError::NoQuorum));
     }
 
     #[test]
@@ -128,7 +147,11 @@ mod tests {
         let pairs = Quorums::parse("{{a1, a2}, {a3, a4}}", 4).expect("two sets");
         assert_eq!(pairs.sets(), [0b0011, 0b1100]);
         assert_eq!(pairs.to_string(), "{{a1,a2},{a3,a4}}");
-        assert!(pairs.keeps(&[1, 0, 2, 3]) && pairs.keeps(&[2, 3, 0, 1]) && !pairs.keeps(&[0, 2, 1, 3]));
+        assert!(
+            pairs.is_invariant_under(&[1, 0, 2, 3])
+                && pairs.is_invariant_under(&[2, 3, 0, 1])
+                && !pairs.is_invariant_under(&[0, 2, 1, 3])
+        );
         for text in ["", "{}", "{{}}", "{a1}", "{{a1},{b2}}", "{{a5}}", "{{a0}}", "{{a1}", "{{a99999999999}}"]
         {
             assert!(Quorums::parse(text, 4).is_err(), "{text}");

@@ -1,25 +1,25 @@
 //! Stores the explored states in order of discovery, with a hash table for lookups.
 
 /// The number of states in a block. Memory grows by whole blocks, so states are never copied.
-const BLOCK: usize = 1 << 13;
+const STATES_PER_BLOCK: usize = 1 << 13;
 
 /// The parent ID of an initial state.
-const NONE: u32 = u32::MAX;
+const NO_PARENT: u32 = u32::MAX;
 
 /// The result of adding a state.
-pub(super) enum Put {
+pub(super) enum StateInsertResult {
     /// The state is new, and was given this ID.
     New(u32),
     /// The state was stored before.
-    Known,
+    AlreadyStored,
     /// There is no room for the state.
     Full,
 }
 
 /// A set of fixed-width states, each with the ID of the state from which it was first reached.
 #[derive(Debug)]
-pub(super) struct Store {
-    width: usize,
+pub(super) struct StateStore {
+    words_per_state: usize,
     blocks: Vec<Vec<u64>>,
     parents: Vec<Vec<u32>>,
     len: u32,
@@ -30,7 +30,7 @@ pub(super) struct Store {
 }
 
 /// The bits of a table entry that hold the hash.
-const HASH_BITS: u64 = 0xffff_ffff_0000_0000;
+const HASH_MASK: u64 = 0xffff_ffff_0000_0000;
 
 /// A hash that is the same on every target.
 fn hash(state: &[u64]) -> u64 {
@@ -39,18 +39,18 @@ fn hash(state: &[u64]) -> u64 {
         hash = (hash.rotate_left(23) ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
     }
     hash ^= hash >> 32;
-    hash.wrapping_mul(0xd6e8_feb8_6659_fd93) & HASH_BITS
+    hash.wrapping_mul(0xd6e8_feb8_6659_fd93) & HASH_MASK
 }
 
 /// The first position to probe in a table of this size. It comes from the highest bits of the hash, so a table is nearly
 /// sorted, and is copied to a larger one in a single pass.
-const fn home(hash: u64, size: usize) -> usize {
+const fn first_probe_index(hash: u64, size: usize) -> usize {
     (hash >> (u64::BITS - size.trailing_zeros())) as usize
 }
 
 /// Returns whether two states are equal. Most states are short, and are compared inline.
 #[inline]
-fn same(one: &[u64], other: &[u64]) -> bool {
+fn states_equal(one: &[u64], other: &[u64]) -> bool {
     match (one, other) {
         ([a], [x]) => a == x,
         ([a, b], [x, y]) => a == x && b == y,
@@ -61,7 +61,7 @@ fn same(one: &[u64], other: &[u64]) -> bool {
 
 /// Appends a state's words to a vector. Short states are copied inline.
 #[inline]
-pub(super) fn append(list: &mut Vec<u64>, state: &[u64]) {
+pub(super) fn append_state(list: &mut Vec<u64>, state: &[u64]) {
     match *state {
         [a] => list.push(a),
         [a, b] => list.extend([a, b]),
@@ -70,24 +70,30 @@ pub(super) fn append(list: &mut Vec<u64>, state: &[u64]) {
     }
 }
 
-impl Store {
-    pub(super) fn new(width: usize) -> Self {
-        Self { width, blocks: Vec::new(), parents: Vec::new(), len: 0, table: vec![u64::MAX; 1 << 10] }
+impl StateStore {
+    pub(super) fn new(words_per_state: usize) -> Self {
+        Self {
+            words_per_state,
+            blocks: Vec::new(),
+            parents: Vec::new(),
+            len: 0,
+            table: vec![u64::MAX; 1 << 10],
+        }
     }
 
     pub(super) const fn len(&self) -> u32 {
         self.len
     }
 
-    pub(super) fn get(&self, place: u32) -> &[u64] {
-        let (block, place) = (place as usize / BLOCK, place as usize % BLOCK);
-        &self.blocks[block][place * self.width..][..self.width]
+    pub(super) fn get(&self, index: u32) -> &[u64] {
+        let (block, index) = (index as usize / STATES_PER_BLOCK, index as usize % STATES_PER_BLOCK);
+        &self.blocks[block][index * self.words_per_state..][..self.words_per_state]
     }
 
     /// The state from which this one was first reached; `None` for an initial state.
-    pub(super) fn parent(&self, place: u32) -> Option<u32> {
-        let parent = self.parents[place as usize / BLOCK][place as usize % BLOCK];
-        (parent != NONE).then_some(parent)
+    pub(super) fn parent(&self, index: u32) -> Option<u32> {
+        let parent = self.parents[index as usize / STATES_PER_BLOCK][index as usize % STATES_PER_BLOCK];
+        (parent != NO_PARENT).then_some(parent)
     }
 
     /// Returns the ID of a state, if it is stored.
@@ -98,10 +104,10 @@ impl Store {
     /// Returns the ID of a stored state, or else the index of the empty table entry where it belongs.
     #[inline]
     fn probe(&self, state: &[u64], hash: u64) -> Result<u32, usize> {
-        let mut at = home(hash, self.table.len());
+        let mut at = first_probe_index(hash, self.table.len());
         while self.table[at] != u64::MAX {
             let entry = self.table[at];
-            if entry & HASH_BITS == hash && same(self.get(entry as u32), state) {
+            if entry & HASH_MASK == hash && states_equal(self.get(entry as u32), state) {
                 return Ok(entry as u32);
             }
             at = (at + 1) & (self.table.len() - 1);
@@ -111,52 +117,57 @@ impl Store {
 
     /// Adds a state, allocating at most `bytes_available` bytes. If that is 0, no new state is stored.
     #[inline(always)]
-    pub(super) fn put(&mut self, state: &[u64], parent: Option<u32>, room: usize) -> Put {
-        let crowded = (self.len as usize + 2) * 4 > self.table.len() * 3 && !self.grow(room);
+    pub(super) fn insert(
+        &mut self,
+        state: &[u64],
+        parent: Option<u32>,
+        bytes_available: usize,
+    ) -> StateInsertResult {
+        let crowded = (self.len as usize + 2) * 4 > self.table.len() * 3 && !self.grow(bytes_available);
         let hash = hash(state);
-        let Err(at) = self.probe(state, hash) else { return Put::Known };
-        if crowded || room == 0 {
-            return Put::Full;
+        let Err(at) = self.probe(state, hash) else { return StateInsertResult::AlreadyStored };
+        if crowded || bytes_available == 0 {
+            return StateInsertResult::Full;
         }
-        let Some(number) = self.push(state, parent, room) else { return Put::Full };
-        self.table[at] = hash | u64::from(number);
-        Put::New(number)
+        let Some(id) = self.push(state, parent, bytes_available) else { return StateInsertResult::Full };
+        self.table[at] = hash | u64::from(id);
+        StateInsertResult::New(id)
     }
 
-    fn push(&mut self, state: &[u64], parent: Option<u32>, room: usize) -> Option<u32> {
-        let number = self.len;
-        if number >= NONE - 1 {
+    fn push(&mut self, state: &[u64], parent: Option<u32>, bytes_available: usize) -> Option<u32> {
+        let id = self.len;
+        if id >= NO_PARENT - 1 {
             return None;
         }
-        if (number as usize).is_multiple_of(BLOCK) {
+        if (id as usize).is_multiple_of(STATES_PER_BLOCK) {
             let (mut block, mut parents) = (Vec::new(), Vec::new());
-            let fits = BLOCK * (self.width * 8 + 4) <= room
-                && block.try_reserve_exact(BLOCK * self.width).is_ok()
-                && parents.try_reserve_exact(BLOCK).is_ok();
+            let fits = STATES_PER_BLOCK * (self.words_per_state * 8 + 4) <= bytes_available
+                && block.try_reserve_exact(STATES_PER_BLOCK * self.words_per_state).is_ok()
+                && parents.try_reserve_exact(STATES_PER_BLOCK).is_ok();
             if !fits {
                 return None;
             }
             self.blocks.push(block);
             self.parents.push(parents);
         }
-        append(self.blocks.last_mut()?, state);
-        self.parents.last_mut()?.push(parent.unwrap_or(NONE));
+        append_state(self.blocks.last_mut()?, state);
+        self.parents.last_mut()?.push(parent.unwrap_or(NO_PARENT));
         self.len += 1;
-        Some(number)
+        Some(id)
     }
 
     /// Doubles the table. Returns false if there is no room.
     #[cold]
-    fn grow(&mut self, room: usize) -> bool {
+    fn grow(&mut self, bytes_available: usize) -> bool {
         let size = self.table.len() * 2;
         let mut table = Vec::new();
         // Both tables exist until the old one is freed.
-        if size * 8 > room || table.try_reserve_exact(size).is_err() {
+        if size * 8 > bytes_available || table.try_reserve_exact(size).is_err() {
             return false;
         }
         table.resize(size, u64::MAX);
         for &entry in self.table.iter().filter(|entry| **entry != u64::MAX) {
-            let mut at = home(entry & HASH_BITS, size);
+            let mut at = first_probe_index(entry & HASH_MASK, size);
             while table[at] != u64::MAX {
                 at = (at + 1) & (size - 1);
             }
@@ -166,7 +177,7 @@ impl Store {
         true
     }
 
-    pub(super) fn bytes(&self) -> usize {
-        self.blocks.len() * BLOCK * (self.width * 8 + 4) + self.table.len() * 8
+    pub(super) fn allocated_bytes(&self) -> usize {
+        self.blocks.len() * STATES_PER_BLOCK * (self.words_per_state * 8 + 4) + self.table.len() * 8
     }
 }

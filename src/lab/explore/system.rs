@@ -1,8 +1,8 @@
 //! The interface of systems that can be explored.
 
-use super::choice::Choice;
-use super::store::append;
-use crate::model::{Lang, PropertyWord};
+use super::choice::ExploredEvent;
+use super::store::append_state;
+use crate::model::{Lang, PropertySpec};
 
 /// An action of a system, in a system-specific encoding.
 pub type Action = u64;
@@ -18,23 +18,23 @@ pub enum Expect {
 
 /// A property that the explorer evaluates in each state.
 #[derive(Clone, Copy, Debug)]
-pub struct Property {
+pub struct StateProperty {
     /// Whether the property must hold in all states or in at least one.
     pub expect: Expect,
     /// The property's name and description.
-    pub word: &'static PropertyWord,
+    pub word: &'static PropertySpec,
 }
 
-impl Property {
+impl StateProperty {
     /// A property that must hold in all states.
     #[must_use]
-    pub const fn always(word: &'static PropertyWord) -> Self {
+    pub const fn always(word: &'static PropertySpec) -> Self {
         Self { expect: Expect::Always, word }
     }
 
     /// A property that should hold in some state.
     #[must_use]
-    pub const fn sometimes(word: &'static PropertyWord) -> Self {
+    pub const fn sometimes(word: &'static PropertySpec) -> Self {
         Self { expect: Expect::Sometimes, word }
     }
 }
@@ -70,13 +70,13 @@ pub trait System {
     fn width(&self) -> usize;
 
     /// Lists the initial states.
-    fn initial(&mut self, out: &mut Next);
+    fn initial(&mut self, out: &mut SuccessorBuffer);
 
     /// Lists the successors of a state, each with its action.
-    fn successors(&mut self, state: &[u64], out: &mut Next);
+    fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer);
 
     /// The properties to check; at most [`PROPERTIES_MAX`].
-    fn properties(&self) -> &[Property];
+    fn properties(&self) -> &[StateProperty];
 
     /// Evaluates the properties in a state and returns a mask with one bit per property. A bit is set if the state
     /// violates an [`Expect::Always`] property or satisfies an [`Expect::Sometimes`] property.
@@ -107,7 +107,7 @@ pub trait System {
 
     /// The events along a path from an initial state, if the system runs a protocol; `None` otherwise, or if
     /// the path is impossible.
-    fn walk(&mut self, _actions: &[Action]) -> Option<Vec<Choice>> {
+    fn walk(&mut self, _actions: &[Action]) -> Option<Vec<ExploredEvent>> {
         None
     }
 
@@ -119,19 +119,25 @@ pub trait System {
 
 /// A buffer to which a system adds the successors of a state.
 #[derive(Debug, Default)]
-pub struct Next {
-    width: usize,
-    words: Vec<u64>,
+pub struct SuccessorBuffer {
+    words_per_state: usize,
+    packed_states: Vec<u64>,
     actions: Vec<Action>,
-    generated: u64,
-    outside: u64,
+    generated_count: u64,
+    out_of_bounds_count: u64,
 }
 
-impl Next {
-    /// An empty list for states of `width` words.
+impl SuccessorBuffer {
+    /// An empty list for states of `words_per_state` words.
     #[must_use]
-    pub const fn new(width: usize) -> Self {
-        Self { width, words: Vec::new(), actions: Vec::new(), generated: 0, outside: 0 }
+    pub const fn new(words_per_state: usize) -> Self {
+        Self {
+            words_per_state,
+            packed_states: Vec::new(),
+            actions: Vec::new(),
+            generated_count: 0,
+            out_of_bounds_count: 0,
+        }
     }
 
     /// Adds a successor that begins as a copy of `from`. The caller changes it in place.
@@ -141,27 +147,27 @@ impl Next {
 
     /// Adds a successor and counts it as generated `times` times, once for each way in which the action is enabled.
     pub fn steps(&mut self, action: Action, from: &[u64], times: u64) -> &mut [u64] {
-        self.generated += times;
+        self.generated_count += times;
         self.actions.push(action);
-        let start = self.words.len();
-        append(&mut self.words, from);
-        &mut self.words[start..]
+        let start = self.packed_states.len();
+        append_state(&mut self.packed_states, from);
+        &mut self.packed_states[start..]
     }
 
     /// Counts a successor that is not stored because it lies beyond the bounds.
     pub const fn outside(&mut self) {
-        self.generated += 1;
-        self.outside += 1;
+        self.generated_count += 1;
+        self.out_of_bounds_count += 1;
     }
 
     /// Returns the number of successors that were skipped because they are outside the bounds.
-    pub(super) const fn left_out(&self) -> u64 {
-        self.outside
+    pub(super) const fn out_of_bounds_count(&self) -> u64 {
+        self.out_of_bounds_count
     }
 
     /// The number of successors computed.
-    pub(super) const fn generated(&self) -> u64 {
-        self.generated
+    pub(super) const fn generated_count(&self) -> u64 {
+        self.generated_count
     }
 
     /// The number of successors stored, including repeated ones.
@@ -170,17 +176,17 @@ impl Next {
     }
 
     pub(super) fn get(&self, place: usize) -> (Action, &[u64]) {
-        (self.actions[place], &self.words[place * self.width..][..self.width])
+        (self.actions[place], &self.packed_states[place * self.words_per_state..][..self.words_per_state])
     }
 
     pub(super) fn clear(&mut self) {
-        self.words.clear();
+        self.packed_states.clear();
         self.actions.clear();
-        self.generated = 0;
-        self.outside = 0;
+        self.generated_count = 0;
+        self.out_of_bounds_count = 0;
     }
 
-    pub(super) const fn bytes(&self) -> usize {
-        (self.words.capacity() + self.actions.capacity()) * size_of::<u64>()
+    pub(super) const fn allocated_bytes(&self) -> usize {
+        (self.packed_states.capacity() + self.actions.capacity()) * size_of::<u64>()
     }
 }

@@ -32,24 +32,26 @@ pub struct Kv {
     /// The number of commands that have changed the store.
     version: u32,
     /// The register values that recent versions of the store overwrote, oldest first. They are kept for snapshot reads.
-    old: VecDeque<Old>,
-    applied: Sessions,
+    overwritten: VecDeque<OverwrittenValue>,
+    applied_requests: Sessions,
     /// The compare-and-set requests that failed because the register did not hold the expected value.
-    differed: Sessions,
+    failed_cas_requests: Sessions,
 }
 
 /// A previous value of a register, kept for snapshot reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Old {
+struct OverwrittenValue {
     key: Key,
     value: Option<Value>,
-    until: u32,
+    overwritten_in_version: u32,
 }
 
 impl Kv {
     /// The approximate size of the registers in a message, in bytes.
-    pub(super) fn bytes(&self) -> u32 {
-        8 * self.registers.len() as u32 + 12 * self.old.len() as u32 + self.differed.bytes()
+    pub(super) fn approx_bytes(&self) -> u32 {
+        8 * self.registers.len() as u32
+            + 12 * self.overwritten.len() as u32
+            + self.failed_cas_requests.bytes()
     }
 
     /// Applies a command and returns its outcome. A request that was applied before changes nothing.
@@ -59,14 +61,18 @@ impl Kv {
         match op {
             Op::Read { .. } | Op::ReadAt { .. } => {
                 // Reading again is harmless, and necessary to answer a retry.
-                self.applied.insert(request);
+                self.applied_requests.insert(request);
                 self.read(op).unwrap_or(Outcome::Refused)
             }
-            Op::Write { .. } | Op::Cas { .. } if !self.applied.insert(request) => self.before(request),
-            Op::Write { key, value } => self.commit(key, value),
-            Op::Cas { key, expect, value } if self.get(key) == Some(expect) => self.commit(key, value),
+            Op::Write { .. } | Op::Cas { .. } if !self.applied_requests.insert(request) => {
+                self.previous_outcome(request)
+            }
+            Op::Write { key, value } => self.write_register(key, value),
+            Op::Cas { key, expect, value } if self.get(key) == Some(expect) => {
+                self.write_register(key, value)
+            }
             Op::Cas { .. } => {
-                self.differed.insert(request);
+                self.failed_cas_requests.insert(request);
                 Outcome::Differs
             }
             Op::Noop | Op::Clock { .. } => Outcome::Done,
@@ -103,23 +109,27 @@ impl Kv {
     }
 
     /// Marks a request as applied without executing it, so that a retry has no effect.
-    pub fn note(&mut self, request: RequestId) {
-        self.applied.insert(request);
+    pub fn mark_applied(&mut self, request: RequestId) {
+        self.applied_requests.insert(request);
     }
 
     /// Sets a register, which creates a new version.
     #[inline]
-    fn commit(&mut self, key: Key, value: Value) -> Outcome {
+    fn write_register(&mut self, key: Key, value: Value) -> Outcome {
         self.version = self.version.saturating_add(1);
         let before = match self.registers.get_mut(&key) {
             Some(register) => Some(std::mem::replace(register, value)),
             None => self.registers.insert(key, value),
         };
         // Each version overwrites exactly one value, so the oldest value has just fallen below the watermark.
-        if self.old.len() == VERSIONS_KEPT as usize {
-            self.old.pop_front();
+        if self.overwritten.len() == VERSIONS_KEPT as usize {
+            self.overwritten.pop_front();
         }
-        self.old.push_back(Old { key, value: before, until: self.version });
+        self.overwritten.push_back(OverwrittenValue {
+            key,
+            value: before,
+            overwritten_in_version: self.version,
+        });
         Outcome::Done
     }
 
@@ -136,7 +146,7 @@ impl Kv {
             return None;
         }
         // The register's value in this version is the first value that was overwritten afterwards.
-        let old = self.old.iter().find(|old| old.key == key && old.until > version);
+        let old = self.overwritten.iter().find(|old| old.key == key && old.overwritten_in_version > version);
         Some(old.map_or_else(|| self.get(key), |old| old.value))
     }
 
@@ -155,7 +165,8 @@ impl Kv {
     /// Returns the key and value of each written register, and the version that wrote it if that is still known.
     pub fn registers(&self) -> impl Iterator<Item = (Key, Value, Option<u32>)> + '_ {
         self.registers.iter().map(|(key, value)| {
-            let written = self.old.iter().rfind(|old| old.key == *key).map(|old| old.until);
+            let written =
+                self.overwritten.iter().rfind(|old| old.key == *key).map(|old| old.overwritten_in_version);
             (*key, *value, written)
         })
     }
@@ -163,12 +174,12 @@ impl Kv {
     /// Whether a request has been applied.
     #[must_use]
     pub fn has_applied(&self, request: RequestId) -> bool {
-        self.applied.contains(request)
+        self.applied_requests.contains(request)
     }
 
     /// The outcome of a write or compare-and-set that was applied before.
-    fn before(&self, request: RequestId) -> Outcome {
-        if self.differed.contains(request) { Outcome::Differs } else { Outcome::Done }
+    fn previous_outcome(&self, request: RequestId) -> Outcome {
+        if self.failed_cas_requests.contains(request) { Outcome::Differs } else { Outcome::Done }
     }
 
     /// Returns the response to a retried request that was already applied. Returns `None` for a read, which is
@@ -176,7 +187,9 @@ impl Kv {
     #[must_use]
     pub fn answer(&self, request: RequestId, op: Op) -> Option<Outcome> {
         match op {
-            Op::Write { .. } | Op::Cas { .. } => self.has_applied(request).then(|| self.before(request)),
+            Op::Write { .. } | Op::Cas { .. } => {
+                self.has_applied(request).then(|| self.previous_outcome(request))
+            }
             Op::Noop
             | Op::Clock { .. }
             | Op::End { .. }
@@ -194,7 +207,20 @@ impl Kv {
     /// The requests that were applied.
     #[must_use]
     pub fn sessions(&self) -> &Sessions {
-        &self.applied
+        &self.applied_requests
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Kv {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `mark_applied`"]
+        pub fn note(&mut self, request: RequestId) {
+            self.mark_applied(request)
+        }
     }
 }
 
@@ -265,6 +291,6 @@ mod tests {
             }
         }
         assert!(kv.watermark() > 100, "most are collected");
-        assert!(kv.old.len() <= VERSIONS_KEPT as usize);
+        assert!(kv.overwritten.len() <= VERSIONS_KEPT as usize);
     }
 }

@@ -31,17 +31,17 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Locks {
     lease_ms: u32,
-    first: u32,
-    careless: bool,
-    same_token: bool,
+    first_token: u32,
+    anyone_can_release: bool,
+    reuses_token: bool,
     /// The latest leader timestamp applied from the replicated log, in ms. Leases expire by this clock.
     clock_ms: u32,
     locks: BTreeMap<Key, Lock>,
-    applied: Sessions,
+    applied_requests: Sessions,
     /// The requests that were rejected because the lock was taken, or because the client was not its holder.
-    refused: Sessions,
+    rejected_requests: Sessions,
     /// The token granted to each request, so that even a very late retry gets the same response.
-    granted: BTreeMap<RequestId, u32>,
+    granted_tokens: BTreeMap<RequestId, u32>,
 }
 
 /// The state of a lock.
@@ -55,20 +55,20 @@ pub struct Lock {
     pub until_ms: u32,
     /// The latest request for this lock from its most recent holder. If an older request from that client arrives
     /// afterwards, it is rejected.
-    last: RequestId,
+    last_request: RequestId,
 }
 
 impl Lock {
     /// Whether the client got the last grant, with this token, and has not released the lock.
-    fn is_of(&self, client: ClientId, token: u32) -> bool {
+    fn is_granted_to(&self, client: ClientId, token: u32) -> bool {
         self.holder == Some(client) && self.token == token
     }
 }
 
 impl Locks {
     /// The approximate size of the locks in a message, in bytes.
-    pub(super) fn bytes(&self) -> u32 {
-        12 * self.locks.len() as u32 + 10 * self.granted.len() as u32 + self.refused.bytes()
+    pub(super) fn approx_bytes(&self) -> u32 {
+        12 * self.locks.len() as u32 + 10 * self.granted_tokens.len() as u32 + self.rejected_requests.bytes()
     }
 
     /// Creates a lock service with the given lease duration. Each lock's tokens start at `first`.
@@ -76,22 +76,22 @@ impl Locks {
     pub fn new(lease: Span, first: u32) -> Self {
         Self {
             lease_ms: u32::try_from(lease.0 / 1_000).unwrap_or(u32::MAX),
-            first: first.max(1),
-            careless: false,
-            same_token: false,
+            first_token: first.max(1),
+            anyone_can_release: false,
+            reuses_token: false,
             clock_ms: 0,
             locks: BTreeMap::new(),
-            applied: Sessions::default(),
-            refused: Sessions::default(),
-            granted: BTreeMap::new(),
+            applied_requests: Sessions::default(),
+            rejected_requests: Sessions::default(),
+            granted_tokens: BTreeMap::new(),
         }
     }
 
     /// Enables deliberate bugs. With `careless`, any client can release a lock. With `same_token`, a holder that
     /// acquires its lock again gets the same token.
     #[must_use]
-    pub const fn mistaken(mut self, careless: bool, same_token: bool) -> Self {
-        (self.careless, self.same_token) = (careless, same_token);
+    pub const fn with_flaws(mut self, careless: bool, same_token: bool) -> Self {
+        (self.anyone_can_release, self.reuses_token) = (careless, same_token);
         self
     }
 
@@ -104,11 +104,13 @@ impl Locks {
                 Outcome::Done
             }
             Op::Noop => Outcome::Done,
-            Op::Acquire { .. } | Op::Prolong { .. } | Op::Release { .. } if !self.applied.insert(request) => {
-                self.before(request, op)
+            Op::Acquire { .. } | Op::Prolong { .. } | Op::Release { .. }
+                if !self.applied_requests.insert(request) =>
+            {
+                self.previous_outcome(request, op)
             }
             Op::Acquire { key } => self.acquire(request, key),
-            Op::Prolong { key, token } => self.prolong(request, key, token),
+            Op::Prolong { key, token } => self.renew_lease(request, key, token),
             Op::Release { key, token } => self.release(request, key, token),
             Op::Read { .. }
             | Op::Write { .. }
@@ -122,34 +124,35 @@ impl Locks {
     }
 
     fn acquire(&mut self, request: RequestId, key: Key) -> Outcome {
-        let first = self.first;
-        let never = Lock { token: first - 1, holder: None, until_ms: 0, last: RequestId::default() };
-        let lock = self.locks.entry(key).or_insert(never);
+        let first = self.first_token;
+        let unused_lock =
+            Lock { token: first - 1, holder: None, until_ms: 0, last_request: RequestId::default() };
+        let lock = self.locks.entry(key).or_insert(unused_lock);
         // A later request of the same client about this lock was handled before this one.
-        let is_late = request.client == lock.last.client && request.seq < lock.last.seq;
+        let is_late = request.client == lock.last_request.client && request.seq < lock.last_request.seq;
         let holder = lock.holder.filter(|_| self.clock_ms < lock.until_ms);
         if is_late || holder.is_some_and(|holder| holder != request.client) {
-            self.refused.insert(request);
+            self.rejected_requests.insert(request);
             return Outcome::Held;
         }
-        if holder.is_none() || !self.same_token {
+        if holder.is_none() || !self.reuses_token {
             lock.token = lock.token.saturating_add(1);
         }
-        (lock.holder, lock.last) = (Some(request.client), request);
+        (lock.holder, lock.last_request) = (Some(request.client), request);
         lock.until_ms = self.clock_ms.saturating_add(self.lease_ms);
-        self.granted.insert(request, lock.token);
+        self.granted_tokens.insert(request, lock.token);
         Outcome::Granted(lock.token)
     }
 
     /// Renews a lease, unless it has expired or the client is not its holder.
-    fn prolong(&mut self, request: RequestId, key: Key, token: u32) -> Outcome {
+    fn renew_lease(&mut self, request: RequestId, key: Key, token: u32) -> Outcome {
         match self.locks.get_mut(&key) {
-            Some(lock) if lock.is_of(request.client, token) && self.clock_ms < lock.until_ms => {
+            Some(lock) if lock.is_granted_to(request.client, token) && self.clock_ms < lock.until_ms => {
                 lock.until_ms = self.clock_ms.saturating_add(self.lease_ms);
                 Outcome::Granted(token)
             }
             Some(_) | None => {
-                self.refused.insert(request);
+                self.rejected_requests.insert(request);
                 Outcome::Held
             }
         }
@@ -158,23 +161,23 @@ impl Locks {
     /// Releases a lock. Only the holder of the last grant can do this.
     fn release(&mut self, request: RequestId, key: Key, token: u32) -> Outcome {
         match self.locks.get_mut(&key) {
-            Some(lock) if self.careless || lock.is_of(request.client, token) => {
-                (lock.holder, lock.last) = (None, request);
+            Some(lock) if self.anyone_can_release || lock.is_granted_to(request.client, token) => {
+                (lock.holder, lock.last_request) = (None, request);
                 Outcome::Done
             }
             Some(_) | None => {
-                self.refused.insert(request);
+                self.rejected_requests.insert(request);
                 Outcome::Differs
             }
         }
     }
 
     /// The outcome of a request that was applied before.
-    fn before(&self, request: RequestId, op: Op) -> Outcome {
-        match (op, self.refused.contains(request)) {
+    fn previous_outcome(&self, request: RequestId, op: Op) -> Outcome {
+        match (op, self.rejected_requests.contains(request)) {
             (Op::Acquire { .. } | Op::Prolong { .. }, true) => Outcome::Held,
             (Op::Acquire { .. }, false) => {
-                self.granted.get(&request).copied().map_or(Outcome::Unknown, Outcome::Granted)
+                self.granted_tokens.get(&request).copied().map_or(Outcome::Unknown, Outcome::Granted)
             }
             (Op::Prolong { token, .. }, false) => Outcome::Granted(token),
             (_, true) => Outcome::Differs,
@@ -186,7 +189,7 @@ impl Locks {
     #[must_use]
     pub fn answer(&self, request: RequestId, op: Op) -> Option<Outcome> {
         let changes = matches!(op, Op::Acquire { .. } | Op::Prolong { .. } | Op::Release { .. });
-        (changes && self.applied.contains(request)).then(|| self.before(request, op))
+        (changes && self.applied_requests.contains(request)).then(|| self.previous_outcome(request, op))
     }
 
     /// Returns the latest leader timestamp applied from the replicated log, in ms. Leases expire by this clock.
@@ -213,14 +216,33 @@ impl Locks {
     }
 
     /// Marks a request as applied without executing it, so that a retry has no effect.
-    pub fn note(&mut self, request: RequestId) {
-        self.applied.insert(request);
+    pub fn mark_applied(&mut self, request: RequestId) {
+        self.applied_requests.insert(request);
     }
 
     /// The requests that were applied.
     #[must_use]
     pub fn sessions(&self) -> &Sessions {
-        &self.applied
+        &self.applied_requests
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Locks {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `with_flaws`"]
+        pub const fn mistaken(self, careless: bool, same_token: bool) -> Self {
+            self.with_flaws(careless, same_token)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `mark_applied`"]
+        pub fn note(&mut self, request: RequestId) {
+            self.mark_applied(request)
+        }
     }
 }
 
@@ -277,7 +299,7 @@ mod tests {
     fn whoever_has_a_lock_and_asks_for_it_anew_has_a_new_token() {
         let acquire = Op::Acquire { key: KEY };
         for (same_token, second) in [(false, 2), (true, 1)] {
-            let mut locks = Locks::new(Span::ms(100), 1).mistaken(false, same_token);
+            let mut locks = Locks::new(Span::ms(100), 1).with_flaws(false, same_token);
             assert_eq!(ask(&mut locks, 0, 1, acquire), Outcome::Granted(1));
             // The client has restarted.
             assert_eq!(ask(&mut locks, 0, 2, acquire), Outcome::Granted(second));

@@ -1,21 +1,22 @@
 //! The replicated state machine of a run, which can be one of several kinds.
 
-use super::{Item, Kv, Locks, Namespace, Partition, Sessions, Shard};
+use super::{FileSystemItem, Kv, Locks, Namespace, Sessions, Shard, ShardPlacement};
 use crate::model::declare::{Settable, choices, settings};
-use crate::model::late::{Functions, Late};
+use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::{
-    Arg, ArgKind, Cell, CellState, Command, LocalTime, Op, Outcome, Packed, RequestId, Settings, Span, Value,
+    Arg, ArgKind, CellState, Command, LocalTime, Op, Outcome, Packed, RequestId, Settings, Span, StateCell,
+    Value,
 };
 
 settings! {
     /// The state machine that applies the log: a key-value store, locks with leases, or a small file system.
     /// Clients must use operations that it supports.
-    pub const MACHINE = ("machine", "State machine", Switch, Offered::KIND);
+    pub const MACHINE = ("machine", "State machine", Switch, MachineChoice::KIND);
 }
 
 choices! {
     /// The state machines that a run can have.
-    pub enum Offered {
+    pub enum MachineChoice {
         Kv = "kv" "key-value store",
         Register = "register" "register",
         Locks = "lock" "locks",
@@ -24,7 +25,7 @@ choices! {
 }
 
 /// The default length of a lease.
-const LEASE: Span = Span::ms(1_000);
+const DEFAULT_LEASE: Span = Span::ms(1_000);
 
 /// The kinds of state machines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
@@ -56,18 +57,18 @@ pub struct MachineSetup {
     /// A deliberate bug: a holder that acquires its lock again gets the same token.
     pub same_token: bool,
     /// For a shard: its number, and the number of shards.
-    pub partition: Partition,
+    pub partition: ShardPlacement,
 }
 
 impl Default for MachineSetup {
     fn default() -> Self {
         Self {
             kind: MachineKind::Kv,
-            lease: LEASE,
+            lease: DEFAULT_LEASE,
             first_token: 1,
             careless: false,
             same_token: false,
-            partition: Partition::default(),
+            partition: ShardPlacement::default(),
         }
     }
 }
@@ -85,11 +86,11 @@ impl MachineKind {
     /// setting.
     #[must_use]
     pub fn of(settings: &Settings) -> Self {
-        match settings.get(MACHINE.id).and_then(Offered::of) {
-            Some(Offered::Kv) | None => Self::Kv,
-            Some(Offered::Register) => Self::Register,
-            Some(Offered::Locks) => Self::Locks,
-            Some(Offered::Tree) => Self::Tree,
+        match settings.get(MACHINE.id).and_then(MachineChoice::of) {
+            Some(MachineChoice::Kv) | None => Self::Kv,
+            Some(MachineChoice::Register) => Self::Register,
+            Some(MachineChoice::Locks) => Self::Locks,
+            Some(MachineChoice::Tree) => Self::Tree,
         }
     }
 }
@@ -130,23 +131,27 @@ impl Default for Machine {
 
 /// The entry points of all state machines except the key-value store. They are loaded lazily to keep the
 /// playground's initial download small.
-struct Others {
-    locks: fn(&mut Locks, &Command) -> Outcome,
-    tree: fn(&mut Namespace, &Command) -> Outcome,
-    shard: fn(&mut Shard, &Command) -> Outcome,
-    shard_cells: fn(&Shard, &mut Vec<Cell>),
+struct LazyMachineFunctions {
+    apply_to_locks: fn(&mut Locks, &Command) -> Outcome,
+    apply_to_tree: fn(&mut Namespace, &Command) -> Outcome,
+    apply_to_shard: fn(&mut Shard, &Command) -> Outcome,
+    shard_cells: fn(&Shard, &mut Vec<StateCell>),
 }
 
-impl Functions for Others {
-    const TABLE: &'static Self =
-        &Self { locks: Locks::apply, tree: Namespace::apply, shard: Shard::apply, shard_cells: Shard::cells };
+impl FunctionTable for LazyMachineFunctions {
+    const TABLE: &'static Self = &Self {
+        apply_to_locks: Locks::apply,
+        apply_to_tree: Namespace::apply,
+        apply_to_shard: Shard::apply,
+        shard_cells: Shard::append_state_cells,
+    };
 }
 
-static OTHERS: Late<Others> = Late::empty();
+static LAZY_MACHINES: LazyTable<LazyMachineFunctions> = LazyTable::empty();
 
 #[inline]
-fn others() -> &'static Others {
-    OTHERS.get().unwrap_or_else(|| {
+fn lazy_machines() -> &'static LazyMachineFunctions {
+    LAZY_MACHINES.get().unwrap_or_else(|| {
         unreachable!("these machines are loaded with the settings and protocols that use them")
     })
 }
@@ -154,8 +159,8 @@ fn others() -> &'static Others {
 impl Machine {
     /// Registers the lazily loaded state machines. This is needed when the playground's wasm is split into parts.
     #[doc(hidden)]
-    pub fn fill() {
-        OTHERS.fill();
+    pub fn register_lazy_functions() {
+        LAZY_MACHINES.register();
     }
 
     /// Creates a state machine in its initial state.
@@ -165,7 +170,7 @@ impl Machine {
             MachineKind::Kv => Self::Kv(Kv::default()),
             MachineKind::Register => Self::Register(Kv::default()),
             MachineKind::Locks => Self::Locks(
-                Locks::new(setup.lease, setup.first_token).mistaken(setup.careless, setup.same_token),
+                Locks::new(setup.lease, setup.first_token).with_flaws(setup.careless, setup.same_token),
             ),
             MachineKind::Tree => Self::Tree(Namespace::default()),
             MachineKind::Shard => Self::Shard(Shard::new(setup.partition)),
@@ -178,16 +183,16 @@ impl Machine {
     #[inline]
     pub fn apply(&mut self, command: &Command) -> Outcome {
         let outcome = match self {
-            Self::Register(_) if !is_of_register(command.op) => Outcome::Refused,
+            Self::Register(_) if !is_register_op(command.op) => Outcome::Refused,
             Self::Kv(kv) | Self::Register(kv) => kv.apply(command),
-            Self::Locks(locks) => (others().locks)(locks, command),
-            Self::Tree(tree) => (others().tree)(tree, command),
-            Self::Shard(shard) => (others().shard)(shard, command),
+            Self::Locks(locks) => (lazy_machines().apply_to_locks)(locks, command),
+            Self::Tree(tree) => (lazy_machines().apply_to_tree)(tree, command),
+            Self::Shard(shard) => (lazy_machines().apply_to_shard)(shard, command),
         };
         // A leader's own no-op belongs to no client.
         let asked_noop = matches!(command.op, Op::Noop) && *command != Command::NOOP;
         if matches!(outcome, Outcome::Refused) || asked_noop {
-            self.note(command.request);
+            self.mark_applied(command.request);
         }
         outcome
     }
@@ -200,7 +205,7 @@ impl Machine {
     #[must_use]
     pub fn answer(&self, request: RequestId, op: Op) -> Option<Outcome> {
         let changed = match self {
-            Self::Register(_) if !is_of_register(op) => None,
+            Self::Register(_) if !is_register_op(op) => None,
             Self::Kv(kv) | Self::Register(kv) => kv.answer(request, op),
             Self::Locks(locks) => locks.answer(request, op),
             Self::Tree(tree) => tree.answer(request, op),
@@ -214,7 +219,7 @@ impl Machine {
     #[must_use]
     pub fn read(&self, op: Op) -> Option<Outcome> {
         match self {
-            Self::Register(_) if !is_of_register(op) => None,
+            Self::Register(_) if !is_register_op(op) => None,
             Self::Kv(kv) | Self::Register(kv) => kv.read(op),
             Self::Locks(_) => None,
             Self::Tree(tree) => tree.read(op),
@@ -248,22 +253,22 @@ impl Machine {
     /// The approximate size of a snapshot in a message, in bytes.
     #[must_use]
     pub fn bytes(&self) -> u32 {
-        let held = match self {
-            Self::Kv(kv) | Self::Register(kv) => kv.bytes(),
-            Self::Locks(locks) => locks.bytes(),
-            Self::Tree(tree) => tree.bytes(),
-            Self::Shard(shard) => shard.bytes(),
+        let content_bytes = match self {
+            Self::Kv(kv) | Self::Register(kv) => kv.approx_bytes(),
+            Self::Locks(locks) => locks.approx_bytes(),
+            Self::Tree(tree) => tree.approx_bytes(),
+            Self::Shard(shard) => shard.approx_bytes(),
         };
-        held + self.sessions().bytes()
+        content_bytes + self.sessions().bytes()
     }
 
     /// Records a request that the protocol has carried out itself, so that it is not applied again.
-    pub fn note(&mut self, request: RequestId) {
+    pub fn mark_applied(&mut self, request: RequestId) {
         match self {
-            Self::Kv(kv) | Self::Register(kv) => kv.note(request),
-            Self::Locks(locks) => locks.note(request),
-            Self::Tree(tree) => tree.note(request),
-            Self::Shard(shard) => shard.note(request),
+            Self::Kv(kv) | Self::Register(kv) => kv.mark_applied(request),
+            Self::Locks(locks) => locks.mark_applied(request),
+            Self::Tree(tree) => tree.mark_applied(request),
+            Self::Shard(shard) => shard.mark_applied(request),
         }
     }
 
@@ -274,19 +279,19 @@ impl Machine {
     }
 
     /// Appends the contents of the machine to `out`, for the table of all nodes' states.
-    pub fn cells(&self, out: &mut Vec<Cell>) {
+    pub fn cells(&self, out: &mut Vec<StateCell>) {
         match self {
             Self::Kv(kv) | Self::Register(kv) => {
                 let group = text!("cell.registers", "Registers");
-                out.extend(kv.registers().map(|(key, value, version)| Cell {
+                out.extend(kv.registers().map(|(key, value, version)| StateCell {
                     group,
                     name: Arg::Key(key),
-                    value: number(Some(value)),
+                    value: value_arg(Some(value)),
                     version: version.map(|version| Arg::Wide(version.into())),
                     state: CellState::Settled,
                 }));
             }
-            Self::Locks(locks) => out.extend(locks.locks().map(|(key, lock)| Cell {
+            Self::Locks(locks) => out.extend(locks.locks().map(|(key, lock)| StateCell {
                 group: text!("cell.locks", "Locks"),
                 name: Arg::Key(key),
                 value: match lock.holder {
@@ -300,17 +305,17 @@ impl Machine {
                     Some(_) | None => CellState::Settled,
                 },
             })),
-            Self::Tree(tree) => out.extend(tree.items().map(|(path, item)| Cell {
+            Self::Tree(tree) => out.extend(tree.items().map(|(path, item)| StateCell {
                 group: text!("cell.files", "Files"),
                 name: Arg::Path(path),
                 value: match item {
-                    Item::Dir => Arg::Word(text!("cell.directory", "directory")),
-                    Item::File(value) => number(value),
+                    FileSystemItem::Dir => Arg::Word(text!("cell.directory", "directory")),
+                    FileSystemItem::File(value) => value_arg(value),
                 },
                 version: None,
                 state: CellState::Settled,
             })),
-            Self::Shard(shard) => (others().shard_cells)(shard, out),
+            Self::Shard(shard) => (lazy_machines().shard_cells)(shard, out),
         }
     }
 }
@@ -324,9 +329,9 @@ impl Machine {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LogClock {
     /// The log's timestamp in ms when this leader took over, and the leader's local time at that moment.
-    from: Option<(u32, LocalTime)>,
+    time_at_takeover: Option<(u32, LocalTime)>,
     /// The latest timestamp that this leader has appended to the log.
-    stamped: u32,
+    last_timestamp_ms: u32,
 }
 
 impl LogClock {
@@ -347,29 +352,29 @@ impl LogClock {
         let locks = machine
             .locks()
             .filter(|_| matches!(op, Op::Acquire { .. } | Op::Prolong { .. } | Op::Release { .. }))?;
-        let stands = locks.clock_ms();
-        let (from, since) = *self.from.get_or_insert((stands, now));
+        let log_time_ms = locks.clock_ms();
+        let (from, since) = *self.time_at_takeover.get_or_insert((log_time_ms, now));
         let passed = u32::try_from((now - since).0 / 1_000).unwrap_or(u32::MAX);
         let at = from.saturating_add(passed);
-        if at > stands {
-            self.stamped = at;
+        if at > log_time_ms {
+            self.last_timestamp_ms = at;
             return Some(Command { op: Op::Clock { at }, ..Command::NOOP });
         }
-        if at < stands && self.stamped < stands {
+        if at < log_time_ms && self.last_timestamp_ms < log_time_ms {
             // A previous leader's timestamp has been applied in the meantime. (If this leader's own clock was set
             // back instead, log time pauses until the clock catches up.)
-            self.from = Some((stands, now));
+            self.time_at_takeover = Some((log_time_ms, now));
         }
         None
     }
 }
 
-fn number(value: Option<Value>) -> Arg {
+fn value_arg(value: Option<Value>) -> Arg {
     Arg::Packed(ArgKind::Value, value.pack())
 }
 
 /// Whether a single register supports an operation.
-const fn is_of_register(op: Op) -> bool {
+const fn is_register_op(op: Op) -> bool {
     match op {
         Op::Noop | Op::Clock { .. } => true,
         Op::Read { key } | Op::Write { key, .. } | Op::Cas { key, .. } => key.0 == 0,
@@ -381,6 +386,19 @@ const fn is_of_register(op: Op) -> bool {
         | Op::Reweigh { .. }
         | Op::End { .. }
         | Op::Tree(_) => false,
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Machine {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `mark_applied`"]
+        pub fn note(&mut self, request: RequestId) {
+            self.mark_applied(request)
+        }
     }
 }
 

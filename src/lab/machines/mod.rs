@@ -14,7 +14,11 @@ mod shard;
 
 pub use kv::{Kv, VERSIONS_KEPT};
 pub use locks::{Lock, Locks};
-pub use machine::{LogClock, MACHINE, Machine, MachineKind, MachineSetup, Offered};
-pub use namespace::{Item, Namespace};
+pub use machine::{LogClock, MACHINE, Machine, MachineChoice, MachineKind, MachineSetup};
+pub use namespace::{FileSystemItem, Namespace};
 pub use sessions::Sessions;
-pub use shard::{Partition, SHARDS_MAX, Shard};
+pub use shard::{SHARDS_MAX, Shard, ShardPlacement};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{FileSystemItem as Item, MachineChoice as Offered, ShardPlacement as Partition};

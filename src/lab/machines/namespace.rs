@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 /// A file or directory in the file system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Item {
+pub enum FileSystemItem {
     /// A directory.
     Dir,
     /// A file with its value; `None` if nothing was written into it.
@@ -34,16 +34,16 @@ pub enum Item {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Namespace {
     /// All items except the root, which always exists.
-    items: BTreeMap<Path, Item>,
-    applied: Sessions,
+    items: BTreeMap<Path, FileSystemItem>,
+    applied_requests: Sessions,
     /// The requests that failed because their operation was invalid for the tree.
-    differed: Sessions,
+    failed_requests: Sessions,
 }
 
 impl Namespace {
     /// The approximate size of the items in a message, in bytes.
-    pub(super) fn bytes(&self) -> u32 {
-        8 * self.items.len() as u32 + self.differed.bytes()
+    pub(super) fn approx_bytes(&self) -> u32 {
+        8 * self.items.len() as u32 + self.failed_requests.bytes()
     }
 
     /// Applies a command and returns its outcome. A request that was applied before changes nothing.
@@ -52,15 +52,15 @@ impl Namespace {
         match op {
             Op::Tree(TreeOp::List(path)) => {
                 // Reading again is harmless, and necessary to answer a retry.
-                self.applied.insert(request);
+                self.applied_requests.insert(request);
                 self.list(path)
             }
-            Op::Tree(_) if !self.applied.insert(request) => self.before(request),
+            Op::Tree(_) if !self.applied_requests.insert(request) => self.previous_outcome(request),
             Op::Tree(op) => {
-                if self.change(op) {
+                if self.try_apply(op) {
                     return Outcome::Done;
                 }
-                self.differed.insert(request);
+                self.failed_requests.insert(request);
                 Outcome::Differs
             }
             Op::Noop | Op::Clock { .. } => Outcome::Done,
@@ -78,37 +78,38 @@ impl Namespace {
     }
 
     /// Applies the operation to the tree if it is valid. Returns whether it succeeded.
-    fn change(&mut self, op: TreeOp) -> bool {
+    fn try_apply(&mut self, op: TreeOp) -> bool {
         match op {
-            TreeOp::Make(path) => self.make(path, Item::File(None)),
-            TreeOp::MakeDir(path) => self.make(path, Item::Dir),
+            TreeOp::Make(path) => self.create_item(path, FileSystemItem::File(None)),
+            TreeOp::MakeDir(path) => self.create_item(path, FileSystemItem::Dir),
             TreeOp::Put(path, value) => match self.items.get_mut(&path) {
-                Some(Item::File(held)) => {
+                Some(FileSystemItem::File(held)) => {
                     *held = Some(value);
                     true
                 }
-                Some(Item::Dir) | None => false,
+                Some(FileSystemItem::Dir) | None => false,
             },
             TreeOp::Move(from, to) => self.rename(from, to),
-            TreeOp::Remove(path) => self.is_bare(path) && self.items.remove(&path).is_some(),
+            TreeOp::Remove(path) => self.has_no_children(path) && self.items.remove(&path).is_some(),
             TreeOp::List(_) => false,
         }
     }
 
-    fn make(&mut self, path: Path, item: Item) -> bool {
-        let room = self.has_room(path);
-        if room {
+    fn create_item(&mut self, path: Path, item: FileSystemItem) -> bool {
+        let can_create = self.can_create(path);
+        if can_create {
             self.items.insert(path, item);
         }
-        room
+        can_create
     }
 
     /// Atomically moves an item and all its descendants. Returns whether it succeeded.
     fn rename(&mut self, from: Path, to: Path) -> bool {
-        if from == Path::ROOT || !self.items.contains_key(&from) || to.is_under(from) || !self.has_room(to) {
+        if from == Path::ROOT || !self.items.contains_key(&from) || to.is_under(from) || !self.can_create(to)
+        {
             return false;
         }
-        let moved = self.below(from).map(|(path, item)| Some((path, path.moved(from, to)?, item)));
+        let moved = self.subtree(from).map(|(path, item)| Some((path, path.moved(from, to)?, item)));
         let Some(moved) = moved.collect::<Option<Vec<_>>>() else { return false };
         for (old, _, _) in &moved {
             self.items.remove(old);
@@ -118,40 +119,41 @@ impl Namespace {
     }
 
     /// Whether an item can be created at the path: the path is free, and its directory exists.
-    fn has_room(&self, path: Path) -> bool {
+    fn can_create(&self, path: Path) -> bool {
         let parent = path.is_whole().then(|| path.parent()).flatten();
         !self.items.contains_key(&path)
             && parent.is_some_and(|parent| {
-                parent == Path::ROOT || self.items.get(&parent).is_some_and(|item| *item == Item::Dir)
+                parent == Path::ROOT
+                    || self.items.get(&parent).is_some_and(|item| *item == FileSystemItem::Dir)
             })
     }
 
-    fn is_bare(&self, path: Path) -> bool {
-        self.below(path).all(|(other, _)| other == path)
+    fn has_no_children(&self, path: Path) -> bool {
+        self.subtree(path).all(|(other, _)| other == path)
     }
 
     /// The item at a path, and all items below it at any depth.
-    fn below(&self, path: Path) -> impl Iterator<Item = (Path, Item)> + '_ {
+    fn subtree(&self, path: Path) -> impl Iterator<Item = (Path, FileSystemItem)> + '_ {
         self.items().filter(move |(other, _)| other.is_under(path))
     }
 
     /// The names in a directory, or the contents of a file.
     fn list(&self, path: Path) -> Outcome {
         match self.items.get(&path) {
-            Some(Item::File(value)) => Outcome::Value(*value),
-            Some(Item::Dir) => Outcome::Names(self.names(path)),
-            None if path == Path::ROOT => Outcome::Names(self.names(path)),
+            Some(FileSystemItem::File(value)) => Outcome::Value(*value),
+            Some(FileSystemItem::Dir) => Outcome::Names(self.child_name_bits(path)),
+            None if path == Path::ROOT => Outcome::Names(self.child_name_bits(path)),
             None => Outcome::Differs,
         }
     }
 
-    fn names(&self, directory: Path) -> u16 {
+    fn child_name_bits(&self, directory: Path) -> u16 {
         let inside = self.items.keys().filter(|path| path.parent() == Some(directory));
         inside.filter_map(|path| path.name()).fold(0, |names, name| names | 1 << name)
     }
 
     /// All items except the root.
-    pub fn items(&self) -> impl Iterator<Item = (Path, Item)> + '_ {
+    pub fn items(&self) -> impl Iterator<Item = (Path, FileSystemItem)> + '_ {
         self.items.iter().map(|(path, item)| (*path, *item))
     }
 
@@ -161,8 +163,8 @@ impl Namespace {
         if let Op::Tree(TreeOp::List(path)) = op { Some(self.list(path)) } else { None }
     }
 
-    fn before(&self, request: RequestId) -> Outcome {
-        if self.differed.contains(request) { Outcome::Differs } else { Outcome::Done }
+    fn previous_outcome(&self, request: RequestId) -> Outcome {
+        if self.failed_requests.contains(request) { Outcome::Differs } else { Outcome::Done }
     }
 
     /// Returns the response to a retried request that was already applied. Returns `None` for a read, which is
@@ -170,18 +172,31 @@ impl Namespace {
     #[must_use]
     pub fn answer(&self, request: RequestId, op: Op) -> Option<Outcome> {
         let changes = matches!(op, Op::Tree(_)) && self.read(op).is_none();
-        (changes && self.applied.contains(request)).then(|| self.before(request))
+        (changes && self.applied_requests.contains(request)).then(|| self.previous_outcome(request))
     }
 
     /// Marks a request as applied without executing it, so that a retry has no effect.
-    pub fn note(&mut self, request: RequestId) {
-        self.applied.insert(request);
+    pub fn mark_applied(&mut self, request: RequestId) {
+        self.applied_requests.insert(request);
     }
 
     /// The requests that were applied.
     #[must_use]
     pub fn sessions(&self) -> &Sessions {
-        &self.applied
+        &self.applied_requests
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Namespace {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `mark_applied`"]
+        pub fn note(&mut self, request: RequestId) {
+            self.mark_applied(request)
+        }
     }
 }
 

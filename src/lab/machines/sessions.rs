@@ -17,12 +17,12 @@ use std::collections::BTreeMap;
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Sessions {
-    clients: BTreeMap<ClientId, Vec<Run>>,
+    ranges_by_client: BTreeMap<ClientId, Vec<SeqRange>>,
 }
 
 /// An inclusive range of sequence numbers. A client's ranges are sorted, and never overlap or touch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Run {
+struct SeqRange {
     first: u32,
     last: u32,
 }
@@ -43,18 +43,19 @@ impl Sessions {
     #[inline]
     pub fn insert(&mut self, request: RequestId) -> bool {
         // Fast path: the request nearly always has the client's next sequence number.
-        if let Some(run) = self.clients.get_mut(&request.client).and_then(|runs| runs.last_mut())
-            && run.last.checked_add(1) == Some(request.seq)
+        if let Some(range) =
+            self.ranges_by_client.get_mut(&request.client).and_then(|ranges| ranges.last_mut())
+            && range.last.checked_add(1) == Some(request.seq)
         {
-            run.last = request.seq;
+            range.last = request.seq;
             return true;
         }
-        self.insert_anywhere(request)
+        self.insert_slow_path(request)
     }
 
     #[cold]
-    fn insert_anywhere(&mut self, RequestId { client, seq }: RequestId) -> bool {
-        let runs = self.clients.entry(client).or_default();
+    fn insert_slow_path(&mut self, RequestId { client, seq }: RequestId) -> bool {
+        let runs = self.ranges_by_client.entry(client).or_default();
         let place = runs.partition_point(|run| run.first <= seq);
         let before = place.checked_sub(1);
         if before.is_some_and(|before| runs[before].last >= seq) {
@@ -69,7 +70,7 @@ impl Sessions {
             }
             (Some(before), false) => runs[before].last = seq,
             (None, true) => runs[place].first = seq,
-            (None, false) => runs.insert(place, Run { first: seq, last: seq }),
+            (None, false) => runs.insert(place, SeqRange { first: seq, last: seq }),
         }
         true
     }
@@ -77,15 +78,15 @@ impl Sessions {
     /// The approximate size of the set in a message, in bytes.
     #[must_use]
     pub fn bytes(&self) -> u32 {
-        self.clients.values().map(|runs| 2 + 8 * runs.len() as u32).sum()
+        self.ranges_by_client.values().map(|ranges| 2 + 8 * ranges.len() as u32).sum()
     }
 
     /// Whether the set contains a request.
     #[must_use]
     pub fn contains(&self, request: RequestId) -> bool {
-        let Some(runs) = self.clients.get(&request.client) else { return false };
-        let place = runs.partition_point(|run| run.first <= request.seq);
-        place.checked_sub(1).is_some_and(|before| runs[before].last >= request.seq)
+        let Some(ranges) = self.ranges_by_client.get(&request.client) else { return false };
+        let index = ranges.partition_point(|range| range.first <= request.seq);
+        index.checked_sub(1).is_some_and(|before| ranges[before].last >= request.seq)
     }
 }
 
@@ -103,8 +104,8 @@ mod tests {
             assert_eq!(seen.contains(request), plain.contains(&request));
             assert_eq!(seen.insert(request), plain.insert(request), "{request}");
         }
-        for runs in seen.clients.values() {
-            assert!(runs.windows(2).all(|pair| pair[0].last + 1 < pair[1].first));
+        for ranges in seen.ranges_by_client.values() {
+            assert!(ranges.windows(2).all(|pair| pair[0].last + 1 < pair[1].first));
         }
     }
 }

@@ -8,8 +8,8 @@
 
 use super::Sessions;
 use crate::model::{
-    Arg, ArgKind, Ballot, Cell, CellState, ClientId, Command, Key, NodeId, NodeSet, Op, Outcome, Packed,
-    RequestId, Stored, Transaction, TransactionStage, Value,
+    Arg, ArgKind, Ballot, CellState, ClientId, Command, Key, NodeId, NodeSet, Op, Outcome, Packed, RequestId,
+    StateCell, StoredRegister, Transaction, TransactionStage, Value,
 };
 
 /// The largest number of shards.
@@ -17,7 +17,7 @@ pub const SHARDS_MAX: usize = 4;
 
 /// A shard's index among all shards, and the nodes that replicate it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Partition {
+pub struct ShardPlacement {
     /// The number of this shard, from 0.
     pub place: u8,
     /// The number of shards.
@@ -29,13 +29,13 @@ pub struct Partition {
 }
 
 /// A single shard with no replicas.
-impl Default for Partition {
+impl Default for ShardPlacement {
     fn default() -> Self {
         Self { place: 0, count: 1, nodes: NodeSet::EMPTY, heads: [NodeId(0); SHARDS_MAX] }
     }
 }
 
-impl Partition {
+impl ShardPlacement {
     /// Returns the index of the shard that owns a register.
     #[must_use]
     pub fn owner(&self, key: Key) -> u8 {
@@ -72,8 +72,8 @@ impl Partition {
     pub const fn request(tx: Ballot) -> RequestId {
         let round = tx.round().saturating_sub(1);
         RequestId {
-            client: ClientId((round % RequestId::CLIENTS) as u16),
-            seq: round / RequestId::CLIENTS + 1,
+            client: ClientId((round % RequestId::TRANSACTION_CLIENTS_MAX) as u16),
+            seq: round / RequestId::TRANSACTION_CLIENTS_MAX + 1,
         }
     }
 
@@ -94,10 +94,10 @@ impl Partition {
 /// A shard as a state machine. The same commands in the same order give the same state and the same answers.
 ///
 /// ```
-/// use quorate_lab::machines::{Partition, Shard};
+/// use quorate_lab::machines::{ShardPlacement, Shard};
 /// use quorate_lab::model::{ClientId, Command, Key, NodeId, Op, Outcome, RequestId, Value};
 /// let heads = [NodeId(0), NodeId(3), NodeId(0), NodeId(0)];
-/// let second = Partition { place: 1, count: 2, heads, ..Partition::default() };
+/// let second = ShardPlacement { place: 1, count: 2, heads, ..ShardPlacement::default() };
 /// let (mut shard, y) = (Shard::new(second), Key(1));
 /// let request = RequestId { client: ClientId(0), seq: 1 };
 /// let pair = Command { request, op: Op::Pair { a: Key(0), b: y, value: Value(7) } };
@@ -109,42 +109,45 @@ impl Partition {
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Shard {
-    partition: Partition,
+    placement: ShardPlacement,
     /// The registers that have been written, sorted by key.
-    stored: Vec<Stored>,
+    registers: Vec<StoredRegister>,
     /// The transactions that other shards coordinate, and that have not ended yet.
     prepared: Vec<Transaction>,
-    applied: Sessions,
+    applied_requests: Sessions,
     /// The compare-and-set requests that failed because the register did not hold the expected value.
-    differed: Sessions,
+    failed_cas_requests: Sessions,
     /// The transactions that were aborted.
-    aborted: Sessions,
+    aborted_requests: Sessions,
 }
 
 impl Shard {
     /// The approximate size of the registers and open transactions in a message, in bytes.
-    pub(super) fn bytes(&self) -> u32 {
+    pub(super) fn approx_bytes(&self) -> u32 {
         let open = Command::BYTES * self.prepared.len() as u32;
-        8 * self.stored.len() as u32 + open + self.differed.bytes() + self.aborted.bytes()
+        8 * self.registers.len() as u32
+            + open
+            + self.failed_cas_requests.bytes()
+            + self.aborted_requests.bytes()
     }
 
     /// Creates an empty shard.
     #[must_use]
-    pub fn new(partition: Partition) -> Self {
+    pub fn new(placement: ShardPlacement) -> Self {
         Self {
-            partition,
-            stored: Vec::new(),
+            placement,
+            registers: Vec::new(),
             prepared: Vec::new(),
-            applied: Sessions::default(),
-            differed: Sessions::default(),
-            aborted: Sessions::default(),
+            applied_requests: Sessions::default(),
+            failed_cas_requests: Sessions::default(),
+            aborted_requests: Sessions::default(),
         }
     }
 
     /// Returns this shard's index and replicas.
     #[must_use]
-    pub const fn partition(&self) -> &Partition {
-        &self.partition
+    pub const fn partition(&self) -> &ShardPlacement {
+        &self.placement
     }
 
     /// Applies a command and returns its outcome. For a transaction that another shard coordinates, the
@@ -153,37 +156,37 @@ impl Shard {
         let Command { request, op } = *command;
         match op {
             Op::Noop | Op::Clock { .. } => Outcome::Done,
-            Op::End { tx, commit, .. } => self.end(tx, commit),
+            Op::End { tx, commit, .. } => self.end_transaction(tx, commit),
             Op::Read { key } => {
-                self.applied.insert(request);
+                self.applied_requests.insert(request);
                 Outcome::Value(self.get(key))
             }
-            Op::Write { .. } | Op::Cas { .. } | Op::Pair { .. } if !self.applied.insert(request) => {
-                self.before(request)
+            Op::Write { .. } | Op::Cas { .. } | Op::Pair { .. } if !self.applied_requests.insert(request) => {
+                self.previous_outcome(request)
             }
             // A leader does not put a command into the log if a lock that it needs is taken.
             Op::Write { .. } | Op::Cas { .. } | Op::Pair { .. } if self.is_locked(op) => {
-                self.aborted.insert(request);
+                self.aborted_requests.insert(request);
                 Outcome::Refused
             }
             Op::Write { value, .. } => self.write(request, op, value),
             Op::Cas { key, expect, value } if self.get(key) == Some(expect) => self.write(request, op, value),
             Op::Cas { .. } => {
-                self.differed.insert(request);
+                self.failed_cas_requests.insert(request);
                 Outcome::Differs
             }
-            Op::Pair { value, .. } => match self.partition.number(command) {
-                Some(id) if !self.partition.coordinates(id) => {
-                    let known = Transaction {
+            Op::Pair { value, .. } => match self.placement.number(command) {
+                Some(id) if !self.placement.coordinates(id) => {
+                    let transaction = Transaction {
                         id,
                         command: *command,
-                        parties: self.partition.nodes,
+                        parties: self.placement.nodes,
                         coordinator: id.node(),
                         stage: TransactionStage::Prepared,
-                        keys: self.partition.local(op),
+                        keys: self.placement.local(op),
                         mine: false,
                     };
-                    self.prepared.push(known);
+                    self.prepared.push(transaction);
                     Outcome::Done
                 }
                 Some(_) | None => self.write(request, op, value),
@@ -198,18 +201,18 @@ impl Shard {
     }
 
     fn is_locked(&self, op: Op) -> bool {
-        self.partition.local(op).into_iter().flatten().any(|key| self.holder(key).is_some())
+        self.placement.local(op).into_iter().flatten().any(|key| self.holder(key).is_some())
     }
 
     /// Writes `value` to each key of `op` that belongs to this shard.
     fn write(&mut self, by: RequestId, op: Op, value: Value) -> Outcome {
-        for key in self.partition.local(op).into_iter().flatten() {
-            match self.stored.binary_search_by_key(&key, |stored| stored.key) {
+        for key in self.placement.local(op).into_iter().flatten() {
+            match self.registers.binary_search_by_key(&key, |stored| stored.key) {
                 Ok(place) => {
-                    let version = self.stored[place].version.saturating_add(1);
-                    self.stored[place] = Stored { key, value, version, by };
+                    let version = self.registers[place].version.saturating_add(1);
+                    self.registers[place] = StoredRegister { key, value, version, by };
                 }
-                Err(place) => self.stored.insert(place, Stored { key, value, version: 1, by }),
+                Err(place) => self.registers.insert(place, StoredRegister { key, value, version: 1, by }),
             }
         }
         Outcome::Done
@@ -217,25 +220,25 @@ impl Shard {
 
     /// Commits or aborts a transaction that is prepared on this shard, or aborts one that this shard coordinates so
     /// that it can no longer start. Only the first outcome counts.
-    fn end(&mut self, tx: Ballot, commit: bool) -> Outcome {
-        let request = Partition::request(tx);
-        if let Some(place) = self.prepared.iter().position(|known| known.id == tx) {
+    fn end_transaction(&mut self, tx: Ballot, commit: bool) -> Outcome {
+        let request = ShardPlacement::request(tx);
+        if let Some(place) = self.prepared.iter().position(|transaction| transaction.id == tx) {
             let Command { op, .. } = self.prepared.remove(place).command;
             if let (true, Some(value)) = (commit, op.value()) {
                 return self.write(request, op, value);
             }
-            self.aborted.insert(request);
-        } else if !commit && self.applied.insert(request) {
-            self.aborted.insert(request);
+            self.aborted_requests.insert(request);
+        } else if !commit && self.applied_requests.insert(request) {
+            self.aborted_requests.insert(request);
         }
         Outcome::Done
     }
 
     /// The outcome of a change that was applied before.
-    fn before(&self, request: RequestId) -> Outcome {
-        if self.differed.contains(request) {
+    fn previous_outcome(&self, request: RequestId) -> Outcome {
+        if self.failed_cas_requests.contains(request) {
             Outcome::Differs
-        } else if self.aborted.contains(request) {
+        } else if self.aborted_requests.contains(request) {
             Outcome::Refused
         } else {
             Outcome::Done
@@ -247,7 +250,7 @@ impl Shard {
     #[must_use]
     pub fn answer(&self, request: RequestId, op: Op) -> Option<Outcome> {
         let changes = matches!(op, Op::Write { .. } | Op::Cas { .. } | Op::Pair { .. });
-        (changes && self.applied.contains(request)).then(|| self.before(request))
+        (changes && self.applied_requests.contains(request)).then(|| self.previous_outcome(request))
     }
 
     /// Executes a read, or returns `None` if `op` is not a read.
@@ -259,23 +262,23 @@ impl Shard {
     /// The value of a register.
     #[must_use]
     pub fn get(&self, key: Key) -> Option<Value> {
-        let place = self.stored.binary_search_by_key(&key, |stored| stored.key).ok()?;
-        Some(self.stored[place].value)
+        let place = self.registers.binary_search_by_key(&key, |stored| stored.key).ok()?;
+        Some(self.registers[place].value)
     }
 
     /// The transaction that has locked a register, if any.
     #[must_use]
     pub fn holder(&self, key: Key) -> Option<&Transaction> {
-        self.prepared.iter().find(|known| known.keys.contains(&Some(key)))
+        self.prepared.iter().find(|transaction| transaction.keys.contains(&Some(key)))
     }
 
     /// Returns `true` if the transaction committed on this shard, `false` if it aborted, or `None` if its outcome
     /// is unknown.
     #[must_use]
     pub fn outcome(&self, tx: Ballot) -> Option<bool> {
-        let request = Partition::request(tx);
-        let open = self.prepared.iter().any(|known| known.id == tx);
-        (!open && self.applied.contains(request)).then(|| !self.aborted.contains(request))
+        let request = ShardPlacement::request(tx);
+        let open = self.prepared.iter().any(|transaction| transaction.id == tx);
+        (!open && self.applied_requests.contains(request)).then(|| !self.aborted_requests.contains(request))
     }
 
     /// The transactions for which the shard is prepared.
@@ -286,24 +289,24 @@ impl Shard {
 
     /// Returns the registers that have been written, sorted by key.
     #[must_use]
-    pub fn stored(&self) -> &[Stored] {
-        &self.stored
+    pub fn stored(&self) -> &[StoredRegister] {
+        &self.registers
     }
 
     /// The requests that were applied.
     #[must_use]
     pub fn sessions(&self) -> &Sessions {
-        &self.applied
+        &self.applied_requests
     }
 
     /// Marks a request as applied without executing it, so that a retry has no effect.
-    pub fn note(&mut self, request: RequestId) {
-        self.applied.insert(request);
+    pub fn mark_applied(&mut self, request: RequestId) {
+        self.applied_requests.insert(request);
     }
 
     /// Appends the contents of the shard to `out`, for the table of all nodes' states.
-    pub(super) fn cells(&self, out: &mut Vec<Cell>) {
-        out.extend(self.stored.iter().map(|stored| Cell {
+    pub(super) fn append_state_cells(&self, out: &mut Vec<StateCell>) {
+        out.extend(self.registers.iter().map(|stored| StateCell {
             group: text!("cell.registers", "Registers"),
             name: Arg::Key(stored.key),
             value: Arg::Packed(ArgKind::Value, Some(stored.value).pack()),
@@ -312,20 +315,33 @@ impl Shard {
         }));
         let ballot = |id: Ballot| Arg::Packed(ArgKind::Ballot, id.bits());
         for Transaction { id, keys, .. } in &self.prepared {
-            out.push(Cell {
+            out.push(StateCell {
                 group: text!("cell.transactions", "Transactions"),
                 name: ballot(*id),
                 value: Arg::Word(text!("cell.prepared", "prepared")),
                 version: None,
                 state: CellState::Pending,
             });
-            out.extend(keys.iter().flatten().map(|key| Cell {
+            out.extend(keys.iter().flatten().map(|key| StateCell {
                 group: text!("cell.locks", "Locks"),
                 name: Arg::Key(*key),
                 value: ballot(*id),
                 version: None,
                 state: CellState::Pending,
             }));
+        }
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Shard {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `mark_applied`"]
+        pub fn note(&mut self, request: RequestId) {
+            self.mark_applied(request)
         }
     }
 }
@@ -339,7 +355,7 @@ mod tests {
 
     fn shard(place: u8) -> Shard {
         let heads = [NodeId(0), NodeId(3), NodeId(0), NodeId(0)];
-        Shard::new(Partition { place, count: 2, nodes: NodeSet::EMPTY, heads })
+        Shard::new(ShardPlacement { place, count: 2, nodes: NodeSet::EMPTY, heads })
     }
 
     fn command(seq: u32, op: Op) -> Command {
@@ -351,18 +367,18 @@ mod tests {
     }
 
     fn end(of: &Command, commit: bool) -> Command {
-        let tx = shard(0).partition.number(of).expect("over two shards");
+        let tx = shard(0).placement.number(of).expect("over two shards");
         Command { op: Op::End { tx, commit, suspects: false }, ..Command::NOOP }
     }
 
     #[test]
     fn a_number_tells_the_request_and_the_coordinator() {
-        let partition = shard(0).partition;
+        let partition = shard(0).placement;
         for (seq, client) in [(1, 0), (1, 63), (2, 0), (RequestId::SEQ_MAX, 63)] {
             let request = RequestId { client: ClientId(client), seq };
             let op = Op::Pair { a: Y, b: X, value: Value(0) };
             let tx = partition.number(&Command { request, op }).expect("a number");
-            assert_eq!((Partition::request(tx), partition.coordinator(tx)), (request, Some(1)));
+            assert_eq!((ShardPlacement::request(tx), partition.coordinator(tx)), (request, Some(1)));
         }
         assert_eq!(partition.number(&pair(RequestId::SEQ_MAX + 1, X, Y)), None);
         assert_eq!(partition.number(&pair(1, X, Key(2))), None, "one shard is enough");
@@ -379,7 +395,7 @@ mod tests {
             shard.apply(&end(&first, commit));
             assert_eq!((shard.get(Y), shard.prepared()), (commit.then_some(Value(1)), &[][..]));
             shard.apply(&end(&first, !commit));
-            assert_eq!(shard.outcome(shard.partition.number(&first).expect("one")), Some(commit));
+            assert_eq!(shard.outcome(shard.placement.number(&first).expect("one")), Some(commit));
             assert_eq!(shard.apply(&first), if commit { Outcome::Done } else { Outcome::Refused });
             assert!(shard.prepared().is_empty(), "it is not prepared twice");
         }

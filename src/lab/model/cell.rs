@@ -5,7 +5,7 @@ use super::{Arg, Text};
 /// An item that a node holds: a register, a version, a lock or a transaction. The table has a row for each
 /// group and name, and a column for each node.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Cell {
+pub struct StateCell {
     /// The kind of item: *Registers*, *Locks*.
     pub group: Text,
     /// The name of the item. Several cells with the same name are versions of one item.

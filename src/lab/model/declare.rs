@@ -18,7 +18,7 @@ use super::{ArgKind, Packed, SettingKind, SettingValue, Settings, Span, SpanRang
 use std::ops::RangeInclusive;
 
 /// Infers the kind of a message argument from the return type of its accessor function.
-pub const fn kind<M: 'static, T: Packed>(_fact: fn(&'static M) -> T) -> ArgKind {
+pub const fn infer_arg_kind<M: 'static, T: Packed>(_fact: fn(&'static M) -> T) -> ArgKind {
     T::KIND
 }
 
@@ -71,7 +71,7 @@ settable!(Span: Span, SpanRange: Range, bool: Switch, u32: Number, u128: Links);
 /// Panics if the setting is missing or is not of type `T`. Either is a mistake in the declaration, which shows up
 /// the first time the protocol runs.
 #[must_use]
-pub fn set<T: Settable>(settings: &Settings, id: &str) -> T {
+pub fn setting_value<T: Settable>(settings: &Settings, id: &str) -> T {
     settings.get(id).and_then(T::of).unwrap_or_else(|| unreachable!("setting `{id}` is of another kind"))
 }
 
@@ -105,10 +105,10 @@ macro_rules! reasons {
 
         impl $name {
             /// The metadata of each protocol rule (a reason for a node's action), indexed by the rule's code in traces.
-            pub const WORDS: &'static [$crate::model::RuleWord] = &[$( $crate::model::RuleWord {
+            pub const WORDS: &'static [$crate::model::RuleSpec] = &[$( $crate::model::RuleSpec {
                 name: stringify!($rule),
                 cite: $cite,
-                notice: $crate::model::Notice::$notice,
+                notice: $crate::model::NoticeLevel::$notice,
                 args: &[$((stringify!($field), <$kind as $crate::model::Packed>::KIND)),*],
                 text: text!(
                     concat!("rule.", stringify!($rule)), concat!($($en),+).trim_ascii()
@@ -184,10 +184,10 @@ macro_rules! variants {
         impl $crate::model::Forge for $name {
             #[allow(unused_imports, unused_variables, reason = "a message need not have a field that a liar can change")]
             fn forge(&mut self, how: $crate::model::Forgery) -> bool {
-                use $crate::model::lie::{Fixed as _, Part};
+                use $crate::model::lie::{FieldToForge, Unforgeable as _};
                 match self {
-                    $( Self::$variant(variant) => $( Part(&mut variant.$field).changed(how) || )* false, )+
-                    $( Self::$inner(inner) => Part(inner).changed(how), )?
+                    $( Self::$variant(variant) => $( FieldToForge(&mut variant.$field).changed(how) || )* false, )+
+                    $( Self::$inner(inner) => FieldToForge(inner).changed(how), )?
                 }
             }
         }
@@ -238,13 +238,13 @@ macro_rules! messages {
         impl $name {
             /// The metadata of each kind of message, indexed by its code.
             #[allow(unused_variables, unreachable_patterns, reason = "a fact at a time, for its kind")]
-            pub const WORDS: &'static [$crate::model::MessageWord] = &[$( $crate::model::MessageWord {
+            pub const WORDS: &'static [$crate::model::MessageSpec] = &[$( $crate::model::MessageSpec {
                 name: $crate::model::declare::first!($($paper,)? stringify!($word)),
                 label: text!(concat!("message.", stringify!($word)), $label),
-                tone: $crate::model::Tone::$tone,
+                tone: $crate::model::MessageTone::$tone,
                 args: &[$((
                     stringify!($fact),
-                    $crate::model::declare::kind(|message: &'static Self| match message {
+                    $crate::model::declare::infer_arg_kind(|message: &'static Self| match message {
                         $shape => $crate::model::declare::first!($($value,)? $fact),
                         _ => unreachable!(),
                     }),
@@ -293,7 +293,7 @@ macro_rules! timers {
 
         impl $name {
             /// The metadata of each timer, indexed by its code.
-            pub const WORDS: &'static [$crate::model::TimerWord] = &[$( $crate::model::TimerWord {
+            pub const WORDS: &'static [$crate::model::TimerSpec] = &[$( $crate::model::TimerSpec {
                 name: stringify!($timer),
                 label: text!(concat!("timer.", stringify!($timer)), $label),
                 shown: matches!($crate::model::declare::Arc::$arc, $crate::model::declare::Arc::Shown),
@@ -322,7 +322,7 @@ macro_rules! timers {
 
 /// Whether a timer is shown as an arc around its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Arc {
+pub enum TimerVisibility {
     /// The timer is drawn.
     Shown,
     /// The timer is not drawn.
@@ -330,7 +330,7 @@ pub enum Arc {
 }
 
 /// Declares the roles of a node. Each role has an ID for claims and traces, a display name, and a
-/// [rank](super::RoleWord::rank), from 0 for an ordinary node to 3 for a stable leader.
+/// [rank](super::RoleSpec::rank), from 0 for an ordinary node to 3 for a stable leader.
 #[macro_export]
 macro_rules! roles {
     (
@@ -345,7 +345,7 @@ macro_rules! roles {
 
         impl $name {
             /// The metadata of each role, indexed by its code.
-            pub const WORDS: &'static [$crate::model::RoleWord] = &[$( $crate::model::RoleWord {
+            pub const WORDS: &'static [$crate::model::RoleSpec] = &[$( $crate::model::RoleSpec {
                 id: $id,
                 name: text!(concat!("role.", $id), $label),
                 rank: $rank,
@@ -363,7 +363,7 @@ macro_rules! phases {
         $( $(#[$doc])+ $vis const $phase: usize = PhasePlace::$phase as usize; )+
 
         /// The metadata of each phase, in declaration order.
-        const PHASES: &[$crate::model::PhaseWord] = &[$( $crate::model::PhaseWord {
+        const PHASES: &[$crate::model::PhaseSpec] = &[$( $crate::model::PhaseSpec {
             id: $id,
             name: text!(concat!("phase.", $id), $label),
         } ),+];
@@ -384,7 +384,7 @@ macro_rules! choices {
         $vis enum $name { $( $(#[$says])* $choice ),+ }
 
         impl $name {
-            const OPTIONS: &'static [$crate::model::ChoiceWord] = &[$( $crate::model::ChoiceWord {
+            const OPTIONS: &'static [$crate::model::ChoiceSpec] = &[$( $crate::model::ChoiceSpec {
                 id: $id,
                 name: text!(concat!("choice.", $id), $label),
             } ),+];
@@ -466,7 +466,7 @@ macro_rules! settings {
             pub fn of(settings: &$crate::model::Settings) -> Self {
                 let mut ids = Self::SETTINGS.iter().map(|setting| setting.id);
                 let mut next = || ids.next().unwrap_or_default();
-                Self { $( $field: $crate::model::declare::set(settings, next()) ),+ }
+                Self { $( $field: $crate::model::declare::setting_value(settings, next()) ),+ }
             }
         }
     };
@@ -508,17 +508,17 @@ macro_rules! flaws {
 #[macro_export]
 macro_rules! fields {
     ($out:expr; $( $place:ident $name:literal = $value:expr ),+ $(,)?) => {{
-        $( $out.push($crate::model::Field {
+        $( $out.push($crate::model::InspectorField {
             name: text!(concat!("field.", $name), $name),
             value: $value.into(),
-            durable: matches!($crate::model::declare::Place::$place, $crate::model::declare::Place::Disk),
+            durable: matches!($crate::model::declare::StorageLocation::$place, $crate::model::declare::StorageLocation::Disk),
         }); )+
     }};
 }
 
 /// The place where a part of a node's state is kept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum StorageLocation {
     /// On disk: it survives a crash.
     Disk,
     /// In memory: it is lost in a crash.
@@ -526,3 +526,9 @@ pub enum Place {
 }
 
 pub use {choices, fields, first, flaws, messages, phases, reasons, roles, settings, timers, variants};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    StorageLocation as Place, TimerVisibility as Arc, infer_arg_kind as kind, setting_value as set,
+};

@@ -4,7 +4,7 @@ use super::{NodeId, NodeSet};
 
 /// The maximum number of nodes for which the nearest quorum is found by exhaustive search. It is small because
 /// counting a vote must be fast.
-const SEARCHED_MAX: usize = 8;
+const EXHAUSTIVE_SEARCH_NODES_MAX: usize = 8;
 
 /// A rule that says which sets of nodes are quorums. It is monotone: a quorum with further
 /// nodes is still a quorum.
@@ -51,7 +51,7 @@ impl Expr {
     /// permissive rule that can be paired with this one.
     ///
     /// ```
-    /// use quorate_lab::quorum::spec::Row;
+    /// use quorate_lab::quorum::spec::RuleQuery;
     /// let row = Row::parse(r#"{"expr": "reads=a*b+c*d writes=dual"}"#)?;
     /// assert_eq!(row.report()?["writes"], "(a + b) * (c + d)");
     /// # Ok::<(), Box<dyn std::error::Error>>(())
@@ -83,38 +83,40 @@ impl Expr {
     /// nodes and mentions a node twice.
     #[must_use]
     pub fn nearest(&self, set: NodeSet) -> NodeSet {
-        let (mut nearest, nodes) = (self.nearest_by_parts(set), self.nodes());
-        if nodes.len() <= SEARCHED_MAX {
-            self.find_nearer(set, NodeSet::EMPTY, nodes, &mut nearest);
+        let (mut nearest, nodes) = (self.nearest_from_subrules(set), self.nodes());
+        if nodes.len() <= EXHAUSTIVE_SEARCH_NODES_MAX {
+            self.find_nearer_quorum(set, NodeSet::EMPTY, nodes, &mut nearest);
         }
         nearest
     }
 
     /// Searches the quorums made of `chosen` and a subset of `open`, and stores one in `nearest` if `set` is closer
     /// to completing it.
-    fn find_nearer(&self, set: NodeSet, chosen: NodeSet, open: NodeSet, nearest: &mut NodeSet) {
-        if distance(chosen, set) >= distance(*nearest, set) || !self.is_quorum(chosen.or(open)) {
+    fn find_nearer_quorum(&self, set: NodeSet, chosen: NodeSet, open: NodeSet, nearest: &mut NodeSet) {
+        if distance_to_quorum(chosen, set) >= distance_to_quorum(*nearest, set)
+            || !self.is_quorum(chosen.or(open))
+        {
             return;
         }
         let Some(node) = open.iter().next().map(NodeSet::only) else {
             *nearest = chosen;
             return;
         };
-        self.find_nearer(set, chosen.or(node), open.minus(node), nearest);
-        self.find_nearer(set, chosen, open.minus(node), nearest);
+        self.find_nearer_quorum(set, chosen.or(node), open.minus(node), nearest);
+        self.find_nearer_quorum(set, chosen, open.minus(node), nearest);
     }
 
     /// Combines the nearest quorums of the sub-rules. The result is optimal unless the sub-rules share nodes.
-    fn nearest_by_parts(&self, set: NodeSet) -> NodeSet {
+    fn nearest_from_subrules(&self, set: NodeSet) -> NodeSet {
         match self {
             Self::Node(node) => NodeSet::only(*node),
             Self::Choose(least, of) => {
-                let each = of.iter().map(|rule| rule.nearest_by_parts(set));
+                let each = of.iter().map(|rule| rule.nearest_from_subrules(set));
                 if *least == of.len() {
                     return each.fold(NodeSet::EMPTY, NodeSet::or);
                 }
                 let mut each: Vec<NodeSet> = each.collect();
-                each.sort_by_cached_key(|quorum| distance(*quorum, set));
+                each.sort_by_cached_key(|quorum| distance_to_quorum(*quorum, set));
                 each.into_iter().take(*least).fold(NodeSet::EMPTY, NodeSet::or)
             }
         }
@@ -130,16 +132,16 @@ impl Expr {
     }
 
     /// Appends the rule's nodes to `order` in order of appearance, skipping duplicates.
-    pub(crate) fn name_nodes(&self, order: &mut Vec<NodeId>) {
+    pub(crate) fn collect_nodes(&self, order: &mut Vec<NodeId>) {
         match self {
             Self::Node(node) if order.contains(node) => {}
             Self::Node(node) => order.push(*node),
-            Self::Choose(_, of) => of.iter().for_each(|rule| rule.name_nodes(order)),
+            Self::Choose(_, of) => of.iter().for_each(|rule| rule.collect_nodes(order)),
         }
     }
 }
 
 /// Returns a sort key for how far `set` is from `quorum`: the number of missing nodes, then the size of the quorum.
-fn distance(quorum: NodeSet, set: NodeSet) -> u64 {
+fn distance_to_quorum(quorum: NodeSet, set: NodeSet) -> u64 {
     (quorum.minus(set).len() << 8 | quorum.len()) as u64
 }

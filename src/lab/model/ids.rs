@@ -62,7 +62,7 @@ pub struct NodeSet(u128);
 
 /// Returns `1 << index`. It shifts only 64 bits, because a variable shift of 128 bits is a function call in wasm.
 #[inline]
-const fn bit(index: u8) -> u128 {
+const fn node_bit(index: u8) -> u128 {
     debug_assert!(index < 128);
     let bit = (1u64 << (index % 64)) as u128;
     if index < 64 { bit } else { bit << 64 }
@@ -75,13 +75,13 @@ impl NodeSet {
     /// All nodes of a cluster of `count`.
     #[must_use]
     pub const fn full(count: usize) -> Self {
-        Self(bit(count as u8) - 1)
+        Self(node_bit(count as u8) - 1)
     }
 
     /// The set with this node as its only member.
     #[must_use]
     pub const fn only(node: NodeId) -> Self {
-        Self(bit(node.0))
+        Self(node_bit(node.0))
     }
 
     /// The set whose members are the bits of `bits`.
@@ -99,14 +99,14 @@ impl NodeSet {
     /// Adds a node. Returns whether it was new.
     pub const fn insert(&mut self, node: NodeId) -> bool {
         let before = self.0;
-        self.0 |= bit(node.0);
+        self.0 |= node_bit(node.0);
         self.0 != before
     }
 
     /// Removes a node. Returns whether it was a member.
     pub const fn remove(&mut self, node: NodeId) -> bool {
         let before = self.0;
-        self.0 &= !bit(node.0);
+        self.0 &= !node_bit(node.0);
         self.0 != before
     }
 

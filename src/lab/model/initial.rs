@@ -11,7 +11,7 @@ pub struct InitialNode {
     /// The candidate that the node voted for in `term`.
     pub voted_for: Option<NodeId>,
     /// Whether the node is the leader of `term`.
-    pub leads: bool,
+    pub is_leader: bool,
     /// The highest index that the node knows to be committed.
     pub commit: Index,
     /// The round and value of the last proposal that the node accepted.

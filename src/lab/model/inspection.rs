@@ -1,8 +1,8 @@
 //! The observable state of a node, which the checkers read after every event and the diagram reads on every frame.
 
 use super::{
-    Arg, Ballot, Command, Entry, Index, Key, LocalTime, Log, NodeId, NodeSet, RequestId, SignedVote, Stored,
-    Text, Transaction, Value, Version, Witness,
+    Arg, Ballot, Command, Entry, Index, Key, LocalTime, Log, NodeId, NodeSet, RequestId, SignedVote,
+    StoredRegister, Text, Transaction, Value, Version, Witness,
 };
 use std::collections::BTreeMap;
 
@@ -37,7 +37,7 @@ pub struct Inspection<'a> {
     /// The lease that a lock client believes it holds.
     pub lease: Option<Lease>,
     /// The most recently allowed access, if this node is the resource that the locks protect.
-    pub access: Option<Access>,
+    pub access: Option<ResourceAccess>,
     /// The node's stored versions, sorted by key and event, in protocols that keep several versions of a key.
     pub versions: &'a [Version],
     /// The versions stored for hinted handoff, each with its intended node.
@@ -56,7 +56,7 @@ pub struct Inspection<'a> {
     /// is empty in protocols with fixed quorums.
     pub component: NodeSet,
     /// The registers of the node's shard, if any, sorted by key.
-    pub stored: &'a [Stored],
+    pub stored: &'a [StoredRegister],
     /// The transactions that the node advanced in its last step because it suspected that another node had failed.
     pub suspected: &'a [Ballot],
     /// The votes that the node has signed recently, in order, in Byzantine fault-tolerant protocols.
@@ -65,16 +65,16 @@ pub struct Inspection<'a> {
     pub certificate: Option<&'a (SignedVote, NodeSet)>,
     /// The number of errant entries, which the node keeps outside its log although its primary lacks them.
     #[doc(hidden)]
-    pub errant: u32,
+    pub errant_entry_count: u32,
     /// The primary that the node replicates from.
     #[doc(hidden)]
     pub upstream: Option<NodeId>,
     /// Whether an operator promoted the node without notifying the controllers, which may undo the promotion.
     #[doc(hidden)]
-    pub is_provisional: bool,
+    pub is_provisional_primary: bool,
     /// The MVCC writes and snapshot reads of the node's last step.
     #[doc(hidden)]
-    pub mvcc: &'a [super::mvcc::Event],
+    pub mvcc_events: &'a [super::mvcc::MvccEvent],
     /// The bug that stopped the node, such as a panic. This is set by the code that hosts the protocol, not by the
     /// protocol itself.
     pub defect: Option<&'a Witness>,
@@ -100,7 +100,7 @@ impl Mass {
 
 /// A version of a register, as a replica holds it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Held {
+pub struct RegisterVersion {
     /// The key of the register.
     pub key: Key,
     /// The ballot or tag under which this version was written.
@@ -154,7 +154,7 @@ impl Lease {
 
 /// A successful access by a lock client to the resource that the lock protects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Access {
+pub struct ResourceAccess {
     /// The number of accesses so far, this one included.
     pub count: u32,
     /// The register that was accessed; the lock that protects it has the same name.
@@ -169,7 +169,7 @@ pub struct Access {
 
 /// The votes that a node has collected towards a quorum. They are drawn as a ring around the node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Gathering {
+pub struct QuorumProgress {
     /// The phase that needs the quorum: an index into the protocol's `phases`.
     pub phase: u8,
     /// The term or ballot (packed) that the votes are for.
@@ -182,7 +182,7 @@ pub struct Gathering {
 
 /// A line of a node's state in the inspector.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Field {
+pub struct InspectorField {
     /// The field's label in the node inspector.
     pub name: Text,
     /// The value shown.

@@ -12,8 +12,12 @@
 //! `text!("Nobody is down")` looks up translations by the English text, and `text!("name", "Raft")` looks them up
 //! by name. A missing translation is a compile error.
 
-use super::fill;
+use super::fill_template;
 use std::fmt::{Display, Write as _};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{LocalizedDisplay as Said, Punctuation as Marks};
 
 /// Passes the list of languages to the macro `then`, which generates code from it. To add a language, add a line
 /// here and a file next to each `zh.txt`. The first language is the one used in the source code.
@@ -33,7 +37,7 @@ macro_rules! languages {
 
 /// A language's punctuation marks, including any trailing space.
 #[derive(Debug)]
-pub struct Marks {
+pub struct Punctuation {
     /// The separator between list items.
     pub list: &'static str,
     /// The comma between clauses.
@@ -48,9 +52,10 @@ pub struct Marks {
     pub space: &'static str,
 }
 
-const LATIN: Marks = Marks { list: ", ", comma: ", ", semicolon: "; ", colon: ": ", stop: ".", space: " " };
-const CHINESE: Marks =
-    Marks { list: "、", comma: "，", semicolon: "；", colon: "：", stop: "。", space: "" };
+const LATIN: Punctuation =
+    Punctuation { list: ", ", comma: ", ", semicolon: "; ", colon: ": ", stop: ".", space: " " };
+const CHINESE: Punctuation =
+    Punctuation { list: "、", comma: "，", semicolon: "；", colon: "：", stop: "。", space: "" };
 
 macro_rules! declare {
     ([] $($lang:ident $code:ident $tag:literal $short:literal $label:literal $marks:ident;)+) => {
@@ -79,7 +84,7 @@ macro_rules! declare {
 
             /// Returns the language's punctuation.
             #[must_use]
-            pub const fn marks(self) -> &'static Marks {
+            pub const fn marks(self) -> &'static Punctuation {
                 match self { $(Self::$lang => &$marks),+ }
             }
         }
@@ -144,19 +149,19 @@ impl Text {
 }
 
 /// A value that can be inserted into a sentence.
-pub trait Said {
+pub trait LocalizedDisplay {
     /// Appends the value in a language.
     fn say(&self, out: &mut String, lang: Lang);
 }
 
-impl<T: Display> Said for T {
+impl<T: Display> LocalizedDisplay for T {
     fn say(&self, out: &mut String, _: Lang) {
         // Writing to a String cannot fail.
         let _ = write!(out, "{self}");
     }
 }
 
-impl Said for Text {
+impl LocalizedDisplay for Text {
     fn say(&self, out: &mut String, lang: Lang) {
         out.push_str(self.get(lang));
     }
@@ -165,9 +170,9 @@ impl Said for Text {
 impl Text {
     /// Returns the text in `lang`, with each `{name}` placeholder replaced by its value.
     #[must_use]
-    pub fn with(&self, lang: Lang, values: &[(&str, &dyn Said)]) -> String {
+    pub fn with(&self, lang: Lang, values: &[(&str, &dyn LocalizedDisplay)]) -> String {
         let mut out = String::new();
-        fill(&mut out, self.get(lang), lang, &|out, name| {
+        fill_template(&mut out, self.get(lang), lang, &|out, name| {
             if let Some((_, value)) = values.iter().find(|(known, _)| *known == name) {
                 value.say(out, lang);
             }
@@ -205,8 +210,8 @@ pub const fn count(file: &str) -> usize {
 #[must_use]
 pub const fn lines<const N: usize>(file: &'static str) -> [&'static str; N] {
     let mut lines = [""; N];
-    let (mut rest, mut place) = (file, 0);
-    while place < N {
+    let (mut rest, mut index) = (file, 0);
+    while index < N {
         let mut bytes = rest.as_bytes();
         while let [byte, after @ ..] = bytes
             && *byte != b'\n'
@@ -214,15 +219,15 @@ pub const fn lines<const N: usize>(file: &'static str) -> [&'static str; N] {
             bytes = after;
         }
         let (line, below) = rest.split_at(rest.len() - bytes.len());
-        lines[place] = line;
+        lines[index] = line;
         rest = if below.is_empty() { below } else { below.split_at(1).1 };
-        place += 1;
+        index += 1;
     }
     lines
 }
 
 /// The separator between the name of a text and its translation.
-const BETWEEN: &[u8; 3] = b" = ";
+const NAME_SEPARATOR: &[u8; 3] = b" = ";
 
 /// The translation for a name.
 ///
@@ -230,12 +235,12 @@ const BETWEEN: &[u8; 3] = b" = ";
 /// Panics at compile time if the file has no line for `name`. The panic message is the name.
 #[must_use]
 pub const fn translated(lines: &[&'static str], name: &str) -> &'static str {
-    let mut place = 0;
-    while place < lines.len() {
-        if begins(lines[place].as_bytes(), name.as_bytes()) {
-            return lines[place].split_at(name.len() + BETWEEN.len()).1;
+    let mut index = 0;
+    while index < lines.len() {
+        if line_has_name(lines[index].as_bytes(), name.as_bytes()) {
+            return lines[index].split_at(name.len() + NAME_SEPARATOR.len()).1;
         }
-        place += 1;
+        index += 1;
     }
     panic!("{}", name)
 }
@@ -244,17 +249,17 @@ pub const fn translated(lines: &[&'static str], name: &str) -> &'static str {
 /// separator.
 #[doc(hidden)]
 #[must_use]
-pub const fn lengths<const N: usize>(lines: &[&str]) -> [usize; N] {
-    let (mut lengths, mut place) = ([0; N], 0);
-    while place < N {
-        let mut bytes = lines[place].as_bytes();
+pub const fn name_lengths<const N: usize>(lines: &[&str]) -> [usize; N] {
+    let (mut lengths, mut index) = ([0; N], 0);
+    while index < N {
+        let mut bytes = lines[index].as_bytes();
         while let [_, rest @ ..] = bytes
             && !matches!(bytes, [b' ', b'=', b' ', ..])
         {
             bytes = rest;
         }
-        lengths[place] = lines[place].len() - bytes.len();
-        place += 1;
+        lengths[index] = lines[index].len() - bytes.len();
+        index += 1;
     }
     lengths
 }
@@ -262,13 +267,13 @@ pub const fn lengths<const N: usize>(lines: &[&str]) -> [usize; N] {
 /// A faster version of [`translated`] that first tries the lines whose [`name_lengths`] match.
 #[doc(hidden)]
 #[must_use]
-pub const fn looked_up(lines: &[&'static str], mut lengths: &[usize], name: &str) -> &'static str {
+pub const fn find_translation(lines: &[&'static str], mut lengths: &[usize], name: &str) -> &'static str {
     let wanted = name.len();
     while let [length, rest @ ..] = lengths {
         if *length == wanted {
             let line = lines[lines.len() - lengths.len()];
-            if begins(line.as_bytes(), name.as_bytes()) {
-                return line.split_at(wanted + BETWEEN.len()).1;
+            if line_has_name(line.as_bytes(), name.as_bytes()) {
+                return line.split_at(wanted + NAME_SEPARATOR.len()).1;
             }
         }
         lengths = rest;
@@ -277,7 +282,7 @@ pub const fn looked_up(lines: &[&'static str], mut lengths: &[usize], name: &str
 }
 
 /// Whether `line` starts with `name` followed by the separator.
-const fn begins(mut line: &[u8], mut name: &[u8]) -> bool {
+const fn line_has_name(mut line: &[u8], mut name: &[u8]) -> bool {
     while let [wanted, name_rest @ ..] = name {
         match line {
             [byte, rest @ ..] if *byte == *wanted => (line, name) = (rest, name_rest),
@@ -325,7 +330,7 @@ macro_rules! translation_files {
         /// The length of each line's name in [`TRANSLATIONS`], which speeds up lookups.
         const NAME_LENGTHS: &[&[usize]] = &[&[], $({
             const LINES: &[&str] = TRANSLATIONS[$crate::model::Lang::$lang as usize];
-            &$crate::model::lang::lengths::<{ LINES.len() }>(LINES)
+            &$crate::model::lang::name_lengths::<{ LINES.len() }>(LINES)
         }),*];
     };
 }
@@ -342,7 +347,7 @@ macro_rules! translated {
             $($code: {
                 const LINE: &str = {
                     let lang = $crate::model::Lang::$lang as usize;
-                    $crate::model::lang::looked_up($files[lang], $lengths[lang], $name)
+                    $crate::model::lang::find_translation($files[lang], $lengths[lang], $name)
                 };
                 const BYTES: [u8; LINE.len()] = $crate::model::lang::bytes(LINE);
                 match str::from_utf8(&BYTES) {
@@ -367,9 +372,9 @@ mod tests {
         assert_eq!(translated(&lines, "name"), "名称");
         assert_eq!(translated(&lines, "rule.Ask"), "{me} 询问 a = b。");
         assert_eq!(translated(&lines, "a = b"), "a 等于 b");
-        let lengths = lengths::<{ count(FILE) }>(&lines);
+        let lengths = name_lengths::<{ count(FILE) }>(&lines);
         for name in ["name", "rule.Ask", "a = b", "a"] {
-            assert_eq!(looked_up(&lines, &lengths, name), translated(&lines, name));
+            assert_eq!(find_translation(&lines, &lengths, name), translated(&lines, name));
         }
     }
 

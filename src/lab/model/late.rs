@@ -20,16 +20,16 @@
 use std::sync::OnceLock;
 
 /// A struct of function pointers that is loaded lazily.
-pub trait Functions: 'static {
+pub trait FunctionTable: 'static {
     /// The table itself. Referring to this constant, or to one of its functions, pulls that code into the caller's
     /// wasm part.
     const TABLE: &'static Self;
 }
 
 /// A slot for a lazily loaded [`FunctionTable`]. Store it in a `static`.
-pub struct Late<T: Functions>(OnceLock<&'static T>);
+pub struct LazyTable<T: FunctionTable>(OnceLock<&'static T>);
 
-impl<T: Functions> Late<T> {
+impl<T: FunctionTable> LazyTable<T> {
     /// Creates an empty slot.
     #[must_use]
     pub const fn empty() -> Self {
@@ -42,7 +42,7 @@ impl<T: Functions> Late<T> {
     pub fn get(&self) -> Option<&'static T> {
         // Using `#[cfg]` instead of `cfg!` keeps the table out of the initial file even without optimisation.
         #[cfg(feature = "parts")]
-        return self.filled();
+        return self.get_if_registered();
         #[cfg(not(feature = "parts"))]
         Some(T::TABLE)
     }
@@ -50,12 +50,12 @@ impl<T: Functions> Late<T> {
     /// Returns the function table only after [`register`](Self::register) has been called, even if the wasm is not
     /// split. Use it for functions that need more than their own code to be loaded.
     #[inline]
-    pub fn filled(&self) -> Option<&'static T> {
+    pub fn get_if_registered(&self) -> Option<&'static T> {
         self.0.get().copied()
     }
 
     /// Makes the function table available. Call this only from a lazily loaded wasm file.
-    pub fn fill(&self) {
+    pub fn register(&self) {
         // Hidden from the optimiser, which would see that there is only one table, and call its functions directly.
         _ = self.0.set(std::hint::black_box(T::TABLE));
     }
@@ -69,19 +69,19 @@ mod tests {
         next: fn(u8) -> u8,
     }
 
-    impl Functions for Sums {
+    impl FunctionTable for Sums {
         const TABLE: &'static Self = &Self { next: |number| number + 1 };
     }
 
     #[test]
     fn only_a_build_with_parts_waits_for_the_table() {
-        static SUMS: Late<Sums> = Late::empty();
+        static SUMS: LazyTable<Sums> = LazyTable::empty();
         let call = |sums: Option<&Sums>| sums.map(|sums| (sums.next)(1));
         assert_eq!(call(SUMS.get()), (!cfg!(feature = "parts")).then_some(2));
-        assert_eq!(call(SUMS.filled()), None);
+        assert_eq!(call(SUMS.get_if_registered()), None);
         for _ in 0..2 {
-            SUMS.fill();
-            assert_eq!([call(SUMS.get()), call(SUMS.filled())], [Some(2); 2]);
+            SUMS.register();
+            assert_eq!([call(SUMS.get()), call(SUMS.get_if_registered())], [Some(2); 2]);
         }
     }
 }

@@ -16,7 +16,7 @@ pub enum Lie {
         from: NodeId,
         /// The recipient.
         to: NodeId,
-        /// The [name](super::MessageWord::name) of the message.
+        /// The [name](super::MessageSpec::name) of the message.
         kind: &'static str,
         /// Which message of this kind on this link is altered, counting from 1.
         nth: u32,
@@ -151,9 +151,9 @@ impl<T: Forge + Clone> Forge for Arc<[T]> {
 /// Wraps a message field of any type for `variants!`. Method resolution picks the inherent method if the type can
 /// be forged, and falls back to [`Unforgeable`] otherwise.
 #[doc(hidden)]
-pub struct Part<'a, T>(pub &'a mut T);
+pub struct FieldToForge<'a, T>(pub &'a mut T);
 
-impl<T: Forge> Part<'_, T> {
+impl<T: Forge> FieldToForge<'_, T> {
     /// Applies the forgery to the wrapped message field, and returns whether it changed. See [`Forge::forge`].
     pub fn changed(self, how: Forgery) -> bool {
         self.0.forge(how)
@@ -162,11 +162,11 @@ impl<T: Forge> Part<'_, T> {
 
 /// The fallback for a [`FieldToForge`] whose type cannot be forged.
 #[doc(hidden)]
-pub trait Fixed: Sized {
+pub trait Unforgeable: Sized {
     /// Returns false and leaves the message field unchanged, because its type cannot be forged.
     fn changed(self, _how: Forgery) -> bool {
         false
     }
 }
 
-impl<T> Fixed for Part<'_, T> {}
+impl<T> Unforgeable for FieldToForge<'_, T> {}

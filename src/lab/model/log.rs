@@ -89,17 +89,17 @@ impl From<Command> for Entry {
 }
 
 #[derive(Clone, Copy, Default)]
-struct Link {
+struct HashedEntry {
     entry: Entry,
     /// The fingerprint of this entry and all before it.
-    chain: u64,
+    prefix_hash: u64,
 }
 
-const CHUNK: usize = 64;
+const ENTRIES_PER_CHUNK: usize = 64;
 
 /// Identifies the last compacted entry of a log. This is all that a snapshot needs to record about the log.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
-pub struct Base {
+pub struct LogBase {
     /// The index of the last compacted entry, or 0 if the log was never compacted.
     pub index: Index,
     /// The term of the last compacted entry.
@@ -138,12 +138,12 @@ pub struct Base {
 pub struct Log {
     /// The full chunks, starting with the one that contains the first index. Slots up to the base hold stale or
     /// default entries.
-    chunks: Vec<Arc<[Link]>>,
+    chunks: Vec<Arc<[HashedEntry]>>,
     /// The entries after the last full chunk. They are not shared, so appending needs no atomic operation.
-    tail: Vec<Link>,
+    tail: Vec<HashedEntry>,
     /// The index, term and fingerprint of the last entry, cached because nearly every step and check reads them.
-    end: Base,
-    base: Base,
+    last_entry: LogBase,
+    base: LogBase,
 }
 
 impl Log {
@@ -155,32 +155,32 @@ impl Log {
     /// The index of the last entry; 0 if there is none.
     #[must_use]
     pub const fn last_index(&self) -> Index {
-        self.end.index
+        self.last_entry.index
     }
 
     /// The term of the last entry; 0 if there is none.
     #[must_use]
     pub fn last_term(&self) -> Term {
-        self.end.term
+        self.last_entry.term
     }
 
     /// Returns the term and index of the last entry.
     #[must_use]
     pub fn last(&self) -> EntryId {
-        EntryId { term: self.last_term(), index: self.end.index }
+        EntryId { term: self.last_term(), index: self.last_entry.index }
     }
 
     /// The end of the compacted part; the default if nothing was compacted.
     #[must_use]
-    pub const fn base(&self) -> Base {
+    pub const fn base(&self) -> LogBase {
         self.base
     }
 
     /// Returns the base that compacting up to `index` would produce, or `None` if `index` is past the end or before
     /// the current base.
     #[must_use]
-    pub fn base_at(&self, index: Index) -> Option<Base> {
-        Some(Base { index, term: self.term(index)?, chain: self.chain(index)? })
+    pub fn base_at(&self, index: Index) -> Option<LogBase> {
+        Some(LogBase { index, term: self.term(index)?, chain: self.chain(index)? })
     }
 
     /// The first index that is not compacted away: 1, or the one after the base. It is beyond the end if no
@@ -196,9 +196,9 @@ impl Log {
     pub fn term(&self, index: Index) -> Option<Term> {
         match index {
             Index(0) => Some(Term(0)),
-            last if last == self.end.index => Some(self.end.term),
+            last if last == self.last_entry.index => Some(self.last_entry.term),
             base if base == self.base.index => Some(self.base.term),
-            other => self.link(other).map(|link| link.entry.term),
+            other => self.hashed_entry(other).map(|link| link.entry.term),
         }
     }
 
@@ -206,7 +206,7 @@ impl Log {
     #[must_use]
     #[inline]
     pub fn get(&self, index: Index) -> Option<&Entry> {
-        self.link(index).map(|link| &link.entry)
+        self.hashed_entry(index).map(|link| &link.entry)
     }
 
     /// The fingerprint of the entries up to and including an index; equal prefixes have equal fingerprints.
@@ -216,9 +216,9 @@ impl Log {
     pub fn chain(&self, index: Index) -> Option<u64> {
         match index {
             Index(0) => Some(0),
-            last if last == self.end.index => Some(self.end.chain),
+            last if last == self.last_entry.index => Some(self.last_entry.chain),
             base if base == self.base.index => Some(self.base.chain),
-            other => self.link(other).map(|link| link.chain),
+            other => self.hashed_entry(other).map(|link| link.prefix_hash),
         }
     }
 
@@ -259,7 +259,7 @@ impl Log {
         if bound < self.base.index || term < self.base.term {
             return None;
         }
-        let (mut fits, mut above) = (self.base.index, bound.min(self.end.index) + 1);
+        let (mut fits, mut above) = (self.base.index, bound.min(self.last_entry.index) + 1);
         while above - fits > 1 {
             let middle = fits + (above - fits) / 2;
             if self.term(middle).is_some_and(|here| here <= term) {
@@ -274,17 +274,17 @@ impl Log {
     /// Appends an entry.
     #[inline]
     pub fn push(&mut self, entry: Entry) {
-        let chain = mix(self.end.chain, &entry);
-        self.end = Base { index: self.end.index + 1, term: entry.term, chain };
-        self.tail.push(Link { entry, chain });
-        if self.tail.len() == CHUNK {
-            self.seal();
+        let chain = extend_prefix_hash(self.last_entry.chain, &entry);
+        self.last_entry = LogBase { index: self.last_entry.index + 1, term: entry.term, chain };
+        self.tail.push(HashedEntry { entry, prefix_hash: chain });
+        if self.tail.len() == ENTRIES_PER_CHUNK {
+            self.seal_tail();
         }
     }
 
     /// Moves the full buffer of newest entries into an immutable chunk that clones can share.
     #[cold]
-    fn seal(&mut self) {
+    fn seal_tail(&mut self) {
         self.chunks.push(self.tail.as_slice().into());
         self.tail.clear();
     }
@@ -292,59 +292,63 @@ impl Log {
     /// Removes all entries after index `last`. The compacted prefix is never affected.
     pub fn truncate(&mut self, last: Index) {
         let Some(end) = self.base_at(last.max(self.base.index)) else { return };
-        let (whole, rest) = (end.index.0 as usize / CHUNK - self.skipped(), end.index.0 as usize % CHUNK);
-        match self.chunks.get(whole) {
+        let (full_chunks, rest) = (
+            end.index.0 as usize / ENTRIES_PER_CHUNK - self.compacted_chunk_count(),
+            end.index.0 as usize % ENTRIES_PER_CHUNK,
+        );
+        match self.chunks.get(full_chunks) {
             Some(chunk) => self.tail = chunk[..rest].to_vec(),
             None => self.tail.truncate(rest),
         }
-        self.chunks.truncate(whole);
-        self.end = end;
+        self.chunks.truncate(full_chunks);
+        self.last_entry = end;
     }
 
     /// Removes the entries up to and including an index, or all entries if the log is shorter.
     pub fn compact(&mut self, through: Index) {
-        let through = through.min(self.end.index);
+        let through = through.min(self.last_entry.index);
         if through <= self.base.index {
             return;
         }
         if let Some(base) = self.base_at(through) {
-            let before = self.skipped();
+            let before = self.compacted_chunk_count();
             self.base = base;
-            self.chunks.drain(..self.skipped() - before);
+            self.chunks.drain(..self.compacted_chunk_count() - before);
         }
     }
 
     /// Creates an empty log that continues from a snapshot's base.
     #[must_use]
-    pub fn restore(base: Base) -> Self {
-        let tail = vec![Link::default(); base.index.0 as usize % CHUNK];
+    pub fn restore(base: LogBase) -> Self {
+        let tail = vec![HashedEntry::default(); base.index.0 as usize % ENTRIES_PER_CHUNK];
         // Index 0 has no entry, whatever the base says.
-        let end = if base.index == Index(0) { Base::default() } else { base };
-        Self { chunks: Vec::new(), tail, end, base }
+        let last_entry = if base.index == Index(0) { LogBase::default() } else { base };
+        Self { chunks: Vec::new(), tail, last_entry, base }
     }
 
-    const fn skipped(&self) -> usize {
-        self.base.index.0 as usize / CHUNK
+    const fn compacted_chunk_count(&self) -> usize {
+        self.base.index.0 as usize / ENTRIES_PER_CHUNK
     }
 
     /// Shares the memory of another log for all full chunks that are equal, so that they are stored once.
     pub fn share(&mut self, other: &Self) {
-        let whole = self.end.index.min(other.end.index).0 as usize / CHUNK;
+        let full_chunks = self.last_entry.index.min(other.last_entry.index).0 as usize / ENTRIES_PER_CHUNK;
         // The other log may have defaults in the chunk of its base, where this log still has entries.
         let skip = match other.base.index {
-            base if base <= self.base.index => self.skipped(),
-            base => (base.0 as usize).div_ceil(CHUNK),
+            base if base <= self.base.index => self.compacted_chunk_count(),
+            base => (base.0 as usize).div_ceil(ENTRIES_PER_CHUNK),
         };
-        if skip >= whole {
+        if skip >= full_chunks {
             return;
         }
-        let skipped = self.skipped();
-        let own = &mut self.chunks[skip - skipped..whole - skipped];
-        let theirs = &other.chunks[skip - other.skipped()..whole - other.skipped()];
+        let skipped = self.compacted_chunk_count();
+        let own = &mut self.chunks[skip - skipped..full_chunks - skipped];
+        let theirs =
+            &other.chunks[skip - other.compacted_chunk_count()..full_chunks - other.compacted_chunk_count()];
         let pairs = own.iter_mut().zip(theirs).rev();
         // If a chunk is shared already, so are all before it.
         for (own, theirs) in pairs.take_while(|(own, theirs)| !Arc::ptr_eq(own, theirs)) {
-            if own[CHUNK - 1].chain == theirs[CHUNK - 1].chain {
+            if own[ENTRIES_PER_CHUNK - 1].prefix_hash == theirs[ENTRIES_PER_CHUNK - 1].prefix_hash {
                 *own = Arc::clone(theirs);
             }
         }
@@ -352,30 +356,32 @@ impl Log {
 
     /// Estimates the extra memory that a clone uses once it diverges, which is the list of chunks plus one chunk.
     #[must_use]
-    pub fn weight(&self) -> usize {
-        size_of::<Self>() + self.chunks.len() * size_of::<Arc<[Link]>>() + CHUNK * size_of::<Link>()
+    pub fn approx_bytes(&self) -> usize {
+        size_of::<Self>()
+            + self.chunks.len() * size_of::<Arc<[HashedEntry]>>()
+            + ENTRIES_PER_CHUNK * size_of::<HashedEntry>()
     }
 
     /// The entries from an index on.
     pub fn iter_from(&self, first: Index) -> impl Iterator<Item = &Entry> {
-        first.max(self.first_index()).through(self.end.index).filter_map(|index| self.get(index))
+        first.max(self.first_index()).through(self.last_entry.index).filter_map(|index| self.get(index))
     }
 
     #[inline]
-    fn link(&self, index: Index) -> Option<&Link> {
+    fn hashed_entry(&self, index: Index) -> Option<&HashedEntry> {
         if index <= self.base.index {
             return None;
         }
-        let place = index.0 as usize - 1 - self.skipped() * CHUNK;
-        match self.chunks.get(place / CHUNK) {
-            Some(chunk) => chunk.get(place % CHUNK),
-            None => self.tail.get(place - self.chunks.len() * CHUNK),
+        let offset = index.0 as usize - 1 - self.compacted_chunk_count() * ENTRIES_PER_CHUNK;
+        match self.chunks.get(offset / ENTRIES_PER_CHUNK) {
+            Some(chunk) => chunk.get(offset % ENTRIES_PER_CHUNK),
+            None => self.tail.get(offset - self.chunks.len() * ENTRIES_PER_CHUNK),
         }
     }
 }
 
 #[inline]
-fn mix(chain: u64, entry: &Entry) -> u64 {
+fn extend_prefix_hash(chain: u64, entry: &Entry) -> u64 {
     let Command { request, op } = entry.command;
     let (tag, small, one, other) = op.pack();
     let word = |high: u32, low: u32| u64::from(high) << 32 | u64::from(low);
@@ -396,9 +402,9 @@ impl FromIterator<Entry> for Log {
 
 impl PartialEq for Log {
     fn eq(&self, other: &Self) -> bool {
-        self.end.index == other.end.index
+        self.last_entry.index == other.last_entry.index
             && self.base.index == other.base.index
-            && self.chain(self.end.index) == other.chain(other.end.index)
+            && self.chain(self.last_entry.index) == other.chain(other.last_entry.index)
     }
 }
 
@@ -406,7 +412,7 @@ impl Eq for Log {}
 
 impl Hash for Log {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.end.index, self.base.index, self.chain(self.end.index)).hash(state);
+        (self.last_entry.index, self.base.index, self.chain(self.last_entry.index)).hash(state);
     }
 }
 
@@ -417,6 +423,19 @@ impl fmt::Debug for Log {
             .entries(front)
             .entries(self.iter_from(Index(1)).map(|entry| format!("{}·{}", entry.term, entry.command.op)))
             .finish()
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Log {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `approx_bytes`"]
+        pub fn weight(&self) -> usize {
+            self.approx_bytes()
+        }
     }
 }
 
@@ -444,34 +463,37 @@ mod tests {
     #[test]
     fn a_compacted_log_is_the_whole_one_from_its_base_on() {
         for through in [0, 1, 63, 64, 65, 127, 128, 130, 199, 200].map(Index) {
-            let whole: Log = (0..200).map(entry).collect();
-            let (mut log, chain) = (whole.clone(), whole.chain(through).expect("within"));
+            let full_chunks: Log = (0..200).map(entry).collect();
+            let (mut log, chain) = (full_chunks.clone(), full_chunks.chain(through).expect("within"));
             log.compact(through);
             // A log restored from a snapshot must behave in the same way.
             let mut sent = Log::restore(log.base());
-            whole.iter_from(through + 1).for_each(|entry| sent.push(*entry));
-            assert_eq!(log.base(), Base { index: through, term: Term(through.0).before(), chain });
+            full_chunks.iter_from(through + 1).for_each(|entry| sent.push(*entry));
+            assert_eq!(log.base(), LogBase { index: through, term: Term(through.0).before(), chain });
             for log in [&log, &sent] {
                 assert_eq!((log.first_index(), log.last_index()), (through + 1, Index(200)));
                 for index in Index(0).through(Index(201)) {
                     let seen = index >= through;
                     assert_eq!(
                         log.term(index),
-                        whole.term(index).filter(|_| seen || index == Index(0)),
+                        full_chunks.term(index).filter(|_| seen || index == Index(0)),
                         "{index}"
                     );
-                    assert_eq!(log.chain(index), whole.chain(index).filter(|_| seen || index == Index(0)));
-                    assert_eq!(log.get(index), whole.get(index).filter(|_| index > through));
-                    assert!(!log.lacks(index, whole.chain(index).unwrap_or(1)) || index == Index(201));
+                    assert_eq!(
+                        log.chain(index),
+                        full_chunks.chain(index).filter(|_| seen || index == Index(0))
+                    );
+                    assert_eq!(log.get(index), full_chunks.get(index).filter(|_| index > through));
+                    assert!(!log.lacks(index, full_chunks.chain(index).unwrap_or(1)) || index == Index(201));
                     assert_eq!(log.lacks(index, 1), seen);
                 }
             }
             assert_eq!(log, sent);
-            assert_eq!(log == whole, through == Index(0));
+            assert_eq!(log == full_chunks, through == Index(0));
             for last in [180, 130, 128, 70, 64, 3, 0].map(Index) {
                 log.truncate(last);
                 let last = last.max(through);
-                assert_eq!((log.last_index(), log.chain(last)), (last, whole.chain(last)));
+                assert_eq!((log.last_index(), log.chain(last)), (last, full_chunks.chain(last)));
                 assert_eq!(log.iter_from(Index(1)).count(), (last - through) as usize);
             }
             (log.last_index().0..200).for_each(|term| log.push(entry(term)));
@@ -484,15 +506,15 @@ mod tests {
 
     #[test]
     fn compacted_logs_share_memory_and_lose_nothing() {
-        let whole: Log = (0..400).map(entry).collect();
+        let full_chunks: Log = (0..400).map(entry).collect();
         let at = |through: Index, restored: bool| {
-            let mut log = whole.clone();
+            let mut log = full_chunks.clone();
             log.compact(through);
             if !restored {
                 return log;
             }
             let mut sent = Log::restore(log.base());
-            whole.iter_from(through + 1).for_each(|entry| sent.push(*entry));
+            full_chunks.iter_from(through + 1).for_each(|entry| sent.push(*entry));
             sent
         };
         for (one, other) in [(0, 70), (70, 0), (65, 100), (100, 65), (64, 128), (390, 3), (3, 390), (400, 1)]

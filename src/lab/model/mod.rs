@@ -6,14 +6,14 @@ crate::model::translations!(crate::model);
 mod ballot;
 mod cell;
 pub mod declare;
-mod deeds;
 mod expr;
-mod figure;
+mod facts;
 mod fingerprint;
 mod ids;
 mod index;
 mod initial;
 mod inspection;
+mod interned_text;
 pub mod lang;
 #[doc(hidden)]
 pub mod late;
@@ -24,9 +24,11 @@ mod log;
 pub mod mvcc;
 mod names;
 mod operation;
+mod operation_text;
 pub mod picture;
+mod prediction;
+mod property_status;
 mod protocol;
-mod quote;
 #[doc(hidden)]
 pub mod rounds;
 mod rule;
@@ -35,7 +37,6 @@ mod signed;
 #[doc(hidden)]
 pub mod sliced;
 mod spec;
-mod standing;
 mod time;
 mod topology;
 mod transaction;
@@ -43,55 +44,76 @@ mod tree;
 mod version_vector;
 mod violation;
 mod weight;
-mod words;
 mod write_path;
 
 pub use crate::{languages, said, translations};
 pub use ballot::Ballot;
-pub use cell::{Cell, CellState};
+pub use cell::{CellState, StateCell};
 pub use expr::Expr;
-pub use figure::Figure;
+#[doc(hidden)]
+pub use facts::join_with_and;
+pub use facts::{
+    Arg, ArgKind, DISPLAYED_VECTOR_ENTRIES_MAX, Fact, Milli, NoticeLevel, Packed, RuleSpec, fill_template,
+    write_arg,
+};
 pub use fingerprint::Fingerprint;
 pub use ids::{NODES_MAX, NodeId, NodeSet};
 pub use index::Index;
 #[doc(hidden)]
 pub use initial::InitialNode;
-pub use inspection::{Access, Field, Gathering, Held, Inspection, Lease, Mass};
-pub use lang::{Lang, Marks, Said, Text};
+pub use inspection::{
+    Inspection, InspectorField, Lease, Mass, QuorumProgress, RegisterVersion, ResourceAccess,
+};
+pub use interned_text::InternedText;
+#[doc(hidden)]
+pub use interned_text::is_control;
+pub use lang::{Lang, LocalizedDisplay, Punctuation, Text};
 pub use lie::{Forge, Forgery, Lie};
-pub use literals::Literals;
-pub use log::{Base, Entry, EntryId, Log, Term};
+pub use literals::KeyValueLiterals;
+pub use log::{Entry, EntryId, Log, LogBase, Term};
 pub use names::Names;
 #[doc(hidden)]
 pub use names::{Alias, AliasScope};
-pub use operation::{ClientId, Command, Deed, Key, Op, Outcome, RequestId, Value};
+pub use operation::{ClientId, ClientOperation, Command, Key, Op, Outcome, RequestId, Value};
+pub use prediction::PredictedMetric;
+pub use property_status::{InconclusivePeriod, MissedDeadline, PropertyKind, PropertyResult, PropertyStatus};
 #[doc(hidden)]
-pub use protocol::Agent;
+pub use protocol::FailoverAgentInputFilter;
 pub use protocol::{
-    Durable, Effect, Effects, InForce, Input, Message, Numbering, Protocol, Setup, TimerKind, Turn, WithLog,
+    ActiveConfiguration, Durable, Effect, Effects, Input, LegacyMessageNumbering, Message, Protocol, Setup,
+    StepContext, TimerKind, WithLog,
 };
-pub use quote::Quote;
-#[doc(hidden)]
-pub use quote::is_control;
 pub use rule::{Phase, Rule, WEIGHT_MAX};
 pub use settings::{
-    ChoiceWord, LINKED_NODES, Setting, SettingGroup, SettingKind, SettingValue, Settings, link_bit,
+    ChoiceSpec, LINKED_NODES, Setting, SettingGroup, SettingKind, SettingValue, Settings, link_bit,
 };
-pub use signed::{Evidence, Lock, SignedVote};
+pub use signed::{ForkEvidence, SignedVote, VoteLock};
 pub use spec::{
-    Byzantine, COPIES, Epoch, FOLLOW, Flaw, MeetRule, MessageWord, PROMOTE, PhaseWord, RoleWord, Source,
-    Spec, TimerWord, Tone,
+    Byzantine, COPIES, Citation, EpochSpec, FOLLOW_TIMER_NAME, Flaw, MessageSpec, MessageTone,
+    OverlapRequirement, PROMOTE_TIMER_NAME, PhaseSpec, RoleSpec, Spec, TimerSpec,
 };
-pub use standing::{Fate, PropertyKind, Standing, Stuck, Undecided};
 pub use time::{LocalTime, Span, SpanRange, Time};
-pub use topology::{FaultKey, Heeds, Latency, Manner, Manners, PRIORITY_USUAL, Site, Topology};
-pub use transaction::{Stored, Transaction, TransactionStage};
-pub use tree::{DEPTH_MAX, NAMES, Path, TreeOp};
-pub use version_vector::{Context, Version, VersionVector};
-pub use violation::{PropertyWord, Violation, Witness};
+pub use topology::{DEFAULT_PRIORITY, FaultKey, Latency, Manner, Manners, Site, Topology, TopologySupport};
+pub use transaction::{StoredRegister, Transaction, TransactionStage};
+pub use tree::{DEPTH_MAX, FILE_NAME_COUNT, Path, TreeOp};
+pub use version_vector::{CausalContext, Version, VersionVector};
+pub use violation::{PropertySpec, Violation, Witness};
 pub use weight::Weight;
 #[doc(hidden)]
-pub use words::listed_with_and;
-pub use words::{Arg, ArgKind, Fact, Milli, Notice, Packed, RuleWord, VECTOR_SHOWN, fill, shown};
-#[doc(hidden)]
 pub use write_path::{OutageCause, WritePath};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ActiveConfiguration as InForce, CausalContext as Context, ChoiceSpec as ChoiceWord, Citation as Source,
+    ClientOperation as Deed, DEFAULT_PRIORITY as PRIORITY_USUAL,
+    DISPLAYED_VECTOR_ENTRIES_MAX as VECTOR_SHOWN, EpochSpec as Epoch, FILE_NAME_COUNT as NAMES,
+    ForkEvidence as Evidence, InconclusivePeriod as Undecided, InspectorField as Field,
+    InternedText as Quote, LocalizedDisplay as Said, LogBase as Base, MessageSpec as MessageWord,
+    MessageTone as Tone, MissedDeadline as Stuck, NoticeLevel as Notice, OverlapRequirement as MeetRule,
+    PhaseSpec as PhaseWord, PredictedMetric as Figure, PropertyResult as Standing,
+    PropertySpec as PropertyWord, PropertyStatus as Fate, Punctuation as Marks, QuorumProgress as Gathering,
+    RegisterVersion as Held, ResourceAccess as Access, RoleSpec as RoleWord, RuleSpec as RuleWord,
+    StateCell as Cell, StepContext as Turn, StoredRegister as Stored, TimerSpec as TimerWord,
+    TopologySupport as Heeds, VoteLock as Lock, fill_template as fill, write_arg as shown,
+};

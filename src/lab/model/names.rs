@@ -5,7 +5,7 @@ use super::{ClientId, NodeId, Value};
 use std::ops::Range;
 
 /// The invisible characters (Unicode directional isolates) that enclose a scenario author's text within generated text.
-const QUOTES: [char; 2] = ['\u{2068}', '\u{2069}'];
+const AUTHORED_TEXT_DELIMITERS: [char; 2] = ['\u{2068}', '\u{2069}'];
 const SPACES: [char; 2] = [' ', '\u{a0}'];
 
 /// The display names of a cluster's nodes. An unnamed node is shown by its ID.
@@ -21,7 +21,7 @@ pub struct Names {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alias {
     pub phrase: String,
-    pub shown: String,
+    pub replacement: String,
     pub scope: AliasScope,
 }
 
@@ -30,12 +30,12 @@ pub struct Alias {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AliasScope {
     /// The alias applies to generated text, except within identifiers such as `min-replicas-to-write`.
-    Prose,
+    GeneratedText,
     /// The alias applies to generated text where the punctuation shows that the phrase is a value, as in `“a”`,
     /// `x = a` or `(a)`.
     Value,
     /// The alias applies to text that the scenario's author wrote.
-    Authored,
+    AuthoredText,
 }
 
 impl Alias {
@@ -44,22 +44,26 @@ impl Alias {
         let Some(after) = rest.strip_prefix(self.phrase.as_str()).filter(|_| !self.phrase.is_empty()) else {
             return false;
         };
-        let is_part = is_latin(last(before)) && is_latin(first(rest))
-            || is_latin(last(&self.phrase)) && is_latin(first(after));
-        if is_part || is_authored != (self.scope == AliasScope::Authored) {
+        let is_part = is_latin(last_char(before)) && is_latin(first_char(rest))
+            || is_latin(last_char(&self.phrase)) && is_latin(first_char(after));
+        if is_part || is_authored != (self.scope == AliasScope::AuthoredText) {
             return false;
         }
         match self.scope {
-            AliasScope::Authored => true,
-            AliasScope::Prose => !"-_.`".contains(last(before)) && !"-_`".contains(first(after)),
+            AliasScope::AuthoredText => true,
+            AliasScope::GeneratedText => {
+                !"-_.`".contains(last_char(before)) && !"-_`".contains(first_char(after))
+            }
             AliasScope::Value => {
-                let (left, right) =
-                    (last(before.trim_end_matches(SPACES)), first(after.trim_start_matches(SPACES)));
+                let (left, right) = (
+                    last_char(before.trim_end_matches(SPACES)),
+                    first_char(after.trim_start_matches(SPACES)),
+                );
                 // Elsewhere, “a” may be an article, “s” a unit and “x” a key.
                 let stands_alone = !is_latin(right) && !left.is_ascii_digit() && !"'’/".contains(left);
                 let is_key = matches!(self.phrase.as_str(), "x" | "y" | "z");
                 "=→".contains(left)
-                    || "”→".contains(first(after))
+                    || "”→".contains(first_char(after))
                     || stands_alone && !is_key && self.is_delimited(left, right)
             }
         }
@@ -67,15 +71,15 @@ impl Alias {
 
     fn is_delimited(&self, left: char, right: char) -> bool {
         let is_word = self.phrase.len() > 1 && is_latin(left);
-        !is_word && (is_wide(right) || "\n).,;|）。，；：、（".contains(right))
+        !is_word && (is_cjk(right) || "\n).,;|）。，；：、（".contains(right))
     }
 }
 
-fn first(text: &str) -> char {
+fn first_char(text: &str) -> char {
     text.chars().next().unwrap_or('\n')
 }
 
-fn last(text: &str) -> char {
+fn last_char(text: &str) -> char {
     text.chars().next_back().unwrap_or('\n')
 }
 
@@ -84,19 +88,19 @@ const fn is_latin(letter: char) -> bool {
 }
 
 /// Whether a character is a Chinese or Japanese letter.
-const fn is_wide(letter: char) -> bool {
+const fn is_cjk(letter: char) -> bool {
     matches!(letter, '\u{3040}'..='\u{9fff}')
 }
 
 /// Appends a text, with a space between Chinese and Latin letters, and none between Chinese characters.
-fn join(out: &mut String, text: &str, is_spaced: bool) {
+fn push_with_cjk_spacing(out: &mut String, text: &str, is_spaced: bool) {
     let (head, tail) = (out.trim_end_matches(SPACES), text.trim_start_matches(SPACES));
-    if [last(head), first(tail)].iter().all(|letter| ('\u{2e80}'..='\u{9fff}').contains(letter)) {
+    if [last_char(head), first_char(tail)].iter().all(|letter| ('\u{2e80}'..='\u{9fff}').contains(letter)) {
         out.truncate(head.len());
         return out.push_str(tail);
     }
-    let (left, right) = (last(out), first(text));
-    if is_spaced && (is_wide(left) && is_latin(right) || is_latin(left) && is_wide(right)) {
+    let (left, right) = (last_char(out), first_char(text));
+    if is_spaced && (is_cjk(left) && is_latin(right) || is_latin(left) && is_cjk(right)) {
         out.push(' ');
     }
     out.push_str(text);
@@ -130,28 +134,28 @@ impl Names {
     /// Returns a value's display name, or its default letters if it has none.
     #[doc(hidden)]
     #[must_use]
-    pub fn value(&self, value: Value) -> String {
+    pub fn value_name(&self, value: Value) -> String {
         let letters = value.to_string();
-        self.alias(&letters, AliasScope::Value).map_or(letters, str::to_owned)
+        self.find_replacement(&letters, AliasScope::Value).map_or(letters, str::to_owned)
     }
 
     /// Maps a value's display name back to its default letters. Other names are returned unchanged.
     #[doc(hidden)]
     #[must_use]
-    pub fn letters<'a>(&'a self, name: &'a str) -> &'a str {
-        let is_it = |alias: &&Alias| alias.scope == AliasScope::Value && alias.shown == name;
+    pub fn default_value_name<'a>(&'a self, name: &'a str) -> &'a str {
+        let is_it = |alias: &&Alias| alias.scope == AliasScope::Value && alias.replacement == name;
         self.aliases.iter().find(is_it).map_or(name, |alias| &alias.phrase)
     }
 
     /// The name of a client, if it has one.
     #[doc(hidden)]
     #[must_use]
-    pub fn client(&self, client: ClientId) -> Option<&str> {
-        self.alias(&format!("c{}", client.0 + 1), AliasScope::Prose)
+    pub fn client_name(&self, client: ClientId) -> Option<&str> {
+        self.find_replacement(&format!("c{}", client.0 + 1), AliasScope::GeneratedText)
     }
 
-    fn alias(&self, phrase: &str, scope: AliasScope) -> Option<&str> {
-        Some(&self.aliases.iter().find(|alias| alias.scope == scope && alias.phrase == phrase)?.shown)
+    fn find_replacement(&self, phrase: &str, scope: AliasScope) -> Option<&str> {
+        Some(&self.aliases.iter().find(|alias| alias.scope == scope && alias.phrase == phrase)?.replacement)
     }
 
     /// Substitutes the display names of nodes, clients, values and roles into generated text, removing spaces left
@@ -159,11 +163,11 @@ impl Names {
     #[must_use]
     pub fn apply(&self, text: &str) -> String {
         if self.aliases.is_empty() {
-            return self.replaced(text, false);
+            return self.replace_all(text, false);
         }
         let mut out = String::new();
-        for (index, part) in text.split(QUOTES).enumerate() {
-            out.push_str(&self.replaced(part, index % 2 == 1));
+        for (index, part) in text.split(AUTHORED_TEXT_DELIMITERS).enumerate() {
+            out.push_str(&self.replace_all(part, index % 2 == 1));
         }
         out
     }
@@ -172,33 +176,33 @@ impl Names {
     /// are themselves names or that the author chose to keep.
     #[doc(hidden)]
     #[must_use]
-    pub fn authored(&self, text: &str) -> String {
-        self.replaced(text, true)
+    pub fn apply_to_authored(&self, text: &str) -> String {
+        self.replace_all(text, true)
     }
 
     /// Wraps an author's text in invisible delimiters, so that [`Self::apply`] treats it as
     /// [`Self::apply_to_authored`] does.
     #[doc(hidden)]
     #[must_use]
-    pub fn quoted(&self, text: &str) -> String {
+    pub fn mark_as_authored(&self, text: &str) -> String {
         if self.aliases.is_empty() || text.is_empty() {
             return text.to_owned();
         }
-        let mut out = String::from(QUOTES[0]);
-        text.split(QUOTES).for_each(|part| out.push_str(part));
-        out.push(QUOTES[1]);
+        let mut out = String::from(AUTHORED_TEXT_DELIMITERS[0]);
+        text.split(AUTHORED_TEXT_DELIMITERS).for_each(|part| out.push_str(part));
+        out.push(AUTHORED_TEXT_DELIMITERS[1]);
         out
     }
 
-    fn replaced(&self, text: &str, is_authored: bool) -> String {
+    fn replace_all(&self, text: &str, is_authored: bool) -> String {
         let (mut out, mut done, mut is_spaced) = (String::with_capacity(text.len()), 0, false);
         while let Some((range, name)) = self.next_replacement(text, done, is_authored) {
-            join(&mut out, &text[done..range.start], is_spaced);
-            is_spaced = is_wide(first(&text[range.start..]));
-            join(&mut out, &name, is_spaced);
+            push_with_cjk_spacing(&mut out, &text[done..range.start], is_spaced);
+            is_spaced = is_cjk(first_char(&text[range.start..]));
+            push_with_cjk_spacing(&mut out, &name, is_spaced);
             done = range.end;
         }
-        join(&mut out, &text[done..], is_spaced);
+        push_with_cjk_spacing(&mut out, &text[done..], is_spaced);
         out
     }
 
@@ -213,13 +217,13 @@ impl Names {
     ) -> Option<(Range<usize>, String)> {
         while start < text.len() && !(self.nodes.is_empty() && self.aliases.is_empty()) {
             let found = match self.aliases.iter().find(|alias| alias.matches(text, start, is_authored)) {
-                Some(alias) => Some((start..start + alias.phrase.len(), alias.shown.clone())),
-                None => Self::id_at(text, start).map(|(range, node)| (range, self.of(node))),
+                Some(alias) => Some((start..start + alias.phrase.len(), alias.replacement.clone())),
+                None => Self::parse_node_id_at(text, start).map(|(range, node)| (range, self.of(node))),
             };
             start = match &found {
                 Some((range, name)) if text[range.clone()] == **name => range.end,
                 Some(_) => return found,
-                None => start + first(&text[start..]).len_utf8(),
+                None => start + first_char(&text[start..]).len_utf8(),
             };
         }
         None
@@ -227,10 +231,10 @@ impl Names {
 
     /// Finds the node IDs that appear as whole words in `text`, with their byte ranges.
     pub fn ids(text: &str) -> impl Iterator<Item = (Range<usize>, NodeId)> {
-        text.match_indices('S').filter_map(|(start, _)| Self::id_at(text, start))
+        text.match_indices('S').filter_map(|(start, _)| Self::parse_node_id_at(text, start))
     }
 
-    fn id_at(text: &str, start: usize) -> Option<(Range<usize>, NodeId)> {
+    fn parse_node_id_at(text: &str, start: usize) -> Option<(Range<usize>, NodeId)> {
         let end = start + 1 + text[start..].strip_prefix('S')?.bytes().take_while(u8::is_ascii_digit).count();
         let node = NodeId::parse(&text[start..end])?;
         Self::is_word(text, start..end).then_some((start..end, node))
@@ -239,7 +243,7 @@ impl Names {
     /// Whether a part of a text is not within a longer Latin word or number.
     #[must_use]
     pub fn is_word(text: &str, range: Range<usize>) -> bool {
-        !is_latin(last(&text[..range.start])) && !is_latin(first(&text[range.end..]))
+        !is_latin(last_char(&text[..range.start])) && !is_latin(first_char(&text[range.end..]))
     }
 }
 

@@ -16,18 +16,18 @@ pub struct Value(pub u32);
 impl Value {
     /// The capital letters that display values that no client wrote: 16 for nodes' empty blocks, 7 for those of
     /// Byzantine twins, and `X` for a forged value.
-    const CAPITALS: &[u8; 24] = b"ABCDEFGHIJKLMNOPZYWVUTSX";
+    const INVENTED_VALUE_LETTERS: &[u8; 24] = b"ABCDEFGHIJKLMNOPZYWVUTSX";
     /// The start of the range that is reserved for values that nodes invent. Clients never reach it.
-    const MADE_UP: u32 = u32::MAX - 27;
+    const FIRST_INVENTED_VALUE: u32 = u32::MAX - 27;
 
     /// The value that a Byzantine node puts in a forged message or reply. It is displayed as `X`.
-    pub const LIE: Self = Self(Self::MADE_UP + 23);
+    pub const LIE: Self = Self(Self::FIRST_INVENTED_VALUE + 23);
 
     /// Returns the value that labels a node's own empty blocks: `A` for `S1`, `B` for `S2` and so on, and `Z`, `Y`
     /// and so on for their twins.
     #[must_use]
     pub const fn of_proposer(node: super::NodeId, is_twin: bool) -> Self {
-        Self(Self::MADE_UP + if is_twin { 16 + node.0 % 7 } else { node.0 % 16 } as u32)
+        Self(Self::FIRST_INVENTED_VALUE + if is_twin { 16 + node.0 % 7 } else { node.0 % 16 } as u32)
     }
 
     /// Returns the epoch whose colour is used for this value in diagrams that colour by value.
@@ -36,8 +36,11 @@ impl Value {
         self.0.wrapping_add(1)
     }
 
-    fn capital(self) -> Option<char> {
-        Self::CAPITALS.get(self.0.checked_sub(Self::MADE_UP)? as usize).copied().map(char::from)
+    fn invented_value_letter(self) -> Option<char> {
+        Self::INVENTED_VALUE_LETTERS
+            .get(self.0.checked_sub(Self::FIRST_INVENTED_VALUE)? as usize)
+            .copied()
+            .map(char::from)
     }
 
     /// Parses a value from lower-case letters, such as `a` or `aa`.
@@ -76,7 +79,7 @@ pub struct RequestId {
 
 impl RequestId {
     /// The number of client IDs that fit in a transaction number.
-    pub(crate) const CLIENTS: u32 = 64;
+    pub(crate) const TRANSACTION_CLIENTS_MAX: u32 = 64;
     /// The largest sequence number that fits in a transaction number.
     pub(crate) const SEQ_MAX: u32 = (1 << 19) - 1;
 
@@ -85,8 +88,8 @@ impl RequestId {
     #[must_use]
     pub fn transaction(self) -> Option<u32> {
         let client = u32::from(self.client.0);
-        (client < Self::CLIENTS && (1..=Self::SEQ_MAX).contains(&self.seq))
-            .then(|| (self.seq - 1) * Self::CLIENTS + client + 1)
+        (client < Self::TRANSACTION_CLIENTS_MAX && (1..=Self::SEQ_MAX).contains(&self.seq))
+            .then(|| (self.seq - 1) * Self::TRANSACTION_CLIENTS_MAX + client + 1)
     }
 }
 
@@ -223,7 +226,7 @@ pub enum Outcome {
 
 /// A client's request and its outcome, as an outside observer sees them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Deed {
+pub struct ClientOperation {
     /// The request and its operation.
     pub command: Command,
     /// The time at which the client sent the request.
@@ -280,7 +283,7 @@ impl Op {
     /// Whether this is the operation of a [`Command::empty_block`] that a node created.
     #[must_use]
     pub fn is_empty_block(self) -> bool {
-        matches!(self, Self::Write { key: Key(u8::MAX), value } if value.capital().is_some())
+        matches!(self, Self::Write { key: Key(u8::MAX), value } if value.invented_value_letter().is_some())
     }
 
     /// The register or lock that the operation concerns, if any; for [`Op::Pair`], the first one.
@@ -411,7 +414,7 @@ impl fmt::Display for Key {
 
 impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(capital) = self.capital().filter(|_| !f.alternate()) {
+        if let Some(capital) = self.invented_value_letter().filter(|_| !f.alternate()) {
             return write!(f, "{capital}");
         }
         if self.0 >= 26 {
@@ -482,7 +485,7 @@ impl fmt::Display for Outcome {
 }
 
 /// Formats as `c2 x? → b (640–655.5 ms)`, or as `c2 x=b (640– ms)` if there is no response.
-impl fmt::Display for Deed {
+impl fmt::Display for ClientOperation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { command: Command { request, op }, called, returned } = self;
         write!(f, "c{} {op}", request.client.0 + 1)?;

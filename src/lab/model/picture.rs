@@ -4,27 +4,34 @@
 //! [`Inspection`](super::Inspection).
 //!
 //! ```
-//! use quorate_lab::model::picture::{Body, Group, Label, Layout};
+//! use quorate_lab::model::picture::{NodeShape, NodeGroup, MessageLabelTemplate, Layout};
 //! use quorate_lab::model::{NodeId, NodeSet, Text};
 //! let first = NodeSet::only(NodeId(0));
 //! let layout = Layout::default()
-//!     .group(Group::new(first, Body::Client).named(Text::same("Writer")))
-//!     .group(Group::new(NodeSet::full(4).minus(first), Body::Card).titled(Text::same("replicas")))
-//!     .labels(&[Label::new("Store", Text::same("store {value}"))]);
+//!     .group(NodeGroup::new(first, NodeShape::Client).named(Text::same("Writer")))
+//!     .group(NodeGroup::new(NodeSet::full(4).minus(first), NodeShape::Card).titled(Text::same("replicas")))
+//!     .labels(&[MessageLabelTemplate::new("Store", Text::same("store {value}"))]);
 //! assert_eq!(layout.groups.len(), 2);
 //! ```
 
 use super::{Arg, CellState, Key, Lang, Names, NodeId, NodeSet, Packed, Phase, Spec, Text};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    GroupArrangement as Places, GroupFrame as Frame, LogDisplay as Logs, MessageLabelTemplate as Label,
+    NodeCardRow as Row, NodeGroup as Group, NodeShape as Body,
+};
 
 /// How a protocol's nodes are arranged in the diagram, and how its messages and quorums are labelled.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Layout {
     /// The groups of nodes, from left to right or top to bottom. Ungrouped nodes form a ring of servers.
-    pub groups: Vec<Group>,
+    pub groups: Vec<NodeGroup>,
     /// The templates for the text drawn on messages in the diagram. A message without a template shows its [short
     /// label](super::MessageSpec::label), followed by its value if it carries one.
-    pub labels: Vec<Label>,
+    pub labels: Vec<MessageLabelTemplate>,
     /// For each phase, a label that says what the quorum's members did, such as `voted for {by}`, `stored {value}`
     /// or `promised {epoch}`.
     pub quorums: Vec<(Phase, Text)>,
@@ -35,18 +42,18 @@ pub struct Layout {
     /// Whether replicas are promoted externally instead of elected. If so, weights have no effect, and instead of
     /// quorums the diagram shows which nodes hold the last acknowledged write and which can be promoted.
     #[doc(hidden)]
-    pub promotes: bool,
+    pub has_external_promotion: bool,
     /// Whether voting weights have no effect with the current settings, although the protocol declares a quorum phase.
     #[doc(hidden)]
     pub ignores_votes: bool,
     /// The number of voters, counted from the first, that break ties. A partition with exactly half of the primary
     /// component's votes has a quorum if it includes one of these voters.
     #[doc(hidden)]
-    pub tie_breakers: usize,
+    pub tie_breaking_voter_count: usize,
     /// In MVCC protocols, the name of the protocol rule that is traced when a read-only transaction ends. Its
     /// arguments are the two keys and values read.
     #[doc(hidden)]
-    pub snapshot_rule: Option<&'static str>,
+    pub snapshot_read_rule: Option<&'static str>,
     /// The name of the rule that grants a vote, in protocols where each server votes once per epoch. See
     /// [`Card::voted_for`].
     #[doc(hidden)]
@@ -57,7 +64,7 @@ pub struct Layout {
     /// The word for a server's epoch, if it differs from the one in the [`Spec`].
     pub epoch: Option<Text>,
     /// The way in which logs are drawn.
-    pub logs: Logs,
+    pub logs: LogDisplay,
     /// In single-decree protocols, the phase whose quorum chooses the value. The chosen value is shown next to the
     /// nodes.
     pub chosen: Option<Phase>,
@@ -76,13 +83,13 @@ pub struct Layout {
 /// Nodes that have the same function and are drawn together.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Group {
+pub struct NodeGroup {
     /// The nodes in the group.
     pub nodes: NodeSet,
     /// The way in which each member is drawn.
-    pub body: Body,
+    pub body: NodeShape,
     /// The arrangement of the members.
-    pub places: Places,
+    pub places: GroupArrangement,
     /// The template for the group's heading in the diagram. `{key}` expands to `x` for the first group, `y` for the
     /// second, and so on.
     pub title: Option<Text>,
@@ -90,7 +97,7 @@ pub struct Group {
     /// `{KEY}` to `X` for the first group, `Y` for the second, and so on.
     pub name: Option<Text>,
     /// The frame around the group.
-    pub frame: Frame,
+    pub frame: GroupFrame,
     /// The stages of progress that the diagram shows for each member, in order. Each stage lists the IDs of the
     /// roles that belong to it.
     pub steps: &'static [&'static [&'static str]],
@@ -99,7 +106,7 @@ pub struct Group {
 /// The way in which a node is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Body {
+pub enum NodeShape {
     /// A circle, with the values from the node's card below it.
     Server,
     /// A card with one row for each part of the node's state.
@@ -113,7 +120,7 @@ pub enum Body {
 /// The arrangement of a group's members.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Places {
+pub enum GroupArrangement {
     /// A column, or a row on a phone.
     Line,
     /// A ring, clockwise from the top.
@@ -129,7 +136,7 @@ pub enum Places {
 /// The frame around a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Frame {
+pub enum GroupFrame {
     /// No frame.
     None,
     /// A box.
@@ -142,7 +149,7 @@ pub enum Frame {
 /// The way in which logs are drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Logs {
+pub enum LogDisplay {
     /// Aligned by index, each entry with its epoch.
     #[default]
     Epochs,
@@ -155,8 +162,8 @@ pub enum Logs {
 /// The template for a message's label in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Label {
-    /// The [name](super::MessageWord::name) of the message. A message uses the first label whose placeholders it
+pub struct MessageLabelTemplate {
+    /// The [name](super::MessageSpec::name) of the message. A message uses the first label whose placeholders it
     /// can fill.
     pub message: &'static str,
     /// The label's text, with placeholders for the message's arguments.
@@ -166,7 +173,7 @@ pub struct Label {
     pub log: Option<(&'static str, u32, &'static str)>,
 }
 
-impl Label {
+impl MessageLabelTemplate {
     /// Creates a label for the messages named `message`.
     #[must_use]
     pub const fn new(message: &'static str, text: Text) -> Self {
@@ -192,17 +199,17 @@ impl Label {
     }
 }
 
-impl Group {
+impl NodeGroup {
     /// Creates a group without a title or frame. Servers are arranged in a ring, and cards in a line.
     #[must_use]
-    pub fn new(nodes: NodeSet, body: Body) -> Self {
-        let places = if body == Body::Server { Places::Ring } else { Places::Line };
-        Self { nodes, body, places, title: None, name: None, frame: Frame::None, steps: &[] }
+    pub fn new(nodes: NodeSet, body: NodeShape) -> Self {
+        let places = if body == NodeShape::Server { GroupArrangement::Ring } else { GroupArrangement::Line };
+        Self { nodes, body, places, title: None, name: None, frame: GroupFrame::None, steps: &[] }
     }
 
     /// Sets how the group's nodes are arranged, such as in a ring or a line.
     #[must_use]
-    pub fn placed(self, places: Places) -> Self {
+    pub fn placed(self, places: GroupArrangement) -> Self {
         Self { places, ..self }
     }
 
@@ -220,7 +227,7 @@ impl Group {
 
     /// Sets the frame that is drawn around the group.
     #[must_use]
-    pub fn framed(self, frame: Frame) -> Self {
+    pub fn framed(self, frame: GroupFrame) -> Self {
         Self { frame, ..self }
     }
 
@@ -235,12 +242,13 @@ impl Layout {
     /// Creates a layout that draws each node as a card with its state, arranged in a ring.
     #[must_use]
     pub fn cards(nodes: usize) -> Self {
-        Self::default().group(Group::new(NodeSet::full(nodes), Body::Card).placed(Places::Ring))
+        Self::default()
+            .group(NodeGroup::new(NodeSet::full(nodes), NodeShape::Card).placed(GroupArrangement::Ring))
     }
 
     /// Adds a group, without the nodes of earlier groups. An empty group is left out.
     #[must_use]
-    pub fn group(mut self, mut group: Group) -> Self {
+    pub fn group(mut self, mut group: NodeGroup) -> Self {
         group.nodes = self.groups.iter().fold(group.nodes, |nodes, earlier| nodes.minus(earlier.nodes));
         self.groups.extend(Some(group).filter(|group| !group.nodes.is_empty()));
         self
@@ -248,15 +256,15 @@ impl Layout {
 
     /// Adds templates for the text drawn on messages in the diagram.
     #[must_use]
-    pub fn labels(mut self, labels: &[Label]) -> Self {
+    pub fn labels(mut self, labels: &[MessageLabelTemplate]) -> Self {
         self.labels.extend_from_slice(labels);
         self
     }
 
     /// Adds the label for a phase's quorums.
     #[must_use]
-    pub fn quorum(mut self, phase: Phase, did: Text) -> Self {
-        self.quorums.push((phase, did));
+    pub fn quorum(mut self, phase: Phase, label: Text) -> Self {
+        self.quorums.push((phase, label));
         self
     }
 
@@ -280,7 +288,7 @@ impl Layout {
 
     /// Sets how the nodes' logs are drawn.
     #[must_use]
-    pub fn logs(self, logs: Logs) -> Self {
+    pub fn logs(self, logs: LogDisplay) -> Self {
         Self { logs, ..self }
     }
 
@@ -295,8 +303,9 @@ impl Layout {
     #[must_use]
     pub fn completed(mut self, nodes: usize) -> Self {
         let all = NodeSet::full(nodes);
-        let groups = std::mem::take(&mut self.groups).into_iter().chain([Group::new(all, Body::Server)]);
-        groups.fold(self, |layout, group| layout.group(Group { nodes: group.nodes.and(all), ..group }))
+        let groups =
+            std::mem::take(&mut self.groups).into_iter().chain([NodeGroup::new(all, NodeShape::Server)]);
+        groups.fold(self, |layout, group| layout.group(NodeGroup { nodes: group.nodes.and(all), ..group }))
     }
 
     /// Adds the second instance (twin) of a Byzantine node to a complete layout. The twin joins the node's group if
@@ -307,11 +316,11 @@ impl Layout {
         let Some(group) = self.groups.iter_mut().find(|group| group.nodes.contains(node)) else {
             return self;
         };
-        if matches!(group.places, Places::Ring | Places::Line) {
+        if matches!(group.places, GroupArrangement::Ring | GroupArrangement::Line) {
             group.nodes.insert(twin);
             return self;
         }
-        let own = Group::new(NodeSet::only(twin), group.body).stepping(group.steps);
+        let own = NodeGroup::new(NodeSet::only(twin), group.body).stepping(group.steps);
         self.group(own)
     }
 
@@ -380,31 +389,31 @@ impl Layout {
 #[non_exhaustive]
 pub struct Card {
     /// The rows, from the top.
-    pub rows: Vec<Row>,
+    pub rows: Vec<NodeCardRow>,
     /// The candidate that this node has voted for in its current epoch.
     #[doc(hidden)]
     pub voted_for: Option<NodeId>,
     /// The nodes whose promotion this node would not allow.
     #[doc(hidden)]
-    pub barred: NodeSet,
+    pub barred_from_promotion: NodeSet,
     /// The number of controllers that must agree on a promotion, if a majority is not enough.
     #[doc(hidden)]
-    pub quorum: usize,
+    pub promotion_quorum_size: usize,
     /// Whether this node would refuse to be promoted.
     #[doc(hidden)]
-    pub bars_itself: bool,
+    pub refuses_own_promotion: bool,
     /// The last log index that would survive a power failure, or `None` if the whole log would.
     #[doc(hidden)]
-    pub flushed: Option<super::Index>,
+    pub flushed_index: Option<super::Index>,
     /// Each follower's `nextIndex` and `matchIndex`, if this node is a leader.
     #[doc(hidden)]
-    pub progress: Vec<(NodeId, super::Index, super::Index)>,
+    pub follower_progress: Vec<(NodeId, super::Index, super::Index)>,
 }
 
 /// A labelled row of values on a node's card.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Row {
+pub struct NodeCardRow {
     /// The row's label.
     pub label: Text,
     /// The row's values. A dash is shown if there are none.
@@ -414,18 +423,28 @@ pub struct Row {
     /// The index of the value badge that marks where a snapshot read cuts off the row's versions. If that badge is
     /// in the refused state, the read had no snapshot.
     #[doc(hidden)]
-    pub cut: Option<usize>,
+    pub snapshot_chip_index: Option<usize>,
 }
 
 impl Card {
     /// Adds a row.
     pub fn row(&mut self, label: Text, chips: impl IntoIterator<Item = Chip>) {
-        self.rows.push(Row { label, chips: chips.into_iter().collect(), bar: None, cut: None });
+        self.rows.push(NodeCardRow {
+            label,
+            chips: chips.into_iter().collect(),
+            bar: None,
+            snapshot_chip_index: None,
+        });
     }
 
     /// Adds a row with a progress bar that is filled to `share`, from 0 to 1.
     pub fn bar(&mut self, label: Text, chip: Option<Chip>, share: f64) {
-        self.rows.push(Row { label, chips: chip.into_iter().collect(), bar: Some(share), cut: None });
+        self.rows.push(NodeCardRow {
+            label,
+            chips: chip.into_iter().collect(),
+            bar: Some(share),
+            snapshot_chip_index: None,
+        });
     }
 }
 
@@ -500,15 +519,15 @@ impl Chip {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{ArgKind, MessageWord, RoleWord, Tone};
+    use crate::model::{ArgKind, MessageSpec, MessageTone, RoleSpec};
 
     const WORD: Text = Text::same("");
     const SPEC: Spec = Spec {
-        roles: &[RoleWord { id: "idle", name: WORD, rank: 0 }],
-        messages: &[MessageWord {
+        roles: &[RoleSpec { id: "idle", name: WORD, rank: 0 }],
+        messages: &[MessageSpec {
             name: "Ask",
             label: WORD,
-            tone: Tone::Plain,
+            tone: MessageTone::Plain,
             args: &[("round", ArgKind::Number)],
         }],
         ..Spec::named("test", WORD)
@@ -516,8 +535,11 @@ mod tests {
 
     #[test]
     fn what_the_protocol_lacks_is_named() {
-        let steps = |steps| Layout::default().group(Group::new(NodeSet::full(3), Body::Card).stepping(steps));
-        let label = |name, text| Layout::default().labels(&[Label::new(name, Text::same(text))]);
+        let steps = |steps| {
+            Layout::default().group(NodeGroup::new(NodeSet::full(3), NodeShape::Card).stepping(steps))
+        };
+        let label =
+            |name, text| Layout::default().labels(&[MessageLabelTemplate::new(name, Text::same(text))]);
         assert_eq!(steps(&[&["idle"]]).mistake(&SPEC), None);
         assert_eq!(label("Ask", "ask {round}").mistake(&SPEC), None);
         for (layout, sentence) in [
@@ -535,8 +557,8 @@ mod tests {
 
     #[test]
     fn each_node_is_in_one_group_and_given_names_come_first() {
-        let clients =
-            Group::new(NodeSet::from_bits(0b10_0110), Body::Client).named(Text::same("Client {letter}"));
+        let clients = NodeGroup::new(NodeSet::from_bits(0b10_0110), NodeShape::Client)
+            .named(Text::same("Client {letter}"));
         let mut layout = Layout::default().group(clients).completed(4);
         assert_eq!(
             layout.groups.iter().map(|group| group.nodes.bits()).collect::<Vec<_>>(),

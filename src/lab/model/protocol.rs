@@ -3,9 +3,9 @@
 
 use super::picture::{Card, Layout};
 use super::{
-    Ballot, Cell, Command, Context, Entry, Fact, Field, Forgery, Gathering, Held, Index, Inspection, Key,
-    LocalTime, Log, NodeId, NodeSet, Op, Outcome, RequestId, Rule, Settings, SignedVote, SpanRange, Spec,
-    Term, Value, Weight, WritePath,
+    Ballot, CausalContext, Command, Entry, Fact, Forgery, Index, Inspection, InspectorField, Key, LocalTime,
+    Log, NodeId, NodeSet, Op, Outcome, QuorumProgress, RegisterVersion, RequestId, Rule, Settings,
+    SignedVote, SpanRange, Spec, StateCell, Term, Value, Weight, WritePath,
 };
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -66,8 +66,8 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
 
     /// Returns the voting configuration that this node currently uses. By default, it is the initial one, but a
     /// protocol that reconfigures itself may know a later one.
-    fn in_force(&self) -> InForce {
-        InForce::default()
+    fn in_force(&self) -> ActiveConfiguration {
+        ActiveConfiguration::default()
     }
 
     /// Returns the node's quorum rule if the protocol derives its own, for example one per group of nodes. `None`
@@ -77,30 +77,36 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     }
 
     /// Starts a node, for the first time (with the default `durable`) or after a crash.
-    fn boot(durable: Self::Durable, turn: &mut Turn<'_, Self>) -> Self;
+    fn boot(durable: Self::Durable, turn: &mut StepContext<'_, Self>) -> Self;
 
     /// Handles one input. Unexpected input never panics and is never dropped silently: the node gives a
     /// reason.
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_, Self>);
+    fn step(&mut self, input: Input<Self>, turn: &mut StepContext<'_, Self>);
 
     /// Handles a client request together with the context from earlier replies for the same key
     /// ([`StepContext::reply_with`]). Protocols that return no context need not implement this.
-    fn asked(&mut self, id: RequestId, op: Op, _context: Option<&Context>, turn: &mut Turn<'_, Self>) {
-        self.step(Input::Request { id, op }, turn);
+    fn asked(
+        &mut self,
+        id: RequestId,
+        op: Op,
+        _context: Option<&CausalContext>,
+        ctx: &mut StepContext<'_, Self>,
+    ) {
+        self.step(Input::Request { id, op }, ctx);
     }
 
     /// Adopts the scenario's starting state, which is already on disk. This is called only after the node's first
     /// start, with the states of all nodes.
     #[doc(hidden)]
-    fn set_initial(&mut self, _nodes: &[super::InitialNode], _turn: &mut Turn<'_, Self>) {}
+    fn set_initial(&mut self, _nodes: &[super::InitialNode], _turn: &mut StepContext<'_, Self>) {}
 
     /// Makes the node try to become leader immediately. This is called after the first start of the [initial
     /// leader](super::Topology::leader).
-    fn lead(&mut self, _turn: &mut Turn<'_, Self>) {}
+    fn lead(&mut self, _turn: &mut StepContext<'_, Self>) {}
 
     /// Prepares for a clean shutdown. Afterwards, all writes are flushed, the messages that were waiting for them
     /// are sent, and the node stops.
-    fn leave(&mut self, _turn: &mut Turn<'_, Self>) {}
+    fn leave(&mut self, _turn: &mut StepContext<'_, Self>) {}
 
     /// Whether a clean shutdown waits until the messages in flight are delivered.
     #[doc(hidden)]
@@ -108,16 +114,16 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
 
     /// Sends the connection resets that the operating system would send when the node's process is killed.
     #[doc(hidden)]
-    const RESETS: Option<fn(&mut Self, &mut Turn<'_, Self>)> = None;
+    const RESETS: Option<fn(&mut Self, &mut StepContext<'_, Self>)> = None;
 
     /// Selects the inputs for the node's failover agent, if it has one. The agent is a separate process next to the
     /// database, such as Patroni.
     #[doc(hidden)]
-    const AGENT: Option<Agent<Self>> = None;
+    const AGENT: Option<FailoverAgentInputFilter<Self>> = None;
 
     /// Informs an instance, after each start, that it is the twin of a Byzantine node. It still follows the
     /// protocol, but may choose differently from the original wherever the protocol allows a choice.
-    fn become_twin(&mut self, _turn: &mut Turn<'_, Self>) {}
+    fn become_twin(&mut self, _turn: &mut StepContext<'_, Self>) {}
 
     /// Returns the total weight of matching replies that a client waits for. If it is 0, the client accepts the
     /// first reply.
@@ -135,7 +141,7 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     fn inspect(&self) -> Inspection<'_>;
 
     /// Returns the votes collected so far, or `None` if the node is not waiting for a quorum.
-    fn gathering(&self, _config: &Self::Config) -> Option<Gathering> {
+    fn gathering(&self, _config: &Self::Config) -> Option<QuorumProgress> {
         None
     }
 
@@ -152,7 +158,7 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     }
 
     /// Appends the whole state to `out`, line by line, for the inspector.
-    fn fields(&self, _config: &Self::Config, _out: &mut Vec<Field>) {}
+    fn fields(&self, _config: &Self::Config, _out: &mut Vec<InspectorField>) {}
 
     /// Returns the state that has no fixed [fields](Protocol::fields), as tuples of a name, a formatted value and
     /// whether it is on disk.
@@ -172,7 +178,7 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     }
 
     /// Appends the node's cells of the state table to `out`, in display order. The log is not included.
-    fn cells(&self, _config: &Self::Config, _out: &mut Vec<Cell>) {}
+    fn cells(&self, _config: &Self::Config, _out: &mut Vec<StateCell>) {}
 
     /// Returns the arrangement of the nodes in the diagram, and the labels for messages and quorums.
     fn layout(_config: &Self::Config) -> Layout {
@@ -186,8 +192,13 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// Returns how release 788d53ce numbered this message, for scenario files that refer to messages by number.
     /// Only protocols from that release need this.
     #[doc(hidden)]
-    fn numbering(_config: &Self::Config, _from: NodeId, _to: NodeId, _message: &Self::Message) -> Numbering {
-        Numbering::Next
+    fn numbering(
+        _config: &Self::Config,
+        _from: NodeId,
+        _to: NodeId,
+        _message: &Self::Message,
+    ) -> LegacyMessageNumbering {
+        LegacyMessageNumbering::NextNumber
     }
 }
 
@@ -195,25 +206,25 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
 /// while only the agent is paused.
 #[doc(hidden)]
 #[derive(Debug)]
-pub struct Agent<P: Protocol> {
+pub struct FailoverAgentInputFilter<P: Protocol> {
     /// Returns whether a message is handled by the node's failover agent instead of its database process.
-    pub receives: fn(&P::Message) -> bool,
+    pub handles_message: fn(&P::Message) -> bool,
     /// Returns whether a timer belongs to the node's failover agent instead of its database process.
-    pub times: fn(P::Timer) -> bool,
+    pub handles_timer: fn(P::Timer) -> bool,
 }
 
 /// How a message counts in the numbering of release 788d53ce, which old scenario files use to refer to messages.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Numbering {
+pub enum LegacyMessageNumbering {
     /// The message takes the next sequence number in the numbering that old scenario files use.
-    Next,
+    NextNumber,
     /// The message has no number in old scenario files, because release 788d53ce did not send it.
-    Without,
+    Unnumbered,
     /// For the numbering in old scenario files, the first message of a round on each link counts as part of a
     /// broadcast that also went to the sender.
-    AlsoToItself {
+    BroadcastIncludingSender {
         /// The sender's round, which starts at 1 and never decreases.
         round: u32,
     },
@@ -221,7 +232,7 @@ pub enum Numbering {
 
 /// The voting configuration that a node currently uses, as an index into the run's list of planned reconfigurations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
-pub struct InForce {
+pub struct ActiveConfiguration {
     /// The voting configuration in force: 0 for the initial one, otherwise the 1-based number of a planned
     /// reconfiguration.
     pub now: u8,
@@ -251,7 +262,7 @@ impl<'a> Setup<'a> {
     /// Returns the weights that determine data placement. These are the initial weights, because changing the
     /// voting weights manually does not move data.
     #[must_use]
-    pub fn dealt(&self) -> &'a [u8] {
+    pub fn placement_weights(&self) -> &'a [u8] {
         self.began.unwrap_or(self.rule.weights())
     }
 }
@@ -313,7 +324,7 @@ pub enum Effect<P: Protocol> {
         outcome: Outcome,
         /// The context that the client must send with its later requests for this key, so that nodes need not
         /// remember it.
-        context: Option<Arc<Context>>,
+        context: Option<Arc<CausalContext>>,
     },
     /// Reports that a slot is decided, as far as this node knows. The command is applied.
     Decide {
@@ -361,14 +372,14 @@ impl<P: Protocol> Effects<P> {
     pub fn push(&mut self, effect: Effect<P>) {
         // With `while` instead of `if`, the compiler knows that there is spare capacity and builds the effect in place.
         while self.list.len() == self.list.capacity() {
-            self.grow();
+            self.grow_capacity();
         }
         self.list.push(effect);
     }
 
     #[cold]
     #[inline(never)]
-    fn grow(&mut self) {
+    fn grow_capacity(&mut self) {
         assert!(
             self.list.len() < 1 << 21,
             "two million effects in one step, which suggests an infinite loop"
@@ -392,7 +403,7 @@ impl<P: Protocol> Effects<P> {
 ///
 /// A node affects the outside world only through this context's methods, each of which adds an [`Effect`] to the list.
 #[derive(Debug)]
-pub struct Turn<'a, P: Protocol> {
+pub struct StepContext<'a, P: Protocol> {
     /// The id of the node.
     pub me: NodeId,
     /// The protocol's configuration for the run, such as its quorum rule and timeouts.
@@ -403,7 +414,7 @@ pub struct Turn<'a, P: Protocol> {
     pub out: &'a mut Effects<P>,
 }
 
-impl<P: Protocol> Turn<'_, P> {
+impl<P: Protocol> StepContext<'_, P> {
     /// Records in the trace which protocol rule explains the node's action.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn because(&mut self, rule: impl Into<Fact>) {
@@ -417,7 +428,7 @@ impl<P: Protocol> Turn<'_, P> {
     }
 
     /// Sends a message to each of these nodes, in their order.
-    pub fn tell(&mut self, nodes: NodeSet, message: impl Into<P::Message>) {
+    pub fn broadcast(&mut self, nodes: NodeSet, message: impl Into<P::Message>) {
         let message = message.into();
         nodes.iter().for_each(|to| self.send(to, message.clone()));
     }
@@ -450,7 +461,7 @@ impl<P: Protocol> Turn<'_, P> {
     }
 
     /// Answers a client, with a context that it must send with its later requests for the same key.
-    pub fn reply_with(&mut self, request: RequestId, outcome: Outcome, context: Context) {
+    pub fn reply_with(&mut self, request: RequestId, outcome: Outcome, context: CausalContext) {
         self.out.push(Effect::Reply { request, outcome, context: Some(Arc::new(context)) });
     }
 
@@ -461,8 +472,12 @@ impl<P: Protocol> Turn<'_, P> {
     }
 
     /// Creates a context with the same node and time for a protocol that is embedded in this one.
-    pub fn inner<'b, I: Protocol>(&self, config: &'b I::Config, out: &'b mut Effects<I>) -> Turn<'b, I> {
-        Turn { me: self.me, config, now: self.now, out }
+    pub fn inner<'b, I: Protocol>(
+        &self,
+        config: &'b I::Config,
+        out: &'b mut Effects<I>,
+    ) -> StepContext<'b, I> {
+        StepContext { me: self.me, config, now: self.now, out }
     }
 }
 
@@ -525,7 +540,7 @@ pub trait Durable: Clone + Debug + Default + Eq + Hash + 'static {
         None
     }
     /// The register that was written last.
-    fn held(&self) -> Option<Held> {
+    fn held(&self) -> Option<RegisterVersion> {
         None
     }
     /// The number of accesses so far to the resource that a lock protects.
@@ -542,4 +557,25 @@ pub type WithLog<D> = fn(&[Term], Term) -> D;
 impl Durable for () {
     type Write = ();
     fn apply(&mut self, (): &()) {}
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl<'a> Setup<'a> {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `placement_weights`"]
+        pub fn dealt(&self) -> &'a [u8] {
+            self.placement_weights()
+        }
+    }
+
+    impl<P: Protocol> StepContext<'_, P> {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `broadcast`"]
+        pub fn tell(&mut self, nodes: NodeSet, message: impl Into<P::Message>) {
+            self.broadcast(nodes, message)
+        }
+    }
 }

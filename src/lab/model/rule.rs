@@ -28,24 +28,24 @@ pub type Phase = usize;
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Rule {
-    parts: Arc<Parts>,
+    inner: Arc<RuleInner>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Parts {
+struct RuleInner {
     weights: Box<[u8]>,
     thresholds: Box<[u32]>,
     /// The quorum expression of each phase that does not use weights. It is empty if all phases use weights.
-    others: Arc<[Option<Expr>]>,
-    total: Weight,
+    phase_exprs: Arc<[Option<Expr>]>,
+    total_weight: Weight,
     /// The weight that all nodes share, if they are equal. A set's weight then follows from its size.
-    common: Option<u8>,
+    uniform_weight: Option<u8>,
     /// The new rule during joint consensus. Its quorums are required as well.
-    next: Option<Rule>,
+    joint_new_rule: Option<Rule>,
     topology: Arc<Topology>,
     /// The Byzantine nodes that have a second instance (twin). Their twins have the highest node IDs, in this
     /// order, and a weight of 0.
-    twins: Box<[NodeId]>,
+    twinned_nodes: Box<[NodeId]>,
 }
 
 impl Rule {
@@ -58,11 +58,20 @@ impl Rule {
     pub fn new(weights: &[u8], thresholds: &[u32]) -> Self {
         let weights: Box<[u8]> = weights.iter().take(NODES_MAX).copied().collect();
         let thresholds = thresholds.iter().map(|&threshold| threshold.max(1)).collect();
-        let total = Weight(weights.iter().copied().map(u32::from).sum());
-        let common = weights.first().copied().filter(|first| weights.iter().all(|w| w == first));
-        let (others, topology, twins) = Default::default();
-        let parts = Parts { weights, thresholds, others, total, common, next: None, topology, twins };
-        Self { parts: Arc::new(parts) }
+        let total_weight = Weight(weights.iter().copied().map(u32::from).sum());
+        let uniform_weight = weights.first().copied().filter(|first| weights.iter().all(|w| w == first));
+        let (phase_exprs, topology, twinned_nodes) = Default::default();
+        let parts = RuleInner {
+            weights,
+            thresholds,
+            phase_exprs,
+            total_weight,
+            uniform_weight,
+            joint_new_rule: None,
+            topology,
+            twinned_nodes,
+        };
+        Self { inner: Arc::new(parts) }
     }
 
     /// Returns a copy of the rule in which exactly these nodes have a twin, which is a second instance with the
@@ -80,25 +89,32 @@ impl Rule {
     /// ```
     #[must_use]
     pub fn with_twins(&self, twins: &[NodeId]) -> Self {
-        if *self.parts.twins == *twins {
+        if *self.inner.twinned_nodes == *twins {
             return self.clone();
         }
         let mut weights = self.weights()[..self.originals()].to_vec();
         let twins = &twins[..twins.len().min(NODES_MAX - weights.len())];
         weights.resize(weights.len() + twins.len(), 0);
-        let Parts { weights, common, .. } = Arc::unwrap_or_clone(Self::new(&weights, &[]).parts);
-        Self { parts: Arc::new(Parts { weights, common, twins: twins.into(), ..(*self.parts).clone() }) }
+        let RuleInner { weights, uniform_weight, .. } = Arc::unwrap_or_clone(Self::new(&weights, &[]).inner);
+        Self {
+            inner: Arc::new(RuleInner {
+                weights,
+                uniform_weight,
+                twinned_nodes: twins.into(),
+                ..(*self.inner).clone()
+            }),
+        }
     }
 
     /// Returns the number of nodes, excluding the second instances (twins) of Byzantine nodes.
     #[must_use]
     pub fn originals(&self) -> usize {
-        self.nodes() - self.parts.twins.len()
+        self.nodes() - self.inner.twinned_nodes.len()
     }
 
     /// Returns each Byzantine node, paired with its twin (a second instance with the same identity).
     pub fn twins(&self) -> impl Iterator<Item = (NodeId, NodeId)> + '_ {
-        self.parts.twins.iter().zip(self.originals()..).map(|(node, twin)| (*node, NodeId::at(twin)))
+        self.inner.twinned_nodes.iter().zip(self.originals()..).map(|(node, twin)| (*node, NodeId::at(twin)))
     }
 
     /// Returns the Byzantine nodes, which are those that have a twin, together with their twins.
@@ -113,7 +129,7 @@ impl Rule {
     #[inline]
     pub fn identity(&self, node: NodeId) -> NodeId {
         let twin = node.index().checked_sub(self.originals());
-        twin.and_then(|twin| self.parts.twins.get(twin)).copied().unwrap_or(node)
+        twin.and_then(|twin| self.inner.twinned_nodes.get(twin)).copied().unwrap_or(node)
     }
 
     /// Replaces each Byzantine twin in `set` with the node whose [identity](Self::identity) it shares.
@@ -142,13 +158,13 @@ impl Rule {
     /// Returns a copy of the rule with the given sites and node configuration.
     #[must_use]
     pub fn with_topology(&self, topology: Topology) -> Self {
-        Self { parts: Arc::new(Parts { topology: Arc::new(topology), ..(*self.parts).clone() }) }
+        Self { inner: Arc::new(RuleInner { topology: Arc::new(topology), ..(*self.inner).clone() }) }
     }
 
     /// Returns the sites and node configuration, which do not affect what counts as a quorum.
     #[must_use]
     pub fn topology(&self) -> &Topology {
-        &self.parts.topology
+        &self.inner.topology
     }
 
     /// A copy of the rule in which the given expressions decide their phases, instead of weights. The list
@@ -165,26 +181,27 @@ impl Rule {
     /// assert_eq!(rule.count(1, set), (Weight(3), Weight(3)));
     /// ```
     #[must_use]
-    pub fn with(&self, others: Vec<Option<Expr>>) -> Self {
-        let others = if others.iter().any(Option::is_some) { others.into() } else { Arc::default() };
-        Self { parts: Arc::new(Parts { others, ..(*self.parts).clone() }) }
+    pub fn with(&self, phase_exprs: Vec<Option<Expr>>) -> Self {
+        let phase_exprs =
+            if phase_exprs.iter().any(Option::is_some) { phase_exprs.into() } else { Arc::default() };
+        Self { inner: Arc::new(RuleInner { phase_exprs, ..(*self.inner).clone() }) }
     }
 
     /// Returns a phase's quorum expression, or `None` if the phase uses weights.
     #[must_use]
-    pub fn other(&self, phase: Phase) -> Option<&Expr> {
-        self.parts.others.get(phase)?.as_ref()
+    pub fn phase_expr(&self, phase: Phase) -> Option<&Expr> {
+        self.inner.phase_exprs.get(phase)?.as_ref()
     }
 
     /// Returns the quorum expression of each phase, or an empty slice if all phases use weights.
     #[must_use]
-    pub fn others(&self) -> &[Option<Expr>] {
-        &self.parts.others
+    pub fn phase_exprs(&self) -> &[Option<Expr>] {
+        &self.inner.phase_exprs
     }
 
     /// Returns whether any phase defines its quorums by a weight threshold instead of a quorum expression.
-    fn has_votes(&self) -> bool {
-        self.others().is_empty() || self.others().iter().any(Option::is_none)
+    fn uses_weights(&self) -> bool {
+        self.phase_exprs().is_empty() || self.phase_exprs().iter().any(Option::is_none)
     }
 
     /// Creates a rule for joint consensus (Raft §6), in which a quorum must satisfy both the old and the new rule.
@@ -201,23 +218,23 @@ impl Rule {
     /// ```
     #[must_use]
     pub fn joint(old: &Self, new: &Self) -> Self {
-        Self { parts: Arc::new(Parts { next: Some(new.clone()), ..(*old.parts).clone() }) }
+        Self { inner: Arc::new(RuleInner { joint_new_rule: Some(new.clone()), ..(*old.inner).clone() }) }
     }
 
     /// Returns the new rule if this is a joint-consensus rule.
     #[must_use]
     pub fn next(&self) -> Option<&Self> {
-        self.parts.next.as_ref()
+        self.inner.joint_new_rule.as_ref()
     }
 
     /// Returns the nodes that count under the old or the new rule, because they have a weight or appear in a quorum
     /// expression.
     #[must_use]
     pub fn voters(&self) -> NodeSet {
-        let others = self.others();
-        let named = others.iter().flatten().fold(NodeSet::EMPTY, |nodes, rule| nodes.or(rule.nodes()));
-        let heavy = NodeId::all(self.nodes()).filter(|node| self.parts.weights[node.index()] > 0);
-        let own = if self.has_votes() { named.or(heavy.collect()) } else { named };
+        let phase_exprs = self.phase_exprs();
+        let named = phase_exprs.iter().flatten().fold(NodeSet::EMPTY, |nodes, rule| nodes.or(rule.nodes()));
+        let weighted_nodes = NodeId::all(self.nodes()).filter(|node| self.inner.weights[node.index()] > 0);
+        let own = if self.uses_weights() { named.or(weighted_nodes.collect()) } else { named };
         self.next().map_or(own, |next| own.or(next.voters()))
     }
 
@@ -231,37 +248,41 @@ impl Rule {
     /// The number of nodes; at most [`NODES_MAX`].
     #[must_use]
     pub fn nodes(&self) -> usize {
-        self.parts.weights.len()
+        self.inner.weights.len()
     }
 
     /// The weights in the order of the nodes, each at most [`WEIGHT_MAX`].
     #[must_use]
     pub fn weights(&self) -> &[u8] {
-        &self.parts.weights
+        &self.inner.weights
     }
 
     /// The weight of a node; 0 if it is outside the cluster.
     #[must_use]
     pub fn weight_of(&self, node: NodeId) -> Weight {
-        Weight(self.parts.weights.get(node.index()).copied().map_or(0, u32::from))
+        Weight(self.inner.weights.get(node.index()).copied().map_or(0, u32::from))
     }
 
     /// Returns the weight to show in diagrams. If no phase uses weights, it is 1 for each voter.
     #[must_use]
     pub fn shown_weight(&self, node: NodeId) -> Weight {
-        if self.has_votes() { self.weight_of(node) } else { Weight(u32::from(self.voters().contains(node))) }
+        if self.uses_weights() {
+            self.weight_of(node)
+        } else {
+            Weight(u32::from(self.voters().contains(node)))
+        }
     }
 
     /// The weight of a set; members outside the cluster add nothing.
     #[must_use]
     pub fn weight(&self, set: NodeSet) -> Weight {
         let inside = set.and(NodeSet::full(self.nodes()));
-        match self.parts.common {
+        match self.inner.uniform_weight {
             Some(weight) => Weight(u32::from(weight) * inside.len() as u32),
             None => self
                 .identities(inside)
                 .iter()
-                .map(|node| Weight(u32::from(self.parts.weights[node.index()])))
+                .map(|node| Weight(u32::from(self.inner.weights[node.index()])))
                 .sum(),
         }
     }
@@ -269,26 +290,26 @@ impl Rule {
     /// The total weight of all nodes.
     #[must_use]
     pub fn total(&self) -> Weight {
-        self.parts.total
+        self.inner.total_weight
     }
 
     /// The weight needed in a phase, at least 1. For a phase that the rule does not have, it is
     /// [`Weight::MAX`], which no set reaches.
     #[must_use]
     pub fn threshold(&self, phase: Phase) -> Weight {
-        self.parts.thresholds.get(phase).copied().map_or(Weight::MAX, Weight)
+        self.inner.thresholds.get(phase).copied().map_or(Weight::MAX, Weight)
     }
 
     /// The threshold of each phase.
     #[must_use]
     pub fn thresholds(&self) -> Vec<u32> {
-        self.parts.thresholds.to_vec()
+        self.inner.thresholds.to_vec()
     }
 
     /// The number of phases.
     #[must_use]
     pub fn phases(&self) -> usize {
-        self.parts.thresholds.len()
+        self.inner.thresholds.len()
     }
 
     /// Whether the phase has any quorum at all, that is, whether the whole cluster is a quorum.
@@ -300,11 +321,11 @@ impl Rule {
     /// Whether the set is a quorum of the phase. During joint consensus, it must satisfy both rules.
     #[must_use]
     pub fn is_quorum(&self, phase: Phase, set: NodeSet) -> bool {
-        self.is_own_quorum(phase, set) && self.next().is_none_or(|next| next.is_quorum(phase, set))
+        self.is_quorum_ignoring_joint(phase, set) && self.next().is_none_or(|next| next.is_quorum(phase, set))
     }
 
-    fn is_own_quorum(&self, phase: Phase, set: NodeSet) -> bool {
-        match self.other(phase) {
+    fn is_quorum_ignoring_joint(&self, phase: Phase, set: NodeSet) -> bool {
+        match self.phase_expr(phase) {
             Some(rule) => rule.is_quorum(self.identities(set)),
             None => self.weight(set) >= self.threshold(phase),
         }
@@ -331,7 +352,7 @@ impl Rule {
     /// during joint consensus.
     #[must_use]
     pub fn own_count(&self, phase: Phase, set: NodeSet) -> (Weight, Weight) {
-        match self.other(phase) {
+        match self.phase_expr(phase) {
             Some(rule) => {
                 let set = self.identities(set);
                 let quorum = rule.nearest(set);
@@ -351,11 +372,11 @@ impl Rule {
     /// expression gets one vote. Otherwise, it is this rule.
     #[must_use]
     pub fn votes(&self, phase: Phase) -> Self {
-        let Some(rule) = self.other(phase) else { return self.clone() };
+        let Some(rule) = self.phase_expr(phase) else { return self.clone() };
         let named = rule.nodes();
         let weights: Vec<u8> =
             NodeId::all(self.originals()).map(|node| u8::from(named.contains(node))).collect();
-        Self::new(&weights, &[]).with_twins(&self.parts.twins)
+        Self::new(&weights, &[]).with_twins(&self.inner.twinned_nodes)
     }
 
     /// The largest `v` such that the nodes with a value of at least `v` are a quorum; 0 if there is none.
@@ -371,7 +392,7 @@ impl Rule {
     /// ```
     #[must_use]
     pub fn quorum_value<V: Copy + Ord + Default>(&self, phase: Phase, values: &[V]) -> V {
-        let own = self.own_value(phase, values);
+        let own = self.quorum_value_ignoring_joint(phase, values);
         self.next().map_or(own, |next| own.min(next.quorum_value(phase, values)))
     }
 
@@ -389,7 +410,7 @@ impl Rule {
             .iter()
             .zip(self.weights())
             .map(|(value, weight)| u32::from(*value > known) * u32::from(*weight));
-        if self.other(phase).is_none() && Weight(ahead.sum()) < self.threshold(phase) {
+        if self.phase_expr(phase).is_none() && Weight(ahead.sum()) < self.threshold(phase) {
             return None;
         }
         Some(self.quorum_value(phase, values)).filter(|value| *value > known)
@@ -398,8 +419,8 @@ impl Rule {
     /// Returns the weight to report in support of a [quorum value](Self::quorum_value) of `least`. This is the
     /// phase's threshold or, for a quorum expression, the number of nodes that have reached `least`.
     #[must_use]
-    pub fn behind<V: Copy + Ord>(&self, phase: Phase, values: &[V], least: V) -> Weight {
-        match self.other(phase) {
+    pub fn supporting_weight<V: Copy + Ord>(&self, phase: Phase, values: &[V], least: V) -> Weight {
+        match self.phase_expr(phase) {
             Some(rule) => {
                 let has = |node: &NodeId| values.get(node.index()).is_some_and(|value| *value >= least);
                 Weight(rule.nodes().iter().filter(has).count() as u32)
@@ -408,15 +429,15 @@ impl Rule {
         }
     }
 
-    fn own_value<V: Copy + Ord + Default>(&self, phase: Phase, values: &[V]) -> V {
-        if let Some(rule) = self.other(phase) {
+    fn quorum_value_ignoring_joint<V: Copy + Ord + Default>(&self, phase: Phase, values: &[V]) -> V {
+        if let Some(rule) = self.phase_expr(phase) {
             let nodes = || NodeId::all(values.len());
-            return greatest(values, |least| {
+            return max_reached_value(values, |least| {
                 rule.is_quorum(nodes().filter(|node| values[node.index()] >= least).collect())
             });
         }
         let (weights, Weight(threshold)) = (self.weights(), self.threshold(phase));
-        greatest(values, |least| {
+        max_reached_value(values, |least| {
             let votes = values.iter().zip(weights);
             votes.map(|(value, weight)| u32::from(*value >= least) * u32::from(*weight)).sum::<u32>()
                 >= threshold
@@ -440,8 +461,8 @@ impl Rule {
     /// assert_eq!((part.total(), part.threshold(0)), (Weight(4), Weight(3)));
     /// ```
     #[must_use]
-    pub fn within(&self, part: NodeSet) -> Self {
-        if !self.others().is_empty() && self.voters().minus(part).is_empty() {
+    pub fn restricted_to(&self, part: NodeSet) -> Self {
+        if !self.phase_exprs().is_empty() && self.voters().minus(part).is_empty() {
             return self.clone();
         }
         let weights: Vec<u8> = NodeId::all(self.nodes())
@@ -450,7 +471,7 @@ impl Rule {
             .collect();
         let (own, all) = (u64::from(self.weight(part).0), u64::from(self.total().0).max(1));
         let share = |phase| {
-            let needed = u64::from(self.lightest(phase));
+            let needed = u64::from(self.min_quorum_weight(phase));
             u32::try_from((needed * own).div_ceil(all)).unwrap_or(u32::MAX)
         };
         let thresholds: Vec<u32> = (0..self.phases()).map(share).collect();
@@ -458,7 +479,7 @@ impl Rule {
     }
 
     /// The weight of the lightest quorum of a phase; the threshold if there is no quorum.
-    fn lightest(&self, phase: Phase) -> u32 {
+    fn min_quorum_weight(&self, phase: Phase) -> u32 {
         let (least, total) = (self.threshold(phase).0, self.total().0 as usize);
         let mut reached = vec![false; total + 1];
         reached[0] = true;
@@ -473,7 +494,7 @@ impl Rule {
 }
 
 /// Returns the greatest value that a quorum has reached, or the default if there is none.
-fn greatest<V: Copy + Ord + Default>(values: &[V], is_reached: impl Fn(V) -> bool) -> V {
+fn max_reached_value<V: Copy + Ord + Default>(values: &[V], is_reached: impl Fn(V) -> bool) -> V {
     // With few nodes, testing every value is faster than taking unpredictable branches.
     if values.len() <= 8 {
         let greater =
@@ -489,6 +510,37 @@ fn greatest<V: Copy + Ord + Default>(values: &[V], is_reached: impl Fn(V) -> boo
         if is_reached(value) { reached = value } else { missed = Some(value) }
     }
     reached
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Rule {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `phase_expr`"]
+        pub fn other(&self, phase: Phase) -> Option<&Expr> {
+            self.phase_expr(phase)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `phase_exprs`"]
+        pub fn others(&self) -> &[Option<Expr>] {
+            self.phase_exprs()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `supporting_weight`"]
+        pub fn behind<V: Copy + Ord>(&self, phase: Phase, values: &[V], least: V) -> Weight {
+            self.supporting_weight(phase, values, least)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `restricted_to`"]
+        pub fn within(&self, part: NodeSet) -> Self {
+            self.restricted_to(part)
+        }
+    }
 }
 
 #[cfg(test)]

@@ -68,7 +68,7 @@ pub enum SettingKind {
     /// A choice among a few options.
     Choice {
         /// The options.
-        options: &'static [ChoiceWord],
+        options: &'static [ChoiceSpec],
         /// The default: an index into `options`.
         default: u8,
     },
@@ -87,7 +87,7 @@ pub const fn link_bit(a: usize, b: usize) -> u128 {
 
 /// An option of a [`SettingKind::Choice`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ChoiceWord {
+pub struct ChoiceSpec {
     /// The option's ID in scenario files, such as `read-index`.
     pub id: &'static str,
     /// The display name.
@@ -136,7 +136,7 @@ pub struct Settings {
     flaws: BTreeSet<&'static str>,
     script: Option<Arc<str>>,
     /// Settings that apply to a single write, which is identified by the value that it writes.
-    of_writes: Vec<(Value, &'static str, SettingValue)>,
+    write_overrides: Vec<(Value, &'static str, SettingValue)>,
 }
 
 impl Settings {
@@ -157,17 +157,17 @@ impl Settings {
 
     /// Overrides a setting for the write of one value, like a client's session-level setting.
     #[doc(hidden)]
-    pub fn set_for(&mut self, write: Value, id: &'static str, value: SettingValue) {
-        self.of_writes.retain(|(other, known, _)| (*other, *known) != (write, id));
-        let place = self.of_writes.partition_point(|(other, known, _)| (*other, *known) < (write, id));
-        self.of_writes.insert(place, (write, id, value));
+    pub fn set_write_override(&mut self, write: Value, id: &'static str, value: SettingValue) {
+        self.write_overrides.retain(|(other, known, _)| (*other, *known) != (write, id));
+        let place = self.write_overrides.partition_point(|(other, known, _)| (*other, *known) < (write, id));
+        self.write_overrides.insert(place, (write, id, value));
     }
 
     /// Returns the per-write overrides, sorted by the written value.
     #[doc(hidden)]
     #[must_use]
-    pub fn of_writes(&self) -> &[(Value, &'static str, SettingValue)] {
-        &self.of_writes
+    pub fn write_overrides(&self) -> &[(Value, &'static str, SettingValue)] {
+        &self.write_overrides
     }
 
     /// Switches a flaw on or off; `id` comes from the protocol's list.

@@ -15,13 +15,13 @@ pub struct SignedVote {
     /// The command voted for, or `None` for a nil vote.
     pub command: Option<Command>,
     /// What the vote implies about the signer's lock.
-    pub lock: Lock,
+    pub lock: VoteLock,
 }
 
 /// What a BFT vote implies about the value that its signer is locked on, as in Tendermint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
-pub enum Lock {
+pub enum VoteLock {
     /// The vote implies nothing about the lock.
     Untouched,
     /// The signer locks on the command.
@@ -35,12 +35,12 @@ impl SignedVote {
     /// A vote that says nothing about locks.
     #[must_use]
     pub const fn new(slot: Index, round: u32, phase: u8, command: Option<Command>) -> Self {
-        Self { slot, round, phase, command, lock: Lock::Untouched }
+        Self { slot, round, phase, command, lock: VoteLock::Untouched }
     }
 
     /// Sets what the vote implies about the value that its signer is locked on.
     #[must_use]
-    pub const fn with(self, lock: Lock) -> Self {
+    pub const fn with(self, lock: VoteLock) -> Self {
         Self { lock, ..self }
     }
 
@@ -66,18 +66,18 @@ impl SignedVote {
     /// (equivocation), or the later vote denies a lock that the earlier one took (amnesia).
     ///
     /// ```
-    /// use quorate_lab::model::{Command, Index, Lock, SignedVote, Value};
+    /// use quorate_lab::model::{Command, Index, VoteLock, SignedVote, Value};
     /// let vote = |round, phase, value| SignedVote::new(Index(1), round, phase, Some(Command::empty_block(Value(value))));
-    /// let locks = vote(0, 1, 0).with(Lock::Taken);
+    /// let locks = vote(0, 1, 0).with(VoteLock::Taken);
     /// assert!(locks.contradicts(&vote(0, 1, 1)));
-    /// assert!(locks.contradicts(&vote(2, 0, 1).with(Lock::NoneAfter(None))));
-    /// assert!(!locks.contradicts(&vote(2, 0, 1).with(Lock::NoneAfter(Some(1)))));
+    /// assert!(locks.contradicts(&vote(2, 0, 1).with(VoteLock::NoneAfter(None))));
+    /// assert!(!locks.contradicts(&vote(2, 0, 1).with(VoteLock::NoneAfter(Some(1)))));
     /// ```
     #[must_use]
     pub fn contradicts(&self, other: &Self) -> bool {
         let denies = |earlier: &Self, later: &Self| {
-            let is_denied = matches!(later.lock, Lock::NoneAfter(round) if round < Some(earlier.round));
-            earlier.lock == Lock::Taken && earlier.round < later.round && is_denied
+            let is_denied = matches!(later.lock, VoteLock::NoneAfter(round) if round < Some(earlier.round));
+            earlier.lock == VoteLock::Taken && earlier.round < later.round && is_denied
         };
         self.slot == other.slot
             && self.command != other.command
@@ -99,7 +99,7 @@ impl Forge for SignedVote {
 /// What the signed votes of a run prove about a fork.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[non_exhaustive]
-pub struct Evidence {
+pub struct ForkEvidence {
     /// The index of the event at which the fork occurred.
     pub event: u32,
     /// For each of the two conflicting commands, the final-phase vote with the most weight, and its signers.

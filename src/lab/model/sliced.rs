@@ -5,16 +5,16 @@ use std::pin::Pin;
 use std::task::{Context, Poll, Waker};
 
 /// A computation that calls [`pause`] between its slices, and awaits nothing else.
-pub struct Sliced<T>(Pin<Box<dyn Future<Output = T>>>);
+pub struct SlicedComputation<T>(Pin<Box<dyn Future<Output = T>>>);
 
-impl<T> Sliced<T> {
+impl<T> SlicedComputation<T> {
     /// Wraps a computation without starting it.
     pub fn new(work: impl Future<Output = T> + 'static) -> Self {
         Self(Box::pin(work))
     }
 
     /// Computes one slice, and returns the result after the last one. It must not be called after that.
-    pub fn advance(&mut self) -> Option<T> {
+    pub fn run_slice(&mut self) -> Option<T> {
         match self.0.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
             Poll::Ready(result) => Some(result),
             Poll::Pending => None,
@@ -25,7 +25,7 @@ impl<T> Sliced<T> {
     #[must_use]
     pub fn finish(mut self) -> T {
         loop {
-            if let Some(result) = self.advance() {
+            if let Some(result) = self.run_slice() {
                 return result;
             }
         }

@@ -1,7 +1,7 @@
 //! Protocol metadata, which lets menus, diagrams and checks work without protocol-specific code.
 
 use super::rounds::RoundTable;
-use super::{ArgKind, Rule, RuleWord, Setting, SettingKind, Text};
+use super::{ArgKind, Rule, RuleSpec, Setting, SettingKind, Text};
 use std::fmt;
 
 /// A protocol's static metadata.
@@ -14,21 +14,21 @@ pub struct Spec {
     /// A summary in a sentence or two.
     pub summary: Text,
     /// The papers that describe the protocol.
-    pub sources: &'static [Source],
+    pub sources: &'static [Citation],
     /// What the protocol calls its epochs, and how they are formatted.
-    pub epoch: Epoch,
+    pub epoch: EpochSpec,
     /// The phases that need a quorum.
-    pub phases: &'static [PhaseWord],
+    pub phases: &'static [PhaseSpec],
     /// The pairs of phases whose quorums must overlap for safety.
-    pub must_meet: &'static [MeetRule],
+    pub must_meet: &'static [OverlapRequirement],
     /// The roles of a node; [`super::Inspection::role`] is an index into this list.
-    pub roles: &'static [RoleWord],
+    pub roles: &'static [RoleSpec],
     /// The protocol's messages, indexed by the code from [`super::Message::brief`].
-    pub messages: &'static [MessageWord],
+    pub messages: &'static [MessageSpec],
     /// The protocol rules that nodes report to explain their actions, indexed by the code in a `Because` effect.
-    pub rules: &'static [RuleWord],
+    pub rules: &'static [RuleSpec],
     /// The protocol's timers, indexed by [`super::TimerKind::code`].
-    pub timers: &'static [TimerWord],
+    pub timers: &'static [TimerSpec],
     /// The protocol's settings.
     pub settings: &'static [Setting],
     /// Classic bugs that users can enable.
@@ -46,7 +46,7 @@ pub struct Spec {
 /// Its thresholds default to more than two thirds, and the playground shows weights as stakes, divided into thirds.
 /// The protocol also implements [`vouchers`](super::Protocol::vouchers) for its clients, and
 /// [`Message::vote`](super::Message::vote) to provide evidence of forks. It sets
-/// [`signed`](super::Inspection::signed) for the stake bars and `check::Blameless`, and
+/// [`find_student_copy`](super::Inspection::signed) for the stake bars and `check::NoConflictingVotes`, and
 /// [`certificate`](super::Inspection::certificate) so that a property can recount the votes.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
@@ -72,16 +72,16 @@ pub const COPIES: &str = "copies";
 
 /// The name of the timer that represents an operator's command to promote a node. It only fires manually.
 #[doc(hidden)]
-pub const PROMOTE: &str = "Promote";
+pub const PROMOTE_TIMER_NAME: &str = "Promote";
 /// The name of the timer that represents an operator's command to follow the latest primary. It only fires manually.
 #[doc(hidden)]
-pub const FOLLOW: &str = "Follow";
+pub const FOLLOW_TIMER_NAME: &str = "Follow";
 
 impl Spec {
     /// Looks up a timer's code by name.
     #[doc(hidden)]
     #[must_use]
-    pub fn timer(&self, name: &str) -> Option<u8> {
+    pub fn timer_code(&self, name: &str) -> Option<u8> {
         self.timers.iter().position(|timer| timer.name == name).map(|code| code as u8)
     }
 
@@ -94,7 +94,7 @@ impl Spec {
             name,
             summary: Text::same(""),
             sources: &[],
-            epoch: Epoch { name: text!("round"), kind: ArgKind::Number },
+            epoch: EpochSpec { name: text!("round"), kind: ArgKind::Number },
             phases: &[],
             must_meet: &[],
             roles: &[],
@@ -111,8 +111,8 @@ impl Spec {
     /// Returns the note that sequence diagrams show for a rule, if any.
     #[doc(hidden)]
     #[must_use]
-    pub fn note(&self, rule: &str) -> Option<Text> {
-        let mut notes = self.rounds.iter().flat_map(|table| table.notes);
+    pub fn rule_note(&self, rule: &str) -> Option<Text> {
+        let mut notes = self.rounds.iter().flat_map(|table| table.rule_notes);
         notes.find(|(rules, _)| rules.contains(&rule)).map(|(_, text)| *text)
     }
 
@@ -127,14 +127,14 @@ impl Spec {
     /// count as one kind, even if they show different arguments.
     #[must_use]
     pub fn message_kind(&self, code: u8) -> u8 {
-        let name = self.messages.get(usize::from(code)).map(|word| word.name);
-        let first = self.messages.iter().position(|word| Some(word.name) == name);
+        let name = self.messages.get(usize::from(code)).map(|message| message.name);
+        let first = self.messages.iter().position(|message| Some(message.name) == name);
         first.map_or(code, |first| first as u8)
     }
 
     /// The kinds of messages: each one's code and name.
     pub fn message_kinds(&self) -> impl Iterator<Item = (u8, &'static str)> {
-        let words = (0..).zip(self.messages).map(|(code, word)| (code, word.name));
+        let words = (0..).zip(self.messages).map(|(code, message)| (code, message.name));
         words.filter(|(code, _)| self.message_kind(*code) == *code)
     }
 
@@ -142,7 +142,7 @@ impl Spec {
     /// default replication factor ([`COPIES_SETTING_ID`]) if that is smaller. Byzantine fault-tolerant protocols
     /// require more than two thirds.
     #[must_use]
-    pub fn usual(&self, weights: &[u8]) -> Vec<u32> {
+    pub fn default_thresholds(&self, weights: &[u8]) -> Vec<u32> {
         let total: u32 = weights.iter().copied().map(u32::from).sum();
         if self.byzantine.is_some() {
             return vec![2 * total / 3 + 1; self.phases.len()];
@@ -164,7 +164,8 @@ impl Spec {
     #[must_use]
     pub fn tolerates(&self, rule: &Rule) -> bool {
         let (lying, total) = (rule.weight(rule.liars()).0, rule.total().0);
-        let is_shared = |pair: &MeetRule| rule.threshold(pair.a).0 + rule.threshold(pair.b).0 > total + lying;
+        let is_shared =
+            |pair: &OverlapRequirement| rule.threshold(pair.a).0 + rule.threshold(pair.b).0 > total + lying;
         rule.liars().is_empty()
             || self.byzantine.is_some() && 3 * lying < total && self.must_meet.iter().all(is_shared)
     }
@@ -172,7 +173,7 @@ impl Spec {
 
 /// A citation of a paper.
 #[derive(Clone, Copy, Debug)]
-pub struct Source {
+pub struct Citation {
     /// Its authors, with initials: `D. Ongaro, J. Ousterhout`.
     pub by: &'static str,
     /// Its title, and where it was published.
@@ -181,7 +182,7 @@ pub struct Source {
     pub year: u16,
 }
 
-impl fmt::Display for Source {
+impl fmt::Display for Citation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}, {} ({})", self.by, self.title, self.year)
     }
@@ -189,7 +190,7 @@ impl fmt::Display for Source {
 
 /// What a protocol calls its epochs, and how they are formatted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Epoch {
+pub struct EpochSpec {
     /// The protocol's word for an epoch, such as term, ballot or motion.
     pub name: Text,
     /// [`ArgKind::Number`] or [`ArgKind::Ballot`].
@@ -198,14 +199,14 @@ pub struct Epoch {
 
 /// A phase that needs a quorum.
 #[derive(Clone, Copy, Debug)]
-pub struct PhaseWord {
+pub struct PhaseSpec {
     /// The phase's ID in scenario files, such as `elect`.
     pub id: &'static str,
     /// The display name.
     pub name: Text,
 }
 
-impl PhaseWord {
+impl PhaseSpec {
     /// Whether the phase needs all nodes that have a weight, whatever threshold is set. Such a phase has the
     /// id `all`.
     #[must_use]
@@ -216,7 +217,7 @@ impl PhaseWord {
 
 /// Two phases for which every quorum of one must share a node with every quorum of the other.
 #[derive(Clone, Copy, Debug)]
-pub struct MeetRule {
+pub struct OverlapRequirement {
     /// The first phase: an index into [`Spec::phases`].
     pub a: usize,
     /// The second phase; it may be the same one.
@@ -227,7 +228,7 @@ pub struct MeetRule {
 
 /// A role that a node can have.
 #[derive(Clone, Copy, Debug)]
-pub struct RoleWord {
+pub struct RoleSpec {
     /// The role's ID in claims and traces, such as `leader`.
     pub id: &'static str,
     /// The display name.
@@ -238,17 +239,17 @@ pub struct RoleWord {
     pub rank: u8,
 }
 
-impl RoleWord {
+impl RoleSpec {
     /// Whether the protocol makes no progress unless some node has this role.
     #[must_use]
-    pub const fn is_office(&self) -> bool {
+    pub const fn is_stable_leader(&self) -> bool {
         self.rank > 2
     }
 }
 
 /// The way a message is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tone {
+pub enum MessageTone {
     /// Drawn in the colour of the message's epoch.
     Plain,
     /// Drawn in grey and collapsed in lists. Heartbeats use this.
@@ -261,20 +262,20 @@ pub enum Tone {
 
 /// The metadata of one kind of message.
 #[derive(Clone, Copy, Debug)]
-pub struct MessageWord {
+pub struct MessageSpec {
     /// The message's name in the paper, such as `RequestVote`.
     pub name: &'static str,
     /// A short label for the diagram, such as `Vote?`.
     pub label: Text,
     /// How the message is drawn.
-    pub tone: Tone,
+    pub tone: MessageTone,
     /// The names and kinds of the message's arguments, starting with the epoch.
     pub args: &'static [(&'static str, ArgKind)],
 }
 
 /// The metadata of a timer.
 #[derive(Clone, Copy, Debug)]
-pub struct TimerWord {
+pub struct TimerSpec {
     /// The timer's name in the paper, such as `Election`.
     pub name: &'static str,
     /// The label shown to users.
@@ -292,4 +293,25 @@ pub struct Flaw {
     pub name: Text,
     /// The ID of the property that the flaw violates.
     pub breaks: &'static str,
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Spec {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `default_thresholds`"]
+        pub fn usual(&self, weights: &[u8]) -> Vec<u32> {
+            self.default_thresholds(weights)
+        }
+    }
+
+    impl RoleSpec {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `is_stable_leader`"]
+        pub const fn is_office(&self) -> bool {
+            self.is_stable_leader()
+        }
+    }
 }

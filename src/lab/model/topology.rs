@@ -3,7 +3,7 @@
 use super::{InitialNode, Lie, NodeId, NodeSet, Phase, SpanRange, Time};
 
 /// A node's default election priority.
-pub const PRIORITY_USUAL: u16 = 1;
+pub const DEFAULT_PRIORITY: u16 = 1;
 
 /// A location whose nodes can fail together, such as a data centre, zone or rack.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -90,17 +90,17 @@ pub struct Topology {
     /// Whether simulated clients write the values `a`, `b`, `c` and so on without skipping the values that are
     /// reserved for manual requests.
     #[doc(hidden)]
-    pub consecutive_values: bool,
+    pub writes_consecutive_values: bool,
     /// The starting state of every node. It is empty if the scenario specifies nothing beyond the logs.
     #[doc(hidden)]
-    pub initial: Vec<InitialNode>,
+    pub initial_states: Vec<InitialNode>,
 }
 
 /// The features of a [`Topology`] that a protocol supports. The simulator itself handles sites, latencies, clean
 /// shutdowns and Byzantine behaviour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Heeds {
+pub struct TopologySupport {
     /// Whether nodes can be arbiters.
     pub arbiters: bool,
     /// The phase in whose quorums arbiters do not count, because they store no data.
@@ -163,7 +163,7 @@ impl Topology {
     /// A node's priority. A leader hands over to a node with a higher one, and a node with 0 never leads.
     #[must_use]
     pub fn priority(&self, node: NodeId) -> u16 {
-        let own = self.priorities.get(node.index()).copied().unwrap_or(PRIORITY_USUAL);
+        let own = self.priorities.get(node.index()).copied().unwrap_or(DEFAULT_PRIORITY);
         if self.arbiters.contains(node) { 0 } else { own }
     }
 
@@ -185,7 +185,7 @@ impl Topology {
     }
 }
 
-impl Heeds {
+impl TopologySupport {
     /// No support for arbiters, priorities or an initial leader.
     pub const NONE: Self = Self { arbiters: false, storing: None, priorities: false, leader: false };
 

@@ -4,7 +4,7 @@ use super::{Ballot, Command, Index, Key, NodeId, NodeSet, RequestId, Value};
 
 /// A register of a node's shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Stored {
+pub struct StoredRegister {
     /// The register's name.
     pub key: Key,
     /// The value it holds.

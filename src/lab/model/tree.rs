@@ -20,7 +20,7 @@ pub struct Path(pub u16);
 /// The largest number of names in a path.
 pub const DEPTH_MAX: u32 = 4;
 /// The number of distinct file or directory names.
-pub const NAMES: u8 = 15;
+pub const FILE_NAME_COUNT: u8 = 15;
 
 impl Path {
     /// The root.
@@ -51,7 +51,7 @@ impl Path {
     #[must_use]
     pub const fn child(self, name: u8) -> Option<Self> {
         let depth = self.depth();
-        if depth >= DEPTH_MAX || name >= NAMES {
+        if depth >= DEPTH_MAX || name >= FILE_NAME_COUNT {
             return None;
         }
         Some(Self(self.0 | (name as u16 + 1) << (4 * depth)))

@@ -27,46 +27,48 @@ use std::fmt;
 #[derive(Clone, PartialEq, Eq, Hash, Default)]
 pub struct VersionVector {
     /// The number of contiguous events seen from each node, sorted by node. Zero counts are omitted.
-    counts: Vec<(NodeId, u32)>,
+    contiguous_counts: Vec<(NodeId, u32)>,
     /// The events seen after a gap, sorted.
-    beyond: Vec<Ballot>,
+    out_of_order: Vec<Ballot>,
 }
 
 impl VersionVector {
     /// The empty set.
     #[must_use]
     pub const fn new() -> Self {
-        Self { counts: Vec::new(), beyond: Vec::new() }
+        Self { contiguous_counts: Vec::new(), out_of_order: Vec::new() }
     }
 
     /// Returns the number of contiguous events seen from `node`, starting with its first.
     #[must_use]
     pub fn count(&self, node: NodeId) -> u32 {
-        self.counts.binary_search_by_key(&node, |(known, _)| *known).map_or(0, |place| self.counts[place].1)
+        self.contiguous_counts
+            .binary_search_by_key(&node, |(known, _)| *known)
+            .map_or(0, |index| self.contiguous_counts[index].1)
     }
 
     /// Returns each node's number of contiguous events, sorted by node.
     #[must_use]
     pub fn counts(&self) -> &[(NodeId, u32)] {
-        &self.counts
+        &self.contiguous_counts
     }
 
     /// The events that were seen out of order.
     #[must_use]
     pub fn beyond(&self) -> &[Ballot] {
-        &self.beyond
+        &self.out_of_order
     }
 
     /// Whether no event has been seen.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
-        self.counts.is_empty() && self.beyond.is_empty()
+        self.contiguous_counts.is_empty() && self.out_of_order.is_empty()
     }
 
     /// Whether the event has been seen.
     #[must_use]
     pub fn includes(&self, event: Ballot) -> bool {
-        event.round() <= self.count(event.node()) || self.beyond.binary_search(&event).is_ok()
+        event.round() <= self.count(event.node()) || self.out_of_order.binary_search(&event).is_ok()
     }
 
     /// Adds an event. Returns whether it was new.
@@ -74,7 +76,7 @@ impl VersionVector {
         if event.round() == 0 || self.includes(event) {
             return false;
         }
-        self.beyond.insert(self.beyond.partition_point(|other| *other < event), event);
+        self.out_of_order.insert(self.out_of_order.partition_point(|other| *other < event), event);
         self.close_gaps();
         true
     }
@@ -84,15 +86,15 @@ impl VersionVector {
         if self.covers(other) {
             return false;
         }
-        for (node, count) in &other.counts {
-            self.raise(*node, *count);
+        for (node, count) in &other.contiguous_counts {
+            self.raise_count(*node, *count);
         }
-        let mut own = std::mem::take(&mut self.beyond).into_iter().peekable();
-        for event in &other.beyond {
-            self.beyond.extend(std::iter::from_fn(|| own.next_if(|own| own < event)));
-            self.beyond.push(own.next_if_eq(event).unwrap_or(*event));
+        let mut own = std::mem::take(&mut self.out_of_order).into_iter().peekable();
+        for event in &other.out_of_order {
+            self.out_of_order.extend(std::iter::from_fn(|| own.next_if(|own| own < event)));
+            self.out_of_order.push(own.next_if_eq(event).unwrap_or(*event));
         }
-        self.beyond.extend(own);
+        self.out_of_order.extend(own);
         self.close_gaps();
         true
     }
@@ -100,29 +102,29 @@ impl VersionVector {
     /// Whether this vector has all events of the other.
     #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
-        other.counts.iter().all(|(node, count)| self.count(*node) >= *count)
-            && other.beyond.iter().all(|event| self.includes(*event))
+        other.contiguous_counts.iter().all(|(node, count)| self.count(*node) >= *count)
+            && other.out_of_order.iter().all(|event| self.includes(*event))
     }
 
-    fn raise(&mut self, node: NodeId, to: u32) {
-        match self.counts.binary_search_by_key(&node, |(known, _)| *known) {
-            Ok(place) => self.counts[place].1 = self.counts[place].1.max(to),
-            Err(place) => self.counts.insert(place, (node, to)),
+    fn raise_count(&mut self, node: NodeId, to: u32) {
+        match self.contiguous_counts.binary_search_by_key(&node, |(known, _)| *known) {
+            Ok(index) => self.contiguous_counts[index].1 = self.contiguous_counts[index].1.max(to),
+            Err(index) => self.contiguous_counts.insert(index, (node, to)),
         }
     }
 
     /// Merges events into their node's count once the gap before them has closed. `out_of_order` is sorted, so one
     /// pass is enough.
     fn close_gaps(&mut self) {
-        let mut beyond = std::mem::take(&mut self.beyond);
+        let mut beyond = std::mem::take(&mut self.out_of_order);
         beyond.retain(|event| {
             let next = self.count(event.node()) + 1;
             if event.round() == next {
-                self.raise(event.node(), next);
+                self.raise_count(event.node(), next);
             }
             event.round() > next
         });
-        self.beyond = beyond;
+        self.out_of_order = beyond;
     }
 }
 
@@ -142,10 +144,10 @@ impl PartialOrd for VersionVector {
 /// Formats as `S1:2 S2:1`, followed by any out-of-order events, such as `+4.S3`.
 impl fmt::Display for VersionVector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (place, (node, count)) in self.counts.iter().enumerate() {
-            write!(f, "{}{node}:{count}", if place == 0 { "" } else { " " })?;
+        for (index, (node, count)) in self.contiguous_counts.iter().enumerate() {
+            write!(f, "{}{node}:{count}", if index == 0 { "" } else { " " })?;
         }
-        self.beyond.iter().try_for_each(|event| write!(f, " +{event}"))
+        self.out_of_order.iter().try_for_each(|event| write!(f, " +{event}"))
     }
 }
 
@@ -176,7 +178,10 @@ impl Version {
     /// The approximate size of the version in a message, in bytes.
     #[must_use]
     pub fn bytes(&self) -> u32 {
-        Command::BYTES + 12 + 5 * self.past.counts.len() as u32 + 4 * self.past.beyond.len() as u32
+        Command::BYTES
+            + 12
+            + 5 * self.past.contiguous_counts.len() as u32
+            + 4 * self.past.out_of_order.len() as u32
     }
 
     /// The events that a reader of this version has seen: its past and the write itself.
@@ -197,14 +202,14 @@ impl Version {
 /// The writes to a key that a client has seen. A node returns this opaque context with its reply, and the client
 /// sends it back with its next request for the key.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Context {
+pub struct CausalContext {
     /// The writes that the client has seen.
     pub seen: VersionVector,
     /// The timestamp of the latest write that the client has seen, in µs.
     pub at: u64,
 }
 
-impl Context {
+impl CausalContext {
     /// Merges another context into this one.
     pub fn join(&mut self, other: &Self) {
         self.seen.join(&other.seen);

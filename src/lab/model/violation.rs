@@ -2,13 +2,13 @@
 //! because users deliberately build unsafe clusters to learn from them. The playground displays violations, and
 //! tests fail on them.
 
-use super::words::put;
-use super::{Arg, Index, Lang, NodeId, NodeSet, Text, Time, fill};
+use super::facts::write_placeholder_value;
+use super::{Arg, Index, Lang, NodeId, NodeSet, Text, Time, fill_template};
 use std::hash::{Hash, Hasher};
 
 /// A property's ID, name and description.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PropertyWord {
+pub struct PropertySpec {
     /// The property's ID in claims, such as `election-safety`.
     pub id: &'static str,
     /// The property's name in the paper.
@@ -18,7 +18,7 @@ pub struct PropertyWord {
 }
 
 /// Hashes the id alone, which no two properties share.
-impl Hash for PropertyWord {
+impl Hash for PropertySpec {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.id.hash(state);
     }
@@ -28,7 +28,7 @@ impl Hash for PropertyWord {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Violation {
     /// The property that was violated.
-    pub property: &'static PropertyWord,
+    pub property: &'static PropertySpec,
     /// The time of the violation.
     pub at: Time,
     /// The index of the event that violated the property.
@@ -54,8 +54,8 @@ pub struct Witness {
 
 /// The reserved argument name under which a [`Witness`] lists lagging nodes. Like the tag for waiting clients, it
 /// never appears in a sentence.
-const LAGGING: &str = "#lagging";
-const CLIENTS: &str = "#clients";
+const LAGGING_NODES_TAG: &str = "#lagging";
+const WAITING_CLIENTS_TAG: &str = "#clients";
 
 impl Witness {
     /// Creates a witness from a sentence without placeholders.
@@ -68,7 +68,7 @@ impl Witness {
     /// not by itself mean that the cluster is stuck.
     #[must_use]
     pub fn about_lagging(mut self, nodes: NodeSet) -> Self {
-        self.args.push((LAGGING, Arg::Nodes(nodes)));
+        self.args.push((LAGGING_NODES_TAG, Arg::Nodes(nodes)));
         self
     }
 
@@ -76,22 +76,22 @@ impl Witness {
     /// unless it serves some client and every waiting client is at a node that cannot reach a quorum.
     #[must_use]
     pub fn about_clients(mut self) -> Self {
-        self.args.push((CLIENTS, Arg::Wide(1)));
+        self.args.push((WAITING_CLIENTS_TAG, Arg::Wide(1)));
         self
     }
 
     /// Returns the nodes that are [tagged](Self::about_lagging) as lagging.
     #[doc(hidden)]
     #[must_use]
-    pub fn lagging(&self) -> NodeSet {
-        if let Some(Arg::Nodes(nodes)) = self.arg(LAGGING) { nodes } else { NodeSet::EMPTY }
+    pub fn lagging_nodes(&self) -> NodeSet {
+        if let Some(Arg::Nodes(nodes)) = self.arg(LAGGING_NODES_TAG) { nodes } else { NodeSet::EMPTY }
     }
 
     /// Whether the witness is [tagged](Self::about_clients) as affecting clients.
     #[doc(hidden)]
     #[must_use]
     pub fn is_about_clients(&self) -> bool {
-        self.arg(CLIENTS).is_some()
+        self.arg(WAITING_CLIENTS_TAG).is_some()
     }
 
     /// Looks up an argument by name.
@@ -105,18 +105,18 @@ impl Witness {
     /// up to three levels deep.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
-        self.literal_sentence(super::Literals::NONE, lang)
+        self.describe_with_literals(super::KeyValueLiterals::NONE, lang)
     }
 
     /// Like `sentence`, but uses the original keys and values from a real system.
     #[doc(hidden)]
     #[must_use]
-    pub fn literal_sentence(&self, literals: &super::Literals, lang: Lang) -> String {
+    pub fn describe_with_literals(&self, literals: &super::KeyValueLiterals, lang: Lang) -> String {
         (0..3).fold(self.text.get(lang).to_owned(), |text, _| {
             let mut filled = String::new();
-            fill(&mut filled, &text, lang, &|out, name| match self.arg(name) {
-                Some(Arg::Deed(deed)) => out.push_str(&deed.told(literals, false, lang)),
-                arg => put(out, name, arg, lang),
+            fill_template(&mut filled, &text, lang, &|out, name| match self.arg(name) {
+                Some(Arg::Deed(deed)) => out.push_str(&deed.describe(literals, false, lang)),
+                arg => write_placeholder_value(out, name, arg, lang),
             });
             filled
         })

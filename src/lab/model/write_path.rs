@@ -32,13 +32,13 @@ pub enum OutageCause {
     /// The nodes through which clients send requests cannot reach any server that could acknowledge a write.
     ClientsCutOff(NodeSet),
     /// Transactions need two shards whose leaders cannot reach each other.
-    ShardsApart,
+    ShardsDisconnected,
     /// Writes time out on links with this round-trip time.
     SlowLinks(Span),
     /// Writes time out on links that lose this share of their messages, in parts per million.
     LossyLinks(u32),
-/// Writes wait for the stalled disks of these nodes.
-DiskStalled(NodeSet),
+    /// Writes wait for the stalled disks of these nodes.
+    DiskStalled(NodeSet),
     /// The cause is unknown.
     Other,
 }
@@ -46,7 +46,7 @@ DiskStalled(NodeSet),
 impl OutageCause {
     /// Maps `Electing` to [`Self::NoLeader`], and leaves other causes unchanged.
     #[must_use]
-    pub const fn without_elections(self) -> Self {
+    pub const fn electing_as_no_leader(self) -> Self {
         if let Self::Electing = self { Self::NoLeader } else { self }
     }
 
@@ -64,9 +64,10 @@ impl OutageCause {
             Self::TooFewInSync { .. } => "too-few-in-sync-replicas",
             Self::ControllerUnreachable => "controller-unreachable",
             Self::ClientsCutOff(_) => "clients-cut-off",
-            Self::ShardsApart => "shard-unreachable",
+            Self::ShardsDisconnected => "shard-unreachable",
             Self::SlowLinks(_) => "slow-links",
-            Self::LossyLinks(_) => "message-loss", Self::DiskStalled(_) => "disk-stalled",
+            Self::LossyLinks(_) => "message-loss",
+            Self::DiskStalled(_) => "disk-stalled",
             Self::Other => "other",
         }
     }
@@ -78,7 +79,7 @@ pub struct WritePath {
     /// Whether the node accepts writes, or could after an election. This is false for a controller.
     pub is_server: bool,
     /// A bit mask of the phases in which the node must reach a quorum.
-    pub phases: u8,
+    pub quorum_phase_mask: u8,
     /// The nodes whose votes count towards the quorums that a write needs.
     pub voters: NodeSet,
     /// The transaction coordinator that the node must reach. The coordinator must then reach all the other required
@@ -87,13 +88,13 @@ pub struct WritePath {
     /// The transaction's participants, all of which must be reachable.
     pub participants: NodeSet,
     /// The node's replicas, and how many of them it must reach.
-    pub replicas: (NodeSet, u8),
+    pub required_replicas: (NodeSet, u8),
     /// The nodes through which clients send their requests, if any. At least one must be reachable.
-    pub clients: NodeSet,
+    pub client_nodes: NodeSet,
     /// The controllers that appoint a leader, and how many of them the node must reach to be appointed.
-    pub controllers: (NodeSet, u8),
+    pub required_controllers: (NodeSet, u8),
     /// Why the node currently cannot acknowledge writes, regardless of which nodes it can reach.
-    pub obstacle: Option<OutageCause>,
+    pub blocked_by: Option<OutageCause>,
     /// Whether a write can be rejected by an ordinary "no" vote, so that a rejection does not indicate an outage.
     pub may_vote_no: bool,
     /// How long the node keeps acknowledging writes after a fault that will eventually stop it, if the protocol's
@@ -103,21 +104,21 @@ pub struct WritePath {
 
 impl WritePath {
     /// The write path of a server that needs no other node.
-    pub const ALONE: Self = Self {
+    pub const STANDALONE: Self = Self {
         is_server: true,
-        phases: 0,
+        quorum_phase_mask: 0,
         voters: NodeSet::from_bits(u128::MAX),
         coordinator: None,
         participants: NodeSet::EMPTY,
-        replicas: (NodeSet::EMPTY, 0),
-        clients: NodeSet::EMPTY,
-        controllers: (NodeSet::EMPTY, 0),
-        obstacle: None,
+        required_replicas: (NodeSet::EMPTY, 0),
+        client_nodes: NodeSet::EMPTY,
+        required_controllers: (NodeSet::EMPTY, 0),
+        blocked_by: None,
         may_vote_no: false,
         grace_period: Span(0),
     };
     /// The write path of a server that needs a quorum in every phase.
-    pub const QUORUM: Self = Self { phases: u8::MAX, ..Self::ALONE };
+    pub const QUORUM: Self = Self { quorum_phase_mask: u8::MAX, ..Self::STANDALONE };
     /// The write path of a node that never accepts writes.
-    pub const NONE: Self = Self { is_server: false, ..Self::ALONE };
+    pub const NON_SERVER: Self = Self { is_server: false, ..Self::STANDALONE };
 }

@@ -1,6 +1,6 @@
 //! The probability that a quorum is up.
 
-use super::{Phase, Rule, others};
+use super::{Phase, Rule, expr_analysis};
 use crate::model::Weight;
 
 /// The probability that the nodes that are up contain a quorum of *every* given phase, if each node is up
@@ -16,11 +16,11 @@ use crate::model::Weight;
 #[must_use]
 pub fn availability(rule: &Rule, phases: &[Phase], up: f64) -> f64 {
     let up = if up > 0.0 { up.min(1.0) } else { 0.0 };
-    if let Some(quorums) = others::quorums(rule, phases) {
+    if let Some(quorums) = expr_analysis::quorums_bdd(rule, phases) {
         return quorums.availability(up);
     }
     let down = 1.0 - up;
-    let threshold = strictest(rule, phases);
+    let threshold = max_threshold(rule, phases);
     if threshold == Weight(0) {
         return 1.0;
     }
@@ -50,7 +50,7 @@ pub fn availability(rule: &Rule, phases: &[Phase], up: f64) -> f64 {
 
 /// Returns the largest threshold of these phases, or 0 if there are none. A set that reaches it is a quorum of
 /// every phase.
-pub(super) fn strictest(rule: &Rule, phases: &[Phase]) -> Weight {
+pub(super) fn max_threshold(rule: &Rule, phases: &[Phase]) -> Weight {
     phases.iter().map(|&phase| rule.threshold(phase)).max().unwrap_or(Weight(0))
 }
 
@@ -63,8 +63,8 @@ pub(super) fn strictest(rule: &Rule, phases: &[Phase]) -> Weight {
 /// ```
 #[must_use]
 pub fn live_sets_by_size(rule: &Rule, phase: Phase) -> Vec<u128> {
-    if let Some(quorums) = others::quorums(rule, &[phase]) {
-        return quorums.by_size();
+    if let Some(quorums) = expr_analysis::quorums_bdd(rule, &[phase]) {
+        return quorums.quorum_counts_by_size();
     }
     let sizes = rule.nodes() + 1;
     if !rule.possible(phase) {

@@ -4,26 +4,26 @@ use serde_json::Value;
 use std::ops::AddAssign;
 
 /// The base of the big integer's digits. It is a power of ten, so that printing needs no division.
-const BASE: u64 = 10u64.pow(18);
+const DIGIT_BASE: u64 = 10u64.pow(18);
 
 /// An unsigned big integer, stored as little-endian digits in base [`DIGIT_BASE`] without leading zeros.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Count(Vec<u64>);
+pub(super) struct BigCount(Vec<u64>);
 
-impl Count {
+impl BigCount {
     pub fn one() -> Self {
         Self(vec![1])
     }
 
     /// Returns `self - smaller`, which must not be negative. Rounding happens after the subtraction, to avoid
     /// cancellation errors.
-    pub fn above(&self, smaller: &Self) -> f64 {
+    pub fn difference_as_f64(&self, smaller: &Self) -> f64 {
         let (mut difference, mut unit, mut borrow) = (0.0, 1.0, 0);
         for (place, digit) in self.0.iter().enumerate() {
             let taken = smaller.digit(place) + borrow;
             borrow = u64::from(*digit < taken);
-            difference += (digit + borrow * BASE - taken) as f64 * unit;
-            unit *= BASE as f64;
+            difference += (digit + borrow * DIGIT_BASE - taken) as f64 * unit;
+            unit *= DIGIT_BASE as f64;
         }
         difference
     }
@@ -41,14 +41,14 @@ impl Count {
     }
 }
 
-impl AddAssign<&Self> for Count {
+impl AddAssign<&Self> for BigCount {
     fn add_assign(&mut self, other: &Self) {
         self.0.resize(self.0.len().max(other.0.len()), 0);
         let mut carry = 0;
         for (place, digit) in self.0.iter_mut().enumerate() {
             let sum = *digit + other.digit(place) + carry;
-            carry = u64::from(sum >= BASE);
-            *digit = sum - carry * BASE;
+            carry = u64::from(sum >= DIGIT_BASE);
+            *digit = sum - carry * DIGIT_BASE;
         }
         self.0.extend((carry > 0).then_some(carry));
     }

@@ -1,129 +1,136 @@
 //! Computes the overlap, fault tolerance and minimal quorums of a read/write quorum system, from either weights or
 //! quorum expressions.
 
-use super::diagram::{ALWAYS, Diagram, Root, Table};
+use super::bdd::{BDD_TRUE, Bdd, BddId, BddTable};
+use super::expr_analysis::build_bdds;
 use super::minimal::sort_quorums;
-use super::others::diagrams;
 use super::spec::{READ, WRITE};
 use super::{
-    MINIMAL_LISTED_MAX, MinimalProfile, Phase, Rule, Unanswered, availability, live_sets_by_size, meeting,
-    minimal_profile, minimal_quorums, power, survival,
+    MINIMAL_LISTED_MAX, MinimalQuorumStats, Phase, QuorumAnalysisError, Rule, availability,
+    check_intersection, live_sets_by_size, minimal_profile, minimal_quorums, power, survival,
 };
 use crate::model::{NodeId, NodeSet};
 
 /// The node failure probabilities for which availability is reported, each with its JSON key.
-pub(super) const DOWN: [(&str, f64); 4] = [("0.01", 0.01), ("0.1", 0.1), ("0.3", 0.3), ("0.5", 0.5)];
+pub(super) const FAILURE_PROBABILITIES: [(&str, f64); 4] =
+    [("0.01", 0.01), ("0.1", 0.1), ("0.3", 0.3), ("0.5", 0.5)];
 
 /// Two quorums that share no node, if there are any.
-type Apart = Option<(NodeSet, NodeSet)>;
+type DisjointPair = Option<(NodeSet, NodeSet)>;
 
 /// The analysis of the read and write phases, separately and together.
-pub(super) struct Facts {
+pub(super) struct ReadWriteQuorumAnalysis {
     /// A read quorum and a write quorum that are disjoint, if there are any.
-    pub across: Apart,
-    pub reads: Apart,
-    pub writes: Apart,
-    pub both: Survived,
-    pub phases: [PhaseFacts; 2],
+    pub disjoint_read_write: DisjointPair,
+    pub disjoint_reads: DisjointPair,
+    pub disjoint_writes: DisjointPair,
+    pub combined_tolerance: PhaseFaultTolerance,
+    pub phases: [PhaseQuorumMetrics; 2],
 }
 
 /// The failures that a phase, or both together, can survive.
-pub(super) struct Survived {
+pub(super) struct PhaseFaultTolerance {
     /// How many arbitrary node failures are tolerated, or `None` if there is no quorum.
     pub resilience: Option<u32>,
     /// The nodes whose individual failure is tolerated.
-    pub single: NodeSet,
+    pub tolerated_single_failures: NodeSet,
     /// The probability that a quorum is up, for each entry in [`FAILURE_PROBABILITIES`].
-    pub availability: [f64; DOWN.len()],
+    pub availability: [f64; FAILURE_PROBABILITIES.len()],
 }
 
-pub(super) struct PhaseFacts {
-    pub survived: Survived,
+pub(super) struct PhaseQuorumMetrics {
+    pub tolerance: PhaseFaultTolerance,
     /// The minimal quorums, sorted by size and then by nodes; `None` if there are too many.
-    pub minimal: Option<Vec<NodeSet>>,
-    pub profile: MinimalProfile,
-    pub live_by_size: Vec<u128>,
-    pub power: Vec<f64>,
+    pub minimal_quorums: Option<Vec<NodeSet>>,
+    pub minimal_quorum_stats: MinimalQuorumStats,
+    pub quorum_counts_by_size: Vec<u128>,
+    pub voting_power: Vec<f64>,
 }
 
-impl Facts {
+impl ReadWriteQuorumAnalysis {
     /// # Errors
     ///
     /// Analyses the read and write quorums of `rule`. Fails if the rule uses quorum expressions whose decision
     /// diagrams become too large.
-    pub fn of(rule: &Rule) -> Result<Self, Unanswered> {
-        if rule.others().is_empty() { Ok(Self::of_votes(rule)) } else { Self::of_diagrams(rule) }
+    pub fn from_rule(rule: &Rule) -> Result<Self, QuorumAnalysisError> {
+        if rule.phase_exprs().is_empty() { Ok(Self::from_weights(rule)) } else { Self::from_bdds(rule) }
     }
 
-    fn of_votes(rule: &Rule) -> Self {
+    fn from_weights(rule: &Rule) -> Self {
         let survived = |phases: &[Phase]| {
             let seen = survival(rule, phases);
-            Survived {
+            PhaseFaultTolerance {
                 resilience: seen.available.then_some(seen.any),
-                single: seen.single,
-                availability: DOWN.map(|(_, down)| availability(rule, phases, 1.0 - down)),
+                tolerated_single_failures: seen.single,
+                availability: FAILURE_PROBABILITIES.map(|(_, down)| availability(rule, phases, 1.0 - down)),
             }
         };
-        let of_phase = |phase| PhaseFacts {
-            survived: survived(&[phase]),
-            minimal: minimal_quorums(rule, phase),
-            profile: minimal_profile(rule, phase),
-            live_by_size: live_sets_by_size(rule, phase),
-            power: power(rule, phase),
+        let of_phase = |phase| PhaseQuorumMetrics {
+            tolerance: survived(&[phase]),
+            minimal_quorums: minimal_quorums(rule, phase),
+            minimal_quorum_stats: minimal_profile(rule, phase),
+            quorum_counts_by_size: live_sets_by_size(rule, phase),
+            voting_power: power(rule, phase),
         };
         Self {
-            across: meeting(rule, READ, WRITE).disjoint,
-            reads: meeting(rule, READ, READ).disjoint,
-            writes: meeting(rule, WRITE, WRITE).disjoint,
-            both: survived(&[READ, WRITE]),
+            disjoint_read_write: check_intersection(rule, READ, WRITE).disjoint,
+            disjoint_reads: check_intersection(rule, READ, READ).disjoint,
+            disjoint_writes: check_intersection(rule, WRITE, WRITE).disjoint,
+            combined_tolerance: survived(&[READ, WRITE]),
             phases: [READ, WRITE].map(of_phase),
         }
     }
 
     /// Analyses any rule using decision diagrams that share one table.
-    fn of_diagrams(rule: &Rule) -> Result<Self, Unanswered> {
+    fn from_bdds(rule: &Rule) -> Result<Self, QuorumAnalysisError> {
         let nodes = rule.nodes();
-        let (mut table, phases) = diagrams(&[(rule, READ), (rule, WRITE)])?;
+        let (mut table, phases) = build_bdds(&[(rule, READ), (rule, WRITE)])?;
         let (read, write) = (phases[0], phases[1]);
-        let both = table.both(read, write)?;
+        let both = table.conjunction(read, write)?;
         Ok(Self {
-            across: table.disjoint(read, write)?,
-            reads: table.disjoint(read, read)?,
-            writes: table.disjoint(write, write)?,
-            both: survived(&table.diagram(both), nodes),
-            phases: [phase_facts(&mut table, read, nodes)?, phase_facts(&mut table, write, nodes)?],
+            disjoint_read_write: table.find_disjoint_quorums(read, write)?,
+            disjoint_reads: table.find_disjoint_quorums(read, read)?,
+            disjoint_writes: table.find_disjoint_quorums(write, write)?,
+            combined_tolerance: compute_fault_tolerance(&table.extract_bdd(both), nodes),
+            phases: [analyze_phase(&mut table, read, nodes)?, analyze_phase(&mut table, write, nodes)?],
         })
     }
 }
 
-fn survived(quorums: &Diagram, nodes: usize) -> Survived {
+fn compute_fault_tolerance(quorums: &Bdd, nodes: usize) -> PhaseFaultTolerance {
     let without = |node: &NodeId| NodeSet::full(nodes).minus(NodeSet::only(*node));
-    Survived {
+    PhaseFaultTolerance {
         resilience: quorums.resilience(),
-        single: NodeId::all(nodes).filter(|node| quorums.has(without(node))).collect(),
-        availability: DOWN.map(|(_, down)| quorums.availability(1.0 - down)),
+        tolerated_single_failures: NodeId::all(nodes)
+            .filter(|node| quorums.is_quorum(without(node)))
+            .collect(),
+        availability: FAILURE_PROBABILITIES.map(|(_, down)| quorums.availability(1.0 - down)),
     }
 }
 
-fn phase_facts(table: &mut Table, phase: Root, nodes: usize) -> Result<PhaseFacts, Unanswered> {
-    debug_assert!(phase != ALWAYS, "the empty set decides nothing");
-    let quorums = table.diagram(phase);
-    let minimal = table.minimal(phase)?;
-    let minimal = table.diagram(minimal);
-    let profile = minimal.profile();
-    let listed = (profile.count <= MINIMAL_LISTED_MAX as u128).then(|| {
-        let mut sets = minimal.sets();
+fn analyze_phase(
+    table: &mut BddTable,
+    phase: BddId,
+    nodes: usize,
+) -> Result<PhaseQuorumMetrics, QuorumAnalysisError> {
+    debug_assert!(phase != BDD_TRUE, "the empty set decides nothing");
+    let quorums = table.extract_bdd(phase);
+    let minimal = table.minimal_quorums(phase)?;
+    let minimal = table.extract_bdd(minimal);
+    let minimal_quorum_stats = minimal.count_and_size_range();
+    let listed = (minimal_quorum_stats.count <= MINIMAL_LISTED_MAX as u128).then(|| {
+        let mut sets = minimal.enumerate_sets();
         sort_quorums(&mut sets);
         sets
     });
-    let swings = quorums.swings();
+    let swings = quorums.banzhaf_swings();
     let all: u128 = swings.iter().sum();
-    Ok(PhaseFacts {
-        survived: survived(&quorums, nodes),
-        minimal: listed,
-        profile,
-        live_by_size: quorums.by_size(),
-        power: swings.iter().map(|own| *own as f64 / all.max(1) as f64).collect(),
+    Ok(PhaseQuorumMetrics {
+        tolerance: compute_fault_tolerance(&quorums, nodes),
+        minimal_quorums: listed,
+        minimal_quorum_stats,
+        quorum_counts_by_size: quorums.quorum_counts_by_size(),
+        voting_power: swings.iter().map(|own| *own as f64 / all.max(1) as f64).collect(),
     })
 }
 
@@ -152,23 +159,32 @@ mod tests {
             let weights: Vec<u8> = (0..nodes).map(|_| draw(5) as u8).collect();
             let total: u32 = weights.iter().copied().map(u32::from).sum();
             let rule = Rule::new(&weights, &[0; 2].map(|_| 1 + draw(total as usize + 1) as u32));
-            let (one, other) = (Facts::of_votes(&rule), Facts::of_diagrams(&rule));
+            let (one, other) =
+                (ReadWriteQuorumAnalysis::from_weights(&rule), ReadWriteQuorumAnalysis::from_bdds(&rule));
             let other = other.expect("small");
             assert_eq!(
-                (one.across, one.reads, one.writes),
-                (other.across, other.reads, other.writes),
+                (one.disjoint_read_write, one.disjoint_reads, one.disjoint_writes),
+                (other.disjoint_read_write, other.disjoint_reads, other.disjoint_writes),
                 "{rule:?}"
             );
-            let same_survived = |one: &Survived, other: &Survived| {
-                assert_eq!((one.resilience, one.single), (other.resilience, other.single), "{rule:?}");
+            let same_survived = |one: &PhaseFaultTolerance, other: &PhaseFaultTolerance| {
+                assert_eq!(
+                    (one.resilience, one.tolerated_single_failures),
+                    (other.resilience, other.tolerated_single_failures),
+                    "{rule:?}"
+                );
                 assert!(close(&one.availability, &other.availability), "{rule:?}");
             };
-            same_survived(&one.both, &other.both);
+            same_survived(&one.combined_tolerance, &other.combined_tolerance);
             for (one, other) in one.phases.iter().zip(&other.phases) {
-                same_survived(&one.survived, &other.survived);
-                assert_eq!((&one.minimal, one.profile), (&other.minimal, other.profile), "{rule:?}");
-                assert_eq!(one.live_by_size, other.live_by_size, "{rule:?}");
-                assert!(close(&one.power, &other.power), "{rule:?}");
+                same_survived(&one.tolerance, &other.tolerance);
+                assert_eq!(
+                    (&one.minimal_quorums, one.minimal_quorum_stats),
+                    (&other.minimal_quorums, other.minimal_quorum_stats),
+                    "{rule:?}"
+                );
+                assert_eq!(one.quorum_counts_by_size, other.quorum_counts_by_size, "{rule:?}");
+                assert!(close(&one.voting_power, &other.voting_power), "{rule:?}");
             }
         }
     }
@@ -190,7 +206,7 @@ mod tests {
         let mut draw = drawing(11);
         for _ in 0..300 {
             let rules = [rule(&mut draw, 3), rule(&mut draw, 2)];
-            let facts = Facts::of(&two(6, &rules)).expect("small");
+            let facts = ReadWriteQuorumAnalysis::from_rule(&two(6, &rules)).expect("small");
             let mut sets: Vec<NodeSet> = (0..64).map(NodeSet::from_bits).collect();
             sort_quorums(&mut sets);
             let needs_all = |rule: &Expr, set: NodeSet| {
@@ -201,20 +217,20 @@ mod tests {
                 .map(|rule| sets.iter().copied().filter(|set| needs_all(rule, *set)).collect::<Vec<_>>());
             for (phase, rule) in rules.iter().enumerate() {
                 let seen = &facts.phases[phase];
-                assert_eq!(seen.minimal.as_ref(), Some(&minimal[phase]), "{rule:?}");
+                assert_eq!(seen.minimal_quorums.as_ref(), Some(&minimal[phase]), "{rule:?}");
                 let stopped = |set: &&NodeSet| !rule.is_quorum(NodeSet::full(6).minus(**set));
                 let fewest = sets.iter().find(stopped).map(|set| set.len() as u32 - 1);
-                assert_eq!(seen.survived.resilience, fewest, "{rule:?}");
+                assert_eq!(seen.tolerance.resilience, fewest, "{rule:?}");
                 let live = (0..=6).map(|size| {
                     sets.iter().filter(|set| set.len() == size && rule.is_quorum(**set)).count() as u128
                 });
-                assert_eq!(seen.live_by_size, live.collect::<Vec<_>>(), "{rule:?}");
+                assert_eq!(seen.quorum_counts_by_size, live.collect::<Vec<_>>(), "{rule:?}");
             }
             let [reads, writes] = &minimal;
             let apart = reads.iter().find_map(|read| {
                 writes.iter().find(|write| read.and(**write).is_empty()).map(|write| (*read, *write))
             });
-            assert_eq!(facts.across, apart, "{rules:?}");
+            assert_eq!(facts.disjoint_read_write, apart, "{rules:?}");
         }
     }
 
@@ -226,6 +242,9 @@ mod tests {
         let rule = Expr::all(
             (0..90).map(|i| Expr::any(vec![node(i), node(i * 7 + 3), node(i * 31 + 11)])).collect(),
         );
-        assert_eq!(Facts::of(&two(90, &[rule.clone(), rule])).err(), Some(Unanswered::TooLarge));
+        assert_eq!(
+            ReadWriteQuorumAnalysis::from_rule(&two(90, &[rule.clone(), rule])).err(),
+            Some(QuorumAnalysisError::TooLarge)
+        );
     }
 }

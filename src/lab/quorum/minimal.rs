@@ -1,6 +1,6 @@
 //! Lists and counts the smallest quorums, and the minimal quorums, from which no node can be removed.
 
-use super::{Phase, Rule, others};
+use super::{Phase, Rule, expr_analysis};
 use crate::model::{NodeId, NodeSet, Weight};
 use std::cmp::Reverse;
 
@@ -10,7 +10,7 @@ pub const MINIMAL_LISTED_MAX: usize = 50_000;
 
 /// The number of minimal quorums in a phase, and their sizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct MinimalProfile {
+pub struct MinimalQuorumStats {
     /// The number of minimal quorums. A quorum is minimal if no member can be removed from it.
     pub count: u128,
     /// The number of nodes in the smallest quorum; 0 if there is no quorum.
@@ -30,27 +30,27 @@ pub struct MinimalProfile {
 /// ```
 #[must_use]
 pub fn smallest_quorums(rule: &Rule, phase: Phase, limit: usize) -> Vec<NodeSet> {
-    if let Some(quorums) = others::quorums(rule, &[phase]) {
-        return quorums.smallest(limit);
+    if let Some(quorums) = expr_analysis::quorums_bdd(rule, &[phase]) {
+        return quorums.smallest_quorums(limit);
     }
-    let mut search = Smallest::new(rule, rule.threshold(phase), limit);
-    if let Some(size) = (0..=rule.nodes()).find(|&size| search.reachable(0, size, Weight(0))) {
-        search.extend(0, size, Weight(0), NodeSet::EMPTY);
+    let mut search = SmallestQuorumSearch::new(rule, rule.threshold(phase), limit);
+    if let Some(size) = (0..=rule.nodes()).find(|&size| search.can_reach_threshold(0, size, Weight(0))) {
+        search.search_from(0, size, Weight(0), NodeSet::EMPTY);
     }
-    search.found
+    search.quorums
 }
 
 /// A search through the sets of one size in lexicographic order.
-struct Smallest<'a> {
+struct SmallestQuorumSearch<'a> {
     rule: &'a Rule,
     threshold: Weight,
     limit: usize,
     /// Entry `[i][k]` is the total weight of the k heaviest nodes among those with index i or higher.
-    heaviest: Vec<Vec<Weight>>,
-    found: Vec<NodeSet>,
+    top_k_weight_sums: Vec<Vec<Weight>>,
+    quorums: Vec<NodeSet>,
 }
 
-impl<'a> Smallest<'a> {
+impl<'a> SmallestQuorumSearch<'a> {
     fn new(rule: &'a Rule, threshold: Weight, limit: usize) -> Self {
         let heaviest = (0..=rule.nodes()).map(|from| {
             let mut weights: Vec<Weight> = rule.weights()[from..].iter().map(|&w| Weight(w.into())).collect();
@@ -61,31 +61,31 @@ impl<'a> Smallest<'a> {
             });
             std::iter::once(Weight(0)).chain(sums).collect()
         });
-        Self { rule, threshold, limit, heaviest: heaviest.collect(), found: Vec::new() }
+        Self { rule, threshold, limit, top_k_weight_sums: heaviest.collect(), quorums: Vec::new() }
     }
 
     /// Whether `size` more nodes, chosen from index `from` onwards, can raise `sum` to the threshold.
-    fn reachable(&self, from: usize, size: usize, sum: Weight) -> bool {
-        let best = self.heaviest[from].get(size);
+    fn can_reach_threshold(&self, from: usize, size: usize, sum: Weight) -> bool {
+        let best = self.top_k_weight_sums[from].get(size);
         best.is_some_and(|best| sum + *best >= self.threshold)
     }
 
-    fn extend(&mut self, from: usize, size: usize, sum: Weight, chosen: NodeSet) {
-        if self.found.len() >= self.limit {
+    fn search_from(&mut self, from: usize, size: usize, sum: Weight, chosen: NodeSet) {
+        if self.quorums.len() >= self.limit {
             return;
         }
         if size == 0 {
-            self.found.push(chosen);
+            self.quorums.push(chosen);
             return;
         }
         for next in from..self.rule.nodes() {
-            if !self.reachable(next, size, sum) {
+            if !self.can_reach_threshold(next, size, sum) {
                 return;
             }
             let node = NodeId::at(next);
             let with = sum + self.rule.weight_of(node);
-            if self.reachable(next + 1, size - 1, with) {
-                self.extend(next + 1, size - 1, with, chosen.or(NodeSet::only(node)));
+            if self.can_reach_threshold(next + 1, size - 1, with) {
+                self.search_from(next + 1, size - 1, with, chosen.or(NodeSet::only(node)));
             }
         }
     }
@@ -107,37 +107,43 @@ pub fn minimal_quorums(rule: &Rule, phase: Phase) -> Option<Vec<NodeSet>> {
     if minimal_profile(rule, phase).count > MINIMAL_LISTED_MAX as u128 {
         return None;
     }
-    if let Some(family) = others::minimal(rule, phase) {
-        let mut found = family.sets();
+    if let Some(family) = expr_analysis::minimal_quorums_bdd(rule, phase) {
+        let mut found = family.enumerate_sets();
         sort_quorums(&mut found);
         return Some(found);
     }
-    let nodes = heaviest_first(rule);
+    let nodes = nodes_heaviest_first(rule);
     // after[i]: the total weight of the i-th and later nodes.
-    let mut after = vec![Weight(0); nodes.len() + 1];
+    let mut suffix_weight_sums = vec![Weight(0); nodes.len() + 1];
     for (i, &node) in nodes.iter().enumerate().rev() {
-        after[i] = after[i + 1] + rule.weight_of(node);
+        suffix_weight_sums[i] = suffix_weight_sums[i + 1] + rule.weight_of(node);
     }
-    let mut search = Minimal { rule, threshold: rule.threshold(phase), nodes, after, found: vec![] };
-    search.extend(0, Weight(0), NodeSet::EMPTY);
-    let mut found = search.found;
+    let mut search = MinimalQuorumSearch {
+        rule,
+        threshold: rule.threshold(phase),
+        nodes,
+        suffix_weight_sums,
+        quorums: vec![],
+    };
+    search.search_from(0, Weight(0), NodeSet::EMPTY);
+    let mut found = search.quorums;
     sort_quorums(&mut found);
     Some(found)
 }
 
 /// Sorts by size, then in lexicographic order.
 pub(super) fn sort_quorums(sets: &mut [NodeSet]) {
-    sets.sort_unstable_by_key(rank);
+    sets.sort_unstable_by_key(quorum_sort_key);
 }
 
 /// The key that orders sets by size, then lexicographically.
-pub(super) fn rank(set: &NodeSet) -> (usize, Reverse<u128>) {
+pub(super) fn quorum_sort_key(set: &NodeSet) -> (usize, Reverse<u128>) {
     // If two sets have the same size, the lexicographically smaller set contains the first
     // node in which they differ.
     (set.len(), Reverse(set.bits().reverse_bits()))
 }
 
-fn heaviest_first(rule: &Rule) -> Vec<NodeId> {
+fn nodes_heaviest_first(rule: &Rule) -> Vec<NodeId> {
     let mut nodes: Vec<NodeId> = NodeId::all(rule.nodes()).collect();
     nodes.sort_by_cached_key(|&node| !u64::from(rule.weight_of(node).0));
     nodes
@@ -145,27 +151,27 @@ fn heaviest_first(rule: &Rule) -> Vec<NodeId> {
 
 /// A search that adds members from heaviest to lightest. A set is a minimal quorum if and only if it first reaches
 /// the threshold with its last, lightest member.
-struct Minimal<'a> {
+struct MinimalQuorumSearch<'a> {
     rule: &'a Rule,
     threshold: Weight,
     nodes: Vec<NodeId>,
-    after: Vec<Weight>,
-    found: Vec<NodeSet>,
+    suffix_weight_sums: Vec<Weight>,
+    quorums: Vec<NodeSet>,
 }
 
-impl Minimal<'_> {
-    fn extend(&mut self, from: usize, sum: Weight, chosen: NodeSet) {
+impl MinimalQuorumSearch<'_> {
+    fn search_from(&mut self, from: usize, sum: Weight, chosen: NodeSet) {
         for next in from..self.nodes.len() {
-            if sum + self.after[next] < self.threshold {
+            if sum + self.suffix_weight_sums[next] < self.threshold {
                 return;
             }
             let node = self.nodes[next];
             let with = sum + self.rule.weight_of(node);
             let chosen = chosen.or(NodeSet::only(node));
             if with >= self.threshold {
-                self.found.push(chosen);
+                self.quorums.push(chosen);
             } else {
-                self.extend(next + 1, with, chosen);
+                self.search_from(next + 1, with, chosen);
             }
         }
     }
@@ -181,34 +187,34 @@ impl Minimal<'_> {
 /// assert_eq!(large.count, 199_804_427_433_372_226_016_001_220_056); // C(101, 51)
 /// ```
 #[must_use]
-pub fn minimal_profile(rule: &Rule, phase: Phase) -> MinimalProfile {
-    if let Some(family) = others::minimal(rule, phase) {
-        return family.profile();
+pub fn minimal_profile(rule: &Rule, phase: Phase) -> MinimalQuorumStats {
+    if let Some(family) = expr_analysis::minimal_quorums_bdd(rule, phase) {
+        return family.count_and_size_range();
     }
-    let mut profile = MinimalProfile { count: 0, size_min: 0, size_max: 0 };
+    let mut profile = MinimalQuorumStats { count: 0, size_min: 0, size_max: 0 };
     if !rule.possible(phase) {
         return profile;
     }
     let threshold = rule.threshold(phase).0 as usize;
     // For each weight, summarise the subsets of the nodes processed so far that have this weight.
-    let mut before = vec![Sets::NONE; threshold];
-    before[0] = Sets::EMPTY_SET;
-    for node in heaviest_first(rule) {
+    let mut before = vec![SubsetStats::NO_SETS; threshold];
+    before[0] = SubsetStats::ONLY_EMPTY_SET;
+    for node in nodes_heaviest_first(rule) {
         let weight = rule.weight_of(node).0 as usize;
         if weight == 0 {
             break;
         }
         for sets in &before[threshold.saturating_sub(weight)..] {
             if sets.count > 0 {
-                let least = u32::from(sets.least) + 1;
+                let least = u32::from(sets.size_min) + 1;
                 let none_yet = profile.count == 0;
                 profile.size_min = if none_yet { least } else { profile.size_min.min(least) };
-                profile.size_max = profile.size_max.max(u32::from(sets.most) + 1);
+                profile.size_max = profile.size_max.max(u32::from(sets.size_max) + 1);
                 profile.count += sets.count;
             }
         }
         for sum in (weight..threshold).rev() {
-            before[sum] = before[sum].or_with_one_more(before[sum - weight]);
+            before[sum] = before[sum].merge_with_added_node(before[sum - weight]);
         }
     }
     profile
@@ -216,25 +222,25 @@ pub fn minimal_profile(rule: &Rule, phase: Phase) -> MinimalProfile {
 
 /// The number of subsets with a given weight, and their minimum and maximum size.
 #[derive(Clone, Copy)]
-struct Sets {
+struct SubsetStats {
     count: u128,
-    least: u8,
-    most: u8,
+    size_min: u8,
+    size_max: u8,
 }
 
-impl Sets {
-    const NONE: Self = Self { count: 0, least: u8::MAX, most: 0 };
-    const EMPTY_SET: Self = Self { count: 1, least: 0, most: 0 };
+impl SubsetStats {
+    const NO_SETS: Self = Self { count: 0, size_min: u8::MAX, size_max: 0 };
+    const ONLY_EMPTY_SET: Self = Self { count: 1, size_min: 0, size_max: 0 };
 
     /// Merges in the sets from `others`, after adding one node to each of them.
-    fn or_with_one_more(self, others: Self) -> Self {
+    fn merge_with_added_node(self, others: Self) -> Self {
         if others.count == 0 {
             return self;
         }
         Self {
             count: self.count + others.count,
-            least: self.least.min(others.least + 1),
-            most: self.most.max(others.most + 1),
+            size_min: self.size_min.min(others.size_min + 1),
+            size_max: self.size_max.max(others.size_max + 1),
         }
     }
 }

@@ -15,8 +15,8 @@
 //! | question | function | method |
 //! |---|---|---|
 //! | has the phase reached a quorum? | [`Tally::record`], [`Rule::quorum_value`] | adding weights |
-//! | can a quorum of one rule miss one of another? | [`apart`] | the largest weight that a quorum of one rule leaves to the other |
-//! | can two quorums miss each other? | [`meeting`] | is there a set with a weight in [t₁, total − t₂]? |
+//! | can a quorum of one rule miss one of another? | [`find_disjoint_quorums`] | the largest weight that a quorum of one rule leaves to the other |
+//! | can two quorums miss each other? | [`check_intersection`] | is there a set with a weight in [t₁, total − t₂]? |
 //! | who can halt the cluster, and who can fork it? | [`thirds`], [`fork_sides`] | all sets of up to 20 nodes; subset sum |
 //! | which crashes are survived? | [`survival`] | removing the heaviest, or the lightest, nodes first |
 //! | which quorums have no superfluous node? | [`smallest_quorums`], [`minimal_quorums`], [`minimal_profile`] | a search that never enters a dead end |
@@ -27,7 +27,7 @@
 //!
 //! Some quorum systems, such as grids, trees and projective planes, are not based on votes. A phase can use an
 //! expression for them ([`Rule::with`], [`Expr`]), which is analysed with a decision diagram. For both kinds of
-//! rule, `Strategist` uses linear programming to find how often each quorum should be used (feature `strategies`).
+//! rule, `StrategyOptimizer` uses linear programming to find how often each quorum should be used (feature `strategies`).
 //! [`spec`] parses JSON queries, and a [`RuleQuery`](spec::RuleQuery) answers them in JSON.
 //!
 //! Larger weights, such as those of validators, are [`Stake`]s. [`small_weights`] searches for an equivalent rule
@@ -53,56 +53,70 @@ mod alive;
 mod count;
 // Some BDD functions are used only by the strategy search.
 #[cfg_attr(not(feature = "strategies"), allow(dead_code))]
-mod diagram;
-mod expr;
-mod facts;
+mod bdd;
+mod byzantine_bounds;
 #[cfg(feature = "strategies")]
-mod market;
-mod meet;
+mod column_generation;
+mod expr;
+mod expr_analysis;
+mod facts;
+mod intersection;
 mod minimal;
-mod others;
 mod power;
-mod question;
-mod ready;
+mod query;
 mod report;
 mod ring;
-mod small;
 pub mod spec;
 mod stake;
-mod stake_diagram;
+mod stake_bdd;
 mod stake_report;
 #[cfg(test)]
 mod stake_tests;
 mod stale;
 #[cfg(feature = "strategies")]
 mod strategy;
+#[cfg(feature = "strategies")]
+mod strategy_report;
+mod strategy_request;
 mod subset_sum;
 mod survive;
 mod tally;
 #[cfg(all(test, feature = "strategies"))]
 mod tests;
-mod thirds;
 mod verdict;
-mod wish;
-#[cfg(feature = "strategies")]
-mod worth;
+mod weight_reduction;
+mod well_known;
 
 pub use crate::model::{Expr, Phase, Rule, WEIGHT_MAX};
 pub use alive::{availability, live_sets_by_size};
-pub use diagram::Unanswered;
-pub use meet::{Meeting, apart, meeting};
-pub use minimal::{MINIMAL_LISTED_MAX, MinimalProfile, minimal_profile, minimal_quorums, smallest_quorums};
-pub use others::{answerable, fill, rules};
+pub use bdd::QuorumAnalysisError;
+pub use byzantine_bounds::{HaltAndForkSets, fork_sides, halt_and_fork_sets};
+pub use expr_analysis::{answerable, register_expr_analysis, rules};
+pub use intersection::{IntersectionCheck, check_intersection, find_disjoint_quorums};
+pub use minimal::{
+    MINIMAL_LISTED_MAX, MinimalQuorumStats, minimal_profile, minimal_quorums, smallest_quorums,
+};
 pub use power::{power, swings};
-pub use ready::{Part, System};
-pub use ring::{Keepers, Ring};
-pub use small::small_weights;
+pub use ring::{PreferenceList, Ring};
 pub use stake::Stake;
-pub use stale::missed;
+pub use stale::stale_read_probability;
 #[cfg(feature = "strategies")]
-pub use strategy::{Strategist, Strategy};
-pub use survive::{Survival, survival, survival_by_votes};
-pub use tally::{Standing, Tally};
-pub use thirds::{Thirds, fork_sides, thirds};
-pub use verdict::{MustMeet, PhaseVerdict, SMALLEST_SHOWN_MAX, Verdict, verdict};
-pub use wish::{Measure, NodeCost, Wish};
+pub use strategy::{Strategy, StrategyOptimizer};
+pub use strategy_request::{Measure, NodeCost, StrategyRequest};
+pub use survive::{QuorumCrashTolerance, crash_tolerance_by_weight, survival};
+pub use tally::{Tally, VoteResult};
+pub use verdict::{PhaseAnalysis, PhasePairOverlap, QuorumAnalysis, SMALLEST_SHOWN_MAX, verdict};
+pub use weight_reduction::small_weights;
+pub use well_known::{SystemParameter, WellKnownSystem};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    HaltAndForkSets as Thirds, IntersectionCheck as Meeting, MinimalQuorumStats as MinimalProfile,
+    PhaseAnalysis as PhaseVerdict, PhasePairOverlap as MustMeet, PreferenceList as Keepers,
+    QuorumAnalysis as Verdict, QuorumAnalysisError as Unanswered, QuorumCrashTolerance as Survival,
+    StrategyOptimizer as Strategist, StrategyRequest as Wish, SystemParameter as Part,
+    VoteResult as Standing, WellKnownSystem as System, check_intersection as meeting,
+    find_disjoint_quorums as apart, halt_and_fork_sets as thirds, register_expr_analysis as fill,
+    stale_read_probability as missed,
+};

@@ -1,6 +1,6 @@
 //! Voting power, which measures how often a node's vote turns a set into a quorum.
 
-use super::{Phase, Rule, WEIGHT_MAX, others};
+use super::{Phase, Rule, WEIGHT_MAX, expr_analysis};
 
 /// Each node's share of the power in a phase (Banzhaf 1965): its share of all the cases in which a single
 /// node turns a set of others into a quorum. The shares lie between 0 and 1 and add up to 1; all are 0 in a
@@ -31,8 +31,8 @@ pub fn power(rule: &Rule, phase: Phase) -> Vec<f64> {
 /// ```
 #[must_use]
 pub fn swings(rule: &Rule, phase: Phase) -> Vec<u128> {
-    if let Some(quorums) = others::quorums(rule, &[phase]) {
-        return quorums.swings();
+    if let Some(quorums) = expr_analysis::quorums_bdd(rule, &[phase]) {
+        return quorums.banzhaf_swings();
     }
     if !rule.possible(phase) {
         return vec![0; rule.nodes()];

@@ -1,19 +1,19 @@
 //! Formats the analysis of a read/write quorum system as JSON.
 
-use super::facts::{DOWN, Facts, PhaseFacts, Survived};
-use super::spec::{READ, Row, WRITE};
-use super::{Stake, Unanswered};
+use super::facts::{FAILURE_PROBABILITIES, PhaseFaultTolerance, PhaseQuorumMetrics, ReadWriteQuorumAnalysis};
+use super::spec::{READ, RuleQuery, WRITE};
+use super::{QuorumAnalysisError, Stake};
 use crate::model::{NodeId, NodeSet};
 use serde_json::{Map, Value, json};
 
 /// The largest number of nodes for which disjoint pairs are counted, because this takes one entry
 /// for each of the 2ⁿ sets.
-pub(super) const PAIRS_NODES_MAX: usize = 20;
+pub(super) const PAIR_COUNTING_NODES_MAX: usize = 20;
 
 /// The message with which quoracle rejects a system.
-pub(super) const NOT_MEETING: &str = "Not all read quorums intersect all write quorums";
+pub(super) const QUORACLE_NO_OVERLAP_ERROR: &str = "Not all read quorums intersect all write quorums";
 
-impl Row {
+impl RuleQuery {
     /// Analyses the quorum system and returns the results as JSON.
     ///
     /// These fields exist for reads and, with corresponding names, for writes: `n_min_read_quorums`,
@@ -48,70 +48,72 @@ impl Row {
     /// If the system is too large to be analysed. This never happens with votes.
     ///
     /// ```
-    /// use quorate_lab::quorum::spec::Row;
+    /// use quorate_lab::quorum::spec::RuleQuery;
     /// let row = r#"{"threshold": {"n": 4, "r": 2, "w": 2}, "nodes": ["a", "b", "c", "d"]}"#;
-    /// let seen = Row::parse(row)?.report()?;
+    /// let seen = RuleQuery::parse(row)?.report()?;
     /// assert_eq!(seen["valid"], false);
     /// assert_eq!(seen["witness"], serde_json::json!([["a", "b"], ["c", "d"]]));
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
-    pub fn report(&self) -> Result<Value, Unanswered> {
+    pub fn report(&self) -> Result<Value, QuorumAnalysisError> {
         let names = &self.nodes;
-        let facts = Facts::of(&self.rule)?;
-        let mut seen = Value::from(self.asked.clone());
-        let mut tell = |more: Value| {
-            if let (Value::Object(seen), Value::Object(more)) = (&mut seen, more) {
-                seen.extend(more);
+        let facts = ReadWriteQuorumAnalysis::from_rule(&self.rule)?;
+        let mut report_json = Value::from(self.asked.clone());
+        let mut add_fields = |more: Value| {
+            if let (Value::Object(report_json), Value::Object(more)) = (&mut report_json, more) {
+                report_json.extend(more);
             }
         };
-        match (self.rule.other(READ), self.rule.other(WRITE)) {
+        match (self.rule.phase_expr(READ), self.rule.phase_expr(WRITE)) {
             (Some(reads), Some(writes)) => {
-                tell(json!({ "reads": reads.shown(names), "writes": writes.shown(names) }));
+                add_fields(
+                    json!({ "reads": reads.format_with_names(names), "writes": writes.format_with_names(names) }),
+                );
             }
             (Some(_) | None, _) => {
                 let stakes: Vec<Stake> =
                     self.rule.weights().iter().map(|own| Stake::new((*own).into())).collect();
                 let thresholds = [READ, WRITE].map(|phase| Stake::new(self.rule.threshold(phase).0.into()));
-                tell(votes(&stakes, thresholds, names));
+                add_fields(votes_to_json(&stakes, thresholds, names));
             }
         }
         let [read, write] = &facts.phases;
-        let valid = facts.across.is_none() && facts.both.resilience.is_some();
-        tell(json!({
+        let valid = facts.disjoint_read_write.is_none() && facts.combined_tolerance.resilience.is_some();
+        add_fields(json!({
             "nodes": names,
             "valid": valid,
-            "every_read_meets_every_write": facts.across.is_none(),
-            "every_read_meets_every_read": facts.reads.is_none(),
-            "every_write_meets_every_write": facts.writes.is_none(),
-            "resilience": facts.both.resilience,
-            "survives_single": named(facts.both.single, names),
-            "availability": availabilities([&read.survived, &write.survived, &facts.both]),
-            "power": { "read": by_name(read.power.clone(), names), "write": by_name(write.power.clone(), names) },
+            "every_read_meets_every_write": facts.disjoint_read_write.is_none(),
+            "every_read_meets_every_read": facts.disjoint_reads.is_none(),
+            "every_write_meets_every_write": facts.disjoint_writes.is_none(),
+            "resilience": facts.combined_tolerance.resilience,
+            "survives_single": node_names_to_json(facts.combined_tolerance.tolerated_single_failures, names),
+            "availability": availability_to_json([&read.tolerance, &write.tolerance, &facts.combined_tolerance]),
+            "power": { "read": json_by_node_name(read.voting_power.clone(), names), "write": json_by_node_name(write.voting_power.clone(), names) },
         }));
-        if let Some((apart_read, apart_write)) = facts.across {
-            tell(json!({
-                "witness": [named(apart_read, names), named(apart_write, names)],
-                "disjoint_pairs": disjoint_pairs(&facts.phases, names.len()).map(count),
-                "quoracle_error": NOT_MEETING,
+        if let Some((apart_read, apart_write)) = facts.disjoint_read_write {
+            add_fields(json!({
+                "witness": [node_names_to_json(apart_read, names), node_names_to_json(apart_write, names)],
+                "disjoint_pairs": disjoint_pair_count(&facts.phases, names.len()).map(count_to_json),
+                "quoracle_error": QUORACLE_NO_OVERLAP_ERROR,
             }));
         }
         for (name, phase) in ["read", "write"].into_iter().zip(&facts.phases) {
-            tell(of_phase(name, phase, names));
+            add_fields(phase_to_json(name, phase, names));
         }
         #[cfg(feature = "strategies")]
         if valid {
-            tell(self.strategies());
+            add_fields(self.strategy_report());
         }
-        Ok(seen)
+        Ok(report_json)
     }
 }
 
 /// Reports the votes and thresholds, and whether the sums of thresholds exceed the total.
-pub(super) fn votes(stakes: &[Stake], [r, w]: [Stake; 2], names: &[String]) -> Value {
+pub(super) fn votes_to_json(stakes: &[Stake], [r, w]: [Stake; 2], names: &[String]) -> Value {
     let total: Stake = stakes.iter().copied().sum();
     let above = |votes: Stake| votes > total;
     json!({
-        "votes": by_name(stakes.iter().map(|stake| stake.to_json()), names),
+        "votes": json_by_node_name(stakes.iter().map(|stake| stake.to_json()), names),
         "total": total.to_json(),
         "r": r.to_json(),
         "w": w.to_json(),
@@ -121,36 +123,37 @@ pub(super) fn votes(stakes: &[Stake], [r, w]: [Stake; 2], names: &[String]) -> V
     })
 }
 
-fn of_phase(name: &str, facts: &PhaseFacts, names: &[String]) -> Value {
-    let profile = &facts.profile;
+fn phase_to_json(name: &str, facts: &PhaseQuorumMetrics, names: &[String]) -> Value {
+    let profile = &facts.minimal_quorum_stats;
     let size = |nodes: u32| (profile.count > 0).then_some(nodes);
-    let quorums = |sets: &Vec<NodeSet>| sets.iter().map(|set| named(*set, names)).collect::<Value>();
+    let quorums =
+        |sets: &Vec<NodeSet>| sets.iter().map(|set| node_names_to_json(*set, names)).collect::<Value>();
     json!({
-        format!("n_min_{name}_quorums"): count(profile.count),
+        format!("n_min_{name}_quorums"): count_to_json(profile.count),
         format!("min_{name}_size"): size(profile.size_min),
         format!("max_{name}_size"): size(profile.size_max),
-        format!("min_{name}_quorums"): facts.minimal.as_ref().map(quorums),
-        format!("{name}_resilience"): facts.survived.resilience,
-        format!("{name}_survives_single"): named(facts.survived.single, names),
+        format!("min_{name}_quorums"): facts.minimal_quorums.as_ref().map(quorums),
+        format!("{name}_resilience"): facts.tolerance.resilience,
+        format!("{name}_survives_single"): node_names_to_json(facts.tolerance.tolerated_single_failures, names),
         format!("live_sets_with_{name}_quorum_by_size"):
-            facts.live_by_size.iter().copied().map(count).collect::<Value>(),
+            facts.quorum_counts_by_size.iter().copied().map(count_to_json).collect::<Value>(),
     })
 }
 
-fn availabilities([read, write, both]: [&Survived; 3]) -> Value {
+fn availability_to_json([read, write, both]: [&PhaseFaultTolerance; 3]) -> Value {
     let at = |(place, (down, _)): (usize, &(&str, f64))| {
-        let of = |survived: &Survived| survived.availability[place];
+        let of = |survived: &PhaseFaultTolerance| survived.availability[place];
         ((*down).to_owned(), json!({ "read": of(read), "write": of(write), "both": of(both) }))
     };
-    DOWN.iter().enumerate().map(at).collect::<Map<_, _>>().into()
+    FAILURE_PROBABILITIES.iter().enumerate().map(at).collect::<Map<_, _>>().into()
 }
 
 /// The number of disjoint pairs of a minimal read quorum and a minimal write quorum.
-fn disjoint_pairs(phases: &[PhaseFacts; 2], nodes: usize) -> Option<u128> {
-    let [Some(reads), Some(writes)] = phases.each_ref().map(|phase| phase.minimal.as_ref()) else {
+fn disjoint_pair_count(phases: &[PhaseQuorumMetrics; 2], nodes: usize) -> Option<u128> {
+    let [Some(reads), Some(writes)] = phases.each_ref().map(|phase| phase.minimal_quorums.as_ref()) else {
         return None;
     };
-    (nodes <= PAIRS_NODES_MAX).then(|| count_disjoint(reads, writes, nodes))
+    (nodes <= PAIR_COUNTING_NODES_MAX).then(|| count_disjoint(reads, writes, nodes))
 }
 
 /// Counts the disjoint pairs of one set from each list, for at most [`PAIR_COUNTING_NODES_MAX`] nodes.
@@ -172,15 +175,18 @@ pub(super) fn count_disjoint(reads: &[NodeSet], writes: &[NodeSet], nodes: usize
     reads.iter().map(|read| u128::from(within[rest(read)])).sum()
 }
 
-pub(super) fn named(set: NodeSet, names: &[String]) -> Value {
+pub(super) fn node_names_to_json(set: NodeSet, names: &[String]) -> Value {
     set.iter().map(|node| names[node.index()].as_str()).collect()
 }
 
-pub(super) fn by_name<T: Into<Value>>(values: impl IntoIterator<Item = T>, names: &[String]) -> Value {
+pub(super) fn json_by_node_name<T: Into<Value>>(
+    values: impl IntoIterator<Item = T>,
+    names: &[String],
+) -> Value {
     names.iter().cloned().zip(values.into_iter().map(Into::into)).collect::<Map<_, _>>().into()
 }
 
-pub(super) fn count(number: u128) -> Value {
+pub(super) fn count_to_json(number: u128) -> Value {
     u64::try_from(number).map_or_else(|_| number.to_string().into(), Value::from)
 }
 
@@ -189,44 +195,45 @@ mod tests {
     use super::*;
 
     fn report(line: &str) -> Value {
-        Row::parse(line).expect("a question").report().expect("an answer")
+        RuleQuery::parse(line).expect("a question").report().expect("an answer")
     }
 
     #[test]
     fn no_quorum_is_told_apart_from_a_small_one() {
-        let row = Row::parse(r#"{"majority": {"n": 2}}"#).expect("a question");
-        let seen =
-            Row { rule: crate::quorum::Rule::new(&[1, 1], &[3, 1]), ..row }.report().expect("an answer");
-        assert_eq!(seen["valid"], false);
-        assert_eq!(seen["every_read_meets_every_write"], true);
-        assert_eq!(seen["min_read_quorums"], json!([]));
-        assert_eq!(seen["min_read_size"], Value::Null);
-        assert_eq!(seen["read_resilience"], Value::Null);
-        assert_eq!(seen["resilience"], Value::Null);
-        assert_eq!(seen["write_resilience"], 1);
-        assert_eq!(seen["min_write_quorums"], json!([["S1"], ["S2"]]));
+        let row = RuleQuery::parse(r#"{"majority": {"n": 2}}"#).expect("a question");
+        let report_json = RuleQuery { rule: crate::quorum::Rule::new(&[1, 1], &[3, 1]), ..row }
+            .report()
+            .expect("an answer");
+        assert_eq!(report_json["valid"], false);
+        assert_eq!(report_json["every_read_meets_every_write"], true);
+        assert_eq!(report_json["min_read_quorums"], json!([]));
+        assert_eq!(report_json["min_read_size"], Value::Null);
+        assert_eq!(report_json["read_resilience"], Value::Null);
+        assert_eq!(report_json["resilience"], Value::Null);
+        assert_eq!(report_json["write_resilience"], 1);
+        assert_eq!(report_json["min_write_quorums"], json!([["S1"], ["S2"]]));
     }
 
     #[test]
     fn the_largest_cluster_is_answered() {
-        let seen = report(r#"{"threshold": {"n": 101, "r": 51, "w": 51}}"#);
-        assert_eq!(seen["valid"], true);
-        assert_eq!(seen["n_min_read_quorums"], "199804427433372226016001220056");
-        assert_eq!(seen["min_read_quorums"], Value::Null);
-        assert_eq!(seen["resilience"], 50);
-        assert_eq!(seen["live_sets_with_read_quorum_by_size"][101], 1);
-        let seen = report(r#"{"threshold": {"n": 101, "r": 51, "w": 50}}"#);
-        assert_eq!(seen["witness"][0][50], "S51");
-        assert_eq!(seen["witness"][1][0], "S52");
-        assert_eq!(seen["disjoint_pairs"], Value::Null);
+        let report_json = report(r#"{"threshold": {"n": 101, "r": 51, "w": 51}}"#);
+        assert_eq!(report_json["valid"], true);
+        assert_eq!(report_json["n_min_read_quorums"], "199804427433372226016001220056");
+        assert_eq!(report_json["min_read_quorums"], Value::Null);
+        assert_eq!(report_json["resilience"], 50);
+        assert_eq!(report_json["live_sets_with_read_quorum_by_size"][101], 1);
+        let report_json = report(r#"{"threshold": {"n": 101, "r": 51, "w": 50}}"#);
+        assert_eq!(report_json["witness"][0][50], "S51");
+        assert_eq!(report_json["witness"][1][0], "S52");
+        assert_eq!(report_json["disjoint_pairs"], Value::Null);
     }
 
     #[test]
     fn disjoint_pairs_are_counted() {
-        let seen = report(r#"{"threshold": {"n": 20, "r": 10, "w": 10}}"#);
-        assert_eq!(seen["n_min_read_quorums"], 184_756);
-        assert_eq!(seen["disjoint_pairs"], Value::Null, "too many to list");
-        let seen = report(r#"{"threshold": {"n": 6, "r": 2, "w": 3}}"#);
-        assert_eq!(seen["disjoint_pairs"], 15 * 4);
+        let report_json = report(r#"{"threshold": {"n": 20, "r": 10, "w": 10}}"#);
+        assert_eq!(report_json["n_min_read_quorums"], 184_756);
+        assert_eq!(report_json["disjoint_pairs"], Value::Null, "too many to list");
+        let report_json = report(r#"{"threshold": {"n": 6, "r": 2, "w": 3}}"#);
+        assert_eq!(report_json["disjoint_pairs"], 15 * 4);
     }
 }

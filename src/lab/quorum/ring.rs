@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 /// The nodes that are responsible for a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Keepers {
+pub struct PreferenceList {
     /// The key's replicas, in order of preference.
     pub keepers: Vec<NodeId>,
     /// All other nodes, in ring order. They are fallbacks for replicas that do not respond.
@@ -16,20 +16,20 @@ pub struct Keepers {
     pub rule: Rule,
 }
 
-impl Keepers {
+impl PreferenceList {
     /// Returns the quorum rule for the same replicas after the cluster's weights or thresholds have changed.
     #[must_use]
     pub fn under(&self, rule: &Rule) -> Rule {
-        among(&self.keepers, rule)
+        restrict_rule_to_replicas(&self.keepers, rule)
     }
 }
 
-fn among(keepers: &[NodeId], rule: &Rule) -> Rule {
+fn restrict_rule_to_replicas(keepers: &[NodeId], rule: &Rule) -> Rule {
     let mut weights = vec![0; rule.nodes()];
     for node in keepers {
         weights[node.index()] = rule.weights()[node.index()];
     }
-    Rule::new(&weights, &rule.thresholds()).with(rule.others().to_vec())
+    Rule::new(&weights, &rule.thresholds()).with(rule.phase_exprs().to_vec())
 }
 
 /// A ring that maps each key to its preference list.
@@ -46,7 +46,7 @@ fn among(keepers: &[NodeId], rule: &Rule) -> Rule {
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ring {
-    lists: Arc<[Keepers]>,
+    preference_lists: Arc<[PreferenceList]>,
 }
 
 impl Ring {
@@ -63,26 +63,26 @@ impl Ring {
                 let keeps = has_weight && (keepers.len() as u64) < u64::from(copies);
                 if keeps { keepers.push(node) } else { others.push(node) }
             }
-            let rule = among(&keepers, rule);
-            Keepers { keepers, others, rule }
+            let rule = restrict_rule_to_replicas(&keepers, rule);
+            PreferenceList { keepers, others, rule }
         });
-        Self { lists: lists.collect() }
+        Self { preference_lists: lists.collect() }
     }
 
     /// Returns a copy of the ring in which the nodes in `more` also store every key, even if they have no weight.
     #[must_use]
     pub fn and(&self, rule: &Rule, more: NodeSet) -> Self {
-        let lists = self.lists.iter().map(|list| {
-            let Keepers { mut keepers, mut others, .. } = list.clone();
+        let lists = self.preference_lists.iter().map(|list| {
+            let PreferenceList { mut keepers, mut others, .. } = list.clone();
             keepers.extend(others.extract_if(.., |node| more.contains(*node)));
-            Keepers { rule: among(&keepers, rule), keepers, others }
+            PreferenceList { rule: restrict_rule_to_replicas(&keepers, rule), keepers, others }
         });
-        Self { lists: lists.collect() }
+        Self { preference_lists: lists.collect() }
     }
 
     /// The nodes that are responsible for a key.
     #[must_use]
-    pub fn of(&self, key: Key) -> &Keepers {
-        &self.lists[usize::from(key.0) % self.lists.len()]
+    pub fn of(&self, key: Key) -> &PreferenceList {
+        &self.preference_lists[usize::from(key.0) % self.preference_lists.len()]
     }
 }

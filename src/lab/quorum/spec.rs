@@ -41,12 +41,18 @@
 //! other measures (`{"load": 0.5}`), and `failures` is how many contacted nodes may fail. Other keys have no
 //! effect, and [`ignored_keys`] lists them.
 
-use super::{Expr, Measure, NodeCost, Part, Phase, Rule, System, WEIGHT_MAX, Wish, expr};
+use super::{
+    Expr, Measure, NodeCost, Phase, Rule, StrategyRequest, SystemParameter, WEIGHT_MAX, WellKnownSystem, expr,
+};
 use crate::model::NODES_MAX;
 use serde_json::{Map, Value};
 use std::fmt;
 
-pub use super::question::{Question, VOTERS_MAX};
+pub use super::query::{QuorumQuery, VOTERS_MAX};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{QuorumQuery as Question, RuleQuery as Row, ignored_keys as ignored};
 
 /// The phase for reads.
 pub const READ: Phase = 0;
@@ -82,39 +88,42 @@ impl fmt::Display for SpecError {
 impl std::error::Error for SpecError {}
 
 /// The kinds of quorum system that a JSON query can name besides [`WellKnownSystem::KINDS`], each with its JSON fields.
-const KINDS: [(&str, &[&str]); 4] = [
+const BASIC_SYSTEM_KINDS: [(&str, &[&str]); 4] = [
     ("threshold", &["n", "r", "w"]),
     ("weighted", &["votes", "r", "w"]),
     ("expr", &[]),
     ("majority", &["n"]),
 ];
 
-fn kinds() -> impl Iterator<Item = &'static str> {
-    KINDS.iter().map(|(kind, _)| *kind).chain(System::KINDS.iter().map(|(kind, _)| *kind))
+fn system_kind_names() -> impl Iterator<Item = &'static str> {
+    BASIC_SYSTEM_KINDS
+        .iter()
+        .map(|(kind, _)| *kind)
+        .chain(WellKnownSystem::KINDS.iter().map(|(kind, _)| *kind))
 }
 
 /// Returns the kind of quorum system that `fields` specifies. There must be exactly one.
-pub(super) fn kind(fields: &Map<String, Value>, path: &str) -> Result<&'static str, SpecError> {
-    let given: Vec<&str> = kinds().filter(|kind| fields.contains_key(*kind)).collect();
+pub(super) fn detect_system_kind(fields: &Map<String, Value>, path: &str) -> Result<&'static str, SpecError> {
+    let given: Vec<&str> = system_kind_names().filter(|kind| fields.contains_key(*kind)).collect();
     let [kind] = given[..] else {
-        let kinds = kinds().collect::<Vec<_>>().join(", ");
-        let found = if given.is_empty() { keys(fields.keys()) } else { keys(given.iter()) };
-        return Err(error(path, &format!("one of {kinds}"), found));
+        let kinds = system_kind_names().collect::<Vec<_>>().join(", ");
+        let found = if given.is_empty() { format_keys(fields.keys()) } else { format_keys(given.iter()) };
+        return Err(spec_error(path, &format!("one of {kinds}"), found));
     };
     Ok(kind)
 }
 
 /// Returns the JSON fields of a kind in [`BASIC_SYSTEM_KINDS`].
-pub(super) fn fields_of(kind: &str) -> Option<&'static [&'static str]> {
-    KINDS.iter().find(|(name, _)| *name == kind).map(|(_, fields)| *fields)
+pub(super) fn allowed_fields(kind: &str) -> Option<&'static [&'static str]> {
+    BASIC_SYSTEM_KINDS.iter().find(|(name, _)| *name == kind).map(|(_, fields)| *fields)
 }
 
 /// Parses a line as a JSON object.
-pub(super) fn line(text: &str) -> Result<Map<String, Value>, SpecError> {
+pub(super) fn parse_json_line(text: &str) -> Result<Map<String, Value>, SpecError> {
     match serde_json::from_str(text) {
         Ok(Value::Object(fields)) => Ok(fields),
-        Ok(other) => Err(error("", "an object", shown(Some(&other)))),
-        Err(wrong) => Err(error("", "a JSON object", wrong.to_string())),
+        Ok(other) => Err(spec_error("", "an object", describe_json_value(Some(&other)))),
+        Err(wrong) => Err(spec_error("", "a JSON object", wrong.to_string())),
     }
 }
 
@@ -125,85 +134,90 @@ pub(super) fn system_fields(
 ) -> Result<(&Map<String, Value>, &'static str), SpecError> {
     match line.get("spec") {
         Some(Value::Object(inner)) => Ok((inner, "spec")),
-        Some(other) => Err(error("spec", "an object", shown(Some(other)))),
+        Some(other) => Err(spec_error("spec", "an object", describe_json_value(Some(other)))),
         None => Ok((line, "")),
     }
 }
 
 /// Parses a quorum system into a rule with the phases [`READ`] and [`WRITE`], and its node names. `fields` must
 /// contain exactly one of the [`system_kind_names`]. If `names` is `None`, the system's own names are used.
-fn read(
+fn parse_rule(
     fields: &Map<String, Value>,
     path: &str,
     names: Option<Vec<String>>,
 ) -> Result<(Rule, Vec<String>), SpecError> {
-    let kind = kind(fields, path)?;
-    let (value, path) = (&fields[kind], join(path, kind));
+    let kind = detect_system_kind(fields, path)?;
+    let (value, path) = (&fields[kind], join_path(path, kind));
     if kind == "expr" {
-        let text =
-            value.as_str().ok_or_else(|| error(&path, "a rule such as \"a*b + c*d\"", shown(Some(value))))?;
-        let (rules, names) = expr::system(text, &path, names)?;
-        return Ok((of_rules(names.len(), rules), names));
+        let text = value.as_str().ok_or_else(|| {
+            spec_error(&path, "a rule such as \"a*b + c*d\"", describe_json_value(Some(value)))
+        })?;
+        let (rules, names) = expr::parse_system(text, &path, names)?;
+        return Ok((rule_from_exprs(names.len(), rules), names));
     }
-    let rule = of_kind(kind, value, &path)?;
-    let names = names_of(rule.nodes(), names)?;
+    let rule = parse_parameterized_system(kind, value, &path)?;
+    let names = node_names_or_default(rule.nodes(), names)?;
     Ok((rule, names))
 }
 
 /// Checks that there are `count` names, or generates S1, S2 and so on if none are given.
-pub(super) fn names_of(count: usize, names: Option<Vec<String>>) -> Result<Vec<String>, SpecError> {
+pub(super) fn node_names_or_default(
+    count: usize,
+    names: Option<Vec<String>>,
+) -> Result<Vec<String>, SpecError> {
     let names = names.unwrap_or_else(|| (1..=count).map(|number| format!("S{number}")).collect());
     if names.len() != count {
-        return Err(error("nodes", &format!("{count} names"), names.len().to_string()));
+        return Err(spec_error("nodes", &format!("{count} names"), names.len().to_string()));
     }
     Ok(names)
 }
 
-fn of_rules(nodes: usize, rules: [Expr; 2]) -> Rule {
+fn rule_from_exprs(nodes: usize, rules: [Expr; 2]) -> Rule {
     Rule::majority(nodes, 2).with(rules.map(Some).into())
 }
 
 /// Parses a system that is described by numeric parameters instead of an expression.
-fn of_kind(kind: &str, value: &Value, path: &str) -> Result<Rule, SpecError> {
-    let Some(known) = fields_of(kind) else {
-        let system = system(kind, value, path)?;
-        return Ok(of_rules(system.nodes(), system.rules()));
+fn parse_parameterized_system(kind: &str, value: &Value, path: &str) -> Result<Rule, SpecError> {
+    let Some(known) = allowed_fields(kind) else {
+        let system = parse_well_known_system(kind, value, path)?;
+        return Ok(rule_from_exprs(system.nodes(), system.rules()));
     };
-    let fields = object(value, path, known)?;
-    let n = || whole(fields.get("n"), &join(path, "n"), 1, NODES_MAX as u32).map(|n| n as usize);
+    let fields = expect_object(value, path, known)?;
+    let n = || parse_integer(fields.get("n"), &join_path(path, "n"), 1, NODES_MAX as u32).map(|n| n as usize);
     match kind {
-        "threshold" => with_thresholds(&vec![1; n()?], fields, path),
+        "threshold" => parse_thresholds(&vec![1; n()?], fields, path),
         "weighted" => {
-            let votes = list(fields.get("votes"), &join(path, "votes"), 0, WEIGHT_MAX.into())?;
+            let votes =
+                parse_integer_list(fields.get("votes"), &join_path(path, "votes"), 0, WEIGHT_MAX.into())?;
             let votes: Vec<u8> = votes.into_iter().map(|vote| vote as u8).collect();
-            with_thresholds(&votes, fields, path)
+            parse_thresholds(&votes, fields, path)
         }
         _ => Ok(Rule::majority(n()?, 2)),
     }
 }
 
-fn system(kind: &str, value: &Value, path: &str) -> Result<System, SpecError> {
-    let place = System::KINDS.iter().position(|(name, _)| *name == kind).unwrap_or_default();
-    let known = System::KINDS[place].1;
-    let fields = object(value, path, &known.iter().map(|part| part.name).collect::<Vec<_>>())?;
-    let part = |part: &Part| {
-        let (value, path, (least, most)) = (fields.get(part.name), join(path, part.name), part.range);
+fn parse_well_known_system(kind: &str, value: &Value, path: &str) -> Result<WellKnownSystem, SpecError> {
+    let place = WellKnownSystem::KINDS.iter().position(|(name, _)| *name == kind).unwrap_or_default();
+    let known = WellKnownSystem::KINDS[place].1;
+    let fields = expect_object(value, path, &known.iter().map(|part| part.name).collect::<Vec<_>>())?;
+    let part = |part: &SystemParameter| {
+        let (value, path, (least, most)) = (fields.get(part.name), join_path(path, part.name), part.range);
         let numbers = if part.is_list {
-            list(value, &path, least, most)?
+            parse_integer_list(value, &path, least, most)?
         } else {
-            vec![whole(value, &path, least, most)?]
+            vec![parse_integer(value, &path, least, most)?]
         };
         Ok(numbers.into_iter().map(|n| n as usize).collect())
     };
-    let system = System::of(place, &known.iter().map(part).collect::<Result<Vec<_>, SpecError>>()?);
+    let system = WellKnownSystem::of(place, &known.iter().map(part).collect::<Result<Vec<_>, SpecError>>()?);
     let nodes = system.nodes();
     let expected = format!("a system of at most {NODES_MAX} nodes");
-    if nodes <= NODES_MAX { Ok(system) } else { Err(error(path, &expected, nodes.to_string())) }
+    if nodes <= NODES_MAX { Ok(system) } else { Err(spec_error(path, &expected, nodes.to_string())) }
 }
 
 /// A query about a quorum rule, parsed from one line of JSON.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Row {
+pub struct RuleQuery {
     /// The input fields that the report echoes, if present: `id`, `title`, `kind`, `spec` and `node_params`.
     pub asked: Map<String, Value>,
     /// The quorum system, with the phases [`READ`] and [`WRITE`].
@@ -213,10 +227,10 @@ pub struct Row {
     /// The capacities and latencies (in milliseconds) of the nodes, if the line gives any.
     pub costs: Option<Vec<NodeCost>>,
     /// The requested strategy, if any.
-    pub wish: Option<Wish>,
+    pub wish: Option<StrategyRequest>,
 }
 
-impl Row {
+impl RuleQuery {
     /// Parses one line of JSON. The [module documentation](self) describes the format.
     ///
     /// # Errors
@@ -224,14 +238,14 @@ impl Row {
     /// Fails if the line is not JSON or not a valid query. The error gives the path and the expected value.
     ///
     /// ```
-    /// use quorate_lab::quorum::spec::Row;
-    /// let row = Row::parse(r#"{"weighted": {"votes": [2, 2, 2], "r": 3, "w": 3}}"#)?;
+    /// use quorate_lab::quorum::spec::RuleQuery;
+    /// let row = RuleQuery::parse(r#"{"weighted": {"votes": [2, 2, 2], "r": 3, "w": 3}}"#)?;
     /// assert_eq!(row.nodes, ["S1", "S2", "S3"]);
     /// let seen = row.report()?;
     /// assert_eq!(seen["every_read_meets_every_write"], true);
     /// assert_eq!(seen["rule_holds"], false);
     ///
-    /// let error = Row::parse(r#"{"weighted": {"votes": [2, 256], "r": 3, "w": 3}}"#).unwrap_err();
+    /// let error = RuleQuery::parse(r#"{"weighted": {"votes": [2, 256], "r": 3, "w": 3}}"#).unwrap_err();
     /// assert_eq!(
     ///     error.to_string(),
     ///     "weighted.votes[1]: expected a whole number from 0 to 255, found 256",
@@ -239,73 +253,79 @@ impl Row {
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
     pub fn parse(line: &str) -> Result<Self, SpecError> {
-        let fields = self::line(line)?;
-        let names = fields.get("nodes").map(|names| node_names(names, NODES_MAX)).transpose()?;
+        let fields = self::parse_json_line(line)?;
+        let names = fields.get("nodes").map(|names| parse_node_names(names, NODES_MAX)).transpose()?;
         let (system, path) = system_fields(&fields)?;
-        let (rule, nodes) = read(system, path, names)?;
-        let costs = fields.get("node_params").map(|params| node_costs(params, &nodes)).transpose()?;
-        let wish = fields.get("strategy").map(wish).transpose()?;
-        Ok(Self { asked: repeated(&fields), rule, nodes, costs, wish })
+        let (rule, nodes) = parse_rule(system, path, names)?;
+        let costs = fields.get("node_params").map(|params| parse_node_costs(params, &nodes)).transpose()?;
+        let wish = fields.get("strategy").map(parse_strategy_request).transpose()?;
+        Ok(Self { asked: copy_echoed_fields(&fields), rule, nodes, costs, wish })
     }
 }
 
 /// The input keys that the report echoes.
-const REPEATED: [&str; 5] = ["id", "title", "kind", "spec", "node_params"];
+const ECHOED_KEYS: [&str; 5] = ["id", "title", "kind", "spec", "node_params"];
 
-pub(super) fn repeated(line: &Map<String, Value>) -> Map<String, Value> {
-    REPEATED.iter().filter_map(|key| Some(((*key).to_owned(), line.get(*key)?.clone()))).collect()
+pub(super) fn copy_echoed_fields(line: &Map<String, Value>) -> Map<String, Value> {
+    ECHOED_KEYS.iter().filter_map(|key| Some(((*key).to_owned(), line.get(*key)?.clone()))).collect()
 }
 
 /// Returns the paths of the keys in a line that [`RuleQuery::parse`] ignores.
 ///
 /// ```
 /// let line = serde_json::json!({"spec": {"majority": {"n": 3}, "nodes": []}, "id": 1, "stratgy": {}});
-/// assert_eq!(quorate_lab::quorum::spec::ignored(&line), ["stratgy", "spec.nodes"]);
+/// assert_eq!(quorate_lab::quorum::spec::ignored_keys(&line), ["stratgy", "spec.nodes"]);
 /// ```
 #[must_use]
-pub fn ignored(line: &Value) -> Vec<String> {
+pub fn ignored_keys(line: &Value) -> Vec<String> {
     let keys = |value: &Value| value.as_object().into_iter().flat_map(Map::keys).cloned().collect::<Vec<_>>();
-    let is_kind = |key: &str| kinds().any(|kind| kind == key);
+    let is_kind = |key: &str| system_kind_names().any(|kind| kind == key);
     let spec = line.get("spec");
     let is_read = |key: &str| {
-        REPEATED.contains(&key) || ["nodes", "strategy"].contains(&key) || spec.is_none() && is_kind(key)
+        ECHOED_KEYS.contains(&key) || ["nodes", "strategy"].contains(&key) || spec.is_none() && is_kind(key)
     };
     let inner = spec.map(keys).unwrap_or_default().into_iter().filter(|key| !is_kind(key));
-    keys(line).into_iter().filter(|key| !is_read(key)).chain(inner.map(|key| join("spec", &key))).collect()
+    keys(line)
+        .into_iter()
+        .filter(|key| !is_read(key))
+        .chain(inner.map(|key| join_path("spec", &key)))
+        .collect()
 }
 
-pub(super) fn node_names(value: &Value, most: usize) -> Result<Vec<String>, SpecError> {
+pub(super) fn parse_node_names(value: &Value, most: usize) -> Result<Vec<String>, SpecError> {
     let expected = format!("the names of 1 to {most} nodes");
     let Value::Array(list) = value else {
-        return Err(error("nodes", &expected, shown(Some(value))));
+        return Err(spec_error("nodes", &expected, describe_json_value(Some(value))));
     };
     if list.is_empty() || list.len() > most {
-        return Err(error("nodes", &expected, list.len().to_string()));
+        return Err(spec_error("nodes", &expected, list.len().to_string()));
     }
     let mut names: Vec<String> = Vec::with_capacity(list.len());
     for (i, name) in list.iter().enumerate() {
         let fresh = name.as_str().filter(|own| !own.is_empty() && names.iter().all(|n| n != own));
         let Some(own) = fresh else {
             let path = format!("nodes[{i}]");
-            return Err(error(&path, "a unique node name", shown(Some(name))));
+            return Err(spec_error(&path, "a unique node name", describe_json_value(Some(name))));
         };
         names.push(own.to_owned());
     }
     Ok(names)
 }
 
-pub(super) fn node_costs(value: &Value, names: &[String]) -> Result<Vec<NodeCost>, SpecError> {
+pub(super) fn parse_node_costs(value: &Value, names: &[String]) -> Result<Vec<NodeCost>, SpecError> {
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
-    let nodes = object(value, "node_params", &names)?;
+    let nodes = expect_object(value, "node_params", &names)?;
     let cost = |name: &&str| {
-        let path = join("node_params", name);
+        let path = join_path("node_params", name);
         let none = Map::new();
         let fields = match nodes.get(*name) {
-            Some(params) => object(params, &path, &["read_capacity", "write_capacity", "latency_ms"])?,
+            Some(params) => expect_object(params, &path, &["read_capacity", "write_capacity", "latency_ms"])?,
             None => &none,
         };
         let number = |key, otherwise| {
-            fields.get(key).map_or(Ok(otherwise), |number| positive(Some(number), &join(&path, key)))
+            fields
+                .get(key)
+                .map_or(Ok(otherwise), |number| parse_positive_number(Some(number), &join_path(&path, key)))
         };
         Ok(NodeCost {
             read_capacity: number("read_capacity", 1.0)?,
@@ -316,100 +336,122 @@ pub(super) fn node_costs(value: &Value, names: &[String]) -> Result<Vec<NodeCost
     names.iter().map(cost).collect()
 }
 
-const MEASURES: [(&str, Measure); 3] =
+const MEASURE_NAMES: [(&str, Measure); 3] =
     [("load", Measure::Load), ("network", Measure::Network), ("latency", Measure::Latency)];
 
-pub(super) fn wish(value: &Value) -> Result<Wish, SpecError> {
-    let fields = object(value, "strategy", &["reads", "least", "most", "failures"])?;
+pub(super) fn parse_strategy_request(value: &Value) -> Result<StrategyRequest, SpecError> {
+    let fields = expect_object(value, "strategy", &["reads", "least", "most", "failures"])?;
     let reads =
         fields.get("reads").map_or(Some(0.5), Value::as_f64).filter(|reads| (0.0..=1.0).contains(reads));
-    let reads =
-        reads.ok_or_else(|| error("strategy.reads", "a number from 0 to 1", shown(fields.get("reads"))))?;
+    let reads = reads.ok_or_else(|| {
+        spec_error("strategy.reads", "a number from 0 to 1", describe_json_value(fields.get("reads")))
+    })?;
     let measure = fields.get("least").map_or(Some("load"), Value::as_str);
-    let least = MEASURES.iter().find(|(name, _)| Some(*name) == measure).map(|(_, least)| *least);
-    let least = least
-        .ok_or_else(|| error("strategy.least", "load, network or latency", shown(fields.get("least"))))?;
-    let others: Vec<_> = MEASURES.into_iter().filter(|(_, measure)| *measure != least).collect();
+    let least = MEASURE_NAMES.iter().find(|(name, _)| Some(*name) == measure).map(|(_, least)| *least);
+    let least = least.ok_or_else(|| {
+        spec_error("strategy.least", "load, network or latency", describe_json_value(fields.get("least")))
+    })?;
+    let others: Vec<_> = MEASURE_NAMES.into_iter().filter(|(_, measure)| *measure != least).collect();
     let mut most = Vec::new();
     if let Some(limits) = fields.get("most") {
-        let limits =
-            object(limits, "strategy.most", &others.iter().map(|(name, _)| *name).collect::<Vec<_>>())?;
+        let limits = expect_object(
+            limits,
+            "strategy.most",
+            &others.iter().map(|(name, _)| *name).collect::<Vec<_>>(),
+        )?;
         for (name, measure) in others.into_iter().filter(|(name, _)| limits.contains_key(*name)) {
-            most.push((measure, positive(limits.get(name), &join("strategy.most", name))?));
+            most.push((measure, parse_positive_number(limits.get(name), &join_path("strategy.most", name))?));
         }
     }
     let failures = fields.get("failures");
-    let failures = failures.map_or(Ok(0), |n| whole(Some(n), "strategy.failures", 0, NODES_MAX as u32))?;
-    Ok(Wish { reads, least, most, failures })
+    let failures =
+        failures.map_or(Ok(0), |n| parse_integer(Some(n), "strategy.failures", 0, NODES_MAX as u32))?;
+    Ok(StrategyRequest { reads, least, most, failures })
 }
 
 /// Parses the read and write thresholds and builds a rule with these votes. A threshold above the total is
 /// accepted, and reported as having no quorum.
-fn with_thresholds(votes: &[u8], fields: &Map<String, Value>, path: &str) -> Result<Rule, SpecError> {
+fn parse_thresholds(votes: &[u8], fields: &Map<String, Value>, path: &str) -> Result<Rule, SpecError> {
     if votes.iter().all(|vote| *vote == 0) {
-        return Err(error(&join(path, "votes"), "at least one vote", "none".to_owned()));
+        return Err(spec_error(&join_path(path, "votes"), "at least one vote", "none".to_owned()));
     }
     let total = votes.iter().copied().map(u32::from).sum();
-    let up_to = |key, most| whole(fields.get(key), &join(path, key), 1, most);
+    let up_to = |key, most| parse_integer(fields.get(key), &join_path(path, key), 1, most);
     // Error messages suggest only the useful range of thresholds.
     let one = |key| up_to(key, THRESHOLD_MAX).or_else(|_| up_to(key, total));
     Ok(Rule::new(votes, &[one("r")?, one("w")?]))
 }
 
 /// Parses a list of integers from `least` to `most`.
-fn list(value: Option<&Value>, path: &str, least: u32, most: u32) -> Result<Vec<u32>, SpecError> {
-    let one = |(i, number)| whole(Some(number), &format!("{path}[{i}]"), least, most);
-    items(value, path, NODES_MAX)?.iter().enumerate().map(one).collect()
+fn parse_integer_list(
+    value: Option<&Value>,
+    path: &str,
+    least: u32,
+    most: u32,
+) -> Result<Vec<u32>, SpecError> {
+    let one = |(i, number)| parse_integer(Some(number), &format!("{path}[{i}]"), least, most);
+    expect_array(value, path, NODES_MAX)?.iter().enumerate().map(one).collect()
 }
 
 /// Returns the items of a JSON array, which must have between 1 and `most` of them.
-pub(super) fn items<'a>(value: Option<&'a Value>, path: &str, most: usize) -> Result<&'a [Value], SpecError> {
+pub(super) fn expect_array<'a>(
+    value: Option<&'a Value>,
+    path: &str,
+    most: usize,
+) -> Result<&'a [Value], SpecError> {
     let expected = format!("a list of 1 to {most} whole numbers");
     let Some(Value::Array(list)) = value else {
-        return Err(error(path, &expected, shown(value)));
+        return Err(spec_error(path, &expected, describe_json_value(value)));
     };
     if list.is_empty() || list.len() > most {
-        return Err(error(path, &expected, list.len().to_string()));
+        return Err(spec_error(path, &expected, list.len().to_string()));
     }
     Ok(list)
 }
 
-pub(super) fn whole(value: Option<&Value>, path: &str, least: u32, most: u32) -> Result<u32, SpecError> {
+pub(super) fn parse_integer(
+    value: Option<&Value>,
+    path: &str,
+    least: u32,
+    most: u32,
+) -> Result<u32, SpecError> {
     let number = value.and_then(Value::as_u64).and_then(|number| u32::try_from(number).ok());
-    number
-        .filter(|number| (least..=most).contains(number))
-        .ok_or_else(|| error(path, &format!("a whole number from {least} to {most}"), shown(value)))
+    number.filter(|number| (least..=most).contains(number)).ok_or_else(|| {
+        spec_error(path, &format!("a whole number from {least} to {most}"), describe_json_value(value))
+    })
 }
 
-fn positive(value: Option<&Value>, path: &str) -> Result<f64, SpecError> {
+fn parse_positive_number(value: Option<&Value>, path: &str) -> Result<f64, SpecError> {
     let number = value.and_then(Value::as_f64).filter(|number| (1.0 / COST_MAX..=COST_MAX).contains(number));
-    number.ok_or_else(|| error(path, &format!("a number above 0, up to {COST_MAX}"), shown(value)))
+    number.ok_or_else(|| {
+        spec_error(path, &format!("a number above 0, up to {COST_MAX}"), describe_json_value(value))
+    })
 }
 
-pub(super) fn object<'a>(
+pub(super) fn expect_object<'a>(
     value: &'a Value,
     path: &str,
     known: &[&str],
 ) -> Result<&'a Map<String, Value>, SpecError> {
     let Value::Object(fields) = value else {
-        return Err(error(path, "an object", shown(Some(value))));
+        return Err(spec_error(path, "an object", describe_json_value(Some(value))));
     };
     match fields.keys().find(|key| !known.contains(&key.as_str())) {
-        Some(key) => Err(error(path, &format!("only {}", known.join(", ")), format!("`{key}`"))),
+        Some(key) => Err(spec_error(path, &format!("only {}", known.join(", ")), format!("`{key}`"))),
         None => Ok(fields),
     }
 }
 
-fn keys(keys: impl Iterator<Item = impl fmt::Display>) -> String {
+fn format_keys(keys: impl Iterator<Item = impl fmt::Display>) -> String {
     let keys: Vec<String> = keys.map(|key| format!("`{key}`")).collect();
     if keys.is_empty() { "nothing".into() } else { keys.join(", ") }
 }
 
-pub(super) fn join(path: &str, key: &str) -> String {
+pub(super) fn join_path(path: &str, key: &str) -> String {
     if path.is_empty() { key.into() } else { format!("{path}.{key}") }
 }
 
-pub(super) fn shown(value: Option<&Value>) -> String {
+pub(super) fn describe_json_value(value: Option<&Value>) -> String {
     match value {
         None => "nothing".into(),
         Some(Value::Array(_)) => "a list".into(),
@@ -418,7 +460,7 @@ pub(super) fn shown(value: Option<&Value>) -> String {
     }
 }
 
-pub(super) fn error(path: &str, expected: &str, found: String) -> SpecError {
+pub(super) fn spec_error(path: &str, expected: &str, found: String) -> SpecError {
     SpecError { path: path.into(), expected: expected.into(), found }
 }
 
@@ -428,7 +470,7 @@ mod tests {
 
     #[test]
     fn each_mistake_has_its_place() {
-        let one_of = format!("expected one of {}", kinds().collect::<Vec<_>>().join(", "));
+        let one_of = format!("expected one of {}", system_kind_names().collect::<Vec<_>>().join(", "));
         for (line, sentence) in [
             ("[1]", "line: expected an object, found a list"),
             ("{}", &format!("line: {one_of}, found nothing")),
@@ -511,21 +553,21 @@ mod tests {
                 "strategy.most: expected only network, latency, found `load`",
             ),
         ] {
-            let seen = Row::parse(line).map_err(|wrong| wrong.to_string());
+            let seen = RuleQuery::parse(line).map_err(|wrong| wrong.to_string());
             assert_eq!(seen, Err(sentence.to_owned()), "{line}");
         }
     }
 
     #[test]
     fn what_is_not_json_says_so() {
-        let seen = Row::parse("{").map_err(|wrong| wrong.to_string());
+        let seen = RuleQuery::parse("{").map_err(|wrong| wrong.to_string());
         assert!(seen.is_err_and(|text| text.starts_with("line: expected a JSON object, found EOF")));
     }
 
     #[test]
     fn names_and_ids_are_kept() {
         let line = r#"{"id": "x", "spec": {"threshold": {"n": 2, "r": 1, "w": 2}}, "nodes": ["p", "q"]}"#;
-        let row = Row::parse(line).expect("well formed");
+        let row = RuleQuery::parse(line).expect("well formed");
         assert_eq!(row.rule, Rule::new(&[1, 1], &[1, 2]));
         let seen = row.report().expect("small");
         assert_eq!(seen["id"], "x");

@@ -6,7 +6,7 @@ use std::iter::Sum;
 use std::ops::Add;
 
 /// The largest integer that every JSON parser represents exactly.
-const NUMBER_MAX: u128 = 1 << 53;
+const JSON_EXACT_INTEGER_MAX: u128 = 1 << 53;
 
 /// A weight of up to [`Stake::MAX`], or a sum of such weights. All arithmetic on it is exact.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -34,14 +34,15 @@ impl Stake {
         if let Some(text) = value.as_str() {
             return text.bytes().all(|digit| digit.is_ascii_digit()).then(|| text.parse().ok())?.map(Self);
         }
-        let is_exact = |number: &f64| number.fract() == 0.0 && (0.0..=NUMBER_MAX as f64).contains(number);
+        let is_exact =
+            |number: &f64| number.fract() == 0.0 && (0.0..=JSON_EXACT_INTEGER_MAX as f64).contains(number);
         value.as_u64().or_else(|| value.as_f64().filter(is_exact).map(|number| number as u64)).map(Self::from)
     }
 
     /// Converts to a JSON number, or to a string if the stake exceeds 2⁵³.
     #[must_use]
     pub fn to_json(self) -> Value {
-        if self.0 <= NUMBER_MAX { (self.0 as u64).into() } else { self.to_string().into() }
+        if self.0 <= JSON_EXACT_INTEGER_MAX { (self.0 as u64).into() } else { self.to_string().into() }
     }
 }
 

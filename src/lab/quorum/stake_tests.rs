@@ -1,7 +1,7 @@
 //! Holds the analysis of stakes against an enumeration of all sets, and against that of small weights.
 
-use super::question::Staked;
-use super::spec::{self, Question, Row};
+use super::query::StakeQuery;
+use super::spec::{self, QuorumQuery, RuleQuery};
 use super::{Rule, Stake, small_weights, stake_report, subset_sum};
 use crate::model::NodeSet;
 use serde_json::{Value, json};
@@ -42,14 +42,16 @@ fn line(stakes: &[u128], r: u128, w: u128) -> Value {
 }
 
 fn report(line: &Value) -> Value {
-    Question::parse(&line.to_string()).expect("a question").report().expect("an answer")
+    QuorumQuery::parse(&line.to_string()).expect("a question").report().expect("an answer")
 }
 
 /// The report that is given when there are no small weights.
 fn direct(line: &Value) -> Value {
-    let fields = spec::line(&line.to_string()).expect("an object");
-    stake_report::report(&Staked::read(&fields, "weighted", &line["weighted"], "").expect("a question"))
-        .into()
+    let fields = spec::parse_json_line(&line.to_string()).expect("an object");
+    stake_report::build_report(
+        &StakeQuery::parse(&fields, "weighted", &line["weighted"], "").expect("a question"),
+    )
+    .into()
 }
 
 fn is_close(one: &Value, other: &Value) -> bool {
@@ -97,7 +99,8 @@ fn subset_sums_as_the_sets_have_them() {
         let bits = draw(3) * draw(30);
         let range = least..=least + draw(1 << bits);
         let exists = (0..1 << stakes.len()).any(|set| range.contains(&sum_of(&stakes, set)));
-        let found = subset_sum::within_table(&stakes, least, *range.end(), 1 << draw(10)).expect("few nodes");
+        let found = subset_sum::find_subset_with_table_limit(&stakes, least, *range.end(), 1 << draw(10))
+            .expect("few nodes");
         let sum = found.map(|nodes| nodes.iter().map(|node| stakes[*node]).sum());
         assert_eq!(sum.map(|sum| range.contains(&sum)), exists.then_some(true), "{stakes:?} {range:?}");
     }
@@ -134,7 +137,7 @@ fn what_a_row_takes_gets_the_same_answer() {
         json!({"majority": {"n": 4}, "node_params": {"S1": {"latency_ms": 3}}}),
         json!({"grid": {"rows": 2, "columns": 2}}),
     ] {
-        assert_eq!(Ok(report(&line)), Row::parse(&line.to_string()).expect("a question").report());
+        assert_eq!(Ok(report(&line)), RuleQuery::parse(&line.to_string()).expect("a question").report());
     }
 }
 
@@ -175,12 +178,15 @@ fn a_search_that_gives_up_says_so() {
     let mut draw = drawing(5);
     let stakes: Vec<u128> = (0..60).map(|node| 4 * draw(1 << 58) + u128::from(node == 0)).collect();
     let half = stakes.iter().sum::<u128>() / 8 * 4 + 2;
-    assert_eq!(subset_sum::within_table(&stakes, half, half, 1 << 8), Err(subset_sum::Undecided));
+    assert_eq!(
+        subset_sum::find_subset_with_table_limit(&stakes, half, half, 1 << 8),
+        Err(subset_sum::SubsetSearchGaveUp)
+    );
 }
 
 #[test]
 fn what_is_inexact_or_too_large_is_refused() {
-    let refusal = |line: &str| Question::parse(line).expect_err("a mistake").to_string();
+    let refusal = |line: &str| QuorumQuery::parse(line).expect_err("a mistake").to_string();
     let vote = |vote: &str| refusal(&format!(r#"{{"weighted": {{"votes": [{vote}], "r": 1, "w": 1}}}}"#));
     for wrong in ["1152921504606846977", "-1", "1.5", "1e18", "9007199254740993.0", r#""+1""#, r#""""#] {
         assert!(

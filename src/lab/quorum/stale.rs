@@ -5,12 +5,12 @@
 /// al. 2012, §3.1, non-expanding partial quorums).
 ///
 /// ```
-/// use quorate_lab::quorum::missed;
+/// use quorate_lab::quorum::stale_read_probability;
 /// assert!((missed(3, 1, 1) - 2.0 / 3.0).abs() < 1e-12);
 /// assert_eq!(missed(3, 2, 2), 0.0, "quorums that meet miss nothing");
 /// ```
 #[must_use]
-pub fn missed(nodes: u32, read: u32, write: u32) -> f64 {
+pub fn stale_read_probability(nodes: u32, read: u32, write: u32) -> f64 {
     let rest = nodes.saturating_sub(write);
     let chance =
         |place: u32| f64::from(rest.saturating_sub(place)) / f64::from(nodes.saturating_sub(place).max(1));

@@ -6,27 +6,31 @@
 use super::stake::common_divisor;
 
 /// The maximum number of ranges in the table of sums that the lightest stakes can reach. Each range takes 32 bytes.
-const RANGES_MAX: usize = 1 << 20;
+const TABLE_RANGES_MAX: usize = 1 << 20;
 
 /// The maximum number of backtracking steps over the largest stakes, after which the subset sum search gives up.
 const STEPS_MAX: usize = 1 << 20;
 
 /// The search reached its step limit, so it is unknown whether a subset exists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Undecided;
+pub(super) struct SubsetSearchGaveUp;
 
 /// Returns the indices of some stakes whose sum is between `least` and `most`, or `None` if there are none.
-pub(super) fn within(stakes: &[u128], least: u128, most: u128) -> Result<Option<Vec<usize>>, Undecided> {
-    within_table(stakes, least, most, RANGES_MAX)
+pub(super) fn find_subset(
+    stakes: &[u128],
+    least: u128,
+    most: u128,
+) -> Result<Option<Vec<usize>>, SubsetSearchGaveUp> {
+    find_subset_with_table_limit(stakes, least, most, TABLE_RANGES_MAX)
 }
 
 /// Like [`find_subset`], but limits the table to `ranges_max` ranges.
-pub(super) fn within_table(
+pub(super) fn find_subset_with_table_limit(
     stakes: &[u128],
     least: u128,
     most: u128,
     ranges_max: usize,
-) -> Result<Option<Vec<usize>>, Undecided> {
+) -> Result<Option<Vec<usize>>, SubsetSearchGaveUp> {
     let divisor = common_divisor(stakes);
     let (least, most) = (least.div_ceil(divisor) as i128, (most / divisor) as i128);
     if least > most {
@@ -35,25 +39,31 @@ pub(super) fn within_table(
     let mut order: Vec<usize> = (0..stakes.len()).collect();
     order.sort_by_key(|node| stakes[*node]);
     let stakes: Vec<i128> = order.iter().map(|node| (stakes[*node] / divisor) as i128).collect();
-    let mut table = vec![vec![(0, most - least)]];
-    let mut room = ranges_max;
+    let mut reachable_amounts = vec![vec![(0, most - least)]];
+    let mut budget = ranges_max;
     for stake in &stakes {
-        let last = &table[table.len() - 1];
-        if 2 * last.len() > room {
+        let last = &reachable_amounts[reachable_amounts.len() - 1];
+        if 2 * last.len() > budget {
             break;
         }
-        let next = with_stake(last, *stake);
-        room -= next.len();
-        table.push(next);
+        let next = union_with_shifted(last, *stake);
+        budget -= next.len();
+        reachable_amounts.push(next);
     }
     let total = stakes.iter().sum();
-    let mut search = Search { stakes, table, slack: most - least, steps: 0, chosen: Vec::new() };
-    let is_found = search.choose(order.len(), total, most)?;
-    Ok(is_found.then(|| search.chosen.iter().map(|place| order[*place]).collect()))
+    let mut search = SubsetSumSearch {
+        stakes,
+        reachable_amounts,
+        slack: most - least,
+        steps: 0,
+        chosen_nodes: Vec::new(),
+    };
+    let is_found = search.try_reach_amount(order.len(), total, most)?;
+    Ok(is_found.then(|| search.chosen_nodes.iter().map(|place| order[*place]).collect()))
 }
 
 /// The union of sorted ranges and the same ranges moved up by a stake.
-fn with_stake(ranges: &[(i128, i128)], stake: i128) -> Vec<(i128, i128)> {
+fn union_with_shifted(ranges: &[(i128, i128)], stake: i128) -> Vec<(i128, i128)> {
     let moved = ranges.iter().map(|(from, to)| (from + stake, to + stake));
     let mut all: Vec<_> = ranges.iter().copied().chain(moved).collect();
     all.sort();
@@ -68,25 +78,30 @@ fn with_stake(ranges: &[(i128, i128)], stake: i128) -> Vec<(i128, i128)> {
     all
 }
 
-struct Search {
+struct SubsetSumSearch {
     /// The stakes in ascending order.
     stakes: Vec<i128>,
     /// Entry k lists, as sorted ranges, the amounts that a subset of the k lightest nodes can supply to within `slack`.
-    table: Vec<Vec<(i128, i128)>>,
+    reachable_amounts: Vec<Vec<(i128, i128)>>,
     /// How far a subset's sum may fall short of the target amount.
     slack: i128,
     steps: usize,
-    chosen: Vec<usize>,
+    chosen_nodes: Vec<usize>,
 }
 
-impl Search {
+impl SubsetSumSearch {
     /// Whether a subset of the `nodes` lightest nodes, whose stakes add up to `total`, can supply `amount`. If so,
     /// that subset is added to `chosen_nodes`.
-    fn choose(&mut self, nodes: usize, total: i128, amount: i128) -> Result<bool, Undecided> {
+    fn try_reach_amount(
+        &mut self,
+        nodes: usize,
+        total: i128,
+        amount: i128,
+    ) -> Result<bool, SubsetSearchGaveUp> {
         if amount < 0 || amount > total + self.slack {
             return Ok(false);
         }
-        if let Some(ranges) = self.table.get(nodes) {
+        if let Some(ranges) = self.reachable_amounts.get(nodes) {
             let next = ranges.get(ranges.partition_point(|(_, to)| *to < amount));
             if next.is_none_or(|(from, _)| *from > amount) {
                 return Ok(false);
@@ -94,7 +109,7 @@ impl Search {
         } else {
             self.steps += 1;
             if self.steps > STEPS_MAX {
-                return Err(Undecided);
+                return Err(SubsetSearchGaveUp);
             }
         }
         let Some(node) = nodes.checked_sub(1) else { return Ok(true) };
@@ -102,8 +117,8 @@ impl Search {
         // Sums are densest around half of the total, so the choice that steers there comes first.
         let is_behind = 2 * amount >= total + self.slack;
         for takes in [is_behind, !is_behind] {
-            if self.choose(node, total - stake, if takes { amount - stake } else { amount })? {
-                self.chosen.extend(takes.then_some(node));
+            if self.try_reach_amount(node, total - stake, if takes { amount - stake } else { amount })? {
+                self.chosen_nodes.extend(takes.then_some(node));
                 return Ok(true);
             }
         }

@@ -1,13 +1,13 @@
 //! Computes which crashes a quorum rule tolerates.
 
-use super::alive::strictest;
-use super::{Phase, Rule, others};
+use super::alive::max_threshold;
+use super::{Phase, Rule, expr_analysis};
 use crate::model::{NodeId, NodeSet, Weight};
 use serde::Serialize;
 
 /// The crashes after which there is still a quorum of every given phase.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Survival {
+pub struct QuorumCrashTolerance {
     /// Whether there is a quorum of every phase while all nodes are up. If not, no crash is survived, and the
     /// other fields are 0 or empty.
     pub available: bool,
@@ -32,40 +32,40 @@ pub struct Survival {
 /// assert_eq!(heavy.largest.to_string(), "{S2, S3}");
 /// ```
 #[must_use]
-pub fn survival(rule: &Rule, phases: &[Phase]) -> Survival {
-    if let Some(quorums) = others::quorums(rule, phases) {
+pub fn survival(rule: &Rule, phases: &[Phase]) -> QuorumCrashTolerance {
+    if let Some(quorums) = expr_analysis::quorums_bdd(rule, phases) {
         let everyone = NodeSet::full(rule.nodes());
-        let smallest = quorums.smallest(1).pop();
-        return Survival {
+        let smallest = quorums.smallest_quorums(1).pop();
+        return QuorumCrashTolerance {
             available: smallest.is_some(),
             any: quorums.resilience().unwrap_or(0),
             single: everyone
                 .iter()
-                .filter(|node| quorums.has(everyone.minus(NodeSet::only(*node))))
+                .filter(|node| quorums.is_quorum(everyone.minus(NodeSet::only(*node))))
                 .collect(),
             largest: smallest.map_or(NodeSet::EMPTY, |quorum| everyone.minus(quorum)),
         };
     }
-    survival_by_votes(rule, phases)
+    crash_tolerance_by_weight(rule, phases)
 }
 
 /// Like `survival`, but uses only weights and thresholds, so it needs no decision diagram.
 #[doc(hidden)]
 #[must_use]
-pub fn survival_by_votes(rule: &Rule, phases: &[Phase]) -> Survival {
-    let threshold = strictest(rule, phases);
+pub fn crash_tolerance_by_weight(rule: &Rule, phases: &[Phase]) -> QuorumCrashTolerance {
+    let threshold = max_threshold(rule, phases);
     if threshold > rule.total() {
         let (single, largest) = (NodeSet::EMPTY, NodeSet::EMPTY);
-        return Survival { available: false, any: 0, single, largest };
+        return QuorumCrashTolerance { available: false, any: 0, single, largest };
     }
     let spare = rule.total() - threshold;
     let mut by_weight: Vec<NodeId> = NodeId::all(rule.nodes()).collect();
     by_weight.sort_by_cached_key(|&node| u64::from(rule.weight_of(node).0));
     // Any k nodes may fail if the k heaviest may. The largest set that may fail consists
     // of the lightest nodes.
-    let any = affordable(rule, spare, by_weight.iter().rev().copied());
-    let most = affordable(rule, spare, by_weight.iter().copied());
-    Survival {
+    let any = count_tolerated_failures(rule, spare, by_weight.iter().rev().copied());
+    let most = count_tolerated_failures(rule, spare, by_weight.iter().copied());
+    QuorumCrashTolerance {
         available: true,
         any: any as u32,
         single: NodeId::all(rule.nodes()).filter(|&node| rule.weight_of(node) <= spare).collect(),
@@ -74,7 +74,7 @@ pub fn survival_by_votes(rule: &Rule, phases: &[Phase]) -> Survival {
 }
 
 /// The number of nodes, in this order, that may fail before their weight exceeds `spare`.
-fn affordable(rule: &Rule, spare: Weight, order: impl Iterator<Item = NodeId>) -> usize {
+fn count_tolerated_failures(rule: &Rule, spare: Weight, order: impl Iterator<Item = NodeId>) -> usize {
     let lost = order.scan(Weight(0), |lost, node| {
         *lost += rule.weight_of(node);
         Some(*lost)
@@ -100,7 +100,7 @@ mod tests {
     fn no_quorum_survives_nothing() {
         let none = survival(&Rule::new(&[1, 0], &[2]), &[0]);
         let (single, largest) = (NodeSet::EMPTY, NodeSet::EMPTY);
-        assert_eq!(none, Survival { available: false, any: 0, single, largest });
+        assert_eq!(none, QuorumCrashTolerance { available: false, any: 0, single, largest });
     }
 
     #[test]

@@ -7,25 +7,25 @@ use crate::model::{NodeId, NodeSet};
 ///
 /// ```
 /// use quorate_lab::model::NodeId;
-/// use quorate_lab::quorum::{Rule, Standing, Tally};
+/// use quorate_lab::quorum::{Rule, VoteResult, Tally};
 /// let rule = Rule::majority(3, 1);
 /// let mut votes = Tally::new(0);
-/// assert_eq!(votes.record(&rule, NodeId(0), true), Standing::Pending);
-/// assert_eq!(votes.record(&rule, NodeId(0), true), Standing::Pending, "counted once");
-/// assert_eq!(votes.record(&rule, NodeId(2), true), Standing::Won);
-/// assert_eq!(votes.record(&rule, NodeId(1), true), Standing::Pending, "won is said once");
+/// assert_eq!(votes.record(&rule, NodeId(0), true), VoteResult::Pending);
+/// assert_eq!(votes.record(&rule, NodeId(0), true), VoteResult::Pending, "counted once");
+/// assert_eq!(votes.record(&rule, NodeId(2), true), VoteResult::Won);
+/// assert_eq!(votes.record(&rule, NodeId(1), true), VoteResult::Pending, "won is said once");
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Tally {
     phase: u8,
-    decided: bool,
+    is_decided: bool,
     yes: NodeSet,
     no: NodeSet,
 }
 
 /// The result of recording a vote. A tally returns `Won` or `Lost` only once, and `Pending` afterwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Standing {
+pub enum VoteResult {
     /// No change: the vote is still open, or was decided before.
     Pending,
     /// This vote completed a quorum.
@@ -39,31 +39,31 @@ impl Tally {
     #[must_use]
     pub fn new(phase: Phase) -> Self {
         let phase = u8::try_from(phase).unwrap_or(u8::MAX);
-        Self { phase, decided: false, yes: NodeSet::EMPTY, no: NodeSet::EMPTY }
+        Self { phase, is_decided: false, yes: NodeSet::EMPTY, no: NodeSet::EMPTY }
     }
 
     /// Records a node's answer. Only its first answer counts, and nodes outside the cluster are ignored.
     /// Answers after the decision are recorded, but have no effect. A repeated answer can decide the vote if
     /// the rule has changed meanwhile, and the recorded answers have become sufficient.
-    pub fn record(&mut self, rule: &Rule, node: NodeId, yes: bool) -> Standing {
+    pub fn record(&mut self, rule: &Rule, node: NodeId, yes: bool) -> VoteResult {
         if node.index() >= rule.nodes() {
-            return Standing::Pending;
+            return VoteResult::Pending;
         }
         if !self.yes.or(self.no).contains(node) {
             let side = if yes { &mut self.yes } else { &mut self.no };
             side.insert(node);
         }
-        if self.decided {
-            return Standing::Pending;
+        if self.is_decided {
+            return VoteResult::Pending;
         }
         let standing = if self.has_won(rule) {
-            Standing::Won
+            VoteResult::Won
         } else if !rule.is_quorum(self.phase(), NodeSet::full(rule.nodes()).minus(self.no)) {
-            Standing::Lost
+            VoteResult::Lost
         } else {
-            Standing::Pending
+            VoteResult::Pending
         };
-        self.decided = standing != Standing::Pending;
+        self.is_decided = standing != VoteResult::Pending;
         standing
     }
 
@@ -85,7 +85,7 @@ impl Tally {
         self.no
     }
 
-    /// Whether the nodes that agreed are a quorum. Unlike [`Standing::Won`], this can be asked repeatedly.
+    /// Whether the nodes that agreed are a quorum. Unlike [`VoteResult::Won`], this can be asked repeatedly.
     #[must_use]
     pub fn has_won(&self, rule: &Rule) -> bool {
         rule.is_quorum(self.phase(), self.yes)
@@ -100,12 +100,12 @@ mod tests {
     fn the_first_answer_stands() {
         let rule = Rule::majority(3, 1);
         let mut votes = Tally::new(0);
-        assert_eq!(votes.record(&rule, NodeId(0), false), Standing::Pending);
-        assert_eq!(votes.record(&rule, NodeId(0), true), Standing::Pending);
+        assert_eq!(votes.record(&rule, NodeId(0), false), VoteResult::Pending);
+        assert_eq!(votes.record(&rule, NodeId(0), true), VoteResult::Pending);
         assert_eq!(votes.no(), NodeSet::only(NodeId(0)));
         assert_eq!(votes.yes(), NodeSet::EMPTY);
-        assert_eq!(votes.record(&rule, NodeId(1), false), Standing::Lost);
-        assert_eq!(votes.record(&rule, NodeId(2), false), Standing::Pending, "lost is said once");
+        assert_eq!(votes.record(&rule, NodeId(1), false), VoteResult::Lost);
+        assert_eq!(votes.record(&rule, NodeId(2), false), VoteResult::Pending, "lost is said once");
         assert!(!votes.has_won(&rule));
     }
 
@@ -113,11 +113,11 @@ mod tests {
     fn an_answer_repeated_counts_by_the_rule_of_its_day() {
         let mut votes = Tally::new(0);
         for _ in 0..2 {
-            assert_eq!(votes.record(&Rule::majority(3, 1), NodeId(0), true), Standing::Pending);
+            assert_eq!(votes.record(&Rule::majority(3, 1), NodeId(0), true), VoteResult::Pending);
         }
         let edited = Rule::new(&[2, 1, 0], &[2]);
-        assert_eq!(votes.record(&edited, NodeId(0), true), Standing::Won);
-        assert_eq!(votes.record(&edited, NodeId(0), true), Standing::Pending, "won is said once");
+        assert_eq!(votes.record(&edited, NodeId(0), true), VoteResult::Won);
+        assert_eq!(votes.record(&edited, NodeId(0), true), VoteResult::Pending, "won is said once");
     }
 
     #[test]
@@ -125,20 +125,20 @@ mod tests {
         let rule = Rule::new(&[3, 1, 1, 1], &[4]);
         let mut votes = Tally::new(0);
         for light in 1..4 {
-            assert_eq!(votes.record(&rule, NodeId(light), true), Standing::Pending);
+            assert_eq!(votes.record(&rule, NodeId(light), true), VoteResult::Pending);
         }
-        assert_eq!(votes.record(&rule, NodeId(0), true), Standing::Won);
+        assert_eq!(votes.record(&rule, NodeId(0), true), VoteResult::Won);
         assert!(votes.has_won(&rule));
         let mut votes = Tally::new(0);
-        assert_eq!(votes.record(&rule, NodeId(0), false), Standing::Lost);
+        assert_eq!(votes.record(&rule, NodeId(0), false), VoteResult::Lost);
     }
 
     #[test]
     fn a_vote_without_weight_is_heard_and_does_not_count() {
         let rule = Rule::new(&[1, 0, 0], &[1]);
         let mut votes = Tally::new(0);
-        assert_eq!(votes.record(&rule, NodeId(1), true), Standing::Pending);
-        assert_eq!(votes.record(&rule, NodeId(0), true), Standing::Won);
+        assert_eq!(votes.record(&rule, NodeId(1), true), VoteResult::Pending);
+        assert_eq!(votes.record(&rule, NodeId(0), true), VoteResult::Won);
         assert_eq!(votes.yes().len(), 2);
     }
 
@@ -146,10 +146,10 @@ mod tests {
     fn strangers_and_missing_phases_decide_nothing() {
         let rule = Rule::majority(3, 1);
         let mut votes = Tally::new(0);
-        assert_eq!(votes.record(&rule, NodeId(3), true), Standing::Pending);
-        assert_eq!(votes.record(&rule, NodeId(255), true), Standing::Pending);
+        assert_eq!(votes.record(&rule, NodeId(3), true), VoteResult::Pending);
+        assert_eq!(votes.record(&rule, NodeId(255), true), VoteResult::Pending);
         assert_eq!(votes.yes(), NodeSet::EMPTY);
         let mut votes = Tally::new(1_000);
-        assert_eq!(votes.record(&rule, NodeId(0), true), Standing::Lost);
+        assert_eq!(votes.record(&rule, NodeId(0), true), VoteResult::Lost);
     }
 }

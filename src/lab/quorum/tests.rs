@@ -1,11 +1,11 @@
 //! Checks the strategy in a report. The workspace's `tests/simulator/quorum_oracle.rs` checks the other fields.
 
-use super::spec::Row;
+use super::spec::RuleQuery;
 use serde_json::{Value, json};
 
 #[test]
 fn a_strategy_is_told_or_why_there_is_none() {
-    let seen = |line: &str| Row::parse(line).expect("a question").report().expect("small enough");
+    let seen = |line: &str| RuleQuery::parse(line).expect("a question").report().expect("small enough");
     let rows = seen(r#"{"expr": "reads=a*b+c*d writes=dual", "strategy": {"reads": 1}}"#);
     let half = |quorum: [&str; 2]| json!({ "quorum": quorum, "share": 0.5 });
     assert_eq!(rows["strategy"]["reads"], json!([half(["a", "b"]), half(["c", "d"])]));

@@ -1,44 +1,47 @@
 //! The analysis of a quorum rule that the playground displays.
 
-use super::{Meeting, Phase, Rule, Survival, meeting, power, smallest_quorums, survival};
+use super::{
+    IntersectionCheck, Phase, QuorumCrashTolerance, Rule, check_intersection, power, smallest_quorums,
+    survival,
+};
 use crate::model::{NodeId, NodeSet, Weight};
 use serde::Serialize;
 
-/// The largest number of quorums in [`PhaseVerdict::smallest`].
+/// The largest number of quorums in [`PhaseAnalysis::smallest`].
 pub const SMALLEST_SHOWN_MAX: usize = 20;
 
 /// The full analysis of a quorum rule. It omits only [`availability`](super::availability), which depends on the
 /// probability that a node is up.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Verdict {
+pub struct QuorumAnalysis {
     /// The result for each pair of phases whose quorums must overlap, in the given order.
-    pub meetings: Vec<MustMeet>,
+    pub meetings: Vec<PhasePairOverlap>,
     /// The crashes after which there is still a quorum of every phase.
-    pub survival: Survival,
+    pub survival: QuorumCrashTolerance,
     /// The analysis of each phase.
-    pub phases: Vec<PhaseVerdict>,
+    pub phases: Vec<PhaseAnalysis>,
 }
 
 /// Two phases whose quorums must overlap, and whether they do.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct MustMeet {
+pub struct PhasePairOverlap {
     /// The first phase.
     pub a: Phase,
     /// The second phase; it may be the same one.
     pub b: Phase,
     /// Whether the two phases' quorums always overlap.
-    pub meeting: Meeting,
+    pub meeting: IntersectionCheck,
 }
 
 /// The analysis of one phase of a quorum rule.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct PhaseVerdict {
+pub struct PhaseAnalysis {
     /// The weight that a quorum needs or, for a quorum expression, the size of the smallest quorum.
     pub threshold: Weight,
     /// Whether there is any quorum.
     pub possible: bool,
     /// The crashes after which there is still a quorum of this phase.
-    pub survival: Survival,
+    pub survival: QuorumCrashTolerance,
     /// The quorums with the fewest nodes in lexicographic order, at most [`SMALLEST_SHOWN_MAX`].
     pub smallest: Vec<NodeSet>,
     /// Whether there are more minimum-size quorums than `smallest` lists.
@@ -60,23 +63,24 @@ pub struct PhaseVerdict {
 /// assert_eq!(flexible.phases[1].survival.any, 3);
 /// ```
 #[must_use]
-pub fn verdict(rule: &Rule, must_meet: &[(Phase, Phase)]) -> Verdict {
-    let must_meet = must_meet.iter().map(|&(a, b)| MustMeet { a, b, meeting: meeting(rule, a, b) });
+pub fn verdict(rule: &Rule, must_meet: &[(Phase, Phase)]) -> QuorumAnalysis {
+    let must_meet =
+        must_meet.iter().map(|&(a, b)| PhasePairOverlap { a, b, meeting: check_intersection(rule, a, b) });
     let phases: Vec<Phase> = (0..rule.phases()).collect();
-    Verdict {
+    QuorumAnalysis {
         meetings: must_meet.collect(),
         survival: survival(rule, &phases),
-        phases: phases.iter().map(|&phase| phase_verdict(rule, phase)).collect(),
+        phases: phases.iter().map(|&phase| analyze_phase(rule, phase)).collect(),
     }
 }
 
-fn phase_verdict(rule: &Rule, phase: Phase) -> PhaseVerdict {
+fn analyze_phase(rule: &Rule, phase: Phase) -> PhaseAnalysis {
     let mut smallest = smallest_quorums(rule, phase, SMALLEST_SHOWN_MAX + 1);
     let smallest_more = smallest.len() > SMALLEST_SHOWN_MAX;
     smallest.truncate(SMALLEST_SHOWN_MAX);
     let power = power(rule, phase);
     let idle = NodeId::all(rule.nodes()).filter(|node| power[node.index()] == 0.0).collect();
-    PhaseVerdict {
+    PhaseAnalysis {
         threshold: rule.needed(phase),
         possible: rule.possible(phase),
         survival: survival(rule, &[phase]),
@@ -87,7 +91,7 @@ fn phase_verdict(rule: &Rule, phase: Phase) -> PhaseVerdict {
     }
 }
 
-impl Verdict {
+impl QuorumAnalysis {
     /// Whether all quorums that must overlap do so.
     #[must_use]
     pub fn is_safe(&self) -> bool {

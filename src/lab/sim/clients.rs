@@ -1,17 +1,17 @@
 //! The clients: closed and open loops, retries and redirects, and the history of their requests.
 
-use super::random::{Force, Stream};
-use super::suspicion::{Suspicion, is_read};
+use super::random::{RandomSource, RandomStream};
+use super::suspicion::{NodeFailureTracker, is_read};
 use crate::model::{
-    ClientId, Command, Context, Key, NAMES, NodeId, NodeSet, Op, Outcome, Path, RequestId, Span, SpanRange,
-    Time, TreeOp, Value,
+    CausalContext, ClientId, Command, FILE_NAME_COUNT, Key, NodeId, NodeSet, Op, Outcome, Path, RequestId,
+    Span, SpanRange, Time, TreeOp, Value,
 };
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 /// The kind of operations that a client requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
-pub enum Asks {
+pub enum WorkloadKind {
     /// Reads, writes, and compare-and-sets of registers.
     #[default]
     Registers,
@@ -26,7 +26,7 @@ pub enum Asks {
     Pairs,
 }
 
-impl Asks {
+impl WorkloadKind {
     /// All workload kinds.
     pub const ALL: [Self; 5] = [Self::Registers, Self::Versions, Self::Locks, Self::Tree, Self::Pairs];
 }
@@ -51,7 +51,7 @@ pub struct ClientPlan {
     /// and shares their delays and partitions. Otherwise, it can reach every node directly.
     pub local: bool,
     /// The kind of operations that the client requests.
-    pub asks: Asks,
+    pub asks: WorkloadKind,
     /// The percentage of requests that read.
     pub reads: u8,
     /// The percentage of requests that compare and set.
@@ -73,7 +73,7 @@ impl ClientPlan {
 
     /// Returns the node that the client is co-located with, or `None` if it can reach every node regardless of
     /// partitions.
-    pub(crate) fn stands(&self) -> Option<NodeId> {
+    pub(crate) fn colocated_node(&self) -> Option<NodeId> {
         self.target.filter(|_| self.local)
     }
 }
@@ -104,7 +104,7 @@ impl Default for ClientPlan {
             in_turn: false,
             target: None,
             local: false,
-            asks: Asks::Registers,
+            asks: WorkloadKind::Registers,
             reads: 0,
             cas: 0,
             key: Key(0),
@@ -116,7 +116,7 @@ impl Default for ClientPlan {
 
 /// A client request that is waiting for a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Pending {
+pub struct OutstandingRequest {
     /// The client's sequence number for the request.
     pub seq: u32,
     /// The operation requested.
@@ -124,7 +124,7 @@ pub struct Pending {
     /// The node that received the latest attempt.
     pub node: NodeId,
     /// The number of attempts so far, from 1.
-    pub tries: u32,
+    pub attempt_count: u32,
     /// The time at which the client stops waiting for an answer.
     pub deadline: Time,
     /// Whether the client has given up waiting. A late reply is still recorded.
@@ -137,61 +137,68 @@ pub struct Client {
     id: ClientId,
     plan: ClientPlan,
     /// Whether the client may retry a write at another node.
-    retries: bool,
-    issued: u32,
+    retries_writes: bool,
+    issued_count: u32,
     /// The outstanding requests, by sequence number.
-    pending: BTreeMap<u32, Pending>,
+    pending: BTreeMap<u32, OutstandingRequest>,
     /// The deadline and sequence number of each outstanding attempt, earliest first. Entries for answered or
     /// retried requests are removed when they reach the front.
     deadlines: VecDeque<(Time, u32)>,
     /// The time of this client's timeout event in the event queue. One event covers all its deadlines.
-    pub(super) queued: Option<Time>,
+    pub(super) queued_timeout_at: Option<Time>,
     /// The node that receives the client's next request.
-    node: NodeId,
-    nodes: u8,
-    suspicion: Suspicion,
+    next_node: NodeId,
+    node_count: u8,
+    failure_tracker: NodeFailureTracker,
     /// The number of clients that write values. Each client skips the values of the others, so that no
     /// value is written twice.
-    writers: u32,
+    writer_count: u32,
     /// The value that the client last read or wrote, which it expects in a compare-and-set.
-    last: Value,
+    last_seen_value: Value,
     /// The number of the client's acknowledged writes, which is a lower bound on the store's version.
-    made: u32,
+    acknowledged_writes: u32,
     /// The fencing token of each lock that the client holds.
-    locks: BTreeMap<Key, u32>,
+    held_lock_tokens: BTreeMap<Key, u32>,
     /// The causal contexts that the client has received in replies, for each key of the store.
-    given: BTreeMap<Key, Arc<Context>>,
+    contexts_by_key: BTreeMap<Key, Arc<CausalContext>>,
     /// The causal context of each outstanding request, by sequence number. It is fixed at the first attempt.
-    handed: BTreeMap<u32, Arc<Context>>,
+    contexts_by_request: BTreeMap<u32, Arc<CausalContext>>,
     /// The replies received for each outstanding request, with the nodes that sent each outcome. This is used only
     /// if the protocol makes clients wait for several matching replies.
-    vouchers: BTreeMap<u32, Vec<(Outcome, NodeSet)>>,
+    reply_senders_by_request: BTreeMap<u32, Vec<(Outcome, NodeSet)>>,
 }
 
 impl Client {
     /// A client that has made no request yet.
     #[must_use]
-    pub fn new(id: ClientId, plan: ClientPlan, retries: bool, seed: u64, nodes: usize, writers: u32) -> Self {
-        let anyone = Stream::of(seed, Force::Client, u32::from(id.0), 0).below(nodes as u64);
-        let node = plan.target.unwrap_or(NodeId::at(anyone as usize));
+    pub fn new(
+        id: ClientId,
+        plan: ClientPlan,
+        retries_writes: bool,
+        seed: u64,
+        nodes: usize,
+        writer_count: u32,
+    ) -> Self {
+        let anyone = RandomStream::of(seed, RandomSource::Client, u32::from(id.0), 0).below(nodes as u64);
+        let next_node = plan.target.unwrap_or(NodeId::at(anyone as usize));
         Self {
             id,
             plan,
-            retries,
-            issued: 0,
+            retries_writes,
+            issued_count: 0,
             pending: BTreeMap::new(),
             deadlines: VecDeque::new(),
-            queued: None,
-            node,
-            nodes: nodes as u8,
-            suspicion: Suspicion::default(),
-            writers,
-            last: Value(0),
-            made: 0,
-            locks: BTreeMap::new(),
-            given: BTreeMap::new(),
-            handed: BTreeMap::new(),
-            vouchers: BTreeMap::new(),
+            queued_timeout_at: None,
+            next_node,
+            node_count: nodes as u8,
+            failure_tracker: NodeFailureTracker::default(),
+            writer_count,
+            last_seen_value: Value(0),
+            acknowledged_writes: 0,
+            held_lock_tokens: BTreeMap::new(),
+            contexts_by_key: BTreeMap::new(),
+            contexts_by_request: BTreeMap::new(),
+            reply_senders_by_request: BTreeMap::new(),
         }
     }
 
@@ -201,54 +208,55 @@ impl Client {
         &self.plan
     }
 
-    pub(super) fn stands(&self) -> Option<NodeId> {
-        self.plan.stands()
+    pub(super) fn colocated_node(&self) -> Option<NodeId> {
+        self.plan.colocated_node()
     }
 
     /// Returns the node that receives the client's next request.
     pub(super) const fn next_node(&self) -> NodeId {
-        self.node
+        self.next_node
     }
 
     /// Returns the number of the client's unanswered requests, or the length of its deadline queue if that is larger.
-    pub(super) fn waiting(&self) -> usize {
+    pub(super) fn outstanding_count(&self) -> usize {
         self.pending.len().max(self.deadlines.len())
     }
 
     /// Whether the client has issued all its requests.
     #[must_use]
     pub fn is_finished(&self) -> bool {
-        self.plan.limit.is_some_and(|limit| self.issued >= limit)
+        self.plan.limit.is_some_and(|limit| self.issued_count >= limit)
     }
 
     /// Generates and issues the client's next request.
-    pub fn issue(&mut self, seed: u64, now: Time) -> Pending {
-        let count = self.issued + 1;
-        let mut stream = Stream::of(seed, Force::Client, u32::from(self.id.0), count);
+    pub fn issue(&mut self, seed: u64, now: Time) -> OutstandingRequest {
+        let count = self.issued_count + 1;
+        let mut stream = RandomStream::of(seed, RandomSource::Client, u32::from(self.id.0), count);
         let dice = stream.below(100) as u8;
         let place = stream.below(u64::from(self.plan.keys.max(1))) as u8;
-        let value = Value(self.issued.wrapping_mul(self.writers).wrapping_add(u32::from(self.id.0)));
-        let op = self.chosen(dice, place, value, &mut stream);
-        let node = self.node;
-        self.ask(op, node, now)
+        let value =
+            Value(self.issued_count.wrapping_mul(self.writer_count).wrapping_add(u32::from(self.id.0)));
+        let op = self.choose_op(dice, place, value, &mut stream);
+        let node = self.next_node;
+        self.start_request(op, node, now)
     }
 
     /// Chooses a request's operation. `dice` is a random number below 100 that selects its kind, and `place` is the
     /// index of the key among the client's keys.
-    fn chosen(&mut self, dice: u8, place: u8, value: Value, stream: &mut Stream) -> Op {
+    fn choose_op(&mut self, dice: u8, place: u8, value: Value, stream: &mut RandomStream) -> Op {
         let at = |place: u8| Key(self.plan.key.0.wrapping_add(place));
         let key = at(place);
         let reads = dice < self.plan.reads;
         let compares = dice < self.plan.reads.saturating_add(self.plan.cas);
         match self.plan.asks {
-            Asks::Locks => match self.locks.remove(&key) {
+            WorkloadKind::Locks => match self.held_lock_tokens.remove(&key) {
                 Some(token) => Op::Release { key, token },
                 None => Op::Acquire { key },
             },
-            Asks::Tree => {
+            WorkloadKind::Tree => {
                 // There are only a few names, so that requests often concern the same ones.
                 let mut path = || {
-                    let names = u64::from(self.plan.keys.clamp(2, NAMES));
+                    let names = u64::from(self.plan.keys.clamp(2, FILE_NAME_COUNT));
                     let path = Path::ROOT.child(stream.below(names) as u8)?;
                     if stream.below(2) == 0 { Some(path) } else { path.child(stream.below(names) as u8) }
                 };
@@ -262,34 +270,43 @@ impl Client {
                     _ => TreeOp::Remove(path),
                 })
             }
-            Asks::Versions if reads => Op::ReadAt { key, version: self.made },
-            Asks::Registers | Asks::Versions | Asks::Pairs if reads => Op::Read { key },
-            Asks::Registers | Asks::Versions | Asks::Pairs if compares => {
-                Op::Cas { key, expect: self.last, value }
+            WorkloadKind::Versions if reads => Op::ReadAt { key, version: self.acknowledged_writes },
+            WorkloadKind::Registers | WorkloadKind::Versions | WorkloadKind::Pairs if reads => {
+                Op::Read { key }
             }
-            Asks::Registers | Asks::Versions => Op::Write { key, value },
+            WorkloadKind::Registers | WorkloadKind::Versions | WorkloadKind::Pairs if compares => {
+                Op::Cas { key, expect: self.last_seen_value, value }
+            }
+            WorkloadKind::Registers | WorkloadKind::Versions => Op::Write { key, value },
             // The second key is the next one, cyclically, and always a different one.
-            Asks::Pairs => Op::Pair { a: key, b: at((place + 1) % self.plan.keys.max(2)), value },
+            WorkloadKind::Pairs => Op::Pair { a: key, b: at((place + 1) % self.plan.keys.max(2)), value },
         }
     }
 
     /// Starts a request for `op` at `node`, and tracks the request as outstanding.
-    pub fn ask(&mut self, op: Op, node: NodeId, now: Time) -> Pending {
-        self.issued += 1;
-        if let Some(context) = op.key().and_then(|key| self.given.get(&key)) {
-            self.handed.insert(self.issued, Arc::clone(context));
+    pub fn start_request(&mut self, op: Op, node: NodeId, now: Time) -> OutstandingRequest {
+        self.issued_count += 1;
+        if let Some(context) = op.key().and_then(|key| self.contexts_by_key.get(&key)) {
+            self.contexts_by_request.insert(self.issued_count, Arc::clone(context));
         }
         let deadline = now + self.plan.retry;
-        self.wait(Pending { seq: self.issued, op, node, tries: 1, deadline, given_up: false })
+        self.track_attempt(OutstandingRequest {
+            seq: self.issued_count,
+            op,
+            node,
+            attempt_count: 1,
+            deadline,
+            given_up: false,
+        })
     }
 
     /// Returns the causal context that every attempt of a request carries. Once the request has been answered, this
     /// returns `None`, so late attempts carry no context.
-    pub(super) fn hands_in(&self, seq: u32) -> Option<Arc<Context>> {
-        self.handed.get(&seq).cloned()
+    pub(super) fn request_context(&self, seq: u32) -> Option<Arc<CausalContext>> {
+        self.contexts_by_request.get(&seq).cloned()
     }
 
-    fn wait(&mut self, pending: Pending) -> Pending {
+    fn track_attempt(&mut self, pending: OutstandingRequest) -> OutstandingRequest {
         self.pending.insert(pending.seq, pending);
         self.deadlines.push_back((pending.deadline, pending.seq));
         pending
@@ -297,7 +314,7 @@ impl Client {
 
     /// Returns the random pause between request `seq` and the next one.
     #[must_use]
-    pub fn rest(&self, seed: u64, seq: u32) -> Span {
+    pub fn pause_after_request(&self, seed: u64, seq: u32) -> Span {
         let range = match self.plan.pace {
             Pace::Closed { think, .. } => think,
             Pace::Open { every } => every,
@@ -305,7 +322,7 @@ impl Client {
         if range.least == range.most {
             return range.least;
         }
-        let mut stream = Stream::of(seed, Force::Client, u32::from(self.id.0) | 1 << 16, seq);
+        let mut stream = RandomStream::of(seed, RandomSource::Client, u32::from(self.id.0) | 1 << 16, seq);
         stream.span(range)
     }
 
@@ -321,33 +338,38 @@ impl Client {
     }
 
     /// Handles a request that has timed out, either by retrying at the next node or by giving up.
-    pub fn overdue(&mut self, now: Time) -> Option<Overdue> {
+    pub fn handle_timeout(&mut self, now: Time) -> Option<ClientTimeoutAction> {
         self.next_deadline().filter(|deadline| *deadline <= now)?;
         let (_, seq) = self.deadlines.pop_front()?;
         let pending = self.pending.get_mut(&seq)?;
-        let node = NodeId((pending.node.0 + 1) % self.nodes);
-        self.node = node;
-        self.suspicion.note_failure(pending.op, pending.node, self.nodes);
-        pending.given_up = !is_read(pending.op) && !self.retries;
+        let node = NodeId((pending.node.0 + 1) % self.node_count);
+        self.next_node = node;
+        self.failure_tracker.record_failure(pending.op, pending.node, self.node_count);
+        pending.given_up = !is_read(pending.op) && !self.retries_writes;
         let pending = *pending;
         Some(if pending.given_up {
-            Overdue::GivenUp(pending)
+            ClientTimeoutAction::GiveUp(pending)
         } else {
-            Overdue::Again(self.again(pending, node, now))
+            ClientTimeoutAction::Retry(self.retry_at_node(pending, node, now))
         })
     }
 
-    fn again(&mut self, pending: Pending, node: NodeId, now: Time) -> Pending {
-        self.wait(Pending { node, tries: pending.tries + 1, deadline: now + self.plan.retry, ..pending })
+    fn retry_at_node(&mut self, pending: OutstandingRequest, node: NodeId, now: Time) -> OutstandingRequest {
+        self.track_attempt(OutstandingRequest {
+            node,
+            attempt_count: pending.attempt_count + 1,
+            deadline: now + self.plan.retry,
+            ..pending
+        })
     }
 
     /// Records a reply, and returns all nodes that have sent the same outcome. The set is empty if the request has
     /// already completed.
-    pub(super) fn vouch(&mut self, seq: u32, node: NodeId, outcome: Outcome) -> NodeSet {
+    pub(super) fn record_matching_reply(&mut self, seq: u32, node: NodeId, outcome: Outcome) -> NodeSet {
         if !self.pending.contains_key(&seq) {
             return NodeSet::EMPTY;
         }
-        let answers = self.vouchers.entry(seq).or_default();
+        let answers = self.reply_senders_by_request.entry(seq).or_default();
         let place = answers.iter().position(|(known, _)| *known == outcome).unwrap_or(answers.len());
         answers.resize(answers.len().max(place + 1), (outcome, NodeSet::EMPTY));
         answers[place].1.insert(node);
@@ -355,33 +377,33 @@ impl Client {
     }
 
     /// Handles a reply. A redirect causes the request to be sent again.
-    pub fn answered(
+    pub fn handle_reply(
         &mut self,
         seq: u32,
         node: NodeId,
         outcome: Outcome,
-        context: Option<Arc<Context>>,
+        context: Option<Arc<CausalContext>>,
         now: Time,
-    ) -> Answered {
-        let Some(pending) = self.pending.get(&seq).copied() else { return Answered::Late };
+    ) -> ReplyHandling {
+        let Some(pending) = self.pending.get(&seq).copied() else { return ReplyHandling::Ignored };
         if pending.given_up {
             // The client has already moved on, so only a definite outcome is worth recording.
             if matches!(outcome, Outcome::Redirect(_) | Outcome::Unknown) {
-                return Answered::Late;
+                return ReplyHandling::Ignored;
             }
             self.pending.remove(&seq);
-            return Answered::Belated;
+            return ReplyHandling::FinishedAfterGivingUp;
         }
         match outcome {
-            Outcome::Redirect(Some(leader)) if leader.0 < self.nodes => {
+            Outcome::Redirect(Some(leader)) if leader.0 < self.node_count => {
                 if pending.node != node {
-                    return Answered::Late;
+                    return ReplyHandling::Ignored;
                 }
-                self.node = self.suspicion.after_redirect(node, leader);
-                Answered::Again(self.again(pending, self.node, now))
+                self.next_node = self.failure_tracker.next_node_after_redirect(node, leader);
+                ReplyHandling::Redirected(self.retry_at_node(pending, self.next_node, now))
             }
             // The redirect names no node; at the deadline, the next node is asked.
-            Outcome::Redirect(_) => Answered::Late,
+            Outcome::Redirect(_) => ReplyHandling::Ignored,
             Outcome::Done
             | Outcome::Value(_)
             | Outcome::Differs
@@ -393,35 +415,35 @@ impl Client {
             | Outcome::Level(_)
             | Outcome::Unknown => {
                 self.pending.remove(&seq);
-                self.handed.remove(&seq);
+                self.contexts_by_request.remove(&seq);
                 if let (Some(context), Some(key)) = (context, pending.op.key()) {
-                    Arc::make_mut(self.given.entry(key).or_default()).join(&context);
+                    Arc::make_mut(self.contexts_by_key.entry(key).or_default()).join(&context);
                 }
                 // Avoid a node that could not determine the outcome.
-                let next = NodeId((pending.node.0 + 1) % self.nodes);
+                let next = NodeId((pending.node.0 + 1) % self.node_count);
                 // If several nodes reply, stay with the node that received the request.
-                let same = self.vouchers.remove(&seq).map_or(node, |_| pending.node);
-                self.node = if outcome == Outcome::Unknown { next } else { same };
+                let same = self.reply_senders_by_request.remove(&seq).map_or(node, |_| pending.node);
+                self.next_node = if outcome == Outcome::Unknown { next } else { same };
                 if outcome == Outcome::Unknown {
-                    self.suspicion.note_failure(pending.op, node, self.nodes);
+                    self.failure_tracker.record_failure(pending.op, node, self.node_count);
                 } else if outcome != Outcome::Refused {
-                    self.suspicion.note_success(pending.op);
+                    self.failure_tracker.record_success(pending.op);
                 }
                 match (pending.op, outcome) {
                     (
                         Op::Write { value, .. } | Op::Cas { value, .. } | Op::Pair { value, .. },
                         Outcome::Done,
                     ) => {
-                        self.last = value;
-                        self.made = self.made.saturating_add(1);
+                        self.last_seen_value = value;
+                        self.acknowledged_writes = self.acknowledged_writes.saturating_add(1);
                     }
                     (Op::Acquire { key }, Outcome::Granted(token)) => {
-                        self.locks.insert(key, token);
+                        self.held_lock_tokens.insert(key, token);
                     }
-                    (_, Outcome::Value(Some(value))) => self.last = value,
+                    (_, Outcome::Value(Some(value))) => self.last_seen_value = value,
                     _ => {}
                 }
-                Answered::Finished
+                ReplyHandling::Finished
             }
         }
     }
@@ -435,24 +457,24 @@ impl Client {
 
 /// What a client does when a request times out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Overdue {
+pub enum ClientTimeoutAction {
     /// The client retries at another node.
-    Again(Pending),
+    Retry(OutstandingRequest),
     /// The client gives up without knowing the outcome.
-    GivenUp(Pending),
+    GiveUp(OutstandingRequest),
 }
 
 /// How a client handled a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answered {
+pub enum ReplyHandling {
     /// The reply completed the request.
     Finished,
     /// The reply completed a request that the client had already given up on.
-    Belated,
+    FinishedAfterGivingUp,
     /// The request is resent to the node that the reply named, unless that node keeps failing.
-    Again(Pending),
+    Redirected(OutstandingRequest),
     /// The reply was ignored, because the request had already completed or the reply gave nothing to act on.
-    Late,
+    Ignored,
 }
 
 /// A request in the client history, from invocation to response, including all its attempts.
@@ -472,11 +494,11 @@ pub struct Operation {
 
 /// An attempt that got no answer before its client's timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Timeout {
+pub struct TimedOutAttempt {
     /// The time at which the client stopped waiting.
     pub at: Time,
     /// The index of the operation in the history.
-    pub operation: u32,
+    pub operation_index: u32,
     /// Whether the client repeated the request. Otherwise it gave up.
     pub is_retried: bool,
 }
@@ -486,10 +508,10 @@ pub struct Timeout {
 pub struct History {
     operations: Vec<Operation>,
     /// All commands that were requested, in order.
-    requested: Vec<Command>,
+    requested_commands: Vec<Command>,
     /// For each client, the indices of its requests in `operations`, in order of sequence number.
-    places: Vec<Vec<u32>>,
-    timeouts: Vec<Timeout>,
+    indices_by_client: Vec<Vec<u32>>,
+    timeouts: Vec<TimedOutAttempt>,
 }
 
 impl History {
@@ -502,36 +524,40 @@ impl History {
     /// All commands that were requested, in order.
     #[must_use]
     pub fn requested(&self) -> &[Command] {
-        &self.requested
+        &self.requested_commands
     }
 
     /// Records that a client has sent a new request. Returns the operation's index in the history.
     pub fn called(&mut self, at: Time, command: Command, node: NodeId) -> u32 {
         let client = usize::from(command.request.client.0);
-        if self.places.len() <= client {
-            self.places.resize(client + 1, Vec::new());
+        if self.indices_by_client.len() <= client {
+            self.indices_by_client.resize(client + 1, Vec::new());
         }
         // A client numbers its requests from 1 without gaps.
         let place = self.operations.len() as u32;
-        self.places[client].push(place);
+        self.indices_by_client[client].push(place);
         self.operations.push(Operation { command, called: at, node, returned: None, tries: 1 });
-        self.requested.push(command);
+        self.requested_commands.push(command);
         place
     }
 
     /// Returns all attempts that have timed out, in chronological order.
     #[doc(hidden)]
     #[must_use]
-    pub fn timeouts(&self) -> &[Timeout] {
+    pub fn timeouts(&self) -> &[TimedOutAttempt] {
         &self.timeouts
     }
 
-    pub(super) fn timed_out(&mut self, at: Time, request: RequestId, is_retried: bool) {
-        self.timeouts.extend(self.place(request).map(|operation| Timeout { at, operation, is_retried }));
+    pub(super) fn record_timeout(&mut self, at: Time, request: RequestId, is_retried: bool) {
+        self.timeouts.extend(self.operation_index(request).map(|operation_index| TimedOutAttempt {
+            at,
+            operation_index,
+            is_retried,
+        }));
     }
 
-    pub(super) fn tried(&mut self, request: RequestId) {
-        let place = self.place(request);
+    pub(super) fn record_retry(&mut self, request: RequestId) {
+        let place = self.operation_index(request);
         if let Some(operation) = place.and_then(|place| self.operations.get_mut(place as usize)) {
             operation.tries += 1;
         }
@@ -540,7 +566,7 @@ impl History {
     /// Records the response to a request. Returns the operation's index in the history, or `None` if the request is
     /// unknown.
     pub fn returned(&mut self, at: Time, request: RequestId, node: NodeId, outcome: Outcome) -> Option<u32> {
-        let place = self.place(request)?;
+        let place = self.operation_index(request)?;
         self.operations.get_mut(place as usize)?.returned = Some((at, node, outcome));
         Some(place)
     }
@@ -548,8 +574,46 @@ impl History {
     /// Returns the index of a request's operation in the history.
     #[doc(hidden)]
     #[must_use]
-    pub fn place(&self, request: RequestId) -> Option<u32> {
-        let own = self.places.get(usize::from(request.client.0))?;
+    pub fn operation_index(&self, request: RequestId) -> Option<u32> {
+        let own = self.indices_by_client.get(usize::from(request.client.0))?;
         own.get(request.seq.checked_sub(1)? as usize).copied()
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Client {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `start_request`"]
+        pub fn ask(&mut self, op: Op, node: NodeId, now: Time) -> OutstandingRequest {
+            self.start_request(op, node, now)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `pause_after_request`"]
+        pub fn rest(&self, seed: u64, seq: u32) -> Span {
+            self.pause_after_request(seed, seq)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `handle_timeout`"]
+        pub fn overdue(&mut self, now: Time) -> Option<ClientTimeoutAction> {
+            self.handle_timeout(now)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `handle_reply`"]
+        pub fn answered(
+            &mut self,
+            seq: u32,
+            node: NodeId,
+            outcome: Outcome,
+            context: Option<Arc<CausalContext>>,
+            now: Time,
+        ) -> ReplyHandling {
+            self.handle_reply(seq, node, outcome, context, now)
+        }
     }
 }

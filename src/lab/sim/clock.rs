@@ -14,7 +14,7 @@ pub struct Clock {
 const MILLION: u128 = 1_000_000;
 
 impl Clock {
-    fn rate(self) -> u128 {
+    fn rate_ppm(self) -> u128 {
         (i64::from(self.drift_ppm) + 1_000_000).max(1) as u128
     }
 
@@ -25,7 +25,7 @@ impl Clock {
         if self.drift_ppm == 0 {
             return LocalTime(at.0.saturating_add(self.offset));
         }
-        LocalTime((u128::from(at.0) * self.rate() / MILLION) as u64 + self.offset)
+        LocalTime((u128::from(at.0) * self.rate_ppm() / MILLION) as u64 + self.offset)
     }
 
     /// The true time that passes while this clock advances by `local`.
@@ -35,7 +35,7 @@ impl Clock {
         if self.drift_ppm == 0 {
             return local;
         }
-        Span((u128::from(local.0) * MILLION / self.rate()) as u64)
+        Span((u128::from(local.0) * MILLION / self.rate_ppm()) as u64)
     }
 }
 

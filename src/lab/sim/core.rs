@@ -1,18 +1,18 @@
 //! The part of the world that does not depend on the protocol, so that it is compiled only once: the event
 //! queue, the links, the hosts with their timers and disks, and the clients.
 
-use super::clients::{Answered, Client, ClientPlan, Overdue, Pace, Pending};
-use super::faults::Weather;
-use super::host::Host;
-use super::network::{Hands, Network};
+use super::clients::{Client, ClientPlan, ClientTimeoutAction, OutstandingRequest, Pace, ReplyHandling};
+use super::faults::ActiveFaults;
+use super::host::SimulatedHost;
+use super::network::{ManualMessageActions, SimulatedNetwork};
 use super::plan::Plan;
 use super::queue::Queue;
-use super::random::{Force, Stream};
-use super::record::{Detail, Record};
+use super::random::{RandomSource, RandomStream};
+use super::record::{Record, RecordDetail};
 use super::recorder::Recorder;
 use crate::model::{
-    ClientId, Command, Context, InForce, Lie, LocalTime, NodeId, NodeSet, Op, Outcome, RequestId, Span,
-    SpanRange, Spec, Time, Weight,
+    ActiveConfiguration, CausalContext, ClientId, Command, Lie, LocalTime, NodeId, NodeSet, Op, Outcome,
+    RequestId, Span, SpanRange, Spec, Time, Weight,
 };
 use crate::quorum::Rule;
 use crate::sim::FaultSpec;
@@ -21,68 +21,68 @@ use std::sync::Arc;
 
 /// An event in the simulator's queue of future events.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Event {
+pub(super) enum SimEvent {
     /// A message arrives at its recipient.
-    Arrive { slot: u32 },
+    MessageArrives { slot: u32 },
     /// A message is lost.
-    Vanish { slot: u32 },
+    MessageLost { slot: u32 },
     /// A timer fires, unless it has been postponed in the meantime.
     Timer { node: NodeId, code: u8 },
     /// A disk write completes. It is ignored if the node has crashed since the given incarnation started it.
-    Written { node: NodeId, life: u32 },
+    DiskWriteDone { node: NodeId, incarnation: u32 },
     /// A fault begins or ends.
-    Fault { which: u16, opens: bool },
+    Fault { index: u16, is_start: bool },
     /// A client makes its next request.
-    Issue { client: u16 },
+    IssueRequest { client: u16 },
     /// A client's earliest deadline expires, unless the request has been answered in the meantime.
-    Retry { client: u16 },
+    ClientTimeout { client: u16 },
     /// A request arrives at a node.
-    Request { id: RequestId, op: Op, node: NodeId, leg: Leg },
+    Request { id: RequestId, op: Op, node: NodeId, hop: ClientLinkHop },
     /// A response arrives at a client.
-    Response { id: RequestId, outcome: Outcome, node: NodeId, number: u32, leg: Leg },
+    Response { id: RequestId, outcome: Outcome, node: NodeId, message_number: u32, hop: ClientLinkHop },
     /// A manual action fires or postpones a timer, or sends a request.
-    Hand { which: u16 },
+    ManualAction { index: u16 },
     /// A planned change of the quorum rule is made.
-    Change { which: u8 },
+    Reconfigure { index: u8 },
 }
 
 /// The inter-node link that a message crosses when its client is co-located with another node.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Leg {
-    pub(super) takes: u32,
+pub(super) struct ClientLinkHop {
+    pub(super) delay_us: u32,
     /// Whether the link was cut when the message was sent.
-    pub(super) cut: bool,
+    pub(super) was_cut: bool,
 }
 
 /// The state of a simulated cluster, excluding the nodes' protocol state.
 #[derive(Clone, Debug)]
-pub(super) struct Core {
+pub(super) struct SimCore {
     pub(super) plan: Arc<Plan>,
     /// The plan's faults, converted once at the start of the run.
     pub(super) faults: Arc<[FaultSpec]>,
-    pub(super) hands: Arc<Hands>,
+    pub(super) message_actions: Arc<ManualMessageActions>,
     pub(super) now: Time,
-    pub(super) events: u32,
-    pub(super) queue: Queue<Event>,
-    pub(super) network: Network,
-    pub(super) weather: Weather,
+    pub(super) event_count: u32,
+    pub(super) queue: Queue<SimEvent>,
+    pub(super) network: SimulatedNetwork,
+    pub(super) active_faults: ActiveFaults,
     /// The nodes with a write that would have finished by now if their disk were not stalled.
     pub(super) overdue_writes: NodeSet,
-    pub(super) hosts: Vec<Host<Event>>,
+    pub(super) hosts: Vec<SimulatedHost<SimEvent>>,
     pub(super) clients: Vec<Client>,
     /// The number of messages sent between clients and nodes so far.
-    pub(super) client_messages: u32,
+    pub(super) client_message_count: u32,
     /// The causal contexts carried by in-flight responses, keyed by the response's position among all messages
     /// between clients and nodes.
-    pub(super) contexts: BTreeMap<u32, Arc<Context>>,
+    pub(super) in_flight_contexts: BTreeMap<u32, Arc<CausalContext>>,
     /// The plan's index of the quorum rule in the nodes' configuration files. Manual reconfigurations change it.
-    pub(super) file: u8,
+    pub(super) configured_rule_index: u8,
     /// The plan's indices of all quorum rules that any node has taken from its configuration file so far. A quorum
     /// rule is omitted while all nodes use a newer one from their logs.
-    pub(super) files: Vec<u8>,
+    pub(super) used_rule_indices: Vec<u8>,
 }
 
-impl Core {
+impl SimCore {
     /// Creates the initial state of a run. `retries` says whether clients may retry a write at another node.
     pub(super) fn new(plan: Arc<Plan>, spec: &Spec, retries: bool, has_agent: bool) -> Self {
         let mut faults = plan.fault_specs();
@@ -91,43 +91,43 @@ impl Core {
         }
         let nodes = plan.rule.nodes();
         let clock = |node: usize| plan.clocks.get(node).copied().unwrap_or_default();
-        let writers = plan.clients.len() as u32 + u32::from(!plan.rule.topology().consecutive_values);
+        let writers = plan.clients.len() as u32 + u32::from(!plan.rule.topology().writes_consecutive_values);
         // Add an extra client for manual requests.
-        let visitor = ClientPlan { limit: Some(0), ..ClientPlan::default() };
-        let plans = plan.clients.iter().cloned().chain([visitor]).enumerate();
+        let manual_client = ClientPlan { limit: Some(0), ..ClientPlan::default() };
+        let plans = plan.clients.iter().cloned().chain([manual_client]).enumerate();
         let client = |(place, mut client): (usize, ClientPlan)| {
-            client.retry = plan.patience(&client, retries);
+            client.retry = plan.client_timeout(&client, retries);
             Client::new(ClientId(place as u16), client, retries, plan.seed, nodes, writers)
         };
         let clients = plans.map(client).collect();
         let mut core = Self {
             faults: faults.into(),
-            hands: Arc::new(Hands::new(&plan.interventions)),
+            message_actions: Arc::new(ManualMessageActions::new(&plan.interventions)),
             now: Time(0),
-            events: 0,
+            event_count: 0,
             queue: Queue::new(),
-            network: Network::new(spec, &plan),
-            weather: Weather::new(nodes),
+            network: SimulatedNetwork::new(spec, &plan),
+            active_faults: ActiveFaults::new(nodes),
             overdue_writes: NodeSet::EMPTY,
-            hosts: (0..nodes).map(|node| Host::new(clock(node), spec.timers.len())).collect(),
+            hosts: (0..nodes).map(|node| SimulatedHost::new(clock(node), spec.timers.len())).collect(),
             clients,
-            client_messages: 0,
-            contexts: BTreeMap::new(),
-            file: 0,
-            files: Vec::new(),
+            client_message_count: 0,
+            in_flight_contexts: BTreeMap::new(),
+            configured_rule_index: 0,
+            used_rule_indices: Vec::new(),
             plan: Arc::clone(&plan),
         };
-        for which in 0..core.faults.len() as u16 {
-            core.schedule_fault(which);
+        for index in 0..core.faults.len() as u16 {
+            core.schedule_fault(index);
         }
-        for (which, hand) in plan.interventions.iter().enumerate() {
+        for (index, action) in plan.interventions.iter().enumerate() {
             // Manual actions on messages are applied when the messages are sent.
-            if let Some(at) = hand.at().filter(|_| hand.message().is_none()) {
-                core.queue.push(at, Event::Hand { which: which as u16 });
+            if let Some(at) = action.at().filter(|_| action.message().is_none()) {
+                core.queue.push(at, SimEvent::ManualAction { index: index as u16 });
             }
         }
-        for (which, change) in plan.changes.iter().enumerate() {
-            core.queue.push(change.at, Event::Change { which: which as u8 });
+        for (index, change) in plan.changes.iter().enumerate() {
+            core.queue.push(change.at, SimEvent::Reconfigure { index: index as u8 });
         }
         for (client, client_plan) in plan.clients.iter().enumerate() {
             let first = match client_plan.pace {
@@ -137,53 +137,56 @@ impl Core {
                 Pace::Open { .. } => 1,
             };
             for _ in 0..first {
-                core.queue.push(client_plan.start, Event::Issue { client: client as u16 });
+                core.queue.push(client_plan.start, SimEvent::IssueRequest { client: client as u16 });
             }
         }
         core
     }
 
     /// Schedules the start and the end of a fault of the plan.
-    pub(super) fn schedule_fault(&mut self, which: u16) {
-        let (fault, rank) = (&self.faults[usize::from(which)], 2 * u32::from(which));
-        self.queue.push_ranked(fault.from, rank, Event::Fault { which, opens: true });
+    pub(super) fn schedule_fault(&mut self, index: u16) {
+        let (fault, rank) = (&self.faults[usize::from(index)], 2 * u32::from(index));
+        self.queue.push_ranked(fault.from, rank, SimEvent::Fault { index, is_start: true });
         if let Some(until) = fault.until {
-            self.queue.push_ranked(until, rank + 1, Event::Fault { which, opens: false });
+            self.queue.push_ranked(until, rank + 1, SimEvent::Fault { index, is_start: false });
         }
     }
 
     /// Returns the total number of queued events, inputs waiting at paused nodes, and unanswered requests.
-    pub(super) fn pending(&self) -> usize {
-        let backlogs: usize = self.hosts.iter().map(|host| host.backlog.len()).sum();
-        let requests: usize = self.clients.iter().map(Client::waiting).sum();
+    pub(super) fn pending_count(&self) -> usize {
+        let backlogs: usize = self.hosts.iter().map(|host| host.paused_inputs.len()).sum();
+        let requests: usize = self.clients.iter().map(Client::outstanding_count).sum();
         self.queue.len() + backlogs + requests
     }
 
     /// Returns the approximate memory that a clone of the simulator core takes, in bytes.
-    pub(super) fn weight(&self) -> usize {
+    pub(super) fn approx_bytes(&self) -> usize {
         // Each request has one entry in a map and one in the list of deadlines. Backlog events are smaller.
-        let waits = size_of::<Pending>() * 2;
-        let hosts = self.hosts.len() * size_of::<Host<Event>>();
-        self.queue.weight() + self.network.weight() + hosts + (self.pending() - self.queue.len()) * waits
+        let waits = size_of::<OutstandingRequest>() * 2;
+        let hosts = self.hosts.len() * size_of::<SimulatedHost<SimEvent>>();
+        self.queue.approx_bytes()
+            + self.network.approx_bytes()
+            + hosts
+            + (self.pending_count() - self.queue.len()) * waits
     }
 
     #[inline]
     pub(super) fn local_now(&self, node: NodeId) -> LocalTime {
-        self.hosts[node.index()].read(self.now)
+        self.hosts[node.index()].read_clock(self.now)
     }
 
     /// Makes the clocks of some nodes jump by `by_ms` ms.
-    pub(super) fn jump(&mut self, nodes: NodeSet, by_ms: i64) {
+    pub(super) fn jump_clocks(&mut self, nodes: NodeSet, by_ms: i64) {
         for node in nodes.and(NodeSet::full(self.hosts.len())).iter() {
             let host = &mut self.hosts[node.index()];
-            host.jump(by_ms.saturating_mul(1_000), self.now);
+            host.jump_clock(by_ms.saturating_mul(1_000), self.now);
             if self.plan.timers_by_hand {
                 continue;
             }
             for (code, timer) in (0..).zip(&mut host.timers) {
-                if timer.armed && timer.queued.is_none_or(|queued| queued > timer.fires_at) {
-                    timer.queued = Some(timer.fires_at);
-                    self.queue.push(timer.fires_at, Event::Timer { node, code });
+                if timer.armed && timer.queued_event_at.is_none_or(|queued| queued > timer.fires_at) {
+                    timer.queued_event_at = Some(timer.fires_at);
+                    self.queue.push(timer.fires_at, SimEvent::Timer { node, code });
                 }
             }
         }
@@ -191,12 +194,16 @@ impl Core {
 
     /// Schedules the arrival or loss of the message in the network's envelope slot `slot`, and records that it was
     /// sent with `bulk` payload bytes.
-    pub(super) fn launch(&mut self, slot: u32, bulk: u32, recorder: Option<&mut Recorder>) {
+    pub(super) fn schedule_delivery(&mut self, slot: u32, bulk: u32, recorder: Option<&mut Recorder>) {
         let Some(envelope) = self.network.get_mut(slot) else { return };
-        let event = if envelope.lost.is_some() { Event::Vanish { slot } } else { Event::Arrive { slot } };
+        let event = if envelope.lost.is_some() {
+            SimEvent::MessageLost { slot }
+        } else {
+            SimEvent::MessageArrives { slot }
+        };
         self.queue.push(envelope.arrives, event);
         if let Some(recorder) = recorder {
-            envelope.record = recorder.sent(envelope, bulk);
+            envelope.send_record_index = recorder.record_send(envelope, bulk);
         }
     }
 
@@ -204,12 +211,12 @@ impl Core {
         let host = &mut self.hosts[node.index()];
         let clock = host.clock;
         let timer = &mut host.timers[usize::from(code)];
-        timer.draws += 1;
+        timer.times_set += 1;
         let place = u32::from(node.0) << 8 | u32::from(code);
         let span = if range.least == range.most {
             range.least
         } else {
-            Stream::of(self.plan.seed, Force::Timer, place, timer.draws).span(range)
+            RandomStream::of(self.plan.seed, RandomSource::Timer, place, timer.times_set).span(range)
         };
         timer.armed = true;
         timer.set_at = self.now;
@@ -217,14 +224,14 @@ impl Core {
         if self.plan.timers_by_hand {
             return;
         }
-        if timer.queued.is_none_or(|queued| queued > timer.fires_at) {
-            timer.queued = Some(timer.fires_at);
-            self.queue.push(timer.fires_at, Event::Timer { node, code });
+        if timer.queued_event_at.is_none_or(|queued| queued > timer.fires_at) {
+            timer.queued_event_at = Some(timer.fires_at);
+            self.queue.push(timer.fires_at, SimEvent::Timer { node, code });
         }
     }
 
     /// Postpones a timer. Returns false if it is not running.
-    pub(super) fn put_off(&mut self, node: NodeId, code: u8, by: Span) -> bool {
+    pub(super) fn postpone_timer(&mut self, node: NodeId, code: u8, by: Span) -> bool {
         // The existing queue entry will be popped early, and is rescheduled at that point.
         let timer = self.hosts[node.index()].timers.get_mut(usize::from(code)).filter(|timer| timer.armed);
         let runs = timer.is_some();
@@ -236,16 +243,16 @@ impl Core {
 
     /// Returns whether a timer really fires now that its queue entry has been popped. A postponed timer is
     /// rescheduled instead.
-    pub(super) fn timer_fires(&mut self, node: NodeId, code: u8) -> bool {
+    pub(super) fn poll_timer(&mut self, node: NodeId, code: u8) -> bool {
         let now = self.now;
         let timer = &mut self.hosts[node.index()].timers[usize::from(code)];
-        if timer.queued != Some(now) {
+        if timer.queued_event_at != Some(now) {
             return false;
         }
-        timer.queued = None;
+        timer.queued_event_at = None;
         if timer.armed && timer.fires_at > now {
-            timer.queued = Some(timer.fires_at);
-            self.queue.push(timer.fires_at, Event::Timer { node, code });
+            timer.queued_event_at = Some(timer.fires_at);
+            self.queue.push(timer.fires_at, SimEvent::Timer { node, code });
             return false;
         }
         timer.armed
@@ -253,177 +260,194 @@ impl Core {
 
     /// Whether a popped event still applies. A timer may have been postponed, and a crash cancels a disk write.
     #[inline]
-    pub(super) fn is_due(&mut self, event: &Event) -> bool {
+    pub(super) fn is_due(&mut self, event: &SimEvent) -> bool {
         match *event {
-            Event::Timer { node, code } => self.timer_fires(node, code),
-            Event::Retry { client } => self.is_overdue(client),
-            Event::Written { node, life } => {
-                self.hosts[node.index()].lives == life && !self.defer_if_stalled(node)
+            SimEvent::Timer { node, code } => self.poll_timer(node, code),
+            SimEvent::ClientTimeout { client } => self.poll_client_timeout(client),
+            SimEvent::DiskWriteDone { node, incarnation } => {
+                self.hosts[node.index()].incarnation == incarnation && !self.defer_if_stalled(node)
             }
-            Event::Arrive { .. }
-            | Event::Vanish { .. }
-            | Event::Fault { .. }
-            | Event::Issue { .. }
-            | Event::Request { .. }
-            | Event::Response { .. }
-            | Event::Hand { .. }
-            | Event::Change { .. } => true,
+            SimEvent::MessageArrives { .. }
+            | SimEvent::MessageLost { .. }
+            | SimEvent::Fault { .. }
+            | SimEvent::IssueRequest { .. }
+            | SimEvent::Request { .. }
+            | SimEvent::Response { .. }
+            | SimEvent::ManualAction { .. }
+            | SimEvent::Reconfigure { .. } => true,
         }
     }
 
     /// The quorum rule that a node with this configuration uses.
-    pub(super) fn rule_of(&self, in_force: InForce) -> Rule {
-        let at = |place: u8| self.plan.rule_at(if place == 0 { self.file } else { place });
+    pub(super) fn effective_rule(&self, in_force: ActiveConfiguration) -> Rule {
+        let at = |place: u8| self.plan.rule_at(if place == 0 { self.configured_rule_index } else { place });
         in_force.next.map_or_else(|| at(in_force.now).clone(), |next| Rule::joint(at(in_force.now), at(next)))
     }
 
     /// Sends a client request for a planned reconfiguration to `node`.
-    pub(super) fn ask_for_change(&mut self, which: u8, node: NodeId, recorder: Option<&mut Recorder>) {
-        let visitor = self.clients.len() - 1;
-        let pending = self.clients[visitor].ask(Op::Reweigh { to: which }, node, self.now);
-        self.ask(visitor as u16, pending, recorder);
+    pub(super) fn request_reconfiguration(
+        &mut self,
+        index: u8,
+        node: NodeId,
+        recorder: Option<&mut Recorder>,
+    ) {
+        let manual_client = self.clients.len() - 1;
+        let pending = self.clients[manual_client].start_request(Op::Reweigh { to: index }, node, self.now);
+        self.send_request(manual_client as u16, pending, recorder);
     }
 
     /// Defers the completion of a write until the node's disk recovers. Returns false if the disk is not stalled.
     fn defer_if_stalled(&mut self, node: NodeId) -> bool {
-        let is_stalled = self.weather.stalled_disks().contains(node);
+        let is_stalled = self.active_faults.stalled_disks().contains(node);
         if is_stalled {
             self.overdue_writes.insert(node);
         }
         is_stalled
     }
 
-    pub(super) fn begin_write(&mut self, node: NodeId) {
+    pub(super) fn begin_disk_write(&mut self, node: NodeId) {
         let host = &mut self.hosts[node.index()];
-        host.writes += 1;
-        let mut stream = Stream::of(self.plan.seed, Force::Disk, u32::from(node.0), host.writes);
+        host.disk_writes_started += 1;
+        let mut stream =
+            RandomStream::of(self.plan.seed, RandomSource::Disk, u32::from(node.0), host.disk_writes_started);
         let done = self.now + self.plan.disk.draw(&mut stream);
-        self.queue.push(done, Event::Written { node, life: host.lives });
+        self.queue.push(done, SimEvent::DiskWriteDone { node, incarnation: host.incarnation });
     }
 
     /// Samples the arrival time of a message sent now between a client and a node, and its inter-node hop. A client
     /// that is co-located with another node uses that node's links.
-    fn client_arrival(&mut self, client: ClientId, node: NodeId, asking: bool) -> (Time, Leg) {
-        self.client_messages += 1;
-        let link = self.link_of(client, node, asking);
+    fn sample_client_arrival(
+        &mut self,
+        client: ClientId,
+        node: NodeId,
+        is_request: bool,
+    ) -> (Time, ClientLinkHop) {
+        self.client_message_count += 1;
+        let link = self.client_link(client, node, is_request);
         if link.is_none() && self.plan.network.clients.is_none() {
-            return (self.now, Leg::default());
+            return (self.now, ClientLinkHop::default());
         }
-        let mut stream = Stream::of(self.plan.seed, Force::Client, 1 << 17, self.client_messages);
+        let mut stream =
+            RandomStream::of(self.plan.seed, RandomSource::Client, 1 << 17, self.client_message_count);
         let near = self.now + self.plan.network.clients.draw(&mut stream);
-        let Some((from, to)) = link else { return (near, Leg::default()) };
-        let law = self.network.distances.of(from, to).unwrap_or(&self.plan.network.delay);
-        let mut takes = law.draw(&mut stream);
-        for law in self.weather.added_delays(from, to) {
-            takes.0 += law.draw(&mut stream).0;
+        let Some((from, to)) = link else { return (near, ClientLinkHop::default()) };
+        let distribution = self.network.link_delays.get(from, to).unwrap_or(&self.plan.network.delay);
+        let mut takes = distribution.draw(&mut stream);
+        for distribution in self.active_faults.added_delays(from, to) {
+            takes.0 += distribution.draw(&mut stream).0;
         }
-        let cut = self.weather.cuts(from, to);
-        (near + takes, Leg { takes: u32::try_from(takes.0).unwrap_or(u32::MAX), cut })
+        let was_cut = self.active_faults.cuts(from, to);
+        (near + takes, ClientLinkHop { delay_us: u32::try_from(takes.0).unwrap_or(u32::MAX), was_cut })
     }
 
     /// Sends a response to a client.
-    pub(super) fn reply(
+    pub(super) fn send_response(
         &mut self,
         node: NodeId,
         id: RequestId,
         outcome: Outcome,
-        context: Option<Arc<Context>>,
+        context: Option<Arc<CausalContext>>,
     ) {
-        let (at, leg) = self.client_arrival(id.client, node, false);
-        let number = self.client_messages;
+        let (at, hop) = self.sample_client_arrival(id.client, node, false);
+        let message_number = self.client_message_count;
         if let Some(context) = context {
-            self.contexts.insert(number, context);
+            self.in_flight_contexts.insert(message_number, context);
         }
-        self.queue.push(at, Event::Response { id, outcome, node, number, leg });
+        self.queue.push(at, SimEvent::Response { id, outcome, node, message_number, hop });
     }
 
     /// Returns the causal context that a client sends with request `id`.
-    pub(super) fn hands_in(&self, id: RequestId) -> Option<Arc<Context>> {
-        self.clients.get(usize::from(id.client.0))?.hands_in(id.seq)
+    pub(super) fn request_context(&self, id: RequestId) -> Option<Arc<CausalContext>> {
+        self.clients.get(usize::from(id.client.0))?.request_context(id.seq)
     }
 
     /// Sends a client's request to a node, for the first time or again.
-    pub(super) fn ask(&mut self, client: u16, pending: Pending, recorder: Option<&mut Recorder>) {
+    pub(super) fn send_request(
+        &mut self,
+        client: u16,
+        pending: OutstandingRequest,
+        recorder: Option<&mut Recorder>,
+    ) {
         let id = self.clients[usize::from(client)].request(pending.seq);
         let command = Command { request: id, op: pending.op };
         if let Some(recorder) = recorder {
-            if pending.tries == 1 {
-                recorder.called(self.now, command, pending.node);
+            if pending.attempt_count == 1 {
+                recorder.record_invocation(self.now, command, pending.node);
             } else {
-                recorder.history.tried(id);
+                recorder.history.record_retry(id);
             }
-            let call = Detail::Call { command, attempt: pending.tries };
+            let call = RecordDetail::Call { command, attempt: pending.attempt_count };
             recorder.push(Record::new(self.now, pending.node, call));
         }
-        let (at, leg) = self.client_arrival(id.client, pending.node, true);
-        self.queue.push(at, Event::Request { id, op: pending.op, node: pending.node, leg });
-        self.watch(client);
+        let (at, hop) = self.sample_client_arrival(id.client, pending.node, true);
+        self.queue.push(at, SimEvent::Request { id, op: pending.op, node: pending.node, hop });
+        self.schedule_client_timeout(client);
     }
 
     /// Schedules a client's next timeout, unless an earlier one is already queued.
-    pub(super) fn watch(&mut self, client: u16) {
+    pub(super) fn schedule_client_timeout(&mut self, client: u16) {
         if self.plan.timers_by_hand {
             return;
         }
-        let asker = &mut self.clients[usize::from(client)];
-        let Some(deadline) = asker.next_deadline() else { return };
-        if asker.queued.is_none_or(|queued| queued > deadline) {
-            asker.queued = Some(deadline);
-            self.queue.push(deadline, Event::Retry { client });
+        let requester = &mut self.clients[usize::from(client)];
+        let Some(deadline) = requester.next_deadline() else { return };
+        if requester.queued_timeout_at.is_none_or(|queued| queued > deadline) {
+            requester.queued_timeout_at = Some(deadline);
+            self.queue.push(deadline, SimEvent::ClientTimeout { client });
         }
     }
 
     /// Returns whether a request has really timed out now that the client's queue entry has been popped. If not,
     /// schedules the next timeout.
-    pub(super) fn is_overdue(&mut self, client: u16) -> bool {
+    pub(super) fn poll_client_timeout(&mut self, client: u16) -> bool {
         let now = self.now;
-        let asker = &mut self.clients[usize::from(client)];
-        if asker.queued != Some(now) {
+        let requester = &mut self.clients[usize::from(client)];
+        if requester.queued_timeout_at != Some(now) {
             return false;
         }
-        asker.queued = None;
-        let overdue = asker.next_deadline().is_some_and(|deadline| deadline <= now);
+        requester.queued_timeout_at = None;
+        let overdue = requester.next_deadline().is_some_and(|deadline| deadline <= now);
         if !overdue {
-            self.watch(client);
+            self.schedule_client_timeout(client);
         }
         overdue
     }
 
     /// Retries or abandons a request that has timed out.
-    pub(super) fn overdue(&mut self, client: u16, mut recorder: Option<&mut Recorder>) {
-        let Some(overdue) = self.clients[usize::from(client)].overdue(self.now) else { return };
-        let (Overdue::Again(pending) | Overdue::GivenUp(pending)) = overdue;
+    pub(super) fn on_client_timeout(&mut self, client: u16, mut recorder: Option<&mut Recorder>) {
+        let Some(overdue) = self.clients[usize::from(client)].handle_timeout(self.now) else { return };
+        let (ClientTimeoutAction::Retry(pending) | ClientTimeoutAction::GiveUp(pending)) = overdue;
         let id = self.clients[usize::from(client)].request(pending.seq);
         if let Some(recorder) = recorder.as_deref_mut() {
-            recorder.history.timed_out(self.now, id, !pending.given_up);
+            recorder.history.record_timeout(self.now, id, !pending.given_up);
         }
         if pending.given_up {
-            self.told(id, Outcome::Unknown, (pending.node, Leg::default()), recorder);
-            self.go_on(id);
-            self.watch(client);
+            self.record_outcome(id, Outcome::Unknown, (pending.node, ClientLinkHop::default()), recorder);
+            self.schedule_next_requests(id);
+            self.schedule_client_timeout(client);
         } else {
-            self.ask(client, pending, recorder);
+            self.send_request(client, pending, recorder);
         }
     }
 
     /// Records the outcome of a request, or that the client has given it up.
-    fn told(
+    fn record_outcome(
         &self,
         id: RequestId,
         outcome: Outcome,
-        (node, leg): (NodeId, Leg),
+        (node, hop): (NodeId, ClientLinkHop),
         recorder: Option<&mut Recorder>,
     ) {
         if let Some(recorder) = recorder {
-            recorder.returned(self.now, id, node, outcome);
-            let answer = Detail::Return { request: id, outcome, takes: Span(leg.takes.into()) };
+            recorder.record_response(self.now, id, node, outcome);
+            let answer = RecordDetail::Return { request: id, outcome, takes: Span(hop.delay_us.into()) };
             recorder.push(Record::new(self.now, node, answer));
         }
     }
 
     /// Schedules the requests that follow a finished one: the same closed-loop client's next request, and a request
     /// from the client whose turn is next.
-    fn go_on(&mut self, id: RequestId) {
+    fn schedule_next_requests(&mut self, id: RequestId) {
         let client = id.client.0;
         // The last client only sends manual requests, so it never takes a turn.
         let next = (client + 1) % (self.clients.len() as u16 - 1).max(1);
@@ -432,77 +456,88 @@ impl Core {
         let is_planned = usize::from(client) + 1 < self.clients.len();
         let follows = Some(next).filter(|next| is_planned && takes_turn(*next));
         for client in goes_on.into_iter().chain(follows) {
-            let asker = &self.clients[usize::from(client)];
-            if let Pace::Closed { .. } = asker.plan().pace {
-                let next = self.now + asker.rest(self.plan.seed, id.seq);
-                self.queue.push(next, Event::Issue { client });
+            let requester = &self.clients[usize::from(client)];
+            if let Pace::Closed { .. } = requester.plan().pace {
+                let next = self.now + requester.pause_after_request(self.plan.seed, id.seq);
+                self.queue.push(next, SimEvent::IssueRequest { client });
             }
         }
     }
 
-    pub(super) fn issue(&mut self, client: u16, recorder: Option<&mut Recorder>) {
+    pub(super) fn issue_request(&mut self, client: u16, recorder: Option<&mut Recorder>) {
         let (seed, now) = (self.plan.seed, self.now);
-        let asker = &mut self.clients[usize::from(client)];
-        if asker.is_finished() {
+        let requester = &mut self.clients[usize::from(client)];
+        if requester.is_finished() {
             return;
         }
-        let pending = asker.issue(seed, now);
-        if let Pace::Open { .. } = asker.plan().pace {
-            let next = now + asker.rest(seed, pending.seq);
-            self.queue.push(next, Event::Issue { client });
+        let pending = requester.issue(seed, now);
+        if let Pace::Open { .. } = requester.plan().pace {
+            let next = now + requester.pause_after_request(seed, pending.seq);
+            self.queue.push(next, SimEvent::IssueRequest { client });
         }
-        self.ask(client, pending, recorder);
+        self.send_request(client, pending, recorder);
     }
 
     /// Returns the inter-node link that a client's request or response crosses, or `None` if the client reaches the
     /// node directly.
-    fn link_of(&self, client: ClientId, node: NodeId, asking: bool) -> Option<(NodeId, NodeId)> {
-        let at = self.clients.get(usize::from(client.0))?.stands()?;
-        (at != node).then_some(if asking { (at, node) } else { (node, at) })
+    fn client_link(&self, client: ClientId, node: NodeId, is_request: bool) -> Option<(NodeId, NodeId)> {
+        let at = self.clients.get(usize::from(client.0))?.colocated_node()?;
+        (at != node).then_some(if is_request { (at, node) } else { (node, at) })
     }
 
     /// Whether a message between a client and a node, which would arrive now, is lost
     /// on a link between nodes.
-    pub(super) fn is_cut_off(&self, id: RequestId, node: NodeId, asking: bool, leg: Leg) -> bool {
-        leg.cut || self.link_of(id.client, node, asking).is_some_and(|(from, to)| self.weather.cuts(from, to))
+    pub(super) fn is_client_link_cut(
+        &self,
+        id: RequestId,
+        node: NodeId,
+        is_request: bool,
+        hop: ClientLinkHop,
+    ) -> bool {
+        hop.was_cut
+            || self
+                .client_link(id.client, node, is_request)
+                .is_some_and(|(from, to)| self.active_faults.cuts(from, to))
     }
 
     /// Records in the trace that a Byzantine node has just lied.
-    pub(super) fn told_lie(&self, lie: Lie, recorder: Option<&mut Recorder>) {
+    pub(super) fn record_lie(&self, lie: Lie, recorder: Option<&mut Recorder>) {
         if let Some(trace) = recorder.and_then(|recorder| recorder.trace.as_mut()) {
-            trace.note_lie(lie, self.now);
+            trace.record_lie(lie, self.now);
         }
     }
 
     /// Records a reply for a client that waits for several matching replies. Returns the total weight of the nodes
     /// that have sent this outcome.
-    pub(super) fn vouch(&mut self, id: RequestId, outcome: Outcome, node: NodeId) -> Weight {
-        let asker = self.clients.get_mut(usize::from(id.client.0));
-        let nodes = asker.map(|asker| asker.vouch(id.seq, node, outcome)).unwrap_or_default();
-        self.plan.rule_at(self.file).weight(nodes)
+    pub(super) fn record_matching_reply(&mut self, id: RequestId, outcome: Outcome, node: NodeId) -> Weight {
+        let requester = self.clients.get_mut(usize::from(id.client.0));
+        let nodes = requester
+            .map(|requester| requester.record_matching_reply(id.seq, node, outcome))
+            .unwrap_or_default();
+        self.plan.rule_at(self.configured_rule_index).weight(nodes)
     }
 
-    pub(super) fn answer(
+    pub(super) fn on_response(
         &mut self,
         id: RequestId,
         outcome: Outcome,
-        (node, leg): (NodeId, Leg),
-        context: Option<Arc<Context>>,
+        (node, hop): (NodeId, ClientLinkHop),
+        context: Option<Arc<CausalContext>>,
         recorder: Option<&mut Recorder>,
     ) {
         let client = id.client.0;
-        let Some(asker) = self.clients.get_mut(usize::from(client)) else { return };
+        let Some(requester) = self.clients.get_mut(usize::from(client)) else { return };
         if self.plan.timers_by_hand && matches!(outcome, Outcome::Redirect(_)) {
             return;
         }
-        match asker.answered(id.seq, node, outcome, context, self.now) {
-            Answered::Finished => {
-                self.told(id, outcome, (node, leg), recorder);
-                self.go_on(id);
+        match requester.handle_reply(id.seq, node, outcome, context, self.now) {
+            ReplyHandling::Finished => {
+                self.record_outcome(id, outcome, (node, hop), recorder);
+                self.schedule_next_requests(id);
             }
-            Answered::Belated => self.told(id, outcome, (node, leg), recorder),
-            Answered::Again(pending) => self.ask(client, pending, recorder),
-            Answered::Late => {}
+            ReplyHandling::FinishedAfterGivingUp => self.record_outcome(id, outcome, (node, hop), recorder),
+            ReplyHandling::Redirected(pending) => self.send_request(client, pending, recorder),
+            ReplyHandling::Ignored => {}
         }
     }
 }

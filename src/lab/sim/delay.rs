@@ -2,7 +2,7 @@
 //!
 //! Sampling uses `libm` instead of `std`, because its results are bit-identical on every target.
 
-use super::random::Stream;
+use super::random::RandomStream;
 use crate::model::Span;
 use std::sync::Arc;
 
@@ -58,16 +58,18 @@ impl Delay {
     pub const NONE: Self = Self::Constant(0);
 
     /// Samples a delay, capped at [`DELAY_MAX`].
-    pub fn draw(&self, stream: &mut Stream) -> Span {
+    pub fn draw(&self, stream: &mut RandomStream) -> Span {
         let us = match self {
             Self::Constant(us) => *us,
             Self::Uniform { least, most } => least + stream.below(most.saturating_sub(*least) + 1),
-            Self::Normal { mean, deviation } => round(mean + deviation * standard_normal(stream)),
-            Self::LogNormal { median, sigma } => round(median * libm::exp(sigma * standard_normal(stream))),
-            Self::Pareto { least, alpha } => {
-                round(least * libm::exp(-libm::log(1.0 - stream.unit()) / alpha))
+            Self::Normal { mean, deviation } => round_to_us(mean + deviation * standard_normal(stream)),
+            Self::LogNormal { median, sigma } => {
+                round_to_us(median * libm::exp(sigma * standard_normal(stream)))
             }
-            Self::Exponential { mean } => round(-mean * libm::log(1.0 - stream.unit())),
+            Self::Pareto { least, alpha } => {
+                round_to_us(least * libm::exp(-libm::log(1.0 - stream.unit()) / alpha))
+            }
+            Self::Exponential { mean } => round_to_us(-mean * libm::log(1.0 - stream.unit())),
             Self::Empirical(values) => {
                 let place = stream.below(values.len() as u64) as usize;
                 values.get(place).copied().unwrap_or(0)
@@ -79,7 +81,7 @@ impl Delay {
                     place = place.saturating_sub((*share).into());
                     is_here
                 });
-                part.map_or(0, |(_, law)| law.draw(stream).0)
+                part.map_or(0, |(_, distribution)| distribution.draw(stream).0)
             }
         };
         Span(us.min(DELAY_MAX.0))
@@ -91,13 +93,13 @@ impl Delay {
         let (least, most) = match self {
             Self::Constant(us) => (*us, *us),
             Self::Uniform { least, most } => (*least, *most.max(least)),
-            Self::Pareto { least, .. } => (round(*least), DELAY_MAX.0),
+            Self::Pareto { least, .. } => (round_to_us(*least), DELAY_MAX.0),
             Self::Normal { .. } | Self::LogNormal { .. } | Self::Exponential { .. } => (0, DELAY_MAX.0),
             Self::Empirical(values) => {
                 (values.iter().copied().min().unwrap_or(0), values.iter().copied().max().unwrap_or(0))
             }
             Self::Mixed(parts) => {
-                let bounds = parts.iter().map(|(_, law)| law.bounds());
+                let bounds = parts.iter().map(|(_, distribution)| distribution.bounds());
                 let widest = bounds.reduce(|one, other| (one.0.min(other.0), one.1.max(other.1)));
                 widest.map_or((0, 0), |(least, most)| (least.0, most.0))
             }
@@ -113,14 +115,16 @@ impl Delay {
         let us = match self {
             Self::Constant(us) => *us,
             Self::Uniform { least, most } => *most.max(least),
-            Self::Normal { mean, deviation } => round(mean + deviations * deviation),
-            Self::LogNormal { median, sigma } => round(median * libm::exp(deviations * sigma)),
-            Self::Pareto { least, alpha } => round(least * libm::exp(libm::log(one_in) / alpha)),
-            Self::Exponential { mean } => round(mean * libm::log(one_in)),
+            Self::Normal { mean, deviation } => round_to_us(mean + deviations * deviation),
+            Self::LogNormal { median, sigma } => round_to_us(median * libm::exp(deviations * sigma)),
+            Self::Pareto { least, alpha } => round_to_us(least * libm::exp(libm::log(one_in) / alpha)),
+            Self::Exponential { mean } => round_to_us(mean * libm::log(one_in)),
             Self::Empirical(values) => values.iter().copied().max().unwrap_or(0),
-            Self::Mixed(parts) => {
-                parts.iter().map(|(_, law)| law.seldom_exceeded(hardly).0).max().unwrap_or(0)
-            }
+            Self::Mixed(parts) => parts
+                .iter()
+                .map(|(_, distribution)| distribution.seldom_exceeded(hardly).0)
+                .max()
+                .unwrap_or(0),
         };
         Span(us.min(DELAY_MAX.0))
     }
@@ -133,13 +137,13 @@ impl Delay {
 }
 
 /// Rounds to whole µs; negative numbers and NaN become 0.
-fn round(us: f64) -> u64 {
+fn round_to_us(us: f64) -> u64 {
     // A cast from float saturates, and turns NaN into 0.
     libm::round(us) as u64
 }
 
 /// Samples the standard normal distribution with the Box–Muller transform, discarding its second sample.
-fn standard_normal(stream: &mut Stream) -> f64 {
+fn standard_normal(stream: &mut RandomStream) -> f64 {
     let radius = libm::sqrt(-2.0 * libm::log(1.0 - stream.unit()));
     radius * libm::cos(std::f64::consts::TAU * stream.unit())
 }
@@ -147,12 +151,13 @@ fn standard_normal(stream: &mut Stream) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::random::Force;
+    use crate::sim::random::RandomSource;
 
-    fn moments(law: &Delay) -> (f64, f64) {
+    fn moments(distribution: &Delay) -> (f64, f64) {
         let draws = 20_000;
-        let values: Vec<f64> =
-            (0..draws).map(|i| law.draw(&mut Stream::of(1, Force::Link, 0, i)).0 as f64).collect();
+        let values: Vec<f64> = (0..draws)
+            .map(|i| distribution.draw(&mut RandomStream::of(1, RandomSource::Link, 0, i)).0 as f64)
+            .collect();
         let mean = values.iter().sum::<f64>() / f64::from(draws);
         let variance = values.iter().map(|v| (v - mean) * (v - mean)).sum::<f64>() / f64::from(draws);
         (mean, variance.sqrt())
@@ -194,18 +199,20 @@ mod tests {
         ] {
             let beyond = |hardly: bool| {
                 let most = law.seldom_exceeded(hardly);
-                (0..4_000).filter(|i| law.draw(&mut Stream::of(1, Force::Link, 0, *i)) > most).count()
+                (0..4_000)
+                    .filter(|i| law.draw(&mut RandomStream::of(1, RandomSource::Link, 0, *i)) > most)
+                    .count()
             };
             assert!(beyond(false) < 150 && beyond(true) < 3, "{law:?}: {} {}", beyond(false), beyond(true));
             let (least, most) = law.bounds();
-            let mut draws = (0..4_000).map(|i| law.draw(&mut Stream::of(1, Force::Link, 0, i)));
+            let mut draws = (0..4_000).map(|i| law.draw(&mut RandomStream::of(1, RandomSource::Link, 0, i)));
             assert!(draws.all(|drawn| least <= drawn && drawn <= most), "{law:?}");
         }
     }
 
     #[test]
     fn odd_parameters_stay_in_bounds() {
-        for law in [
+        for distribution in [
             Delay::Normal { mean: f64::NAN, deviation: 1.0 },
             Delay::Pareto { least: 1e300, alpha: 1e-9 },
             Delay::Exponential { mean: -5.0 },
@@ -214,7 +221,7 @@ mod tests {
             Delay::Mixed([(0, Delay::Constant(5))].into()),
             Delay::Uniform { least: 9, most: 3 },
         ] {
-            assert!(law.draw(&mut Stream::of(1, Force::Link, 0, 0)) <= DELAY_MAX);
+            assert!(distribution.draw(&mut RandomStream::of(1, RandomSource::Link, 0, 0)) <= DELAY_MAX);
         }
     }
 }

@@ -5,7 +5,8 @@
 
 use super::writes::Writes;
 use crate::model::{
-    Context, Durable, Effect, Effects, Entry, Fact, Index, NodeId, Outcome, Protocol, RequestId, SpanRange,
+    CausalContext, Durable, Effect, Effects, Entry, Fact, Index, NodeId, Outcome, Protocol, RequestId,
+    SpanRange,
 };
 use std::sync::Arc;
 
@@ -21,7 +22,7 @@ pub trait Executor<P: Protocol> {
     /// The contents of the disk. A write is applied to them when it becomes durable.
     fn disk(&mut self) -> &mut P::Durable;
     /// Answers a client.
-    fn reply(&mut self, request: RequestId, outcome: Outcome, context: Option<Arc<Context>>);
+    fn reply(&mut self, request: RequestId, outcome: Outcome, context: Option<Arc<CausalContext>>);
     /// Records that a slot is decided.
     fn decide(&mut self, slot: Index, entry: Entry);
     /// Records which protocol rule the node applied, to explain its actions.
@@ -46,12 +47,12 @@ pub trait Executor<P: Protocol> {
 /// [wait](Effect::waits) for them are queued until [`finish_write`].
 pub fn carry_out<P: Protocol>(executor: &mut impl Executor<P>, effects: &mut Effects<P>) {
     for effect in effects.drain() {
-        if let Some(writes) = executor.writes().filter(|writes| writes.holds(&effect)) {
+        if let Some(writes) = executor.writes().filter(|writes| writes.must_queue(&effect)) {
             writes.push(effect);
         } else if executor.crashes() {
             return;
         } else {
-            perform(executor, effect);
+            execute_effect(executor, effect);
         }
     }
     begin_write(executor);
@@ -60,26 +61,26 @@ pub fn carry_out<P: Protocol>(executor: &mut impl Executor<P>, effects: &mut Eff
 /// Makes the current write durable, executes the effects that were waiting for it, and starts the next write.
 pub fn finish_write<P: Protocol>(executor: &mut impl Executor<P>) {
     let Some(writes) = executor.writes() else { return };
-    for (place, effect) in writes.written().enumerate() {
+    for (place, effect) in writes.complete_write().enumerate() {
         if place > 0 && matches!(effect, Effect::Persist(_)) {
             executor.between_writes();
         }
         if executor.crashes() {
             return;
         }
-        perform(executor, effect);
+        execute_effect(executor, effect);
     }
     begin_write(executor);
 }
 
 fn begin_write<P: Protocol>(executor: &mut impl Executor<P>) {
-    if executor.writes().is_some_and(Writes::begin) {
+    if executor.writes().is_some_and(Writes::maybe_start_write) {
         executor.write_begun();
     }
 }
 
 #[inline(always)]
-fn perform<P: Protocol>(executor: &mut impl Executor<P>, effect: Effect<P>) {
+fn execute_effect<P: Protocol>(executor: &mut impl Executor<P>, effect: Effect<P>) {
     match effect {
         Effect::Send { to, message } => executor.send(to, message),
         Effect::SetTimer { timer, range } => executor.set_timer(timer, range),

@@ -1,18 +1,18 @@
 //! Manual interventions on messages and nodes, and the combined effect of the faults that are active.
 
 use super::delay::Delay;
-use super::name::Which;
+use super::message_name::MessageSelector;
 use crate::model::{NodeId, NodeSet, Op, Span, Time};
 use crate::sim::{FaultSpec, FaultType};
 
 /// A manual action on one message or one node.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Intervention {
+pub enum ManualAction {
     /// Drops a message at the given time, or at its arrival if that is sooner. On a FIFO link this
     /// breaks the connection.
     Drop {
         /// The message.
-        message: Which,
+        message: MessageSelector,
         /// The time of the loss.
         at: Time,
     },
@@ -20,14 +20,14 @@ pub enum Intervention {
     /// still loses it. On a FIFO link it does not overtake earlier messages.
     Deliver {
         /// The message.
-        message: Which,
+        message: MessageSelector,
         /// The time of arrival.
         at: Time,
     },
     /// Holds a message in transit, temporarily or permanently. On a FIFO link, later messages wait too.
     Hold {
         /// The message.
-        message: Which,
+        message: MessageSelector,
         /// The time at which the hold starts.
         at: Time,
         /// The time at which the message is released, or `None` if it never is.
@@ -36,14 +36,14 @@ pub enum Intervention {
     /// Delays a message. On a FIFO link, the messages behind it are delayed too.
     Delay {
         /// The message.
-        message: Which,
+        message: MessageSelector,
         /// The additional delay.
         by: Span,
     },
     /// Duplicates a message. On a FIFO link, both copies arrive before the messages behind it.
     Duplicate {
         /// The message.
-        message: Which,
+        message: MessageSelector,
         /// The time between the arrivals of the two copies.
         by: Span,
     },
@@ -78,10 +78,10 @@ pub enum Intervention {
     },
 }
 
-impl Intervention {
+impl ManualAction {
     /// Returns the message that the action applies to, if any.
     #[must_use]
-    pub const fn message(&self) -> Option<Which> {
+    pub const fn message(&self) -> Option<MessageSelector> {
         match self {
             Self::Drop { message, .. }
             | Self::Deliver { message, .. }
@@ -108,7 +108,7 @@ impl Intervention {
 
     /// Retargets the action at another message. Actions that do not apply to a message are unchanged.
     #[must_use]
-    pub fn with_message(mut self, other: Which) -> Self {
+    pub fn with_message(mut self, other: MessageSelector) -> Self {
         match &mut self {
             Self::Drop { message, .. }
             | Self::Deliver { message, .. }
@@ -123,13 +123,13 @@ impl Intervention {
 
 /// The combined effect of all active faults on links and nodes. It is recomputed whenever a fault starts or ends.
 #[derive(Clone, Debug, Default)]
-pub struct Weather {
+pub struct ActiveFaults {
     /// The indices of the active faults in the plan.
-    open: Vec<u16>,
+    fault_indices: Vec<u16>,
     /// For each sender, the nodes that do not receive its messages.
-    unreachable: Vec<NodeSet>,
+    unreachable_by_sender: Vec<NodeSet>,
     /// The senders, receivers and added delay of each active slowdown.
-    slow: Vec<(NodeSet, NodeSet, Delay)>,
+    slow_fault_indices: Vec<(NodeSet, NodeSet, Delay)>,
     /// The additional loss on every link, in parts per million.
     loss_ppm: u32,
     crashed: NodeSet,
@@ -137,17 +137,17 @@ pub struct Weather {
     stalled_disks: NodeSet,
 }
 
-impl Weather {
+impl ActiveFaults {
     /// Creates the fault-free state for a cluster of `nodes` nodes.
     #[must_use]
     pub fn new(nodes: usize) -> Self {
-        Self { unreachable: vec![NodeSet::EMPTY; nodes], ..Self::default() }
+        Self { unreachable_by_sender: vec![NodeSet::EMPTY; nodes], ..Self::default() }
     }
 
     /// Returns the faults of a run that are active at time `at`.
     #[doc(hidden)]
     #[must_use]
-    pub fn at(run: &dyn super::Cluster, at: Time) -> Self {
+    pub fn from_plan_at(run: &dyn super::SimulatedRun, at: Time) -> Self {
         let mut active = Self::new(run.rule().nodes());
         for (_, which) in run.faults().iter().zip(0..).filter(|(fault, _)| fault.lasts_at(at)) {
             active.set_active(run.faults(), which, true);
@@ -159,34 +159,36 @@ impl Weather {
     #[doc(hidden)]
     pub fn set_active(&mut self, faults: &[FaultSpec], which: u16, opens: bool) {
         if opens {
-            self.open.push(which);
+            self.fault_indices.push(which);
         } else {
-            self.open.retain(|open| *open != which);
+            self.fault_indices.retain(|open| *open != which);
         }
-        let nodes = self.unreachable.len();
+        let nodes = self.unreachable_by_sender.len();
         let everyone = NodeSet::full(nodes);
-        self.unreachable.fill(NodeSet::EMPTY);
-        self.slow.clear();
+        self.unreachable_by_sender.fill(NodeSet::EMPTY);
+        self.slow_fault_indices.clear();
         (self.loss_ppm, self.crashed, self.paused, self.stalled_disks) = Default::default();
-        for open in &self.open {
+        for open in &self.fault_indices {
             match &faults[usize::from(*open)].kind {
                 FaultType::Partition { groups } => {
                     let grouped = groups.iter().fold(NodeSet::EMPTY, |all, group| all.or(*group));
                     let rest = everyone.minus(grouped);
                     for group in groups.iter().chain([&rest]) {
                         for node in group.iter().filter(|node| node.index() < nodes) {
-                            let lost = &mut self.unreachable[node.index()];
+                            let lost = &mut self.unreachable_by_sender[node.index()];
                             *lost = lost.or(everyone.minus(*group));
                         }
                     }
                 }
                 FaultType::Cut { from, to } => {
                     for node in from.iter().filter(|node| node.index() < nodes) {
-                        let lost = &mut self.unreachable[node.index()];
+                        let lost = &mut self.unreachable_by_sender[node.index()];
                         *lost = lost.or(*to);
                     }
                 }
-                FaultType::Slow { from, to, extra } => self.slow.push((*from, *to, extra.clone())),
+                FaultType::Slow { from, to, extra } => {
+                    self.slow_fault_indices.push((*from, *to, extra.clone()))
+                }
                 FaultType::Loss { ppm } => self.loss_ppm = self.loss_ppm.saturating_add(*ppm).min(1_000_000),
                 FaultType::Crash { node, .. } => _ = self.crashed.insert(*node),
                 FaultType::Pause { node } => _ = self.paused.insert(*node),
@@ -199,13 +201,13 @@ impl Weather {
     /// Whether a message between these two nodes would be lost now.
     #[must_use]
     pub fn cuts(&self, from: NodeId, to: NodeId) -> bool {
-        from != to && self.unreachable[from.index()].contains(to)
+        from != to && self.unreachable_by_sender[from.index()].contains(to)
     }
 
     /// The other nodes that do not receive this node's messages now.
     #[must_use]
     pub fn unreachable(&self, from: NodeId) -> NodeSet {
-        self.unreachable[from.index()].minus(NodeSet::only(from))
+        self.unreachable_by_sender[from.index()].minus(NodeSet::only(from))
     }
 
     /// The additional loss on every link, in parts per million.
@@ -215,13 +217,13 @@ impl Weather {
     }
 
     /// The nodes that are down or paused.
-    pub(super) const fn stopped(&self) -> NodeSet {
+    pub(super) const fn stopped_nodes(&self) -> NodeSet {
         self.crashed.or(self.paused)
     }
 
     /// Returns the distributions of the delays that active faults add to a link.
     pub(super) fn added_delays(&self, from: NodeId, to: NodeId) -> impl Iterator<Item = &Delay> {
-        self.slow
+        self.slow_fault_indices
             .iter()
             .filter(move |(senders, receivers, _)| senders.contains(from) && receivers.contains(to))
             .map(|(.., delay)| delay)

@@ -1,9 +1,9 @@
 //! A read-only, protocol-independent snapshot of a run at one moment, from which diagrams are drawn.
 
 use super::host::{Health, Timer};
-use super::name::MessageName;
-use super::record::Loss;
-use crate::model::{Fact, Gathering, NodeId, NodeSet, Time};
+use super::message_name::MessageName;
+use super::record::LossReason;
+use crate::model::{Fact, NodeId, NodeSet, QuorumProgress, Time};
 use crate::quorum::Rule;
 
 /// The state of a run at one moment. The same value is reused for every frame, so that
@@ -17,7 +17,7 @@ pub struct Frame {
     /// All nodes, in order.
     pub nodes: Vec<NodeFrame>,
     /// All in-flight messages, in the order in which they were sent.
-    pub flights: Vec<Flight>,
+    pub flights: Vec<InFlightMessage>,
 }
 
 /// A node at one moment.
@@ -45,14 +45,14 @@ pub struct NodeFrame {
     /// timers.
     pub timer: Option<(u8, Timer)>,
     /// The votes that the node has collected towards a quorum, if any.
-    pub gathering: Option<Gathering>,
+    pub gathering: Option<QuorumProgress>,
     /// The nodes that cannot receive this node's messages.
     pub unreachable: NodeSet,
 }
 
 /// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Flight {
+pub struct InFlightMessage {
     /// The sender.
     pub from: NodeId,
     /// The recipient.
@@ -70,14 +70,14 @@ pub struct Flight {
     /// The interval during which the message is held manually, if any.
     pub held: Option<(Time, Time)>,
     /// Why the message will be lost, or `None` if it will arrive.
-    pub lost: Option<Loss>,
+    pub lost: Option<LossReason>,
     /// A summary of the message: its type code and numeric arguments, starting with the epoch.
     pub brief: Fact,
     /// Whether the message would change its recipient's current vote tally.
     pub counts: bool,
 }
 
-impl Flight {
+impl InFlightMessage {
     /// Returns the identifier by which manual actions refer to this message.
     #[must_use]
     pub const fn name(&self) -> MessageName {

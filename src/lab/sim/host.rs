@@ -26,51 +26,51 @@ pub struct Timer {
     pub fires_at: Time,
     /// The time of the timer's earliest entry in the event queue. Postponing a timer keeps that entry and
     /// reschedules it when it is popped, which makes resetting a timer cheap.
-    pub(super) queued: Option<Time>,
+    pub(super) queued_event_at: Option<Time>,
     /// The number of times that the timer has been set, which selects the random stream for its next duration.
-    pub(super) draws: u32,
+    pub(super) times_set: u32,
 }
 
 /// The machine that a node runs on.
 #[derive(Clone, Debug)]
-pub(super) struct Host<E> {
+pub(super) struct SimulatedHost<E> {
     pub(super) health: Health,
     pub(super) clock: Clock,
     /// The sum of all jumps of the clock, in µs; positive if it is ahead.
-    pub(super) ahead: i64,
+    pub(super) total_clock_jump_us: i64,
     /// The number of times the node has started.
-    pub(super) lives: u32,
+    pub(super) incarnation: u32,
     pub(super) timers: Vec<Timer>,
     /// The number of active faults that pause only the node's failover agent.
-    pub(super) agent_pauses: u16,
+    pub(super) active_agent_pauses: u16,
     /// The input that arrived while the node or its failover agent was paused.
-    pub(super) backlog: Vec<E>,
-    pub(super) writes: u32,
+    pub(super) paused_inputs: Vec<E>,
+    pub(super) disk_writes_started: u32,
 }
 
-impl<E> Host<E> {
+impl<E> SimulatedHost<E> {
     pub(super) fn new(clock: Clock, timers: usize) -> Self {
         Self {
             health: Health::Up,
             clock,
-            ahead: 0,
-            lives: 0,
+            total_clock_jump_us: 0,
+            incarnation: 0,
             timers: vec![Timer::default(); timers],
-            agent_pauses: 0,
-            backlog: Vec::new(),
-            writes: 0,
+            active_agent_pauses: 0,
+            paused_inputs: Vec::new(),
+            disk_writes_started: 0,
         }
     }
 
     /// Returns the host's local time at the true time `at`.
-    pub(super) fn read(&self, at: Time) -> LocalTime {
-        LocalTime(self.clock.read(at).0.saturating_add_signed(self.ahead))
+    pub(super) fn read_clock(&self, at: Time) -> LocalTime {
+        LocalTime(self.clock.read(at).0.saturating_add_signed(self.total_clock_jump_us))
     }
 
     /// Makes the clock jump by `by` µs. Running timers fire earlier or later by the same
     /// length, but not before `now`.
-    pub(super) fn jump(&mut self, by: i64, now: Time) {
-        self.ahead = self.ahead.saturating_add(by);
+    pub(super) fn jump_clock(&mut self, by: i64, now: Time) {
+        self.total_clock_jump_us = self.total_clock_jump_us.saturating_add(by);
         let shift = self.clock.true_span(Span(by.unsigned_abs())).0;
         for timer in self.timers.iter_mut().filter(|timer| timer.armed) {
             timer.fires_at = match by {
@@ -83,7 +83,7 @@ impl<E> Host<E> {
     /// Loses all volatile state.
     pub(super) fn crash(&mut self) {
         self.health = Health::Crashed;
-        self.backlog.clear();
+        self.paused_inputs.clear();
         self.timers.iter_mut().for_each(|timer| timer.armed = false);
     }
 }
@@ -95,12 +95,12 @@ mod tests {
     /// A timer is due at 100 ms, and the clock jumps by `by_ms` at 30 ms. Returns the timer's new due time
     /// and the time that the clock shows after the jump, both in ms.
     fn jumps(by_ms: i64, drift_ppm: i32) -> (u64, u64) {
-        let mut host = Host::<()>::new(Clock { offset: 0, drift_ppm }, 2);
+        let mut host = SimulatedHost::<()>::new(Clock { offset: 0, drift_ppm }, 2);
         let due = Timer { armed: true, fires_at: Time::ms(100), ..Timer::default() };
         host.timers[1] = due;
-        host.jump(by_ms * 1_000, Time::ms(30));
+        host.jump_clock(by_ms * 1_000, Time::ms(30));
         assert_eq!(host.timers[0], Timer::default(), "one that does not run stays as it is");
-        (host.timers[1].fires_at.0 / 1_000, host.read(Time::ms(30)).0 / 1_000)
+        (host.timers[1].fires_at.0 / 1_000, host.read_clock(Time::ms(30)).0 / 1_000)
     }
 
     #[test]
@@ -114,10 +114,10 @@ mod tests {
 
     #[test]
     fn a_clock_that_jumps_back_and_forth_is_right_again() {
-        let mut host = Host::<()>::new(Clock::default(), 0);
+        let mut host = SimulatedHost::<()>::new(Clock::default(), 0);
         for by in [700, -900, 900, -700] {
-            host.jump(by, Time(0));
+            host.jump_clock(by, Time(0));
         }
-        assert_eq!(host.read(Time::ms(7)), LocalTime(7_000));
+        assert_eq!(host.read_clock(Time::ms(7)), LocalTime(7_000));
     }
 }

@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 /// Holds one value of each type, so that higher layers can keep their results beside the run.
 #[derive(Default)]
-pub struct Memo(RefCell<Vec<Rc<dyn Any>>>);
+pub struct RunResultCache(RefCell<Vec<Rc<dyn Any>>>);
 
-impl Memo {
+impl RunResultCache {
     /// Returns the value of this type, if there is one.
     #[must_use]
     pub fn get<T: Any>(&self) -> Option<Rc<T>> {
@@ -16,7 +16,7 @@ impl Memo {
     }
 
     /// Returns the cached value of this type, calling `compute` the first time.
-    pub fn get_or<T: Any>(&self, compute: impl FnOnce() -> T) -> Rc<T> {
+    pub fn get_or_insert_with<T: Any>(&self, compute: impl FnOnce() -> T) -> Rc<T> {
         self.get().unwrap_or_else(|| {
             let value = Rc::new(compute());
             self.0.borrow_mut().push(Rc::clone(&value) as _);

@@ -7,27 +7,27 @@ mod clock;
 mod core;
 mod costs;
 mod delay;
-mod distances;
 mod executor;
 mod fault_spec;
 mod faults;
 mod frame;
 mod host;
-mod journeys;
+mod legacy_numbers;
+mod link_delays;
 mod memo;
-mod name;
+mod message_name;
+mod message_search;
 mod network;
-mod numbers;
 mod observe;
 mod plan;
 mod queue;
 mod random;
+mod random_faults;
 mod reach;
 mod record;
+mod record_filter;
 mod recorder;
 mod released_faults;
-mod sieve;
-mod storm;
 mod suspicion;
 mod timeline;
 mod trace;
@@ -35,43 +35,55 @@ mod transit;
 mod world;
 mod writes;
 
-pub use change::{Change, Way};
+pub use change::{PlannedReconfiguration, ReconfigurationMethod};
 #[doc(hidden)]
-pub use clients::Timeout;
-pub use clients::{Asks, Client, ClientPlan, History, Operation, Pace};
+pub use clients::TimedOutAttempt;
+pub use clients::{Client, ClientPlan, History, Operation, Pace, WorkloadKind};
 pub use clock::Clock;
-pub use costs::{Spent, spent};
+pub use costs::{EpochCost, epoch_cost};
 pub use delay::{DELAY_MAX, Delay};
 pub use executor::{Executor, carry_out, finish_write};
 #[doc(hidden)]
 pub use fault_spec::{FaultSpec, FaultType, Shutdown};
-pub use faults::{Intervention, Weather};
-pub use frame::{Flight, Frame, NodeFrame};
+pub use faults::{ActiveFaults, ManualAction};
+pub use frame::{Frame, InFlightMessage, NodeFrame};
 pub use host::{Health, Timer};
-pub use journeys::{Journey, Journeys};
 #[doc(hidden)]
-pub use memo::Memo;
-pub use name::{MessageName, NTH_MAX, Which};
+pub use memo::RunResultCache;
+pub use message_name::{MessageName, MessageSelector, NTH_MAX};
+pub use message_search::{MessageRecordSearch, MessageRecords};
 pub use network::Envelope;
-pub use observe::{Gathered, Heard, Nodes, Observer, Step};
+pub use observe::{CompletedQuorum, Nodes, ObservedClientEvent, ObservedStep, Observer};
 pub use plan::{Network, Plan};
 pub use queue::Queue;
-pub use random::{Force, Stream};
+pub use random::{RandomSource, RandomStream};
+pub use random_faults::random_faults;
 #[doc(hidden)]
-pub use reach::Reach;
-pub use record::{Detail, Kind, Loss, Record, Vain};
-#[doc(hidden)]
-pub use recorder::PathChange;
+pub use reach::Reachability;
+pub use record::{LossReason, Record, RecordDetail, RecordKind, TimerNoEffectReason};
+pub use record_filter::RecordFilter;
 pub use recorder::Recorder;
+#[doc(hidden)]
+pub use recorder::WritePathChange;
 pub use released_faults::{Fault, FaultKind};
-pub use sieve::Sieve;
-pub use storm::storm;
 pub(crate) use suspicion::FAILURES_MAX;
-pub use timeline::{Cluster, EVENTS_MAX, Moment, Progress, Timeline};
+pub use timeline::{EVENTS_MAX, Progress, RunPosition, SimulatedRun, Timeline};
 pub use trace::Trace;
 #[doc(hidden)]
-pub use transit::Transit;
+pub use transit::TransitOutcome;
 pub use world::World;
 #[doc(hidden)]
-pub use world::{Continuation, Head};
+pub use world::{LatestRunState, RunContinuation};
 pub use writes::Writes;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ActiveFaults as Weather, CompletedQuorum as Gathered, EpochCost as Spent, InFlightMessage as Flight,
+    LossReason as Loss, ManualAction as Intervention, MessageRecordSearch as Journeys,
+    MessageRecords as Journey, MessageSelector as Which, ObservedClientEvent as Heard, ObservedStep as Step,
+    PlannedReconfiguration as Change, RandomSource as Force, RandomStream as Stream,
+    ReconfigurationMethod as Way, RecordDetail as Detail, RecordFilter as Sieve, RecordKind as Kind,
+    RunPosition as Moment, SimulatedRun as Cluster, TimerNoEffectReason as Vain, WorkloadKind as Asks,
+    epoch_cost as spent, random_faults as storm,
+};

@@ -2,15 +2,15 @@
 //! recompute them.
 
 use super::delay::Delay;
-use super::distances::Distances;
-use super::faults::{Intervention, Weather};
-use super::name::{MessageName, Which};
-use super::numbers::Counter;
+use super::faults::{ActiveFaults, ManualAction};
+use super::legacy_numbers::LegacyMessageCounter;
+use super::link_delays::LinkDelays;
+use super::message_name::{MessageName, MessageSelector};
 use super::plan::Plan;
-use super::random::{Force, Stream};
-use super::record::Loss;
-use super::transit::Transit;
-use crate::model::{Fact, NodeId, Numbering, Span, Spec, Time};
+use super::random::{RandomSource, RandomStream};
+use super::record::LossReason;
+use super::transit::TransitOutcome;
+use crate::model::{Fact, LegacyMessageNumbering, NodeId, Span, Spec, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ use std::sync::Arc;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Envelope {
     /// The number by which older scenario files refer to the message, counting from 1. It is 0 if there is none.
-    pub(super) number: u32,
+    pub(super) legacy_number: u32,
     /// The sender.
     pub from: NodeId,
     /// The recipient.
@@ -36,15 +36,15 @@ pub struct Envelope {
     /// The interval during which the message is held manually, if any.
     pub held: Option<(Time, Time)>,
     /// Why the message will be lost, or `None` if it will arrive.
-    pub lost: Option<Loss>,
+    pub lost: Option<LossReason>,
     /// A summary of the message: its type code and numeric arguments.
     pub brief: Fact,
     /// The FIFO link's connection number at the time of sending.
-    pub(super) connection: u32,
+    pub(super) connection_id: u32,
     /// Whether the message is delivered manually, even if the network would lose it.
-    pub(super) by_hand: bool,
+    pub(super) is_manually_delivered: bool,
     /// The index of the trace record in which the message was sent.
-    pub(super) record: u32,
+    pub(super) send_record_index: u32,
 }
 
 impl Envelope {
@@ -58,7 +58,7 @@ impl Envelope {
     /// Drops the message manually at the given time, unless it will be lost anyway.
     fn drop_at(&mut self, at: Option<Time>) {
         if let Some(at) = at.filter(|_| self.lost.is_none()) {
-            self.lost = Some(Loss::Hand);
+            self.lost = Some(LossReason::Hand);
             self.arrives = self.arrives.min(at.max(self.sent));
         }
     }
@@ -66,104 +66,110 @@ impl Envelope {
 
 /// The link from one node to another.
 #[derive(Clone, Copy, Debug, Default)]
-struct Link {
-    sent: u32,
+struct NetworkLink {
+    sent_count: u32,
     /// The number of times that a FIFO link has broken. Messages of an earlier connection are
     /// not delivered any more.
-    connection: u32,
+    connection_id: u32,
     /// The arrival time of the last message on this connection.
     last_arrival: Time,
     /// The arrival time of the last manually delivered message. Even messages on a new connection wait for it.
-    last_by_hand: Time,
+    last_manual_arrival: Time,
     /// The time until which a manual hold blocks this connection.
     held_until: Time,
 }
 
-impl Link {
+impl NetworkLink {
     /// Finalises the time at which a message arrives or is lost, once its outcome is known.
     #[inline]
-    fn take_on(&mut self, envelope: &mut Envelope, fifo: bool) {
+    fn finalize_arrival(&mut self, envelope: &mut Envelope, fifo: bool) {
         if fifo {
-            self.line_up(envelope);
+            self.enforce_fifo_order(envelope);
         }
-        if matches!(envelope.lost, Some(Loss::Chance | Loss::Cut)) {
+        if matches!(envelope.lost, Some(LossReason::Chance | LossReason::Cut)) {
             // The message is drawn leaving, and disappears on its way.
-            let stood = envelope.held.map_or(0, |(from, until)| until.0 - from.0);
-            envelope.arrives.0 -= (envelope.arrives.0 - envelope.sent.0 - stood) / 3;
+            let held_us = envelope.held.map_or(0, |(from, until)| until.0 - from.0);
+            envelope.arrives.0 -= (envelope.arrives.0 - envelope.sent.0 - held_us) / 3;
         }
     }
 
     /// Makes a message on a FIFO link arrive after those sent before it.
-    fn line_up(&mut self, envelope: &mut Envelope) {
-        envelope.connection = self.connection;
+    fn enforce_fifo_order(&mut self, envelope: &mut Envelope) {
+        envelope.connection_id = self.connection_id;
         match envelope.lost {
             None => {
                 envelope.arrives = envelope.arrives.max(self.last_arrival);
                 self.last_arrival = envelope.arrives;
                 self.held_until = self.held_until.max(envelope.held.map_or(Time(0), |(_, until)| until));
-                if envelope.by_hand {
-                    self.last_by_hand = self.last_by_hand.max(self.last_arrival);
+                if envelope.is_manually_delivered {
+                    self.last_manual_arrival = self.last_manual_arrival.max(self.last_arrival);
                 }
             }
             // The drop breaks the connection at its own time; until then, nothing overtakes the message.
-            Some(Loss::Hand) => self.last_arrival = self.last_arrival.max(envelope.arrives),
-            Some(Loss::Chance | Loss::Cut | Loss::Down | Loss::Broken) => self.break_up(),
+            Some(LossReason::Hand) => self.last_arrival = self.last_arrival.max(envelope.arrives),
+            Some(LossReason::Chance | LossReason::Cut | LossReason::Down | LossReason::Broken) => {
+                self.reset_connection()
+            }
         }
     }
 
-    fn break_up(&mut self) {
-        self.connection += 1;
-        self.last_arrival = self.last_by_hand;
+    fn reset_connection(&mut self) {
+        self.connection_id += 1;
+        self.last_arrival = self.last_manual_arrival;
         self.held_until = Time(0);
     }
 }
 
 /// All links, and the messages on them.
 #[derive(Clone, Debug)]
-pub(super) struct Network {
-    nodes: usize,
-    links: Vec<Link>,
+pub(super) struct SimulatedNetwork {
+    node_count: usize,
+    links: Vec<NetworkLink>,
     /// A time after which no link is held manually.
     pub(super) held_until: Time,
     /// Maps a message's type code to the message kind under which it is counted. Several codes can share a kind.
-    kinds: Arc<[u8]>,
+    message_kind_by_code: Arc<[u8]>,
     /// The delays that override the link's delay for specific kinds of message.
-    own: Arc<[(u8, Delay)]>,
-    pub(super) distances: Distances,
+    delay_by_kind: Arc<[(u8, Delay)]>,
+    pub(super) link_delays: LinkDelays,
     /// For each link and message kind, the number of original messages sent and the number of duplicates.
-    sent: Vec<[u32; 2]>,
+    sent_counts: Vec<[u32; 2]>,
     /// Whether messages that are sent now are responses to a duplicate.
-    pub(super) echoes: bool,
+    pub(super) is_handling_duplicate: bool,
     envelopes: Vec<Option<Envelope>>,
-    free: Vec<u32>,
-    numbers: Counter,
+    free_slots: Vec<u32>,
+    legacy_numbers: LegacyMessageCounter,
 }
 
 /// The arrival time of a message that is never released: after the end of every run.
 const FOREVER: Time = Time(1 << 60);
 
-impl Network {
+impl SimulatedNetwork {
     pub(super) fn new(spec: &Spec, plan: &Plan) -> Self {
-        let (nodes, links) = (plan.rule.nodes(), &plan.network);
-        let kinds: Arc<[u8]> = (0..spec.messages.len()).map(|code| spec.message_kind(code as u8)).collect();
-        let own = links.own.iter().filter_map(|(name, delay)| {
+        let (node_count, links) = (plan.rule.nodes(), &plan.network);
+        let message_kind_by_code: Arc<[u8]> =
+            (0..spec.messages.len()).map(|code| spec.message_kind(code as u8)).collect();
+        let delay_by_kind = links.own.iter().filter_map(|(name, delay)| {
             let (kind, _) = spec.message_kinds().find(|(_, known)| known == name)?;
             Some((kind, delay.clone()))
         });
-        let own = own.collect();
-        let (links, sent) = (vec![Link::default(); nodes * nodes], vec![[0; 2]; nodes * nodes * kinds.len()]);
+        let delay_by_kind = delay_by_kind.collect();
+        let (links, sent_counts) = (
+            vec![NetworkLink::default(); node_count * node_count],
+            vec![[0; 2]; node_count * node_count * message_kind_by_code.len()],
+        );
         Self {
-            nodes,
+            node_count,
             links,
             held_until: Time(0),
-            kinds,
-            own,
-            distances: Distances::new(plan),
-            sent,
-            echoes: false,
+            message_kind_by_code,
+            delay_by_kind,
+            link_delays: LinkDelays::new(plan),
+            sent_counts,
+            is_handling_duplicate: false,
             envelopes: Vec::new(),
-            free: Vec::new(),
-            numbers: Counter::default(),
+            free_slots: Vec::new(),
+            legacy_numbers: LegacyMessageCounter::default(),
         }
     }
 
@@ -172,77 +178,87 @@ impl Network {
     pub(super) fn send(
         &mut self,
         plan: &Plan,
-        weather: &Weather,
-        hands: &Hands,
+        active_faults: &ActiveFaults,
+        manual_actions: &ManualMessageActions,
         (from, to): (NodeId, NodeId),
         sent: Time,
-        (brief, numbering): (&Fact, Numbering),
+        (brief, numbering): (&Fact, LegacyMessageNumbering),
     ) -> (u32, Option<u32>) {
-        let (place, kind, slot) = (self.place(from, to), self.kinds[usize::from(brief.code)], self.vacancy());
-        let counts = &mut self.sent[place * self.kinds.len() + usize::from(kind)];
+        let (link_index, kind, slot) = (
+            self.link_index(from, to),
+            self.message_kind_by_code[usize::from(brief.code)],
+            self.allocate_slot(),
+        );
+        let counts = &mut self.sent_counts[link_index * self.message_kind_by_code.len() + usize::from(kind)];
         // Envelopes are large, so build this one in place.
         let envelope = self.envelopes[slot as usize].insert(Envelope {
-            number: self.numbers.of(numbering, (from, to), self.nodes),
+            legacy_number: self.legacy_numbers.assign_number(numbering, (from, to), self.node_count),
             from,
             to,
             kind,
-            nth: next(counts, self.echoes),
-            copy: self.echoes,
+            nth: increment_sent_count(counts, self.is_handling_duplicate),
+            copy: self.is_handling_duplicate,
             sent,
             arrives: sent,
             held: None,
             lost: None,
             brief: *brief,
-            connection: 0,
-            by_hand: false,
-            record: 0,
+            connection_id: 0,
+            is_manually_delivered: false,
+            send_record_index: 0,
         });
         if from == to {
             return (slot, None);
         }
-        let link = &mut self.links[place];
-        link.sent += 1;
-        let mut stream = Stream::of(plan.seed, Force::Link, place as u32, link.sent);
+        let link = &mut self.links[link_index];
+        link.sent_count += 1;
+        let mut stream = RandomStream::of(plan.seed, RandomSource::Link, link_index as u32, link.sent_count);
         let network = &plan.network;
-        let own = self.own.iter().find(|(kind, _)| *kind == envelope.kind);
-        let law = own.map(|(_, delay)| delay).or(self.distances.of(from, to)).unwrap_or(&network.delay);
-        let transit = Transit::draw(plan, weather, (from, to), law, &mut stream);
-        (envelope.arrives, envelope.lost) = (sent + transit.delay, transit.lost);
-        let Touched { copied, dropped, alone } = hands.touch(envelope);
-        let doubled = copied.or(transit.duplicate).filter(|_| envelope.lost.is_none() && !alone);
-        let mut twin = doubled.map(|later| {
-            let (nth, arrives) = (next(counts, true), envelope.arrives + later);
-            Envelope { number: self.numbers.next(), nth, copy: true, arrives, ..*envelope }
+        let own = self.delay_by_kind.iter().find(|(kind, _)| *kind == envelope.kind);
+        let distribution =
+            own.map(|(_, delay)| delay).or(self.link_delays.get(from, to)).unwrap_or(&network.delay);
+        let transit = TransitOutcome::sample(plan, active_faults, (from, to), distribution, &mut stream);
+        (envelope.arrives, envelope.lost) = (sent + transit.delay, transit.loss_reason);
+        let ManualMessageEffects { duplicate_delay, dropped_at, prevents_duplicate } =
+            manual_actions.maybe_apply(envelope);
+        let doubled = duplicate_delay
+            .or(transit.duplicate_delay)
+            .filter(|_| envelope.lost.is_none() && !prevents_duplicate);
+        let mut duplicate = doubled.map(|later| {
+            let (nth, arrives) = (increment_sent_count(counts, true), envelope.arrives + later);
+            Envelope { legacy_number: self.legacy_numbers.next(), nth, copy: true, arrives, ..*envelope }
         });
-        envelope.drop_at(dropped);
-        link.take_on(envelope, network.fifo);
+        envelope.drop_at(dropped_at);
+        link.finalize_arrival(envelope, network.fifo);
         self.held_until = self.held_until.max(link.held_until);
-        if let Some(twin) = &mut twin {
-            let dropped = hands.touch(twin).dropped;
-            twin.drop_at(dropped);
-            link.take_on(twin, network.fifo);
+        if let Some(duplicate) = &mut duplicate {
+            let dropped_at = manual_actions.maybe_apply(duplicate).dropped_at;
+            duplicate.drop_at(dropped_at);
+            link.finalize_arrival(duplicate, network.fifo);
             self.held_until = self.held_until.max(link.held_until);
         }
-        (slot, twin.map(|twin| self.hold(twin)))
+        (slot, duplicate.map(|duplicate| self.store_envelope(duplicate)))
     }
 
     /// Returns the [sequence number](MessageName::nth) that the link's next message of type `code` would get, or
     /// `None` if the sender is responding to a duplicate.
-    pub(super) fn next_nth(&self, from: NodeId, to: NodeId, code: u8) -> Option<u32> {
-        let kind = usize::from(self.kinds[usize::from(code)]);
-        (!self.echoes).then(|| self.sent[self.place(from, to) * self.kinds.len() + kind][0] + 1)
+    pub(super) fn next_message_number(&self, from: NodeId, to: NodeId, code: u8) -> Option<u32> {
+        let kind = usize::from(self.message_kind_by_code[usize::from(code)]);
+        (!self.is_handling_duplicate).then(|| {
+            self.sent_counts[self.link_index(from, to) * self.message_kind_by_code.len() + kind][0] + 1
+        })
     }
 
     /// Returns a free slot for an envelope, adding one if necessary.
-    fn vacancy(&mut self) -> u32 {
-        self.free.pop().unwrap_or_else(|| {
+    fn allocate_slot(&mut self) -> u32 {
+        self.free_slots.pop().unwrap_or_else(|| {
             self.envelopes.push(None);
             self.envelopes.len() as u32 - 1
         })
     }
 
-    fn hold(&mut self, envelope: Envelope) -> u32 {
-        let slot = self.vacancy();
+    fn store_envelope(&mut self, envelope: Envelope) -> u32 {
+        let slot = self.allocate_slot();
         self.envelopes[slot as usize] = Some(envelope);
         slot
     }
@@ -258,47 +274,47 @@ impl Network {
     #[inline]
     pub(super) fn take(&mut self, slot: u32) -> Option<Envelope> {
         let envelope = self.envelopes.get_mut(slot as usize)?.take()?;
-        self.free.push(slot);
+        self.free_slots.push(slot);
         Some(envelope)
     }
 
     /// Whether the connection that a message was sent on has broken since. False for a message
     /// from a node to itself.
-    pub(super) fn is_broken(&self, envelope: &Envelope) -> bool {
-        let Envelope { from, to, connection, .. } = *envelope;
-        from != to && connection != self.links[self.place(from, to)].connection
+    pub(super) fn is_connection_broken(&self, envelope: &Envelope) -> bool {
+        let Envelope { from, to, connection_id, .. } = *envelope;
+        from != to && connection_id != self.links[self.link_index(from, to)].connection_id
     }
 
     /// Whether a message sent now on a FIFO link would wait behind a manually held message.
-    pub(super) fn is_blocked(&self, from: NodeId, to: NodeId, now: Time) -> bool {
-        now < self.links[self.place(from, to)].held_until
+    pub(super) fn is_link_held(&self, from: NodeId, to: NodeId, now: Time) -> bool {
+        now < self.links[self.link_index(from, to)].held_until
     }
 
     /// Resets a FIFO link's connection after a message is lost, so that the messages behind it are lost too.
-    pub(super) fn break_behind(&mut self, envelope: &Envelope) {
-        if envelope.from != envelope.to && !self.is_broken(envelope) {
-            let place = self.place(envelope.from, envelope.to);
-            self.links[place].break_up();
+    pub(super) fn reset_connection_after_loss(&mut self, envelope: &Envelope) {
+        if envelope.from != envelope.to && !self.is_connection_broken(envelope) {
+            let link_index = self.link_index(envelope.from, envelope.to);
+            self.links[link_index].reset_connection();
         }
     }
 
     /// Breaks all connections from and to a node that has crashed or restarted.
-    pub(super) fn break_all(&mut self, node: NodeId) {
-        for peer in NodeId::all(self.nodes).filter(|peer| *peer != node) {
-            for place in [self.place(node, peer), self.place(peer, node)] {
-                self.links[place].break_up();
+    pub(super) fn reset_node_connections(&mut self, node: NodeId) {
+        for peer in NodeId::all(self.node_count).filter(|peer| *peer != node) {
+            for link_index in [self.link_index(node, peer), self.link_index(peer, node)] {
+                self.links[link_index].reset_connection();
             }
         }
     }
 
-    const fn place(&self, from: NodeId, to: NodeId) -> usize {
-        from.index() * self.nodes + to.index()
+    const fn link_index(&self, from: NodeId, to: NodeId) -> usize {
+        from.index() * self.node_count + to.index()
     }
 
     /// Returns the approximate memory that a clone of the network takes, in bytes.
-    pub(super) fn weight(&self) -> usize {
-        self.links.len() * size_of::<Link>()
-            + self.sent.len() * size_of::<[u32; 2]>()
+    pub(super) fn approx_bytes(&self) -> usize {
+        self.links.len() * size_of::<NetworkLink>()
+            + self.sent_counts.len() * size_of::<[u32; 2]>()
             + self.envelopes.len() * size_of::<Option<Envelope>>()
     }
 
@@ -310,7 +326,7 @@ impl Network {
 }
 
 /// Increments the count of original or duplicate messages, and returns the new count.
-const fn next(counts: &mut [u32; 2], copy: bool) -> u32 {
+const fn increment_sent_count(counts: &mut [u32; 2], copy: bool) -> u32 {
     let count = &mut counts[copy as usize];
     *count += 1;
     *count
@@ -318,28 +334,28 @@ const fn next(counts: &mut [u32; 2], copy: bool) -> u32 {
 
 /// The manual actions, indexed by the message that they apply to.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Hands {
-    by_message: BTreeMap<Which, Vec<Intervention>>,
+pub(super) struct ManualMessageActions {
+    by_message: BTreeMap<MessageSelector, Vec<ManualAction>>,
 }
 
 /// The effects of manual actions on a message, other than changing its arrival time.
 #[derive(Clone, Copy, Debug, Default)]
-struct Touched {
+struct ManualMessageEffects {
     /// The delay of the second copy after the first, if the message is duplicated.
-    copied: Option<Span>,
+    duplicate_delay: Option<Span>,
     /// The time at which the message is dropped.
-    dropped: Option<Time>,
+    dropped_at: Option<Time>,
     /// Whether the message is dropped before the network can duplicate it. Older scenario files that refer to
     /// messages by number rely on this.
-    alone: bool,
+    prevents_duplicate: bool,
 }
 
-impl Hands {
-    pub(super) fn new(interventions: &[Intervention]) -> Self {
-        let mut by_message: BTreeMap<Which, Vec<Intervention>> = BTreeMap::new();
-        for hand in interventions {
-            if let Some(message) = hand.message() {
-                by_message.entry(message).or_default().push(*hand);
+impl ManualMessageActions {
+    pub(super) fn new(interventions: &[ManualAction]) -> Self {
+        let mut by_message: BTreeMap<MessageSelector, Vec<ManualAction>> = BTreeMap::new();
+        for action in interventions {
+            if let Some(message) = action.message() {
+                by_message.entry(message).or_default().push(*action);
             }
         }
         Self { by_message }
@@ -347,39 +363,40 @@ impl Hands {
 
     /// Applies a message's manual actions to its envelope. If they conflict, the last one wins.
     #[inline]
-    fn touch(&self, envelope: &mut Envelope) -> Touched {
-        if self.by_message.is_empty() { Touched::default() } else { self.apply(envelope) }
+    fn maybe_apply(&self, envelope: &mut Envelope) -> ManualMessageEffects {
+        if self.by_message.is_empty() { ManualMessageEffects::default() } else { self.apply(envelope) }
     }
 
-    fn apply(&self, envelope: &mut Envelope) -> Touched {
-        let mut touched = Touched::default();
-        let numbered = (!envelope.copy && envelope.number > 0).then_some(Which::Numbered(envelope.number));
-        let names = numbered.into_iter().chain([Which::Named(envelope.name())]);
-        for hand in names.filter_map(|name| self.by_message.get(&name)).flatten() {
-            match *hand {
-                Intervention::Drop { message, at } => {
-                    touched.dropped = Some(at);
-                    touched.alone = matches!(message, Which::Numbered(_));
+    fn apply(&self, envelope: &mut Envelope) -> ManualMessageEffects {
+        let mut effects = ManualMessageEffects::default();
+        let numbered = (!envelope.copy && envelope.legacy_number > 0)
+            .then_some(MessageSelector::Numbered(envelope.legacy_number));
+        let names = numbered.into_iter().chain([MessageSelector::Named(envelope.name())]);
+        for action in names.filter_map(|name| self.by_message.get(&name)).flatten() {
+            match *action {
+                ManualAction::Drop { message, at } => {
+                    effects.dropped_at = Some(at);
+                    effects.prevents_duplicate = matches!(message, MessageSelector::Numbered(_));
                 }
-                Intervention::Deliver { at, .. } => {
-                    (touched.dropped, touched.alone) = (None, false);
-                    (envelope.lost, envelope.by_hand) = (None, true);
+                ManualAction::Deliver { at, .. } => {
+                    (effects.dropped_at, effects.prevents_duplicate) = (None, false);
+                    (envelope.lost, envelope.is_manually_delivered) = (None, true);
                     (envelope.arrives, envelope.held) = (at.max(envelope.sent), None);
                 }
                 // A message that has already arrived cannot be held.
-                Intervention::Hold { at, .. } if at > envelope.arrives => {}
-                Intervention::Hold { at, until, .. } => {
+                ManualAction::Hold { at, .. } if at > envelope.arrives => {}
+                ManualAction::Hold { at, until, .. } => {
                     let from = at.max(envelope.sent).min(envelope.arrives);
                     let until = until.unwrap_or(FOREVER).max(from);
                     envelope.held = Some((from, until));
                     envelope.arrives = until + (envelope.arrives - from);
                 }
-                Intervention::Delay { by, .. } => envelope.arrives = envelope.arrives + by,
-                Intervention::Duplicate { by, .. } => touched.copied = Some(by),
-                Intervention::Timeout { .. } | Intervention::PutOff { .. } | Intervention::Propose { .. } => {
+                ManualAction::Delay { by, .. } => envelope.arrives = envelope.arrives + by,
+                ManualAction::Duplicate { by, .. } => effects.duplicate_delay = Some(by),
+                ManualAction::Timeout { .. } | ManualAction::PutOff { .. } | ManualAction::Propose { .. } => {
                 }
             }
         }
-        touched
+        effects
     }
 }

@@ -2,15 +2,15 @@
 
 use super::clients::Operation;
 use crate::model::{
-    Ballot, Command, Entry, Evidence, Held, Index, Inspection, LocalTime, NodeId, NodeSet, PropertyWord,
-    SignedVote, Span, Standing, Stuck, Time, Undecided, Value, Violation,
+    Ballot, Command, Entry, ForkEvidence, InconclusivePeriod, Index, Inspection, LocalTime, MissedDeadline,
+    NodeId, NodeSet, PropertyResult, PropertySpec, RegisterVersion, SignedVote, Span, Time, Value, Violation,
 };
 use crate::quorum::{Phase, Rule};
 
 /// A quorum that a node has gathered in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Gathered {
+pub struct CompletedQuorum {
     /// The node that collected the votes.
     pub by: NodeId,
     /// The phase that required the quorum.
@@ -31,7 +31,7 @@ pub struct Gathered {
     pub value: Option<Value>,
 }
 
-impl Gathered {
+impl CompletedQuorum {
     /// Whether the quorum stored the log entry at `slot`. Always true for a quorum that stores no entries, such as
     /// an election quorum.
     #[must_use]
@@ -50,7 +50,7 @@ pub trait Nodes {
     /// already show a later one.
     fn accepted(&self, node: NodeId) -> Option<(Ballot, Command)>;
     /// The register that a node wrote last, as stored on its disk.
-    fn held(&self, _node: NodeId) -> Option<Held> {
+    fn held(&self, _node: NodeId) -> Option<RegisterVersion> {
         None
     }
     /// The number of accesses so far to the resource that a lock protects, as stored on the node's disk.
@@ -80,7 +80,7 @@ pub trait Nodes {
     }
     /// Returns the quorums reached so far, in order, or `None` if there is no run, as in the model checker. This
     /// replays the run, so use it only to build the witness of a violation. A very long run lists no quorums.
-    fn quorums(&self) -> Option<Vec<Gathered>> {
+    fn quorums(&self) -> Option<Vec<CompletedQuorum>> {
         None
     }
     /// Returns all signed votes sent so far for a log slot, each with its signers. Like [`Self::quorums`], this
@@ -117,7 +117,7 @@ pub trait Nodes {
 
 /// A step of a run, in which a node handled an input or started.
 #[derive(Clone, Copy, Debug)]
-pub struct Step<'a> {
+pub struct ObservedStep<'a> {
     /// The time of the step.
     pub at: Time,
     /// The index of the step's event.
@@ -135,7 +135,7 @@ pub struct Step<'a> {
 
 /// An invocation or a response in the client history.
 #[derive(Clone, Copy, Debug)]
-pub struct Heard<'a> {
+pub struct ObservedClientEvent<'a> {
     /// The time of the invocation or response.
     pub at: Time,
     /// The index of the event.
@@ -149,10 +149,10 @@ pub struct Heard<'a> {
 /// An observer of a run. It is called after every step of a node, and for every client invocation and response.
 pub trait Observer {
     /// Examines the nodes after a step.
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>);
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>);
     /// The same as [`Self::observe`], given the state of the step's node, which the simulator has already inspected.
     #[doc(hidden)]
-    fn observe_inspected(&mut self, nodes: &dyn Nodes, _now: &Inspection<'_>, step: &Step<'_>) {
+    fn observe_inspected(&mut self, nodes: &dyn Nodes, _now: &Inspection<'_>, step: &ObservedStep<'_>) {
         self.observe(nodes, step);
     }
     /// The observer itself, if it allows downcasting.
@@ -164,7 +164,7 @@ pub trait Observer {
     /// passed count as missed.
     fn pass(&mut self, _nodes: &dyn Nodes, _at: Time) {}
     /// Handles a client's invocation or response.
-    fn heard(&mut self, _heard: &Heard<'_>) {}
+    fn heard(&mut self, _heard: &ObservedClientEvent<'_>) {}
     /// Returns the cost of any expensive checking so far, measured in simulation events that would take as long.
     fn effort(&self) -> u64 {
         0
@@ -174,13 +174,13 @@ pub trait Observer {
     /// The violations found so far, in the order of time.
     fn violations(&self) -> &[Violation];
     /// Returns the liveness deadlines missed so far, in chronological order.
-    fn stuck(&self) -> &[Stuck] {
+    fn stuck(&self) -> &[MissedDeadline] {
         &[]
     }
     /// Returns the missed deadlines that are still unmet at the end of the run, each with what is missing then.
     /// Before the end, it returns all missed deadlines.
     #[doc(hidden)]
-    fn overdue(&self) -> &[Stuck] {
+    fn overdue(&self) -> &[MissedDeadline] {
         self.stuck()
     }
     /// Returns the longest time that the protocol is allowed to take to make progress once conditions stop changing.
@@ -193,22 +193,22 @@ pub trait Observer {
     #[doc(hidden)]
     fn take_goals(
         &self,
-        _is_wanted: &dyn Fn(&PropertyWord) -> bool,
+        _is_wanted: &dyn Fn(&PropertySpec) -> bool,
         _calm: Time,
     ) -> Option<Box<dyn Observer>> {
         None
     }
     /// Returns the periods so far in which a check was inconclusive.
-    fn undecided(&self) -> &[Undecided] {
+    fn undecided(&self) -> &[InconclusivePeriod] {
         &[]
     }
     /// Returns what signed votes prove about the first fork (conflicting decisions), or `None` if there has been no
     /// fork.
-    fn evidence(&self) -> Option<&Evidence> {
+    fn evidence(&self) -> Option<&ForkEvidence> {
         None
     }
     /// Returns all checked properties with their current status.
-    fn standings(&self) -> Vec<Standing> {
+    fn standings(&self) -> Vec<PropertyResult> {
         Vec::new()
     }
 }

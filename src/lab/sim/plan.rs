@@ -1,10 +1,10 @@
 //! The simulator's input. Together with the protocol's configuration, it fully determines a run.
 
-use super::change::Change;
+use super::change::PlannedReconfiguration;
 use super::clients::ClientPlan;
 use super::clock::Clock;
 use super::delay::Delay;
-use super::faults::Intervention;
+use super::faults::ManualAction;
 use super::released_faults::Fault;
 use crate::model::{NodeSet, Span, Term, Time};
 use crate::quorum::Rule;
@@ -12,7 +12,7 @@ use crate::sim::FaultType;
 
 /// The number of sequential messages between nodes that answering a request, or meeting another liveness goal, may
 /// take.
-const HOPS: u64 = 12;
+const MESSAGE_HOPS_MAX: u64 = 12;
 
 /// The simulator's input. The same plan and protocol configuration always produce exactly the same events.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,9 +33,9 @@ pub struct Plan {
     /// The faults, each with its time.
     pub faults: Vec<Fault>,
     /// The manual actions.
-    pub interventions: Vec<Intervention>,
+    pub interventions: Vec<ManualAction>,
     /// The planned changes of the quorum rule.
-    pub changes: Vec<Change>,
+    pub changes: Vec<PlannedReconfiguration>,
     /// The clients and their requests.
     pub clients: Vec<ClientPlan>,
     /// Whether timers only fire manually. If so, clients also never retry or follow redirects.
@@ -115,59 +115,61 @@ impl Plan {
     #[must_use]
     pub fn calm_from(&self, end: Time) -> Time {
         let windows = self.faults.iter().flat_map(|fault| [Some(fault.from), fault.until]).flatten();
-        let hands = self.interventions.iter().filter_map(|hand| match hand {
-            Intervention::Drop { at, .. }
-            | Intervention::Deliver { at, .. }
-            | Intervention::Timeout { at, .. }
-            | Intervention::PutOff { at, .. } => Some(*at),
+        let action_times = self.interventions.iter().filter_map(|action| match action {
+            ManualAction::Drop { at, .. }
+            | ManualAction::Deliver { at, .. }
+            | ManualAction::Timeout { at, .. }
+            | ManualAction::PutOff { at, .. } => Some(*at),
             // A message that is never released is as good as lost.
-            Intervention::Hold { at, until, .. } => Some(until.unwrap_or(*at)),
+            ManualAction::Hold { at, until, .. } => Some(until.unwrap_or(*at)),
             // A delayed or duplicated message is just ordinary latency, and a request is not a fault.
-            Intervention::Delay { .. } | Intervention::Duplicate { .. } | Intervention::Propose { .. } => {
+            ManualAction::Delay { .. } | ManualAction::Duplicate { .. } | ManualAction::Propose { .. } => {
                 None
             }
         });
         let changes = self.changes.iter().map(|change| change.at);
-        windows.chain(hands).chain(changes).filter(|at| *at < end).max().unwrap_or(Time(0))
+        windows.chain(action_times).chain(changes).filter(|at| *at < end).max().unwrap_or(Time(0))
     }
 
     /// Returns the time allowed for the chain of messages that answers a request or meets another liveness goal. It
     /// includes all permanent sources of delay, and any backward clock jumps.
     #[must_use]
-    pub fn hops(&self) -> Span {
-        let by_hand = self.interventions.iter().map(|hand| match hand {
-            Intervention::Delay { by, .. } | Intervention::Duplicate { by, .. } => by.0,
-            Intervention::Drop { .. }
-            | Intervention::Deliver { .. }
-            | Intervention::Hold { .. }
-            | Intervention::Timeout { .. }
-            | Intervention::PutOff { .. }
-            | Intervention::Propose { .. } => 0,
+    pub fn message_chain_time(&self) -> Span {
+        let manual_delays = self.interventions.iter().map(|action| match action {
+            ManualAction::Delay { by, .. } | ManualAction::Duplicate { by, .. } => by.0,
+            ManualAction::Drop { .. }
+            | ManualAction::Deliver { .. }
+            | ManualAction::Hold { .. }
+            | ManualAction::Timeout { .. }
+            | ManualAction::PutOff { .. }
+            | ManualAction::Propose { .. } => 0,
         });
         let slow = self.fault_specs().into_iter().map(|fault| match (fault.kind, fault.until) {
             (FaultType::Slow { extra, .. }, None) => extra.seldom_exceeded(true).0,
             _ => 0,
         });
-        let added = by_hand.max().unwrap_or(0) + slow.max().unwrap_or(0);
+        let added = manual_delays.max().unwrap_or(0) + slow.max().unwrap_or(0);
         // Allow one message an extreme delay, because on a FIFO link all later messages wait for it.
-        let all = (self.way(false) + added).saturating_mul(HOPS).saturating_add(self.way(true));
-        Span(all.saturating_add(self.put_back()))
+        let all = (self.deliver_and_persist_us(false) + added)
+            .saturating_mul(MESSAGE_HOPS_MAX)
+            .saturating_add(self.deliver_and_persist_us(true));
+        Span(all.saturating_add(self.clock_rewind_delay_us()))
     }
 
     /// Returns a rarely exceeded bound on the time to deliver a message and write it to disk. If `hardly` is set,
     /// the bound is almost never exceeded.
-    fn way(&self, hardly: bool) -> u64 {
-        self.seldom_exceeded(hardly).0 + self.disk.seldom_exceeded(hardly).0
+    fn deliver_and_persist_us(&self, hardly: bool) -> u64 {
+        self.tail_delay(hardly).0 + self.disk.seldom_exceeded(hardly).0
     }
 
     /// Returns a rarely exceeded bound on a round trip to another node, including one disk write.
     #[must_use]
     pub fn round_trip(&self) -> Span {
-        Span(2 * self.seldom_exceeded(false).0 + self.disk.seldom_exceeded(false).0)
+        Span(2 * self.tail_delay(false).0 + self.disk.seldom_exceeded(false).0)
     }
 
     /// The extra time, in µs, that timers and leases take because clocks jump back while they run.
-    fn put_back(&self) -> u64 {
+    fn clock_rewind_delay_us(&self) -> u64 {
         let jumps = self.fault_specs().into_iter().map(|fault| match (fault.kind, fault.until) {
             // A clock that jumped ahead jumps back when the fault ends.
             (FaultType::Jump { by_ms, .. }, until) if by_ms < 0 || until.is_some() => {
@@ -183,32 +185,34 @@ impl Plan {
     /// client tries the nodes in turn, including those that never recover. `retries` says whether it may retry a
     /// write at another node.
     #[must_use]
-    pub fn asking(&self, retries: bool) -> Span {
+    pub fn client_failover_time(&self, retries: bool) -> Span {
         let permanent = self.fault_specs().into_iter().filter(|fault| fault.until.is_none());
         let gone: NodeSet = permanent.filter_map(|fault| fault.kind.node()).collect();
-        let retry = self.clients.iter().map(|client| self.patience(client, retries).0).max().unwrap_or(0);
-        let way = self.network.clients.seldom_exceeded(true).0;
-        Span(2 * way + retry * (2 + gone.len() as u64))
+        let retry =
+            self.clients.iter().map(|client| self.client_timeout(client, retries).0).max().unwrap_or(0);
+        let one_way_us = self.network.clients.seldom_exceeded(true).0;
+        Span(2 * one_way_us + retry * (2 + gone.len() as u64))
     }
 
     /// Returns how long a client waits for a reply before it tries another node. A co-located client also allows
     /// for the round trip to other nodes. A client that cannot retry writes waits at least as long as the messages
     /// between nodes may take, because it would otherwise move on and its next read would interfere with the
     /// unfinished write.
-    pub(super) fn patience(&self, client: &ClientPlan, retries: bool) -> Span {
-        let least = if retries { 0 } else { self.way(false).saturating_mul(HOPS) };
+    pub(super) fn client_timeout(&self, client: &ClientPlan, retries: bool) -> Span {
+        let least =
+            if retries { 0 } else { self.deliver_and_persist_us(false).saturating_mul(MESSAGE_HOPS_MAX) };
         let wait = client.retry.max(Span(least));
-        let Some(at) = client.stands() else { return wait };
+        let Some(at) = client.colocated_node() else { return wait };
         let faults = self.fault_specs();
-        let slow = |asking: bool| {
+        let slow = |is_request: bool| {
             let extra = faults.iter().filter_map(|fault| {
                 let FaultType::Slow { from, to, extra } = &fault.kind else { return None };
-                let ends = if asking { from } else { to };
+                let ends = if is_request { from } else { to };
                 ends.contains(at).then(|| extra.seldom_exceeded(false).0)
             });
             extra.max().unwrap_or(0)
         };
-        let links = 2 * self.seldom_exceeded(false).0 + slow(true) + slow(false);
+        let links = 2 * self.tail_delay(false).0 + slow(true) + slow(false);
         Span(wait.0.saturating_add(links))
     }
 
@@ -234,6 +238,25 @@ impl Plan {
             changes: Vec::new(),
             clients: Vec::new(),
             timers_by_hand: false,
+        }
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Plan {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `message_chain_time`"]
+        pub fn hops(&self) -> Span {
+            self.message_chain_time()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `client_failover_time`"]
+        pub fn asking(&self, retries: bool) -> Span {
+            self.client_failover_time(retries)
         }
     }
 }

@@ -6,41 +6,41 @@ use std::collections::{BinaryHeap, VecDeque};
 
 /// An event's time (64 bits), tie-breaking sequence number (32 bits) and slab slot (32 bits), packed into one
 /// integer for fast comparison.
-type Key = u128;
+type EventKey = u128;
 
-const fn key(at: Time, seq: u32, slot: u32) -> Key {
+const fn pack_key(at: Time, seq: u32, slot: u32) -> EventKey {
     (at.0 as u128) << 64 | (seq as u128) << 32 | slot as u128
 }
 
-const fn time_of(key: Key) -> Time {
+const fn time_of(key: EventKey) -> Time {
     Time((key >> 64) as u64)
 }
 
-const fn slot_of(key: Key) -> u32 {
+const fn slot_of(key: EventKey) -> u32 {
     key as u32
 }
 
 /// A priority queue ordered by time, then by order of scheduling.
 #[derive(Clone, Debug)]
 pub struct Queue<E> {
-    heap: BinaryHeap<Reverse<Key>>,
+    heap: BinaryHeap<Reverse<EventKey>>,
     /// The keys of events scheduled with no delay, such as a node's messages to itself. They are already in order,
     /// so they bypass the heap, where each would be sifted all the way up and down.
-    immediate: VecDeque<Key>,
+    zero_delay_keys: VecDeque<EventKey>,
     /// The time of the last event that was removed.
     now: Time,
     slab: Vec<E>,
-    free: Vec<u32>,
+    free_slots: Vec<u32>,
     /// The tie-breaking sequence number of the next event that is scheduled with `push`.
-    seq: u32,
+    next_seq: u32,
     /// The tie-breaking sequence number of the next event that is scheduled with `push_ahead`.
-    seq_ahead: u32,
+    next_priority_seq: u32,
 }
 
 /// The first tie-breaking sequence number for events scheduled with `push_ranked`. Lower numbers are for events
 /// scheduled with `push_ahead`.
-const SEQ_RANKED: u32 = 1 << 29;
-const SEQ_FIRST: u32 = 1 << 30;
+const FIRST_RANKED_SEQ: u32 = 1 << 29;
+const FIRST_ORDINARY_SEQ: u32 = 1 << 30;
 
 impl<E: Copy> Queue<E> {
     /// An empty queue.
@@ -48,19 +48,19 @@ impl<E: Copy> Queue<E> {
     pub const fn new() -> Self {
         Self {
             heap: BinaryHeap::new(),
-            immediate: VecDeque::new(),
+            zero_delay_keys: VecDeque::new(),
             now: Time(0),
             slab: Vec::new(),
-            free: Vec::new(),
-            seq: SEQ_FIRST,
-            seq_ahead: 0,
+            free_slots: Vec::new(),
+            next_seq: FIRST_ORDINARY_SEQ,
+            next_priority_seq: 0,
         }
     }
 
     /// Schedules an event.
     #[inline]
     pub fn push(&mut self, at: Time, event: E) {
-        let slot = self.store(event);
+        let slot = self.store_in_slab(event);
         self.schedule(at, slot);
     }
 
@@ -68,26 +68,26 @@ impl<E: Copy> Queue<E> {
     /// directly in its slot.
     #[inline(never)]
     fn schedule(&mut self, at: Time, slot: u32) {
-        let key = key(at, self.seq, slot);
-        if at == self.now && self.immediate.back().is_none_or(|last| *last < key) {
-            self.immediate.push_back(key);
+        let key = pack_key(at, self.next_seq, slot);
+        if at == self.now && self.zero_delay_keys.back().is_none_or(|last| *last < key) {
+            self.zero_delay_keys.push_back(key);
         } else {
             self.heap.push(Reverse(key));
         }
-        self.seq += 1;
+        self.next_seq += 1;
     }
 
     /// Schedules an event before all events of the same time that were scheduled with [`Self::push`].
     pub fn push_ahead(&mut self, at: Time, event: E) {
-        let key = key(at, self.seq_ahead, self.store(event));
+        let key = pack_key(at, self.next_priority_seq, self.store_in_slab(event));
         self.heap.push(Reverse(key));
-        self.seq_ahead += 1;
+        self.next_priority_seq += 1;
     }
 
     /// Schedules an event between simultaneous events from `push_ahead` and those from `push`. Ties are broken by
     /// `rank`, so the order does not depend on when the event was scheduled.
     pub(super) fn push_ranked(&mut self, at: Time, rank: u32, event: E) {
-        let key = key(at, SEQ_RANKED + rank, self.store(event));
+        let key = pack_key(at, FIRST_RANKED_SEQ + rank, self.store_in_slab(event));
         self.heap.push(Reverse(key));
     }
 
@@ -99,8 +99,8 @@ impl<E: Copy> Queue<E> {
 
     /// Puts an event into the slab, and returns its slot.
     #[inline]
-    fn store(&mut self, event: E) -> u32 {
-        match self.free.pop() {
+    fn store_in_slab(&mut self, event: E) -> u32 {
+        match self.free_slots.pop() {
             Some(slot) => {
                 self.slab[slot as usize] = event;
                 slot
@@ -120,31 +120,31 @@ impl<E: Copy> Queue<E> {
     /// Removes and returns the next event with its time, unless that is after `until`.
     #[inline]
     pub(super) fn pop_until(&mut self, until: Time) -> Option<(Time, &E)> {
-        let slot = self.release_next(until)?;
+        let slot = self.pop_next_slot(until)?;
         Some((self.now, &self.slab[slot as usize]))
     }
 
     /// Dequeues the next event at or before `until`, and frees and returns its slot.
-    fn release_next(&mut self, until: Time) -> Option<u32> {
-        let key = self.first().filter(|key| time_of(*key) <= until)?;
-        if self.immediate.front() == Some(&key) {
-            self.immediate.pop_front();
+    fn pop_next_slot(&mut self, until: Time) -> Option<u32> {
+        let key = self.peek_key().filter(|key| time_of(*key) <= until)?;
+        if self.zero_delay_keys.front() == Some(&key) {
+            self.zero_delay_keys.pop_front();
         } else {
             self.heap.pop();
         }
         self.now = time_of(key);
-        self.free.push(slot_of(key));
+        self.free_slots.push(slot_of(key));
         Some(slot_of(key))
     }
 
     /// The time of the next event.
     #[must_use]
     pub fn next_at(&self) -> Option<Time> {
-        self.first().map(time_of)
+        self.peek_key().map(time_of)
     }
 
-    fn first(&self) -> Option<Key> {
-        match (self.immediate.front(), self.heap.peek()) {
+    fn peek_key(&self) -> Option<EventKey> {
+        match (self.zero_delay_keys.front(), self.heap.peek()) {
             (Some(key), Some(Reverse(other))) => Some(*key.min(other)),
             (Some(key), None) | (None, Some(Reverse(key))) => Some(*key),
             (None, None) => None,
@@ -154,18 +154,18 @@ impl<E: Copy> Queue<E> {
     /// The number of events in the queue.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.heap.len() + self.immediate.len()
+        self.heap.len() + self.zero_delay_keys.len()
     }
 
     /// Returns the approximate memory that a clone of the queue takes, in bytes.
-    pub(super) fn weight(&self) -> usize {
-        self.len() * size_of::<Key>() + self.slab.len() * (size_of::<E>() + size_of::<u32>())
+    pub(super) fn approx_bytes(&self) -> usize {
+        self.len() * size_of::<EventKey>() + self.slab.len() * (size_of::<E>() + size_of::<u32>())
     }
 
     /// Whether the queue is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.heap.is_empty() && self.immediate.is_empty()
+        self.heap.is_empty() && self.zero_delay_keys.is_empty()
     }
 }
 

@@ -7,12 +7,12 @@
 use crate::model::{Span, SpanRange};
 
 /// 2^64 divided by the golden ratio.
-const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
+const GOLDEN_GAMMA: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// A source of randomness in the simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
-pub enum Force {
+pub enum RandomSource {
     /// The delays, losses and duplicates of a link.
     Link = 1,
     /// The length of a node's timer.
@@ -34,25 +34,25 @@ pub enum Force {
 /// This is xoshiro256++ (Blackman and Vigna), seeded with SplitMix64. Every message and timer seeds a stream and draws only
 /// a number or two, so seeding has to be inlined.
 #[derive(Clone, Debug)]
-pub struct Stream([u64; 4]);
+pub struct RandomStream([u64; 4]);
 
 /// The `nth` output of SplitMix64, from 1.
 #[inline]
 const fn split_mix(seed: u64, nth: u64) -> u64 {
-    let word = seed.wrapping_add(GOLDEN.wrapping_mul(nth));
+    let word = seed.wrapping_add(GOLDEN_GAMMA.wrapping_mul(nth));
     let word = (word ^ word >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let word = (word ^ word >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
     word ^ word >> 31
 }
 
-impl Stream {
+impl RandomStream {
     /// Creates the stream for the `count`th use of a source of randomness. `place` identifies the specific link,
     /// timer or client.
     #[must_use]
     #[inline]
-    pub fn of(seed: u64, force: Force, place: u32, count: u32) -> Self {
-        let place = u64::from(force as u8) << 56 ^ u64::from(place) << 32 ^ u64::from(count);
-        let seed = seed ^ place.wrapping_mul(GOLDEN);
+    pub fn of(seed: u64, source: RandomSource, place: u32, count: u32) -> Self {
+        let place = u64::from(source as u8) << 56 ^ u64::from(place) << 32 ^ u64::from(count);
+        let seed = seed ^ place.wrapping_mul(GOLDEN_GAMMA);
         Self([split_mix(seed, 1), split_mix(seed, 2), split_mix(seed, 3), split_mix(seed, 4)])
     }
 
@@ -101,12 +101,15 @@ mod tests {
 
     #[test]
     fn streams_are_value_stable_and_apart() {
-        assert_eq!(Stream::of(7, Force::Link, 3, 1).bits(), Stream::of(7, Force::Link, 3, 1).bits());
+        assert_eq!(
+            RandomStream::of(7, RandomSource::Link, 3, 1).bits(),
+            RandomStream::of(7, RandomSource::Link, 3, 1).bits()
+        );
         let mut seen = std::collections::BTreeSet::new();
-        for force in [Force::Link, Force::Timer, Force::Disk, Force::Client] {
+        for source in [RandomSource::Link, RandomSource::Timer, RandomSource::Disk, RandomSource::Client] {
             for place in 0..50 {
                 for count in 0..50 {
-                    assert!(seen.insert(Stream::of(7, force, place, count).bits()));
+                    assert!(seen.insert(RandomStream::of(7, source, place, count).bits()));
                 }
             }
         }
@@ -114,7 +117,7 @@ mod tests {
 
     #[test]
     fn the_generators_match_their_reference_implementations() {
-        let mut stream = Stream([1, 2, 3, 4]);
+        let mut stream = RandomStream([1, 2, 3, 4]);
         let expected = [41_943_041, 58_720_359, 3_588_806_011_781_223, 3_591_011_842_654_386];
         assert_eq!([(); 4].map(|()| stream.bits()), expected);
         assert_eq!([1, 2].map(|nth| split_mix(0, nth)), [0xe220_a839_7b1d_cdaf, 0x6e78_9e6a_a1b9_65f4]);
@@ -123,7 +126,7 @@ mod tests {
     #[test]
     fn short_products_give_what_the_long_one_gives() {
         for count in 0..1_000 {
-            let stream = Stream::of(3, Force::Storm, 0, count);
+            let stream = RandomStream::of(3, RandomSource::Storm, 0, count);
             let bound = stream.clone().bits() >> 32;
             let long = (u128::from(stream.clone().bits()) * u128::from(bound)) >> 64;
             assert_eq!(u128::from(stream.clone().below(bound)), long);
@@ -133,7 +136,7 @@ mod tests {
     #[test]
     fn a_span_stays_in_its_range() {
         let range = SpanRange { least: Span(5), most: Span(7) };
-        let mut stream = Stream::of(1, Force::Timer, 0, 0);
+        let mut stream = RandomStream::of(1, RandomSource::Timer, 0, 0);
         let drawn: std::collections::BTreeSet<u64> = (0..200).map(|_| stream.span(range).0).collect();
         assert_eq!(drawn.into_iter().collect::<Vec<_>>(), [5, 6, 7]);
     }

@@ -1,78 +1,86 @@
 //! Determines which nodes can reach each other, and how quickly. The property checks, the recovery check and the
 //! outage analysis all share this model.
 
-use super::faults::Weather;
+use super::faults::ActiveFaults;
 use super::plan::Plan;
 use super::transit::RESENDS_MAX;
 use crate::model::{NodeId, NodeSet, Span};
 
-const PPM: u32 = 1_000_000;
+const TOTAL_LOSS_PPM: u32 = 1_000_000;
 /// The minimum round-trip time at which slow links are blamed for repeated timeouts.
-const SLOW: Span = Span::ms(100);
+const SLOW_ROUND_TRIP: Span = Span::ms(100);
 
 /// The connectivity between nodes under a set of active faults.
 #[derive(Clone, Copy)]
-pub struct Reach<'a> {
+pub struct Reachability<'a> {
     plan: &'a Plan,
-    faults: &'a Weather,
+    faults: &'a ActiveFaults,
     /// The nodes that are neither down nor paused.
-    pub up: NodeSet,
+    pub running_nodes: NodeSet,
 }
 
-impl<'a> Reach<'a> {
+impl<'a> Reachability<'a> {
     /// Creates the connectivity for a plan and its currently active faults.
     #[must_use]
-    pub fn new(plan: &'a Plan, faults: &'a Weather) -> Self {
-        Self { plan, faults, up: NodeSet::full(plan.rule.nodes()).minus(faults.stopped()) }
+    pub fn new(plan: &'a Plan, faults: &'a ActiveFaults) -> Self {
+        Self { plan, faults, running_nodes: NodeSet::full(plan.rule.nodes()).minus(faults.stopped_nodes()) }
     }
 
     /// The share of packets that are lost on every link, in parts per million.
     #[must_use]
     pub fn loss_ppm(self) -> u32 {
-        (self.faults.loss_ppm() + self.plan.network.loss_ppm).min(PPM)
+        (self.faults.loss_ppm() + self.plan.network.loss_ppm).min(TOTAL_LOSS_PPM)
     }
 
     /// Whether every message between nodes is lost. This is never true for TCP-like links, which retransmit and are
     /// merely slow.
     #[must_use]
-    pub fn loses_all(self) -> bool {
-        !self.plan.network.fifo && self.loss_ppm() == PPM
+    pub fn loses_all_messages(self) -> bool {
+        !self.plan.network.fifo && self.loss_ppm() == TOTAL_LOSS_PPM
     }
 
     /// Whether the link from one node to another delivers messages, whether or not these nodes are up.
     #[must_use]
-    pub fn is_open(self, from: NodeId, to: NodeId) -> bool {
-        from == to || !self.loses_all() && !self.faults.cuts(from, to)
+    pub fn is_link_up(self, from: NodeId, to: NodeId) -> bool {
+        from == to || !self.loses_all_messages() && !self.faults.cuts(from, to)
     }
 
     /// The nodes that receive a node's messages, itself included; none if it is down or paused.
     #[must_use]
     pub fn receivers(self, node: NodeId) -> NodeSet {
-        self.up.iter().filter(|other| self.up.contains(node) && self.is_open(node, *other)).collect()
+        self.running_nodes
+            .iter()
+            .filter(|other| self.running_nodes.contains(node) && self.is_link_up(node, *other))
+            .collect()
     }
 
     /// Returns the nodes that can exchange messages with `node` in both directions, including itself.
     #[must_use]
-    pub fn peers(self, node: NodeId) -> NodeSet {
-        self.receivers(node).iter().filter(|other| self.is_open(*other, node)).collect()
+    pub fn connected_peers(self, node: NodeId) -> NodeSet {
+        self.receivers(node).iter().filter(|other| self.is_link_up(*other, node)).collect()
     }
 
     /// Returns the connected peers whose round-trip time is less than `time`.
     #[must_use]
-    pub fn peers_within(self, node: NodeId, time: Span) -> NodeSet {
-        self.peers(node).iter().filter(|peer| *peer == node || self.round_trip(node, *peer) < time).collect()
+    pub fn peers_within_round_trip(self, node: NodeId, time: Span) -> NodeSet {
+        self.connected_peers(node)
+            .iter()
+            .filter(|peer| *peer == node || self.round_trip(node, *peer) < time)
+            .collect()
     }
 
     /// Returns the distinct slow round-trip times between connected nodes, in ascending order.
     #[must_use]
     pub fn slow_round_trips(self) -> Vec<Span> {
         let of_node = |node| {
-            self.peers(node)
+            self.connected_peers(node)
                 .iter()
                 .filter(move |peer| *peer > node)
                 .map(move |peer| self.round_trip(node, peer))
         };
-        let mut slow = Vec::from_iter(self.up.iter().flat_map(of_node).filter(|time| *time >= SLOW));
+        let mut slow = Vec::from_iter(
+            self.running_nodes.iter().flat_map(of_node).filter(|time| *time >= SLOW_ROUND_TRIP),
+        );
         slow.sort_by_cached_key(|time| time.0);
         slow.dedup();
         slow
@@ -82,7 +90,8 @@ impl<'a> Reach<'a> {
     /// retransmissions.
     fn round_trip(self, node: NodeId, other: NodeId) -> Span {
         let loss = if self.plan.network.fifo { self.loss_ppm() } else { 0 };
-        let resends = loss.checked_div(PPM - loss).map_or(RESENDS_MAX, |mean| mean.min(RESENDS_MAX));
+        let resends =
+            loss.checked_div(TOTAL_LOSS_PPM - loss).map_or(RESENDS_MAX, |mean| mean.min(RESENDS_MAX));
         let one_way = |from, to| {
             let extra = self.faults.added_delays(from, to).map(|delay| delay.seldom_exceeded(false).0);
             self.plan.link_delay(from, to).seldom_exceeded(false).0 * u64::from(1 + 2 * resends)

@@ -2,14 +2,14 @@
 //! packs a [`RecordDetail`], and [`Record::detail`] unpacks it.
 
 use super::host::Health;
-use super::name::{MessageName, NTH_MAX};
+use super::message_name::{MessageName, NTH_MAX};
 use crate::model::{ClientId, Command, Fact, Index, NodeId, Op, Outcome, RequestId, Span, Time, Value};
 use std::hash::Hasher;
 
 /// The kind of a trace record. [`RecordDetail`] has its contents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
-pub enum Kind {
+pub enum RecordKind {
     /// A node sends a message.
     Send,
     /// A message arrives.
@@ -50,7 +50,7 @@ pub enum Kind {
     Change,
 }
 
-impl Kind {
+impl RecordKind {
     /// The name of the kind in JSON and in searches.
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -81,7 +81,7 @@ impl Kind {
 /// The reason why a message did not arrive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
-pub enum Loss {
+pub enum LossReason {
     /// A random loss.
     Chance,
     /// A cut link.
@@ -94,7 +94,7 @@ pub enum Loss {
     Hand,
 }
 
-impl Loss {
+impl LossReason {
     /// The name of the reason in traces.
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -121,7 +121,7 @@ impl Loss {
 /// The reason why a manual action on a timer has no effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
-pub enum Vain {
+pub enum TimerNoEffectReason {
     /// The node is paused.
     Paused = 1,
     /// The node is down.
@@ -130,9 +130,9 @@ pub enum Vain {
     Idle,
 }
 
-impl Vain {
+impl TimerNoEffectReason {
     /// Returns why a manual timer action has no effect on a node with this health, or `None` if the node is up.
-    pub(super) const fn of(health: Health) -> Option<Self> {
+    pub(super) const fn from_health(health: Health) -> Option<Self> {
         match health {
             Health::Up => None,
             Health::Paused => Some(Self::Paused),
@@ -152,7 +152,7 @@ impl Vain {
 
 /// The unpacked contents of a trace record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Detail {
+pub enum RecordDetail {
     /// The node sends a message.
     Send {
         /// The message.
@@ -170,7 +170,7 @@ pub enum Detail {
         /// The index of the record in which the message was sent.
         sent: usize,
         /// The reason why the message was lost.
-        why: Loss,
+        why: LossReason,
     },
     /// A timer fires.
     Timer {
@@ -255,7 +255,7 @@ pub enum Detail {
         /// How long the timer is postponed, or 0 if it is fired.
         put_off: Span,
         /// Why the action had no effect, or `None` if it took effect.
-        in_vain: Option<Vain>,
+        in_vain: Option<TimerNoEffectReason>,
     },
     /// The node's numeric value changes, in protocols whose nodes converge on a number.
     Level {
@@ -279,11 +279,11 @@ pub struct Record {
     /// The time in µs. 32 bits are enough for 71 minutes, which no run comes near, and save memory.
     pub at_us: u32,
     args: [u32; 4],
-    link: u32,
+    extra_arg: u32,
     /// For a record about a message, the message's sequence number on its link and a bit that marks a duplicate.
-    message: u32,
+    packed_message_number: u32,
     /// The kind of record.
-    pub kind: Kind,
+    pub kind: RecordKind,
     /// The node at which the recorded event happened.
     pub node: NodeId,
     /// The other endpoint of a message, or the node itself for other records.
@@ -292,93 +292,115 @@ pub struct Record {
 }
 
 /// The bit of [`Record::packed_message_nth`] that marks a duplicate.
-const COPY: u32 = NTH_MAX + 1;
+const DUPLICATE_BIT: u32 = NTH_MAX + 1;
 
 /// The `code` of a [`RecordKind::Unheard`] record for a lost response. A lost request uses 1 if a link is cut, and
 /// 0 if the node is down.
-const ANSWER: u8 = 2;
+const LOST_RESPONSE_CODE: u8 = 2;
 
 impl Record {
     /// A record of what happened at a node.
     #[must_use]
     #[inline(always)]
-    pub fn new(at: Time, node: NodeId, detail: Detail) -> Self {
+    pub fn new(at: Time, node: NodeId, detail: RecordDetail) -> Self {
         let us = |span: Span| u32::try_from(span.0).unwrap_or(u32::MAX);
         let none = [0; 4];
-        let (kind, code, args, link) = match detail {
-            Detail::Send { message, takes } => (Kind::Send, message.code, message.args, us(takes)),
-            Detail::Arrive { sent } => (Kind::Arrive, 0, none, sent as u32),
-            Detail::Vanish { sent, why } => (Kind::Vanish, why as u8, none, sent as u32),
-            Detail::Timer { timer } => (Kind::Timer, timer, none, 0),
-            Detail::Because { rule } => (Kind::Because, rule.code, rule.args, 0),
-            Detail::Role { role, epoch, leads } => (Kind::Role, role, [epoch, leads.into(), 0, 0], 0),
-            Detail::Decide { slot, command } => (Kind::Decide, 0, pack_command(command), slot.0),
-            Detail::Written => (Kind::Written, 0, none, 0),
-            Detail::Boot => (Kind::Boot, 0, none, 0),
-            Detail::Crash { amnesia } => (Kind::Crash, amnesia.into(), none, 0),
-            Detail::Pause => (Kind::Pause, 0, none, 0),
-            Detail::Resume => (Kind::Resume, 0, none, 0),
-            Detail::Fault { which, opens } => (Kind::Fault, opens.into(), none, which as u32),
-            Detail::Call { command, attempt } => (Kind::Call, 0, pack_command(command), attempt),
-            Detail::Return { request, outcome, takes } => {
-                (Kind::Return, 0, pack_return(request, outcome), us(takes))
+        let (kind, code, args, extra_arg) = match detail {
+            RecordDetail::Send { message, takes } => {
+                (RecordKind::Send, message.code, message.args, us(takes))
             }
-            Detail::LostRequest { command, cut } => (Kind::Unheard, cut.into(), pack_command(command), 0),
-            Detail::LostAnswer { request, outcome } => {
-                (Kind::Unheard, ANSWER, pack_return(request, outcome), 0)
+            RecordDetail::Arrive { sent } => (RecordKind::Arrive, 0, none, sent as u32),
+            RecordDetail::Vanish { sent, why } => (RecordKind::Vanish, why as u8, none, sent as u32),
+            RecordDetail::Timer { timer } => (RecordKind::Timer, timer, none, 0),
+            RecordDetail::Because { rule } => (RecordKind::Because, rule.code, rule.args, 0),
+            RecordDetail::Role { role, epoch, leads } => {
+                (RecordKind::Role, role, [epoch, leads.into(), 0, 0], 0)
             }
-            Detail::Hand { timer, put_off, in_vain } => {
-                (Kind::Hand, timer, [us(put_off), 0, 0, 0], in_vain.map_or(0, |why| why as u32))
+            RecordDetail::Decide { slot, command } => (RecordKind::Decide, 0, pack_command(command), slot.0),
+            RecordDetail::Written => (RecordKind::Written, 0, none, 0),
+            RecordDetail::Boot => (RecordKind::Boot, 0, none, 0),
+            RecordDetail::Crash { amnesia } => (RecordKind::Crash, amnesia.into(), none, 0),
+            RecordDetail::Pause => (RecordKind::Pause, 0, none, 0),
+            RecordDetail::Resume => (RecordKind::Resume, 0, none, 0),
+            RecordDetail::Fault { which, opens } => (RecordKind::Fault, opens.into(), none, which as u32),
+            RecordDetail::Call { command, attempt } => (RecordKind::Call, 0, pack_command(command), attempt),
+            RecordDetail::Return { request, outcome, takes } => {
+                (RecordKind::Return, 0, pack_response(request, outcome), us(takes))
             }
-            Detail::Level { level } => (Kind::Level, 0, [level as u32, (level >> 32) as u32, 0, 0], 0),
-            Detail::Change { which, by_log } => (Kind::Change, by_log.into(), none, which as u32),
+            RecordDetail::LostRequest { command, cut } => {
+                (RecordKind::Unheard, cut.into(), pack_command(command), 0)
+            }
+            RecordDetail::LostAnswer { request, outcome } => {
+                (RecordKind::Unheard, LOST_RESPONSE_CODE, pack_response(request, outcome), 0)
+            }
+            RecordDetail::Hand { timer, put_off, in_vain } => {
+                (RecordKind::Hand, timer, [us(put_off), 0, 0, 0], in_vain.map_or(0, |why| why as u32))
+            }
+            RecordDetail::Level { level } => {
+                (RecordKind::Level, 0, [level as u32, (level >> 32) as u32, 0, 0], 0)
+            }
+            RecordDetail::Change { which, by_log } => (RecordKind::Change, by_log.into(), none, which as u32),
         };
-        Self { at_us: at.0 as u32, args, link, message: 0, kind, node, peer: node, code }
+        Self { at_us: at.0 as u32, args, extra_arg, packed_message_number: 0, kind, node, peer: node, code }
     }
 
     /// Adds a message's name and other endpoint to the record.
     #[must_use]
     #[inline]
     pub fn about(self, name: MessageName) -> Self {
-        let peer = if self.kind == Kind::Send { name.to } else { name.from };
-        Self { peer, message: if name.copy { name.nth | COPY } else { name.nth }, ..self }
+        let peer = if self.kind == RecordKind::Send { name.to } else { name.from };
+        Self {
+            peer,
+            packed_message_number: if name.copy { name.nth | DUPLICATE_BIT } else { name.nth },
+            ..self
+        }
     }
 
     /// Unpacks the record. It is inlined, so that only the fields that the caller uses are unpacked.
     #[must_use]
     #[inline]
-    pub fn detail(&self) -> Detail {
-        let Self { args, link, code, .. } = *self;
-        let takes = Span(link.into());
+    pub fn detail(&self) -> RecordDetail {
+        let Self { args, extra_arg, code, .. } = *self;
+        let takes = Span(extra_arg.into());
         match self.kind {
-            Kind::Send => Detail::Send { message: Fact { code, args }, takes },
-            Kind::Arrive => Detail::Arrive { sent: link as usize },
-            Kind::Vanish => Detail::Vanish { sent: link as usize, why: Loss::unpack(code) },
-            Kind::Timer => Detail::Timer { timer: code },
-            Kind::Because => Detail::Because { rule: Fact { code, args } },
-            Kind::Role => Detail::Role { role: code, epoch: args[0], leads: args[1] != 0 },
-            Kind::Decide => Detail::Decide { slot: Index(link), command: unpack_command(args) },
-            Kind::Written => Detail::Written,
-            Kind::Boot => Detail::Boot,
-            Kind::Crash => Detail::Crash { amnesia: code != 0 },
-            Kind::Pause => Detail::Pause,
-            Kind::Resume => Detail::Resume,
-            Kind::Fault => Detail::Fault { which: link as usize, opens: code != 0 },
-            Kind::Call => Detail::Call { command: unpack_command(args), attempt: link },
-            Kind::Return => {
-                let (request, outcome) = unpack_return(args);
-                Detail::Return { request, outcome, takes }
+            RecordKind::Send => RecordDetail::Send { message: Fact { code, args }, takes },
+            RecordKind::Arrive => RecordDetail::Arrive { sent: extra_arg as usize },
+            RecordKind::Vanish => {
+                RecordDetail::Vanish { sent: extra_arg as usize, why: LossReason::unpack(code) }
             }
-            Kind::Unheard if code == ANSWER => {
-                let (request, outcome) = unpack_return(args);
-                Detail::LostAnswer { request, outcome }
+            RecordKind::Timer => RecordDetail::Timer { timer: code },
+            RecordKind::Because => RecordDetail::Because { rule: Fact { code, args } },
+            RecordKind::Role => RecordDetail::Role { role: code, epoch: args[0], leads: args[1] != 0 },
+            RecordKind::Decide => {
+                RecordDetail::Decide { slot: Index(extra_arg), command: unpack_command(args) }
             }
-            Kind::Unheard => Detail::LostRequest { command: unpack_command(args), cut: code != 0 },
-            Kind::Hand => {
-                Detail::Hand { timer: code, put_off: Span(args[0].into()), in_vain: Vain::unpack(link) }
+            RecordKind::Written => RecordDetail::Written,
+            RecordKind::Boot => RecordDetail::Boot,
+            RecordKind::Crash => RecordDetail::Crash { amnesia: code != 0 },
+            RecordKind::Pause => RecordDetail::Pause,
+            RecordKind::Resume => RecordDetail::Resume,
+            RecordKind::Fault => RecordDetail::Fault { which: extra_arg as usize, opens: code != 0 },
+            RecordKind::Call => RecordDetail::Call { command: unpack_command(args), attempt: extra_arg },
+            RecordKind::Return => {
+                let (request, outcome) = unpack_response(args);
+                RecordDetail::Return { request, outcome, takes }
             }
-            Kind::Level => Detail::Level { level: (u64::from(args[1]) << 32 | u64::from(args[0])) as i64 },
-            Kind::Change => Detail::Change { which: link as usize, by_log: code != 0 },
+            RecordKind::Unheard if code == LOST_RESPONSE_CODE => {
+                let (request, outcome) = unpack_response(args);
+                RecordDetail::LostAnswer { request, outcome }
+            }
+            RecordKind::Unheard => {
+                RecordDetail::LostRequest { command: unpack_command(args), cut: code != 0 }
+            }
+            RecordKind::Hand => RecordDetail::Hand {
+                timer: code,
+                put_off: Span(args[0].into()),
+                in_vain: TimerNoEffectReason::unpack(extra_arg),
+            },
+            RecordKind::Level => {
+                RecordDetail::Level { level: (u64::from(args[1]) << 32 | u64::from(args[0])) as i64 }
+            }
+            RecordKind::Change => RecordDetail::Change { which: extra_arg as usize, by_log: code != 0 },
         }
     }
 
@@ -391,13 +413,13 @@ impl Record {
     /// Returns the message if this is a send record.
     #[must_use]
     pub fn sends(&self) -> Option<Fact> {
-        if let Detail::Send { message, .. } = self.detail() { Some(message) } else { None }
+        if let RecordDetail::Send { message, .. } = self.detail() { Some(message) } else { None }
     }
 
     /// If this record is a message's arrival or loss, returns the index of the record in which it was sent.
     #[must_use]
     pub fn sent(&self) -> Option<usize> {
-        if let Detail::Arrive { sent } | Detail::Vanish { sent, .. } = self.detail() {
+        if let RecordDetail::Arrive { sent } | RecordDetail::Vanish { sent, .. } = self.detail() {
             Some(sent)
         } else {
             None
@@ -407,36 +429,36 @@ impl Record {
     /// Returns the protocol rule that the node applied, or `None` for any other kind of record.
     #[must_use]
     pub fn rule(&self) -> Option<Fact> {
-        if let Detail::Because { rule } = self.detail() { Some(rule) } else { None }
+        if let RecordDetail::Because { rule } = self.detail() { Some(rule) } else { None }
     }
 
     /// The slot and its command, if the record is a decision.
     #[must_use]
     pub fn decides(&self) -> Option<(Index, Command)> {
-        if let Detail::Decide { slot, command } = self.detail() { Some((slot, command)) } else { None }
+        if let RecordDetail::Decide { slot, command } = self.detail() { Some((slot, command)) } else { None }
     }
 
     /// The slot, if the record is a decision.
-    pub(super) fn slot(&self) -> Option<Index> {
-        (self.kind == Kind::Decide).then_some(Index(self.link))
+    pub(super) fn decided_slot(&self) -> Option<Index> {
+        (self.kind == RecordKind::Decide).then_some(Index(self.extra_arg))
     }
 
     /// The role, if the node's role or epoch changes.
     #[must_use]
     pub fn role(&self) -> Option<u8> {
-        if let Detail::Role { role, .. } = self.detail() { Some(role) } else { None }
+        if let RecordDetail::Role { role, .. } = self.detail() { Some(role) } else { None }
     }
 
     /// Whether this record is a change of role or epoch after which the node is the leader.
     #[must_use]
     pub fn leads(&self) -> bool {
-        matches!(self.detail(), Detail::Role { leads: true, .. })
+        matches!(self.detail(), RecordDetail::Role { leads: true, .. })
     }
 
     /// Whether another record has the same [`RecordDetail`].
     #[must_use]
     pub fn says_the_same(&self, other: &Self) -> bool {
-        let said = |record: &Self| (record.kind, record.code, record.args, record.link);
+        let said = |record: &Self| (record.kind, record.code, record.args, record.extra_arg);
         said(self) == said(other)
     }
 
@@ -448,18 +470,18 @@ impl Record {
     }
 
     /// Returns the per-link sequence number of the record's message, and whether the message is a duplicate.
-    pub(super) const fn place(&self) -> (u32, bool) {
-        (self.message & !COPY, self.message & COPY != 0)
+    pub(super) const fn unpack_message_number(&self) -> (u32, bool) {
+        (self.packed_message_number & !DUPLICATE_BIT, self.packed_message_number & DUPLICATE_BIT != 0)
     }
 
     /// Adds the record to a fingerprint.
     #[inline]
-    pub(super) fn digest(&self, digest: &mut impl Hasher) {
+    pub(super) fn hash_into(&self, digest: &mut impl Hasher) {
         let word = |a: u32, b: u32| u64::from(a) << 32 | u64::from(b);
         digest.write_u64(self.at().0);
         digest.write_u64(word(self.args[0], self.args[1]));
         digest.write_u64(word(self.args[2], self.args[3]));
-        digest.write_u64(word(self.link, self.message));
+        digest.write_u64(word(self.extra_arg, self.packed_message_number));
         digest.write_u32(u32::from_le_bytes([self.kind as u8, self.node.0, self.peer.0, self.code]));
     }
 }
@@ -476,7 +498,7 @@ const fn unpack_command([who, seq, value, expect]: [u32; 4]) -> Command {
     Command { request: RequestId { client: ClientId((who >> 16) as u16), seq }, op }
 }
 
-const fn pack_return(request: RequestId, outcome: Outcome) -> [u32; 4] {
+const fn pack_response(request: RequestId, outcome: Outcome) -> [u32; 4] {
     let (tag, small, one, word) = match outcome {
         Outcome::Done => (0, 0, 0, 0),
         Outcome::Value(Some(value)) => (1, 0, 0, value.0),
@@ -495,7 +517,7 @@ const fn pack_return(request: RequestId, outcome: Outcome) -> [u32; 4] {
     [small << 24 | tag << 16 | request.client.0 as u32, request.seq, one, word]
 }
 
-const fn unpack_return([who, seq, one, word]: [u32; 4]) -> (RequestId, Outcome) {
+const fn unpack_response([who, seq, one, word]: [u32; 4]) -> (RequestId, Outcome) {
     let (client, tag, small) = (who as u16, (who >> 16) as u8, (who >> 24) as u8);
     let outcome = match tag {
         0 => Outcome::Done,
@@ -525,7 +547,7 @@ mod tests {
         assert_eq!(size_of::<Record>(), 32);
     }
 
-    fn keep(detail: Detail) {
+    fn keep(detail: RecordDetail) {
         assert_eq!(Record::new(Time(0), NodeId(0), detail).detail(), detail);
     }
 
@@ -552,9 +574,9 @@ mod tests {
             Op::Tree(TreeOp::List(Path::ROOT)),
         ] {
             let command = Command { request, op };
-            keep(Detail::Decide { slot: Index(7), command });
-            keep(Detail::Call { command, attempt: 2 });
-            keep(Detail::LostRequest { command, cut: true });
+            keep(RecordDetail::Decide { slot: Index(7), command });
+            keep(RecordDetail::Call { command, attempt: 2 });
+            keep(RecordDetail::LostRequest { command, cut: true });
         }
         for outcome in [
             Outcome::Done,
@@ -571,31 +593,38 @@ mod tests {
             Outcome::Level(-1_500),
             Outcome::Unknown,
         ] {
-            keep(Detail::Return { request, outcome, takes: Span(9) });
-            keep(Detail::LostAnswer { request, outcome });
+            keep(RecordDetail::Return { request, outcome, takes: Span(9) });
+            keep(RecordDetail::LostAnswer { request, outcome });
         }
         let fact = Fact { code: 3, args: [1, 2, 3, u32::MAX] };
-        keep(Detail::Send { message: fact, takes: Span(10_000) });
-        keep(Detail::Arrive { sent: 70_000 });
-        for why in [Loss::Chance, Loss::Cut, Loss::Down, Loss::Broken, Loss::Hand] {
-            keep(Detail::Vanish { sent: 1, why });
+        keep(RecordDetail::Send { message: fact, takes: Span(10_000) });
+        keep(RecordDetail::Arrive { sent: 70_000 });
+        for why in
+            [LossReason::Chance, LossReason::Cut, LossReason::Down, LossReason::Broken, LossReason::Hand]
+        {
+            keep(RecordDetail::Vanish { sent: 1, why });
         }
-        keep(Detail::Timer { timer: 2 });
-        keep(Detail::Because { rule: fact });
-        for detail in [Detail::Written, Detail::Boot, Detail::Pause, Detail::Resume] {
+        keep(RecordDetail::Timer { timer: 2 });
+        keep(RecordDetail::Because { rule: fact });
+        for detail in [RecordDetail::Written, RecordDetail::Boot, RecordDetail::Pause, RecordDetail::Resume] {
             keep(detail);
         }
         for yes in [false, true] {
-            keep(Detail::Role { role: 1, epoch: 70_000, leads: yes });
-            keep(Detail::Crash { amnesia: yes });
-            keep(Detail::Fault { which: 4, opens: yes });
-            keep(Detail::Change { which: 4, by_log: yes });
+            keep(RecordDetail::Role { role: 1, epoch: 70_000, leads: yes });
+            keep(RecordDetail::Crash { amnesia: yes });
+            keep(RecordDetail::Fault { which: 4, opens: yes });
+            keep(RecordDetail::Change { which: 4, by_log: yes });
         }
-        for in_vain in [None, Some(Vain::Paused), Some(Vain::Down), Some(Vain::Idle)] {
-            keep(Detail::Hand { timer: 1, put_off: Span::ms(5), in_vain });
+        for in_vain in [
+            None,
+            Some(TimerNoEffectReason::Paused),
+            Some(TimerNoEffectReason::Down),
+            Some(TimerNoEffectReason::Idle),
+        ] {
+            keep(RecordDetail::Hand { timer: 1, put_off: Span::ms(5), in_vain });
         }
         for level in [i64::MIN, -1, 0, 70_000_000_000] {
-            keep(Detail::Level { level });
+            keep(RecordDetail::Level { level });
         }
     }
 }

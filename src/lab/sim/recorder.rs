@@ -2,16 +2,17 @@
 
 use super::clients::History;
 use super::network::Envelope;
-use super::observe::{Heard, Nodes, Observer};
-use super::record::{Detail, Record};
+use super::observe::{Nodes, ObservedClientEvent, Observer};
+use super::record::{Record, RecordDetail};
 use super::trace::Trace;
 use crate::model::{
-    Cell, Command, Entry, Fact, InForce, Index, NodeId, Outcome, RequestId, Rule, Time, WritePath,
+    ActiveConfiguration, Command, Entry, Fact, Index, NodeId, Outcome, RequestId, Rule, StateCell, Time,
+    WritePath,
 };
 
 /// A change in what a node needs in order to acknowledge a write. These changes are stored separately from the trace.
 #[derive(Clone, Debug)]
-pub struct PathChange {
+pub struct WritePathChange {
     /// The time of the event.
     pub at: Time,
     /// The event, by its index in the run.
@@ -24,7 +25,7 @@ pub struct PathChange {
     pub rule: Rule,
     /// The fencing token of the lock that the node believes it holds, and the true time at which its own clock will
     /// show that the lease has expired.
-    pub lock: Option<(u32, Time)>,
+    pub lock_token_and_expiry: Option<(u32, Time)>,
 }
 
 /// Records a run.
@@ -37,26 +38,26 @@ pub struct Recorder {
     /// The observer that follows the run, if any.
     pub observer: Option<Box<dyn Observer>>,
     /// The slots decided in the current step.
-    pub(super) decided: Vec<(Index, Entry)>,
+    pub(super) decided_in_step: Vec<(Index, Entry)>,
     /// The number of the current event.
-    pub(super) event: u32,
+    pub(super) current_event: u32,
     /// The state table cells that nodes held when they lost their disks.
-    pub(super) erased_cells: Vec<Cell>,
+    pub(super) state_lost_with_disks: Vec<StateCell>,
     /// The changes of the nodes' write paths, in order.
-    pub(super) paths: Vec<PathChange>,
+    pub(super) write_path_changes: Vec<WritePathChange>,
     /// Each node's state as last recorded in `write_path_changes`.
-    pub(super) paths_now: Vec<PathState>,
+    pub(super) current_write_paths: Vec<WritePathState>,
 }
 
 /// The state that is compared after every step to detect a [`WritePathChange`].
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct PathState {
+pub(super) struct WritePathState {
     /// The write path. [`WritePath::QUORUM`] is stored as `None`, which makes the comparison trivial for protocols
     /// that never use another path.
     pub(super) path: Option<WritePath>,
-    pub(super) lock: Option<(u32, Time)>,
-    pub(super) in_force: InForce,
-    pub(super) file: u8,
+    pub(super) lock_token_and_expiry: Option<(u32, Time)>,
+    pub(super) active_configuration: ActiveConfiguration,
+    pub(super) configured_rule_index: u8,
 }
 
 impl Recorder {
@@ -71,14 +72,14 @@ impl Recorder {
     }
 
     /// Records that a message with a payload of `bulk` bytes is sent. Returns the index of the record.
-    pub(super) fn sent(&mut self, envelope: &Envelope, bulk: u32) -> u32 {
+    pub(super) fn record_send(&mut self, envelope: &Envelope, bulk: u32) -> u32 {
         let Some(trace) = &mut self.trace else { return 0 };
         if envelope.from != envelope.to {
-            trace.carry(bulk);
+            trace.add_payload_bytes(bulk);
         }
-        trace.places.note(envelope.number);
-        let sends = Detail::Send { message: envelope.brief, takes: envelope.arrives - envelope.sent };
-        trace.push_coded(
+        trace.legacy_number_index.record_send(envelope.legacy_number);
+        let sends = RecordDetail::Send { message: envelope.brief, takes: envelope.arrives - envelope.sent };
+        trace.push_with_code(
             Record::new(envelope.sent, envelope.from, sends).about(envelope.name()),
             envelope.brief.code,
         )
@@ -86,25 +87,31 @@ impl Recorder {
 
     /// Records that a node's write path, lock or quorum rule has changed.
     #[cold]
-    pub(super) fn change_path(&mut self, at: Time, node: NodeId, now: &PathState, rule: Rule) {
-        self.paths_now.resize(self.paths_now.len().max(node.index() + 1), *now);
-        self.paths_now[node.index()] = *now;
-        self.paths.push(PathChange {
+    pub(super) fn record_write_path_change(
+        &mut self,
+        at: Time,
+        node: NodeId,
+        now: &WritePathState,
+        rule: Rule,
+    ) {
+        self.current_write_paths.resize(self.current_write_paths.len().max(node.index() + 1), *now);
+        self.current_write_paths[node.index()] = *now;
+        self.write_path_changes.push(WritePathChange {
             at,
-            event: self.event,
+            event: self.current_event,
             node,
             path: now.path.unwrap_or(WritePath::QUORUM),
             rule,
-            lock: now.lock,
+            lock_token_and_expiry: now.lock_token_and_expiry,
         });
     }
 
     /// Records that a message arrives.
     #[inline]
-    pub(super) fn arrived(&mut self, at: Time, envelope: &Envelope) {
+    pub(super) fn record_arrival(&mut self, at: Time, envelope: &Envelope) {
         if let Some(trace) = &mut self.trace {
-            let arrives = Detail::Arrive { sent: envelope.record as usize };
-            trace.push_coded(
+            let arrives = RecordDetail::Arrive { sent: envelope.send_record_index as usize };
+            trace.push_with_code(
                 Record::new(at, envelope.to, arrives).about(envelope.name()),
                 envelope.brief.code,
             );
@@ -113,60 +120,63 @@ impl Recorder {
 
     /// Records that a node has applied a protocol rule.
     #[inline]
-    pub(super) fn because(&mut self, at: Time, node: NodeId, rule: &Fact) {
+    pub(super) fn record_protocol_rule(&mut self, at: Time, node: NodeId, rule: &Fact) {
         if let Some(trace) = &mut self.trace {
-            trace.push_coded(Record::new(at, node, Detail::Because { rule: *rule }), rule.code);
+            trace.push_with_code(Record::new(at, node, RecordDetail::Because { rule: *rule }), rule.code);
         }
     }
 
     /// Records that a slot is decided.
     #[inline]
-    pub(super) fn decide(&mut self, at: Time, node: NodeId, slot: Index, entry: &Entry) {
-        self.decided.push((slot, *entry));
+    pub(super) fn record_decision(&mut self, at: Time, node: NodeId, slot: Index, entry: &Entry) {
+        self.decided_in_step.push((slot, *entry));
         if let Some(trace) = &mut self.trace {
-            trace.push_coded(Record::new(at, node, Detail::Decide { slot, command: entry.command }), 0);
+            trace.push_with_code(
+                Record::new(at, node, RecordDetail::Decide { slot, command: entry.command }),
+                0,
+            );
         }
     }
 
     #[inline]
     pub(super) fn begin_event(&mut self, event: u32) {
-        self.event = event;
+        self.current_event = event;
         if let Some(trace) = &mut self.trace {
             trace.begin_event();
         }
     }
 
     /// Records that a client makes a request for the first time.
-    pub(super) fn called(&mut self, at: Time, command: Command, node: NodeId) {
+    pub(super) fn record_invocation(&mut self, at: Time, command: Command, node: NodeId) {
         let place = self.history.called(at, command, node);
-        self.tell(at, place);
+        self.notify_client_event(at, place);
     }
 
     /// Records that a client gets an answer.
-    pub(super) fn returned(&mut self, at: Time, request: RequestId, node: NodeId, outcome: Outcome) {
+    pub(super) fn record_response(&mut self, at: Time, request: RequestId, node: NodeId, outcome: Outcome) {
         if let Some(place) = self.history.returned(at, request, node, outcome) {
-            self.tell(at, place);
+            self.notify_client_event(at, place);
         }
     }
 
-    fn tell(&mut self, at: Time, place: u32) {
+    fn notify_client_event(&mut self, at: Time, place: u32) {
         let operation = self.history.operations().get(place as usize);
         if let (Some(observer), Some(operation)) = (&mut self.observer, operation) {
-            observer.heard(&Heard { at, event: self.event, place, operation });
+            observer.heard(&ObservedClientEvent { at, event: self.current_event, place, operation });
         }
     }
 
     /// Tells the observer the time, just before a client is answered.
-    pub(super) fn pass(&mut self, nodes: &dyn Nodes, at: Time) {
+    pub(super) fn notify_time_passed(&mut self, nodes: &dyn Nodes, at: Time) {
         if let Some(observer) = &mut self.observer {
             observer.pass(nodes, at);
         }
     }
 
     /// Tells the observer that the run has ended.
-    pub(super) fn end(&mut self, nodes: &dyn Nodes, at: Time) {
+    pub(super) fn notify_run_ended(&mut self, nodes: &dyn Nodes, at: Time) {
         if let Some(observer) = &mut self.observer {
-            observer.end(nodes, at, self.event);
+            observer.end(nodes, at, self.current_event);
         }
     }
 }

@@ -10,7 +10,7 @@
 //! A disk stall needs no table. It is stored as a slowdown with no receivers and a reserved delay, so it survives being
 //! copied or moved, and a program that does not know it sees a fault without effect.
 
-use super::{Delay, FaultSpec, FaultType, Plan, Shutdown, Weather};
+use super::{ActiveFaults, Delay, FaultSpec, FaultType, Plan, Shutdown};
 use crate::model::{FaultKey, Manner, Manners, NodeId, NodeSet, Time};
 use std::sync::{Mutex, PoisonError};
 
@@ -39,7 +39,7 @@ impl Fault {
     /// Whether the fault has started but not yet ended at time `at`.
     #[doc(hidden)]
     #[must_use]
-    pub fn lasts_at(&self, at: Time) -> bool {
+    pub fn is_active_at(&self, at: Time) -> bool {
         self.from <= at && self.until.is_none_or(|until| at < until)
     }
 }
@@ -296,7 +296,7 @@ impl Plan {
     }
 }
 
-impl Weather {
+impl ActiveFaults {
     /// Starts or ends the fault at index `which`.
     pub fn turn(&mut self, faults: &[Fault], which: u16, opens: bool) {
         self.set_active(&Vec::from_iter(faults.iter().map(FaultSpec::from)), which, opens);

@@ -6,20 +6,20 @@
 //! dropped and the interval doubles. A long run therefore needs little more memory than a short one, and each seek
 //! replays only a small part of it.
 
-use super::clients::{Asks, History};
-use super::frame::{Flight, Frame, NodeFrame};
+use super::clients::{History, WorkloadKind};
+use super::frame::{Frame, InFlightMessage, NodeFrame};
 use super::host::Health;
-use super::memo::Memo;
-use super::name::MessageName;
-use super::observe::{Gathered, Nodes, Observer};
+use super::memo::RunResultCache;
+use super::message_name::MessageName;
+use super::observe::{CompletedQuorum, Nodes, Observer};
 use super::plan::Plan;
-use super::recorder::{PathChange, Recorder};
+use super::recorder::{Recorder, WritePathChange};
 use super::trace::Trace;
-use super::world::{Continuation, Continued, Head, World};
+use super::world::{ContinuedWorld, LatestRunState, RunContinuation, World};
 use crate::model::picture::Card;
 use crate::model::{
-    Cell, Evidence, Field, Forgery, Log, NodeId, NodeSet, PropertyWord, Protocol, Span, Spec, Standing,
-    Stuck, Time, Undecided, Violation,
+    Forgery, ForkEvidence, InconclusivePeriod, InspectorField, Log, MissedDeadline, NodeId, NodeSet,
+    PropertyResult, PropertySpec, Protocol, Span, Spec, StateCell, Time, Violation,
 };
 use crate::quorum::Rule;
 use crate::sim::FaultSpec;
@@ -35,11 +35,11 @@ pub const EVENTS_MAX: u32 = 1_500_000;
 /// The largest number of records in a run.
 pub const RECORDS_MAX: usize = 6_000_000;
 /// The maximum total number of queued events, inputs waiting at paused nodes, and unanswered requests.
-pub const PENDING_MAX: usize = 50_000;
+pub const PENDING_WORK_ITEMS_MAX: usize = 50_000;
 
 /// A position in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Moment {
+pub enum RunPosition {
     /// After all events up to and including this time.
     Time(Time),
     /// After this number of events.
@@ -58,7 +58,7 @@ pub enum Progress {
 }
 
 /// A type-erased run of any protocol, as used by the session and the playground.
-pub trait Cluster {
+pub trait SimulatedRun {
     /// The description of the protocol.
     fn spec(&self) -> &'static Spec;
     /// Returns the simulator's input for this run.
@@ -93,17 +93,17 @@ pub trait Cluster {
 
     /// Returns the original keys and values if the run was recorded from a real system.
     #[doc(hidden)]
-    fn literals(&self) -> &crate::model::Literals {
-        crate::model::Literals::NONE
+    fn literals(&self) -> &crate::model::KeyValueLiterals {
+        crate::model::KeyValueLiterals::NONE
     }
     /// Returns the violations found so far.
     fn violations(&self) -> &[Violation];
     /// Returns the liveness deadlines missed so far.
-    fn stuck(&self) -> &[Stuck];
+    fn stuck(&self) -> &[MissedDeadline];
     /// Returns the missed deadlines that are still unmet at the end of the run, each with what is missing then.
     /// Before the end, it returns all missed deadlines.
     #[doc(hidden)]
-    fn overdue(&self) -> &[Stuck] {
+    fn overdue(&self) -> &[MissedDeadline] {
         self.stuck()
     }
     /// Returns the longest time that the protocol is allowed to take to make progress once conditions stop changing.
@@ -112,19 +112,19 @@ pub trait Cluster {
         Span(0)
     }
     /// Returns the periods so far in which a check was inconclusive.
-    fn undecided(&self) -> &[Undecided];
+    fn undecided(&self) -> &[InconclusivePeriod];
     /// Returns all checked properties with their current status.
-    fn standings(&self) -> Vec<Standing>;
+    fn standings(&self) -> Vec<PropertyResult>;
     /// Frees a part of a run that is no longer needed, and returns whether there was one.
     #[deprecated = "drop the run"]
     fn shed(&mut self) -> bool {
         false
     }
     /// Moves the cursor to a position, or to the last one computed if that is earlier.
-    fn seek(&mut self, to: Moment);
+    fn seek(&mut self, to: RunPosition);
     /// Returns the event from which seeking to a position would start replaying, or `None` if this kind of run
     /// never replays.
-    fn replays_from(&self, _to: Moment) -> Option<u32> {
+    fn replays_from(&self, _to: RunPosition) -> Option<u32> {
         None
     }
     /// The position of the cursor: its time, and the number of events up to it.
@@ -134,20 +134,20 @@ pub trait Cluster {
     /// The log of a node at the cursor.
     fn log(&self, node: NodeId) -> Option<&Log>;
     /// Replaces `out` with the inspector fields of a node at the cursor.
-    fn fields(&self, node: NodeId, out: &mut Vec<Field>);
+    fn fields(&self, node: NodeId, out: &mut Vec<InspectorField>);
 
     /// The other nodes that a node has links to.
     fn neighbours(&self, node: NodeId) -> NodeSet;
 
     /// Replaces `out` with a node's state table cells at the cursor.
-    fn cells(&self, node: NodeId, out: &mut Vec<Cell>);
+    fn cells(&self, node: NodeId, out: &mut Vec<StateCell>);
     /// The state of a node at the cursor.
     fn inspect(&self, node: NodeId) -> crate::model::Inspection<'_>;
     /// Returns a node's state after the last simulated event, regardless of the cursor, or `None` if the node is
     /// down then.
     fn inspect_last(&self, node: NodeId) -> Option<crate::model::Inspection<'_>>;
     /// Replaces `out` with a node's state table cells after the last simulated event.
-    fn cells_last(&self, node: NodeId, out: &mut Vec<Cell>);
+    fn cells_last(&self, node: NodeId, out: &mut Vec<StateCell>);
 
     /// Returns the summary of a node's state that the diagram shows beside the node at the playback cursor.
     fn card(&self, _node: NodeId) -> Card {
@@ -161,7 +161,7 @@ pub trait Cluster {
 
     /// Returns what signed votes prove about the first fork (conflicting decisions), or `None` if the run has had
     /// no fork so far.
-    fn evidence(&self) -> Option<&Evidence> {
+    fn evidence(&self) -> Option<&ForkEvidence> {
         None
     }
 
@@ -177,7 +177,7 @@ pub trait Cluster {
 
     /// The quorums that were completed in the last few thousand events up to the cursor, in order. Empty in a run so
     /// long that its checkpoints are far apart.
-    fn quorums(&self) -> Vec<Gathered> {
+    fn quorums(&self) -> Vec<CompletedQuorum> {
         Vec::new()
     }
 
@@ -191,31 +191,31 @@ pub trait Cluster {
     /// Returns the changes so far to what each node needs in order to acknowledge a write. A recording of a real
     /// system has none.
     #[doc(hidden)]
-    fn write_paths(&self) -> &[PathChange] {
+    fn write_paths(&self) -> &[WritePathChange] {
         &[]
     }
 
     /// Returns the state table cells that nodes held when they lost their disks.
     #[doc(hidden)]
-    fn erased_cells(&self) -> &[Cell] {
+    fn erased_cells(&self) -> &[StateCell] {
         &[]
     }
 
     /// The kind of operations that the replicated state machine takes.
     #[doc(hidden)]
-    fn asks(&self) -> Asks {
-        Asks::Registers
+    fn asks(&self) -> WorkloadKind {
+        WorkloadKind::Registers
     }
 
     /// Returns a copy of the latest state that can be simulated further, or `None` for a recording.
     #[doc(hidden)]
-    fn continuation(&self) -> Option<Box<dyn Continuation>> {
+    fn continuation(&self) -> Option<Box<dyn RunContinuation>> {
         None
     }
 
     /// The state at the last event computed, for `check::resume`; `None` for a recording or a finished run.
     #[doc(hidden)]
-    fn head(&mut self) -> Option<Head<'_>> {
+    fn head(&mut self) -> Option<LatestRunState<'_>> {
         None
     }
 
@@ -227,7 +227,7 @@ pub trait Cluster {
     #[doc(hidden)]
     fn take_goals(
         &self,
-        _is_wanted: &dyn Fn(&PropertyWord) -> bool,
+        _is_wanted: &dyn Fn(&PropertySpec) -> bool,
         _calm: Time,
     ) -> Option<Box<dyn Observer>> {
         None
@@ -235,42 +235,42 @@ pub trait Cluster {
 
     /// The cache for results about the whole run; `None` until the run is finished, and for a recording.
     #[doc(hidden)]
-    fn memo(&self) -> Option<&Memo> {
+    fn memo(&self) -> Option<&RunResultCache> {
         None
     }
 }
 
 /// A run of one protocol.
 pub struct Timeline<P: Protocol> {
-    head: World<P>,
+    latest_world: World<P>,
     recorder: Recorder,
-    trace: Trace,
+    empty_trace: Trace,
     end: Time,
     /// Whether the run can still be extended.
-    is_open: bool,
+    is_extendable: bool,
     checkpoints: Vec<World<P>>,
     /// The approximate size of each checkpoint in bytes.
-    weights: Vec<usize>,
+    checkpoint_bytes: Vec<usize>,
     /// The number of events between two checkpoints.
-    spacing: u32,
-    cursor: World<P>,
+    events_per_checkpoint: u32,
+    viewed_world: World<P>,
     /// The simulated time being viewed, which is at or after the last event replayed for the viewer.
-    at: Time,
-    gathering: RefCell<Option<QuorumReplay<P>>>,
-    asks: Asks,
-    memo: Option<Memo>,
+    cursor_time: Time,
+    quorum_replay: RefCell<Option<QuorumReplay<P>>>,
+    workload_kind: WorkloadKind,
+    result_cache: Option<RunResultCache>,
 }
 
 /// A cached replay that collects quorums. It holds the event after which it started, its current state and the
 /// quorums found.
-type QuorumReplay<P> = (u32, World<P>, Vec<Gathered>);
+type QuorumReplay<P> = (u32, World<P>, Vec<CompletedQuorum>);
 
-const FIRST_SPACING: u32 = 256;
+const INITIAL_EVENTS_PER_CHECKPOINT: u32 = 256;
 /// The number of events before the cursor that are searched for quorums. If checkpoints are further apart than
 /// this, the search is skipped.
-const QUORUMS_BACK: u32 = 4_096;
+const QUORUM_LOOKBACK_EVENTS: u32 = 4_096;
 /// The number of checkpoint bytes that can be copied in about the time it takes to simulate one event.
-const BYTES_PER_EVENT: usize = 4_096;
+const COPIED_BYTES_PER_EVENT: usize = 4_096;
 
 impl<P: Protocol> Timeline<P> {
     /// Creates a run that ends at `end`, without simulating it yet.
@@ -294,101 +294,103 @@ impl<P: Protocol> Timeline<P> {
         observer: Option<Box<dyn Observer>>,
     ) -> Self {
         let mut recorder = Recorder::new(observer);
-        let head = World::new(plan, config, Some(&mut recorder)).with_changes(later);
+        let latest_world = World::new(plan, config, Some(&mut recorder)).with_changes(later);
         Self {
-            checkpoints: vec![head.clone()],
-            weights: vec![head.weight()],
-            cursor: head.clone(),
-            head,
+            checkpoints: vec![latest_world.clone()],
+            checkpoint_bytes: vec![latest_world.approx_bytes()],
+            viewed_world: latest_world.clone(),
+            latest_world,
             recorder,
-            trace: Trace::default(),
+            empty_trace: Trace::default(),
             end,
-            is_open: false,
-            spacing: FIRST_SPACING,
-            at: Time(0),
-            gathering: RefCell::new(None),
-            asks: Asks::Registers,
-            memo: None,
+            is_extendable: false,
+            events_per_checkpoint: INITIAL_EVENTS_PER_CHECKPOINT,
+            cursor_time: Time(0),
+            quorum_replay: RefCell::new(None),
+            workload_kind: WorkloadKind::Registers,
+            result_cache: None,
         }
     }
 
     /// Sets the kind of operations that the replicated state machine takes, as returned by [`SimulatedRun::asks`].
     #[doc(hidden)]
     #[must_use]
-    pub fn with_asks(self, asks: Asks) -> Self {
-        Self { asks, ..self }
+    pub fn with_workload_kind(self, workload_kind: WorkloadKind) -> Self {
+        Self { workload_kind, ..self }
     }
 
     /// Stores a checkpoint if one is due. Returns the work this took, counted in events.
-    fn checkpoint(&mut self) -> u32 {
-        let weight = self.head.weight();
-        while self.is_due() && !self.has_room(weight) && self.checkpoints.len() > 1 {
-            every_other(&mut self.checkpoints);
-            every_other(&mut self.weights);
-            self.spacing *= 2;
+    fn maybe_checkpoint(&mut self) -> u32 {
+        let weight = self.latest_world.approx_bytes();
+        while self.is_checkpoint_due() && !self.has_room_for_checkpoint(weight) && self.checkpoints.len() > 1
+        {
+            drop_every_other(&mut self.checkpoints);
+            drop_every_other(&mut self.checkpoint_bytes);
+            self.events_per_checkpoint *= 2;
         }
-        if !self.is_due() {
+        if !self.is_checkpoint_due() {
             return 0;
         }
-        self.head.share_logs();
-        self.checkpoints.push(self.head.clone());
-        self.weights.push(weight);
-        (weight / BYTES_PER_EVENT) as u32
+        self.latest_world.share_log_memory();
+        self.checkpoints.push(self.latest_world.clone());
+        self.checkpoint_bytes.push(weight);
+        (weight / COPIED_BYTES_PER_EVENT) as u32
     }
 
-    fn is_due(&self) -> bool {
-        self.head.events() >= self.checkpoints.last().map_or(0, World::events) + self.spacing
+    fn is_checkpoint_due(&self) -> bool {
+        self.latest_world.events()
+            >= self.checkpoints.last().map_or(0, World::events) + self.events_per_checkpoint
     }
 
-    fn has_room(&self, weight: usize) -> bool {
+    fn has_room_for_checkpoint(&self, weight: usize) -> bool {
         self.checkpoints.len() < CHECKPOINTS_MAX
-            && self.weights.iter().sum::<usize>() + weight <= CHECKPOINT_BYTES_MAX
+            && self.checkpoint_bytes.iter().sum::<usize>() + weight <= CHECKPOINT_BYTES_MAX
     }
 
-    fn effort(&self) -> u64 {
+    fn observer_effort(&self) -> u64 {
         self.recorder.observer.as_deref().map_or(0, Observer::effort)
     }
 
     /// Whether the run has reached one of the limits on its size.
     fn is_too_long(&self) -> bool {
-        let head = &self.head;
+        let head = &self.latest_world;
         head.events() >= EVENTS_MAX
             || self.trace().records().len() >= RECORDS_MAX
-            || head.scheduled() > PENDING_MAX
+            || head.scheduled() > PENDING_WORK_ITEMS_MAX
             // These checks are slower, so they run only periodically. The values grow little in between.
-            || head.events().is_multiple_of(FIRST_SPACING)
-                && (head.pending() > PENDING_MAX || self.is_overgrown())
+            || head.events().is_multiple_of(INITIAL_EVENTS_PER_CHECKPOINT)
+                && (head.pending() > PENDING_WORK_ITEMS_MAX || self.is_overgrown())
     }
 
     /// The last checkpoint that satisfies a condition; the condition must hold for early checkpoints
     /// and fail for later ones.
-    fn nearest(&self, early: impl Fn(&World<P>) -> bool) -> &World<P> {
+    fn last_checkpoint_where(&self, early: impl Fn(&World<P>) -> bool) -> &World<P> {
         let place = self.checkpoints.partition_point(early);
         &self.checkpoints[place.saturating_sub(1)]
     }
 
     /// Returns the checkpoint from which to replay to `to`, or `None` if continuing from the cursor is faster.
-    fn start_for(&self, to: Moment) -> Option<&World<P>> {
+    fn checkpoint_for_seek(&self, to: RunPosition) -> Option<&World<P>> {
         let ahead = match to {
-            Moment::Time(at) => self.cursor.now() <= at && self.at <= at,
-            Moment::Event(event) => self.cursor.events() <= event,
+            RunPosition::Time(at) => self.viewed_world.now() <= at && self.cursor_time <= at,
+            RunPosition::Event(event) => self.viewed_world.events() <= event,
         };
         let nearest = match to {
-            Moment::Time(at) => self.nearest(|world| world.now() <= at),
-            Moment::Event(event) => self.nearest(|world| world.events() <= event),
+            RunPosition::Time(at) => self.last_checkpoint_where(|world| world.now() <= at),
+            RunPosition::Event(event) => self.last_checkpoint_where(|world| world.events() <= event),
         };
-        (!ahead || nearest.events() > self.cursor.events()).then_some(nearest)
+        (!ahead || nearest.events() > self.viewed_world.events()).then_some(nearest)
     }
 }
 
 /// Extrapolates the run's final number of records from its rate so far.
-fn expected(trace: &Trace, now: Time, end: Time) -> usize {
+fn estimate_final_record_count(trace: &Trace, now: Time, end: Time) -> usize {
     let done = (now.0 as f64 / end.0 as f64).max(f64::from(trace.events()) / f64::from(EVENTS_MAX));
     ((trace.records().len() as f64 / done) as usize).min(RECORDS_MAX)
 }
 
 /// Removes every other item, but not the first.
-fn every_other<T>(list: &mut Vec<T>) {
+fn drop_every_other<T>(list: &mut Vec<T>) {
     let mut stays = false;
     list.retain(|_| {
         stays = !stays;
@@ -396,17 +398,17 @@ fn every_other<T>(list: &mut Vec<T>) {
     });
 }
 
-impl<P: Protocol> Cluster for Timeline<P> {
+impl<P: Protocol> SimulatedRun for Timeline<P> {
     fn spec(&self) -> &'static Spec {
-        P::spec_in(self.head.config())
+        P::spec_in(self.latest_world.config())
     }
 
     fn plan(&self) -> &Plan {
-        self.head.plan()
+        self.latest_world.plan()
     }
 
     fn faults(&self) -> &[FaultSpec] {
-        self.head.faults()
+        self.latest_world.faults()
     }
 
     fn reconfigures(&self) -> bool {
@@ -414,27 +416,30 @@ impl<P: Protocol> Cluster for Timeline<P> {
     }
 
     fn advance(&mut self, events: u32) -> Progress {
-        let (mut work, mut effort) = (0, self.effort());
+        let (mut work, mut effort) = (0, self.observer_effort());
         while work < events {
             if self.is_too_long() {
-                self.memo.get_or_insert_default();
+                self.result_cache.get_or_insert_default();
                 return Progress::TooLong;
             }
             let before = self.trace().records().len();
-            if !self.head.step(self.end, Some(&mut self.recorder)) {
-                if !self.is_open {
-                    self.recorder.end(&self.head, self.end);
-                    self.memo.get_or_insert_default();
+            if !self.latest_world.step(self.end, Some(&mut self.recorder)) {
+                if !self.is_extendable {
+                    self.recorder.notify_run_ended(&self.latest_world, self.end);
+                    self.result_cache.get_or_insert_default();
                 }
                 return Progress::Done;
             }
             work += P::STEP_COST + (self.trace().records().len() - before) as u32;
-            let earlier = std::mem::replace(&mut effort, self.effort());
+            let earlier = std::mem::replace(&mut effort, self.observer_effort());
             work += effort.saturating_sub(earlier) as u32;
-            if self.head.events().is_multiple_of(FIRST_SPACING) {
-                work += self.checkpoint();
+            if self.latest_world.events().is_multiple_of(INITIAL_EVENTS_PER_CHECKPOINT) {
+                work += self.maybe_checkpoint();
                 if let Some(trace) = &mut self.recorder.trace {
-                    trace.expect(expected(trace, self.head.now(), self.end), RECORDS_MAX);
+                    trace.reserve_for_expected(
+                        estimate_final_record_count(trace, self.latest_world.now(), self.end),
+                        RECORDS_MAX,
+                    );
                 }
             }
         }
@@ -442,8 +447,8 @@ impl<P: Protocol> Cluster for Timeline<P> {
     }
 
     fn computed(&self) -> Time {
-        match self.head.next_at() {
-            Some(next) if next <= self.end => self.head.now(),
+        match self.latest_world.next_at() {
+            Some(next) if next <= self.end => self.latest_world.now(),
             _ => self.end,
         }
     }
@@ -453,12 +458,12 @@ impl<P: Protocol> Cluster for Timeline<P> {
     }
 
     fn extend(&mut self, end: Time) {
-        debug_assert!(self.memo.is_none() && self.head.now() <= end);
-        (self.end, self.is_open) = (end, true);
+        debug_assert!(self.result_cache.is_none() && self.latest_world.now() <= end);
+        (self.end, self.is_extendable) = (end, true);
     }
 
     fn trace(&self) -> &Trace {
-        self.recorder.trace.as_ref().unwrap_or(&self.trace)
+        self.recorder.trace.as_ref().unwrap_or(&self.empty_trace)
     }
 
     fn history(&self) -> &History {
@@ -469,11 +474,11 @@ impl<P: Protocol> Cluster for Timeline<P> {
         self.recorder.observer.as_deref().map_or(&[], Observer::violations)
     }
 
-    fn stuck(&self) -> &[Stuck] {
+    fn stuck(&self) -> &[MissedDeadline] {
         self.recorder.observer.as_deref().map_or(&[], Observer::stuck)
     }
 
-    fn overdue(&self) -> &[Stuck] {
+    fn overdue(&self) -> &[MissedDeadline] {
         self.recorder.observer.as_deref().map_or(&[], Observer::overdue)
     }
 
@@ -481,47 +486,47 @@ impl<P: Protocol> Cluster for Timeline<P> {
         self.recorder.observer.as_deref().map_or(Span(0), Observer::patience)
     }
 
-    fn undecided(&self) -> &[Undecided] {
+    fn undecided(&self) -> &[InconclusivePeriod] {
         self.recorder.observer.as_deref().map_or(&[], Observer::undecided)
     }
 
-    fn standings(&self) -> Vec<Standing> {
+    fn standings(&self) -> Vec<PropertyResult> {
         self.recorder.observer.as_deref().map(Observer::standings).unwrap_or_default()
     }
 
-    fn replays_from(&self, to: Moment) -> Option<u32> {
-        Some(self.start_for(to).unwrap_or(&self.cursor).events())
+    fn replays_from(&self, to: RunPosition) -> Option<u32> {
+        Some(self.checkpoint_for_seek(to).unwrap_or(&self.viewed_world).events())
     }
 
-    fn seek(&mut self, to: Moment) {
-        if let Some(checkpoint) = self.start_for(to) {
-            self.cursor = checkpoint.clone();
+    fn seek(&mut self, to: RunPosition) {
+        if let Some(checkpoint) = self.checkpoint_for_seek(to) {
+            self.viewed_world = checkpoint.clone();
         }
-        let last = self.head.events();
+        let last = self.latest_world.events();
         match to {
-            Moment::Time(at) => {
-                self.at = at.min(self.computed());
-                while self.cursor.events() < last && self.cursor.step(self.at, None) {}
+            RunPosition::Time(at) => {
+                self.cursor_time = at.min(self.computed());
+                while self.viewed_world.events() < last && self.viewed_world.step(self.cursor_time, None) {}
             }
-            Moment::Event(event) => {
+            RunPosition::Event(event) => {
                 let event = event.min(last);
-                while self.cursor.events() < event && self.cursor.step(self.end, None) {}
-                self.at = self.cursor.now();
+                while self.viewed_world.events() < event && self.viewed_world.step(self.end, None) {}
+                self.cursor_time = self.viewed_world.now();
             }
         }
     }
 
     fn moment(&self) -> (Time, u32) {
-        (self.at, self.cursor.events())
+        (self.cursor_time, self.viewed_world.events())
     }
 
     fn frame(&self, frame: &mut Frame) {
-        let world = &self.cursor;
-        frame.at = self.at;
+        let world = &self.viewed_world;
+        frame.at = self.cursor_time;
         frame.event = world.events();
         frame.nodes.clear();
         for node in NodeId::all(world.count()) {
-            let seen = world.inspect(node);
+            let inspection = world.inspect(node);
             let identity = world.plan().rule.identity(node);
             let differs =
                 !world.plan().changes.is_empty() || P::counts_by(world.config(), identity).is_some();
@@ -536,11 +541,11 @@ impl<P: Protocol> Cluster for Timeline<P> {
                 weight,
                 rule,
                 health: world.health(node),
-                role: seen.role,
-                epoch: seen.epoch,
-                leads: seen.leads && up,
-                last: seen.last_held().0,
-                commit: seen.commit.0,
+                role: inspection.role,
+                epoch: inspection.epoch,
+                leads: inspection.leads && up,
+                last: inspection.last_held().0,
+                commit: inspection.commit.0,
                 timer: shown.map(|(code, (_, timer))| (code as u8, *timer)).next(),
                 gathering: if up { world.node(node).gathering(world.config()) } else { None },
                 unreachable: world.unreachable(node),
@@ -548,7 +553,7 @@ impl<P: Protocol> Cluster for Timeline<P> {
         }
         frame.flights.clear();
         frame.flights.extend(world.in_flight().filter(|(envelope, _)| envelope.from != envelope.to).map(
-            |(envelope, counts)| Flight {
+            |(envelope, counts)| InFlightMessage {
                 from: envelope.from,
                 to: envelope.to,
                 kind: envelope.kind,
@@ -567,109 +572,113 @@ impl<P: Protocol> Cluster for Timeline<P> {
     }
 
     fn log(&self, node: NodeId) -> Option<&Log> {
-        self.cursor.inspect(node).log
+        self.viewed_world.inspect(node).log
     }
 
-    fn fields(&self, node: NodeId, out: &mut Vec<Field>) {
+    fn fields(&self, node: NodeId, out: &mut Vec<InspectorField>) {
         out.clear();
-        self.cursor.node(node).fields(self.cursor.config(), out);
+        self.viewed_world.node(node).fields(self.viewed_world.config(), out);
     }
 
     fn neighbours(&self, node: NodeId) -> NodeSet {
-        let rule = &self.cursor.plan().rule;
+        let rule = &self.viewed_world.plan().rule;
         let (me, all) = (rule.identity(node), NodeId::all(rule.nodes()));
         let others = NodeSet::full(rule.originals()).minus(NodeSet::only(me));
-        let near = P::neighbours(self.cursor.config(), me, others).or(NodeSet::only(me));
+        let near = P::neighbours(self.viewed_world.config(), me, others).or(NodeSet::only(me));
         all.filter(|other| *other != node && near.contains(rule.identity(*other))).collect()
     }
 
-    fn cells(&self, node: NodeId, out: &mut Vec<Cell>) {
+    fn cells(&self, node: NodeId, out: &mut Vec<StateCell>) {
         out.clear();
-        self.cursor.node(node).cells(self.cursor.config(), out);
+        self.viewed_world.node(node).cells(self.viewed_world.config(), out);
     }
 
     fn card(&self, node: NodeId) -> Card {
-        self.cursor.card(node, self.at)
+        self.viewed_world.node_card(node, self.cursor_time)
     }
 
     fn variables(&self, node: NodeId) -> Vec<(String, String, bool)> {
-        self.cursor.node(node).variables(self.cursor.config())
+        self.viewed_world.node(node).variables(self.viewed_world.config())
     }
 
-    fn evidence(&self) -> Option<&Evidence> {
+    fn evidence(&self) -> Option<&ForkEvidence> {
         self.recorder.observer.as_deref()?.evidence()
     }
 
     fn can_forge(&self, message: MessageName, how: Forgery) -> bool {
-        self.cursor.can_forge(message, how)
+        self.viewed_world.can_forge(message, how)
     }
 
     fn is_overgrown(&self) -> bool {
-        NodeId::all(self.head.count()).any(|node| self.head.node(node).is_overgrown())
+        NodeId::all(self.latest_world.count()).any(|node| self.latest_world.node(node).is_overgrown())
     }
 
-    fn quorums(&self) -> Vec<Gathered> {
-        if self.spacing > QUORUMS_BACK {
+    fn quorums(&self) -> Vec<CompletedQuorum> {
+        if self.events_per_checkpoint > QUORUM_LOOKBACK_EVENTS {
             return Vec::new();
         }
-        let until = self.cursor.events();
-        let from = until.saturating_sub(QUORUMS_BACK);
-        let start = self.nearest(|world| world.events() <= from);
-        let mut replay = self.gathering.borrow_mut();
+        let until = self.viewed_world.events();
+        let from = until.saturating_sub(QUORUM_LOOKBACK_EVENTS);
+        let start = self.last_checkpoint_where(|world| world.events() <= from);
+        let mut replay = self.quorum_replay.borrow_mut();
         let is_near =
             |since: u32, world: &World<P>| since <= start.events() && start.events() <= world.events();
         replay.take_if(|(since, world, _)| !is_near(*since, world));
         let (_, world, found) = replay.get_or_insert_with(|| (start.events(), start.clone(), Vec::new()));
-        world.gather(until, found);
+        world.collect_quorums_until(until, found);
         let after = |event: u32| found.partition_point(|quorum| quorum.event <= event);
         found[after(from)..after(until)].to_vec()
     }
 
     fn rule_last(&self, node: NodeId) -> Rule {
-        self.head.rule_of(node)
+        self.latest_world.rule_of(node)
     }
 
-    fn write_paths(&self) -> &[PathChange] {
-        &self.recorder.paths
+    fn write_paths(&self) -> &[WritePathChange] {
+        &self.recorder.write_path_changes
     }
 
-    fn erased_cells(&self) -> &[Cell] {
-        &self.recorder.erased_cells
+    fn erased_cells(&self) -> &[StateCell] {
+        &self.recorder.state_lost_with_disks
     }
 
-    fn asks(&self) -> Asks {
-        self.asks
+    fn asks(&self) -> WorkloadKind {
+        self.workload_kind
     }
 
-    fn continuation(&self) -> Option<Box<dyn Continuation>> {
-        Some(Box::new(Continued(self.head.clone(), self.computed())))
+    fn continuation(&self) -> Option<Box<dyn RunContinuation>> {
+        Some(Box::new(ContinuedWorld(self.latest_world.clone(), self.computed())))
     }
 
-    fn head(&mut self) -> Option<Head<'_>> {
-        self.memo.is_none().then(|| Head::new(&mut self.head, &mut self.recorder))
+    fn head(&mut self) -> Option<LatestRunState<'_>> {
+        self.result_cache.is_none().then(|| LatestRunState::new(&mut self.latest_world, &mut self.recorder))
     }
 
     fn thin_checkpoints(&mut self) {
-        self.spacing = self.spacing.max(QUORUMS_BACK);
+        self.events_per_checkpoint = self.events_per_checkpoint.max(QUORUM_LOOKBACK_EVENTS);
     }
 
-    fn take_goals(&self, is_wanted: &dyn Fn(&PropertyWord) -> bool, calm: Time) -> Option<Box<dyn Observer>> {
-        self.recorder.observer.as_deref()?.take_goals(is_wanted, calm)
+    fn take_goals(
+        &self,
+        is_wanted: &dyn Fn(&PropertySpec) -> bool,
+        recovery_start: Time,
+    ) -> Option<Box<dyn Observer>> {
+        self.recorder.observer.as_deref()?.take_goals(is_wanted, recovery_start)
     }
 
-    fn memo(&self) -> Option<&Memo> {
-        self.memo.as_ref()
+    fn memo(&self) -> Option<&RunResultCache> {
+        self.result_cache.as_ref()
     }
 
     fn inspect(&self, node: NodeId) -> crate::model::Inspection<'_> {
-        self.cursor.inspect(node)
+        self.viewed_world.inspect(node)
     }
     fn inspect_last(&self, node: NodeId) -> Option<crate::model::Inspection<'_>> {
-        (self.head.health(node) != Health::Crashed).then(|| self.head.inspect(node))
+        (self.latest_world.health(node) != Health::Crashed).then(|| self.latest_world.inspect(node))
     }
 
-    fn cells_last(&self, node: NodeId, out: &mut Vec<Cell>) {
+    fn cells_last(&self, node: NodeId, out: &mut Vec<StateCell>) {
         out.clear();
-        self.head.node(node).cells(self.head.config(), out);
+        self.latest_world.node(node).cells(self.latest_world.config(), out);
     }
 }

@@ -8,35 +8,36 @@
 //! 1216.400 S3 ⇨ leader 3
 //! ```
 
-use super::name::MessageName;
-use super::numbers::Places;
-use super::record::{Detail, Kind, Record, Vain};
-use super::sieve::{BLOCK, Sieve, Summary};
+use super::legacy_numbers::LegacyMessageNumberIndex;
+use super::message_name::MessageName;
+use super::record::{Record, RecordDetail, RecordKind, TimerNoEffectReason};
+use super::record_filter::{RECORDS_PER_BLOCK, RecordBlockSummary, RecordFilter};
 use crate::model::{
-    Arg, ArgKind, ClientId, Command, Fact, Fingerprint, Lang, Lie, Notice, Span, Spec, Time, Tone, shown,
+    Arg, ArgKind, ClientId, Command, Fact, Fingerprint, Lang, Lie, MessageTone, NoticeLevel, Span, Spec,
+    Time, write_arg,
 };
 use std::fmt::Write as _;
 use std::hash::Hasher as _;
 use std::ops::Range;
 
 /// The number of records needed to estimate a run's final length.
-const LONG: usize = 200_000;
+const RECORDS_FOR_ESTIMATE_MIN: usize = 200_000;
 /// The number of records above which reallocating the trace is too slow, so extra capacity is reserved.
-const COPIED_MAX: usize = 1_000_000;
+const REALLOCATED_RECORDS_MAX: usize = 1_000_000;
 
 /// A search predicate, which takes a record's index and the record.
-type IsIt<'a> = &'a mut dyn FnMut(usize, &Record) -> bool;
+type RecordPredicate<'a> = &'a mut dyn FnMut(usize, &Record) -> bool;
 
 /// All records of a run, in order.
 #[derive(Clone, Debug, Default)]
 pub struct Trace {
     records: Vec<Record>,
     /// For each event, the index of its first record.
-    starts: Vec<u32>,
-    blocks: Vec<Summary>,
-    pub(super) places: Places,
+    event_start_indices: Vec<u32>,
+    block_summaries: Vec<RecordBlockSummary>,
+    pub(super) legacy_number_index: LegacyMessageNumberIndex,
     digest: u64,
-    bulk: u64,
+    payload_bytes: u64,
     lies: Vec<(Lie, Time)>,
 }
 
@@ -58,7 +59,7 @@ impl Trace {
         })
     }
 
-    pub(super) fn note_lie(&mut self, lie: Lie, at: Time) {
+    pub(super) fn record_lie(&mut self, lie: Lie, at: Time) {
         if self.lies.iter().all(|(known, _)| *known != lie) {
             self.lies.push((lie, at));
         }
@@ -80,13 +81,13 @@ impl Trace {
     /// are not included.
     #[must_use]
     pub const fn bulk(&self) -> u64 {
-        self.bulk
+        self.payload_bytes
     }
 
     /// The number of events recorded.
     #[must_use]
     pub const fn events(&self) -> u32 {
-        self.starts.len() as u32
+        self.event_start_indices.len() as u32
     }
 
     /// The index of the first record later than a moment.
@@ -104,18 +105,18 @@ impl Trace {
     /// The number of records up to and including an event.
     #[must_use]
     pub fn records_until(&self, event: u32) -> usize {
-        self.starts.get(event as usize).map_or(self.records.len(), |start| *start as usize)
+        self.event_start_indices.get(event as usize).map_or(self.records.len(), |start| *start as usize)
     }
 
     /// The event, from 1, that the record at an index belongs to; 0 before the first event.
     #[must_use]
     pub fn event_of(&self, record: usize) -> u32 {
-        self.starts.partition_point(|start| *start as usize <= record) as u32
+        self.event_start_indices.partition_point(|start| *start as usize <= record) as u32
     }
 
     /// The time of the first record in which two traces differ; `None` if they are equal.
     #[must_use]
-    pub fn parts_from(&self, other: &Self) -> Option<Time> {
+    pub fn first_difference_time(&self, other: &Self) -> Option<Time> {
         let (own, other) = (&self.records, &other.records);
         let same = own.iter().zip(other).take_while(|(one, other)| one == other).count();
         own.get(same).into_iter().chain(other.get(same)).map(Record::at).min()
@@ -125,7 +126,7 @@ impl Trace {
     #[must_use]
     pub fn events_until(&self, at: Time) -> u32 {
         let records = &self.records;
-        self.starts
+        self.event_start_indices
             .partition_point(|start| records.get(*start as usize).is_some_and(|record| record.at() <= at))
             as u32
     }
@@ -133,49 +134,66 @@ impl Trace {
     /// Returns the indices of the records in `range` that have one of these kinds, or that report a rule whose code
     /// is set in `rules`. In a long run, this is much faster than unpacking every record.
     #[must_use]
-    pub fn select(&self, range: Range<usize>, kinds: &[Kind], rules: &[bool]) -> Vec<usize> {
+    pub fn select(&self, range: Range<usize>, kinds: &[RecordKind], rules: &[bool]) -> Vec<usize> {
         let codes = (0..=u8::MAX).zip(rules).filter(|(_, is_wanted)| **is_wanted);
-        let sieve = codes.fold(Sieve::of(kinds), |sieve, (code, _)| sieve.and(Kind::Because, code));
-        let mut places = Vec::new();
-        self.first(range, &sieve, &mut |place, _| {
-            places.push(place);
+        let filter =
+            codes.fold(RecordFilter::of(kinds), |filter, (code, _)| filter.and(RecordKind::Because, code));
+        let mut indices = Vec::new();
+        self.first(range, &filter, &mut |index, _| {
+            indices.push(index);
             false
         });
-        places
+        indices
     }
 
     /// Returns the index of the first record in `range` that matches both the filter and `predicate`. The predicate
     /// is called in order on the records that match the filter. Searching for rare records is very fast.
-    pub fn first(&self, range: Range<usize>, sieve: &Sieve, is_it: IsIt<'_>) -> Option<usize> {
-        self.stretches(range, sieve).find_map(|mut places| places.find(|place| self.is(*place, sieve, is_it)))
+    pub fn first(
+        &self,
+        range: Range<usize>,
+        filter: &RecordFilter,
+        predicate: RecordPredicate<'_>,
+    ) -> Option<usize> {
+        self.candidate_ranges(range, filter)
+            .find_map(|mut indices| indices.find(|index| self.record_matches(*index, filter, predicate)))
     }
 
     /// Returns the index of the last record in `range` that matches both the filter and `predicate`. This is
     /// [`Trace::first`] in reverse.
-    pub fn last(&self, range: Range<usize>, sieve: &Sieve, is_it: IsIt<'_>) -> Option<usize> {
-        let mut stretches = self.stretches(range, sieve).rev();
-        stretches.find_map(|mut places| places.rfind(|place| self.is(*place, sieve, is_it)))
+    pub fn last(
+        &self,
+        range: Range<usize>,
+        filter: &RecordFilter,
+        predicate: RecordPredicate<'_>,
+    ) -> Option<usize> {
+        let mut ranges = self.candidate_ranges(range, filter).rev();
+        ranges.find_map(|mut indices| indices.rfind(|index| self.record_matches(*index, filter, predicate)))
     }
 
     /// Returns the parts of `range` that may contain a record that matches the filter.
-    fn stretches(&self, range: Range<usize>, sieve: &Sieve) -> impl DoubleEndedIterator<Item = Range<usize>> {
+    fn candidate_ranges(
+        &self,
+        range: Range<usize>,
+        filter: &RecordFilter,
+    ) -> impl DoubleEndedIterator<Item = Range<usize>> {
         let (from, until) = (range.start, range.end.min(self.records.len()));
-        let blocks =
-            (from / BLOCK..until.div_ceil(BLOCK)).filter(|block| sieve.may_pass(&self.blocks[*block]));
-        blocks.map(move |block| from.max(block * BLOCK)..until.min((block + 1) * BLOCK))
+        let blocks = (from / RECORDS_PER_BLOCK..until.div_ceil(RECORDS_PER_BLOCK))
+            .filter(|block| filter.may_match_block(&self.block_summaries[*block]));
+        blocks
+            .map(move |block| from.max(block * RECORDS_PER_BLOCK)..until.min((block + 1) * RECORDS_PER_BLOCK))
     }
 
     #[inline]
-    fn is(&self, place: usize, sieve: &Sieve, is_it: IsIt<'_>) -> bool {
-        let record = &self.records[place];
-        sieve.passes(record, || self.code(record)) && is_it(place, record)
+    fn record_matches(&self, index: usize, filter: &RecordFilter, predicate: RecordPredicate<'_>) -> bool {
+        let record = &self.records[index];
+        filter.matches(record, || self.filter_code(record)) && predicate(index, record)
     }
 
     /// Returns the code of the record's message type, protocol rule, role or timer, which filters match on. An
     /// arrival uses its message's code.
     #[inline]
-    fn code(&self, record: &Record) -> u8 {
-        let sent = if record.kind == Kind::Arrive { self.sending(record) } else { None };
+    fn filter_code(&self, record: &Record) -> u8 {
+        let sent = if record.kind == RecordKind::Arrive { self.sending(record) } else { None };
         sent.unwrap_or(record).sort().1
     }
 
@@ -187,10 +205,12 @@ impl Trace {
     }
 
     /// All records of one kind, with their indices.
-    pub fn of_kind(&self, kind: Kind) -> impl Iterator<Item = (usize, &Record)> {
+    pub fn of_kind(&self, kind: RecordKind) -> impl Iterator<Item = (usize, &Record)> {
         let mut found = Vec::new();
-        for places in self.stretches(0..usize::MAX, &Sieve::of(&[kind])) {
-            found.extend(places.clone().zip(&self.records[places]).filter(|(_, record)| record.kind == kind));
+        for indices in self.candidate_ranges(0..usize::MAX, &RecordFilter::of(&[kind])) {
+            found.extend(
+                indices.clone().zip(&self.records[indices]).filter(|(_, record)| record.kind == kind),
+            );
         }
         found.into_iter()
     }
@@ -198,56 +218,62 @@ impl Trace {
     /// Reserves capacity for twice a long run's expected `total` of records, because the run may get busier. A very
     /// long run gets four times that total, up to about `most`, because reallocating later would copy 100 MB at
     /// once and freeze the page for several frames.
-    pub(super) fn expect(&mut self, total: usize, most: usize) {
-        let (now, room) = (self.records.len(), self.records.capacity());
-        if now >= LONG && total > room && room - now < now / 8 {
-            let wanted = if 2 * total > COPIED_MAX { (4 * total).min(most + most / 16) } else { 2 * total };
+    pub(super) fn reserve_for_expected(&mut self, total: usize, most: usize) {
+        let (now, capacity) = (self.records.len(), self.records.capacity());
+        if now >= RECORDS_FOR_ESTIMATE_MIN && total > capacity && capacity - now < now / 8 {
+            let wanted = if 2 * total > REALLOCATED_RECORDS_MAX {
+                (4 * total).min(most + most / 16)
+            } else {
+                2 * total
+            };
             self.records.reserve_exact(wanted.saturating_sub(now));
         }
     }
 
-    pub(super) fn carry(&mut self, bytes: u32) {
-        self.bulk += u64::from(bytes);
+    pub(super) fn add_payload_bytes(&mut self, bytes: u32) {
+        self.payload_bytes += u64::from(bytes);
     }
 
     /// Begins the next event.
     #[inline]
     pub fn begin_event(&mut self) {
-        self.starts.push(self.records.len() as u32);
+        self.event_start_indices.push(self.records.len() as u32);
     }
 
     /// Adds a record to the current event, and returns its index. Records must be added in chronological order.
     pub fn push(&mut self, record: Record) -> u32 {
-        self.push_coded(record, self.code(&record))
+        self.push_with_code(record, self.filter_code(&record))
     }
 
     /// Adds a record whose [code](Self::filter_code) is already known. This is inlined, so that the record is built
     /// in place and work for other kinds is optimised away.
     #[inline(always)]
-    pub(super) fn push_coded(&mut self, record: Record, code: u8) -> u32 {
-        let place = self.records.len();
-        if place.is_multiple_of(BLOCK) || place == self.records.capacity() {
-            self.make_room();
+    pub(super) fn push_with_code(&mut self, record: Record, code: u8) -> u32 {
+        let index = self.records.len();
+        if index.is_multiple_of(RECORDS_PER_BLOCK) || index == self.records.capacity() {
+            self.prepare_for_push();
         }
         let mut digest = Fingerprint::after(self.digest);
-        record.digest(&mut digest);
+        record.hash_into(&mut digest);
         self.digest = digest.finish();
-        if let Some(block) = self.blocks.last_mut() {
+        if let Some(block) = self.block_summaries.last_mut() {
             block.add(&record, code);
         }
         self.records.push(record);
-        place as u32
+        index as u32
     }
 
     /// Reserves capacity for the next record, and starts a new block if necessary.
     #[cold]
-    fn make_room(&mut self) {
+    fn prepare_for_push(&mut self) {
         if self.records.len() == self.records.capacity() {
             // Grow by a quarter instead of doubling, because a long run's trace takes most of the page's memory.
             self.records.reserve_exact((self.records.len() / 4).max(1_024));
         }
-        if self.records.len().is_multiple_of(BLOCK) {
-            self.blocks.push(Summary::new(self.blocks.last().map_or(0, |block| block.sent)));
+        if self.records.len().is_multiple_of(RECORDS_PER_BLOCK) {
+            self.block_summaries.push(RecordBlockSummary::new(
+                self.block_summaries.last().map_or(0, |block| block.cumulative_sent_count),
+            ));
         }
     }
 
@@ -259,80 +285,80 @@ impl Trace {
         let mut out = format!("{} ", record.at());
         // Writing to a String cannot fail.
         let _ = match record.detail() {
-            Detail::Send { message, .. } => {
+            RecordDetail::Send { message, .. } => {
                 let _ = write!(out, "{node} → {peer} ");
                 let word = &spec.messages[usize::from(message.code)];
                 out.push_str(word.name);
-                named_args(&mut out, word.args, &message);
-                place_words(&mut out, record);
+                write_named_args(&mut out, word.args, &message);
+                write_message_number(&mut out, record);
                 let is_lie = self.message(record, spec).is_some_and(|name| self.is_lie(name, spec));
                 out.write_str(if is_lie { " lie" } else { "" })
             }
-            Detail::Arrive { .. } => {
-                let _ = write!(out, "{node} ← {peer} {}", self.message_word(record, spec));
-                place_words(&mut out, record);
+            RecordDetail::Arrive { .. } => {
+                let _ = write!(out, "{node} ← {peer} {}", self.message_kind_name(record, spec));
+                write_message_number(&mut out, record);
                 Ok(())
             }
-            Detail::Vanish { why, .. } => {
-                let _ = write!(out, "{node} ⇠ {peer} {}", self.message_word(record, spec));
-                place_words(&mut out, record);
+            RecordDetail::Vanish { why, .. } => {
+                let _ = write!(out, "{node} ⇠ {peer} {}", self.message_kind_name(record, spec));
+                write_message_number(&mut out, record);
                 write!(out, " {}", why.name())
             }
-            Detail::Timer { timer: code } => write!(out, "{node} ! {}", timer(code)),
-            Detail::Because { rule } => {
+            RecordDetail::Timer { timer: code } => write!(out, "{node} ! {}", timer(code)),
+            RecordDetail::Because { rule } => {
                 let word = &spec.rules[usize::from(rule.code)];
                 let _ = write!(out, "{node} : {}", word.name);
-                named_args(&mut out, word.args, &rule);
+                write_named_args(&mut out, word.args, &rule);
                 Ok(())
             }
-            Detail::Role { role, epoch, .. } => {
+            RecordDetail::Role { role, epoch, .. } => {
                 let _ = write!(out, "{node} ⇨ {} ", spec.roles[usize::from(role)].id);
-                shown(&mut out, Arg::Packed(spec.epoch.kind, epoch), Lang::En);
+                write_arg(&mut out, Arg::Packed(spec.epoch.kind, epoch), Lang::En);
                 Ok(())
             }
-            Detail::Decide { slot, command } => write!(out, "{node} = {slot} {}", command.op),
-            Detail::Written => write!(out, "{node} ▪ written"),
-            Detail::Boot => write!(out, "{node} ▲ starts"),
-            Detail::Crash { amnesia } => {
+            RecordDetail::Decide { slot, command } => write!(out, "{node} = {slot} {}", command.op),
+            RecordDetail::Written => write!(out, "{node} ▪ written"),
+            RecordDetail::Boot => write!(out, "{node} ▲ starts"),
+            RecordDetail::Crash { amnesia } => {
                 write!(out, "{node} ▼ crashes{}", if amnesia { " and loses its disk" } else { "" })
             }
-            Detail::Pause => write!(out, "{node} ‖ pauses"),
-            Detail::Resume => write!(out, "{node} ▷ goes on"),
-            Detail::Fault { which, opens } => {
+            RecordDetail::Pause => write!(out, "{node} ‖ pauses"),
+            RecordDetail::Resume => write!(out, "{node} ▷ goes on"),
+            RecordDetail::Fault { which, opens } => {
                 write!(out, "fault {} {}", which + 1, if opens { "opens" } else { "closes" })
             }
-            Detail::Call { command: Command { request, op }, .. } => {
-                write!(out, "{} → {node} {request} {op}", client(request.client))
+            RecordDetail::Call { command: Command { request, op }, .. } => {
+                write!(out, "{} → {node} {request} {op}", format_client_id(request.client))
             }
-            Detail::Return { request, outcome, .. } => {
-                write!(out, "{} ← {node} {request} {outcome}", client(request.client))
+            RecordDetail::Return { request, outcome, .. } => {
+                write!(out, "{} ← {node} {request} {outcome}", format_client_id(request.client))
             }
-            Detail::LostAnswer { request, outcome } => {
-                write!(out, "{} ⇠ {node} {request} {outcome} cut", client(request.client))
+            RecordDetail::LostAnswer { request, outcome } => {
+                write!(out, "{} ⇠ {node} {request} {outcome} cut", format_client_id(request.client))
             }
-            Detail::LostRequest { command: Command { request, op }, cut } => {
+            RecordDetail::LostRequest { command: Command { request, op }, cut } => {
                 let why = if cut { "cut" } else { "down" };
-                write!(out, "{node} ⇠ {} {request} {op} {why}", client(request.client))
+                write!(out, "{node} ⇠ {} {request} {op} {why}", format_client_id(request.client))
             }
-            Detail::Hand { timer: code, put_off, in_vain } => {
+            RecordDetail::Hand { timer: code, put_off, in_vain } => {
                 let _ = write!(out, "{node} ☞ {}", timer(code));
                 if put_off > Span(0) {
                     let _ = write!(out, " put off by {}", Time(put_off.0));
                 }
                 out.push_str(match in_vain {
                     None => "",
-                    Some(Vain::Paused) => " in vain: paused",
-                    Some(Vain::Down) => " in vain: down",
-                    Some(Vain::Idle) => " in vain: not running",
+                    Some(TimerNoEffectReason::Paused) => " in vain: paused",
+                    Some(TimerNoEffectReason::Down) => " in vain: down",
+                    Some(TimerNoEffectReason::Idle) => " in vain: not running",
                 });
                 Ok(())
             }
-            Detail::Level { level } => {
+            RecordDetail::Level { level } => {
                 let _ = write!(out, "{node} ~ ");
-                shown(&mut out, Arg::Nano(level), Lang::En);
+                write_arg(&mut out, Arg::Nano(level), Lang::En);
                 Ok(())
             }
-            Detail::Change { which, .. } => write!(out, "☞ weights {}", which + 1),
+            RecordDetail::Change { which, .. } => write!(out, "☞ weights {}", which + 1),
         };
         if let Some(quote) = record.sends().or(record.rule()).and_then(|fact| fact.quote()) {
             out.push(' ');
@@ -341,7 +367,7 @@ impl Trace {
         out
     }
 
-    fn message_word(&self, record: &Record, spec: &Spec) -> &'static str {
+    fn message_kind_name(&self, record: &Record, spec: &Spec) -> &'static str {
         let name = self.message(record, spec);
         name.and_then(|name| spec.messages.get(usize::from(name.kind))).map_or("?", |word| word.name)
     }
@@ -350,72 +376,91 @@ impl Trace {
     /// sent.
     #[must_use]
     pub fn numbered(&self, number: u32, spec: &Spec) -> Option<MessageName> {
-        let number = self.places.of(number)?;
-        let block = self.blocks.partition_point(|block| block.sent < number);
-        let before = self.blocks[..block].last().map_or(0, |block| block.sent);
-        let mut sent = self.records.iter().skip(block * BLOCK).filter(|record| record.kind == Kind::Send);
+        let number = self.legacy_number_index.position_of(number)?;
+        let block = self.block_summaries.partition_point(|block| block.cumulative_sent_count < number);
+        let before = self.block_summaries[..block].last().map_or(0, |block| block.cumulative_sent_count);
+        let mut sent = self
+            .records
+            .iter()
+            .skip(block * RECORDS_PER_BLOCK)
+            .filter(|record| record.kind == RecordKind::Send);
         self.message(sent.nth(number.checked_sub(before + 1)? as usize)?, spec)
     }
 
     /// Returns the send record of the message that `record` refers to, or `None` if it does not refer to a message.
     #[must_use]
     pub fn sending<'a>(&'a self, record: &'a Record) -> Option<&'a Record> {
-        if record.kind == Kind::Send { Some(record) } else { self.records.get(record.sent()?) }
+        if record.kind == RecordKind::Send { Some(record) } else { self.records.get(record.sent()?) }
     }
 
     /// The name of the message that a record is about; `None` for records about something else.
     #[must_use]
     pub fn message(&self, record: &Record, spec: &Spec) -> Option<MessageName> {
         let sent = self.sending(record)?;
-        let (nth, copy) = sent.place();
+        let (nth, copy) = sent.unpack_message_number();
         let kind = spec.message_kind(sent.sends()?.code);
         Some(MessageName { from: sent.node, to: sent.peer, kind, nth, copy })
     }
 
     /// The importance of a record to a viewer.
     #[must_use]
-    pub fn notice(&self, record: &Record, spec: &Spec) -> Notice {
+    pub fn notice(&self, record: &Record, spec: &Spec) -> NoticeLevel {
         match record.detail() {
-            Detail::Send { .. } | Detail::Arrive { .. } | Detail::Vanish { .. } => {
+            RecordDetail::Send { .. } | RecordDetail::Arrive { .. } | RecordDetail::Vanish { .. } => {
                 let sent = self.sending(record).and_then(Record::sends);
                 match sent.map(|message| spec.messages[usize::from(message.code)].tone) {
-                    Some(Tone::Routine) => Notice::Routine,
-                    Some(Tone::Plain | Tone::Yes | Tone::No) | None => Notice::Step,
+                    Some(MessageTone::Routine) => NoticeLevel::Routine,
+                    Some(MessageTone::Plain | MessageTone::Yes | MessageTone::No) | None => NoticeLevel::Step,
                 }
             }
-            Detail::Because { rule } => spec.rules[usize::from(rule.code)].notice,
+            RecordDetail::Because { rule } => spec.rules[usize::from(rule.code)].notice,
             // These are routine in themselves. Any rule that fires next has its own importance.
-            Detail::Timer { .. } | Detail::Written | Detail::Level { .. } => Notice::Routine,
-            Detail::Call { .. }
-            | Detail::Return { .. }
-            | Detail::LostRequest { .. }
-            | Detail::LostAnswer { .. }
-            | Detail::Hand { .. }
-            | Detail::Role { .. }
-            | Detail::Decide { .. } => Notice::Step,
-            Detail::Boot
-            | Detail::Crash { .. }
-            | Detail::Pause
-            | Detail::Resume
-            | Detail::Fault { .. }
-            | Detail::Change { .. } => Notice::Notable,
+            RecordDetail::Timer { .. } | RecordDetail::Written | RecordDetail::Level { .. } => {
+                NoticeLevel::Routine
+            }
+            RecordDetail::Call { .. }
+            | RecordDetail::Return { .. }
+            | RecordDetail::LostRequest { .. }
+            | RecordDetail::LostAnswer { .. }
+            | RecordDetail::Hand { .. }
+            | RecordDetail::Role { .. }
+            | RecordDetail::Decide { .. } => NoticeLevel::Step,
+            RecordDetail::Boot
+            | RecordDetail::Crash { .. }
+            | RecordDetail::Pause
+            | RecordDetail::Resume
+            | RecordDetail::Fault { .. }
+            | RecordDetail::Change { .. } => NoticeLevel::Notable,
         }
     }
 }
 
-fn client(id: ClientId) -> String {
+fn format_client_id(id: ClientId) -> String {
     format!("c{}", id.0 + 1)
 }
 
 /// Appends the per-link sequence number of a record's message, such as ` #17`.
-fn place_words(out: &mut String, record: &Record) {
-    let (nth, copy) = record.place();
+fn write_message_number(out: &mut String, record: &Record) {
+    let (nth, copy) = record.unpack_message_number();
     let _ = write!(out, " #{nth}{}", if copy { " copy" } else { "" });
 }
 
-fn named_args(out: &mut String, names: &[(&str, ArgKind)], fact: &Fact) {
+fn write_named_args(out: &mut String, names: &[(&str, ArgKind)], fact: &Fact) {
     for ((name, kind), word) in names.iter().zip(&fact.args) {
         let _ = write!(out, " {name}=");
-        shown(out, Arg::Packed(*kind, *word), Lang::En);
+        write_arg(out, Arg::Packed(*kind, *word), Lang::En);
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Trace {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `first_difference_time`"]
+        pub fn parts_from(&self, other: &Self) -> Option<Time> {
+            self.first_difference_time(other)
+        }
     }
 }

@@ -8,14 +8,14 @@ use std::collections::VecDeque;
 /// included in the next one, like file contents before a sync. A crash loses everything in the queue.
 #[derive(Clone, Debug)]
 pub struct Writes<P: Protocol> {
-    waiting: VecDeque<Effect<P>>,
+    pending_effects: VecDeque<Effect<P>>,
     /// The number of pending effects that belong to the write in progress, or 0 if the disk is idle.
-    writing: usize,
+    current_batch_len: usize,
 }
 
 impl<P: Protocol> Default for Writes<P> {
     fn default() -> Self {
-        Self { waiting: VecDeque::new(), writing: 0 }
+        Self { pending_effects: VecDeque::new(), current_batch_len: 0 }
     }
 }
 
@@ -23,54 +23,57 @@ impl<P: Protocol> Writes<P> {
     /// Returns the number of pending effects.
     #[must_use]
     pub fn waiting(&self) -> usize {
-        self.waiting.len()
+        self.pending_effects.len()
     }
 
     /// Returns whether a write is in progress.
     #[must_use]
     pub fn is_writing(&self) -> bool {
-        self.writing > 0
+        self.current_batch_len > 0
     }
 
     /// Returns whether an effect must be queued, because it is a write or has to wait for earlier writes.
-    pub(super) fn holds(&self, effect: &Effect<P>) -> bool {
-        matches!(effect, Effect::Persist(_)) || !self.waiting.is_empty() && effect.waits()
+    pub(super) fn must_queue(&self, effect: &Effect<P>) -> bool {
+        matches!(effect, Effect::Persist(_)) || !self.pending_effects.is_empty() && effect.waits()
     }
 
     /// Queues an effect.
     pub(super) fn push(&mut self, effect: Effect<P>) {
-        self.waiting.push_back(effect);
+        self.pending_effects.push_back(effect);
     }
 
     /// Starts writing all pending data if an effect is waiting for it and the disk is idle. Returns whether a write
     /// was started.
     #[must_use]
-    pub(super) fn begin(&mut self) -> bool {
+    pub(super) fn maybe_start_write(&mut self) -> bool {
         let waits = |effect: &Effect<P>| !matches!(effect, Effect::Persist(_));
-        let begins = !self.is_writing() && self.waiting.iter().rev().any(waits);
+        let begins = !self.is_writing() && self.pending_effects.iter().rev().any(waits);
         if begins {
-            self.writing = self.waiting.len();
+            self.current_batch_len = self.pending_effects.len();
         }
         begins
     }
 
     /// Adds all pending data to the write in progress. Returns whether there is anything to write.
     pub(super) fn sync(&mut self) -> bool {
-        self.writing = self.waiting.len();
+        self.current_batch_len = self.pending_effects.len();
         self.is_writing()
     }
 
     /// Completes the write in progress. Returns its contents and the effects that were waiting for it, in order.
     /// The result is empty if the disk is idle.
-    pub(super) fn written(&mut self) -> impl Iterator<Item = Effect<P>> + use<P> {
+    pub(super) fn complete_write(&mut self) -> impl Iterator<Item = Effect<P>> + use<P> {
         if !self.is_writing() {
             return VecDeque::new().into_iter();
         }
-        let next =
-            self.waiting.iter().skip(self.writing).position(|effect| matches!(effect, Effect::Persist(_)));
-        let done = next.map_or(self.waiting.len(), |next| self.writing + next);
-        self.writing = 0;
-        let rest = self.waiting.split_off(done);
-        std::mem::replace(&mut self.waiting, rest).into_iter()
+        let next = self
+            .pending_effects
+            .iter()
+            .skip(self.current_batch_len)
+            .position(|effect| matches!(effect, Effect::Persist(_)));
+        let done = next.map_or(self.pending_effects.len(), |next| self.current_batch_len + next);
+        self.current_batch_len = 0;
+        let rest = self.pending_effects.split_off(done);
+        std::mem::replace(&mut self.pending_effects, rest).into_iter()
     }
 }

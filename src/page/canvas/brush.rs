@@ -1,23 +1,23 @@
 //! Implements `Pen` for an HTML canvas, using the page's theme colours.
 
 use super::palette::Palette;
-use quorate::draw::{Colour, Letters, Line, Pen};
+use quorate::draw::{Colour, Pen, StrokeStyle, TextStyle};
 use std::f64::consts::{FRAC_PI_2, TAU};
 use web_sys::CanvasRenderingContext2d;
 
 /// A canvas context and the colour palette to draw with.
-pub(crate) struct Brush<'a> {
+pub(crate) struct CanvasPen<'a> {
     pub(crate) canvas: &'a CanvasRenderingContext2d,
     pub(crate) palette: &'a Palette,
 }
 
-impl Brush<'_> {
-    fn letters(&self, size: f64) {
-        self.canvas.set_font(&format!("600 {size}px {}", self.palette.sans));
+impl CanvasPen<'_> {
+    fn set_font_size(&self, size: f64) {
+        self.canvas.set_font(&format!("600 {size}px {}", self.palette.sans_font_family));
     }
 }
 
-impl Pen for Brush<'_> {
+impl Pen for CanvasPen<'_> {
     fn begin(&mut self) {
         self.canvas.begin_path();
     }
@@ -47,46 +47,46 @@ impl Pen for Brush<'_> {
         }
     }
 
-    fn fill(&mut self, colour: Colour, seen: f64) {
+    fn fill(&mut self, colour: Colour, opacity: f64) {
         self.canvas.set_fill_style_str(self.palette.colour(colour));
-        if seen < 1.0 {
-            self.canvas.set_global_alpha(seen);
+        if opacity < 1.0 {
+            self.canvas.set_global_alpha(opacity);
         }
         self.canvas.fill();
-        if seen < 1.0 {
+        if opacity < 1.0 {
             self.canvas.set_global_alpha(1.0);
         }
     }
 
-    fn stroke(&mut self, Line(colour, width, seen, round): Line) {
+    fn stroke(&mut self, StrokeStyle(colour, width, opacity, round): StrokeStyle) {
         self.canvas.set_stroke_style_str(self.palette.colour(colour));
         self.canvas.set_line_width(width);
         self.canvas.set_line_cap(if round { "round" } else { "butt" });
-        self.canvas.set_global_alpha(seen);
+        self.canvas.set_global_alpha(opacity);
         self.canvas.stroke();
         self.canvas.set_global_alpha(1.0);
     }
 
     fn width(&mut self, text: &str, size: f64) -> f64 {
-        self.letters(size);
+        self.set_font_size(size);
         self.canvas.measure_text(text).map_or(size * text.len() as f64, |metrics| metrics.width())
     }
 
-    fn write(&mut self, text: &str, (x, y): (f64, f64), letters: Letters) {
-        self.letters(letters.size);
-        self.canvas.set_text_align(if letters.centred { "center" } else { "left" });
+    fn write(&mut self, text: &str, (x, y): (f64, f64), text_style: TextStyle) {
+        self.set_font_size(text_style.size);
+        self.canvas.set_text_align(if text_style.centred { "center" } else { "left" });
         self.canvas.set_text_baseline("middle");
-        if letters.rimmed {
+        if text_style.rimmed {
             self.canvas.set_line_width(3.0);
             self.canvas.set_line_join("round");
             self.canvas.set_stroke_style_str(self.palette.colour(Colour::PANEL));
             let _ = self.canvas.stroke_text(text, x, y);
         }
-        self.canvas.set_fill_style_str(self.palette.colour(letters.colour));
+        self.canvas.set_fill_style_str(self.palette.colour(text_style.colour));
         let _ = self.canvas.fill_text(text, x, y);
     }
 
-    fn fade(&mut self, seen: f64) {
-        self.canvas.set_global_alpha(seen);
+    fn fade(&mut self, opacity: f64) {
+        self.canvas.set_global_alpha(opacity);
     }
 }

@@ -9,24 +9,24 @@ use yew::NodeRef;
 #[derive(Default)]
 pub(crate) struct Palette {
     /// The panel background colour when the palette was last read. A different colour means that the theme has changed.
-    sign: String,
-    expired: bool,
+    theme_background: String,
+    is_stale: bool,
     /// The computed CSS value of each theme colour, indexed by [`Colour::index`].
     colours: [String; Colour::NAMES.len()],
-    pub(crate) sans: String,
+    pub(crate) sans_font_family: String,
 }
 
 impl Palette {
     /// Records that the theme may have changed, so that the next frame checks it even during playback.
-    pub(crate) const fn expire(&mut self) {
-        self.expired = true;
+    pub(crate) const fn invalidate(&mut self) {
+        self.is_stale = true;
     }
 
     /// Rereads the colours if the theme has changed, and returns whether it has. `probe` is an invisible element in
     /// the diagram. Reading its style is slow, so the check is skipped during playback unless the palette was
     /// invalidated.
     pub(crate) fn refresh(&mut self, probe: &NodeRef, playing: bool) -> bool {
-        if !std::mem::take(&mut self.expired) && playing {
+        if !std::mem::take(&mut self.is_stale) && playing {
             return false;
         }
         let Some(probe) = probe.cast::<HtmlElement>() else { return false };
@@ -34,8 +34,8 @@ impl Palette {
         let Ok(Some(computed)) = window.get_computed_style(&probe) else { return false };
         let read = |name: &str| computed.get_property_value(name).unwrap_or_default();
         // The probe has the background of a panel, which differs between themes.
-        let sign = read("background-color");
-        if sign == self.sign {
+        let background = read("background-color");
+        if background == self.theme_background {
             return false;
         }
         let style = probe.style();
@@ -46,8 +46,8 @@ impl Palette {
         };
         self.colours = Colour::NAMES.map(colour);
         let _ = style.remove_property("color");
-        self.sans = or(read("--sans"), "system-ui, sans-serif");
-        self.sign = sign;
+        self.sans_font_family = trimmed_or_fallback(read("--sans"), "system-ui, sans-serif");
+        self.theme_background = background;
         true
     }
 
@@ -57,6 +57,6 @@ impl Palette {
     }
 }
 
-fn or(text: String, other: &str) -> String {
-    if text.trim().is_empty() { other.to_owned() } else { text.trim().to_owned() }
+fn trimmed_or_fallback(text: String, fallback: &str) -> String {
+    if text.trim().is_empty() { fallback.to_owned() } else { text.trim().to_owned() }
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
 /// Renders a shape and all its children.
-pub(crate) fn element(shape: Shape) -> Html {
+pub(crate) fn render_shape(shape: Shape) -> Html {
     let mut tag = VTag::new(shape.tag);
     if !shape.class.is_empty() {
         tag.add_attribute("class", shape.class);
@@ -16,10 +16,10 @@ pub(crate) fn element(shape: Shape) -> Html {
     if !shape.text.is_empty() {
         tag.add_child(VText::new(shape.text).into());
     }
-    tag.add_children(shape.inside.into_iter().map(element));
+    tag.add_children(shape.inside.into_iter().map(render_shape));
     tag.into()
 }
 
-pub(crate) fn elements(shapes: Vec<Shape>) -> Html {
-    shapes.into_iter().map(element).collect()
+pub(crate) fn render_shapes(shapes: Vec<Shape>) -> Html {
+    shapes.into_iter().map(render_shape).collect()
 }

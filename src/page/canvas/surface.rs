@@ -6,50 +6,50 @@ use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, ResizeObserv
 use yew::prelude::*;
 
 /// The maximum number of device pixels per CSS pixel. A higher ratio would be slower with no visible benefit.
-const RATIO_MAX: f64 = 2.0;
+const PIXEL_RATIO_MAX: f64 = 2.0;
 /// The maximum width or height of a canvas, in device pixels.
-const SIDE_MAX: f64 = 8_192.0;
+const CANVAS_SIDE_PX_MAX: f64 = 8_192.0;
 
 /// A canvas element and its 2D context.
 #[derive(Clone)]
-pub(crate) struct Surface {
+pub(crate) struct CanvasSurface {
     canvas: HtmlCanvasElement,
-    pub(crate) pen: CanvasRenderingContext2d,
-    size: (f64, f64, f64),
+    pub(crate) context: CanvasRenderingContext2d,
+    size_and_pixel_ratio: (f64, f64, f64),
 }
 
-impl Surface {
+impl CanvasSurface {
     /// Wraps the element that `node` refers to, or returns `None` if it is not a canvas.
-    pub(crate) fn of(node: &NodeRef) -> Option<Self> {
+    pub(crate) fn from_node_ref(node: &NodeRef) -> Option<Self> {
         let canvas = node.cast::<HtmlCanvasElement>()?;
-        let pen = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-        Some(Self { canvas, pen, size: (0.0, 0.0, 0.0) })
+        let context = canvas.get_context("2d").ok()??.dyn_into().ok()?;
+        Some(Self { canvas, context, size_and_pixel_ratio: (0.0, 0.0, 0.0) })
     }
 
     /// Returns whether `node` refers to this canvas.
-    pub(crate) fn is(&self, node: &NodeRef) -> bool {
+    pub(crate) fn is_same_element(&self, node: &NodeRef) -> bool {
         node.cast::<HtmlCanvasElement>().is_some_and(|canvas| canvas == self.canvas)
     }
 
     /// Sets the size in CSS pixels, and clears the canvas.
-    pub(crate) fn clear(&mut self, width: f64, height: f64) {
-        let ratio = ratio().min(SIDE_MAX / width.max(height).max(1.0));
-        if self.size != (width, height, ratio) {
-            self.size = (width, height, ratio);
+    pub(crate) fn resize_and_clear(&mut self, width: f64, height: f64) {
+        let ratio = device_pixel_ratio().min(CANVAS_SIDE_PX_MAX / width.max(height).max(1.0));
+        if self.size_and_pixel_ratio != (width, height, ratio) {
+            self.size_and_pixel_ratio = (width, height, ratio);
             self.canvas.set_width((width * ratio).round() as u32);
             self.canvas.set_height((height * ratio).round() as u32);
         }
-        let _ = self.pen.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
-        self.pen.clear_rect(0.0, 0.0, width, height);
+        let _ = self.context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
+        self.context.clear_rect(0.0, 0.0, width, height);
     }
 }
 
 /// Returns the number of device pixels per CSS pixel, capped at [`PIXEL_RATIO_MAX`].
-fn ratio() -> f64 {
-    dom::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, RATIO_MAX)
+fn device_pixel_ratio() -> f64 {
+    dom::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, PIXEL_RATIO_MAX)
 }
 
-fn letters() -> f64 {
+fn root_font_scale() -> f64 {
     let root = dom::document().and_then(|document| document.document_element());
     let style = root.and_then(|root| dom::window()?.get_computed_style(&root).ok().flatten());
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
@@ -59,26 +59,26 @@ fn letters() -> f64 {
 
 /// The size of an element in CSS pixels. It is zero until the element has been measured.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) struct Size {
+pub(crate) struct ElementSize {
     pub(crate) width: f64,
     pub(crate) height: f64,
     /// The page's font size relative to the desktop default of 13 px. It is larger on a projector.
-    pub(crate) letters: f64,
+    pub(crate) font_scale: f64,
 }
 
 /// Tracks the size of an element without forcing an extra layout of the page.
 #[hook]
-pub(crate) fn use_size(node: &NodeRef) -> Size {
-    let size = use_state_eq(|| Size { width: 0.0, height: 0.0, letters: letters() });
+pub(crate) fn use_size(node: &NodeRef) -> ElementSize {
+    let size = use_state_eq(|| ElementSize { width: 0.0, height: 0.0, font_scale: root_font_scale() });
     let set = size.setter();
     let node = node.clone();
     use_effect_with((), move |()| {
         let watch = node.cast::<Element>().and_then(|element| {
-            let seen = element.clone();
+            let observed = element.clone();
             // The observer makes its first call before the next frame is painted.
             let closure: Closure<dyn FnMut()> = Closure::new(move || {
-                let (width, height) = (seen.client_width().into(), seen.client_height().into());
-                set.set(Size { width, height, letters: letters() });
+                let (width, height) = (observed.client_width().into(), observed.client_height().into());
+                set.set(ElementSize { width, height, font_scale: root_font_scale() });
             });
             let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
             observer.observe(&element);
@@ -94,32 +94,32 @@ pub(crate) fn use_size(node: &NodeRef) -> Size {
 }
 
 /// An event listener that may prevent the browser's default action. It is removed when dropped.
-pub(crate) struct Grip {
+pub(crate) struct NonPassiveListener {
     element: Element,
-    name: &'static str,
+    event_name: &'static str,
     closure: Closure<dyn FnMut(web_sys::Event)>,
 }
 
-impl Grip {
+impl NonPassiveListener {
     pub(crate) fn new(
         element: &Element,
-        name: &'static str,
-        heard: impl FnMut(web_sys::Event) + 'static,
+        event_name: &'static str,
+        handler: impl FnMut(web_sys::Event) + 'static,
     ) -> Self {
-        let closure = Closure::new(heard);
+        let closure = Closure::new(handler);
         let options = web_sys::AddEventListenerOptions::new();
         options.set_passive(false);
         let function = closure.as_ref().unchecked_ref();
-        let _ =
-            element.add_event_listener_with_callback_and_add_event_listener_options(name, function, &options);
-        Self { element: element.clone(), name, closure }
+        let _ = element
+            .add_event_listener_with_callback_and_add_event_listener_options(event_name, function, &options);
+        Self { element: element.clone(), event_name, closure }
     }
 }
 
-impl Drop for Grip {
+impl Drop for NonPassiveListener {
     fn drop(&mut self) {
         let _ = self
             .element
-            .remove_event_listener_with_callback(self.name, self.closure.as_ref().unchecked_ref());
+            .remove_event_listener_with_callback(self.event_name, self.closure.as_ref().unchecked_ref());
     }
 }

@@ -2,10 +2,10 @@
 
 use crate::host::Host;
 use crate::platform::dom;
-use crate::timeline::hands::hand_text;
-use crate::words::field_text;
+use crate::timeline::manual_actions::describe_manual_action;
+use crate::words::field_label;
 use quorate::model::{Lang, SettingValue, said};
-use quorate::scenario::{Deviation, EDITABLE, Scenario};
+use quorate::scenario::{EDITABLE_FIELDS, Scenario, ScenarioDifference};
 use quorate::session::{Intent, Session, WhatChanged};
 use quorate::view::names;
 use yew::prelude::*;
@@ -13,10 +13,10 @@ use yew::prelude::*;
 /// The maximum number of edits in the list.
 const LISTED_MAX: usize = 20;
 
-pub(super) fn list(host: &Host, changed: &WhatChanged, lang: Lang) -> Html {
+pub(super) fn render_edit_list(host: &Host, changed: &WhatChanged, lang: Lang) -> Html {
     let may_change = host.read(Session::may_change);
-    let item = |edit: &Deviation| {
-        let (text, edit, host) = (describe(host, *edit, changed, lang), *edit, host.clone());
+    let item = |edit: &ScenarioDifference| {
+        let (text, edit, host) = (describe_edit(host, *edit, changed, lang), *edit, host.clone());
         let name = said!(lang, "Revert: {text}", text);
         let onclick = move |_| {
             // Move the focus, because this button is about to be removed.
@@ -30,9 +30,9 @@ pub(super) fn list(host: &Host, changed: &WhatChanged, lang: Lang) -> Html {
     html! { <ul class="edits" aria-label={said!(lang, "Edits")}>{ for changed.edits.iter().take(LISTED_MAX).map(item).chain(more) }</ul> }
 }
 
-fn describe(
+fn describe_edit(
     host: &Host,
-    edit: Deviation,
+    edit: ScenarioDifference,
     WhatChanged { original, edited, .. }: &WhatChanged,
     lang: Lang,
 ) -> String {
@@ -44,26 +44,30 @@ fn describe(
         }
     };
     match edit {
-        Deviation::Nodes => said!(lang, "{count} nodes", count = edited.weights.len()),
-        Deviation::Weight(node) => {
-            let text = if host.has_numbers() {
+        ScenarioDifference::Nodes => said!(lang, "{count} nodes", count = edited.weights.len()),
+        ScenarioDifference::Weight(node) => {
+            let text = if host.weights_are_initial_values() {
                 text!("{node} starts with the value {weight}")
             } else {
                 text!("{node} has {weight} votes")
             };
-            text.with(lang, &[("node", &host.name(node)), ("weight", &edited.weights[node.index()])])
+            text.with(lang, &[("node", &host.node_name(node)), ("weight", &edited.weights[node.index()])])
         }
-        Deviation::Thresholds => {
+        ScenarioDifference::Thresholds => {
             let mut votes = Vec::from_iter(edited.thresholds.iter().map(u32::to_string));
             votes.dedup();
             said!(lang, "A quorum needs {votes} votes", votes = votes.join(" / "))
         }
-        Deviation::Setting(index) => {
+        ScenarioDifference::Setting(index) => {
             let setting = &spec.settings[index];
             let value = edited.settings.get(setting.id).unwrap_or(SettingValue::Switch(false));
-            format!("{} = {}", host.setting_name(setting, lang), host.setting_value(setting, value, lang))
+            format!(
+                "{} = {}",
+                host.setting_name(setting, lang),
+                host.format_setting_value(setting, value, lang)
+            )
         }
-        Deviation::Flaw(index) => {
+        ScenarioDifference::Flaw(index) => {
             let flaw = &spec.flaws[index];
             let text = if edited.settings.flaw(flaw.id) {
                 text!("Flaw enabled: {name}")
@@ -72,7 +76,7 @@ fn describe(
             };
             text.with(lang, &[("name", &flaw.name)])
         }
-        Deviation::Fault(indices) => item(indices, &|scenario, index| {
+        ScenarioDifference::Fault(indices) => item(indices, &|scenario, index| {
             let fault = &scenario.fault_specs()[index];
             host.fault_name(
                 &names::fault_with_times(fault, scenario.instances(), fault.enabled, lang),
@@ -80,13 +84,13 @@ fn describe(
                 lang,
             )
         }),
-        Deviation::Intervention(indices) => {
-            item(indices, &|scenario, index| hand_text(host, &scenario.interventions[index], spec, lang))
-        }
-        Deviation::Field(name) => said!(
+        ScenarioDifference::ManualAction(indices) => item(indices, &|scenario, index| {
+            describe_manual_action(host, &scenario.interventions[index], spec, lang)
+        }),
+        ScenarioDifference::Field(name) => said!(
             lang,
             "Changed: {what}",
-            what = if EDITABLE.contains(&name) { field_text(name).get(lang) } else { name }
+            what = if EDITABLE_FIELDS.contains(&name) { field_label(name).get(lang) } else { name }
         ),
     }
 }

@@ -7,7 +7,7 @@ mod edits;
 mod round;
 
 use crate::host::{Host, PanelProps};
-use crate::timeline::strip::nearest_change;
+use crate::timeline::strip::suggest_different_outcome;
 use quorate::cause::Cause;
 use quorate::explain::{Effect, Row};
 use quorate::model::{Lang, Text};
@@ -17,30 +17,30 @@ const TITLE: Text = text!("What changed");
 
 /// Explains why the edited run differs from the original. If the runs do not differ, the text also suggests a value
 /// that would change the outcome.
-pub(crate) fn reason(host: &Host, lang: Lang) -> String {
+pub(crate) fn describe_cause(host: &Host, lang: Lang) -> String {
     let Some(changed) = host.read(|session| session.what_changed().cloned()) else { return String::new() };
-    let hint = changed.comparison.is_same().then(|| nearest_change(host, lang)).flatten();
+    let hint = changed.comparison.is_same().then(|| suggest_different_outcome(host, lang)).flatten();
     let cause = Some(changed.cause.text(lang)).filter(|cause| !cause.is_empty());
     Vec::from_iter(cause.into_iter().chain(hint)).join(lang.marks().space)
 }
 
-pub(crate) fn table(panel: &PanelProps) -> Html {
-    html! { <Table ..panel.clone() /> }
+pub(crate) fn render_table(panel: &PanelProps) -> Html {
+    html! { <ChangesTable ..panel.clone() /> }
 }
 
 /// Renders the table of changes with its headline, for the Details view.
-pub(crate) fn panel(panel: &PanelProps) -> Html {
+pub(crate) fn render_panel(panel: &PanelProps) -> Html {
     let (host, lang) = (&panel.host, panel.lang);
     let Some(changed) = host.read(|session| session.what_changed().cloned()) else {
         return html! { <div hidden=true /> };
     };
     html! {
-        <div class={classes!("changes-panel", changed.is_alarming.then_some("broken"))}>
-            <div role="status" aria-atomic="true" aria-busy={changed.is_pending.to_string()}>
-                <b>{ crate::words::unbroken(&host.named(changed.headline.get(lang))) }</b>
-                <p>{ host.named(&reason(host, lang)) }</p>
+        <div class={classes!("changes-panel", changed.is_failing_or_unsafe.then_some("broken"))}>
+            <div role="status" aria-atomic="true" aria-busy={changed.is_cause_pending.to_string()}>
+                <b>{ crate::words::with_non_breaking_spaces(&host.apply_names(changed.headline.get(lang))) }</b>
+                <p>{ host.apply_names(&describe_cause(host, lang)) }</p>
             </div>
-            { table(panel) }
+            { render_table(panel) }
         </div>
     }
 }
@@ -48,13 +48,13 @@ pub(crate) fn panel(panel: &PanelProps) -> Html {
 /// The table that compares the edited run with the original. When space is limited, CSS shows only the main rows
 /// until the table is expanded.
 #[component]
-fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
+fn ChangesTable(PanelProps { host, lang, .. }: &PanelProps) -> Html {
     let (lang, is_unfolded) = (*lang, use_state(|| false));
     let Some(changed) = host.read(|session| session.what_changed().cloned()) else {
         return html! { <div hidden=true /> };
     };
     let row = |row: Row| {
-        let [original, edited] = row.cells.map(|cell| host.named(&cell));
+        let [original, edited] = row.cells.map(|cell| host.apply_names(&cell));
         let (class, effect) = match row.effect {
             Effect::Better => ("better", text!("better").get(lang)),
             Effect::Worse => ("worse", text!("worse").get(lang)),
@@ -78,10 +78,10 @@ fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
     let rows = changed.comparison.rows(lang);
     // Space is reserved only for the first result. After that, the previous result stays in place, so that the
     // table does not move twice.
-    let is_first = changed.is_pending && *changed.cause == Cause::default();
+    let is_first = changed.is_cause_pending && *changed.cause == Cause::default();
     html! {
         <div class={classes!("changes-table", is_unfolded.then_some("unfolded"), rows.is_empty().then_some("no-rows"))}>
-            <div class={classes!("deciding-room", is_first.then_some("reserved"))} aria-busy={changed.is_pending.to_string()}>{ for round::round(host, &changed, lang) }</div>
+            <div class={classes!("deciding-room", is_first.then_some("reserved"))} aria-busy={changed.is_cause_pending.to_string()}>{ for round::render_deciding_round(host, &changed, lang) }</div>
             <table aria-label={TITLE.get(lang)} onclick={toggle}>
                 <thead>
                     <tr>
@@ -96,8 +96,8 @@ fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
                 </thead>
                 <tbody>{ for rows.into_iter().map(row) }</tbody>
             </table>
-            <p class="unchanged">{ host.named(&changed.comparison.unchanged(lang).unwrap_or_default()) }</p>
-            { edits::list(host, &changed, lang) }
+            <p class="unchanged">{ host.apply_names(&changed.comparison.unchanged(lang).unwrap_or_default()) }</p>
+            { edits::render_edit_list(host, &changed, lang) }
         </div>
     }
 }

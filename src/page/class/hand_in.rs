@@ -1,51 +1,51 @@
 //! The student's dialog, which shows their name, their progress and the link that they hand in.
 
 use super::scorm::Lms;
-use super::{BodyProps, desk, is_signed, signing, words};
+use super::{ClassDialogProps, has_student_name, sign_in, words, work_tracker};
 use crate::controls::CopyBox;
 use crate::controls::icons::{Icon, icon};
-use crate::host::{Host, Shown, Step, storage, student};
+use crate::host::{ClassroomDialog, DialogKind, Host, storage, student};
 use crate::platform::dom;
 use crate::script::homework;
-use crate::words::{number, say};
+use crate::words::{format_number, localize};
 use quorate::model::Lang;
-use quorate::scenario::{STUDENT_MAX, Scenario, to_link};
+use quorate::scenario::{STUDENT_NAME_MAX, Scenario, to_link};
 use quorate::session::Action;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-const NAME: &str = "student";
+const NAME_INPUT_ID: &str = "student";
 
 #[component]
-pub(super) fn HandIn(props: &BodyProps) -> Html {
+pub(super) fn HandInDialogBody(props: &ClassDialogProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let handout = host.read(|session| Rc::clone(session.opened()));
-    let name = || html! { <div><Name ..props.clone() /></div> };
-    let is_own = student::is_working(host);
-    if !host.read(is_signed) || !is_own && host.read(homework::handout).is_some() {
+    let name = || html! { <div><StudentNameForm ..props.clone() /></div> };
+    let is_own = student::is_own_handout_open(host);
+    if !host.read(has_student_name) || !is_own && host.read(homework::current_handout).is_some() {
         return name();
     }
     let student = handout.handout.as_ref().map_or("", |handout| &handout.student);
     let rename = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            signing::sign_out(&host);
-            host.show(Shown::Class(Step::HandIn));
+            sign_in::sign_out(&host);
+            host.show_dialog(DialogKind::Classroom(ClassroomDialog::HandIn));
         })
     };
     let lead = html! {
         <p class="lead">
-            { say(words::SIGNED, lang, &[("student", student)]) }{ " " }
+            { localize(words::SIGNED, lang, &[("student", student)]) }{ " " }
             if Lms::find().is_none() {
                 <button class="text-button" type="button" onclick={rename}>{ words::RENAME.get(lang) }</button>
             }
         </p>
     };
-    if let Some(work) = homework::work(host) {
-        return html! { <div class="share">{ lead }{ code(host, &work, lang) }</div> };
+    if let Some(work) = homework::submission(host) {
+        return html! { <div class="share">{ lead }{ render_code_submission(host, &work, lang) }</div> };
     }
-    let Some((work, is_reported)) = desk::work(host) else { return name() };
+    let Some((work, is_reported)) = work_tracker::current_work(host) else { return name() };
     let unanswered = |beat| if work.is_skipped(beat) { words::SKIPPED } else { words::UNANSWERED };
     let questions = handout.questions().map(|(beat, _)| (beat, [unanswered(beat), words::ANSWERED]));
     let goals = handout.goals().map(|(beat, _)| (beat, [words::UNREACHED, words::REACHED]));
@@ -55,7 +55,7 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
         let is_done = work.is_done(beat) && !work.is_skipped(beat);
         let question = handout.questions().find(|(own, _)| *own == beat);
         let answer = question.and_then(|(_, question)| question.answers.get(work.first_answer(beat)?));
-        let attempt = work.attempted(&handout, beat).filter(|_| is_own);
+        let attempt = work.attempt_scenario(&handout, beat).filter(|_| is_own);
         // A tick beside a wrong answer would read as “correct”.
         let is_wrong = answer.is_some_and(|(_, is_right)| !is_right);
         let state = if is_wrong { words::INCORRECT } else { states[usize::from(is_done)] };
@@ -64,9 +64,9 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
             <li key={beat} class={is_good.then_some("good")}>
                 { icon(if is_good { Icon::Check } else { Icon::Dash }) }
                 <span>
-                    { host.authored(handout.story[beat].say.get(lang)) }
-                    if let Some((answer, _)) = answer { <b>{ host.authored(answer.get(lang)) }</b> }
-                    if let Some(attempt) = attempt { { reopen(props, beat, attempt) } }
+                    { host.format_author_text(handout.story[beat].say.get(lang)) }
+                    if let Some((answer, _)) = answer { <b>{ host.format_author_text(answer.get(lang)) }</b> }
+                    if let Some(attempt) = attempt { { render_reopen_button(props, beat, attempt) } }
                 </span>
                 <small>{ state.get(lang) }</small>
             </li>
@@ -75,7 +75,7 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
     if !is_own {
         return html! {
             <div class="share">
-                <p class="lead">{ say(words::PROGRESS_OF, lang, &[("student", student)]) }</p>
+                <p class="lead">{ localize(words::PROGRESS_OF, lang, &[("student", student)]) }</p>
                 <ul class="class-tasks">{ for tasks }</ul>
                 { name() }
             </div>
@@ -84,14 +84,14 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
     html! {
         <div class="share">
             { lead }
-            if desk::is_unsaved(host) { { not_saved(lang) } }
+            if work_tracker::is_unsaved(host) { { render_unsaved_warning(lang) } }
             <ul class="class-tasks">{ for tasks }</ul>
             if Lms::find().is_some_and(|lms| !lms.is_for_credit()) {
                 <p>{ words::NO_CREDIT.get(lang) }</p>
             } else if is_reported {
-                <p>{ say(words::REPORTED, lang, &[("score", &number(work.score(&handout).round(), 0))]) }</p>
+                <p>{ localize(words::REPORTED, lang, &[("score", &format_number(work.score(&handout).round(), 0))]) }</p>
             } else {
-                <CopyBox label={words::YOUR_LINK} text={format!("{}{}", dom::base_address(), work.link(&handout))} {lang} lines=2 />
+                <CopyBox label={words::YOUR_LINK} text={format!("{}{}", dom::base_url(), work.link(&handout))} {lang} lines=2 />
                 <p class="hint">{ words::YOUR_LINK_HELP.get(lang) }</p>
             }
         </div>
@@ -99,25 +99,25 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
 }
 
 /// Renders a button that reopens the student's saved attempt at a goal.
-fn reopen(props: &BodyProps, beat: usize, attempt: Scenario) -> Html {
+fn render_reopen_button(props: &ClassDialogProps, story_step: usize, attempt: Scenario) -> Html {
     let (host, on_close) = (props.panel.host.clone(), props.on_close.clone());
     let onclick = move |_| {
         let handout = host.read(|session| (**session.opened()).clone());
-        host.act(Action::Open(Box::new(attempt.clone()), None));
-        host.act(Action::MadeFrom(Box::new(handout)));
-        host.act(Action::Try(beat));
+        host.dispatch(Action::Open(Box::new(attempt.clone()), None));
+        host.dispatch(Action::MadeFrom(Box::new(handout)));
+        host.dispatch(Action::Try(story_step));
         on_close.emit(());
     };
     html! { <button class="text-button" type="button" {onclick}>{ words::OPEN_ATTEMPT.get(props.panel.lang) }</button> }
 }
 
-fn not_saved(lang: Lang) -> Html {
+fn render_unsaved_warning(lang: Lang) -> Html {
     html! { <p class="class-problems" role="alert">{ words::NOT_SAVED.get(lang) }</p> }
 }
 
 /// Renders the test status of an exercise's code, and the link to hand in.
-fn code(host: &Host, work: &Scenario, lang: Lang) -> Html {
-    let (title, is_passed) = match homework::progress(host) {
+fn render_code_submission(host: &Host, work: &Scenario, lang: Lang) -> Html {
+    let (title, is_passed) = match homework::test_status(host) {
         Ok(progress) => progress,
         Err(why) => return html! { <p role="alert">{ why }</p> },
     };
@@ -130,7 +130,7 @@ fn code(host: &Host, work: &Scenario, lang: Lang) -> Html {
                     <small>{ if is_passed { words::PASSED } else { words::NOT_PASSED }.get(lang) }</small>
                 </li>
             </ul>
-            <CopyBox label={words::YOUR_CODE} text={dom::base_address() + &to_link(work, None)} {lang} lines=2 />
+            <CopyBox label={words::YOUR_CODE} text={dom::base_url() + &to_link(work, None)} {lang} lines=2 />
             <p class="hint">{ words::YOUR_LINK_HELP.get(lang) }</p>
         </>
     }
@@ -138,28 +138,28 @@ fn code(host: &Host, work: &Scenario, lang: Lang) -> Html {
 
 /// Asks for the student's name. The field is not prefilled, because the previous name may be another student's.
 #[component]
-fn Name(props: &BodyProps) -> Html {
+fn StudentNameForm(props: &ClassDialogProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let input = use_node_ref();
-    let has_room = use_memo((), |()| storage::has_room());
-    use_effect_with((), |()| dom::select_soon(NAME.to_owned()));
+    let has_room = use_memo((), |()| storage::has_free_space());
+    use_effect_with((), |()| dom::select_text_soon(NAME_INPUT_ID.to_owned()));
     let onsubmit = {
         let (host, input, on_close) = (host.clone(), input.clone(), props.on_close.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let student = input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
-            signing::sign(&host, &student);
+            sign_in::sign_in_as(&host, &student);
             on_close.emit(());
             dom::focus_soon("go-on".to_owned());
         })
     };
     html! {
         <form class="share" {onsubmit}>
-            <p class="lead">{ if host.read(homework::handout).is_some() { words::WHO_CODES } else { words::WHO_LEAD }.get(lang) }</p>
-            if *has_room { <p class="lead">{ words::KEEP_LINK.get(lang) }</p> } else { { not_saved(lang) } }
+            <p class="lead">{ if host.read(homework::current_handout).is_some() { words::WHO_CODES } else { words::WHO_LEAD }.get(lang) }</p>
+            if *has_room { <p class="lead">{ words::KEEP_LINK.get(lang) }</p> } else { { render_unsaved_warning(lang) } }
             <div class="note">
-                <label for={NAME}>{ words::YOUR_NAME.get(lang) }</label>
-                <input ref={input} id={NAME} class="text-box" type="text" autocomplete="off" required=true pattern=".*\\S.*" maxlength={STUDENT_MAX.to_string()} />
+                <label for={NAME_INPUT_ID}>{ words::YOUR_NAME.get(lang) }</label>
+                <input ref={input} id={NAME_INPUT_ID} class="text-box" type="text" autocomplete="off" required=true pattern=".*\\S.*" maxlength={STUDENT_NAME_MAX.to_string()} />
             </div>
             <div class="buttons"><button class="btn primary" type="submit">{ words::BEGIN.get(lang) }</button></div>
         </form>

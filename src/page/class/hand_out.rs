@@ -1,15 +1,15 @@
 //! The teacher's dialog. It exports the students' copy of a lesson as a link, a page or a SCORM package, and opens
 //! their submissions for grading.
 
-use super::{BodyProps, lesson, open_list, scorm, words};
+use super::{ClassDialogProps, current_lesson, open_class_list, scorm, words};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{CopyBox, Toggle};
 use crate::host::ByAddress;
 use crate::host::links::save_page;
-use crate::lesson::{Doubt, use_findings};
+use crate::lesson::{UnfinishedLessonWarning, use_story_validation};
 use crate::platform::{dom, files};
 use crate::words::{NO_PAGE, SAVE_PAGE};
-use quorate::class::exercise_set_by;
+use quorate::class::assigned_exercise;
 use quorate::scenario::to_link;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -17,14 +17,15 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[component]
-pub(super) fn HandOut(props: &BodyProps) -> Html {
+pub(super) fn HandOutDialogBody(props: &ClassDialogProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let varies = use_state(|| false);
     let id = use_memo((), |()| format!("{:08x}", (js_sys::Math::random() * f64::from(u32::MAX)) as u32));
-    let made =
-        use_memo((ByAddress(host.read(lesson)), *varies, lang), |(ByAddress(lesson), varies, lang)| {
+    let link_and_handout = use_memo(
+        (ByAddress(host.read(current_lesson)), *varies, lang),
+        |(ByAddress(lesson), varies, lang)| {
             // Hand out the skeleton, because the code in the editor may be the teacher's solution.
-            let handout = match exercise_set_by(lesson) {
+            let handout = match assigned_exercise(lesson) {
                 Some(exercise) => {
                     let mut copy = exercise.skeleton(*lang).handed_out(false);
                     copy.handout.get_or_insert_default().id.clone_from(&id);
@@ -33,26 +34,31 @@ pub(super) fn HandOut(props: &BodyProps) -> Html {
                 None => lesson.handed_out(*varies),
             };
             (to_link(&handout, None), handout)
-        });
-    let is_exercise = exercise_set_by(&made.1).is_some();
-    let findings = use_findings(host);
+        },
+    );
+    let is_exercise = assigned_exercise(&link_and_handout.1).is_some();
+    let findings = use_story_validation(host);
     let on_switch = {
         let varies = varies.setter();
         Callback::from(move |on| varies.set(on))
     };
     let as_page = {
-        let (host, made) = (host.clone(), Rc::clone(&made));
+        let (host, link_and_handout) = (host.clone(), Rc::clone(&link_and_handout));
         Callback::from(move |_: MouseEvent| {
-            save_page(&host, made.0.clone(), format!("{}-students", made.1.spec().id));
+            save_page(
+                &host,
+                link_and_handout.0.clone(),
+                format!("{}-students", link_and_handout.1.spec().id),
+            );
         })
     };
     let as_package = {
-        let (host, made) = (host.clone(), Rc::clone(&made));
+        let (host, link_and_handout) = (host.clone(), Rc::clone(&link_and_handout));
         Callback::from(move |_: MouseEvent| {
-            let (host, made) = (host.clone(), Rc::clone(&made));
+            let (host, link_and_handout) = (host.clone(), Rc::clone(&link_and_handout));
             spawn_local(async move {
-                if scorm::save(&made.1, lang).await.is_none() {
-                    host.complain(NO_PAGE.get(lang));
+                if scorm::save_package(&link_and_handout.1, lang).await.is_none() {
+                    host.show_error(NO_PAGE.get(lang));
                 }
             });
         })
@@ -62,19 +68,19 @@ pub(super) fn HandOut(props: &BodyProps) -> Html {
         Callback::from(move |event: Event| {
             let files = event.target_unchecked_into::<HtmlInputElement>().files();
             if let (Some(file), host) = (files.and_then(|files| files.get(0)), host.clone()) {
-                files::as_utf8(&file, move |file| open_list(&host, &file));
+                files::convert_to_utf8(&file, move |file| open_class_list(&host, &file));
             }
         })
     };
     html! {
         <div class="share">
             <p class="lead">{ if is_exercise { words::EXERCISE_LEAD } else { words::HAND_OUT_LEAD }.get(lang) }</p>
-            <Doubt panel={props.panel.clone()} found={findings.unfinished()} is_checking={findings.is_checking()} on_go={props.on_close.clone()} />
+            <UnfinishedLessonWarning panel={props.panel.clone()} found={findings.first_unfinished_step()} is_checking={findings.is_checking()} on_go={props.on_close.clone()} />
             if !is_exercise {
                 <Toggle label={words::VARIES.get(lang)} help={words::VARIES_HELP.get(lang)} on={*varies} {on_switch} />
             }
-            <CopyBox label={words::THEIR_LINK} text={format!("{}{}", dom::base_address(), made.0)} {lang} lines=2 />
-            if dom::has_one_file() {
+            <CopyBox label={words::THEIR_LINK} text={format!("{}{}", dom::base_url(), link_and_handout.0)} {lang} lines=2 />
+            if dom::has_standalone_page() {
                 <div class="buttons">
                     if !is_exercise {
                         <button class="btn" type="button" onclick={as_package}>{ icon(Icon::Download) }{ words::SAVE_SCORM.get(lang) }</button>
@@ -83,7 +89,7 @@ pub(super) fn HandOut(props: &BodyProps) -> Html {
                 </div>
             }
             if !is_exercise {
-                <p class="hint">{ if dom::has_one_file() { words::SCORM_HELP } else { words::NO_SCORM }.get(lang) }</p>
+                <p class="hint">{ if dom::has_standalone_page() { words::SCORM_HELP } else { words::NO_SCORM }.get(lang) }</p>
             }
             <h3>{ words::GRADES.get(lang) }</h3>
             <div class="buttons">

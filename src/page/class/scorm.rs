@@ -3,7 +3,7 @@
 use crate::platform::dom;
 use crate::platform::parts::{self, later};
 use js_sys::{Array, Reflect, Uint8Array};
-use quorate::class::{Work, scorm_manifest};
+use quorate::class::{StudentWork, scorm_manifest};
 use quorate::model::Lang;
 use quorate::scenario::{Scenario, to_link};
 use rawzip::{CompressionMethod, ZipArchiveWriter};
@@ -12,7 +12,7 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
 /// The maximum length of `cmi.suspend_data` that a platform is required to store.
-const SUSPEND_DATA_MAX: usize = 4_096;
+const SUSPEND_DATA_LEN_MAX: usize = 4_096;
 
 #[wasm_bindgen]
 extern "C" {
@@ -38,48 +38,53 @@ extern "C" {
 }
 
 impl Lms {
-    fn value() -> Option<JsValue> {
+    fn global_object() -> Option<JsValue> {
         Reflect::get(&dom::window()?.into(), &"quorateLms".into()).ok()
     }
 
     /// Returns the learning platform that hosts the page, if any.
     pub(super) fn find() -> Option<Self> {
-        Self::value().filter(JsValue::is_object).map(JsCast::unchecked_into)
+        Self::global_object().filter(JsValue::is_object).map(JsCast::unchecked_into)
     }
 
     /// Returns whether the page was loaded from a SCORM package but no platform responds.
     pub(super) fn is_missing() -> bool {
-        Self::value().is_some_and(|value| value.is_null())
+        Self::global_object().is_some_and(|value| value.is_null())
     }
 
     /// Sends a student's work and score to the learning platform, and returns whether it accepted them.
-    pub(super) fn report(&self, work: &Work, handout: &Scenario) -> bool {
-        let mut tasks =
-            handout.questions().map(|(beat, _)| beat).chain(handout.goals().map(|(beat, _)| beat));
-        let is_complete = tasks.all(|beat| work.is_done(beat));
-        self.save(&work.packed_within(SUSPEND_DATA_MAX), work.score(handout), is_complete)
+    pub(super) fn report_work(&self, work: &StudentWork, handout: &Scenario) -> bool {
+        let mut tasks = handout
+            .questions()
+            .map(|(story_step, _)| story_step)
+            .chain(handout.goals().map(|(story_step, _)| story_step));
+        let is_complete = tasks.all(|story_step| work.is_done(story_step));
+        self.save(&work.packed_within(SUSPEND_DATA_LEN_MAX), work.score(handout), is_complete)
     }
 }
 
 later! {
-    scorm: fn packer() -> fn(&Scenario, Lang, &[u8]) -> Option<Vec<u8>> {
-        package
+    scorm: fn load_package_builder() -> fn(&Scenario, Lang, &[u8]) -> Option<Vec<u8>> {
+        build_package
     }
 }
 
 /// Saves a handout as a SCORM package. Returns `None` if the page could not be fetched.
-pub(super) async fn save(handout: &Scenario, lang: Lang) -> Option<()> {
+pub(super) async fn save_package(handout: &Scenario, lang: Lang) -> Option<()> {
     let link = to_link(handout, None);
-    let page =
-        dom::one_file(&link, &format!(r#"<script src="scorm.js" data-lesson="{link}"></script>"#)).await?;
+    let page = dom::fetch_standalone_page(
+        &link,
+        &format!(r#"<script src="scorm.js" data-lesson="{link}"></script>"#),
+    )
+    .await?;
     let page = web_sys::Blob::new_with_str_sequence(&page).ok()?;
     let page = Uint8Array::new(&JsFuture::from(page.array_buffer()).await.ok()?).to_vec();
-    let bytes = parts::fetch(packer).await.ok()?(handout, lang, &page)?;
+    let bytes = parts::load_with_retries(load_package_builder).await.ok()?(handout, lang, &page)?;
     let name = format!("quorate-{}-scorm.zip", handout.spec().id);
-    dom::save_pieces(&name, "application/zip", &Array::of1(&Uint8Array::from(bytes.as_slice())))
+    dom::save_file_chunks(&name, "application/zip", &Array::of1(&Uint8Array::from(bytes.as_slice())))
 }
 
-fn package(handout: &Scenario, lang: Lang, page: &[u8]) -> Option<Vec<u8>> {
+fn build_package(handout: &Scenario, lang: Lang, page: &[u8]) -> Option<Vec<u8>> {
     let mut zip = ZipArchiveWriter::new(Vec::new());
     let (manifest, script) = (scorm_manifest(handout, lang), include_str!("scorm.js"));
     for (name, bytes) in

@@ -6,22 +6,22 @@ use quorate::model::Lang;
 use yew::prelude::*;
 
 /// Renders a link to the book in the given language, or nothing if the book is not served with the page.
-pub(crate) fn link(class: &'static str, lang: Lang) -> Html {
+pub(crate) fn render_link(class: &'static str, lang: Lang) -> Html {
     html! {
-        if let Some(href) = address(lang) {
+        if let Some(href) = base_url(lang) {
             <a {class} {href} target="_blank" title={words::BOOK_HELP.get(lang)}>{ words::BOOK.get(lang) }</a>
         }
     }
 }
 
 /// Renders a link to the essay on quorums, if the book is available.
-pub(crate) fn essay(class: &'static str, lang: Lang) -> Option<Html> {
-    let href = address(lang)? + "quorums.html";
+pub(crate) fn render_essay_link(class: &'static str, lang: Lang) -> Option<Html> {
+    let href = base_url(lang)? + "quorums.html";
     Some(html! { <a {class} {href} target="_blank">{ words::ESSAY.get(lang) }</a> })
 }
 
 /// Returns the relative URL of the book in the given language, if the book is available.
-pub(crate) fn address(lang: Lang) -> Option<String> {
-    dom::has("[data-book]")
+pub(crate) fn base_url(lang: Lang) -> Option<String> {
+    dom::has_element("[data-book]")
         .then(|| if lang == Lang::En { "book/".to_owned() } else { format!("book/{}/", lang.code()) })
 }

@@ -50,7 +50,7 @@ pub(crate) fn Picker(props: &PickerProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct SegmentsProps {
+pub(crate) struct SegmentedControlProps {
     pub(crate) label: AttrValue,
     pub(crate) options: Vec<AttrValue>,
     pub(crate) chosen: Option<usize>,
@@ -59,7 +59,7 @@ pub(crate) struct SegmentsProps {
 
 /// A row of buttons for choosing one of a few options.
 #[component]
-pub(crate) fn Segments(props: &SegmentsProps) -> Html {
+pub(crate) fn SegmentedControl(props: &SegmentedControlProps) -> Html {
     let segment = |(place, name): (usize, &AttrValue)| {
         let on_pick = props.on_pick.clone();
         let pressed = Some(place) == props.chosen;

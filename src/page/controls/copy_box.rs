@@ -28,7 +28,7 @@ pub(crate) fn CopyBox(props: &CopyBoxProps) -> Html {
         let (outcome, text, area) = (outcome.clone(), props.text.clone(), area.clone());
         Callback::from(move |_: MouseEvent| {
             let outcome = outcome.clone();
-            dom::copy(&text, move |done| outcome.set(Some(done)));
+            dom::copy_to_clipboard(&text, move |done| outcome.set(Some(done)));
             // Also select the text, because some systems can paste a selection without a `copy` event.
             if let Some(area) = area.cast::<web_sys::HtmlTextAreaElement>() {
                 area.select();
@@ -40,7 +40,7 @@ pub(crate) fn CopyBox(props: &CopyBoxProps) -> Html {
         Some(true) => (Icon::Check, words::COPIED),
         Some(false) | None => (Icon::Copy, words::COPY),
     };
-    let said = match *outcome {
+    let status = match *outcome {
         Some(true) => words::COPIED.get(lang),
         Some(false) => words::COPY_FAILED.get(lang),
         None => "",
@@ -52,7 +52,7 @@ pub(crate) fn CopyBox(props: &CopyBoxProps) -> Html {
                 <button class="btn primary" type="button" onclick={copy}>{ icon(mark) }{ word.get(lang) }</button>
             </div>
             <textarea ref={area} readonly=true aria-label={label} rows={props.lines.to_string()} value={&props.text} spellcheck="false" />
-            <p class={if *outcome == Some(false) { "hint" } else { "unseen" }} role="status">{ said }</p>
+            <p class={if *outcome == Some(false) { "hint" } else { "unseen" }} role="status">{ status }</p>
         </div>
     }
 }

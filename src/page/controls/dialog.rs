@@ -26,7 +26,7 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
     use_effect_with((), {
         let (node, on_close) = (node.clone(), props.on_close.clone());
         move |()| {
-            let shut = node.cast().map(|dialog| open(dialog, on_close));
+            let shut = node.cast().map(|dialog| open_modal(dialog, on_close));
             || shut.into_iter().for_each(|shut| shut())
         }
     });
@@ -45,7 +45,7 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
 }
 
 /// Opens a dialog, and returns the function that closes it.
-fn open(dialog: HtmlDialogElement, on_close: Callback<()>) -> impl FnOnce() {
+fn open_modal(dialog: HtmlDialogElement, on_close: Callback<()>) -> impl FnOnce() {
     let backdrop = Some(dialog.clone().into());
     let closing = |event| {
         let (on_close, itself) = (on_close.clone(), backdrop.clone());

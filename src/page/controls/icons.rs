@@ -17,27 +17,27 @@ pub(crate) enum Icon {
     Download,
     Upload,
     Disk,
-    Stage,
-    Scale,
+    Diagram,
+    BalanceScale,
     Bolt,
     Rows,
     Help,
     Clock,
-    Halt,
+    StopSign,
     Dash,
     Search,
     Play,
     Pause,
     Pencil,
-    Up,
-    Down,
+    ArrowUp,
+    ArrowDown,
     Link,
-    First,
-    Last,
+    SkipToFirst,
+    SkipToLast,
 }
 
 impl Icon {
-    const fn path(self) -> &'static str {
+    const fn svg_path(self) -> &'static str {
         match self {
             Self::Close | Self::Cross => "M6 6l12 12M18 6L6 18",
             Self::Pause => "M9 6v12M15 6v12",
@@ -55,22 +55,22 @@ impl Icon {
             Self::Download => "M12 3v12M7 11l5 5 5-5M4 20h16",
             Self::Upload => "M12 16V4M7 9l5-5 5 5M4 20h16",
             Self::Disk => "M4 6c0-4 16-4 16 0v12c0 4-16 4-16 0zM4 6c0 4 16 4 16 0M4 12c0 4 16 4 16 0",
-            Self::Stage => {
+            Self::Diagram => {
                 "M12 4a2 2 0 1 0 0 4 2 2 0 0 0 0-4M5 16a2 2 0 1 0 0 4 2 2 0 0 0 0-4M19 16a2 2 0 1 0 0 4 2 2 0 0 0 0-4M11 8l-5 8M13 8l5 8M7 18h10"
             }
-            Self::Scale => "M12 4v16M8 20h8M5 7h14M5 7l-3 7h6zM19 7l-3 7h6z",
+            Self::BalanceScale => "M12 4v16M8 20h8M5 7h14M5 7l-3 7h6zM19 7l-3 7h6z",
             Self::Bolt => "M13 3L5 14h6l-1 7 8-11h-6z",
             Self::Rows => "M4 5h4v4H4zM10 5h4v4h-4zM16 5h4v4h-4zM4 14h4v4H4zM10 14h4v4h-4z",
             Self::Clock => "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18M12 7v5l3 2",
-            Self::Halt => "M8 3h8l5 5v8l-5 5H8l-5-5V8zM8 12h8",
+            Self::StopSign => "M8 3h8l5 5v8l-5 5H8l-5-5V8zM8 12h8",
             Self::Link => "M9 17H7A5 5 0 0 1 7 7h2M15 7h2a5 5 0 1 1 0 10h-2M8 12h8",
-            Self::First => "M5 5v14M20 12H9M14 7l-5 5 5 5",
-            Self::Last => "M19 5v14M4 12h11M10 7l5 5-5 5",
+            Self::SkipToFirst => "M5 5v14M20 12H9M14 7l-5 5 5 5",
+            Self::SkipToLast => "M19 5v14M4 12h11M10 7l5 5-5 5",
             Self::Dash => "M6 12h12",
             Self::Search => "M10.5 4a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13M15.5 15.5L21 21",
             Self::Play => "M7 4l13 8-13 8z",
-            Self::Up => "M12 19V5M6 11l6-6 6 6",
-            Self::Down => "M12 5v14M6 13l6 6 6-6",
+            Self::ArrowUp => "M12 19V5M6 11l6-6 6 6",
+            Self::ArrowDown => "M12 5v14M6 13l6 6 6-6",
             Self::Pencil => "M4 20l1-5L16 4l4 4L9 19zM14 6l4 4",
             Self::Help => {
                 "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18M9.2 9a3 3 0 0 1 5.8 1c0 2-3 2.5-3 4M12 17.5h.01"
@@ -83,7 +83,7 @@ impl Icon {
 pub(crate) fn icon(which: Icon) -> Html {
     html! {
         <svg class="icon" viewBox="0 0 24 24" aria-hidden="true" focusable="false">
-            <path d={which.path()} />
+            <path d={which.svg_path()} />
         </svg>
     }
 }

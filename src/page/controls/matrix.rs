@@ -1,12 +1,12 @@
 //! An adjacency matrix in which clicking a cell toggles the link between two nodes.
 
 use crate::host::Host;
-use crate::words::{self, say};
+use crate::words::{self, localize};
 use quorate::model::{LINKED_NODES, Lang, NodeId, link_bit};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct MatrixProps {
+pub(crate) struct LinkMatrixProps {
     pub(crate) host: Host,
     pub(crate) label: AttrValue,
     /// The number of nodes, at most [`LINKED_NODES`].
@@ -18,14 +18,14 @@ pub(crate) struct MatrixProps {
 
 /// A table with a button for each pair of nodes, pressed if there is a link.
 #[component]
-pub(crate) fn LinkMatrix(props: &MatrixProps) -> Html {
-    let MatrixProps { links, lang, on_draw, .. } = props;
+pub(crate) fn LinkMatrix(props: &LinkMatrixProps) -> Html {
+    let LinkMatrixProps { links, lang, on_draw, .. } = props;
     let nodes = props.nodes.min(LINKED_NODES);
-    let place = |b: usize, a: usize| {
+    let cell = |b: usize, a: usize| {
         let bit = link_bit(a, b);
         let on = links & bit != 0;
-        let (from, to) = (props.host.name(NodeId::at(a)), props.host.name(NodeId::at(b)));
-        let name = say(words::LINK_BETWEEN, *lang, &[("a", &from), ("b", &to)]);
+        let (from, to) = (props.host.node_name(NodeId::at(a)), props.host.node_name(NodeId::at(b)));
+        let name = localize(words::LINK_BETWEEN, *lang, &[("a", &from), ("b", &to)]);
         let (on_draw, after) = (on_draw.clone(), links ^ bit);
         html! {
             <td key={a}>
@@ -41,14 +41,15 @@ pub(crate) fn LinkMatrix(props: &MatrixProps) -> Html {
         }
     };
     let row = |b: usize| {
-        let name =
-            std::iter::once(html! { <th key="name" scope="row">{ props.host.name(NodeId::at(b)) }</th> });
-        html! { <tr key={b}>{ for name.chain((0..b).map(|a| place(b, a))) }</tr> }
+        let name = std::iter::once(
+            html! { <th key="name" scope="row">{ props.host.node_name(NodeId::at(b)) }</th> },
+        );
+        html! { <tr key={b}>{ for name.chain((0..b).map(|a| cell(b, a))) }</tr> }
     };
     html! {
         <table class="link-matrix" aria-label={props.label.clone()}>
             <tbody>{ for (1..nodes).map(row) }</tbody>
-            <tfoot><tr><td />{ for (0..nodes.saturating_sub(1)).map(|a| html! { <th scope="col">{ props.host.name(NodeId::at(a)) }</th> }) }</tr></tfoot>
+            <tfoot><tr><td />{ for (0..nodes.saturating_sub(1)).map(|a| html! { <th scope="col">{ props.host.node_name(NodeId::at(a)) }</th> }) }</tr></tfoot>
         </table>
     }
 }

@@ -27,7 +27,7 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
                 for (side, at) in
                     [("--right", area.right()), ("--top", area.top()), ("--bottom", area.bottom())]
                 {
-                    dom::set_property(&list, side, &format!("{}px", at as i32));
+                    dom::set_css_property(&list, side, &format!("{}px", at as i32));
                 }
             }
             on_open.emit(());

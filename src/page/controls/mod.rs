@@ -11,7 +11,7 @@ pub(crate) mod terms;
 mod choice;
 mod copy_box;
 mod dialog;
-mod filled;
+mod fill_bar;
 mod lang;
 mod matrix;
 mod menu;
@@ -23,20 +23,20 @@ mod slider;
 mod text_box;
 mod virtual_list;
 
-pub(crate) use choice::{Picker, Segments, Toggle};
+pub(crate) use choice::{Picker, SegmentedControl, Toggle};
 pub(crate) use copy_box::CopyBox;
 pub(crate) use dialog::Dialog;
-pub(crate) use filled::Filled;
+pub(crate) use fill_bar::FillBar;
 pub(crate) use lang::LangButton;
 pub(crate) use matrix::LinkMatrix;
 pub(crate) use menu::Menu;
-pub(crate) use nodes::NodeChecks;
+pub(crate) use nodes::NodeCheckboxes;
 pub(crate) use number::NumberBox;
 pub(crate) use range::RangeSlider;
-pub(crate) use scale::Scale;
+pub(crate) use scale::SliderScale;
 pub(crate) use slider::Slider;
 pub(crate) use text_box::TextBox;
-pub(crate) use virtual_list::{Axis, use_virtual_list};
+pub(crate) use virtual_list::{ScrollAxis, use_virtual_list};
 
 use crate::host::Host;
 use crate::platform::dom;
@@ -44,11 +44,11 @@ use std::cell::Cell;
 use yew::{Html, html};
 
 /// Changes closer together than this, in ms, belong to the same gesture.
-const PAUSE_MS: f64 = 800.0;
+const GESTURE_GAP_MS: f64 = 800.0;
 
 /// Renders text, formatting the parts in backticks as code.
-pub(crate) fn with_code(text: &str) -> Html {
-    let piece = |(place, piece): (usize, &str)| match place % 2 {
+pub(crate) fn render_inline_code(text: &str) -> Html {
+    let piece = |(index, piece): (usize, &str)| match index % 2 {
         0 => Html::from(piece),
         _ => html! { <code>{ piece }</code> },
     };
@@ -56,33 +56,37 @@ pub(crate) fn with_code(text: &str) -> Html {
 }
 
 /// Groups a control's changes into gestures, and assigns an ID to each gesture.
-pub(crate) struct Gestures {
+pub(crate) struct GestureIdTracker {
     host: Host,
     /// The ID of the last gesture (0 if there is none), the time of its last change, and whether the pointer is down.
-    last: Cell<(u32, f64, bool)>,
+    last_gesture: Cell<(u32, f64, bool)>,
 }
 
-impl Gestures {
+impl GestureIdTracker {
     pub(crate) fn new(host: &Host) -> Self {
-        Self { host: host.clone(), last: Cell::default() }
+        Self { host: host.clone(), last_gesture: Cell::default() }
     }
 
     /// Begins a new gesture when the pointer goes down.
-    pub(crate) fn down(&self) {
-        self.last.set((self.host.gesture(), dom::now_ms(), true));
+    pub(crate) fn on_pointer_down(&self) {
+        self.last_gesture.set((self.host.new_gesture_id(), dom::now_ms(), true));
     }
 
-    pub(crate) fn up(&self) {
-        let (id, last, _) = self.last.get();
-        self.last.set((id, last, false));
+    pub(crate) fn on_pointer_up(&self) {
+        let (id, last, _) = self.last_gesture.get();
+        self.last_gesture.set((id, last, false));
     }
 
     /// Returns the gesture ID for a change made now. A pause with the pointer up starts a new gesture.
-    pub(crate) fn now(&self) -> u32 {
-        let (id, last, held) = self.last.get();
+    pub(crate) fn current_id(&self) -> u32 {
+        let (id, last, is_pointer_down) = self.last_gesture.get();
         let now = dom::now_ms();
-        let id = if id == 0 || (!held && now - last > PAUSE_MS) { self.host.gesture() } else { id };
-        self.last.set((id, now, held));
+        let id = if id == 0 || (!is_pointer_down && now - last > GESTURE_GAP_MS) {
+            self.host.new_gesture_id()
+        } else {
+            id
+        };
+        self.last_gesture.set((id, now, is_pointer_down));
         id
     }
 }
@@ -97,7 +101,7 @@ pub(crate) fn input_value(event: &web_sys::Event) -> String {
 
 /// Returns `Some(true)` for an arrow key that increases a value, `Some(false)` for one that decreases it, and
 /// `None` for other keys.
-pub(crate) fn arrow(event: &web_sys::KeyboardEvent) -> Option<bool> {
+pub(crate) fn arrow_key_increases(event: &web_sys::KeyboardEvent) -> Option<bool> {
     if event.alt_key() || event.ctrl_key() || event.meta_key() {
         return None;
     }

@@ -5,7 +5,7 @@ use quorate::model::{NodeId, NodeSet};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct NodeChecksProps {
+pub(crate) struct NodeCheckboxesProps {
     pub(crate) host: Host,
     pub(crate) label: AttrValue,
     pub(crate) nodes: NodeSet,
@@ -16,7 +16,7 @@ pub(crate) struct NodeChecksProps {
 
 /// A checkbox for each node.
 #[component]
-pub(crate) fn NodeChecks(props: &NodeChecksProps) -> Html {
+pub(crate) fn NodeCheckboxes(props: &NodeCheckboxesProps) -> Html {
     let check = |node: NodeId| {
         let (on_change, nodes) = (props.on_change.clone(), props.nodes);
         let on = nodes.contains(node);
@@ -29,7 +29,7 @@ pub(crate) fn NodeChecks(props: &NodeChecksProps) -> Html {
             }
             on_change.emit(nodes);
         });
-        html! { <button key={node.0} type="button" class="node-check" aria-pressed={on.to_string()} onclick={click}>{ props.host.name(node) }</button> }
+        html! { <button key={node.0} type="button" class="node-check" aria-pressed={on.to_string()} onclick={click}>{ props.host.node_name(node) }</button> }
     };
     html! {
         <div class="row wrap" role="group" aria-label={props.label.clone()}>

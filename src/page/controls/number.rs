@@ -3,11 +3,11 @@
 
 use super::input_value;
 use crate::platform::dom::Timeout;
-use crate::words::number;
+use crate::words::format_number;
 use yew::prelude::*;
 
 /// How long a number input shows its allowed range after an invalid entry, in ms.
-const ANSWER_MS: i32 = 5_000;
+const RANGE_HINT_DURATION_MS: i32 = 5_000;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct NumberBoxProps {
@@ -32,34 +32,36 @@ pub(crate) struct NumberBoxProps {
 pub(crate) fn NumberBox(props: &NumberBoxProps) -> Html {
     // The text being typed, kept here so that an update of the panel does not remove it.
     let draft = use_state(|| None::<String>);
-    let is_odd = use_state(|| false);
+    let is_invalid = use_state(|| false);
     {
-        let odd = is_odd.clone();
-        use_effect_with(*is_odd, move |is_odd| {
-            let timeout = is_odd.then(|| Timeout::new(ANSWER_MS, move || odd.set(false)));
+        let invalid_flag = is_invalid.clone();
+        use_effect_with(*is_invalid, move |is_invalid| {
+            let timeout =
+                is_invalid.then(|| Timeout::new(RANGE_HINT_DURATION_MS, move || invalid_flag.set(false)));
             move || drop(timeout)
         });
     }
     let shown = draft
         .as_ref()
         .cloned()
-        .unwrap_or_else(|| props.value.map_or_else(String::new, |value| number(value, 3)));
+        .unwrap_or_else(|| props.value.map_or_else(String::new, |value| format_number(value, 3)));
     let oninput = {
-        let (draft, is_odd) = (draft.clone(), is_odd.clone());
+        let (draft, is_invalid) = (draft.clone(), is_invalid.clone());
         Callback::from(move |event: InputEvent| {
             draft.set(Some(input_value(&event)));
-            is_odd.set(false);
+            is_invalid.set(false);
         })
     };
     let onchange = {
         let (draft, on_change, was) = (draft.clone(), props.on_change.clone(), props.value);
-        let is_odd = is_odd.clone();
+        let is_invalid = is_invalid.clone();
         let (min, max) = (props.min, props.max);
         Callback::from(move |event: Event| {
             let text = input_value(&event);
             let value = text.trim().parse::<f64>().ok().filter(|value| value.is_finite());
             draft.set(None);
-            is_odd.set(value.is_none_or(|value| !(min..=max).contains(&value)) && !text.trim().is_empty());
+            is_invalid
+                .set(value.is_none_or(|value| !(min..=max).contains(&value)) && !text.trim().is_empty());
             if text.trim().is_empty() {
                 on_change.emit(None);
             } else if let Some(value) = value.map(|value| value.clamp(min, max))
@@ -87,8 +89,8 @@ pub(crate) fn NumberBox(props: &NumberBoxProps) -> Html {
             {onchange}
             {onblur}
         />
-        if *is_odd {
-            <small class="number-range" role="alert">{ format!("{} – {}", number(props.min, 0), number(props.max, 0)) }</small>
+        if *is_invalid {
+            <small class="number-range" role="alert">{ format!("{} – {}", format_number(props.min, 0), format_number(props.max, 0)) }</small>
         }
         </>
     }

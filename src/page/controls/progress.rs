@@ -4,7 +4,7 @@ use quorate::model::{Lang, Text};
 use yew::prelude::*;
 
 /// Renders a progress bar, which is indeterminate if `part` is `None`.
-pub(crate) fn bar(lang: Lang, name: Text, part: Option<f64>) -> Html {
+pub(crate) fn render_progress_bar(lang: Lang, name: Text, part: Option<f64>) -> Html {
     let label = name.get(lang);
     match part {
         Some(part) => {

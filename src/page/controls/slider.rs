@@ -1,13 +1,13 @@
 //! A slider for a single value.
 
-use super::{Gestures, Scale, arrow, input_value};
+use super::{GestureIdTracker, SliderScale, arrow_key_increases, input_value};
 use crate::host::Host;
 use crate::platform::dom;
 use yew::prelude::*;
 
 /// The time, in ms, within which another arrow key press continues from the value that the previous press set,
 /// because that value may not be rendered yet.
-const KEYS_MS: f64 = 400.0;
+const KEY_REPEAT_WINDOW_MS: f64 = 400.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct SliderProps {
@@ -17,7 +17,7 @@ pub(crate) struct SliderProps {
     /// The slider's current value.
     pub(crate) value: u64,
     /// How positions map to values.
-    pub(crate) scale: Scale,
+    pub(crate) scale: SliderScale,
     /// The value as text for screen readers.
     pub(crate) text: AttrValue,
     /// Called with the new value, and the gesture ID that groups a drag into one undo step.
@@ -29,22 +29,22 @@ pub(crate) struct SliderProps {
 #[component]
 pub(crate) fn Slider(props: &SliderProps) -> Html {
     let node = use_node_ref();
-    let gestures = use_memo((), |()| Gestures::new(&props.host));
-    let filled = (props.scale.filled(props.value) * 1e4).round() as u32;
+    let gestures = use_memo((), |()| GestureIdTracker::new(&props.host));
+    let filled = (props.scale.filled_fraction(props.value) * 1e4).round() as u32;
     {
         let node = node.clone();
         use_effect_with(filled, move |filled| {
-            dom::set_property(&node, "--fill", &format!("{}%", f64::from(*filled) / 100.0));
+            dom::set_css_property(&node, "--fill", &format!("{}%", f64::from(*filled) / 100.0));
         });
     }
     // The result and time of the last key press, because keys can repeat faster than the panel renders.
     let typed = use_mut_ref(|| (0, f64::MIN));
-    let (least, most) = props.scale.track();
+    let (least, most) = props.scale.position_bounds();
     let oninput = {
         let (gestures, scale, on_change) = (gestures.clone(), props.scale, props.on_change.clone());
         Callback::from(move |event: InputEvent| {
-            if let Ok(place) = input_value(&event).parse() {
-                on_change.emit((scale.value(place), gestures.now()));
+            if let Ok(position) = input_value(&event).parse() {
+                on_change.emit((scale.value_at(position), gestures.current_id()));
             }
         })
     };
@@ -52,19 +52,20 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
         let (gestures, scale, on_change) = (gestures.clone(), props.scale, props.on_change.clone());
         let value = props.value;
         Callback::from(move |event: KeyboardEvent| {
-            let Some(is_up) = arrow(&event) else { return };
+            let Some(is_up) = arrow_key_increases(&event) else { return };
             event.prevent_default();
             let (last, now) = (*typed.borrow(), dom::now_ms());
-            let next = scale.next(if now - last.1 < KEYS_MS { last.0 } else { value }, is_up);
+            let next =
+                scale.next_value(if now - last.1 < KEY_REPEAT_WINDOW_MS { last.0 } else { value }, is_up);
             *typed.borrow_mut() = (next, now);
-            on_change.emit((next, gestures.now()));
+            on_change.emit((next, gestures.current_id()));
         })
     };
     let onpointerdown = {
         let gestures = gestures.clone();
-        Callback::from(move |_: PointerEvent| gestures.down())
+        Callback::from(move |_: PointerEvent| gestures.on_pointer_down())
     };
-    let onpointerup = Callback::from(move |_: PointerEvent| gestures.up());
+    let onpointerup = Callback::from(move |_: PointerEvent| gestures.on_pointer_up());
     html! {
         <input
             ref={node}
@@ -75,7 +76,7 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
             min={least.to_string()}
             max={most.to_string()}
             step="1"
-            value={props.scale.place(props.value).to_string()}
+            value={props.scale.position_of(props.value).to_string()}
             aria-label={props.label.clone()}
             aria-valuetext={props.text.clone()}
             disabled={props.disabled}

@@ -8,8 +8,8 @@ use web_sys::{Element, Event, HtmlElement};
 use yew::prelude::*;
 
 /// Renders text with a tooltip for each technical term. Custom node names must already have been applied.
-pub(crate) fn explained(text: &str, lang: Lang) -> Html {
-    let pieces = view::explained(text, lang).into_iter().map(|(piece, means)| match means {
+pub(crate) fn render_with_tooltips(text: &str, lang: Lang) -> Html {
+    let pieces = view::annotate_terms(text, lang).into_iter().map(|(piece, means)| match means {
         Some(means) => html! { <dfn tabindex="0" aria-description={means}>{ piece }</dfn> },
         None => html! { piece },
     });
@@ -19,26 +19,27 @@ pub(crate) fn explained(text: &str, lang: Lang) -> Html {
 /// The tooltip that defines a technical term. The page has a single tooltip, which moves to the hovered or focused
 /// term.
 #[component]
-pub(crate) fn Meaning() -> Html {
+pub(crate) fn TermTooltip() -> Html {
     let note = use_node_ref();
     {
         let note = note.clone();
         use_effect_with((), move |()| {
-            let hear = |name| {
+            let listen = |name| {
                 let note = note.clone();
-                dom::document()
-                    .map(|document| Listener::new(&document, name, move |event| point(&note, &event)))
+                dom::document().map(|document| {
+                    Listener::new(&document, name, move |event| update_tooltip(&note, &event))
+                })
             };
             // A tap counts as hovering. Any key except Tab closes the tooltip.
-            let listeners = ["pointerover", "focusin", "keydown"].map(hear);
+            let listeners = ["pointerover", "focusin", "keydown"].map(listen);
             move || drop(listeners)
         });
     }
     html! { <p ref={note} class="meaning" popover="manual" aria-hidden="true"></p> }
 }
 
-fn point(note: &NodeRef, event: &Event) {
-    let Some(shown) = note.cast::<HtmlElement>() else { return };
+fn update_tooltip(tooltip: &NodeRef, event: &Event) {
+    let Some(shown) = tooltip.cast::<HtmlElement>() else { return };
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let term = target.and_then(|target| target.closest("dfn").ok().flatten());
     let Some(term) = term.filter(|_| event.type_() != "keydown") else {
@@ -53,6 +54,6 @@ fn point(note: &NodeRef, event: &Event) {
     // Place the tooltip above the line, so that a finger does not cover it.
     let above = at.top() - size.height() - 6.0;
     let top = if above < 4.0 { at.bottom() + 6.0 } else { above };
-    dom::set_property(note, "left", &format!("{left:.0}px"));
-    dom::set_property(note, "top", &format!("{top:.0}px"));
+    dom::set_css_property(tooltip, "left", &format!("{left:.0}px"));
+    dom::set_css_property(tooltip, "top", &format!("{top:.0}px"));
 }

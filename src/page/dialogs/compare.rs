@@ -1,55 +1,62 @@
 //! Runs one scenario with several protocols, and fills in a comparison table as the results arrive.
 
-use super::search::{SearchProps, button, cancel_button, count, heard, subject, trouble};
+use super::search::{
+    SearchProps, cancel_button, error_message, format_count, render_icon_button, render_search_title,
+    screen_reader_status,
+};
 use crate::controls::Toggle;
 use crate::controls::icons::Icon;
-use crate::controls::progress::bar;
-use crate::host::searches::{Kind, Search, Stands, use_searches};
-use crate::words::{self, compare as texts, say};
+use crate::controls::progress::render_progress_bar;
+use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_searches};
+use crate::words::{self, compare as texts, localize};
 use quorate::catalogue::{self, Entry, PROTOCOLS, Problem};
-use quorate::compare::{Downtime, Figures};
-use quorate::model::{Lang, PropertyWord, Text};
-use quorate::scenario::{Scenario, Words, to_json};
+use quorate::compare::{Downtime, RunMetrics};
+use quorate::model::{Lang, PropertySpec, Text};
+use quorate::scenario::{LocalizedText, Scenario, to_json};
 use quorate::session::{Action, Edit};
-use quorate::task::{CompareOrder, Order, Report};
+use quorate::task::{CompareRequest, TaskReport, TaskRequest};
 use yew::prelude::*;
 
 #[component]
-pub(crate) fn Compare(props: &SearchProps) -> Html {
+pub(crate) fn CompareTab(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let lang = props.panel.lang;
-    let same = props.panel.host.read(|session| same_problem(session.scenario()));
+    let same = props.panel.host.read(|session| comparable_protocol_flags(session.scenario()));
     let chosen = use_state(|| same.clone());
-    let search = props.searches.look(Kind::Compare);
-    let going = search.as_ref().is_some_and(|search| search.stands == Stands::Going);
+    let search = props.searches.get(SearchKind::CompareProtocols);
+    let is_running = search.as_ref().is_some_and(|search| search.status == SearchStatus::Running);
     let start = {
         let (searches, host, chosen) = (props.searches.clone(), props.panel.host.clone(), chosen.clone());
         Callback::from(move |_: MouseEvent| {
             let (document, subject) = host.read(|session| {
-                let title = |lang| words::title(session, lang);
-                (to_json(session.scenario()), Words::each(title))
+                let title = |lang| words::scenario_title(session, lang);
+                (to_json(session.scenario()), LocalizedText::each(title))
             });
             let picked = PROTOCOLS.iter().zip(chosen.iter()).filter(|(_, on)| **on);
             // A script is not in the catalogue, so it is always included.
             let own = host.read(|session| session.scenario().script().map(|_| quorate::script::ID));
             let protocols =
                 own.into_iter().chain(picked.map(|(entry, _)| entry.spec.id)).map(str::to_owned).collect();
-            searches.start(Kind::Compare, Order::Compare(CompareOrder { document, protocols }), subject);
+            searches.start(
+                SearchKind::CompareProtocols,
+                TaskRequest::Compare(CompareRequest { document, protocols }),
+                subject,
+            );
         })
     };
-    let toggle = |(place, entry): (usize, &'static Entry)| {
+    let toggle = |(index, entry): (usize, &'static Entry)| {
         let chosen = chosen.clone();
         let on_switch = {
             let chosen = chosen.clone();
             Callback::from(move |on: bool| {
                 let mut list = (*chosen).clone();
-                if let Some(slot) = list.get_mut(place) {
+                if let Some(slot) = list.get_mut(index) {
                     *slot = on;
                 }
                 chosen.set(list);
             })
         };
-        html! { <li key={entry.spec.id}><Toggle label={entry.spec.name.get(lang)} on={chosen[place]} {on_switch} /></li> }
+        html! { <li key={entry.spec.id}><Toggle label={entry.spec.name.get(lang)} on={chosen[index]} {on_switch} /></li> }
     };
     let preset = |name: Text, list: Vec<bool>| {
         let chosen = chosen.clone();
@@ -71,16 +78,16 @@ pub(crate) fn Compare(props: &SearchProps) -> Html {
             <ul class="compare-pick">{ for PROTOCOLS.iter().enumerate().map(toggle) }</ul>
             <div class="search-line">
                 // The button stays the same element, so that it keeps the focus when its meaning changes.
-                { if going { cancel_button(props, Kind::Compare) } else { button(lang, name, Icon::Play, search.is_none(), start) } }
+                { if is_running { cancel_button(props, SearchKind::CompareProtocols) } else { render_icon_button(lang, name, Icon::Play, search.is_none(), start) } }
             </div>
-            <div>{ search.map(|search| state(props, &search)) }</div>
+            <div>{ search.map(|search| render_status(props, &search)) }</div>
         </div>
     }
 }
 
 /// Returns a flag for each protocol, which is set if the scenario runs that protocol or the protocol solves the
 /// same problem. The problem is the first one that the scenario's protocol shares with any other protocol.
-fn same_problem(scenario: &Scenario) -> Vec<bool> {
+fn comparable_protocol_flags(scenario: &Scenario) -> Vec<bool> {
     let is_shared = |problem: &&Problem| {
         PROTOCOLS.iter().any(|other| other != scenario.entry && other.about.solves.contains(problem))
     };
@@ -94,28 +101,28 @@ fn same_problem(scenario: &Scenario) -> Vec<bool> {
     PROTOCOLS.iter().map(is_same).collect()
 }
 
-fn state(props: &SearchProps, search: &Search) -> Html {
+fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
     let lang = props.panel.lang;
-    if let Some(why) = trouble(search, lang) {
+    if let Some(why) = error_message(search, lang) {
         return html! { <p class="trouble" role="alert">{ why }</p> };
     }
-    let Some(Report::Compare(report)) = search.report.as_deref() else { return html! { <div /> } };
-    let going = search.stands == Stands::Going;
+    let Some(TaskReport::Compare(report)) = search.report.as_deref() else { return html! { <div /> } };
+    let is_running = search.status == SearchStatus::Running;
     let done = report.rows.iter().filter(|(_, figures)| figures.is_some()).count();
-    let said = if going {
+    let status = if is_running {
         texts::COMPARE_GOING.get(lang).to_owned()
     } else if done == report.rows.len() {
-        say(texts::COMPARE_DONE, lang, &[("n", &done.to_string())])
+        localize(texts::COMPARE_DONE, lang, &[("n", &done.to_string())])
     } else {
         texts::COMPARE_ENDED.get(lang).to_owned()
     };
     html! {
         <div class="search-state">
-            { heard(&said) }
-            { subject(search, lang) }
-            <p class="search-said" aria-hidden="true">{ said.clone() }</p>
-            <div class="search-line">{ going.then(|| bar(lang, texts::COMPARE, Some(f64::from(report.part) / 1e3))) }</div>
-            { table(props, &report.rows, &search.downtimes) }
+            { screen_reader_status(&status) }
+            { render_search_title(search, lang) }
+            <p class="search-said" aria-hidden="true">{ status.clone() }</p>
+            <div class="search-line">{ is_running.then(|| render_progress_bar(lang, texts::COMPARE, Some(f64::from(report.part) / 1e3))) }</div>
+            { render_table(props, &report.rows, &search.downtimes) }
         </div>
     }
 }
@@ -134,7 +141,7 @@ const COLUMNS: [(Text, Option<Text>); 10] = [
     (texts::COL_BROKEN, None),
 ];
 
-fn table(props: &SearchProps, rows: &[(String, Option<Figures>)], downtimes: &[Downtime]) -> Html {
+fn render_table(props: &SearchProps, rows: &[(String, Option<RunMetrics>)], downtimes: &[Downtime]) -> Html {
     let lang = props.panel.lang;
     let open = props.panel.host.read(|session| session.scenario().entry);
     let find = |id: &str| if id == open.spec.id { Some(open) } else { catalogue::find(id) };
@@ -155,18 +162,22 @@ fn table(props: &SearchProps, rows: &[(String, Option<Figures>)], downtimes: &[D
             <div class="compare-scroll" tabindex="0" role="group" aria-label={texts::COMPARE.get(lang)}>
                 <table class="compare">
                     <thead><tr>{ for corner.chain(head) }</tr></thead>
-                    <tbody>{ for known.map(|(entry, figures)| row(props, entry, figures)) }</tbody>
+                    <tbody>{ for known.map(|(entry, figures)| render_protocol_row(props, entry, figures)) }</tbody>
                 </table>
             </div>
-            if props.panel.host.read(|session| session.scenario().has_state()) {
-                <p class="hint">{ quorate::scenario::state::PARTLY_SUPPORTED.get(lang) }</p>
+            if props.panel.host.read(|session| session.scenario().has_starting_state()) {
+                <p class="hint">{ quorate::scenario::state::PARTIAL_SUPPORT_NOTE.get(lang) }</p>
             }
             <details class="fold"><summary><h3>{ texts::COMPARE_NOTE.get(lang) }</h3></summary><dl class="compare-notes">{ for helps }</dl></details>
         </>
     }
 }
 
-fn row(props: &SearchProps, entry: &'static Entry, figures: Option<(&Figures, &Downtime)>) -> Html {
+fn render_protocol_row(
+    props: &SearchProps,
+    entry: &'static Entry,
+    figures: Option<(&RunMetrics, &Downtime)>,
+) -> Html {
     let lang = props.panel.lang;
     let name = entry.spec.name.get(lang);
     let open = {
@@ -174,23 +185,23 @@ fn row(props: &SearchProps, entry: &'static Entry, figures: Option<(&Figures, &D
         Callback::from(move |_: MouseEvent| {
             // The open protocol cannot be shown side by side with itself.
             let own = host.read(|session| session.scenario().entry == entry);
-            host.act(Action::Edit(Edit::Beside((!own).then_some(entry)), None));
+            host.dispatch(Action::Edit(Edit::Beside((!own).then_some(entry)), None));
             on_close.emit(());
             // The Watch view shows only one of the two runs.
-            if !own && host.is_told() {
-                host.show_stage();
+            if !own && host.is_narrated() {
+                host.show_diagram();
             }
         })
     };
-    let label = say(texts::SIDE_BY_SIDE_NAME, lang, &[("protocol", name)]);
+    let label = localize(texts::SIDE_BY_SIDE_NAME, lang, &[("protocol", name)]);
     let head = html! {
         <th key="name" scope="row"><button class="plain" type="button" title={label.clone()} aria-label={label} onclick={open}>{ name }</button></th>
     };
     let cells: Vec<Html> = match figures {
         None => vec![html! { <td key="none" class="faint" colspan="10">{ "…" }</td> }],
         Some((figures, downtime)) => {
-            let scenario = props.panel.host.read(|session| session.scenario().under(entry));
-            let cells = cells(figures, *downtime, &scenario, lang).into_iter().zip(COLUMNS);
+            let scenario = props.panel.host.read(|session| session.scenario().with_protocol(entry));
+            let cells = format_metric_cells(figures, *downtime, &scenario, lang).into_iter().zip(COLUMNS);
             cells
                 .map(|((text, class), (column, _))| html! { <td key={column.en} class={class}>{ text }</td> })
                 .collect()
@@ -199,31 +210,32 @@ fn row(props: &SearchProps, entry: &'static Entry, figures: Option<(&Figures, &D
     html! { <tr key={entry.spec.id}>{ for std::iter::once(head).chain(cells) }</tr> }
 }
 
-fn cells(
-    figures: &Figures,
+fn format_metric_cells(
+    figures: &RunMetrics,
     downtime: Downtime,
     scenario: &Scenario,
     lang: Lang,
 ) -> Vec<(String, &'static str)> {
     let (entry, plan) = (scenario.entry, scenario.plan());
-    let number = |n: u32| count(n.into());
+    let number = |n: u32| format_count(n.into());
     let bad = |n: u32| (number(n), if n > 0 { "bad" } else { "" });
     let latency = match (figures.median_us, figures.p95_us) {
-        (Some(median), Some(p95)) => format!("{} ({})", words::span(median), words::span(p95)),
+        (Some(median), Some(p95)) => format!("{} ({})", words::format_span(median), words::format_span(p95)),
         _ => "–".to_owned(),
     };
     let rounds =
-        figures.in_a_row.map_or_else(|| "–".to_owned(), |row| words::number(f64::from(row) / 2.0, 1));
-    let broken: Vec<&PropertyWord> = entry
-        .words()
+        figures.in_a_row.map_or_else(|| "–".to_owned(), |row| words::format_number(f64::from(row) / 2.0, 1));
+    let broken: Vec<&PropertySpec> = entry
+        .property_specs()
         .into_iter()
         .filter(|(_, word)| figures.violations.iter().any(|id| id == word.id))
         .map(|(_, word)| word)
         .collect();
     // A violation counts as a defect only if the protocol guarantees the property.
-    let promised = entry.tolerates(&plan)
+    let is_guaranteed = entry.tolerates(&plan)
         && broken.iter().any(|word| {
-            entry.unpromised(word.id).is_none() && entry.unmet(word.id, &plan, &scenario.settings).is_none()
+            entry.unpromised(word.id).is_none()
+                && entry.unmet_condition(word.id, &plan, &scenario.settings).is_none()
         });
     let broken: Vec<&str> = broken.into_iter().map(|word| word.name.get(lang)).collect();
     let broken = if figures.cut_short {
@@ -232,30 +244,31 @@ fn cells(
         (texts::NOTHING_BROKE.get(lang).to_owned(), "")
     } else {
         let names = broken.join(lang.marks().semicolon);
-        (names, if promised { "bad" } else { "later" })
+        (names, if is_guaranteed { "bad" } else { "later" })
     };
     // The run does not have to be simulated to know which checks do not apply.
     let skipped = if plan.rule.liars().is_empty() { 0 } else { scenario.run().undecided().len() };
-    let broken = (words::findings::with_count(words::AND_UNCHECKED, broken.0, skipped, lang), broken.1);
+    let broken = (words::findings::append_count(words::AND_UNCHECKED, broken.0, skipped, lang), broken.1);
     let [own, least, most] =
         [downtime.own, downtime.range.0, downtime.range.1].map(|us| (us + 500) / 1_000 * 1_000);
-    let range = if least == most { String::new() } else { format!(" ({})", words::span_range(least, most)) };
-    let away = words::span(own) + &range;
-    let away = if downtime.spares_leader && own == 0 {
-        say(texts::LEADER_SPARED, lang, &[("time", &away)])
+    let range =
+        if least == most { String::new() } else { format!(" ({})", words::format_span_range(least, most)) };
+    let downtime_text = words::format_span(own) + &range;
+    let downtime_text = if downtime.spares_leader && own == 0 {
+        localize(texts::LEADER_SPARED, lang, &[("time", &downtime_text)])
     } else {
-        away
+        downtime_text
     };
     vec![
         (format!("{} / {}", number(figures.answered), number(figures.asked)), ""),
         (number(figures.refused), if figures.refused > 0 { "later" } else { "" }),
         bad(figures.stale),
         figures.lost.map_or_else(|| ("–".to_owned(), "faint"), bad),
-        (away, if downtime.own > 0 { "later" } else { "" }),
+        (downtime_text, if downtime.own > 0 { "later" } else { "" }),
         (latency, ""),
         (rounds, ""),
         (format!("{} + {}", number(figures.messages), number(figures.with_clients)), ""),
-        (count(figures.bytes), ""),
+        (format_count(figures.bytes), ""),
         broken,
     ]
 }

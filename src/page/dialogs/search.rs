@@ -1,38 +1,38 @@
 //! The dialog for background searches, with a tab for each kind, and the elements that they
 //! share.
 
-use super::checkup::Checkup;
-use super::compare::Compare;
-use super::explore::Explore;
-use super::find::Find;
-use super::sweep::Sweep;
+use super::compare::CompareTab;
+use super::explore::ExploreTab;
+use super::find::FindTab;
+use super::history_check::HistoryCheckTab;
+use super::sweep::SweepTab;
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{Dialog, Segments};
+use crate::controls::{Dialog, SegmentedControl};
 use crate::host::PanelProps;
-use crate::host::searches::{Kind, Search, Searches, Stands, use_searches};
+use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, Searches, use_searches};
 use crate::platform::dom;
-use crate::words::{self, say, search as texts};
+use crate::words::{self, localize, search as texts};
 use quorate::model::{Lang, Text};
-use quorate::task::Report;
+use quorate::task::TaskReport;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct SearchProps {
     pub(crate) panel: PanelProps,
     pub(crate) searches: Searches,
-    pub(crate) kind: Kind,
-    pub(crate) on_kind: Callback<Kind>,
+    pub(crate) kind: SearchKind,
+    pub(crate) on_kind: Callback<SearchKind>,
     pub(crate) on_close: Callback<()>,
 }
 
-impl Kind {
+impl SearchKind {
     /// Returns the name shown in the interface.
-    pub(crate) const fn name(self) -> Text {
+    pub(crate) const fn display_name(self) -> Text {
         match self {
-            Self::Find => texts::FIND,
-            Self::Explore => texts::EXPLORE,
-            Self::Check => texts::CHECKUP,
-            Self::Compare => words::compare::COMPARE,
+            Self::FindCounterexample => texts::FIND,
+            Self::ExploreStates => texts::EXPLORE,
+            Self::CheckHistory => texts::CHECKUP,
+            Self::CompareProtocols => words::compare::COMPARE,
             Self::Sweep => words::sweep::SWEEP,
         }
     }
@@ -43,11 +43,11 @@ impl Kind {
 pub(crate) fn SearchDialog(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let lang = props.panel.lang;
-    let names = Kind::ALL.map(|kind| AttrValue::from(kind.name().get(lang))).to_vec();
+    let names = SearchKind::ALL.map(|kind| AttrValue::from(kind.display_name().get(lang))).to_vec();
     let pick = {
         let on_kind = props.on_kind.clone();
-        Callback::from(move |place: usize| {
-            if let Some(kind) = Kind::ALL.get(place) {
+        Callback::from(move |index: usize| {
+            if let Some(kind) = SearchKind::ALL.get(index) {
                 on_kind.emit(*kind);
             }
         })
@@ -55,20 +55,20 @@ pub(crate) fn SearchDialog(props: &SearchProps) -> Html {
     {
         // Marks the result as seen, after rendering and not during it.
         let (searches, kind) = (props.searches.clone(), props.kind);
-        let stands = searches.look(kind).map(|search| search.stands);
-        use_effect_with((kind, stands), move |_| searches.see(kind));
+        let status = searches.get(kind).map(|search| search.status);
+        use_effect_with((kind, status), move |_| searches.mark_seen(kind));
     }
-    let title = props.kind.name().get(lang);
+    let title = props.kind.display_name().get(lang);
     html! {
         <Dialog {title} {lang} wide=true on_close={props.on_close.clone()}>
             <div class="search">
-                <Segments label={texts::SEARCH_KINDS.get(lang)} options={names} chosen={Some(props.kind as usize)} on_pick={pick} />
+                <SegmentedControl label={texts::SEARCH_KINDS.get(lang)} options={names} chosen={Some(props.kind as usize)} on_pick={pick} />
                 { match props.kind {
-                    Kind::Find => html! { <Find key="find" ..props.clone() /> },
-                    Kind::Explore => html! { <Explore key="explore" ..props.clone() /> },
-                    Kind::Check => html! { <Checkup key="check" ..props.clone() /> },
-                    Kind::Compare => html! { <Compare key="compare" ..props.clone() /> },
-                    Kind::Sweep => html! { <Sweep key="sweep" ..props.clone() /> },
+                    SearchKind::FindCounterexample => html! { <FindTab key="find" ..props.clone() /> },
+                    SearchKind::ExploreStates => html! { <ExploreTab key="explore" ..props.clone() /> },
+                    SearchKind::CheckHistory => html! { <HistoryCheckTab key="check" ..props.clone() /> },
+                    SearchKind::CompareProtocols => html! { <CompareTab key="compare" ..props.clone() /> },
+                    SearchKind::Sweep => html! { <SweepTab key="sweep" ..props.clone() /> },
                 } }
             </div>
         </Dialog>
@@ -76,22 +76,22 @@ pub(crate) fn SearchDialog(props: &SearchProps) -> Html {
 }
 
 /// A statistic's label and formatted value.
-pub(crate) struct Figure(pub(crate) Text, pub(crate) String);
+pub(crate) struct SearchStat(pub(crate) Text, pub(crate) String);
 
 /// Renders a row of statistics.
-pub(crate) fn figures(lang: Lang, list: Vec<Figure>) -> Html {
-    let figure = |Figure(name, value): &Figure| {
-        html! { <div key={name.en} class="figure"><dt>{ words::capital(name.get(lang)) }</dt><dd>{ value.clone() }</dd></div> }
+pub(crate) fn render_stats(lang: Lang, list: Vec<SearchStat>) -> Html {
+    let figure = |SearchStat(name, value): &SearchStat| {
+        html! { <div key={name.en} class="figure"><dt>{ words::capitalize(name.get(lang)) }</dt><dd>{ value.clone() }</dd></div> }
     };
     html! { <dl class="figures">{ for list.iter().map(figure) }</dl> }
 }
 
 /// Formats a number with thin spaces as thousands separators, as in `12 345`.
-pub(crate) fn count(n: u64) -> String {
+pub(crate) fn format_count(n: u64) -> String {
     let digits = n.to_string();
     let mut out = String::new();
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             out.push('\u{202f}');
         }
         out.push(digit);
@@ -100,19 +100,25 @@ pub(crate) fn count(n: u64) -> String {
 }
 
 /// Formats a rate per second, or returns a dash if too little time has elapsed.
-pub(crate) fn rate(n: u64, elapsed_ms: f64) -> String {
-    if elapsed_ms < 1.0 { "–".to_owned() } else { count((n as f64 * 1e3 / elapsed_ms) as u64) }
+pub(crate) fn format_rate(n: u64, elapsed_ms: f64) -> String {
+    if elapsed_ms < 1.0 { "–".to_owned() } else { format_count((n as f64 * 1e3 / elapsed_ms) as u64) }
 }
 
-pub(crate) fn elapsed(search: &Search) -> Figure {
-    Figure(texts::ELAPSED, say_seconds(search.elapsed_ms))
+pub(crate) fn elapsed_time_stat(search: &BackgroundSearch) -> SearchStat {
+    SearchStat(texts::ELAPSED, format_seconds(search.elapsed_ms))
 }
 
-fn say_seconds(ms: f64) -> String {
-    format!("{} s", words::number(ms / 1e3, 1))
+fn format_seconds(ms: f64) -> String {
+    format!("{} s", words::format_number(ms / 1e3, 1))
 }
 
-pub(crate) fn button(lang: Lang, name: Text, mark: Icon, primary: bool, click: Callback<MouseEvent>) -> Html {
+pub(crate) fn render_icon_button(
+    lang: Lang,
+    name: Text,
+    mark: Icon,
+    primary: bool,
+    click: Callback<MouseEvent>,
+) -> Html {
     let class = classes!("btn", primary.then_some("primary"));
     html! { <button {class} type="button" onclick={click}>{ icon(mark) }{ name.get(lang) }</button> }
 }
@@ -134,7 +140,7 @@ pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
         let (outcome, text) = (outcome.clone(), props.text.clone());
         Callback::from(move |_: MouseEvent| {
             let outcome = outcome.clone();
-            dom::copy(&text.emit(()), move |done| outcome.set(Some(done)));
+            dom::copy_to_clipboard(&text.emit(()), move |done| outcome.set(Some(done)));
         })
     };
     let (mark, name) = match *outcome {
@@ -144,70 +150,71 @@ pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
     };
     html! {
         <span class="copy-button">
-            { button(lang, name, mark, false, click) }
-            { heard(if outcome.is_some() { name.get(lang) } else { "" }) }
+            { render_icon_button(lang, name, mark, false, click) }
+            { screen_reader_status(if outcome.is_some() { name.get(lang) } else { "" }) }
         </span>
     }
 }
 
 /// Renders the name of the scenario, model or file that is being searched.
-pub(crate) fn subject(search: &Search, lang: Lang) -> Html {
-    html! { <p class="search-subject">{ search.subject.get(lang).to_owned() }</p> }
+pub(crate) fn render_search_title(search: &BackgroundSearch, lang: Lang) -> Html {
+    html! { <p class="search-subject">{ search.title.get(lang).to_owned() }</p> }
 }
 
 /// Renders a hint that lists the checks that the search skips, if there are any.
-pub(crate) fn unchecked(props: &SearchProps) -> Option<Html> {
-    let text = props.panel.host.read(|session| words::findings::unchecked(session, props.panel.lang))?;
+pub(crate) fn render_skipped_checks(props: &SearchProps) -> Option<Html> {
+    let text =
+        props.panel.host.read(|session| words::findings::skipped_checks_note(session, props.panel.lang))?;
     Some(html! { <p class="hint">{ text }</p> })
 }
 
 /// Renders a button that cancels a search.
-pub(crate) fn cancel_button(props: &SearchProps, kind: Kind) -> Html {
+pub(crate) fn cancel_button(props: &SearchProps, kind: SearchKind) -> Html {
     let searches = props.searches.clone();
     let cancel = Callback::from(move |_: MouseEvent| searches.cancel(kind));
-    button(props.panel.lang, texts::CANCEL, Icon::Close, false, cancel)
+    render_icon_button(props.panel.lang, texts::CANCEL, Icon::Close, false, cancel)
 }
 
 /// Returns an error message if the search's worker failed or its request was rejected.
-pub(crate) fn trouble(search: &Search, lang: Lang) -> Option<String> {
-    match (&search.stands, search.report.as_deref()) {
-        (Stands::Failed, None) => Some(texts::WORKER_NO_START.get(lang).to_owned()),
-        (Stands::Failed, Some(_)) => Some(texts::WORKER_BROKE.get(lang).to_owned()),
-        (_, Some(Report::Refused(why))) => Some(why.get(lang).to_owned()),
-        (Stands::Going | Stands::Done | Stands::Cancelled, _) => None,
+pub(crate) fn error_message(search: &BackgroundSearch, lang: Lang) -> Option<String> {
+    match (&search.status, search.report.as_deref()) {
+        (SearchStatus::Failed, None) => Some(texts::WORKER_NO_START.get(lang).to_owned()),
+        (SearchStatus::Failed, Some(_)) => Some(texts::WORKER_BROKE.get(lang).to_owned()),
+        (_, Some(TaskReport::Refused(why))) => Some(why.get(lang).to_owned()),
+        (SearchStatus::Running | SearchStatus::Done | SearchStatus::Cancelled, _) => None,
     }
 }
 
 /// Renders a status message for screen readers only. The text should change rarely.
-pub(crate) fn heard(text: &str) -> Html {
+pub(crate) fn screen_reader_status(text: &str) -> Html {
     html! { <p class="unseen" role="status">{ text.to_owned() }</p> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct ChipProps {
+pub(crate) struct SearchChipProps {
     pub(crate) lang: Lang,
     pub(crate) searches: Searches,
-    pub(crate) on_show: Callback<Kind>,
+    pub(crate) on_show: Callback<SearchKind>,
 }
 
 /// A header button that indicates a running search or an unseen result, and opens the search dialog.
 #[component]
-pub(crate) fn SearchChip(props: &ChipProps) -> Html {
+pub(crate) fn SearchChip(props: &SearchChipProps) -> Html {
     use_searches(&props.searches);
     let lang = props.lang;
-    let Some((kind, search)) = props.searches.notable() else { return html! { <span /> } };
+    let Some((kind, search)) = props.searches.first_running_or_unseen() else { return html! { <span /> } };
     let on_show = props.on_show.clone();
     let click = Callback::from(move |_: MouseEvent| on_show.emit(kind));
-    let (class, mark, text) = match search.stands {
-        Stands::Going => ("computing", None, going(&search, lang)),
-        Stands::Done | Stands::Cancelled | Stands::Failed => {
-            let (class, text) = outcome(&search, lang);
+    let (class, mark, text) = match search.status {
+        SearchStatus::Running => ("computing", None, describe_progress(&search, lang)),
+        SearchStatus::Done | SearchStatus::Cancelled | SearchStatus::Failed => {
+            let (class, text) = outcome_class_and_label(&search, lang);
             // A search result says nothing about the open run, so it does not get the success colour.
             let (class, mark) = if class == "good" { ("", Icon::Search) } else { (class, Icon::Cross) };
             (class, Some(mark), text.to_owned())
         }
     };
-    let name = say(texts::SEARCH_OPEN, lang, &[("name", kind.name().get(lang))]);
+    let name = localize(texts::SEARCH_OPEN, lang, &[("name", kind.display_name().get(lang))]);
     html! {
         <button class={classes!("pill", "search-chip", class)} type="button" title={name} onclick={click}>
             <span class="search-mark">{ mark.map(icon) }</span><span class="search-text">{ text }</span>
@@ -215,38 +222,43 @@ pub(crate) fn SearchChip(props: &ChipProps) -> Html {
     }
 }
 
-fn going(search: &Search, lang: Lang) -> String {
+fn describe_progress(search: &BackgroundSearch, lang: Lang) -> String {
     match search.report.as_deref() {
-        Some(Report::Find(find)) => say(texts::CHIP_TRIED, lang, &[("n", &count(find.tried))]),
-        Some(Report::Explore(explore)) => say(texts::CHIP_STATES, lang, &[("n", &count(explore.distinct))]),
-        Some(Report::Compare(_)) => words::compare::COMPARE_GOING.get(lang).to_owned(),
+        Some(TaskReport::Find(find)) => {
+            localize(texts::CHIP_TRIED, lang, &[("n", &format_count(find.tried))])
+        }
+        Some(TaskReport::Explore(explore)) => {
+            localize(texts::CHIP_STATES, lang, &[("n", &format_count(explore.distinct))])
+        }
+        Some(TaskReport::Compare(_)) => words::compare::COMPARE_GOING.get(lang).to_owned(),
         Some(
-            Report::Check(_)
-            | Report::Sweep(_)
-            | Report::WhatIf(_)
-            | Report::Systems(_)
-            | Report::Strategy(_)
-            | Report::Refused(_),
+            TaskReport::Check(_)
+            | TaskReport::Sweep(_)
+            | TaskReport::WhatIf(_)
+            | TaskReport::Systems(_)
+            | TaskReport::Strategy(_)
+            | TaskReport::Refused(_),
         )
         | None => texts::CHIP_SEARCHING.get(lang).to_owned(),
     }
 }
 
-fn outcome(search: &Search, lang: Lang) -> (&'static str, &'static str) {
+fn outcome_class_and_label(search: &BackgroundSearch, lang: Lang) -> (&'static str, &'static str) {
     let (class, text) = match search.report.as_deref() {
-        _ if search.stands == Stands::Failed => ("bad", texts::CHIP_FAILED),
-        Some(Report::Find(find)) if find.found.is_some() => ("bad", texts::CHIP_FOUND),
-        Some(Report::Find(_)) => ("good", texts::CHIP_NOT_FOUND),
-        Some(Report::Explore(explore)) if explore.is_bad() => ("bad", texts::CHIP_FOUND),
-        Some(Report::Check(check)) if check.is_vacuous() => ("bad", texts::CHIP_NO_SUCCESS),
-        Some(Report::Check(check)) if !check.is_good() => ("bad", texts::CHIP_NO_ORDER),
-        Some(Report::Compare(_)) => ("good", words::compare::COMPARED),
-        Some(Report::Explore(_)) => ("good", texts::CHIP_NOT_FOUND),
-        Some(Report::Check(_)) => ("good", texts::CHIP_ORDER),
-        Some(Report::Sweep(_)) => ("good", words::sweep::RAN),
-        Some(Report::WhatIf(_) | Report::Systems(_) | Report::Strategy(_) | Report::Refused(_)) | None => {
-            ("bad", texts::CHIP_FAILED)
-        }
+        _ if search.status == SearchStatus::Failed => ("bad", texts::CHIP_FAILED),
+        Some(TaskReport::Find(find)) if find.found.is_some() => ("bad", texts::CHIP_FOUND),
+        Some(TaskReport::Find(_)) => ("good", texts::CHIP_NOT_FOUND),
+        Some(TaskReport::Explore(explore)) if explore.is_bad() => ("bad", texts::CHIP_FOUND),
+        Some(TaskReport::Check(check)) if check.is_vacuous() => ("bad", texts::CHIP_NO_SUCCESS),
+        Some(TaskReport::Check(check)) if !check.is_good() => ("bad", texts::CHIP_NO_ORDER),
+        Some(TaskReport::Compare(_)) => ("good", words::compare::COMPARED),
+        Some(TaskReport::Explore(_)) => ("good", texts::CHIP_NOT_FOUND),
+        Some(TaskReport::Check(_)) => ("good", texts::CHIP_ORDER),
+        Some(TaskReport::Sweep(_)) => ("good", words::sweep::RAN),
+        Some(
+            TaskReport::WhatIf(_) | TaskReport::Systems(_) | TaskReport::Strategy(_) | TaskReport::Refused(_),
+        )
+        | None => ("bad", texts::CHIP_FAILED),
     };
     (class, text.get(lang))
 }

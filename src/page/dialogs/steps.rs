@@ -3,23 +3,24 @@
 use crate::platform::dom;
 use crate::words::search as texts;
 use quorate::model::Lang;
-use quorate::task::{Line, Report};
+use quorate::task::{CounterexampleStep, TaskReport};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct StepsProps {
-    pub(crate) report: Option<Rc<Report>>,
+pub(crate) struct CounterexampleStepsProps {
+    pub(crate) report: Option<Rc<TaskReport>>,
     pub(crate) lang: Lang,
 }
 
 /// Lists the steps of the model checker's counterexample, and shows the state after the selected step. The arrow
 /// keys change the selection.
 #[component]
-pub(crate) fn Steps(props: &StepsProps) -> Html {
+pub(crate) fn CounterexampleSteps(props: &CounterexampleStepsProps) -> Html {
     let lang = props.lang;
     let chosen = use_state(|| 0usize);
-    let path = if let Some(Report::Explore(report)) = props.report.as_deref() { &*report.path } else { &[] };
+    let path =
+        if let Some(TaskReport::Explore(report)) = props.report.as_deref() { &*report.path } else { &[] };
     let last = path.len().saturating_sub(1);
     let here = (*chosen).min(last);
     let onkeydown = {
@@ -34,15 +35,15 @@ pub(crate) fn Steps(props: &StepsProps) -> Html {
             };
             event.prevent_default();
             chosen.set(to);
-            dom::reveal(&step_id(to));
+            dom::scroll_into_view_if_needed(&step_element_id(to));
         })
     };
-    let option = |(place, line): (usize, &Line)| {
+    let option = |(place, line): (usize, &CounterexampleStep)| {
         let chosen = chosen.clone();
         let click = Callback::from(move |_: MouseEvent| chosen.set(place));
         let action = if place == 0 { texts::INITIAL_STATE.get(lang) } else { line.action.get(lang) };
         html! {
-            <li key={place} id={step_id(place)} role="option" aria-selected={(place == here).to_string()} onclick={click}>
+            <li key={place} id={step_element_id(place)} role="option" aria-selected={(place == here).to_string()} onclick={click}>
                 { format!("{place}. {action}") }
             </li>
         }
@@ -50,7 +51,7 @@ pub(crate) fn Steps(props: &StepsProps) -> Html {
     let state = path.get(here).map_or("", |line| line.state.get(lang)).to_owned();
     html! {
         <div class="steps">
-            <ol class="steps-list" role="listbox" tabindex="0" aria-label={texts::SHORTEST_VIOLATION.get(lang)} aria-activedescendant={step_id(here)} {onkeydown}>
+            <ol class="steps-list" role="listbox" tabindex="0" aria-label={texts::SHORTEST_VIOLATION.get(lang)} aria-activedescendant={step_element_id(here)} {onkeydown}>
                 { for path.iter().enumerate().map(option) }
             </ol>
             <pre class="steps-state" tabindex="0" role="group" aria-label={texts::STATE_AFTER.get(lang)}>{ state }</pre>
@@ -58,6 +59,6 @@ pub(crate) fn Steps(props: &StepsProps) -> Html {
     }
 }
 
-fn step_id(place: usize) -> String {
+fn step_element_id(place: usize) -> String {
     format!("explored-step-{place}")
 }

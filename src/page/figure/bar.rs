@@ -1,11 +1,11 @@
 //! A figure's outcome bar, which gives each value of the control the same width.
 
-use super::state::State;
-use crate::host::sliced::in_slices;
-use crate::timeline::strip::shapes::{BAND, fits, frame_shape, range_shape};
+use super::state::FigureState;
+use crate::host::sliced::run_time_sliced;
+use crate::timeline::strip::shapes::{OUTCOME_BAR_HEIGHT_PX, current_range_outline, label_fits, range_shape};
 use quorate::draw::Shape;
 use quorate::explain::severity;
-use quorate::figure::{BarRange, BarSearch, Figure};
+use quorate::figure::{Figure, OutcomeBarSearch, OutcomeBarSegment};
 use quorate::model::{Lang, said};
 use std::ops::Range;
 use std::rc::Rc;
@@ -13,24 +13,24 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The height of a figure's outcome bar in px, which fits two lines of text.
-pub(super) const HEIGHT: f64 = 27.0;
-const LINE: f64 = 11.0;
+pub(super) const BAR_HEIGHT_PX: f64 = 27.0;
+const LINE_HEIGHT_PX: f64 = 11.0;
 /// The font size of a single-line label, relative to the playground's. It must match `figure.css`.
-const SCALE: f64 = 1.1;
+const LABEL_FONT_SCALE: f64 = 1.1;
 
 /// Computes, in the background, the ranges of the figure's control values that share an outcome. Returns `None`
 /// until they are ready.
 #[hook]
-pub(super) fn use_bar(state: &Rc<State>) -> Option<Rc<[BarRange]>> {
+pub(super) fn use_outcome_ranges(state: &Rc<FigureState>) -> Option<Rc<[OutcomeBarSegment]>> {
     let ranges = use_state(|| None);
     let (state, found) = (Rc::clone(state), ranges.setter());
     use_effect_with((), move |()| {
         let wanted = Rc::new(());
         let weak = Rc::downgrade(&wanted);
         spawn_local(async move {
-            let mut search = BarSearch::new(&state.figure);
+            let mut search = OutcomeBarSearch::new(&state.figure);
             let step = || if weak.strong_count() > 0 { search.advance() } else { Some(Vec::new()) };
-            found.set(Some(in_slices(step).await.into()));
+            found.set(Some(run_time_sliced(step).await.into()));
         });
         move || drop(wanted)
     });
@@ -38,64 +38,69 @@ pub(super) fn use_bar(state: &Rc<State>) -> Option<Rc<[BarRange]>> {
 }
 
 /// Formats a range of control values as `first–last`, or as a single value.
-fn values(figure: &Figure, indices: &Range<usize>, lang: Lang) -> String {
+fn format_value_range(figure: &Figure, indices: &Range<usize>, lang: Lang) -> String {
     let [first, last] = [indices.start, indices.end - 1].map(|index| figure.value_text(index, lang));
     if indices.len() > 1 { format!("{}–{last}", first.trim_end_matches(" ms")) } else { last }
 }
 
 /// Describes the outcome bar for screen readers.
-pub(super) fn description(figure: &Figure, ranges: &[BarRange], lang: Lang) -> String {
-    let described = |range: &BarRange| {
-        [&values(figure, &range.indices, lang), lang.marks().colon, range.label.get(lang)].concat()
+pub(super) fn describe_outcomes(figure: &Figure, ranges: &[OutcomeBarSegment], lang: Lang) -> String {
+    let described = |range: &OutcomeBarSegment| {
+        [&format_value_range(figure, &range.indices, lang), lang.marks().colon, range.label.get(lang)]
+            .concat()
     };
     ranges.iter().map(described).collect::<Vec<_>>().join(lang.marks().semicolon)
 }
 
 /// Draws a label on one line, or in a smaller font on up to two lines. If a label such as “tolerates 2” still does
 /// not fit, only its number is drawn.
-fn label(text: &str, extent: (f64, f64)) -> Vec<Shape> {
+fn draw_label(text: &str, extent: (f64, f64)) -> Vec<Shape> {
     let line = |class, text: &str, row: f64| {
-        Shape::words(class, (extent.0.midpoint(extent.1), HEIGHT / 2.0 + row * LINE), text)
+        Shape::words(class, (extent.0.midpoint(extent.1), BAR_HEIGHT_PX / 2.0 + row * LINE_HEIGHT_PX), text)
     };
-    if fits(text, extent, 1.0) {
-        return vec![line(if fits(text, extent, SCALE) { "" } else { "figure-small" }, text, 0.0)];
+    if label_fits(text, extent, 1.0) {
+        return vec![line(
+            if label_fits(text, extent, LABEL_FONT_SCALE) { "" } else { "figure-small" },
+            text,
+            0.0,
+        )];
     }
     let breaks = text
         .char_indices()
         .filter(|(_, letter)| *letter == ' ' || ('\u{4e00}'..='\u{9fff}').contains(letter));
     let halves = breaks
         .map(|(at, _)| (text[..at].trim(), text[at..].trim()))
-        .filter(|(first, second)| fits(first, extent, 1.0) && fits(second, extent, 1.0))
+        .filter(|(first, second)| label_fits(first, extent, 1.0) && label_fits(second, extent, 1.0))
         .min_by_key(|(first, second)| first.len().abs_diff(second.len()));
     let numbers = Vec::from_iter(text.split(' ').filter(|word| word.parse::<u8>().is_ok()));
     match (halves, &numbers[..]) {
         (Some((first, second)), _) => {
             vec![line("figure-small", first, -0.5), line("figure-small", second, 0.5)]
         }
-        (None, [number]) if fits(number, extent, SCALE) => vec![line("", number, 0.0)],
+        (None, [number]) if label_fits(number, extent, LABEL_FONT_SCALE) => vec![line("", number, 0.0)],
         (None, _) => Vec::new(),
     }
 }
 
 /// Draws the outcome bar, with the values above it if `is_for_slider` is set. The bar is omitted if all values have
 /// the same outcome.
-pub(super) fn shapes(
-    state: &State,
-    ranges: Option<&[BarRange]>,
+pub(super) fn draw_bar(
+    state: &FigureState,
+    ranges: Option<&[OutcomeBarSegment]>,
     width: f64,
     is_for_slider: bool,
     lang: Lang,
 ) -> Vec<Shape> {
     let band = |extent, tone, text: &str| {
-        let mut band = range_shape(extent, tone, Vec::new(), text, HEIGHT / BAND);
-        band.inside.extend(label(text, extent));
+        let mut band = range_shape(extent, tone, Vec::new(), text, BAR_HEIGHT_PX / OUTCOME_BAR_HEIGHT_PX);
+        band.inside.extend(draw_label(text, extent));
         band
     };
     let Some(ranges @ [.., last]) = ranges else {
         return vec![band((0.0, width), "tone-unknown", &said!(lang, "Simulating…"))];
     };
     let (figure, count) = (&state.figure, last.indices.end);
-    let extent = |range: &BarRange| {
+    let extent = |range: &OutcomeBarSegment| {
         [range.indices.start, range.indices.end].map(|index| width * index as f64 / count as f64).into()
     };
     if ranges.len() == 1 {
@@ -104,16 +109,16 @@ pub(super) fn shapes(
         return ends.into_iter().filter(|_| is_for_slider).map(end).collect();
     }
     let mut order = Vec::from_iter(0..ranges.len());
-    order.sort_by_cached_key(|index| severity(ranges[*index].tone));
+    order.sort_by_cached_key(|index| severity(ranges[*index].colour_class));
     let mut shapes = Vec::new();
     for range in order.into_iter().map(|index| &ranges[index]) {
-        let ((left, right), values) = (extent(range), values(figure, &range.indices, lang));
-        shapes.push(band((left, right), range.tone, range.label.get(lang)));
-        if is_for_slider && fits(&values, (left, right), 1.0) {
+        let ((left, right), values) = (extent(range), format_value_range(figure, &range.indices, lang));
+        shapes.push(band((left, right), range.colour_class, range.label.get(lang)));
+        if is_for_slider && label_fits(&values, (left, right), 1.0) {
             shapes.push(Shape::words("figure-values", (f64::midpoint(left, right), -6.0), values));
         }
     }
-    let current = ranges.iter().find(|range| range.indices.contains(&state.index()));
-    shapes.push(frame_shape(current.map(extent), HEIGHT / BAND));
+    let current = ranges.iter().find(|range| range.indices.contains(&state.selected_value_index()));
+    shapes.push(current_range_outline(current.map(extent), BAR_HEIGHT_PX / OUTCOME_BAR_HEIGHT_PX));
     shapes
 }

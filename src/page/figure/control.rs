@@ -2,14 +2,14 @@
 //! options, or a slider.
 
 use super::bar;
-use super::state::State;
-use crate::canvas::shapes::elements;
+use super::state::FigureState;
+use crate::canvas::shapes::render_shapes;
 use crate::canvas::surface::use_size;
-use crate::host::asked::query;
+use crate::host::url_options::query_params;
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
 use crate::timeline::strip;
-use quorate::figure::{BarRange, Control, Field, Figure};
+use quorate::figure::{Figure, FigureControl, OutcomeBarSegment, VariedField};
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
 use std::rc::Rc;
@@ -17,34 +17,39 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Returns the author's label for the control, or else the name of the field that it varies.
-pub(super) fn label(host: &Host, control: &Control, scenario: &Scenario, lang: Lang) -> String {
-    let own = query().and_then(|query| query.get("label")).filter(|label| !label.trim().is_empty());
+pub(super) fn control_label(host: &Host, control: &FigureControl, scenario: &Scenario, lang: Lang) -> String {
+    let own = query_params().and_then(|query| query.get("label")).filter(|label| !label.trim().is_empty());
     own.unwrap_or_else(|| {
-        let Field::Parameter(parameter) = control.field else { return host.named(control.name.get(lang)) };
-        strip::name(host, parameter, scenario, lang).trim_end_matches(" =").to_owned()
+        let VariedField::Parameter(parameter) = control.field else {
+            return host.apply_names(control.name.get(lang));
+        };
+        strip::parameter_label(host, parameter, scenario, lang).trim_end_matches(" =").to_owned()
     })
 }
 
 pub(super) fn has_slider(figure: &Figure) -> bool {
-    figure.control().is_some_and(|control| control.count() > 2) && !figure.has_choices()
+    figure.control().is_some_and(|control| control.value_count() > 2) && !figure.uses_choice_buttons()
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct PickerProps {
+pub(super) struct ValuePickerProps {
     pub(super) panel: PanelProps,
-    pub(super) state: ByAddress<State>,
-    pub(super) ranges: Option<Rc<[BarRange]>>,
+    pub(super) state: ByAddress<FigureState>,
+    pub(super) ranges: Option<Rc<[OutcomeBarSegment]>>,
 }
 
 #[component]
-pub(super) fn Picker(PickerProps { panel, state: ByAddress(state), ranges }: &PickerProps) -> Html {
-    let (lang, index, figure, field) = (panel.lang, state.index(), &state.figure, use_node_ref());
+pub(super) fn ValuePicker(
+    ValuePickerProps { panel, state: ByAddress(state), ranges }: &ValuePickerProps,
+) -> Html {
+    let (lang, index, figure, field) =
+        (panel.lang, state.selected_value_index(), &state.figure, use_node_ref());
     let control = figure.control().expect("only a figure with a control has a picker");
-    let (count, width, is_slider) = (control.count(), use_size(&field).width, has_slider(figure));
-    use_effect_with(field.clone(), move |field| dom::set_property(field, "--count", &count.to_string()));
+    let (count, width, is_slider) = (control.value_count(), use_size(&field).width, has_slider(figure));
+    use_effect_with(field.clone(), move |field| dom::set_css_property(field, "--count", &count.to_string()));
     let set = {
         let (state, host) = (Rc::clone(state), panel.host.clone());
-        Callback::from(move |index| state.set(&host, index))
+        Callback::from(move |index| state.select_value(&host, index))
     };
     let choose = |index: usize| set.reform(move |_: MouseEvent| index);
     // For the keyboard and screen readers, a switch is a single control. The buttons at its two ends are only for
@@ -98,11 +103,11 @@ pub(super) fn Picker(PickerProps { panel, state: ByAddress(state), ranges }: &Pi
     };
     html! {
         <div class="figure-control" ref={field}>
-            <svg width="100%" height={bar::HEIGHT.to_string()} aria-hidden="true">
-                { elements(bar::shapes(state, ranges.as_deref(), width, is_slider, lang)) }
+            <svg width="100%" height={bar::BAR_HEIGHT_PX.to_string()} aria-hidden="true">
+                { render_shapes(bar::draw_bar(state, ranges.as_deref(), width, is_slider, lang)) }
             </svg>
             { input }
-            <p id="figure-outcomes" hidden=true>{ bar::description(figure, ranges.as_deref().unwrap_or_default(), lang) }</p>
+            <p id="figure-outcomes" hidden=true>{ bar::describe_outcomes(figure, ranges.as_deref().unwrap_or_default(), lang) }</p>
         </div>
     }
 }

@@ -8,26 +8,26 @@ mod control;
 mod quorums;
 mod state;
 
-pub(crate) use state::{open, play, without_value};
+pub(crate) use state::{fragment_without_state, open_figure, play};
 
 use crate::controls::icons::{Icon, icon};
-use crate::host::asked::View;
+use crate::host::url_options::EmbedView;
 use crate::host::{ByAddress, PanelProps, links};
 use crate::platform::dom;
-use crate::platform::visibility::in_sight;
-use crate::stage::Stage;
-use crate::timeline::glance::Glance;
+use crate::platform::visibility::on_first_visible;
+use crate::stage::ClusterDiagram;
+use crate::timeline::compact::CompactTimeline;
 use crate::words;
-use bar::use_bar;
-use control::{Picker, has_slider, label};
+use bar::use_outcome_ranges;
+use control::{ValuePicker, control_label, has_slider};
 use quorate::model::said;
 use quorate::session::{Action, Session};
-use state::State;
+use state::FigureState;
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct FigureProps {
+pub(crate) struct EmbeddedFigureProps {
     pub(crate) panel: PanelProps,
     /// The fingerprint of the run's trace, exposed in the `data-trace` attribute.
     pub(crate) trace: Option<String>,
@@ -36,48 +36,49 @@ pub(crate) struct FigureProps {
 }
 
 #[component]
-pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Html {
+pub(crate) fn EmbeddedFigure(EmbeddedFigureProps { panel, trace, children }: &EmbeddedFigureProps) -> Html {
     let PanelProps { host, lang, version } = panel.clone();
-    let state = Rc::clone(&*use_memo((), |()| State::of(&host)));
-    let ranges = use_bar(&state);
+    let state = Rc::clone(&*use_memo((), |()| FigureState::from_host(&host)));
+    let ranges = use_outcome_ranges(&state);
     {
         let state = Rc::clone(&state);
         use_effect_with(host.clone(), move |host| {
             if let Some(warning) = state.figure.warning() {
-                host.complain(warning.get(lang).to_owned());
+                host.show_error(warning.get(lang).to_owned());
             }
             let own = host.clone();
-            let guard = host.on_paint(Rc::new(move |session: &Session| state.stop_at_moment(&own, session)));
+            let guard =
+                host.on_paint(Rc::new(move |session: &Session| state.pause_at_target_time(&own, session)));
             move || drop(guard)
         });
     }
-    let statement = state.statement(&host);
+    let statement = state.ensure_outcome_statement(&host);
     // The sentence is at the bottom, so once it is visible, the whole figure has scrolled into view.
     let foot = use_node_ref();
     {
         let (state, host, foot) = (Rc::clone(&state), host.clone(), foot.clone());
-        use_effect_with(statement.is_some() && state.awaits_reader.get(), move |is_due| {
+        use_effect_with(statement.is_some() && state.is_autoplay_pending.get(), move |is_due| {
             let watch = foot
                 .cast()
                 .filter(|_| *is_due)
-                .and_then(|foot| in_sight(&foot, move || state.autoplay(&host)));
+                .and_then(|foot| on_first_visible(&foot, move || state.maybe_autoplay(&host)));
             move || drop(watch)
         });
     }
     let (scenario, at, is_playing, caption) = host.read(|session| {
         let told = session.telling(lang).filter(|telling| {
-            (telling.stop.said.beat().is_some() || state.is_autoplay && session.scenario().story.is_empty())
+            (telling.stop.said.story_step_index().is_some()
+                || state.is_autoplay && session.scenario().story.is_empty())
                 && telling.stop.at <= session.frame().at
         });
-        let caption = told.map(|telling| host.named(&telling.caption.text));
+        let caption = told.map(|telling| host.apply_names(&telling.caption.text));
         (Rc::clone(session.scenario()), session.frame().at, session.playback().playing, caption)
     });
-    let link = use_memo(ByAddress(Rc::clone(&scenario)), |_| {
-        host.read(|session| links::link_to_open(&host, session))
-    });
-    let (tapping, of_picture) = quorums::tapping(&state, &host, lang).unzip();
+    let link =
+        use_memo(ByAddress(Rc::clone(&scenario)), |_| host.read(|session| links::base_link(&host, session)));
+    let (tapping, of_picture) = quorums::tap_interaction(&state, &host, lang).unzip();
     // The default sentence describes only the default diagram, so replace it after a tap or at another time.
-    let is_tapped = state.taps.get() != quorums::Taps::default();
+    let is_tapped = state.tapped_nodes.get() != quorums::TappedNodes::default();
     let statement = statement.map(|own| of_picture.filter(|_| is_tapped || at != own.at).unwrap_or(own));
     let is_on_the_way = is_playing || statement.as_ref().is_some_and(|statement| at < statement.at);
     let (sentence, tone) = match (&statement, caption.filter(|_| is_on_the_way)) {
@@ -91,13 +92,13 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
     };
     let toggle = {
         let host = host.clone();
-        move |_| if is_playing { host.act(Action::Pause) } else { play(&host) }
+        move |_| if is_playing { host.dispatch(Action::Pause) } else { play(&host) }
     };
     let play = if is_playing { said!(lang, "Pause") } else { said!(lang, "Play") };
     let control = state.figure.control().map(|control| {
-        let label = label(&host, control, &scenario, lang);
-        let value = has_slider(&state.figure).then(|| state.figure.value_text(state.index(), lang));
-        let picker = html! { <Picker panel={panel.clone()} state={ByAddress(Rc::clone(&state))} ranges={ranges.clone()} /> };
+        let label = control_label(&host, control, &scenario, lang);
+        let value = has_slider(&state.figure).then(|| state.figure.value_text(state.selected_value_index(), lang));
+        let picker = html! { <ValuePicker panel={panel.clone()} state={ByAddress(Rc::clone(&state))} ranges={ranges.clone()} /> };
         (html! { <><label id="figure-label" for="figure-value">{ label }</label>{ " " }<b aria-hidden="true">{ for value }</b></> }, picker)
     });
     let (label, picker) = control.unzip();
@@ -105,24 +106,24 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
     html! {
         <main class="figure" aria-busy={(statement.is_none() || ranges.is_none()).to_string()} data-trace={trace.clone()}>
             <div class="figure-picture">
-                if state.view != View::Lanes { <Stage host={host.clone()} {version} {lang} told=true is_figure=true shows_overlap={state.figure.shows_overlap()} tapping={tapping.clone()} /> }
-                if let Some(tapping) = &tapping { <p class={classes!("figure-hint", (!tapping.toggled.is_empty()).then_some("is-tapped"))} aria-hidden="true">{ &tapping.hint }</p> }
-                if matches!(state.view, View::Lanes | View::Split) { <Glance panel={panel.clone()} movable=false has_strip=false /> }
+                if state.view != EmbedView::Timeline { <ClusterDiagram host={host.clone()} {version} {lang} told=true is_figure=true shows_overlap={state.figure.shows_quorum_overlap()} tapping={tapping.clone()} /> }
+                if let Some(tapping) = &tapping { <p class={classes!("figure-hint", (!tapping.toggled_nodes.is_empty()).then_some("is-tapped"))} aria-hidden="true">{ &tapping.hint }</p> }
+                if matches!(state.view, EmbedView::Timeline | EmbedView::DiagramAndTimeline) { <CompactTimeline panel={panel.clone()} movable=false has_strip=false /> }
             </div>
             <div class="figure-row">
                 // The Quorums view does not change over time, so it has no play button.
-                <button class="btn quiet" type="button" hidden={state.view == View::Quorums} aria-label={play.clone()} onclick={toggle}>
+                <button class="btn quiet" type="button" hidden={state.view == EmbedView::Quorums} aria-label={play.clone()} onclick={toggle}>
                     { icon(if is_playing { Icon::Pause } else { Icon::Play }) }
                     <span>{ if is_on_the_way { format!("{} ms", at.0 / 1_000) } else { play.clone() } }</span>
                 </button>
                 <p>{ for label }</p>
-                <a class="btn quiet" target="_blank" rel="noopener" aria-label={whole} title={whole} href={format!("{}{link}&t={}&open=watch", dom::base_address(), at.as_ms())}>
+                <a class="btn quiet" target="_blank" rel="noopener" aria-label={whole} title={whole} href={format!("{}{link}&t={}&open=watch", dom::base_url(), at.as_ms())}>
                     { said!(lang, "Open") }{ " ↗" }
                 </a>
             </div>
             <div>{ for picker }</div>
             <p
-                class={classes!("figure-sentence", tone, (!state.is_autoplay && tapping.is_none() && !state.figure.has_sentences()).then_some("is-unused"))}
+                class={classes!("figure-sentence", tone, (!state.is_autoplay && tapping.is_none() && !state.figure.has_caption_text()).then_some("is-unused"))}
                 ref={foot}
                 role="status"
                 // Captions that the reader has not asked for must not interrupt a screen reader.

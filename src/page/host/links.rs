@@ -1,47 +1,49 @@
 //! Builds share links for the open scenario, and saves the page as a standalone HTML file.
 
 use super::Host;
-use super::mode::{Mode, field};
+use super::mode::{PageMode, fragment_field};
 use crate::platform::dom;
 use crate::words;
 use quorate::model::{NodeId, Time};
-use quorate::scenario::{LINK_MAX, Parameter, Scenario, of_goal, of_moment, of_original, to_link};
-use quorate::session::{Session, titled};
+use quorate::scenario::{
+    LINK_MAX, Parameter, Scenario, goal_link_params, original_link_param, time_link_param, to_link,
+};
+use quorate::session::{Session, with_variant_title};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
 /// The number of cached links: the open scenario's with and without a title, and its original's.
-const LINKS_KEPT: usize = 3;
+const LINK_CACHE_SIZE: usize = 3;
 
 /// A cache entry that holds a scenario, its unedited original, and the scenario's share link.
-type Link = ([Rc<Scenario>; 2], String);
+type CachedLink = ([Rc<Scenario>; 2], String);
 
 /// The most recently used links.
 #[derive(Default)]
-struct Recent(RefCell<Vec<Link>>);
+struct LinkCache(RefCell<Vec<CachedLink>>);
 
 /// Returns the link to a scenario derived from `original`. The result is cached because encoding a large scenario
 /// is slow.
 pub(crate) fn link_to(host: &Host, scenario: &Rc<Scenario>, original: &Rc<Scenario>) -> String {
-    let recent = host.state::<Recent>();
+    let recent = host.shared_state::<LinkCache>();
     let mut links = recent.0.borrow_mut();
     let known = links.iter().position(|([one, of], _)| Rc::ptr_eq(one, scenario) && Rc::ptr_eq(of, original));
     let link = match known {
         Some(place) => links.remove(place).1,
-        None => to_link(&titled(scenario, original), None),
+        None => to_link(&with_variant_title(scenario, original), None),
     };
-    links.truncate(LINKS_KEPT - 1);
+    links.truncate(LINK_CACHE_SIZE - 1);
     links.insert(0, ([Rc::clone(scenario), Rc::clone(original)], link.clone()));
     link
 }
 
 /// A function that builds a scenario parameter from the index of its fault, node, phase or setting.
-type Indexed = fn(u8) -> Parameter;
+type ParameterConstructor = fn(u8) -> Parameter;
 
 /// The URL name and constructor of each kind of parameter that the outcome bar can show. In a link's `strip` field,
 /// the name is followed by an index, as in `start-1`.
-const PARAMETERS: [(&str, Indexed); 7] = [
+const PARAMETER_URL_NAMES: [(&str, ParameterConstructor); 7] = [
     ("fault", |index| Parameter::Fault(index.into())),
     ("start", |index| Parameter::Start(index.into())),
     ("end", |index| Parameter::End(index.into())),
@@ -52,18 +54,18 @@ const PARAMETERS: [(&str, Indexed); 7] = [
 ];
 
 /// Parses the outcome bar's parameter from a URL fragment.
-pub(crate) fn strip_in(fragment: &str) -> Option<Parameter> {
-    let (name, index) = field(fragment, "strip")?.split_once('-')?;
-    Some(PARAMETERS.iter().find(|(known, _)| *known == name)?.1(index.parse().ok()?))
+pub(crate) fn parse_outcome_bar_parameter(fragment: &str) -> Option<Parameter> {
+    let (name, index) = fragment_field(fragment, "strip")?.split_once('-')?;
+    Some(PARAMETER_URL_NAMES.iter().find(|(known, _)| *known == name)?.1(index.parse().ok()?))
 }
 
 /// Returns whether a link to the open scenario should include the unedited original for comparison. An attempt at a
 /// goal includes its lesson instead. Lessons and students' work are not compared with an original.
-pub(crate) fn has_original(session: &Session) -> bool {
+pub(crate) fn should_include_original(session: &Session) -> bool {
     let (scenario, opened) = (session.scenario(), session.opened());
     session.is_edited()
         && !session.is_live()
-        && session.goal().or(session.recorded()).is_none()
+        && session.goal().or(session.recording_goal_index()).is_none()
         && scenario.story.is_empty()
         && scenario.handout.is_none()
         && (scenario.entry, scenario.script()) == (opened.entry, opened.script())
@@ -71,70 +73,81 @@ pub(crate) fn has_original(session: &Session) -> bool {
 
 /// Caches the last original scenario that was included in a link, with its encoded URL field.
 #[derive(Default)]
-struct LastOriginal(RefCell<Option<(Rc<Scenario>, String)>>);
+struct EncodedOriginalCache(RefCell<Option<(Rc<Scenario>, String)>>);
 
 /// Returns the link to an edited scenario. It includes the original and the outcome bar's parameter, unless they
 /// would make the link too long to open.
 pub(crate) fn link_with_original(host: &Host, scenario: &Rc<Scenario>, original: &Rc<Scenario>) -> String {
     /// Space reserved for the link's time and mode fields.
-    const SPARE: usize = 100;
-    let (link, last) = (link_to(host, scenario, original), host.state::<LastOriginal>());
+    const RESERVED_LINK_BYTES: usize = 100;
+    let (link, last) = (link_to(host, scenario, original), host.shared_state::<EncodedOriginalCache>());
     let mut last = last.0.borrow_mut();
     last.take_if(|(known, _)| !Rc::ptr_eq(known, original));
-    let (_, named) = last.get_or_insert_with(|| (Rc::clone(original), of_original(original)));
-    let strip = PARAMETERS.iter().find_map(|(name, parameter)| {
-        let index = (0..=u8::MAX).find(|index| Some(parameter(*index)) == host.handled().parameter.get())?;
+    let (_, named) = last.get_or_insert_with(|| (Rc::clone(original), original_link_param(original)));
+    let strip = PARAMETER_URL_NAMES.iter().find_map(|(name, parameter)| {
+        let index =
+            (0..=u8::MAX).find(|index| Some(parameter(*index)) == host.active_parameter().parameter.get())?;
         Some(format!("&strip={name}-{index}"))
     });
-    if link.len() + named.len() + SPARE > LINK_MAX { link } else { link + named + &strip.unwrap_or_default() }
+    if link.len() + named.len() + RESERVED_LINK_BYTES > LINK_MAX {
+        link
+    } else {
+        link + named + &strip.unwrap_or_default()
+    }
 }
 
 /// Returns the link to the open scenario, without a time, mode or goal.
-pub(crate) fn link_to_open(host: &Host, session: &Session) -> String {
-    let write = if has_original(session) { link_with_original } else { link_to };
-    write(host, session.revision(), session.origin()) + live_field(session.is_live())
+pub(crate) fn base_link(host: &Host, session: &Session) -> String {
+    let write = if should_include_original(session) { link_with_original } else { link_to };
+    write(host, session.scenario_at_last_edit(), session.origin()) + live_mode_url_param(session.is_live())
 }
 
 /// Returns the URL parameter that opens a run in live mode, or an empty string if `is_live` is false.
-pub(crate) const fn live_field(is_live: bool) -> &'static str {
+pub(crate) const fn live_mode_url_param(is_live: bool) -> &'static str {
     if is_live { "&live=1" } else { "" }
 }
 
 /// Returns the link suffix that resumes the lesson goal at the given story step. It includes the lesson if the
 /// scenario is an edited copy of it.
-pub(crate) fn goal(host: &Host, scenario: &Rc<Scenario>, lesson: &Rc<Scenario>, beat: usize) -> String {
+pub(crate) fn goal_link_suffix(
+    host: &Host,
+    scenario: &Rc<Scenario>,
+    lesson: &Rc<Scenario>,
+    beat: usize,
+) -> String {
     if Rc::ptr_eq(scenario, lesson) {
         format!("&goal={beat}")
     } else {
-        of_goal(&link_to(host, lesson, lesson), beat)
+        goal_link_params(&link_to(host, lesson, lesson), beat)
     }
 }
 
 /// Returns the link to the open scenario, at time `at` if given. An attempt at a goal includes its lesson.
-pub(crate) fn link(host: &Host, session: &Session, at: Option<Time>) -> String {
+pub(crate) fn share_link(host: &Host, session: &Session, at: Option<Time>) -> String {
     let lesson = session.origin();
-    let link = link_to_open(host, session) + &of_moment(at);
+    let link = base_link(host, session) + &time_link_param(at);
     let goal = session.goal().filter(|_| !Rc::ptr_eq(lesson, session.scenario()));
     // A link should open in the current view. By default, a run without a story opens in the Details view.
-    let is_untold = Mode::of_link(session.scenario()) == Mode::Workbench && !session.is_live();
-    let open = match (host.is_told(), is_untold) {
+    let defaults_to_details =
+        PageMode::default_for_link(session.scenario()) == PageMode::Details && !session.is_live();
+    let open = match (host.is_narrated(), defaults_to_details) {
         (true, true) => "&open=watch",
         // A lesson author's link is meant for readers, so it does not open the Details view.
-        (false, false) if !session.is_written() => "&open=workbench",
+        (false, false) if !session.is_authoring() => "&open=workbench",
         _ => "",
     };
     let Some(goal) = goal else { return link + open };
-    let open = if host.is_told() { "" } else { "&open=workbench" };
-    link + open + &of_goal(&link_to(host, lesson, lesson), goal)
+    let open = if host.is_narrated() { "" } else { "&open=workbench" };
+    link + open + &goal_link_params(&link_to(host, lesson, lesson), goal)
 }
 
 /// Saves the playground as a single HTML file that opens with the given URL fragment.
 pub(crate) fn save_page(host: &Host, fragment: String, name: String) {
     let host = host.clone();
     spawn_local(async move {
-        let Some(page) = dom::one_file(&fragment, "").await else {
-            return host.complain(words::NO_PAGE.get(host.lang()));
+        let Some(page) = dom::fetch_standalone_page(&fragment, "").await else {
+            return host.show_error(words::NO_PAGE.get(host.lang()));
         };
-        let _ = dom::save_pieces(&format!("quorate-{name}.html"), "text/html", &page);
+        let _ = dom::save_file_chunks(&format!("quorate-{name}.html"), "text/html", &page);
     });
 }

@@ -1,7 +1,7 @@
 //! State that lasts as long as the page. An embed creates a new `Host` for each run, and all of them share one `Page`.
 
 use super::Theme;
-use super::asked::Asked;
+use super::url_options::UrlOptions;
 use quorate::model::Lang;
 use std::any::Any;
 use std::cell::{Cell, RefCell};
@@ -9,15 +9,15 @@ use std::rc::Rc;
 
 /// A handle to the page's state. Cloning is cheap, and two handles are equal if they refer to the same state.
 #[derive(Clone, Default)]
-pub(crate) struct Page(Rc<Inner>);
+pub(crate) struct Page(Rc<PageInner>);
 
 #[derive(Default)]
-struct Inner {
+struct PageInner {
     /// The theme and language that the embedding page has set by posting a message.
-    look: Cell<(Option<Theme>, Option<Lang>)>,
+    theme_and_lang_override: Cell<(Option<Theme>, Option<Lang>)>,
     /// The modules' page-wide state, with one value per type. The values are type-erased because named fields would
     /// depend on higher layers and pull their code into the initial download.
-    states: RefCell<Vec<Rc<dyn Any>>>,
+    states_by_type: RefCell<Vec<Rc<dyn Any>>>,
 }
 
 impl PartialEq for Page {
@@ -28,23 +28,23 @@ impl PartialEq for Page {
 
 impl Page {
     /// Returns the URL options, with any overrides from the embedding page.
-    pub(crate) fn asked(&self) -> Asked {
-        let (asked, (theme, lang)) = (Asked::read(), self.0.look.get());
-        Asked { theme: theme.or(asked.theme), lang: lang.or(asked.lang), ..asked }
+    pub(crate) fn url_options(&self) -> UrlOptions {
+        let (options, (theme, lang)) = (UrlOptions::from_current_url(), self.0.theme_and_lang_override.get());
+        UrlOptions { theme: theme.or(options.theme), lang: lang.or(options.lang), ..options }
     }
 
     /// Overrides the theme or the language given in the URL, for this run and later ones.
-    pub(crate) fn set_look(&self, theme: Option<Theme>, lang: Option<Lang>) {
-        let before = self.0.look.get();
-        self.0.look.set((theme.or(before.0), lang.or(before.1)));
+    pub(crate) fn override_theme_and_lang(&self, theme: Option<Theme>, lang: Option<Lang>) {
+        let before = self.0.theme_and_lang_override.get();
+        self.0.theme_and_lang_override.set((theme.or(before.0), lang.or(before.1)));
     }
 
     /// Returns the page's single value of type `T`, creating it on first use. Each module declares its own type.
     pub(crate) fn state<T: Default + 'static>(&self) -> Rc<T> {
-        let known = self.0.states.borrow().iter().find_map(|state| Rc::clone(state).downcast().ok());
+        let known = self.0.states_by_type.borrow().iter().find_map(|state| Rc::clone(state).downcast().ok());
         known.unwrap_or_else(|| {
             let state = Rc::<T>::default();
-            self.0.states.borrow_mut().push(state.clone());
+            self.0.states_by_type.borrow_mut().push(state.clone());
             state
         })
     }

@@ -1,37 +1,43 @@
 //! Manages the background searches, at most one of each kind. A search continues while its dialog is closed.
 
 use crate::platform::dom;
-use crate::platform::worker::{Heard, Job};
-use quorate::scenario::Words;
-use quorate::task::{CheckOrder, Order, Report};
+use crate::platform::worker::{WorkerEvent, WorkerHandle};
+use quorate::scenario::LocalizedText;
+use quorate::task::{CheckRequest, TaskReport, TaskRequest};
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
 /// A kind of background search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum SearchKind {
     /// Find a schedule in which the open scenario violates a property.
-    Find,
+    FindCounterexample,
     /// Explore all states of a system.
-    Explore,
+    ExploreStates,
     /// Check a history for linearizability.
-    Check,
+    CheckHistory,
     /// Compare several protocols under the same conditions.
-    Compare,
+    CompareProtocols,
     /// Run the open scenario many times.
     Sweep,
 }
 
-impl Kind {
+impl SearchKind {
     /// All kinds, in display order.
-    pub(crate) const ALL: [Self; 5] = [Self::Find, Self::Explore, Self::Check, Self::Compare, Self::Sweep];
+    pub(crate) const ALL: [Self; 5] = [
+        Self::FindCounterexample,
+        Self::ExploreStates,
+        Self::CheckHistory,
+        Self::CompareProtocols,
+        Self::Sweep,
+    ];
 }
 
 /// Whether a search is still running, or how it ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stands {
-    Going,
+pub(crate) enum SearchStatus {
+    Running,
     /// The search ran to completion.
     Done,
     /// The user stopped the search.
@@ -42,42 +48,42 @@ pub(crate) enum Stands {
 
 /// A search with its latest state.
 #[derive(Clone)]
-pub(crate) struct Search {
+pub(crate) struct BackgroundSearch {
     /// The request that was sent to the worker.
-    pub(crate) order: Rc<Order>,
+    pub(crate) request: Rc<TaskRequest>,
     /// The display name of the scenario, model or file that is being searched.
-    pub(crate) subject: Rc<Words>,
+    pub(crate) title: Rc<LocalizedText>,
     /// The latest progress report or result from the search's worker.
-    pub(crate) report: Option<Rc<Report>>,
+    pub(crate) report: Option<Rc<TaskReport>>,
     /// For a protocol comparison, the downtime of each protocol measured so far.
     pub(crate) downtimes: Rc<[quorate::compare::Downtime]>,
-    pub(crate) stands: Stands,
+    pub(crate) status: SearchStatus,
     /// The wall-clock time from the start of the search to the latest report, in ms.
     pub(crate) elapsed_ms: f64,
     /// The worker's elapsed time when its progress count last increased, in ms. It is used to compute a rate.
-    pub(crate) counted_ms: f64,
-    started: f64,
+    pub(crate) last_progress_ms: f64,
+    started_at_ms: f64,
 }
 
 /// A handle to all background searches. Cloning is cheap, and two handles are equal if they refer to the same state.
 #[derive(Clone, Default)]
-pub(crate) struct Searches(Rc<Inner>);
+pub(crate) struct Searches(Rc<SearchesInner>);
 
 #[derive(Default)]
-struct Inner {
-    slots: [Slot; 5],
+struct SearchesInner {
+    slots_by_kind: [SearchSlot; 5],
     /// Whether a counterexample opens automatically when it is found.
-    opens_failure: Cell<bool>,
-    watchers: RefCell<Vec<(u32, Callback<()>)>>,
-    next: Cell<u32>,
+    auto_opens_counterexample: Cell<bool>,
+    subscribers: RefCell<Vec<(u32, Callback<()>)>>,
+    next_subscriber_id: Cell<u32>,
 }
 
 #[derive(Default)]
-struct Slot {
-    search: RefCell<Option<Search>>,
-    job: RefCell<Option<Job>>,
+struct SearchSlot {
+    search: RefCell<Option<BackgroundSearch>>,
+    job: RefCell<Option<WorkerHandle>>,
     /// Whether the user has seen the result.
-    seen: Cell<bool>,
+    is_result_seen: Cell<bool>,
 }
 
 impl PartialEq for Searches {
@@ -87,17 +93,17 @@ impl PartialEq for Searches {
 }
 
 impl Searches {
-    fn slot(&self, kind: Kind) -> &Slot {
-        &self.0.slots[kind as usize]
+    fn slot(&self, kind: SearchKind) -> &SearchSlot {
+        &self.0.slots_by_kind[kind as usize]
     }
 
     /// Starts a search, which replaces the last one of its kind.
-    pub(crate) fn start(&self, kind: Kind, order: Order, subject: Words) {
-        self.start_with(kind, order, None, subject);
+    pub(crate) fn start(&self, kind: SearchKind, request: TaskRequest, subject: LocalizedText) {
+        self.start_with_file(kind, request, None, subject);
     }
 
     /// Starts checking the history in a file. Only the worker reads the file, because it may be large.
-    pub(crate) fn check(
+    pub(crate) fn start_history_check(
         &self,
         file: &web_sys::File,
         format: Option<&str>,
@@ -105,141 +111,155 @@ impl Searches {
         initial: Option<&str>,
     ) {
         let (format, model) = (format.map(str::to_owned), model.map(str::to_owned));
-        let order = CheckOrder { text: String::new(), format, model };
-        let order = Order::Check(initial.into_iter().fold(order, CheckOrder::with_initial));
-        self.start_with(Kind::Check, order, Some(file), Words::new(file.name(), ""));
+        let request = CheckRequest { text: String::new(), format, model };
+        let request = TaskRequest::Check(initial.into_iter().fold(request, CheckRequest::with_initial));
+        self.start_with_file(
+            SearchKind::CheckHistory,
+            request,
+            Some(file),
+            LocalizedText::new(file.name(), ""),
+        );
     }
 
-    fn start_with(&self, kind: Kind, order: Order, file: Option<&web_sys::File>, subject: Words) {
+    fn start_with_file(
+        &self,
+        kind: SearchKind,
+        request: TaskRequest,
+        file: Option<&web_sys::File>,
+        title: LocalizedText,
+    ) {
         let slot = self.slot(kind);
-        let inner: Weak<Inner> = Rc::downgrade(&self.0);
-        let job = Job::start_with(&order, file, move |heard| {
+        let inner: Weak<SearchesInner> = Rc::downgrade(&self.0);
+        let job = WorkerHandle::start_with_file(&request, file, move |event| {
             if let Some(inner) = inner.upgrade() {
-                Self(inner).hear(kind, heard);
+                Self(inner).on_worker_event(kind, event);
             }
         });
-        let stands = if job.is_some() { Stands::Going } else { Stands::Failed };
-        let (order, subject, started) = (Rc::new(order), Rc::new(subject), dom::now_ms());
-        *slot.search.borrow_mut() = Some(Search {
-            order,
-            subject,
+        let status = if job.is_some() { SearchStatus::Running } else { SearchStatus::Failed };
+        let (request, title, started_at_ms) = (Rc::new(request), Rc::new(title), dom::now_ms());
+        *slot.search.borrow_mut() = Some(BackgroundSearch {
+            request,
+            title,
             report: None,
             downtimes: Rc::default(),
-            stands,
+            status,
             elapsed_ms: 0.0,
-            counted_ms: 0.0,
-            started,
+            last_progress_ms: 0.0,
+            started_at_ms,
         });
-        slot.seen.set(false);
+        slot.is_result_seen.set(false);
         // This drops the previous worker, which stops it.
         slot.job.replace(job);
-        self.tell();
+        self.notify_subscribers();
     }
 
     /// Stops a search, keeping its latest report.
-    pub(crate) fn cancel(&self, kind: Kind) {
-        self.end(kind, Stands::Cancelled);
-        self.slot(kind).seen.set(true);
-        self.tell();
+    pub(crate) fn cancel(&self, kind: SearchKind) {
+        self.finish(kind, SearchStatus::Cancelled);
+        self.slot(kind).is_result_seen.set(true);
+        self.notify_subscribers();
     }
 
-    fn end(&self, kind: Kind, stands: Stands) {
+    fn finish(&self, kind: SearchKind, status: SearchStatus) {
         let slot = self.slot(kind);
         slot.job.take();
-        if let Some(search) = slot.search.borrow_mut().as_mut().filter(|one| one.stands == Stands::Going) {
-            search.stands = stands;
-            search.elapsed_ms = dom::now_ms() - search.started;
+        if let Some(search) =
+            slot.search.borrow_mut().as_mut().filter(|one| one.status == SearchStatus::Running)
+        {
+            search.status = status;
+            search.elapsed_ms = dom::now_ms() - search.started_at_ms;
         }
     }
 
-    fn hear(&self, kind: Kind, heard: Heard) {
-        match heard {
-            Heard::Failed => self.end(kind, Stands::Failed),
-            Heard::Said(said, downtimes) => {
+    fn on_worker_event(&self, kind: SearchKind, event: WorkerEvent) {
+        match event {
+            WorkerEvent::Failed => self.finish(kind, SearchStatus::Failed),
+            WorkerEvent::Report(update, downtimes) => {
                 if let Some(search) = self.slot(kind).search.borrow_mut().as_mut() {
-                    search.elapsed_ms = dom::now_ms() - search.started;
-                    if counted(&said.report) > search.report.as_deref().map_or(0, counted) {
-                        search.counted_ms = said.ms.into();
+                    search.elapsed_ms = dom::now_ms() - search.started_at_ms;
+                    if progress_count(&update.report) > search.report.as_deref().map_or(0, progress_count) {
+                        search.last_progress_ms = update.ms.into();
                     }
-                    (search.report, search.downtimes) = (Some(Rc::new(said.report)), downtimes.into());
+                    (search.report, search.downtimes) = (Some(Rc::new(update.report)), downtimes.into());
                 }
-                if !said.goes_on {
-                    self.end(kind, Stands::Done);
-                } else if dom::is_hidden() {
+                if !update.goes_on {
+                    self.finish(kind, SearchStatus::Done);
+                } else if dom::is_page_hidden() {
                     // The report is stored and shown when the page becomes visible again.
                     return;
                 }
             }
         }
-        self.tell();
+        self.notify_subscribers();
     }
 
-    fn tell(&self) {
-        let watchers: Vec<_> = self.0.watchers.borrow().iter().map(|(_, watcher)| watcher.clone()).collect();
+    fn notify_subscribers(&self) {
+        let watchers: Vec<_> =
+            self.0.subscribers.borrow().iter().map(|(_, watcher)| watcher.clone()).collect();
         watchers.iter().for_each(|watcher| watcher.emit(()));
     }
 
     /// Returns whether a counterexample opens automatically when it is found.
-    pub(crate) fn opens_failure(&self) -> bool {
-        self.0.opens_failure.get()
+    pub(crate) fn auto_opens_counterexample(&self) -> bool {
+        self.0.auto_opens_counterexample.get()
     }
 
-    pub(crate) fn set_opens_failure(&self, opens: bool) {
-        self.0.opens_failure.set(opens);
+    pub(crate) fn set_auto_open_counterexample(&self, opens: bool) {
+        self.0.auto_opens_counterexample.set(opens);
     }
 
     /// Returns the latest state of the search of this kind.
-    pub(crate) fn look(&self, kind: Kind) -> Option<Search> {
+    pub(crate) fn get(&self, kind: SearchKind) -> Option<BackgroundSearch> {
         self.slot(kind).search.borrow().clone()
     }
 
     /// Marks a search's result as seen, unless the search is still running.
-    pub(crate) fn see(&self, kind: Kind) {
+    pub(crate) fn mark_seen(&self, kind: SearchKind) {
         let slot = self.slot(kind);
-        let over = slot.search.borrow().as_ref().is_some_and(|search| search.stands != Stands::Going);
-        if over && !slot.seen.replace(true) {
-            self.tell();
+        let over = slot.search.borrow().as_ref().is_some_and(|search| search.status != SearchStatus::Running);
+        if over && !slot.is_result_seen.replace(true) {
+            self.notify_subscribers();
         }
     }
 
     /// Returns the first search that is running or has an unseen result.
-    pub(crate) fn notable(&self) -> Option<(Kind, Search)> {
-        let unseen = |kind: &Kind| !self.slot(*kind).seen.get();
-        Kind::ALL.into_iter().filter(unseen).find_map(|kind| Some((kind, self.look(kind)?)))
+    pub(crate) fn first_running_or_unseen(&self) -> Option<(SearchKind, BackgroundSearch)> {
+        let unseen = |kind: &SearchKind| !self.slot(*kind).is_result_seen.get();
+        SearchKind::ALL.into_iter().filter(unseen).find_map(|kind| Some((kind, self.get(kind)?)))
     }
 
-    fn watch(&self, watcher: Callback<()>) -> Watching {
-        let id = self.0.next.get();
-        self.0.next.set(id.wrapping_add(1));
-        self.0.watchers.borrow_mut().push((id, watcher));
-        Watching { inner: Rc::downgrade(&self.0), id }
+    fn subscribe(&self, watcher: Callback<()>) -> SearchSubscription {
+        let id = self.0.next_subscriber_id.get();
+        self.0.next_subscriber_id.set(id.wrapping_add(1));
+        self.0.subscribers.borrow_mut().push((id, watcher));
+        SearchSubscription { inner: Rc::downgrade(&self.0), id }
     }
 }
 
 /// Returns a report's measure of progress, such as the number of schedules tried.
-fn counted(report: &Report) -> u64 {
+fn progress_count(report: &TaskReport) -> u64 {
     match report {
-        Report::Find(find) => find.tried,
-        Report::Explore(explore) => explore.generated,
-        Report::Compare(compare) => u64::from(compare.part),
-        Report::Sweep(sweep) => sweep.done,
-        Report::Check(_)
-        | Report::WhatIf(_)
-        | Report::Systems(_)
-        | Report::Strategy(_)
-        | Report::Refused(_) => 0,
+        TaskReport::Find(find) => find.tried,
+        TaskReport::Explore(explore) => explore.generated,
+        TaskReport::Compare(compare) => u64::from(compare.part),
+        TaskReport::Sweep(sweep) => sweep.done,
+        TaskReport::Check(_)
+        | TaskReport::WhatIf(_)
+        | TaskReport::Systems(_)
+        | TaskReport::Strategy(_)
+        | TaskReport::Refused(_) => 0,
     }
 }
 
-struct Watching {
-    inner: Weak<Inner>,
+struct SearchSubscription {
+    inner: Weak<SearchesInner>,
     id: u32,
 }
 
-impl Drop for Watching {
+impl Drop for SearchSubscription {
     fn drop(&mut self) {
         if let Some(inner) = self.inner.upgrade() {
-            inner.watchers.borrow_mut().retain(|(id, _)| *id != self.id);
+            inner.subscribers.borrow_mut().retain(|(id, _)| *id != self.id);
         }
     }
 }
@@ -249,7 +269,7 @@ impl Drop for Watching {
 pub(crate) fn use_searches(searches: &Searches) {
     let update = use_force_update();
     use_effect_with(searches.clone(), move |searches| {
-        let watching = searches.watch(Callback::from(move |()| update.force_update()));
-        move || drop(watching)
+        let subscription = searches.subscribe(Callback::from(move |()| update.force_update()));
+        move || drop(subscription)
     });
 }

@@ -6,7 +6,7 @@ use quorate::session::Selection;
 
 /// The tabs of the inspector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub(crate) enum Tab {
+pub(crate) enum InspectorTab {
     /// The causes of the last step, and a summary of the property checks.
     #[default]
     Why,
@@ -26,7 +26,7 @@ pub(crate) enum Tab {
     Trace,
 }
 
-impl Tab {
+impl InspectorTab {
     /// All tabs, in display order.
     pub(crate) const ALL: [Self; 8] = [
         Self::Why,
@@ -66,7 +66,7 @@ impl Tab {
     }
 
     /// Returns the tab that shows the details of a selection.
-    pub(crate) const fn of(selection: Selection) -> Option<Self> {
+    pub(crate) const fn for_selection(selection: Selection) -> Option<Self> {
         match selection {
             Selection::Nothing => None,
             Selection::Node(_) => Some(Self::Node),

@@ -1,99 +1,117 @@
 //! Shows the clients' requests and replies, as a chart with one lane per client and as a table.
 
-use super::known::use_known;
-use super::promises::Promises;
+use super::linearization::use_linearization;
+use super::session_guarantees::SessionGuaranteesPanel;
 use crate::host::{Host, PanelProps};
-use crate::words::{self, say};
-use quorate::model::{Fate, Lang, Outcome, PropertyKind, Span, Time};
+use crate::words::{self, localize};
+use quorate::model::{Lang, Outcome, PropertyKind, PropertyStatus, Span, Time};
 use quorate::session::{Action, Session};
-use quorate::sim::{Cluster, Operation};
-use quorate::verdict::is_wrong_answer;
+use quorate::sim::{Operation, SimulatedRun};
+use quorate::verdict::is_violating_reply;
 use quorate::view::{
-    Check, Known, OperationBar, OperationLanes, OperationState, Order, operation_lanes_with,
-    operations_window,
+    CheckStatus, LinearizationPoints, OperationBar, OperationLanes, OperationState, PartialLinearization,
+    operation_lanes_with_literals, operations_window,
 };
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The maximum number of operations in the table. The most recent ones are shown.
-const LISTED: usize = 200;
-const ROW: f64 = 22.0;
-const BAR: f64 = 16.0;
+const LISTED_OPERATIONS_MAX: usize = 200;
+const ROW_HEIGHT_PX: f64 = 22.0;
+const BAR_HEIGHT_PX: f64 = 16.0;
 /// The space above the first row, in px.
-const HEAD: f64 = 18.0;
+const TOP_MARGIN_PX: f64 = 18.0;
 /// The space between two clients, in px.
-const GAP: f64 = 6.0;
+const CLIENT_GAP_PX: f64 = 6.0;
 
-struct Seen {
-    at: Time,
-    asked: usize,
-    answered: usize,
-    median: Option<Span>,
-    listed: Vec<Operation>,
+struct ClientsView {
+    playhead: Time,
+    request_count: usize,
+    reply_count: usize,
+    median_latency: Option<Span>,
+    recent_operations: Vec<Operation>,
     lanes: OperationLanes,
     /// The status of the linearizability check, with an explanation if it failed or was inconclusive.
-    verdict: Option<(Check, String)>,
+    linearizability: Option<(CheckStatus, String)>,
 }
 
-fn seen(host: &Host, session: &Session, known: &Known, zoom: f64, lang: Lang) -> Seen {
+fn build_view(
+    host: &Host,
+    session: &Session,
+    linearization: &PartialLinearization,
+    zoom: f64,
+    lang: Lang,
+) -> ClientsView {
     let (run, frame) = (session.run(), session.frame());
-    let (at, all) = (frame.at, run.history().operations());
-    let window = operations_window(all, at, run.end(), zoom);
-    let order = Order { points: &known.points, unordered: &known.unordered };
-    let lanes = operation_lanes_with(run.literals(), all, window, at, order, lang);
+    let (playhead, all) = (frame.at, run.history().operations());
+    let window = operations_window(all, playhead, run.end(), zoom);
+    let order = LinearizationPoints { points: &linearization.points, unordered: &linearization.unordered };
+    let lanes = operation_lanes_with_literals(run.literals(), all, window, playhead, order, lang);
     let standings = run.standings();
-    let of_all = standings.iter().find(|stands| stands.of_clients && stands.kind == PropertyKind::Always);
-    let verdict = of_all.map(|stands| {
-        let why = match stands.fate {
-            Fate::Broken(place) => run
+    let of_all =
+        standings.iter().find(|property| property.of_clients && property.kind == PropertyKind::Always);
+    let linearizability = of_all.map(|property| {
+        let why = match property.fate {
+            PropertyStatus::Broken(index) => run
                 .violations()
-                .get(place)
-                .map(|broken| host.named(&broken.witness.sentence(lang)))
+                .get(index)
+                .map(|broken| host.apply_names(&broken.witness.sentence(lang)))
                 .unwrap_or_default(),
-            Fate::Open => {
-                let doubt = run.undecided().iter().find(|doubt| doubt.property == stands.word);
-                doubt.map(|doubt| words::capital(doubt.why.get(lang))).unwrap_or_default()
+            PropertyStatus::Open => {
+                let doubt = run.undecided().iter().find(|doubt| doubt.property == property.word);
+                doubt.map(|doubt| words::capitalize(doubt.why.get(lang))).unwrap_or_default()
             }
-            Fate::Stuck(_) | Fate::True { .. } => String::new(),
+            PropertyStatus::Stuck(_) | PropertyStatus::True { .. } => String::new(),
         };
-        (Check::of(stands, run, frame), why)
+        (CheckStatus::of(property, run, frame), why)
     });
-    let all = &all[..all.partition_point(|operation| operation.called <= at)];
+    let all = &all[..all.partition_point(|operation| operation.called <= playhead)];
     // A request that the client gave up on does not count as answered.
-    let told = all.iter().filter_map(|operation| answer(operation, at));
+    let replies = all.iter().filter_map(|operation| latency_and_outcome(operation, playhead));
     let mut took: Vec<_> =
-        told.filter(|(_, outcome)| *outcome != Outcome::Unknown).map(|(took, _)| took).collect();
-    let answered = took.len();
-    let mut middle = |place: usize| (place < answered).then(|| took.select_nth_unstable(place).1.0);
-    let middles = middle(answered.saturating_sub(1) / 2).zip(middle(answered / 2));
-    let median = middles.map(|(lower, upper)| Span((lower + upper) / 2));
-    let listed = all.iter().rev().take(LISTED).copied().collect();
-    Seen { at, asked: all.len(), answered, median, listed, lanes, verdict }
+        replies.filter(|(_, outcome)| *outcome != Outcome::Unknown).map(|(took, _)| took).collect();
+    let reply_count = took.len();
+    let mut middle = |index: usize| (index < reply_count).then(|| took.select_nth_unstable(index).1.0);
+    let middles = middle(reply_count.saturating_sub(1) / 2).zip(middle(reply_count / 2));
+    let median_latency = middles.map(|(lower, upper)| Span((lower + upper) / 2));
+    let recent_operations = all.iter().rev().take(LISTED_OPERATIONS_MAX).copied().collect();
+    ClientsView {
+        playhead,
+        request_count: all.len(),
+        reply_count,
+        median_latency,
+        recent_operations,
+        lanes,
+        linearizability,
+    }
 }
 
 /// Returns an operation's latency and outcome, or `None` if it has not returned by time `at`.
-fn answer(operation: &Operation, at: Time) -> Option<(Span, Outcome)> {
+fn latency_and_outcome(operation: &Operation, at: Time) -> Option<(Span, Outcome)> {
     let (returned, _, outcome) = operation.returned?;
     (returned <= at).then_some((returned - operation.called, outcome))
 }
 
 #[component]
-pub(crate) fn Clients(props: &PanelProps) -> Html {
+pub(crate) fn ClientsTab(props: &PanelProps) -> Html {
     let lang = props.lang;
     let zoom = use_state_eq(|| 0_i32);
-    let known = use_known(&props.host);
-    let seen = props.host.read(|session| seen(&props.host, session, &known, 2f64.powi(*zoom), lang));
+    let linearization = use_linearization(&props.host);
+    let view =
+        props.host.read(|session| build_view(&props.host, session, &linearization, 2f64.powi(*zoom), lang));
     let row = |operation: &Operation| {
-        props.host.read(|session| row(&props.host, session.run(), operation, seen.at, lang))
+        props
+            .host
+            .read(|session| render_operation_row(&props.host, session.run(), operation, view.playhead, lang))
     };
-    let mut head = say(
+    let mut head = localize(
         words::OPERATIONS_HEAD,
         lang,
-        &[("n", &seen.asked.to_string()), ("m", &seen.answered.to_string())],
+        &[("n", &view.request_count.to_string()), ("m", &view.reply_count.to_string())],
     );
-    if let Some(median) = seen.median {
+    if let Some(median) = view.median_latency {
         head.push_str(lang.marks().comma);
-        head.push_str(&say(words::MEDIAN_LATENCY, lang, &[("time", &words::latency(median))]));
+        head.push_str(&localize(words::MEDIAN_LATENCY, lang, &[("time", &words::format_latency(median))]));
     }
     let step = |by: i32, name: quorate::model::Text, sign: &'static str| {
         let zoom = zoom.clone();
@@ -102,7 +120,7 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
     };
     html! {
         <section class="part" aria-label={words::TAB_CLIENTS.get(lang)}>
-            if seen.lanes.lanes.is_empty() {
+            if view.lanes.lanes.is_empty() {
                 <p class="hint">{ words::NO_OPERATIONS.get(lang) }</p>
             } else {
                 <div>
@@ -111,10 +129,10 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
                         { step(1, words::SHOW_LONGER, "−") }
                         { step(-1, words::SHOW_SHORTER, "+") }
                     </div>
-                    { verdict(props, &seen) }
-                    { lanes(props, &seen.lanes) }
-                    { legend(&seen.lanes, &known, lang) }
-                    <Promises ..props.clone() />
+                    { render_linearizability(props, &view) }
+                    { render_lanes(props, &view.lanes) }
+                    { render_legend(&view.lanes, &linearization, lang) }
+                    <SessionGuaranteesPanel ..props.clone() />
                     <details class="op-list" open=true>
                         <summary>{ words::LIST_OF_REQUESTS.get(lang) }</summary>
                         <table class="operations">
@@ -127,7 +145,7 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
                                     <th scope="col">{ words::OP_LATENCY.get(lang) }</th>
                                 </tr>
                             </thead>
-                            <tbody>{ for seen.listed.iter().map(row) }</tbody>
+                            <tbody>{ for view.recent_operations.iter().map(row) }</tbody>
                         </table>
                     </details>
                 </div>
@@ -137,19 +155,19 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
 }
 
 /// Renders whether the history up to the playhead is linearizable.
-fn verdict(props: &PanelProps, seen: &Seen) -> Html {
+fn render_linearizability(props: &PanelProps, view: &ClientsView) -> Html {
     let lang = props.lang;
-    let Some((check, why)) = &seen.verdict else {
+    let Some((check, why)) = &view.linearizability else {
         return html! { <p class="hint">{ words::NO_MODEL.get(lang) }</p> };
     };
     let (text, at) = check.text(PropertyKind::Always);
-    let state = say(text, lang, &[("at", &at.map(words::moment).unwrap_or_default())]);
-    let failed = !matches!(check, Check::Holds);
+    let state = localize(text, lang, &[("at", &at.map(words::format_time).unwrap_or_default())]);
+    let failed = !matches!(check, CheckStatus::Holds);
     let go = at.map(|at| {
         let host = props.host.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            host.act(Action::Pause);
-            host.act(Action::Seek(at));
+            host.dispatch(Action::Pause);
+            host.dispatch(Action::Seek(at));
         });
         html! { <button class="btn small" type="button" {onclick}>{ words::JUMP_TO.get(lang) }</button> }
     });
@@ -165,57 +183,57 @@ fn verdict(props: &PanelProps, seen: &Seen) -> Html {
 }
 
 /// Returns the y coordinate of a row's top edge.
-fn top(lanes: &OperationLanes, row: u16) -> f64 {
+fn row_top_px(lanes: &OperationLanes, row: u16) -> f64 {
     let above = lanes.lanes.iter().filter(|lane| lane.first <= row).count().saturating_sub(1);
-    HEAD + f64::from(row) * ROW + above as f64 * GAP
+    TOP_MARGIN_PX + f64::from(row) * ROW_HEIGHT_PX + above as f64 * CLIENT_GAP_PX
 }
 
-fn percent(share: f64) -> String {
+fn format_percent(share: f64) -> String {
     format!("{:.3}%", share * 100.0)
 }
 
-fn px(length: f64) -> String {
+fn format_px(length: f64) -> String {
     format!("{length:.1}")
 }
 
 /// Renders the client lanes. Bars are keyed by index because, under high load, each update shows different
 /// requests, and modifying elements is much faster than replacing them.
-fn lanes(props: &PanelProps, lanes: &OperationLanes) -> Html {
+fn render_lanes(props: &PanelProps, lanes: &OperationLanes) -> Html {
     let lang = props.lang;
     let rows: u16 = lanes.lanes.iter().map(|lane| lane.rows).sum();
-    let height = px(top(lanes, rows.saturating_sub(1)) + ROW + 2.0);
-    let name = say(
+    let height = format_px(row_top_px(lanes, rows.saturating_sub(1)) + ROW_HEIGHT_PX + 2.0);
+    let name = localize(
         words::LANES_NAME,
         lang,
         &[
             ("n", &lanes.bars.len().to_string()),
-            ("from", &words::moment(lanes.from)),
-            ("until", &words::moment(lanes.until)),
+            ("from", &words::format_time(lanes.from)),
+            ("until", &words::format_time(lanes.until)),
         ],
     );
     html! {
         <div class="op-lanes" role="group" aria-label={name}>
             <svg class="op-names" width="30" height={height.clone()} aria-hidden="true">
                 { for lanes.lanes.iter().map(|lane| html! {
-                    <text key={lane.client.0} x="0" y={px(top(lanes, lane.first) + 13.0)}>{ format!("c{}", lane.client.0 + 1) }</text>
+                    <text key={lane.client.0} x="0" y={format_px(row_top_px(lanes, lane.first) + 13.0)}>{ format!("c{}", lane.client.0 + 1) }</text>
                 }) }
             </svg>
             <svg class="op-field" width="100%" {height} aria-hidden="true">
                 <g>{ for lanes.lanes.iter().map(|lane| {
-                    let y = top(lanes, lane.first);
-                    html! { <rect key={lane.client.0} class="op-lane" x="0" y={px(y - 3.0)} width="100%" height={px(f64::from(lane.rows) * ROW)} rx="3" /> }
+                    let y = row_top_px(lanes, lane.first);
+                    html! { <rect key={lane.client.0} class="op-lane" x="0" y={format_px(y - 3.0)} width="100%" height={format_px(f64::from(lane.rows) * ROW_HEIGHT_PX)} rx="3" /> }
                 }) }</g>
-                <text class="op-time" x="0" y="11">{ words::moment(lanes.from) }</text>
-                <text class="op-time" x="100%" y="11" text-anchor="end">{ words::moment(lanes.until) }</text>
-                <g>{ for lanes.bars.iter().enumerate().map(|(key, one)| bar(props, lanes, key, one)) }</g>
-                <g>{ for lanes.bars.iter().enumerate().map(|(key, one)| point(lanes, key, one)) }</g>
-                <line class="op-now" x1={percent(lanes.now)} x2={percent(lanes.now)} y1="14" y2="100%" />
+                <text class="op-time" x="0" y="11">{ words::format_time(lanes.from) }</text>
+                <text class="op-time" x="100%" y="11" text-anchor="end">{ words::format_time(lanes.until) }</text>
+                <g>{ for lanes.bars.iter().enumerate().map(|(key, one)| render_operation_bar(props, lanes, key, one)) }</g>
+                <g>{ for lanes.bars.iter().enumerate().map(|(key, one)| render_linearization_point(lanes, key, one)) }</g>
+                <line class="op-now" x1={format_percent(lanes.now)} x2={format_percent(lanes.now)} y1="14" y2="100%" />
             </svg>
         </div>
     }
 }
 
-fn bar(props: &PanelProps, lanes: &OperationLanes, key: usize, bar: &OperationBar) -> Html {
+fn render_operation_bar(props: &PanelProps, lanes: &OperationLanes, key: usize, bar: &OperationBar) -> Html {
     let state = match bar.state {
         OperationState::Coming => "coming",
         OperationState::Waiting => "waiting",
@@ -229,38 +247,38 @@ fn bar(props: &PanelProps, lanes: &OperationLanes, key: usize, bar: &OperationBa
     let label = if bar.unordered { format!("✕ {}", bar.label) } else { bar.label.clone() };
     let room = (bar.room.min(1.5) - from).max(width);
     // If a bar begins before the window, its label starts at the window's edge.
-    let inset = percent((-from / room).clamp(0.0, 1.0));
+    let inset = format_percent((-from / room).clamp(0.0, 1.0));
     let at = lanes.from.0 as f64 + bar.from.max(0.0) * (lanes.until.0 - lanes.from.0) as f64;
     let (host, at) = (props.host.clone(), Time(at as u64));
     let onclick = Callback::from(move |_: MouseEvent| {
-        host.act(Action::Pause);
-        host.act(Action::Seek(at));
+        host.dispatch(Action::Pause);
+        host.dispatch(Action::Seek(at));
     });
     html! {
-        <svg {key} {class} x={percent(from)} y={px(top(lanes, bar.row))} width={percent(room)} height={px(BAR)} {onclick}>
-            <title>{ props.host.named(&bar.name) }</title>
-            <rect x="0.75" y="0.75" width={percent(width / room)} height={px(BAR - 1.5)} rx="3" />
-            <svg x={inset} overflow="visible"><text x="4" y="12">{ props.host.named(&label) }</text></svg>
+        <svg {key} {class} x={format_percent(from)} y={format_px(row_top_px(lanes, bar.row))} width={format_percent(room)} height={format_px(BAR_HEIGHT_PX)} {onclick}>
+            <title>{ props.host.apply_names(&bar.name) }</title>
+            <rect x="0.75" y="0.75" width={format_percent(width / room)} height={format_px(BAR_HEIGHT_PX - 1.5)} rx="3" />
+            <svg x={inset} overflow="visible"><text x="4" y="12">{ props.host.apply_names(&label) }</text></svg>
         </svg>
     }
 }
 
 /// Renders a diamond at the point where an operation takes effect.
-fn point(lanes: &OperationLanes, key: usize, bar: &OperationBar) -> Html {
+fn render_linearization_point(lanes: &OperationLanes, key: usize, bar: &OperationBar) -> Html {
     let shown = !matches!(bar.state, OperationState::Coming | OperationState::Waiting);
     let Some(at) = bar.point.filter(|at| shown && (0.0..=1.0).contains(at)) else {
         return html! { <g {key} /> };
     };
-    let y = top(lanes, bar.row);
+    let y = row_top_px(lanes, bar.row);
     html! {
         <g {key} class="op-point">
-            <line x1={percent(at)} x2={percent(at)} y1={px(y - 2.0)} y2={px(y + BAR + 2.0)} />
-            <svg x={percent(at)} y={px(y - 2.0)} overflow="visible"><path d="M0-4L4 0 0 4-4 0z" /></svg>
+            <line x1={format_percent(at)} x2={format_percent(at)} y1={format_px(y - 2.0)} y2={format_px(y + BAR_HEIGHT_PX + 2.0)} />
+            <svg x={format_percent(at)} y={format_px(y - 2.0)} overflow="visible"><path d="M0-4L4 0 0 4-4 0z" /></svg>
         </g>
     }
 }
 
-fn legend(lanes: &OperationLanes, known: &Rc<Known>, lang: Lang) -> Html {
+fn render_legend(lanes: &OperationLanes, linearization: &Rc<PartialLinearization>, lang: Lang) -> Html {
     let sample = |class: &'static str, name: quorate::model::Text| {
         html! {
             <span key={class}>
@@ -274,40 +292,48 @@ fn legend(lanes: &OperationLanes, known: &Rc<Known>, lang: Lang) -> Html {
             { sample("done", words::LEGEND_ANSWERED) }
             { sample("waiting", words::LEGEND_WAITING) }
             { sample("not", words::LEGEND_REFUSED) }
-            if known.points.iter().any(Option::is_some) {
+            if linearization.points.iter().any(Option::is_some) {
                 <span><svg class="op-point" width="12" height="12" aria-hidden="true"><path d="M6 2l4 4-4 4-4-4z" /></svg>{ words::LEGEND_POINT.get(lang) }</span>
             }
-            if !known.unordered.is_empty() {
+            if !linearization.unordered.is_empty() {
                 { sample("unordered", words::LEGEND_UNORDERED) }
             }
             if lanes.left_out > 0 {
-                <span>{ say(words::AND_MORE, lang, &[("n", &lanes.left_out.to_string())]) }</span>
+                <span>{ localize(words::AND_MORE, lang, &[("n", &lanes.left_out.to_string())]) }</span>
             }
         </p>
     }
 }
 
-fn row(host: &Host, run: &dyn Cluster, operation: &Operation, at: Time, lang: Lang) -> Html {
+fn render_operation_row(
+    host: &Host,
+    run: &dyn SimulatedRun,
+    operation: &Operation,
+    at: Time,
+    lang: Lang,
+) -> Html {
     let request = operation.command.request.to_string();
-    let (text, took, class) = match answer(operation, at) {
+    let (text, took, class) = match latency_and_outcome(operation, at) {
         None => (words::WAITING.get(lang).to_owned(), String::new(), "faint"),
         Some((took, outcome)) => {
-            let is_wrong = run.violations().iter().any(|violation| is_wrong_answer(operation, violation));
+            let is_wrong = run.violations().iter().any(|violation| is_violating_reply(operation, violation));
             let class = if outcome.is_yes() && !is_wrong { "yes" } else { "no" };
             (
-                host.named(&run.literals().found(outcome).unwrap_or_else(|| outcome.to_string())),
-                words::latency(took),
+                host.apply_names(
+                    &run.literals().format_read_value(outcome).unwrap_or_else(|| outcome.to_string()),
+                ),
+                words::format_latency(took),
                 class,
             )
         }
     };
     let tries =
-        (operation.tries > 1).then(|| say(words::TRIES, lang, &[("n", &operation.tries.to_string())]));
+        (operation.tries > 1).then(|| localize(words::TRIES, lang, &[("n", &operation.tries.to_string())]));
     html! {
         <tr key={request.clone()} title={tries.clone()}>
-            <th scope="row">{ host.named(&request) }</th>
-            <td>{ host.named(&run.literals().op(operation.command.op)) }</td>
-            <td>{ words::number(operation.called.as_ms(), 1) }</td>
+            <th scope="row">{ host.apply_names(&request) }</th>
+            <td>{ host.apply_names(&run.literals().format_op(operation.command.op)) }</td>
+            <td>{ words::format_number(operation.called.as_ms(), 1) }</td>
             <td class={class}>{ text }</td>
             <td>{ took }</td>
         </tr>

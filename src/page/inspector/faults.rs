@@ -1,47 +1,47 @@
 //! Forms for editing faults and manual actions. Every value that can be dragged on the timeline can also be typed here.
 
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NodeChecks, NumberBox, Picker, Scale, Slider, Toggle};
-use crate::host::sliced::use_sliced;
+use crate::controls::{NodeCheckboxes, NumberBox, Picker, Slider, SliderScale, Toggle};
+use crate::host::sliced::use_time_sliced;
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::setup::DelayEditor;
-use crate::timeline::breaks::{BREAKS, Break};
-use crate::timeline::hands::{hand_text, hits};
-use crate::timeline::lies::{lie_text, retract, told_at};
-use crate::words::{self, say};
+use crate::timeline::fault_presets::{FAULT_PRESETS, FaultPreset};
+use crate::timeline::lies::{describe_lie, first_sent_at, remove_lie};
+use crate::timeline::manual_actions::{describe_manual_action, resolve_action_targets};
+use crate::words::{self, localize};
 use quorate::model::{Lang, Lie, NodeId, NodeSet, Text, Time};
 use quorate::scenario::JUMP_MAX;
 use quorate::session::{Action, Edit, Selection};
-use quorate::sim::{FaultSpec, FaultType, Intervention};
+use quorate::sim::{FaultSpec, FaultType, ManualAction};
 use quorate::view::names;
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[component]
-pub(crate) fn Faults(props: &PanelProps) -> Html {
+pub(crate) fn FaultsTab(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
     let (scenario, selected) =
         host.read(|session| (Rc::clone(session.focused().scenario()), session.selection()));
     let count = scenario.instances();
     let button = |name: Text, help: Text, click: Callback<MouseEvent>| {
-        let label = say(words::ADD_WHAT, lang, &[("what", name.get(lang))]);
+        let label = localize(words::ADD_WHAT, lang, &[("what", name.get(lang))]);
         html! {
             <button class="btn small" type="button" title={help.get(lang)} aria-label={label} onclick={click}>
                 { icon(Icon::Plus) }{ name.get(lang) }
             </button>
         }
     };
-    let add = |what: Break| {
+    let add = |what: FaultPreset| {
         let host = host.clone();
         button(what.name, what.help, Callback::from(move |_| what.add(&host, Edit::WINDOW)))
     };
-    let storm = {
+    let random_faults = {
         let host = host.clone();
         button(
             words::ADD_STORM,
             words::STORM_HELP,
-            Callback::from(move |_| host.act(Action::Edit(Edit::Storm, None))),
+            Callback::from(move |_| host.dispatch(Action::Edit(Edit::Storm, None))),
         )
     };
     let fault = |place: usize| {
@@ -53,19 +53,19 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             </li>
         }
     };
-    let run = use_sliced(host, ByAddress(Rc::clone(&scenario)), hits);
+    let run = use_time_sliced(host, ByAddress(Rc::clone(&scenario)), resolve_action_targets);
     let named = run.as_deref().map_or(&*scenario, |(named, _)| named);
-    let hand = |(place, hand): (usize, &Intervention)| {
+    let hand = |(place, hand): (usize, &ManualAction)| {
         let hit = run.as_deref().and_then(|(_, hits)| hits.get(place).copied());
-        html! { <Hand key={place} host={host.clone()} {lang} spec={std::ptr::from_ref(scenario.spec()).addr()} {place} hand={*hand} {hit} /> }
+        html! { <ManualActionItem key={place} host={host.clone()} {lang} spec={std::ptr::from_ref(scenario.spec()).addr()} {place} hand={*hand} {hit} /> }
     };
     html! {
         <section class="part" aria-label={words::TAB_FAULTS.get(lang)}>
             <h2>{ words::FAULTS_TITLE.get(lang) }</h2>
             <div class="buttons">
-                { for BREAKS.map(add) }
+                { for FAULT_PRESETS.map(add) }
                 // Random faults are scheduled in the future, which a live run does not support.
-                if !host.read(quorate::session::Session::is_live) { { storm } }
+                if !host.read(quorate::session::Session::is_live) { { random_faults } }
             </div>
             if scenario.faults.is_empty() {
                 <p class="hint">{ words::NO_FAULTS.get(lang) }</p>
@@ -80,37 +80,37 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             }
             if !scenario.twins.is_empty() {
                 <h2>{ words::LIES_TITLE.get(lang) }</h2>
-                { for scenario.twins.iter().map(|node| html! { <p class="hint">{ say(words::LIE_TWIN, lang, &[("node", &host.name(*node))]) }</p> }) }
-                <ol class="hands">{ for scenario.lies.iter().map(|own| lie(host, *own, lang)) }</ol>
+                { for scenario.twins.iter().map(|node| html! { <p class="hint">{ localize(words::LIE_TWIN, lang, &[("node", &host.node_name(*node))]) }</p> }) }
+                <ol class="hands">{ for scenario.lies.iter().map(|own| render_lie_item(host, *own, lang)) }</ol>
             }
         </section>
     }
 }
 
 /// Renders a Byzantine node's falsified message or reply, with the time at which it is sent.
-fn lie(host: &Host, lie: Lie, lang: Lang) -> Html {
-    let (text, told, is_known) = host.read(|session| {
+fn render_lie_item(host: &Host, lie: Lie, lang: Lang) -> Html {
+    let (text, sent_at, is_known) = host.read(|session| {
         let run = session.run();
-        (lie_text(host, lie, run.spec(), lang), told_at(session, lie), run.computed() >= run.end())
+        (describe_lie(host, lie, run.spec(), lang), first_sent_at(session, lie), run.computed() >= run.end())
     });
     let host = host.clone();
-    entry(
+    render_removable_item(
         text,
-        (is_known || told.is_some()).then_some(told),
-        Callback::from(move |_| retract(&host, lie)),
+        (is_known || sent_at.is_some()).then_some(sent_at),
+        Callback::from(move |_| remove_lie(&host, lie)),
         lang,
     )
 }
 
 #[derive(PartialEq, Properties)]
-struct HandProps {
+struct ManualActionItemProps {
     host: Host,
     lang: Lang,
     /// The memory address of the protocol's `Spec`, so that the item is rendered again when the protocol changes.
     /// The protocol ID would not be unique, because all scripts share one.
     spec: usize,
     place: usize,
-    hand: Intervention,
+    hand: ManualAction,
     /// The time at which the action finds its target message or node. It is `None` if that is not known yet, and
     /// `Some(None)` if the action has no effect.
     #[prop_or_default]
@@ -119,24 +119,31 @@ struct HandProps {
 
 /// A list item for one manual action.
 #[component]
-fn Hand(props: &HandProps) -> Html {
-    let HandProps { lang, place, hand, hit, .. } = *props;
-    let text =
-        props.host.read(|session| hand_text(&props.host, &hand, session.focused().scenario().spec(), lang));
+fn ManualActionItem(props: &ManualActionItemProps) -> Html {
+    let ManualActionItemProps { lang, place, hand, hit, .. } = *props;
+    let text = props.host.read(|session| {
+        describe_manual_action(&props.host, &hand, session.focused().scenario().spec(), lang)
+    });
     let host = props.host.clone();
-    let remove =
-        Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::RemoveIntervention(place), None)));
-    entry(text, hit.filter(|hit| hit.is_none() || hand.message().is_some()), remove, lang)
+    let remove = Callback::from(move |_: MouseEvent| {
+        host.dispatch(Action::Edit(Edit::RemoveIntervention(place), None))
+    });
+    render_removable_item(text, hit.filter(|hit| hit.is_none() || hand.message().is_some()), remove, lang)
 }
 
 /// Renders a list item with a remove button for a manual action or a Byzantine node's lie. `hit` is the time at
 /// which the affected message is sent. See [`ManualActionItemProps::hit`].
-fn entry(text: String, hit: Option<Option<Time>>, remove: Callback<MouseEvent>, lang: Lang) -> Html {
-    let name = say(words::REMOVE_WHAT, lang, &[("what", &text)]);
+fn render_removable_item(
+    text: String,
+    hit: Option<Option<Time>>,
+    remove: Callback<MouseEvent>,
+    lang: Lang,
+) -> Html {
+    let name = localize(words::REMOVE_WHAT, lang, &[("what", &text)]);
     let note = match hit {
         Some(None) => html! { <small class="in-vain">{ words::HIT_NOTHING.get(lang) }</small> },
         Some(Some(sent)) => {
-            html! { <small>{ say(words::HIT_SENT, lang, &[("at", &words::moment(sent))]) }</small> }
+            html! { <small>{ localize(words::HIT_SENT, lang, &[("at", &words::format_time(sent))]) }</small> }
         }
         None => html! { <small /> },
     };
@@ -160,8 +167,8 @@ struct FaultCardProps {
 }
 
 impl FaultCardProps {
-    fn set(&self, fault: FaultSpec, gesture: Option<u32>) {
-        self.host.act(Action::Edit(Edit::SetFault(self.place, fault.to_released()), gesture));
+    fn update_fault(&self, fault: FaultSpec, gesture: Option<u32>) {
+        self.host.dispatch(Action::Edit(Edit::SetFault(self.place, fault.to_released()), gesture));
     }
 }
 
@@ -174,43 +181,43 @@ fn FaultCard(props: &FaultCardProps) -> Html {
     let select = {
         let host = host.clone();
         let next = if chosen { Selection::Nothing } else { Selection::Fault(place) };
-        Callback::from(move |_: MouseEvent| host.act(Action::Select(next)))
+        Callback::from(move |_: MouseEvent| host.dispatch(Action::Select(next)))
     };
     let enable = {
         let host = host.clone();
-        Callback::from(move |on| host.act(Action::Edit(Edit::EnableFault(place, on), None)))
+        Callback::from(move |on| host.dispatch(Action::Edit(Edit::EnableFault(place, on), None)))
     };
     let remove = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::RemoveFault(place), None)))
+        Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(Edit::RemoveFault(place), None)))
     };
-    let remove_name = say(words::REMOVE_WHAT, lang, &[("what", &name)]);
+    let remove_name = localize(words::REMOVE_WHAT, lang, &[("what", &name)]);
     html! {
         <div class={classes!("card", "fault-card", chosen.then_some("chosen"), (!enabled).then_some("off"))}>
             <div class="fault-head">
                 <button type="button" class="plain fault-name" aria-expanded={chosen.to_string()} onclick={select}><span>{ name.clone() }</span></button>
-                <span class="bare-toggle"><Toggle label={say(words::FAULT_ENABLED, lang, &[("what", &name)])} on={*enabled} on_switch={enable} /></span>
+                <span class="bare-toggle"><Toggle label={localize(words::FAULT_ENABLED, lang, &[("what", &name)])} on={*enabled} on_switch={enable} /></span>
                 <button class="btn icon-only" type="button" aria-label={remove_name.clone()} title={remove_name} onclick={remove}>{ icon(Icon::Trash) }</button>
             </div>
-            <div>{ if chosen { form(props) } else { Html::default() } }</div>
+            <div>{ if chosen { render_fault_form(props) } else { Html::default() } }</div>
         </div>
     }
 }
 
-fn form(props: &FaultCardProps) -> Html {
+fn render_fault_form(props: &FaultCardProps) -> Html {
     let (lang, fault) = (props.lang, &props.fault);
     let set_from = {
         let props = props.clone();
         Callback::from(move |ms: Option<f64>| {
             let from = Time((ms.unwrap_or(0.0) * 1e3) as u64);
-            props.set(props.fault.moved_to(from), None);
+            props.update_fault(props.fault.moved_to(from), None);
         })
     };
     let set_until = {
         let props = props.clone();
         Callback::from(move |ms: Option<f64>| {
             let until = ms.map(|ms| Time((ms * 1e3) as u64));
-            props.set(props.fault.with_end(until), None);
+            props.update_fault(props.fault.with_end(until), None);
         })
     };
     let from = words::FROM_TIME.get(lang);
@@ -224,23 +231,24 @@ fn form(props: &FaultCardProps) -> Html {
                 <NumberBox label={until} value={fault.until.map(Time::as_ms)} placeholder={words::TO_THE_END.get(lang)} min={0.0} max={600_001.0} on_change={set_until} />
                 <span class="unit">{ words::MS.get(lang) }</span>
             </div>
-            { target(props) }
+            { render_kind_specific_fields(props) }
         </div>
     }
 }
 
 /// Renders the form fields that depend on the kind of fault.
-fn target(props: &FaultCardProps) -> Html {
+fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
     let lang = props.lang;
     let kind = props.fault.kind.clone();
     let set = {
         let props = props.clone();
-        move |kind: FaultType, gesture| props.set(props.fault.with_kind(kind), gesture)
+        move |kind: FaultType, gesture| props.update_fault(props.fault.with_kind(kind), gesture)
     };
     let node_picker = |node: NodeId, make: Rc<dyn Fn(NodeId) -> FaultType>| {
         let set = set.clone();
-        let options =
-            NodeId::all(props.nodes).map(|node| AttrValue::from(props.host.name(node))).collect::<Vec<_>>();
+        let options = NodeId::all(props.nodes)
+            .map(|node| AttrValue::from(props.host.node_name(node)))
+            .collect::<Vec<_>>();
         let pick = Callback::from(move |place| set(make(NodeId::at(place)), None));
         html! {
             <div class="row">
@@ -252,7 +260,7 @@ fn target(props: &FaultCardProps) -> Html {
     let set_picker = |label: quorate::model::Text, nodes: NodeSet, make: Rc<dyn Fn(NodeSet) -> FaultType>| {
         let set = set.clone();
         let change = Callback::from(move |nodes| set(make(nodes), None));
-        html! { <NodeChecks host={props.host.clone()} label={label.get(lang)} {nodes} count={props.nodes} on_change={change} /> }
+        html! { <NodeCheckboxes host={props.host.clone()} label={label.get(lang)} {nodes} count={props.nodes} on_change={change} /> }
     };
     #[expect(clippy::wildcard_enum_match_arm, reason = "all single-node faults are handled alike")]
     match kind {
@@ -331,7 +339,7 @@ fn target(props: &FaultCardProps) -> Html {
 /// Renders the slider for the percentage of messages that a fault drops.
 fn loss_slider(props: &FaultCardProps, ppm: u32, set: impl Fn(FaultType, Option<u32>) + 'static) -> Html {
     let lang = props.lang;
-    let text = words::percent_ppm(ppm);
+    let text = words::format_ppm_as_percent(ppm);
     let slide = Callback::from(move |(value, gesture): (u64, u32)| {
         set(FaultType::Loss { ppm: value as u32 * 10_000 }, Some(gesture));
     });
@@ -340,7 +348,7 @@ fn loss_slider(props: &FaultCardProps, ppm: u32, set: impl Fn(FaultType, Option<
             <span class="row-label">{ words::LOSS.get(lang) }</span>
             <span class="row-value">{ text.clone() }</span>
             <span class="row-control">
-                <Slider host={props.host.clone()} label={words::LOSS.get(lang)} value={u64::from(ppm) / 10_000} scale={Scale::Whole { least: 0, most: 100 }} {text} on_change={slide} />
+                <Slider host={props.host.clone()} label={words::LOSS.get(lang)} value={u64::from(ppm) / 10_000} scale={SliderScale::Linear { min: 0, max: 100 }} {text} on_change={slide} />
             </span>
         </div>
     }

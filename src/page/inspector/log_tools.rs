@@ -4,12 +4,12 @@
 use crate::controls::input_value;
 use crate::host::Host;
 use crate::platform::dom;
-use crate::words::{self, say};
+use crate::words::{self, localize};
 use quorate::model::{Index, Lang, Op};
 use quorate::session::Session;
 use yew::prelude::*;
 
-pub(super) fn length(session: &Session) -> u32 {
+pub(super) fn longest_log_len(session: &Session) -> u32 {
     session.frame().nodes.iter().map(|node| node.last).max().unwrap_or(0)
 }
 
@@ -33,33 +33,33 @@ pub(super) fn cell_text(op: Op) -> String {
 }
 
 /// Returns the operation in each node's log at `index`.
-fn column(session: &Session, index: u32) -> impl Iterator<Item = Option<Op>> {
+fn operations_at(session: &Session, index: u32) -> impl Iterator<Item = Option<Op>> {
     let nodes = session.frame().nodes.iter();
     nodes.map(move |node| Some(session.run().inspect(node.id).held(Index(index))?.command.op))
 }
 
 /// Finds a log index for a query. A valid index matches itself. Otherwise, returns the next entry after `after`
 /// whose label equals the query, or else whose operation contains it. The search wraps around.
-fn find(session: &Session, typed: &str, after: u32) -> Option<u32> {
-    let (length, typed) = (length(session), typed.trim().to_lowercase());
+fn find_log_index(session: &Session, query: &str, after: u32) -> Option<u32> {
+    let (length, query) = (longest_log_len(session), query.trim().to_lowercase());
     let first = |fits: &dyn Fn(Op) -> bool| {
         (after + 1..=length)
             .chain(1..=after.min(length))
-            .find(|index| column(session, *index).flatten().any(fits))
+            .find(|index| operations_at(session, *index).flatten().any(fits))
     };
-    let index = typed.parse().ok().filter(|index| (1..=length).contains(index));
+    let index = query.parse().ok().filter(|index| (1..=length).contains(index));
     index
-        .or_else(|| first(&|op| cell_text(op).to_lowercase() == typed))
-        .or_else(|| first(&|op| op.to_string().to_lowercase().contains(&typed)))
+        .or_else(|| first(&|op| cell_text(op).to_lowercase() == query))
+        .or_else(|| first(&|op| op.to_string().to_lowercase().contains(&query)))
 }
 
 /// Formats all logs as tab-separated text, with a row for each index and a column for each node.
-fn as_text(session: &Session) -> String {
+fn logs_as_tsv(session: &Session) -> String {
     let names = session.frame().nodes.iter().map(|node| format!("\t{}", node.id));
     let mut text: String = names.collect();
-    for index in 1..=length(session) {
+    for index in 1..=longest_log_len(session) {
         text.push_str(&format!("\n{index}"));
-        for op in column(session, index) {
+        for op in operations_at(session, index) {
             text.push('\t');
             text.extend(op.map(|op| op.to_string()));
         }
@@ -80,41 +80,42 @@ pub(super) struct LogToolsProps {
 #[component]
 pub(super) fn LogTools(props: &LogToolsProps) -> Html {
     let &LogToolsProps { ref host, lang, found, ref on_found, is_hidden } = props;
-    let (typed, said) = (use_state(String::new), use_state(String::new));
+    let (typed, status) = (use_state(String::new), use_state(String::new));
     let oninput = {
-        let (typed, said, on_found) = (typed.setter(), said.setter(), on_found.clone());
+        let (typed, status, on_found) = (typed.setter(), status.setter(), on_found.clone());
         Callback::from(move |event: InputEvent| {
             typed.set(input_value(&event));
-            said.set(String::new());
+            status.set(String::new());
             on_found.emit(None);
         })
     };
     let onsubmit = {
-        let (host, typed, said, on_found) = (host.clone(), (*typed).clone(), said.setter(), on_found.clone());
+        let (host, typed, status, on_found) =
+            (host.clone(), (*typed).clone(), status.setter(), on_found.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            let next = host.read(|session| find(session, &typed, found.unwrap_or(0)));
-            said.set(if next.is_some() {
+            let next = host.read(|session| find_log_index(session, &typed, found.unwrap_or(0)));
+            status.set(if next.is_some() {
                 String::new()
             } else {
-                say(words::LOG_NONE, lang, &[("words", &typed)])
+                localize(words::LOG_NONE, lang, &[("words", &typed)])
             });
             on_found.emit(next);
         })
     };
     let copy = {
-        let (host, said) = (host.clone(), said.setter());
+        let (host, status) = (host.clone(), status.setter());
         Callback::from(move |_: MouseEvent| {
-            let said = said.clone();
-            dom::copy(&host.read(as_text), move |done| {
-                said.set(if done { words::COPIED } else { words::COPY_FAILED }.get(lang).to_owned());
+            let status = status.clone();
+            dom::copy_to_clipboard(&host.read(logs_as_tsv), move |done| {
+                status.set(if done { words::COPIED } else { words::COPY_FAILED }.get(lang).to_owned());
             });
         })
     };
     let label = words::LOG_FIND.get(lang);
     let at = found
-        .filter(|_| said.is_empty())
-        .map(|index| say(words::LOG_FOUND, lang, &[("index", &index.to_string())]));
+        .filter(|_| status.is_empty())
+        .map(|index| localize(words::LOG_FOUND, lang, &[("index", &index.to_string())]));
     html! {
         <div class="log-tools" hidden={is_hidden}>
             <form class="claim-form" {onsubmit}>
@@ -122,7 +123,7 @@ pub(super) fn LogTools(props: &LogToolsProps) -> Html {
                 <button class="btn small" type="submit" disabled={typed.trim().is_empty()}>{ words::LOG_NEXT.get(lang) }</button>
                 <button class="btn small" type="button" onclick={copy}>{ words::LOG_COPY.get(lang) }</button>
             </form>
-            <p class="hint" role="status">{ at.unwrap_or_else(|| (*said).clone()) }</p>
+            <p class="hint" role="status">{ at.unwrap_or_else(|| (*status).clone()) }</p>
         </div>
     }
 }

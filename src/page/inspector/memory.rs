@@ -1,28 +1,38 @@
 //! Shows the registers as the shared memory that clients observe, next to the replicas that implement them.
 
-use super::known::use_known;
+use super::linearization::use_linearization;
 use crate::host::PanelProps;
-use crate::words::{self, say};
+use crate::words::{self, localize};
 use quorate::check::linear::Model;
-use quorate::view::{Explained, MemoryCell, MemoryOp, memory_with};
+use quorate::view::{LinearizationRef, MemoryCell, MemoryOp, memory_cells_with_literals};
 use yew::prelude::*;
 
 /// Shows a cell for each register, or nothing if the protocol's clients do not use registers.
 #[component]
-pub(crate) fn Memory(props: &PanelProps) -> Html {
+pub(crate) fn SharedMemoryPanel(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let known = use_known(host);
+    let linearization = use_linearization(host);
     let cells = host.read(|session| {
         let registers = matches!(
             session.focused().scenario().entry.model,
             Some(Model::Register | Model::CasRegister | Model::Kv)
         );
-        let explained = Explained { order: &known.order, points: &known.points, stuck: known.stuck };
+        let explained = LinearizationRef {
+            order: &linearization.order,
+            points: &linearization.points,
+            stuck: linearization.stuck,
+        };
         // Without a linearization, there is nothing to show.
-        if registers && !known.points.is_empty() {
+        if registers && !linearization.points.is_empty() {
             let run = session.run();
-            memory_with(run.literals(), run.history().operations(), explained, session.frame().at, lang)
+            memory_cells_with_literals(
+                run.literals(),
+                run.history().operations(),
+                explained,
+                session.frame().at,
+                lang,
+            )
         } else {
             Vec::new()
         }
@@ -38,25 +48,27 @@ pub(crate) fn Memory(props: &PanelProps) -> Html {
     let cell = |cell: &MemoryCell| {
         let value = match cell.value {
             _ if cell.broken => "?".to_owned(),
-            Some(value) => host.named(&host.read(|session| session.run().literals().value(value))),
+            Some(value) => {
+                host.apply_names(&host.read(|session| session.run().literals().format_value(value)))
+            }
             None => words::MEMORY_NONE.get(lang).to_owned(),
         };
-        let told = if cell.broken {
+        let note = if cell.broken {
             words::MEMORY_BROKEN.get(lang).to_owned()
         } else {
             let since = cell.since.map(|(by, at)| {
-                let (at, who) = (words::moment(at), by.to_string());
-                say(words::MEMORY_SINCE, lang, &[("at", &at), ("who", &who)])
+                let (at, who) = (words::format_time(at), by.to_string());
+                localize(words::MEMORY_SINCE, lang, &[("at", &at), ("who", &who)])
             });
             since.unwrap_or_default()
         };
-        let more =
-            (cell.left_out > 0).then(|| say(words::AND_MORE, lang, &[("n", &cell.left_out.to_string())]));
-        let key = host.read(|session| session.run().literals().key(cell.key));
+        let more = (cell.left_out > 0)
+            .then(|| localize(words::AND_MORE, lang, &[("n", &cell.left_out.to_string())]));
+        let key = host.read(|session| session.run().literals().format_key(cell.key));
         html! {
             <li key={cell.key.0}>
                 <span class={classes!("memory-cell", cell.broken.then_some("broken"))}><span>{ key }</span><b>{ value }</b></span>
-                <small>{ told }</small>
+                <small>{ note }</small>
                 { for cell.around.iter().map(operation) }
                 <small>{ more }</small>
             </li>

@@ -3,24 +3,24 @@
 mod checks;
 mod clients;
 mod faults;
-mod figures;
-mod held;
-mod known;
-mod levels;
+mod linearization;
 mod log_tools;
 mod logs;
 mod memory;
 mod messages;
 mod node;
-mod promises;
+mod predictions;
+mod session_guarantees;
 mod states;
+mod stored_items;
 mod trace;
+mod value_plot;
 mod why;
 
-pub(crate) use checks::ChecksPill;
+pub(crate) use checks::VerdictButton;
 
-use crate::host::searches::Kind;
-use crate::host::{Host, PanelProps, Shown, Tab};
+use crate::host::searches::SearchKind;
+use crate::host::{DialogKind, Host, InspectorTab, PanelProps};
 use crate::platform::dom;
 use crate::words::{self, search as texts};
 use quorate::model::Lang;
@@ -32,8 +32,8 @@ pub(crate) struct InspectorProps {
     pub(crate) host: Host,
     pub(crate) version: u32,
     pub(crate) lang: Lang,
-    pub(crate) tab: Tab,
-    pub(crate) on_tab: Callback<Tab>,
+    pub(crate) tab: InspectorTab,
+    pub(crate) on_tab: Callback<InspectorTab>,
 }
 
 #[component]
@@ -41,17 +41,17 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
     let InspectorProps { host, version, lang, tab, on_tab } = props;
     let (version, lang, tab) = (*version, *lang, *tab);
     let panel = PanelProps { host: host.clone(), version, lang };
-    let (selected, has_logs) = host.read(|session| (session.selection(), keeps_logs(session)));
-    let title = |which: Tab| match (which, selected) {
-        (Tab::Node, Selection::Node(node)) => host.name(node),
-        (Tab::Logs, _) if !has_logs => words::TAB_STATE.get(lang).to_owned(),
+    let (selected, has_logs) = host.read(|session| (session.selection(), protocol_has_logs(session)));
+    let title = |which: InspectorTab| match (which, selected) {
+        (InspectorTab::Node, Selection::Node(node)) => host.node_name(node),
+        (InspectorTab::Logs, _) if !has_logs => words::TAB_STATE.get(lang).to_owned(),
         _ => which.name().get(lang).to_owned(),
     };
     let onkeydown = {
         let on_tab = on_tab.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let place = Tab::ALL.iter().position(|known| *known == tab).unwrap_or(0);
-            let last = Tab::ALL.len() - 1;
+            let place = InspectorTab::ALL.iter().position(|known| *known == tab).unwrap_or(0);
+            let last = InspectorTab::ALL.len() - 1;
             let next = match event.key().as_str() {
                 "ArrowRight" if place == last => 0,
                 "ArrowRight" => place + 1,
@@ -63,12 +63,12 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
             };
             event.prevent_default();
             event.stop_propagation();
-            on_tab.emit(Tab::ALL[next]);
-            dom::focus_soon(format!("tab-{}", Tab::ALL[next].id()));
+            on_tab.emit(InspectorTab::ALL[next]);
+            dom::focus_soon(format!("tab-{}", InspectorTab::ALL[next].id()));
         })
     };
-    use_effect_with(tab, |tab| dom::reveal(&format!("tab-{}", tab.id())));
-    let button = |which: Tab| {
+    use_effect_with(tab, |tab| dom::scroll_into_view_if_needed(&format!("tab-{}", tab.id())));
+    let button = |which: InspectorTab| {
         let on_tab = on_tab.clone();
         let chosen = which == tab;
         html! {
@@ -85,12 +85,12 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
             >{ title(which) }</button>
         }
     };
-    let tables = figures::use_tables(host, tab == Tab::Logs, lang);
+    let tables = predictions::use_prediction_tables(host, tab == InspectorTab::Logs, lang);
     let body = tab_content(tab, panel, has_logs, &tables);
     html! {
         <div class="inspector">
             <div class="tabs" role="tablist" aria-label={words::INSPECTOR.get(lang)} {onkeydown}>
-                { for Tab::ALL.into_iter().map(button) }
+                { for InspectorTab::ALL.into_iter().map(button) }
             </div>
             <div
                 class="tab-panel"
@@ -106,63 +106,65 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
 }
 
 /// Renders the panel of the selected tab. `tables` holds the predicted and the measured figures.
-fn tab_content(tab: Tab, panel: PanelProps, has_logs: bool, tables: &(Html, Html)) -> Html {
+fn tab_content(tab: InspectorTab, panel: PanelProps, has_logs: bool, tables: &(Html, Html)) -> Html {
     match tab {
-        Tab::Logs => {
-            let (foretold, measured) = tables.clone();
+        InspectorTab::Logs => {
+            let (predicted, measured) = tables.clone();
             html! {
                 <div key="logs" class="stack">
                     if has_logs {
-                        <logs::Logs ..panel.clone() />
-                        <held::HeldTable ..panel.clone() />
-                        { foretold }
-                        <memory::Memory ..panel.clone() />
+                        <logs::LogsPanel ..panel.clone() />
+                        <stored_items::StoredItemTables ..panel.clone() />
+                        { predicted }
+                        <memory::SharedMemoryPanel ..panel.clone() />
                         { measured }
                     } else {
-                        <states::States ..panel.clone() />
-                        <levels::LevelPlot ..panel.clone() />
-                        { foretold }
-                        <memory::Memory ..panel.clone() />
-                        <held::HeldTable ..panel.clone() />
+                        <states::NodeStateTable ..panel.clone() />
+                        <value_plot::NodeValuePlot ..panel.clone() />
+                        { predicted }
+                        <memory::SharedMemoryPanel ..panel.clone() />
+                        <stored_items::StoredItemTables ..panel.clone() />
                         { measured }
                     }
                 </div>
             }
         }
-        Tab::Node => html! { <div key="node"><node::Node ..panel /></div> },
-        Tab::Messages => html! { <div key="messages" class="fill"><messages::Messages ..panel /></div> },
-        Tab::Checks => {
-            html! { <div key="checks"><checks::Checks ..panel.clone() /><TryToBreak ..panel /></div> }
+        InspectorTab::Node => html! { <div key="node"><node::NodeTab ..panel /></div> },
+        InspectorTab::Messages => {
+            html! { <div key="messages" class="fill"><messages::MessagesTab ..panel /></div> }
         }
-        Tab::Clients => html! { <div key="clients"><clients::Clients ..panel /></div> },
-        Tab::Faults if panel.host.read(Session::plays_recording) => {
-            html! { <div key="recorded"><crate::setup::recording::Faults ..panel /></div> }
+        InspectorTab::Checks => {
+            html! { <div key="checks"><checks::ChecksTab ..panel.clone() /><FindCounterexampleButton ..panel /></div> }
         }
-        Tab::Faults => html! { <div key="faults"><faults::Faults ..panel /></div> },
-        Tab::Trace => html! { <div key="trace" class="fill"><trace::Lines ..panel /></div> },
-        Tab::Why => {
-            html! { <div key="why" class="stack"><why::Why ..panel.clone() /><checks::Brief ..panel /></div> }
+        InspectorTab::Clients => html! { <div key="clients"><clients::ClientsTab ..panel /></div> },
+        InspectorTab::Faults if panel.host.read(Session::plays_recording) => {
+            html! { <div key="recorded"><crate::setup::recording::RecordedFaultList ..panel /></div> }
+        }
+        InspectorTab::Faults => html! { <div key="faults"><faults::FaultsTab ..panel /></div> },
+        InspectorTab::Trace => html! { <div key="trace" class="fill"><trace::TraceTab ..panel /></div> },
+        InspectorTab::Why => {
+            html! { <div key="why" class="stack"><why::WhyTab ..panel.clone() /><checks::ChecksSummary ..panel /></div> }
         }
     }
 }
 
-pub(crate) fn keeps_logs(session: &Session) -> bool {
+pub(crate) fn protocol_has_logs(session: &Session) -> bool {
     session.scenario().nodes().next().is_some_and(|node| session.run().log(node).is_some())
 }
 
 /// Returns the CSS class for the colour of a term or ballot.
-pub(crate) fn hue_class(kind: quorate::model::ArgKind, epoch: u32) -> String {
+pub(crate) fn epoch_colour_class(kind: quorate::model::ArgKind, epoch: u32) -> String {
     format!("hue-{}", quorate::view::hue(kind, epoch))
 }
 
 /// A button that opens the counterexample search. It is shown only if the run has no failure.
 #[component]
-fn TryToBreak(props: &PanelProps) -> Html {
+fn FindCounterexampleButton(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
     if host.is_embedded() || host.read(|session| session.focused().verdict().failure().is_some()) {
         return html! { <p class="hint" /> };
     }
-    let click = host.shows(Shown::Search(Kind::Find));
+    let click = host.show_dialog_on_click(DialogKind::Search(SearchKind::FindCounterexample));
     html! {
         <p class="hint try-to-break">
             { texts::NOTHING_BROKEN.get(lang) }{ " " }

@@ -1,69 +1,81 @@
 //! Shows the trace with one line per event. The list follows the playhead, and can be searched or saved as a file.
 
-use crate::controls::{Axis, Toggle, input_value, use_virtual_list};
-use crate::host::sliced::{Work, in_slices, next_true, run_key, use_sliced};
+use crate::controls::{ScrollAxis, Toggle, input_value, use_virtual_list};
+use crate::host::sliced::{
+    IncrementalTask, next_time_claim_holds, run_cache_key, run_time_sliced, use_time_sliced,
+};
 use crate::host::{Host, PanelProps};
 use crate::platform::dom;
-use crate::words::{self, say};
+use crate::words::{self, localize};
 use quorate::ask::{Export, TraceFormat};
-use quorate::model::{Lang, Notice, Time};
+use quorate::model::{Lang, NoticeLevel, Time};
 use quorate::quorum::Rule;
 use quorate::scenario::{Claim, TOLD_MAX};
 use quorate::session::{Action, Session};
-use quorate::sim::{Kind, Record};
-use quorate::view::Sought;
+use quorate::sim::{Record, RecordKind};
+use quorate::view::TraceQuery;
 use std::ops::Range;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The number of trace records searched between checks of the time budget.
-const SEARCHED: usize = 500;
+const SEARCH_BATCH_SIZE: usize = 500;
 
 /// Returns the range of records to list. This is the whole trace for an ordinary run, and a window around the
 /// record `now` for a large run, because browsers cannot scroll through much longer lists.
-fn listed(records: usize, now: usize) -> Range<usize> {
-    const STEP: usize = TOLD_MAX / 2;
-    let first = (now / STEP * STEP).saturating_sub(STEP / 2).min(records.saturating_sub(TOLD_MAX));
+fn listed_range(records: usize, now: usize) -> Range<usize> {
+    const WINDOW_STEP_RECORDS: usize = TOLD_MAX / 2;
+    let first = (now / WINDOW_STEP_RECORDS * WINDOW_STEP_RECORDS)
+        .saturating_sub(WINDOW_STEP_RECORDS / 2)
+        .min(records.saturating_sub(TOLD_MAX));
     first..records.min(first + TOLD_MAX)
 }
 
 /// Returns the indices of the listed records, omitting routine records if `hides_routine` is set.
-fn unfolded(session: &Session, listed: Range<usize>, fold: bool) -> Vec<usize> {
+fn visible_record_indices(session: &Session, listed: Range<usize>, hides_routine: bool) -> Vec<usize> {
     let (trace, spec) = (session.run().trace(), session.run().spec());
-    let is_news =
-        |record: &Record| trace.notice(record, spec) > Notice::Routine && record.kind != Kind::Written;
-    listed.filter(|place| !fold || is_news(&trace.records()[*place])).collect()
+    let is_news = |record: &Record| {
+        trace.notice(record, spec) > NoticeLevel::Routine && record.kind != RecordKind::Written
+    };
+    listed.filter(|index| !hides_routine || is_news(&trace.records()[*index])).collect()
 }
 
 /// Returns a task that finds the listed records that match a text query.
-fn search(mut listed: Range<usize>, sought: Sought) -> Work<Vec<usize>> {
+fn start_search_task(mut listed: Range<usize>, query: TraceQuery) -> IncrementalTask<Vec<usize>> {
     let mut found = Vec::new();
     Box::new(move |session| {
         let (trace, spec) = (session.run().trace(), session.run().spec());
         found.extend(
-            listed.by_ref().take(SEARCHED).filter(|place| sought.fits(trace, &trace.records()[*place], spec)),
+            listed
+                .by_ref()
+                .take(SEARCH_BATCH_SIZE)
+                .filter(|index| query.matches_record(trace, &trace.records()[*index], spec)),
         );
         listed.is_empty().then(|| std::mem::take(&mut found))
     })
 }
 
 #[component]
-pub(crate) fn Lines(props: &PanelProps) -> Html {
+pub(crate) fn TraceTab(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let (fold, typed) = (use_state(|| true), use_state(String::new));
-    let sought = if is_claim(&typed) { None } else { Sought::read(&typed) };
+    let (hides_routine, typed) = (use_state(|| true), use_state(String::new));
+    let query = if is_json_condition(&typed) { None } else { TraceQuery::read(&typed) };
     // `now` is the index of the first record after the playhead.
     let (run, now, records) = host.read(|session| {
         let trace = session.run().trace();
-        (run_key(session, session.run()), trace.records_until(session.frame().event), trace.records().len())
+        (
+            run_cache_key(session, session.run()),
+            trace.records_until(session.frame().event),
+            trace.records().len(),
+        )
     });
-    let (listed, is_searched) = (listed(records, now), sought.is_some());
-    let all = use_memo((run, listed.clone(), *fold), |(_, listed, fold)| {
-        host.read(|session| unfolded(session, listed.clone(), *fold))
+    let (listed, is_searched) = (listed_range(records, now), query.is_some());
+    let all = use_memo((run, listed.clone(), *hides_routine), |(_, listed, hides_routine)| {
+        host.read(|session| visible_record_indices(session, listed.clone(), *hides_routine))
     });
     let key = (listed.clone(), (*typed).clone());
-    let found = use_sliced(host, key, move |_| sought.map(|sought| search(listed, sought)));
+    let found = use_time_sliced(host, key, move |_| query.map(|query| start_search_task(listed, query)));
     let places = if is_searched { found } else { Some(all) };
     let note = match &places {
         None => words::TRACE_SEARCHING,
@@ -71,20 +83,20 @@ pub(crate) fn Lines(props: &PanelProps) -> Html {
         Some(_) => words::TRACE_EMPTY,
     };
     let places = places.unwrap_or_default();
-    let past = places.partition_point(|place| *place < now);
-    let list = use_virtual_list(Axis::Down, places.len(), 1, Some(past.saturating_sub(1)));
+    let past = places.partition_point(|index| *index < now);
+    let list = use_virtual_list(ScrollAxis::Vertical, places.len(), 1, Some(past.saturating_sub(1)));
     let line = |row: usize| {
         let record = places[row];
         let (text, is_notable) = host.read(|session| {
             let (trace, spec) = (session.run().trace(), session.run().spec());
             let record = &trace.records()[record];
             (
-                with_twins(&trace.line(record, spec), session.run().rule()),
-                trace.notice(record, spec) == Notice::Notable,
+                with_twin_names(&trace.line(record, spec), session.run().rule()),
+                trace.notice(record, spec) == NoticeLevel::Notable,
             )
         });
         let (host, is_now) = (host.clone(), row + 1 == past);
-        let onclick = Callback::from(move |_: MouseEvent| host.act(Action::SeekRecord(record)));
+        let onclick = Callback::from(move |_: MouseEvent| host.dispatch(Action::SeekRecord(record)));
         let class = classes!(
             "trace-line",
             (row >= past).then_some("future"),
@@ -99,41 +111,41 @@ pub(crate) fn Lines(props: &PanelProps) -> Html {
     };
     let follow = {
         let list = list.clone();
-        Callback::from(move |()| list.follow())
+        Callback::from(move |()| list.resume_following())
     };
     let switch = {
-        let (fold, follow) = (fold.setter(), follow.clone());
+        let (hides_routine, follow) = (hides_routine.setter(), follow.clone());
         Callback::from(move |on| {
-            fold.set(on);
+            hides_routine.set(on);
             follow.emit(());
         })
     };
     let title = words::TRACE_TITLE.get(lang);
     html! {
         <section class="part listing trace" aria-label={title}>
-            <Finder host={host.clone()} {lang} typed={typed.clone()} on_found={&follow} />
+            <TraceSearchBox host={host.clone()} {lang} typed={typed.clone()} on_found={&follow} />
             <div class="part-head">
                 <button class="btn small" type="button" onclick={follow.reform(|_: MouseEvent| ())}>{ words::BACK_TO_NOW.get(lang) }</button>
-                <Toggle label={words::FOLD_ROUTINE.get(lang)} on={*fold} on_switch={switch} />
+                <Toggle label={words::FOLD_ROUTINE.get(lang)} on={*hides_routine} on_switch={switch} />
             </div>
             if places.is_empty() {
                 <p class="hint">{ note.get(lang) }</p>
             } else {
-                { list.view("trace-lines", title, html! { <ol>{ for list.shown.clone().map(line) }</ol> }) }
+                { list.view("trace-lines", title, html! { <ol>{ for list.rendered_range.clone().map(line) }</ol> }) }
             }
-            <Save ..props.clone() />
+            <SaveTraceButtons ..props.clone() />
         </section>
     }
 }
 
 /// Returns whether the search input is a JSON condition on the run, such as `{"role": "leader"}`, rather than a
 /// text query.
-fn is_claim(typed: &str) -> bool {
+fn is_json_condition(typed: &str) -> bool {
     typed.trim_start().starts_with('{')
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct FinderProps {
+struct TraceSearchBoxProps {
     host: Host,
     lang: Lang,
     typed: UseStateHandle<String>,
@@ -144,8 +156,8 @@ struct FinderProps {
 /// A search box that jumps to the next trace event matching a text query, or to the time when a JSON condition on
 /// the run becomes true.
 #[component]
-fn Finder(props: &FinderProps) -> Html {
-    let FinderProps { host, lang, typed, on_found } = props.clone();
+fn TraceSearchBox(props: &TraceSearchBoxProps) -> Html {
+    let TraceSearchBoxProps { host, lang, typed, on_found } = props.clone();
     let said = use_state(String::new);
     let oninput = {
         let (typed, said, on_found) = (typed.setter(), said.setter(), on_found.clone());
@@ -160,16 +172,16 @@ fn Finder(props: &FinderProps) -> Html {
         move || {
             let (host, typed, said, on_found) = (host.clone(), typed.clone(), said.clone(), on_found.clone());
             spawn_local(async move {
-                let found = if is_claim(&typed) {
-                    claimed(&host, &typed, lang).await
+                let found = if is_json_condition(&typed) {
+                    find_claim_match(&host, &typed, lang).await
                 } else {
-                    words_found(&host, &typed, on, lang).await
+                    find_text_match(&host, &typed, on, lang).await
                 };
                 match found {
                     Ok(action) => {
                         said.set(String::new());
-                        host.act(Action::Pause);
-                        host.act(action);
+                        host.dispatch(Action::Pause);
+                        host.dispatch(action);
                         on_found.emit(());
                     }
                     Err(why) => said.set(why),
@@ -196,8 +208,9 @@ fn Finder(props: &FinderProps) -> Html {
             .filter(|claim| claim.at_most.is_none());
         let claims = claims.map(|claim| claim.to_json(scenario));
         let spec = scenario.spec();
-        let nodes =
-            quorate::model::NodeId::all(scenario.instances()).take(NAMED_MAX).map(|node| node.to_string());
+        let nodes = quorate::model::NodeId::all(scenario.instances())
+            .take(SUGGESTED_NODES_MAX)
+            .map(|node| node.to_string());
         let messages = spec.messages.iter().map(|message| message.name.to_owned());
         let rules = spec.rules.iter().map(|rule| rule.name.to_owned());
         claims.chain(nodes).chain(messages).chain(rules).collect::<Vec<_>>()
@@ -219,7 +232,7 @@ fn Finder(props: &FinderProps) -> Html {
                     {oninput}
                 />
                 <button class="btn small" type="submit" disabled={nothing}>{ words::TRACE_NEXT.get(lang) }</button>
-                <button class="btn small" type="button" disabled={nothing || is_claim(&typed)} onclick={back}>{ words::TRACE_LAST.get(lang) }</button>
+                <button class="btn small" type="button" disabled={nothing || is_json_condition(&typed)} onclick={back}>{ words::TRACE_LAST.get(lang) }</button>
                 <datalist id="trace-examples">{ for examples.into_iter().map(|example| html! { <option key={example.clone()} value={example.clone()} /> }) }</datalist>
             </form>
             <p class="trouble" role="status">{ (*said).clone() }</p>
@@ -228,23 +241,28 @@ fn Finder(props: &FinderProps) -> Html {
 }
 
 /// The maximum number of node names among the search suggestions.
-const NAMED_MAX: usize = 9;
+const SUGGESTED_NODES_MAX: usize = 9;
 
 /// Returns an action that seeks to the next time at which the JSON condition in `typed` becomes true, or an error
 /// message.
-async fn claimed(host: &Host, typed: &str, lang: Lang) -> Result<Action, String> {
+async fn find_claim_match(host: &Host, typed: &str, lang: Lang) -> Result<Action, String> {
     let claim = host.read(|session| Claim::from_json(typed, session.focused().scenario()));
-    let next = next_true(host, claim.map_err(|refusal| refusal.sentence(lang))?, Session::focused).await;
+    let next =
+        next_time_claim_holds(host, claim.map_err(|error| error.sentence(lang))?, Session::focused).await;
     // Show no message if another scenario has been opened meanwhile.
     next.ok_or_else(String::new)?.map(Action::Seek).ok_or_else(|| words::TRACE_NEVER.get(lang).to_owned())
 }
 
 /// Returns an action that seeks to the next or previous event matching a text query, or an error message.
-async fn words_found(host: &Host, typed: &str, on: bool, lang: Lang) -> Result<Action, String> {
+async fn find_text_match(host: &Host, typed: &str, on: bool, lang: Lang) -> Result<Action, String> {
     let nothing = || {
-        say(if on { words::TRACE_NONE_LATER } else { words::TRACE_NONE_EARLIER }, lang, &[("words", typed)])
+        localize(
+            if on { words::TRACE_NONE_LATER } else { words::TRACE_NONE_EARLIER },
+            lang,
+            &[("words", typed)],
+        )
     };
-    let sought = Sought::read(typed).ok_or_else(nothing)?;
+    let query = TraceQuery::read(typed).ok_or_else(nothing)?;
     // Skip the records of the current event.
     let mut from = host.read(|session| {
         let (trace, event) = (session.run().trace(), session.frame().event);
@@ -256,15 +274,15 @@ async fn words_found(host: &Host, typed: &str, on: bool, lang: Lang) -> Result<A
     });
     let mut step = |session: &Session| {
         let Some(here) = from else { return Some(None) };
-        let found = sought.find(session.run().trace(), session.run().spec(), here, on, SEARCHED);
+        let found = query.find(session.run().trace(), session.run().spec(), here, on, SEARCH_BATCH_SIZE);
         found.map_err(|next| from = next).ok().map(Some)
     };
-    in_slices(|| host.read(&mut step)).await.map(Action::SeekRecord).ok_or_else(nothing)
+    run_time_sliced(|| host.read(&mut step)).await.map(Action::SeekRecord).ok_or_else(nothing)
 }
 
 /// Buttons that save the whole trace as a file.
 #[component]
-fn Save(props: &PanelProps) -> Html {
+fn SaveTraceButtons(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props.clone();
     let is_busy = use_state(|| false);
     let button = |(format, _, ending): (TraceFormat, &'static str, &'static str)| {
@@ -280,7 +298,7 @@ fn Save(props: &PanelProps) -> Html {
             let (host, is_busy) = (host.clone(), is_busy.setter());
             is_busy.set(true);
             spawn_local(async move {
-                save(&host, format, ending, lang).await;
+                export_trace(&host, format, ending, lang).await;
                 is_busy.set(false);
             });
         });
@@ -290,10 +308,10 @@ fn Save(props: &PanelProps) -> Html {
 }
 
 /// The number of trace records exported between checks of the time budget.
-const WRITTEN: usize = 500;
+const EXPORT_BATCH_SIZE: usize = 500;
 
 /// Exports the trace in time slices and downloads it. The export restarts if the run changes meanwhile.
-async fn save(host: &Host, format: TraceFormat, ending: &str, lang: Lang) {
+async fn export_trace(host: &Host, format: TraceFormat, ending: &str, lang: Lang) {
     let mut digest = None;
     let (mut export, pieces) = (Export::new(format, lang), js_sys::Array::new());
     let mut step = |session: &Session| {
@@ -304,20 +322,20 @@ async fn save(host: &Host, format: TraceFormat, ending: &str, lang: Lang) {
             pieces.set_length(0);
         }
         let mut piece = String::new();
-        let goes_on =
-            session.computing().is_some() || export.write(run.trace(), run.spec(), WRITTEN, &mut piece);
+        let has_more = session.computing().is_some()
+            || export.write(run.trace(), run.spec(), EXPORT_BATCH_SIZE, &mut piece);
         if !piece.is_empty() {
             pieces.push(&piece.into());
         }
-        (!goes_on).then_some(())
+        (!has_more).then_some(())
     };
-    in_slices(|| host.read(&mut step)).await;
-    let _ = dom::save_pieces(&format!("quorate-trace.{ending}"), "text/plain", &pieces);
+    run_time_sliced(|| host.read(&mut step)).await;
+    let _ = dom::save_file_chunks(&format!("quorate-trace.{ending}"), "text/plain", &pieces);
 }
 
 /// Rewrites a trace line so that each twin (a Byzantine node's second instance) is named after its original, as in
 /// `S1′`, instead of by its own ID.
-fn with_twins(line: &str, rule: &Rule) -> String {
+fn with_twin_names(line: &str, rule: &Rule) -> String {
     let named = |word: &str| {
         let node = rule.twins().find(|(_, twin)| twin.to_string() == word);
         node.map_or_else(|| word.to_owned(), |(node, _)| format!("{node}′"))

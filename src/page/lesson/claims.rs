@@ -2,11 +2,11 @@
 
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{Picker, input_value};
-use crate::host::sliced::{run_key, use_sliced};
+use crate::host::sliced::{run_cache_key, use_time_sliced};
 use crate::host::{ByAddress, PanelProps};
-use crate::words::{self, lesson, say};
+use crate::words::{self, lesson, localize};
 use quorate::model::{Lang, Text};
-use quorate::scenario::{Census, Claim, Kept};
+use quorate::scenario::{Claim, ClaimResult, OccurrenceIndex};
 use quorate::session::{Action, Edit, Session};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -14,27 +14,37 @@ use yew::prelude::*;
 /// Returns the focused scenario and, once they are computed, the results of its claims (assertions about the run).
 /// They are rechecked only if the claims or the run change.
 #[hook]
-fn use_claims(props: &PanelProps) -> (ByAddress, Option<Rc<Vec<Kept>>>) {
-    let (scenario, run) =
-        props.host.read(|session| (Rc::clone(session.focused().scenario()), run_key(session, session.run())));
-    let kept: Option<Rc<Vec<Kept>>> = use_sliced(&props.host, (scenario.claims.clone(), run), |session| {
-        let claims = session.focused().scenario().claims.clone();
-        let mut census = Census::new(&claims, session.run());
-        Some(Box::new(move |session: &Session| {
-            let run = session.run();
-            census.advance(run).then(|| claims.iter().map(|claim| claim.check_by(&census, run)).collect())
-        }))
-    });
-    (ByAddress(scenario), kept)
+fn use_claim_results(props: &PanelProps) -> (ByAddress, Option<Rc<Vec<ClaimResult>>>) {
+    let (scenario, run) = props
+        .host
+        .read(|session| (Rc::clone(session.focused().scenario()), run_cache_key(session, session.run())));
+    let result: Option<Rc<Vec<ClaimResult>>> =
+        use_time_sliced(&props.host, (scenario.claims.clone(), run), |session| {
+            let claims = session.focused().scenario().claims.clone();
+            let mut counter = OccurrenceIndex::new(&claims, session.run());
+            Some(Box::new(move |session: &Session| {
+                let run = session.run();
+                counter
+                    .advance(run)
+                    .then(|| claims.iter().map(|claim| claim.check_by(&counter, run)).collect())
+            }))
+        });
+    (ByAddress(scenario), result)
 }
 
 /// Renders a claim's description and its result.
-fn line(claim: &Claim, kept: Option<&Kept>, scenario: &ByAddress, lang: Lang, buttons: Html) -> Html {
-    let (class, mark, state) = match kept {
+fn render_claim(
+    claim: &Claim,
+    result: Option<&ClaimResult>,
+    scenario: &ByAddress,
+    lang: Lang,
+    buttons: Html,
+) -> Html {
+    let (class, mark, state) = match result {
         None => ("open", Icon::Clock, words::CLAIM_OPEN.get(lang).to_owned()),
-        Some(Kept { ok: true, .. }) => ("good", Icon::Check, words::CLAIM_KEPT.get(lang).to_owned()),
-        Some(Kept { reason, .. }) => {
-            ("bad", Icon::Cross, say(words::CLAIM_BROKEN, lang, &[("why", reason.get(lang))]))
+        Some(ClaimResult { ok: true, .. }) => ("good", Icon::Check, words::CLAIM_KEPT.get(lang).to_owned()),
+        Some(ClaimResult { reason, .. }) => {
+            ("bad", Icon::Cross, localize(words::CLAIM_BROKEN, lang, &[("why", reason.get(lang))]))
         }
     };
     let spec = scenario.0.spec();
@@ -42,7 +52,7 @@ fn line(claim: &Claim, kept: Option<&Kept>, scenario: &ByAddress, lang: Lang, bu
     html! {
         <li key={typed.clone()} class={classes!("check", "claim", class)}>
             { icon(mark) }
-            <span title={typed}>{ words::capital(claim.text_at(spec, &scenario.0.sites).get(lang)) }<small>{ state }</small></span>
+            <span title={typed}>{ words::capitalize(claim.text_at(spec, &scenario.0.sites).get(lang)) }<small>{ state }</small></span>
             { buttons }
         </li>
     }
@@ -50,16 +60,16 @@ fn line(claim: &Claim, kept: Option<&Kept>, scenario: &ByAddress, lang: Lang, bu
 
 /// Lists the scenario's claims (assertions about its run) and their results in the inspector.
 #[component]
-pub(crate) fn Claims(props: &PanelProps) -> Html {
+pub(crate) fn ClaimList(props: &PanelProps) -> Html {
     let lang = props.lang;
-    let (scenario, kept) = use_claims(props);
+    let (scenario, result) = use_claim_results(props);
     let lines = scenario.0.claims.iter().enumerate().map(|(place, claim)| {
-        let kept = kept.as_ref().and_then(|kept| kept.get(place));
-        line(claim, kept, &scenario, lang, html! { <span /> })
+        let result = result.as_ref().and_then(|result| result.get(place));
+        render_claim(claim, result, &scenario, lang, html! { <span /> })
     });
     let show = {
         let host = props.host.clone();
-        Callback::from(move |_: MouseEvent| host.write_lesson(None))
+        Callback::from(move |_: MouseEvent| host.show_lesson_editor(None))
     };
     html! {
         <section class="check-group" aria-label={words::CLAIMS.get(lang)}>
@@ -77,14 +87,14 @@ pub(crate) fn Claims(props: &PanelProps) -> Html {
 pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let (scenario, kept) = use_claims(props);
+    let (scenario, result) = use_claim_results(props);
     // The text being typed, the index of the claim that it will replace, and why it is invalid.
     let typed = use_state(String::new);
     let place = use_state(|| None::<usize>);
-    let complaint = use_state(String::new);
-    let put = |claims: Vec<Claim>| {
+    let error = use_state(String::new);
+    let set_claims = |claims: Vec<Claim>| {
         let host = host.clone();
-        move || host.act(Action::Edit(Edit::Claims(claims), None))
+        move || host.dispatch(Action::Edit(Edit::Claims(claims), None))
     };
     let button = |name: Text, of: &str, mark: Icon, onclick: Callback<MouseEvent>| {
         let name = format!("{}: {of}", name.get(lang));
@@ -93,17 +103,17 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
     let lines = scenario.0.claims.iter().enumerate().map(|(at, claim)| {
         let text = claim.text_at(scenario.0.spec(), &scenario.0.sites).get(lang).to_owned();
         let change = {
-            let (typed, place, complaint) = (typed.setter(), place.setter(), complaint.setter());
+            let (typed, place, error) = (typed.setter(), place.setter(), error.setter());
             let json = claim.to_json(&scenario.0);
             Callback::from(move |_: MouseEvent| {
                 typed.set(json.clone());
                 place.set(Some(at));
-                complaint.set(String::new());
+                error.set(String::new());
             })
         };
         let mut left = scenario.0.claims.clone();
         left.remove(at);
-        let (remove, place) = (put(left), place.setter());
+        let (remove, place) = (set_claims(left), place.setter());
         let remove = Callback::from(move |_: MouseEvent| {
             place.set(None);
             remove.clone()();
@@ -114,7 +124,7 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
                 { button(words::CLAIM_REMOVE, &text, Icon::Trash, remove) }
             </span>
         };
-        line(claim, kept.as_ref().and_then(|kept| kept.get(at)), &scenario, lang, buttons)
+        render_claim(claim, result.as_ref().and_then(|result| result.get(at)), &scenario, lang, buttons)
     });
     let oninput = {
         let typed = typed.clone();
@@ -122,22 +132,22 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
     };
     let onsubmit = {
         let (host, scenario) = (host.clone(), scenario.clone());
-        let (typed, place, complaint) = (typed.clone(), place.clone(), complaint.clone());
+        let (typed, place, error) = (typed.clone(), place.clone(), error.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let claim = match Claim::from_json(&typed, &scenario.0) {
                 Ok(claim) => claim,
-                Err(refusal) => return complaint.set(refusal.sentence(lang)),
+                Err(refusal) => return error.set(refusal.sentence(lang)),
             };
             let mut claims = scenario.0.claims.clone();
             match place.and_then(|place| claims.get_mut(place)) {
                 Some(slot) => *slot = claim,
                 None => claims.push(claim),
             }
-            host.act(Action::Edit(Edit::Claims(claims), None));
+            host.dispatch(Action::Edit(Edit::Claims(claims), None));
             typed.set(String::new());
             place.set(None);
-            complaint.set(String::new());
+            error.set(String::new());
         })
     };
     let now = host.read(|session| session.frame().at);
@@ -160,7 +170,7 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
                     { if place.is_some() { words::CLAIM_CHANGE } else { words::CLAIM_ADD }.get(lang) }
                 </button>
             </form>
-            <p class="trouble" role="status">{ (*complaint).clone() }</p>
+            <p class="trouble" role="status">{ (*error).clone() }</p>
             <p class="hint claim-examples">{ words::CLAIM_EXAMPLES.get(lang) }{ for examples }</p>
         </>
     }
@@ -171,7 +181,7 @@ fn property_picker(props: &PanelProps, scenario: &ByAddress, typed: &UseStateHan
     let (host, lang) = (&props.host, props.lang);
     let properties = host.read(|session| scenario.0.property_claims(session.run()));
     let label = lesson::CLAIM_PROPERTY.get(lang);
-    let option = |claim: &Claim| words::capital(claim.text(scenario.0.spec()).get(lang)).into();
+    let option = |claim: &Claim| words::capitalize(claim.text(scenario.0.spec()).get(lang)).into();
     let options: Vec<AttrValue> =
         std::iter::once(label.into()).chain(properties.iter().map(option)).collect();
     let chosen =

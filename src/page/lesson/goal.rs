@@ -1,17 +1,18 @@
 //! The editor of a goal: its claims, the fields that readers may change, and its solution.
 
-use super::field::Field;
+use super::field::LocalizedTextInput;
 use super::record;
-use super::steps::rewrite;
+use super::steps::edit_story_step;
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NumberBox, Picker, Segments, Toggle};
-use crate::host::sliced::{run_key, use_sliced};
+use crate::controls::{NumberBox, Picker, SegmentedControl, Toggle};
+use crate::host::sliced::{run_cache_key, use_time_sliced};
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
-use crate::words::{self, field_text, lesson as texts, say};
+use crate::words::{self, field_label, lesson as texts, localize};
 use quorate::model::{Lang, Text, Time};
 use quorate::scenario::{
-    Bound, CLAIMS_MAX, Census, Claim, EDITABLE, Goal, SAY_MAX, Scenario, Task, What, Where, Words,
+    CAPTION_CHARS_MAX, CLAIMS_MAX, Claim, ClaimBound, DecisionScope, EDITABLE_FIELDS, EventPattern, Goal,
+    LocalizedText, OccurrenceIndex, ReaderTask, Scenario,
 };
 use quorate::session::{Action, Session};
 use std::rc::Rc;
@@ -19,64 +20,66 @@ use yew::prelude::*;
 
 /// The scenario fields that a lesson author can let readers change to reach a goal. Other fields are listed only if
 /// the goal's solution changes them.
-const FIELDS: [&str; 8] =
+const OFFERED_EDITABLE_FIELDS: [&str; 8] =
     ["weights", "thresholds", "faults", "by_hand", "settings", "flaws", "network", "clients"];
 
 /// The element ID of the input for the lesson goal's first condition.
-pub(super) const CONDITION: &str = "lesson-condition";
+pub(super) const FIRST_CONDITION_INPUT_ID: &str = "lesson-condition";
 
 /// Returns the goal at a story step, even if it has no claims yet, or `None` if the step is not a goal.
 fn goal_at(scenario: &Scenario, place: usize) -> Option<&Goal> {
     match &scenario.story.get(place)?.task {
-        Task::Reach(goal) => Some(goal),
-        Task::Listen | Task::Answer(_) => None,
+        ReaderTask::Reach(goal) => Some(goal),
+        ReaderTask::Listen | ReaderTask::Answer(_) => None,
     }
 }
 
 /// Describes each condition that a run must meet to reach a lesson goal.
-pub(super) fn conditions(goal: &Goal, scenario: &Scenario, lang: Lang) -> Vec<String> {
+pub(super) fn describe_conditions(goal: &Goal, scenario: &Scenario, lang: Lang) -> Vec<String> {
     goal.claims
         .iter()
-        .map(|claim| words::capital(claim.text_at(scenario.spec(), &scenario.sites).get(lang)))
+        .map(|claim| words::capitalize(claim.text_at(scenario.spec(), &scenario.sites).get(lang)))
         .collect()
 }
 
 /// Changes a goal in the story of the open scenario.
-fn change(host: &Host, place: usize, gesture: Option<u32>, change: impl FnOnce(&mut Goal)) {
-    rewrite(host, place, gesture, |beat| {
-        if let Task::Reach(goal) = &mut beat.task {
+fn edit_goal(host: &Host, place: usize, gesture: Option<u32>, change: impl FnOnce(&mut Goal)) {
+    edit_story_step(host, place, gesture, |story_step| {
+        if let ReaderTask::Reach(goal) = &mut story_step.task {
             change(goal);
         }
     });
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct GoalProps {
+pub(super) struct GoalEditorProps {
     pub(super) panel: PanelProps,
     /// The index of the goal's story step.
     pub(super) place: usize,
 }
 
 #[component]
-pub(super) fn GoalFields(props: &GoalProps) -> Html {
-    let GoalProps { panel: PanelProps { host, lang, .. }, place } = props;
+pub(super) fn GoalEditor(props: &GoalEditorProps) -> Html {
+    let GoalEditorProps { panel: PanelProps { host, lang, .. }, place } = props;
     let (lang, place) = (*lang, *place);
     let scenario = host.read(|session| Rc::clone(session.scenario()));
     let goal = goal_at(&scenario, place).cloned();
     // The fields that can be ticked, and whether the solution needs each of them.
     let needed = use_memo((ByAddress(Rc::clone(&scenario)), place), |(ByAddress(scenario), place)| {
         let Some(goal) = goal_at(scenario, *place) else { return Vec::new() };
-        let is_other =
-            |field: &&str| !FIELDS.contains(field) && goal.solution.fields().any(|own| own == *field);
-        let fields = FIELDS.into_iter().chain(EDITABLE.iter().copied().filter(is_other));
+        let is_other = |field: &&str| {
+            !OFFERED_EDITABLE_FIELDS.contains(field) && goal.solution.fields().any(|own| own == *field)
+        };
+        let fields =
+            OFFERED_EDITABLE_FIELDS.into_iter().chain(EDITABLE_FIELDS.iter().copied().filter(is_other));
         let needed = goal.solution.needed(scenario);
         fields.map(|field| (field, needed.contains(&field))).collect()
     });
     let Some(goal) = goal else { return html! { <div /> } };
     let hint = {
         let host = host.clone();
-        Callback::from(move |(words, gesture): (Words, u32)| {
-            change(&host, place, Some(gesture), |goal| goal.hint = words);
+        Callback::from(move |(words, gesture): (LocalizedText, u32)| {
+            edit_goal(&host, place, Some(gesture), |goal| goal.hint = words);
         })
     };
     let fields = needed.iter().map(|(field, is_needed)| {
@@ -84,53 +87,53 @@ pub(super) fn GoalFields(props: &GoalProps) -> Html {
         let is_allowed = goal.solution.fields().any(|own| own == field);
         let (host, scenario) = (host.clone(), Rc::clone(&scenario));
         let onchange = Callback::from(move |_: Event| {
-            change(&host, place, None, |goal| {
+            edit_goal(&host, place, None, |goal| {
                 goal.solution = goal.solution.clone().allowing(field, !is_allowed, &scenario);
             });
         });
         html! {
             <li key={field}>
-                <label><input type="checkbox" checked={is_allowed} disabled={is_needed} {onchange} />{ field_text(field).get(lang) }</label>
+                <label><input type="checkbox" checked={is_allowed} disabled={is_needed} {onchange} />{ field_label(field).get(lang) }</label>
             </li>
         }
     });
     let begin = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            host.act(Action::Record(place));
-            dom::focus_soon(record::PLACE.to_owned());
+            host.dispatch(Action::Record(place));
+            dom::focus_soon(record::RECORDER_HEADING_ID.to_owned());
         })
     };
     let grades = [words::GRADE_1, words::GRADE_2, words::GRADE_3].map(|text| text.get(lang).into()).to_vec();
     let on_pick = {
         let host = host.clone();
-        Callback::from(move |grade: usize| change(&host, place, None, |goal| goal.grade = grade as u8 + 1))
+        Callback::from(move |grade: usize| edit_goal(&host, place, None, |goal| goal.grade = grade as u8 + 1))
     };
     let on_shown = {
         let host = host.clone();
-        Callback::from(move |shown: bool| change(&host, place, None, |goal| goal.secret = !shown))
+        Callback::from(move |shown: bool| edit_goal(&host, place, None, |goal| goal.secret = !shown))
     };
     let record = if goal.solution.is_recorded() { texts::TASK_RECORD_ANEW } else { texts::TASK_RECORD };
     html! {
         <>
-            <Conditions panel={props.panel.clone()} {place} goal={goal.clone()} />
-            <button id={record::BEGIN} class="btn" type="button" disabled={goal.claims.is_empty()} onclick={begin}>{ record.get(lang) }</button>
+            <GoalConditionList panel={props.panel.clone()} {place} goal={goal.clone()} />
+            <button id={record::RECORD_BUTTON_ID} class="btn" type="button" disabled={goal.claims.is_empty()} onclick={begin}>{ record.get(lang) }</button>
             <fieldset class="lesson-group lesson-may">
                 <legend>{ texts::TASK_MAY.get(lang) }</legend>
                 <ul>{ for fields }</ul>
             </fieldset>
             <div class="row wrap">
                 <span class="row-label">{ texts::TASK_GRADE.get(lang) }</span>
-                <Segments label={texts::TASK_GRADE.get(lang)} options={grades} chosen={usize::from(goal.grade).checked_sub(1)} {on_pick} />
+                <SegmentedControl label={texts::TASK_GRADE.get(lang)} options={grades} chosen={usize::from(goal.grade).checked_sub(1)} {on_pick} />
             </div>
             <Toggle label={texts::TASK_SHOWN.get(lang)} on={!goal.secret} on_switch={on_shown} />
-            <Field host={host.clone()} id="lesson-hint" label={texts::TASK_HINT.get(lang)} {lang} words={goal.hint.clone()} most={SAY_MAX} on_write={hint} />
+            <LocalizedTextInput host={host.clone()} id="lesson-hint" label={texts::TASK_HINT.get(lang)} {lang} words={goal.hint.clone()} most={CAPTION_CHARS_MAX} on_write={hint} />
         </>
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct ConditionsProps {
+struct GoalConditionListProps {
     panel: PanelProps,
     place: usize,
     goal: Goal,
@@ -139,13 +142,13 @@ struct ConditionsProps {
 /// Edits the conditions of a lesson goal. The author picks them from the conditions that are false in the current
 /// run, and none is preselected.
 #[component]
-fn Conditions(props: &ConditionsProps) -> Html {
-    let ConditionsProps { panel: PanelProps { host, lang, .. }, place, goal } = props;
+fn GoalConditionList(props: &GoalConditionListProps) -> Html {
+    let GoalConditionListProps { panel: PanelProps { host, lang, .. }, place, goal } = props;
     let (lang, place) = (*lang, *place);
-    let key = host.read(|session| run_key(session, session.first().run()));
-    let census: Option<Rc<Census>> = use_sliced(host, key, |session| {
+    let key = host.read(|session| run_cache_key(session, session.first().run()));
+    let census: Option<Rc<OccurrenceIndex>> = use_time_sliced(host, key, |session| {
         let claims = session.scenario().goal_claims(Time(0));
-        let mut census = Some(Census::new(&claims, session.first().run()));
+        let mut census = Some(OccurrenceIndex::new(&claims, session.first().run()));
         Some(Box::new(move |session: &Session| {
             census.take_if(|census| census.advance(session.first().run()))
         }))
@@ -165,7 +168,7 @@ fn Conditions(props: &ConditionsProps) -> Html {
     let rows = (0..count).map(|row| {
         let others = Rc::clone(if row == 0 { &others } else { &further });
         let claim = goal.claims.get(row).copied();
-        html! { <Condition key={row} host={host.clone()} {lang} {place} {row} {claim} {others} is_checking={census.is_none()} {nodes} /> }
+        html! { <GoalConditionRow key={row} host={host.clone()} {lang} {place} {row} {claim} {others} is_checking={census.is_none()} {nodes} /> }
     });
     html! {
         <fieldset class="lesson-group">
@@ -177,7 +180,7 @@ fn Conditions(props: &ConditionsProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct ConditionProps {
+struct GoalConditionRowProps {
     host: Host,
     lang: Lang,
     /// The index of the goal's story step.
@@ -196,13 +199,13 @@ struct ConditionProps {
 
 /// Edits one of the conditions that a run must meet to reach a lesson goal.
 #[component]
-fn Condition(props: &ConditionProps) -> Html {
-    let ConditionProps { host, lang, place, row, claim, others, is_checking, nodes } = props;
+fn GoalConditionRow(props: &GoalConditionRowProps) -> Html {
+    let GoalConditionRowProps { host, lang, place, row, claim, others, is_checking, nodes } = props;
     let (lang, place, row, nodes, claim) = (*lang, *place, *row, *nodes, claim.as_ref());
     let (spec, sites) = host.read(|session| (session.scenario().spec(), session.scenario().sites.clone()));
-    let text = |claim: &Claim| AttrValue::from(words::capital(claim.text_at(spec, &sites).get(lang)));
+    let text = |claim: &Claim| AttrValue::from(words::capitalize(claim.text_at(spec, &sites).get(lang)));
     let n = (row + 1).to_string();
-    let named = |text: Text| say(text, lang, &[("n", &n)]);
+    let named = |text: Text| localize(text, lang, &[("n", &n)]);
     let first = match claim {
         Some(claim) => text(claim),
         None if *is_checking => texts::DOUBT_CHECKING.get(lang).into(),
@@ -213,7 +216,7 @@ fn Condition(props: &ConditionProps) -> Html {
     let put = {
         let host = host.clone();
         Callback::from(move |claim: Option<Claim>| {
-            change(&host, place, None, |goal| {
+            edit_goal(&host, place, None, |goal| {
                 let rest = goal.claims.split_off(row.min(goal.claims.len()));
                 goal.claims.extend(claim.into_iter().chain(rest.into_iter().skip(1)));
             });
@@ -232,7 +235,7 @@ fn Condition(props: &ConditionProps) -> Html {
         let remove = Callback::from(move |_: MouseEvent| remove.emit(None));
         (
             html! { <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} onclick={remove}>{ icon(Icon::Trash) }</button> },
-            html! { <Bounds host={host.clone()} claim={*claim} {nodes} {lang} name={named(texts::TASK_CLAIM)} on_change={put.reform(Some)} /> },
+            html! { <ClaimBoundsEditor host={host.clone()} claim={*claim} {nodes} {lang} name={named(texts::TASK_CLAIM)} on_change={put.reform(Some)} /> },
         )
     });
     let (remove, bounds) = own.unzip();
@@ -241,28 +244,28 @@ fn Condition(props: &ConditionProps) -> Html {
             <div class="lesson-answer">
                 <div class={classes!("condition", claim.is_none().then_some("unchosen"))}>
                     <span aria-hidden="true">{ first }</span>
-                    <Picker id={(row == 0).then_some(CONDITION)} label={named(texts::TASK_CLAIM)} {options} chosen=0 {on_pick} />
+                    <Picker id={(row == 0).then_some(FIRST_CONDITION_INPUT_ID)} label={named(texts::TASK_CLAIM)} {options} chosen=0 {on_pick} />
                 </div>
                 { for remove }
             </div>
-            if let Some(meaning) = claim.and_then(|claim| meaning(claim, lang)) { <p class="hint">{ meaning }</p> }
+            if let Some(meaning) = claim.and_then(|claim| property_hint(claim, lang)) { <p class="hint">{ meaning }</p> }
             { for bounds }
         </li>
     }
 }
 
 /// Returns the definition of the property that a claim refers to, or a warning if the claim matches any property.
-fn meaning(claim: &Claim, lang: Lang) -> Option<String> {
-    if matches!(claim.what, What::Violated(None) | What::Stuck(None)) && claim.at_least > 0 {
+fn property_hint(claim: &Claim, lang: Lang) -> Option<String> {
+    if matches!(claim.what, EventPattern::Violated(None) | EventPattern::Stuck(None)) && claim.at_least > 0 {
         return Some(texts::TASK_ANY_PROPERTY.get(lang).to_owned());
     }
     let property = claim.what.property()?;
     let values = [("name", property.name.get(lang)), ("statement", property.statement.get(lang))];
-    Some(say(texts::TASK_PROPERTY, lang, &values))
+    Some(localize(texts::TASK_PROPERTY, lang, &values))
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct BoundsProps {
+struct ClaimBoundsEditorProps {
     host: Host,
     claim: Claim,
     /// The number of nodes.
@@ -275,12 +278,12 @@ struct BoundsProps {
 
 /// Inputs that set on which node, how often and in which time window a goal condition's event must occur.
 #[component]
-fn Bounds(props: &BoundsProps) -> Html {
-    let BoundsProps { host, claim, nodes, lang, name, on_change } = props;
+fn ClaimBoundsEditor(props: &ClaimBoundsEditorProps) -> Html {
+    let ClaimBoundsEditorProps { host, claim, nodes, lang, name, on_change } = props;
     let (claim, lang) = (*claim, *lang);
-    let number = |text: Text, value: Option<f64>, bound: fn(Option<f64>) -> Bound, empty: Text| {
+    let number = |text: Text, value: Option<f64>, bound: fn(Option<f64>) -> ClaimBound, empty: Text| {
         let on_change = on_change.clone();
-        let on_change = Callback::from(move |value| on_change.emit(claim.within(bound(value))));
+        let on_change = Callback::from(move |value| on_change.emit(claim.with_bound(bound(value))));
         let text = text.get(lang);
         html! {
             <>
@@ -289,9 +292,9 @@ fn Bounds(props: &BoundsProps) -> Html {
             </>
         }
     };
-    let places = claim.what.places(*nodes);
+    let places = claim.what.location_variants(*nodes);
     let place = places.iter().position(|what| *what == claim.what).map(|chosen| {
-        let options: Vec<AttrValue> = places.iter().map(|what| place_text(host, *what, lang).into()).collect();
+        let options: Vec<AttrValue> = places.iter().map(|what| describe_location(host, *what, lang).into()).collect();
         let (on_change, places) = (on_change.clone(), places.clone());
         let on_pick = Callback::from(move |place: usize| {
             if let Some(what) = places.get(place) {
@@ -301,40 +304,43 @@ fn Bounds(props: &BoundsProps) -> Html {
         html! { <div><Picker label={format!("{name}: {}", texts::TASK_PLACE.get(lang))} {options} {chosen} {on_pick} /></div> }
     });
     // A property changes its status only once, so there is no count.
-    let is_counted = !matches!(claim.what, What::Violated(_) | What::Stuck(_) | What::Reached(_));
+    let is_counted =
+        !matches!(claim.what, EventPattern::Violated(_) | EventPattern::Stuck(_) | EventPattern::Reached(_));
     html! {
         <div class="bounds">
             { for place }
             if is_counted {
                 <div>
-                    { number(texts::TASK_LEAST, Some(f64::from(claim.at_least)), |least| Bound::Least(count(least).unwrap_or(0)), texts::TASK_ANY) }
-                    { number(texts::TASK_MOST, claim.at_most.map(f64::from), |most| Bound::Most(count(most)), texts::TASK_ANY) }
+                    { number(texts::TASK_LEAST, Some(f64::from(claim.at_least)), |least| ClaimBound::Least(count_from_input(least).unwrap_or(0)), texts::TASK_ANY) }
+                    { number(texts::TASK_MOST, claim.at_most.map(f64::from), |most| ClaimBound::Most(count_from_input(most)), texts::TASK_ANY) }
                     <span>{ texts::TASK_TIMES.get(lang) }</span>
                 </div>
             }
             <div>
-                { number(texts::TASK_SINCE, Some(claim.from.as_ms()), |from| Bound::From(time(from).unwrap_or_default()), texts::TASK_END) }
-                { number(texts::TASK_UNTIL, claim.by.map(Time::as_ms), |by| Bound::By(time(by)), texts::TASK_END) }
+                { number(texts::TASK_SINCE, Some(claim.from.as_ms()), |from| ClaimBound::From(time_from_input(from).unwrap_or_default()), texts::TASK_END) }
+                { number(texts::TASK_UNTIL, claim.by.map(Time::as_ms), |by| ClaimBound::By(time_from_input(by)), texts::TASK_END) }
                 <span>{ words::MS.get(lang) }</span>
             </div>
         </div>
     }
 }
 
-fn count(typed: Option<f64>) -> Option<u32> {
+fn count_from_input(typed: Option<f64>) -> Option<u32> {
     typed.map(|typed| typed as u32)
 }
 
 /// Converts an input value in ms to a time.
-fn time(typed: Option<f64>) -> Option<Time> {
+fn time_from_input(typed: Option<f64>) -> Option<Time> {
     typed.map(|ms| Time((ms * 1e3).round() as u64))
 }
 
 /// Describes where a claim's event must happen: on a given node, on every node or on any node.
-fn place_text(host: &Host, what: What, lang: Lang) -> String {
+fn describe_location(host: &Host, what: EventPattern, lang: Lang) -> String {
     match (what, what.node()) {
-        (_, Some(node)) => host.name(node),
-        (What::Decided { at: Where::Everywhere, .. }, None) => texts::TASK_EVERYWHERE.get(lang).to_owned(),
+        (_, Some(node)) => host.node_name(node),
+        (EventPattern::Decided { at: DecisionScope::Everywhere, .. }, None) => {
+            texts::TASK_EVERYWHERE.get(lang).to_owned()
+        }
         (_, None) => texts::TASK_ANYWHERE.get(lang).to_owned(),
     }
 }

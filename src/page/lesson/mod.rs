@@ -3,67 +3,67 @@
 
 mod answers;
 mod claims;
-mod doubt;
 mod field;
 mod goal;
 mod record;
 mod steps;
+mod validation;
 
 use crate::controls::Picker;
 use crate::controls::icons::{Icon, icon};
-use crate::host::mode::Mode;
-use crate::host::{PanelProps, Shown};
+use crate::host::mode::PageMode;
+use crate::host::{DialogKind, PanelProps};
 use crate::platform::dom;
-use crate::words::{self, lesson as texts, say};
+use crate::words::{self, lesson as texts, localize};
 use claims::ClaimEditor;
-pub(crate) use claims::Claims;
-pub(crate) use doubt::{Doubt, use_findings};
-use field::Field;
+pub(crate) use claims::ClaimList;
+use field::LocalizedTextInput;
 use quorate::model::Text;
-use quorate::scenario::{LINK_MAX, Scenario, TEXT_MAX, TITLE_MAX, Task, Trouble, Words};
+use quorate::scenario::{LINK_MAX, LocalizedText, ReaderTask, Scenario, StoryProblem, TEXT_MAX, TITLE_MAX};
 use quorate::session::{Action, Edit};
-pub(crate) use record::Recorder;
+pub(crate) use record::SolutionRecorder;
 use std::rc::Rc;
-use steps::Steps;
+use steps::StoryStepList;
+pub(crate) use validation::{UnfinishedLessonWarning, use_story_validation};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct LessonProps {
+pub(crate) struct LessonEditorProps {
     pub(crate) panel: PanelProps,
-    pub(crate) on_mode: Callback<Mode>,
+    pub(crate) on_mode: Callback<PageMode>,
     /// The story step to scroll to, and the ID of the gesture that requested it.
     pub(crate) led: Option<(usize, u32)>,
 }
 
 /// Returns the element ID of the input in which the author can fix a story step's validation problem.
-fn mended_in(scenario: &Scenario, step: usize) -> &'static str {
-    let Some(beat) = scenario.story.get(step) else { return steps::HEAD };
-    match &beat.task {
-        Task::Reach(_) if beat.is_draft() => goal::CONDITION,
-        Task::Reach(_) => record::BEGIN,
-        Task::Listen | Task::Answer(_) => steps::HEAD,
+fn input_id_for_problem(scenario: &Scenario, step: usize) -> &'static str {
+    let Some(story_step) = scenario.story.get(step) else { return steps::OPEN_STEP_HEADER_ID };
+    match &story_step.task {
+        ReaderTask::Reach(_) if story_step.is_draft() => goal::FIRST_CONDITION_INPUT_ID,
+        ReaderTask::Reach(_) => record::RECORD_BUTTON_ID,
+        ReaderTask::Listen | ReaderTask::Answer(_) => steps::OPEN_STEP_HEADER_ID,
     }
 }
 
 /// After a text is edited in one language, clears its unchanged translations because they no longer match.
-fn rewritten(words: Words, original: &Words) -> Words {
+fn without_stale_translations(words: LocalizedText, original: &LocalizedText) -> LocalizedText {
     if words == *original {
         return words;
     }
     let is_new = |lang| words.own(lang) != original.own(lang);
-    Words::each(|lang| if is_new(lang) { words.own(lang).clone() } else { String::new() })
+    LocalizedText::each(|lang| if is_new(lang) { words.own(lang).clone() } else { String::new() })
 }
 
 #[component]
-pub(crate) fn Lesson(props: &LessonProps) -> Html {
+pub(crate) fn LessonEditor(props: &LessonEditorProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let lang = *lang;
     let scenario = host.read(|session| Rc::clone(session.scenario()));
-    let write = |edit: fn(Words) -> Edit, of: fn(&Scenario) -> &Words| {
+    let write = |edit: fn(LocalizedText) -> Edit, of: fn(&Scenario) -> &LocalizedText| {
         let host = host.clone();
-        Callback::from(move |(words, gesture): (Words, u32)| {
-            let words = host.read(|session| rewritten(words, of(session.opened())));
-            host.act(Action::Edit(edit(words), Some(gesture)));
+        Callback::from(move |(words, gesture): (LocalizedText, u32)| {
+            let words = host.read(|session| without_stale_translations(words, of(session.opened())));
+            host.dispatch(Action::Edit(edit(words), Some(gesture)));
         })
     };
     let open = use_state_eq(|| None::<usize>);
@@ -72,33 +72,39 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
         use_effect_with(props.led, move |led| {
             if let Some((step, _)) = *led {
                 open.set(Some(step));
-                dom::focus_soon(host.read(|session| mended_in(session.scenario(), step)).to_owned());
+                dom::focus_soon(
+                    host.read(|session| input_id_for_problem(session.scenario(), step)).to_owned(),
+                );
             }
         });
     }
     // The problem reported when the author tried to preview an unfinished lesson. A second attempt ignores it.
-    let doubt = use_state_eq(|| None::<(usize, Trouble)>);
-    let findings = use_findings(host);
+    let reported_problem = use_state_eq(|| None::<(usize, StoryProblem)>);
+    let findings = use_story_validation(host);
     // Whether the author has requested a preview. The preview waits for validation in progress, but not for the run
     // to be computed.
-    let is_tried = use_state_eq(|| false);
+    let wants_preview = use_state_eq(|| false);
     {
-        let (host, on_mode, doubt) = (host.clone(), props.on_mode.clone(), doubt.clone());
-        let (found, tried) = (findings.unfinished(), is_tried.setter());
-        use_effect_with(*is_tried && !(findings.is_computed() && findings.is_checking()), move |is_due| {
-            if *is_due {
-                tried.set(false);
-                if found.is_some() && found != *doubt {
-                    doubt.set(found);
-                } else {
-                    doubt.set(None);
-                    host.act(Action::Retell);
-                    on_mode.emit(Mode::Watch);
+        let (host, on_mode, reported_problem) =
+            (host.clone(), props.on_mode.clone(), reported_problem.clone());
+        let (found, set_wants_preview) = (findings.first_unfinished_step(), wants_preview.setter());
+        use_effect_with(
+            *wants_preview && !(findings.is_run_computed() && findings.is_checking()),
+            move |is_due| {
+                if *is_due {
+                    set_wants_preview.set(false);
+                    if found.is_some() && found != *reported_problem {
+                        reported_problem.set(found);
+                    } else {
+                        reported_problem.set(None);
+                        host.dispatch(Action::Retell);
+                        on_mode.emit(PageMode::Watch);
+                    }
                 }
-            }
-        });
+            },
+        );
     }
-    let attempt = Callback::from(move |_: MouseEvent| is_tried.set(true));
+    let attempt = Callback::from(move |_: MouseEvent| wants_preview.set(true));
     // The claims are checked only while their section is expanded.
     let shows_claims = use_state_eq(|| false);
     let fold = {
@@ -109,29 +115,29 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
         })
     };
     let settle = {
-        let doubt = doubt.setter();
-        Callback::from(move |()| doubt.set(None))
+        let reported_problem = reported_problem.setter();
+        Callback::from(move |()| reported_problem.set(None))
     };
-    let attempt_text = if doubt.is_some() { texts::LESSON_TRY_ON } else { texts::LESSON_TRY };
+    let attempt_text = if reported_problem.is_some() { texts::LESSON_TRY_ON } else { texts::LESSON_TRY };
     let close = words::CLOSE.get(lang);
     html! {
         <>
             <div class="lesson-head">
                 <h2 id="lesson" tabindex="-1">{ texts::LESSON.get(lang) }</h2>
                 <button class="btn small primary" type="button" onclick={attempt}>{ icon(Icon::Play) }{ attempt_text.get(lang) }</button>
-                <button class="btn small" type="button" onclick={host.shows(Shown::Share)}>{ words::SHARE.get(lang) }</button>
-                <button class="btn icon-only" type="button" aria-label={close} title={close} onclick={host.shows(Shown::Lesson)}>{ icon(Icon::Close) }</button>
+                <button class="btn small" type="button" onclick={host.show_dialog_on_click(DialogKind::Share)}>{ words::SHARE.get(lang) }</button>
+                <button class="btn icon-only" type="button" aria-label={close} title={close} onclick={host.show_dialog_on_click(DialogKind::LessonEditor)}>{ icon(Icon::Close) }</button>
             </div>
-            <Doubt panel={props.panel.clone()} found={*doubt} on_go={settle} />
+            <UnfinishedLessonWarning panel={props.panel.clone()} found={*reported_problem} on_go={settle} />
             <div class="tab-panel lesson">
-                { original(&props.panel, &scenario) }
-                <Field host={host.clone()} id="lesson-title" label={texts::LESSON_TITLE.get(lang)} {lang} words={scenario.title.clone()} most={TITLE_MAX} bare=true on_write={write(Edit::Title, |scenario| &scenario.title)} />
+                { render_restore_or_clear_button(&props.panel, &scenario) }
+                <LocalizedTextInput host={host.clone()} id="lesson-title" label={texts::LESSON_TITLE.get(lang)} {lang} words={scenario.title.clone()} most={TITLE_MAX} bare=true on_write={write(Edit::Title, |scenario| &scenario.title)} />
                 <p class="hint">{ texts::LESSON_LANG.get(lang) }</p>
-                <Steps panel={props.panel.clone()} open={open.clone()} {findings} />
-                <Next ..props.panel.clone() />
+                <StoryStepList panel={props.panel.clone()} open={open.clone()} {findings} />
+                <NextLessonPicker ..props.panel.clone() />
                 <details class="fold">
                     <summary><h2>{ texts::LESSON_TEXT.get(lang) }</h2></summary>
-                    <Field host={host.clone()} id="lesson-text" label={texts::LESSON_TEXT.get(lang)} {lang} words={scenario.text.clone()} most={TEXT_MAX} lines=4 bare=true on_write={write(Edit::Text, |scenario| &scenario.text)} />
+                    <LocalizedTextInput host={host.clone()} id="lesson-text" label={texts::LESSON_TEXT.get(lang)} {lang} words={scenario.text.clone()} most={TEXT_MAX} lines=4 bare=true on_write={write(Edit::Text, |scenario| &scenario.text)} />
                 </details>
                 <details class="fold" ontoggle={fold}>
                     <summary><h2>{ words::CLAIMS.get(lang) }</h2></summary>
@@ -144,7 +150,7 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
 
 /// Renders a button that copies the original's text into an edited scenario, or clears a gallery lesson's text so
 /// that a new lesson can be written.
-fn original(panel: &PanelProps, scenario: &Scenario) -> Html {
+fn render_restore_or_clear_button(panel: &PanelProps, scenario: &Scenario) -> Html {
     let PanelProps { host, lang, .. } = panel;
     let lang = *lang;
     let original = host.read(|session| Rc::clone(session.opened()));
@@ -152,15 +158,16 @@ fn original(panel: &PanelProps, scenario: &Scenario) -> Html {
     let title = original.title.get(lang).to_owned();
     let is_of_gallery = !scenario.id.is_empty() && !scenario.story.is_empty();
     let (said, done, words) = if is_of_gallery {
-        (texts::LESSON_GIVEN, texts::LESSON_EMPTY, Rc::new(scenario.unsaid()))
-    } else if is_bare && !title.is_empty() && scenario.unsaid() != original.unsaid() {
+        (texts::LESSON_GIVEN, texts::LESSON_EMPTY, Rc::new(scenario.without_annotations()))
+    } else if is_bare && !title.is_empty() && scenario.without_annotations() != original.without_annotations()
+    {
         (texts::LESSON_COPY, texts::LESSON_TAKE, original)
     } else {
         return html! { <div /> };
     };
     let host = host.clone();
     let take = Callback::from(move |_: MouseEvent| {
-        let gesture = Some(host.gesture());
+        let gesture = Some(host.new_gesture_id());
         let Scenario { title, text, claims, story, next, .. } = (*words).clone();
         let edits = [
             Edit::Title(title),
@@ -169,13 +176,13 @@ fn original(panel: &PanelProps, scenario: &Scenario) -> Html {
             Edit::Story(story),
             Edit::Next(next),
         ];
-        edits.into_iter().for_each(|edit| host.act(Action::Edit(edit, gesture)));
+        edits.into_iter().for_each(|edit| host.dispatch(Action::Edit(edit, gesture)));
         dom::focus_soon("lesson".to_owned());
     });
     html! {
         <div>
             <p class="hint">
-                { say(said, lang, &[("title", &title)]) }{ " " }
+                { localize(said, lang, &[("title", &title)]) }{ " " }
                 <button class="text-button" type="button" onclick={take}>{ done.get(lang) }</button>
             </p>
         </div>
@@ -184,7 +191,7 @@ fn original(panel: &PanelProps, scenario: &Scenario) -> Html {
 
 /// Chooses the next lesson: a gallery scenario, or another lesson by its link.
 #[component]
-fn Next(props: &PanelProps) -> Html {
+fn NextLessonPicker(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
     let next = host.read(|session| session.scenario().next.clone());
@@ -204,14 +211,14 @@ fn Next(props: &PanelProps) -> Html {
         Callback::from(move |place: usize| {
             by_link.set(place == 1);
             let id = place.checked_sub(2).and_then(|place| gallery.get(place)).map_or("", |(id, _)| id);
-            host.act(Action::Edit(Edit::Next(id.to_owned()), None));
+            host.dispatch(Action::Edit(Edit::Next(id.to_owned()), None));
         })
     };
     let on_write = {
         let host = host.clone();
-        Callback::from(move |(words, gesture): (Words, u32)| {
+        Callback::from(move |(words, gesture): (LocalizedText, u32)| {
             let link = words.get(lang).trim().to_owned();
-            host.act(Action::Edit(Edit::Next(link), Some(gesture)));
+            host.dispatch(Action::Edit(Edit::Next(link), Some(gesture)));
         })
     };
     html! {
@@ -219,7 +226,7 @@ fn Next(props: &PanelProps) -> Html {
             <h2>{ texts::NEXT.get(lang) }</h2>
             <Picker label={texts::NEXT.get(lang)} {options} {chosen} {on_pick} class="wide" />
             if is_linked {
-                <Field host={props.host.clone()} id="lesson-next" label={texts::NEXT_ADDRESS.get(lang)} {lang} words={Words::new(next.clone(), next)} most={LINK_MAX} {on_write} />
+                <LocalizedTextInput host={props.host.clone()} id="lesson-next" label={texts::NEXT_ADDRESS.get(lang)} {lang} words={LocalizedText::new(next.clone(), next)} most={LINK_MAX} {on_write} />
             }
         </section>
     }

@@ -1,39 +1,39 @@
 //! The panel shown while an author records a goal's solution. It has the goal's status and the buttons that end the
 //! recording.
 
-use super::goal::conditions;
+use super::goal::describe_conditions;
 use crate::controls::icons::{Icon, icon};
 use crate::host::PanelProps;
 use crate::words::lesson as texts;
-use quorate::session::{Action, Session, Trial};
+use quorate::session::{Action, GoalProgress, Session};
 use yew::prelude::*;
 
 /// The ID of the heading that gets the focus when an author starts recording a goal's solution.
-pub(super) const PLACE: &str = "recorder";
+pub(super) const RECORDER_HEADING_ID: &str = "recorder";
 /// The ID of the goal's record button in the lesson editor, which gets the focus when a recording ends.
-pub(super) const BEGIN: &str = "lesson-record";
+pub(super) const RECORD_BUTTON_ID: &str = "lesson-record";
 
 #[component]
-pub(crate) fn Recorder(props: &PanelProps) -> Html {
+pub(crate) fn SolutionRecorder(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let seen = host.read(|session| {
+    let status = host.read(|session| {
         let (goal, trial) = session.recording()?;
-        let kept = trial.map(|trial| trial.claims.clone());
-        let said = conditions(goal, session.scenario(), lang);
-        Some((said, kept, trial.is_some_and(Trial::is_reached)))
+        let claim_results = trial.map(|trial| trial.claims.clone());
+        let descriptions = describe_conditions(goal, session.scenario(), lang);
+        Some((descriptions, claim_results, trial.is_some_and(GoalProgress::is_reached)))
     });
-    let Some((said, kept, is_reached)) = seen else { return html! { <span /> } };
+    let Some((descriptions, claim_results, is_reached)) = status else { return html! { <span /> } };
     let end = |keep: bool| {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            let goal = host.read(Session::recorded);
-            host.act(Action::KeepSolution(keep));
-            host.write_lesson(goal);
+            let goal = host.read(Session::recording_goal_index);
+            host.dispatch(Action::KeepSolution(keep));
+            host.show_lesson_editor(goal);
         })
     };
     let line = |(place, text): (usize, String)| {
-        let ok = kept.as_ref().and_then(|kept| kept.get(place)).copied();
+        let ok = claim_results.as_ref().and_then(|claim_results| claim_results.get(place)).copied();
         let (class, mark) = match ok {
             None => ("open", Icon::Clock),
             Some(true) => ("good", Icon::Check),
@@ -42,9 +42,9 @@ pub(crate) fn Recorder(props: &PanelProps) -> Html {
         html! { <li key={place} class={classes!("check", class)}>{ icon(mark) }<span>{ text }</span></li> }
     };
     html! {
-        <section class="recorder" aria-labelledby={PLACE}>
-            <h2 id={PLACE} tabindex="-1">{ texts::RECORD.get(lang) }</h2>
-            <ul class="checks">{ for said.into_iter().enumerate().map(line) }</ul>
+        <section class="recorder" aria-labelledby={RECORDER_HEADING_ID}>
+            <h2 id={RECORDER_HEADING_ID} tabindex="-1">{ texts::RECORD.get(lang) }</h2>
+            <ul class="checks">{ for descriptions.into_iter().enumerate().map(line) }</ul>
             <p class="hint" role="status">{ if is_reached { texts::RECORD_REACHED.get(lang) } else { "" } }</p>
             if !is_reached { <p class="hint not-phone">{ texts::RECORD_HELP.get(lang) }</p> }
             <div class="buttons">

@@ -1,81 +1,84 @@
 //! Lists the story's steps with their times and problems, and shows the editor for the selected step.
 
-use super::answers::Answers;
-use super::doubt::Findings;
-use super::field::Field;
-use super::goal::GoalFields;
-use crate::controls::NodeChecks;
+use super::answers::AnswersEditor;
+use super::field::LocalizedTextInput;
+use super::goal::GoalEditor;
+use super::validation::StoryValidation;
+use crate::controls::NodeCheckboxes;
 use crate::controls::icons::{Icon, icon};
 use crate::host::{Host, PanelProps};
 use crate::platform::dom;
-use crate::words::{self, lesson as texts, say};
+use crate::words::{self, lesson as texts, localize};
 use quorate::model::{Lang, Text, Time};
-use quorate::scenario::{BEATS_MAX, Beat, GOALS_MAX, SAY_MAX, Task, Told, Trouble, Words, is_short};
-use quorate::session::{Action, Edit, Session, Step};
+use quorate::scenario::{
+    CAPTION_CHARS_MAX, GOALS_MAX, LocalizedText, ReaderTask, STORY_STEPS_MAX, StoryPosition, StoryProblem,
+    StoryStep, is_short,
+};
+use quorate::session::{Action, Edit, Session, StoryStepKind};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The element ID of the input for a step's caption.
-const SAID: &str = "lesson-say";
+const CAPTION_INPUT_ID: &str = "lesson-say";
 
 /// Returns a copy of a story step without the text that validation ignores, so that typing does not restart validation.
-pub(super) fn unworded(beat: &Beat) -> Beat {
-    let mut beat = beat.clone();
-    let is_counted = !beat.heard.is_empty();
-    beat.more = Words::default();
+pub(super) fn without_unchecked_text(story_step: &StoryStep) -> StoryStep {
+    let mut story_step = story_step.clone();
+    let is_counted = !story_step.heard.is_empty();
+    story_step.more = LocalizedText::default();
     if !is_counted {
-        beat.say = Words::default();
+        story_step.say = LocalizedText::default();
     }
-    match &mut beat.task {
-        Task::Answer(question) => {
+    match &mut story_step.task {
+        ReaderTask::Answer(question) => {
             question.answers.clear();
             if !is_counted {
-                question.then = Words::default();
+                question.then = LocalizedText::default();
             }
         }
-        Task::Reach(goal) => goal.hint = Words::default(),
-        Task::Listen => {}
+        ReaderTask::Reach(goal) => goal.hint = LocalizedText::default(),
+        ReaderTask::Listen => {}
     }
-    beat
+    story_step
 }
 
-pub(super) const fn trouble_text(trouble: Trouble) -> Text {
-    match trouble {
-        Trouble::TooLong => texts::TROUBLE_LONG,
-        Trouble::Nowhere => texts::TROUBLE_NOWHERE,
-        Trouble::Never => texts::TROUBLE_NEVER,
-        Trouble::Elsewhere => texts::TROUBLE_ELSEWHERE,
-        Trouble::Open => texts::TROUBLE_OPEN,
-        Trouble::Reached => texts::TROUBLE_REACHED,
-        Trouble::Unsolved => texts::TROUBLE_UNSOLVED,
+pub(super) const fn describe_problem(problem: StoryProblem) -> Text {
+    match problem {
+        StoryProblem::TooLong => texts::TROUBLE_LONG,
+        StoryProblem::Nowhere => texts::TROUBLE_NOWHERE,
+        StoryProblem::Never => texts::TROUBLE_NEVER,
+        StoryProblem::Elsewhere => texts::TROUBLE_ELSEWHERE,
+        StoryProblem::Open => texts::TROUBLE_OPEN,
+        StoryProblem::Reached => texts::TROUBLE_REACHED,
+        StoryProblem::Unsolved => texts::TROUBLE_UNSOLVED,
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct StepsProps {
+pub(super) struct StoryStepListProps {
     pub(super) panel: PanelProps,
     /// The index of the story step that is being edited.
     pub(super) open: UseStateHandle<Option<usize>>,
-    pub(super) findings: Findings,
+    pub(super) findings: StoryValidation,
 }
 
 #[component]
-pub(super) fn Steps(props: &StepsProps) -> Html {
-    let StepsProps { panel, open, findings } = props;
+pub(super) fn StoryStepList(props: &StoryStepListProps) -> Html {
+    let StoryStepListProps { panel, open, findings } = props;
     let PanelProps { host, lang, .. } = panel;
     let lang = *lang;
     let scenario = host.read(|session| Rc::clone(session.scenario()));
     // Explains why a new step is not placed exactly at the playhead.
     let note = use_state_eq(String::new);
     let now = host.read(|session| session.frame().at);
-    let current = current(findings, scenario.story.len(), now, **open);
+    let current = step_at_playhead(findings, scenario.story.len(), now, **open);
     let turn = {
         let (host, scenario, open) = (host.clone(), Rc::clone(&scenario), open.setter());
         Callback::from(move |(from, to, focus): (usize, usize, &'static str)| {
             let mut story = scenario.story.clone();
             if from < story.len() && to < story.len() {
                 story.swap(from, to);
-                host.act(Action::Edit(Edit::Story(story), None));
+                host.dispatch(Action::Edit(Edit::Story(story), None));
                 open.set(Some(to));
                 dom::focus_soon(focus.to_owned());
             }
@@ -89,36 +92,36 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
         let (host, open, note) = (host.clone(), open.setter(), note.setter());
         Callback::from(move |place: usize| {
             open.set(Some(place));
-            note.set(host.read(|session| nearest(session, place, lang)));
-            dom::focus_soon(HEAD.to_owned());
+            note.set(host.read(|session| early_placement_note(session, place, lang)));
+            dom::focus_soon(OPEN_STEP_HEADER_ID.to_owned());
         })
     };
-    let whole = findings.trouble(None);
-    let lines = scenario.story.iter().enumerate().map(|(place, beat)| {
-        let told = findings.told(place);
+    let story_problem = findings.problem_at(None);
+    let lines = scenario.story.iter().enumerate().map(|(place, story_step)| {
+        let told = findings.step_position(place);
         let is_open = **open == Some(place);
         let go = {
             let (host, open) = (host.clone(), open.clone());
             Callback::from(move |_: MouseEvent| {
                 if let Some(told) = told {
-                    host.act(Action::Seek(told.at));
+                    host.dispatch(Action::Seek(told.at));
                 }
                 open.set((*open != Some(place)).then_some(place));
             })
         };
         let onkeydown = step_key_handler(place, scenario.story.len() - 1, turn.clone());
-        let (class, state) = step_status(props, place, beat);
-        let kind = match beat.task {
-            Task::Listen => None,
-            Task::Answer(_) => Some(texts::STEP_QUESTION.get(lang)),
-            Task::Reach(_) => Some(texts::STEP_GOAL.get(lang)),
+        let (class, state) = step_status(props, place, story_step);
+        let kind = match story_step.task {
+            ReaderTask::Listen => None,
+            ReaderTask::Answer(_) => Some(texts::STEP_QUESTION.get(lang)),
+            ReaderTask::Reach(_) => Some(texts::STEP_GOAL.get(lang)),
         };
         html! {
             <li key={place} class={classes!("lesson-step", class, is_open.then_some("open"))} {onkeydown}>
                 <button
                     type="button"
                     class="lesson-line"
-                    id={is_open.then_some(HEAD)}
+                    id={is_open.then_some(OPEN_STEP_HEADER_ID)}
                     aria-current={(current == Some(place)).then_some("step")}
                     aria-expanded={is_open.to_string()}
                     onclick={go}
@@ -126,29 +129,29 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
                     <span class="beat-number">{ (place + 1).to_string() }</span>
                     <span>
                         if let Some(kind) = kind { <b>{ kind }{ lang.marks().colon }</b> }
-                        { beat.say.get(lang).to_owned() }
+                        { story_step.say.get(lang).to_owned() }
                         <small>{ state }</small>
                     </span>
                 </button>
-                if is_open { <Fields panel={panel.clone()} {place} {told} turn={turn.clone()} on_removed={on_removed.clone()} on_moved={on_moved.clone()} /> }
+                if is_open { <StoryStepEditor panel={panel.clone()} {place} {told} turn={turn.clone()} on_removed={on_removed.clone()} on_moved={on_moved.clone()} /> }
             </li>
         }
     });
     let add = |name, step| add_step_button(props, name, step, note.setter());
-    let here = say(texts::STEP_HERE, lang, &[("at", &words::moment(now))]);
+    let here = localize(texts::STEP_HERE, lang, &[("at", &words::format_time(now))]);
     html! {
         <section class="part" aria-label={texts::STEPS.get(lang)}>
             <h2>{ texts::STEPS.get(lang) }</h2>
             <ol class="lesson-steps">{ for lines }</ol>
             if scenario.story.is_empty() { <p class="hint">{ texts::STEPS_NONE.get(lang) }</p> }
-            if let Some(whole) = whole { <p class="trouble">{ trouble_text(whole).get(lang) }</p> }
+            if let Some(story_problem) = story_problem { <p class="trouble">{ describe_problem(story_problem).get(lang) }</p> }
             <div class="lesson-add" role="group" aria-labelledby="lesson-here">
                 <p class="hint" role="status">{ (*note).clone() }</p>
                 <span id="lesson-here">{ here }</span>
                 <div class="buttons">
-                    { add(texts::STEP_SENTENCE, Step::Say) }
-                    { add(texts::STEP_QUESTION, Step::Ask) }
-                    { add(texts::STEP_GOAL, Step::Reach) }
+                    { add(texts::STEP_SENTENCE, StoryStepKind::Say) }
+                    { add(texts::STEP_QUESTION, StoryStepKind::Ask) }
+                    { add(texts::STEP_GOAL, StoryStepKind::Reach) }
                 </div>
             </div>
         </section>
@@ -164,7 +167,7 @@ fn step_key_handler(
     Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Escape" && !event.is_composing() {
             // Move the focus out of the inputs, so that the playback shortcuts work again.
-            dom::focus_soon(HEAD.to_owned());
+            dom::focus_soon(OPEN_STEP_HEADER_ID.to_owned());
         }
         let to = match event.key().as_str() {
             "ArrowUp" => place.checked_sub(1),
@@ -173,95 +176,116 @@ fn step_key_handler(
         };
         if let Some(to) = to.filter(|_| event.alt_key()) {
             event.prevent_default();
-            swap.emit((place, to, HEAD));
+            swap.emit((place, to, OPEN_STEP_HEADER_ID));
         }
     })
 }
 
 /// Returns the CSS class and the status line of a story step: when it is shown, or what is wrong with it.
-fn step_status(props: &StepsProps, place: usize, beat: &Beat) -> (Option<&'static str>, String) {
+fn step_status(
+    props: &StoryStepListProps,
+    place: usize,
+    story_step: &StoryStep,
+) -> (Option<&'static str>, String) {
     let (host, lang, findings) = (&props.panel.host, props.panel.lang, &props.findings);
-    let (told, whole) = (findings.told(place), findings.trouble(None));
+    let (told, story_problem) = (findings.step_position(place), findings.problem_at(None));
     // A step's time is computed first. Checking a goal, or finding why a step is never narrated, takes longer.
-    let is_known = findings.troubles.is_some() || (told.is_some() && !matches!(beat.task, Task::Reach(_)));
-    match findings.trouble(Some(place)) {
-        Some(trouble) => (Some("wrong"), trouble_text(trouble).get(lang).to_owned()),
-        None if whole == Some(Trouble::TooLong) => (None, String::new()),
-        None if is_known => (None, host.read(|session| when(session, told, place, lang))),
-        None if findings.is_computed() => (None, texts::DOUBT_CHECKING.get(lang).to_owned()),
+    let is_known =
+        findings.problems.is_some() || (told.is_some() && !matches!(story_step.task, ReaderTask::Reach(_)));
+    match findings.problem_at(Some(place)) {
+        Some(problem) => (Some("wrong"), describe_problem(problem).get(lang).to_owned()),
+        None if story_problem == Some(StoryProblem::TooLong) => (None, String::new()),
+        None if is_known => (None, host.read(|session| describe_step_time(session, told, place, lang))),
+        None if findings.is_run_computed() => (None, texts::DOUBT_CHECKING.get(lang).to_owned()),
         None => (None, words::CLAIM_OPEN.get(lang).to_owned()),
     }
 }
 
 /// Renders a button that inserts a story step at the playhead and opens it for editing.
-fn add_step_button(props: &StepsProps, name: Text, step: Step, note: UseStateSetter<String>) -> Html {
+fn add_step_button(
+    props: &StoryStepListProps,
+    name: Text,
+    step: StoryStepKind,
+    note: UseStateSetter<String>,
+) -> Html {
     let (host, lang, open) = (props.panel.host.clone(), props.panel.lang, props.open.setter());
     let scenario = host.read(|session| Rc::clone(session.scenario()));
-    let goals = scenario.story.iter().filter(|beat| matches!(beat.task, Task::Reach(_))).count();
-    let is_full = scenario.story.len() >= BEATS_MAX || (step == Step::Reach && goals >= GOALS_MAX);
+    let goals =
+        scenario.story.iter().filter(|story_step| matches!(story_step.task, ReaderTask::Reach(_))).count();
+    let is_full =
+        scenario.story.len() >= STORY_STEPS_MAX || (step == StoryStepKind::Reach && goals >= GOALS_MAX);
     let onclick = Callback::from(move |_: MouseEvent| {
-        host.act(Action::Pause);
-        let (place, beat) = host.read(|session| session.new_step(step, lang));
-        let hangs = beat.cue.is_some();
+        host.dispatch(Action::Pause);
+        let (place, story_step) = host.read(|session| session.new_step(step, lang));
+        let has_trigger = story_step.cue.is_some();
         let mut story = scenario.story.clone();
-        story.insert(place, beat);
-        host.act(Action::Edit(Edit::Story(story), None));
+        story.insert(place, story_step);
+        host.dispatch(Action::Edit(Edit::Story(story), None));
         open.set(Some(place));
-        note.set(if hangs { host.read(|session| nearest(session, place, lang)) } else { String::new() });
-        dom::select_soon(SAID.to_owned());
-        dom::after(60, || dom::reveal_from_top(HEAD));
+        note.set(if has_trigger {
+            host.read(|session| early_placement_note(session, place, lang))
+        } else {
+            String::new()
+        });
+        dom::select_text_soon(CAPTION_INPUT_ID.to_owned());
+        dom::run_after(60, || dom::scroll_element_to_top(OPEN_STEP_HEADER_ID));
     });
     html! { <button key={name.en} class="btn small" type="button" disabled={is_full} {onclick}>{ icon(Icon::Plus) }{ name.get(lang) }</button> }
 }
 
 /// The element ID of the header of the story step that is expanded for editing.
-pub(super) const HEAD: &str = "lesson-step";
+pub(super) const OPEN_STEP_HEADER_ID: &str = "lesson-step";
 
 /// Returns the last step that is narrated at or before `now`. If several steps share that time, the expanded one is
 /// preferred.
-fn current(findings: &Findings, steps: usize, now: Time, open: Option<usize>) -> Option<usize> {
-    let told = |place: usize| findings.told(place).map(|told| told.at);
+fn step_at_playhead(
+    findings: &StoryValidation,
+    steps: usize,
+    now: Time,
+    open: Option<usize>,
+) -> Option<usize> {
+    let told = |place: usize| findings.step_position(place).map(|told| told.at);
     let last = (0..steps).rev().find(|place| told(*place).is_some_and(|at| at <= now))?;
     open.filter(|open| told(*open) == told(last)).or(Some(last))
 }
 
 /// Describes when a step is narrated.
-fn when(session: &Session, told: Option<Told>, place: usize, lang: Lang) -> String {
+fn describe_step_time(session: &Session, told: Option<StoryPosition>, place: usize, lang: Lang) -> String {
     let Some(told) = told else {
         return texts::STEP_UNTOLD.get(lang).to_owned();
     };
-    let at = words::moment(told.at);
-    match session.scenario().story.get(place).and_then(|beat| beat.cue) {
-        Some(cue) => {
-            let when = cue.text(session.first().run(), told);
-            say(texts::STEP_AT, lang, &[("at", &at), ("when", when.get(lang))])
+    let at = words::format_time(told.at);
+    match session.scenario().story.get(place).and_then(|story_step| story_step.cue) {
+        Some(trigger) => {
+            let when = trigger.text(session.first().run(), told);
+            localize(texts::STEP_AT, lang, &[("at", &at), ("when", when.get(lang))])
         }
-        None if place == 0 => say(texts::STEP_FIRST, lang, &[("at", &at)]),
+        None if place == 0 => localize(texts::STEP_FIRST, lang, &[("at", &at)]),
         None => texts::STEP_AFTER.get(lang).to_owned(),
     }
 }
 
 /// Returns a note for the author if a new story step was placed before the playhead because no event happened in
 /// between. Otherwise, returns an empty string.
-fn nearest(session: &Session, place: usize, lang: Lang) -> String {
+fn early_placement_note(session: &Session, place: usize, lang: Lang) -> String {
     let now = session.frame().at;
     let told = session.moments_of(&session.scenario().story).get(place).copied().flatten();
-    match told.filter(|told| words::moment(told.at) != words::moment(now)) {
+    match told.filter(|told| words::format_time(told.at) != words::format_time(now)) {
         Some(told) => {
-            let (now, at) = (words::moment(now), words::moment(told.at));
-            say(texts::STEP_NEAREST, lang, &[("now", &now), ("at", &at)])
+            let (now, at) = (words::format_time(now), words::format_time(told.at));
+            localize(texts::STEP_NEAREST, lang, &[("now", &now), ("at", &at)])
         }
         None => String::new(),
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct FieldsProps {
+struct StoryStepEditorProps {
     panel: PanelProps,
     /// The index of the step in the story.
     place: usize,
     /// The point in the run at which the step is narrated, or `None` if it never is.
-    told: Option<Told>,
+    told: Option<StoryPosition>,
     /// Swaps the story steps at the two indices, and focuses the element with the given ID.
     turn: Callback<(usize, usize, &'static str)>,
     on_removed: Callback<()>,
@@ -270,17 +294,22 @@ struct FieldsProps {
 }
 
 /// Changes a step in the story of the open scenario.
-pub(super) fn rewrite(host: &Host, place: usize, gesture: Option<u32>, change: impl FnOnce(&mut Beat)) {
+pub(super) fn edit_story_step(
+    host: &Host,
+    place: usize,
+    gesture: Option<u32>,
+    change: impl FnOnce(&mut StoryStep),
+) {
     let mut story = host.read(|session| session.scenario().story.clone());
-    if let Some(beat) = story.get_mut(place) {
-        change(beat);
-        host.act(Action::Edit(Edit::Story(story), gesture));
+    if let Some(story_step) = story.get_mut(place) {
+        change(story_step);
+        host.dispatch(Action::Edit(Edit::Story(story), gesture));
     }
 }
 
 /// The inputs for editing one story step.
 #[component]
-fn Fields(props: &FieldsProps) -> Html {
+fn StoryStepEditor(props: &StoryStepEditorProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let (lang, place) = (*lang, props.place);
     let (beat, last, nodes, now) = host.read(|session| {
@@ -289,10 +318,10 @@ fn Fields(props: &FieldsProps) -> Html {
         (story.get(place).cloned(), story.len().saturating_sub(1), nodes, session.frame().at)
     });
     let Some(beat) = beat else { return html! { <div /> } };
-    let write = |change: fn(&mut Beat) -> &mut Words| {
+    let write = |change: fn(&mut StoryStep) -> &mut LocalizedText| {
         let host = host.clone();
         Callback::from(move |(words, gesture)| {
-            rewrite(&host, place, Some(gesture), |beat| *change(beat) = words);
+            edit_story_step(&host, place, Some(gesture), |beat| *change(beat) = words);
         })
     };
     let tool = |id: &'static str, name: Text, mark: Icon, to: Option<usize>| {
@@ -301,9 +330,9 @@ fn Fields(props: &FieldsProps) -> Html {
             if let Some(to) = to {
                 // At either end of the list, the pressed button becomes disabled, so the other button gets the focus.
                 let focus = if to == 0 {
-                    DOWN
+                    MOVE_DOWN_BUTTON_ID
                 } else if to == last {
-                    UP
+                    MOVE_UP_BUTTON_ID
                 } else {
                     id
                 };
@@ -319,56 +348,58 @@ fn Fields(props: &FieldsProps) -> Html {
             let mut story = host.read(|session| session.scenario().story.clone());
             if place < story.len() {
                 story.remove(place);
-                host.act(Action::Edit(Edit::Story(story), None));
+                host.dispatch(Action::Edit(Edit::Story(story), None));
                 on_removed.emit(());
                 dom::focus_soon("lesson".to_owned());
             }
         })
     };
     let (label, task) = match &beat.task {
-        Task::Listen => (
+        ReaderTask::Listen => (
             texts::SAY,
-            html! { <Field host={host.clone()} id="lesson-more" label={texts::SAY_MORE.get(lang)} {lang} words={beat.more.clone()} most={SAY_MAX} on_write={write(|beat| &mut beat.more)} /> },
+            html! { <LocalizedTextInput host={host.clone()} id="lesson-more" label={texts::SAY_MORE.get(lang)} {lang} words={beat.more.clone()} most={CAPTION_CHARS_MAX} on_write={write(|beat| &mut beat.more)} /> },
         ),
-        Task::Answer(question) => (
+        ReaderTask::Answer(question) => (
             texts::QUESTION,
-            html! { <Answers panel={props.panel.clone()} {place} question={question.clone()} /> },
+            html! { <AnswersEditor panel={props.panel.clone()} {place} question={question.clone()} /> },
         ),
-        Task::Reach(_) => (texts::TASK_SAY, html! { <GoalFields panel={props.panel.clone()} {place} /> }),
+        ReaderTask::Reach(_) => {
+            (texts::TASK_SAY, html! { <GoalEditor panel={props.panel.clone()} {place} /> })
+        }
     };
     let point = {
         let host = host.clone();
-        Callback::from(move |nodes| rewrite(&host, place, None, |beat| beat.show = nodes))
+        Callback::from(move |nodes| edit_story_step(&host, place, None, |beat| beat.show = nodes))
     };
     // Goals are not tied to a time, and long runs are not narrated.
     let is_movable =
-        !matches!(beat.task, Task::Reach(_)) && host.read(|session| is_short(session.first().run()));
-    let is_here = props.told.is_some_and(|told| words::moment(told.at) == words::moment(now));
-    let tell_now = (is_movable && !is_here).then(|| {
+        !matches!(beat.task, ReaderTask::Reach(_)) && host.read(|session| is_short(session.first().run()));
+    let is_here = props.told.is_some_and(|told| words::format_time(told.at) == words::format_time(now));
+    let move_here_button = (is_movable && !is_here).then(|| {
         let (host, on_moved) = (host.clone(), props.on_moved.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
-            if let Some((place, story)) = host.read(|session| session.told_now(place)) {
-                host.act(Action::Edit(Edit::Story(story), None));
+            if let Some((place, story)) = host.read(|session| session.story_with_step_at_playhead(place)) {
+                host.dispatch(Action::Edit(Edit::Story(story), None));
                 on_moved.emit(place);
             }
         });
-        html! { <button class="btn" type="button" {onclick}>{ say(texts::STEP_MOVE, lang, &[("at", &words::moment(now))]) }</button> }
+        html! { <button class="btn" type="button" {onclick}>{ localize(texts::STEP_MOVE, lang, &[("at", &words::format_time(now))]) }</button> }
     });
     let name = texts::STEP_REMOVE.get(lang);
     html! {
         <div class="lesson-fields">
-            <Field host={host.clone()} id={SAID} label={label.get(lang)} {lang} words={beat.say.clone()} most={SAY_MAX} lines=3 needed=true on_write={write(|beat| &mut beat.say)} />
+            <LocalizedTextInput host={host.clone()} id={CAPTION_INPUT_ID} label={label.get(lang)} {lang} words={beat.say.clone()} most={CAPTION_CHARS_MAX} lines=3 needed=true on_write={write(|beat| &mut beat.say)} />
             { task }
-            <NodeChecks host={host.clone()} label={texts::SHOW.get(lang)} nodes={beat.show} count={nodes} on_change={point} />
+            <NodeCheckboxes host={host.clone()} label={texts::SHOW.get(lang)} nodes={beat.show} count={nodes} on_change={point} />
             <div class="buttons">
-                { for tell_now }
-                { tool(UP, texts::STEP_UP, Icon::Up, place.checked_sub(1)) }
-                { tool(DOWN, texts::STEP_DOWN, Icon::Down, Some(place + 1).filter(|to| *to <= last)) }
+                { for move_here_button }
+                { tool(MOVE_UP_BUTTON_ID, texts::STEP_UP, Icon::ArrowUp, place.checked_sub(1)) }
+                { tool(MOVE_DOWN_BUTTON_ID, texts::STEP_DOWN, Icon::ArrowDown, Some(place + 1).filter(|to| *to <= last)) }
                 <button class="btn icon-only" type="button" aria-label={name} title={name} onclick={remove}>{ icon(Icon::Trash) }</button>
             </div>
         </div>
     }
 }
 
-const UP: &str = "lesson-up";
-const DOWN: &str = "lesson-down";
+const MOVE_UP_BUTTON_ID: &str = "lesson-up";
+const MOVE_DOWN_BUTTON_ID: &str = "lesson-down";

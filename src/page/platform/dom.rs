@@ -9,7 +9,7 @@ pub(crate) fn window() -> Option<Window> {
 }
 
 /// Dispatches a custom event on `window`.
-pub(crate) fn dispatch(name: &str) {
+pub(crate) fn dispatch_window_event(name: &str) {
     if let (Some(window), Ok(event)) = (window(), Event::new(name)) {
         let _ = window.dispatch_event(&event);
     }
@@ -24,39 +24,44 @@ pub(crate) fn now_ms() -> f64 {
     window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
 }
 
-pub(crate) fn media(query: &str) -> bool {
+pub(crate) fn matches_media_query(query: &str) -> bool {
     window().and_then(|window| window.match_media(query).ok().flatten()).is_some_and(|list| list.matches())
 }
 
 /// Whether the page is hidden, for instance behind another tab.
-pub(crate) fn is_hidden() -> bool {
+pub(crate) fn is_page_hidden() -> bool {
     document().is_some_and(|document| document.hidden())
 }
 
-pub(crate) fn reduced_motion() -> bool {
-    media("(prefers-reduced-motion: reduce)")
+pub(crate) fn prefers_reduced_motion() -> bool {
+    matches_media_query("(prefers-reduced-motion: reduce)")
 }
 
 /// An event listener that is removed when dropped.
 pub(crate) struct Listener {
     target: EventTarget,
-    name: &'static str,
+    event_name: &'static str,
     closure: Closure<dyn FnMut(Event)>,
 }
 
 impl Listener {
-    pub(crate) fn new(target: &EventTarget, name: &'static str, heard: impl FnMut(Event) + 'static) -> Self {
-        let closure = Closure::new(heard);
+    pub(crate) fn new(
+        target: &EventTarget,
+        event_name: &'static str,
+        handler: impl FnMut(Event) + 'static,
+    ) -> Self {
+        let closure = Closure::new(handler);
         // If adding the listener fails, it is simply never called.
-        let _ = target.add_event_listener_with_callback(name, closure.as_ref().unchecked_ref());
-        Self { target: target.clone(), name, closure }
+        let _ = target.add_event_listener_with_callback(event_name, closure.as_ref().unchecked_ref());
+        Self { target: target.clone(), event_name, closure }
     }
 }
 
 impl Drop for Listener {
     fn drop(&mut self) {
-        let _ =
-            self.target.remove_event_listener_with_callback(self.name, self.closure.as_ref().unchecked_ref());
+        let _ = self
+            .target
+            .remove_event_listener_with_callback(self.event_name, self.closure.as_ref().unchecked_ref());
     }
 }
 
@@ -86,7 +91,7 @@ impl Drop for Timeout {
 }
 
 /// Sets a CSS property on an element. This works even if the content security policy forbids inline styles.
-pub(crate) fn set_property(node: &yew::NodeRef, name: &str, value: &str) {
+pub(crate) fn set_css_property(node: &yew::NodeRef, name: &str, value: &str) {
     if let Some(element) = node.cast::<web_sys::HtmlElement>() {
         let _ = element.style().set_property(name, value);
     }
@@ -103,7 +108,7 @@ pub(crate) fn random_seed() -> u64 {
 
 /// Focuses the first element that matches a selector.
 pub(crate) fn focus(selector: &str) {
-    if let Some(element) = find(selector) {
+    if let Some(element) = query_selector(selector) {
         // The cast also works for an SVG element, which has the same `focus` method.
         let _ = element.unchecked_into::<web_sys::HtmlElement>().focus();
     }
@@ -117,11 +122,11 @@ pub(crate) fn focus_soon(id: String) {
             let _ = element.focus();
         }
     };
-    after(30, focus);
+    run_after(30, focus);
 }
 
 /// Focuses a text field after a short delay and selects its text, so that typing replaces it.
-pub(crate) fn select_soon(id: String) {
+pub(crate) fn select_text_soon(id: String) {
     let select = move || {
         let element = document().and_then(|document| document.get_element_by_id(&id));
         if let Some(area) = element.as_ref().and_then(|it| it.dyn_ref::<web_sys::HtmlTextAreaElement>()) {
@@ -133,23 +138,23 @@ pub(crate) fn select_soon(id: String) {
             input.select();
         }
     };
-    after(30, select);
+    run_after(30, select);
 }
 
 /// Runs a function once after a delay; it cannot be cancelled.
-pub(crate) fn after(ms: i32, run: impl FnOnce() + 'static) {
+pub(crate) fn run_after(ms: i32, run: impl FnOnce() + 'static) {
     let closure = Closure::once_into_js(run);
     if let Some(window) = window() {
         let _ = window.set_timeout_with_callback_and_timeout_and_arguments_0(closure.unchecked_ref(), ms);
     }
 }
 
-pub(crate) fn leave_focus() {
-    focused().inspect(|element| _ = element.blur());
+pub(crate) fn blur_active_element() {
+    active_element().inspect(|element| _ = element.blur());
 }
 
 /// Returns the focused element. It may actually be an SVG element, which has the same focus methods.
-pub(crate) fn focused() -> Option<web_sys::HtmlElement> {
+pub(crate) fn active_element() -> Option<web_sys::HtmlElement> {
     Some(document()?.active_element()?.unchecked_into())
 }
 
@@ -165,15 +170,15 @@ pub(crate) fn toggle_full_screen() {
 
 /// Waits for `ms` milliseconds.
 pub(crate) async fn sleep(ms: i32) {
-    let mut wait = |done: js_sys::Function, _| after(ms, move || drop(done.call0(&JsValue::NULL)));
+    let mut wait = |done: js_sys::Function, _| run_after(ms, move || drop(done.call0(&JsValue::NULL)));
     // This promise is never rejected.
     let _ = JsFuture::from(js_sys::Promise::new(&mut wait)).await;
 }
 
 /// Lets the browser handle input and paint, and resumes as soon as possible. It uses a `MessageChannel` because a
 /// nested timer would wait at least 4 ms. A hidden page uses a timer instead, so that the browser can throttle it.
-pub(crate) async fn next_task() {
-    let Some(channel) = web_sys::MessageChannel::new().ok().filter(|_| !is_hidden()) else {
+pub(crate) async fn yield_to_browser() {
+    let Some(channel) = web_sys::MessageChannel::new().ok().filter(|_| !is_page_hidden()) else {
         return sleep(0).await;
     };
     let mut wait = |done: js_sys::Function, _| {
@@ -185,7 +190,7 @@ pub(crate) async fn next_task() {
 }
 
 /// Loads the style sheets that the first render does not need. Resolves when all of them have loaded or failed.
-pub(crate) fn late_styles() -> JsFuture {
+pub(crate) fn load_deferred_styles() -> JsFuture {
     let sheets = js_sys::Array::new();
     let next = || document()?.query_selector("link[disabled]").ok()?;
     while let Some(sheet) = next() {
@@ -201,7 +206,7 @@ pub(crate) fn late_styles() -> JsFuture {
 }
 
 /// Sets an attribute of the root element.
-pub(crate) fn set_root(name: &str, value: &str) {
+pub(crate) fn set_root_attribute(name: &str, value: &str) {
     if let Some(root) = document().and_then(|document| document.document_element()) {
         let _ = root.set_attribute(name, value);
     }
@@ -223,7 +228,7 @@ pub(crate) fn reload() {
 }
 
 /// Returns the page's URL without its query and fragment.
-pub(crate) fn base_address() -> String {
+pub(crate) fn base_url() -> String {
     let location = window().map(|window| window.location());
     let part = |get: fn(&web_sys::Location) -> Result<String, JsValue>| {
         location.as_ref().and_then(|location| get(location).ok()).unwrap_or_default()
@@ -238,22 +243,22 @@ pub(crate) fn base_address() -> String {
 }
 
 /// Returns whether other people can open this page's URL, which is not the case for a local file.
-pub(crate) fn has_address() -> bool {
-    base_address().starts_with("http")
+pub(crate) fn has_shareable_url() -> bool {
+    base_url().starts_with("http")
 }
 
 /// Returns the blob parts of a standalone HTML copy of the playground, which opens with `fragment` and has `more`
 /// in its `<head>`. Returns `None` if the page could not be fetched.
-pub(crate) async fn one_file(fragment: &str, more: &str) -> Option<js_sys::Array> {
-    const HEAD: &str = "<head>";
-    let answer = JsFuture::from(window()?.fetch_with_str("quorate.html")).await.ok()?;
-    let answer: web_sys::Response = answer.dyn_into().ok()?;
+pub(crate) async fn fetch_standalone_page(fragment: &str, more: &str) -> Option<js_sys::Array> {
+    const HEAD_TAG: &str = "<head>";
+    let response = JsFuture::from(window()?.fetch_with_str("quorate.html")).await.ok()?;
+    let response: web_sys::Response = response.dyn_into().ok()?;
     // The page is several MB long, so only its beginning is decoded.
-    let page = JsFuture::from(answer.blob().ok()?).await.ok().filter(|_| answer.ok())?;
+    let page = JsFuture::from(response.blob().ok()?).await.ok().filter(|_| response.ok())?;
     let page: web_sys::Blob = page.dyn_into().ok()?;
     let start = JsFuture::from(page.slice_with_i32_and_i32(0, 1_024).ok()?.text()).await.ok()?.as_string()?;
-    let before = &start[..start.find(HEAD)? + HEAD.len()];
-    let home = base_address();
+    let before = &start[..start.find(HEAD_TAG)? + HEAD_TAG.len()];
+    let home = base_url();
     let begins = format!(
         "{before}<script>location.hash ||= {fragment:?}; document.documentElement.dataset.home = {home:?}</script>{more}"
     );
@@ -261,37 +266,37 @@ pub(crate) async fn one_file(fragment: &str, more: &str) -> Option<js_sys::Array
 }
 
 /// Whether `quorate.html` was published beside this page. `cargo xtask serve` does not build it.
-pub(crate) fn has_one_file() -> bool {
-    has("[data-offline]")
+pub(crate) fn has_standalone_page() -> bool {
+    has_element("[data-offline]")
 }
 
 /// Whether an element of the page matches the selector.
-pub(crate) fn has(selector: &str) -> bool {
-    find(selector).is_some()
+pub(crate) fn has_element(selector: &str) -> bool {
+    query_selector(selector).is_some()
 }
 
 /// Whether a dialog is open.
-pub(crate) fn has_dialog() -> bool {
-    has("dialog[open]")
+pub(crate) fn has_open_dialog() -> bool {
+    has_element("dialog[open]")
 }
 
 /// The first element that matches a selector.
-pub(crate) fn find(selector: &str) -> Option<web_sys::Element> {
+pub(crate) fn query_selector(selector: &str) -> Option<web_sys::Element> {
     document()?.query_selector(selector).ok()?
 }
 
 /// Returns the URL of the licence notices for everything that the page bundles. Only a published build has them.
-pub(crate) fn licences() -> Option<String> {
+pub(crate) fn licences_url() -> Option<String> {
     document()?.query_selector("link[rel=license]").ok()??.get_attribute("href")
 }
 
 /// Whether this page is in a frame of another page.
-pub(crate) fn is_framed() -> bool {
+pub(crate) fn is_in_iframe() -> bool {
     window().is_some_and(|window| window.parent().ok().flatten() != Some(window.clone()))
 }
 
 /// Returns the URL fragment, including the `#`.
-pub(crate) fn fragment() -> String {
+pub(crate) fn url_fragment() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
@@ -314,12 +319,12 @@ pub(crate) fn go_back() {
 }
 
 /// Returns the string stored with the current browser history entry.
-pub(crate) fn entry_state() -> Option<String> {
+pub(crate) fn history_state() -> Option<String> {
     window()?.history().ok()?.state().ok()?.as_string()
 }
 
 /// Copies text to the clipboard, and passes `true` to `done` if that succeeded.
-pub(crate) fn copy(text: &str, done: impl Fn(bool) + 'static) {
+pub(crate) fn copy_to_clipboard(text: &str, done: impl Fn(bool) + 'static) {
     let Some(window) = window() else { return };
     let clipboard = window.navigator().clipboard();
     if JsValue::from(&clipboard).is_undefined() {
@@ -340,21 +345,21 @@ pub(crate) fn copy(text: &str, done: impl Fn(bool) + 'static) {
 }
 
 /// Downloads text as a file.
-pub(crate) fn save_file(name: &str, kind: &str, text: &str) -> Option<()> {
-    save_pieces(name, kind, &js_sys::Array::of1(&text.into()))
+pub(crate) fn save_file(name: &str, mime_type: &str, text: &str) -> Option<()> {
+    save_file_chunks(name, mime_type, &js_sys::Array::of1(&text.into()))
 }
 
 /// Downloads a file made of several strings or blobs, without concatenating them first.
-pub(crate) fn save_pieces(name: &str, kind: &str, pieces: &js_sys::Array) -> Option<()> {
+pub(crate) fn save_file_chunks(name: &str, mime_type: &str, pieces: &js_sys::Array) -> Option<()> {
     let options = web_sys::BlobPropertyBag::new();
-    options.set_type(kind);
+    options.set_type(mime_type);
     let blob = web_sys::Blob::new_with_str_sequence_and_options(pieces, &options).ok()?;
     let address = web_sys::Url::create_object_url_with_blob(&blob).ok()?;
     let link: web_sys::HtmlAnchorElement = document()?.create_element("a").ok()?.dyn_into().ok()?;
     link.set_href(&address);
     link.set_download(name);
     link.click();
-    after(1_000, move || {
+    run_after(1_000, move || {
         let _ = web_sys::Url::revoke_object_url(&address);
     });
     Some(())
@@ -362,26 +367,26 @@ pub(crate) fn save_pieces(name: &str, kind: &str, pieces: &js_sys::Array) -> Opt
 
 /// Scrolls an element into view only if it overflows its parent, because scrolling also changes where Tab
 /// navigation resumes.
-pub(crate) fn reveal(id: &str) {
+pub(crate) fn scroll_into_view_if_needed(id: &str) {
     let element = document().and_then(|document| document.get_element_by_id(id));
-    let in_sight = element.and_then(|element| {
+    let is_visible = element.and_then(|element| {
         let (own, around) =
             (element.get_bounding_client_rect(), element.parent_element()?.get_bounding_client_rect());
         let beside = own.left() >= around.left() && own.right() <= around.right();
         Some(beside && own.top() >= around.top() && own.bottom() <= around.bottom())
     });
-    if in_sight != Some(true) {
-        scroll_into_sight(id);
+    if is_visible != Some(true) {
+        scroll_into_view(id);
     }
 }
 
 /// Scrolls an element's ancestors just far enough to show it.
-pub(crate) fn scroll_into_sight(id: &str) {
+pub(crate) fn scroll_into_view(id: &str) {
     scroll_to(id, web_sys::ScrollLogicalPosition::Nearest);
 }
 
 /// Scrolls so that an element is at the top.
-pub(crate) fn reveal_from_top(id: &str) {
+pub(crate) fn scroll_element_to_top(id: &str) {
     scroll_to(id, web_sys::ScrollLogicalPosition::Start);
 }
 

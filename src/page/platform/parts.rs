@@ -15,7 +15,7 @@ pub(crate) use wasm_split_helpers::SplitLoaderError as Missing;
 pub(crate) type Missing = std::convert::Infallible;
 
 /// The delays before each retry of a failed download, in ms.
-const AGAIN_MS: [i32; 3] = [300, 1_000, 3_000];
+const RETRY_DELAYS_MS: [i32; 3] = [300, 1_000, 3_000];
 
 /// Defines a function in a separate wasm part, which is downloaded on the first call.
 /// `later! { part: fn name() -> Type { … } }` expands to `async fn name() -> Result<Type, Missing>`.
@@ -36,21 +36,25 @@ macro_rules! later {
 pub(crate) use later;
 
 /// Calls a function defined with `later!`, retrying a few times if the wasm file that contains it cannot be downloaded.
-pub(crate) async fn fetch<T>(open: impl AsyncFn() -> Result<T, Missing>) -> Result<T, Missing> {
-    for wait in AGAIN_MS {
-        match open().await {
+pub(crate) async fn load_with_retries<T>(
+    entry_point: impl AsyncFn() -> Result<T, Missing>,
+) -> Result<T, Missing> {
+    for wait in RETRY_DELAYS_MS {
+        match entry_point().await {
             Ok(found) => return Ok(found),
             Err(_) => dom::sleep(wait).await,
         }
     }
-    open().await
+    entry_point().await
 }
 
 /// Downloads a lazily loaded wasm file and the deferred style sheets, and then calls the initialiser that
 /// `entry_point` returns.
-pub(crate) async fn fill_with_styles(open: impl AsyncFn() -> Result<fn(), Missing>) -> Result<(), Missing> {
-    let styles = dom::late_styles();
-    let fill = fetch(open).await?;
+pub(crate) async fn load_with_styles(
+    entry_point: impl AsyncFn() -> Result<fn(), Missing>,
+) -> Result<(), Missing> {
+    let styles = dom::load_deferred_styles();
+    let fill = load_with_retries(entry_point).await?;
     // Continue even if a style sheet failed, because a badly styled page is better than no page.
     _ = styles.await;
     fill();

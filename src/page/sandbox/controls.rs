@@ -1,6 +1,6 @@
 //! The controls of a live run.
 
-use super::performs;
+use super::perform_on_click;
 use crate::canvas::words::{PAUSE, PLAY, SPEED, TRANSPORT};
 use crate::controls::Picker;
 use crate::host::Host;
@@ -8,7 +8,7 @@ use crate::words::START_AGAIN;
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{Lang, said};
 use quorate::scenario::Scenario;
-use quorate::session::{Action, Intent, LiveIntent, Session, Speed, StateIntent};
+use quorate::session::{Action, Intent, LiveIntent, Session, Speed, StateEditorAction};
 use yew::prelude::*;
 
 /// The playback speeds, as multiples of the normal speed, with their labels.
@@ -22,30 +22,30 @@ const NODES_MAX: usize = 9;
 pub(crate) fn open(host: &Host, entry: &Entry) {
     let entry = PROTOCOLS.iter().find(|listed| *listed == entry).unwrap_or(&PROTOCOLS[0]);
     host.perform(Intent::Live(LiveIntent::Open(Box::new(Scenario::sandbox(entry)), None)));
-    host.watch();
+    host.show_watch_view();
 }
 
 /// Returns whether the session is a sandbox, meaning a live run that the user did not start from within a lesson.
-pub(crate) fn is_open(session: &Session) -> bool {
-    session.is_live() && session.interrupted().is_none()
+pub(crate) fn is_sandbox_open(session: &Session) -> bool {
+    session.is_live() && session.interrupted_lesson().is_none()
 }
 
 /// Renders the drop-down lists for the protocol and the cluster size. Returns `None` unless the sandbox is running
 /// a protocol from the catalogue.
-pub(crate) fn cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
+pub(crate) fn render_cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
     let (entry, nodes) = host.read(|session| {
-        is_open(session).then(|| (session.scenario().entry, session.scenario().weights.len()))
+        is_sandbox_open(session).then(|| (session.scenario().entry, session.scenario().weights.len()))
     })?;
     let protocol = PROTOCOLS.iter().position(|listed| listed == entry)?;
     let protocols = Vec::from_iter(PROTOCOLS.iter().map(|entry| AttrValue::from(entry.name.get(lang))));
-    let least = entry.sandbox.least_nodes.max(2).min(nodes);
+    let least = entry.sandbox.min_nodes.max(2).min(nodes);
     let counts = Vec::from_iter(
         (least..=NODES_MAX.max(nodes)).map(|count| AttrValue::from(said!(lang, "{count} nodes", count))),
     );
     let host = host.clone();
     let perform = Callback::from(move |intent| host.perform(Intent::Live(intent)));
-    let on_protocol = perform.reform(|index: usize| LiveIntent::Protocol(&PROTOCOLS[index]));
-    let on_count = perform.reform(move |index: usize| LiveIntent::Nodes(least + index));
+    let on_protocol = perform.reform(|index: usize| LiveIntent::SwitchProtocol(&PROTOCOLS[index]));
+    let on_count = perform.reform(move |index: usize| LiveIntent::SetNodeCount(least + index));
     Some(html! {
         <div class="cluster-pickers">
             <Picker label={text!("Sandbox protocol").get(lang)} options={protocols} chosen={protocol} on_pick={on_protocol} />
@@ -56,16 +56,17 @@ pub(crate) fn cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
 
 /// Returns the index of the preset closest to the current speed, which the Details view can set to any value.
 fn speed_index(session: &Session) -> usize {
-    let factor = if let Speed::Ratio(ratio) = session.playback().speed { ratio / Speed::LIVE } else { 1.0 };
+    let factor =
+        if let Speed::Ratio(ratio) = session.playback().speed { ratio / Speed::LIVE_RATIO } else { 1.0 };
     SPEEDS.windows(2).take_while(|pair| pair[0].0 * pair[1].0 < factor * factor).count()
 }
 
 /// Renders **Pause**, **Step**, the speed menu and **Start again**.
-pub(crate) fn transport(host: &Host, lang: Lang) -> Html {
+pub(crate) fn render_playback_controls(host: &Host, lang: Lang) -> Html {
     let (is_playing, chosen) = host.read(|session| (session.playback().playing, speed_index(session)));
     let on_pick = {
         let host = host.clone();
-        move |index: usize| host.act(Action::SetSpeed(Speed::Ratio(Speed::LIVE * SPEEDS[index].0)))
+        move |index: usize| host.dispatch(Action::SetSpeed(Speed::Ratio(Speed::LIVE_RATIO * SPEEDS[index].0)))
     };
     let step = if host.read(Session::is_presented) {
         Intent::Live(LiveIntent::NextStep)
@@ -75,17 +76,17 @@ pub(crate) fn transport(host: &Host, lang: Lang) -> Html {
     let options = Vec::from(SPEEDS.map(|(_, name)| AttrValue::from(name)));
     html! {
         <div class="live-transport" role="group" aria-label={TRANSPORT.get(lang)}>
-            <button id="live-toggle" class={classes!("btn", (!is_playing).then_some("primary"))} type="button" onclick={performs(host, Intent::Act(Action::Toggle))}>
+            <button id="live-toggle" class={classes!("btn", (!is_playing).then_some("primary"))} type="button" onclick={perform_on_click(host, Intent::Act(Action::Toggle))}>
                 { if is_playing { PAUSE } else { PLAY }.get(lang) }
             </button>
-            <button class="btn" type="button" onclick={performs(host, step)}>{ text!("Step").get(lang) }</button>
+            <button class="btn" type="button" onclick={perform_on_click(host, step)}>{ text!("Step").get(lang) }</button>
             <Picker label={SPEED.get(lang)} {options} {chosen} {on_pick} />
             // An embed has this button in its own bar.
             if !host.is_embedded() {
-                <button class="btn" type="button" onclick={performs(host, Intent::Live(LiveIntent::StartAgain))}>{ START_AGAIN.get(lang) }</button>
+                <button class="btn" type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::StartAgain))}>{ START_AGAIN.get(lang) }</button>
             }
-            if !is_playing && can_set_state(host) {
-                <button class="btn" type="button" onclick={performs(host, Intent::State(StateIntent::Open))}>{ text!("Set the state").get(lang) }</button>
+            if !is_playing && can_edit_starting_state(host) {
+                <button class="btn" type="button" onclick={perform_on_click(host, Intent::EditStartingState(StateEditorAction::Open))}>{ text!("Set the state").get(lang) }</button>
             }
         </div>
     }
@@ -93,10 +94,10 @@ pub(crate) fn transport(host: &Host, lang: Lang) -> Html {
 
 /// Returns whether the starting state can be edited. An embed loads that editor only if its scenario has a starting
 /// state.
-fn can_set_state(host: &Host) -> bool {
+fn can_edit_starting_state(host: &Host) -> bool {
     host.read(|session| {
-        is_open(session)
-            && session.scenario().entry.state.is_some()
-            && (!host.is_embedded() || session.opened().has_state())
+        is_sandbox_open(session)
+            && session.scenario().entry.starting_state_kind.is_some()
+            && (!host.is_embedded() || session.opened().has_starting_state())
     })
 }

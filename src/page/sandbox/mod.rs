@@ -6,16 +6,16 @@ mod controls;
 mod panel;
 mod presenter;
 
-pub(crate) use controls::{cluster_pickers, is_open, open, transport};
-pub(crate) use panel::panel;
-pub(crate) use presenter::presenter;
+pub(crate) use controls::{is_sandbox_open, open, render_cluster_pickers, render_playback_controls};
+pub(crate) use panel::render_panel;
+pub(crate) use presenter::render_presenter_controls;
 
 use crate::host::Host;
 use quorate::session::Intent;
 use yew::prelude::*;
 
 /// Returns a click handler that performs an intent.
-fn performs(host: &Host, intent: Intent) -> Callback<MouseEvent> {
+fn perform_on_click(host: &Host, intent: Intent) -> Callback<MouseEvent> {
     let host = host.clone();
     Callback::from(move |_| host.perform(intent.clone()))
 }

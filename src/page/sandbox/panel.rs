@@ -2,8 +2,8 @@
 //! such as a new weight, it shows the comparison instead.
 
 use crate::host::{Host, PanelProps};
-use crate::stage::ties::tied;
-use crate::words::{RUN_FULL, START_AGAIN, unbroken};
+use crate::stage::caption_links::render_linked_caption;
+use crate::words::{RUN_FULL, START_AGAIN, with_non_breaking_spaces};
 use quorate::model::{Key, Lang, Text};
 use quorate::scenario::Parameter;
 use quorate::session::{Action, Edit, Intent, LiveIntent, Session};
@@ -12,48 +12,54 @@ use yew::prelude::*;
 
 /// The action of the panel's button.
 #[derive(Clone, Copy)]
-enum Next {
-    Try(Suggestion),
-    Tour,
-    Continue,
+enum PanelButtonAction {
+    ApplySuggestion(Suggestion),
+    StartTour,
+    ResumePlayback,
 }
 
-impl Next {
+impl PanelButtonAction {
     /// Builds the session command for this button action. Call it when the button is pressed, because the edits
     /// depend on the playhead.
-    fn intent(self, session: &Session) -> Option<Intent> {
-        let act = |edits| Intent::Live(LiveIntent::Act(edits));
+    fn to_intent(self, session: &Session) -> Option<Intent> {
+        let act = |edits| Intent::Live(LiveIntent::ApplyEdits(edits));
         Some(match self {
-            Self::Tour => Intent::Live(LiveIntent::Tour),
-            Self::Continue => Intent::Act(Action::Play),
-            Self::Try(Suggestion::Crash(node)) => act(vec![Edit::Crash(node?)]),
-            Self::Try(Suggestion::Restart(node) | Suggestion::Resume(node)) => act(vec![Edit::Recover(node)]),
-            Self::Try(Suggestion::Split(side)) => act(session.splitting(side)),
-            Self::Try(Suggestion::Promote(node, timer) | Suggestion::Follow(node, timer)) => {
+            Self::StartTour => Intent::Live(LiveIntent::PlayIntroStory),
+            Self::ResumePlayback => Intent::Act(Action::Play),
+            Self::ApplySuggestion(Suggestion::Crash(node)) => act(vec![Edit::Crash(node?)]),
+            Self::ApplySuggestion(Suggestion::Restart(node) | Suggestion::Resume(node)) => {
+                act(vec![Edit::Recover(node)])
+            }
+            Self::ApplySuggestion(Suggestion::Split(side)) => act(session.edits_to_partition(side)),
+            Self::ApplySuggestion(Suggestion::Promote(node, timer) | Suggestion::Follow(node, timer)) => {
                 act(vec![Edit::Timeout(node, timer)])
             }
-            Self::Try(Suggestion::Heal) => act(session.repairing_network()),
-            Self::Try(Suggestion::RepairDisk(node)) => act(session.repairing_disk(node)),
-            Self::Try(Suggestion::Propose(node)) => act(vec![Edit::Write(node, Key(0), None)]),
-            Self::Try(Suggestion::AddVote(node)) => {
-                Intent::Set { parameter: Parameter::Weight(node), value: Suggestion::VOTES, gesture: None }
-            }
-            Self::Try(Suggestion::StartAgain) => Intent::Live(LiveIntent::StartAgain),
+            Self::ApplySuggestion(Suggestion::Heal) => act(session.edits_to_repair_network()),
+            Self::ApplySuggestion(Suggestion::RepairDisk(node)) => act(session.repairing_disk(node)),
+            Self::ApplySuggestion(Suggestion::Propose(node)) => act(vec![Edit::Write(node, Key(0), None)]),
+            Self::ApplySuggestion(Suggestion::AddVote(node)) => Intent::Set {
+                parameter: Parameter::Weight(node),
+                value: Suggestion::SUGGESTED_WEIGHT,
+                gesture: None,
+            },
+            Self::ApplySuggestion(Suggestion::StartAgain) => Intent::Live(LiveIntent::StartAgain),
         })
     }
 }
 
 /// Returns a suggestion's hint and button label. Both are empty if the session does not allow the edit.
-fn offer(suggestion: Suggestion, session: &Session, lang: Lang) -> [String; 2] {
-    const NONE: Text = Text::same("");
+fn hint_and_button_label(suggestion: Suggestion, session: &Session, lang: Lang) -> [String; 2] {
+    const EMPTY_TEXT: Text = Text::same("");
     let (field, node, texts) = match suggestion {
-        Suggestion::Crash(None) => ("faults", None, [text!("Tap a node and crash it."), NONE]),
+        Suggestion::Crash(None) => ("faults", None, [text!("Tap a node and crash it."), EMPTY_TEXT]),
         Suggestion::Crash(node) => {
             ("faults", node, [text!("Tap {node} and crash it."), text!("Crash {node}")])
         }
-        Suggestion::Restart(node) => ("faults", Some(node), [NONE, text!("Restart {node}")]),
-        Suggestion::Resume(node) => ("faults", Some(node), [NONE, text!("Resume {node}")]),
-        Suggestion::RepairDisk(node) => ("faults", Some(node), [NONE, text!("Repair the disk on {node}")]),
+        Suggestion::Restart(node) => ("faults", Some(node), [EMPTY_TEXT, text!("Restart {node}")]),
+        Suggestion::Resume(node) => ("faults", Some(node), [EMPTY_TEXT, text!("Resume {node}")]),
+        Suggestion::RepairDisk(node) => {
+            ("faults", Some(node), [EMPTY_TEXT, text!("Repair the disk on {node}")])
+        }
         Suggestion::Split(_) => (
             "faults",
             None,
@@ -67,8 +73,8 @@ fn offer(suggestion: Suggestion, session: &Session, lang: Lang) -> [String; 2] {
             Some(node),
             [text!("{node} does not replicate from the new leader."), text!("Repoint {node}")],
         ),
-        Suggestion::Heal => ("faults", None, [NONE, text!("Heal the network")]),
-        Suggestion::Propose(_) => ("by_hand", None, [NONE, text!("Propose another value")]),
+        Suggestion::Heal => ("faults", None, [EMPTY_TEXT, text!("Heal the network")]),
+        Suggestion::Propose(_) => ("by_hand", None, [EMPTY_TEXT, text!("Propose another value")]),
         Suggestion::AddVote(node) => (
             "weights",
             Some(node),
@@ -76,39 +82,39 @@ fn offer(suggestion: Suggestion, session: &Session, lang: Lang) -> [String; 2] {
         ),
         Suggestion::StartAgain => return [String::new(), START_AGAIN.get(lang).to_owned()],
     };
-    let texts = if session.may_edit(field) { texts } else { [NONE; 2] };
+    let texts = if session.may_edit(field) { texts } else { [EMPTY_TEXT; 2] };
     texts.map(|text| text.with(lang, &[("node", &node.map(|node| node.to_string()).unwrap_or_default())]))
 }
 
-struct Contents {
+struct StatusPanelContents {
     headline: String,
     detail: String,
     hint: String,
-    button: (String, Next),
+    button: (String, PanelButtonAction),
     is_alarming: bool,
 }
 
-impl Contents {
-    fn of(host: &Host, session: &Session, lang: Lang) -> Self {
+impl StatusPanelContents {
+    fn from_session(host: &Host, session: &Session, lang: Lang) -> Self {
         if let Some(changed) = session.what_changed() {
             return Self {
                 headline: changed.headline.get(lang).to_owned(),
-                detail: host.reason(lang),
+                detail: host.describe_change_cause(lang),
                 hint: String::new(),
-                button: (text!("Continue").get(lang).to_owned(), Next::Continue),
-                is_alarming: changed.is_alarming,
+                button: (text!("Continue").get(lang).to_owned(), PanelButtonAction::ResumePlayback),
+                is_alarming: changed.is_failing_or_unsafe,
             };
         }
         let (status, scenario) = (session.status(), session.scenario());
-        let suggestion = if session.is_full() {
+        let suggestion = if session.has_reached_live_limit() {
             Suggestion::StartAgain
         } else {
             status.map_or(Suggestion::Crash(None), |status| status.suggestion)
         };
-        let [hint, button] = offer(suggestion, session, lang);
+        let [hint, button] = hint_and_button_label(suggestion, session, lang);
         let offers_tour = matches!(suggestion, Suggestion::Crash(_))
             && scenario.faults.is_empty()
-            && !scenario.has_state()
+            && !scenario.has_starting_state()
             && !host.is_embedded()
             && has_tour(session);
         let step = session.live_step().map(|step| (&step.headline, &step.detail));
@@ -119,7 +125,7 @@ impl Contents {
                 .or_else(|| introduction(scenario, lang))
                 .unwrap_or_default(),
             detail: caption.map(|(_, detail)| detail.get(lang).to_owned()).unwrap_or_default(),
-            hint: if session.is_full() {
+            hint: if session.has_reached_live_limit() {
                 RUN_FULL.get(lang).to_owned()
             } else if is_replaying(session) {
                 text!("Replaying. A new action replaces the later ones.").get(lang).to_owned()
@@ -127,9 +133,9 @@ impl Contents {
                 hint
             },
             button: if offers_tour {
-                (text!("Take the tour").get(lang).to_owned(), Next::Tour)
+                (text!("Take the tour").get(lang).to_owned(), PanelButtonAction::StartTour)
             } else {
-                (button, Next::Try(suggestion))
+                (button, PanelButtonAction::ApplySuggestion(suggestion))
             },
             is_alarming: step.is_none() && status.is_some_and(|status| status.facts.violation.is_some()),
         }
@@ -143,45 +149,47 @@ fn is_replaying(session: &Session) -> bool {
     faults
         .chain(plan.interventions.iter().map(|action| action.at()))
         .flatten()
-        .any(|at| session.wanted() < at && at <= session.end())
+        .any(|at| session.playhead_target() < at && at <= session.seekable_end())
 }
 
 /// Returns whether the protocol has a story. It is assumed to have one until its scenarios are loaded.
 fn has_tour(session: &Session) -> bool {
     let entry = session.scenario().entry;
-    !entry.is_complete() || !entry.scenarios.is_empty()
+    !entry.is_fully_loaded() || !entry.scenarios.is_empty()
 }
 
-pub(crate) fn panel(props: &PanelProps) -> Html {
+pub(crate) fn render_panel(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
-    let Contents { headline, detail, hint, button: (name, next), is_alarming } =
-        host.read(|session| Contents::of(host, session, lang));
-    let is_pending = host.read(|session| session.what_changed().map(|changed| changed.is_pending));
-    let tied = |text: &str| host.read(|session| tied(text, session.focused(), lang));
+    let StatusPanelContents { headline, detail, hint, button: (name, next), is_alarming } =
+        host.read(|session| StatusPanelContents::from_session(host, session, lang));
+    let is_pending = host.read(|session| session.what_changed().map(|changed| changed.is_cause_pending));
+    let tied = |text: &str| host.read(|session| render_linked_caption(text, session.focused(), lang));
     let onclick = {
         let host = host.clone();
-        move |_| host.read(|session| next.intent(session)).into_iter().for_each(|intent| host.perform(intent))
+        move |_| {
+            host.read(|session| next.to_intent(session)).into_iter().for_each(|intent| host.perform(intent))
+        }
     };
     html! {
         <>
             <div class={classes!("say-words", is_alarming.then_some("broken"), is_pending.map_or("status", |_| "answer"))}>
                 <div role="status" aria-live="polite" aria-atomic="true" aria-busy={is_pending.unwrap_or(false).to_string()}>
-                    <h2>{ tied(&unbroken(&headline)) }</h2>
+                    <h2>{ tied(&with_non_breaking_spaces(&headline)) }</h2>
                     if is_pending.is_none() { <p>{ tied(&detail) }</p> }
                 </div>
             </div>
             if is_pending.is_some() {
                 // The cause comes last, because after several faults it is long enough to push the table out of sight.
-                { host.changes(props) }
+                { host.render_changes_table(props) }
                 <p class="cause" aria-live="polite">{ tied(&detail) }</p>
             }
-            if host.read(super::is_open) {
+            if host.read(super::is_sandbox_open) {
                 <div class="say-do suggestion">
-                    <p>{ host.named(&hint) }</p>
-                    <span class="going"><button id="go-on" class="go" type="button" hidden={name.is_empty()} {onclick}>{ host.named(&name) }</button></span>
+                    <p>{ host.apply_names(&hint) }</p>
+                    <span class="going"><button id="go-on" class="go" type="button" hidden={name.is_empty()} {onclick}>{ host.apply_names(&name) }</button></span>
                 </div>
             }
-            { host.presenter(props) }
+            { host.render_presenter_controls(props) }
         </>
     }
 }

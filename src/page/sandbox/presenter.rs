@@ -1,7 +1,7 @@
 //! The controls below a live run's caption in Present mode: the navigation buttons of an interrupted lesson, and
 //! the leader's card.
 
-use super::performs;
+use super::perform_on_click;
 use crate::host::PanelProps;
 use crate::platform::dom;
 use crate::stage::progress;
@@ -13,20 +13,21 @@ use yew::prelude::*;
 
 /// Returns the leader whose replication progress is shown in Present mode. This is the leader involved in the event
 /// being presented, or else the one with the highest term.
-fn leader(session: &Session) -> Option<NodeId> {
+fn leader_to_show(session: &Session) -> Option<NodeId> {
     let involved = session.live_step().map(|step| step.nodes).unwrap_or_default();
     let leaders = session.frame().nodes.iter().filter(|node| node.leads && node.health != Health::Crashed);
     let leader = leaders.max_by_key(|node| (involved.contains(node.id), node.epoch))?;
     (session.is_presented() && session.what_changed().is_none()).then_some(leader.id)
 }
 
-pub(crate) fn presenter(PanelProps { host, lang, .. }: &PanelProps) -> Html {
+pub(crate) fn render_presenter_controls(PanelProps { host, lang, .. }: &PanelProps) -> Html {
     let lang = *lang;
-    let card = host.read(|session| progress::table(host, session.focused(), leader(session)?));
-    if host.read(super::is_open) {
+    let card = host
+        .read(|session| progress::render_progress_table(host, session.focused(), leader_to_show(session)?));
+    if host.read(super::is_sandbox_open) {
         return card.unwrap_or_default();
     }
-    let to_lesson = performs(host, Intent::Act(Action::Revert)).reform(|event| {
+    let to_lesson = perform_on_click(host, Intent::Act(Action::Revert)).reform(|event| {
         // This button is about to be removed, so the focus must move.
         dom::focus_soon("go-on".to_owned());
         event
@@ -34,8 +35,8 @@ pub(crate) fn presenter(PanelProps { host, lang, .. }: &PanelProps) -> Html {
     html! {
         <div class="detour-do">
             <span class="going">
-                <button class="btn" type="button" onclick={performs(host, Intent::Live(LiveIntent::PreviousStep))}>{ WATCH_BACK.get(lang) }</button>
-                <button id="go-on" class="go" type="button" onclick={performs(host, Intent::Live(LiveIntent::NextStep))}>{ WATCH_NEXT.get(lang) }</button>
+                <button class="btn" type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::PreviousStep))}>{ WATCH_BACK.get(lang) }</button>
+                <button id="go-on" class="go" type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::NextStep))}>{ WATCH_NEXT.get(lang) }</button>
                 <button class="btn" type="button" aria-keyshortcuts="L" onclick={to_lesson}>{ BACK_TO_LESSON.get(lang) }<kbd class="not-phone" aria-hidden="true">{ "L" }</kbd></button>
             </span>
             { card }

@@ -1,7 +1,7 @@
 //! Keeps the code editor in `www/script/editor.js` in sync with the session. A single editor moves between the
 //! Details and Watch views, keeping its cursor and undo history.
 
-use super::{drafts, help, homework, lines, source, testing, words};
+use super::{drafts, help, homework, lines, source_code, testing, words};
 use crate::host::{Host, PanelProps};
 use crate::platform::interpreter;
 use quorate::model::Lang;
@@ -40,7 +40,7 @@ extern "C" {
 }
 
 #[derive(Serialize)]
-struct Options {
+struct CodeEditorOptions {
     label: &'static str,
     completions: &'static str,
     fixed: bool,
@@ -49,69 +49,76 @@ struct Options {
 
 /// The page's single code editor, and the host and scenario whose code it shows.
 #[derive(Default)]
-struct Mounted {
+struct MountedEditor {
     editor: OnceCell<Handle>,
     /// The host whose code is in the editor. An embed creates a new host for each run.
     host: RefCell<Option<Host>>,
     /// The scenario that the editor's code belongs to.
-    opened: RefCell<Weak<Scenario>>,
+    opened_scenario: RefCell<Weak<Scenario>>,
 }
 
-impl Mounted {
+impl MountedEditor {
     /// Returns the host, or `None` if it has since opened a scenario that the editor does not show.
-    fn host(&self) -> Option<Host> {
+    fn host_if_current(&self) -> Option<Host> {
         let host = self.host.borrow().clone()?;
-        host.read(|session| self.opened.borrow().ptr_eq(&Rc::downgrade(session.opened()))).then_some(host)
+        host.read(|session| self.opened_scenario.borrow().ptr_eq(&Rc::downgrade(session.opened())))
+            .then_some(host)
     }
 }
 
 /// Returns the editor, or `None` until it has been downloaded.
-pub(super) fn handle(host: &Host) -> Option<Handle> {
-    host.state::<Mounted>().editor.get().cloned()
+pub(super) fn loaded_editor(host: &Host) -> Option<Handle> {
+    host.shared_state::<MountedEditor>().editor.get().cloned()
 }
 
 /// Clears the undo history, which otherwise survives opening another scenario with the same code.
 pub(super) fn clear_history(host: &Host) {
-    if let Some(editor) = handle(host) {
+    if let Some(editor) = loaded_editor(host) {
         editor.set_source("", true);
-        editor.set_source(&host.read(source), true);
+        editor.set_source(&host.read(source_code), true);
     }
 }
 
-async fn fetch(mounted: Rc<Mounted>) -> Result<(), ()> {
+async fn load_editor(mounted: Rc<MountedEditor>) -> Result<(), ()> {
     let bundle: Bundle = interpreter::import("editor").await?.unchecked_into();
     mounted.editor.get_or_init(|| {
         let (changed, tested) = (Rc::clone(&mounted), Rc::clone(&mounted));
-        let change = move |code: String| changed.host().is_some_and(|host| drafts::edit(&host, &code));
+        let change = move |code: String| {
+            changed.host_if_current().is_some_and(|host| drafts::apply_edit(&host, &code))
+        };
         let on_change = Closure::<dyn Fn(String) -> bool>::new(change);
-        let on_test = Closure::<dyn Fn()>::new(move || tested.host().iter().for_each(testing::start));
+        let on_test =
+            Closure::<dyn Fn()>::new(move || tested.host_if_current().iter().for_each(testing::start));
         bundle.mount(on_change.into_js_value(), on_test.into_js_value())
     });
     Ok(())
 }
 
-fn options(lang: Lang, fixed: bool) -> JsValue {
+fn editor_options(lang: Lang, fixed: bool) -> JsValue {
     let (label, completions) = (words::EDITOR.get(lang), words::COMPLETIONS.get(lang));
-    let help = help::INTERFACE.iter().map(|(signature, help)| (*signature, help.get(lang))).collect();
-    serde_wasm_bindgen::to_value(&Options { label, completions, fixed, help }).unwrap_or_default()
+    let help = help::NODE_API_DOCS.iter().map(|(signature, help)| (*signature, help.get(lang))).collect();
+    serde_wasm_bindgen::to_value(&CodeEditorOptions { label, completions, fixed, help }).unwrap_or_default()
 }
 
 /// Shows the session's code in the editor. Once the run is computed, also highlights the faulty line and the line
 /// that caused the current step.
-fn follow(editor: &Handle, host: &Host) {
-    let mounted = host.state::<Mounted>();
+fn sync_with_session(editor: &Handle, host: &Host) {
+    let mounted = host.shared_state::<MountedEditor>();
     mounted.host.replace(Some(host.clone()));
     let opened = host.read(|session| Rc::downgrade(session.opened()));
-    editor.set_source(&host.read(source), !mounted.opened.replace(opened.clone()).ptr_eq(&opened));
+    editor.set_source(
+        &host.read(source_code),
+        !mounted.opened_scenario.replace(opened.clone()).ptr_eq(&opened),
+    );
     let marks = host.read(|session| {
-        let cause = lines::cause(session, host.sought());
+        let cause = lines::line_to_highlight(session, host.last_seek_record());
         // Scroll to the line only while paused or narrating, because continuous playback would make the code jump
         // around.
         let follows = !session.playback().playing || session.playback().speed == Speed::Auto;
         session
             .computing()
             .is_none()
-            .then(|| (lines::wrong(session).unwrap_or(0), cause.unwrap_or(0), follows))
+            .then(|| (lines::faulty_line(session).unwrap_or(0), cause.unwrap_or(0), follows))
     });
     if let Some((defect, cause, follows)) = marks {
         editor.mark(defect, cause, follows);
@@ -119,35 +126,35 @@ fn follow(editor: &Handle, host: &Host) {
 }
 
 #[component]
-pub(super) fn Editor(props: &PanelProps) -> Html {
+pub(super) fn CodeEditor(props: &PanelProps) -> Html {
     let (host, lang) = (props.host.clone(), props.lang);
     let room = use_node_ref();
-    let fetched = use_state_eq(|| handle(&host).map(|_| Ok(())));
-    let (setter, mounted) = (fetched.setter(), host.state::<Mounted>());
+    let fetched = use_state_eq(|| loaded_editor(&host).map(|_| Ok(())));
+    let (setter, mounted) = (fetched.setter(), host.shared_state::<MountedEditor>());
     let load = Callback::from(move |()| {
         let (setter, mounted) = (setter.clone(), Rc::clone(&mounted));
-        spawn_local(async move { setter.set(Some(fetch(mounted).await)) });
+        spawn_local(async move { setter.set(Some(load_editor(mounted).await)) });
     });
     let retry = load.reform(|_: MouseEvent| ());
     use_effect_with((), move |()| load.emit(()));
     use_effect_with((host.clone(), *fetched, room.clone()), |(host, _, room)| {
-        handle(host).zip(room.cast::<Element>()).inspect(|(editor, room)| editor.attach(room));
+        loaded_editor(host).zip(room.cast::<Element>()).inspect(|(editor, room)| editor.attach(room));
     });
     use_effect_with(
         (
             host.clone(),
             *fetched,
             lang,
-            host.read(|session| !session.may_edit("script")) || homework::needs_name(&host),
+            host.read(|session| !session.may_edit("script")) || homework::needs_student_name(&host),
         ),
         |(host, _, lang, fixed)| {
-            handle(host).inspect(|editor| editor.configure(options(*lang, *fixed)));
+            loaded_editor(host).inspect(|editor| editor.configure(editor_options(*lang, *fixed)));
         },
     );
-    use_effect_with((host.clone(), host.read(lines::of_selection)), |(host, line)| {
-        handle(host).zip(*line).inspect(|(editor, line)| editor.reveal(*line));
+    use_effect_with((host.clone(), host.read(lines::selected_message_line)), |(host, line)| {
+        loaded_editor(host).zip(*line).inspect(|(editor, line)| editor.reveal(*line));
     });
-    use_effect(move || _ = handle(&host).inspect(|editor| follow(editor, &host)));
+    use_effect(move || _ = loaded_editor(&host).inspect(|editor| sync_with_session(editor, &host)));
     html! {
         <div class="code-room">
             <div ref={room} />

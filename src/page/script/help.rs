@@ -4,7 +4,7 @@ use quorate::model::{Lang, Text};
 use yew::prelude::*;
 
 /// Each API signature with its help text.
-pub(super) const INTERFACE: &[(&str, Text)] = &[
+pub(super) const NODE_API_DOCS: &[(&str, Text)] = &[
     ("start(node)", START),
     ("message(node, from, body)", MESSAGE),
     ("timer(node, name)", TIMER),
@@ -33,7 +33,7 @@ pub(super) const INTERFACE: &[(&str, Text)] = &[
 ];
 
 /// Renders the API reference as a collapsed section.
-pub(super) fn view(lang: Lang) -> Html {
+pub(super) fn render_api_reference(lang: Lang) -> Html {
     let entry = |(signature, help): &(&'static str, Text)| {
         html! { <><dt class="mono">{ *signature }</dt><dd>{ help.get(lang) }</dd></> }
     };
@@ -41,7 +41,7 @@ pub(super) fn view(lang: Lang) -> Html {
         <details class="code-task">
             <summary>{ TITLE.get(lang) }</summary>
             <div class="code-interface" tabindex="0" role="group" aria-label={TITLE.get(lang)}>
-                <dl>{ for INTERFACE.iter().map(entry) }</dl>
+                <dl>{ for NODE_API_DOCS.iter().map(entry) }</dl>
             </div>
         </details>
     }

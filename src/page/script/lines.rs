@@ -3,21 +3,24 @@
 use quorate::model::Time;
 use quorate::script::{defect, line_of, line_of_message};
 use quorate::session::{Selection, Session};
-use quorate::sim::Kind;
-use quorate::tell::{wrong_event, wrong_line};
+use quorate::sim::RecordKind;
+use quorate::tell::{faulty_event, faulty_event_and_line};
 
 /// Returns the number of the event that caused the run to fail, and the script line responsible.
-fn wrong_step(session: &Session) -> Option<(u32, u32)> {
-    session.computing().is_none().then(|| wrong_line(session.focused().scenario(), session.run()))?
+fn displayed_faulty_event_and_line(session: &Session) -> Option<(u32, u32)> {
+    session
+        .computing()
+        .is_none()
+        .then(|| faulty_event_and_line(session.focused().scenario(), session.run()))?
 }
 
 /// Returns the line whose error stopped a node, or else the line of the step that caused the failure.
-pub(super) fn wrong(session: &Session) -> Option<u32> {
-    defect(session.run()).map(|(line, _)| line).or_else(|| Some(wrong_step(session)?.1))
+pub(super) fn faulty_line(session: &Session) -> Option<u32> {
+    defect(session.run()).map(|(line, _)| line).or_else(|| Some(displayed_faulty_event_and_line(session)?.1))
 }
 
 /// Returns the number of the script line that sent the selected message.
-pub(super) fn of_selection(session: &Session) -> Option<u32> {
+pub(super) fn selected_message_line(session: &Session) -> Option<u32> {
     let Selection::Message(name) = session.selection() else { return None };
     let flight = session.frame().flights.iter().find(|flight| flight.name() == name)?;
     line_of_message(&flight.brief)
@@ -26,18 +29,18 @@ pub(super) fn of_selection(session: &Session) -> Option<u32> {
 /// Returns the source line to highlight for the current step. In order of preference, this is the line of
 /// `seek_record` if it belongs to the step, the line that sent the selected message, the step's faulty line, its
 /// last line that sent a message, or its last line with any effect.
-pub(super) fn cause(session: &Session, sought: Option<usize>) -> Option<u32> {
+pub(super) fn line_to_highlight(session: &Session, seek_record: Option<usize>) -> Option<u32> {
     let (run, event) = (session.run(), session.frame().event);
     let records = run.trace().records_until(event.checked_sub(1)?)..run.trace().records_until(event);
     let line = |record| line_of(run, record);
-    let chosen = sought.filter(|record| records.contains(record)).and_then(line);
+    let chosen = seek_record.filter(|record| records.contains(record)).and_then(line);
     // Nothing is highlighted before the run starts, so that the editor opens at the top.
     let step = records.rev().filter(|_| session.frame().at > Time(0));
-    let sends = step.clone().filter(|record| run.trace().records()[*record].kind == Kind::Send);
-    chosen.or_else(|| of_selection(session)).or_else(|| {
+    let sends = step.clone().filter(|record| run.trace().records()[*record].kind == RecordKind::Send);
+    chosen.or_else(|| selected_message_line(session)).or_else(|| {
         // At the faulty step, highlight only the faulty line, because any other line would be mistaken for the bug.
-        if session.computing().is_none() && wrong_event(session.focused().scenario(), run) == Some(event) {
-            return wrong_step(session).map(|(_, line)| line);
+        if session.computing().is_none() && faulty_event(session.focused().scenario(), run) == Some(event) {
+            return displayed_faulty_event_and_line(session).map(|(_, line)| line);
         }
         sends.chain(step).find_map(line)
     })

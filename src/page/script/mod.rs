@@ -8,80 +8,81 @@ quorate::model::translations!(crate::script);
 mod course;
 mod drafts;
 mod editor;
+mod exercises;
 mod help;
 pub(crate) mod homework;
 mod lines;
 mod panel;
 mod rerun;
 mod testing;
-mod ways;
 pub(crate) mod words;
 
 use crate::host::{ByAddress, Host, PanelProps, mode};
 use crate::platform::interpreter;
 use crate::platform::parts::{self, later};
 use crate::words::NO_INTERPRETER;
-use quorate::model::late::{Functions, Late};
+pub(crate) use exercises::{open_code, render_gallery_cards, switch_to_user_code};
+use quorate::model::late::{FunctionTable, LazyTable};
 use quorate::model::{Fact, Lang, Text};
-use quorate::scenario::{Refusal, Scenario};
+use quorate::scenario::{InputError, Scenario};
 use quorate::session::{Action, Intent, Session};
 use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
-pub(crate) use ways::{adopt, cards, open_code};
 use yew::prelude::*;
 
 /// The functions that are loaded when the first script is opened.
-struct Scripting {
-    panel: fn(PanelProps) -> Html,
+struct ScriptUiFunctions {
+    render_panel: fn(PanelProps) -> Html,
 }
 
-impl Functions for Scripting {
-    const TABLE: &'static Self = &Self { panel: |props| html! { <panel::Panel ..props /> } };
+impl FunctionTable for ScriptUiFunctions {
+    const TABLE: &'static Self = &Self { render_panel: |props| html! { <panel::CodePanel ..props /> } };
 }
 
 /// The code panel's entry points, which are registered once both its wasm file and the JavaScript interpreter have
 /// loaded.
-static SCRIPTING: Late<Scripting> = Late::empty();
+static SCRIPT_UI_FUNCTIONS: LazyTable<ScriptUiFunctions> = LazyTable::empty();
 
 later! {
-    script: fn part() -> () {
-        mode::COURSE.fill();
-        quorate::tell::fill_failures();
-        SCRIPTING.fill();
+    script: fn load_script_part() -> () {
+        mode::COURSE_FUNCTIONS.register();
+        quorate::tell::register_script_failure_narrator();
+        SCRIPT_UI_FUNCTIONS.register();
     }
 }
 
 /// Returns whether a scenario has a script and script support is not loaded yet.
-pub(crate) fn waits(scenario: &Scenario) -> bool {
-    scenario.has_script() && SCRIPTING.filled().is_none()
+pub(crate) fn awaits_interpreter(scenario: &Scenario) -> bool {
+    scenario.has_script() && SCRIPT_UI_FUNCTIONS.get_if_registered().is_none()
 }
 
 /// Downloads the interpreter and the wasm part for scripts. Returns an error message on failure.
-pub(crate) async fn fetch() -> Result<(), Text> {
+pub(crate) async fn load_script_support() -> Result<(), Text> {
     interpreter::load().await.map_err(|()| NO_INTERPRETER)?;
-    parts::fetch(part).await.map_err(|_| NO_INTERPRETER)
+    parts::load_with_retries(load_script_part).await.map_err(|_| NO_INTERPRETER)
 }
 
 /// Loads script support and calls `then`, unless another scenario has been opened meanwhile.
-pub(crate) fn when_ready(host: &Host, then: impl FnOnce(&Host) + 'static) {
-    fetch_then(host, NO_INTERPRETER, Box::new(then));
+pub(crate) fn when_interpreter_ready(host: &Host, then: impl FnOnce(&Host) + 'static) {
+    load_script_support_then(host, NO_INTERPRETER, Box::new(then));
 }
 
 /// Shows the error `why`, with a button that retries the download and calls `then` on success.
 pub(crate) fn offer_retry(host: &Host, why: Text, then: Box<dyn FnOnce(&Host)>) {
     let (retrying, then) = (host.clone(), Cell::new(Some(then)));
-    let retry = move |()| then.take().into_iter().for_each(|then| fetch_then(&retrying, why, then));
+    let retry =
+        move |()| then.take().into_iter().for_each(|then| load_script_support_then(&retrying, why, then));
     host.offer_retry(why.get(host.lang()), retry.into());
 }
 
-fn fetch_then(host: &Host, failure: Text, then: Box<dyn FnOnce(&Host)>) {
+fn load_script_support_then(host: &Host, failure: Text, then: Box<dyn FnOnce(&Host)>) {
     let host = host.clone();
     spawn_local(async move {
         let opened = || host.read(|session| ByAddress(session.opened().clone()));
         let before = opened();
-        host.set_fetching(true);
-        let fetched = fetch().await;
-        host.set_fetching(false);
+        host.set_loading_interpreter(true);
+        let fetched = load_script_support().await;
+        host.set_loading_interpreter(false);
         match fetched {
             Ok(()) if before == opened() => then(&host),
             Ok(()) => {}
@@ -92,25 +93,32 @@ fn fetch_then(host: &Host, failure: Text, then: Box<dyn FnOnce(&Host)>) {
 
 /// Performs a user command on the session. A command that opens the first script is deferred until the JavaScript
 /// interpreter has loaded.
-pub(crate) fn perform(host: &Host, session: &mut Session, mut intent: Intent) -> Result<(), Refusal> {
-    if matches!(&intent, Intent::Act(Action::Open(scenario, _)) if waits(scenario)) {
-        when_ready(host, |host| host.perform(intent));
+pub(crate) fn perform_intent(
+    host: &Host,
+    session: &mut Session,
+    mut intent: Intent,
+) -> Result<(), InputError> {
+    if matches!(&intent, Intent::Act(Action::Open(scenario, _)) if awaits_interpreter(scenario)) {
+        when_interpreter_ready(host, |host| host.perform(intent));
         return Ok(());
     }
     if let Intent::Act(Action::Open(scenario, _)) = &mut intent {
-        homework::inherit(session, scenario);
+        homework::inherit_handout(session, scenario);
     }
     session.perform(intent)
 }
 
 /// Renders the code panel if the focused run uses a script.
-pub(crate) fn view(props: PanelProps) -> Option<Html> {
+pub(crate) fn render_code_panel(props: PanelProps) -> Option<Html> {
     let has_code = props.host.read(|session| session.focused().scenario().script().is_some());
-    SCRIPTING.filled().filter(|_| has_code).map(|scripting| (scripting.panel)(props))
+    SCRIPT_UI_FUNCTIONS
+        .get_if_registered()
+        .filter(|_| has_code)
+        .map(|scripting| (scripting.render_panel)(props))
 }
 
 /// Renders the body of a message sent by a script.
-pub(crate) fn body(message: &Fact, lang: Lang) -> Option<Html> {
+pub(crate) fn render_message_body(message: &Fact, lang: Lang) -> Option<Html> {
     let body = message.quote()?;
     Some(
         html! { <pre class="quote mono" tabindex="0" role="group" aria-label={words::BODY.get(lang)}>{ body }</pre> },
@@ -118,12 +126,12 @@ pub(crate) fn body(message: &Fact, lang: Lang) -> Option<Html> {
 }
 
 /// Returns the source code of the focused run's script.
-fn source(session: &Session) -> String {
+fn source_code(session: &Session) -> String {
     session.focused().scenario().script().unwrap_or_default().to_owned()
 }
 
 /// Returns a click handler that calls `act` with the host.
-fn click(host: &Host, act: impl Fn(&Host) + 'static) -> Callback<MouseEvent> {
+fn click_handler(host: &Host, act: impl Fn(&Host) + 'static) -> Callback<MouseEvent> {
     let host = host.clone();
     Callback::from(move |_| act(&host))
 }

@@ -1,43 +1,43 @@
 //! The code panel, with the task description above the editor, and errors and test results below it.
 
-use super::editor::{self, Editor};
-use super::{click, course, drafts, help, homework, source, testing, words};
+use super::editor::{self, CodeEditor};
+use super::{click_handler, course, drafts, help, homework, source_code, testing, words};
 use crate::controls::icons::{Icon, icon};
-use crate::host::{Host, PanelProps, Shown};
+use crate::host::{DialogKind, Host, PanelProps};
 use crate::platform::dom;
-use crate::words::{SHARE, say};
+use crate::words::{SHARE, localize};
 use quorate::course::Exercise;
 use quorate::model::Lang;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[component]
-pub(super) fn Panel(props: &PanelProps) -> Html {
+pub(super) fn CodePanel(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
-    let exercise = host.read(homework::exercise);
-    let is_free = host.read(testing::is_offered);
-    let has_course = is_free && !host.is_embedded();
-    let has_task = has_course || is_free && exercise.is_some();
-    let result = testing::result(host, lang).filter(|_| is_free);
+    let exercise = host.read(homework::current_exercise);
+    let can_test = host.read(testing::can_test);
+    let has_course = can_test && !host.is_embedded();
+    let has_task = has_course || can_test && exercise.is_some();
+    let result = testing::render_result(host, lang).filter(|_| can_test);
     let keys = if host.read(|session| session.may_edit("script")) { words::KEYS } else { words::READ_ONLY };
     html! {
         <section class="code-panel" id="code" tabindex="-1" aria-label={words::CODE.get(lang)}>
             <div class="code-bar">
-                if has_course { { course::picker(host, exercise, lang) } } else { <span>{ words::CODE.get(lang) }</span> }
-                if !host.is_embedded() { { files(host, exercise, lang) } }
-                if is_free { { testing::button(host, lang) } }
+                if has_course { { course::render_exercise_picker(host, exercise, lang) } } else { <span>{ words::CODE.get(lang) }</span> }
+                if !host.is_embedded() { { render_file_buttons(host, exercise, lang) } }
+                if can_test { { testing::render_test_button(host, lang) } }
             </div>
-            <div>if has_task { { course::task(host, exercise, result.is_some(), lang) } }</div>
-            <div>if has_course { { help::view(lang) } }</div>
-            <div>if has_course { { course::note(host, exercise, lang) } }</div>
-            <div>if has_course { { course::earlier(host, exercise, lang) } }</div>
-            <Editor ..props.clone() />
-            <div class="code-defect" role="status">{ defect(host, lang) }</div>
+            <div>if has_task { { course::render_task_description(host, exercise, result.is_some(), lang) } }</div>
+            <div>if has_course { { help::render_api_reference(lang) } }</div>
+            <div>if has_course { { course::render_draft_notice(host, exercise, lang) } }</div>
+            <div>if has_course { { course::render_earlier_drafts_picker(host, exercise, lang) } }</div>
+            <CodeEditor ..props.clone() />
+            <div class="code-defect" role="status">{ render_script_error(host, lang) }</div>
             <div>{ result }</div>
-            if has_course && drafts::of(host, exercise) == Some(host.read(source)) {
+            if has_course && drafts::current_draft(host, exercise) == Some(host.read(source_code)) {
                 <p class="code-backup">
                     { words::MAY_BE_DELETED.get(lang) }{ " " }
-                    <button class="text-button" type="button" onclick={save(host, exercise)}>{ words::KEEP_COPY.get(lang) }</button>
+                    <button class="text-button" type="button" onclick={download_on_click(host, exercise)}>{ words::KEEP_COPY.get(lang) }</button>
                 </p>
             }
             <p class="code-keys">{ keys.get(lang) }</p>
@@ -46,17 +46,17 @@ pub(super) fn Panel(props: &PanelProps) -> Html {
 }
 
 /// Returns a click handler that downloads the code.
-fn save(host: &Host, exercise: Option<&'static Exercise>) -> Callback<MouseEvent> {
-    click(host, move |host| {
+fn download_on_click(host: &Host, exercise: Option<&'static Exercise>) -> Callback<MouseEvent> {
+    click_handler(host, move |host| {
         let name = format!("{}.js", exercise.map_or("node", |exercise| exercise.id));
-        _ = dom::save_file(&name, "text/javascript", &host.read(source));
+        _ = dom::save_file(&name, "text/javascript", &host.read(source_code));
     })
 }
 
 /// Renders the buttons that open, save and share code.
-fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
-    let save = save(host, exercise);
-    let (share, host) = (host.shows(Shown::Share), host.clone());
+fn render_file_buttons(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
+    let save = download_on_click(host, exercise);
+    let (share, host) = (host.show_dialog_on_click(DialogKind::Share), host.clone());
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         if let Some(files) = input.files() {
@@ -81,18 +81,19 @@ fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
 }
 
 /// Renders the error that stopped a node, with a button that jumps to its line.
-fn defect(host: &Host, lang: Lang) -> Option<Html> {
+fn render_script_error(host: &Host, lang: Lang) -> Option<Html> {
     let (line, why) = host.read(|session| {
         quorate::script::defect(session.run())
             .map(|(line, violation)| (line, violation.witness.sentence(lang)))
     })?;
-    let onclick = click(host, move |host| _ = editor::handle(host).inspect(|editor| editor.go_to(line)));
+    let onclick =
+        click_handler(host, move |host| _ = editor::loaded_editor(host).inspect(|editor| editor.go_to(line)));
     Some(html! {
         <p>
             if line > 0 {
-                <button class="btn small" type="button" {onclick}>{ say(words::LINE, lang, &[("n", &line.to_string())]) }</button>
+                <button class="btn small" type="button" {onclick}>{ localize(words::LINE, lang, &[("n", &line.to_string())]) }</button>
             }
-            { host.named(&why) }
+            { host.apply_names(&why) }
         </p>
     })
 }

@@ -1,44 +1,44 @@
 //! The editor for changes of weights and thresholds during a run. A change is applied either manually, on all nodes
 //! at once, or through the log.
 
-use super::{PartProps, fold};
+use super::{SetupSectionProps, render_collapsible};
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NumberBox, Segments};
-use crate::words::{self, say};
+use crate::controls::{NumberBox, SegmentedControl};
+use crate::words::{self, localize};
 use quorate::model::{NodeId, Time};
 use quorate::quorum::{Rule, WEIGHT_MAX};
 use quorate::scenario::CHANGES_MAX;
 use quorate::session::{Action, Edit};
-use quorate::sim::{Change, Way};
+use quorate::sim::{PlannedReconfiguration, ReconfigurationMethod};
 use yew::prelude::*;
 
 #[component]
-pub(super) fn Changes(props: &PartProps) -> Html {
+pub(super) fn RuleChangesSection(props: &SetupSectionProps) -> Html {
     let (host, scenario, lang) = (&props.host, &props.scenario.0, props.lang);
     let reconfigures = host.read(|session| session.run().reconfigures());
     let count = scenario.changes.len();
-    let add = |by: Way| {
+    let add = |by: ReconfigurationMethod| {
         let host = host.clone();
         // A new change starts with the rule of the last one.
         let last = scenario.changes.last().map_or_else(|| scenario.rule(), |change| change.rule.clone());
         Callback::from(move |_: MouseEvent| {
             let at = host.read(|session| session.frame().at);
-            let change = Change { at, by, rule: last.clone() };
-            host.act(Action::Edit(Edit::AddChange(change), None));
+            let change = PlannedReconfiguration { at, by, rule: last.clone() };
+            host.dispatch(Action::Edit(Edit::AddChange(change), None));
         })
     };
     let full = count >= CHANGES_MAX;
-    let change = |place| html! { <ChangeForm key={place} part={props.clone()} {place} {reconfigures} /> };
+    let change = |place| html! { <RuleChangeForm key={place} part={props.clone()} {place} {reconfigures} /> };
     let body = html! {
         <div>
             <p class="hint">{ words::CHANGES_HELP.get(lang) }</p>
             <div>{ for (0..count).map(change) }</div>
             <div class="buttons">
-                <button class="btn small" type="button" disabled={full} onclick={add(Way::Hand)}>
+                <button class="btn small" type="button" disabled={full} onclick={add(ReconfigurationMethod::Hand)}>
                     { icon(Icon::Plus) }{ words::CHANGE_BY_HAND.get(lang) }
                 </button>
                 if reconfigures {
-                    <button class="btn small" type="button" disabled={full} onclick={add(Way::Log)}>
+                    <button class="btn small" type="button" disabled={full} onclick={add(ReconfigurationMethod::Log)}>
                         { icon(Icon::Plus) }{ words::CHANGE_BY_LOG.get(lang) }
                     </button>
                 }
@@ -46,66 +46,75 @@ pub(super) fn Changes(props: &PartProps) -> Html {
         </div>
     };
     let extra = html! { <span class="count-pill">{ count.to_string() }</span> };
-    fold(words::CHANGES.get(lang), count > 0, extra, body)
+    render_collapsible(words::CHANGES.get(lang), count > 0, extra, body)
 }
 
 #[derive(PartialEq, Properties)]
-struct ChangeProps {
-    part: PartProps,
+struct RuleChangeFormProps {
+    part: SetupSectionProps,
     place: usize,
     /// Whether the protocol can change its quorum rule through its log.
     reconfigures: bool,
 }
 
 #[component]
-fn ChangeForm(props: &ChangeProps) -> Html {
-    let &ChangeProps { part: ref props, place, reconfigures } = props;
+fn RuleChangeForm(props: &RuleChangeFormProps) -> Html {
+    let &RuleChangeFormProps { part: ref props, place, reconfigures } = props;
     let (host, scenario, lang) = (&props.host, &props.scenario.0, props.lang);
-    let name = say(words::CHANGE_N, lang, &[("n", &(place + 1).to_string())]);
+    let name = localize(words::CHANGE_N, lang, &[("n", &(place + 1).to_string())]);
     let Some(change) = scenario.changes.get(place) else { return html! { <div /> } };
     let set = {
         let host = host.clone();
-        move |change: Change| host.act(Action::Edit(Edit::SetChange(place, change), None))
+        move |change: PlannedReconfiguration| {
+            host.dispatch(Action::Edit(Edit::SetChange(place, change), None))
+        }
     };
     let at = {
         let (set, change) = (set.clone(), change.clone());
         Callback::from(move |ms: Option<f64>| {
             if let Some(ms) = ms {
-                set(Change { at: Time((ms * 1e3) as u64), ..change.clone() });
+                set(PlannedReconfiguration { at: Time((ms * 1e3) as u64), ..change.clone() });
             }
         })
     };
     let way = {
         let (set, change) = (set.clone(), change.clone());
         Callback::from(move |way: usize| {
-            set(Change { by: if way == 0 { Way::Hand } else { Way::Log }, ..change.clone() });
+            set(PlannedReconfiguration {
+                by: if way == 0 { ReconfigurationMethod::Hand } else { ReconfigurationMethod::Log },
+                ..change.clone()
+            });
         })
     };
     let weight = |node: NodeId| {
         let (set, change, spec) = (set.clone(), change.clone(), scenario.spec());
-        let label = format!("{name}: {}", say(words::WEIGHT_OF, lang, &[("node", &host.name(node))]));
+        let label =
+            format!("{name}: {}", localize(words::WEIGHT_OF, lang, &[("node", &host.node_name(node))]));
         let value = f64::from(change.rule.weight_of(node).0);
         let on_change = Callback::from(move |value: Option<f64>| {
             let mut weights = change.rule.weights().to_vec();
             if let (Some(value), Some(slot)) = (value, weights.get_mut(node.index())) {
                 *slot = value as u8;
-                set(Change { rule: Rule::new(&weights, &spec.usual(&weights)), ..change.clone() });
+                set(PlannedReconfiguration {
+                    rule: Rule::new(&weights, &spec.default_thresholds(&weights)),
+                    ..change.clone()
+                });
             }
         });
         html! {
             <label key={node.0} class="change-weight">
-                <span aria-hidden="true">{ host.name(node) }</span>
+                <span aria-hidden="true">{ host.node_name(node) }</span>
                 <NumberBox {label} value={Some(value)} min={0.0} max={f64::from(WEIGHT_MAX)} {on_change} />
             </label>
         }
     };
     let remove = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::RemoveChange(place), None)))
+        Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(Edit::RemoveChange(place), None)))
     };
     let ways: Vec<AttrValue> =
         [words::BY_HAND_NOW, words::THROUGH_LOG].map(|word| word.get(lang).into()).to_vec();
-    let by_hand = change.by == Way::Hand;
+    let by_hand = change.by == ReconfigurationMethod::Hand;
     html! {
         <fieldset class="change">
             <legend>{ name.clone() }</legend>
@@ -122,7 +131,7 @@ fn ChangeForm(props: &ChangeProps) -> Html {
                 </span>
             </div>
             if reconfigures || !by_hand {
-                <Segments label={name.clone()} options={ways} chosen={Some(usize::from(!by_hand))} on_pick={way} />
+                <SegmentedControl label={name.clone()} options={ways} chosen={Some(usize::from(!by_hand))} on_pick={way} />
             }
             <div class="change-weights">{ for scenario.nodes().map(weight) }</div>
             <button class="text-button" type="button" onclick={remove}>{ words::REMOVE_CHANGE.get(lang) }</button>

@@ -1,20 +1,20 @@
 //! The section of the setup panel that edits the clients.
 
-use super::{PartProps, fold};
+use super::{SetupSectionProps, render_collapsible};
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NumberBox, Picker, RangeSlider, Scale, Segments, Slider, Toggle};
-use crate::words::{self, say};
+use crate::controls::{NumberBox, Picker, RangeSlider, SegmentedControl, Slider, SliderScale, Toggle};
+use crate::words::{self, localize};
 use quorate::model::{NodeId, Span, SpanRange, Text, Time};
 use quorate::scenario::CLIENTS_MAX;
 use quorate::session::{Action, Edit};
-use quorate::sim::{Asks, ClientPlan, Pace};
+use quorate::sim::{ClientPlan, Pace, WorkloadKind};
 use yew::prelude::*;
 
 /// The upper bound of the sliders for pauses, rates and retries, in µs, unless the current value is larger.
-const SLIDER_MOST: u64 = 2_000_000;
+const SLIDER_US_MAX: u64 = 2_000_000;
 
 #[component]
-pub(super) fn Clients(props: &PartProps) -> Html {
+pub(super) fn ClientsSection(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
     let plans = &scenario.clients;
     let add = {
@@ -22,7 +22,7 @@ pub(super) fn Clients(props: &PartProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             let mut plans = plans.clone();
             plans.push(plans.last().cloned().unwrap_or_default());
-            host.act(Action::Edit(Edit::Clients(plans), None));
+            host.dispatch(Action::Edit(Edit::Clients(plans), None));
         })
     };
     let count = plans.len().to_string();
@@ -30,87 +30,94 @@ pub(super) fn Clients(props: &PartProps) -> Html {
     let body = html! {
         <div>
             <div>{ none }</div>
-            <div>{ for (0..plans.len()).map(|place| html! { <Client key={place} part={props.clone()} {place} /> }) }</div>
+            <div>{ for (0..plans.len()).map(|place| html! { <ClientForm key={place} part={props.clone()} {place} /> }) }</div>
             <button class="btn small" type="button" disabled={plans.len() >= CLIENTS_MAX} onclick={add}>
                 { icon(Icon::Plus) }{ words::ADD_CLIENT.get(lang) }
             </button>
         </div>
     };
-    fold(words::CLIENTS.get(lang), false, html! { <span class="count-pill">{ count }</span> }, body)
+    render_collapsible(
+        words::CLIENTS.get(lang),
+        false,
+        html! { <span class="count-pill">{ count }</span> },
+        body,
+    )
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct ClientProps {
-    part: PartProps,
+struct ClientFormProps {
+    part: SetupSectionProps,
     /// The index of the client.
     place: usize,
 }
 
 /// The form for one client's settings. It is a component so that nothing is computed while the section is collapsed.
 #[component]
-fn Client(props: &ClientProps) -> Html {
-    let ClientProps { part: props, place } = props;
+fn ClientForm(props: &ClientFormProps) -> Html {
+    let ClientFormProps { part: props, place } = props;
     let (place, scenario, lang) = (*place, &props.scenario.0, props.lang);
     let Some(plan) = scenario.clients.get(place) else { return html! { <div /> } };
-    let name = props.host.named(&say(words::CLIENT_N, lang, &[("n", &(place + 1).to_string())]));
-    let sender = Sender { props: props.clone(), place };
+    let name = props.host.apply_names(&localize(words::CLIENT_N, lang, &[("n", &(place + 1).to_string())]));
+    let editor = ClientEditor { props: props.clone(), client_index: place };
     let label = |what: Text| format!("{name}: {}", what.get(lang));
     let amount = |what, value, least, most, unit, set: fn(&mut ClientPlan, u64)| {
-        number_row(&sender, &name, what, value, (least, most), unit, set)
+        number_row(&editor, &name, what, value, (least, most), unit, set)
     };
     let target = {
-        let sender = sender.clone();
+        let editor = editor.clone();
         Callback::from(move |choice: usize| {
-            sender.change(None, |plan| {
+            editor.change(None, |plan| {
                 plan.target = choice.checked_sub(1).map(NodeId::at);
             })
         })
     };
-    let kinds = Asks::ALL.map(|asks| match asks {
-        Asks::Registers => words::ASKS_KV,
-        Asks::Versions => words::ASKS_VERSIONS,
-        Asks::Locks => words::ASKS_LOCK,
-        Asks::Tree => words::ASKS_TREE,
-        Asks::Pairs => words::ASKS_PAIR,
+    let kinds = WorkloadKind::ALL.map(|asks| match asks {
+        WorkloadKind::Registers => words::ASKS_KV,
+        WorkloadKind::Versions => words::ASKS_VERSIONS,
+        WorkloadKind::Locks => words::ASKS_LOCK,
+        WorkloadKind::Tree => words::ASKS_TREE,
+        WorkloadKind::Pairs => words::ASKS_PAIR,
     });
     let kinds: Vec<AttrValue> = kinds.iter().map(|kind| AttrValue::from(kind.get(lang))).collect();
     let asks = {
-        let sender = sender.clone();
+        let editor = editor.clone();
         Callback::from(move |choice: usize| {
-            sender.change(None, |plan| plan.asks = Asks::ALL.get(choice).copied().unwrap_or_default());
+            editor
+                .change(None, |plan| plan.asks = WorkloadKind::ALL.get(choice).copied().unwrap_or_default());
         })
     };
     let local = plan.target.map(|_| {
-        let sender = sender.clone();
-        let on_switch = Callback::from(move |on: bool| sender.change(None, |plan| plan.local = on));
+        let editor = editor.clone();
+        let on_switch = Callback::from(move |on: bool| editor.change(None, |plan| plan.local = on));
         html! { <Toggle label={words::LOCAL.get(lang)} on={plan.local} {on_switch} help={words::LOCAL_HELP.get(lang)} /> }
     });
     let remove = {
-        let sender = sender.clone();
-        Callback::from(move |_: MouseEvent| sender.remove())
+        let editor = editor.clone();
+        Callback::from(move |_: MouseEvent| editor.remove())
     };
     let limit = {
-        let sender = sender.clone();
+        let editor = editor.clone();
         Callback::from(move |limit: Option<f64>| {
-            sender.change(None, |plan| plan.limit = limit.map(|n| n as u32))
+            editor.change(None, |plan| plan.limit = limit.map(|n| n as u32))
         })
     };
     let start = {
-        let sender = sender.clone();
+        let editor = editor.clone();
         Callback::from(move |ms: Option<f64>| {
-            sender.change(None, |plan| plan.start = Time((ms.unwrap_or(0.0) * 1e3) as u64))
+            editor.change(None, |plan| plan.start = Time((ms.unwrap_or(0.0) * 1e3) as u64))
         })
     };
     let mut targets = vec![AttrValue::from(words::ANY.get(lang))];
     targets.extend(
-        quorate::model::NodeId::all(scenario.instances()).map(|node| AttrValue::from(props.host.name(node))),
+        quorate::model::NodeId::all(scenario.instances())
+            .map(|node| AttrValue::from(props.host.node_name(node))),
     );
-    let remove_name = say(words::REMOVE_WHAT, lang, &[("what", &name)]);
+    let remove_name = localize(words::REMOVE_WHAT, lang, &[("what", &name)]);
     html! {
         <fieldset key={place} class="card client">
             <legend>{ name.clone() }</legend>
             <button class="btn icon-only corner" type="button" aria-label={remove_name.clone()} title={remove_name} onclick={remove}>{ icon(Icon::Trash) }</button>
-            { pace_rows(&sender, &name, plan) }
+            { pace_rows(&editor, &name, plan) }
             <div class="row">
                 <span class="row-label">{ words::TARGET.get(lang) }</span>
                 <Picker label={label(words::TARGET)} options={targets} chosen={plan.target.map_or(0, |node| node.index() + 1)} on_pick={target} />
@@ -126,7 +133,7 @@ fn Client(props: &ClientProps) -> Html {
                 plan.reads = plan.reads.min(100 - plan.cas.min(100));
             }) }
             { amount(words::REG_KEYS, u64::from(plan.keys), 1, u64::from(plan.keys.max(16)), "", |plan, value| plan.keys = value as u8) }
-            { retry(&sender, plan, lang, label(words::RETRY)) }
+            { render_retry_row(&editor, plan, lang, label(words::RETRY)) }
             <div class="row pair">
                 <span class="row-label">{ words::STARTS.get(lang) }</span>
                 <NumberBox label={label(words::STARTS)} value={Some(plan.start.as_ms())} min={0.0} max={600_000.0} on_change={start} />
@@ -141,13 +148,13 @@ fn Client(props: &ClientProps) -> Html {
 }
 
 /// Renders the choice between a closed-loop and an open-loop client, and the sliders for the chosen kind.
-fn pace_rows(sender: &Sender, name: &str, plan: &ClientPlan) -> Html {
-    let lang = sender.props.lang;
+fn pace_rows(editor: &ClientEditor, name: &str, plan: &ClientPlan) -> Html {
+    let lang = editor.props.lang;
     let label = format!("{name}: {}", words::PACE.get(lang));
     let pace = {
-        let sender = sender.clone();
+        let editor = editor.clone();
         Callback::from(move |kind: usize| {
-            sender.change(None, |plan| {
+            editor.change(None, |plan| {
                 plan.pace = match (kind, plan.pace) {
                     (0, Pace::Open { every }) => Pace::Closed { window: 1, think: every },
                     (1, Pace::Closed { think, .. }) => Pace::Open { every: think },
@@ -161,10 +168,10 @@ fn pace_rows(sender: &Sender, name: &str, plan: &ClientPlan) -> Html {
             0,
             html! {
                 <div>
-                    { number_row(sender, name, words::WINDOW, u64::from(window), (1, 64.max(u64::from(window))), "", |plan, value| {
+                    { number_row(editor, name, words::WINDOW, u64::from(window), (1, 64.max(u64::from(window))), "", |plan, value| {
                         if let Pace::Closed { window, .. } = &mut plan.pace { *window = value as u16; }
                     }) }
-                    { duration_range_row(sender, name, words::THINK, think, |plan, range| {
+                    { duration_range_row(editor, name, words::THINK, think, |plan, range| {
                         if let Pace::Closed { think, .. } = &mut plan.pace { *think = range; }
                     }) }
                 </div>
@@ -173,7 +180,7 @@ fn pace_rows(sender: &Sender, name: &str, plan: &ClientPlan) -> Html {
         Pace::Open { every } => (
             1,
             html! {
-                <div>{ duration_range_row(sender, name, words::EVERY, every, |plan, range| plan.pace = Pace::Open { every: range }) }</div>
+                <div>{ duration_range_row(editor, name, words::EVERY, every, |plan, range| plan.pace = Pace::Open { every: range }) }</div>
             },
         ),
     };
@@ -181,7 +188,7 @@ fn pace_rows(sender: &Sender, name: &str, plan: &ClientPlan) -> Html {
         <>
             <div class="row">
                 <span class="row-label">{ words::PACE.get(lang) }</span>
-                <Segments {label} options={vec![words::CLOSED.get(lang).into(), words::OPEN.get(lang).into()]} chosen={Some(kind)} on_pick={pace} />
+                <SegmentedControl {label} options={vec![words::CLOSED.get(lang).into(), words::OPEN.get(lang).into()]} chosen={Some(kind)} on_pick={pace} />
             </div>
             { paced }
         </>
@@ -190,88 +197,93 @@ fn pace_rows(sender: &Sender, name: &str, plan: &ClientPlan) -> Html {
 
 /// Renders a slider for an integer setting of the client called `name`.
 fn number_row(
-    sender: &Sender,
+    editor: &ClientEditor,
     name: &str,
     what: Text,
     value: u64,
-    (least, most): (u64, u64),
+    (min, max): (u64, u64),
     unit: &str,
     set: fn(&mut ClientPlan, u64),
 ) -> Html {
-    let (props, what) = (&sender.props, what.get(sender.props.lang));
-    let sender = sender.clone();
+    let (props, what) = (&editor.props, what.get(editor.props.lang));
+    let editor = editor.clone();
     let text = format!("{value}{unit}");
     let slider = html! {
-        <Slider host={props.host.clone()} label={format!("{name}: {what}")} {value} scale={Scale::Whole { least, most }} text={text.clone()}
-            on_change={Callback::from(move |(value, gesture)| sender.change(Some(gesture), |plan| set(plan, value)))} />
+        <Slider host={props.host.clone()} label={format!("{name}: {what}")} {value} scale={SliderScale::Linear { min, max }} text={text.clone()}
+            on_change={Callback::from(move |(value, gesture)| editor.change(Some(gesture), |plan| set(plan, value)))} />
     };
-    super::row(what, text, slider)
+    super::render_setting_row(what, text, slider)
 }
 
 /// Renders a slider for a range of durations of the client called `name`.
 fn duration_range_row(
-    sender: &Sender,
+    editor: &ClientEditor,
     name: &str,
     what: Text,
     range: SpanRange,
     set: fn(&mut ClientPlan, SpanRange),
 ) -> Html {
-    let (props, lang) = (&sender.props, sender.props.lang);
+    let (props, lang) = (&editor.props, editor.props.lang);
     let label = format!("{name}: {}", what.get(lang));
-    let sender = sender.clone();
+    let editor = editor.clone();
     let (low, high) = (range.least.0, range.most.0);
     let slider = html! {
         <RangeSlider
             host={props.host.clone()}
-            low_label={say(words::SHORTEST, lang, &[("what", &label)])}
-            high_label={say(words::LONGEST, lang, &[("what", &label)])}
+            low_label={localize(words::SHORTEST, lang, &[("what", &label)])}
+            high_label={localize(words::LONGEST, lang, &[("what", &label)])}
             {low} {high}
-            low_text={words::span(low)}
-            high_text={words::span(high)}
-            scale={Scale::Fine { least: 0, most: SLIDER_MOST.max(high) }}
+            low_text={words::format_span(low)}
+            high_text={words::format_span(high)}
+            scale={SliderScale::Cubic { min: 0, max: SLIDER_US_MAX.max(high) }}
             on_change={Callback::from(move |((low, high), gesture)| {
-                sender.change(Some(gesture), |plan| set(plan, SpanRange { least: Span(low), most: Span(high) }));
+                editor.change(Some(gesture), |plan| set(plan, SpanRange { least: Span(low), most: Span(high) }));
             })}
         />
     };
-    super::row(what.get(lang), words::span_range(low, high), slider)
+    super::render_setting_row(what.get(lang), words::format_span_range(low, high), slider)
 }
 
-fn retry(sender: &Sender, plan: &ClientPlan, lang: quorate::model::Lang, label: String) -> Html {
-    let (sender, host) = (sender.clone(), sender.props.host.clone());
+fn render_retry_row(
+    editor: &ClientEditor,
+    plan: &ClientPlan,
+    lang: quorate::model::Lang,
+    label: String,
+) -> Html {
+    let (editor, host) = (editor.clone(), editor.props.host.clone());
     let value = plan.retry.0;
-    let text = words::span(value);
-    super::row(
+    let text = words::format_span(value);
+    super::render_setting_row(
         words::RETRY.get(lang),
         text.clone(),
         html! {
-            <Slider {host} {label} {value} scale={Scale::Fine { least: 1_000, most: (SLIDER_MOST * 2).max(value) }} {text}
-                on_change={Callback::from(move |(us, gesture)| sender.change(Some(gesture), |plan| plan.retry = Span(us)))} />
+            <Slider {host} {label} {value} scale={SliderScale::Cubic { min: 1_000, max: (SLIDER_US_MAX * 2).max(value) }} {text}
+                on_change={Callback::from(move |(us, gesture)| editor.change(Some(gesture), |plan| plan.retry = Span(us)))} />
         },
     )
 }
 
 /// Edits or removes one of the scenario's clients.
 #[derive(Clone)]
-struct Sender {
-    props: PartProps,
-    place: usize,
+struct ClientEditor {
+    props: SetupSectionProps,
+    client_index: usize,
 }
 
-impl Sender {
+impl ClientEditor {
     fn change(&self, gesture: Option<u32>, change: impl FnOnce(&mut ClientPlan)) {
         let mut plans = self.props.scenario.0.clients.clone();
-        if let Some(plan) = plans.get_mut(self.place) {
+        if let Some(plan) = plans.get_mut(self.client_index) {
             change(plan);
-            self.props.host.act(Action::Edit(Edit::Clients(plans), gesture));
+            self.props.host.dispatch(Action::Edit(Edit::Clients(plans), gesture));
         }
     }
 
     fn remove(&self) {
         let mut plans = self.props.scenario.0.clients.clone();
-        if self.place < plans.len() {
-            plans.remove(self.place);
-            self.props.host.act(Action::Edit(Edit::Clients(plans), None));
+        if self.client_index < plans.len() {
+            plans.remove(self.client_index);
+            self.props.host.dispatch(Action::Edit(Edit::Clients(plans), None));
         }
     }
 }

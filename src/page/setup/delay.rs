@@ -1,9 +1,9 @@
 //! An editor for the distribution of a delay.
 
-use super::row;
-use crate::controls::{Picker, RangeSlider, Scale, Slider};
+use super::render_setting_row;
+use crate::controls::{Picker, RangeSlider, Slider, SliderScale};
 use crate::host::Host;
-use crate::words::{self, say};
+use crate::words::{self, localize};
 use quorate::model::{Lang, Text};
 use quorate::sim::Delay;
 use yew::prelude::*;
@@ -19,7 +19,7 @@ pub(crate) struct DelayEditorProps {
     pub(crate) on_change: Callback<(Delay, Option<u32>)>,
 }
 
-const LAWS: [quorate::model::Text; 8] = [
+const DISTRIBUTION_NAMES: [quorate::model::Text; 8] = [
     words::CONSTANT,
     words::UNIFORM,
     words::NORMAL,
@@ -31,22 +31,27 @@ const LAWS: [quorate::model::Text; 8] = [
 ];
 /// The number of delay distributions at the start of `DISTRIBUTION_NAMES` that the menu always offers. The others
 /// appear only while in use.
-const OFFERED: usize = 6;
+const STANDARD_DISTRIBUTION_COUNT: usize = 6;
 
 /// The upper bound of the sliders, in µs, unless the current value is larger.
-const SLIDER_MOST: u64 = 500_000;
+const SLIDER_US_MAX: u64 = 500_000;
 
 #[component]
 pub(crate) fn DelayEditor(props: &DelayEditorProps) -> Html {
     let DelayEditorProps { label, delay, lang, on_change, .. } = props;
     let lang = *lang;
     // Measured values and mixtures only come with a scenario, so they are offered only if they are in use.
-    let own = LAWS.get(place_of(delay)).filter(|_| place_of(delay) >= OFFERED);
-    let options = LAWS[..OFFERED].iter().chain(own).map(|law| AttrValue::from(law.get(lang)));
+    let own = DISTRIBUTION_NAMES
+        .get(distribution_index(delay))
+        .filter(|_| distribution_index(delay) >= STANDARD_DISTRIBUTION_COUNT);
+    let options = DISTRIBUTION_NAMES[..STANDARD_DISTRIBUTION_COUNT]
+        .iter()
+        .chain(own)
+        .map(|distribution| AttrValue::from(distribution.get(lang)));
     let options = options.collect::<Vec<_>>();
     let pick = {
         let (delay, on_change) = (delay.clone(), on_change.clone());
-        Callback::from(move |place| on_change.emit((changed_law(&delay, place), None)))
+        Callback::from(move |index| on_change.emit((convert_distribution(&delay, index), None)))
     };
     html! {
         <div class="delay">
@@ -55,19 +60,19 @@ pub(crate) fn DelayEditor(props: &DelayEditorProps) -> Html {
                 <span class="row-control">
                     <Picker
                         class="law"
-                        label={say(words::LAW_OF, lang, &[("what", label)])}
+                        label={localize(words::LAW_OF, lang, &[("what", label)])}
                         {options}
-                        chosen={place_of(delay).min(OFFERED)}
+                        chosen={distribution_index(delay).min(STANDARD_DISTRIBUTION_COUNT)}
                         on_pick={pick}
                     />
                 </span>
             </div>
-            <div class="delay-parameters">{ parameters(props) }</div>
+            <div class="delay-parameters">{ render_parameters(props) }</div>
         </div>
     }
 }
 
-fn parameters(props: &DelayEditorProps) -> Html {
+fn render_parameters(props: &DelayEditorProps) -> Html {
     let DelayEditorProps { label, delay, lang, on_change, .. } = props;
     let lang = *lang;
     match delay {
@@ -80,16 +85,16 @@ fn parameters(props: &DelayEditorProps) -> Html {
                 on_change.emit((Delay::Uniform { least, most }, Some(gesture)));
             });
             html! {
-                <div>{ row(words::BETWEEN.get(lang), words::span_range(*least, *most), html! {
+                <div>{ render_setting_row(words::BETWEEN.get(lang), words::format_span_range(*least, *most), html! {
                     <RangeSlider
                         host={props.host.clone()}
-                        low_label={say(words::SHORTEST, lang, &[("what", label)])}
-                        high_label={say(words::LONGEST, lang, &[("what", label)])}
+                        low_label={localize(words::SHORTEST, lang, &[("what", label)])}
+                        high_label={localize(words::LONGEST, lang, &[("what", label)])}
                         low={*least}
                         high={*most}
-                        low_text={words::span(*least)}
-                        high_text={words::span(*most)}
-                        scale={Scale::Fine { least: 0, most: SLIDER_MOST.max(*most) }}
+                        low_text={words::format_span(*least)}
+                        high_text={words::format_span(*most)}
+                        scale={SliderScale::Cubic { min: 0, max: SLIDER_US_MAX.max(*most) }}
                         on_change={slide}
                     />
                 }) }</div>
@@ -129,10 +134,10 @@ fn parameters(props: &DelayEditorProps) -> Html {
             <div>{ duration_row(props, words::MEAN, *mean, |_, mean| Delay::Exponential { mean }) }</div>
         },
         Delay::Empirical(values) => html! {
-            <div><p class="hint">{ say(words::MEASURED_N, lang, &[("n", &values.len().to_string())]) }</p></div>
+            <div><p class="hint">{ localize(words::MEASURED_N, lang, &[("n", &values.len().to_string())]) }</p></div>
         },
         Delay::Mixed(parts) => html! {
-            <div><p class="hint">{ say(words::MIXED_N, lang, &[("n", &parts.len().to_string())]) }</p></div>
+            <div><p class="hint">{ localize(words::MIXED_N, lang, &[("n", &parts.len().to_string())]) }</p></div>
         },
     }
 }
@@ -146,9 +151,9 @@ fn duration_row(props: &DelayEditorProps, name: Text, us: f64, make: fn(&Delay, 
     let slide = Callback::from(move |(us, gesture): (u64, u32)| {
         on_change.emit((make(&delay, us as f64), Some(gesture)));
     });
-    let text = words::span(value);
+    let text = words::format_span(value);
     let name = name.get(lang);
-    row(
+    render_setting_row(
         name,
         text.clone(),
         html! {
@@ -156,7 +161,7 @@ fn duration_row(props: &DelayEditorProps, name: Text, us: f64, make: fn(&Delay, 
                 host={props.host.clone()}
                 label={format!("{label}: {name}")}
                 {value}
-                scale={Scale::Fine { least: 0, most: SLIDER_MOST.max(value) }}
+                scale={SliderScale::Cubic { min: 0, max: SLIDER_US_MAX.max(value) }}
                 {text}
                 on_change={slide}
             />
@@ -164,13 +169,13 @@ fn duration_row(props: &DelayEditorProps, name: Text, us: f64, make: fn(&Delay, 
     )
 }
 
-/// Renders a slider for a distribution's shape parameter. `least` and `most` are in hundredths.
+/// Renders a slider for a distribution's shape parameter. `min` and `max` are in hundredths.
 fn shape_row(
     props: &DelayEditorProps,
     name: Text,
     shape: f64,
-    least: u64,
-    most: u64,
+    min: u64,
+    max: u64,
     make: fn(&Delay, f64) -> Delay,
 ) -> Html {
     let DelayEditorProps { label, delay, lang, on_change, .. } = props;
@@ -179,9 +184,9 @@ fn shape_row(
     let slide = Callback::from(move |(hundredths, gesture): (u64, u32)| {
         on_change.emit((make(&delay, hundredths as f64 / 100.0), Some(gesture)));
     });
-    let text = words::number(shape, 2);
+    let text = words::format_number(shape, 2);
     let name = name.get(lang);
-    row(
+    render_setting_row(
         name,
         text.clone(),
         html! {
@@ -189,7 +194,7 @@ fn shape_row(
                 host={props.host.clone()}
                 label={format!("{label}: {name}")}
                 value={(shape * 100.0).round().max(0.0) as u64}
-                scale={Scale::Whole { least, most }}
+                scale={SliderScale::Linear { min, max }}
                 {text}
                 on_change={slide}
             />
@@ -197,7 +202,7 @@ fn shape_row(
     )
 }
 
-fn place_of(delay: &Delay) -> usize {
+fn distribution_index(delay: &Delay) -> usize {
     match delay {
         Delay::Constant(_) => 0,
         Delay::Uniform { .. } => 1,
@@ -211,7 +216,7 @@ fn place_of(delay: &Delay) -> usize {
 }
 
 /// A typical delay of the distribution, in µs.
-fn typical(delay: &Delay) -> f64 {
+fn typical_delay_us(delay: &Delay) -> f64 {
     match delay {
         Delay::Constant(us) => *us as f64,
         Delay::Uniform { least, most } => (least + most) as f64 / 2.0,
@@ -219,15 +224,18 @@ fn typical(delay: &Delay) -> f64 {
         Delay::LogNormal { median, .. } => *median,
         Delay::Pareto { least, .. } => *least * 1.25,
         Delay::Empirical(values) => values.iter().sum::<u64>() as f64 / values.len().max(1) as f64,
-        Delay::Mixed(parts) => parts.iter().map(|(share, law)| f64::from(*share) / 1e6 * typical(law)).sum(),
+        Delay::Mixed(parts) => parts
+            .iter()
+            .map(|(share, distribution)| f64::from(*share) / 1e6 * typical_delay_us(distribution))
+            .sum(),
     }
 }
 
 /// Returns the distribution with the given menu index, scaled to about the same typical value as `delay`.
-fn changed_law(delay: &Delay, place: usize) -> Delay {
+fn convert_distribution(delay: &Delay, index: usize) -> Delay {
     // Without a delay there would be no spread to show.
-    let us = typical(delay).max(1_000.0);
-    match place {
+    let us = typical_delay_us(delay).max(1_000.0);
+    match index {
         0 => Delay::Constant(us as u64),
         1 => Delay::Uniform { least: (us * 0.7) as u64, most: (us * 1.3) as u64 },
         2 => Delay::Normal { mean: us, deviation: (us * 0.2).round() },

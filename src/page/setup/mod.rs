@@ -2,6 +2,7 @@
 
 pub(crate) mod recording;
 
+mod byzantine_verdict;
 mod changes;
 mod clients;
 mod deciding;
@@ -12,13 +13,12 @@ mod run;
 mod settings;
 mod strategy;
 mod systems;
-mod thirds;
 mod verdict;
 mod weights;
 
-pub(crate) use deciding::deciding;
+pub(crate) use deciding::render_deciding_settings;
 pub(crate) use delay::DelayEditor;
-pub(crate) use verdict::ByName;
+pub(crate) use verdict::SpecById;
 
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
@@ -30,7 +30,7 @@ use yew::prelude::*;
 
 /// The props shared by the panel's sections. A section is rendered again only if the scenario changes.
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct PartProps {
+pub(crate) struct SetupSectionProps {
     pub(crate) host: Host,
     pub(crate) scenario: ByAddress,
     pub(crate) lang: Lang,
@@ -47,9 +47,9 @@ pub(crate) struct SetupProps {
 }
 
 #[component]
-pub(crate) fn Setup(SetupProps { panel: props, votes }: &SetupProps) -> Html {
+pub(crate) fn SetupPanel(SetupProps { panel: props, votes }: &SetupProps) -> Html {
     let scenario = ByAddress(props.host.read(|session| Rc::clone(session.focused().scenario())));
-    let part = PartProps { host: props.host.clone(), scenario, lang: props.lang, trouble: None };
+    let part = SetupSectionProps { host: props.host.clone(), scenario, lang: props.lang, trouble: None };
     let trouble = props.host.read(|session| session.focused().verdict().failure());
     // While a goal is active, scroll to the first section that the goal lets the user edit.
     let goal = props.host.read(|session| {
@@ -59,38 +59,38 @@ pub(crate) fn Setup(SetupProps { panel: props, votes }: &SetupProps) -> Html {
     let fields = goal.as_ref().map(|(_, fields)| fields.clone()).unwrap_or_default();
     use_effect_with(goal, |goal| {
         if goal.is_some() {
-            dom::after(60, || dom::reveal(MAY_CHANGE));
+            dom::run_after(60, || dom::scroll_into_view_if_needed(EDITABLE_SECTION_ID));
         }
     });
     if part.scenario.0.recording.is_some() {
-        return html! { <crate::setup::recording::About ..part /> };
+        return html! { <crate::setup::recording::RecordingInfo ..part /> };
     }
     let mut is_found = false;
     let mut place = |own: &[&str], inside: Html| {
         let may = fields.iter().any(|field| own.contains(&field.as_str()));
-        let id = (may && !is_found).then_some(MAY_CHANGE);
+        let id = (may && !is_found).then_some(EDITABLE_SECTION_ID);
         is_found |= may;
         html! { <div {id} class={classes!("place", may.then_some("may"))}>{ inside }</div> }
     };
     html! {
         <div class="setup">
-            { place(&["weights", "thresholds", "quorums"], html! { <>{ votes.clone() }<weights::Weights ..PartProps { trouble, ..part.clone() } /></> }) }
-            { place(&[], html! { <protocol::Protocol ..part.clone() /> }) }
-            { place(&["flaws"], html! { <settings::Flaws ..part.clone() /> }) }
-            { place(&[], html! { <changes::Changes ..part.clone() /> }) }
-            { place(&["network", "disk", "clocks"], html! { <network::Network ..part.clone() /> }) }
-            { place(&["settings"], html! { <><settings::Timing ..part.clone() /><settings::Switches ..part.clone() /></> }) }
-            { place(&["clients"], html! { <clients::Clients ..part.clone() /> }) }
-            { place(&["seed", "duration", "timers"], html! { <run::Run ..part /> }) }
+            { place(&["weights", "thresholds", "quorums"], html! { <>{ votes.clone() }<weights::WeightsSection ..SetupSectionProps { trouble, ..part.clone() } /></> }) }
+            { place(&[], html! { <protocol::ProtocolSection ..part.clone() /> }) }
+            { place(&["flaws"], html! { <settings::FlawsSection ..part.clone() /> }) }
+            { place(&[], html! { <changes::RuleChangesSection ..part.clone() /> }) }
+            { place(&["network", "disk", "clocks"], html! { <network::NetworkSection ..part.clone() /> }) }
+            { place(&["settings"], html! { <><settings::TimingSection ..part.clone() /><settings::SwitchesSection ..part.clone() /></> }) }
+            { place(&["clients"], html! { <clients::ClientsSection ..part.clone() /> }) }
+            { place(&["seed", "duration", "timers"], html! { <run::RunSection ..part /> }) }
         </div>
     }
 }
 
 /// The DOM ID of the first section that the active goal lets the user edit.
-const MAY_CHANGE: &str = "may-change";
+const EDITABLE_SECTION_ID: &str = "may-change";
 
 #[derive(Clone, PartialEq, Properties)]
-struct FoldProps {
+struct CollapsibleSectionProps {
     title: AttrValue,
     open: bool,
     extra: Html,
@@ -99,7 +99,7 @@ struct FoldProps {
 
 /// A collapsible section. Its content is created when it is first expanded.
 #[component]
-fn Fold(props: &FoldProps) -> Html {
+fn CollapsibleSection(props: &CollapsibleSectionProps) -> Html {
     let was_opened = use_state_eq(|| props.open);
     let onclick = {
         let was_opened = was_opened.setter();
@@ -114,12 +114,16 @@ fn Fold(props: &FoldProps) -> Html {
 }
 
 /// Renders a collapsible section, with `extra` at the end of its heading.
-pub(crate) fn fold(title: &str, open: bool, extra: Html, body: Html) -> Html {
-    html! { <Fold title={title.to_owned()} {open} {extra}>{ body }</Fold> }
+pub(crate) fn render_collapsible(title: &str, open: bool, extra: Html, body: Html) -> Html {
+    html! { <CollapsibleSection title={title.to_owned()} {open} {extra}>{ body }</CollapsibleSection> }
 }
 
 /// Renders a row with a label, a formatted value and the control that sets the value.
-pub(crate) fn row(label: impl Into<AttrValue>, value: impl Into<AttrValue>, control: Html) -> Html {
+pub(crate) fn render_setting_row(
+    label: impl Into<AttrValue>,
+    value: impl Into<AttrValue>,
+    control: Html,
+) -> Html {
     html! {
         <div class="row">
             <span class="row-label">{ label.into() }</span>

@@ -1,29 +1,29 @@
 //! The editor for links and disks.
 
-use super::{DelayEditor, PartProps, fold, row};
-use crate::controls::{Scale, Slider, Toggle};
+use super::{DelayEditor, SetupSectionProps, render_collapsible, render_setting_row};
+use crate::controls::{Slider, SliderScale, Toggle};
 use crate::words;
 use quorate::session::{Action, Edit};
 use quorate::sim::{Delay, Network as Links};
 use yew::prelude::*;
 
 /// The upper bound of the loss and duplication sliders, in hundredths of a percent.
-const SHARE_MOST: u64 = 10_000;
+const RATE_SLIDER_MAX: u64 = 10_000;
 
 #[component]
-pub(super) fn Network(props: &PartProps) -> Html {
+pub(super) fn NetworkSection(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
     let links = &scenario.network;
     let edit = |change: fn(Links, u64) -> Links| {
         let (host, links) = (props.host.clone(), links.clone());
         Callback::from(move |(value, gesture): (u64, u32)| {
-            host.act(Action::Edit(Edit::Network(change(links.clone(), value)), Some(gesture)));
+            host.dispatch(Action::Edit(Edit::Network(change(links.clone(), value)), Some(gesture)));
         })
     };
     let share = |name: quorate::model::Text, ppm: u32, change: fn(Links, u64) -> Links| {
-        let text = words::percent_ppm(ppm);
+        let text = words::format_ppm_as_percent(ppm);
         let value = u64::from(ppm) / 100;
-        row(
+        render_setting_row(
             name.get(lang),
             text.clone(),
             html! {
@@ -31,7 +31,7 @@ pub(super) fn Network(props: &PartProps) -> Html {
                     host={props.host.clone()}
                     label={name.get(lang)}
                     {value}
-                    scale={Scale::Fine { least: 0, most: SHARE_MOST }}
+                    scale={SliderScale::Cubic { min: 0, max: RATE_SLIDER_MAX }}
                     {text}
                     on_change={edit(change)}
                 />
@@ -42,17 +42,17 @@ pub(super) fn Network(props: &PartProps) -> Html {
         let (host, links) = (props.host.clone(), links.clone());
         Callback::from(move |(delay, gesture): (Delay, Option<u32>)| {
             let links = Links { delay, ..links.clone() };
-            host.act(Action::Edit(Edit::Network(links), gesture));
+            host.dispatch(Action::Edit(Edit::Network(links), gesture));
         })
     };
     let set_disk = {
         let host = props.host.clone();
-        Callback::from(move |(delay, gesture)| host.act(Action::Edit(Edit::Disk(delay), gesture)))
+        Callback::from(move |(delay, gesture)| host.dispatch(Action::Edit(Edit::Disk(delay), gesture)))
     };
     let set_fifo = {
         let (host, links) = (props.host.clone(), links.clone());
         Callback::from(move |fifo| {
-            host.act(Action::Edit(Edit::Network(Links { fifo, ..links.clone() }), None));
+            host.dispatch(Action::Edit(Edit::Network(Links { fifo, ..links.clone() }), None));
         })
     };
     let body = html! {
@@ -66,5 +66,5 @@ pub(super) fn Network(props: &PartProps) -> Html {
             <DelayEditor host={props.host.clone()} label={words::DISK.get(lang)} delay={scenario.disk.clone()} {lang} on_change={set_disk} />
         </>
     };
-    fold(words::NETWORK.get(lang), true, Html::default(), body)
+    render_collapsible(words::NETWORK.get(lang), true, Html::default(), body)
 }

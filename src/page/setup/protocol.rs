@@ -1,6 +1,6 @@
 //! Chooses the protocol and the number of nodes.
 
-use super::PartProps;
+use super::SetupSectionProps;
 use crate::controls::{NumberBox, Picker};
 use crate::script::{self, words::OWN_NODE};
 use crate::words::{self, compare as texts};
@@ -10,17 +10,17 @@ use quorate::session::{Action, Edit, Side};
 use yew::prelude::*;
 
 #[component]
-pub(super) fn Protocol(props: &PartProps) -> Html {
-    let PartProps { host, scenario, lang, .. } = props;
+pub(super) fn ProtocolSection(props: &SetupSectionProps) -> Html {
+    let SetupSectionProps { host, scenario, lang, .. } = props;
     let (scenario, lang) = (&scenario.0, *lang);
     let spec = scenario.spec();
     let pick = {
         let host = host.clone();
         Callback::from(move |place: usize| {
             if let Some(entry) = PROTOCOLS.get(place) {
-                host.act(Action::Edit(Edit::Protocol(entry), None));
+                host.dispatch(Action::Edit(Edit::Protocol(entry), None));
             } else {
-                script::adopt(&host);
+                script::switch_to_user_code(&host);
             }
         })
     };
@@ -28,7 +28,7 @@ pub(super) fn Protocol(props: &PartProps) -> Html {
         let host = host.clone();
         Callback::from(move |count: Option<f64>| {
             if let Some(count) = count {
-                host.act(Action::Edit(Edit::Nodes(count as usize), None));
+                host.dispatch(Action::Edit(Edit::Nodes(count as usize), None));
             }
         })
     };
@@ -61,11 +61,11 @@ pub(super) fn Protocol(props: &PartProps) -> Html {
         let host = host.clone();
         Callback::from(move |place: usize| {
             if place == 1 {
-                host.act(Action::Edit(Edit::Fork, None));
-                return host.act(Action::Look(Side::Second));
+                host.dispatch(Action::Edit(Edit::Fork, None));
+                return host.dispatch(Action::Look(Side::Second));
             }
             let entry = place.checked_sub(2).and_then(|place| PROTOCOLS.get(place));
-            host.act(Action::Edit(Edit::Beside(entry), None));
+            host.dispatch(Action::Edit(Edit::Beside(entry), None));
         })
     };
     let title = match (beside, looked_at) {

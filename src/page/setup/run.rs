@@ -1,8 +1,8 @@
 //! The section of the setup panel that edits the run's duration and seed.
 
-use super::{PartProps, fold, row};
+use super::{SetupSectionProps, render_collapsible, render_setting_row};
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NumberBox, Scale, Slider, Toggle};
+use crate::controls::{NumberBox, Slider, SliderScale, Toggle};
 use crate::platform::dom;
 use crate::words;
 use quorate::model::Span;
@@ -11,45 +11,45 @@ use quorate::session::{Action, Edit};
 use yew::prelude::*;
 
 /// The greatest seed that a number input represents exactly.
-const SEED_MOST: f64 = 9_007_199_254_740_991.0;
+const SEED_MAX: f64 = 9_007_199_254_740_991.0;
 /// The upper bound of the duration slider in µs, unless the run is longer.
-const SLIDER_MOST: u64 = 60_000_000;
+const SLIDER_US_MAX: u64 = 60_000_000;
 
 #[component]
-pub(super) fn Run(props: &PartProps) -> Html {
+pub(super) fn RunSection(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
     let slide = {
         let host = props.host.clone();
         Callback::from(move |(us, gesture): (u64, u32)| {
-            host.act(Action::Edit(Edit::Duration(Span(us)), Some(gesture)));
+            host.dispatch(Action::Edit(Edit::Duration(Span(us)), Some(gesture)));
         })
     };
     let set_seed = {
         let host = props.host.clone();
         Callback::from(move |seed: Option<f64>| {
             if let Some(seed) = seed {
-                host.act(Action::Edit(Edit::Seed(seed as u64), None));
+                host.dispatch(Action::Edit(Edit::Seed(seed as u64), None));
             }
         })
     };
     let reroll = {
         let host = props.host.clone();
-        Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::Seed(dom::random_seed()), None)))
+        Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(Edit::Seed(dom::random_seed()), None)))
     };
     let by_hand = {
         let host = props.host.clone();
-        Callback::from(move |on: bool| host.act(Action::Edit(Edit::TimersByHand(on), None)))
+        Callback::from(move |on: bool| host.dispatch(Action::Edit(Edit::TimersByHand(on), None)))
     };
     let length = scenario.duration.0;
-    let text = words::span(length);
+    let text = words::format_span(length);
     let body = html! {
         <>
-            { (!props.host.read(quorate::session::Session::is_live)).then(|| row(words::LENGTH.get(lang), text.clone(), html! {
+            { (!props.host.read(quorate::session::Session::is_live)).then(|| render_setting_row(words::LENGTH.get(lang), text.clone(), html! {
                 <Slider
                     host={props.host.clone()}
                     label={words::LENGTH.get(lang)}
                     value={length}
-                    scale={Scale::Fine { least: 100_000, most: SLIDER_MOST.max(length).min(DURATION_MAX.0) }}
+                    scale={SliderScale::Cubic { min: 100_000, max: SLIDER_US_MAX.max(length).min(DURATION_MAX.0) }}
                     {text}
                     on_change={slide}
                 />
@@ -62,7 +62,7 @@ pub(super) fn Run(props: &PartProps) -> Html {
                         label={words::SEED.get(lang)}
                         value={Some(scenario.seed as f64)}
                         min={0.0}
-                        max={SEED_MOST}
+                        max={SEED_MAX}
                         on_change={set_seed}
                     />
                     <button class="btn icon-only" type="button" title={words::REROLL.get(lang)} aria-label={words::REROLL.get(lang)} onclick={reroll}>
@@ -78,5 +78,5 @@ pub(super) fn Run(props: &PartProps) -> Html {
             />
         </>
     };
-    fold(words::RUN.get(lang), true, Html::default(), body)
+    render_collapsible(words::RUN.get(lang), true, Html::default(), body)
 }

@@ -1,84 +1,87 @@
 //! The settings of the protocol: timings, switches and flaws.
 
-use super::{PartProps, fold, row};
-use crate::controls::{LinkMatrix, Picker, RangeSlider, Scale, Slider, Toggle};
-use crate::words::{self, say};
+use super::{SetupSectionProps, render_collapsible, render_setting_row};
+use crate::controls::{LinkMatrix, Picker, RangeSlider, Slider, SliderScale, Toggle};
+use crate::words::{self, localize};
 use quorate::model::{Setting, SettingGroup, SettingKind, SettingValue, Span, SpanRange};
 use quorate::scenario::Parameter;
 use quorate::session::{Action, Edit};
 use yew::prelude::*;
 
 #[component]
-pub(super) fn Timing(props: &PartProps) -> Html {
-    group(props, SettingGroup::Timing, words::TIMING.get(props.lang))
+pub(super) fn TimingSection(props: &SetupSectionProps) -> Html {
+    render_group(props, SettingGroup::Timing, words::TIMING.get(props.lang))
 }
 
 #[component]
-pub(super) fn Switches(props: &PartProps) -> Html {
-    group(props, SettingGroup::Switch, words::SWITCHES.get(props.lang))
+pub(super) fn SwitchesSection(props: &SetupSectionProps) -> Html {
+    render_group(props, SettingGroup::Switch, words::SWITCHES.get(props.lang))
 }
 
-fn group(props: &PartProps, group: SettingGroup, title: &str) -> Html {
+fn render_group(props: &SetupSectionProps, group: SettingGroup, title: &str) -> Html {
     let (scenario, promotes) =
-        (&props.scenario.0, props.host.read(|session| session.focused().layout().promotes));
+        (&props.scenario.0, props.host.read(|session| session.focused().layout().has_external_promotion));
     // These settings are already shown in place of the votes bar.
-    let is_above = |id: &str| promotes && scenario.deciding_settings().any(|own| own == id);
+    let is_above = |id: &str| promotes && scenario.key_setting_ids().any(|own| own == id);
     let settings =
         scenario.spec().settings.iter().filter(|setting| setting.group == group && !is_above(setting.id));
     let rows: Vec<Html> = settings.map(|setting| html! {
-        <div key={setting.id} class="setting" title={setting.help.get(props.lang)}>{ control(props, setting) }</div>
+        <div key={setting.id} class="setting" title={setting.help.get(props.lang)}>{ render_control(props, setting) }</div>
     }).collect();
     if rows.is_empty() {
         return html! { <div hidden=true /> };
     }
-    fold(title, true, Html::default(), html! { <div>{ for rows }</div> })
+    render_collapsible(title, true, Html::default(), html! { <div>{ for rows }</div> })
 }
 
 /// Returns a function that takes a value and a gesture ID, changes the setting and shows its outcome bar.
-pub(super) fn setter(props: &PartProps, setting: &Setting) -> impl Fn(u64, Option<u32>) + use<> {
+pub(super) fn setter(props: &SetupSectionProps, setting: &Setting) -> impl Fn(u64, Option<u32>) + use<> {
     let index = props.scenario.0.spec().settings.iter().position(|own| own.id == setting.id);
     let (host, parameter) = (props.host.clone(), Parameter::Setting(index.unwrap_or(usize::MAX)));
     move |value, gesture| {
-        host.handle(parameter, false);
-        host.set(parameter, value, gesture);
+        host.set_active_parameter(parameter, false);
+        host.set_parameter(parameter, value, gesture);
     }
 }
 
-pub(super) fn control(props: &PartProps, setting: &'static Setting) -> Html {
+pub(super) fn render_control(props: &SetupSectionProps, setting: &'static Setting) -> Html {
     let lang = props.lang;
     let (name, set) = (props.host.setting_name(setting, lang), setter(props, setting));
     let host = props.host.clone();
     let value = props.scenario.0.settings.get(setting.id).unwrap_or(setting.kind.default_value());
     match (setting.kind, value) {
         (SettingKind::Span { least, most, .. }, SettingValue::Span(now)) => {
-            let text = words::span(now.0);
+            let text = words::format_span(now.0);
             let slide = Callback::from(move |(us, gesture)| set(us, Some(gesture)));
-            row(
+            render_setting_row(
                 name,
                 text.clone(),
                 html! {
-                    <Slider host={props.host.clone()} label={name} value={now.0} scale={Scale::Fine { least: least.0, most: most.0 }} {text} on_change={slide} />
+                    <Slider host={props.host.clone()} label={name} value={now.0} scale={SliderScale::Cubic { min: least.0, max: most.0 }} {text} on_change={slide} />
                 },
             )
         }
         (SettingKind::Range { least, most, .. }, SettingValue::Range(now)) => {
             let slide = Callback::from(move |((low, high), gesture)| {
                 let range = SpanRange { least: Span(low), most: Span(high) };
-                host.act(Action::Edit(Edit::Setting(setting.id, SettingValue::Range(range)), Some(gesture)));
+                host.dispatch(Action::Edit(
+                    Edit::Setting(setting.id, SettingValue::Range(range)),
+                    Some(gesture),
+                ));
             });
-            row(
+            render_setting_row(
                 name,
-                words::span_range(now.least.0, now.most.0),
+                words::format_span_range(now.least.0, now.most.0),
                 html! {
                     <RangeSlider
                         host={props.host.clone()}
-                        low_label={say(words::SHORTEST, lang, &[("what", name)])}
-                        high_label={say(words::LONGEST, lang, &[("what", name)])}
+                        low_label={localize(words::SHORTEST, lang, &[("what", name)])}
+                        high_label={localize(words::LONGEST, lang, &[("what", name)])}
                         low={now.least.0}
                         high={now.most.0}
-                        low_text={words::span(now.least.0)}
-                        high_text={words::span(now.most.0)}
-                        scale={Scale::Fine { least: least.0, most: most.0 }}
+                        low_text={words::format_span(now.least.0)}
+                        high_text={words::format_span(now.most.0)}
+                        scale={SliderScale::Cubic { min: least.0, max: most.0 }}
                         on_change={slide}
                     />
                 },
@@ -88,9 +91,12 @@ pub(super) fn control(props: &PartProps, setting: &'static Setting) -> Html {
             let text = now.to_string();
             let slide = Callback::from(move |(number, gesture)| set(number, Some(gesture)));
             let (least, most) = (u64::from(least), u64::from(most));
-            let scale =
-                if most - least > 200 { Scale::Fine { least, most } } else { Scale::Whole { least, most } };
-            row(
+            let scale = if most - least > 200 {
+                SliderScale::Cubic { min: least, max: most }
+            } else {
+                SliderScale::Linear { min: least, max: most }
+            };
+            render_setting_row(
                 name,
                 text.clone(),
                 html! {
@@ -100,20 +106,21 @@ pub(super) fn control(props: &PartProps, setting: &'static Setting) -> Html {
         }
         (SettingKind::Links, SettingValue::Links(links)) => {
             let on_draw = Callback::from(move |links| {
-                host.act(Action::Edit(Edit::Setting(setting.id, SettingValue::Links(links)), None))
+                host.dispatch(Action::Edit(Edit::Setting(setting.id, SettingValue::Links(links)), None))
             });
             let nodes = props.scenario.0.weights.len();
             let matrix = html! { <LinkMatrix host={props.host.clone()} label={name} {nodes} {links} {lang} {on_draw} /> };
-            row(name, links.count_ones().to_string(), matrix)
+            render_setting_row(name, links.count_ones().to_string(), matrix)
         }
         (SettingKind::Choice { options, .. }, SettingValue::Choice(now)) => {
             let pick = Callback::from(move |place: usize| set(place as u64, None));
-            let option =
-                |place: usize| host.setting_value(setting, SettingValue::Choice(place as u8), lang).into();
+            let option = |place: usize| {
+                host.format_setting_value(setting, SettingValue::Choice(place as u8), lang).into()
+            };
             let names: Vec<AttrValue> = (0..options.len()).map(option).collect();
             let picker =
                 html! { <Picker label={name} options={names} chosen={usize::from(now)} on_pick={pick} /> };
-            row(name, "", picker)
+            render_setting_row(name, "", picker)
         }
         (_, value) => {
             let on = matches!(value, SettingValue::Switch(true));
@@ -124,21 +131,21 @@ pub(super) fn control(props: &PartProps, setting: &'static Setting) -> Html {
 }
 
 #[component]
-pub(super) fn Flaws(props: &PartProps) -> Html {
+pub(super) fn FlawsSection(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
     let properties = (scenario.entry.properties)();
     let breaks = |id: &str| {
         let word = properties.iter().map(|property| property.word()).find(|word| word.id == id);
         let name = word.map_or(id, |word| word.name.get(lang));
-        say(words::FLAW_BREAKS, lang, &[("name", name)])
+        localize(words::FLAW_BREAKS, lang, &[("name", name)])
     };
     let flaw = |flaw: &'static quorate::model::Flaw| {
         let host = props.host.clone();
-        let switch = Callback::from(move |on| host.act(Action::Edit(Edit::Flaw(flaw.id, on), None)));
+        let switch = Callback::from(move |on| host.dispatch(Action::Edit(Edit::Flaw(flaw.id, on), None)));
         html! {
             <div key={flaw.id} class="setting">
                 <Toggle
-                    label={words::capital(flaw.name.get(lang))}
+                    label={words::capitalize(flaw.name.get(lang))}
                     help={breaks(flaw.breaks)}
                     on={scenario.settings.flaw(flaw.id)}
                     on_switch={switch}
@@ -153,7 +160,7 @@ pub(super) fn Flaws(props: &PartProps) -> Html {
     }
     let on = scenario.settings.flaws().count();
     let extra = if on > 0 {
-        html! { <span class="pill bad">{ say(words::N_ON, lang, &[("n", &on.to_string())]) }</span> }
+        html! { <span class="pill bad">{ localize(words::N_ON, lang, &[("n", &on.to_string())]) }</span> }
     } else {
         Html::default()
     };
@@ -163,5 +170,5 @@ pub(super) fn Flaws(props: &PartProps) -> Html {
             <div>{ for flaws.iter().map(flaw) }</div>
         </div>
     };
-    fold(words::FLAWS.get(lang), on > 0, extra, body)
+    render_collapsible(words::FLAWS.get(lang), on > 0, extra, body)
 }

@@ -1,30 +1,32 @@
 //! Controls for quorum systems other than weighted voting. The user can compare the costs of well-known systems or
 //! write custom rules.
 
-use super::strategy::Strategy;
-use super::{PartProps, fold};
+use super::strategy::StrategySection;
+use super::{SetupSectionProps, render_collapsible};
 use crate::controls::{Picker, TextBox};
 use crate::host::{ByAddress, Host};
-use crate::platform::worker::{Heard, Job};
-use crate::words::{self, say};
+use crate::platform::worker::{WorkerEvent, WorkerHandle};
+use crate::words::{self, localize};
 use quorate::draw::round;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
-use quorate::quorum::System;
+use quorate::quorum::WellKnownSystem;
 use quorate::scenario::{Quorums, Scenario, to_json};
 use quorate::session::{Action, Edit};
 use quorate::sim::Network;
-use quorate::task::{self, Cost, Order, Report, SystemsOrder};
+use quorate::task::{self, QuorumSystemCost, QuorumSystemsRequest, TaskReport, TaskRequest};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Returns the name of a quorum system, where `None` means weighted voting.
-fn name(system: Option<&System>, lang: Lang) -> String {
+fn system_name(system: Option<&WellKnownSystem>, lang: Lang) -> String {
     let sum = |list: &[usize]| list.iter().map(usize::to_string).collect::<Vec<_>>().join(" + ");
     let (text, a, b) = match system {
         None => (words::SYSTEM_VOTES, String::new(), String::new()),
-        Some(System::Grid { rows, columns }) => (words::SYSTEM_GRID, rows.to_string(), columns.to_string()),
-        Some(System::Tree { levels }) => (words::SYSTEM_TREE, levels.to_string(), String::new()),
-        Some(System::Hierarchy { branches }) => {
+        Some(WellKnownSystem::Grid { rows, columns }) => {
+            (words::SYSTEM_GRID, rows.to_string(), columns.to_string())
+        }
+        Some(WellKnownSystem::Tree { levels }) => (words::SYSTEM_TREE, levels.to_string(), String::new()),
+        Some(WellKnownSystem::Hierarchy { branches }) => {
             let nodes = branches.iter().skip(1).product::<usize>();
             (
                 words::SYSTEM_GROUPS,
@@ -32,36 +34,36 @@ fn name(system: Option<&System>, lang: Lang) -> String {
                 nodes.to_string(),
             )
         }
-        Some(System::Wall { rows }) => (words::SYSTEM_WALL, sum(rows), String::new()),
-        Some(System::Wheel { .. }) => (words::SYSTEM_WHEEL, String::new(), String::new()),
-        Some(System::Plane { .. }) => (words::SYSTEM_PLANE, String::new(), String::new()),
-        Some(System::Sites { .. }) => (words::SYSTEM_SITES, String::new(), String::new()),
+        Some(WellKnownSystem::Wall { rows }) => (words::SYSTEM_WALL, sum(rows), String::new()),
+        Some(WellKnownSystem::Wheel { .. }) => (words::SYSTEM_WHEEL, String::new(), String::new()),
+        Some(WellKnownSystem::Plane { .. }) => (words::SYSTEM_PLANE, String::new(), String::new()),
+        Some(WellKnownSystem::Sites { .. }) => (words::SYSTEM_SITES, String::new(), String::new()),
     };
-    say(text, lang, &[("a", &a), ("b", &b)])
+    localize(text, lang, &[("a", &a), ("b", &b)])
 }
 
 /// Returns a description of which sets of nodes form a quorum in a well-known quorum system.
-const fn rule(system: &System) -> Text {
+const fn rule_description(system: &WellKnownSystem) -> Text {
     match system {
-        System::Grid { .. } => words::RULE_GRID,
-        System::Tree { .. } => words::RULE_TREE,
-        System::Hierarchy { .. } => words::RULE_GROUPS,
-        System::Wall { .. } => words::RULE_WALL,
-        System::Wheel { .. } => words::RULE_WHEEL,
-        System::Plane { .. } => words::RULE_PLANE,
-        System::Sites { .. } => words::RULE_SITES,
+        WellKnownSystem::Grid { .. } => words::RULE_GRID,
+        WellKnownSystem::Tree { .. } => words::RULE_TREE,
+        WellKnownSystem::Hierarchy { .. } => words::RULE_GROUPS,
+        WellKnownSystem::Wall { .. } => words::RULE_WALL,
+        WellKnownSystem::Wheel { .. } => words::RULE_WHEEL,
+        WellKnownSystem::Plane { .. } => words::RULE_PLANE,
+        WellKnownSystem::Sites { .. } => words::RULE_SITES,
     }
 }
 
 /// Renders nodes in the rows and groups of their quorum system.
-pub(super) fn arranged(rows: &[Vec<NodeSet>], node: &dyn Fn(NodeId) -> Html) -> Html {
+pub(super) fn render_node_groups(rows: &[Vec<NodeSet>], node: &dyn Fn(NodeId) -> Html) -> Html {
     let group = |group: &NodeSet| html! { <span class="quorum-group">{ for group.iter().map(node) }</span> };
     rows.iter().map(|row| html! { <div class="quorum-row">{ for row.iter().map(group) }</div> }).collect()
 }
 
 /// Returns a scenario with only the fields that affect the costs of quorum systems, so that other edits do not
 /// trigger a recomputation.
-pub(super) fn bare(scenario: &Scenario) -> Scenario {
+pub(super) fn scenario_for_costs(scenario: &Scenario) -> Scenario {
     let plain = Scenario::plain(scenario.entry, scenario.weights.len());
     Scenario {
         weights: scenario.weights.clone(),
@@ -74,25 +76,26 @@ pub(super) fn bare(scenario: &Scenario) -> Scenario {
 
 /// Shows the run's quorum system. It replaces the weights, which have no effect when a quorum system is set.
 #[component]
-pub(super) fn Drawn(props: &PartProps) -> Html {
+pub(super) fn QuorumSystemDiagram(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
-    let node = |node: NodeId| html! { <span key={node.0} class="node-chip">{ props.host.name(node) }</span> };
+    let node =
+        |node: NodeId| html! { <span key={node.0} class="node-chip">{ props.host.node_name(node) }</span> };
     match &scenario.quorums {
         Some(Quorums::System(system)) => {
             html! {
                 <>
-                    <div class="quorum-rows" role="img" aria-label={name(Some(system), lang)}>{ arranged(&system.groups(), &node) }</div>
-                    <p class="hint">{ rule(system).get(lang) }</p>
+                    <div class="quorum-rows" role="img" aria-label={system_name(Some(system), lang)}>{ render_node_groups(&system.groups(), &node) }</div>
+                    <p class="hint">{ rule_description(system).get(lang) }</p>
                 </>
             }
         }
         Some(Quorums::Rules(own)) => {
             let phases = scenario.spec().phases.iter();
-            let row = |phase: &quorate::model::PhaseWord| {
+            let row = |phase: &quorate::model::PhaseSpec| {
                 let rule = own.iter().find(|(id, _)| *id == phase.id).map(|(_, rule)| rule.to_string());
                 let rule = rule.unwrap_or_else(|| words::SYSTEM_VOTES.get(lang).to_owned());
-                super::row(
-                    words::capital(phase.name.get(lang)),
+                super::render_setting_row(
+                    words::capitalize(phase.name.get(lang)),
                     "",
                     html! { <code class="quorum-rule">{ rule }</code> },
                 )
@@ -105,24 +108,25 @@ pub(super) fn Drawn(props: &PartProps) -> Html {
 
 /// A picker that offers weighted voting and the quorum systems for this cluster size.
 #[component]
-pub(super) fn Pick(props: &PartProps) -> Html {
+pub(super) fn QuorumSystemPicker(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
-    let all = use_memo(props.scenario.clone(), |scenario| choices(&scenario.0));
-    let mut options: Vec<AttrValue> = all.iter().map(|system| name(system.as_ref(), lang).into()).collect();
-    let chosen = chosen(scenario, &all).unwrap_or_else(|| {
+    let all = use_memo(props.scenario.clone(), |scenario| available_systems(&scenario.0));
+    let mut options: Vec<AttrValue> =
+        all.iter().map(|system| system_name(system.as_ref(), lang).into()).collect();
+    let chosen = selected_index(scenario, &all).unwrap_or_else(|| {
         options.push(words::SYSTEM_WRITTEN.get(lang).into());
         all.len()
     });
-    html! { <Picker label={words::SYSTEM.get(lang)} {options} {chosen} on_pick={choose(&props.host, &all)} /> }
+    html! { <Picker label={words::SYSTEM.get(lang)} {options} {chosen} on_pick={select_system_callback(&props.host, &all)} /> }
 }
 
 /// Returns `None` for weighted voting, followed by the quorum systems that fit the scenario's size.
-fn choices(scenario: &Scenario) -> Vec<Option<System>> {
-    std::iter::once(None).chain(task::systems(scenario).into_iter().map(Some)).collect()
+fn available_systems(scenario: &Scenario) -> Vec<Option<WellKnownSystem>> {
+    std::iter::once(None).chain(task::comparable_quorum_systems(scenario).into_iter().map(Some)).collect()
 }
 
 /// Returns the index of the scenario's quorum system in `all`, or `None` if the scenario has custom rules.
-fn chosen(scenario: &Scenario, all: &[Option<System>]) -> Option<usize> {
+fn selected_index(scenario: &Scenario, all: &[Option<WellKnownSystem>]) -> Option<usize> {
     match &scenario.quorums {
         None => Some(0),
         Some(Quorums::System(own)) => all.iter().position(|system| system.as_ref() == Some(own)),
@@ -130,11 +134,11 @@ fn chosen(scenario: &Scenario, all: &[Option<System>]) -> Option<usize> {
     }
 }
 
-fn choose(host: &Host, all: &[Option<System>]) -> Callback<usize> {
+fn select_system_callback(host: &Host, all: &[Option<WellKnownSystem>]) -> Callback<usize> {
     let (host, all) = (host.clone(), all.to_vec());
-    Callback::from(move |place: usize| {
-        if let Some(system) = all.get(place).cloned() {
-            host.act(Action::Edit(Edit::Quorums(system.map(Quorums::System)), None));
+    Callback::from(move |index: usize| {
+        if let Some(system) = all.get(index).cloned() {
+            host.dispatch(Action::Edit(Edit::Quorums(system.map(Quorums::System)), None));
         }
     })
 }
@@ -142,46 +146,53 @@ fn choose(host: &Host, all: &[Option<System>]) -> Callback<usize> {
 /// A collapsible section with the other quorum systems that the protocol can use. It is empty if the protocol has
 /// no cluster-wide quorums.
 #[component]
-pub(super) fn Systems(props: &PartProps) -> Html {
+pub(super) fn QuorumSystemsSection(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
     if scenario.deciding().is_empty() {
         return Html::default();
     }
-    fold(words::OTHER_SYSTEMS.get(lang), false, Html::default(), html! { <Choice ..props.clone() /> })
+    render_collapsible(
+        words::OTHER_SYSTEMS.get(lang),
+        false,
+        Html::default(),
+        html! { <QuorumSystemComparison ..props.clone() /> },
+    )
 }
 
 /// A chart and a table of the costs of the quorum systems for this cluster size.
 #[component]
-fn Choice(props: &PartProps) -> Html {
+fn QuorumSystemComparison(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
-    let all = use_memo(props.scenario.clone(), |scenario| choices(&scenario.0));
+    let all = use_memo(props.scenario.clone(), |scenario| available_systems(&scenario.0));
     let costs = use_state(|| Rc::new(Vec::new()));
     {
         let costs = costs.setter();
-        let document = to_json(&bare(scenario));
+        let document = to_json(&scenario_for_costs(scenario));
         use_effect_with(document, move |document| {
             let document = document.clone();
-            let job = Job::start(&Order::Systems(SystemsOrder { document }), move |heard| {
-                if let Heard::Said(said, _) = heard
-                    && let Report::Systems(report) = said.report
-                {
-                    costs.set(Rc::new(report.costs));
-                }
-            });
+            let job =
+                WorkerHandle::start(&TaskRequest::Systems(QuorumSystemsRequest { document }), move |event| {
+                    if let WorkerEvent::Report(response, _) = event
+                        && let TaskReport::Systems(report) = response.report
+                    {
+                        costs.set(Rc::new(report.costs));
+                    }
+                });
             move || drop(job)
         });
     }
-    let (chosen, choose) = (chosen(scenario, &all), choose(&props.host, &all));
-    let row = |(place, system): (usize, &Option<System>)| {
+    let (chosen, choose) = (selected_index(scenario, &all), select_system_callback(&props.host, &all));
+    let row = |(place, system): (usize, &Option<WellKnownSystem>)| {
         let cost = costs.get(place);
         let choose = choose.reform(move |_: MouseEvent| place);
-        let load =
-            cost.and_then(|cost| cost.load).map(|load| format!("{} %", words::number(load * 100.0, 0)));
+        let load = cost
+            .and_then(|cost| cost.load)
+            .map(|load| format!("{} %", words::format_number(load * 100.0, 0)));
         html! {
             <tr key={place}>
-                <td><button class="text-button" type="button" aria-pressed={(chosen == Some(place)).to_string()} onclick={choose}>{ name(system.as_ref(), lang) }</button></td>
+                <td><button class="text-button" type="button" aria-pressed={(chosen == Some(place)).to_string()} onclick={choose}>{ system_name(system.as_ref(), lang) }</button></td>
                 <td>{ load.unwrap_or_else(|| "…".into()) }</td>
-                <td>{ cost.map_or_else(|| "…".into(), |cost| format!("{} ms", words::number(cost.wait, 1))) }</td>
+                <td>{ cost.map_or_else(|| "…".into(), |cost| format!("{} ms", words::format_number(cost.wait, 1))) }</td>
                 <td>{ cost.map_or_else(|| "…".into(), |cost| cost.failures.to_string()) }</td>
             </tr>
         }
@@ -189,7 +200,7 @@ fn Choice(props: &PartProps) -> Html {
     html! {
         <>
             <p class="hint">{ words::SYSTEMS_LEAD.get(lang) }</p>
-            <Chart names={all.iter().map(|system| name(system.as_ref(), lang)).collect::<Vec<_>>()} costs={(*costs).clone()} {chosen} on_choose={choose.clone()} {lang} />
+            <CostChart names={all.iter().map(|system| system_name(system.as_ref(), lang)).collect::<Vec<_>>()} costs={(*costs).clone()} {chosen} on_choose={choose.clone()} {lang} />
             <table class="systems">
                 <thead><tr>
                     <th>{ words::SYSTEM.get(lang) }</th>
@@ -199,39 +210,39 @@ fn Choice(props: &PartProps) -> Html {
                 </tr></thead>
                 <tbody>{ for all.iter().enumerate().map(row) }</tbody>
             </table>
-            <Own ..props.clone() />
-            <Strategy ..props.clone() />
+            <CustomRulesEditor ..props.clone() />
+            <StrategySection ..props.clone() />
         </>
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct ChartProps {
+struct CostChartProps {
     names: Vec<String>,
-    costs: Rc<Vec<Cost>>,
+    costs: Rc<Vec<QuorumSystemCost>>,
     chosen: Option<usize>,
     on_choose: Callback<usize>,
     lang: Lang,
 }
 
 /// The width of the quorum system cost chart, in SVG user units.
-const WIDTH: f64 = 300.0;
-const HEIGHT: f64 = 150.0;
-const LEFT: f64 = 34.0;
-const BOTTOM: f64 = 128.0;
+const CHART_WIDTH: f64 = 300.0;
+const CHART_HEIGHT: f64 = 150.0;
+const PLOT_LEFT: f64 = 34.0;
+const PLOT_BOTTOM: f64 = 128.0;
 
 /// A scatter plot of the load on the busiest node against the time that a quorum takes to reply.
 #[component]
-fn Chart(props: &ChartProps) -> Html {
-    let ChartProps { names, costs, chosen, on_choose, lang } = props;
+fn CostChart(props: &CostChartProps) -> Html {
+    let CostChartProps { names, costs, chosen, on_choose, lang } = props;
     let points: Vec<(usize, f64, f64)> =
         costs.iter().enumerate().filter_map(|(place, cost)| Some((place, cost.load?, cost.wait))).collect();
     let waits = || points.iter().map(|(.., wait)| *wait);
     let (least, most) = (waits().fold(f64::INFINITY, f64::min), waits().fold(0.0, f64::max));
     let room = (most - least).max(1.0) * 0.15;
     let (least, most) = (least - room, most + room);
-    let x = |load: f64| LEFT + load * (WIDTH - LEFT - 10.0);
-    let y = |wait: f64| BOTTOM - (wait - least) / (most - least) * (BOTTOM - 12.0);
+    let x = |load: f64| PLOT_LEFT + load * (CHART_WIDTH - PLOT_LEFT - 10.0);
+    let y = |wait: f64| PLOT_BOTTOM - (wait - least) / (most - least) * (PLOT_BOTTOM - 12.0);
     let dot = |(place, load, wait): &(usize, f64, f64)| {
         let (place, is_chosen) = (*place, *chosen == Some(*place));
         let onclick = on_choose.reform(move |_: MouseEvent| place);
@@ -242,14 +253,14 @@ fn Chart(props: &ChartProps) -> Html {
     let (above, below): (Vec<_>, Vec<_>) = points.iter().partition(|(place, ..)| *chosen == Some(*place));
     html! {
         <figure class="systems-chart">
-            <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img" aria-label={words::TRADE_OFF.get(*lang)}>
-                <path class="axis" d={format!("M{LEFT} 8V{BOTTOM}H{}", WIDTH - 6.0)} />
-                <text x={WIDTH.to_string()} y={(HEIGHT - 6.0).to_string()} text-anchor="end">{ words::LOAD_AXIS.get(*lang) }</text>
-                <text x={LEFT.to_string()} y={(HEIGHT - 6.0).to_string()}>{ "0 %" }</text>
+            <svg viewBox={format!("0 0 {CHART_WIDTH} {CHART_HEIGHT}")} role="img" aria-label={words::TRADE_OFF.get(*lang)}>
+                <path class="axis" d={format!("M{PLOT_LEFT} 8V{PLOT_BOTTOM}H{}", CHART_WIDTH - 6.0)} />
+                <text x={CHART_WIDTH.to_string()} y={(CHART_HEIGHT - 6.0).to_string()} text-anchor="end">{ words::LOAD_AXIS.get(*lang) }</text>
+                <text x={PLOT_LEFT.to_string()} y={(CHART_HEIGHT - 6.0).to_string()}>{ "0 %" }</text>
                 if !points.is_empty() {
-                    <text x={(LEFT - 4.0).to_string()} y="16" text-anchor="end">{ words::number(most, 1) }</text>
-                    <text x={(LEFT - 4.0).to_string()} y={BOTTOM.to_string()} text-anchor="end">{ words::number(least, 1) }</text>
-                    <text x={(LEFT + 5.0).to_string()} y="16">{ words::WAIT_AXIS.get(*lang) }</text>
+                    <text x={(PLOT_LEFT - 4.0).to_string()} y="16" text-anchor="end">{ words::format_number(most, 1) }</text>
+                    <text x={(PLOT_LEFT - 4.0).to_string()} y={PLOT_BOTTOM.to_string()} text-anchor="end">{ words::format_number(least, 1) }</text>
+                    <text x={(PLOT_LEFT + 5.0).to_string()} y="16">{ words::WAIT_AXIS.get(*lang) }</text>
                 }
                 { for below.into_iter().map(dot) }
                 { for above.into_iter().map(dot) }
@@ -260,26 +271,27 @@ fn Chart(props: &ChartProps) -> Html {
 
 /// The editor for custom quorum rules, with one text box per phase.
 #[component]
-fn Own(props: &PartProps) -> Html {
+fn CustomRulesEditor(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
-    let trouble = use_state_eq(|| None::<String>);
+    let rule_error = use_state_eq(|| None::<String>);
     let rule = scenario.rule();
-    let written = |place: usize| rule.other(place).map(ToString::to_string).unwrap_or_default();
-    let row = |(place, phase): (usize, &quorate::model::PhaseWord)| {
-        let (host, trouble, shown) = (props.host.clone(), trouble.setter(), ByAddress(Rc::clone(scenario)));
+    let written = |index: usize| rule.phase_expr(index).map(ToString::to_string).unwrap_or_default();
+    let row = |(index, phase): (usize, &quorate::model::PhaseSpec)| {
+        let (host, rule_error, shown) =
+            (props.host.clone(), rule_error.setter(), ByAddress(Rc::clone(scenario)));
         let on_change =
-            Callback::from(move |text: String| match Quorums::with_rule(&shown.0, place, &text) {
+            Callback::from(move |text: String| match Quorums::with_rule(&shown.0, index, &text) {
                 Ok(quorums) => {
-                    trouble.set(None);
-                    host.act(Action::Edit(Edit::Quorums(quorums), None));
+                    rule_error.set(None);
+                    host.dispatch(Action::Edit(Edit::Quorums(quorums), None));
                 }
-                Err(refusal) => trouble.set(Some(refusal.sentence(lang))),
+                Err(error) => rule_error.set(Some(error.sentence(lang))),
             });
-        let label = words::capital(phase.name.get(lang));
+        let label = words::capitalize(phase.name.get(lang));
         html! {
             <div key={phase.id} class="row">
                 <span class="row-label">{ label.clone() }</span>
-                <TextBox class="text-box quorum-rule" {label} placeholder={words::SYSTEM_VOTES.get(lang)} value={written(place)} {on_change} />
+                <TextBox class="text-box quorum-rule" {label} placeholder={words::SYSTEM_VOTES.get(lang)} value={written(index)} {on_change} />
             </div>
         }
     };
@@ -288,7 +300,7 @@ fn Own(props: &PartProps) -> Html {
         <>
             <p class="hint own-rules">{ words::OWN_RULES.get(lang) }</p>
             { for phases.map(row) }
-            if let Some(why) = &*trouble { <p class="trouble" role="alert">{ why }</p> }
+            if let Some(why) = &*rule_error { <p class="trouble" role="alert">{ why }</p> }
         </>
     }
 }

@@ -1,116 +1,121 @@
 //! Describes the safety and fault tolerance of the weights and thresholds. The verdict covers only the quorum rule.
 //! If the run fails despite a safe rule, the verdict says so and omits the check mark.
 
-use super::PartProps;
-use super::thirds::Thirds;
+use super::SetupSectionProps;
+use super::byzantine_verdict::ByzantineVerdict;
 use crate::controls::icons::{Icon, icon};
-use crate::controls::terms::explained;
-use crate::controls::{Scale, Slider};
+use crate::controls::terms::render_with_tooltips;
+use crate::controls::{Slider, SliderScale};
 use crate::host::Host;
-use crate::words::{self, say};
+use crate::words::{self, localize};
 use quorate::model::{Lang, NodeSet, Spec};
-use quorate::quorum::{self, MustMeet, Rule};
+use quorate::quorum::{self, PhasePairOverlap, Rule};
 use quorate::verdict::Finding;
 use yew::prelude::*;
 
 /// The probability that a node is up, at each position of the slider.
-const UP: [f64; 9] = [0.5, 0.8, 0.9, 0.95, 0.98, 0.99, 0.995, 0.999, 0.9999];
+const NODE_UP_PROBABILITIES: [f64; 9] = [0.5, 0.8, 0.9, 0.95, 0.98, 0.99, 0.995, 0.999, 0.9999];
 
 /// Shows the verdict on the quorum rule, or one verdict per group if groups decide separately.
 #[component]
-pub(super) fn Verdict(props: &PartProps) -> Html {
+pub(super) fn QuorumVerdicts(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
     let (rules, spec) = (scenario.rules(), scenario.spec());
     let (groups, trouble) = (rules.len() > 1, props.trouble);
     let each = rules.into_iter().enumerate().map(|(place, rule)| {
         let group = groups.then(|| rule.voters());
-        html! { <RuleVerdict key={place} host={props.host.clone()} {rule} {group} spec={ByName(spec)} {trouble} {lang} /> }
+        html! { <RuleVerdict key={place} host={props.host.clone()} {rule} {group} spec={SpecById(spec)} {trouble} {lang} /> }
     });
     let change = scenario.changes.iter().map(|change| change.at).min();
     let change = change.map(|at| {
-        html! { <p class="hint">{ say(words::VOTES_CHANGE, lang, &[("at", &words::moment(at))]) }</p> }
+        html! { <p class="hint">{ localize(words::VOTES_CHANGE, lang, &[("at", &words::format_time(at))]) }</p> }
     });
-    html! { <>if spec.byzantine.is_some() { <Thirds ..props.clone() /> }{ for each }{ for change }</> }
+    html! { <>if spec.byzantine.is_some() { <ByzantineVerdict ..props.clone() /> }{ for each }{ for change }</> }
 }
 
 /// A protocol spec that is compared by its ID.
 #[derive(Clone, Copy)]
-pub(crate) struct ByName(pub(crate) &'static Spec);
+pub(crate) struct SpecById(pub(crate) &'static Spec);
 
-impl PartialEq for ByName {
+impl PartialEq for SpecById {
     fn eq(&self, other: &Self) -> bool {
         self.0.id == other.0.id
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct RuleProps {
+struct RuleVerdictProps {
     host: Host,
     rule: Rule,
     /// The group of nodes that the quorum rule applies to, or `None` for all nodes.
     group: Option<NodeSet>,
-    spec: ByName,
+    spec: SpecById,
     trouble: Option<Finding>,
     lang: Lang,
 }
 
 #[component]
-fn RuleVerdict(props: &RuleProps) -> Html {
-    let RuleProps { host, rule, group, spec: ByName(spec), trouble, lang } = props;
+fn RuleVerdict(props: &RuleVerdictProps) -> Html {
+    let RuleVerdictProps { host, rule, group, spec: SpecById(spec), trouble, lang } = props;
     let (lang, among) = (*lang, group.unwrap_or(NodeSet::full(rule.nodes())));
     let up = use_state(|| 5u64);
     let pairs: Vec<_> = spec.must_meet.iter().map(|pair| (pair.a, pair.b)).collect();
-    let seen = use_memo((rule.clone(), pairs), |(rule, pairs)| quorum::verdict(rule, pairs));
-    let impossible = seen.phases.iter().position(|phase| !phase.possible);
-    let safe = seen.is_safe();
+    let analysis = use_memo((rule.clone(), pairs), |(rule, pairs)| quorum::verdict(rule, pairs));
+    let impossible = analysis.phases.iter().position(|phase| !phase.possible);
+    let safe = analysis.is_safe();
 
-    let mut heads = overlap_statements(props, &seen);
+    let mut heads = overlap_statements(props, &analysis);
     let mut notes: Vec<String> = Vec::new();
     let quorums = rule.phases() > 0;
     if let Some(phase) = impossible {
         let total = rule.total().to_string();
-        let name = spec.phases.get(phase).map_or_else(String::new, |word| words::within(word.name.get(lang)));
-        heads
-            .insert(0, (say(words::IMPOSSIBLE, lang, &[("phase", &name), ("total", &total)]), String::new()));
+        let name = spec
+            .phases
+            .get(phase)
+            .map_or_else(String::new, |word| words::mid_sentence_case(word.name.get(lang)));
+        heads.insert(
+            0,
+            (localize(words::IMPOSSIBLE, lang, &[("phase", &name), ("total", &total)]), String::new()),
+        );
     }
     if quorums && impossible.is_none() {
-        notes.push(survival_text(host, &seen.survival, among, lang));
-        notes.extend(smallest_text(host, &seen, spec, lang));
+        notes.push(describe_crash_tolerance(host, &analysis.survival, among, lang));
+        notes.extend(describe_smallest_quorums(host, &analysis, spec, lang));
     }
     if quorums {
-        notes.extend(idle_text(host, &seen, among, lang));
+        notes.extend(describe_powerless_nodes(host, &analysis, among, lang));
     }
 
-    let p = UP.get(*up as usize).copied().unwrap_or(0.99);
+    let p = NODE_UP_PROBABILITIES.get(*up as usize).copied().unwrap_or(0.99);
     let every: Vec<usize> = (0..rule.phases()).collect();
-    let alive = quorum::availability(rule, &every, p);
+    let availability = quorum::availability(rule, &every, p);
     let set_up = Callback::from(move |(place, _): (u64, u32)| up.set(place));
-    let up_text = format!("{} %", words::number(p * 100.0, 2));
-    let place = UP.iter().position(|known| *known == p).unwrap_or(0) as u64;
+    let up_text = format!("{} %", words::format_number(p * 100.0, 2));
+    let place = NODE_UP_PROBABILITIES.iter().position(|known| *known == p).unwrap_or(0) as u64;
     let good = safe && impossible.is_none();
     let fine = |head: &(String, String)| {
-        good || seen
+        good || analysis
             .meetings
             .iter()
-            .any(|pair| pair.meeting.meets && pair_head(host, pair, spec, lang) == head.0)
+            .any(|pair| pair.meeting.meets && describe_overlap(host, pair, spec, lang) == head.0)
     };
-    let aside = trouble
-        .filter(|_| good)
-        .map(|finding| say(words::RULE_ALONE, lang, &[("run", &words::findings::sentence(finding, lang))]));
+    let aside = trouble.filter(|_| good).map(|finding| {
+        localize(words::RULE_ALONE, lang, &[("run", &words::findings::describe_finding(finding, lang))])
+    });
     let (class, mark) = match (good, &aside) {
         (false, _) => ("bad", Icon::Cross),
         (true, None) => ("good", Icon::Check),
-        (true, Some(_)) => ("aside", Icon::Scale),
+        (true, Some(_)) => ("aside", Icon::BalanceScale),
     };
     notes.extend(aside);
     let heads = heads.iter().map(|head| html! {
-        <li key={head.0.clone()} class={fine(head).then_some("fine")}>{ explained(&host.authored(&head.0), lang) }<small>{ head.1.clone() }</small></li>
+        <li key={head.0.clone()} class={fine(head).then_some("fine")}>{ render_with_tooltips(&host.format_author_text(&head.0), lang) }<small>{ head.1.clone() }</small></li>
     });
     let notes = notes.iter().map(|note| html! { <li key={note.clone()}>{ note }</li> });
     html! {
         <div class="verdict-block">
             if let Some(group) = group {
-                <p>{ say(words::AMONG, lang, &[("nodes", &host.listed(*group, lang))]) }</p>
+                <p>{ localize(words::AMONG, lang, &[("nodes", &host.format_node_list(*group, lang))]) }</p>
             }
             <div class={classes!("verdict", class)} role="status">
                 { icon(mark) }
@@ -128,37 +133,37 @@ fn RuleVerdict(props: &RuleProps) -> Html {
                             host={props.host.clone()}
                             label={words::AVAILABILITY.get(lang)}
                             value={place}
-                            scale={Scale::Whole { least: 0, most: UP.len() as u64 - 1 }}
+                            scale={SliderScale::Linear { min: 0, max: NODE_UP_PROBABILITIES.len() as u64 - 1 }}
                             text={up_text}
                             on_change={set_up}
                         />
                     </span>
                 </div>
-                <p class="alive">{ alive_text(alive, lang) }</p>
+                <p class="alive">{ describe_availability(availability, lang) }</p>
             }
         </div>
     }
 }
 
 /// Returns a statement and its consequence for each pair of phases whose quorums must overlap. Violations come first.
-fn overlap_statements(props: &RuleProps, seen: &quorum::Verdict) -> Vec<(String, String)> {
-    let RuleProps { host, rule, spec: ByName(spec), .. } = props;
+fn overlap_statements(props: &RuleVerdictProps, analysis: &quorum::QuorumAnalysis) -> Vec<(String, String)> {
+    let RuleVerdictProps { host, rule, spec: SpecById(spec), .. } = props;
     let lang = props.lang;
     let mut heads: Vec<(String, String)> = Vec::new();
-    let pairs = || seen.meetings.iter().zip(spec.must_meet);
+    let pairs = || analysis.meetings.iter().zip(spec.must_meet);
     for (pair, must) in pairs().filter(|(pair, _)| !pair.meeting.meets) {
         heads.push((
-            pair_head(host, pair, spec, lang),
-            say(words::SO_WRONG, lang, &[("why", must.why.get(lang))]),
+            describe_overlap(host, pair, spec, lang),
+            localize(words::SO_WRONG, lang, &[("why", must.why.get(lang))]),
         ));
     }
     for (pair, _) in pairs().filter(|(pair, _)| pair.meeting.meets) {
-        let note = if pair.meeting.rule_holds || !rule.others().is_empty() {
+        let note = if pair.meeting.rule_holds || !rule.phase_exprs().is_empty() {
             String::new()
         } else {
-            rule_note(pair, rule, lang)
+            describe_threshold_sum(pair, rule, lang)
         };
-        heads.push((pair_head(host, pair, spec, lang), note));
+        heads.push((describe_overlap(host, pair, spec, lang), note));
     }
     if rule.phases() == 0 {
         heads.push((words::NO_QUORUMS.get(lang).to_owned(), String::new()));
@@ -168,31 +173,36 @@ fn overlap_statements(props: &RuleProps, seen: &quorum::Verdict) -> Vec<(String,
     heads
 }
 
-fn pair_head(host: &Host, pair: &MustMeet, spec: &Spec, lang: Lang) -> String {
+fn describe_overlap(host: &Host, pair: &PhasePairOverlap, spec: &Spec, lang: Lang) -> String {
     let name = |phase: usize| {
-        spec.phases.get(phase).map_or_else(String::new, |word| words::within(word.name.get(lang)))
+        spec.phases.get(phase).map_or_else(String::new, |word| words::mid_sentence_case(word.name.get(lang)))
     };
     let (a, b) = (&*name(pair.a), &*name(pair.b));
     match (&pair.meeting.disjoint, pair.a == pair.b) {
-        (None, true) => say(words::MEET_SELF, lang, &[("a", a)]),
-        (None, false) => say(words::MEET_BOTH, lang, &[("a", a), ("b", b)]),
+        (None, true) => localize(words::MEET_SELF, lang, &[("a", a)]),
+        (None, false) => localize(words::MEET_BOTH, lang, &[("a", a), ("b", b)]),
         (Some((one, other)), same) => {
-            let (one, other) = (host.braced(*one), host.braced(*other));
+            let (one, other) = (host.format_node_set(*one), host.format_node_set(*other));
             let text = if same { words::APART_SELF } else { words::APART_BOTH };
-            say(text, lang, &[("one", &one), ("other", &other), ("a", a), ("b", b)])
+            localize(text, lang, &[("one", &one), ("other", &other), ("a", a), ("b", b)])
         }
     }
 }
 
-fn rule_note(pair: &MustMeet, rule: &Rule, lang: Lang) -> String {
+fn describe_threshold_sum(pair: &PhasePairOverlap, rule: &Rule, lang: Lang) -> String {
     let [r, w, total] = [rule.threshold(pair.a), rule.threshold(pair.b), rule.total()].map(|n| n.to_string());
-    say(words::RULE_NOTE, lang, &[("r", &r), ("w", &w), ("total", &total)])
+    localize(words::RULE_NOTE, lang, &[("r", &r), ("w", &w), ("total", &total)])
 }
 
-fn survival_text(host: &Host, survival: &quorum::Survival, among: NodeSet, lang: Lang) -> String {
+fn describe_crash_tolerance(
+    host: &Host,
+    survival: &quorum::QuorumCrashTolerance,
+    among: NodeSet,
+    lang: Lang,
+) -> String {
     let largest = survival.largest.and(among);
     let (any, n) = (survival.any as usize, survival.any.to_string());
-    let nodes = host.listed(largest, lang);
+    let nodes = host.format_node_list(largest, lang);
     let text = match (any, largest.len()) {
         (0, 0) => words::SURVIVES_NONE,
         (0, 1) => words::SURVIVES_SOME,
@@ -202,59 +212,70 @@ fn survival_text(host: &Host, survival: &quorum::Survival, among: NodeSet, lang:
         (any, most) if most > any => words::SURVIVES_ANY_AND,
         _ => words::SURVIVES_ANY,
     };
-    say(text, lang, &[("n", &n), ("nodes", &nodes)])
+    localize(text, lang, &[("n", &n), ("nodes", &nodes)])
 }
 
-fn smallest_text(host: &Host, seen: &quorum::Verdict, spec: &Spec, lang: Lang) -> Vec<String> {
-    let set_text = |phase: &quorum::PhaseVerdict| {
-        let first = host.added(phase.smallest.first().copied().unwrap_or(NodeSet::EMPTY));
+fn describe_smallest_quorums(
+    host: &Host,
+    analysis: &quorum::QuorumAnalysis,
+    spec: &Spec,
+    lang: Lang,
+) -> Vec<String> {
+    let set_text = |phase: &quorum::PhaseAnalysis| {
+        let first = host.format_node_sum(phase.smallest.first().copied().unwrap_or(NodeSet::EMPTY));
         let others = phase.smallest.len().saturating_sub(1);
         match (others, phase.smallest_more) {
             (0, _) => first,
-            (_, true) => say(words::OR_MANY, lang, &[("set", &first)]),
-            (n, false) => say(words::OR_OTHERS, lang, &[("set", &first), ("n", &n.to_string())]),
+            (_, true) => localize(words::OR_MANY, lang, &[("set", &first)]),
+            (n, false) => localize(words::OR_OTHERS, lang, &[("set", &first), ("n", &n.to_string())]),
         }
     };
-    let alike = seen
+    let alike = analysis
         .phases
         .windows(2)
         .all(|pair| pair[0].threshold == pair[1].threshold && pair[0].smallest == pair[1].smallest);
     if alike {
-        let first = seen.phases.first().map(set_text);
-        return first.map(|set| say(words::SMALLEST, lang, &[("set", &set)])).into_iter().collect();
+        let first = analysis.phases.first().map(set_text);
+        return first.map(|set| localize(words::SMALLEST, lang, &[("set", &set)])).into_iter().collect();
     }
-    let each = seen.phases.iter().zip(spec.phases);
+    let each = analysis.phases.iter().zip(spec.phases);
     each.map(|(phase, word)| {
-        say(
+        localize(
             words::SMALLEST_TO,
             lang,
-            &[("phase", &words::within(word.name.get(lang))), ("set", &set_text(phase))],
+            &[("phase", &words::mid_sentence_case(word.name.get(lang))), ("set", &set_text(phase))],
         )
     })
     .collect()
 }
 
 /// Returns a sentence that lists the nodes whose votes never matter in any phase, or `None` if there are no such nodes.
-fn idle_text(host: &Host, seen: &quorum::Verdict, among: NodeSet, lang: Lang) -> Option<String> {
-    let mut phases = seen.phases.iter().filter(|phase| phase.possible);
+fn describe_powerless_nodes(
+    host: &Host,
+    analysis: &quorum::QuorumAnalysis,
+    among: NodeSet,
+    lang: Lang,
+) -> Option<String> {
+    let mut phases = analysis.phases.iter().filter(|phase| phase.possible);
     let first = phases.next()?.idle;
     let idle = phases.fold(first, |idle, phase| idle.and(phase.idle)).and(among);
-    (!idle.is_empty()).then(|| say(words::IDLE_ONE, lang, &[("nodes", &host.listed(idle, lang))]))
+    (!idle.is_empty())
+        .then(|| localize(words::IDLE_ONE, lang, &[("nodes", &host.format_node_list(idle, lang))]))
 }
 
-fn alive_text(alive: f64, lang: Lang) -> String {
-    let percent = if alive >= 1.0 - 1e-12 {
+fn describe_availability(availability: f64, lang: Lang) -> String {
+    let percent = if availability >= 1.0 - 1e-12 {
         // Availability is never exactly 100 %, but any further nines are lost to rounding.
         "> 99.9999999999 %".to_owned()
-    } else if alive >= 0.9999 {
+    } else if availability >= 0.9999 {
         // Shows as many decimals as there are nines, and one more.
-        let nines = (-(1.0 - alive).log10()).floor() as usize;
-        format!("{:.*} %", nines - 1, alive * 100.0)
+        let nines = (-(1.0 - availability).log10()).floor() as usize;
+        format!("{:.*} %", nines - 1, availability * 100.0)
     } else {
-        format!("{} %", words::number(alive * 100.0, 2))
+        format!("{} %", words::format_number(availability * 100.0, 2))
     };
-    let text = say(words::ALIVE, lang, &[("percent", &percent)]);
-    let seconds = (1.0 - alive) * 365.25 * 86_400.0;
+    let text = localize(words::ALIVE, lang, &[("percent", &percent)]);
+    let seconds = (1.0 - availability) * 365.25 * 86_400.0;
     let (unit, n) = match seconds {
         s if s < 1.0 => return format!("{text}{}", lang.marks().stop),
         s if s < 120.0 => (words::SECONDS, s),
@@ -262,9 +283,9 @@ fn alive_text(alive: f64, lang: Lang) -> String {
         s if s < 172_800.0 => (words::HOURS, s / 3_600.0),
         s => (words::DAYS, s / 86_400.0),
     };
-    let time = say(unit, lang, &[("n", &words::number(n, usize::from(n < 10.0)))]);
-    let down = say(words::DOWN_YEAR, lang, &[("time", &time)]);
-    say(words::ALIVE_DOWN, lang, &[("alive", &text), ("down", &down)])
+    let time = localize(unit, lang, &[("n", &words::format_number(n, usize::from(n < 10.0)))]);
+    let down = localize(words::DOWN_YEAR, lang, &[("time", &time)]);
+    localize(words::ALIVE_DOWN, lang, &[("alive", &text), ("down", &down)])
 }
 
 /// Prevents a mouse press from taking the focus away from the current slider. Otherwise, the text shown for the

@@ -7,21 +7,21 @@ mod player;
 mod rest;
 mod toasts;
 
-use super::address::Address;
-use super::frames::Frames;
+use super::address::UrlSync;
+use super::frames::FrameLoop;
 use super::header::Header;
 use super::keys;
-use super::nav::Sheet;
-use super::opening::{self, Opened};
-use crate::host::asked::{Asked, View, is_embedded};
-use crate::host::mode::Mode;
+use super::nav::ActivePanel;
+use super::opening::{self, InitialSession};
+use crate::host::mode::PageMode;
 use crate::host::searches::Searches;
-use crate::host::{Host, Page, PanelProps, Shown, Tab, Theme, Wish, storage};
+use crate::host::url_options::{EmbedView, UrlOptions, is_embedded};
+use crate::host::{DialogKind, Host, InspectorTab, Page, PanelProps, ShellRequest, Theme, storage};
 use crate::platform::dom::{self, Listener, Timeout};
-use crate::watch::{Veil, Watch};
-use crate::words::{self, title};
-use listeners::listeners;
-use player::player;
+use crate::watch::{PresenterOverlay, WatchView};
+use crate::words::{self, scenario_title};
+use listeners::add_window_listeners;
+use player::loaded_player;
 use quorate::model::{Lang, Text};
 use quorate::scenario::Scenario;
 use quorate::session::{Action, Selection, Session, Side, Speed};
@@ -32,159 +32,159 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The delay between the first render and prefetching the wasm for the Details view and the dialogs, in ms.
-const AHEAD_MS: i32 = 200;
+const PREFETCH_DELAY_MS: i32 = 200;
 /// The delay before a failed download is retried.
-const AGAIN_MS: i32 = 30_000;
+const FETCH_RETRY_MS: i32 = 30_000;
 
 /// Starts the page in the element `#app`.
 pub fn run() {
     let Some(root) = dom::document().and_then(|document| document.get_element_by_id("app")) else { return };
     spawn_local(async move {
         if is_embedded() {
-            return match player::fetch().await.ok().and_then(|()| player()) {
-                Some(player) => (player.begin)(root),
-                None => stop(&root, words::NOT_FETCHED),
+            return match player::fetch().await.ok().and_then(|()| loaded_player()) {
+                Some(player) => (player.start_embed)(root),
+                None => abort_startup(&root, words::NOT_FETCHED),
             };
         }
         if !opening::is_first_visit() && rest::fetch().await.is_err() {
-            return stop(&root, words::NOT_FETCHED);
+            return abort_startup(&root, words::NOT_FETCHED);
         }
-        match rest::rest() {
-            Some(rest) => (rest.begin)(root),
+        match rest::full_page_functions() {
+            Some(rest) => (rest.start_page)(root),
             None => render(root, Page::default(), opening::sandbox()),
         }
     });
 }
 
-fn render(root: web_sys::Element, page: Page, opened: Opened) {
+fn render(root: web_sys::Element, page: Page, opened: InitialSession) {
     root.set_inner_html("");
-    yew::Renderer::<App>::with_root_and_props(root, Begun::new(page, opened)).render();
+    yew::Renderer::<App>::with_root_and_props(root, AppProps::new(page, opened)).render();
 }
 
 /// Aborts start-up after a failed download. `start.js` shows the reason and reports it to the parent page.
-pub(super) fn stop(root: &web_sys::Element, why: Text) {
-    root.set_text_content(Some(why.get(first_lang(Page::default().asked()))));
-    dom::dispatch("stopped");
+pub(super) fn abort_startup(root: &web_sys::Element, why: Text) {
+    root.set_text_content(Some(why.get(initial_lang(Page::default().url_options()))));
+    dom::dispatch_window_event("stopped");
 }
 
 /// The language with which the page starts.
-pub(crate) fn first_lang(asked: Asked) -> Lang {
-    asked.lang.unwrap_or_else(|| if asked.embed { Lang::En } else { storage::lang() })
+pub(crate) fn initial_lang(url_options: UrlOptions) -> Lang {
+    url_options.lang.unwrap_or_else(|| if url_options.is_embedded { Lang::En } else { storage::load_lang() })
 }
 
 /// The root component's props, which hold the session that was opened before the first render.
 #[derive(Clone, Properties)]
-pub(crate) struct Begun {
+pub(crate) struct AppProps {
     page: Page,
-    opened: Rc<Cell<Option<Opened>>>,
+    opened: Rc<Cell<Option<InitialSession>>>,
 }
 
-impl Begun {
-    pub(crate) fn new(page: Page, opened: Opened) -> Self {
+impl AppProps {
+    pub(crate) fn new(page: Page, opened: InitialSession) -> Self {
         Self { page, opened: Rc::new(Cell::new(Some(opened))) }
     }
 }
 
-impl PartialEq for Begun {
+impl PartialEq for AppProps {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.opened, &other.opened)
     }
 }
 
 pub(crate) enum Msg {
-    Frame(f64),
-    Wish(Wish),
+    AnimationFrame(f64),
+    HostRequest(ShellRequest),
     /// Closes the dialog.
-    Close,
-    Mode(Mode),
+    CloseDialog,
+    SetMode(PageMode),
     /// Toggles a presenter's overlay that covers the diagram.
-    Veil(Veil),
-    Lang(Lang),
-    Theme(Theme),
-    Tab(Tab),
-    Go(Sheet, Option<Tab>),
-    Key(web_sys::KeyboardEvent),
-    Address,
-    Drag(bool),
-    Keep,
-    ToastOver(u32),
+    ToggleOverlay(PresenterOverlay),
+    SetLang(Lang),
+    SetTheme(Theme),
+    SelectTab(InspectorTab),
+    Navigate(ActivePanel, Option<InspectorTab>),
+    KeyDown(web_sys::KeyboardEvent),
+    UrlChanged,
+    FileDragOver(bool),
+    WriteUrl,
+    CloseToast(u32),
     /// Downloads the wasm for the Details view and the dialogs before it is needed, unless the page is embedded.
-    Ahead,
+    Prefetch,
     /// The download of the wasm for the Details view and the dialogs has succeeded or failed.
-    Fetched,
+    FullPageCodeFetched,
 }
 
 /// The callbacks passed to the panels. They are created once, because a panel is rendered again whenever it
 /// receives a new callback.
-struct Calls {
-    mode: Callback<Mode>,
-    lang: Callback<Lang>,
-    theme: Callback<Theme>,
-    tab: Callback<Tab>,
-    go: Callback<(Sheet, Option<Tab>)>,
-    veil: Callback<Veil>,
+struct PanelCallbacks {
+    set_mode: Callback<PageMode>,
+    set_lang: Callback<Lang>,
+    set_theme: Callback<Theme>,
+    select_tab: Callback<InspectorTab>,
+    navigate: Callback<(ActivePanel, Option<InspectorTab>)>,
+    toggle_overlay: Callback<PresenterOverlay>,
 }
 
-impl Calls {
+impl PanelCallbacks {
     fn new(send: &Callback<Msg>) -> Self {
         Self {
-            mode: send.reform(Msg::Mode),
-            lang: send.reform(Msg::Lang),
-            theme: send.reform(Msg::Theme),
-            tab: send.reform(Msg::Tab),
-            veil: send.reform(Msg::Veil),
-            go: send.reform(|(sheet, tab)| Msg::Go(sheet, tab)),
+            set_mode: send.reform(Msg::SetMode),
+            set_lang: send.reform(Msg::SetLang),
+            set_theme: send.reform(Msg::SetTheme),
+            select_tab: send.reform(Msg::SelectTab),
+            toggle_overlay: send.reform(Msg::ToggleOverlay),
+            navigate: send.reform(|(sheet, tab)| Msg::Navigate(sheet, tab)),
         }
     }
 }
 
 pub(crate) struct App {
     host: Host,
-    asked: Asked,
+    url_options: UrlOptions,
     /// A counter that is incremented to make the panels render again.
-    version: u32,
-    frames: Frames,
-    shown: Option<Shown>,
+    render_version: u32,
+    frame_loop: FrameLoop,
+    open_dialog: Option<DialogKind>,
     /// Whether the lesson editor is open.
-    writes: bool,
+    is_editing_lesson: bool,
     /// The step of the lesson to which the editor should scroll, and the gesture that asked for it.
-    led: Option<(usize, u32)>,
+    lesson_scroll_target: Option<(usize, u32)>,
     searches: Searches,
-    tab: Tab,
-    sheet: Sheet,
-    mode: Mode,
-    veil: Veil,
+    tab: InspectorTab,
+    active_panel: ActivePanel,
+    mode: PageMode,
+    presenter_overlay: PresenterOverlay,
     selection: Selection,
     toasts: Toasts,
-    dropping: bool,
-    address: Address,
-    keep: Option<Timeout>,
-    calls: Calls,
+    is_dragging_file: bool,
+    url_sync: UrlSync,
+    url_write_timer: Option<Timeout>,
+    callbacks: PanelCallbacks,
     /// The opened scenario whose story was checked last.
-    reviewed: Weak<Scenario>,
+    last_checked_story: Weak<Scenario>,
     /// A message to handle once the lazily loaded wasm that it needs has arrived.
-    waiting: Option<Msg>,
+    pending_message: Option<Msg>,
     _listeners: Vec<Listener>,
 }
 
 impl App {
     /// Handles an animation frame. Returns whether the panels need to be rendered again.
     fn on_frame(&mut self, ctx: &Context<Self>, now: f64) -> bool {
-        let has_acted = self.host.take_stale();
-        if !self.frames.run(&self.host, now, has_acted) {
+        let has_acted = self.host.take_stale_flag();
+        if !self.frame_loop.run(&self.host, now, has_acted) {
             return false;
         }
         if has_acted {
             self.after_action();
         }
-        self.toasts.follow(&self.host);
-        if let Some(rest) = rest::rest() {
-            (rest.follow)(self, ctx, has_acted);
+        self.toasts.on_session_change(&self.host);
+        if let Some(rest) = rest::full_page_functions() {
+            (rest.on_session_change)(self, ctx, has_acted);
         }
-        if let Some(player) = player() {
-            (player.follow)(self);
+        if let Some(player) = loaded_player() {
+            (player.on_session_change)(self);
         }
-        self.version = self.version.wrapping_add(1);
+        self.render_version = self.render_version.wrapping_add(1);
         true
     }
 
@@ -193,16 +193,16 @@ impl App {
         let selection = self.host.read(Session::selection);
         if selection != self.selection {
             self.selection = selection;
-            self.tab = Tab::of(selection).unwrap_or(self.tab);
+            self.tab = InspectorTab::for_selection(selection).unwrap_or(self.tab);
         }
         self.set_title();
     }
 
     /// Returns the digest of the trace once the run is computed. Users can compare digests to check that they have
     /// the same run.
-    fn trace(&self) -> Option<String> {
+    fn trace_digest(&self) -> Option<String> {
         self.host.read(|session| {
-            let is_there = session.computing().is_none() && !session.is_awaited();
+            let is_there = session.computing().is_none() && !session.is_seek_pending();
             is_there.then(|| format!("{:016x}", session.run().trace().digest()))
         })
     }
@@ -210,258 +210,288 @@ impl App {
     fn set_title(&self) {
         if let Some(document) = dom::document() {
             let lang = self.host.lang();
-            let name = self.host.read(|session| title(session, lang));
+            let name = self.host.read(|session| scenario_title(session, lang));
             document.set_title(&format!("{name} · {}", words::APP.get(lang)));
         }
     }
 
     /// Switches the view mode without moving the playhead. The Details view stays open while a solution is being
     /// recorded, because the recording can only be saved there.
-    fn see(&mut self, mut mode: Mode) {
-        if mode != Mode::Workbench && self.host.read(|session| session.recording().is_some()) {
-            mode = Mode::Workbench;
+    fn set_mode(&mut self, mut mode: PageMode) {
+        if mode != PageMode::Details && self.host.read(|session| session.recording().is_some()) {
+            mode = PageMode::Details;
             self.host.notify(words::lesson::RECORD_FIRST.get(self.host.lang()));
         }
-        if mode != Mode::Workbench {
-            self.host.act(Action::SetSpeed(Speed::Auto));
-            self.host.act(Action::Look(Side::First));
+        if mode != PageMode::Details {
+            self.host.dispatch(Action::SetSpeed(Speed::Auto));
+            self.host.dispatch(Action::Look(Side::First));
         }
         // Embeds are excluded, because a live run never ends and the clicker would not reach the next slide.
-        self.host.set_presented(mode == Mode::Present && !self.asked.embed);
-        self.host.set_answers(mode != Mode::Workbench);
-        (self.mode, self.veil) = (mode, Veil::None);
-        dom::set_root("data-open", mode.name());
-        storage::keep_mode(mode.name());
+        self.host.set_presentation_mode(mode == PageMode::Present && !self.url_options.is_embedded);
+        self.host.set_narrated(mode != PageMode::Details);
+        (self.mode, self.presenter_overlay) = (mode, PresenterOverlay::None);
+        dom::set_root_attribute("data-open", mode.name());
+        storage::save_mode(mode.name());
         self.host.repaint();
     }
 
     /// Handles a message that needs lazily loaded code, downloading that code first if necessary.
-    fn with_rest(&mut self, ctx: &Context<Self>, msg: Msg) {
-        if player().is_some_and(|player| (player.update)(self, &msg)) {
+    fn handle_when_loaded(&mut self, ctx: &Context<Self>, msg: Msg) {
+        if loaded_player().is_some_and(|player| (player.update)(self, &msg)) {
             return;
         }
-        if let Some(rest) = rest::rest() {
+        if let Some(rest) = rest::full_page_functions() {
             return (rest.update)(self, msg);
         }
         // Changes are queued by the host and must not replace another waiting message.
-        if self.waiting.is_none() || !matches!(msg, Msg::Wish(Wish::Change)) {
-            self.waiting = Some(msg);
+        if self.pending_message.is_none() || !matches!(msg, Msg::HostRequest(ShellRequest::LoadEditingCode)) {
+            self.pending_message = Some(msg);
         }
-        Self::fetch(ctx);
+        Self::fetch_full_page_code(ctx);
     }
 
     /// Starts downloading the wasm for the Details view, the dialogs and the remaining protocols.
-    fn fetch(ctx: &Context<Self>) {
+    fn fetch_full_page_code(ctx: &Context<Self>) {
         let link = ctx.link().clone();
         spawn_local(async move {
             // The result is ignored because the handler of `RestFetched` checks whether the download succeeded.
             _ = rest::fetch().await;
-            link.send_message(Msg::Fetched);
+            link.send_message(Msg::FullPageCodeFetched);
         });
     }
 }
 
 impl Component for App {
     type Message = Msg;
-    type Properties = Begun;
+    type Properties = AppProps;
 
     fn create(ctx: &Context<Self>) -> Self {
         let page = ctx.props().page.clone();
-        let asked = page.asked();
-        let lang = first_lang(asked);
-        let theme = asked.theme.unwrap_or_else(storage::theme);
-        let Opened { session, asked: held, complaint, stand_in } =
+        let url_options = page.url_options();
+        let lang = initial_lang(url_options);
+        let theme = url_options.theme.unwrap_or_else(storage::load_theme);
+        let InitialSession { session, is_from_url, error_message, notify_of_fallback } =
             ctx.props().opened.take().expect("a session for each page");
-        let mode = if asked.embed {
-            asked.mode
+        let mode = if url_options.is_embedded {
+            url_options.mode
         } else {
             // On a first visit no mode is stored yet, and the workbench is not loaded.
-            let kept = || if held || rest::rest().is_none() { None } else { storage::mode() };
-            Mode::asked(&dom::fragment()).or_else(kept).unwrap_or_else(|| Mode::usual(&session))
+            let stored_mode = || {
+                if is_from_url || rest::full_page_functions().is_none() { None } else { storage::load_mode() }
+            };
+            PageMode::from_url_fragment(&dom::url_fragment())
+                .or_else(stored_mode)
+                .unwrap_or_else(|| PageMode::default_for_session(&session))
         };
-        let mut address = Address::of(&session, mode, held.then(dom::fragment));
-        let host = Host::new(page, session, lang, theme, asked.embed, ctx.link().callback(Msg::Wish));
-        host.set_view(asked.view.and_then(View::staged));
-        dom::set_root("lang", lang.tag());
-        dom::set_root("data-theme", storage::theme_name(theme));
-        if let Some(complaint) = complaint {
-            host.complain(complaint);
+        let mut url_sync = UrlSync::from_session(&session, mode, is_from_url.then(dom::url_fragment));
+        let host = Host::new(
+            page,
+            session,
+            lang,
+            theme,
+            url_options.is_embedded,
+            ctx.link().callback(Msg::HostRequest),
+        );
+        host.set_view(url_options.view.and_then(EmbedView::initial_diagram_view));
+        dom::set_root_attribute("lang", lang.tag());
+        dom::set_root_attribute("data-theme", storage::theme_name(theme));
+        if let Some(error_message) = error_message {
+            host.show_error(error_message);
         }
-        if let Some(explain) = stand_in {
-            address.stand_in();
+        if let Some(explain) = notify_of_fallback {
+            url_sync.mark_as_fallback();
             explain(&host);
         }
         let mut app = Self {
-            asked,
-            version: 0,
-            frames: Frames::new(ctx.link().callback(Msg::Frame)),
-            shown: None,
-            writes: false,
-            led: None,
+            url_options,
+            render_version: 0,
+            frame_loop: FrameLoop::new(ctx.link().callback(Msg::AnimationFrame)),
+            open_dialog: None,
+            is_editing_lesson: false,
+            lesson_scroll_target: None,
             searches: Searches::default(),
-            tab: Tab::default(),
-            sheet: Sheet::Stage,
+            tab: InspectorTab::default(),
+            active_panel: ActivePanel::Diagram,
             mode,
-            veil: Veil::None,
+            presenter_overlay: PresenterOverlay::None,
             selection: Selection::Nothing,
-            toasts: Toasts::new(ctx.link().callback(Msg::ToastOver)),
-            reviewed: Weak::new(),
-            dropping: false,
-            address,
-            keep: None,
-            calls: Calls::new(&ctx.link().callback(|msg| msg)),
-            waiting: None,
-            _listeners: listeners(ctx, &host),
+            toasts: Toasts::new(ctx.link().callback(Msg::CloseToast)),
+            last_checked_story: Weak::new(),
+            is_dragging_file: false,
+            url_sync,
+            url_write_timer: None,
+            callbacks: PanelCallbacks::new(&ctx.link().callback(|msg| msg)),
+            pending_message: None,
+            _listeners: add_window_listeners(ctx, &host),
             host,
         };
-        if let Some(player) = player() {
-            app.host.take_rest((player.host)());
+        if let Some(player) = loaded_player() {
+            app.host.register_lazy_functions((player.panel_functions)());
         }
-        app.see(mode);
-        if app.host.read(|session| session.recorded().is_some()) {
+        app.set_mode(mode);
+        if app.host.read(|session| session.recording_goal_index().is_some()) {
             // The recorded solution belongs to a lesson that was being written.
-            app.host.show(Shown::Lesson);
+            app.host.show_dialog(DialogKind::LessonEditor);
         }
         app
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Frame(now) => return self.on_frame(ctx, now),
-            Msg::Wish(Wish::Toast(text)) => self.toasts.notify(&self.host, text),
-            Msg::Wish(Wish::Complaint(text, retry)) => self.toasts.complain(&self.host, text, retry),
-            Msg::Wish(Wish::Frame) => {
-                self.frames.request();
+            Msg::AnimationFrame(now) => return self.on_frame(ctx, now),
+            Msg::HostRequest(ShellRequest::ShowToast(text)) => self.toasts.notify(&self.host, text),
+            Msg::HostRequest(ShellRequest::ShowError(text, retry)) => {
+                self.toasts.show_error(&self.host, text, retry)
+            }
+            Msg::HostRequest(ShellRequest::AnimationFrame) => {
+                self.frame_loop.request();
                 return false;
             }
-            Msg::Close => {
-                self.shown = None;
-                self.host.suspend(false);
+            Msg::CloseDialog => {
+                self.open_dialog = None;
+                self.host.set_live_suspended(false);
             }
-            Msg::Mode(mode) if mode != Mode::Workbench && !self.asked.embed => self.see(mode),
-            Msg::Lang(lang) => {
+            Msg::SetMode(mode) if mode != PageMode::Details && !self.url_options.is_embedded => {
+                self.set_mode(mode)
+            }
+            Msg::SetLang(lang) => {
                 self.host.set_lang(lang);
-                dom::set_root("lang", lang.tag());
-                storage::keep_lang(lang);
+                dom::set_root_attribute("lang", lang.tag());
+                storage::save_lang(lang);
             }
-            Msg::Theme(theme) => {
+            Msg::SetTheme(theme) => {
                 self.host.set_theme(theme);
-                dom::set_root("data-theme", storage::theme_name(theme));
-                storage::keep_theme(theme);
+                dom::set_root_attribute("data-theme", storage::theme_name(theme));
+                storage::save_theme(theme);
             }
-            Msg::Key(_) if self.asked.is_figure => return false,
-            Msg::Key(event) => match keys::pressed(&self.host, self.mode, self.veil, &event) {
-                keys::Asked::Nothing => return false,
-                keys::Asked::Help => self.host.show(Shown::Keys),
-                keys::Asked::Lesson => self.host.show(Shown::Lesson),
-                keys::Asked::Mode(mode) => ctx.link().send_message(Msg::Mode(mode)),
-                keys::Asked::Veil(veil) => ctx.link().send_message(Msg::Veil(veil)),
-                keys::Asked::Done => {
-                    event.prevent_default();
-                    return false;
+            Msg::KeyDown(_) if self.url_options.is_figure => return false,
+            Msg::KeyDown(event) => {
+                match keys::on_key_down(&self.host, self.mode, self.presenter_overlay, &event) {
+                    keys::KeyOutcome::Ignored => return false,
+                    keys::KeyOutcome::ShowHelp => self.host.show_dialog(DialogKind::KeyboardShortcuts),
+                    keys::KeyOutcome::OpenLessonEditor => self.host.show_dialog(DialogKind::LessonEditor),
+                    keys::KeyOutcome::SetMode(mode) => ctx.link().send_message(Msg::SetMode(mode)),
+                    keys::KeyOutcome::ToggleOverlay(veil) => {
+                        ctx.link().send_message(Msg::ToggleOverlay(veil))
+                    }
+                    keys::KeyOutcome::Handled => {
+                        event.prevent_default();
+                        return false;
+                    }
                 }
-            },
+            }
             // The overlay's content is loaded with the rest of the page.
-            Msg::Veil(_) if rest::rest().is_none() => self.with_rest(ctx, msg),
-            Msg::Veil(veil) => self.veil = if self.veil == veil { Veil::None } else { veil },
-            Msg::Drag(over) => self.dropping = over,
-            Msg::Ahead => {
-                if rest::rest().is_none() && !self.asked.embed {
-                    Self::fetch(ctx);
+            Msg::ToggleOverlay(_) if rest::full_page_functions().is_none() => {
+                self.handle_when_loaded(ctx, msg)
+            }
+            Msg::ToggleOverlay(veil) => {
+                self.presenter_overlay =
+                    if self.presenter_overlay == veil { PresenterOverlay::None } else { veil }
+            }
+            Msg::FileDragOver(over) => self.is_dragging_file = over,
+            Msg::Prefetch => {
+                if rest::full_page_functions().is_none() && !self.url_options.is_embedded {
+                    Self::fetch_full_page_code(ctx);
                 }
                 return false;
             }
-            Msg::Fetched => {
-                let waiting = self.waiting.take();
-                if let Some(player) = rest::rest().and(player()) {
+            Msg::FullPageCodeFetched => {
+                let waiting = self.pending_message.take();
+                if let Some(player) = rest::full_page_functions().and(loaded_player()) {
                     // The initial run was computed without the property checks.
-                    if !self.host.has_rest() {
-                        self.host.act(Action::Check);
+                    if !self.host.is_editing_code_loaded() {
+                        self.host.dispatch(Action::Check);
                     }
-                    self.host.take_rest((player.host)());
+                    self.host.register_lazy_functions((player.panel_functions)());
                     // From now on the address is updated.
                     self.host.refresh();
                     waiting.into_iter().for_each(|msg| ctx.link().send_message(msg));
                 } else {
                     if waiting.is_some() {
-                        self.host.forget_changes();
-                        self.host.complain(words::NOT_FETCHED.get(self.host.lang()));
+                        self.host.discard_deferred_edits();
+                        self.host.show_error(words::NOT_FETCHED.get(self.host.lang()));
                     }
                     let link = ctx.link().clone();
-                    dom::after(AGAIN_MS, move || link.send_message(Msg::Ahead));
+                    dom::run_after(FETCH_RETRY_MS, move || link.send_message(Msg::Prefetch));
                 }
             }
-            Msg::ToastOver(id) => self.toasts.close(id),
-            Msg::Address if self.address.holds(&dom::fragment()) => return false,
-            msg @ (Msg::Wish(_) | Msg::Mode(_) | Msg::Tab(_) | Msg::Go(..) | Msg::Address | Msg::Keep) => {
-                self.with_rest(ctx, msg);
+            Msg::CloseToast(id) => self.toasts.close(id),
+            Msg::UrlChanged if self.url_sync.is_last_written(&dom::url_fragment()) => return false,
+            msg @ (Msg::HostRequest(_)
+            | Msg::SetMode(_)
+            | Msg::SelectTab(_)
+            | Msg::Navigate(..)
+            | Msg::UrlChanged
+            | Msg::WriteUrl) => {
+                self.handle_when_loaded(ctx, msg);
             }
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let view = rest::rest()
-            .filter(|_| !self.asked.is_figure)
+        let view = rest::full_page_functions()
+            .filter(|_| !self.url_options.is_figure)
             .map(|rest| rest.view)
-            .or(player().map(|player| player.view));
-        view.map_or_else(|| self.view_told(ctx, None, None), |view| view(self, ctx))
+            .or(loaded_player().map(|player| player.view));
+        view.map_or_else(|| self.view_narrated(ctx, None, None), |view| view(self, ctx))
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if first {
             self.set_title();
-            self.frames.request();
-            if rest::rest().is_none() {
+            self.frame_loop.request();
+            if rest::full_page_functions().is_none() {
                 // Fetches the rest before it is needed.
                 let link = ctx.link().clone();
-                dom::after(AHEAD_MS, move || link.send_message(Msg::Ahead));
+                dom::run_after(PREFETCH_DELAY_MS, move || link.send_message(Msg::Prefetch));
             }
         }
     }
 }
 
 impl App {
-    fn panel(&self) -> PanelProps {
-        PanelProps { host: self.host.clone(), version: self.version, lang: self.host.lang() }
+    fn panel_props(&self) -> PanelProps {
+        PanelProps { host: self.host.clone(), version: self.render_version, lang: self.host.lang() }
     }
 
-    fn header(&self) -> Html {
-        let Calls { mode: on_mode, lang: on_lang, veil: on_veil, .. } = &self.calls;
-        let rest = rest::rest().map(|rest| (rest.header)(self));
-        html! { <Header panel={self.panel()} mode={self.mode} {on_mode} {on_lang} {on_veil} {rest} /> }
+    fn view_header(&self) -> Html {
+        let PanelCallbacks { set_mode: on_mode, set_lang: on_lang, toggle_overlay: on_veil, .. } =
+            &self.callbacks;
+        let rest = rest::full_page_functions().map(|rest| (rest.view_header_items)(self));
+        html! { <Header panel={self.panel_props()} mode={self.mode} {on_mode} {on_lang} {on_veil} {rest} /> }
     }
 
     /// Renders the narrated view. `top` replaces the header in an embed, and `side` is an optional side panel.
-    fn view_told(&self, ctx: &Context<Self>, top: Option<Html>, side: Option<Html>) -> Html {
-        let main = html! { <Watch panel={self.panel()} mode={self.mode} on_mode={&self.calls.mode} /> };
-        self.view_page(ctx, top.unwrap_or_else(|| self.header()), main, side)
+    fn view_narrated(&self, ctx: &Context<Self>, top: Option<Html>, side: Option<Html>) -> Html {
+        let main = html! { <WatchView panel={self.panel_props()} mode={self.mode} on_mode={&self.callbacks.set_mode} /> };
+        self.view_page(ctx, top.unwrap_or_else(|| self.view_header()), main, side)
     }
 
     fn view_page(&self, ctx: &Context<Self>, top: Html, main: Html, side: Option<Html>) -> Html {
-        let slide = self.asked.is_slide.then_some("slide");
+        let slide = self.url_options.is_slide.then_some("slide");
         html! {
-            <div class={classes!("page", "watch", self.mode.name(), slide)} data-trace={self.trace()}>
+            <div class={classes!("page", "watch", self.mode.name(), slide)} data-trace={self.trace_digest()}>
                 { top }
                 { main }
                 { for side }
-                { self.view_over(ctx) }
+                { self.view_overlays(ctx) }
             </div>
         }
     }
 
     /// Renders the overlays: dialogs, toasts and the file drop area.
-    fn view_over(&self, ctx: &Context<Self>) -> Html {
+    fn view_overlays(&self, ctx: &Context<Self>) -> Html {
         let lang = self.host.lang();
         html! {
             <>
-                { for rest::rest().map(|rest| (rest.over)(self, ctx)) }
-                { for player().map(|player| (player.over)(self)) }
+                { for rest::full_page_functions().map(|rest| (rest.view_overlays)(self, ctx)) }
+                { for loaded_player().map(|player| (player.view_overlays)(self)) }
                 <div class="toasts" role="alert">
-                    if self.waiting.is_some() || self.host.is_fetching() { <p class="toast"><span>{ words::FETCHING.get(lang) }</span></p> }
+                    if self.pending_message.is_some() || self.host.is_loading_interpreter() { <p class="toast"><span>{ words::FETCHING.get(lang) }</span></p> }
                     { self.toasts.view(lang) }
                 </div>
-                <div class={classes!("drop-hint", self.dropping.then_some("on"))} aria-hidden="true">{ words::DROP_HERE.get(lang) }</div>
+                <div class={classes!("drop-hint", self.is_dragging_file.then_some("on"))} aria-hidden="true">{ words::DROP_HERE.get(lang) }</div>
             </>
         }
     }

@@ -13,56 +13,56 @@ use quorate::session::Session;
 use yew::Callback;
 
 /// The wall-clock budget for computing in one frame.
-const COMPUTE_MS: f64 = 8.0;
+const COMPUTE_BUDGET_MS: f64 = 8.0;
 /// The budget per frame for a script while playback is paused. It is larger because the author is waiting for the
 /// run, but typing stays responsive.
-const SCRIPT_MS: f64 = 30.0;
+const SCRIPT_BUDGET_MS: f64 = 30.0;
 /// The interval between renders of the panels while the session is busy.
-const PANELS_MS: f64 = 125.0;
+const PANEL_RENDER_INTERVAL_MS: f64 = 125.0;
 /// The interval in ms between panel renders while only the computation progress of a scripted run changes. It is
 /// longer than usual because each render delays the result.
-const SCRIPT_PROGRESS_MS: f64 = 500.0;
+const SCRIPT_PROGRESS_RENDER_INTERVAL_MS: f64 = 500.0;
 
 /// The state of the animation frame loop, which stops while the session has nothing to do.
-pub(super) struct Frames {
+pub(super) struct FrameLoop {
     /// Called with the timestamp of each frame.
     on_frame: Callback<f64>,
-    requested: Option<AnimationFrame>,
+    pending_frame: Option<AnimationFrame>,
     /// The time of the last frame; `None` if the loop stopped after it.
     last_frame: Option<f64>,
     panels_rendered_at: f64,
     /// Whether the panels are out of date.
     panels_dirty: bool,
     /// Whether anything but the progress of a script's run has changed since the last rendering.
-    has_more_than_progress: bool,
+    needs_normal_render_rate: bool,
 }
 
-impl Frames {
+impl FrameLoop {
     pub(super) const fn new(on_frame: Callback<f64>) -> Self {
         Self {
             on_frame,
-            requested: None,
+            pending_frame: None,
             last_frame: None,
             panels_rendered_at: 0.0,
             panels_dirty: false,
-            has_more_than_progress: false,
+            needs_normal_render_rate: false,
         }
     }
 
     /// Requests an animation frame unless one is pending.
     pub(super) fn request(&mut self) {
-        if self.requested.is_none() {
+        if self.pending_frame.is_none() {
             let on_frame = self.on_frame.clone();
-            self.requested = Some(request_animation_frame(move |now| on_frame.emit(now)));
+            self.pending_frame = Some(request_animation_frame(move |now| on_frame.emit(now)));
         }
     }
 
     /// Runs one frame and returns whether the panels should be rendered, which is always the case after an action.
     pub(super) fn run(&mut self, host: &Host, now: f64, has_acted: bool) -> bool {
-        self.requested = None;
+        self.pending_frame = None;
         let (elapsed, start) = (self.last_frame.map_or(0.0, |last| now - last), dom::now_ms());
         let is_awaited = host.read(|session| session.scenario().has_script() && !session.playback().playing);
-        let budget = if is_awaited { SCRIPT_MS } else { COMPUTE_MS };
+        let budget = if is_awaited { SCRIPT_BUDGET_MS } else { COMPUTE_BUDGET_MS };
         let changed = host.tick(elapsed, || dom::now_ms() - start < budget);
         self.panels_dirty |= changed.any();
         host.paint();
@@ -71,12 +71,16 @@ impl Frames {
         if is_busy {
             self.request();
         }
-        self.has_more_than_progress |= !is_awaited || changed.moment || changed.run;
-        let interval = if self.has_more_than_progress { PANELS_MS } else { SCRIPT_PROGRESS_MS };
+        self.needs_normal_render_rate |= !is_awaited || changed.moment || changed.run;
+        let interval = if self.needs_normal_render_rate {
+            PANEL_RENDER_INTERVAL_MS
+        } else {
+            SCRIPT_PROGRESS_RENDER_INTERVAL_MS
+        };
         let is_throttled = is_busy && now - self.panels_rendered_at < interval;
         let renders = has_acted || self.panels_dirty && !is_throttled;
         if renders {
-            (self.panels_rendered_at, self.panels_dirty, self.has_more_than_progress) = (now, false, false);
+            (self.panels_rendered_at, self.panels_dirty, self.needs_normal_render_rate) = (now, false, false);
         }
         renders
     }

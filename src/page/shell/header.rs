@@ -3,26 +3,26 @@
 
 use crate::class::words::HAND_IN;
 use crate::controls::{LangButton, Menu};
-use crate::host::mode::Mode;
-use crate::host::{PanelProps, Shown, Step};
+use crate::host::mode::PageMode;
+use crate::host::{ClassroomDialog, DialogKind, PanelProps};
 use crate::sandbox;
-use crate::watch::Veil;
-use crate::words::{self, in_a_minute, title};
+use crate::watch::PresenterOverlay;
+use crate::words::{self, intro_story_title, scenario_title};
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
 use quorate::session::Session;
 use yew::prelude::*;
 
 /// The DOM ID of the Tools button.
-pub(super) const TOOLS: &str = "tools";
+pub(super) const TOOLS_BUTTON_ID: &str = "tools";
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct HeaderProps {
     pub(super) panel: PanelProps,
-    pub(super) mode: Mode,
-    pub(super) on_mode: Callback<Mode>,
+    pub(super) mode: PageMode,
+    pub(super) on_mode: Callback<PageMode>,
     pub(super) on_lang: Callback<Lang>,
-    pub(super) on_veil: Callback<Veil>,
+    pub(super) on_veil: Callback<PresenterOverlay>,
     /// The run status and the tools menu, or `None` until the rest of the page has loaded.
     pub(super) rest: Option<(Html, Html)>,
 }
@@ -32,7 +32,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { panel: PanelProps { host, lang, .. }, mode, on_mode, .. } = props;
     let (lang, mode) = (*lang, *mode);
     let (title, is_handout) =
-        host.read(|session| (heading(session, lang), session.opened().handout.is_some()));
+        host.read(|session| (header_title(session, lang), session.opened().handout.is_some()));
     let (status, tools) = props
         .rest
         .clone()
@@ -40,22 +40,25 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
     let on_open = {
         let host = host.clone();
         move |()| {
-            host.fetch_rest();
+            host.load_editing_code();
             host.refresh();
         }
     };
-    let is_sandbox = host.read(sandbox::is_open);
-    let is_open = mode == Mode::Workbench;
+    let is_sandbox = host.read(sandbox::is_sandbox_open);
+    let is_open = mode == PageMode::Details;
     let (name, other) = match mode {
-        Mode::Watch => (words::DETAILS, Mode::Workbench),
-        Mode::Workbench => (words::DETAILS, Mode::Watch),
-        Mode::Present => (words::PRESENT_END, Mode::Watch),
+        PageMode::Watch => (words::DETAILS, PageMode::Details),
+        PageMode::Details => (words::DETAILS, PageMode::Watch),
+        PageMode::Present => (words::PRESENT_END, PageMode::Watch),
     };
     // An assignment is submitted instead of shared.
-    let (share, shown) =
-        if is_handout { (HAND_IN, Shown::Class(Step::HandIn)) } else { (words::SHARE, Shown::Share) };
+    let (share, shown) = if is_handout {
+        (HAND_IN, DialogKind::Classroom(ClassroomDialog::HandIn))
+    } else {
+        (words::SHARE, DialogKind::Share)
+    };
     // The Details view has its own controls for the protocol and the nodes.
-    let pickers = sandbox::cluster_pickers(host, lang).filter(|_| !is_open);
+    let pickers = sandbox::render_cluster_pickers(host, lang).filter(|_| !is_open);
     let subject = pickers.unwrap_or_else(|| html! { <p title={title.clone()}>{ &title }</p> });
     let to_sandbox = {
         let host = host.clone();
@@ -71,26 +74,26 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
             if !is_sandbox {
                 <button class="btn quiet" type="button" onclick={to_sandbox}>{ words::SANDBOX.get(lang) }</button>
             }
-            <button class="btn quiet" type="button" onclick={host.shows(Shown::Gallery)}>{ words::SCENARIOS.get(lang) }</button>
-            <Menu id={TOOLS} name={words::TOOLS.get(lang)} class="btn quiet" {on_open}>{ tools }</Menu>
-            if mode == Mode::Present {
-                <button class="btn quiet" type="button" onclick={props.on_veil.reform(|_| Veil::Code)}>{ words::PRESENT_CODE.get(lang) }</button>
+            <button class="btn quiet" type="button" onclick={host.show_dialog_on_click(DialogKind::Gallery)}>{ words::SCENARIOS.get(lang) }</button>
+            <Menu id={TOOLS_BUTTON_ID} name={words::TOOLS.get(lang)} class="btn quiet" {on_open}>{ tools }</Menu>
+            if mode == PageMode::Present {
+                <button class="btn quiet" type="button" onclick={props.on_veil.reform(|_| PresenterOverlay::QrCode)}>{ words::PRESENT_CODE.get(lang) }</button>
             }
-            <button class="btn quiet" type="button" disabled={mode == Mode::Watch && host.read(Session::is_blocked)} aria-expanded={(mode != Mode::Present).then(|| is_open.to_string())} onclick={on_mode.reform(move |_| other)}>{ name.get(lang) }</button>
+            <button class="btn quiet" type="button" disabled={mode == PageMode::Watch && host.read(Session::has_invalid_starting_state)} aria-expanded={(mode != PageMode::Present).then(|| is_open.to_string())} onclick={on_mode.reform(move |_| other)}>{ name.get(lang) }</button>
             // Outside the sandbox, the Sandbox button needs this space. The language can still be changed in the
             // tools menu.
             if is_sandbox { <LangButton {lang} on_lang={&props.on_lang} /> }
-            <button class="btn" type="button" onclick={host.shows(shown)}>{ share.get(lang) }</button>
+            <button class="btn" type="button" onclick={host.show_dialog_on_click(shown)}>{ share.get(lang) }</button>
         </header>
     }
 }
 
 /// Returns the title for the header. This is the lesson's title unless the lesson was edited outside a goal.
-fn heading(session: &Session, lang: Lang) -> String {
+fn header_title(session: &Session, lang: Lang) -> String {
     let own = |lesson: &Scenario| Some(lesson.title.get(lang).to_owned()).filter(|title| !title.is_empty());
     let lesson = Some(session.origin()).filter(|_| !session.is_edited() || session.goal().is_some());
-    let lesson = lesson.and_then(|lesson| in_a_minute(lesson, lang).or_else(|| own(lesson)));
-    let title = lesson.unwrap_or_else(|| title(session, lang));
+    let lesson = lesson.and_then(|lesson| intro_story_title(lesson, lang).or_else(|| own(lesson)));
+    let title = lesson.unwrap_or_else(|| scenario_title(session, lang));
     // Show who signed the assignment, because the link may come from another student.
     match session.opened().handout.as_ref().map_or("", |handout| &handout.student) {
         "" => title,

@@ -2,36 +2,36 @@
 //! protocol's sandbox.
 
 use crate::host::Host;
-use crate::host::mode::field;
-use crate::host::storage::{self, Kept};
-use crate::host::student::{Students, owner};
+use crate::host::mode::fragment_field;
+use crate::host::storage::{self, SavedSession};
+use crate::host::student::{Students, handout_owner};
 use crate::platform::dom;
 use crate::script;
-use crate::words::{self, say};
+use crate::words::{self, localize};
 use quorate::catalogue::PROTOCOLS;
-use quorate::class::original_of;
+use quorate::class::original_lesson;
 use quorate::model::{Lang, Text, Time};
 use quorate::scenario::{
-    Refusal, Scenario, from_link_with_any_state, is_live_link, names_original, original_in, read,
+    InputError, Scenario, from_link_with_any_state, is_live_link, link_has_original, original_from_link, read,
 };
-use quorate::session::{Action, Session, Starting};
+use quorate::session::{Action, Session, SessionLoader};
 
 /// A scenario and its initial playhead position.
-pub(crate) type Found = (Scenario, Option<Time>);
+pub(crate) type ScenarioAtTime = (Scenario, Option<Time>);
 
 /// The session to start with, and an error message if the requested scenario could not be opened.
-pub(crate) struct Opened {
+pub(crate) struct InitialSession {
     pub(crate) session: Session,
     /// Whether the URL named this scenario.
-    pub(crate) asked: bool,
-    pub(crate) complaint: Option<String>,
+    pub(crate) is_from_url: bool,
+    pub(crate) error_message: Option<String>,
     /// A function that notifies the user, if this session is a fallback for one that could not be downloaded.
-    pub(crate) stand_in: Option<fn(&Host)>,
+    pub(crate) notify_of_fallback: Option<fn(&Host)>,
 }
 
-impl Opened {
-    const fn new(session: Session, asked: bool) -> Self {
-        Self { session, asked, complaint: None, stand_in: None }
+impl InitialSession {
+    const fn new(session: Session, is_from_url: bool) -> Self {
+        Self { session, is_from_url, error_message: None, notify_of_fallback: None }
     }
 }
 
@@ -50,7 +50,7 @@ impl From<String> for OpenError {
 }
 
 impl OpenError {
-    pub(crate) fn sentence(self, lang: Lang) -> String {
+    pub(crate) fn into_message(self, lang: Lang) -> String {
         match self {
             Self::Download(why) => why.get(lang).to_owned(),
             Self::Invalid(why) => why,
@@ -59,11 +59,11 @@ impl OpenError {
 }
 
 /// Starts a session. A short run is computed immediately because an off-screen embed gets no animation frames.
-fn start((scenario, at): Found, is_live: bool) -> Session {
+fn start_session((scenario, at): ScenarioAtTime, is_live: bool) -> Session {
     let mut starting = if is_live {
-        Starting::live(scenario, at, dom::now_ms)
+        SessionLoader::live(scenario, at, dom::now_ms)
     } else {
-        Starting::new(scenario, at, dom::now_ms)
+        SessionLoader::new(scenario, at, dom::now_ms)
     };
     while starting.advance() {}
     let mut session = starting.finish();
@@ -73,126 +73,148 @@ fn start((scenario, at): Found, is_live: bool) -> Session {
 
 /// Starts a live run that has just been opened, unless its state is being set or reduced motion is preferred.
 pub(crate) fn play_if_live(session: &mut Session) {
-    if session.is_live() && !session.is_setting_state() && !dom::reduced_motion() {
-        session.steer(Action::Play);
+    if session.is_live() && !session.is_state_editor_shown() && !dom::prefers_reduced_motion() {
+        session.try_playback_action(Action::Play);
     }
 }
 
 /// Whether neither the address nor an earlier visit names a scenario, so that the [`sandbox`] is opened. A playground for
 /// a third-party protocol opens its author's first scenario instead.
 pub(crate) fn is_first_visit() -> bool {
-    dom::fragment().is_empty() && !storage::has_session() && PROTOCOLS[0].guest_path().is_none()
+    dom::url_fragment().is_empty() && !storage::has_session() && PROTOCOLS[0].guest_path().is_none()
 }
 
 /// Opens the sandbox of the first protocol.
-pub(crate) fn sandbox() -> Opened {
-    Opened::new(start((Scenario::sandbox(&PROTOCOLS[0]), None), true), false)
+pub(crate) fn sandbox() -> InitialSession {
+    InitialSession::new(start_session((Scenario::sandbox(&PROTOCOLS[0]), None), true), false)
 }
 
 /// Opens the first scenario in the gallery.
-fn first() -> Opened {
+fn open_first_scenario() -> InitialSession {
     let entry = PROTOCOLS.first().expect("the catalogue has a protocol");
     let known = entry.scenarios.first().and_then(|(id, _)| read(id));
     let scenario = known.unwrap_or_else(|| Scenario::plain(entry, 5));
-    Opened::new(start((scenario, None), false), false)
+    InitialSession::new(start_session((scenario, None), false), false)
 }
 
-/// Starts a session for the scenario in the URL, when the link [includes no unedited original](has_original) to
+/// Starts a session for the scenario in the URL, when the link [includes no unedited original](url_has_original_scenario) to
 /// compare with.
-pub(crate) fn without_original(found: Found) -> Opened {
-    Opened::new(start(found, is_live_link(&dom::fragment())), true)
+pub(crate) fn open_without_original(found: ScenarioAtTime) -> InitialSession {
+    InitialSession::new(start_session(found, is_live_link(&dom::url_fragment())), true)
 }
 
 /// Returns whether the URL also includes the unedited scenario or lesson from which its scenario was derived.
-pub(crate) fn has_original() -> bool {
-    names_original(&dom::fragment())
+pub(crate) fn url_has_original_scenario() -> bool {
+    link_has_original(&dom::url_fragment())
 }
 
 /// Returns the original of the scenario in the URL, if that scenario is an edited copy.
-pub(crate) fn original() -> Option<Box<Scenario>> {
-    made_from(&dom::fragment(), &dom::entry_state().unwrap_or_default())
+pub(crate) fn original_from_url() -> Option<Box<Scenario>> {
+    resolve_original(&dom::url_fragment(), &dom::history_state().unwrap_or_default())
 }
 
 /// Returns the original of the scenario in `link`. `kept` is the link to the original that the browser has stored,
 /// and may be empty.
-fn made_from(link: &str, kept: &str) -> Option<Box<Scenario>> {
-    original_of(link, from_link_with_any_state(kept).ok().flatten().map(|(scenario, _)| scenario))
-        .or_else(|| original_in(link)?.ok())
+fn resolve_original(link: &str, kept: &str) -> Option<Box<Scenario>> {
+    original_lesson(link, from_link_with_any_state(kept).ok().flatten().map(|(scenario, _)| scenario))
+        .or_else(|| original_from_link(link)?.ok())
         .map(Box::new)
 }
 
 /// Returns an error message if the original named in the URL cannot be opened.
-pub(crate) fn complaint_about_original(lang: Lang) -> Option<String> {
-    let refusal = original_in(&dom::fragment())?.err()?;
-    Some(say(words::ORIGINAL_NOT_OPENED, lang, &[("why", &refusal.sentence(lang))]))
+pub(crate) fn original_error_message(lang: Lang) -> Option<String> {
+    let error = original_from_link(&dom::url_fragment())?.err()?;
+    Some(localize(words::ORIGINAL_NOT_OPENED, lang, &[("why", &error.sentence(lang))]))
 }
 
 /// Returns the action that resumes the goal attempt or solution recording named in a URL fragment.
-pub(crate) fn task(fragment: &str) -> Option<Action> {
-    let beat = |name| field(fragment, name).filter(|_| !is_live_link(fragment))?.parse().ok();
-    beat("goal").map(Action::Try).or_else(|| beat("record").map(Action::RecordOn))
+pub(crate) fn resume_goal_action(fragment: &str) -> Option<Action> {
+    let story_step = |name| fragment_field(fragment, name).filter(|_| !is_live_link(fragment))?.parse().ok();
+    story_step("goal").map(Action::Try).or_else(|| story_step("record").map(Action::RecordOn))
 }
 
 /// Returns whether a scenario or its original needs the JavaScript interpreter and it has not loaded yet.
-pub(crate) fn waits(scenario: &Scenario, original: Option<&Scenario>) -> bool {
-    script::waits(scenario) || original.is_some_and(script::waits)
+pub(crate) fn needs_interpreter(scenario: &Scenario, original: Option<&Scenario>) -> bool {
+    script::awaits_interpreter(scenario) || original.is_some_and(script::awaits_interpreter)
 }
 
 /// Returns the original or the scenario itself, whichever is a student's signed copy of an assignment.
-fn signed<'a>(scenario: &'a Scenario, original: Option<&'a Scenario>) -> Option<&'a Scenario> {
-    original.into_iter().chain([scenario]).find(|copy| owner(copy).is_some())
+fn find_student_copy<'a>(scenario: &'a Scenario, original: Option<&'a Scenario>) -> Option<&'a Scenario> {
+    original.into_iter().chain([scenario]).find(|copy| handout_owner(copy).is_some())
 }
 
 /// Returns a blank assignment to open instead, if the URL is a draft that a signed-out student left in the browser
 /// history.
-pub(crate) fn withheld(
+pub(crate) fn blank_handout_if_signed_out(
     scenario: &Scenario,
     original: Option<&Scenario>,
     students: &Students,
     lang: Lang,
 ) -> Option<Scenario> {
-    let copy = signed(scenario, original).filter(|_| field(&dom::fragment(), "draft").is_some())?;
-    students.has_left(owner(copy)?).then(|| script::homework::blank(copy, lang))
+    let copy = find_student_copy(scenario, original)
+        .filter(|_| fragment_field(&dom::url_fragment(), "draft").is_some())?;
+    students.is_signed_out(handout_owner(copy)?).then(|| script::homework::blank_handout(copy, lang))
 }
 
 /// Creates the initial session from the result of parsing the URL. Fails if a script's interpreter cannot be fetched.
-pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -> Result<Opened, Text> {
-    let resumed = async |found: Found, original: Option<Box<Scenario>>, link: &str, asked, complaint| {
-        if waits(&found.0, original.as_deref()) {
-            script::fetch().await?;
+pub(crate) async fn open_initial_session(
+    named: Result<Option<ScenarioAtTime>, InputError>,
+    lang: Lang,
+) -> Result<InitialSession, Text> {
+    let resumed = async |found: ScenarioAtTime,
+                         original: Option<Box<Scenario>>,
+                         link: &str,
+                         is_from_url,
+                         error_message| {
+        if needs_interpreter(&found.0, original.as_deref()) {
+            script::load_script_support().await?;
         }
-        let mut session = start(found, is_live_link(link));
-        original.map(Action::MadeFrom).into_iter().chain(task(link)).for_each(|action| session.apply(action));
-        Ok(Opened { complaint, ..Opened::new(session, asked) })
+        let mut session = start_session(found, is_live_link(link));
+        original
+            .map(Action::MadeFrom)
+            .into_iter()
+            .chain(resume_goal_action(link))
+            .for_each(|action| session.apply(action));
+        Ok(InitialSession { error_message, ..InitialSession::new(session, is_from_url) })
     };
-    let mut complaint = None;
+    let mut error_message = None;
     match named {
         Ok(Some(found)) => {
-            let original = original();
-            if let Some(blank) = withheld(&found.0, original.as_deref(), &Students::default(), lang) {
+            let original = original_from_url();
+            if let Some(blank) =
+                blank_handout_if_signed_out(&found.0, original.as_deref(), &Students::default(), lang)
+            {
                 return resumed((blank, None), None, "", false, None).await;
             }
-            return resumed(found, original, &dom::fragment(), true, complaint_about_original(lang)).await;
+            return resumed(found, original, &dom::url_fragment(), true, original_error_message(lang)).await;
         }
         Ok(None) => {}
-        Err(refusal) => complaint = Some(say(words::NOT_OPENED, lang, &[("why", &refusal.sentence(lang))])),
-    }
-    match storage::session() {
-        Some(Kept { found: Ok(found), made_from: kept, link }) => {
-            let original = made_from(&link, &kept);
-            // The next visitor may be another student.
-            if let Some(copy) = signed(&found.0, original.as_deref()) {
-                return resumed((script::homework::blank(copy, lang), None), None, "", false, complaint)
-                    .await;
-            }
-            return resumed(found, original, &link, false, complaint).await;
+        Err(error) => {
+            error_message = Some(localize(words::NOT_OPENED, lang, &[("why", &error.sentence(lang))]))
         }
-        Some(Kept { found: Err(refusal), .. }) => {
-            storage::forget_session();
-            let said = say(words::STORED_BAD, lang, &[("why", &refusal.sentence(lang))]);
-            complaint = complaint.or(Some(said));
+    }
+    match storage::load_session() {
+        Some(SavedSession { parsed_link: Ok(found), original_link: kept, link }) => {
+            let original = resolve_original(&link, &kept);
+            // The next visitor may be another student.
+            if let Some(copy) = find_student_copy(&found.0, original.as_deref()) {
+                return resumed(
+                    (script::homework::blank_handout(copy, lang), None),
+                    None,
+                    "",
+                    false,
+                    error_message,
+                )
+                .await;
+            }
+            return resumed(found, original, &link, false, error_message).await;
+        }
+        Some(SavedSession { parsed_link: Err(error), .. }) => {
+            storage::clear_session();
+            let said = localize(words::STORED_BAD, lang, &[("why", &error.sentence(lang))]);
+            error_message = error_message.or(Some(said));
         }
         None => {}
     }
-    Ok(Opened { complaint, ..first() })
+    Ok(InitialSession { error_message, ..open_first_scenario() })
 }

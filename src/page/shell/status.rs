@@ -4,22 +4,22 @@
 use crate::controls::icons::{Icon, icon};
 use crate::dialogs::search::SearchChip;
 use crate::host::searches::Searches;
-use crate::host::{PanelProps, Shown};
-use crate::inspector::ChecksPill;
-use crate::words::{self, say};
+use crate::host::{DialogKind, PanelProps};
+use crate::inspector::VerdictButton;
+use crate::words::{self, localize};
 use quorate::model::{Lang, Text};
 use quorate::session::{Action, Session};
 use yew::prelude::*;
 
-pub(super) fn status(panel: &PanelProps, searches: &Searches) -> Html {
+pub(super) fn render_status(panel: &PanelProps, searches: &Searches) -> Html {
     let (host, lang) = (&panel.host, panel.lang);
     let on_show = {
         let host = host.clone();
-        move |kind| host.show(Shown::Search(kind))
+        move |kind| host.show_dialog(DialogKind::Search(kind))
     };
     let act = |action: Action| {
         let host = host.clone();
-        move |_| host.act(action.clone())
+        move |_| host.dispatch(action.clone())
     };
     let small = |which: Icon, name: Text, action: Action, is_enabled: bool| {
         let name = name.get(lang);
@@ -29,12 +29,12 @@ pub(super) fn status(panel: &PanelProps, searches: &Searches) -> Html {
     html! {
         <>
             <span class="search-slot"><SearchChip {lang} searches={searches.clone()} {on_show} /></span>
-            if !host.is_told() {
-                <span class="computing-slot" role="status">{ host.read(|session| progress(session, lang)) }</span>
+            if !host.is_narrated() {
+                <span class="computing-slot" role="status">{ host.read(|session| render_progress(session, lang)) }</span>
                 <span class="not-phone">if is_edited {
                     <button class="pill edited" type="button" title={words::EDITED_HELP.get(lang)} onclick={act(Action::Revert)}>{ words::EDITED.get(lang) }</button>
                 }</span>
-                <span class="checks-slot"><ChecksPill ..panel.clone() /></span>
+                <span class="checks-slot"><VerdictButton ..panel.clone() /></span>
                 { small(Icon::Undo, words::UNDO, Action::Undo, undo) }
                 <span class="redo not-phone">{ small(Icon::Redo, words::REDO, Action::Redo, redo) }</span>
             }
@@ -43,16 +43,18 @@ pub(super) fn status(panel: &PanelProps, searches: &Searches) -> Html {
 }
 
 /// Renders the progress of the computation, or a note that the run was too long.
-fn progress(session: &Session, lang: Lang) -> Html {
+fn render_progress(session: &Session, lang: Lang) -> Html {
     match session.computing() {
         Some(part) if part < 1.0 => {
             let percent = format!("{:.0}", part * 100.0);
-            html! { <span class="pill computing">{ say(words::COMPUTING, lang, &[("n", &percent)]) }</span> }
+            html! { <span class="pill computing">{ localize(words::COMPUTING, lang, &[("n", &percent)]) }</span> }
         }
-        None if session.is_full() => html! { <span class="pill later">{ words::RUN_FULL.get(lang) }</span> },
+        None if session.has_reached_live_limit() => {
+            html! { <span class="pill later">{ words::RUN_FULL.get(lang) }</span> }
+        }
         None if session.is_cut_short() => {
-            let at = words::moment(session.run().computed());
-            let text = say(words::CUT_SHORT, lang, &[("at", &at)]);
+            let at = words::format_time(session.run().computed());
+            let text = localize(words::CUT_SHORT, lang, &[("at", &at)]);
             html! { <span class="pill later">{ text }</span> }
         }
         Some(_) | None => html! { <span /> },

@@ -1,16 +1,16 @@
 //! The Tools menu, with the analyses, teaching tools and page settings.
 
 use crate::controls::{LangButton, book};
-use crate::host::mode::Mode;
-use crate::host::searches::Kind;
-use crate::host::{Host, Shown, Theme};
+use crate::host::mode::PageMode;
+use crate::host::searches::SearchKind;
+use crate::host::{DialogKind, Host, Theme};
 use crate::words;
 use quorate::model::{Lang, Text};
 use quorate::session::Action;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct ToolsProps {
+pub(super) struct ToolsMenuProps {
     pub(super) host: Host,
     pub(super) lang: Lang,
     pub(super) theme: Theme,
@@ -20,25 +20,26 @@ pub(super) struct ToolsProps {
     pub(super) is_simulated: bool,
     /// Whether undo, redo and revert are available. The header itself shows these buttons only in a wide Details view.
     pub(super) can_go_back: [bool; 3],
-    pub(super) on_mode: Callback<Mode>,
+    pub(super) on_mode: Callback<PageMode>,
     pub(super) on_lang: Callback<Lang>,
     pub(super) on_theme: Callback<Theme>,
 }
 
 #[component]
-pub(super) fn Tools(props: &ToolsProps) -> Html {
+pub(super) fn ToolsMenu(props: &ToolsMenuProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
     let item = |name: Text, onclick: Callback<MouseEvent>| {
         html! { <button key={name.en} class="btn" type="button" {onclick}>{ name.get(lang) }</button> }
     };
-    let dialog = |name: Text, shown: Shown| {
-        (props.is_simulated || !simulates(shown)).then(|| item(name, host.shows(shown)))
+    let dialog = |name: Text, shown: DialogKind| {
+        (props.is_simulated || !dialog_needs_simulation(shown))
+            .then(|| item(name, host.show_dialog_on_click(shown)))
     };
     let back =
         [(words::UNDO, Action::Undo), (words::REDO, Action::Redo), (words::EDITED_HELP, Action::Revert)];
     let back = back.into_iter().zip(props.can_go_back).filter(|(_, can)| *can).map(|((name, action), _)| {
         let host = host.clone();
-        item(name, Callback::from(move |_| host.act(action.clone())))
+        item(name, Callback::from(move |_| host.dispatch(action.clone())))
     });
     let (colours, next) = match props.theme {
         Theme::Auto => (words::THEME_AUTO, Theme::Light),
@@ -52,19 +53,19 @@ pub(super) fn Tools(props: &ToolsProps) -> Html {
     });
     html! {
         <>
-            <div class={(!host.is_told()).then_some("phone-only")}>{ for back }</div>
-            <div>{ for Kind::ALL.into_iter().filter_map(|kind| dialog(kind.name(), Shown::Search(kind))) }</div>
+            <div class={(!host.is_narrated()).then_some("phone-only")}>{ for back }</div>
+            <div>{ for SearchKind::ALL.into_iter().filter_map(|kind| dialog(kind.display_name(), DialogKind::Search(kind))) }</div>
             <div>
-                { item(words::MODE_PRESENT, props.on_mode.reform(|_| Mode::Present)) }
-                { dialog(words::lesson::LESSON, Shown::Lesson) }
+                { item(words::MODE_PRESENT, props.on_mode.reform(|_| PageMode::Present)) }
+                { dialog(words::lesson::LESSON, DialogKind::LessonEditor) }
             </div>
             <div>
                 if props.has_book {
-                    { book::essay("btn", lang) }
-                    { book::link("btn", lang) }
+                    { book::render_essay_link("btn", lang) }
+                    { book::render_link("btn", lang) }
                 }
                 <button class="btn" type="button" onclick={recolour}>{ colours.get(lang) }</button>
-                { dialog(words::KEYS_HELP, Shown::Keys) }
+                { dialog(words::KEYS_HELP, DialogKind::KeyboardShortcuts) }
                 <LangButton {lang} on_lang={&props.on_lang} />
             </div>
         </>
@@ -72,7 +73,7 @@ pub(super) fn Tools(props: &ToolsProps) -> Html {
 }
 
 /// Returns whether a dialog needs a simulated run and is therefore unavailable for a recording.
-pub(super) fn simulates(shown: Shown) -> bool {
-    matches!(shown, Shown::Lesson | Shown::Embed)
-        || matches!(shown, Shown::Search(kind) if kind != Kind::Check)
+pub(super) fn dialog_needs_simulation(shown: DialogKind) -> bool {
+    matches!(shown, DialogKind::LessonEditor | DialogKind::Embed)
+        || matches!(shown, DialogKind::Search(kind) if kind != SearchKind::CheckHistory)
 }

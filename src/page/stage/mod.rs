@@ -1,40 +1,40 @@
 //! The interactive diagram of the cluster at the playhead, with a caption that says what is happening.
 
-pub(crate) mod choices;
-pub(crate) mod deeds;
-pub(crate) mod labs;
-mod liars;
-mod live;
+mod byzantine_menu;
+mod caption;
+pub(crate) mod caption_links;
+mod diagram_state;
+pub(crate) mod menu_actions;
 mod pointer;
 pub(crate) mod popover;
 pub(crate) mod progress;
-mod sentence;
+pub(crate) mod request_chart;
+pub(crate) mod run_diagrams;
 pub(crate) mod sequence;
 pub(crate) mod sites;
-mod things;
-pub(crate) mod ties;
+mod svg_elements;
 pub(crate) mod views;
 
-use crate::canvas::surface::{Size, use_size};
+use crate::canvas::surface::{ElementSize, use_size};
 use crate::canvas::words;
-use crate::host::asked;
-use crate::host::{Host, PanelProps, Parting, Place, SequenceProps};
+use crate::host::url_options;
+use crate::host::{ContextMenuAnchor, Host, PanelProps, SequenceProps, TopologyGesture};
 use crate::platform::dom;
-use live::Live;
-pub(crate) use live::has_weights;
-use pointer::Pointer;
-use quorate::draw::{Drawing, Sight, Target, Thing};
+use diagram_state::DiagramState;
+pub(crate) use diagram_state::uses_weights;
+use pointer::PointerListeners;
+use quorate::draw::{DiagramInput, Drawing, InteractiveItem, TapTarget};
 use quorate::model::{Lang, NodeId, NodeSet};
 use quorate::scenario::{Parameter, View};
 use quorate::session::{Action, Selection, Session, Side};
-use quorate::tell::Topic;
+use quorate::tell::ExplanationTopic;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use things::{Deed, Layers, Things};
+use svg_elements::{InteractiveShapes, Layers, UserAction};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct StageProps {
+pub(crate) struct ClusterDiagramProps {
     pub(crate) host: Host,
     pub(crate) version: u32,
     pub(crate) lang: Lang,
@@ -61,7 +61,7 @@ pub(crate) struct StageProps {
     pub(crate) shows_overlap: bool,
     /// The tap state and handler, if the figure is interactive.
     #[prop_or_default]
-    pub(crate) tapping: Option<Tapping>,
+    pub(crate) tapping: Option<FigureInteraction>,
     /// The playback buttons, if they are shown in the bar below the diagram.
     #[prop_or_default]
     pub(crate) controls: Option<Html>,
@@ -69,85 +69,89 @@ pub(crate) struct StageProps {
 
 /// The state and tap handler of an interactive Quorums figure.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Tapping {
+pub(crate) struct FigureInteraction {
     /// The nodes that were taken down or brought back.
-    pub(crate) toggled: NodeSet,
+    pub(crate) toggled_nodes: NodeSet,
     /// The nodes whose membership the reader has toggled in each of two candidate quorums, or `None` if taps take
     /// nodes down instead.
-    pub(crate) picks: Option<[NodeSet; 2]>,
+    pub(crate) picked_groups: Option<[NodeSet; 2]>,
     pub(crate) hint: String,
-    pub(crate) on_tap: Callback<Target>,
+    pub(crate) on_tap: Callback<TapTarget>,
 }
 
 /// The nodes that voted in the round selected in the Sequence view, and that round's colour index. The votes bar
 /// highlights them.
 #[derive(Default)]
-pub(crate) struct ChosenRound(pub(crate) Cell<Option<(NodeSet, u8)>>);
+pub(crate) struct SelectedRoundVoters(pub(crate) Cell<Option<(NodeSet, u8)>>);
 
 /// The index of the first trace record of the round that the Sequence view should select.
 #[derive(Default)]
-pub(crate) struct WantedRound(pub(crate) Cell<Option<usize>>);
+pub(crate) struct RoundToSelect(pub(crate) Cell<Option<usize>>);
 
 /// The height that an embedded Sequence view needs to show its whole exchange, in px.
 #[derive(Default)]
-pub(crate) struct WantedHeight(pub(crate) Cell<i32>);
+pub(crate) struct SequenceViewHeight(pub(crate) Cell<i32>);
 
 /// Draws the Sequence view of a figure, once its run is computed.
 #[derive(Default)]
-pub(crate) struct FigurePainter(pub(crate) RefCell<Option<Box<Painter>>>);
+pub(crate) struct FigurePainter(pub(crate) RefCell<Option<Box<DrawFn>>>);
 
-type Painter = dyn Fn(&Sight) -> Drawing;
+type DrawFn = dyn Fn(&DiagramInput) -> Drawing;
 
 /// An open menu.
 #[derive(Clone, Debug, PartialEq)]
-struct Open {
-    about: Target,
+struct OpenMenu {
+    target: TapTarget,
     /// The element to which the focus returns, if the menu was opened by keyboard.
-    from: Option<web_sys::SvgElement>,
+    return_focus_to: Option<web_sys::SvgElement>,
 }
 
 /// The state shared by the diagram's event handlers.
 #[derive(Clone)]
-struct Hands {
+struct DiagramHandlers {
     host: Host,
-    live: Rc<RefCell<Live>>,
-    open: UseStateSetter<Option<Open>>,
+    state: Rc<RefCell<DiagramState>>,
+    menu_setter: UseStateSetter<Option<OpenMenu>>,
 }
 
-impl Hands {
-    fn act(&self, deed: Deed) {
-        let on_tap = self.live.borrow().tapping.as_ref().map(|tapping| tapping.on_tap.clone());
+impl DiagramHandlers {
+    fn handle_action(&self, action: UserAction) {
+        let on_tap = self.state.borrow().figure_interaction.as_ref().map(|tapping| tapping.on_tap.clone());
         if let Some(on_tap) = on_tap {
-            if let Deed::Tap(target, _) = deed {
+            if let UserAction::Tap(target, _) = action {
                 on_tap.emit(target);
             }
             return;
         }
-        let (host, side) = (&self.host, self.live.borrow().side);
-        host.act(Action::Look(side));
-        match deed {
-            Deed::Weigh(node, more) | Deed::Tap(Target::Votes(node, more), _) => self.weigh(node, more),
-            Deed::Tap(Target::Wall, from) => {
-                // The partition's element is about to be removed, so move the focus away from it.
-                from.iter().for_each(|wall| things::focus_beside(wall, false));
-                host.part(Parting::Heal);
+        let (host, side) = (&self.host, self.state.borrow().side);
+        host.dispatch(Action::Look(side));
+        match action {
+            UserAction::StepWeight(node, more) | UserAction::Tap(TapTarget::Votes(node, more), _) => {
+                self.step_weight(node, more)
             }
-            Deed::Tap(Target::Node(node), _) if self.live.borrow().view == View::Quorums => {
-                let down = &mut self.live.borrow_mut().down;
+            UserAction::Tap(TapTarget::Wall, return_focus_to) => {
+                // The partition's element is about to be removed, so move the focus away from it.
+                return_focus_to.iter().for_each(|wall| svg_elements::focus_sibling(wall, false));
+                host.apply_topology_gesture(TopologyGesture::Heal);
+            }
+            UserAction::Tap(TapTarget::Node(node), _) if self.state.borrow().view == View::Quorums => {
+                let down = &mut self.state.borrow_mut().down_nodes;
                 let only = quorate::model::NodeSet::only(node);
                 *down = if down.contains(node) { down.minus(only) } else { down.or(only) };
             }
-            Deed::Tap(Target::Site(site), _) if self.live.borrow().view == View::Quorums => {
+            UserAction::Tap(TapTarget::Site(site), _) if self.state.borrow().view == View::Quorums => {
                 let nodes = host.read(|session| session.scenario().sites.get(site).map(|site| site.nodes));
-                let (nodes, down) = (nodes.unwrap_or_default(), &mut self.live.borrow_mut().down);
+                let (nodes, down) = (nodes.unwrap_or_default(), &mut self.state.borrow_mut().down_nodes);
                 *down = if nodes.minus(*down).is_empty() { down.minus(nodes) } else { down.or(nodes) };
             }
-            Deed::Tap(about, from) => self.ask(Open { about, from }),
+            UserAction::Tap(about, return_focus_to) => {
+                self.open_menu(OpenMenu { target: about, return_focus_to })
+            }
         }
         host.refresh();
     }
 
-    fn weigh(&self, node: NodeId, more: bool) {
+    fn step_weight(&self, node: NodeId, more: bool) {
         let weight = self.host.read(|session| {
             session
                 .focused()
@@ -155,75 +159,85 @@ impl Hands {
                 .weights
                 .get(node.index())
                 .copied()
-                .filter(|_| has_weights(session.focused()))
+                .filter(|_| uses_weights(session.focused()))
         });
         // A real cluster's votes are edited next to its fault-tolerance table.
         let has_table =
-            self.live.borrow().told && self.host.read(|session| session.scenario().cluster.is_some());
+            self.state.borrow().is_narrated && self.host.read(|session| session.scenario().cluster.is_some());
         let Some(weight) = weight.filter(|_| !has_table) else { return };
         let weight = if more { weight.saturating_add(1) } else { weight.saturating_sub(1) };
-        self.host.set(Parameter::Weight(node), weight.into(), None);
+        self.host.set_parameter(Parameter::Weight(node), weight.into(), None);
     }
 
     /// Opens a menu and pauses playback. A node's menu in the Details view does not pause, so that the user can
     /// watch the node.
-    fn ask(&self, open: Open) {
-        let (host, told) = (&self.host, self.live.borrow().told);
-        if told || !matches!(open.about, Target::Node(_)) {
-            if host.read(Session::is_live) { host.suspend(true) } else { host.act(Action::Pause) }
-        }
-        let (selection, topic) = match open.about {
-            Target::Node(node) => (Selection::Node(node), Some(Topic::Node(node))),
-            Target::Message(name) => (Selection::Message(name), Some(Topic::Message(name))),
-            Target::Client(_) | Target::Link(..) | Target::Wall | Target::Votes(..) | Target::Step(_) | _ => {
-                (Selection::Nothing, None)
+    fn open_menu(&self, open: OpenMenu) {
+        let (host, told) = (&self.host, self.state.borrow().is_narrated);
+        if told || !matches!(open.target, TapTarget::Node(_)) {
+            if host.read(Session::is_live) {
+                host.set_live_suspended(true)
+            } else {
+                host.dispatch(Action::Pause)
             }
+        }
+        let (selection, topic) = match open.target {
+            TapTarget::Node(node) => (Selection::Node(node), Some(ExplanationTopic::Node(node))),
+            TapTarget::Message(name) => (Selection::Message(name), Some(ExplanationTopic::Message(name))),
+            TapTarget::Client(_)
+            | TapTarget::Link(..)
+            | TapTarget::Wall
+            | TapTarget::Votes(..)
+            | TapTarget::Step(_)
+            | _ => (Selection::Nothing, None),
         };
-        host.act(Action::Select(selection));
+        host.dispatch(Action::Select(selection));
         match topic {
-            Some(topic) => host.act(Action::Ask(topic)),
-            None => host.fetch_rest(),
+            Some(topic) => host.dispatch(Action::Ask(topic)),
+            None => host.load_editing_code(),
         }
-        if told && open.from.is_none() {
+        if told && open.return_focus_to.is_none() {
             // Frees the arrow keys for the story.
-            dom::leave_focus();
+            dom::blur_active_element();
         }
-        self.open.set(Some(open));
+        self.menu_setter.set(Some(open));
     }
 }
 
 #[component]
-pub(crate) fn Stage(props: &StageProps) -> Html {
-    let StageProps { host, lang, side, told, .. } = props;
+pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
+    let ClusterDiagramProps { host, lang, side, told, .. } = props;
     let (lang, side, told) = (*lang, *side, *told);
-    let live = use_mut_ref(|| Live::new(props));
+    let live = use_mut_ref(|| DiagramState::new(props));
     let field = use_node_ref();
-    let Size { width, height, letters } = use_size(&field);
-    let open = use_state_eq(|| None::<Open>);
+    let ElementSize { width, height, font_scale } = use_size(&field);
+    let open = use_state_eq(|| None::<OpenMenu>);
     use_painting(props, &live, (width, height));
-    let hands = Hands { host: host.clone(), live: live.clone(), open: open.setter() };
+    let handlers = DiagramHandlers { host: host.clone(), state: live.clone(), menu_setter: open.setter() };
     // Keep the callback stable so that unchanged children are not rendered again.
     let on_deed = {
-        let hands = hands.clone();
-        use_callback((), move |deed, ()| hands.act(deed))
+        let handlers = handlers.clone();
+        use_callback((), move |action, ()| handlers.handle_action(action))
     };
-    let pointer = use_memo((), |()| Pointer::new(hands, field.clone()));
+    let pointer = use_memo((), |()| PointerListeners::new(handlers, field.clone()));
 
     let (chosen, area, is_fresh, is_playing, reply) = host.read(|session| {
         let mut live = live.borrow_mut();
-        (live.has_votes, live.has_logs_beside) = (props.has_votes, props.has_logs_beside);
-        live.tapping.clone_from(&props.tapping);
-        live.follow(host, session, (width, height), letters, lang);
+        (live.has_votes_bar, live.inspector_shows_logs) = (props.has_votes, props.has_logs_beside);
+        live.figure_interaction.clone_from(&props.tapping);
+        live.prepare_render(host, session, (width, height), font_scale, lang);
         let chosen = selected_target(&live, session);
         // The menu closes when something else is selected, or when playback continues without its subject.
         let is_playing = session.playback().playing;
-        let stays = |about: &Target| match matches!(about, Target::Node(_) | Target::Message(_)) {
+        let stays = |about: &TapTarget| match matches!(about, TapTarget::Node(_) | TapTarget::Message(_)) {
             true => chosen == Some(*about),
             false => chosen.is_none() && !is_playing,
         };
-        let area =
-            open.as_ref().map(|open| open.about).filter(stays).and_then(|about| live.area(session, about));
-        let is_fresh = live.sentence.is_fresh(session, side) && !is_playing && !session.is_live();
+        let area = open
+            .as_ref()
+            .map(|open| open.target)
+            .filter(stays)
+            .and_then(|about| live.bounding_box(session, about));
+        let is_fresh = live.caption.is_unplayed(session, side) && !is_playing && !session.is_live();
         (chosen, area, is_fresh, is_playing, session.reply(side, lang).unwrap_or_default())
     });
     if open.is_some() && area.is_none() {
@@ -231,18 +245,23 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     }
     use_resume_on_close(host, open.is_some());
     let menu = area.and_then(|area| context_menu(props, &live, &open, area, (width, height), &on_deed));
-    let bar =
-        views::bar(host, &live, lang, is_fresh && told && host.read(|session| session.headlined().is_none()));
+    let bar = views::render_view_bar(
+        host,
+        &live,
+        lang,
+        is_fresh && told && host.read(|session| session.what_changed_for_headline().is_none()),
+    );
     let sequence = sequence_view(props, &live, (width, height));
     let live = live.borrow();
-    let drawing = live.stage.drawing();
+    let drawing = live.diagram.drawing();
     let is_inert = props.is_figure && props.tapping.is_none();
     let (things, spoken) = targets_and_descriptions(props, drawing, is_playing, is_inert);
     let label = props.tapping.as_ref().map_or(words::NODES.get(lang), |tapping| &tapping.hint).to_owned();
     let zoom = drawing.zoom.max(0.01);
     let view_box = format!("0 0 {:.2} {:.2}", width / zoom, height / zoom);
     let is_scene = live.view == View::Scene;
-    let class = classes!("pic-field", live.has_parted.then_some("parting"), is_scene.then_some("swiped"));
+    let class =
+        classes!("pic-field", live.has_shown_partition.then_some("parting"), is_scene.then_some("swiped"));
     html! {
         <div class={classes!("pic-stage", told.then_some("told"))}>
             <div class="pic-room">
@@ -250,22 +269,22 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                     {class}
                     ref={field}
                     inert={is_inert || sequence.is_some()}
-                    onpointerdown={pointer.down.clone()}
-                    onpointermove={pointer.moved.clone()}
-                    onpointerup={pointer.up.clone()}
-                    onpointercancel={pointer.left.clone()}
-                    onpointerleave={pointer.left.clone()}
-                    onclick={pointer.click.clone()}
-                    oncontextmenu={pointer.click.clone()}
+                    onpointerdown={pointer.on_down.clone()}
+                    onpointermove={pointer.on_move.clone()}
+                    onpointerup={pointer.on_up.clone()}
+                    onpointercancel={pointer.on_leave.clone()}
+                    onpointerleave={pointer.on_leave.clone()}
+                    onclick={pointer.on_click.clone()}
+                    oncontextmenu={pointer.on_click.clone()}
                 >
                     <svg class="pic-under" viewBox={view_box.clone()} aria-hidden="true"><Layers shapes={drawing.under.clone()} /></svg>
                     <canvas class="pic-flights" ref={live.canvas.clone()} aria-hidden="true"></canvas>
                     <svg class="pic-nodes" viewBox={view_box} role="group" aria-label={label}>
-                        <Things {things} {chosen} can_choose={!props.is_figure} {on_deed} />
+                        <InteractiveShapes {things} {chosen} can_choose={!props.is_figure} {on_deed} />
                         <g aria-hidden="true"><Layers shapes={drawing.over.clone()} /></g>
                     </svg>
-                    <svg class="pic-guides" aria-hidden="true"><path ref={pointer.guide.clone()} /></svg>
-                    <span class="pic-probe" ref={live.probe.clone()} aria-hidden="true"></span>
+                    <svg class="pic-guides" aria-hidden="true"><path ref={pointer.guide_line.clone()} /></svg>
+                    <span class="pic-probe" ref={live.colour_probe.clone()} aria-hidden="true"></span>
                 </div>
                 <div>{ for sequence }</div>
                 { spoken }
@@ -273,42 +292,42 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 <div class="pic-over">{ for menu }</div>
             </div>
             <div class="pic-bar" hidden={props.is_figure}>
-                if !told { <p class="pic-reply" role="status">{ host.named(&reply) }</p> }
+                if !told { <p class="pic-reply" role="status">{ host.apply_names(&reply) }</p> }
                 { props.controls.clone() }
                 { bar }
             </div>
-            if !told { { host.read(|session| live.sentence.view(host, session, side, is_fresh, lang)) } }
-            if !told { { host.goal(&PanelProps { host: host.clone(), version: props.version, lang }, true) } }
+            if !told { { host.read(|session| live.caption.view(host, session, side, is_fresh, lang)) } }
+            if !told { { host.render_goal(&PanelProps { host: host.clone(), version: props.version, lang }, true) } }
         </div>
     }
 }
 
 /// Paints the canvas in every animation frame, and repaints it when the size, language or theme changes.
 #[hook]
-fn use_painting(props: &StageProps, live: &Rc<RefCell<Live>>, size: (f64, f64)) {
+fn use_painting(props: &ClusterDiagramProps, state: &Rc<RefCell<DiagramState>>, size: (f64, f64)) {
     let (host, lang) = (&props.host, props.lang);
-    let again = use_force_update();
+    let rerender = use_force_update();
     {
         // Painted once per animation frame, outside Yew.
-        let live = live.clone();
+        let state = state.clone();
         use_effect_with(host.clone(), move |host| {
             let painter = {
                 let host = host.clone();
                 move |session: &Session| {
-                    let is_due = live.borrow_mut().paint(&host, session);
+                    let is_due = state.borrow_mut().paint(&host, session);
                     if is_due {
-                        again.force_update();
+                        rerender.force_update();
                     }
                 }
             };
-            let guards = (host.on_paint(Rc::new(painter)), ties::listen());
+            let guards = (host.on_paint(Rc::new(painter)), caption_links::highlight_on_hover());
             move || drop(guards)
         });
     }
     {
-        let (live, host, colours) = (live.clone(), host.clone(), host.colours());
+        let (state, host, colours) = (state.clone(), host.clone(), host.theme_version());
         use_effect_with((size, lang, colours, (props.has_votes, props.has_logs_beside)), move |_| {
-            live.borrow_mut().look_again();
+            state.borrow_mut().reload_appearance();
             host.repaint();
         });
     }
@@ -321,17 +340,17 @@ fn use_resume_on_close(host: &Host, is_open: bool) {
     use_effect_with(is_open, move |&is_open| {
         move || {
             if is_open {
-                host.suspend(false);
+                host.set_live_suspended(false);
             }
         }
     });
 }
 
 /// Returns the selected node or message, if the current view can highlight it.
-fn selected_target(live: &Live, session: &Session) -> Option<Target> {
-    match live.selection(session) {
-        Selection::Node(node) if live.view == View::Scene => Some(Target::Node(node)),
-        Selection::Message(name) => Some(Target::Message(name)),
+fn selected_target(state: &DiagramState, session: &Session) -> Option<TapTarget> {
+    match state.selection(session) {
+        Selection::Node(node) if state.view == View::Scene => Some(TapTarget::Node(node)),
+        Selection::Message(name) => Some(TapTarget::Message(name)),
         Selection::Nothing
         | Selection::Node(_)
         | Selection::Fault(_)
@@ -340,73 +359,79 @@ fn selected_target(live: &Live, session: &Session) -> Option<Target> {
     }
 }
 
-/// Renders the open menu next to its subject, which occupies `area` in a diagram of the given `size`.
+/// Renders the open menu next to its subject, which occupies `target_bounds` in a diagram of the given `diagram_size`.
 fn context_menu(
-    props: &StageProps,
-    live: &RefCell<Live>,
-    open: &UseStateHandle<Option<Open>>,
-    area: [f64; 4],
-    size: (f64, f64),
-    on_deed: &Callback<Deed>,
+    props: &ClusterDiagramProps,
+    state: &RefCell<DiagramState>,
+    open: &UseStateHandle<Option<OpenMenu>>,
+    target_bounds: [f64; 4],
+    diagram_size: (f64, f64),
+    on_deed: &Callback<UserAction>,
 ) -> Option<Html> {
-    let (host, side, told) = (&props.host, props.side, props.told);
-    let Open { about, from } = open.as_ref()?;
-    let close = {
+    let (host, run_side, is_narrated) = (&props.host, props.side, props.told);
+    let OpenMenu { target, return_focus_to } = open.as_ref()?;
+    let on_close = {
         let (open, host) = (open.clone(), host.clone());
         Callback::from(move |()| {
-            if told {
-                host.act(Action::Select(Selection::Nothing));
+            if is_narrated {
+                host.dispatch(Action::Select(Selection::Nothing));
             }
-            if let Some(from) = open.as_ref().and_then(|open| open.from.as_ref()) {
-                let _ = from.focus();
+            if let Some(return_focus_to) = open.as_ref().and_then(|open| open.return_focus_to.as_ref()) {
+                let _ = return_focus_to.focus();
             }
             open.set(None);
         })
     };
-    let from = from.clone();
-    Some(host.answer(&Place {
-        about: *about,
-        side,
-        area,
-        size,
-        sides: live.borrow().stage.sides(),
-        told,
-        by_key: from.is_some(),
-        close,
-        turn: on_deed.reform(move |about| Deed::Tap(about, from.clone())),
+    let return_focus_to = return_focus_to.clone();
+    Some(host.render_context_menu(&ContextMenuAnchor {
+        target: *target,
+        run_side,
+        target_bounds,
+        diagram_size,
+        partition_groups: state.borrow().diagram.sides(),
+        is_narrated,
+        opened_by_keyboard: return_focus_to.is_some(),
+        on_close,
+        on_switch_target: on_deed.reform(move |target| UserAction::Tap(target, return_focus_to.clone())),
     }))
 }
 
 /// Renders the Sequence view if it is selected and its size is known.
-fn sequence_view(props: &StageProps, live: &Rc<RefCell<Live>>, size: (f64, f64)) -> Option<Html> {
-    let StageProps { ref host, lang, side, told, .. } = *props;
-    (live.borrow().has_strip() && size.0 > 0.0).then(|| {
-        let wraps = host.is_embedded() && host.page().asked().view == Some(asked::View::Sequence);
-        let live = Rc::clone(live);
-        host.sequence(SequenceProps {
+fn sequence_view(
+    props: &ClusterDiagramProps,
+    state: &Rc<RefCell<DiagramState>>,
+    size: (f64, f64),
+) -> Option<Html> {
+    let ClusterDiagramProps { ref host, lang, side, told, .. } = *props;
+    (state.borrow().shows_sequence_view() && size.0 > 0.0).then(|| {
+        let wraps =
+            host.is_embedded() && host.page().url_options().view == Some(url_options::EmbedView::Sequence);
+        let state = Rc::clone(state);
+        host.render_sequence_view(SequenceProps {
             host: host.clone(),
             lang,
             side,
             told,
             wraps,
             size,
-            sight: Rc::new(move |session| live.borrow().sight(session)),
+            sight: Rc::new(move |session| state.borrow().draw_inputs(session)),
         })
     })
 }
 
 /// Returns the diagram's clickable elements, and a list that describes the rest of it to screen readers.
 fn targets_and_descriptions(
-    props: &StageProps,
+    props: &ClusterDiagramProps,
     drawing: &Drawing,
     is_playing: bool,
     is_inert: bool,
-) -> (Vec<Thing>, Html) {
+) -> (Vec<InteractiveItem>, Html) {
     // Messages are not selectable during playback because they appear and disappear too quickly.
     let things =
-        drawing.things.iter().filter(|thing| !is_playing || !matches!(thing.target, Target::Message(_)));
-    let is_left_out =
-        |thing: &&Thing| props.tapping.is_some() && matches!(thing.target, Target::Wall | Target::Link(..));
+        drawing.things.iter().filter(|thing| !is_playing || !matches!(thing.target, TapTarget::Message(_)));
+    let is_left_out = |thing: &&InteractiveItem| {
+        props.tapping.is_some() && matches!(thing.target, TapTarget::Wall | TapTarget::Link(..))
+    };
     let spoken = things
         .clone()
         .filter(|thing| is_inert || is_left_out(thing))
@@ -420,7 +445,7 @@ fn targets_and_descriptions(
 
 fn play_button(host: &Host, lang: Lang) -> Html {
     let host = host.clone();
-    let play = Callback::from(move |_: MouseEvent| host.act(Action::Play));
+    let play = Callback::from(move |_: MouseEvent| host.dispatch(Action::Play));
     html! {
         <button class="pic-play" onclick={play}>
             <svg viewBox="0 0 14 14" aria-hidden="true"><path d="M3 1l9 6-9 6z" /></svg>

@@ -1,10 +1,10 @@
 //! Mouse and touch gestures on the diagram. A swipe partitions the network, a drag moves a node to a site, and a
 //! tap selects a message, link or partition.
 
-use super::Hands;
-use super::things::Deed;
-use crate::host::Parting;
-use quorate::draw::Target;
+use super::DiagramHandlers;
+use super::svg_elements::UserAction;
+use crate::host::TopologyGesture;
+use quorate::draw::TapTarget;
 
 use quorate::scenario::View;
 use quorate::session::{Action, Selection};
@@ -14,155 +14,182 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The distance that a pressed pointer may move and still count as a tap.
-const SLIP: f64 = 12.0;
-const SWIPE: f64 = 50.0;
+const TAP_TOLERANCE_PX: f64 = 12.0;
+const SWIPE_THRESHOLD_PX: f64 = 50.0;
 
 type Point = (f64, f64);
 
 /// The diagram's pointer event listeners.
-pub(super) struct Pointer {
-    pub(super) down: Callback<PointerEvent>,
-    pub(super) moved: Callback<PointerEvent>,
-    pub(super) up: Callback<PointerEvent>,
-    pub(super) left: Callback<PointerEvent>,
-    pub(super) click: Callback<MouseEvent>,
+pub(super) struct PointerListeners {
+    pub(super) on_down: Callback<PointerEvent>,
+    pub(super) on_move: Callback<PointerEvent>,
+    pub(super) on_up: Callback<PointerEvent>,
+    pub(super) on_leave: Callback<PointerEvent>,
+    pub(super) on_click: Callback<MouseEvent>,
     /// The SVG path that traces the swipe in progress or highlights the network link under the mouse.
-    pub(super) guide: NodeRef,
+    pub(super) guide_line: NodeRef,
 }
 
-struct Press {
-    hands: Hands,
-    field: NodeRef,
-    guide: NodeRef,
+struct GestureTracker {
+    handlers: DiagramHandlers,
+    container: NodeRef,
+    guide_line: NodeRef,
     /// The position at which the current press began.
-    from: Cell<Option<Point>>,
+    press_start: Cell<Option<Point>>,
     /// Whether the last press moved too far for its click to count as a tap.
-    has_slipped: Cell<bool>,
+    has_dragged: Cell<bool>,
 }
 
-impl Pointer {
-    pub(super) fn new(hands: Hands, field: NodeRef) -> Self {
-        let guide = NodeRef::default();
-        let (from, has_slipped) = Default::default();
-        let press = Rc::new(Press { hands, field, guide: guide.clone(), from, has_slipped });
-        let hear = |heard: fn(&Press, &PointerEvent)| {
+impl PointerListeners {
+    pub(super) fn new(handlers: DiagramHandlers, container: NodeRef) -> Self {
+        let guide_line = NodeRef::default();
+        let (press_start, has_dragged) = Default::default();
+        let press = Rc::new(GestureTracker {
+            handlers,
+            container,
+            guide_line: guide_line.clone(),
+            press_start,
+            has_dragged,
+        });
+        let listener = |handler: fn(&GestureTracker, &PointerEvent)| {
             let press = Rc::clone(&press);
             Callback::from(move |event: PointerEvent| {
                 if event.is_primary() {
-                    heard(&press, &event);
+                    handler(&press, &event);
                 }
             })
         };
-        let (down, moved, up, left) =
-            (hear(Press::down), hear(Press::moved), hear(Press::up), hear(Press::left));
-        Self { down, moved, up, left, click: Callback::from(move |event| press.click(&event)), guide }
+        let (on_down, on_move, on_up, on_leave) = (
+            listener(GestureTracker::on_down),
+            listener(GestureTracker::on_move),
+            listener(GestureTracker::on_up),
+            listener(GestureTracker::on_leave),
+        );
+        Self {
+            on_down,
+            on_move,
+            on_up,
+            on_leave,
+            on_click: Callback::from(move |event| press.on_click(&event)),
+            guide_line,
+        }
     }
 }
 
-impl Press {
-    fn point(&self, event: &MouseEvent) -> Point {
-        let frame = self.field.cast::<Element>().map(|field| field.get_bounding_client_rect());
+impl GestureTracker {
+    fn pointer_position(&self, event: &MouseEvent) -> Point {
+        let frame = self.container.cast::<Element>().map(|field| field.get_bounding_client_rect());
         let (left, top) = frame.map_or((0.0, 0.0), |frame| (frame.left(), frame.top()));
         (f64::from(event.client_x()) - left, f64::from(event.client_y()) - top)
     }
 
-    fn at(&self, event: &MouseEvent) -> Option<Target> {
-        let Hands { host, live, .. } = &self.hands;
+    fn hit_test(&self, event: &MouseEvent) -> Option<TapTarget> {
+        let DiagramHandlers { host, state, .. } = &self.handlers;
         host.read(|session| {
-            let found = live.borrow().at(session, self.point(event));
-            found.filter(|found| matches!(found, Target::Message(_)) || session.may_edit("faults"))
+            let found = state.borrow().hit_test(session, self.pointer_position(event));
+            found.filter(|found| matches!(found, TapTarget::Message(_)) || session.may_edit("faults"))
         })
     }
 
-    fn show(&self, class: &str, line: Option<(Point, Point)>) {
-        let Some(guide) = self.guide.cast::<Element>() else { return };
+    fn draw_guide_line(&self, class: &str, line: Option<(Point, Point)>) {
+        let Some(guide) = self.guide_line.cast::<Element>() else { return };
         let way = line.map(|((x, y), (to_x, to_y))| format!("M{x:.0} {y:.0}L{to_x:.0} {to_y:.0}"));
         let _ = guide.set_attribute("d", &way.unwrap_or_default());
         let _ = guide.set_attribute("class", class);
     }
 
-    fn down(&self, event: &PointerEvent) {
-        let may_swipe = event.button() == 0 && self.hands.live.borrow().view == View::Scene;
-        self.from.set(may_swipe.then(|| self.point(event)));
-        self.has_slipped.set(false);
+    fn on_down(&self, event: &PointerEvent) {
+        let may_swipe = event.button() == 0 && self.handlers.state.borrow().view == View::Scene;
+        self.press_start.set(may_swipe.then(|| self.pointer_position(event)));
+        self.has_dragged.set(false);
     }
 
-    fn moved(&self, event: &PointerEvent) {
-        let to = self.point(event);
-        let Some(from) = self.from.get() else {
+    fn on_move(&self, event: &PointerEvent) {
+        let to = self.pointer_position(event);
+        let Some(from) = self.press_start.get() else {
             let is_free = event
                 .target_dyn_into::<Element>()
                 .is_some_and(|over| over.closest("[role=button]") == Ok(None));
-            let link = self.at(event).filter(|_| is_free && event.pointer_type() == "mouse");
-            let stage = &self.hands.live.borrow().stage;
+            let link = self.hit_test(event).filter(|_| is_free && event.pointer_type() == "mouse");
+            let stage = &self.handlers.state.borrow().diagram;
             let line = match link {
-                Some(Target::Link(one, other)) => Some((stage.centre(one), stage.centre(other))),
+                Some(TapTarget::Link(one, other)) => Some((stage.centre(one), stage.centre(other))),
                 _ => None,
             };
-            return self.show("pic-guide link-at", line);
+            return self.draw_guide_line("pic-guide link-at", line);
         };
-        if (to.0 - from.0).hypot(to.1 - from.1) > SLIP && !self.has_slipped.replace(true) {
+        if (to.0 - from.0).hypot(to.1 - from.1) > TAP_TOLERANCE_PX && !self.has_dragged.replace(true) {
             // Capture the pointer so that the click goes to the container, not to the node where the swipe began.
-            let _ = self.field.cast::<Element>().map(|field| field.set_pointer_capture(event.pointer_id()));
+            let _ =
+                self.container.cast::<Element>().map(|field| field.set_pointer_capture(event.pointer_id()));
         }
-        let class = if self.dropped(from, to).is_some() { "pic-guide carried" } else { "pic-guide" };
-        self.show(class, self.has_slipped.get().then_some((from, to)));
+        let class =
+            if self.node_move_for_drag(from, to).is_some() { "pic-guide carried" } else { "pic-guide" };
+        self.draw_guide_line(class, self.has_dragged.get().then_some((from, to)));
     }
 
     /// Returns the node move that a drag performs, or `None` if the drag is a swipe. If there are no sites yet, a
     /// node can only be dropped onto another node.
-    fn dropped(&self, from: Point, to: Point) -> Option<Parting> {
-        let Hands { host, live, .. } = &self.hands;
+    fn node_move_for_drag(&self, from: Point, to: Point) -> Option<TopologyGesture> {
+        let DiagramHandlers { host, state, .. } = &self.handlers;
         let (may, has_sites) =
             host.read(|session| (session.may_rename(), !session.scenario().sites.is_empty()));
-        let stage = &live.borrow().stage;
-        let (Target::Node(node), onto) = (stage.under(from).filter(|_| may)?, stage.under(to)) else {
+        let stage = &state.borrow().diagram;
+        let (TapTarget::Node(node), onto) =
+            (stage.node_or_site_at(from).filter(|_| may)?, stage.node_or_site_at(to))
+        else {
             return None;
         };
-        let is_on_other = matches!(onto, Some(Target::Node(other)) if other != node);
-        (is_on_other || has_sites && onto != Some(Target::Node(node))).then_some(Parting::Drop(node, onto))
+        let is_on_other = matches!(onto, Some(TapTarget::Node(other)) if other != node);
+        (is_on_other || has_sites && onto != Some(TapTarget::Node(node)))
+            .then_some(TopologyGesture::MoveNode(node, onto))
     }
 
-    fn up(&self, event: &PointerEvent) {
-        let (from, to) = (self.from.take(), self.point(event));
-        self.show("", None);
-        let Some(from) = from.filter(|from| (to.0 - from.0).hypot(to.1 - from.1) >= SWIPE) else { return };
-        let Hands { host, live, open } = &self.hands;
-        if let Some(dropped) = self.dropped(from, to) {
-            open.set(None);
-            return host.part(dropped);
+    fn on_up(&self, event: &PointerEvent) {
+        let (from, to) = (self.press_start.take(), self.pointer_position(event));
+        self.draw_guide_line("", None);
+        let Some(from) = from.filter(|from| (to.0 - from.0).hypot(to.1 - from.1) >= SWIPE_THRESHOLD_PX)
+        else {
+            return;
+        };
+        let DiagramHandlers { host, state, menu_setter } = &self.handlers;
+        if let Some(dropped) = self.node_move_for_drag(from, to) {
+            menu_setter.set(None);
+            return host.apply_topology_gesture(dropped);
         }
         let (side, one, other) = {
-            let live = live.borrow();
-            (live.side, live.stage.beside(from, to), live.stage.beside(to, from))
+            let state = state.borrow();
+            (state.side, state.diagram.nodes_left_of(from, to), state.diagram.nodes_left_of(to, from))
         };
         if !one.is_empty() && !other.is_empty() {
-            open.set(None);
-            host.act(Action::Look(side));
-            host.act(Action::Select(Selection::Nothing));
-            host.part(Parting::Split(one));
+            menu_setter.set(None);
+            host.dispatch(Action::Look(side));
+            host.dispatch(Action::Select(Selection::Nothing));
+            host.apply_topology_gesture(TopologyGesture::Partition(one));
         }
     }
 
-    fn left(&self, _: &PointerEvent) {
-        self.from.set(None);
-        self.show("", None);
+    fn on_leave(&self, _: &PointerEvent) {
+        self.press_start.set(None);
+        self.draw_guide_line("", None);
     }
 
-    fn click(&self, event: &MouseEvent) {
-        if self.has_slipped.take() {
+    fn on_click(&self, event: &MouseEvent) {
+        if self.has_dragged.take() {
             return;
         }
-        let Hands { host, live, open } = &self.hands;
+        let DiagramHandlers { host, state, menu_setter } = &self.handlers;
         // Links are everywhere, and must not keep a tap from closing a menu.
-        let has_menu = crate::platform::dom::has(".pic-popover");
-        if let Some(target) = self.at(event).filter(|found| !has_menu || !matches!(found, Target::Link(..))) {
+        let has_menu = crate::platform::dom::has_element(".pic-popover");
+        if let Some(target) =
+            self.hit_test(event).filter(|found| !has_menu || !matches!(found, TapTarget::Link(..)))
+        {
             event.prevent_default();
-            return self.hands.act(Deed::Tap(target, None));
+            return self.handlers.handle_action(UserAction::Tap(target, None));
         }
-        let side = live.borrow().side;
-        host.act(Action::Look(side));
-        host.act(Action::Select(Selection::Nothing));
-        open.set(None);
+        let side = state.borrow().side;
+        host.dispatch(Action::Look(side));
+        host.dispatch(Action::Select(Selection::Nothing));
+        menu_setter.set(None);
     }
 }

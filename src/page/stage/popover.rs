@@ -1,62 +1,65 @@
 //! The popover menu for a node, link, message or client. This module is loaded lazily.
 
-use super::choices::{self, Choice, Choices};
-use super::{liars, sites};
+use super::menu_actions::{self, MenuAction, MenuBuilder};
+use super::{byzantine_menu, sites};
 use crate::canvas::words;
 use crate::controls::TextBox;
-use crate::controls::stepper::stepper;
-use crate::controls::terms::explained;
-use crate::host::{Host, Place};
+use crate::controls::stepper::render_stepper;
+use crate::controls::terms::render_with_tooltips;
+use crate::host::{ContextMenuAnchor, Host};
 use crate::platform::dom;
-use crate::words::{WHY_WAITS, say};
-use quorate::draw::Target;
+use crate::words::{WHY_WAITS, localize};
+use quorate::draw::TapTarget;
 use quorate::model::{Lang, Manner, NodeId, NodeSet, Text};
 use quorate::quorum::WEIGHT_MAX;
 use quorate::scenario::Parameter;
 use quorate::session::{Action, Intent, Session};
 use quorate::sim::{Health, NodeFrame};
-use quorate::tell::Topic;
-use quorate::view::sequence::{MessageDetails, rules_of};
+use quorate::tell::ExplanationTopic;
+use quorate::view::sequence::{MessageDetails, describe_event_rules};
 use quorate::view::{names, weights_matter};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The gap between the menu and the tapped element, and between the menu and the diagram's edges.
-const GAP: f64 = 8.0;
+const MENU_MARGIN_PX: f64 = 8.0;
 /// The maximum number of links that a node's menu can list.
-const LINKS_MAX: usize = 14;
+const LISTED_LINKS_MAX: usize = 14;
 
 /// Renders the context menu of a tapped diagram element, or nothing if the element no longer exists.
-pub(crate) fn answer(host: &Host, place: &Place) -> Html {
+pub(crate) fn render_menu(host: &Host, place: &ContextMenuAnchor) -> Html {
     let lang = host.lang();
-    let Some(About { title, sub, why, choices, node }) =
-        host.read(|session| about(host, session, place, lang))
+    let Some(MenuContent { title, subtitle, explanation, actions, node }) =
+        host.read(|session| menu_content(host, session, place, lang))
     else {
         return Html::default();
     };
     let buttons = |are_rare: bool| -> Vec<Html> {
-        let own = choices.iter().filter(|choice| choice.is_rare == are_rare);
-        own.map(|choice| button(host, place, choice)).collect()
+        let own = actions.iter().filter(|choice| choice.is_advanced == are_rare);
+        own.map(|choice| render_action_button(host, place, choice)).collect()
     };
     let folded = |text: Text, inside: Html| html! { <details key={text.en}><summary>{ text.get(lang) }</summary>{ inside }</details> };
-    let why =
-        (!why.is_empty()).then(|| html! { <p class="pic-why">{ explained(&host.named(&why), lang) }</p> });
+    let explanation = (!explanation.is_empty()).then(
+        || html! { <p class="pic-why">{ render_with_tooltips(&host.apply_names(&explanation), lang) }</p> },
+    );
     let rare = buttons(true);
     let own = node.map(|node| {
         [
-            stop(host, place, node, lang),
-            liars::of_node(host, node, &place.close, lang),
-            links(host, place, node, lang),
-            naming(host, node, lang),
-            sites::of_node(host, node, lang),
+            render_shutdown_buttons(host, place, node, lang),
+            byzantine_menu::render_node_actions(host, node, &place.on_close, lang),
+            render_link_buttons(host, place, node, lang),
+            render_name_field(host, node, lang),
+            sites::render_node_config(host, node, lang),
         ]
     });
-    let placed = match place.about {
-        Target::Site(site) => sites::of_site(host, site, &place.close, lang),
-        Target::Trunk(one, other) => sites::latency(host, [one, other], lang),
-        Target::Message(message) => liars::of_message(host, message, &place.close, lang),
-        Target::Node(_) | Target::Link(..) | _ => None,
+    let placed = match place.target {
+        TapTarget::Site(site) => sites::render_site_config(host, site, &place.on_close, lang),
+        TapTarget::Trunk(one, other) => sites::render_latency_input(host, [one, other], lang),
+        TapTarget::Message(message) => {
+            byzantine_menu::render_message_actions(host, message, &place.on_close, lang)
+        }
+        TapTarget::Node(_) | TapTarget::Link(..) | _ => None,
     };
     let own: Vec<Html> = own.into_iter().flatten().flatten().collect();
     let more = (!rare.is_empty() || !own.is_empty()).then(|| {
@@ -65,12 +68,12 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     });
     html! {
         <Popover place={place.clone()} {title} {lang}>
-            <small>{ host.named(&sub) }</small>
-            { host.read(|session| contents(host, session, place, lang)) }
+            <small>{ host.apply_names(&subtitle) }</small>
+            { host.read(|session| render_details(host, session, place, lang)) }
             <div class="pic-popover-list">{ for buttons(false) }</div>
-            { node.and_then(|node| votes(host, node, lang)) }
+            { node.and_then(|node| render_weight_stepper(host, node, lang)) }
             { placed }
-            { why.map(|why| if place.told { folded(words::WHY, why) } else { why }) }
+            { explanation.map(|explanation| if place.is_narrated { folded(words::WHY, explanation) } else { explanation }) }
             { more }
         </Popover>
     }
@@ -78,57 +81,62 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
 
 /// Renders the details in a context menu: a message's fields, the protocol rules that produced a reply, or a
 /// leader's replication progress.
-fn contents(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Html> {
-    let lab = session.lab(place.side)?;
+fn render_details(host: &Host, session: &Session, place: &ContextMenuAnchor, lang: Lang) -> Option<Html> {
+    let lab = session.lab(place.run_side)?;
     let run = lab.run();
-    if let Target::Node(node) = place.about {
-        return super::progress::table(host, lab, node);
+    if let TapTarget::Node(node) = place.target {
+        return super::progress::render_progress_table(host, lab, node);
     }
-    if let Target::Answer(event) = place.about {
-        let rules = rules_of(run, event, lang).into_iter().map(|(sentence, source)| {
-            html! { <p class="pic-why">{ explained(&host.named(&sentence), lang) }<small>{ source }</small></p> }
+    if let TapTarget::Reply(event) = place.target {
+        let rules = describe_event_rules(run, event, lang).into_iter().map(|(sentence, source)| {
+            html! { <p class="pic-why">{ render_with_tooltips(&host.apply_names(&sentence), lang) }<small>{ source }</small></p> }
         });
         let rules: Vec<Html> = rules.collect();
         return Some(
             html! { if rules.is_empty() { <p class="pic-why">{ words::NO_RULE.get(lang) }</p> } else { { for rules } } },
         );
     }
-    let Target::Message(name) = place.about else { return None };
-    let MessageDetails { fact, fields, label, .. } = MessageDetails::of(run, lab.layout(), name, lang)?;
+    let TapTarget::Message(name) = place.target else { return None };
+    let MessageDetails { fact, fields, label, .. } = MessageDetails::find(run, lab.layout(), name, lang)?;
     let fields = fields
         .into_iter()
-        .map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ host.named(&value) }</dd></div> });
+        .map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ host.apply_names(&value) }</dd></div> });
     let list = || html! { <dl class="pic-fields" aria-label={words::FIELDS.get(lang)}>{ for fields }</dl> };
     let list = || html! { <><p class="pic-why">{ label }</p>{ list() }</> };
-    Some(crate::script::body(&fact, lang).unwrap_or_else(list))
+    Some(crate::script::render_message_body(&fact, lang).unwrap_or_else(list))
 }
 
 /// The contents of a menu.
-struct About {
+struct MenuContent {
     title: String,
-    sub: String,
-    why: String,
-    choices: Vec<Choice>,
+    subtitle: String,
+    explanation: String,
+    actions: Vec<MenuAction>,
     node: Option<NodeId>,
 }
 
-fn about(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<About> {
-    let lab = session.lab(place.side)?;
+fn menu_content(
+    host: &Host,
+    session: &Session,
+    place: &ContextMenuAnchor,
+    lang: Lang,
+) -> Option<MenuContent> {
+    let lab = session.lab(place.run_side)?;
     let (frame, spec) = (lab.frame(), lab.run().spec());
-    let why = |topic: Topic| {
+    let explanation = |topic: ExplanationTopic| {
         let waits = (session.question() == Some(topic)).then(|| WHY_WAITS.get(lang).to_owned());
         session
             .why()
-            .filter(|why| why.topic() == topic)
-            .map(|why| why.text(spec, lang))
+            .filter(|explanation| explanation.topic() == topic)
+            .map(|explanation| explanation.text(spec, lang))
             .or(waits)
             .unwrap_or_default()
     };
-    let mut choices = Choices::new(session, lab, lang);
-    let (title, sub, why, node) = match place.about {
-        Target::Node(id) => {
+    let mut choices = MenuBuilder::new(session, lab, lang);
+    let (title, sub, explanation, node) = match place.target {
+        TapTarget::Node(id) => {
             let node = frame.nodes.get(id.index())?;
-            choices.node(node, &place.sides);
+            choices.add_node_actions(node, &place.partition_groups);
             let mut sub = names::role(spec, node, lang).to_owned();
             if lab.layout().epoch.is_none_or(|name| !name.en.is_empty()) {
                 sub = format!("{sub} · {}", names::epoch(spec, node.epoch, lang));
@@ -136,76 +144,98 @@ fn about(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Ab
             if let Some(disk) = names::disk_status(lab.run().faults(), node, frame.at, lang) {
                 sub = format!("{sub} · {disk}");
             }
-            (host.name(id), sub, why(Topic::Node(id)), Some(id))
+            (host.node_name(id), sub, explanation(ExplanationTopic::Node(id)), Some(id))
         }
-        Target::Message(message) => {
-            let details = MessageDetails::of(lab.run(), lab.layout(), message, lang)?;
+        TapTarget::Message(message) => {
+            let details = MessageDetails::find(lab.run(), lab.layout(), message, lang)?;
             match frame.flights.iter().find(|flight| flight.name() == message) {
-                Some(flight) => choices.message(flight),
+                Some(flight) => choices.add_message_actions(flight),
                 None if details.is_lost => {}
-                None => choices.past_message(message, details.sent),
+                None => choices.add_past_message_actions(message, details.sent),
             }
             (
-                names::message_word(spec, &details.fact).to_owned(),
-                details.journey,
-                why(Topic::Message(message)),
+                names::message_type_name(spec, &details.fact).to_owned(),
+                details.delivery_description,
+                explanation(ExplanationTopic::Message(message)),
                 None,
             )
         }
-        Target::Answer(event) => {
+        TapTarget::Reply(event) => {
             let record = lab.run().trace().event(event).first()?;
-            let (node, at) = (host.name(record.node), crate::words::moment(record.at()));
-            (say(words::ANSWER_OF, lang, &[("node", &node), ("at", &at)]), String::new(), String::new(), None)
+            let (node, at) = (host.node_name(record.node), crate::words::format_time(record.at()));
+            (
+                localize(words::ANSWER_OF, lang, &[("node", &node), ("at", &at)]),
+                String::new(),
+                String::new(),
+                None,
+            )
         }
-        Target::Link(one, other) => {
-            choices.link((NodeSet::only(one), &host.name(one)), (NodeSet::only(other), &host.name(other)));
-            (format!("{} ↔ {}", host.name(one), host.name(other)), String::new(), String::new(), None)
+        TapTarget::Link(one, other) => {
+            choices.add_link_actions(
+                (NodeSet::only(one), &host.node_name(one)),
+                (NodeSet::only(other), &host.node_name(other)),
+            );
+            (
+                format!("{} ↔ {}", host.node_name(one), host.node_name(other)),
+                String::new(),
+                String::new(),
+                None,
+            )
         }
-        Target::Site(site) => {
+        TapTarget::Site(site) => {
             let site = lab.scenario().sites.get(site)?;
-            choices.site(site.nodes, &place.sides);
-            (site.name.clone(), host.quoted(&host.listed(site.nodes, lang)), String::new(), None)
+            choices.add_site_actions(site.nodes, &place.partition_groups);
+            (
+                site.name.clone(),
+                host.mark_author_text(&host.format_node_list(site.nodes, lang)),
+                String::new(),
+                None,
+            )
         }
-        Target::Trunk(one, other) => {
+        TapTarget::Trunk(one, other) => {
             let (one, other) = (lab.scenario().sites.get(one)?, lab.scenario().sites.get(other)?);
-            choices.link((one.nodes, &one.name), (other.nodes, &other.name));
+            choices.add_link_actions((one.nodes, &one.name), (other.nodes, &other.name));
             (format!("{} ↔ {}", one.name, other.name), String::new(), String::new(), None)
         }
-        Target::Client(client) => {
+        TapTarget::Client(client) => {
             let plan = lab.scenario().clients.get(usize::from(client.0));
             // Use the client's configured node, or else the node that is most likely to reply.
             let fitness = |node: &&NodeFrame| (node.health == Health::Up, node.leads, node.epoch);
             let likely = || frame.nodes.iter().rev().max_by_key(fitness).map(|node| node.id);
             let node = plan.and_then(|plan| plan.target).or_else(likely)?;
-            choices.client(node, plan.map(|plan| plan.key).unwrap_or_default());
-            let through = say(words::THROUGH, lang, &[("node", &node.to_string())]);
+            choices.add_client_actions(node, plan.map(|plan| plan.key).unwrap_or_default());
+            let through = localize(words::THROUGH, lang, &[("node", &node.to_string())]);
             (
-                lab.layout().names(lang).client(client).unwrap_or(words::CLIENT_NAME.get(lang)).to_owned(),
+                lab.layout()
+                    .names(lang)
+                    .client_name(client)
+                    .unwrap_or(words::CLIENT_NAME.get(lang))
+                    .to_owned(),
                 through,
                 String::new(),
                 None,
             )
         }
-        Target::Wall | Target::Votes(..) | Target::Step(_) | _ => return None,
+        TapTarget::Wall | TapTarget::Votes(..) | TapTarget::Step(_) | _ => return None,
     };
-    Some(About { title, sub, why, choices: choices.all, node })
+    Some(MenuContent { title, subtitle: sub, explanation, actions: choices.actions, node })
 }
 
-fn button(host: &Host, place: &Place, choice: &Choice) -> Html {
+fn render_action_button(host: &Host, place: &ContextMenuAnchor, choice: &MenuAction) -> Html {
     let (host, place, edits) = (host.clone(), place.clone(), choice.edits.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        choices::apply(&host, edits.clone());
-        place.close.emit(());
+        menu_actions::apply_edits(&host, edits.clone());
+        place.on_close.emit(());
     });
-    html! { <button key={choice.text.clone()} class={classes!("btn", choice.is_harm.then_some("harm"))} {onclick}>{ &choice.text }</button> }
+    html! { <button key={choice.text.clone()} class={classes!("btn", choice.is_destructive.then_some("harm"))} {onclick}>{ &choice.text }</button> }
 }
 
 /// Renders the buttons that shut a node down cleanly, cut its power or pause its failover agent, where they apply
 /// to the node.
-fn stop(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
+fn render_shutdown_buttons(host: &Host, place: &ContextMenuAnchor, node: NodeId, lang: Lang) -> Option<Html> {
     let [may, has_cache, has_agent] = host.read(|session| {
         let lab = session.focused();
-        let is_server = lab.layout().promotes && lab.run().inspect(node).log.is_some();
+        let is_server = lab.layout().has_external_promotion && lab.run().inspect(node).log.is_some();
         let is_up = lab.frame().nodes[node.index()].health == Health::Up;
         [session.may_edit("faults") && is_up, is_server, is_server && lab.scenario().entry.has_agent]
     });
@@ -215,7 +245,7 @@ fn stop(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
         (Manner::Agent, words::PAUSE_AGENT, has_agent),
     ];
     let buttons = all.into_iter().filter(|(.., is_offered)| *is_offered).map(|(manner, text, _)| {
-        let (host, close) = (host.clone(), place.close.clone());
+        let (host, close) = (host.clone(), place.on_close.clone());
         let onclick = Callback::from(move |_| {
             host.perform(Intent::Fail(node, manner));
             close.emit(());
@@ -226,7 +256,7 @@ fn stop(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
 }
 
 /// Buttons to change a node's weight by one, which changes the run and possibly the node's role.
-fn votes(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
+fn render_weight_stepper(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let votes = host.read(|session| {
         // The votes and names of a real cluster are set beside its table.
         let may = session.may_edit("weights")
@@ -235,28 +265,28 @@ fn votes(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
             && weights_matter(session.run().spec(), session.focused().layout());
         session.focused().scenario().weights.get(node.index()).copied().filter(|_| may)
     })?;
-    let [name, fewer, more] = host.weight_names(node, lang);
+    let [name, fewer, more] = host.weight_control_labels(node, lang);
     let host = host.clone();
     let on_step = Callback::from(move |to: u32| {
-        host.set(Parameter::Weight(node), to.into(), None);
-        host.act(Action::Ask(Topic::Node(node)));
+        host.set_parameter(Parameter::Weight(node), to.into(), None);
+        host.dispatch(Action::Ask(ExplanationTopic::Node(node)));
     });
     Some(html! {
         <div class="pic-votes" role="group" aria-label={name}>
             <span aria-hidden="true">{ words::VOTES.get(lang) }</span>
-            { stepper(votes.into(), 0..=WEIGHT_MAX.into(), [fewer, more], &on_step) }
+            { render_stepper(votes.into(), 0..=WEIGHT_MAX.into(), [fewer, more], &on_step) }
         </div>
     })
 }
 
 /// Renders buttons that open the menus of a node's links, because healthy links are not drawn.
-fn links(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
+fn render_link_buttons(host: &Host, place: &ContextMenuAnchor, node: NodeId, lang: Lang) -> Option<Html> {
     let others = host.read(|session| session.may_edit("faults").then(|| session.run().neighbours(node)))?;
-    let others = Some(others.minus(NodeSet::only(node))).filter(|others| others.len() <= LINKS_MAX)?;
+    let others = Some(others.minus(NodeSet::only(node))).filter(|others| others.len() <= LISTED_LINKS_MAX)?;
     let buttons = others.iter().map(|other| {
-        let onclick = place.turn.reform(move |_| Target::Link(node, other));
-        let label = say(words::LINK_TO, lang, &[("node", &host.name(other))]);
-        html! { <button class="btn" type="button" aria-label={label} {onclick}>{ host.name(other) }</button> }
+        let onclick = place.on_switch_target.reform(move |_| TapTarget::Link(node, other));
+        let label = localize(words::LINK_TO, lang, &[("node", &host.node_name(other))]);
+        html! { <button class="btn" type="button" aria-label={label} {onclick}>{ host.node_name(other) }</button> }
     });
     Some(
         html! { <div class="pic-popover-list"><span aria-hidden="true">{ words::LINKS.get(lang) }</span>{ for buttons }</div> },
@@ -264,7 +294,7 @@ fn links(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
 }
 
 /// Renders the text field that renames a node.
-fn naming(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
+fn render_name_field(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let may = |session: &Session| {
         session.may_rename()
             && session.scenario().cluster.is_none()
@@ -272,7 +302,7 @@ fn naming(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     };
     let own =
         host.read(|session| may(session).then(|| session.scenario().names.get(node.index()).cloned()))?;
-    let (placeholder, host) = (host.name(node), host.clone());
+    let (placeholder, host) = (host.node_name(node), host.clone());
     let on_change = Callback::from(move |name| host.perform(Intent::Rename(node, name)));
     Some(html! {
         <label class="pic-votes">
@@ -284,7 +314,7 @@ fn naming(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
 
 #[derive(Clone, PartialEq, Properties)]
 struct PopoverProps {
-    place: Place,
+    place: ContextMenuAnchor,
     title: String,
     lang: Lang,
     children: Html,
@@ -292,12 +322,18 @@ struct PopoverProps {
 
 /// Returns the top left corner for a menu of the given size. The menu is placed next to its subject, as far from
 /// the diagram's centre as possible.
-fn corner(place: &Place, (wide, high): (f64, f64)) -> (f64, f64) {
-    let ([left, top, width, height], size) = (place.area, place.size);
+fn menu_position(place: &ContextMenuAnchor, (wide, high): (f64, f64)) -> (f64, f64) {
+    let ([left, top, width, height], size) = (place.target_bounds, place.diagram_size);
     let (x, y) = (left + (width - wide) / 2.0, top + (height - high) / 2.0);
-    let within = |at: f64, long: f64, all: f64| at.clamp(GAP, (all - long - GAP).max(GAP));
-    let corners =
-        [(left + width + GAP, y), (left - wide - GAP, y), (x, top + height + GAP), (x, top - high - GAP)];
+    let within = |at: f64, long: f64, all: f64| {
+        at.clamp(MENU_MARGIN_PX, (all - long - MENU_MARGIN_PX).max(MENU_MARGIN_PX))
+    };
+    let corners = [
+        (left + width + MENU_MARGIN_PX, y),
+        (left - wide - MENU_MARGIN_PX, y),
+        (x, top + height + MENU_MARGIN_PX),
+        (x, top - high - MENU_MARGIN_PX),
+    ];
     let cost = |(x, y): &(f64, f64)| {
         let shared = |at: f64, long: f64, from: f64, length: f64| {
             ((at + long).min(from + length) - at.max(from)).max(0.0)
@@ -313,19 +349,20 @@ fn corner(place: &Place, (wide, high): (f64, f64)) -> (f64, f64) {
 fn Popover(props: &PopoverProps) -> Html {
     let PopoverProps { place, title, lang, children } = props;
     let node = use_node_ref();
-    let stand = {
+    let reposition = {
         let (node, place) = (node.clone(), place.clone());
         move || {
             let Some(element) = node.cast::<HtmlElement>() else { return };
-            let (x, y) = corner(&place, (element.offset_width().into(), element.offset_height().into()));
-            dom::set_property(&node, "left", &format!("{x:.0}px"));
-            dom::set_property(&node, "top", &format!("{y:.0}px"));
+            let (x, y) =
+                menu_position(&place, (element.offset_width().into(), element.offset_height().into()));
+            dom::set_css_property(&node, "left", &format!("{x:.0}px"));
+            dom::set_css_property(&node, "top", &format!("{y:.0}px"));
         }
     };
-    use_effect(stand.clone());
+    use_effect(reposition.clone());
     {
         let node = node.clone();
-        use_effect_with((place.by_key, place.about), move |(by_key, _)| {
+        use_effect_with((place.opened_by_keyboard, place.target), move |(by_key, _)| {
             let first = node.cast::<Element>().filter(|_| *by_key).and_then(|node| {
                 [":scope > .pic-popover-list button", ".pic-shut"]
                     .iter()
@@ -337,20 +374,20 @@ fn Popover(props: &PopoverProps) -> Html {
         });
     }
     // Listen on the window, because a menu opened with the mouse does not have the focus.
-    use_effect_with(place.close.clone(), |close| {
+    use_effect_with(place.on_close.clone(), |close| {
         let close = close.clone();
-        let heard = move |event: Event| {
+        let on_key = move |event: Event| {
             if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape")
-                && !dom::has_dialog()
+                && !dom::has_open_dialog()
             {
                 close.emit(());
             }
         };
-        let listener = dom::window().map(|window| dom::Listener::new(&window, "keydown", heard));
+        let listener = dom::window().map(|window| dom::Listener::new(&window, "keydown", on_key));
         move || drop(listener)
     });
     let onkeydown = {
-        let close = place.close.clone();
+        let close = place.on_close.clone();
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Escape" {
                 event.stop_propagation();
@@ -359,12 +396,12 @@ fn Popover(props: &PopoverProps) -> Html {
         })
     };
     // A click may expand a section, after which the menu must be repositioned.
-    let onclick = Callback::from(move |_: MouseEvent| dom::after(0, stand.clone()));
+    let onclick = Callback::from(move |_: MouseEvent| dom::run_after(0, reposition.clone()));
     html! {
         <div class="pic-popover" ref={node} role="dialog" aria-label={title.clone()} {onkeydown} {onclick}>
             <div class="pic-popover-head">
                 <b>{ title }</b>
-                <button class="pic-shut" aria-label={words::CLOSE.get(*lang)} onclick={place.close.reform(|_| ())}>{ "×" }</button>
+                <button class="pic-shut" aria-label={words::CLOSE.get(*lang)} onclick={place.on_close.reform(|_| ())}>{ "×" }</button>
             </div>
             { children.clone() }
         </div>

@@ -4,126 +4,138 @@
 use crate::canvas::words;
 use crate::controls::{NumberBox, TextBox};
 use crate::host::Host;
-use crate::words::say;
-use quorate::draw::Target;
+use crate::words::localize;
+use quorate::draw::TapTarget;
 use quorate::model::{Lang, NodeId, NodeSet, Span, Text};
 use quorate::scenario::PRIORITY_MAX;
-use quorate::session::{Arrange, Intent, Session};
+use quorate::session::{Intent, Session, TopologyEdit};
 use quorate::sim::DELAY_MAX;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Applies a change to the topology, or shows an error if a name is invalid.
-pub(crate) fn arrange(host: &Host, change: &Arrange) {
+pub(crate) fn edit_topology(host: &Host, change: &TopologyEdit) {
     host.perform(Intent::Arrange(change.clone()));
 }
 
 /// Moves a node to the site on which it was dropped. Dropping it on empty space, or on a node that has no site,
 /// creates a new site.
-pub(crate) fn drop_node(host: &Host, node: NodeId, onto: Option<Target>) {
+pub(crate) fn on_node_dropped(host: &Host, node: NodeId, onto: Option<TapTarget>) {
     let change = host.read(|session| {
         let (sites, mut nodes) = (&session.scenario().sites, NodeSet::only(node));
         let mut site = None;
-        if let Some(Target::Site(place)) = onto {
+        if let Some(TapTarget::Site(place)) = onto {
             site = sites.get(place);
-        } else if let Some(Target::Node(other)) = onto {
+        } else if let Some(TapTarget::Node(other)) = onto {
             site = sites.iter().find(|site| site.nodes.contains(other));
             nodes.insert(other);
         }
-        Arrange::Put(nodes, site.map_or_else(|| session.new_site(host.lang()), |site| site.name.clone()))
+        TopologyEdit::Put(nodes, site.map_or_else(|| session.new_site(host.lang()), |site| site.name.clone()))
     });
-    arrange(host, &change);
+    edit_topology(host, &change);
 }
 
-fn field(label: Text, lang: Lang, control: Html) -> Html {
+fn render_field(label: Text, lang: Lang, control: Html) -> Html {
     html! { <label class="pic-votes">{ label.get(lang) }{ control }</label> }
 }
 
 /// Renders the controls for a node's site and for the configuration that the protocol supports, such as arbiter and
 /// priority.
-pub(super) fn of_node(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
+pub(super) fn render_node_config(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let scenario = host.read(|session| session.may_rename().then(|| Rc::clone(session.scenario())))?;
     // A twin has no site or configuration of its own.
     scenario.weights.get(node.index())?;
     let own = scenario.sites.iter().find(|site| site.nodes.contains(node));
     let send = {
         let host = host.clone();
-        Callback::from(move |change: Arrange| arrange(&host, &change))
+        Callback::from(move |change: TopologyEdit| edit_topology(&host, &change))
     };
-    let on_change = send.reform(move |name| Arrange::Put(NodeSet::only(node), name));
+    let on_change = send.reform(move |name| TopologyEdit::Put(NodeSet::only(node), name));
     let site = html! {
         <>
             <TextBox key={node.index()} list="pic-sites" value={own.map(|site| site.name.clone()).unwrap_or_default()} {on_change} />
             <datalist key="sites" id="pic-sites">{ for scenario.sites.iter().map(|site| html! { <option value={site.name.clone()} /> }) }</datalist>
         </>
     };
-    let tick = |label: Text, checked: bool, onchange: Callback<Event>| {
-        field(label, lang, html! { <input type="checkbox" {checked} {onchange} /> })
+    let checkbox = |label: Text, checked: bool, onchange: Callback<Event>| {
+        render_field(label, lang, html! { <input type="checkbox" {checked} {onchange} /> })
     };
     // A real cluster's nodes are configured next to its fault-tolerance table.
-    let heeds = Some(scenario.entry.heeds).filter(|_| scenario.cluster.is_none());
+    let support = Some(scenario.entry.heeds).filter(|_| scenario.cluster.is_none());
     let (is_arbiter, is_first) = (scenario.arbiters.contains(node), scenario.leader == Some(node));
     let is_learner = scenario.weights.get(node.index()) == Some(&0);
     let on_learner = {
         let host = host.clone();
-        Callback::from(move |_| host.set(quorate::scenario::Parameter::Weight(node), is_learner.into(), None))
+        Callback::from(move |_| {
+            host.set_parameter(quorate::scenario::Parameter::Weight(node), is_learner.into(), None)
+        })
     };
-    let priority = heeds.filter(|heeds| heeds.priorities && !is_arbiter).map(|_| {
+    let priority = support.filter(|support| support.priorities && !is_arbiter).map(|_| {
         let value = Some(f64::from(scenario.rule().topology().priority(node)));
-        let on_change = send.reform(move |to: Option<f64>| Arrange::Priority(node, to.unwrap_or(1.0) as u16));
-        let label = say(words::PRIORITY_OF, lang, &[("node", &host.name(node))]);
-        field(
+        let on_change =
+            send.reform(move |to: Option<f64>| TopologyEdit::Priority(node, to.unwrap_or(1.0) as u16));
+        let label = localize(words::PRIORITY_OF, lang, &[("node", &host.node_name(node))]);
+        render_field(
             words::PRIORITY,
             lang,
             html! { <NumberBox {label} {value} min={0.0} max={f64::from(PRIORITY_MAX)} {on_change} /> },
         )
     });
-    let duties = [
-        heeds.filter(|heeds| heeds.leader && !is_arbiter && !is_learner).map(|_| {
-            tick(
+    let config_controls = [
+        support.filter(|support| support.leader && !is_arbiter && !is_learner).map(|_| {
+            checkbox(
                 words::LEADS_FIRST,
                 is_first,
-                send.reform(move |_| Arrange::Leader((!is_first).then_some(node))),
+                send.reform(move |_| TopologyEdit::Leader((!is_first).then_some(node))),
             )
         }),
-        heeds.filter(|heeds| heeds.arbiters).map(|_| {
-            tick(words::ARBITER, is_arbiter, send.reform(move |_| Arrange::Arbiter(node, !is_arbiter)))
+        support.filter(|support| support.arbiters).map(|_| {
+            checkbox(
+                words::ARBITER,
+                is_arbiter,
+                send.reform(move |_| TopologyEdit::Arbiter(node, !is_arbiter)),
+            )
         }),
-        heeds.filter(|heeds| heeds.leader).map(|_| tick(words::LEARNER, is_learner, on_learner)),
+        support.filter(|support| support.leader).map(|_| checkbox(words::LEARNER, is_learner, on_learner)),
         priority,
     ];
     Some(
-        html! { <div>{ field(words::SITE, lang, site) }<div>{ for duties.into_iter().flatten() }</div></div> },
+        html! { <div>{ render_field(words::SITE, lang, site) }<div>{ for config_controls.into_iter().flatten() }</div></div> },
     )
 }
 
 /// Renders the controls for a site's name and its latencies to other sites, and a button that removes it.
-pub(super) fn of_site(host: &Host, place: usize, close: &Callback<()>, lang: Lang) -> Option<Html> {
+pub(super) fn render_site_config(
+    host: &Host,
+    place: usize,
+    close: &Callback<()>,
+    lang: Lang,
+) -> Option<Html> {
     let sites = host.read(|session| session.may_rename().then(|| session.scenario().sites.clone()))?;
     let own = sites.get(place)?.name.clone();
     let on_change = {
         let (host, own) = (host.clone(), own.clone());
-        Callback::from(move |name| arrange(&host, &Arrange::Rename(own.clone(), name)))
+        Callback::from(move |name| edit_topology(&host, &TopologyEdit::Rename(own.clone(), name)))
     };
     let onclick = {
         let (host, own, close) = (host.clone(), own.clone(), close.clone());
         Callback::from(move |_| {
             close.emit(());
-            arrange(&host, &Arrange::Remove(own.clone()));
+            edit_topology(&host, &TopologyEdit::Remove(own.clone()));
         })
     };
     let others = (0..sites.len()).filter(|other| *other != place);
     Some(html! {
         <div>
-            { field(words::NAME, lang, html! { <TextBox key={own.clone()} value={own.clone()} {on_change} /> }) }
-            <div>{ for others.filter_map(|other| latency(host, [place, other], lang)) }</div>
+            { render_field(words::NAME, lang, html! { <TextBox key={own.clone()} value={own.clone()} {on_change} /> }) }
+            <div>{ for others.filter_map(|other| render_latency_input(host, [place, other], lang)) }</div>
             <button class="btn" type="button" {onclick}>{ words::REMOVE_SITE.get(lang) }</button>
         </div>
     })
 }
 
 /// Renders the input for the latency between two sites.
-pub(super) fn latency(host: &Host, ends: [usize; 2], lang: Lang) -> Option<Html> {
+pub(super) fn render_latency_input(host: &Host, ends: [usize; 2], lang: Lang) -> Option<Html> {
     let (between, value) = host.read(|session: &Session| {
         let scenario = session.may_rename().then(|| session.scenario())?;
         let [one, other] = ends.map(|end| scenario.sites.get(end).map(|site| site.name.clone()));
@@ -131,10 +143,13 @@ pub(super) fn latency(host: &Host, ends: [usize; 2], lang: Lang) -> Option<Html>
         let known = scenario.latencies.iter().find(|latency| latency.joins(&one, &other));
         Some(([one, other], known.map(|latency| latency.delay.most.as_ms())))
     })?;
-    let label = say(words::LATENCY_TO, lang, &[("site", &between[1])]);
+    let label = localize(words::LATENCY_TO, lang, &[("site", &between[1])]);
     let host = host.clone();
     let on_change = Callback::from(move |ms: Option<f64>| {
-        arrange(&host, &Arrange::Latency(between.clone(), ms.map(|ms| Span((ms * 1e3).round() as u64))));
+        edit_topology(
+            &host,
+            &TopologyEdit::Latency(between.clone(), ms.map(|ms| Span((ms * 1e3).round() as u64))),
+        );
     });
     Some(html! {
         <label class="pic-votes">

@@ -1,11 +1,11 @@
 //! The bar below the diagram, with the view switcher and the controls of the current view.
 
-use super::live::{Live, lab};
+use super::diagram_state::{DiagramState, run_on_side};
 use crate::canvas::words;
 use crate::controls::Picker;
-use crate::controls::stepper::stepper;
+use crate::controls::stepper::render_stepper;
 use crate::host::Host;
-use crate::words::say;
+use crate::words::localize;
 use quorate::draw::Clocks;
 use quorate::model::{Lang, Text};
 use quorate::scenario::{Parameter, View};
@@ -14,12 +14,12 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const VIEWS: [(View, Text); 3] = [
+const VIEW_TABS: [(View, Text); 3] = [
     (View::Scene, words::VIEW_SCENE),
     (View::Sequence, words::VIEW_SEQUENCE),
     (View::Quorums, words::VIEW_QUORUMS),
 ];
-const CLOCKS: [(Clocks, Text); 3] = [
+const LOGICAL_CLOCK_OPTIONS: [(Clocks, Text); 3] = [
     (Clocks::None, words::CLOCKS_NONE),
     (Clocks::Lamport, words::CLOCKS_LAMPORT),
     (Clocks::Vector, words::CLOCKS_VECTOR),
@@ -27,27 +27,35 @@ const CLOCKS: [(Clocks, Text); 3] = [
 
 /// Renders the view switcher bar below the diagram. It is left empty if `is_hidden`, which is the case before a
 /// story begins.
-pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: bool) -> Html {
-    let (view, clocks) = (live.borrow().view, live.borrow().clocks);
-    let tabs = VIEWS.map(|(own, text)| {
+pub(super) fn render_view_bar(
+    host: &Host,
+    state: &Rc<RefCell<DiagramState>>,
+    lang: Lang,
+    is_hidden: bool,
+) -> Html {
+    let (view, clocks) = (state.borrow().view, state.borrow().clocks);
+    let tabs = VIEW_TABS.map(|(own, text)| {
         let host = host.clone();
         let onclick = move |_| host.set_view(Some(own));
         html! { <button type="button" aria-pressed={(own == view).to_string()} {onclick}>{ text.get(lang) }</button> }
     });
-    let (how, controls) = match view {
+    let (hint, controls) = match view {
         View::Sequence => {
-            let options: Vec<AttrValue> = CLOCKS.iter().map(|(_, text)| text.get(lang).into()).collect();
-            let chosen = CLOCKS.iter().position(|(own, _)| *own == clocks).unwrap_or(0);
-            let (host, live) = (host.clone(), Rc::clone(live));
+            let options: Vec<AttrValue> =
+                LOGICAL_CLOCK_OPTIONS.iter().map(|(_, text)| text.get(lang).into()).collect();
+            let chosen = LOGICAL_CLOCK_OPTIONS.iter().position(|(own, _)| *own == clocks).unwrap_or(0);
+            let (host, state) = (host.clone(), Rc::clone(state));
             let on_pick = move |place: usize| {
-                live.borrow_mut().clocks = CLOCKS.get(place).map(|(own, _)| *own).unwrap_or_default();
+                state.borrow_mut().clocks =
+                    LOGICAL_CLOCK_OPTIONS.get(place).map(|(own, _)| *own).unwrap_or_default();
                 host.refresh();
             };
             let kinds = html! { <Picker label={words::CLOCKS.get(lang)} {options} {chosen} {on_pick} /> };
             (Some([words::HOW_SEQUENCE, words::HOW_SEQUENCE_SHORT]), kinds)
         }
         View::Quorums => {
-            let needs = (!live.borrow().has_votes).then(|| thresholds(host, live.borrow().side, lang));
+            let needs = (!state.borrow().has_votes_bar)
+                .then(|| render_threshold_steppers(host, state.borrow().side, lang));
             (Some([words::HOW_QUORUMS, words::HOW_QUORUMS_SHORT]), needs.unwrap_or_default())
         }
         View::Scene | _ => (
@@ -59,8 +67,9 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
         ),
     };
     // A live run has its own panel with hints.
-    let how = how.filter(|_| !(live.borrow().told && host.read(quorate::session::Session::is_live)));
-    let [long, short] = how.map(|how| how.map(|text| text.get(lang))).unwrap_or_default();
+    let hint =
+        hint.filter(|_| !(state.borrow().is_narrated && host.read(quorate::session::Session::is_live)));
+    let [long, short] = hint.map(|hint| hint.map(|text| text.get(lang))).unwrap_or_default();
     html! {
         if !is_hidden {
             <p class="pic-how"><span>{ long }</span><span>{ short }</span></p>
@@ -71,9 +80,9 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
 }
 
 /// Renders the buttons that change each phase's quorum threshold.
-fn thresholds(host: &Host, side: Side, lang: Lang) -> Html {
-    let (scenario, may) =
-        host.read(|session| (Rc::clone(lab(session, side).scenario()), session.may_edit("thresholds")));
+fn render_threshold_steppers(host: &Host, side: Side, lang: Lang) -> Html {
+    let (scenario, may) = host
+        .read(|session| (Rc::clone(run_on_side(session, side).scenario()), session.may_edit("thresholds")));
     let total = scenario.weights.iter().copied().map(u32::from).sum();
     let phases = scenario.spec().phases.iter().zip(&scenario.thresholds).enumerate();
     let steppers = phases.filter(|_| may && scenario.quorums.is_none() && scenario.cluster.is_none()).map(
@@ -81,15 +90,15 @@ fn thresholds(host: &Host, side: Side, lang: Lang) -> Html {
             let phase = phase.name.get(lang);
             let host = host.clone();
             let on_step = Callback::from(move |to: u32| {
-                host.act(Action::Look(side));
-                host.set(Parameter::Threshold(Some(place)), to.into(), None);
+                host.dispatch(Action::Look(side));
+                host.set_parameter(Parameter::Threshold(Some(place)), to.into(), None);
             });
             let names =
-                [words::NEEDS_FEWER, words::NEEDS_MORE].map(|text| say(text, lang, &[("phase", phase)]));
+                [words::NEEDS_FEWER, words::NEEDS_MORE].map(|text| localize(text, lang, &[("phase", phase)]));
             html! {
                 <div class="pic-needs" role="group" aria-label={phase}>
                     <span aria-hidden="true">{ phase }</span>
-                    { stepper(*needed, 1..=total, names, &on_step) }
+                    { render_stepper(*needed, 1..=total, names, &on_step) }
                 </div>
             }
         },

@@ -1,20 +1,20 @@
 //! The panel next to the state editor. It shows the consequences of the state or the invariant that it violates,
 //! and buttons that return to the run.
 
-use super::Editor;
+use super::StateEditorContext;
 use crate::platform::dom;
-use quorate::catalogue::StateKind;
+use quorate::catalogue::StartingStateKind;
 use quorate::model::said;
-use quorate::scenario::Words;
+use quorate::scenario::LocalizedText;
 use quorate::scenario::state::Election;
-use quorate::session::{Action, Session, StateIntent};
+use quorate::session::{Action, Session, StateEditorAction};
 use yew::prelude::*;
 
-pub(super) fn panel(editor: &Editor) -> Html {
+pub(super) fn render_panel(editor: &StateEditorContext) -> Html {
     let (host, lang) = (&editor.host, editor.lang);
-    let named = |words: &Words| host.named(words.get(lang));
-    let (headline, details, note) = match editor.answers() {
-        None => (question(editor), Vec::new(), ""),
+    let named = |words: &LocalizedText| host.apply_names(words.get(lang));
+    let (headline, details, note) = match editor.revealed_analysis() {
+        None => (question_heading(editor), Vec::new(), ""),
         Some(Ok(answers)) => (
             named(&answers.headline),
             answers.details.iter().map(named).collect(),
@@ -28,48 +28,48 @@ pub(super) fn panel(editor: &Editor) -> Html {
         ),
     };
     let elections =
-        editor.valid_answers().map(|answers| &answers.elections[..]).filter(|all| !all.is_empty());
-    let is_violated = matches!(editor.answers(), Some(Err(_)));
+        editor.revealed_valid_analysis().map(|answers| &answers.elections[..]).filter(|all| !all.is_empty());
+    let is_violated = matches!(editor.revealed_analysis(), Some(Err(_)));
     html! {
         <section class={classes!("state-answers", is_violated.then_some("broken"))} aria-label={text!("Answers").get(lang)}>
             <div role="status" aria-atomic="true">
                 <h2>{ headline }</h2>
                 for detail in details { <p>{ detail }</p> }
             </div>
-            if let Some(elections) = elections { { table(editor, elections) } }
+            if let Some(elections) = elections { { render_election_table(editor, elections) } }
             <p class="state-note">{ note }</p>
-            { buttons(editor, is_violated) }
+            { render_buttons(editor, is_violated) }
         </section>
     }
 }
 
 /// Returns the question that is shown as a heading while the analysis of the starting state is hidden. It must not
 /// reveal the answer.
-fn question(editor: &Editor) -> String {
-    match editor.scenario().entry.state {
-        Some(StateKind::Raft(_)) => {
+fn question_heading(editor: &StateEditorContext) -> String {
+    match editor.scenario().entry.starting_state_kind {
+        Some(StartingStateKind::Raft(_)) => {
             said!(editor.lang, "Is this state possible? Who can win, and which entries are safe?")
         }
-        Some(StateKind::Paxos) => {
+        Some(StartingStateKind::Paxos) => {
             said!(editor.lang, "Is this state possible? What is chosen, and what can a new ballot propose?")
         }
-        Some(StateKind::MultiPaxos) | None => said!(editor.lang, "Are these logs possible?"),
+        Some(StartingStateKind::MultiPaxos) | None => said!(editor.lang, "Are these logs possible?"),
     }
 }
 
 /// Renders one row per candidate, listing the servers that would vote for it.
-fn table(editor: &Editor, elections: &[Election]) -> Html {
+fn render_election_table(editor: &StateEditorContext, elections: &[Election]) -> Html {
     let (host, lang) = (&editor.host, editor.lang);
     let row = |election: &Election| {
-        let (votes, needed) = election.tally;
+        let (votes, needed) = election.votes_received_and_needed;
         let result = match election.is_won {
             true => said!(lang, "{votes}, wins", votes),
             false => said!(lang, "{votes}, needs {needed}", votes, needed),
         };
         html! {
             <tr class={election.is_won.then_some("won")}>
-                <th scope="row">{ host.name(election.candidate) }</th>
-                <td>{ host.listed(election.voters, lang) }</td>
+                <th scope="row">{ host.node_name(election.candidate) }</th>
+                <td>{ host.format_node_list(election.voters, lang) }</td>
                 <td>{ result }</td>
             </tr>
         }
@@ -86,15 +86,15 @@ fn table(editor: &Editor, elections: &[Election]) -> Html {
     }
 }
 
-fn buttons(editor: &Editor, is_violated: bool) -> Html {
+fn render_buttons(editor: &StateEditorContext, is_violated: bool) -> Html {
     let (lang, is_hidden) = (editor.lang, editor.hides_answers);
     let leaves = |plays: bool| {
         let editor = editor.clone();
         move |_| {
             if plays {
-                editor.host.act(Action::Play)
+                editor.host.dispatch(Action::Play)
             } else {
-                editor.perform(StateIntent::Close)
+                editor.perform(StateEditorAction::Close)
             }
             dom::focus_soon("live-toggle".to_owned());
         }
@@ -103,7 +103,7 @@ fn buttons(editor: &Editor, is_violated: bool) -> Html {
     html! {
         <div class="state-going">
             if editor.host.read(Session::is_presented) {
-                <button class={classes!("btn", is_hidden.then_some("primary"))} type="button" onclick={editor.performs(StateIntent::Reveal(is_hidden))}>{ reveal.get(lang) }</button>
+                <button class={classes!("btn", is_hidden.then_some("primary"))} type="button" onclick={editor.click_callback(StateEditorAction::RevealAnswers(is_hidden))}>{ reveal.get(lang) }</button>
             }
             // A disabled button would give the answer away.
             if !is_hidden {

@@ -1,22 +1,22 @@
 //! An editable cell in the starting state editor.
 
-use super::Editor;
+use super::StateEditorContext;
 use quorate::model::{ArgKind, NodeId};
-use quorate::scenario::Words;
-use quorate::scenario::state::Cell;
-use quorate::session::StateIntent;
+use quorate::scenario::LocalizedText;
+use quorate::scenario::state::StartingStateCell;
+use quorate::session::StateEditorAction;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct FieldProps {
-    pub editor: Editor,
+    pub editor: StateEditorContext,
     pub node: NodeId,
-    pub cell: Cell,
+    pub cell: StartingStateCell,
     pub label: String,
     pub value: String,
     /// Parses the typed text into an edit, or returns the reason why it is invalid.
-    pub read: Callback<String, Result<StateIntent, Words>>,
+    pub read: Callback<String, Result<StateEditorAction, LocalizedText>>,
     /// The value that applies while the cell is empty.
     #[prop_or_default]
     pub default: String,
@@ -64,22 +64,22 @@ pub(super) fn Field(props: &FieldProps) -> Html {
         let element = element.clone();
         Callback::from(move |()| element.cast::<HtmlInputElement>().iter().for_each(HtmlInputElement::select))
     };
-    let answers = editor.valid_answers();
+    let answers = editor.revealed_valid_analysis();
     let class = classes!(
         "state-cell",
         (props.term > 0).then(|| format!("filled hue-{}", quorate::view::hue(ArgKind::Number, props.term))),
-        answers.filter(|answers| answers.settled.contains(&(*node, *cell))).map(|_| "settled"),
-        answers.filter(|answers| answers.at_risk.contains(&(*node, *cell))).map(|_| "at-risk"),
+        answers.filter(|answers| answers.safe_cells.contains(&(*node, *cell))).map(|_| "settled"),
+        answers.filter(|answers| answers.overwritable_entries.contains(&(*node, *cell))).map(|_| "at-risk"),
     );
-    let field = if matches!(cell, Cell::Entry(_)) { "logs" } else { "state" };
+    let field = if matches!(cell, StartingStateCell::Entry(_)) { "logs" } else { "state" };
     html! {
         <input
             ref={element} id={props.id.clone()} {class} type="text" size="1" autocomplete="off" spellcheck="false"
-            inputmode={(*cell != Cell::Value).then_some("numeric")}
+            inputmode={(*cell != StartingStateCell::Value).then_some("numeric")}
             tabindex={(!props.is_tab_stop).then_some("-1")}
             readonly={!editor.may_edit(field)}
             aria-label={props.label.clone()}
-            aria-invalid={editor.is_offending(*node, *cell).then_some("true")}
+            aria-invalid={editor.violates_invariant(*node, *cell).then_some("true")}
             placeholder={props.default.clone()}
             value={(*typed).clone().unwrap_or_else(|| props.value.clone())}
             {oninput} {onblur} onfocus={select.reform(drop)} onclick={select.reform(drop)}

@@ -6,52 +6,52 @@ mod answers;
 mod field;
 mod logs;
 mod nodes;
-mod typed;
+mod text_input;
 
 use crate::host::{ByAddress, Host, PanelProps};
-use crate::watch::Votes;
+use crate::watch::VotesPanel;
 use quorate::model::{InitialNode, Lang, NodeId, Text};
 use quorate::scenario::Scenario;
-use quorate::scenario::state::{Answers, Cell, State, Violation};
-use quorate::session::{Intent, Session, StateIntent};
+use quorate::scenario::state::{InvariantViolation, StartingState, StartingStateCell, StateAnalysis};
+use quorate::session::{Intent, Session, StateEditorAction};
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub(crate) const NEEDS_RUN: Text =
+pub(crate) const NEEDS_RUN_MESSAGE: Text =
     text!("This tool needs a run, but the starting state violates an invariant.");
-pub(crate) const NO_POSTER: Text = text!("A state that cannot be run has no poster image.");
+pub(crate) const NO_POSTER_MESSAGE: Text = text!("A state that cannot be run has no poster image.");
 
 /// The analysis of the starting state, computed once per revision of the scenario.
 #[derive(Clone)]
-struct Analysis {
+struct CachedStateAnalysis {
     scenario: Rc<Scenario>,
-    rows: Vec<NodeId>,
+    stateful_nodes: Vec<NodeId>,
     /// The state of each node, with defaults filled in.
     nodes: Vec<InitialNode>,
-    answers: Result<Answers, Box<Violation>>,
+    analysis_result: Result<StateAnalysis, Box<InvariantViolation>>,
 }
 
 /// The context shared by the state editor's components.
 #[derive(Clone, PartialEq, Properties)]
-struct Editor {
+struct StateEditorContext {
     host: Host,
     lang: Lang,
-    analysis: ByAddress<Analysis>,
+    analysis: ByAddress<CachedStateAnalysis>,
     hides_answers: bool,
     /// Shows a cell's validation error, or clears it when given `None`.
     on_error: Callback<Option<String>>,
 }
 
-impl Editor {
+impl StateEditorContext {
     fn scenario(&self) -> &Scenario {
         &self.analysis.0.scenario
     }
 
-    fn perform(&self, intent: StateIntent) {
-        self.host.perform(Intent::State(intent));
+    fn perform(&self, intent: StateEditorAction) {
+        self.host.perform(Intent::EditStartingState(intent));
     }
 
-    fn performs(&self, intent: StateIntent) -> Callback<MouseEvent> {
+    fn click_callback(&self, intent: StateEditorAction) -> Callback<MouseEvent> {
         let editor = self.clone();
         Callback::from(move |_| editor.perform(intent.clone()))
     }
@@ -62,55 +62,57 @@ impl Editor {
 
     /// Returns the analysis of the starting state or the invariant that it violates, or `None` while the answers
     /// are hidden from the audience.
-    fn answers(&self) -> Option<&Result<Answers, Box<Violation>>> {
-        (!self.hides_answers).then_some(&self.analysis.0.answers)
+    fn revealed_analysis(&self) -> Option<&Result<StateAnalysis, Box<InvariantViolation>>> {
+        (!self.hides_answers).then_some(&self.analysis.0.analysis_result)
     }
 
-    fn is_offending(&self, node: NodeId, cell: Cell) -> bool {
-        matches!(self.answers(), Some(Err(violation)) if violation.cells.contains(&(node, cell)))
+    fn violates_invariant(&self, node: NodeId, cell: StartingStateCell) -> bool {
+        matches!(self.revealed_analysis(), Some(Err(violation)) if violation.cells.contains(&(node, cell)))
     }
 
     /// Returns the analysis of the starting state, or `None` if the analysis is hidden or the state violates an
     /// invariant.
-    fn valid_answers(&self) -> Option<&Answers> {
-        self.answers()?.as_ref().ok()
+    fn revealed_valid_analysis(&self) -> Option<&StateAnalysis> {
+        self.revealed_analysis()?.as_ref().ok()
     }
 }
 
 #[component]
 pub(crate) fn StateEditor(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
-    let analysis =
-        use_memo(ByAddress(host.read(|session| Rc::clone(session.revision()))), |ByAddress(scenario)| {
-            let state = State::of(scenario);
-            Analysis {
+    let analysis = use_memo(
+        ByAddress(host.read(|session| Rc::clone(session.scenario_at_last_edit()))),
+        |ByAddress(scenario)| {
+            let state = StartingState::from_scenario(scenario);
+            CachedStateAnalysis {
                 scenario: Rc::clone(scenario),
-                rows: scenario.stateful_nodes(),
-                answers: state.answers(),
+                stateful_nodes: scenario.stateful_nodes(),
+                analysis_result: state.analyse(),
                 nodes: state.nodes,
             }
-        });
+        },
+    );
     let error = use_state_eq(|| None::<String>);
-    let editor = Editor {
+    let editor = StateEditorContext {
         host: host.clone(),
         lang,
         analysis: ByAddress(analysis),
-        hides_answers: host.read(Session::hides_answers),
+        hides_answers: host.read(Session::hides_state_analysis),
         on_error: use_callback(error.setter(), |message, error| error.set(message)),
     };
     let title = text!("Starting state").get(lang);
     html! {
         <main class="state-main">
             <section class="state-sheet" aria-label={title}>
-                <typed::TypedForm ..editor.clone() />
+                <text_input::StateTextForm ..editor.clone() />
                 <div class="state-tables">
-                    if editor.scenario().entry.takes_logs { <logs::Logs ..editor.clone() /> }
-                    { nodes::table(&editor) }
+                    if editor.scenario().entry.takes_logs { <logs::LogGrid ..editor.clone() /> }
+                    { nodes::render_table(&editor) }
                 </div>
                 <p class="state-error" role="alert">{ (*error).clone() }</p>
             </section>
-            { answers::panel(&editor) }
-            if editor.may_edit("weights") { <Votes ..props.clone() /> }
+            { answers::render_panel(&editor) }
+            if editor.may_edit("weights") { <VotesPanel ..props.clone() /> }
         </main>
     }
 }

@@ -8,105 +8,120 @@ mod source;
 mod table;
 mod words;
 
-use crate::controls::with_code;
+use crate::controls::render_inline_code;
 use crate::host::{ByAddress, Host, PanelProps};
-use crate::words::say;
-use editor::Editor;
+use crate::words::localize;
+use editor::ClusterEditor;
 use quorate::model::Lang;
-use quorate::scenario::{Refusal, Words};
+use quorate::scenario::{InputError, LocalizedText};
 use quorate::session::{Action, Intent, Session};
 use quorate::survive::{
-    Advice, Answer, Assumption, Cluster, READY, Survey, System, best_moment, compare_settings,
+    Advice, Answer, Assumption, CLUSTER_PRESETS, Cluster, FaultToleranceReport, System, compare_settings,
+    initial_playhead_time,
 };
-use source::Source;
-pub(crate) use source::{import, import_files, refuse_several};
+use source::ClusterImportForm;
+pub(crate) use source::{import, import_files, show_multiple_files_error};
 use std::rc::Rc;
-use table::Table;
+use table::FailureTable;
 use yew::prelude::*;
 
 /// A real cluster and its fault-tolerance table.
-struct Answered {
+struct AnalysedCluster {
     cluster: Cluster,
-    survey: Survey,
+    tolerance_table: FaultToleranceReport,
     /// A description of how the cluster is simulated, or the reason why it cannot be.
-    model: Result<Words, Words>,
+    simulation_note: Result<LocalizedText, LocalizedText>,
     /// How the last edit affected the durability of acknowledged writes, if that edit changed settings.
-    compared: Option<Vec<Words>>,
+    durability_changes: Option<Vec<LocalizedText>>,
 }
 
 /// A shared analysis that is compared by pointer, to avoid comparing large tables.
 #[derive(Clone)]
-struct Known(Rc<Answered>);
+struct SharedAnalysis(Rc<AnalysedCluster>);
 
-impl PartialEq for Known {
+impl PartialEq for SharedAnalysis {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
 /// Opens the first ready-made cluster, unless a cluster is open.
-pub(crate) fn begin(host: &Host) {
-    let first = READY.first().and_then(|ready| Cluster::from_json(ready.document).ok());
+pub(crate) fn open_default_cluster(host: &Host) {
+    let first = CLUSTER_PRESETS.first().and_then(|ready| Cluster::from_json(ready.document).ok());
     if let Some(cluster) = first.filter(|_| host.read(|session| session.scenario().cluster.is_none())) {
-        open(host, &cluster, false);
+        open_cluster(host, &cluster, false);
     }
 }
 
-fn open(host: &Host, cluster: &Cluster, is_imported: bool) {
+fn open_cluster(host: &Host, cluster: &Cluster, is_imported: bool) {
     // Do not prompt for sites for these systems. A blockchain has too many validators, and a failover can lose
     // writes regardless of sites.
-    let is_answered = matches!(
+    let skips_site_prompt = matches!(
         cluster.system,
         System::CometBft | System::Redis | System::MySql | System::Patroni | System::Kafka
     );
-    host.is_imported().set(is_imported && !is_answered);
+    host.is_cluster_imported().set(is_imported && !skips_site_prompt);
     host.import_notes().take();
-    host.import_names().take();
-    let run = cluster.opening(None);
-    let at = best_moment(&run);
-    host.act(Action::Open(Box::new(run), Some(at)));
+    host.imported_node_names().take();
+    let run = cluster.initial_scenario(None);
+    let at = initial_playhead_time(&run);
+    host.dispatch(Action::Open(Box::new(run), Some(at)));
 }
 
 /// Replaces the open cluster with an edited one, or shows an error if the edit is invalid.
-fn change(host: &Host, cluster: &Cluster) {
+fn replace_cluster(host: &Host, cluster: &Cluster) {
     // The import notes describe the unedited cluster. Those that affect a result remain as assumptions.
     host.import_notes().take();
     host.perform(Intent::SetCluster(Box::new(cluster.clone())));
 }
 
-fn answered(session: &Session, last: &mut Option<Known>) -> Option<Result<Known, Refusal>> {
+fn analyse_open_cluster(
+    session: &Session,
+    last: &mut Option<SharedAnalysis>,
+) -> Option<Result<SharedAnalysis, InputError>> {
     Some(session.cluster()?.map(|cluster| {
-        let model = cluster.run(&[], None).map(|run| run.text);
-        let survey = cluster.survey();
-        let compared = last
-            .take()
-            .and_then(|old| compare_settings([(&old.0.cluster, &old.0.survey), (&cluster, &survey)]));
-        last.insert(Known(Rc::new(Answered { cluster, survey, model, compared }))).clone()
+        let simulation_note = cluster.run(&[], None).map(|run| run.text);
+        let tolerance_table = cluster.survey();
+        let durability_changes = last.take().and_then(|old| {
+            compare_settings([(&old.0.cluster, &old.0.tolerance_table), (&cluster, &tolerance_table)])
+        });
+        last.insert(SharedAnalysis(Rc::new(AnalysedCluster {
+            cluster,
+            tolerance_table,
+            simulation_note,
+            durability_changes,
+        })))
+        .clone()
     }))
 }
 
 #[component]
-pub(crate) fn Survive(props: &PanelProps) -> Html {
+pub(crate) fn FaultTolerancePanel(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let (host, lang) = (host.clone(), *lang);
-    let (scenario, may) = host.read(|session| (Rc::clone(session.scenario()), session.may_rename()));
-    let last = use_mut_ref(|| None::<Known>);
+    let (scenario, may_edit) = host.read(|session| (Rc::clone(session.scenario()), session.may_rename()));
+    let last = use_mut_ref(|| None::<SharedAnalysis>);
     let known = use_memo(scenario.cluster.clone(), |_| {
-        host.read(|session| answered(session, &mut last.borrow_mut()))
+        host.read(|session| analyse_open_cluster(session, &mut last.borrow_mut()))
     });
     let is_computed = host.read(|session| session.computing().is_none());
     let figures = use_memo((ByAddress(Rc::clone(&scenario)), is_computed), |_| {
-        host.read(|session| is_computed.then(|| quorate::survive::figures(session.run())).flatten())
+        host.read(|session| {
+            is_computed.then(|| quorate::survive::describe_client_impact(session.run())).flatten()
+        })
     });
     let (has_run, answer) = match &*known {
-        Some(Ok(known)) => (known.0.model.is_ok(), answer(&host, known, (*figures).as_ref(), may, lang)),
-        Some(Err(refusal)) => (false, html! { <p role="alert">{ refusal.sentence(lang) }</p> }),
+        Some(Ok(known)) => (
+            known.0.simulation_note.is_ok(),
+            render_analysis(&host, known, (*figures).as_ref(), may_edit, lang),
+        ),
+        Some(Err(error)) => (false, html! { <p role="alert">{ error.sentence(lang) }</p> }),
         None => (false, html! { <p /> }),
     };
     html! {
         <aside class={classes!("survive", (!has_run).then_some("alone"))} aria-label={crate::words::SURVIVE.get(lang)}>
             <div class="survive-all">
-                <div>if may { <Source host={host.clone()} {lang} /> }</div>
+                <div>if may_edit { <ClusterImportForm host={host.clone()} {lang} /> }</div>
                 { answer }
             </div>
         </aside>
@@ -114,86 +129,97 @@ pub(crate) fn Survive(props: &PanelProps) -> Html {
 }
 
 /// Renders a collapsed `<details>` section. Toggling it refreshes the page, so that an embedding iframe can be resized.
-fn folded(host: &Host, summary: &str, content: Html) -> Html {
+fn render_collapsible(host: &Host, summary: &str, content: Html) -> Html {
     let host = host.clone();
     html! { <details ontoggle={move |_| host.refresh()}><summary>{ summary.to_owned() }</summary>{ content }</details> }
 }
 
 /// Renders the assumptions that the fault-tolerance analysis made about the cluster. Confirming an assumption
 /// removes it.
-fn assumptions(host: &Host, known: &Known, may: bool, lang: Lang) -> Html {
-    let Answered { cluster, survey, .. } = &*known.0;
+fn render_assumptions(host: &Host, known: &SharedAnalysis, may_edit: bool, lang: Lang) -> Html {
+    let AnalysedCluster { cluster, tolerance_table, .. } = &*known.0;
     let item = |(place, own): (usize, &Assumption)| {
         let label = format!("survive-assumption-{place}");
-        let confirm = own.id.as_ref().filter(|_| may).map(|id| {
+        let confirm = own.id.as_ref().filter(|_| may_edit).map(|id| {
 let (host, mut confirmed) = (host.clone(), cluster.clone());
 confirmed.assumptions.retain(|other| other != id);
 let onclick = move |_| {
                 // This button is about to disappear.
                 crate::platform::dom::focus(".survive-table");
-                change(&host, &confirmed);
+                replace_cluster(&host, &confirmed);
             };
 html! { <button class="btn" type="button" aria-describedby={label.clone()} {onclick}>{ words::CONFIRM.get(lang) }</button> }
 });
-        html! { <li><span id={label}>{ with_code(own.text.get(lang)) }</span>{ confirm }</li> }
+        html! { <li><span id={label}>{ render_inline_code(own.text.get(lang)) }</span>{ confirm }</li> }
     };
-    let summary = say(words::ASSUMPTIONS, lang, &[("n", &survey.assumptions.len().to_string())]);
-    let list =
-        html! { <ul class="survive-assumed">{ for survey.assumptions.iter().enumerate().map(item) }</ul> };
-    let is_incomplete = may && survey.rows.iter().any(|row| !row.depends_on.is_empty());
+    let summary =
+        localize(words::ASSUMPTIONS, lang, &[("n", &tolerance_table.assumptions.len().to_string())]);
+    let list = html! { <ul class="survive-assumed">{ for tolerance_table.assumptions.iter().enumerate().map(item) }</ul> };
+    let is_incomplete = may_edit && tolerance_table.rows.iter().any(|row| !row.depends_on.is_empty());
     let hint = is_incomplete.then(|| html! { <p class="hint">{ words::TOGETHER.get(lang) }</p> });
-    html! { <div>if !survey.assumptions.is_empty() { { folded(host, &summary, html! { <>{ hint }{ list }</> }) } }</div> }
+    html! { <div>if !tolerance_table.assumptions.is_empty() { { render_collapsible(host, &summary, html! { <>{ hint }{ list }</> }) } }</div> }
 }
 
-fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: Lang) -> Html {
-    let Answered { cluster, survey, model, compared } = &*known.0;
-    let shown = host.read(|session| cluster.shown(session.scenario(), &survey.rows));
+fn render_analysis(
+    host: &Host,
+    known: &SharedAnalysis,
+    figures: Option<&LocalizedText>,
+    may_edit: bool,
+    lang: Lang,
+) -> Html {
+    let AnalysedCluster { cluster, tolerance_table, simulation_note, durability_changes: compared } =
+        &*known.0;
+    let shown = host.read(|session| cluster.simulated_row_index(session.scenario(), &tolerance_table.rows));
     let advice = |advice: &Advice| {
         let (host, better) = (host.clone(), advice.cluster.clone());
-        let onclick = Callback::from(move |_| change(&host, &better));
+        let onclick = Callback::from(move |_| replace_cluster(&host, &better));
         html! {
             <p class="survive-advice">
-                <span>{ with_code(advice.text.get(lang)) }</span>
-                if may { <button class="btn primary" type="button" {onclick}>{ words::APPLY.get(lang) }</button> }
+                <span>{ render_inline_code(advice.text.get(lang)) }</span>
+                if may_edit { <button class="btn primary" type="button" {onclick}>{ words::APPLY.get(lang) }</button> }
             </p>
         }
     };
     // If no row loses data, the statement about data is one of the notes.
-    let loses = survey.rows.iter().any(|row| row.loses_writes == Answer::Yes);
-    let (Ok(about) | Err(about)) = model;
-    let about =
-        [Some(about), figures.filter(|_| model.is_ok())].into_iter().flatten().map(|words| words.get(lang));
-    let about = about.collect::<Vec<_>>().join(lang.marks().space);
-    let note = |note: &Words| html! { <li>{ with_code(note.get(lang)) }</li> };
-    let notes = (!loses)
-        .then_some(&survey.data)
+    let loses = tolerance_table.rows.iter().any(|row| row.loses_writes == Answer::Yes);
+    let (Ok(about) | Err(about)) = simulation_note;
+    let about = [Some(about), figures.filter(|_| simulation_note.is_ok())]
         .into_iter()
-        .chain(&survey.notes[survey.assumptions.len()..])
-        .chain(&survey.availability);
+        .flatten()
+        .map(|words| words.get(lang));
+    let about = about.collect::<Vec<_>>().join(lang.marks().space);
+    let note = |note: &LocalizedText| html! { <li>{ render_inline_code(note.get(lang)) }</li> };
+    let notes = (!loses)
+        .then_some(&tolerance_table.data)
+        .into_iter()
+        .chain(&tolerance_table.notes[tolerance_table.assumptions.len()..])
+        .chain(&tolerance_table.availability);
     // Import notes may change the answer, so they are shown above the table.
     let of_import: Html = host.import_notes().borrow().iter().map(note).collect();
     // Prompt for sites, because most users want to know whether the cluster survives losing one.
-    let asks = may && host.is_imported().get() && cluster.nodes.iter().any(|node| node.site.is_none());
-    let editor = may.then(|| html! { <Editor host={host.clone()} known={known.clone()} {asks} {lang} /> });
-    let title = say(
+    let asks =
+        may_edit && host.is_cluster_imported().get() && cluster.nodes.iter().any(|node| node.site.is_none());
+    let editor =
+        may_edit.then(|| html! { <ClusterEditor host={host.clone()} known={known.clone()} {asks} {lang} /> });
+    let title = localize(
         words::TITLE,
         lang,
         &[("system", cluster.system.name()), ("n", &cluster.nodes.len().to_string())],
     );
     let weakness = html! {
         <div class="survive-weak" role="status">
-            <p>{ with_code(survey.weakness.get(lang)) }</p>
-            { survey.advice.as_ref().map(advice) }
+            <p>{ render_inline_code(tolerance_table.weakness.get(lang)) }</p>
+            { tolerance_table.advice.as_ref().map(advice) }
         </div>
     };
     let data = html! {
         <div class="survive-weak survive-loss" role="status" hidden={compared.is_none() && !loses}>
             if let Some(compared) = compared {
-                <div class="survive-compared">{ for compared.iter().map(|words| html! { <p>{ with_code(words.get(lang)) }</p> }) }</div>
+                <div class="survive-compared">{ for compared.iter().map(|words| html! { <p>{ render_inline_code(words.get(lang)) }</p> }) }</div>
             } else if loses {
-                <p>{ with_code(survey.data.get(lang)) }</p>
+                <p>{ render_inline_code(tolerance_table.data.get(lang)) }</p>
             }
-            { survey.data_advice.as_ref().map(advice) }
+            { tolerance_table.data_advice.as_ref().map(advice) }
         </div>
     };
     let notes = html! { <ul class="survive-notes hint">{ for notes.map(note) }</ul> };
@@ -206,16 +232,16 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
             <h2>{ cluster.title.clone() }</h2>
             <p class="hint">{ title }</p>
         }
-        <p class="hint">{ with_code(survey.rule.get(lang)) }</p>
-        <p class="hint">{ with_code(survey.premise.get(lang)) }</p>
-        <ul class="survive-notes survive-read hint">{ for survey.warnings.iter().map(note) }</ul>
-        <Table host={host.clone()} known={known.clone()} {shown} {lang} />
+        <p class="hint">{ render_inline_code(tolerance_table.rule.get(lang)) }</p>
+        <p class="hint">{ render_inline_code(tolerance_table.health_assumption.get(lang)) }</p>
+        <ul class="survive-notes survive-read hint">{ for tolerance_table.warnings.iter().map(note) }</ul>
+        <FailureTable host={host.clone()} known={known.clone()} {shown} {lang} />
         { weakness }
             { data }
-            { source::addresses(host, cluster, lang) }
+            { source::render_address_names(host, cluster, lang) }
         <div>{ editor }</div>
-        { assumptions(host, known, may, lang) }
+        { render_assumptions(host, known, may_edit, lang) }
         <p class="hint survive-model">{ about }</p>
-        { folded(host, words::NOTES.get(lang), notes) }
+        { render_collapsible(host, words::NOTES.get(lang), notes) }
     </div>}
 }

@@ -1,56 +1,56 @@
 //! Controls for choosing a ready-made cluster or importing the user's own configuration.
 
-use super::{open, words};
+use super::{open_cluster, words};
 use crate::controls::Picker;
 use crate::host::Host;
-use crate::words::{NOT_OPENED, say};
+use crate::words::{NOT_OPENED, localize};
 use js_sys::Array;
 use quorate::model::Lang;
-use quorate::scenario::Refusal;
-use quorate::survive::{self, Cluster, Imported, READY};
+use quorate::scenario::InputError;
+use quorate::survive::{self, CLUSTER_PRESETS, Cluster, ImportedCluster};
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Imports a cluster from Quorate's JSON or a system's native format, or shows an error. Returns whether it succeeded.
 pub(crate) fn import(host: &Host, text: &str) -> bool {
-    show(host, survive::import(text))
+    show_import_result(host, survive::import(text))
 }
 
 /// Imports one cluster from several files, given as pairs of name and content.
 pub(crate) fn import_files(host: &Host, files: &[(String, String)]) {
     if files.iter().any(|(_, text)| survive::is_cluster(text)) {
-        show(host, survive::import_files(files));
+        show_import_result(host, survive::import_files(files));
     } else {
-        refuse_several(host);
+        show_multiple_files_error(host);
     }
 }
 
-pub(crate) fn refuse_several(host: &Host) {
-    host.complain(words::SEVERAL.get(host.lang()));
+pub(crate) fn show_multiple_files_error(host: &Host) {
+    host.show_error(words::SEVERAL.get(host.lang()));
 }
 
-fn show(host: &Host, imported: Result<Imported, Refusal>) -> bool {
+fn show_import_result(host: &Host, imported: Result<ImportedCluster, InputError>) -> bool {
     let lang = host.lang();
     match imported {
         Ok(imported) => {
-            open(host, &imported.cluster, true);
-            host.watch();
-            host.import_names().replace(imported.names());
+            open_cluster(host, &imported.cluster, true);
+            host.show_watch_view();
+            host.imported_node_names().replace(imported.names_by_address());
             host.import_notes().replace(imported.notes);
             true
         }
-        Err(refusal) => {
-            host.complain(say(NOT_OPENED, lang, &[("why", &refusal.sentence(lang))]));
+        Err(error) => {
+            host.show_error(localize(NOT_OPENED, lang, &[("why", &error.sentence(lang))]));
             false
         }
     }
 }
 
 /// Renders the names that were assigned to each imported address, omitting names that are no longer in use.
-pub(super) fn addresses(host: &Host, cluster: &Cluster, lang: Lang) -> Html {
+pub(super) fn render_address_names(host: &Host, cluster: &Cluster, lang: Lang) -> Html {
     let exists =
         |name: &String| cluster.sites.contains(name) || cluster.nodes.iter().any(|node| node.name == *name);
-    let mut groups = host.import_names().borrow().clone();
+    let mut groups = host.imported_node_names().borrow().clone();
     groups.iter_mut().for_each(|(_, names)| names.retain(exists));
     groups.retain(|(_, names)| !names.is_empty());
     html! {
@@ -64,23 +64,25 @@ pub(super) fn addresses(host: &Host, cluster: &Cluster, lang: Lang) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct SourceProps {
+pub(super) struct ClusterImportFormProps {
     pub(super) host: Host,
     pub(super) lang: Lang,
 }
 
 #[component]
-pub(super) fn Source(props: &SourceProps) -> Html {
-    let SourceProps { host, lang } = props;
+pub(super) fn ClusterImportForm(props: &ClusterImportFormProps) -> Html {
+    let ClusterImportFormProps { host, lang } = props;
     let (lang, area, is_pasting) = (*lang, use_node_ref(), use_state(|| false));
-    let names = std::iter::once(words::READY).chain(READY.iter().map(|ready| ready.name));
+    let names = std::iter::once(words::READY).chain(CLUSTER_PRESETS.iter().map(|ready| ready.name));
     let options: Vec<AttrValue> = names.map(|name| name.get(lang).into()).collect();
     let again = use_force_update();
     let on_pick = {
         let host = host.clone();
         Callback::from(move |place: usize| {
-            let ready = place.checked_sub(1).and_then(|place| Cluster::from_json(READY[place].document).ok());
-            ready.into_iter().for_each(|cluster| open(&host, &cluster, false));
+            let ready = place
+                .checked_sub(1)
+                .and_then(|place| Cluster::from_json(CLUSTER_PRESETS[place].document).ok());
+            ready.into_iter().for_each(|cluster| open_cluster(&host, &cluster, false));
             again.force_update();
         })
     };

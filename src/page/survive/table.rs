@@ -1,69 +1,74 @@
 //! The table of failures and their effects on the cluster. Clicking a row plays its simulation.
 
-use super::{Known, folded, words};
-use crate::controls::with_code;
+use super::{SharedAnalysis, render_collapsible, words};
+use crate::controls::render_inline_code;
 use crate::host::Host;
 use crate::platform::dom;
-use crate::words::say;
+use crate::words::localize;
 use quorate::model::Lang;
-use quorate::scenario::Words;
+use quorate::scenario::LocalizedText;
 use quorate::session::Action;
 use quorate::survive::Answer;
 use yew::prelude::*;
 
 /// The number of rows shown above the collapsed section.
-const UNFOLDED_ROWS: usize = 4;
+const ALWAYS_VISIBLE_ROWS: usize = 4;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct TableProps {
+pub(super) struct FailureTableProps {
     pub(super) host: Host,
-    pub(super) known: Known,
+    pub(super) known: SharedAnalysis,
     /// The index of the failure row whose simulation is displayed.
     pub(super) shown: Option<usize>,
     pub(super) lang: Lang,
 }
 
 #[component]
-pub(super) fn Table(props: &TableProps) -> Html {
-    let TableProps { host, known, lang, .. } = props;
+pub(super) fn FailureTable(props: &FailureTableProps) -> Html {
+    let FailureTableProps { host, known, lang, .. } = props;
     let lang = *lang;
     // Several rows may have the same run, and some clusters have none.
-    let picked = use_state(|| None::<(Known, usize)>);
+    let picked = use_state(|| None::<(SharedAnalysis, usize)>);
     // The last clicked row if it cannot be simulated, with the reason.
-    let refused = use_state(|| None::<(Known, usize, Words)>);
-    let (cluster, rows) = (&known.0.cluster, &known.0.survey.rows);
+    let refused = use_state(|| None::<(SharedAnalysis, usize, LocalizedText)>);
+    let (cluster, rows) = (&known.0.cluster, &known.0.tolerance_table.rows);
     let is_open = |place: &usize| {
-        known.0.model.is_err() || host.read(|session| cluster.shows(session.scenario(), &rows[*place]))
+        known.0.simulation_note.is_err()
+            || host.read(|session| cluster.shows(session.scenario(), &rows[*place]))
     };
     let own = picked.as_ref().filter(|(of, _)| of == known).map(|(_, place)| *place);
     let shown = own.filter(is_open).or(props.shown);
     // The initial row is never folded, and the rows keep their order when the reader picks another one.
     let opening = *use_memo(known.clone(), |_| props.shown);
-    let mut order = known.0.survey.weakest_first();
-    let is_folded = rows.len() > UNFOLDED_ROWS + 1;
-    if let Some(at) =
-        order.iter().position(|place| opening == Some(*place)).filter(|at| is_folded && *at >= UNFOLDED_ROWS)
+    let mut order = known.0.tolerance_table.weakest_first();
+    let is_folded = rows.len() > ALWAYS_VISIBLE_ROWS + 1;
+    if let Some(at) = order
+        .iter()
+        .position(|place| opening == Some(*place))
+        .filter(|at| is_folded && *at >= ALWAYS_VISIBLE_ROWS)
     {
-        order[UNFOLDED_ROWS - 1..=at].rotate_right(1);
+        order[ALWAYS_VISIBLE_ROWS - 1..=at].rotate_right(1);
     }
-    let (first, rest) = order.split_at(if is_folded { UNFOLDED_ROWS } else { rows.len() });
+    let (first, rest) = order.split_at(if is_folded { ALWAYS_VISIBLE_ROWS } else { rows.len() });
     // Without a run, the weakest row is explained.
-    let shown = shown.or(first.first().copied().filter(|_| known.0.model.is_err()));
+    let shown = shown.or(first.first().copied().filter(|_| known.0.simulation_note.is_err()));
     let line = |&place: &usize| {
         let row = &rows[place];
         let lacks = refused.as_ref().filter(|(of, own, _)| of == known && *own == place);
         let (loses, is_explained) =
             (row.loses_writes == Answer::Yes, shown == Some(place) || lacks.is_some());
         let recovery = Some(row.data_why.get(lang)).filter(|text| is_explained && !loses && !text.is_empty());
-        let recovery =
-            recovery.map(|text| folded(host, words::RECOVERY.get(lang), html! { <p>{ cited(text) }</p> }));
+        let recovery = recovery.map(|text| {
+            render_collapsible(host, words::RECOVERY.get(lang), html! { <p>{ render_with_links(text) }</p> })
+        });
         let (host, known, picked, refused) = (host.clone(), known.clone(), picked.clone(), refused.clone());
         let onclick = Callback::from(move |_| {
             picked.set(Some((known.clone(), place)));
-            let why = play(&host, &known, place).err().filter(|_| known.0.model.is_ok());
+            let why =
+                simulate_failure_row(&host, &known, place).err().filter(|_| known.0.simulation_note.is_ok());
             refused.set(why.map(|why| (known.clone(), place, why)));
         });
-        let mark = row.mark();
+        let mark = row.severity_symbol();
         let class = match mark {
             '✓' => "good",
             '✕' => "bad",
@@ -73,12 +78,12 @@ pub(super) fn Table(props: &TableProps) -> Html {
             <li key={place}>
                 <button type="button" aria-pressed={(shown == Some(place)).to_string()} {onclick}>
                     <span>{ row.lost.get(lang) }</span>
-                    <b {class}><span aria-hidden="true">{ mark }{ "\u{a0}" }</span>{ with_code(row.likely.get(lang)) }</b>
+                    <b {class}><span aria-hidden="true">{ mark }{ "\u{a0}" }</span>{ render_inline_code(row.assumed_verdict.get(lang)) }</b>
                     if !row.data.get(lang).is_empty() {
-                        <small class={classes!("survive-data", loses.then_some("bad"))}>{ with_code(row.likely_data.get(lang)) }</small>
+                        <small class={classes!("survive-data", loses.then_some("bad"))}>{ render_inline_code(row.assumed_data_verdict.get(lang)) }</small>
                     }
                     if is_explained {
-                        <small>{ with_code(row.why.get(lang)) }if loses { { lang.marks().space }{ with_code(row.data_why.get(lang)) } }</small>
+                        <small>{ render_inline_code(row.why.get(lang)) }if loses { { lang.marks().space }{ render_inline_code(row.data_why.get(lang)) } }</small>
                     }
                 </button>
                 { recovery }
@@ -86,29 +91,30 @@ pub(super) fn Table(props: &TableProps) -> Html {
             </li>
         }
     };
-    let unless = known.0.survey.unless.as_ref();
-    let unless = unless.map(|text| html! { <p class="survive-unless">{ with_code(text.get(lang)) }</p> });
+    let unless = known.0.tolerance_table.assumptions_footnote.as_ref();
+    let unless =
+        unless.map(|text| html! { <p class="survive-unless">{ render_inline_code(text.get(lang)) }</p> });
     let is_cited = first.iter().any(|place| !rows[*place].depends_on.is_empty());
     let (above_fold, in_fold) = if is_cited { (unless, None) } else { (None, unless) };
-    let more = say(words::MORE_ROWS, lang, &[("n", &rest.len().to_string())]);
+    let more = localize(words::MORE_ROWS, lang, &[("n", &rest.len().to_string())]);
     html! {
         <div class="survive-table" tabindex="-1">
             <p aria-hidden="true"><span>{ words::IF_LOST.get(lang) }</span><span>{ words::THEN.get(lang) }</span></p>
             <ul aria-label={words::ROWS.get(lang)}>{ for first.iter().map(line) }</ul>
             <div>{ above_fold }</div>
             if is_folded {
-                { folded(host, &more, html! { <><ul>{ for rest.iter().map(line) }</ul>{ in_fold }</> }) }
+                { render_collapsible(host, &more, html! { <><ul>{ for rest.iter().map(line) }</ul>{ in_fold }</> }) }
             }
         </div>
     }
 }
 
 /// Plays the simulation of the failure in table row `index`, or returns the reason why it cannot be simulated.
-fn play(host: &Host, known: &Known, place: usize) -> Result<(), Words> {
-    let row = &known.0.survey.rows[place];
+fn simulate_failure_row(host: &Host, known: &SharedAnalysis, index: usize) -> Result<(), LocalizedText> {
+    let row = &known.0.tolerance_table.rows[index];
     let run = known.0.cluster.run(&row.steps, row.leader)?;
-    host.act(Action::Open(Box::new(run), None));
-    host.act(Action::Play);
+    host.dispatch(Action::Open(Box::new(run), None));
+    host.dispatch(Action::Play);
     // On a phone, the diagram is above the table.
     let page = dom::document().and_then(|document| document.query_selector(".page").ok().flatten());
     page.inspect(|page| page.set_scroll_top(0));
@@ -116,17 +122,17 @@ fn play(host: &Host, known: &Known, place: usize) -> Result<(), Words> {
 }
 
 /// Renders text with each HTTPS URL as a link. Never pass text that contains user-supplied names.
-fn cited(text: &str) -> Html {
+fn render_with_links(text: &str) -> Html {
     let Some((before, after)) = text.find("https://").map(|at| text.split_at(at)) else {
-        return with_code(text);
+        return render_inline_code(text);
     };
     let end = after.find(|c: char| !c.is_ascii_graphic()).unwrap_or(after.len());
     let address = after[..end].trim_end_matches(['.', ',']);
     html! {
         <>
-            { with_code(before) }
+            { render_inline_code(before) }
             <a href={address.to_owned()} target="_blank" rel="noreferrer">{ address }</a>
-            { cited(&after[address.len()..]) }
+            { render_with_links(&after[address.len()..]) }
         </>
     }
 }

@@ -1,51 +1,51 @@
 //! The fault bars on the timeline, which can be moved, resized, toggled and removed with a pointer or the keyboard.
 
-use crate::canvas::shapes::element;
+use crate::canvas::shapes::render_shape;
 use crate::canvas::words;
-use crate::controls::handle::Handle;
+use crate::controls::handle::DragHandle;
 use crate::host::Host;
-use crate::words::say;
-use quorate::draw::{self, pane_label, round};
+use crate::words::localize;
+use quorate::draw::{self, fault_box_label, round};
 use quorate::model::{Lang, Text, Time, said};
 use quorate::scenario::{Parameter, Scenario};
 use quorate::session::{Action, Edit, Selection, Session};
 use quorate::sim::FaultSpec;
-use quorate::view::{Lanes, Pane, WindowMark, names};
+use quorate::view::{FaultBarRect, Lanes, TimelineFaultBar, names};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Half the width of the resize handle at each edge of a bar.
-const GRIP: f64 = 5.0;
+const EDGE_HANDLE_HALF_WIDTH_PX: f64 = 5.0;
 /// Half the minimum width of the handle that moves the whole bar.
-const BODY: f64 = 6.0;
+const MOVE_HANDLE_HALF_WIDTH_PX: f64 = 6.0;
 /// The maximum number of rectangles in a fault bar that are drawn separately with rounded corners. A bar with more
 /// is drawn as one path.
-const ROUND_MAX: usize = 4;
+const ROUNDED_RECTS_MAX: usize = 4;
 
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct WindowProps {
+pub(super) struct FaultBarViewProps {
     pub(super) host: Host,
-    pub(super) mark: WindowMark,
-    pub(super) planned: PlannedFault,
+    pub(super) mark: TimelineFaultBar,
+    pub(super) planned: ScenarioFaultRef,
     pub(super) lanes: Lanes,
     pub(super) chosen: bool,
     /// The rectangle that holds the label. Defaults to the bar's first rectangle.
     #[prop_or_default]
-    pub(super) label: Option<Pane>,
+    pub(super) label: Option<FaultBarRect>,
     pub(super) lang: Lang,
 }
 
 /// A scenario and the index of one of its faults. Equality compares only the faults.
 #[derive(Clone)]
-pub(super) struct PlannedFault(pub(super) Rc<Scenario>, pub(super) usize);
+pub(super) struct ScenarioFaultRef(pub(super) Rc<Scenario>, pub(super) usize);
 
-impl PartialEq for PlannedFault {
+impl PartialEq for ScenarioFaultRef {
     fn eq(&self, other: &Self) -> bool {
         self.get() == other.get()
     }
 }
 
-impl PlannedFault {
+impl ScenarioFaultRef {
     fn get(&self) -> Option<FaultSpec> {
         self.0.fault_spec(self.1)
     }
@@ -53,8 +53,8 @@ impl PlannedFault {
 
 /// A fault's bar on the timeline, with a resize handle at each edge and a handle that moves it.
 #[component]
-pub(super) fn Window(props: &WindowProps) -> Html {
-    let WindowProps { host, mark, planned, lanes, chosen, label, lang } = props;
+pub(super) fn FaultBarView(props: &FaultBarViewProps) -> Html {
+    let FaultBarViewProps { host, mark, planned, lanes, chosen, label, lang } = props;
     let (place, lang) = (mark.place, *lang);
     let onkeydown = {
         let host = host.clone();
@@ -63,11 +63,11 @@ pub(super) fn Window(props: &WindowProps) -> Html {
             let is_on = |session: &Session| Some(session.focused().scenario().faults.get(place)?.enabled);
             let Some(is_on) = host.read(is_on) else { return };
             match event.key().as_str() {
-                "e" | "E" if !event.ctrl_key() && !event.meta_key() && !host.is_told() => {
-                    host.act(Action::Edit(Edit::EnableFault(place, !is_on), None));
+                "e" | "E" if !event.ctrl_key() && !event.meta_key() && !host.is_narrated() => {
+                    host.dispatch(Action::Edit(Edit::EnableFault(place, !is_on), None));
                 }
-                "Delete" | "Backspace" => remove(&host, Edit::RemoveFault(place)),
-                "Enter" | " " => host.act(Action::Select(Selection::Fault(place))),
+                "Delete" | "Backspace" => remove_focused_item(&host, Edit::RemoveFault(place)),
+                "Enter" | " " => host.dispatch(Action::Select(Selection::Fault(place))),
                 _ => return,
             }
             event.prevent_default();
@@ -76,62 +76,65 @@ pub(super) fn Window(props: &WindowProps) -> Html {
     };
     let panes = mark.panes.as_slice();
     // A fault that hits no node has no box, but can still be reached by keyboard.
-    let first = panes.first().unwrap_or(&Pane { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
+    let first = panes.first().unwrap_or(&FaultBarRect { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
     // The move handle keeps a minimum width, however short the bar is.
-    let (middle, half) = (first.x + first.width / 2.0, (first.width / 2.0 - GRIP).max(BODY));
+    let (middle, half) = (
+        first.x + first.width / 2.0,
+        (first.width / 2.0 - EDGE_HANDLE_HALF_WIDTH_PX).max(MOVE_HANDLE_HALF_WIDTH_PX),
+    );
     let handle = |parameter: Parameter, class: &'static str, name: String, shapes: Html| {
         // The edge handles become tab stops only when the fault is selected.
         let is_stop = *chosen || parameter == Parameter::Fault(place);
-        html! { <Handle host={host.clone()} {parameter} {class} {name} text={mark.name.clone()} pixels={lanes.pixels()} {is_stop}>{ shapes }</Handle> }
+        html! { <DragHandle host={host.clone()} {parameter} {class} {name} text={mark.name.clone()} pixels={lanes.pixels_per_us()} {is_stop}>{ shapes }</DragHandle> }
     };
     let kind = planned.get().map(|fault| fault.kind);
-    let what = kind.map(|kind| host.named(&names::fault_title(&kind, planned.0.instances(), lang)));
+    let what = kind.map(|kind| host.apply_names(&names::fault_title(&kind, planned.0.instances(), lang)));
     let edge = |parameter: Parameter, name: Text, x: f64, grip: f64| {
         let grips = panes.iter().filter(|pane| pane.width >= 14.0 || label.is_some());
         let grips: String = grips
             .map(|pane| format!("M{grip:.1} {:.1}v{:.1}", pane.y + pane.height * 0.28, pane.height * 0.44))
             .collect();
-        let shapes = html! { <><path class="fault-grips" d={grips} /><path class="fault-edge" d={boxes(panes, x, 2.0 * GRIP)} /></> };
+        let shapes = html! { <><path class="fault-grips" d={grips} /><path class="fault-edge" d={rectangles_path(panes, x, 2.0 * EDGE_HANDLE_HALF_WIDTH_PX)} /></> };
         handle(
             parameter,
             "fault-end",
-            say(name, lang, &[("what", what.as_deref().unwrap_or_default())]),
+            localize(name, lang, &[("what", what.as_deref().unwrap_or_default())]),
             shapes,
         )
     };
-    let has_hint = place == 0 && planned.0.recording.is_none() && !host.is_told();
+    let has_hint = place == 0 && planned.0.recording.is_none() && !host.is_narrated();
     let whole = html! {
         <>
             <title>{ &mark.name }</title>
-            if panes.len() <= ROUND_MAX {
-                { for panes.iter().map(|pane| element(draw::pane(mark, pane))) }
+            if panes.len() <= ROUNDED_RECTS_MAX {
+                { for panes.iter().map(|pane| render_shape(draw::fault_box(mark, pane))) }
             } else {
-                <path class="fault-body" d={boxes(panes, first.x, first.width)} />
+                <path class="fault-body" d={rectangles_path(panes, first.x, first.width)} />
             }
-            { text(mark, label.as_ref().unwrap_or(first), has_hint, lanes.scale, lang) }
-            <path class="fault-hold" d={boxes(panes, middle - half, 2.0 * half)} />
+            { render_label(mark, label.as_ref().unwrap_or(first), has_hint, lanes.scale, lang) }
+            <path class="fault-hold" d={rectangles_path(panes, middle - half, 2.0 * half)} />
         </>
     };
     html! {
         <g class={classes!(mark.class.clone(), chosen.then_some("chosen"))} {onkeydown}>
             { handle(Parameter::Fault(place), "fault-whole", mark.label.clone(), whole) }
-            { edge(Parameter::Start(place), crate::words::FAULT_START, middle - half - 2.0 * GRIP, first.x + 3.0) }
+            { edge(Parameter::Start(place), crate::words::FAULT_START, middle - half - 2.0 * EDGE_HANDLE_HALF_WIDTH_PX, first.x + 3.0) }
             { edge(Parameter::End(place), crate::words::FAULT_END, middle + half, first.x + first.width - 3.0) }
         </g>
     }
 }
 
 /// Returns an SVG path with one rectangle at the vertical position of each pane.
-fn boxes(panes: &[Pane], x: f64, width: f64) -> String {
+fn rectangles_path(panes: &[FaultBarRect], x: f64, width: f64) -> String {
     let (x, width) = (round(x), round(width));
-    let one = |pane: &Pane| {
+    let one = |pane: &FaultBarRect| {
         ["M", &x, " ", &round(pane.y), "h", &width, "v", &round(pane.height), "H", &x, "z"].concat()
     };
     panes.iter().map(one).collect()
 }
 
 /// Renders the longest version of the label that fits. The first bar also gets a hint on how to edit it.
-fn text(mark: &WindowMark, pane: &Pane, first: bool, scale: f64, lang: Lang) -> Html {
+fn render_label(mark: &TimelineFaultBar, pane: &FaultBarRect, first: bool, scale: f64, lang: Lang) -> Html {
     let hint = text!("drag to move, or drag an edge to resize").get(lang);
     let long = (first && mark.solid).then(|| format!("{} · {hint}", mark.label));
     // If the description does not fit, fall back to its first word and the times.
@@ -146,26 +149,26 @@ fn text(mark: &WindowMark, pane: &Pane, first: bool, scale: f64, lang: Lang) -> 
     ]
     .into_iter()
     .flatten();
-    element(pane_label(pane, scale, texts))
+    render_shape(fault_box_label(pane, scale, texts))
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct ChipProps {
+pub(super) struct FaultToolbarProps {
     pub(super) host: Host,
-    pub(super) mark: WindowMark,
-    pub(super) planned: PlannedFault,
+    pub(super) mark: TimelineFaultBar,
+    pub(super) planned: ScenarioFaultRef,
     pub(super) lang: Lang,
 }
 
 /// Buttons for the selected fault: switch it on or off, or remove it.
 #[component]
-pub(super) fn Chip(props: &ChipProps) -> Html {
-    let ChipProps { host, mark, planned, lang } = props;
+pub(super) fn FaultToolbar(props: &FaultToolbarProps) -> Html {
+    let FaultToolbarProps { host, mark, planned, lang } = props;
     let place = mark.place;
     let node = use_node_ref();
     let pane = mark.panes.first().copied();
     let on = planned.get().is_some_and(|planned| planned.enabled);
-    let times = planned.get().map(|fault| times(&fault)).unwrap_or_default();
+    let times = planned.get().map(|fault| format_time_range(&fault)).unwrap_or_default();
     {
         let node = node.clone();
         // The text may have changed the width of the buttons.
@@ -181,16 +184,16 @@ pub(super) fn Chip(props: &ChipProps) -> Html {
             let y = y.max(0.0);
             // The CSS limit applies immediately when the timeline shrinks, before the bars are laid out again.
             let place = format!("translate(min({x:.0}px, 100cqw - 100%), {y:.0}px)");
-            crate::platform::dom::set_property(&node, "transform", &place);
+            crate::platform::dom::set_css_property(&node, "transform", &place);
         });
     }
     let switch = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::EnableFault(place, !on), None)))
+        Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(Edit::EnableFault(place, !on), None)))
     };
     let remove = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::RemoveFault(place), None)))
+        Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(Edit::RemoveFault(place), None)))
     };
     let stay = Callback::from(|event: PointerEvent| event.stop_propagation());
     html! {
@@ -205,7 +208,7 @@ pub(super) fn Chip(props: &ChipProps) -> Html {
 }
 
 /// Formats the start and end times of a fault.
-pub(super) fn times(fault: &FaultSpec) -> String {
+pub(super) fn format_time_range(fault: &FaultSpec) -> String {
     let from = fault.from.as_ms();
     fault
         .until
@@ -213,37 +216,37 @@ pub(super) fn times(fault: &FaultSpec) -> String {
 }
 
 /// Returns the accessible name of the timeline marker for a property violation.
-pub(super) fn flag_name(name: &str, at: Time, lang: Lang) -> String {
+pub(super) fn violation_aria_label(name: &str, at: Time, lang: Lang) -> String {
     let at = format!("{:.0} ms", at.as_ms());
     said!(lang, "{name} {broken_here} ({at})", name, broken_here = words::BROKEN_HERE, at)
 }
 
 /// Returns the accessible name of the marker for a missed liveness deadline.
-pub(super) fn stuck_name(name: &str, at: Time, lang: Lang) -> String {
+pub(super) fn missed_deadline_aria_label(name: &str, at: Time, lang: Lang) -> String {
     let at = format!("{:.0} ms", at.as_ms());
     said!(lang, "{name} {stuck_here} ({at})", name, stuck_here = words::STUCK_HERE, at)
 }
 
 /// Lays out and labels the bars for all of a scenario's faults.
-pub(super) fn marks(
+pub(super) fn layout_fault_bars(
     host: &Host,
     scenario: &Scenario,
     end: Time,
     lanes: &Lanes,
     lang: Lang,
-) -> Vec<WindowMark> {
+) -> Vec<TimelineFaultBar> {
     let faults = scenario.fault_specs();
-    let named = |mark: WindowMark| {
+    let named = |mark: TimelineFaultBar| {
         let kind = &faults[mark.place].kind;
         let label = crate::words::manner_text(kind)
-            .map_or_else(|| host.named(&mark.label), |text| text.get(lang).to_owned());
-        WindowMark { name: host.fault_name(&mark.name, kind, lang), label, ..mark }
+            .map_or_else(|| host.apply_names(&mark.label), |text| text.get(lang).to_owned());
+        TimelineFaultBar { name: host.fault_name(&mark.name, kind, lang), label, ..mark }
     };
     quorate::view::fault_windows(&faults, lanes, end, lang).into_iter().map(named).collect()
 }
 
 /// Removes the focused item from the timeline and moves the focus to the playhead.
-pub(super) fn remove(host: &Host, edit: Edit) {
+pub(super) fn remove_focused_item(host: &Host, edit: Edit) {
     crate::platform::dom::focus(".glance-scrub, .pic-head");
-    host.act(Action::Edit(edit, None));
+    host.dispatch(Action::Edit(edit, None));
 }

@@ -3,45 +3,45 @@
 
 quorate::model::translations!(crate::timeline);
 
-pub(crate) mod breaks;
+pub(crate) mod compact;
+pub(crate) mod fault_presets;
 pub(crate) mod faults;
-pub(crate) mod glance;
-pub(crate) mod hands;
 pub(crate) mod lies;
+pub(crate) mod manual_actions;
+pub(crate) mod markers;
 pub(crate) mod outcomes;
 pub(crate) mod overview;
 mod painter;
-pub(crate) mod pins;
 mod recent;
 pub(crate) mod scrub;
 pub(crate) mod strip;
 pub(crate) mod transport;
 
-use crate::canvas::shapes::{element, elements};
-use crate::canvas::surface::{Size, use_size};
+use crate::canvas::shapes::{render_shape, render_shapes};
+use crate::canvas::surface::{ElementSize, use_size};
 use crate::canvas::words;
-use crate::host::{ByAddress, Host, OutcomesProps, PanelProps, PinsProps, StripProps};
+use crate::host::{ActionMarkersProps, ByAddress, Host, OutcomeBarProps, OutcomesProps, PanelProps};
 use crate::platform::dom;
-use crate::stage::labs::use_parting;
-use faults::{Chip, PlannedFault, Window};
-use overview::{Back, Overview, OverviewProps};
+use crate::stage::run_diagrams::use_divergence_time;
+use faults::{FaultBarView, FaultToolbar, ScenarioFaultRef};
+use overview::{Overview, OverviewProps, ScrollToPlayheadButton};
 use painter::LanePainter;
 use quorate::draw::{self, round};
 use quorate::model::{Lang, NodeId, Time};
 use quorate::session::{Action, Selection, Session};
-use quorate::view::{Lanes, WindowMark};
-use scrub::{Hold, Scrub, use_wheel};
+use quorate::view::{Lanes, TimelineFaultBar};
+use scrub::{DragState, Scrubber, use_wheel_zoom_and_pan};
 use std::cell::RefCell;
 use std::rc::Rc;
-use transport::{Transport, Zoom};
+use transport::{PlaybackControls, Zoom};
 use yew::prelude::*;
 
 /// The factor by which zooming in scales the visible time range.
 const ZOOM_STEP: f64 = 0.5;
 /// The height of the Requests and Cluster rows above the lanes, at the default font size.
-const OUTCOMES: f64 = 54.0;
+const OUTCOME_ROWS_HEIGHT_PX: f64 = 54.0;
 /// The maximum number of safety violations, and of missed liveness deadlines, that are flagged on the time axis.
-const FLAGS_MAX: usize = 12;
+const FAILURE_FLAGS_MAX: usize = 12;
 
 #[component]
 pub(crate) fn Timeline(props: &PanelProps) -> Html {
@@ -49,17 +49,19 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     let lang = *lang;
     let painter = use_mut_ref(LanePainter::default);
     let (field, scroll, tip) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let Size { width, height, letters } = use_size(&scroll);
+    let ElementSize { width, height, font_scale } = use_size(&scroll);
     let window = use_state_eq(|| None::<(f64, f64)>);
 
     let (shown, whole) = use_visible_range(host, &window, width);
     let nodes = host.read(|session| session.scenario().instances());
-    let parted = use_parting(host).flatten();
-    let lanes = Lanes::new(width, height, nodes, shown, letters);
+    let diverged_at = use_divergence_time(host).flatten();
+    let lanes = Lanes::new(width, height, nodes, shown, font_scale);
     let scenario = host.read(|session| ByAddress(Rc::clone(session.focused().scenario())));
     let marks = use_memo(
-        (scenario, host.read(Session::end), lanes, lang),
-        |(ByAddress(scenario), end, lanes, lang)| faults::marks(host, scenario, *end, lanes, *lang),
+        (scenario, host.read(Session::seekable_end), lanes, lang),
+        |(ByAddress(scenario), end, lanes, lang)| {
+            faults::layout_fault_bars(host, scenario, *end, lanes, *lang)
+        },
     );
 
     use_lane_painting(props, &painter, &window, lanes, whole);
@@ -67,38 +69,38 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
         let (window, tip) = (window.setter(), tip.clone());
         Callback::from(move |(from, until): (f64, f64)| {
             // The tooltip no longer matches what is under the pointer.
-            dom::set_property(&tip, "opacity", "0");
+            dom::set_css_property(&tip, "opacity", "0");
             window.set(Some((from, until)).filter(|_| until - from < whole));
         })
     };
     let zoom = zoom_handler(host.clone(), on_window.clone(), lanes, whole);
-    use_wheel(&field, lanes, whole, &on_window);
+    use_wheel_zoom_and_pan(&field, lanes, whole, &on_window);
 
-    let scrub = Scrub {
+    let scrub = Scrubber {
         host: host.clone(),
         painter: painter.clone(),
-        field: field.clone(),
-        scroll: scroll.clone(),
-        hold: use_mut_ref(Hold::default),
-        on_window: on_window.clone(),
+        container: field.clone(),
+        scroll_area: scroll.clone(),
+        drag: use_mut_ref(DragState::default),
+        on_range_change: on_window.clone(),
     };
     let [onpointerdown, onpointermove, onpointerup] = pointer_handlers(scrub, &tip, lang);
     let onpointerleave = {
         let tip = tip.clone();
-        Callback::from(move |_: PointerEvent| dom::set_property(&tip, "opacity", "0"))
+        Callback::from(move |_: PointerEvent| dom::set_css_property(&tip, "opacity", "0"))
     };
     let onscroll = {
         let tip = tip.clone();
-        Callback::from(move |_: Event| dom::set_property(&tip, "opacity", "0"))
+        Callback::from(move |_: Event| dom::set_css_property(&tip, "opacity", "0"))
     };
     let refs = painter.borrow();
-    let (canvas, probe) = (refs.canvas.clone(), refs.probe.clone());
-    let (head, future) = (refs.head.clone(), refs.future.clone());
+    let (canvas, probe) = (refs.canvas.clone(), refs.theme_colour_probe.clone());
+    let (head, future) = (refs.playhead.clone(), refs.future_overlay.clone());
     drop(refs);
     let overview = OverviewProps { host: host.clone(), version: *version, lang, lanes, whole, on_window };
     html! {
         <div class="pic-time">
-            <Transport host={host.clone()} {lang} {version} {zoom} zoomed={lanes.until - lanes.from} />
+            <PlaybackControls host={host.clone()} {lang} {version} {zoom} zoomed={lanes.until - lanes.from} />
             <div
                 class="pic-lanes"
                 ref={field}
@@ -108,24 +110,24 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
                 onpointercancel={onpointerup}
                 {onpointerleave}
             >
-                { axis(host, &lanes, lang) }
-                <svg class="pic-outcomes" width="100%" height={round(OUTCOMES * lanes.scale)}>
-                    { outcomes::outcomes(OutcomesProps { panel: props.clone(), lanes, height: OUTCOMES * lanes.scale }) }
+                { render_time_axis(host, &lanes, lang) }
+                <svg class="pic-outcomes" width="100%" height={round(OUTCOME_ROWS_HEIGHT_PX * lanes.scale)}>
+                    { outcomes::render_outcome_rows(OutcomesProps { panel: props.clone(), lanes, height: OUTCOME_ROWS_HEIGHT_PX * lanes.scale }) }
                 </svg>
                 <div class="pic-scroll" ref={scroll} {onscroll}>
                     <div class="pic-rows">
                         <canvas class="pic-bars" ref={canvas} aria-hidden="true"></canvas>
                         <div class="pic-clip"><div class="pic-future" ref={future}></div></div>
-                        { rows(props, &lanes, &marks, parted) }
+                        { render_lane_overlays(props, &lanes, &marks, diverged_at) }
                     </div>
                 </div>
-                { playhead(host, &head, lang) }
-                <Back ..overview.clone() />
+                { render_playhead(host, &head, lang) }
+                <ScrollToPlayheadButton ..overview.clone() />
                 <div class="pic-tip" ref={tip} aria-hidden="true"></div>
                 <span class="pic-probe" ref={probe} aria-hidden="true"></span>
             </div>
             <div class="pic-below">
-                { for strip::strip(StripProps { panel: props.clone(), lanes }) }
+                { for strip::render_outcome_bar(OutcomeBarProps { panel: props.clone(), timeline_layout: lanes }) }
             </div>
             if lanes.until - lanes.from < whole {
                 <Overview ..overview />
@@ -143,15 +145,16 @@ fn use_visible_range(host: &Host, window: &ZoomState, width: f64) -> ((f64, f64)
     let recent = use_mut_ref(|| (0.0, 0.0));
     let recent = host.read(|session| {
         session.is_live().then(|| {
-            recent.replace_with(|shown| recent::window(*shown, session.frame().at, width));
+            recent.replace_with(|shown| recent::visible_range(*shown, session.frame().at, width));
             *recent.borrow()
         })
     });
     let (whole, opened) = host.read(|session| {
         let scenario = session.scenario();
         let opened = ByAddress(Rc::clone(session.opened()));
-        let whole =
-            recent.map_or(scenario.duration.0.max(1) as f64, |(_, until)| until.max(session.end().0 as f64));
+        let whole = recent.map_or(scenario.duration.0.max(1) as f64, |(_, until)| {
+            until.max(session.seekable_end().0 as f64)
+        });
         (whole, opened)
     });
     {
@@ -180,7 +183,7 @@ fn use_lane_painting(
             let again = host.clone();
             let paint = move |session: &Session| {
                 let page = painter.borrow_mut().paint(session);
-                if painter.borrow().is_behind {
+                if painter.borrow().needs_more_frames {
                     again.repaint();
                 }
                 if page.is_some() {
@@ -192,15 +195,15 @@ fn use_lane_painting(
         });
     }
     {
-        let (painter, host, colours) = (painter.clone(), host.clone(), host.colours());
+        let (painter, host, colours) = (painter.clone(), host.clone(), host.theme_version());
         let zoomed = window.filter(|(_, until)| *until <= whole);
         use_effect_with((lanes, lang, colours), move |(lanes, lang, _)| {
             let mut painter = painter.borrow_mut();
             painter.lanes = (lanes.width > 0.0).then_some(*lanes);
-            painter.window = zoomed;
+            painter.visible_range = zoomed;
             painter.lang = *lang;
-            painter.lose_head();
-            painter.palette.expire();
+            painter.invalidate_playhead();
+            painter.palette.invalidate();
             drop(painter);
             host.repaint();
         });
@@ -210,7 +213,7 @@ fn use_lane_painting(
 /// Returns the handler of the zoom buttons, which reports the new visible range to `on_window`.
 fn zoom_handler(host: Host, on_window: Callback<(f64, f64)>, lanes: Lanes, whole: f64) -> Callback<Zoom> {
     Callback::from(move |zoom: Zoom| {
-        let held = lanes.held(host.read(|session| session.frame().at.0 as f64));
+        let held = lanes.zoom_anchor(host.read(|session| session.frame().at.0 as f64));
         on_window.emit(match zoom {
             Zoom::Fit => (0.0, whole),
             Zoom::In => lanes.zoomed(ZOOM_STEP, held, whole),
@@ -220,74 +223,82 @@ fn zoom_handler(host: Host, on_window: Callback<(f64, f64)>, lanes: Lanes, whole
 }
 
 /// Returns the pointer-down, pointer-move and pointer-up handlers of the lanes.
-fn pointer_handlers(scrub: Scrub, tip: &NodeRef, lang: Lang) -> [Callback<PointerEvent>; 3] {
+fn pointer_handlers(scrub: Scrubber, tip: &NodeRef, lang: Lang) -> [Callback<PointerEvent>; 3] {
     let onpointerdown = {
         let scrub = scrub.clone();
-        Callback::from(move |event: PointerEvent| scrub.down(&event))
+        Callback::from(move |event: PointerEvent| scrub.on_pointer_down(&event))
     };
     let onpointermove = {
         let (scrub, tip) = (scrub.clone(), tip.clone());
         Callback::from(move |event: PointerEvent| {
-            scrub.moves(&event);
-            scrub.tell(&event, &tip, lang);
+            scrub.on_pointer_move(&event);
+            scrub.update_tooltip(&event, &tip, lang);
         })
     };
-    [onpointerdown, onpointermove, Callback::from(move |event: PointerEvent| scrub.up(&event))]
+    [onpointerdown, onpointermove, Callback::from(move |event: PointerEvent| scrub.on_pointer_up(&event))]
 }
 
 /// A clickable flag on the time axis that marks a safety violation or a missed liveness deadline.
-struct Flag {
+struct FailureFlag {
     at: Time,
-    goal: Selection,
+    select_on_click: Selection,
     name: String,
 }
 
 /// Renders the time axis above the lanes, with a flag for each violation and a sign for each missed liveness deadline.
-fn axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
-    let flags: Vec<Flag> = host.read(|session| {
+fn render_time_axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
+    let flags: Vec<FailureFlag> = host.read(|session| {
         let run = session.run();
-        let broken = run.violations().iter().take(FLAGS_MAX).enumerate().map(|(place, violation)| Flag {
-            at: violation.at,
-            goal: Selection::Violation(place),
-            name: faults::flag_name(violation.property.name.get(lang), violation.at, lang),
+        let broken = run.violations().iter().take(FAILURE_FLAGS_MAX).enumerate().map(|(place, violation)| {
+            FailureFlag {
+                at: violation.at,
+                select_on_click: Selection::Violation(place),
+                name: faults::violation_aria_label(violation.property.name.get(lang), violation.at, lang),
+            }
         });
-        let stuck = run.stuck().iter().take(FLAGS_MAX).enumerate().map(|(place, stuck)| Flag {
-            at: stuck.at,
-            goal: Selection::Stuck(place),
-            name: match quorate::check::left_behind(run, stuck) {
-                Some(nodes) => {
-                    let (at, nodes) = (crate::words::moment(stuck.at), host.listed(nodes, lang));
-                    crate::words::say(crate::words::LEFT_BEHIND, lang, &[("at", &at), ("nodes", &nodes)])
-                }
-                None if !quorate::check::is_stuck(run, stuck) => {
-                    let late = crate::words::say(
-                        crate::words::ONLY_LATE,
-                        lang,
-                        &[("at", &crate::words::moment(stuck.at))],
-                    );
-                    [stuck.property.name.get(lang), &late].join(lang.marks().colon)
-                }
-                None => faults::stuck_name(stuck.property.name.get(lang), stuck.at, lang),
-            },
-        });
+        let stuck =
+            run.stuck().iter().take(FAILURE_FLAGS_MAX).enumerate().map(|(place, stuck)| FailureFlag {
+                at: stuck.at,
+                select_on_click: Selection::Stuck(place),
+                name: match quorate::check::lagging_nodes(run, stuck) {
+                    Some(nodes) => {
+                        let (at, nodes) =
+                            (crate::words::format_time(stuck.at), host.format_node_list(nodes, lang));
+                        crate::words::localize(
+                            crate::words::LEFT_BEHIND,
+                            lang,
+                            &[("at", &at), ("nodes", &nodes)],
+                        )
+                    }
+                    None if !quorate::check::is_stuck(run, stuck) => {
+                        let late = crate::words::localize(
+                            crate::words::ONLY_LATE,
+                            lang,
+                            &[("at", &crate::words::format_time(stuck.at))],
+                        );
+                        [stuck.property.name.get(lang), &late].join(lang.marks().colon)
+                    }
+                    None => faults::missed_deadline_aria_label(stuck.property.name.get(lang), stuck.at, lang),
+                },
+            });
         broken.chain(stuck).filter(|flag| flag.at >= lanes.begin() && flag.at <= lanes.end()).collect()
     });
     html! {
         <div class="pic-axis">
             <svg class="pic-ticks" width="100%" height="20">
                 <g aria-hidden="true">
-                    { elements(draw::ticks(lanes)) }
+                    { render_shapes(draw::ticks(lanes)) }
                 </g>
                 <g>
-                    { for flags.into_iter().enumerate().map(|(place, Flag { at, goal, name })| {
+                    { for flags.into_iter().enumerate().map(|(place, FailureFlag { at, select_on_click, name })| {
                         let (key_host, click_host) = (host.clone(), host.clone());
                         let x = lanes.x(at);
-                        let is_stuck = matches!(goal, Selection::Stuck(_));
-                        let shape = if is_stuck { draw::sign(x) } else { draw::flag(x) };
+                        let is_stuck = matches!(select_on_click, Selection::Stuck(_));
+                        let shape = if is_stuck { draw::stop_sign_path(x) } else { draw::violation_flag_path(x) };
                         let go = move |host: &Host| {
-                            host.act(Action::Pause);
-                            host.act(Action::Seek(at));
-                            host.act(Action::Select(goal));
+                            host.dispatch(Action::Pause);
+                            host.dispatch(Action::Seek(at));
+                            host.dispatch(Action::Select(select_on_click));
                         };
                         let onpointerdown = Callback::from(move |event: PointerEvent| {
                             event.stop_propagation();
@@ -315,12 +326,18 @@ fn axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
 }
 
 /// Renders the lane labels, the fault bars and the markers of manual actions.
-fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<Time>) -> Html {
+fn render_lane_overlays(
+    panel: &PanelProps,
+    lanes: &Lanes,
+    marks: &[TimelineFaultBar],
+    diverged_at: Option<Time>,
+) -> Html {
     let (host, lang) = (&panel.host, panel.lang);
     let (scenario, weights_now, selection, breaks) = host.read(|session| {
         let run = session.run();
-        let broken = run.violations().iter().take(FLAGS_MAX).map(|broken| (lanes.x(broken.at), false));
-        let stuck = run.stuck().iter().take(FLAGS_MAX).map(|stuck| (lanes.x(stuck.at), true));
+        let broken =
+            run.violations().iter().take(FAILURE_FLAGS_MAX).map(|broken| (lanes.x(broken.at), false));
+        let stuck = run.stuck().iter().take(FAILURE_FLAGS_MAX).map(|stuck| (lanes.x(stuck.at), true));
         let breaks: Vec<(f64, bool)> = broken.chain(stuck).collect();
         let scenario = Rc::clone(session.focused().scenario());
         // Weights may change during the run.
@@ -342,19 +359,19 @@ fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<
         <>
             <svg class="pic-windows" width="100%" height={round(height)}>
                 <defs>
-                    { elements(draw::hatches()) }
+                    { render_shapes(draw::hatches()) }
                     <clipPath id="pic-lanes-clip">
                         <rect x={round(lanes.left - 1.0)} y="0" width={round(lanes.width - lanes.left + 1.0)} height={round(height)} />
                     </clipPath>
                 </defs>
                 <g class="pic-names" font-size={round(draw::name_size(lanes))} aria-hidden="true">
                     { for weights_now.iter().zip(NodeId::all(lanes.nodes)).map(|(weight, id)| html! {
-                        <Name key={id.index()} lanes={*lanes} node={id} name={host.name(id)} weight={*weight} is_chosen={node == Some(id)} />
+                        <LaneLabel key={id.index()} lanes={*lanes} node={id} name={host.node_name(id)} weight={*weight} is_chosen={node == Some(id)} />
                     }) }
                 </g>
                 <g clip-path="url(#pic-lanes-clip)" aria-hidden="true">
-                    { for breaks.iter().map(|(x, stuck)| element(draw::broken(lanes, *x, *stuck))) }
-                    if let Some(at) = parted {
+                    { for breaks.iter().map(|(x, stuck)| render_shape(draw::violation_line(lanes, *x, *stuck))) }
+                    if let Some(at) = diverged_at {
                         <path class="pic-parting" d={format!("M{} 0V{}", round(lanes.x(at)), round(height))} />
                     }
                 </g>
@@ -362,11 +379,11 @@ fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<
                     { for marks.iter().map(|mark| {
                         let place = mark.place;
                         html! {
-                            <Window
+                            <FaultBarView
                                 key={place}
                                 host={host.clone()}
                                 mark={mark.clone()}
-                                planned={PlannedFault(scenario.clone(), place)}
+                                planned={ScenarioFaultRef(scenario.clone(), place)}
                                 lanes={*lanes}
                                 chosen={chosen == Some(place)}
                                 {lang}
@@ -375,12 +392,12 @@ fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<
                     }) }
                 </g>
                 if !scenario.interventions.is_empty() || !scenario.lies.is_empty() {
-                    { host.pins(PinsProps { panel: panel.clone(), lanes: *lanes, line: None }) }
+                    { host.render_action_markers(ActionMarkersProps { panel: panel.clone(), lanes: *lanes, line: None }) }
                 }
             </svg>
             <div class="pic-chips">
                 if let Some(mark) = chip {
-                    <Chip key={mark.place} host={host.clone()} planned={PlannedFault(scenario.clone(), mark.place)} mark={mark.clone()} {lang} />
+                    <FaultToolbar key={mark.place} host={host.clone()} planned={ScenarioFaultRef(scenario.clone(), mark.place)} mark={mark.clone()} {lang} />
                 }
             </div>
         </>
@@ -388,7 +405,7 @@ fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<
 }
 
 #[derive(PartialEq, Properties)]
-struct NameProps {
+struct LaneLabelProps {
     lanes: Lanes,
     node: NodeId,
     name: String,
@@ -398,13 +415,13 @@ struct NameProps {
 
 /// A lane's label, with the node's name and weight.
 #[component]
-fn Name(props: &NameProps) -> Html {
-    let NameProps { lanes, node, name, weight, is_chosen } = props;
-    html! { <g class={is_chosen.then_some("chosen")}>{ elements(draw::named(lanes, *node, name, *weight)) }</g> }
+fn LaneLabel(props: &LaneLabelProps) -> Html {
+    let LaneLabelProps { lanes, node, name, weight, is_chosen } = props;
+    html! { <g class={is_chosen.then_some("chosen")}>{ render_shapes(draw::custom_lane_label(lanes, *node, name, *weight)) }</g> }
 }
 
-fn playhead(host: &Host, node: &NodeRef, lang: Lang) -> Html {
-    let (at, end) = host.read(|session| (session.frame().at, session.end()));
+fn render_playhead(host: &Host, node: &NodeRef, lang: Lang) -> Html {
+    let (at, end) = host.read(|session| (session.frame().at, session.seekable_end()));
     let onkeydown = {
         let host = host.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -421,7 +438,7 @@ fn playhead(host: &Host, node: &NodeRef, lang: Lang) -> Html {
             };
             event.prevent_default();
             event.stop_propagation();
-            host.act(Action::Seek(Time(to.min(end.0))));
+            host.dispatch(Action::Seek(Time(to.min(end.0))));
         })
     };
     html! {
@@ -435,7 +452,7 @@ fn playhead(host: &Host, node: &NodeRef, lang: Lang) -> Html {
                 aria-valuemin="0"
                 aria-valuemax={(end.0 / 1_000).to_string()}
                 aria-valuenow={(at.0 / 1_000).to_string()}
-                aria-valuetext={crate::words::moment(at)}
+                aria-valuetext={crate::words::format_time(at)}
                 {onkeydown}
             ></div>
         </div>

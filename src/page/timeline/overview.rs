@@ -3,16 +3,16 @@
 
 use crate::canvas::words;
 use crate::host::Host;
-use crate::words::{moment, say};
+use crate::words::{format_time, localize};
 use quorate::draw::round;
 use quorate::model::{Lang, Time};
 use quorate::session::Session;
 use quorate::view::Lanes;
 use yew::prelude::*;
 
-const HEIGHT: f64 = 18.0;
+const OVERVIEW_HEIGHT_PX: f64 = 18.0;
 /// The minimum width of the overview scrollbar's thumb, so that it stays easy to drag.
-const PART_LEAST: f64 = 16.0;
+const THUMB_WIDTH_PX_MIN: f64 = 16.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct OverviewProps {
@@ -30,7 +30,7 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
     let OverviewProps { host, lang, lanes, whole, on_window, .. } = props;
     let (lang, lanes, whole) = (*lang, *lanes, *whole);
     // The distance between the pointer and the start of the window while it is dragged, in µs.
-    let held = use_mut_ref(|| None::<f64>);
+    let grab_offset = use_mut_ref(|| None::<f64>);
     let (left, span) = (lanes.left, lanes.span());
     let x = move |at: f64| left + at / whole * span;
     let length = lanes.until - lanes.from;
@@ -43,25 +43,25 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
         Some(((x - left) / span * whole, bar))
     };
     let onpointerdown = {
-        let (held, on_window, time_at) = (held.clone(), on_window.clone(), time_at.clone());
+        let (grab_offset, on_window, time_at) = (grab_offset.clone(), on_window.clone(), time_at.clone());
         Callback::from(move |event: PointerEvent| {
             let Some((at, bar)) = time_at(&event).filter(|_| event.button() == 0) else { return };
             let _ = bar.set_pointer_capture(event.pointer_id());
             // A press outside the thumb centres the thumb on the pointer.
-            let from = if lanes.shows(at) { lanes.from } else { lanes.begun(at - length / 2.0, whole).0 };
-            *held.borrow_mut() = Some(at - from);
-            on_window.emit(lanes.begun(from, whole));
+            let from = if lanes.shows(at) { lanes.from } else { lanes.panned_to(at - length / 2.0, whole).0 };
+            *grab_offset.borrow_mut() = Some(at - from);
+            on_window.emit(lanes.panned_to(from, whole));
         })
     };
     let onpointermove = {
-        let (held, on_window) = (held.clone(), on_window.clone());
+        let (grab_offset, on_window) = (grab_offset.clone(), on_window.clone());
         Callback::from(move |event: PointerEvent| {
-            if let (Some(held), Some((at, _))) = (*held.borrow(), time_at(&event)) {
-                on_window.emit(lanes.begun(at - held, whole));
+            if let (Some(grab_offset), Some((at, _))) = (*grab_offset.borrow(), time_at(&event)) {
+                on_window.emit(lanes.panned_to(at - grab_offset, whole));
             }
         })
     };
-    let onpointerup = Callback::from(move |_: PointerEvent| *held.borrow_mut() = None);
+    let onpointerup = Callback::from(move |_: PointerEvent| *grab_offset.borrow_mut() = None);
     let onkeydown = {
         let on_window = on_window.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -76,20 +76,23 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
             };
             event.prevent_default();
             event.stop_propagation();
-            on_window.emit(lanes.begun(from, whole));
+            on_window.emit(lanes.panned_to(from, whole));
         })
     };
     let at = host.read(|session| session.frame().at);
-    let wide = (x(lanes.until) - x(lanes.from)).max(PART_LEAST);
+    let wide = (x(lanes.until) - x(lanes.from)).max(THUMB_WIDTH_PX_MIN);
     let begin = x(lanes.from).min(left + span - wide);
-    let said =
-        say(words::SHOWN_FROM_TO, lang, &[("from", &moment(lanes.begin())), ("to", &moment(lanes.end()))]);
+    let said = localize(
+        words::SHOWN_FROM_TO,
+        lang,
+        &[("from", &format_time(lanes.begin())), ("to", &format_time(lanes.end()))],
+    );
     html! {
         <svg
             ref={node}
             class="pic-overview"
             width="100%"
-            height={round(HEIGHT)}
+            height={round(OVERVIEW_HEIGHT_PX)}
             role="slider"
             tabindex="0"
             aria-label={words::SHOWN.get(lang)}
@@ -113,7 +116,7 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
 
 /// A button that scrolls to the playhead while it is off screen. It appears on the playhead's side.
 #[component]
-pub(super) fn Back(props: &OverviewProps) -> Html {
+pub(super) fn ScrollToPlayheadButton(props: &OverviewProps) -> Html {
     let OverviewProps { host, lang, lanes, whole, on_window, .. } = props;
     let (lanes, whole) = (*lanes, *whole);
     let at: Time = host.read(|session: &Session| session.frame().at);
@@ -125,13 +128,13 @@ pub(super) fn Back(props: &OverviewProps) -> Html {
     let onclick = {
         let on_window = on_window.clone();
         Callback::from(move |_: MouseEvent| {
-            on_window.emit(lanes.begun(now - (lanes.until - lanes.from) / 2.0, whole));
+            on_window.emit(lanes.panned_to(now - (lanes.until - lanes.from) / 2.0, whole));
         })
     };
     // Otherwise, the lanes would treat the press as a seek.
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
-    let name = say(words::TO_PLAYHEAD, *lang, &[("at", &moment(at))]);
-    let text = if before { format!("◂ {}", moment(at)) } else { format!("{} ▸", moment(at)) };
+    let name = localize(words::TO_PLAYHEAD, *lang, &[("at", &format_time(at))]);
+    let text = if before { format!("◂ {}", format_time(at)) } else { format!("{} ▸", format_time(at)) };
     html! {
         <button class={classes!("pic-back", before.then_some("before"))} type="button" aria-label={name.clone()} title={name} {onclick} {onpointerdown}>{ text }</button>
     }

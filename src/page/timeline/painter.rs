@@ -1,62 +1,62 @@
 //! Paints the timeline's lanes and playhead in each animation frame, outside Yew.
 
-use crate::canvas::brush::Brush;
+use crate::canvas::brush::CanvasPen;
 use crate::canvas::palette::Palette;
-use crate::canvas::surface::Surface;
+use crate::canvas::surface::CanvasSurface;
 use crate::host::Host;
 use crate::platform::dom;
-use quorate::draw::{Bars, mark_at};
+use quorate::draw::{LaneRenderer, decision_marker_position};
 use quorate::model::{Lang, NodeId, Time};
 use quorate::session::Session;
-use quorate::sim::Cluster;
-use quorate::view::{Arrow, Doing, History, Lanes, names};
+use quorate::sim::SimulatedRun;
+use quorate::view::{Arrow, LaneHistory, LaneState, Lanes, names};
 use yew::NodeRef;
 
 /// During playback, the view scrolls once the playhead passes this fraction of the visible range.
-const PAGE_AT: f64 = 0.9;
+const AUTO_SCROLL_TRIGGER_FRACTION: f64 = 0.9;
 /// The playhead's position after scrolling, as a fraction of the visible range.
-const PAGE_TO: f64 = 0.12;
+const AUTO_SCROLL_TARGET_FRACTION: f64 = 0.12;
 /// A position at which the playhead is invisible, in px.
-const OUT_OF_SIGHT: f64 = -40.0;
+const OFF_SCREEN_X_PX: f64 = -40.0;
 
 /// The timeline's painting state, which persists between frames.
 #[derive(Default)]
 pub(super) struct LanePainter {
     pub(super) canvas: NodeRef,
-    pub(super) probe: NodeRef,
-    pub(super) head: NodeRef,
-    pub(super) future: NodeRef,
+    pub(super) theme_colour_probe: NodeRef,
+    pub(super) playhead: NodeRef,
+    pub(super) future_overlay: NodeRef,
     pub(super) lang: Lang,
     pub(super) lanes: Option<Lanes>,
     /// The start and end of the visible time range in µs, or `None` if the whole run is visible.
-    pub(super) window: Option<(f64, f64)>,
+    pub(super) visible_range: Option<(f64, f64)>,
     pub(super) palette: Palette,
-    surface: Option<Surface>,
-    history: History,
+    surface: Option<CanvasSurface>,
+    history: LaneHistory,
     /// Whether more frames are needed to finish reading a long run's trace.
-    pub(super) is_behind: bool,
+    pub(super) needs_more_frames: bool,
     arrows: Vec<Arrow>,
-    drawn: Option<Drawn>,
-    head_x: f64,
-    followed: Followed,
+    last_paint_inputs: Option<PaintInputs>,
+    playhead_x: f64,
+    auto_scroll: AutoScrollState,
 }
 
 /// The playhead and the visible range at the last auto-scroll check.
 #[derive(Clone, Copy, Default)]
-struct Followed {
-    at: Time,
+struct AutoScrollState {
+    playhead: Time,
     playing: bool,
-    window: Option<(f64, f64)>,
+    visible_range: Option<(f64, f64)>,
     /// Whether the user has scrolled away from the playhead.
-    away: bool,
+    has_scrolled_away: bool,
 }
 
 /// The inputs from which the node lanes are painted. The canvas is repainted when any of them changes.
 #[derive(Clone, Copy, PartialEq)]
-struct Drawn {
+struct PaintInputs {
     lanes: Lanes,
-    digest: u64,
-    computed: Time,
+    trace_digest: u64,
+    computed_until: Time,
     lang: Lang,
 }
 
@@ -66,20 +66,26 @@ impl LanePainter {
     pub(super) fn paint(&mut self, session: &Session) -> Option<(f64, f64)> {
         let lanes = self.lanes?;
         let run = session.run();
-        if self.palette.refresh(&self.probe, session.playback().playing) {
-            self.drawn = None;
+        if self.palette.refresh(&self.theme_colour_probe, session.playback().playing) {
+            self.last_paint_inputs = None;
         }
-        if !self.surface.as_ref().is_some_and(|surface| surface.is(&self.canvas)) {
-            self.surface = Surface::of(&self.canvas);
-            self.drawn = None;
+        if !self.surface.as_ref().is_some_and(|surface| surface.is_same_element(&self.canvas)) {
+            self.surface = CanvasSurface::from_node_ref(&self.canvas);
+            self.last_paint_inputs = None;
         }
-        let drawn = Drawn { lanes, digest: run.trace().digest(), computed: run.computed(), lang: self.lang };
-        self.is_behind = self.drawn != Some(drawn) && !self.history.follow_some(run, History::SLICE);
-        if self.drawn != Some(drawn)
-            && !self.is_behind
+        let inputs = PaintInputs {
+            lanes,
+            trace_digest: run.trace().digest(),
+            computed_until: run.computed(),
+            lang: self.lang,
+        };
+        self.needs_more_frames = self.last_paint_inputs != Some(inputs)
+            && !self.history.read_new_records_up_to(run, LaneHistory::SLICE);
+        if self.last_paint_inputs != Some(inputs)
+            && !self.needs_more_frames
             && let Some(surface) = &mut self.surface
         {
-            let bars = Bars {
+            let bars = LaneRenderer {
                 lanes: &lanes,
                 band: 0.0..lanes.height(),
                 history: &self.history,
@@ -87,71 +93,71 @@ impl LanePainter {
                 spec: run.spec(),
                 lang: self.lang,
             };
-            surface.clear(lanes.width, lanes.height());
-            let canvas = &surface.pen;
+            surface.resize_and_clear(lanes.width, lanes.height());
+            let canvas = &surface.context;
             // Clips the lanes, so that nothing covers the names.
             canvas.save();
             canvas.begin_path();
             canvas.rect(lanes.left - 1.0, 0.0, lanes.width - lanes.left + 1.0, lanes.height());
             canvas.clip();
             let names = session.focused().layout().names(self.lang);
-            bars.draw_named(&mut Brush { canvas, palette: &self.palette }, &mut self.arrows, &names);
+            bars.draw_named(&mut CanvasPen { canvas, palette: &self.palette }, &mut self.arrows, &names);
             canvas.restore();
-            self.drawn = Some(drawn);
+            self.last_paint_inputs = Some(inputs);
         }
-        self.move_head(&lanes, session.frame().at);
-        self.turn_page(session, &lanes)
+        self.move_playhead(&lanes, session.frame().at);
+        self.follow_playhead(session, &lanes)
     }
 
     /// Moves the playhead and the overlay that dims the future. If the playhead is outside the visible range, it is
     /// hidden and the overlay starts at the nearer edge.
-    fn move_head(&mut self, lanes: &Lanes, at: Time) {
+    fn move_playhead(&mut self, lanes: &Lanes, at: Time) {
         let x = lanes.x(at);
-        if (self.head_x - x).abs() < 0.02 {
+        if (self.playhead_x - x).abs() < 0.02 {
             return;
         }
-        self.head_x = x;
+        self.playhead_x = x;
         let shift = |x: f64| format!("translateX({x:.2}px)");
-        let head = if lanes.shows(at.0 as f64) { x } else { OUT_OF_SIGHT };
-        dom::set_property(&self.head, "transform", &shift(head));
-        dom::set_property(&self.future, "transform", &shift(x.clamp(lanes.left, lanes.width)));
+        let head = if lanes.shows(at.0 as f64) { x } else { OFF_SCREEN_X_PX };
+        dom::set_css_property(&self.playhead, "transform", &shift(head));
+        dom::set_css_property(&self.future_overlay, "transform", &shift(x.clamp(lanes.left, lanes.width)));
     }
 
     /// Invalidates the cached playhead position after its element has been recreated.
-    pub(super) fn lose_head(&mut self) {
-        self.head_x = f64::MIN;
+    pub(super) fn invalidate_playhead(&mut self) {
+        self.playhead_x = f64::MIN;
     }
 
     /// Returns a new visible range if the view must scroll to follow the playhead. If the user has scrolled away,
     /// the view stays there until they seek or start playback.
-    fn turn_page(&mut self, session: &Session, lanes: &Lanes) -> Option<(f64, f64)> {
-        let (at, playing) = (session.frame().at, session.playback().playing);
-        let before = self.followed;
-        self.followed = Followed { at, playing, window: self.window, ..before };
-        let (from, until) = self.window?;
-        let (now, whole) = (at.0 as f64, session.run().end().0 as f64);
+    fn follow_playhead(&mut self, session: &Session, lanes: &Lanes) -> Option<(f64, f64)> {
+        let (playhead, playing) = (session.frame().at, session.playback().playing);
+        let before = self.auto_scroll;
+        self.auto_scroll = AutoScrollState { playhead, playing, visible_range: self.visible_range, ..before };
+        let (from, until) = self.visible_range?;
+        let (now, whole) = (playhead.0 as f64, session.run().end().0 as f64);
         let is_out = !lanes.shows(now);
-        let is_led = if playing { !before.playing } else { at != before.at };
-        if is_led || !is_out {
-            self.followed.away = false;
-        } else if before.window != self.window {
-            self.followed.away = true;
+        let is_user_driven = if playing { !before.playing } else { playhead != before.playhead };
+        if is_user_driven || !is_out {
+            self.auto_scroll.has_scrolled_away = false;
+        } else if before.visible_range != self.visible_range {
+            self.auto_scroll.has_scrolled_away = true;
         }
         let length = until - from;
-        let is_late = playing && now > from + length * PAGE_AT;
+        let is_late = playing && now > from + length * AUTO_SCROLL_TRIGGER_FRACTION;
         // At the end of the run there is no later window.
-        if self.followed.away || !(is_out || is_late) || (now >= from && until >= whole) {
+        if self.auto_scroll.has_scrolled_away || !(is_out || is_late) || (now >= from && until >= whole) {
             return None;
         }
-        let next = lanes.begun(now - length * PAGE_TO, whole);
+        let next = lanes.panned_to(now - length * AUTO_SCROLL_TARGET_FRACTION, whole);
         (next != (lanes.from, lanes.until)).then_some(next)
     }
 
     /// Returns the time to seek to for a click, snapping to a nearby decision marker.
     pub(super) fn time_at(&self, x: f64, y: f64, end: Time) -> Time {
         let Some(lanes) = &self.lanes else { return Time(0) };
-        let near = |mark: &&quorate::view::Mark| {
-            let (at_x, at_y) = mark_at(lanes, mark);
+        let near = |mark: &&quorate::view::DecisionMarker| {
+            let (at_x, at_y) = decision_marker_position(lanes, mark);
             (at_x - x).abs() <= 5.0 && y <= at_y + 1.0 && y >= at_y - 9.0
         };
         match self.history.decided(lanes.begin(), lanes.end()).iter().find(near) {
@@ -161,7 +167,14 @@ impl LanePainter {
     }
 
     /// Describes what is at a point: `412.3 ms · S1 · leader · term 2`.
-    pub(super) fn tell(&self, host: &Host, x: f64, y: f64, run: &dyn Cluster, lang: Lang) -> Option<String> {
+    pub(super) fn tooltip_at(
+        &self,
+        host: &Host,
+        x: f64,
+        y: f64,
+        run: &dyn SimulatedRun,
+        lang: Lang,
+    ) -> Option<String> {
         let lanes = self.lanes.as_ref()?;
         if x < lanes.left {
             return None;
@@ -169,26 +182,29 @@ impl LanePainter {
         let at = lanes.time(x).min(run.end());
         let mut out = format!("{:.1} ms", at.as_ms());
         if let Some(node) = lanes.node(y) {
-            out.push_str(&format!(" · {}", host.name(node)));
-            if let Some(doing) = self.doing(node, at) {
+            out.push_str(&format!(" · {}", host.node_name(node)));
+            if let Some(doing) = self.node_activity_at(node, at) {
                 let spec = run.spec();
                 match doing {
-                    Doing::Role { role, epoch, .. } => {
+                    LaneState::Role { role, epoch, .. } => {
                         let word = spec.roles.get(usize::from(role)).map_or("", |word| word.name.get(lang));
-                        out.push_str(&format!(" · {}", host.named(word)));
+                        out.push_str(&format!(" · {}", host.apply_names(word)));
                         if epoch > 0 {
-                            out.push_str(&format!(" · {}", host.named(&names::epoch(spec, epoch, lang))));
+                            out.push_str(&format!(
+                                " · {}",
+                                host.apply_names(&names::epoch(spec, epoch, lang))
+                            ));
                         }
                     }
-                    Doing::Paused => out.push_str(&format!(" · {}", names::PAUSED.get(lang))),
-                    Doing::Crashed => out.push_str(&format!(" · {}", names::CRASHED.get(lang))),
+                    LaneState::Paused => out.push_str(&format!(" · {}", names::PAUSED.get(lang))),
+                    LaneState::Crashed => out.push_str(&format!(" · {}", names::CRASHED.get(lang))),
                 }
             }
         }
         Some(out)
     }
 
-    fn doing(&self, node: NodeId, at: Time) -> Option<Doing> {
+    fn node_activity_at(&self, node: NodeId, at: Time) -> Option<LaneState> {
         self.history.lane(node, at, at).last().map(|stretch| stretch.doing)
     }
 }

@@ -4,12 +4,13 @@ use quorate::model::Time;
 use quorate::session::Session;
 
 /// The duration that a live run's timeline shows, as (on a narrow screen, on a wide screen).
-const LENGTHS: (f64, f64) = (1_500_000.0, 3_000_000.0);
+const VISIBLE_DURATIONS_US: (f64, f64) = (1_500_000.0, 3_000_000.0);
 
 /// Returns the visible range around the playhead, in µs. It advances in jumps because a continuously moving fault
 /// would be hard to grab.
-pub(super) fn window((from, until): (f64, f64), playhead: Time, width: f64) -> (f64, f64) {
-    let (at, length) = (playhead.0 as f64, if width < 560.0 { LENGTHS.0 } else { LENGTHS.1 });
+pub(super) fn visible_range((from, until): (f64, f64), playhead: Time, width: f64) -> (f64, f64) {
+    let (at, length) =
+        (playhead.0 as f64, if width < 560.0 { VISIBLE_DURATIONS_US.0 } else { VISIBLE_DURATIONS_US.1 });
     let step = length / 6.0;
     if until - from == length && (from == 0.0 || from + step / 2.0 <= at) && at <= until - step / 8.0 {
         return (from, until);
@@ -19,7 +20,7 @@ pub(super) fn window((from, until): (f64, f64), playhead: Time, width: f64) -> (
 }
 
 /// Returns the time up to which the timeline reveals events.
-pub(super) fn known_until(session: &Session) -> Time {
+pub(super) fn revealed_until(session: &Session) -> Time {
     if session.is_live() && session.what_changed().is_none() {
         session.frame().at
     } else {

@@ -1,6 +1,6 @@
 //! The playback controls: play, step, speed and zoom, and the menu for adding faults.
 
-use super::breaks::{BREAKS, Break};
+use super::fault_presets::{FAULT_PRESETS, FaultPreset};
 use crate::canvas::words;
 use crate::controls::Menu;
 use crate::host::Host;
@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
 /// The number of steps on the speed slider.
-const STEPS: f64 = 200.0;
+const SPEED_SLIDER_STEPS: f64 = 200.0;
 
 /// The actions of the zoom buttons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub(super) enum Zoom {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct TransportProps {
+pub(super) struct PlaybackControlsProps {
     pub(super) host: Host,
     pub(super) version: u32,
     pub(super) lang: Lang,
@@ -32,41 +32,41 @@ pub(super) struct TransportProps {
     pub(super) zoomed: f64,
 }
 
-const TO_START: &str = "M2 2h2v10H2zM12 2v10L5 7z";
-const NOTABLE_BACK: &str = "M7.5 2v10L2 7zM13 2v10L7.5 7z";
-const NOTABLE_ON: &str = "M1 2v10l5.5-5zM6.5 2v10L12 7z";
-const STEP_BACK: &str = "M9 2v10L3 7zM10 2h2v10h-2z";
-const STEP_ON: &str = "M5 2v10l6-5zM2 2h2v10H2z";
-const PLAY: &str = "M3 1l9 6-9 6z";
-const PAUSE: &str = "M3 1.5h3v11H3zM8 1.5h3v11H8z";
+const TO_START_ICON: &str = "M2 2h2v10H2zM12 2v10L5 7z";
+const JUMP_BACK_ICON: &str = "M7.5 2v10L2 7zM13 2v10L7.5 7z";
+const JUMP_FORWARD_ICON: &str = "M1 2v10l5.5-5zM6.5 2v10L12 7z";
+const STEP_BACK_ICON: &str = "M9 2v10L3 7zM10 2h2v10h-2z";
+const STEP_FORWARD_ICON: &str = "M5 2v10l6-5zM2 2h2v10H2z";
+const PLAY_ICON: &str = "M3 1l9 6-9 6z";
+const PAUSE_ICON: &str = "M3 1.5h3v11H3zM8 1.5h3v11H8z";
 
 /// Converts a playback speed to a position on the logarithmic speed slider.
-fn place(ratio: f64) -> f64 {
+fn speed_to_slider(ratio: f64) -> f64 {
     let (least, most) = (Speed::LEAST.ln(), Speed::MOST.ln());
-    ((ratio.ln() - least) / (most - least)).clamp(0.0, 1.0) * STEPS
+    ((ratio.ln() - least) / (most - least)).clamp(0.0, 1.0) * SPEED_SLIDER_STEPS
 }
 
 /// Converts a position on the logarithmic speed slider to a playback speed.
-fn ratio(place: f64) -> f64 {
+fn slider_to_speed(place: f64) -> f64 {
     let (least, most) = (Speed::LEAST.ln(), Speed::MOST.ln());
-    (least + (most - least) * (place / STEPS).clamp(0.0, 1.0)).exp()
+    (least + (most - least) * (place / SPEED_SLIDER_STEPS).clamp(0.0, 1.0)).exp()
 }
 
 /// Formats a playback speed, such as `1 : 20` or `2 : 1`.
-fn pace(ratio: f64) -> String {
+fn format_speed(ratio: f64) -> String {
     let two = |value: f64| if value < 9.95 { format!("{value:.1}") } else { format!("{value:.0}") };
     let short = |value: f64| two(value).trim_end_matches(".0").to_owned();
     if ratio >= 1.0 { format!("{} : 1", short(ratio)) } else { format!("1 : {}", short(1.0 / ratio)) }
 }
 
 /// Returns the playhead's time, truncated to the 0.1 ms that the clock displays.
-fn clock(session: &Session) -> Time {
+fn displayed_time(session: &Session) -> Time {
     Time(session.frame().at.0 / 100 * 100)
 }
 
 #[component]
-pub(super) fn Transport(props: &TransportProps) -> Html {
-    let TransportProps { host, lang, zoom, zoomed, .. } = props;
+pub(super) fn PlaybackControls(props: &PlaybackControlsProps) -> Html {
+    let PlaybackControlsProps { host, lang, zoom, zoomed, .. } = props;
     let lang = *lang;
     let [time, speed, track] = use_playback_readouts(host, lang);
     let (playing, auto, ratio_now) = host.read(|session| {
@@ -75,7 +75,7 @@ pub(super) fn Transport(props: &TransportProps) -> Html {
     });
     let act = |action: Action| {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.act(action.clone()))
+        Callback::from(move |_: MouseEvent| host.dispatch(action.clone()))
     };
     let button = |class: &'static str, path: &'static str, name: Text, action: Action| {
         html! {
@@ -89,21 +89,21 @@ pub(super) fn Transport(props: &TransportProps) -> Html {
         Callback::from(move |event: InputEvent| {
             let value = crate::controls::input_value(&event);
             if let Ok(place) = value.parse() {
-                host.act(Action::SetSpeed(Speed::Ratio(ratio(place))));
+                host.dispatch(Action::SetSpeed(Speed::Ratio(slider_to_speed(place))));
             }
         })
     };
     let switch = act(Action::SetSpeed(if auto { Speed::Ratio(ratio_now) } else { Speed::Auto }));
-    let (icon, name) = if playing { (PAUSE, words::PAUSE) } else { (PLAY, words::PLAY) };
+    let (icon, name) = if playing { (PAUSE_ICON, words::PAUSE) } else { (PLAY_ICON, words::PLAY) };
     html! {
         <div class="pic-transport" role="group" aria-label={words::TRANSPORT.get(lang)}>
             <div class="pic-group">
-                { button("wide-only", TO_START, words::TO_START, Action::Seek(Time(0))) }
-                { button("wide-only", NOTABLE_BACK, words::NOTABLE_BACK, Action::Jump(-1)) }
-                { button("", STEP_BACK, words::STEP_BACK, Action::Step(-1)) }
+                { button("wide-only", TO_START_ICON, words::TO_START, Action::Seek(Time(0))) }
+                { button("wide-only", JUMP_BACK_ICON, words::NOTABLE_BACK, Action::Jump(-1)) }
+                { button("", STEP_BACK_ICON, words::STEP_BACK, Action::Step(-1)) }
                 { button("big", icon, name, Action::Toggle) }
-                { button("", STEP_ON, words::STEP_ON, Action::Step(1)) }
-                { button("wide-only", NOTABLE_ON, words::NOTABLE_ON, Action::Jump(1)) }
+                { button("", STEP_FORWARD_ICON, words::STEP_ON, Action::Step(1)) }
+                { button("wide-only", JUMP_FORWARD_ICON, words::NOTABLE_ON, Action::Jump(1)) }
             </div>
             <span class="pic-clock" ref={time}></span>
             <div class="pic-group pic-pace">
@@ -116,10 +116,10 @@ pub(super) fn Transport(props: &TransportProps) -> Html {
                     class="slider pic-speed"
                     type="range"
                     min="0"
-                    max={STEPS.to_string()}
+                    max={SPEED_SLIDER_STEPS.to_string()}
                     step="1"
                     aria-label={words::SPEED.get(lang)}
-                    aria-valuetext={pace(ratio_now)}
+                    aria-valuetext={format_speed(ratio_now)}
                     {oninput}
                 />
                 <button class={classes!("pic-toggle", auto.then_some("on"))} aria-pressed={auto.to_string()} title={words::AUTO_HELP.get(lang)} onclick={switch}>
@@ -128,7 +128,7 @@ pub(super) fn Transport(props: &TransportProps) -> Html {
             </div>
             <span class="pic-grow"></span>
             <div class="pic-group pic-more">
-                <Menu id="add-fault" name={words::ADD.get(lang)} class="btn pic-add">{ adders(host, *zoomed, lang) }</Menu>
+                <Menu id="add-fault" name={words::ADD.get(lang)} class="btn pic-add">{ render_add_fault_buttons(host, *zoomed, lang) }</Menu>
             </div>
             <div class="pic-group pic-zoom">
                 { for [
@@ -140,7 +140,7 @@ pub(super) fn Transport(props: &TransportProps) -> Html {
                     let onclick = Callback::from(move |_: MouseEvent| zoom.emit(what));
                     let key = name.en;
                     let (sign, label) = if sign.is_empty() {
-                        let length = length(*zoomed);
+                        let length = format_duration(*zoomed);
                         (length.clone(), format!("{length}: {}", name.get(lang)))
                     } else {
                         (sign.to_owned(), name.get(lang).to_owned())
@@ -164,23 +164,27 @@ fn use_playback_readouts(host: &Host, lang: Lang) -> [NodeRef; 3] {
             let shown = std::cell::RefCell::new((None::<Time>, String::new()));
             let painter = move |session: &Session| {
                 let mut shown = shown.borrow_mut();
-                let at = clock(session);
+                let at = displayed_time(session);
                 if shown.0 != Some(at) {
                     shown.0 = Some(at);
-                    write(&time, &crate::words::moment(at));
+                    set_text(&time, &crate::words::format_time(at));
                 }
                 let now = session.playback().ratio;
                 let now = match session.playback().speed {
                     Speed::Ratio(ratio) => ratio,
                     Speed::Auto => now,
                 };
-                let text = pace(now);
+                let text = format_speed(now);
                 if text != shown.1 {
-                    write(&speed, &text);
+                    set_text(&speed, &text);
                     if let Some(track) = track.cast::<web_sys::HtmlInputElement>() {
-                        track.set_value(&format!("{:.0}", place(now)));
+                        track.set_value(&format!("{:.0}", speed_to_slider(now)));
                     }
-                    dom::set_property(&track, "--fill", &format!("{:.1}%", place(now) / STEPS * 100.0));
+                    dom::set_css_property(
+                        &track,
+                        "--fill",
+                        &format!("{:.1}%", speed_to_slider(now) / SPEED_SLIDER_STEPS * 100.0),
+                    );
                     shown.1 = text;
                 }
             };
@@ -192,29 +196,29 @@ fn use_playback_readouts(host: &Host, lang: Lang) -> [NodeRef; 3] {
 }
 
 /// Renders the buttons that add a fault at the playhead.
-fn adders(host: &Host, zoomed: f64, lang: Lang) -> Html {
-    let one = |what: Break| {
+fn render_add_fault_buttons(host: &Host, zoomed: f64, lang: Lang) -> Html {
+    let one = |what: FaultPreset| {
         let host = host.clone();
-        let onclick = Callback::from(move |_: MouseEvent| what.add(&host, window(zoomed)));
+        let onclick = Callback::from(move |_: MouseEvent| what.add(&host, new_fault_duration(zoomed)));
         html! { <button key={what.name.en} class="btn" type="button" title={what.help.get(lang)} {onclick}>{ what.name.get(lang) }</button> }
     };
-    html! { <div>{ for BREAKS.into_iter().map(one) }</div> }
+    html! { <div>{ for FAULT_PRESETS.into_iter().map(one) }</div> }
 }
 
 /// Returns the duration of a newly added fault: a fifth of the visible range, rounded down to 10 ms and limited to
 /// between 10 ms and 2 s.
-fn window(zoomed: f64) -> Span {
+fn new_fault_duration(zoomed: f64) -> Span {
     Span(((zoomed / 5.0) as u64 / 10_000 * 10_000).clamp(10_000, 2_000_000))
 }
 
-fn write(node: &NodeRef, text: &str) {
+fn set_text(node: &NodeRef, text: &str) {
     if let Some(element) = node.get().and_then(|node| node.dyn_into::<web_sys::Element>().ok()) {
         element.set_text_content(Some(text));
     }
 }
 
 /// Formats a duration, such as `2 s` or `350 ms`.
-fn length(us: f64) -> String {
+fn format_duration(us: f64) -> String {
     if us >= 1e6 {
         let s = us / 1e6;
         return if s.fract() < 0.05 { format!("{s:.0} s") } else { format!("{s:.1} s") };

@@ -1,18 +1,18 @@
 //! Shows the status of a story's goal, and the tools for the edits that the goal allows.
 
-use crate::host::mode::Mode;
-use crate::host::student::{self, Recorded};
-use crate::host::{Host, PanelProps, Shown, storage};
-use crate::words::{self, field_text, say};
+use crate::host::mode::PageMode;
+use crate::host::student::{self, RecordedResult};
+use crate::host::{DialogKind, Host, PanelProps, storage};
+use crate::words::{self, field_label, localize};
 use quorate::model::{Lang, Text};
-use quorate::session::{Action, Trial};
+use quorate::session::{Action, GoalProgress};
 use yew::prelude::*;
 
 /// Returns a localised list of the scenario fields that the goal lets the user edit.
-pub(crate) fn fields_words(host: &Host, lang: Lang) -> String {
+pub(crate) fn describe_editable_fields(host: &Host, lang: Lang) -> String {
     let fields = host.read(|session| {
         let named =
-            session.trial().map(|(goal, _)| goal.solution.fields().map(field_text).collect::<Vec<Text>>());
+            session.trial().map(|(goal, _)| goal.solution.fields().map(field_label).collect::<Vec<Text>>());
         named.unwrap_or_default()
     });
     let words: Vec<&str> = fields.iter().map(|text| text.get(lang)).collect();
@@ -20,13 +20,13 @@ pub(crate) fn fields_words(host: &Host, lang: Lang) -> String {
 }
 
 /// Renders the active goal's card. In the Details view, the card includes the goal's text.
-pub(crate) fn goal(panel: &PanelProps, bench: bool) -> Html {
+pub(crate) fn render_goal_card(panel: &PanelProps, bench: bool) -> Html {
     html! { <GoalCard panel={panel.clone()} {bench} /> }
 }
 
 /// Renders feedback on the reader's attempt at a lesson goal, and directions for making the edits that the goal allows.
-pub(crate) fn tools(panel: &PanelProps, on_mode: &Callback<Mode>) -> Html {
-    html! { <Tools panel={panel.clone()} on_mode={on_mode.clone()} /> }
+pub(crate) fn render_goal_tools(panel: &PanelProps, on_mode: &Callback<PageMode>) -> Html {
+    html! { <GoalTools panel={panel.clone()} on_mode={on_mode.clone()} /> }
 }
 
 /// The properties of the card that shows a goal and its status.
@@ -47,29 +47,30 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     let reached = tracked.map(|(_, trial)| trial).filter(|trial| trial.is_reached() && !trial.is_shown);
     use_effect_with(reached.map(|trial| (trial.id.clone(), trial.number.0)), |reached| {
         if let Some((id, goal)) = reached {
-            storage::keep_goal(id, *goal);
+            storage::save_reached_goal(id, *goal);
         }
     });
     // Whether the goal had already been reached when the card first showed it.
     let known = tracked.map(|(_, trial)| (trial.id.clone(), trial.number.0));
     let before =
-        use_memo(known, |known| known.as_ref().is_some_and(|(id, goal)| storage::has_goal(id, *goal)));
+        use_memo(known, |known| known.as_ref().is_some_and(|(id, goal)| storage::is_goal_reached(id, *goal)));
     let Some((goal, trial)) = found else { return html! { <div class="goal"></div> } };
-    let was_reached = *before || student::recorded(host, trial.beat) == Some(Recorded::Reached);
+    let was_reached =
+        *before || student::recorded_result(host, trial.beat) == Some(RecordedResult::GoalReached);
     let (number, all) = trial.number;
-    let is_proving = host.read(quorate::session::Session::is_proving);
+    let is_proving = host.read(quorate::session::Session::is_playing_to_goal);
     let reached = trial.is_reached() && !is_proving;
     let act = |action: Action| {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.act(action.clone()))
+        Callback::from(move |_: MouseEvent| host.dispatch(action.clone()))
     };
     let head = match (reached, props.bench) {
         (false, _) => words::GOAL,
-        (true, true) => result(&trial),
+        (true, true) => reached_message(&trial),
         // In the narrated view, the caption above already shows the result.
         (true, false) => words::GOAL_DONE,
     };
-    let head = say(head, lang, &[("n", &(number + 1).to_string()), ("all", &all.to_string())]);
+    let head = localize(head, lang, &[("n", &(number + 1).to_string()), ("all", &all.to_string())]);
     let grade = match goal.grade {
         0 | 1 => words::GRADE_1,
         2 => words::GRADE_2,
@@ -78,15 +79,15 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     // While the attempt plays, the caption narrates its events, so the card shows the goal's text.
     let is_told = host.read(|session| session.playback().playing) && !is_proving;
     let sentence =
-        (props.bench || is_told).then(|| html! { <p>{ host.authored(trial.say.0.get(lang)) }</p> });
+        (props.bench || is_told).then(|| html! { <p>{ host.format_author_text(trial.say.0.get(lang)) }</p> });
     let next = (props.bench && reached && !trial.is_last).then(|| {
         html! { <button class="btn primary" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
     });
     let share = (reached && !trial.is_shown && !host.is_embedded() && !host.read(super::is_handout)).then(|| {
-        let onclick = host.shows(Shown::Share);
+        let onclick = host.show_dialog_on_click(DialogKind::Share);
         html! { <button class="text-button" type="button" {onclick}>{ words::GOAL_SHARE.get(lang) }</button> }
     });
-    let hint = host.authored(goal.hint.get(lang));
+    let hint = host.format_author_text(goal.hint.get(lang));
     let is_valid = || host.read(|session| session.origin().solved(&goal).is_some());
     let solve = (goal.solution.is_recorded() && !goal.secret && is_valid()).then(|| {
         // Move the focus, because this button disappears when the goal is reached.
@@ -104,7 +105,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
             { for sentence }
             if !reached && hint.is_empty() { { for solve.clone() } }
             if !hint.is_empty() {
-                <details key={trial.beat} id="hint" hidden={reached} ontoggle={|_| crate::platform::dom::scroll_into_sight("hint")}>
+                <details key={trial.beat} id="hint" hidden={reached} ontoggle={|_| crate::platform::dom::scroll_into_view("hint")}>
                     <summary>{ words::GOAL_HINT.get(lang) }</summary>
                     <p>{ hint }</p>
                     { for solve }
@@ -122,19 +123,19 @@ fn GoalCard(props: &GoalCardProps) -> Html {
 
 /// Returns the heading for a completed lesson goal, which depends on whether the reader solved it or revealed the
 /// solution.
-pub(super) const fn result(trial: &Trial) -> Text {
+pub(super) const fn reached_message(trial: &GoalProgress) -> Text {
     if trial.is_shown { words::GOAL_SHOWN } else { words::GOAL_REACHED }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct ToolsProps {
+struct GoalToolsProps {
     panel: PanelProps,
-    on_mode: Callback<Mode>,
+    on_mode: Callback<PageMode>,
 }
 
 /// Shows feedback on the current attempt, and where to make the edits that the goal allows.
 #[component]
-fn Tools(props: &ToolsProps) -> Html {
+fn GoalTools(props: &GoalToolsProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let lang = *lang;
     let (fields, breaks) = host.read(|session| {
@@ -157,14 +158,14 @@ fn Tools(props: &ToolsProps) -> Html {
     let elsewhere = !fields.iter().all(here);
     let bench = {
         let on_mode = props.on_mode.clone();
-        Callback::from(move |_: MouseEvent| on_mode.emit(Mode::Workbench))
+        Callback::from(move |_: MouseEvent| on_mode.emit(PageMode::Details))
     };
     html! {
         <div class="tools">
-            <p class="tools-reply" role="status">{ reply.as_deref().map(|text| host.named(text)) }</p>
+            <p class="tools-reply" role="status">{ reply.as_deref().map(|text| host.apply_names(text)) }</p>
             if has("faults") && breaks { <p>{ words::GOAL_FAULTS.get(lang) }</p> }
             if elsewhere {
-                <button class="btn" type="button" onclick={bench}>{ format!("{}{}{}", words::GOAL_BENCH.get(lang), lang.marks().colon, fields_words(host, lang)) }</button>
+                <button class="btn" type="button" onclick={bench}>{ format!("{}{}{}", words::GOAL_BENCH.get(lang), lang.marks().colon, describe_editable_fields(host, lang)) }</button>
             }
         </div>
     }

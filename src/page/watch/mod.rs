@@ -1,127 +1,128 @@
 //! Watch mode, which shows the diagram, a caption with its buttons, the votes bar and the timeline. Present mode is
 //! a larger version of the same view.
 
-mod code;
-mod earlier;
 mod goal;
+mod presenter_overlay;
+mod previous_answer;
 mod votes;
 
 use crate::class::words::HAND_IN;
 use crate::controls::icons::{Icon, icon};
-use crate::host::asked::Controls;
-use crate::host::mode::{Mode, has_table, is_exercise};
-use crate::host::{ByAddress, Host, PanelProps, Shown, Step};
+use crate::host::mode::{PageMode, is_exercise, models_real_cluster};
+use crate::host::url_options::EmbedControls;
+use crate::host::{ByAddress, ClassroomDialog, DialogKind, Host, PanelProps};
 use crate::platform::dom;
 use crate::sandbox;
-use crate::stage::{Stage, ties};
-use crate::timeline::glance::Glance;
-use crate::words::{self, in_a_minute, say, title};
-pub(crate) use code::Code;
-pub(crate) use earlier::earlier_answer;
-pub(crate) use goal::{fields_words, goal, tools};
+use crate::stage::{ClusterDiagram, caption_links};
+use crate::timeline::compact::CompactTimeline;
+use crate::words::{self, intro_story_title, localize, scenario_title};
+pub(crate) use goal::{describe_editable_fields, render_goal_card, render_goal_tools};
+pub(crate) use presenter_overlay::PresenterOverlayView;
+pub(crate) use previous_answer::render_earlier_answer;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, Span, Time};
 use quorate::scenario::{Question, Scenario};
-use quorate::session::{Action, Answer, Session, Telling, Trial, WhatChanged};
+use quorate::session::{Action, GoalProgress, NarrationView, QuestionResponse, Session, WhatChanged};
 use quorate::view::{self, Caption};
 use std::rc::Rc;
-pub(crate) use votes::Votes;
+pub(crate) use votes::VotesPanel;
 use yew::prelude::*;
 
 /// Captions longer than this use a smaller font. In UTF-8, Chinese is about as wide per byte as English.
-const LONG_BYTES: usize = 95;
+const LONG_CAPTION_BYTES: usize = 95;
 /// The replay of an edited run starts this long before the first fault that the user added or moved.
-const LEAD_IN: Span = Span::ms(15);
+const REPLAY_LEAD_IN: Span = Span::ms(15);
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct WatchProps {
+pub(crate) struct WatchViewProps {
     pub(crate) panel: PanelProps,
-    pub(crate) mode: Mode,
-    pub(crate) on_mode: Callback<Mode>,
+    pub(crate) mode: PageMode,
+    pub(crate) on_mode: Callback<PageMode>,
 }
 
 /// An overlay with which a presenter covers the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub(crate) enum Veil {
+pub(crate) enum PresenterOverlay {
     /// No overlay.
     #[default]
     None,
     /// A black screen, so that the audience looks at the speaker.
-    Black,
+    BlackScreen,
     /// A QR code that links to the current run.
-    Code,
+    QrCode,
 }
 
 /// A snapshot of the session state that one render needs.
-struct Seen {
-    telling: Option<Telling>,
+struct WatchSnapshot {
+    narration: Option<NarrationView>,
     playing: bool,
     /// Whether the reader's successful attempt at a lesson goal is being played up to the event that achieves the goal.
-    is_proving: bool,
+    is_replaying_goal: bool,
     /// Whether the playhead has passed the caption's time.
-    is_past: bool,
+    is_past_caption: bool,
     /// Whether both the playhead and the narration are at the start.
-    fresh: bool,
+    is_at_start: bool,
     at_end: bool,
     /// The goal that the reader is trying to reach.
-    goal: Option<Trial>,
+    goal: Option<GoalProgress>,
     /// Whether the user has abandoned the goal of the current story step.
-    left: bool,
+    has_left_goal: bool,
     /// Whether the user has edited the run, so that its story no longer applies.
     has_left_story: bool,
     /// Whether the page shows the table that compares the edited run with the original run.
-    has_table: bool,
+    has_changes_table: bool,
     /// The comparison of the edited run with the original run, while its one-line summary is shown in place of the
     /// caption.
-    headlined: Option<Rc<WhatChanged>>,
+    comparison_in_caption: Option<Rc<WhatChanged>>,
     /// The text that states how a real cluster handles the failure selected in its fault-tolerance table. `None`
     /// until the simulation reaches a steady state.
-    answer: Option<String>,
+    cluster_failure_verdict: Option<String>,
 }
 
-impl Seen {
+impl WatchSnapshot {
     /// Returns the comparison whose headline is displayed, unless an answer takes its place.
     fn headline(&self) -> Option<&Rc<WhatChanged>> {
-        self.headlined.as_ref().filter(|_| self.answer.is_none())
+        self.comparison_in_caption.as_ref().filter(|_| self.cluster_failure_verdict.is_none())
     }
 
     fn is_last_step(&self) -> bool {
-        self.telling.as_ref().is_none_or(|telling| telling.place + 1 >= telling.stops)
+        self.narration.as_ref().is_none_or(|narration| narration.place + 1 >= narration.stops)
     }
 
-    fn of(session: &Session, lang: Lang) -> Self {
+    fn from_session(session: &Session, lang: Lang) -> Self {
         let (run, at) = (session.run(), session.frame().at);
-        let telling = session.telling(lang);
+        let narration = session.telling(lang);
         // An edit outside a goal turns the lesson into a variant.
         let is_lesson = !session.is_edited() || session.goal().is_some();
         Self {
             playing: session.playback().playing,
-            is_proving: session.is_proving(),
-            is_past: telling.as_ref().is_some_and(|telling| telling.stop.at < at),
-            fresh: at == session.scenario().start
-                && telling.as_ref().is_none_or(|telling| telling.place == 0),
+            is_replaying_goal: session.is_playing_to_goal(),
+            is_past_caption: narration.as_ref().is_some_and(|narration| narration.stop.at < at),
+            is_at_start: at == session.scenario().start
+                && narration.as_ref().is_none_or(|narration| narration.place == 0),
             at_end: at >= run.end(),
             goal: session.trial().map(|(_, trial)| trial.clone()),
-            left: session.goal().is_none() && telling.as_ref().is_some_and(|telling| telling.is_goal),
+            has_left_goal: session.goal().is_none()
+                && narration.as_ref().is_some_and(|narration| narration.is_goal),
             has_left_story: !is_lesson && !session.opened().story.is_empty(),
-            has_table: session.what_changed().is_some(),
-            headlined: session.headlined().cloned(),
-            answer: answer_of(session, lang),
-            telling,
+            has_changes_table: session.what_changed().is_some(),
+            comparison_in_caption: session.what_changed_for_headline().cloned(),
+            cluster_failure_verdict: cluster_result_text(session, lang),
+            narration,
         }
     }
 }
 
 /// Returns the result of a real cluster's simulation, once the run has settled and playback is paused.
-fn answer_of(session: &Session, lang: Lang) -> Option<String> {
+fn cluster_result_text(session: &Session, lang: Lang) -> Option<String> {
     let run = session.scenario();
     let is_shown = run.cluster.is_some() && run.story.is_empty() && !session.playback().playing;
     let answer = Some(run.text.get(lang)).filter(|text| is_shown && !text.is_empty());
-    answer.filter(|_| session.frame().at >= quorate::survive::settled(run)).map(str::to_owned)
+    answer.filter(|_| session.frame().at >= quorate::survive::steady_state_time(run)).map(str::to_owned)
 }
 
 /// Whether the open scenario is the first story of the gallery.
-fn is_first(session: &Session) -> bool {
+fn is_first_gallery_story(session: &Session) -> bool {
     let first = PROTOCOLS.first().and_then(|entry| entry.scenarios.first());
     !session.is_edited() && first.is_some_and(|(id, _)| *id == session.scenario().id)
 }
@@ -131,60 +132,64 @@ fn is_handout(session: &Session) -> bool {
 }
 
 #[component]
-pub(crate) fn Watch(props: &WatchProps) -> Html {
-    let WatchProps { panel, mode, .. } = props;
+pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
+    let WatchViewProps { panel, mode, .. } = props;
     let PanelProps { host, version, lang } = panel;
     let (lang, version) = (*lang, *version);
-    let seen = host.read(|session| Seen::of(session, lang));
+    let snapshot = host.read(|session| WatchSnapshot::from_session(session, lang));
     // Load the next lesson only once, when the last goal is reached or a story without goals has ended.
     let next = {
         let lesson = ByAddress(host.read(|session| Rc::clone(session.origin())));
-        let has_ended = seen.at_end && !seen.has_left_story && lesson.0.goals().next().is_none();
-        let is_over = seen.goal.as_ref().map_or(has_ended, |trial| trial.is_reached() && trial.is_last);
+        let has_ended = snapshot.at_end && !snapshot.has_left_story && lesson.0.goals().next().is_none();
+        let is_over = snapshot.goal.as_ref().map_or(has_ended, |trial| trial.is_reached() && trial.is_last);
         // An embed may have to fetch the protocol of the next lesson first.
-        use_memo(
-            (lesson, is_over && !host.is_fetching()),
-            |(lesson, is_over)| if *is_over { lesson.0.leads_to() } else { None },
-        )
+        use_memo((lesson, is_over && !host.is_loading_interpreter()), |(lesson, is_over)| {
+            if *is_over { lesson.0.leads_to() } else { None }
+        })
     };
     // The focused element may disappear when a question is asked or answered, so move the focus to its replacement.
     let focused = use_mut_ref(|| false);
     {
         let focused = Rc::clone(&focused);
-        let asks =
-            seen.telling.as_ref().is_some_and(|telling| telling.ask.is_some() && telling.answer.is_none());
+        let asks = snapshot
+            .narration
+            .as_ref()
+            .is_some_and(|narration| narration.ask.is_some() && narration.answer.is_none());
         use_effect_with(asks, move |asks| {
             if *focused.borrow() {
                 dom::focus_soon(if *asks { "picks" } else { "go-on" }.to_owned());
             }
         });
     }
-    let main = use_scroll_reset(host, &seen);
+    let main = use_scroll_reset(host, &snapshot);
     let (movable, has_votes, has_side) = host.read(|session| {
-        let has_side = has_table(session) || session.scenario().has_script();
-        (session.may_edit("faults"), votes::are_shown(host, session), has_side)
+        let has_side = models_real_cluster(session) || session.scenario().has_script();
+        (session.may_edit("faults"), votes::should_show_votes(host, session), has_side)
     });
     // Omit the outcome bar if a cluster's table already shows the outcomes, or if a goal about votes needs the space.
     let has_strip = has_controls(host)
-        && (movable || seen.goal.is_none())
-        && host.read(|session| session.may_change() && !has_table(session));
+        && (movable || snapshot.goal.is_none())
+        && host.read(|session| session.may_change() && !models_real_cluster(session));
     // In a short, wide window, the caption is next to the diagram.
     let is_alone = has_votes && !has_side && !host.is_embedded();
-    let is_presented = *mode == Mode::Present || host.page().asked().is_slide;
+    let is_presented = *mode == PageMode::Present || host.page().url_options().is_slide;
     let has_logs = host.read(|session| session.run().plan().logs.iter().any(|log| !log.is_empty()));
     // A diagram of an election or of preset logs takes over the timeline's space until the presenter edits the past.
     let is_lecture = is_alone
         && is_presented
-        && seen.goal.is_none()
-        && !seen.has_table
+        && snapshot.goal.is_none()
+        && !snapshot.has_changes_table
         && host.read(|session| {
-            has_logs && sandbox::is_open(session)
-                || session.interrupted().unwrap_or(session).focused().layout().narrates_votes
+            has_logs && sandbox::is_sandbox_open(session)
+                || session.interrupted_lesson().unwrap_or(session).focused().layout().narrates_votes
         });
-    let is_inviting =
-        seen.fresh && !seen.playing && *mode == Mode::Watch && !host.is_embedded() && host.read(is_first);
+    let is_inviting = snapshot.is_at_start
+        && !snapshot.playing
+        && *mode == PageMode::Watch
+        && !host.is_embedded()
+        && host.read(is_first_gallery_story);
     // A phone shows either the timeline or the votes bar. Default to whichever the link or goal is about.
-    let is_about_votes = host.handled().parameter.get().map(|parameter| parameter.fault().is_none());
+    let is_about_votes = host.active_parameter().parameter.get().map(|parameter| parameter.fault().is_none());
     let shows_votes =
         use_memo((is_about_votes, movable), |_| std::cell::Cell::new(is_about_votes.unwrap_or(!movable)));
     let tab = |name: quorate::model::Text, is_votes: bool| {
@@ -196,9 +201,9 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         html! { <button type="button" aria-pressed={(shows_votes.get() == is_votes).to_string()} {onclick}>{ name.get(lang) }</button> }
     };
     let is_live = host.read(Session::is_live);
-    let has_transport = host.read(sandbox::is_open)
-        && !(host.is_embedded() && host.page().asked().controls == Controls::None);
-    let controls = has_transport.then(|| sandbox::transport(host, lang));
+    let has_transport = host.read(sandbox::is_sandbox_open)
+        && !(host.is_embedded() && host.page().url_options().controls == EmbedControls::None);
+    let controls = has_transport.then(|| sandbox::render_playback_controls(host, lang));
     let onfocusin = {
         let focused = Rc::clone(&focused);
         Callback::from(move |_: FocusEvent| *focused.borrow_mut() = true)
@@ -210,29 +215,29 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
     html! {
         <main class={classes!("watch-main", is_alone.then_some("alone"), is_lecture.then_some("lecture"), is_inviting.then_some("fresh"), has_logs.then_some("given-logs"), (has_votes && shows_votes.get()).then_some("shows-votes"))} ref={main}>
             <section class="page-stage" aria-label={words::STAGE.get(lang)}>
-                <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} {controls} />
+                <ClusterDiagram key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} {controls} />
             </section>
-            <section class="say" {onfocusin} {onfocusout}>{ if is_live { sandbox::panel(panel) } else { sentence(props, &seen, (*next).as_ref()) } }</section>
+            <section class="say" {onfocusin} {onfocusout}>{ if is_live { sandbox::render_panel(panel) } else { render_caption(props, &snapshot, (*next).as_ref()) } }</section>
             if has_votes { <div class="watch-tabs">{ tab(words::TIMELINE, false) }{ tab(host.read(votes::title), true) }</div> }
             <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>
-                { steps(&seen, lang) }
-                <Glance panel={panel.clone()} {movable} {has_strip} />
+                { render_progress(&snapshot, lang) }
+                <CompactTimeline panel={panel.clone()} {movable} {has_strip} />
             </section>
-            if has_votes { <Votes ..panel.clone() /> }
+            if has_votes { <VotesPanel ..panel.clone() /> }
         </main>
     }
 }
 
 /// Returns a reference for the main panel, and scrolls that panel to the top whenever a new caption appears.
 #[hook]
-fn use_scroll_reset(host: &Host, seen: &Seen) -> NodeRef {
+fn use_scroll_reset(host: &Host, snapshot: &WatchSnapshot) -> NodeRef {
     let main = use_node_ref();
     {
         let (main, opened) = (main.clone(), ByAddress(host.read(|session| Rc::clone(session.opened()))));
-        let place = seen.telling.as_ref().map(|telling| telling.place);
-        let told = (opened, place, seen.goal.as_ref().map(|trial| trial.beat));
+        let place = snapshot.narration.as_ref().map(|narration| narration.place);
+        let told = (opened, place, snapshot.goal.as_ref().map(|trial| trial.beat));
         // Do not scroll after an edit, so that the control stays under the user's finger.
-        let is_answer = seen.has_table;
+        let is_answer = snapshot.has_changes_table;
         use_effect_with(told, move |_| {
             if let Some(main) = main.cast::<web_sys::Element>().filter(|_| !is_answer) {
                 main.set_scroll_top(0);
@@ -246,7 +251,7 @@ fn use_scroll_reset(host: &Host, seen: &Seen) -> NodeRef {
 /// full controls.
 fn has_controls(host: &Host) -> bool {
     match host.is_embedded() {
-        true => host.page().asked().controls == Controls::Full,
+        true => host.page().url_options().controls == EmbedControls::Full,
         false => !host.read(|session| is_exercise(session.origin())),
     }
 }
@@ -255,14 +260,17 @@ fn has_controls(host: &Host) -> bool {
 const STEPS_MAX: usize = 50;
 
 /// Renders the narration's progress indicator. In a long narration, each segment represents several steps.
-fn steps(seen: &Seen, lang: Lang) -> Html {
-    let Some(Telling { place, stops, .. }) =
-        seen.telling.as_ref().filter(|_| seen.goal.is_none() && seen.headlined.is_none())
+fn render_progress(snapshot: &WatchSnapshot, lang: Lang) -> Html {
+    let Some(NarrationView { place, stops, .. }) = snapshot
+        .narration
+        .as_ref()
+        .filter(|_| snapshot.goal.is_none() && snapshot.comparison_in_caption.is_none())
     else {
         return html! { <div class="watch-steps"></div> };
     };
     let (place, stops) = (*place, *stops);
-    let name = say(words::WATCH_STEP, lang, &[("n", &(place + 1).to_string()), ("all", &stops.to_string())]);
+    let name =
+        localize(words::WATCH_STEP, lang, &[("n", &(place + 1).to_string()), ("all", &stops.to_string())]);
     let steps = stops.min(STEPS_MAX);
     html! {
         <div class="watch-steps" role="img" aria-label={name}>
@@ -274,8 +282,8 @@ fn steps(seen: &Seen, lang: Lang) -> Html {
 /// Returns the indices of the current question's answers in display order. Gallery scenarios usually list the
 /// correct answer second, and stored answers depend on that order, so a hash of its text determines where it is
 /// shown.
-fn order(session: &Session) -> Vec<usize> {
-    let (lesson, asked) = (session.origin(), session.telling(Lang::En).and_then(|telling| telling.ask));
+fn answer_display_order(session: &Session) -> Vec<usize> {
+    let (lesson, asked) = (session.origin(), session.telling(Lang::En).and_then(|narration| narration.ask));
     let Some(question) = asked else { return Vec::new() };
     let mut order: Vec<usize> = (0..question.answers.len()).collect();
     // Single-word answers, such as numbers, keep their original order.
@@ -289,77 +297,83 @@ fn order(session: &Session) -> Vec<usize> {
 
 /// Submits the answer at the given display position. The run stays paused after a wrong answer, so that the reader
 /// can study the explanation, and while presenting, so that the speaker decides when to continue.
-pub(crate) fn answer(host: &Host, mode: Mode, place: usize) {
-    let Some(answer) = host.read(order).get(place).copied() else { return };
-    host.act(Action::Answer(answer));
-    if mode == Mode::Present || host.read(|session| session.telling(Lang::En).as_ref().is_some_and(is_wrong))
+pub(crate) fn submit_answer(host: &Host, mode: PageMode, place: usize) {
+    let Some(answer) = host.read(answer_display_order).get(place).copied() else { return };
+    host.dispatch(Action::Answer(answer));
+    if mode == PageMode::Present
+        || host.read(|session| session.telling(Lang::En).as_ref().is_some_and(has_wrong_answer))
     {
-        host.act(Action::Pause);
+        host.dispatch(Action::Pause);
     }
 }
 
 /// Returns whether the current question was answered incorrectly.
-fn is_wrong(telling: &Telling) -> bool {
-    matches!((&telling.ask, telling.answer), (Some(question), Some(Answer::Given(own))) if !question.is_right(own))
+fn has_wrong_answer(narration: &NarrationView) -> bool {
+    matches!((&narration.ask, narration.answer), (Some(question), Some(QuestionResponse::Given(own))) if !question.is_right(own))
 }
 
 /// Returns feedback that confirms a correct answer or states the correct one.
-fn verdict(question: &Question, answer: Answer, lang: Lang) -> String {
+fn answer_feedback(question: &Question, answer: QuestionResponse, lang: Lang) -> String {
     let right = [("right", question.right().get(lang))];
     match answer {
-        Answer::Given(place) if question.is_right(place) => words::ANSWER_RIGHT.get(lang).to_owned(),
-        Answer::Given(_) => say(words::ANSWER_WRONG, lang, &right),
-        Answer::Shown => say(words::ANSWER_SHOWN, lang, &right),
+        QuestionResponse::Given(place) if question.is_right(place) => {
+            words::ANSWER_RIGHT.get(lang).to_owned()
+        }
+        QuestionResponse::Given(_) => localize(words::ANSWER_WRONG, lang, &right),
+        QuestionResponse::Shown => localize(words::ANSWER_SHOWN, lang, &right),
     }
 }
 
 /// Renders the caption and its buttons. `next` is the scenario that follows this lesson.
-fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
+fn render_caption(props: &WatchViewProps, snapshot: &WatchSnapshot, next: Option<&Scenario>) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let lang = *lang;
-    let (caption, headlined) = (current_caption(host, seen, lang), seen.headline());
+    let (caption, headlined) = (current_caption(host, snapshot, lang), snapshot.headline());
     // The Details view shows the headline separately.
-    let kept = (seen.goal.is_none() && !seen.playing && headlined.is_none()).then(|| caption.clone());
-    host.read(|session| host.keep_sentence(session, kept));
-    let question = seen.telling.as_ref().filter(|telling| telling.answer.is_none() && headlined.is_none());
-    let question = question.and_then(|telling| telling.ask.as_ref());
+    let kept = (snapshot.goal.is_none() && !snapshot.playing && headlined.is_none()).then(|| caption.clone());
+    host.read(|session| host.save_caption(session, kept));
+    let question =
+        snapshot.narration.as_ref().filter(|narration| narration.answer.is_none() && headlined.is_none());
+    let question = question.and_then(|narration| narration.ask.as_ref());
     let answers = question.map(|question| {
-        let answers = host.read(order).into_iter().enumerate().map(|(place, answer_at)| {
-            let (text, host, mode) = (host.authored(question.answers[answer_at].0.get(lang)), host.clone(), props.mode);
-            let onclick = Callback::from(move |_: MouseEvent| answer(&host, mode, place));
+        let answers = host.read(answer_display_order).into_iter().enumerate().map(|(place, answer_at)| {
+            let (text, host, mode) = (host.format_author_text(question.answers[answer_at].0.get(lang)), host.clone(), props.mode);
+            let onclick = Callback::from(move |_: MouseEvent| submit_answer(&host, mode, place));
             html! { <button key={place} class="btn" type="button" {onclick}>{ text }</button> }
         });
-        html! { <div id="picks" class="picks" role="group" tabindex="-1" aria-label={host.named(&caption.text)}>{ for answers }</div> }
+        html! { <div id="picks" class="picks" role="group" tabindex="-1" aria-label={host.apply_names(&caption.text)}>{ for answers }</div> }
     });
-    let button = question.is_none().then(|| primary_action(props, seen, next));
+    let button = question.is_none().then(|| primary_action(props, snapshot, next));
     // The button stays the same element whatever its text, so that it keeps the focus.
     let button = button.map(|(text, onclick)| {
-        let class = if seen.playing { "btn next" } else { "go" };
+        let class = if snapshot.playing { "btn next" } else { "go" };
         html! { <button key="main" id="go-on" {class} type="button" {onclick}>{ text }</button> }
     });
-    let others = secondary_buttons(host, seen, next, lang);
+    let others = secondary_buttons(host, snapshot, next, lang);
     // An audience must not see what the speaker has answered before.
-    let is_own_question = props.mode != Mode::Present
+    let is_own_question = props.mode != PageMode::Present
         && headlined.is_none()
-        && seen.telling.as_ref().is_some_and(|telling| telling.ask.is_some());
-    let tied = |text: &str| host.read(|session| ties::tied(text, session.focused(), lang));
-    let broken = (caption.mood == view::Mood::Broken).then_some("broken");
-    let past_words = (seen.playing && seen.is_past && !seen.is_proving).then_some("past");
-    let long = (caption.text.len() > LONG_BYTES).then_some("long");
+        && snapshot.narration.as_ref().is_some_and(|narration| narration.ask.is_some());
+    let tied =
+        |text: &str| host.read(|session| caption_links::render_linked_caption(text, session.focused(), lang));
+    let broken = (caption.mood == view::CaptionKind::Broken).then_some("broken");
+    let past_words =
+        (snapshot.playing && snapshot.is_past_caption && !snapshot.is_replaying_goal).then_some("past");
+    let long = (caption.text.len() > LONG_CAPTION_BYTES).then_some("long");
     html! {
         <>
             <div class={classes!("say-words", broken, long, past_words, headlined.map(|_| "answer"))}>
-                <div role="status" aria-live="polite" aria-atomic="true" aria-busy={headlined.is_some_and(|changed| changed.is_pending).to_string()}>
-                    <h2>{ tied(&words::unbroken(&caption.text)) }</h2>
+                <div role="status" aria-live="polite" aria-atomic="true" aria-busy={headlined.is_some_and(|changed| changed.is_cause_pending).to_string()}>
+                    <h2>{ tied(&words::with_non_breaking_spaces(&caption.text)) }</h2>
                     <p>{ tied(&caption.small) }</p>
-                    if is_own_question { { host.earlier_answer(&props.panel) } }
+                    if is_own_question { { host.render_earlier_answer(&props.panel) } }
                 </div>
                 { for answers }
-                if seen.goal.is_some() && !seen.is_proving { { host.tools(&props.panel, &props.on_mode) } }
+                if snapshot.goal.is_some() && !snapshot.is_replaying_goal { { host.render_goal_controls(&props.panel, &props.on_mode) } }
             </div>
-            if seen.has_table { { host.changes(&props.panel) } }
+            if snapshot.has_changes_table { { host.render_changes_table(&props.panel) } }
             <div class="say-do">
-                if seen.goal.is_some() { { host.goal(&props.panel, false) } }
+                if snapshot.goal.is_some() { { host.render_goal(&props.panel, false) } }
                 <span class="going">{ for others.into_iter().flatten().chain(button) }</span>
             </div>
         </>
@@ -367,37 +381,43 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
 }
 
 /// Returns the caption to display. An answer, the headline of an edit or a goal takes precedence over the narration.
-fn current_caption(host: &Host, seen: &Seen, lang: Lang) -> Caption {
-    let mut caption = seen.telling.as_ref().map(|telling| telling.caption.clone()).unwrap_or_default();
-    if let Some(trial) = seen.goal.as_ref().filter(|_| !seen.playing || seen.is_proving) {
+fn current_caption(host: &Host, snapshot: &WatchSnapshot, lang: Lang) -> Caption {
+    let mut caption =
+        snapshot.narration.as_ref().map(|narration| narration.caption.clone()).unwrap_or_default();
+    if let Some(trial) = snapshot.goal.as_ref().filter(|_| !snapshot.playing || snapshot.is_replaying_goal) {
         let (say, more) = (trial.say.0.get(lang), trial.say.1.get(lang));
         let why =
             host.read(|session| session.origin().staging(trial.beat).map(|staging| staging.why.clone()));
         let why = why.as_ref().map(|why| why.get(lang)).filter(|why| !why.is_empty());
-        let (text, small) = if trial.is_reached() && !seen.is_proving {
-            (goal::result(trial).get(lang), why.unwrap_or(say))
+        let (text, small) = if trial.is_reached() && !snapshot.is_replaying_goal {
+            (goal::reached_message(trial).get(lang), why.unwrap_or(say))
         } else {
             (say, more)
         };
-        caption = Caption { text: host.quoted(text), small: host.quoted(small), ..Caption::default() };
-    }
-    if let Some(telling) = &seen.telling
-        && let (Some(question), Some(answer)) = (&telling.ask, telling.answer)
-    {
-        caption.small = host.quoted(&verdict(question, answer, lang));
-    }
-    if let Some(answer) = &seen.answer {
         caption = Caption {
-            text: host.quoted(answer),
-            small: host.quoted(&host.read(|session| title(session, lang))),
+            text: host.mark_author_text(text),
+            small: host.mark_author_text(small),
             ..Caption::default()
         };
     }
-    if let Some(changed) = seen.headline() {
-        let mood = if changed.is_alarming { view::Mood::Broken } else { view::Mood::Telling };
+    if let Some(narration) = &snapshot.narration
+        && let (Some(question), Some(answer)) = (&narration.ask, narration.answer)
+    {
+        caption.small = host.mark_author_text(&answer_feedback(question, answer, lang));
+    }
+    if let Some(answer) = &snapshot.cluster_failure_verdict {
+        caption = Caption {
+            text: host.mark_author_text(answer),
+            small: host.mark_author_text(&host.read(|session| scenario_title(session, lang))),
+            ..Caption::default()
+        };
+    }
+    if let Some(changed) = snapshot.headline() {
+        let mood =
+            if changed.is_failing_or_unsafe { view::CaptionKind::Broken } else { view::CaptionKind::Telling };
         caption = Caption {
             text: changed.headline.get(lang).to_owned(),
-            small: host.reason(lang),
+            small: host.describe_change_cause(lang),
             mood,
             alert: None,
         };
@@ -407,93 +427,101 @@ fn current_caption(host: &Host, seen: &Seen, lang: Lang) -> Caption {
 
 fn act_on_click(host: &Host, action: Action) -> Callback<MouseEvent> {
     let host = host.clone();
-    Callback::from(move |_: MouseEvent| host.act(action.clone()))
+    Callback::from(move |_: MouseEvent| host.dispatch(action.clone()))
 }
 
 /// Returns the label and the click handler of the button that opens the next lesson.
 fn next_lesson_action(host: &Host, next: &Scenario, lang: Lang) -> (String, Callback<MouseEvent>) {
-    let title = in_a_minute(next, lang).unwrap_or_else(|| next.title.get(lang).to_owned());
+    let title = intro_story_title(next, lang).unwrap_or_else(|| next.title.get(lang).to_owned());
     (
-        say(words::GOAL_NEXT, lang, &[("title", &title)]),
+        localize(words::GOAL_NEXT, lang, &[("title", &title)]),
         act_on_click(host, Action::Open(Box::new(next.clone()), None)),
     )
 }
 
 /// Returns the label and the click handler of the main button, which is shown unless a question awaits an answer.
 fn primary_action(
-    props: &WatchProps,
-    seen: &Seen,
+    props: &WatchViewProps,
+    snapshot: &WatchSnapshot,
     next: Option<&Scenario>,
 ) -> (String, Callback<MouseEvent>) {
-    let (host, lang, headlined) = (&props.panel.host, props.panel.lang, seen.headline());
+    let (host, lang, headlined) = (&props.panel.host, props.panel.lang, snapshot.headline());
     let button =
         |label: quorate::model::Text, action| (label.get(lang).to_owned(), act_on_click(host, action));
-    match &seen.goal {
-        None if seen.answer.is_some() || headlined.is_some() => {
+    match &snapshot.goal {
+        None if snapshot.cluster_failure_verdict.is_some() || headlined.is_some() => {
             let (host, from) =
                 (host.clone(), headlined.and_then(|changed| changed.comparison.first_new_fault()));
             let again = Callback::from(move |_: MouseEvent| {
-                let from = Time(from.map_or(0, |from| from.0.saturating_sub(LEAD_IN.0)));
-                host.act(Action::Seek(from.max(host.read(|session| session.scenario().start))));
-                host.act(Action::Play);
+                let from = Time(from.map_or(0, |from| from.0.saturating_sub(REPLAY_LEAD_IN.0)));
+                host.dispatch(Action::Seek(from.max(host.read(|session| session.scenario().start))));
+                host.dispatch(Action::Play);
             });
             (words::WATCH_IT_HAPPEN.get(lang).to_owned(), again)
         }
-        None if !seen.playing && !seen.is_last_step() && seen.telling.as_ref().is_some_and(is_wrong) => {
-            let resumes = !seen.at_end && props.mode != Mode::Present;
+        None if !snapshot.playing
+            && !snapshot.is_last_step()
+            && snapshot.narration.as_ref().is_some_and(has_wrong_answer) =>
+        {
+            let resumes = !snapshot.at_end && props.mode != PageMode::Present;
             button(words::GOAL_ON, if resumes { Action::Play } else { Action::Tell(1) })
         }
-        None if seen.left => button(words::GOAL_TRY, Action::Tell(0)),
-        _ if seen.playing => button(words::WATCH_NEXT, Action::Tell(1)),
+        None if snapshot.has_left_goal => button(words::GOAL_TRY, Action::Tell(0)),
+        _ if snapshot.playing => button(words::WATCH_NEXT, Action::Tell(1)),
         Some(trial) if !trial.is_reached() => button(words::WATCH_IT_HAPPEN, Action::Replay),
         Some(trial) if !trial.is_last => button(words::GOAL_ON, Action::Tell(1)),
         Some(_) => match next {
             Some(next) => next_lesson_action(host, next, lang),
             None => {
                 let (text, shown) = match host.read(is_handout) && !host.is_embedded() {
-                    true => (HAND_IN, Shown::Class(Step::HandIn)),
-                    false => (words::GOAL_MORE, Shown::Gallery),
+                    true => (HAND_IN, DialogKind::Classroom(ClassroomDialog::HandIn)),
+                    false => (words::GOAL_MORE, DialogKind::Gallery),
                 };
-                (text.get(lang).to_owned(), host.shows(shown))
+                (text.get(lang).to_owned(), host.show_dialog_on_click(shown))
             }
         },
-        None if seen.fresh => {
+        None if snapshot.is_at_start => {
             let s = host.read(|session| session.telling_seconds(lang)).to_string();
-            (say(words::WATCH_START, lang, &[("n", &s)]), act_on_click(host, Action::Play))
+            (localize(words::WATCH_START, lang, &[("n", &s)]), act_on_click(host, Action::Play))
         }
-        None if seen.at_end => button(words::WATCH_AGAIN, Action::Play),
+        None if snapshot.at_end => button(words::WATCH_AGAIN, Action::Play),
         None => button(words::WATCH_PLAY, Action::Play),
     }
 }
 
 /// Renders the buttons that precede the main button, in display order.
-fn secondary_buttons(host: &Host, seen: &Seen, next: Option<&Scenario>, lang: Lang) -> [Option<Html>; 7] {
+fn secondary_buttons(
+    host: &Host,
+    snapshot: &WatchSnapshot,
+    next: Option<&Scenario>,
+    lang: Lang,
+) -> [Option<Html>; 7] {
     let act = |action| act_on_click(host, action);
-    let (headlined, is_last) = (seen.headline(), seen.is_last_step());
-    let on = if seen.left && !is_last {
+    let (headlined, is_last) = (snapshot.headline(), snapshot.is_last_step());
+    let on = if snapshot.has_left_goal && !is_last {
         Some((words::WATCH_NEXT.get(lang).to_owned(), act(Action::Tell(1))))
     } else {
-        next.filter(|_| seen.goal.is_none()).map(|next| next_lesson_action(host, next, lang))
+        next.filter(|_| snapshot.goal.is_none()).map(|next| next_lesson_action(host, next, lang))
     };
     let on = on.map(|(text, onclick)| {
         html! { <button key="on" class="btn" type="button" {onclick}>{ text }</button> }
     });
     // After reaching a goal, the reader can watch how it happens.
-    let replay = seen.goal.as_ref().filter(|trial| trial.is_reached() && !seen.playing).map(|_| {
+    let replay = snapshot.goal.as_ref().filter(|trial| trial.is_reached() && !snapshot.playing).map(|_| {
         html! { <button key="replay" class="btn" type="button" onclick={act(Action::Replay)}>{ words::WATCH_IT_HAPPEN.get(lang) }</button> }
     });
     // During that replay, the main button steps to the next event, and this one continues the lesson.
-    let past = seen.goal.as_ref().filter(|trial| trial.is_reached() && !trial.is_last && seen.playing && !seen.is_proving).map(|_| {
+    let past = snapshot.goal.as_ref().filter(|trial| trial.is_reached() && !trial.is_last && snapshot.playing && !snapshot.is_replaying_goal).map(|_| {
         let host = host.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            host.act(Action::Pause);
-            host.act(Action::Tell(1));
+            host.dispatch(Action::Pause);
+            host.dispatch(Action::Tell(1));
         });
         html! { <button key="past" class="btn" type="button" {onclick}>{ words::GOAL_ON.get(lang) }</button> }
     });
     // The story does not describe an edited run, so offer a way back to it, unless that would discard the user's code.
     let has_same_code = host.read(|session| session.scenario().script() == session.opened().script());
-    let back = (seen.has_left_story && has_same_code).then(|| {
+    let back = (snapshot.has_left_story && has_same_code).then(|| {
         html! { <button key="back" class="btn" type="button" onclick={act(Action::Revert)}>{ words::BACK_TO_LESSON.get(lang) }</button> }
     });
     // Undo also leaves a counterexample that a search has opened.
@@ -503,14 +531,14 @@ fn secondary_buttons(host: &Host, seen: &Seen, next: Option<&Scenario>, lang: La
             && session.can_undo_redo().0
     };
     // If the table of changes is shown, each edit already has its own undo button.
-    let undo = (seen.goal.is_none() && !(seen.has_table && seen.has_left_story) && host.read(|session| session.is_edited() || is_found(session))).then(|| {
+    let undo = (snapshot.goal.is_none() && !(snapshot.has_changes_table && snapshot.has_left_story) && host.read(|session| session.is_edited() || is_found(session))).then(|| {
         let name = words::UNDO.get(lang);
         html! { <button key="undo" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Undo)}>{ icon(Icon::Undo) }</button> }
     });
-    let before = (seen.goal.is_none() && seen.answer.is_none() && headlined.is_none() && seen.telling.as_ref().is_some_and(|telling| telling.place > 0)).then(|| {
+    let before = (snapshot.goal.is_none() && snapshot.cluster_failure_verdict.is_none() && headlined.is_none() && snapshot.narration.as_ref().is_some_and(|narration| narration.place > 0)).then(|| {
         html! { <button key="before" class="btn" type="button" onclick={act(Action::Tell(-1))}>{ words::WATCH_BACK.get(lang) }</button> }
     });
-    let pause = seen.playing.then(|| {
+    let pause = snapshot.playing.then(|| {
         let name = words::WATCH_PAUSE.get(lang);
         html! { <button key="pause" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Pause)}>{ icon(Icon::Pause) }</button> }
     });

@@ -20,11 +20,11 @@ pub(crate) use chrome::*;
 pub(crate) use controls::*;
 pub(crate) use inspect::*;
 pub(crate) use setup::*;
-pub(crate) use terms::{field_text, in_a_minute, manner_text, round_word, title};
+pub(crate) use terms::{field_label, intro_story_title, manner_text, round_name, scenario_title};
 pub(crate) use watch::*;
 
-use quorate::model::{Lang, Span, Text, Time, fill};
-pub(crate) use quorate::view::names::within;
+use quorate::model::{Lang, Span, Text, Time, fill_template};
+pub(crate) use quorate::view::names::mid_sentence_case;
 
 /// Declares a translatable text constant for each pair of a name and its English text.
 macro_rules! words {
@@ -35,15 +35,15 @@ macro_rules! words {
 pub(crate) use words;
 
 /// Translates a text and replaces each `{name}` placeholder with its value.
-pub(crate) fn say(text: Text, lang: Lang, values: &[(&str, &str)]) -> String {
+pub(crate) fn localize(text: Text, lang: Lang, values: &[(&str, &str)]) -> String {
     let value = |name: &str| values.iter().find(|(known, _)| *known == name).map_or("", |(_, value)| value);
     let mut out = String::new();
-    fill(&mut out, text.get(lang), lang, &|out, name| out.push_str(value(name)));
+    fill_template(&mut out, text.get(lang), lang, &|out, name| out.push_str(value(name)));
     out
 }
 
 /// Replaces spaces by non-breaking ones within sums, and between a number and its unit: `3 + 2 = 5 votes`.
-pub(crate) fn unbroken(text: &str) -> String {
+pub(crate) fn with_non_breaking_spaces(text: &str) -> String {
     let is_sign = |word: &str| matches!(word, "+" | "=" | "/");
     let is_number = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit());
     let mut out = String::with_capacity(text.len());
@@ -59,33 +59,33 @@ pub(crate) fn unbroken(text: &str) -> String {
 }
 
 /// Formats a number with at most `decimals` decimal places and no trailing zeros.
-pub(crate) fn number(value: f64, decimals: usize) -> String {
+pub(crate) fn format_number(value: f64, decimals: usize) -> String {
     let text = format!("{value:.decimals$}");
     if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
 }
 
 /// Truncates a text to `most` characters and appends an ellipsis, or returns `None` if the text is short enough.
-pub(crate) fn cut(text: &str, most: usize) -> Option<String> {
+pub(crate) fn truncate_with_ellipsis(text: &str, most: usize) -> Option<String> {
     text.char_indices().nth(most).map(|(end, _)| format!("{}…", &text[..end]))
 }
 
 /// Formats a duration in a suitable unit, such as `850 µs`, `12.5 ms` or `1.5 s`.
-pub(crate) fn span(us: u64) -> String {
-    let (value, unit) = in_unit(us, us);
-    format!("{} {}", number(value, 2), UNITS[usize::from(unit)])
+pub(crate) fn format_span(us: u64) -> String {
+    let (value, unit) = scale_to_unit(us, us);
+    format!("{} {}", format_number(value, 2), TIME_UNITS[usize::from(unit)])
 }
 
 /// Formats a range of durations, such as `8–14 ms`.
-pub(crate) fn span_range(least: u64, most: u64) -> String {
-    let (low, unit) = in_unit(least, most);
-    let (high, _) = in_unit(most, most);
+pub(crate) fn format_span_range(least: u64, most: u64) -> String {
+    let (low, unit) = scale_to_unit(least, most);
+    let (high, _) = scale_to_unit(most, most);
     if least == most {
-        return span(most);
+        return format_span(most);
     }
-    format!("{}–{} {}", number(low, 2), number(high, 2), UNITS[usize::from(unit)])
+    format!("{}–{} {}", format_number(low, 2), format_number(high, 2), TIME_UNITS[usize::from(unit)])
 }
 
-fn in_unit(us: u64, size: u64) -> (f64, u8) {
+fn scale_to_unit(us: u64, size: u64) -> (f64, u8) {
     let us = us as f64;
     match size {
         0 | 1_000..1_000_000 => (us / 1e3, 1),
@@ -95,10 +95,10 @@ fn in_unit(us: u64, size: u64) -> (f64, u8) {
 }
 
 /// The symbols of the time units, smallest first. They are not translated.
-const UNITS: [&str; 3] = ["µs", "ms", "s"];
+const TIME_UNITS: [&str; 3] = ["µs", "ms", "s"];
 
 /// Formats a point in time with thin spaces as thousands separators, such as `1 216.4 ms`.
-pub(crate) fn moment(at: Time) -> String {
+pub(crate) fn format_time(at: Time) -> String {
     let tenths = at.0 / 100;
     let (whole, tenth) = (tenths / 10, tenths % 10);
     let mut digits = whole.to_string();
@@ -107,22 +107,22 @@ pub(crate) fn moment(at: Time) -> String {
         place -= 3;
         digits.insert(place, '\u{202f}');
     }
-    format!("{digits}.{tenth} {}", UNITS[1])
+    format!("{digits}.{tenth} {}", TIME_UNITS[1])
 }
 
 /// Formats a latency in ms.
-pub(crate) fn latency(length: Span) -> String {
+pub(crate) fn format_latency(length: Span) -> String {
     let ms = length.as_ms();
-    format!("{} {}", number(ms, if ms < 100.0 { 1 } else { 0 }), UNITS[1])
+    format!("{} {}", format_number(ms, if ms < 100.0 { 1 } else { 0 }), TIME_UNITS[1])
 }
 
 /// Formats parts per million as a percentage, such as `2.5 %`.
-pub(crate) fn percent_ppm(ppm: u32) -> String {
-    format!("{} %", number(f64::from(ppm) / 1e4, 2))
+pub(crate) fn format_ppm_as_percent(ppm: u32) -> String {
+    format!("{} %", format_number(f64::from(ppm) / 1e4, 2))
 }
 
 /// Converts the first letter of a text to upper case.
-pub(crate) fn capital(text: &str) -> String {
+pub(crate) fn capitalize(text: &str) -> String {
     // A single letter stays as it is: a register is called `x`, not `X`.
     if text.chars().nth(1).is_none() {
         return text.to_owned();

@@ -1,13 +1,13 @@
 //! Display names for scenarios, their fields and a protocol's rounds.
 
-use super::say;
+use super::localize;
 use quorate::model::{Lang, Spec, Text};
 use quorate::scenario::Scenario;
 use quorate::session::Session;
 use quorate::sim::{FaultType, Shutdown};
 
 /// Returns the scenario's title. An untitled scenario is named after its original, its protocol or its size.
-pub(crate) fn title(session: &Session, lang: Lang) -> String {
+pub(crate) fn scenario_title(session: &Session, lang: Lang) -> String {
     let scenario = session.scenario();
     match (scenario.title.get(lang), session.opened().title.get(lang)) {
         ("", original)
@@ -16,28 +16,28 @@ pub(crate) fn title(session: &Session, lang: Lang) -> String {
                 && scenario.spec().id == session.opened().spec().id =>
         {
             // The original's title may state an outcome that the edit has changed, so it is only quoted.
-            match in_a_minute(session.opened(), lang) {
-                Some(story) => say(super::EDITED_STORY, lang, &[("title", &story)]),
-                None => say(super::VARIANT, lang, &[("title", original)]),
+            match intro_story_title(session.opened(), lang) {
+                Some(story) => localize(super::EDITED_STORY, lang, &[("title", &story)]),
+                None => localize(super::VARIANT, lang, &[("title", original)]),
             }
         }
         ("", _) if session.is_live() => {
-            say(super::SANDBOX_OF, lang, &[("protocol", scenario.spec().name.get(lang))])
+            localize(super::SANDBOX_OF, lang, &[("protocol", scenario.spec().name.get(lang))])
         }
-        ("", _) => say(super::UNTITLED, lang, &[("n", &scenario.weights.len().to_string())]),
+        ("", _) => localize(super::UNTITLED, lang, &[("n", &scenario.weights.len().to_string())]),
         (title, _) => title.to_owned(),
     }
 }
 
 /// Returns a title such as "Raft in a minute" if the scenario is its protocol's introductory story.
-pub(crate) fn in_a_minute(scenario: &Scenario, lang: Lang) -> Option<String> {
+pub(crate) fn intro_story_title(scenario: &Scenario, lang: Lang) -> Option<String> {
     let is_minute = !scenario.story.is_empty()
         && scenario.entry.scenarios.first().is_some_and(|(id, _)| *id == scenario.id);
-    is_minute.then(|| say(super::IN_A_MINUTE, lang, &[("protocol", scenario.spec().name.get(lang))]))
+    is_minute.then(|| localize(super::IN_A_MINUTE, lang, &[("protocol", scenario.spec().name.get(lang))]))
 }
 
 /// Returns the display name of a scenario field.
-pub(crate) fn field_text(field: &str) -> Text {
+pub(crate) fn field_label(field: &str) -> Text {
     match field {
         "weights" => super::FIELD_WEIGHTS,
         "thresholds" => super::FIELD_THRESHOLDS,
@@ -71,6 +71,6 @@ pub(crate) const fn manner_text(kind: &FaultType) -> Option<Text> {
 
 /// Returns the protocol's name for the round number, such as term or view, that a forged message increments or
 /// decrements.
-pub(crate) fn round_word(spec: &Spec) -> Text {
+pub(crate) fn round_name(spec: &Spec) -> Text {
     spec.byzantine.map_or(spec.epoch.name, |own| own.round)
 }

@@ -1,14 +1,14 @@
 //! ABD's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::{Abd, READ, Set, WRITE};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, scenarios};
 use crate::check::linear::Model;
-use crate::check::{Answered, Answers, Goals, Ground, Validity, Versions};
+use crate::check::{ClientAnswered, Goals, ProgressRequirements, TimelyReplies, Validity, Versions};
 use crate::model::{Protocol, Span};
 
 impl Listed for Abd {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "providing shared read/write registers to nodes that communicate only by messages"
@@ -46,8 +46,8 @@ impl Listed for Abd {
         goals: |setup| {
             let resend = Set::of(setup.settings).resend.most.0;
             Goals {
-                eventually: vec![(Box::new(Answers::new(GROUND)), Span(4 * resend))],
-                sometimes: vec![Box::new(Answered)],
+                eventually: vec![(Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS)), Span(4 * resend))],
+                sometimes: vec![Box::new(ClientAnswered)],
             }
         },
         model: Some(Model::Kv),
@@ -64,7 +64,7 @@ impl Listed for Abd {
     };
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[(READ, Abd::SPEC.phases[READ].name), (WRITE, Abd::SPEC.phases[WRITE].name)],
     epoch: Abd::SPEC.epoch,
     torn: None,

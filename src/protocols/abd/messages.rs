@@ -1,7 +1,7 @@
 //! The messages between nodes.
 
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Command, Fact, Forge, Forgery, Held, Key, RequestId, Value};
+use crate::model::{self, Ballot, Command, Fact, Forge, Forgery, Key, RegisterVersion, RequestId, Value};
 
 /// A replica's copy of a register: a value and its tag. Every replica starts with [`Tagged::default`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -16,8 +16,8 @@ pub struct Tagged {
 
 impl Tagged {
     /// Converts the register to the protocol-independent form used to inspect a node's state.
-    pub(super) const fn held(self, key: Key) -> Held {
-        Held { key, version: self.tag, from: Ballot::ZERO, by: self.by, value: self.value }
+    pub(super) const fn to_register_view(self, key: Key) -> RegisterVersion {
+        RegisterVersion { key, version: self.tag, from: Ballot::ZERO, by: self.by, value: self.value }
     }
 }
 

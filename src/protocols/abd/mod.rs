@@ -86,14 +86,14 @@ pub use why::Why;
 
 use crate::model::declare::fields;
 use crate::model::{
-    self, Arg, ArgKind, Cell, CellState, Field, Gathering, Held, Input, Inspection, Key, LocalTime, NodeId,
-    NodeSet, Op, Outcome, Packed, Protocol, RequestId, Setup, Spec, WritePath,
+    self, Arg, ArgKind, CellState, Input, Inspection, InspectorField, Key, LocalTime, NodeId, NodeSet, Op,
+    Outcome, Packed, Protocol, QuorumProgress, RegisterVersion, RequestId, Setup, Spec, StateCell, WritePath,
 };
 use crate::quorum::Rule;
-use operation::Operations;
+use operation::PendingOperations;
 use std::collections::BTreeMap;
 
-type Turn<'a> = model::Turn<'a, Abd>;
+type StepContext<'a> = model::StepContext<'a, Abd>;
 
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -122,8 +122,8 @@ pub struct Config {
     replicas: NodeSet,
     /// Whether the user has changed the weights or quorum thresholds during the run. If so, a node that was the
     /// single writer before the change may still be writing.
-    edited: bool,
-    set: Set,
+    quorum_rule_was_edited: bool,
+    settings: Set,
     flaws: Flaws,
 }
 
@@ -131,7 +131,7 @@ pub struct Config {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Abd {
     disk: Durable,
-    operations: Operations,
+    operations: PendingOperations,
 }
 
 impl Protocol for Abd {
@@ -148,36 +148,40 @@ impl Protocol for Abd {
         let rule = setup.rule.clone();
         Config {
             replicas: rule.voters(),
-            edited: setup.began.is_some(),
-            set: Set::of(setup.settings),
+            quorum_rule_was_edited: setup.began.is_some(),
+            settings: Set::of(setup.settings),
             flaws: Flaws::of(setup.settings),
             rule,
         }
     }
 
-    fn boot(disk: Durable, turn: &mut Turn<'_>) -> Self {
+    fn boot(disk: Durable, ctx: &mut StepContext<'_>) -> Self {
         if disk == Durable::default() {
-            turn.because(Why::Start {});
+            ctx.because(Why::Start {});
         } else {
-            turn.because(Why::Restart { registers: disk.registers.len() as u32 });
+            ctx.because(Why::Restart { registers: disk.registers.len() as u32 });
         }
-        Self { disk, operations: Operations::default() }
+        Self { disk, operations: PendingOperations::default() }
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match input {
-            Input::Message { from, message } => self.on_message(turn, from, message),
-            Input::Timer(Timer::Resend) => self.operations.on_resend(turn, &mut self.disk),
-            Input::Request { id, op } => self.on_request(turn, id, op),
+            Input::Message { from, message } => self.on_message(ctx, from, message),
+            Input::Timer(Timer::Resend) => self.operations.on_resend(ctx, &mut self.disk),
+            Input::Request { id, op } => self.on_request(ctx, id, op),
         }
     }
 
     fn write_path(&self, config: &Config, me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
-        if !config.set.single_writer {
+        if !config.settings.single_writer {
             return WritePath::QUORUM;
         }
-        let phases = if config.edited { u8::MAX } else { 1 << WRITE };
-        WritePath { is_server: config.replicas.iter().next() == Some(me), phases, ..WritePath::QUORUM }
+        let quorum_phase_mask = if config.quorum_rule_was_edited { u8::MAX } else { 1 << WRITE };
+        WritePath {
+            is_server: config.replicas.iter().next() == Some(me),
+            quorum_phase_mask,
+            ..WritePath::QUORUM
+        }
     }
 
     fn inspect(&self) -> Inspection<'_> {
@@ -194,26 +198,26 @@ impl Protocol for Abd {
     }
 
     fn card(&self, _config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
-        picture::card(self, card);
+        picture::fill_card(self, card);
     }
 
-    fn gathering(&self, _config: &Config) -> Option<Gathering> {
-        self.operations.gathering()
+    fn gathering(&self, _config: &Config) -> Option<QuorumProgress> {
+        self.operations.quorum_progress()
     }
 
     fn awaits(&self, message: &Message) -> Option<bool> {
         self.operations.awaits(message)
     }
 
-    fn fields(&self, _config: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, _config: &Config, out: &mut Vec<InspectorField>) {
         fields! { out;
             Disk "last tag number used" = self.disk.number,
             Memory "pending operations" = self.operations.count(),
         }
     }
 
-    fn cells(&self, _config: &Config, out: &mut Vec<Cell>) {
-        out.extend(self.disk.registers.iter().map(|(key, held)| Cell {
+    fn cells(&self, _config: &Config, out: &mut Vec<StateCell>) {
+        out.extend(self.disk.registers.iter().map(|(key, held)| StateCell {
             group: text!("cell.registers", "Registers"),
             name: Arg::Packed(ArgKind::Key, key.pack()),
             value: Arg::from(held.value),
@@ -224,36 +228,36 @@ impl Protocol for Abd {
 }
 
 impl Abd {
-    fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {
+    fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
         let (disk, operations) = (&mut self.disk, &mut self.operations);
         match message {
-            Message::Query(ask) => replica::on_query(turn, disk, from, &ask),
-            Message::Answer(answer) => operations.on_answer(turn, disk, from, &answer),
-            Message::Store(ask) => replica::on_store(turn, disk, from, &ask),
-            Message::Stored(answer) => operations.on_stored(turn, disk, from, &answer),
+            Message::Query(ask) => replica::on_query(ctx, disk, from, &ask),
+            Message::Answer(answer) => operations.on_answer(ctx, disk, from, &answer),
+            Message::Store(ask) => replica::on_store(ctx, disk, from, &ask),
+            Message::Stored(answer) => operations.on_stored(ctx, disk, from, &answer),
         }
     }
 
-    fn on_request(&mut self, turn: &mut Turn<'_>, request: RequestId, op: Op) {
-        let writer = turn.config.replicas.iter().next();
+    fn on_request(&mut self, ctx: &mut StepContext<'_>, request: RequestId, op: Op) {
+        let writer = ctx.config.replicas.iter().next();
         let (Op::Read { key } | Op::Write { key, .. }) = op else {
-            turn.because(Why::IgnoredRequest {});
-            turn.reply(request, Outcome::Refused);
+            ctx.because(Why::IgnoredRequest {});
+            ctx.reply(request, Outcome::Refused);
             return;
         };
         let write = op.value();
-        if write.is_some() && turn.config.set.single_writer && writer != Some(turn.me) {
-            turn.because(Why::NotTheWriter { key, writer });
-            turn.reply(request, Outcome::Redirect(writer));
+        if write.is_some() && ctx.config.settings.single_writer && writer != Some(ctx.me) {
+            ctx.because(Why::NotTheWriter { key, writer });
+            ctx.reply(request, Outcome::Redirect(writer));
         } else {
-            self.operations.begin(turn, &mut self.disk, request, key, write);
+            self.operations.begin(ctx, &mut self.disk, request, key, write);
         }
     }
 }
 
 impl Durable {
     /// Returns the value and tag of a register.
-    fn held(&self, key: Key) -> Tagged {
+    fn tagged_value(&self, key: Key) -> Tagged {
         self.registers.get(&key).copied().unwrap_or_default()
     }
 }
@@ -275,8 +279,8 @@ impl model::Durable for Durable {
         size_of::<Self>() + self.registers.len() * size_of::<(Key, Tagged)>()
     }
 
-    fn held(&self) -> Option<Held> {
+    fn held(&self) -> Option<RegisterVersion> {
         let held = self.registers.get(&self.last)?;
-        Some(held.held(self.last))
+        Some(held.to_register_view(self.last))
     }
 }

@@ -1,13 +1,13 @@
 //! The ABD diagram: a ring of replicas, each showing the tag and value of its first register and its current operation.
 
 use super::{Abd, Config, READ, WRITE};
-use crate::model::picture::{Card, Chip, Label, Layout};
+use crate::model::picture::{Card, Chip, Layout, MessageLabelTemplate};
 
-const LABELS: &[Label] = &[
-    Label::new("Query", text!("query")),
-    Label::new("Answer", text!("has {tag} · {value}")),
-    Label::new("Store", text!("store {tag} · {value}")),
-    Label::new("Stored", text!("ack {tag}")),
+const LABELS: &[MessageLabelTemplate] = &[
+    MessageLabelTemplate::new("Query", text!("query")),
+    MessageLabelTemplate::new("Answer", text!("has {tag} · {value}")),
+    MessageLabelTemplate::new("Store", text!("store {tag} · {value}")),
+    MessageLabelTemplate::new("Stored", text!("ack {tag}")),
 ];
 
 pub(super) fn layout(config: &Config) -> Layout {
@@ -17,11 +17,11 @@ pub(super) fn layout(config: &Config) -> Layout {
         .quorum(WRITE, text!("phase 2: stored for {by}"))
 }
 
-pub(super) fn card(node: &Abd, card: &mut Card) {
+pub(super) fn fill_card(node: &Abd, card: &mut Card) {
     let (key, held) = node.disk.registers.iter().find(|(_, held)| held.value.is_some()).unzip();
     card.row(text!("tag"), held.map(|held| Chip::epoch(held.tag)));
     card.row(text!("value"), held.map(|held| Chip::of(held.value).coloured(held.tag).keyed(key)));
-    let (label, chip) = match node.operations.first() {
+    let (label, chip) = match node.operations.first_pending() {
         None => (text!("operation"), None),
         Some((_, Some(value), _)) => (text!("writes"), Some(Chip::of(value))),
         Some((key, None, None)) => (text!("reads"), Some(Chip::of(key))),

@@ -1,28 +1,28 @@
 //! The replica: keeps the newest value of each register on disk.
 
-use super::{Answer, Durable, Query, Store, Stored, Tagged, Turn, Why, Write};
+use super::{Answer, Durable, Query, StepContext, Store, Stored, Tagged, Why, Write};
 use crate::model::NodeId;
 
 /// Answers with the value and tag of a register.
-pub(super) fn on_query(turn: &mut Turn<'_>, disk: &Durable, from: NodeId, ask: &Query) {
-    let Query { request, key } = *ask;
-    let held = disk.held(key);
-    turn.because(Why::TellWhatIsHeld { key, to: from, tag: held.tag, value: held.value });
-    turn.send(from, Answer { request, key, held });
+pub(super) fn on_query(ctx: &mut StepContext<'_>, disk: &Durable, from: NodeId, message: &Query) {
+    let Query { request, key } = *message;
+    let held = disk.tagged_value(key);
+    ctx.because(Why::TellWhatIsHeld { key, to: from, tag: held.tag, value: held.value });
+    ctx.send(from, Answer { request, key, held });
 }
 
 /// Stores a value if its tag is newer, and confirms that the replica has this value or a newer one.
-pub(super) fn on_store(turn: &mut Turn<'_>, disk: &mut Durable, from: NodeId, ask: &Store) {
-    let Store { request, key, held } = *ask;
+pub(super) fn on_store(ctx: &mut StepContext<'_>, disk: &mut Durable, from: NodeId, message: &Store) {
+    let Store { request, key, held } = *message;
     let Tagged { tag, value, .. } = held;
-    let own = disk.held(key);
+    let own = disk.tagged_value(key);
     if tag > own.tag {
-        turn.persist(disk, Write::Held(key, held));
-        turn.because(Why::Store { key, tag, value });
+        ctx.persist(disk, Write::Held(key, held));
+        ctx.because(Why::Store { key, tag, value });
     } else if tag == own.tag {
-        turn.because(Why::StoredAlready { key, tag, value });
+        ctx.because(Why::StoredAlready { key, tag, value });
     } else {
-        turn.because(Why::HasNewer { key, tag, own: own.tag, value: own.value });
+        ctx.because(Why::HasNewer { key, tag, own: own.tag, value: own.value });
     }
-    turn.send(from, Stored { request, key, tag });
+    ctx.send(from, Stored { request, key, tag });
 }

@@ -2,7 +2,7 @@
 
 use super::{Message, Why};
 use crate::model::declare::{flaws, phases, range, roles, settings, switch, timers};
-use crate::model::{ArgKind, Epoch, MeetRule, Source, SpanRange, Spec};
+use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, SpanRange, Spec};
 
 /// The static description of the ABD register.
 pub const SPEC: Spec = Spec {
@@ -14,20 +14,20 @@ pub const SPEC: Spec = Spec {
          returns a value, it makes sure that a write quorum has stored it."
     ),
     sources: &[
-        Source {
+        Citation {
             by: "H. Attiya, A. Bar-Noy, D. Dolev",
             title: "Sharing Memory Robustly in Message-Passing Systems, JACM",
             year: 1995,
         },
-        Source {
+        Citation {
             by: "N. Lynch, A. Shvartsman",
             title: "Robust Emulation of Shared Memory Using Dynamic Quorum-Acknowledged Broadcasts, FTCS",
             year: 1997,
         },
     ],
-    epoch: Epoch { name: text!("epoch", "tag"), kind: ArgKind::Ballot },
+    epoch: EpochSpec { name: text!("epoch", "tag"), kind: ArgKind::Ballot },
     phases: PHASES,
-    must_meet: &[MeetRule {
+    must_meet: &[OverlapRequirement {
         a: READ,
         b: WRITE,
         why: text!(

@@ -1,32 +1,32 @@
 //! Hand-made schedules, each for a claim of the papers, and random ones.
 
 use super::{Abd, Timer};
-use crate::check::linear::{Clients, Model, SoFar};
+use crate::check::linear::{ClientHistoryChecker, Model, OnlineVerdict};
 use crate::model::{
     Ballot, ClientId, Command, Key, Op, Outcome, RequestId, SettingValue, Settings, Time, Value,
 };
 use crate::quorum::Rule;
-use crate::rig::{Chance, Rig, Storm, s, write};
+use crate::rig::{RandomEventMix, Rig, TestRng, s, write};
 
 fn rig(nodes: usize) -> Rig<Abd> {
     Rig::majority(nodes).watch_all()
 }
 
 fn tuned(nodes: usize, tune: impl FnOnce(&mut Settings)) -> Rig<Abd> {
-    Rig::tuned(nodes, tune).watch_all()
+    Rig::with_settings(nodes, tune).watch_all()
 }
 
 const X: Key = Key(0);
 const READ: Op = Op::Read { key: X };
 
 fn tag(rig: &Rig<Abd>, node: u8) -> Ballot {
-    rig.disk(s(node)).held(X).tag
+    rig.disk(s(node)).tagged_value(X).tag
 }
 
 /// Delivers all messages that are on their way, and counts them.
 fn delivered(rig: &mut Rig<Abd>) -> usize {
     let mut count = 0;
-    while !rig.pool().is_empty() {
+    while !rig.in_flight().is_empty() {
         rig.deliver_at(0);
         count += 1;
     }
@@ -40,12 +40,12 @@ fn an_operation_takes_two_round_trips_and_four_messages_a_replica() {
         let mut rig = rig(nodes);
         for op in [write(0), READ, write(1), READ] {
             let id = rig.request(s(2), op);
-            assert_eq!(rig.pool().len(), nodes - 1, "the first round sets out");
+            assert_eq!(rig.in_flight().len(), nodes - 1, "the first round sets out");
             assert_eq!(delivered(&mut rig), 4 * (nodes - 1));
             assert!(rig.reply(id).is_some());
         }
-        assert_eq!(rig.fired(s(2), "WriteBack"), 2);
-        assert_eq!(rig.broken(), [""; 0]);
+        assert_eq!(rig.times_fired(s(2), "WriteBack"), 2);
+        assert_eq!(rig.violated_properties(), [""; 0]);
     }
 }
 
@@ -81,7 +81,7 @@ fn a_fast_read_takes_one_round_trip_where_a_write_quorum_agrees_and_two_where_no
     let read = rig.request(s(2), READ);
     rig.deliver_among(&[s(1), s(2)]);
     assert_eq!(rig.reply(read), Some(Outcome::Value(Some(Value(1)))));
-    assert_eq!((rig.fired(s(2), "ReadAgreed"), rig.fired(s(2), "WriteBack")), (1, 1));
+    assert_eq!((rig.times_fired(s(2), "ReadAgreed"), rig.times_fired(s(2), "WriteBack")), (1, 1));
 }
 
 /// S1's write reaches only S1. Then S2 reads from S1 and itself, and S3 from S2 and itself.
@@ -107,13 +107,13 @@ fn no_read_is_older_than_one_before_it() {
     let mut flawed = tuned(3, |settings| settings.set_flaw("no-write-back", true));
     assert_eq!(two_reads_around_a_write_that_hangs(&mut flawed), [new, Some(Outcome::Value(None))]);
     // The checker finds the inversion in the clients' calls and answers.
-    let mut clients = Clients::new(Model::Kv);
+    let mut clients = ClientHistoryChecker::new(Model::Kv);
     let command = |client, op| Command { request: RequestId { client: ClientId(client), seq: 1 }, op };
     clients.called(Time::ms(1), &command(0, write(0)));
     let first = clients.called(Time::ms(2), &command(1, READ));
     clients.returned(Time::ms(3), first, Outcome::Value(Some(Value(0))));
     let second = clients.called(Time::ms(4), &command(2, READ));
-    assert_eq!(clients.returned(Time::ms(5), second, Outcome::Value(None)), SoFar::Not);
+    assert_eq!(clients.returned(Time::ms(5), second, Outcome::Value(None)), OnlineVerdict::Not);
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn two_writes_of_one_node_never_share_a_tag() {
     rig.request(s(1), write(3));
     rig.deliver_all();
     assert_eq!(tag(&rig, 3), Ballot::new(4, s(1)));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -154,8 +154,8 @@ fn a_minority_may_be_down_for_ever_and_lost_messages_are_sent_again() {
 }
 
 /// Writes and reads at random nodes, with lost messages and crashes. The clients' history is checked.
-fn stormy(rig: &mut Rig<Abd>, seed: u64, reads: bool) -> SoFar {
-    let (mut clients, mut chance) = (Clients::new(Model::Kv), Chance(seed));
+fn stormy(rig: &mut Rig<Abd>, seed: u64, reads: bool) -> OnlineVerdict {
+    let (mut clients, mut chance) = (ClientHistoryChecker::new(Model::Kv), TestRng(seed));
     let mut open: Vec<(RequestId, u32)> = Vec::new();
     for turn in 0..30u32 {
         let now = Time::ms(u64::from(turn) * 10);
@@ -166,9 +166,9 @@ fn stormy(rig: &mut Rig<Abd>, seed: u64, reads: bool) -> SoFar {
             let client = Command { request: RequestId { client: ClientId(turn as u16), seq: 1 }, op };
             open.push((id, clients.called(now, &client)));
         }
-        let mix = Storm { request: 0, crash: 8, restart: 30, ..Storm::default() };
-        rig.storm(seed + u64::from(turn) * 7_919, 14, mix);
-        let mut so_far = SoFar::Linearizable;
+        let mix = RandomEventMix { request: 0, crash: 8, restart: 30, ..RandomEventMix::default() };
+        rig.run_random_steps(seed + u64::from(turn) * 7_919, 14, mix);
+        let mut so_far = OnlineVerdict::Linearizable;
         open.retain(|(id, place)| match rig.reply(*id) {
             Some(outcome) => {
                 so_far = clients.returned(Time(now.0 + 5_000), *place, outcome);
@@ -176,17 +176,17 @@ fn stormy(rig: &mut Rig<Abd>, seed: u64, reads: bool) -> SoFar {
             }
             None => true,
         });
-        if so_far != SoFar::Linearizable {
+        if so_far != OnlineVerdict::Linearizable {
             return so_far;
         }
     }
-    SoFar::Linearizable
+    OnlineVerdict::Linearizable
 }
 
 #[test]
 fn storms_with_safe_weights_stay_linearizable() {
     for seed in 0..80 {
-        let mut chance = Chance(seed);
+        let mut chance = TestRng(seed);
         let nodes = 3 + chance.below(3);
         let weights: Vec<u8> = (0..nodes).map(|_| 1 + chance.below(3) as u8).collect();
         let total = Rule::new(&weights, &[]).total().0 as usize;
@@ -196,7 +196,7 @@ fn storms_with_safe_weights_stay_linearizable() {
         let tune = |settings: &mut Settings| settings.set("fast-reads", SettingValue::Switch(fast));
         let mut rig: Rig<Abd> = Rig::new(&weights, &thresholds, tune).watch_all();
         let so_far = stormy(&mut rig, seed, true);
-        assert_ne!(so_far, SoFar::Not, "seed {seed}: {weights:?} {thresholds:?}");
+        assert_ne!(so_far, OnlineVerdict::Not, "seed {seed}: {weights:?} {thresholds:?}");
         assert_eq!(rig.violations(), [], "seed {seed}: {weights:?} {thresholds:?}");
     }
 }
@@ -205,12 +205,12 @@ fn storms_with_safe_weights_stay_linearizable() {
 fn reads_without_write_back_and_quorums_that_miss_each_other_are_caught() {
     let caught = (0..600).any(|seed| {
         let mut rig = tuned(3, |settings| settings.set_flaw("no-write-back", true));
-        stormy(&mut rig, seed, true) == SoFar::Not
+        stormy(&mut rig, seed, true) == OnlineVerdict::Not
     });
     assert!(caught);
     let missed = (0..300).any(|seed| {
         let mut rig: Rig<Abd> = Rig::new(&[1; 4], &[2, 2], |_| {}).watch_all();
-        stormy(&mut rig, seed, true) == SoFar::Not
+        stormy(&mut rig, seed, true) == OnlineVerdict::Not
     });
     assert!(missed);
 }
@@ -227,10 +227,10 @@ fn a_new_single_writer_writes_above_the_old_one() {
     // Two more writes are under way, and no other node has them yet.
     rig.request(s(1), write(3));
     rig.request(s(1), write(4));
-    let late: Vec<_> = (0..2).map(|_| rig.take(s(1), s(2))).collect();
+    let late: Vec<_> = (0..2).map(|_| rig.take_message(s(1), s(2))).collect();
     rig.drop_all();
     for (writer, weights) in [(2, [0, 1, 1]), (1, [1, 1, 1])] {
-        rig.edit(&weights, &[2, 2]);
+        rig.set_weights(&weights, &[2, 2]);
         let first = rig.request(s(writer), write(10 * u32::from(writer)));
         rig.deliver_all();
         // The old writer's messages reach more nodes.
@@ -245,7 +245,7 @@ fn a_new_single_writer_writes_above_the_old_one() {
         rig.deliver_all();
         assert_eq!(rig.reply(read), Some(Outcome::Value(Some(Value(10 * u32::from(writer) + 1)))));
     }
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -255,7 +255,7 @@ fn flaw_trusts_own_tag() {
         settings.set_flaw("trusts-own-tag", true);
     });
     for (node, weights, value) in [(1, [1, 1, 1], 0), (1, [1, 1, 1], 1), (2, [0, 1, 1], 2)] {
-        rig.edit(&weights, &[2, 2]);
+        rig.set_weights(&weights, &[2, 2]);
         let id = rig.request(s(node), write(value));
         rig.deliver_all();
         assert_eq!(rig.reply(id), Some(Outcome::Done));
@@ -273,7 +273,7 @@ fn what_an_operator_makes_a_quorum_ends_what_waits_for_one() {
     rig.crash(s(1));
     rig.crash(s(3));
     rig.deliver_all();
-    rig.edit(&[0, 1, 0], &[1, 1]);
+    rig.set_weights(&[0, 1, 0], &[1, 1]);
     rig.timeout(s(2), Timer::Resend);
     assert!(asked.iter().all(|id| rig.reply(*id).is_some()));
     assert_eq!(rig.timer(s(2), Timer::Resend), None);

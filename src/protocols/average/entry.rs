@@ -1,16 +1,16 @@
 //! The catalogue entry for average consensus: its guarantees, its checked properties and the scenarios that
 //! demonstrate them.
 
-use super::properties::{Close, MeanAtRisk, MeanMoved, MeanPreserved};
-use super::{Average, Graph, Scheme, Set, chosen};
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
+use super::properties::{MeanAtRisk, MeanMoved, MeanPreserved, ValuesConverge};
+use super::{Average, Graph, Scheme, Set, shape_and_scheme};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
 use crate::check::Goals;
-use crate::model::{Arg, Figure, Mass, Protocol, Setup, Span};
-use crate::sim::{Cluster, Detail, Kind, Sieve};
+use crate::model::{Arg, Mass, PredictedMetric, Protocol, Setup, Span};
+use crate::sim::{RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 
 impl Listed for Average {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "each node starts with a number, and every node must learn the mean of these numbers"
@@ -46,16 +46,16 @@ impl Listed for Average {
         },
         properties: || vec![Box::new(MeanPreserved::new())],
         goals: |setup| {
-            let mean = mean(Average::configure(setup).own().iter().copied());
+            let mean = mean(Average::configure(setup).initial_values().iter().copied());
             Goals {
                 eventually: vec![(
-                    Box::new(Close::new(WITHIN, mean)),
-                    Span(rounds(setup) * Set::of(setup.settings).round.0),
+                    Box::new(ValuesConverge::new(CONVERGENCE_TOLERANCE, mean)),
+                    Span(rounds_to_converge(setup) * Set::of(setup.settings).round.0),
                 )],
-                sometimes: vec![Box::new(MeanMoved::new(WITHIN, mean)), Box::new(MeanAtRisk)],
+                sometimes: vec![Box::new(MeanMoved::new(CONVERGENCE_TOLERANCE, mean)), Box::new(MeanAtRisk)],
             }
         },
-        figures: Some(figures),
+        figures: Some(run_metrics),
         scenarios: scenarios![
             "average/" in "scenarios/":
             "five-numbers",
@@ -67,18 +67,18 @@ impl Listed for Average {
         ],
         keywords: "gossip push-sum sensors multi-agent 多智能体",
         deciding: Some("shares"),
-        sandbox: Sandbox::asymmetric(&[9, 1, 4, 6, 2], 2),
+        sandbox: SandboxDefaults::asymmetric(&[9, 1, 4, 6, 2], 2),
         ..Details::of::<Self>()
     };
 }
 
 /// Values count as converged if they differ by less than a thousandth.
-const WITHIN: i64 = Mass::UNIT / 1_000;
+const CONVERGENCE_TOLERANCE: i64 = Mass::UNIT / 1_000;
 /// The number of rounds to wait when theory predicts that the values never converge.
 const ROUNDS_MAX: u64 = 400;
 
-fn factor(setup: &Setup<'_>) -> f64 {
-    let (shape, scheme) = chosen(setup);
+fn predicted_convergence_factor(setup: &Setup<'_>) -> f64 {
+    let (shape, scheme) = shape_and_scheme(setup);
     Graph::new(setup.rule.nodes(), shape).factor(scheme)
 }
 
@@ -88,28 +88,28 @@ fn mean(numbers: impl ExactSizeIterator<Item = i64>) -> i64 {
 }
 
 /// Returns an upper bound on the rounds needed to converge from initial values up to 255 apart.
-fn rounds(setup: &Setup<'_>) -> u64 {
+fn rounds_to_converge(setup: &Setup<'_>) -> u64 {
     // After a node has been down, push-sum shares may permanently arrive one round late. Even a complete graph then
     // converges no faster than this.
-    let least = if chosen(setup).1 == Scheme::PushSum { 0.6 } else { 0.0 };
-    let factor = factor(setup).max(least);
-    let apart = 255.0 * (setup.rule.nodes() as f64).sqrt() * Mass::UNIT as f64 / WITHIN as f64;
+    let least = if shape_and_scheme(setup).1 == Scheme::PushSum { 0.6 } else { 0.0 };
+    let factor = predicted_convergence_factor(setup).max(least);
+    let apart = 255.0 * (setup.rule.nodes() as f64).sqrt() * Mass::UNIT as f64 / CONVERGENCE_TOLERANCE as f64;
     let rounds = -libm::log(apart) / libm::log(factor.clamp(1e-9, 1.0 - 1e-9));
     (rounds as u64).saturating_add(2).min(ROUNDS_MAX)
 }
 
 /// Returns the Euclidean distance of the nodes' values from their mean, for each round that all nodes have completed.
-fn distances(run: &dyn Cluster) -> Vec<f64> {
+fn distances_from_mean(run: &dyn SimulatedRun) -> Vec<f64> {
     let nodes = run.rule().nodes();
     let mut now = vec![(0, 0_i64); nodes];
     let mut rounds: Vec<(i128, i128, usize)> = Vec::new();
-    for place in run.trace().select(0..usize::MAX, &[Kind::Level, Kind::Role], &[]) {
+    for place in run.trace().select(0..usize::MAX, &[RecordKind::Level, RecordKind::Role], &[]) {
         let record = &run.trace().records()[place];
         let Some((round, level)) = now.get_mut(record.node.index()) else { continue };
         let detail = record.detail();
-        if let Detail::Level { level: changed } = detail {
+        if let RecordDetail::Level { level: changed } = detail {
             *level = changed;
-        } else if let Detail::Role { epoch, .. } = detail
+        } else if let RecordDetail::Role { epoch, .. } = detail
             && epoch > *round
         {
             // Record the value that the node held in the round that just ended.
@@ -132,8 +132,8 @@ fn distances(run: &dyn Cluster) -> Vec<f64> {
 
 /// Returns the average factor by which the distance from the mean shrank per round, or `None` if there are too few
 /// rounds. Uses the second half of the rounds in which the distance exceeded rounding errors.
-fn measured(run: &dyn Cluster) -> Option<f64> {
-    let distances = distances(run);
+fn measured_convergence_factor(run: &dyn SimulatedRun) -> Option<f64> {
+    let distances = distances_from_mean(run);
     let fine = distances.iter().take_while(|distance| **distance > 10_000.0).count();
     let (from, until) = (fine / 2, fine.checked_sub(1)?);
     if until < from + 3 {
@@ -144,22 +144,29 @@ fn measured(run: &dyn Cluster) -> Option<f64> {
 
 /// Returns whether the run has a fault, a manual action or a missed message, none of which the predicted
 /// convergence rate accounts for.
-fn is_disturbed(run: &dyn Cluster) -> bool {
+fn has_faults_or_missed_messages(run: &dyn SimulatedRun) -> bool {
     let without = run.spec().rules.iter().position(|rule| rule.name == "MoveWithout");
-    let sieve = Sieve::of(&[Kind::Vanish, Kind::Crash, Kind::Pause, Kind::Fault, Kind::Hand]);
-    let sieve = without.map_or(sieve, |code| sieve.and(Kind::Because, code as u8));
-    let found = run.trace().first(0..usize::MAX, &sieve, &mut |_, record| {
+    let filter = RecordFilter::of(&[
+        RecordKind::Vanish,
+        RecordKind::Crash,
+        RecordKind::Pause,
+        RecordKind::Fault,
+        RecordKind::Hand,
+    ]);
+    let filter = without.map_or(filter, |code| filter.and(RecordKind::Because, code as u8));
+    let found = run.trace().first(0..usize::MAX, &filter, &mut |_, record| {
         record.rule().is_none_or(|rule| Some(usize::from(rule.code)) == without)
     });
     found.is_some()
 }
 
-fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
+fn run_metrics(setup: &Setup<'_>, run: &dyn SimulatedRun) -> Vec<PredictedMetric> {
     // Six digits after the decimal point.
     let shown = |factor: f64| Arg::Nano((factor * 1e6 + 0.5) as i64 * 1_000);
-    let (predicted, measured) = (factor(setup), measured(run));
-    let is_foretold = !is_disturbed(run) && chosen(setup).1 != Scheme::PushSum;
-    let distance = Figure {
+    let (predicted, measured) = (predicted_convergence_factor(setup), measured_convergence_factor(run));
+    let prediction_applies =
+        !has_faults_or_missed_messages(run) && shape_and_scheme(setup).1 != Scheme::PushSum;
+    let distance = PredictedMetric {
         name: if predicted < 1.0 - 1e-9 {
             text!(
                 "figure.distance",
@@ -175,24 +182,26 @@ fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
         measured: measured.map(shown),
         // If shares are symmetric and every message arrives, the prediction is an upper bound for all initial
         // values. For push-sum, it only holds asymptotically.
-        agrees: measured.map(|measured| measured < predicted + 1e-3).filter(|holds| *holds || is_foretold),
+        agrees: measured
+            .map(|measured| measured < predicted + 1e-3)
+            .filter(|holds| *holds || prediction_applies),
     };
     let nodes = run.rule().originals();
     let level = |node| run.inspect(node).level.unwrap_or(0);
-    let (should, is) = (
-        mean(Average::configure(setup).own().iter().copied()),
+    let (expected, actual) = (
+        mean(Average::configure(setup).initial_values().iter().copied()),
         mean(crate::model::NodeId::all(nodes).map(level)),
     );
     let round = |level: i64| Arg::Nano(level / 1_000 * 1_000);
-    let mean = Figure {
+    let mean = PredictedMetric {
         name: text!("figure.mean-of-all-numbers", "mean of all values"),
-        predicted: Some(round(should)),
-        measured: Some(round(is)),
+        predicted: Some(round(expected)),
+        measured: Some(round(actual)),
         // The means may differ while only some nodes have finished a round, and with push-sum, whose values are ratios.
-        agrees: Some((should - is).abs() < WITHIN).filter(|holds| {
+        agrees: Some((expected - actual).abs() < CONVERGENCE_TOLERANCE).filter(|holds| {
             let mut epochs = crate::model::NodeId::all(nodes).map(|node| run.inspect(node).epoch);
             let first = epochs.next();
-            *holds || is_foretold && epochs.all(|epoch| Some(epoch) == first)
+            *holds || prediction_applies && epochs.all(|epoch| Some(epoch) == first)
         }),
     };
     vec![distance, mean]

@@ -1,7 +1,7 @@
 //! The communication graph and the weight (share) of each link.
 
 use super::Scheme;
-use super::factor::{factor_of, spread_of};
+use super::eigen::{convergence_factor, second_and_largest_eigenvalues};
 use crate::model::{Mass, NodeId, NodeSet};
 
 /// The shape of a graph.
@@ -40,7 +40,7 @@ impl Share {
         (i128::from(number) * i128::from(self.over) / i128::from(self.under.max(1))) as i64
     }
 
-    fn value(self) -> f64 {
+    fn to_f64(self) -> f64 {
         self.over as f64 / self.under as f64
     }
 }
@@ -64,42 +64,44 @@ impl Graph {
     #[must_use]
     pub fn new(nodes: usize, shape: Shape) -> Self {
         let mut graph = Self { neighbours: vec![NodeSet::EMPTY; nodes] };
-        let wide = (1..=nodes).find(|wide| wide * wide >= nodes).unwrap_or(1);
-        let mut chance = match shape {
+        let width = (1..=nodes).find(|width| width * width >= nodes).unwrap_or(1);
+        let mut rng_state = match shape {
             Shape::Random(seed) => u64::from(seed),
             Shape::Ring | Shape::Path | Shape::Star | Shape::Complete | Shape::Grid | Shape::Drawn(_) => 0,
         };
         for b in 1..nodes {
             match shape {
-                Shape::Ring | Shape::Path => graph.link(b - 1, b),
-                Shape::Star => graph.link(0, b),
-                Shape::Complete => (0..b).for_each(|a| graph.link(a, b)),
+                Shape::Ring | Shape::Path => graph.add_link(b - 1, b),
+                Shape::Star => graph.add_link(0, b),
+                Shape::Complete => (0..b).for_each(|a| graph.add_link(a, b)),
                 Shape::Grid => {
-                    if b % wide != 0 {
-                        graph.link(b - 1, b);
+                    if b % width != 0 {
+                        graph.add_link(b - 1, b);
                     }
-                    if b >= wide {
-                        graph.link(b - wide, b);
+                    if b >= width {
+                        graph.add_link(b - width, b);
                     }
                 }
                 Shape::Random(_) => {
-                    graph.link(below(&mut chance, b as u64) as usize, b);
-                    (0..b).filter(|_| below(&mut chance, 10) < 3).for_each(|a| graph.link(a, b));
+                    graph.add_link(random_below(&mut rng_state, b as u64) as usize, b);
+                    (0..b)
+                        .filter(|_| random_below(&mut rng_state, 10) < 3)
+                        .for_each(|a| graph.add_link(a, b));
                 }
                 Shape::Drawn(bits) => {
                     let drawn =
                         |a: usize| bits.checked_shr((b * (b - 1) / 2 + a) as u32).unwrap_or(0) & 1 == 1;
-                    (0..b).filter(|a| drawn(*a)).for_each(|a| graph.link(a, b));
+                    (0..b).filter(|a| drawn(*a)).for_each(|a| graph.add_link(a, b));
                 }
             }
         }
         if shape == Shape::Ring && nodes > 2 {
-            graph.link(0, nodes - 1);
+            graph.add_link(0, nodes - 1);
         }
         graph
     }
 
-    fn link(&mut self, a: usize, b: usize) {
+    fn add_link(&mut self, a: usize, b: usize) {
         self.neighbours[a].insert(NodeId::at(b));
         self.neighbours[b].insert(NodeId::at(a));
     }
@@ -152,7 +154,7 @@ impl Graph {
     /// Returns the uniform link weight that converges fastest ([`Scheme::BestConstant`]), in billionths.
     #[must_use]
     pub fn best_constant(&self) -> i64 {
-        let (slow, fast) = spread_of(&self.laplacian());
+        let (slow, fast) = second_and_largest_eigenvalues(&self.laplacian());
         let best = if slow + fast > 0.0 { 2.0 / (slow + fast) } else { 0.0 };
         (best * Mass::UNIT as f64 + 0.5) as i64
     }
@@ -168,15 +170,15 @@ impl Graph {
         for (a, row) in matrix.iter_mut().enumerate() {
             let mut kept = 1.0;
             for b in self.neighbours(a).iter().map(NodeId::index) {
-                let share = share_of(a, b).value();
+                let share = share_of(a, b).to_f64();
                 kept -= share;
                 // The matrix of push-sum is not symmetric; this one has the same eigenvalues.
                 row[b] =
-                    if scheme == Scheme::PushSum { (share * share_of(b, a).value()).sqrt() } else { share };
+                    if scheme == Scheme::PushSum { (share * share_of(b, a).to_f64()).sqrt() } else { share };
             }
-            row[a] = if scheme == Scheme::PushSum { share_of(a, a).value() } else { kept };
+            row[a] = if scheme == Scheme::PushSum { share_of(a, a).to_f64() } else { kept };
         }
-        factor_of(&matrix)
+        convergence_factor(&matrix)
     }
 
     fn laplacian(&self) -> Vec<Vec<f64>> {
@@ -190,7 +192,7 @@ impl Graph {
 }
 
 /// A random number below `bound` (splitmix64), the same on all machines.
-fn below(state: &mut u64, bound: u64) -> u64 {
+fn random_below(state: &mut u64, bound: u64) -> u64 {
     *state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);
     let mut z = *state;
     z = (z ^ z >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);

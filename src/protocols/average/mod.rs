@@ -66,8 +66,8 @@
 
 crate::model::translations!(crate::average);
 
+mod eigen;
 pub(crate) mod entry;
-mod factor;
 mod graph;
 mod picture;
 pub mod properties;
@@ -84,12 +84,16 @@ pub use why::Why;
 
 use crate::model::declare::{fields, messages, variants};
 use crate::model::{
-    self, Arg, Cell, CellState, Fact, Field, Input, Inspection, Mass, Milli, NodeId, NodeSet, Op, Outcome,
-    Protocol, Setup, Span, Spec,
+    self, Arg, CellState, Fact, Input, Inspection, InspectorField, Mass, Milli, NodeId, NodeSet, Op, Outcome,
+    Protocol, Setup, Span, Spec, StateCell,
 };
 use std::collections::BTreeMap;
 
-type Turn<'a> = model::Turn<'a, Average>;
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::shape_and_scheme as chosen;
+
+type StepContext<'a> = model::StepContext<'a, Average>;
 
 variants! {
     /// The messages between nodes.
@@ -126,13 +130,13 @@ pub struct Durable {
     weight: i64,
     /// The cumulative (sum, weight) that push-sum has sent to each neighbour, in billionths. All neighbours get the
     /// same amount.
-    given: (i64, i64),
+    total_sent: (i64, i64),
     /// The number of neighbours.
     degree: i64,
     /// The running totals of sum and weight that the node has received from each neighbour.
-    taken: BTreeMap<NodeId, (i64, i64)>,
+    total_received: BTreeMap<NodeId, (i64, i64)>,
     /// The number of neighbours' messages that the node has missed.
-    missed: u32,
+    missed_messages: u32,
 }
 
 /// One write to the disk.
@@ -172,12 +176,12 @@ pub struct Config {
     graph: Graph,
     scheme: Scheme,
     /// For each node, its neighbours and the averaging weight of the link to each of them.
-    shares: Vec<Vec<(NodeId, Share)>>,
+    link_weights: Vec<Vec<(NodeId, Share)>>,
     /// The initial value of each node, in billionths.
-    own: Vec<i64>,
-    round: Span,
+    initial_values: Vec<i64>,
+    round_duration: Span,
     /// The nodes that weight a link differently from its other end, because the `own-degree` flaw is enabled.
-    mistaken: NodeSet,
+    nodes_with_asymmetric_weights: NodeSet,
 }
 
 /// A node that runs average consensus.
@@ -186,22 +190,22 @@ pub struct Average {
     me: NodeId,
     disk: Durable,
     /// The value (or sum) and weight received from each neighbour in this round.
-    heard: BTreeMap<NodeId, (i64, i64)>,
+    received_this_round: BTreeMap<NodeId, (i64, i64)>,
     /// The neighbours whose messages were missing in the round before.
-    without: NodeSet,
+    missing_neighbours: NodeSet,
 }
 
 impl Config {
     /// Returns the initial value of each node, in billionths.
     #[must_use]
-    pub fn own(&self) -> &[i64] {
-        &self.own
+    pub fn initial_values(&self) -> &[i64] {
+        &self.initial_values
     }
 }
 
 /// Returns the graph shape and link weight scheme selected by the settings.
 #[must_use]
-pub fn chosen(setup: &Setup<'_>) -> (Shape, Scheme) {
+pub fn shape_and_scheme(setup: &Setup<'_>) -> (Shape, Scheme) {
     let set = Set::of(setup.settings);
     let shape = match set.graph {
         Links::Ring => Shape::Ring,
@@ -225,7 +229,7 @@ impl Protocol for Average {
 
     fn configure(setup: &Setup<'_>) -> Config {
         let (nodes, set) = (setup.rule.nodes(), Set::of(setup.settings));
-        let (shape, scheme) = chosen(setup);
+        let (shape, scheme) = shape_and_scheme(setup);
         let graph = Graph::new(nodes, shape);
         // Push-sum uses the node's own degree, and that is correct there.
         let own_degree = Flaws::of(setup.settings).own_degree && scheme != Scheme::PushSum;
@@ -238,71 +242,84 @@ impl Protocol for Average {
             let mut ends = graph.neighbours(a.index()).iter();
             ends.any(|b| graph.degree(b.index()) != graph.degree(a.index()))
         };
-        let mistaken = NodeId::all(nodes).filter(|node| own_degree && differs(node)).collect();
-        let shares = (0..nodes)
+        let nodes_with_asymmetric_weights =
+            NodeId::all(nodes).filter(|node| own_degree && differs(node)).collect();
+        let link_weights = (0..nodes)
             .map(|a| graph.neighbours(a).iter().map(|b| (b, share(a, b.index()))).collect())
             .collect();
         // The initial values do not change if the user edits the weights later.
         let own = (0..nodes).map(|node| {
             Mass::UNIT
                 * match set.start {
-                    Start::Weight => i64::from(setup.dealt()[node]),
+                    Start::Weight => i64::from(setup.placement_weights()[node]),
                     Start::Place => node as i64,
                     Start::Spike if node == 0 => nodes as i64,
                     Start::Spike => 0,
                 }
         });
-        Config { graph: graph.clone(), own: own.collect(), scheme, shares, round: set.round, mistaken }
+        Config {
+            graph: graph.clone(),
+            initial_values: own.collect(),
+            scheme,
+            link_weights,
+            round_duration: set.round,
+            nodes_with_asymmetric_weights,
+        }
     }
 
-    fn boot(durable: Durable, turn: &mut Turn<'_>) -> Self {
-        let Turn { me, config, .. } = *turn;
-        let mut node = Self { me, disk: durable, heard: BTreeMap::new(), without: NodeSet::EMPTY };
+    fn boot(durable: Durable, ctx: &mut StepContext<'_>) -> Self {
+        let StepContext { me, config, .. } = *ctx;
+        let mut node = Self {
+            me,
+            disk: durable,
+            received_this_round: BTreeMap::new(),
+            missing_neighbours: NodeSet::EMPTY,
+        };
         if node.disk.round == 0 {
-            turn.because(Why::Start { own: milli(config.own[me.index()]) });
-            node.begin(turn, 1, config.own[me.index()], Mass::UNIT, 0);
+            ctx.because(Why::Start { own: nano_to_milli(config.initial_values[me.index()]) });
+            node.begin_round(ctx, 1, config.initial_values[me.index()], Mass::UNIT, 0);
         } else {
-            turn.because(Why::Restart { round: node.disk.round, level: milli(node.level()) });
-            node.tell(turn);
+            ctx.because(Why::Restart { round: node.disk.round, level: nano_to_milli(node.current_value()) });
+            node.send_to_neighbours(ctx);
         }
         node
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match input {
             Input::Message { from, message } => {
-                let told = match &message {
+                let received = match &message {
                     Message::Value(value) => (value.level, 0),
                     Message::Push(push) => (push.sum, push.weight),
                 };
-                self.on_told(turn, from, message.round(), told);
+                self.on_neighbour_value(ctx, from, message.round(), received);
             }
-            Input::Timer(Timer::Round) => self.end_round(turn, self.disk.round.saturating_add(1)),
+            Input::Timer(Timer::Round) => self.end_round(ctx, self.disk.round.saturating_add(1)),
             Input::Request { id, op: Op::Read { .. } } => {
-                turn.because(Why::AnswerRead { level: milli(self.level()) });
-                turn.reply(id, Outcome::Level(milli(self.level()).0));
+                ctx.because(Why::AnswerRead { level: nano_to_milli(self.current_value()) });
+                ctx.reply(id, Outcome::Level(nano_to_milli(self.current_value()).0));
             }
             Input::Request { id, .. } => {
-                turn.because(Why::IgnoredRequest {});
-                turn.reply(id, Outcome::Refused);
+                ctx.because(Why::IgnoredRequest {});
+                ctx.reply(id, Outcome::Refused);
             }
         }
     }
 
     fn inspect(&self) -> Inspection<'_> {
         Inspection {
-            role: if self.without.is_empty() { Role::Averaging } else { Role::Short } as u8,
+            role: if self.missing_neighbours.is_empty() { Role::Averaging } else { Role::Short } as u8,
             epoch: self.disk.round,
-            level: Some(self.level()),
-            mass: Some(self.mass()),
+            level: Some(self.current_value()),
+            mass: Some(self.conserved_mass()),
             ..Inspection::default()
         }
     }
 
-    fn fields(&self, config: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, config: &Config, out: &mut Vec<InspectorField>) {
         fields! { out;
-            Disk "initial value" = Arg::Nano(config.own[self.me.index()]),
-            Disk "current value" = Arg::Nano(self.level()),
+            Disk "initial value" = Arg::Nano(config.initial_values[self.me.index()]),
+            Disk "current value" = Arg::Nano(self.current_value()),
         }
         if config.scheme == Scheme::PushSum {
             fields! { out;
@@ -312,8 +329,8 @@ impl Protocol for Average {
         }
         fields! { out;
             Memory "neighbours" = config.graph.neighbours(self.me.index()),
-            Memory "heard from this round" = self.heard.keys().copied().collect::<NodeSet>(),
-            Disk "missed messages" = self.disk.missed,
+            Memory "heard from this round" = self.received_this_round.keys().copied().collect::<NodeSet>(),
+            Disk "missed messages" = self.disk.missed_messages,
         }
     }
 
@@ -325,12 +342,12 @@ impl Protocol for Average {
         picture::layout()
     }
 
-    fn cells(&self, _config: &Config, out: &mut Vec<Cell>) {
-        let state = if self.without.is_empty() { CellState::Settled } else { CellState::Pending };
-        out.push(Cell {
+    fn cells(&self, _config: &Config, out: &mut Vec<StateCell>) {
+        let state = if self.missing_neighbours.is_empty() { CellState::Settled } else { CellState::Pending };
+        out.push(StateCell {
             group: text!("cell.numbers", "Values"),
             name: text!("cell.number", "x").into(),
-            value: milli(self.level()).into(),
+            value: nano_to_milli(self.current_value()).into(),
             version: None,
             state,
         });
@@ -338,30 +355,43 @@ impl Protocol for Average {
 }
 
 impl Average {
-    fn level(&self) -> i64 {
-        ratio(self.disk.sum, self.disk.weight)
+    fn current_value(&self) -> i64 {
+        sum_over_weight(self.disk.sum, self.disk.weight)
     }
 
     /// Returns the node's contribution to the cluster-wide total that averaging conserves: its own sum and weight,
     /// plus all that it has sent, minus all that it has received.
-    fn mass(&self) -> Mass {
-        let Durable { sum, weight, given, degree, ref taken, missed, .. } = self.disk;
-        let taken = taken.values().fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1));
-        Mass { held: sum + given.0 * degree - taken.0, weight: weight + given.1 * degree - taken.1, missed }
+    fn conserved_mass(&self) -> Mass {
+        let Durable { sum, weight, total_sent, degree, ref total_received, missed_messages: missed, .. } =
+            self.disk;
+        let total_received = total_received.values().fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1));
+        Mass {
+            held: sum + total_sent.0 * degree - total_received.0,
+            weight: weight + total_sent.1 * degree - total_received.1,
+            missed,
+        }
     }
 
-    fn on_told(&mut self, turn: &mut Turn<'_>, from: NodeId, round: u32, told: (i64, i64)) {
-        if !turn.config.graph.neighbours(self.me.index()).contains(from) {
-            turn.because(Why::IgnoredStranger { from, round });
+    fn on_neighbour_value(
+        &mut self,
+        ctx: &mut StepContext<'_>,
+        from: NodeId,
+        round: u32,
+        received: (i64, i64),
+    ) {
+        if !ctx.config.graph.neighbours(self.me.index()).contains(from) {
+            ctx.because(Why::IgnoredStranger { from, round });
             return;
         }
         if round > self.disk.round {
-            turn.because(Why::GoOn { from, round });
-            self.end_round(turn, round);
+            ctx.because(Why::GoOn { from, round });
+            self.end_round(ctx, round);
         }
         // Totals only grow, so the greater one is the later one, whatever the round.
-        let late = match turn.config.scheme {
-            Scheme::PushSum => self.heard.get(&from).is_some_and(|(_, weight)| *weight >= told.1),
+        let late = match ctx.config.scheme {
+            Scheme::PushSum => {
+                self.received_this_round.get(&from).is_some_and(|(_, weight)| *weight >= received.1)
+            }
             Scheme::MaxDegree
             | Scheme::MaxDegreeLazy
             | Scheme::Metropolis
@@ -370,90 +400,94 @@ impl Average {
             | Scheme::BestConstant => round < self.disk.round,
         };
         if late {
-            turn.because(Why::IgnoredLate { from, round, now: self.disk.round });
-            let is_ahead = round + 1 == self.disk.round && self.without.contains(from);
-            if is_ahead && turn.config.scheme != Scheme::PushSum {
-                turn.because(Why::LastLonger { from, round: self.disk.round });
+            ctx.because(Why::IgnoredLate { from, round, now: self.disk.round });
+            let is_ahead = round + 1 == self.disk.round && self.missing_neighbours.contains(from);
+            if is_ahead && ctx.config.scheme != Scheme::PushSum {
+                ctx.because(Why::LastLonger { from, round: self.disk.round });
                 // The round lasts slightly longer than usual. Otherwise the neighbour's next message would
                 // arrive at its very end.
-                let longer = Span(turn.config.round.0 + turn.config.round.0 / 8);
-                turn.set_timer(Timer::Round, longer);
+                let longer = Span(ctx.config.round_duration.0 + ctx.config.round_duration.0 / 8);
+                ctx.set_timer(Timer::Round, longer);
             }
             return;
         }
-        self.heard.insert(from, told);
-        turn.because(Why::Hear { from, level: milli(told.0) });
+        self.received_this_round.insert(from, received);
+        ctx.because(Why::Hear { from, level: nano_to_milli(received.0) });
     }
 
     /// Ends the round by moving the node's value towards its neighbours' values, and begins round `next`.
-    fn end_round(&mut self, turn: &mut Turn<'_>, next: u32) {
-        let shares = &turn.config.shares[self.me.index()];
-        let heard: NodeSet = self.heard.keys().copied().collect();
-        self.without = turn.config.graph.neighbours(self.me.index()).minus(heard);
-        let missing = self.without.len() as u32;
-        let before = self.level();
+    fn end_round(&mut self, ctx: &mut StepContext<'_>, next: u32) {
+        let shares = &ctx.config.link_weights[self.me.index()];
+        let heard: NodeSet = self.received_this_round.keys().copied().collect();
+        self.missing_neighbours = ctx.config.graph.neighbours(self.me.index()).minus(heard);
+        let missing = self.missing_neighbours.len() as u32;
+        let before = self.current_value();
         let (mut sum, mut weight) = (self.disk.sum, self.disk.weight);
         for (from, share) in shares {
-            let Some(told) = self.heard.get(from).copied() else { continue };
-            if turn.config.scheme == Scheme::PushSum {
-                let taken = self.disk.taken.get(from).copied().unwrap_or_default();
+            let Some(received) = self.received_this_round.get(from).copied() else { continue };
+            if ctx.config.scheme == Scheme::PushSum {
+                let taken = self.disk.total_received.get(from).copied().unwrap_or_default();
                 // A smaller total means that the neighbour has lost its disk and started over.
-                if told.1 > taken.1 {
-                    (sum, weight) = (sum + told.0 - taken.0, weight + told.1 - taken.1);
+                if received.1 > taken.1 {
+                    (sum, weight) = (sum + received.0 - taken.0, weight + received.1 - taken.1);
                     // Both are written together: a crash between two writes would lose the share.
-                    turn.persist(&mut self.disk, Write::Took { from: *from, all: told, sum, weight });
+                    ctx.persist(&mut self.disk, Write::Took { from: *from, all: received, sum, weight });
                 }
             } else {
-                sum += share.of(told.0 - self.disk.sum);
+                sum += share.of(received.0 - self.disk.sum);
             }
         }
-        let missed = if turn.config.scheme == Scheme::PushSum { 0 } else { missing };
-        let moved = milli(ratio(sum, weight) - before);
+        let missed = if ctx.config.scheme == Scheme::PushSum { 0 } else { missing };
+        let moved = nano_to_milli(sum_over_weight(sum, weight) - before);
         if missing == 0 {
-            turn.because(Why::Move { round: self.disk.round, level: milli(ratio(sum, weight)), by: moved });
-        } else if turn.config.scheme == Scheme::PushSum {
-            turn.because(Why::MoveLater {
+            ctx.because(Why::Move {
+                round: self.disk.round,
+                level: nano_to_milli(sum_over_weight(sum, weight)),
+                by: moved,
+            });
+        } else if ctx.config.scheme == Scheme::PushSum {
+            ctx.because(Why::MoveLater {
                 round: self.disk.round,
                 missing,
-                level: milli(ratio(sum, weight)),
+                level: nano_to_milli(sum_over_weight(sum, weight)),
             });
         } else {
-            turn.because(Why::MoveWithout {
+            ctx.because(Why::MoveWithout {
                 round: self.disk.round,
                 missing,
-                level: milli(ratio(sum, weight)),
+                level: nano_to_milli(sum_over_weight(sum, weight)),
             });
         }
-        if turn.config.mistaken.contains(self.me) {
-            turn.because(Why::OwnDegree {});
+        if ctx.config.nodes_with_asymmetric_weights.contains(self.me) {
+            ctx.because(Why::OwnDegree {});
         }
-        self.begin(turn, next, sum, weight, missed);
+        self.begin_round(ctx, next, sum, weight, missed);
     }
 
-    fn begin(&mut self, turn: &mut Turn<'_>, round: u32, sum: i64, weight: i64, missed: u32) {
-        let mut given = self.disk.given;
+    fn begin_round(&mut self, ctx: &mut StepContext<'_>, round: u32, sum: i64, weight: i64, missed: u32) {
+        let mut given = self.disk.total_sent;
         let (mut kept_sum, mut kept_weight) = (sum, weight);
-        let degree = turn.config.graph.degree(self.me.index());
-        if turn.config.scheme == Scheme::PushSum {
-            let (part, heft) = part(sum, weight, 1 + degree);
-            if heft == 0 {
-                turn.because(Why::KeepAll { level: milli(ratio(sum, weight)) });
+        let degree = ctx.config.graph.degree(self.me.index());
+        if ctx.config.scheme == Scheme::PushSum {
+            let (part, part_weight) = split_sum_and_weight(sum, weight, 1 + degree);
+            if part_weight == 0 {
+                ctx.because(Why::KeepAll { level: nano_to_milli(sum_over_weight(sum, weight)) });
             }
-            given = (given.0 + part, given.1 + heft);
-            (kept_sum, kept_weight) = (sum - part * degree, weight - heft * degree);
+            given = (given.0 + part, given.1 + part_weight);
+            (kept_sum, kept_weight) = (sum - part * degree, weight - part_weight * degree);
         }
-        let missed = self.disk.missed.saturating_add(missed);
+        let missed = self.disk.missed_messages.saturating_add(missed);
         let (sum, weight) = (kept_sum, kept_weight);
-        turn.persist(&mut self.disk, Write::Began { round, sum, weight, given, degree, missed });
-        self.heard.clear();
-        self.tell(turn);
+        ctx.persist(&mut self.disk, Write::Began { round, sum, weight, given, degree, missed });
+        self.received_this_round.clear();
+        self.send_to_neighbours(ctx);
     }
 
     /// Sends this round's message to the neighbours, and sets the timer for the end of the round.
-    fn tell(&self, turn: &mut Turn<'_>) {
-        let Durable { round, sum, given, .. } = self.disk;
-        let message: Message = match turn.config.scheme {
-            Scheme::PushSum => Push { round, sum: given.0, weight: given.1 }.into(),
+    fn send_to_neighbours(&self, ctx: &mut StepContext<'_>) {
+        let Durable { round, sum, total_sent, .. } = self.disk;
+        let message: Message = match ctx.config.scheme {
+            Scheme::PushSum => Push { round, sum: total_sent.0, weight: total_sent.1 }.into(),
             Scheme::MaxDegree
             | Scheme::MaxDegreeLazy
             | Scheme::Metropolis
@@ -461,8 +495,8 @@ impl Average {
             | Scheme::Uniform
             | Scheme::BestConstant => Value { round, level: sum }.into(),
         };
-        turn.tell(turn.config.graph.neighbours(self.me.index()), message);
-        turn.set_timer(Timer::Round, turn.config.round);
+        ctx.broadcast(ctx.config.graph.neighbours(self.me.index()), message);
+        ctx.set_timer(Timer::Round, ctx.config.round_duration);
     }
 }
 
@@ -470,22 +504,22 @@ impl Average {
 /// weight, an error of a billionth in the sum changes the ratio by at most a millionth. The limit is only reached
 /// if messages are lost: otherwise, a node of degree d in a graph of maximum degree D has a weight of at least (1 +
 /// d) / (1 + D) before splitting it.
-const LEAST_WEIGHT: i64 = Mass::UNIT / 1_000;
+const SHARE_WEIGHT_MIN: i64 = Mass::UNIT / 1_000;
 
 /// Splits a sum and its weight into equal parts and returns one part, which has the same ratio of sum to weight as
 /// the whole.
-fn part(sum: i64, weight: i64, parts: i64) -> (i64, i64) {
-    let heft = weight / parts;
-    if heft < LEAST_WEIGHT {
+fn split_sum_and_weight(sum: i64, weight: i64, parts: i64) -> (i64, i64) {
+    let part_weight = weight / parts;
+    if part_weight < SHARE_WEIGHT_MIN {
         return (0, 0);
     }
     let twice = 2 * i128::from(weight);
-    let worth = (2 * i128::from(sum) * i128::from(heft) + i128::from(weight)).div_euclid(twice);
-    (worth as i64, heft)
+    let part_sum = (2 * i128::from(sum) * i128::from(part_weight) + i128::from(weight)).div_euclid(twice);
+    (part_sum as i64, part_weight)
 }
 
 /// A sum divided by a weight, both in billionths.
-fn ratio(sum: i64, weight: i64) -> i64 {
+fn sum_over_weight(sum: i64, weight: i64) -> i64 {
     if weight == Mass::UNIT {
         return sum;
     }
@@ -493,7 +527,7 @@ fn ratio(sum: i64, weight: i64) -> i64 {
 }
 
 /// Converts billionths to thousandths, rounded.
-fn milli(level: i64) -> Milli {
+fn nano_to_milli(level: i64) -> Milli {
     let half = if level < 0 { -500_000 } else { 500_000 };
     Milli(((level + half) / 1_000_000) as i32)
 }
@@ -504,12 +538,12 @@ impl model::Durable for Durable {
     fn apply(&mut self, write: &Write) {
         match *write {
             Write::Took { from, all, sum, weight } => {
-                self.taken.insert(from, all);
+                self.total_received.insert(from, all);
                 (self.sum, self.weight) = (sum, weight);
             }
             Write::Began { round, sum, weight, given, degree, missed } => {
                 (self.round, self.sum, self.weight) = (round, sum, weight);
-                (self.given, self.degree, self.missed) = (given, degree, missed);
+                (self.total_sent, self.degree, self.missed_messages) = (given, degree, missed);
             }
         }
     }
@@ -517,9 +551,9 @@ impl model::Durable for Durable {
 
 messages! {
     impl Message {
-        Self::Value(Value { round, level }) => Value "value" Plain { round, level: milli(*level) },
+        Self::Value(Value { round, level }) => Value "value" Plain { round, level: nano_to_milli(*level) },
         Self::Push(Push { round, sum, weight }) =>
-            Push "share" Plain { round, sum: milli(*sum), weight: milli(*weight) },
+            Push "share" Plain { round, sum: nano_to_milli(*sum), weight: nano_to_milli(*weight) },
     }
 }
 
@@ -531,5 +565,18 @@ impl model::Message for Message {
     fn promises(&self) -> bool {
         // Every message transfers mass, which the sender must not regain by crashing.
         true
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Config {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `initial_values`"]
+        pub fn own(&self) -> &[i64] {
+            self.initial_values()
+        }
     }
 }

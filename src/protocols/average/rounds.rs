@@ -4,9 +4,9 @@ use crate::model::rounds::{RoundKind, RoundTable};
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[RoundKind {
-        subject: &["round"],
+        identifying_args: &["round"],
         is_all_to_all: true,
         ..RoundKind::new(text!("Round {round}"), &["Value", "Push"])
     }],
-    notes: &[(&["Move", "MoveWithout", "MoveLater"], text!("now {level}"))],
+    rule_notes: &[(&["Move", "MoveWithout", "MoveLater"], text!("now {level}"))],
 };

@@ -2,7 +2,7 @@
 
 use super::{Message, Why};
 use crate::model::declare::{choices, flaws, number, roles, settings, span, timers};
-use crate::model::{ArgKind, Epoch, SettingKind, Source, Span, Spec};
+use crate::model::{ArgKind, Citation, EpochSpec, SettingKind, Span, Spec};
 
 /// The static description of average consensus.
 pub const SPEC: Spec = Spec {
@@ -14,23 +14,23 @@ pub const SPEC: Spec = Spec {
          the mean. Unlike in Paxos, there is no leader and no final decision."
     ),
     sources: &[
-        Source {
+        Citation {
             by: "L. Xiao, S. Boyd",
             title: "Fast Linear Iterations for Distributed Averaging, Systems & Control Letters",
             year: 2004,
         },
-        Source {
+        Citation {
             by: "D. Kempe, A. Dobra, J. Gehrke",
             title: "Gossip-Based Computation of Aggregate Information, FOCS",
             year: 2003,
         },
-        Source {
+        Citation {
             by: "C. Hadjicostis, N. Vaidya, A. Domínguez-García",
             title: "Robust Distributed Average Consensus via Exchange of Running Sums, IEEE TAC",
             year: 2016,
         },
     ],
-    epoch: Epoch { name: text!("epoch", "round"), kind: ArgKind::Number },
+    epoch: EpochSpec { name: text!("epoch", "round"), kind: ArgKind::Number },
     phases: &[],
     must_meet: &[],
     roles: Role::WORDS,

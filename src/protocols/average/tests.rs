@@ -104,7 +104,7 @@ fn rig(weights: &[u8], settings: &[(&'static str, u8)], flaw: bool) -> Rig<Avera
 }
 
 fn sum(rig: &Rig<Average>) -> i64 {
-    rig.ids().map(|node| rig.node(node).mass().held).sum()
+    rig.ids().map(|node| rig.node(node).conserved_mass().held).sum()
 }
 
 /// Runs rounds in step: all messages arrive, and then every node ends its round.
@@ -152,7 +152,7 @@ fn push_sum_loses_nothing_with_a_message() {
     }
     assert_eq!(sum(&rig), whole);
     for node in rig.ids() {
-        let off = rig.node(node).level() - 4_400_000_000;
+        let off = rig.node(node).current_value() - 4_400_000_000;
         assert!(off.abs() < 1_000, "{node} is off by {off}");
     }
 }
@@ -161,35 +161,35 @@ fn push_sum_loses_nothing_with_a_message() {
 fn what_is_late_or_strange_is_said_and_changes_nothing() {
     let mut rig = rig(&[9, 1, 4, 6, 2], &[], false);
     rounds(&mut rig, 3);
-    let before = rig.node(NodeId(0)).level();
+    let before = rig.node(NodeId(0)).current_value();
     rig.inject(NodeId(1), NodeId(0), Value { round: 1, level: 5 });
     rig.inject(NodeId(2), NodeId(0), Value { round: 4, level: 5 });
-    assert_eq!(rig.node(NodeId(0)).level(), before);
-    assert_eq!(rig.fired(NodeId(0), "IgnoredLate"), 1);
-    assert_eq!(rig.fired(NodeId(0), "IgnoredStranger"), 1);
+    assert_eq!(rig.node(NodeId(0)).current_value(), before);
+    assert_eq!(rig.times_fired(NodeId(0), "IgnoredLate"), 1);
+    assert_eq!(rig.times_fired(NodeId(0), "IgnoredStranger"), 1);
 }
 
 #[test]
 fn a_crash_leaves_the_number() {
     let mut rig = rig(&[9, 1, 4, 6, 2], &[], false);
     rounds(&mut rig, 4);
-    let (whole, before) = (sum(&rig), rig.node(NodeId(3)).level());
+    let (whole, before) = (sum(&rig), rig.node(NodeId(3)).current_value());
     rig.crash(NodeId(3));
     rig.restart(NodeId(3));
-    assert_eq!((sum(&rig), rig.node(NodeId(3)).level()), (whole, before));
+    assert_eq!((sum(&rig), rig.node(NodeId(3)).current_value()), (whole, before));
 }
 
 /// The smallest and the greatest ratio in the system: among those that nodes hold, and those of shares that
 /// were given to a neighbour but not taken yet.
 fn hull(rig: &Rig<Average>) -> (i64, i64) {
-    let mut said: Vec<i64> = rig.ids().map(|node| rig.node(node).level()).collect();
+    let mut said: Vec<i64> = rig.ids().map(|node| rig.node(node).current_value()).collect();
     for giver in rig.ids() {
-        let Durable { given, .. } = rig.node(giver).disk;
+        let Durable { total_sent, .. } = rig.node(giver).disk;
         for to in rig.config().graph.neighbours(giver.index()).iter() {
-            let taken = rig.node(to).disk.taken.get(&giver).copied().unwrap_or_default();
+            let taken = rig.node(to).disk.total_received.get(&giver).copied().unwrap_or_default();
             // The ratio of a smaller part is not exact, as its weight is less than a thousandth.
-            if given.1 - taken.1 >= LEAST_WEIGHT {
-                said.push(ratio(given.0 - taken.0, given.1 - taken.1));
+            if total_sent.1 - taken.1 >= SHARE_WEIGHT_MIN {
+                said.push(sum_over_weight(total_sent.0 - taken.0, total_sent.1 - taken.1));
             }
         }
     }
@@ -200,7 +200,8 @@ fn hull(rig: &Rig<Average>) -> (i64, i64) {
 fn push_sum_stays_exact_beside_neighbours_that_are_silent_for_as_long_as_they_like() {
     for (graph, silent) in [(0, vec![0]), (2, vec![0]), (3, vec![1, 2, 5]), (4, vec![4]), (1, vec![6])] {
         let mut rig = rig(&[9, 1, 4, 6, 2, 255, 0], &[("graph", graph), ("shares", 6)], false);
-        let weight = |rig: &Rig<Average>| rig.ids().map(|node| rig.node(node).mass().weight).sum::<i64>();
+        let weight =
+            |rig: &Rig<Average>| rig.ids().map(|node| rig.node(node).conserved_mass().weight).sum::<i64>();
         let (whole, before) = (sum(&rig), weight(&rig));
         rounds(&mut rig, 7);
         let (mut least, mut most) = hull(&rig);
@@ -215,11 +216,14 @@ fn push_sum_stays_exact_beside_neighbours_that_are_silent_for_as_long_as_they_li
             assert!(off < 2_000, "graph {graph}, round {round}: {off} outside of what was held");
             (least, most) = (least.max(low), most.min(high));
         }
-        assert!(rig.ids().any(|node| rig.fired(node, "KeepAll") > 0), "graph {graph}: nothing was held back");
+        assert!(
+            rig.ids().any(|node| rig.times_fired(node, "KeepAll") > 0),
+            "graph {graph}: nothing was held back"
+        );
         rounds(&mut rig, 400);
         assert_eq!((sum(&rig), weight(&rig)), (whole, before), "graph {graph}");
         for node in rig.ids() {
-            let off = rig.node(node).level() - whole / 7;
+            let off = rig.node(node).current_value() - whole / 7;
             assert!(off.abs() < 10_000, "graph {graph}: {node} is off by {off} in the end");
         }
     }
@@ -236,7 +240,7 @@ fn who_is_alone_keeps_its_number() {
         nodes.into_iter().for_each(|node| rig.timeout(node, Timer::Round));
     }
     for node in rig.ids() {
-        let off = rig.node(node).level() - 4_400_000_000;
+        let off = rig.node(node).current_value() - 4_400_000_000;
         assert!(off.abs() < 10_000, "{node} is off by {off}");
     }
 }
@@ -247,7 +251,10 @@ fn nothing_is_held_back_while_nothing_is_lost() {
         for graph in 0..5 {
             let mut rig = rig(&vec![3; nodes], &[("graph", graph), ("shares", 6), ("start", 2)], false);
             rounds(&mut rig, 40);
-            assert!(rig.ids().all(|node| rig.fired(node, "KeepAll") == 0), "{nodes} nodes, graph {graph}");
+            assert!(
+                rig.ids().all(|node| rig.times_fired(node, "KeepAll") == 0),
+                "{nodes} nodes, graph {graph}"
+            );
         }
     }
 }
@@ -259,7 +266,7 @@ fn who_weighs_by_its_own_degree_says_so_where_it_matters() {
         let mut rig = rig(&[9, 1, 1, 1, 1], &[("graph", graph), ("shares", shares)], true);
         let whole = sum(&rig);
         rounds(&mut rig, 3);
-        let named = rig.ids().filter(|node| rig.fired(*node, "OwnDegree") > 0).count();
+        let named = rig.ids().filter(|node| rig.times_fired(*node, "OwnDegree") > 0).count();
         assert_eq!(named, wrong, "graph {graph}, shares {shares}");
         assert_eq!(sum(&rig) == whole, wrong == 0, "graph {graph}, shares {shares}");
     }

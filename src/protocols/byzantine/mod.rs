@@ -7,11 +7,11 @@
 
 crate::model::translations!(crate::byzantine);
 
-mod book;
 mod service;
+mod vote_store;
 
-pub(crate) use book::{Book, Tally};
-pub(crate) use service::{Heard, Service};
+pub(crate) use service::{ClientService, RequestAdmission};
+pub(crate) use vote_store::{VoteStore, VoteWithSigners};
 
 use crate::model::picture::Chip;
 use crate::model::{Command, Entry, Index, Log, Op, Weight};
@@ -19,7 +19,7 @@ use crate::quorum::Rule;
 use std::sync::Arc;
 
 /// The maximum number of entries sent to a lagging node in one message.
-const CATCH_UP_MAX: usize = 64;
+const CATCH_UP_ENTRIES_MAX: usize = 64;
 
 /// Returns the smallest weight above a third of the total. Any set of nodes with this weight includes an honest node.
 pub(crate) fn more_than_a_third(rule: &Rule) -> Weight {
@@ -28,11 +28,11 @@ pub(crate) fn more_than_a_third(rule: &Rule) -> Weight {
 
 /// The next entries for a node whose log ends at `after`.
 pub(crate) fn entries_after(log: &Log, after: Index) -> Arc<[Entry]> {
-    log.iter_from(after + 1).take(CATCH_UP_MAX).copied().collect()
+    log.iter_from(after + 1).take(CATCH_UP_ENTRIES_MAX).copied().collect()
 }
 
 /// Returns the diagram chip for the command in a log slot, coloured by its value.
-pub(crate) fn chip(slot: Index, command: Command) -> Chip {
+pub(crate) fn entry_chip(slot: Index, command: Command) -> Chip {
     let chip = Chip::of(slot).worded(text!("{0}: {1}"));
     match command.op.value() {
         Some(value) => chip.and(value).coloured(value.colour()),
@@ -42,7 +42,7 @@ pub(crate) fn chip(slot: Index, command: Command) -> Chip {
 }
 
 /// Returns the diagram chips for the last `count` entries of a log.
-pub(crate) fn last_chips(log: &Log, count: u32) -> impl Iterator<Item = Chip> {
+pub(crate) fn last_entry_chips(log: &Log, count: u32) -> impl Iterator<Item = Chip> {
     let first = Index(log.last_index().0.saturating_sub(count) + 1);
-    first.onward().zip(log.iter_from(first)).map(|(slot, entry)| chip(slot, entry.command))
+    first.onward().zip(log.iter_from(first)).map(|(slot, entry)| entry_chip(slot, entry.command))
 }

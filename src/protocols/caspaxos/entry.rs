@@ -2,14 +2,14 @@
 
 use super::properties::ChangeChain;
 use super::{ACCEPT, CasPaxos, PREPARE, Set};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, scenarios};
 use crate::check::linear::Model;
-use crate::check::{Answered, Answers, Goals, Ground, Validity, Versions};
+use crate::check::{ClientAnswered, Goals, ProgressRequirements, TimelyReplies, Validity, Versions};
 use crate::model::{Protocol, Span};
 
 impl Listed for CasPaxos {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "replicating registers without a log, so that any node can write them or perform a \
@@ -54,8 +54,8 @@ impl Listed for CasPaxos {
             let retry = Set::of(setup.settings).retry.most.0;
             Goals {
                 // Competing proposers back off exponentially.
-                eventually: vec![(Box::new(Answers::new(GROUND)), Span(16 * retry))],
-                sometimes: vec![Box::new(Answered)],
+                eventually: vec![(Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS)), Span(16 * retry))],
+                sometimes: vec![Box::new(ClientAnswered)],
             }
         },
         model: Some(Model::Kv),
@@ -73,7 +73,7 @@ impl Listed for CasPaxos {
     };
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[(PREPARE, CasPaxos::SPEC.phases[PREPARE].name), (ACCEPT, CasPaxos::SPEC.phases[ACCEPT].name)],
     epoch: CasPaxos::SPEC.epoch,
     torn: None,

@@ -1,7 +1,7 @@
 //! The messages between nodes, and a register's state.
 
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Fact, Forge, Forgery, Held, Key, RequestId, Value};
+use crate::model::{self, Ballot, Fact, Forge, Forgery, Key, RegisterVersion, RequestId, Value};
 
 /// A register's state, which results from applying a change to the previous state. [`State::default`] is the
 /// initial state.
@@ -21,11 +21,11 @@ pub struct State {
 
 impl State {
     /// A state's approximate size on the wire: two ballots, two requests, a value.
-    pub(super) const BYTES: u32 = 24;
+    pub(super) const WIRE_BYTES: u32 = 24;
 
     /// Converts the state to the protocol-independent form used to inspect a node.
-    pub(super) const fn held(self, key: Key) -> Held {
-        Held { key, version: self.ballot, from: self.from, by: self.by, value: self.value }
+    pub(super) const fn to_register_view(self, key: Key) -> RegisterVersion {
+        RegisterVersion { key, version: self.ballot, from: self.from, by: self.by, value: self.value }
     }
 }
 
@@ -80,7 +80,7 @@ variants! {
 
 impl Message {
     /// Returns the message's key and the highest ballot that it mentions.
-    pub(super) fn about(&self) -> (Key, Ballot) {
+    pub(super) fn key_and_highest_ballot(&self) -> (Key, Ballot) {
         match *self {
             Self::Prepare(Prepare { key, ballot }) | Self::Promise(Promise { key, ballot, .. }) => {
                 (key, ballot)
@@ -128,7 +128,7 @@ impl model::Message for Message {
 
     fn bulk(&self) -> u32 {
         match self {
-            Self::Promise(_) | Self::Accept(_) => State::BYTES,
+            Self::Promise(_) | Self::Accept(_) => State::WIRE_BYTES,
             Self::Prepare(_) | Self::Accepted(_) | Self::Nack(_) => 0,
         }
     }

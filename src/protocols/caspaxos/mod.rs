@@ -45,7 +45,7 @@
 //! # Code
 //!
 //! Each node is a `Proposer` (`proposer.rs`) and an acceptor (`acceptor.rs`). This file declares what is on disk, and
-//! passes each input to one of the two. `work.rs` has what a proposer does in one register, and applies changes to a
+//! passes each input to one of the two. `register_proposer.rs` has what a proposer does in one register, and applies changes to a
 //! state. `messages.rs` has the messages and the state, `spec.rs` the settings and all other names, `why.rs` the rules,
 //! and `entry.rs` the promises and scenarios.
 //!
@@ -85,12 +85,12 @@ mod messages;
 mod picture;
 pub mod properties;
 mod proposer;
+mod register_proposer;
 mod rounds;
 mod spec;
 #[cfg(test)]
 mod tests;
 mod why;
-mod work;
 
 pub use messages::{Accept, Accepted, Message, Nack, Prepare, Promise, State};
 pub use spec::{ACCEPT, Flaws, PREPARE, Role, SPEC, Set, Timer};
@@ -98,14 +98,15 @@ pub use why::Why;
 
 use crate::model::declare::fields;
 use crate::model::{
-    self, Arg, ArgKind, Ballot, Cell, CellState, Command, Field, Gathering, Held, Input, Inspection, Key,
-    LocalTime, NodeId, NodeSet, Op, OutageCause, Outcome, Protocol, Setup, Spec, WritePath,
+    self, Arg, ArgKind, Ballot, CellState, Command, Input, Inspection, InspectorField, Key, LocalTime,
+    NodeId, NodeSet, Op, OutageCause, Outcome, Protocol, QuorumProgress, RegisterVersion, Setup, Spec,
+    StateCell, WritePath,
 };
 use crate::quorum::Rule;
 use proposer::Proposer;
 use std::collections::BTreeMap;
 
-type Turn<'a> = model::Turn<'a, CasPaxos>;
+type StepContext<'a> = model::StepContext<'a, CasPaxos>;
 
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -143,7 +144,7 @@ pub enum Write {
 pub struct Config {
     rule: Rule,
     acceptors: NodeSet,
-    set: Set,
+    settings: Set,
     flaws: Flaws,
 }
 
@@ -167,31 +168,34 @@ impl Protocol for CasPaxos {
 
     fn configure(setup: &Setup<'_>) -> Config {
         let rule = setup.rule.clone();
-        let (set, flaws) = (Set::of(setup.settings), Flaws::of(setup.settings));
-        Config { acceptors: rule.voters(), set, flaws, rule }
+        let (settings, flaws) = (Set::of(setup.settings), Flaws::of(setup.settings));
+        Config { acceptors: rule.voters(), settings, flaws, rule }
     }
 
-    fn boot(disk: Durable, turn: &mut Turn<'_>) -> Self {
+    fn boot(disk: Durable, ctx: &mut StepContext<'_>) -> Self {
         if disk == Durable::default() {
-            turn.because(Why::Start {});
+            ctx.because(Why::Start {});
         } else {
-            turn.because(Why::Restart { registers: disk.registers.len() as u32, round: disk.round });
+            ctx.because(Why::Restart { registers: disk.registers.len() as u32, round: disk.round });
         }
         Self { disk, proposer: Proposer::default() }
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match input {
-            Input::Message { from, message } => self.on_message(turn, from, message),
-            Input::Timer(Timer::Retry) => self.proposer.on_retry(turn, &mut self.disk),
-            Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
+            Input::Message { from, message } => self.on_message(ctx, from, message),
+            Input::Timer(Timer::Retry) => self.proposer.on_retry(ctx, &mut self.disk),
+            Input::Request { id, op } => self.on_request(ctx, Command { request: id, op }),
         }
-        debug_assert!(self.proposer.round() <= self.disk.round, "a ballot is used before it is written");
+        debug_assert!(
+            self.proposer.highest_active_round() <= self.disk.round,
+            "a ballot is used before it is written"
+        );
     }
 
     fn write_path(&self, _config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
-        let obstacle = (self.proposer.lost() > 1).then_some(OutageCause::CompetingProposers);
-        WritePath { obstacle, ..WritePath::QUORUM }
+        let blocked_by = (self.proposer.max_failed_rounds() > 1).then_some(OutageCause::CompetingProposers);
+        WritePath { blocked_by, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {
@@ -210,33 +214,33 @@ impl Protocol for CasPaxos {
     }
 
     fn card(&self, _config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
-        picture::card(self, card);
+        picture::fill_card(self, card);
     }
 
-    fn gathering(&self, _config: &Config) -> Option<Gathering> {
-        self.proposer.gathering()
+    fn gathering(&self, _config: &Config) -> Option<QuorumProgress> {
+        self.proposer.quorum_progress()
     }
 
-    fn fields(&self, _config: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, _config: &Config, out: &mut Vec<InspectorField>) {
         fields! { out;
             Disk "last round" = self.disk.round,
-            Memory "clients waiting" = self.proposer.waiting(),
-            Memory "rounds lost in a row" = self.proposer.lost(),
+            Memory "clients waiting" = self.proposer.queued_command_count(),
+            Memory "rounds lost in a row" = self.proposer.max_failed_rounds(),
         }
     }
 
-    fn cells(&self, _config: &Config, out: &mut Vec<Cell>) {
+    fn cells(&self, _config: &Config, out: &mut Vec<StateCell>) {
         let ballot = |ballot: Ballot| Arg::Packed(ArgKind::Ballot, ballot.bits());
         for (key, Register { promised, accepted }) in &self.disk.registers {
             let open = *promised > accepted.ballot && promised.node() != accepted.ballot.node();
-            out.push(Cell {
+            out.push(StateCell {
                 group: text!("cell.registers", "Registers"),
                 name: Arg::Packed(ArgKind::Key, u32::from(key.0)),
                 value: Arg::Packed(ArgKind::Value, model::Packed::pack(accepted.value)),
                 version: Some(ballot(accepted.ballot)),
                 state: if open { CellState::Pending } else { CellState::Settled },
             });
-            out.push(Cell {
+            out.push(StateCell {
                 group: text!("cell.promises", "Promised ballots"),
                 name: Arg::Packed(ArgKind::Key, u32::from(key.0)),
                 value: ballot(*promised),
@@ -248,26 +252,26 @@ impl Protocol for CasPaxos {
 }
 
 impl CasPaxos {
-    fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {
+    fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
         // Track the ballot of every incoming message, so that the next round is higher than all of them.
-        let (key, ballot) = message.about();
-        self.proposer.heard(key, ballot);
+        let (key, ballot) = message.key_and_highest_ballot();
+        self.proposer.observe_ballot(key, ballot);
         let (disk, proposer) = (&mut self.disk, &mut self.proposer);
         match message {
-            Message::Prepare(ask) => acceptor::on_prepare(turn, disk, from, &ask),
-            Message::Promise(promise) => proposer.on_promise(turn, disk, from, &promise),
-            Message::Accept(ask) => acceptor::on_accept(turn, disk, from, &ask),
-            Message::Accepted(answer) => proposer.on_accepted(turn, disk, from, &answer),
-            Message::Nack(nack) => proposer.on_nack(turn, from, &nack),
+            Message::Prepare(request) => acceptor::on_prepare(ctx, disk, from, &request),
+            Message::Promise(promise) => proposer.on_promise(ctx, disk, from, &promise),
+            Message::Accept(request) => acceptor::on_accept(ctx, disk, from, &request),
+            Message::Accepted(answer) => proposer.on_accepted(ctx, disk, from, &answer),
+            Message::Nack(nack) => proposer.on_nack(ctx, from, &nack),
         }
     }
 
-    fn on_request(&mut self, turn: &mut Turn<'_>, command: Command) {
+    fn on_request(&mut self, ctx: &mut StepContext<'_>, command: Command) {
         if let Op::Read { key } | Op::Write { key, .. } | Op::Cas { key, .. } = command.op {
-            self.proposer.on_request(turn, &mut self.disk, key, command);
+            self.proposer.on_request(ctx, &mut self.disk, key, command);
         } else {
-            turn.because(Why::IgnoredRequest {});
-            turn.reply(command.request, Outcome::Refused);
+            ctx.because(Why::IgnoredRequest {});
+            ctx.reply(command.request, Outcome::Refused);
         }
     }
 }
@@ -297,8 +301,8 @@ impl model::Durable for Durable {
         size_of::<Self>() + self.registers.len() * size_of::<(Key, Register)>()
     }
 
-    fn held(&self) -> Option<Held> {
+    fn held(&self) -> Option<RegisterVersion> {
         let accepted = self.registers.get(&self.last)?.accepted;
-        (accepted.ballot != Ballot::ZERO).then_some(accepted.held(self.last))
+        (accepted.ballot != Ballot::ZERO).then_some(accepted.to_register_view(self.last))
     }
 }

@@ -3,15 +3,15 @@
 
 use super::{ACCEPT, CasPaxos, Config, PREPARE};
 use crate::model::Ballot;
-use crate::model::picture::{Card, Chip, Label, Layout};
+use crate::model::picture::{Card, Chip, Layout, MessageLabelTemplate};
 
-const LABELS: &[Label] = &[
-    Label::new("Prepare", text!("prepare {ballot}")),
-    Label::new("Promise", text!("promise {ballot}, had {earlier} · {value}")),
-    Label::new("Promise", text!("promise {ballot}")),
-    Label::new("Accept", text!("accept {ballot} · {value}")),
-    Label::new("Accepted", text!("accepted {ballot}")),
-    Label::new("Nack", text!("no: promised {promised}")),
+const LABELS: &[MessageLabelTemplate] = &[
+    MessageLabelTemplate::new("Prepare", text!("prepare {ballot}")),
+    MessageLabelTemplate::new("Promise", text!("promise {ballot}, had {earlier} · {value}")),
+    MessageLabelTemplate::new("Promise", text!("promise {ballot}")),
+    MessageLabelTemplate::new("Accept", text!("accept {ballot} · {value}")),
+    MessageLabelTemplate::new("Accepted", text!("accepted {ballot}")),
+    MessageLabelTemplate::new("Nack", text!("no: promised {promised}")),
 ];
 
 pub(super) fn layout(config: &Config) -> Layout {
@@ -21,14 +21,14 @@ pub(super) fn layout(config: &Config) -> Layout {
         .quorum(ACCEPT, text!("accepted from {by}"))
 }
 
-pub(super) fn card(node: &CasPaxos, card: &mut Card) {
+pub(super) fn fill_card(node: &CasPaxos, card: &mut Card) {
     let (key, register) = node.disk.registers.iter().next().unzip();
     let promised = register.map(|register| register.promised).filter(|ballot| *ballot != Ballot::ZERO);
     card.row(text!("promised"), promised.map(|ballot| Chip::epoch(ballot).keyed(key)));
     let accepted = register.map(|register| &register.accepted).filter(|state| state.ballot != Ballot::ZERO);
     card.row(text!("accepted"), accepted.map(|state| Chip::epoch(state.ballot).and(state.value)));
     let comparison =
-        key.and_then(|key| node.proposer.comparison(*key)).map(|(expected, found)| match found {
+        key.and_then(|key| node.proposer.pending_cas(*key)).map(|(expected, found)| match found {
             Some(found) => Chip::of(expected).and(found.value).worded(text!("{0}, finds {1}")).refused(),
             None => Chip::of(expected).pending(),
         });

@@ -1,11 +1,12 @@
 //! Every change of a register builds on the one before it.
 
-use crate::check::{Property, Written};
+use crate::check::{Property, RegisterWriteTracker};
 use crate::model::{
-    Arg, ArgKind, Ballot, Command, Held, Key, NodeSet, Op, Packed, PropertyWord, RequestId, Value, Witness,
+    Arg, ArgKind, Ballot, Command, Key, NodeSet, Op, Packed, PropertySpec, RegisterVersion, RequestId, Value,
+    Witness,
 };
 use crate::quorum::Phase;
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// A state of a register is *chosen* once a quorum of the accept phase has it on disk. Every state of a
@@ -13,26 +14,26 @@ use std::collections::BTreeMap;
 /// together", CASPaxos §2.2), and each state is the result of applying a client's change to the one before.
 #[derive(Clone, Debug, Hash)]
 pub struct ChangeChain {
-    prepare: Phase,
-    accept: Phase,
-    written: Written,
-    registers: BTreeMap<Key, BTreeMap<Ballot, State>>,
+    prepare_phase: Phase,
+    accept_phase: Phase,
+    write_tracker: RegisterWriteTracker,
+    accepted_states_by_key: BTreeMap<Key, BTreeMap<Ballot, AcceptedState>>,
 }
 
 /// The number of states that are remembered for each register; older ones are dropped.
-const STATES_MAX: usize = 64;
+const STATES_PER_REGISTER_MAX: usize = 64;
 
 /// A register state that at least one acceptor has accepted, as tracked by the safety check.
 #[derive(Clone, Copy, Debug, Hash)]
-struct State {
-    from: Ballot,
-    by: RequestId,
+struct AcceptedState {
+    parent_ballot: Ballot,
+    last_change_request: RequestId,
     value: Option<Value>,
-    accepters: NodeSet,
-    chosen: bool,
+    accepted_by: NodeSet,
+    is_chosen: bool,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "change-chain",
     name: text!("Chain of changes"),
     statement: text!(
@@ -44,21 +45,32 @@ impl ChangeChain {
     /// Creates the check. `prepare_phase` and `accept_phase` are the indices of the two Paxos phases in the
     /// protocol's list of quorum phases.
     #[must_use]
-    pub fn new(prepare: Phase, accept: Phase) -> Self {
-        Self { prepare, accept, written: Written::default(), registers: BTreeMap::new() }
+    pub fn new(prepare_phase: Phase, accept_phase: Phase) -> Self {
+        Self {
+            prepare_phase,
+            accept_phase,
+            write_tracker: RegisterWriteTracker::default(),
+            accepted_states_by_key: BTreeMap::new(),
+        }
     }
 
     /// Describes a violation in which the register state proposed in ballot `late` was not derived from the state
     /// already chosen in ballot `chosen`.
-    fn skips(&self, nodes: &dyn Nodes, key: Key, (chosen, late): (Ballot, Ballot)) -> Option<Witness> {
-        let states = self.registers.get(&key)?;
+    fn skipped_state_witness(
+        &self,
+        nodes: &dyn Nodes,
+        key: Key,
+        (chosen, late): (Ballot, Ballot),
+    ) -> Option<Witness> {
+        let states = self.accepted_states_by_key.get(&key)?;
         let (first, second) = (states.get(&chosen)?, states.get(&late)?);
-        let one = first.accepters;
+        let one = first.accepted_by;
         let apart = NodeSet::full(nodes.count()).minus(one);
-        let prepared = nodes.rule().is_quorum(self.prepare, apart).then(|| {
+        let prepared = nodes.rule().is_quorum(self.prepare_phase, apart).then(|| {
             let Some(all) = nodes.quorums() else { return Some(apart) };
-            let own =
-                all.iter().rfind(|quorum| (quorum.phase, quorum.epoch) == (self.prepare, late.pack()))?;
+            let own = all
+                .iter()
+                .rfind(|quorum| (quorum.phase, quorum.epoch) == (self.prepare_phase, late.pack()))?;
             own.members.and(one).is_empty().then_some(own.members)
         });
         let (missed, apart) = prepared.flatten().map_or((false, apart), |own| (true, own));
@@ -76,22 +88,22 @@ impl ChangeChain {
         };
         let args = vec![
             ("key", Arg::Packed(ArgKind::Key, key.pack())),
-            ("first", value(first.value)),
-            ("chosen", ballot(chosen)),
+            ("first", value_arg(first.value)),
+            ("chosen", ballot_arg(chosen)),
             ("one", Arg::Nodes(one)),
-            ("second", value(second.value)),
-            ("late", ballot(late)),
+            ("second", value_arg(second.value)),
+            ("late", ballot_arg(late)),
             ("apart", Arg::Nodes(apart)),
         ];
         let quorums = missed.then_some((one, apart));
-        Some(Witness { text, args, nodes: one.or(second.accepters), cells: Vec::new(), quorums })
+        Some(Witness { text, args, nodes: one.or(second.accepted_by), cells: Vec::new(), quorums })
     }
 
     /// Returns a witness if a state is not the result of applying the client's change to the previous state.
-    fn is_odd(&self, step: &Step<'_>, held: &Held) -> Option<Witness> {
-        let before = self.registers.get(&held.key).and_then(|states| states.get(&held.from));
+    fn check_change_was_requested(&self, step: &ObservedStep<'_>, held: &RegisterVersion) -> Option<Witness> {
+        let before = self.accepted_states_by_key.get(&held.key).and_then(|states| states.get(&held.from));
         let (by, old) = match before {
-            Some(state) => (state.by, state.value),
+            Some(state) => (state.last_change_request, state.value),
             None if held.from == Ballot::ZERO => (RequestId::default(), None),
             // The state before is so old that it was dropped.
             None => return None,
@@ -113,10 +125,10 @@ impl ChangeChain {
             args: vec![
                 ("node", Arg::from(step.node)),
                 ("key", Arg::Packed(ArgKind::Key, held.key.pack())),
-                ("value", value(held.value)),
-                ("late", ballot(held.version)),
-                ("old", value(old)),
-                ("from", ballot(held.from)),
+                ("value", value_arg(held.value)),
+                ("late", ballot_arg(held.version)),
+                ("old", value_arg(old)),
+                ("from", ballot_arg(held.from)),
             ],
             nodes: NodeSet::only(step.node),
             cells: Vec::new(),
@@ -126,36 +138,44 @@ impl ChangeChain {
 }
 
 impl Property for ChangeChain {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        let held = self.written.notice(nodes, step)?;
-        let Held { key, version, from, by, value } = held;
-        if let Some(odd) = self.is_odd(step, &held) {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        let held = self.write_tracker.notice(nodes, step)?;
+        let RegisterVersion { key, version, from, by, value } = held;
+        if let Some(odd) = self.check_change_was_requested(step, &held) {
             return Some(odd);
         }
-        let states = self.registers.entry(key).or_default();
-        let new = State { from, by, value, accepters: NodeSet::EMPTY, chosen: false };
+        let states = self.accepted_states_by_key.entry(key).or_default();
+        let new = AcceptedState {
+            parent_ballot: from,
+            last_change_request: by,
+            value,
+            accepted_by: NodeSet::EMPTY,
+            is_chosen: false,
+        };
         let state = states.entry(version).or_insert(new);
-        state.accepters.insert(step.node);
-        let was_chosen =
-            std::mem::replace(&mut state.chosen, nodes.rule().is_quorum(self.accept, state.accepters));
-        let becomes_chosen = state.chosen && !was_chosen;
+        state.accepted_by.insert(step.node);
+        let was_chosen = std::mem::replace(
+            &mut state.is_chosen,
+            nodes.rule().is_quorum(self.accept_phase, state.accepted_by),
+        );
+        let becomes_chosen = state.is_chosen && !was_chosen;
         // Looks for a chosen state between this one and the one it was derived from. If this one has just
         // become chosen, looks also for a later state that was derived from an earlier one.
         let (low, high) = (from.min(version), version);
-        let passed = states.range(low..high).find(|(between, state)| **between > from && state.chosen);
+        let passed = states.range(low..high).find(|(between, state)| **between > from && state.is_chosen);
         let passed = passed.map(|(between, _)| (*between, version));
         let later = || {
             let mut later = states.range(version..).filter(|(late, _)| **late > version);
-            later.find(|(_, state)| state.from < version).map(|(late, _)| (version, *late))
+            later.find(|(_, state)| state.parent_ballot < version).map(|(late, _)| (version, *late))
         };
         let broken = passed.or_else(|| if becomes_chosen { later() } else { None });
-        let witness = broken.and_then(|pair| self.skips(nodes, key, pair));
-        if let Some(states) = self.registers.get_mut(&key)
-            && states.len() > STATES_MAX
+        let witness = broken.and_then(|pair| self.skipped_state_witness(nodes, key, pair));
+        if let Some(states) = self.accepted_states_by_key.get_mut(&key)
+            && states.len() > STATES_PER_REGISTER_MAX
         {
             states.pop_first();
         }
@@ -163,30 +183,30 @@ impl Property for ChangeChain {
     }
 }
 
-fn value(value: Option<Value>) -> Arg {
+fn value_arg(value: Option<Value>) -> Arg {
     Arg::from(value)
 }
 
-const fn ballot(ballot: Ballot) -> Arg {
+const fn ballot_arg(ballot: Ballot) -> Arg {
     Arg::Packed(ArgKind::Ballot, ballot.bits())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, command};
+    use crate::check::stage::{FakeCluster, command};
     use crate::model::NodeId;
 
     /// Plays accepted states to the property, given as (node, ballot, ballot it was derived from, value).
     /// There are three nodes with majority quorums, and all ballots are those of S1.
     fn broken(held: &[(u8, u32, u32, u32)]) -> Option<Witness> {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = ChangeChain::new(0, 1);
         let asked: Vec<Command> = (0..9).map(command).collect();
         let number = |round: u32| if round == 0 { Ballot::ZERO } else { Ballot::new(round, NodeId(0)) };
         held.iter().find_map(|(node, round, from, value)| {
             let asked_by = command(*value).request;
-            let held = Held {
+            let held = RegisterVersion {
                 key: Key(0),
                 version: number(*round),
                 from: number(*from),
@@ -194,7 +214,7 @@ mod tests {
                 value: Some(Value(*value)),
             };
             stage.holds(*node, held);
-            property.observe(&stage, &Step { requested: &asked, ..stage.step(*node, &[]) })
+            property.observe(&stage, &ObservedStep { requested: &asked, ..stage.step(*node, &[]) })
         })
     }
 
@@ -215,15 +235,20 @@ mod tests {
 
     #[test]
     fn a_state_that_nobody_asked_for_breaks_it() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = ChangeChain::new(0, 1);
         let by = command(1).request;
         stage.holds(
             0,
-            Held { version: Ballot::new(1, NodeId(0)), by, value: Some(Value(2)), ..Held::default() },
+            RegisterVersion {
+                version: Ballot::new(1, NodeId(0)),
+                by,
+                value: Some(Value(2)),
+                ..RegisterVersion::default()
+            },
         );
         let asked = [command(1)];
-        let step = Step { requested: &asked, ..stage.step(0, &[]) };
+        let step = ObservedStep { requested: &asked, ..stage.step(0, &[]) };
         assert!(property.observe(&stage, &step).is_some());
     }
 }

@@ -1,36 +1,36 @@
 //! CASPaxos's rounds and their labels in sequence diagrams.
 
 use super::{ACCEPT, PREPARE};
-use crate::model::rounds::{Needs, RoundKind, RoundTable};
+use crate::model::rounds::{RequiredReplies, RoundKind, RoundTable};
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[
         RoundKind {
-            grants: &["Promise"],
-            refusals: &["Nack", "RefusePrepare"],
-            subject: &["key", "ballot"],
-            needs: Needs::Quorum(PREPARE),
-            opens: &["StartBallot"],
-            counts: &["CountPromise"],
-            wins: &["Change", "ChangeFirst", "ChangeDiffers", "Identity", "CannotTell"],
-            loses: &["BackOff"],
-            gives_up: &["NoQuorumPromised", "StartBallot"],
+            granting_replies: &["Promise"],
+            rejections: &["Nack", "RefusePrepare"],
+            identifying_args: &["key", "ballot"],
+            required_replies: RequiredReplies::Quorum(PREPARE),
+            round_start_rules: &["StartBallot"],
+            vote_counting_rules: &["CountPromise"],
+            quorum_reached_rules: &["Change", "ChangeFirst", "ChangeDiffers", "Identity", "CannotTell"],
+            round_failed_rules: &["BackOff"],
+            round_abandoned_rules: &["NoQuorumPromised", "StartBallot"],
             ..RoundKind::new(text!("Prepare {ballot}"), &["Prepare"])
         },
         RoundKind {
-            grants: &["Accepted"],
-            refusals: &["Nack", "RefuseAccept"],
-            subject: &["key", "ballot"],
-            needs: Needs::Quorum(ACCEPT),
-            opens: &["Change", "ChangeFirst", "ChangeDiffers", "Identity"],
-            counts: &["CountAccepted"],
-            wins: &["Chosen"],
-            loses: &["BackOff"],
-            gives_up: &["NoQuorumAccepted", "StartBallot"],
+            granting_replies: &["Accepted"],
+            rejections: &["Nack", "RefuseAccept"],
+            identifying_args: &["key", "ballot"],
+            required_replies: RequiredReplies::Quorum(ACCEPT),
+            round_start_rules: &["Change", "ChangeFirst", "ChangeDiffers", "Identity"],
+            vote_counting_rules: &["CountAccepted"],
+            quorum_reached_rules: &["Chosen"],
+            round_failed_rules: &["BackOff"],
+            round_abandoned_rules: &["NoQuorumAccepted", "StartBallot"],
             ..RoundKind::new(text!("Accept {ballot}: {value}"), &["Accept"])
         },
     ],
-    notes: &[
+    rule_notes: &[
         (&["Promise"], text!("has {value}")),
         (&["RefusePrepare", "RefuseAccept"], text!("promised {promised}")),
         (&["Change"], text!("{old} → {value}")),

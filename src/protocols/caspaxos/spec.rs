@@ -2,7 +2,7 @@
 
 use super::{Message, Why};
 use crate::model::declare::{flaws, phases, range, roles, settings, switch, timers};
-use crate::model::{ArgKind, Epoch, MeetRule, Source, SpanRange, Spec};
+use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, SpanRange, Spec};
 use crate::papers;
 
 /// The specification of CASPaxos.
@@ -15,12 +15,12 @@ pub const SPEC: Spec = Spec {
          applying it to the state returned by the first phase of Paxos."
     ),
     sources: &[
-        Source { by: "D. Rystsov", title: "CASPaxos: Replicated State Machines without logs", year: 2018 },
-        papers::FLEXIBLE,
+        Citation { by: "D. Rystsov", title: "CASPaxos: Replicated State Machines without logs", year: 2018 },
+        papers::FLEXIBLE_PAXOS,
     ],
-    epoch: Epoch { name: text!("epoch", "ballot"), kind: ArgKind::Ballot },
+    epoch: EpochSpec { name: text!("epoch", "ballot"), kind: ArgKind::Ballot },
     phases: PHASES,
-    must_meet: &[MeetRule {
+    must_meet: &[OverlapRequirement {
         a: PREPARE,
         b: ACCEPT,
         why: text!(

@@ -1,10 +1,10 @@
 //! Hand-made schedules, a claim of the paper each, and random ones.
 
 use super::{Accepted, CasPaxos, Nack, Prepare, Promise, State, Timer};
-use crate::check::linear::{Clients, SoFar};
+use crate::check::linear::{ClientHistoryChecker, OnlineVerdict};
 use crate::model::{Ballot, Key, NodeId, Op, Outcome, Protocol, SettingValue, Time, Value};
 use crate::quorum::Rule;
-use crate::rig::{Chance, Rig, Storm, s, write};
+use crate::rig::{RandomEventMix, Rig, TestRng, s, write};
 
 fn rig(nodes: usize) -> Rig<CasPaxos> {
     Rig::majority(nodes).watch_all()
@@ -45,11 +45,11 @@ fn a_change_takes_two_round_trips_and_the_next_of_the_same_proposer_one() {
     let first = rig.request(s(1), write(0));
     rig.deliver_all();
     assert_eq!(rig.reply(first), Some(Outcome::Done));
-    assert_eq!((rig.fired(s(1), "StartBallot"), rig.fired(s(1), "SkipPrepare")), (1, 0));
+    assert_eq!((rig.times_fired(s(1), "StartBallot"), rig.times_fired(s(1), "SkipPrepare")), (1, 0));
     let second = rig.request(s(1), cas(0, 1));
     rig.deliver_all();
     assert_eq!(rig.reply(second), Some(Outcome::Done));
-    assert_eq!((rig.fired(s(1), "StartBallot"), rig.fired(s(1), "SkipPrepare")), (1, 1));
+    assert_eq!((rig.times_fired(s(1), "StartBallot"), rig.times_fired(s(1), "SkipPrepare")), (1, 1));
     // "The optimization doesn't compromise safety if a client sends a request to another proposer."
     let third = rig.request(s(4), cas(1, 2));
     rig.deliver_all();
@@ -57,18 +57,18 @@ fn a_change_takes_two_round_trips_and_the_next_of_the_same_proposer_one() {
     let fourth = rig.request(s(1), READ);
     settle(&mut rig, &[s(1), s(2), s(3)]);
     assert_eq!(rig.reply(fourth), Some(Outcome::Value(Some(Value(2)))));
-    assert_eq!((rig.fired(s(1), "StartBallot"), rig.broken()), (2, vec![]));
+    assert_eq!((rig.times_fired(s(1), "StartBallot"), rig.violated_properties()), (2, vec![]));
 }
 
 #[test]
 fn without_the_optimisation_it_is_always_two() {
     let mut rig: Rig<CasPaxos> =
-        Rig::tuned(3, |settings| settings.set("piggyback", SettingValue::Switch(false))).watch_all();
+        Rig::with_settings(3, |settings| settings.set("piggyback", SettingValue::Switch(false))).watch_all();
     for value in 0..3 {
         rig.request(s(1), write(value));
         rig.deliver_all();
     }
-    assert_eq!((rig.fired(s(1), "StartBallot"), rig.fired(s(1), "Chosen")), (3, 3));
+    assert_eq!((rig.times_fired(s(1), "StartBallot"), rig.times_fired(s(1), "Chosen")), (3, 3));
 }
 
 /// §2.2: reading is the identity, and comparing finds what is there.
@@ -87,7 +87,7 @@ fn change_functions_answer_for_themselves() {
     assert_eq!(ask(cas(0, 1)), Some(Outcome::Done));
     assert_eq!(ask(READ), Some(Outcome::Value(Some(Value(1)))));
     assert_eq!(ask(Op::Acquire { key: X }), Some(Outcome::Refused));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn registers_do_not_interfere_and_those_who_wait_are_served_in_order() {
     let mut rig = rig(3);
     let y = Op::Write { key: Key(1), value: Value(9) };
     let ids: Vec<_> = [write(0), y, write(1), write(1), READ].map(|op| rig.request(s(1), op)).into();
-    assert_eq!(rig.fired(s(1), "Queue"), 3);
+    assert_eq!(rig.times_fired(s(1), "Queue"), 3);
     rig.deliver_all();
     let done = Some(Outcome::Done);
     let told: Vec<_> = ids.iter().map(|id| rig.reply(*id)).collect();
@@ -119,10 +119,13 @@ fn reads_that_wait_need_no_round_of_their_own() {
     let late = rig.request(s(1), READ);
     round_trip(&mut rig);
     assert_eq!(ids.map(|id| rig.reply(id)), [nil, nil, Some(Outcome::Done), three, three]);
-    assert_eq!((rig.reply(late), rig.fired(s(1), "Chosen"), rig.fired(s(1), "ReadAlong")), (None, 2, 3));
+    assert_eq!(
+        (rig.reply(late), rig.times_fired(s(1), "Chosen"), rig.times_fired(s(1), "ReadAlong")),
+        (None, 2, 3)
+    );
     rig.deliver_all();
-    assert_eq!((rig.reply(late), rig.fired(s(1), "Chosen")), (three, 3));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!((rig.reply(late), rig.times_fired(s(1), "Chosen")), (three, 3));
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 /// A lost message is no conflict: the other acceptors' answers still count.
@@ -134,15 +137,15 @@ fn the_silent_are_asked_again_in_the_same_ballot() {
         rig.deliver(s(1), s(2));
         rig.deliver(s(2), s(1));
         rig.drop_all();
-        let before = rig.fired(s(1), "AskAgain");
+        let before = rig.times_fired(s(1), "AskAgain");
         rig.timeout(s(1), Timer::Retry);
-        assert_eq!(rig.fired(s(1), "AskAgain"), before + 1, "{phase}");
-        assert!(rig.on_way(s(1), s(2)).is_empty(), "S2 has answered");
+        assert_eq!(rig.times_fired(s(1), "AskAgain"), before + 1, "{phase}");
+        assert!(rig.in_flight_names(s(1), s(2)).is_empty(), "S2 has answered");
         rig.deliver(s(1), s(3));
         rig.deliver(s(3), s(1));
     }
-    assert_eq!((rig.reply(id), rig.fired(s(1), "StartBallot")), (Some(Outcome::Done), 1));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!((rig.reply(id), rig.times_fired(s(1), "StartBallot")), (Some(Outcome::Done), 1));
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 /// If no acceptor answers, a higher ballot is tried in the end.
@@ -154,7 +157,7 @@ fn asking_again_has_an_end() {
         rig.drop_all();
         rig.timeout(s(1), Timer::Retry);
     }
-    assert_eq!((rig.fired(s(1), "AskAgain"), rig.fired(s(1), "NoQuorumPromised")), (2, 1));
+    assert_eq!((rig.times_fired(s(1), "AskAgain"), rig.times_fired(s(1), "NoQuorumPromised")), (2, 1));
 }
 
 /// If all nodes have to accept, S3's ballot gets through though S2 has promised S1's next one before.
@@ -171,10 +174,10 @@ fn a_ballot_that_rides_along_does_not_stop_one_that_is_prepared() {
     let second = rig.request(s(3), write(1));
     rig.deliver_all();
     assert_eq!(rig.reply(second), Some(Outcome::Done));
-    assert_eq!((rig.fired(s(1), "BackOff"), rig.fired(s(3), "BackOff")), (1, 0));
+    assert_eq!((rig.times_fired(s(1), "BackOff"), rig.times_fired(s(3), "BackOff")), (1, 0));
     settle(&mut rig, &[s(1), s(2), s(3)]);
     assert_eq!(rig.reply(first), Some(Outcome::Done));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 /// A proposer whose change is accepted by S1 alone, and that is refused by all others, as S3 has
@@ -185,7 +188,7 @@ fn loses_its_ballot(meanwhile: impl FnOnce(&mut Rig<CasPaxos>)) -> (Rig<CasPaxos
     rig.deliver(s(1), s(2));
     rig.deliver(s(2), s(1));
     // S1 proposes, and accepts itself; its messages to the others are under way.
-    let late = rig.take(s(1), s(2));
+    let late = rig.take_message(s(1), s(2));
     rig.drop_all();
     meanwhile(&mut rig);
     rig.drop_all();
@@ -202,10 +205,10 @@ fn a_lost_change_that_left_no_trace_is_applied_anew() {
     });
     settle(&mut rig, &[s(1), s(2), s(3)]);
     assert_eq!(rig.reply(id), Some(Outcome::Done));
-    assert_eq!(rig.fired(s(1), "TookEffect"), 0);
+    assert_eq!(rig.times_fired(s(1), "TookEffect"), 0);
     let last = state(&rig, s(1));
     assert_eq!((last.value, last.before.seq), (Some(Value(0)), 2), "made from S3's change");
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -218,9 +221,9 @@ fn a_lost_change_that_another_built_upon_is_not_applied_twice() {
     });
     settle(&mut rig, &[s(1), s(2), s(3)]);
     assert_eq!(rig.reply(id), Some(Outcome::Done));
-    assert_eq!(rig.fired(s(1), "TookEffect"), 1);
+    assert_eq!(rig.times_fired(s(1), "TookEffect"), 1);
     assert_eq!(state(&rig, s(1)).value, Some(Value(7)), "and not a again");
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -244,9 +247,9 @@ fn a_lost_change_behind_two_others_is_unknown() {
 fn late_and_doubled_messages_change_nothing() {
     let mut rig = rig(3);
     rig.request(s(1), write(0));
-    rig.double(s(1), s(2));
+    rig.duplicate(s(1), s(2));
     rig.deliver_all();
-    assert_eq!(rig.fired(s(2), "LatePrepare") + rig.fired(s(2), "PromiseAgain"), 1);
+    assert_eq!(rig.times_fired(s(2), "LatePrepare") + rig.times_fired(s(2), "PromiseAgain"), 1);
     let before = rig.disk(s(2)).clone();
     let old = Ballot::new(1, s(1));
     rig.inject(s(1), s(2), Prepare { key: X, ballot: old });
@@ -255,7 +258,7 @@ fn late_and_doubled_messages_change_nothing() {
     rig.inject(s(2), s(1), Accepted { key: X, ballot: old, next: Ballot::ZERO });
     assert_eq!(*rig.disk(s(2)), before);
     rig.fire(s(1), Timer::Retry);
-    assert_eq!(rig.fired(s(1), "IgnoredRetry"), 1);
+    assert_eq!(rig.times_fired(s(1), "IgnoredRetry"), 1);
 }
 
 #[test]
@@ -268,20 +271,20 @@ fn a_crash_leaves_promises_states_and_rounds() {
     let id = rig.request(s(1), cas(0, 1));
     rig.deliver_all();
     assert_eq!(rig.reply(id), Some(Outcome::Done));
-    assert_eq!(rig.fired(s(1), "SkipPrepare"), 0, "what rode along is forgotten");
+    assert_eq!(rig.times_fired(s(1), "SkipPrepare"), 0, "what rode along is forgotten");
     assert!(state(&rig, s(1)).ballot.round() > 2, "no ballot is used twice");
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 fn stormy(rig: &mut Rig<CasPaxos>, seed: u64) {
-    let mix = Storm { request: 60, crash: 10, restart: 25, ..Storm::default() };
-    rig.storm(seed, 500, mix);
+    let mix = RandomEventMix { request: 60, crash: 10, restart: 25, ..RandomEventMix::default() };
+    rig.run_random_steps(seed, 500, mix);
 }
 
 #[test]
 fn storms_with_safe_weights_break_nothing_and_calm_serves_who_waits() {
     for seed in 0..300 {
-        let mut chance = Chance(seed);
+        let mut chance = TestRng(seed);
         let nodes = 3 + chance.below(3);
         let weights: Vec<u8> = (0..nodes).map(|_| 1 + chance.below(3) as u8).collect();
         let total = Rule::new(&weights, &[]).total().0 as usize;
@@ -296,7 +299,7 @@ fn storms_with_safe_weights_break_nothing_and_calm_serves_who_waits() {
         }
         let nodes = all(&rig);
         settle(&mut rig, &nodes);
-        assert!(rig.ids().all(|node| rig.node(node).proposer.waiting() == 0), "seed {seed}");
+        assert!(rig.ids().all(|node| rig.node(node).proposer.queued_command_count() == 0), "seed {seed}");
         assert_eq!(rig.violations(), [], "seed {seed}: {weights:?} {thresholds:?}");
     }
 }
@@ -309,7 +312,7 @@ fn of_four_two_prepare_and_three_accept() {
         (0..150).any(|seed| {
             let mut rig: Rig<CasPaxos> = Rig::new(&[1; 4], &[2, accept], |_| {}).watch_all();
             stormy(&mut rig, seed);
-            rig.broken().contains(&"change-chain")
+            rig.violated_properties().contains(&"change-chain")
         })
     };
     assert!(!broken(3) && broken(2));
@@ -320,9 +323,9 @@ fn the_flaw_breaks_the_chain() {
     for flaw in CasPaxos::SPEC.flaws {
         let caught = (0..500).any(|seed| {
             let mut rig: Rig<CasPaxos> =
-                Rig::tuned(3, |settings| settings.set_flaw(flaw.id, true)).watch_all();
+                Rig::with_settings(3, |settings| settings.set_flaw(flaw.id, true)).watch_all();
             stormy(&mut rig, seed);
-            rig.broken().contains(&flaw.breaks)
+            rig.violated_properties().contains(&flaw.breaks)
         });
         assert!(caught, "{}", flaw.id);
     }
@@ -331,7 +334,7 @@ fn the_flaw_breaks_the_chain() {
 /// An operation with an unknown outcome may have taken effect: the history leaves it open.
 #[test]
 fn what_is_unknown_stays_open() {
-    let mut clients = Clients::new(crate::check::linear::Model::Kv);
+    let mut clients = ClientHistoryChecker::new(crate::check::linear::Model::Kv);
     let command = |client, op| crate::model::Command {
         request: crate::model::RequestId { client: crate::model::ClientId(client), seq: 1 },
         op,
@@ -341,8 +344,11 @@ fn what_is_unknown_stays_open() {
     for (client, value) in [(1, None), (2, Some(Value(0)))] {
         let at = u64::from(client) * 10;
         let read = clients.called(Time::ms(at), &command(client, READ));
-        assert_eq!(clients.returned(Time::ms(at + 1), read, Outcome::Value(value)), SoFar::Linearizable);
+        assert_eq!(
+            clients.returned(Time::ms(at + 1), read, Outcome::Value(value)),
+            OnlineVerdict::Linearizable
+        );
     }
     let back = clients.called(Time::ms(40), &command(3, READ));
-    assert_eq!(clients.returned(Time::ms(41), back, Outcome::Value(None)), SoFar::Not);
+    assert_eq!(clients.returned(Time::ms(41), back, Outcome::Value(None)), OnlineVerdict::Not);
 }

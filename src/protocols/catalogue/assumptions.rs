@@ -1,7 +1,7 @@
 //! A protocol's assumptions, and the conditions of a run that break them.
 
 use crate::model::{Settings, Span, Text};
-use crate::sim::{Clock, FaultType, Intervention, Plan};
+use crate::sim::{Clock, FaultType, ManualAction, Plan};
 
 /// An assumption of a protocol.
 #[derive(Clone, Copy, Debug)]
@@ -11,7 +11,7 @@ pub enum Assumption {
     /// No message is lost.
     Heard,
     /// No message is late and no node pauses, so every expected message arrives before the configured timeout.
-    InTime(fn(&Settings) -> Wait),
+    InTime(fn(&Settings) -> TimeoutBudget),
     /// Crashed nodes never restart.
     CrashStop,
     /// Every timer fires on time.
@@ -42,9 +42,9 @@ impl Assumption {
             (Self::Whole, FaultType::Partition { .. }) => Some(text!("the network is partitioned")),
             (Self::Whole, FaultType::Cut { .. }) => Some(text!("links are cut")),
             // FIFO links retransmit lost messages, so loss causes delay instead.
-            (Self::Heard, FaultType::Loss { .. }) if !plan.network.fifo => Some(LOST),
-            (Self::InTime(_), FaultType::Loss { .. }) if plan.network.fifo => Some(SLOW),
-            (Self::InTime(_), FaultType::Slow { .. }) => Some(SLOW),
+            (Self::Heard, FaultType::Loss { .. }) if !plan.network.fifo => Some(MESSAGES_LOST_TEXT),
+            (Self::InTime(_), FaultType::Loss { .. }) if plan.network.fifo => Some(MESSAGES_DELAYED_TEXT),
+            (Self::InTime(_), FaultType::Slow { .. }) => Some(MESSAGES_DELAYED_TEXT),
             (Self::InTime(_), kind) if kind.is_pause() => Some(text!("a node pauses")),
             (Self::InTime(_), FaultType::DiskStall { .. }) => Some(text!("a disk stalls")),
             (Self::InTime(_), FaultType::Jump { .. }) => Some(text!("a clock jumps")),
@@ -60,15 +60,17 @@ impl Assumption {
                 _,
             ) => None,
         });
-        let hand = || {
-            plan.interventions.iter().find_map(|hand| match (self, hand) {
-                (Self::Heard, Intervention::Drop { .. }) => Some(LOST),
-                (Self::InTime(_), Intervention::Delay { .. } | Intervention::Hold { .. }) => Some(SLOW),
-                (Self::InTime(_), Intervention::Deliver { .. } | Intervention::Duplicate { .. }) => {
+        let manual = || {
+            plan.interventions.iter().find_map(|manual| match (self, manual) {
+                (Self::Heard, ManualAction::Drop { .. }) => Some(MESSAGES_LOST_TEXT),
+                (Self::InTime(_), ManualAction::Delay { .. } | ManualAction::Hold { .. }) => {
+                    Some(MESSAGES_DELAYED_TEXT)
+                }
+                (Self::InTime(_), ManualAction::Deliver { .. } | ManualAction::Duplicate { .. }) => {
                     Some(text!("messages are delivered manually"))
                 }
-                (Self::Timers, Intervention::Timeout { .. }) => Some(text!("timers are fired manually")),
-                (Self::Timers, Intervention::PutOff { .. }) => Some(text!("timers are postponed manually")),
+                (Self::Timers, ManualAction::Timeout { .. }) => Some(text!("timers are fired manually")),
+                (Self::Timers, ManualAction::PutOff { .. }) => Some(text!("timers are postponed manually")),
                 (
                     Self::Whole
                     | Self::Heard
@@ -81,19 +83,19 @@ impl Assumption {
             })
         };
         let always = || match self {
-            Self::Heard => (plan.network.loss_ppm > 0 && !plan.network.fifo).then_some(LOST),
-            Self::InTime(_) if plan.network.loss_ppm > 0 && plan.network.fifo => Some(SLOW),
-            Self::InTime(wait) => wait(settings).in_vain(plan),
+            Self::Heard => (plan.network.loss_ppm > 0 && !plan.network.fifo).then_some(MESSAGES_LOST_TEXT),
+            Self::InTime(_) if plan.network.loss_ppm > 0 && plan.network.fifo => Some(MESSAGES_DELAYED_TEXT),
+            Self::InTime(wait) => wait(settings).spurious_timeout_reason(plan),
             Self::Whole | Self::CrashStop | Self::Timers | Self::Apart => None,
         };
-        fault.or_else(hand).or_else(always)
+        fault.or_else(manual).or_else(always)
     }
 }
 
 /// A protocol's timeout, and the message delays and disk writes that must fit within it to avoid a false failure
 /// detection.
 #[derive(Clone, Copy, Debug)]
-pub struct Wait {
+pub struct TimeoutBudget {
     /// The timeout, measured by the waiting node's clock.
     pub patience: Span,
     /// The longest time until the awaited message is sent, by the sender's clock.
@@ -106,15 +108,15 @@ pub struct Wait {
     pub grace: u64,
 }
 
-impl Wait {
+impl TimeoutBudget {
     /// Returns the reason why the timeout may expire even though nothing has failed, if there is one.
-    fn in_vain(self, plan: &Plan) -> Option<Text> {
+    fn spurious_timeout_reason(self, plan: &Plan) -> Option<Text> {
         let Self { patience, pause, messages, writes, grace } = self;
         // A duplicate is sent when the original message arrives.
         let copies = if plan.network.duplicate_ppm > 0 { 2 } else { 1 };
         let (least, most) = plan.delay_bounds();
-        let way = copies * messages * most.0 + writes * plan.disk.bounds().1.0;
-        let is_late = |pause: Span, patience: Span| pause.0 + way >= patience.0 + grace * least.0;
+        let latency = copies * messages * most.0 + writes * plan.disk.bounds().1.0;
+        let is_late = |pause: Span, patience: Span| pause.0 + latency >= patience.0 + grace * least.0;
         let drifts = || plan.clocks.iter().map(|clock| clock.drift_ppm).chain([0]);
         let on = |drift: Option<i32>, span| {
             Clock { drift_ppm: drift.unwrap_or_default(), ..Clock::default() }.true_span(span)
@@ -131,5 +133,5 @@ impl Wait {
     }
 }
 
-const LOST: Text = text!("messages are lost");
-const SLOW: Text = text!("messages are delayed");
+const MESSAGES_LOST_TEXT: Text = text!("messages are lost");
+const MESSAGES_DELAYED_TEXT: Text = text!("messages are delayed");

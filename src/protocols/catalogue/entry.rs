@@ -2,18 +2,18 @@
 //!
 //! The protocols' details make up most of the page's code, but a first visit needs only one protocol. With the
 //! `parts` feature, the catalogue therefore starts with only the names and the first protocol's details, without
-//! its scenarios. The rest is in lazily loaded wasm parts, which call [`Separate::fill`] to register one protocol
+//! its scenarios. The rest is in lazily loaded wasm parts, which call [`LoadableProtocol::fill`] to register one protocol
 //! or [`fill`] to register all of them. Without the feature, everything is available from the start and these
 //! functions have no effect.
 
-use super::{Details, ENTRIES, Explore, Listed};
+use super::{BoundedSystemBuilder, Details, ENTRIES, Listed};
 use crate::check::Monitor;
 use crate::check::linear::Model;
-use crate::explore::Bounded;
-use crate::model::late::{Functions, Late};
+use crate::explore::BoundedSystem;
+use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::picture::Layout;
 use crate::model::{NodeSet, Rule, Settings, Setup, Spec, Text, Time};
-use crate::sim::{Cluster, Plan};
+use crate::sim::{Plan, SimulatedRun};
 use std::ops::Deref;
 use std::sync::OnceLock;
 
@@ -24,48 +24,48 @@ pub struct Entry {
     pub id: &'static str,
     /// The protocol's display name.
     pub name: Text,
-    there: Option<Runnable>,
-    fetched: OnceLock<Runnable>,
-    pub(super) guest: Option<Guest>,
+    preloaded: Option<ProtocolImpl>,
+    lazily_loaded: OnceLock<ProtocolImpl>,
+    pub(super) third_party: Option<ThirdPartyProtocol>,
 }
 
 /// A protocol's catalogue details, with type-erased functions that lay out its diagram and start its simulation.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Runnable {
+pub(super) struct ProtocolImpl {
     pub(super) details: &'static Details,
-    pub(super) groups: fn(&Setup<'_>) -> Vec<Rule>,
+    pub(super) group_quorum_rules: fn(&Setup<'_>) -> Vec<Rule>,
     pub(super) layout: fn(&Setup<'_>) -> Layout,
-    pub(super) start: fn(&'static Entry, Plan, &Settings, Time) -> Box<dyn Cluster>,
+    pub(super) start_run: fn(&'static Entry, Plan, &Settings, Time) -> Box<dyn SimulatedRun>,
 }
 
-impl Runnable {
+impl ProtocolImpl {
     pub(super) const fn of<P: Listed>() -> Self {
         Self {
             details: const { &P::DETAILS },
-            groups: super::groups::<P>,
+            group_quorum_rules: super::group_quorum_rules::<P>,
             layout: |setup| P::layout(&P::configure(setup)),
-            start: super::start::<P>,
+            start_run: super::start_run::<P>,
         }
     }
 }
 
 /// The extra data in the entry of a protocol from another crate.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Guest {
-    path: Option<&'static str>,
-    pub(super) explore: Explore,
+pub(super) struct ThirdPartyProtocol {
+    type_path: Option<&'static str>,
+    pub(super) build_bounded_system: BoundedSystemBuilder,
 }
 
 impl Entry {
     /// Creates a protocol's catalogue entry. Unless `is_preloaded` is set, it holds only the names until the
     /// protocol's code is loaded.
-    pub(super) const fn new(protocol: Runnable, is_there: bool) -> Self {
+    pub(super) const fn new(protocol: ProtocolImpl, is_preloaded: bool) -> Self {
         Self {
             id: protocol.details.spec.id,
             name: protocol.details.spec.name,
-            there: if is_there { Some(protocol) } else { None },
-            fetched: OnceLock::new(),
-            guest: None,
+            preloaded: if is_preloaded { Some(protocol) } else { None },
+            lazily_loaded: OnceLock::new(),
+            third_party: None,
         }
     }
 
@@ -74,8 +74,11 @@ impl Entry {
     #[must_use]
     pub fn guest<P: Listed>(path: &'static str) -> Self {
         Self {
-            guest: Some(Guest { path: Some(path), explore: Bounded::new::<P> }),
-            ..Self::new(Runnable::of::<P>(), true)
+            third_party: Some(ThirdPartyProtocol {
+                type_path: Some(path),
+                build_bounded_system: BoundedSystem::new::<P>,
+            }),
+            ..Self::new(ProtocolImpl::of::<P>(), true)
         }
     }
 
@@ -83,57 +86,58 @@ impl Entry {
     /// and is not added to the catalogue.
     #[must_use]
     pub fn unlisted<P: Listed>(details: Details) -> &'static Self {
-        let protocol = Runnable { details: Box::leak(Box::new(details)), ..Runnable::of::<P>() };
-        let guest = Some(Guest { path: None, explore: Bounded::new::<P> });
-        Box::leak(Box::new(Self { guest, ..Self::new(protocol, true) }))
+        let protocol = ProtocolImpl { details: Box::leak(Box::new(details)), ..ProtocolImpl::of::<P>() };
+        let third_party =
+            Some(ThirdPartyProtocol { type_path: None, build_bounded_system: BoundedSystem::new::<P> });
+        Box::leak(Box::new(Self { third_party, ..Self::new(protocol, true) }))
     }
 
     /// Creates an entry for a system that is only known from a recording. The entry is not in the catalogue and has
     /// no implementation, so it must not be simulated or explored.
     #[must_use]
     pub fn recorded(spec: &'static Spec, model: Model) -> &'static Self {
-        let system = Runnable {
-            details: Box::leak(Box::new(Details { model: Some(model), ..Details::bare(spec) })),
-            groups: |_| Vec::new(),
+        let system = ProtocolImpl {
+            details: Box::leak(Box::new(Details { model: Some(model), ..Details::from_spec(spec) })),
+            group_quorum_rules: |_| Vec::new(),
             layout: |_| Layout::default(),
-            start: |_, _, _, _| unreachable!("a recording is played, not simulated"),
+            start_run: |_, _, _, _| unreachable!("a recording is played, not simulated"),
         };
         Box::leak(Box::new(Self::new(system, true)))
     }
 
     /// Returns the Rust path of the protocol's type, if it comes from another crate.
     pub fn guest_path(&self) -> Option<&'static str> {
-        self.guest?.path
+        self.third_party?.type_path
     }
 
     /// Returns the protocol's details, or `None` if they have not been loaded yet.
     pub fn details(&self) -> Option<&'static Details> {
-        self.loaded().map(|protocol| protocol.details)
+        self.loaded_implementation().map(|protocol| protocol.details)
     }
 
     /// Returns the quorum rule of each group if the cluster consists of groups that decide separately, and an empty
     /// list otherwise.
     pub fn groups(&self, setup: &Setup<'_>) -> Vec<Rule> {
-        (self.runnable().groups)(setup)
+        (self.implementation().group_quorum_rules)(setup)
     }
 
     /// Returns the layout of the protocol's diagram.
     pub fn layout(&self, setup: &Setup<'_>) -> Layout {
-        (self.runnable().layout)(setup)
+        (self.implementation().layout)(setup)
     }
 
     /// Returns whether the protocol's code and all its scenarios have been loaded.
     #[doc(hidden)]
-    pub fn is_complete(&self) -> bool {
-        !cfg!(feature = "parts") || self.guest.is_some() || self.fetched.get().is_some()
+    pub fn is_fully_loaded(&self) -> bool {
+        !cfg!(feature = "parts") || self.third_party.is_some() || self.lazily_loaded.get().is_some()
     }
 
-    fn loaded(&self) -> Option<&Runnable> {
-        self.fetched.get().or(self.there.as_ref())
+    fn loaded_implementation(&self) -> Option<&ProtocolImpl> {
+        self.lazily_loaded.get().or(self.preloaded.as_ref())
     }
 
-    pub(super) fn runnable(&self) -> &Runnable {
-        self.loaded().expect("a protocol is fetched before it is opened")
+    pub(super) fn implementation(&self) -> &ProtocolImpl {
+        self.loaded_implementation().expect("a protocol is fetched before it is opened")
     }
 }
 
@@ -141,10 +145,10 @@ impl Entry {
 #[derive(Debug)]
 pub struct Protocols(OnceLock<&'static [Entry]>);
 
-static LIST: Protocols = Protocols(OnceLock::new());
+static PROTOCOL_LIST: Protocols = Protocols(OnceLock::new());
 
 /// Every protocol, in the order of the menus.
-pub static PROTOCOLS: &Protocols = &LIST;
+pub static PROTOCOLS: &Protocols = &PROTOCOL_LIST;
 
 impl Deref for Protocols {
     type Target = [Entry];
@@ -167,7 +171,7 @@ impl<'a> IntoIterator for &'a Protocols {
 /// The list is frozen after the first read or registration.
 #[must_use]
 pub fn register(guests: &[Entry]) -> bool {
-    let all = LIST.0.get_or_init(|| [guests, &ENTRIES].concat().leak());
+    let all = PROTOCOL_LIST.0.get_or_init(|| [guests, &ENTRIES].concat().leak());
     guests.iter().all(|guest| all.iter().any(|known| known.guest_path() == guest.guest_path()))
 }
 
@@ -181,50 +185,52 @@ impl Deref for Entry {
     type Target = Details;
 
     fn deref(&self) -> &Details {
-        self.runnable().details
+        self.implementation().details
     }
 }
 
 /// The checks that are loaded lazily, because the page's first frame does not need them.
-pub(super) struct Checks {
+pub(super) struct LazyChecks {
     /// Adds the linearizability check, whose code is as large as a protocol and its simulator.
-    pub(super) with_clients: fn(Monitor, Model) -> Monitor,
-    pub(super) with_liars: fn(Monitor, NodeSet) -> Monitor,
+    pub(super) with_linearizability_check: fn(Monitor, Model) -> Monitor,
+    pub(super) with_byzantine_checks: fn(Monitor, NodeSet) -> Monitor,
 }
 
-impl Functions for Checks {
-    const TABLE: &'static Self =
-        &Self { with_clients: Monitor::with_clients, with_liars: Monitor::with_liars };
+impl FunctionTable for LazyChecks {
+    const TABLE: &'static Self = &Self {
+        with_linearizability_check: Monitor::with_clients,
+        with_byzantine_checks: Monitor::with_liars,
+    };
 }
 
-pub(super) static CHECKS: Late<Checks> = Late::empty();
+pub(super) static LAZY_CHECKS: LazyTable<LazyChecks> = LazyTable::empty();
 
 /// Registers the details of every protocol and the lazily loaded checks.
 pub fn fill() {
     fill_checks();
-    crate::check::linear::fill();
+    crate::check::linear::register_collection_checkers();
     for (entry, protocol) in ENTRIES.iter().zip(super::ALL) {
-        entry.fetched.get_or_init(|| *protocol);
+        entry.lazily_loaded.get_or_init(|| *protocol);
     }
 }
 
 /// Registers the lazily loaded checks and state machines that the built-in protocols need.
 #[doc(hidden)]
 pub fn fill_checks() {
-    CHECKS.fill();
-    crate::check::Service::fill();
-    crate::machines::Machine::fill();
+    LAZY_CHECKS.register();
+    crate::check::ServiceStatus::register_recovery_check();
+    crate::machines::Machine::register_lazy_functions();
 }
 
 /// The details and the code of one built-in protocol.
 #[derive(Debug)]
-pub struct Separate(pub(super) Runnable);
+pub struct LoadableProtocol(pub(super) ProtocolImpl);
 
-impl Separate {
+impl LoadableProtocol {
     /// Registers the protocol in the catalogue. Running it also requires [`fill_checks`].
     pub fn fill(&self) {
         if let Some(entry) = ENTRIES.iter().find(|entry| entry.id == self.0.details.spec.id) {
-            entry.fetched.get_or_init(|| self.0);
+            entry.lazily_loaded.get_or_init(|| self.0);
         }
     }
 }
@@ -233,13 +239,13 @@ impl Separate {
 /// goes into separate lists.
 macro_rules! entries {
     ($first:ident::$first_type:ident, $($folder:ident::$type:ident,)*) => {
-        use entry::Runnable;
+        use entry::ProtocolImpl;
 
-        const ALL: &[Runnable] =
-            &[Runnable::of::<$crate::$first::$first_type>(), $(Runnable::of::<$crate::$folder::$type>()),*];
+        const ALL: &[ProtocolImpl] =
+            &[ProtocolImpl::of::<$crate::$first::$first_type>(), $(ProtocolImpl::of::<$crate::$folder::$type>()),*];
 
         /// The first protocol, without its scenarios and the checks of liveness.
-        const FIRST: Runnable = Runnable {
+        const FIRST: ProtocolImpl = ProtocolImpl {
             details: &Details {
                 scenarios: &[],
                 goals: |_| Goals::default(),
@@ -250,17 +256,17 @@ macro_rules! entries {
 
         static ENTRIES: [Entry; ALL.len()] = [
             Entry::new(if cfg!(feature = "parts") { FIRST } else { ALL[0] }, true),
-            $(Entry::new(Runnable::of::<$crate::$folder::$type>(), !cfg!(feature = "parts"))),*
+            $(Entry::new(ProtocolImpl::of::<$crate::$folder::$type>(), !cfg!(feature = "parts"))),*
         ];
 
         /// One static per built-in protocol, so that a wasm part can link one protocol without the others.
         #[doc(hidden)]
         #[expect(non_upper_case_globals, reason = "they are named after the types of the nodes")]
         pub mod separate {
-            use super::entry::{Runnable, Separate};
+            use super::entry::{ProtocolImpl, LoadableProtocol};
 
-            pub static $first_type: Separate = Separate(Runnable::of::<$crate::$first::$first_type>());
-            $(pub static $type: Separate = Separate(Runnable::of::<$crate::$folder::$type>());)*
+            pub static $first_type: LoadableProtocol = LoadableProtocol(ProtocolImpl::of::<$crate::$first::$first_type>());
+            $(pub static $type: LoadableProtocol = LoadableProtocol(ProtocolImpl::of::<$crate::$folder::$type>());)*
         }
 
         /// Passes the names in [`separate`] to another macro, in the order of the list.
@@ -276,9 +282,9 @@ macro_rules! entries {
         $crate::disk_tests::storms!($first::$first_type, $($folder::$type),*);
 
         /// The constructor of the model checker's system for each entry.
-        static EXPLORE: &[Explore] = &[
-            Bounded::new::<$crate::$first::$first_type>,
-            $(Bounded::new::<$crate::$folder::$type>),*
+        static EXPLORE: &[BoundedSystemBuilder] = &[
+            BoundedSystem::new::<$crate::$first::$first_type>,
+            $(BoundedSystem::new::<$crate::$folder::$type>),*
         ];
     };
 }

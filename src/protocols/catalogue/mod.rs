@@ -10,29 +10,36 @@ mod sandbox;
 mod state;
 mod systems;
 
-pub use assumptions::{Assumption, Wait};
+pub use assumptions::{Assumption, TimeoutBudget};
 #[doc(hidden)]
 pub use entry::fill_checks;
 pub use entry::{Entry, PROTOCOLS, Protocols, fill, register};
 pub use problems::{PROBLEMS, Problem};
 #[doc(hidden)]
-pub use sandbox::Sandbox;
+pub use sandbox::SandboxDefaults;
 #[doc(hidden)]
-pub use state::{StateKind, Voters};
-pub use systems::NEAREST;
+pub use state::{CandidateVotersFn, StartingStateKind};
+pub use systems::CLOSEST_SCENARIOS;
 
 use crate::check::linear::Model;
-use crate::check::{Calm, Goals, Hasty, LINEARIZABLE, Monitor, Property};
-use crate::explore::{Bounded, Bounds};
+use crate::check::{Goals, LINEARIZABLE, Monitor, Property, RecoveryPhase, TooShortTimeout};
+use crate::explore::{BoundedSystem, Bounds};
 use crate::locking;
 use crate::machines::{MachineKind, MachineSetup};
 use crate::model::{
-    Durable, Figure, Heeds, NodeId, PropertyKind, PropertyWord, Protocol, SettingValue, Settings, Setup,
-    Span, Spec, Text, Time, Witness,
+    Durable, NodeId, PredictedMetric, PropertyKind, PropertySpec, Protocol, SettingValue, Settings, Setup,
+    Span, Spec, Text, Time, TopologySupport, Witness,
 };
 use crate::quorum::Rule;
-use crate::sim::{Asks, Cluster, FaultType, Observer, Plan, Timeline};
+use crate::sim::{FaultType, Observer, Plan, SimulatedRun, Timeline, WorkloadKind};
 use std::sync::Arc;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    PredictedMetricsFn as Figures, ProtocolSummary as About, TimeoutBudget as Wait,
+    UnguaranteedProperty as Unpromised, UnmetConditionFn as Conditions,
+};
 
 /// A protocol that can be listed in the catalogue.
 #[diagnostic::on_unimplemented(
@@ -50,34 +57,34 @@ pub struct Details {
     /// The protocol's static description, such as its phases, roles and settings.
     pub spec: &'static Spec,
     /// A summary of the protocol's uses and costs.
-    pub about: About,
+    pub about: ProtocolSummary,
     /// Creates the safety properties for a run.
     pub properties: fn() -> Vec<Box<dyn Property>>,
     /// Creates the liveness and reachability properties for a run.
     pub goals: fn(&Setup<'_>) -> Goals,
     /// Computes a run's predicted and measured metrics. `None` if theory makes no predictions.
-    pub figures: Option<Figures>,
+    pub figures: Option<PredictedMetricsFn>,
     /// The sequential model against which client replies are checked, if they must be linearizable.
     pub model: Option<Model>,
     /// The properties that are checked but not guaranteed. A violation shows a known limitation rather than a bug.
-    pub unpromised: &'static [Unpromised],
+    pub unpromised: &'static [UnguaranteedProperty],
     /// Explains why a property is not guaranteed in a run, if that depends on the run's settings or faults.
-    pub conditions: Option<Conditions>,
+    pub conditions: Option<UnmetConditionFn>,
     /// Returns a warning if the given weights and settings cannot work as written, which says how the protocol
     /// interprets them instead.
     #[doc(hidden)]
-    pub objection: Option<fn(&Setup<'_>) -> Option<Witness>>,
+    pub setup_warning: Option<fn(&Setup<'_>) -> Option<Witness>>,
     /// The IDs of the settings that an individual write can override.
     #[doc(hidden)]
-    pub per_write: &'static [&'static str],
+    pub per_write_settings: &'static [&'static str],
     /// The time needed to detect a failure and recover, for protocols that promote replicas. The counterexample
     /// search uses it to choose fault durations.
     #[doc(hidden)]
-    pub failover: Option<fn(&Settings) -> Span>,
+    pub failover_duration: Option<fn(&Settings) -> Span>,
     /// Extends the liveness deadlines by the time that nodes may spend waiting for their clocks, in a run with the
     /// given end time.
     #[doc(hidden)]
-    pub clock_waits: Option<fn(&mut Goals, &Plan, &Settings, Time)>,
+    pub extend_deadlines_for_clocks: Option<fn(&mut Goals, &Plan, &Settings, Time)>,
     /// Whether each node runs a failover agent, such as Patroni, that can be paused independently of its database.
     #[doc(hidden)]
     pub has_agent: bool,
@@ -87,19 +94,19 @@ pub struct Details {
     pub takes_logs: bool,
     /// The kind of starting state, if the protocol supports more than initial logs.
     #[doc(hidden)]
-    pub state: Option<StateKind>,
+    pub starting_state_kind: Option<StartingStateKind>,
     /// Whether the protocol supports arbiters, election priorities and an initial leader.
-    pub heeds: Heeds,
+    pub heeds: TopologySupport,
     /// Extra search keywords in any language, such as related topics and systems that use the protocol.
     pub keywords: &'static str,
     /// The ID of the setting that most affects the outcome of a run, if votes alone do not determine it.
     pub deciding: Option<&'static str>,
     /// The IDs of other settings that are shown next to the `deciding` setting.
     #[doc(hidden)]
-    pub also_deciding: &'static [&'static str],
+    pub other_key_settings: &'static [&'static str],
     /// The default node weights and settings of the protocol's sandbox, a live cluster for free experiments.
     #[doc(hidden)]
-    pub sandbox: Sandbox,
+    pub sandbox: SandboxDefaults,
     /// The built-in scenarios, as pairs of a name and a JSON document. The first is the default.
     pub scenarios: &'static [(&'static str, &'static str)],
 }
@@ -112,15 +119,15 @@ impl Details {
         Self {
             takes_logs: P::Durable::WITH_LOG.is_some(),
             has_agent: P::AGENT.is_some(),
-            ..Self::bare(P::SPEC)
+            ..Self::from_spec(P::SPEC)
         }
     }
 
-    const fn bare(spec: &'static Spec) -> Self {
+    const fn from_spec(spec: &'static Spec) -> Self {
         let none = Text::same("");
         Self {
             spec,
-            about: About {
+            about: ProtocolSummary {
                 problem: none,
                 solves: &[],
                 guarantees: none,
@@ -134,19 +141,19 @@ impl Details {
             model: None,
             unpromised: &[],
             conditions: None,
-            objection: None,
-            per_write: &[],
-            failover: None,
-            clock_waits: None,
+            setup_warning: None,
+            per_write_settings: &[],
+            failover_duration: None,
+            extend_deadlines_for_clocks: None,
             has_agent: false,
             fifo: false,
             takes_logs: false,
-            state: None,
-            heeds: Heeds::NONE,
+            starting_state_kind: None,
+            heeds: TopologySupport::NONE,
             keywords: "",
             deciding: None,
-            also_deciding: &[],
-            sandbox: Sandbox::symmetric(&[1; 5]),
+            other_key_settings: &[],
+            sandbox: SandboxDefaults::symmetric(&[1; 5]),
             scenarios: &[],
         }
     }
@@ -154,7 +161,7 @@ impl Details {
 
 /// A summary of a protocol for comparisons, one sentence per field.
 #[derive(Clone, Copy, Debug)]
-pub struct About {
+pub struct ProtocolSummary {
     /// The problem that the protocol solves.
     pub problem: Text,
     /// The problems that the protocol solves, which are columns in the comparison table.
@@ -171,7 +178,7 @@ pub struct About {
 
 /// A property that users may expect but that the protocol does not guarantee.
 #[derive(Clone, Copy, Debug)]
-pub struct Unpromised {
+pub struct UnguaranteedProperty {
     /// The ID of the property that is not guaranteed: one of [`Details::properties`], or linearizability.
     pub property: &'static str,
     /// A sentence that explains why the property is not guaranteed.
@@ -181,14 +188,15 @@ pub struct Unpromised {
 }
 
 /// Given a property ID, describes the setting or fault that voids its guarantee in a run, if there is one.
-pub type Conditions = fn(&str, &Plan, &Settings) -> Option<Text>;
+pub type UnmetConditionFn = fn(&str, &Plan, &Settings) -> Option<Text>;
 
 /// Computes a run's predicted and measured metrics at the displayed time.
-pub type Figures = fn(&Setup<'_>, &dyn Cluster) -> Vec<Figure>;
+pub type PredictedMetricsFn = fn(&Setup<'_>, &dyn SimulatedRun) -> Vec<PredictedMetric>;
 
 /// Builds the system that the model checker explores from a quorum rule, settings, properties, a linearizability
 /// model and bounds.
-type Explore = fn(&Rule, &Settings, Vec<Box<dyn Property>>, Option<Model>, Bounds) -> Bounded;
+type BoundedSystemBuilder =
+    fn(&Rule, &Settings, Vec<Box<dyn Property>>, Option<Model>, Bounds) -> BoundedSystem;
 
 /// Embeds a protocol's scenario files, given a name prefix, a folder relative to the source file and the scenario
 /// names.
@@ -227,7 +235,7 @@ entry::entries! {
     commit::TwoPhase,
     commit::ThreePhase,
     commit::PaxosCommit,
-    replicated_commit::Versioned,
+    replicated_commit::MvccNode,
     // Locks.
     lock_service::LockService,
     majority_lock::MajorityLock,
@@ -241,14 +249,14 @@ impl Entry {
     #[must_use]
     pub fn model_in(&self, settings: &Settings, plan: &Plan, end: Time) -> Option<Model> {
         // The history lacks the writes of values that were accepted before the run.
-        if plan.rule.topology().initial.iter().any(|node| node.accepted.is_some()) {
+        if plan.rule.topology().initial_states.iter().any(|node| node.accepted.is_some()) {
             return None;
         }
-        self.model_where(settings, lasts(MachineSetup::of(settings).lease, plan, end))
+        self.model_for_leases(settings, lease_outlasts_run(MachineSetup::of(settings).lease, plan, end))
     }
 
     /// Returns the linearizability model, given whether all leases outlast the run.
-    fn model_where(&self, settings: &Settings, leases_last: bool) -> Option<Model> {
+    fn model_for_leases(&self, settings: &Settings, leases_last: bool) -> Option<Model> {
         let model = self.model?;
         Some(match MachineKind::of(settings) {
             MachineKind::Kv | MachineKind::Register | MachineKind::Shard => model,
@@ -260,13 +268,13 @@ impl Entry {
 
     /// Returns why a property is not guaranteed, or `None` if it is guaranteed.
     #[must_use]
-    pub fn unpromised(&self, property: &str) -> Option<&'static Unpromised> {
+    pub fn unpromised(&self, property: &str) -> Option<&'static UnguaranteedProperty> {
         self.unpromised.iter().find(|known| known.property == property)
     }
 
     /// The setting or fault of this run that breaks the [conditions](Details::conditions) of a property, if any.
     #[must_use]
-    pub fn unmet(&self, property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
+    pub fn unmet_condition(&self, property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
         self.conditions?(property, plan, settings)
     }
 
@@ -276,7 +284,7 @@ impl Entry {
     #[must_use]
     pub fn promises(&self, property: &str, plan: &Plan, settings: &Settings) -> bool {
         self.tolerates(plan)
-            && self.unmet(property, plan, settings).is_none()
+            && self.unmet_condition(property, plan, settings).is_none()
             && self.unpromised(property).is_none_or(|known| {
                 let holds = |one: &Assumption| one.broken_by(plan, settings).is_none();
                 !known.assumes.is_empty() && known.assumes.iter().all(holds)
@@ -296,7 +304,7 @@ impl Entry {
 
     /// Returns the kind and description of each of the protocol's properties, in the order in which a run reports them.
     #[must_use]
-    pub fn words(&self) -> Vec<(PropertyKind, &'static PropertyWord)> {
+    pub fn property_specs(&self) -> Vec<(PropertyKind, &'static PropertySpec)> {
         let settings = Settings::defaults(self.spec.settings);
         let goals = (self.goals)(&Setup::new(&Rule::majority(1, self.spec.phases.len()), &settings));
         let always = (self.properties)();
@@ -309,7 +317,7 @@ impl Entry {
 }
 
 /// Returns whether a lease outlasts the whole run on every node's clock.
-fn lasts(lease: Span, plan: &Plan, end: Time) -> bool {
+fn lease_outlasts_run(lease: Span, plan: &Plan, end: Time) -> bool {
     if plan.fault_specs().iter().any(|fault| matches!(fault.kind, FaultType::Jump { .. })) {
         return false;
     }
@@ -325,74 +333,86 @@ pub fn find(id: &str) -> Option<&'static Entry> {
 
 /// Starts a simulation of a protocol and monitors its properties.
 #[must_use]
-pub fn open(entry: &'static Entry, plan: Plan, settings: &Settings, end: Time) -> Box<dyn Cluster> {
-    (entry.runnable().start)(entry, plan, settings, end)
+pub fn open(entry: &'static Entry, plan: Plan, settings: &Settings, end: Time) -> Box<dyn SimulatedRun> {
+    (entry.implementation().start_run)(entry, plan, settings, end)
 }
 
 /// Builds a bounded system from a protocol and its properties, as input for an [`Explorer`](crate::explore::Explorer).
 #[must_use]
-pub fn bounded(entry: &'static Entry, rule: &Rule, settings: &Settings, bounds: Bounds) -> Bounded {
+pub fn bounded(entry: &'static Entry, rule: &Rule, settings: &Settings, bounds: Bounds) -> BoundedSystem {
     let place = ENTRIES.iter().position(|known| known == entry).unwrap_or_default();
-    let explore = entry.guest.map_or(EXPLORE[place], |guest| guest.explore);
-    explore(rule, settings, (entry.properties)(), entry.model_where(settings, false), bounds)
+    let explore = entry.third_party.map_or(EXPLORE[place], |guest| guest.build_bounded_system);
+    explore(rule, settings, (entry.properties)(), entry.model_for_leases(settings, false), bounds)
 }
 
-fn start<P: Protocol>(entry: &'static Entry, plan: Plan, settings: &Settings, end: Time) -> Box<dyn Cluster> {
+fn start_run<P: Protocol>(
+    entry: &'static Entry,
+    plan: Plan,
+    settings: &Settings,
+    end: Time,
+) -> Box<dyn SimulatedRun> {
     // A protocol knows nothing of twins.
     let rule = plan.rule.with_twins(&[]);
     let setup = Setup::new(&rule, settings);
-    let (config, later) = configs::<P>(&setup, &plan);
+    let (config, later) = build_configs::<P>(&setup, &plan);
     let mut goals = (entry.goals)(&setup);
-    if let Some(extend) = entry.clock_waits {
+    if let Some(extend) = entry.extend_deadlines_for_clocks {
         extend(&mut goals, &plan, settings, end);
     }
-    let mut calm = Calm { hasty: hasty(entry.spec, settings, &plan), ..Calm::of(&plan, end, P::RETRIES) };
+    let mut recovery = RecoveryPhase {
+        hasty: find_too_short_timeout(entry.spec, settings, &plan),
+        ..RecoveryPhase::of(&plan, end, P::RETRIES)
+    };
     // A starting log may be repaired term by term, and a deadline has room for about four such rounds.
     let terms = plan.logs.iter().map(|log| log.chunk_by(PartialEq::eq).count()).max().unwrap_or(0);
-    for span in goals.eventually.iter_mut().map(|(_, patience)| patience).chain([&mut calm.ways]) {
+    for span in goals.eventually.iter_mut().map(|(_, patience)| patience).chain([&mut recovery.ways]) {
         span.0 *= 1 + terms as u64 / 4;
     }
     let mut monitor = Monitor::new((entry.properties)());
     let model = entry.model_in(settings, &plan, end).filter(|_| P::linearizable(&setup));
-    let late = entry::CHECKS.get();
+    let late = entry::LAZY_CHECKS.get();
     if let (Some(model), Some(late)) = (model, late) {
-        monitor = (late.with_clients)(monitor, model);
+        monitor = (late.with_linearizability_check)(monitor, model);
     }
     let unpromised = |id: &str| {
         entry.unpromised(id).is_some()
-            || entry.unmet(id, &plan, settings).is_some()
+            || entry.unmet_condition(id, &plan, settings).is_some()
             || !entry.tolerates(&plan)
     };
-    monitor = monitor.with_goals(goals, calm).without_promise(unpromised);
+    monitor = monitor.with_goals(goals, recovery).without_promise(unpromised);
     if let Some(late) = late {
-        monitor = (late.with_liars)(monitor, plan.rule.liars());
+        monitor = (late.with_byzantine_checks)(monitor, plan.rule.liars());
     }
     let (plan, observer) = (Arc::new(plan), Some(Box::new(monitor) as Box<dyn Observer>));
     let asks = match MachineKind::of(settings) {
-        MachineKind::Kv | MachineKind::Register | MachineKind::Shard => Asks::Registers,
-        MachineKind::Tree => Asks::Tree,
-        MachineKind::Locks => Asks::Locks,
+        MachineKind::Kv | MachineKind::Register | MachineKind::Shard => WorkloadKind::Registers,
+        MachineKind::Tree => WorkloadKind::Tree,
+        MachineKind::Locks => WorkloadKind::Locks,
     };
-    Box::new(Timeline::<P>::with_changes(plan, Arc::new(config), later, end, observer).with_asks(asks))
+    Box::new(
+        Timeline::<P>::with_changes(plan, Arc::new(config), later, end, observer).with_workload_kind(asks),
+    )
 }
 
 /// Returns the longest of a protocol's timeouts that can expire before a round trip completes.
-fn hasty(spec: &Spec, settings: &Settings, plan: &Plan) -> Option<Hasty> {
+fn find_too_short_timeout(spec: &Spec, settings: &Settings, plan: &Plan) -> Option<TooShortTimeout> {
     let answer = plan.round_trip();
     let timeouts = spec.settings.iter().filter_map(|setting| match settings.get(setting.id)? {
         // The work duration is not a timeout for a reply.
         SettingValue::Range(_) if setting.id == locking::WORK.id => None,
-        SettingValue::Range(range) => Some(Hasty { name: setting.name, after: range.least, answer }),
+        SettingValue::Range(range) => {
+            Some(TooShortTimeout { name: setting.name, after: range.least, answer })
+        }
         SettingValue::Span(_)
         | SettingValue::Switch(_)
         | SettingValue::Number(_)
         | SettingValue::Choice(_)
         | SettingValue::Links(_) => None,
     });
-    timeouts.filter(|hasty| hasty.after < answer).max_by_key(|hasty| hasty.after)
+    timeouts.filter(|timeout| timeout.after < answer).max_by_key(|timeout| timeout.after)
 }
 
-fn groups<P: Protocol>(setup: &Setup<'_>) -> Vec<Rule> {
+fn group_quorum_rules<P: Protocol>(setup: &Setup<'_>) -> Vec<Rule> {
     let config = P::configure(setup);
     let rules = NodeId::all(setup.rule.nodes()).filter_map(|node| P::counts_by(&config, node));
     let mut rules: Vec<Rule> = rules.cloned().collect();
@@ -401,17 +421,37 @@ fn groups<P: Protocol>(setup: &Setup<'_>) -> Vec<Rule> {
 }
 
 /// The protocol's configuration after each scheduled change of weights or quorum thresholds.
-type Later<P> = Arc<[Arc<<P as Protocol>::Config>]>;
+type ConfigsAfterChanges<P> = Arc<[Arc<<P as Protocol>::Config>]>;
 
 /// Returns the protocol's initial configuration, and its configuration after each scheduled change of the quorum
 /// rule, as if an operator had applied the change to all nodes at once.
-fn configs<P: Protocol>(setup: &Setup<'_>, plan: &Plan) -> (P::Config, Later<P>) {
+fn build_configs<P: Protocol>(setup: &Setup<'_>, plan: &Plan) -> (P::Config, ConfigsAfterChanges<P>) {
     let changes: Vec<Rule> = plan.changes.iter().map(|change| change.rule.with_twins(&[])).collect();
     let config = |setup: &Setup<'_>| {
         let mut config = P::configure(setup);
         P::plan(&mut config, &changes);
         config
     };
-    let by_hand = |rule| Arc::new(config(&Setup { rule, began: Some(setup.rule.weights()), ..*setup }));
-    (config(setup), changes.iter().map(by_hand).collect())
+    let after_manual_change =
+        |rule| Arc::new(config(&Setup { rule, began: Some(setup.rule.weights()), ..*setup }));
+    (config(setup), changes.iter().map(after_manual_change).collect())
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Entry {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `unmet_condition`"]
+        pub fn unmet(&self, property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
+            self.unmet_condition(property, plan, settings)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `property_specs`"]
+        pub fn words(&self) -> Vec<(PropertyKind, &'static PropertySpec)> {
+            self.property_specs()
+        }
+    }
 }

@@ -2,7 +2,7 @@
 
 /// Pairs each real-world system with the ID of the scenario that models it most closely.
 #[doc(hidden)]
-pub const NEAREST: [(&str, &str); 12] = [
+pub const CLOSEST_SCENARIOS: [(&str, &str); 12] = [
     ("etcd", "raft/in-both"),
     ("Consul", "raft/leader-crash"),
     ("ZooKeeper", "zab/primary-order"),

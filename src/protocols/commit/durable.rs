@@ -1,10 +1,10 @@
 //! The state that survives a crash: the shard, the transactions in doubt, the outcomes of the others, the
 //! coordinator's log, and the values that acceptors have accepted.
 
-use super::Deal;
+use super::TransactionInfo;
 use crate::machines::Sessions;
 use crate::model::{
-    self, Ballot, ClientId, Key, NodeId, NodeSet, RequestId, Stored, Transaction, TransactionStage,
+    self, Ballot, ClientId, Key, NodeId, NodeSet, RequestId, StoredRegister, Transaction, TransactionStage,
 };
 
 /// The state that survives a crash.
@@ -18,7 +18,7 @@ pub struct Durable {
     /// transactions get a higher number.
     pub round: u32,
     /// The registers of this node's shard, sorted by key.
-    pub stored: Vec<Stored>,
+    pub stored: Vec<StoredRegister>,
     /// Transactions for which the manager is prepared and whose outcome it does not know. They hold locks.
     pub prepared: Vec<Transaction>,
     /// The transactions that this node knows to have committed or aborted.
@@ -28,9 +28,9 @@ pub struct Durable {
     /// Requests whose transactions are known to have aborted, and requests that this node has permanently rejected.
     pub refused: Sessions,
     /// The coordinator's log: commits that not all managers have acknowledged.
-    pub commits: Vec<(Ballot, Deal)>,
+    pub commits: Vec<(Ballot, TransactionInfo)>,
     /// The promises and accepted values of an acceptor, by transaction.
-    pub polls: Vec<Poll>,
+    pub polls: Vec<AcceptorRecord>,
 }
 
 /// The outcomes of transactions.
@@ -43,11 +43,11 @@ pub struct Outcomes {
 
 /// An acceptor's durable state for the Paxos instances of one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Poll {
+pub struct AcceptorRecord {
     /// The transaction's ID, which reuses the ballot type.
     pub tx: Ballot,
     /// The transaction's command and participants.
-    pub deal: Deal,
+    pub deal: TransactionInfo,
     /// The highest ballot promised. It applies to the Paxos instances of all the transaction's participants.
     pub promised: Ballot,
     /// For each manager's instance, the ballot of the last accepted vote and whether that vote was *prepared*.
@@ -77,18 +77,18 @@ pub enum Write {
     /// A request is rejected permanently, so no later transaction can commit it.
     Refused(RequestId),
     /// Logs the coordinator's decision to commit the transaction with this ID.
-    Committed(Ballot, Deal),
+    Committed(Ballot, TransactionInfo),
     /// Removes the transaction with this ID from the coordinator's log, because all participants have acknowledged
     /// its commit.
     Forgot(Ballot),
     /// An acceptor promises a ballot. The fields are the transaction's ID, its details and the ballot.
-    Promised(Ballot, Deal, Ballot),
+    Promised(Ballot, TransactionInfo, Ballot),
     /// An acceptor accepts managers' votes in a ballot.
     Accepted {
         /// The ID of the transaction whose votes are accepted.
         tx: Ballot,
         /// The transaction's command and participants.
-        deal: Deal,
+        deal: TransactionInfo,
         /// The Paxos ballot in which the votes are accepted.
         ballot: Ballot,
         /// The resource managers whose accepted vote is *prepared* (yes).
@@ -99,7 +99,7 @@ pub enum Write {
 }
 
 /// Encodes a transaction ID as a request ID, with its manager as the client, so that [`Sessions`] can store it.
-pub(super) fn counted(tx: Ballot) -> RequestId {
+pub(super) fn tx_as_request_id(tx: Ballot) -> RequestId {
     RequestId { client: ClientId(tx.node().0.into()), seq: tx.round() }
 }
 
@@ -107,7 +107,7 @@ impl Outcomes {
     /// Returns whether a transaction committed, or `None` if its outcome is unknown.
     #[must_use]
     pub fn get(&self, tx: Ballot) -> Option<bool> {
-        let tx = counted(tx);
+        let tx = tx_as_request_id(tx);
         if self.committed.contains(tx) {
             return Some(true);
         }
@@ -121,7 +121,7 @@ impl Outcomes {
     }
 
     fn insert(&mut self, tx: Ballot, commit: bool) {
-        let (tx, before) = (counted(tx), self.get(tx));
+        let (tx, before) = (tx_as_request_id(tx), self.get(tx));
         if before == Some(commit) {
             return;
         }
@@ -146,28 +146,32 @@ impl Durable {
 
     /// The promise and the accepted values that an acceptor holds for a transaction.
     #[must_use]
-    pub fn poll(&self, tx: Ballot) -> Option<&Poll> {
+    pub fn acceptor_record(&self, tx: Ballot) -> Option<&AcceptorRecord> {
         self.polls.iter().find(|poll| poll.tx == tx)
     }
 
-    fn poll_of(&mut self, tx: Ballot, deal: Deal) -> Option<&mut Poll> {
-        if self.poll(tx).is_none() {
-            self.polls.push(Poll { tx, deal, promised: Ballot::ZERO, accepted: Vec::new() });
+    fn acceptor_record_or_insert(
+        &mut self,
+        tx: Ballot,
+        deal: TransactionInfo,
+    ) -> Option<&mut AcceptorRecord> {
+        if self.acceptor_record(tx).is_none() {
+            self.polls.push(AcceptorRecord { tx, deal, promised: Ballot::ZERO, accepted: Vec::new() });
         }
         self.polls.iter_mut().find(|poll| poll.tx == tx)
     }
 
     /// Stores the writes of a committed transaction.
-    fn store(&mut self, tx: &Transaction) {
+    fn apply_committed_writes(&mut self, tx: &Transaction) {
         let Some(value) = tx.command.op.value() else { return };
         for key in tx.keys.into_iter().flatten() {
             let by = tx.command.request;
             match self.stored.binary_search_by_key(&key, |stored| stored.key) {
                 Ok(place) => {
                     let version = self.stored[place].version + 1;
-                    self.stored[place] = Stored { key, value, version, by };
+                    self.stored[place] = StoredRegister { key, value, version, by };
                 }
-                Err(place) => self.stored.insert(place, Stored { key, value, version: 1, by }),
+                Err(place) => self.stored.insert(place, StoredRegister { key, value, version: 1, by }),
             }
         }
     }
@@ -179,7 +183,7 @@ impl model::Durable for Durable {
     fn apply(&mut self, write: &Write) {
         match *write {
             Write::Era(era) => self.era = era,
-            Write::Life(life) => self.life = life,
+            Write::Life(incarnation) => self.life = incarnation,
             Write::Prepared(tx) => {
                 self.round = self.round.max(tx.id.round());
                 self.prepared.push(tx);
@@ -194,7 +198,7 @@ impl model::Durable for Durable {
                 if let Some(place) = self.prepared.iter().position(|known| known.id == tx) {
                     let known = self.prepared.remove(place);
                     if commit {
-                        self.store(&known);
+                        self.apply_committed_writes(&known);
                     }
                 }
                 if let Some(request) = request {
@@ -210,12 +214,12 @@ impl model::Durable for Durable {
             Write::Committed(tx, deal) => self.commits.push((tx, deal)),
             Write::Forgot(tx) => self.commits.retain(|(known, _)| *known != tx),
             Write::Promised(tx, deal, ballot) => {
-                if let Some(poll) = self.poll_of(tx, deal) {
+                if let Some(poll) = self.acceptor_record_or_insert(tx, deal) {
                     poll.promised = poll.promised.max(ballot);
                 }
             }
             Write::Accepted { tx, deal, ballot, yes, no } => {
-                let Some(poll) = self.poll_of(tx, deal) else { return };
+                let Some(poll) = self.acceptor_record_or_insert(tx, deal) else { return };
                 poll.promised = poll.promised.max(ballot);
                 for (node, prepared) in yes.iter().map(|n| (n, true)).chain(no.iter().map(|n| (n, false))) {
                     poll.accepted.retain(|(known, ..)| *known != node);
@@ -230,5 +234,18 @@ impl model::Durable for Durable {
         // Outcomes are stored as runs of numbers: usually a few runs for each manager that begins
         // transactions, in the worst case one run for each outcome.
         size_of::<Self>() + 8 * self.outcomes.count as usize + 64 * self.prepared.len()
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Durable {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `acceptor_record`"]
+        pub fn poll(&self, tx: Ballot) -> Option<&AcceptorRecord> {
+            self.acceptor_record(tx)
+        }
     }
 }

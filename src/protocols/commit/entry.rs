@@ -2,18 +2,24 @@
 //! demonstrate them.
 
 use super::{ACCEPT, ALL, Config, DOUBT, PREPARE, PaxosCommit, RETRY, ThreePhase, TwoPhase, config};
-use crate::catalogue::{About, Assumption, Details, Listed, Problem, Sandbox, Unpromised, Wait, scenarios};
+use crate::catalogue::{
+    Assumption, Details, Listed, Problem, ProtocolSummary, SandboxDefaults, TimeoutBudget,
+    UnguaranteedProperty, scenarios,
+};
 use crate::check::linear::Model;
 use crate::check::{
-    AllPrepared, Answered, Answers, COMMIT_AGREEMENT, CommitAgreement, Goals, Ground, KnownToAll,
-    NoNeedlessAbort, NoReversal, Point, Property, Serializable, Settles, Validity,
+    AllParticipantsDecide, AllPrepared, COMMIT_AGREEMENT, ClientAnswered, CommitAgreement, CoveragePoint,
+    Goals, KnownToAll, NoNeedlessAbort, NoReversal, ProgressRequirements, Property, Serializable,
+    TimelyReplies, Validity,
 };
-use crate::model::{Arg, ArgKind, Ballot, Command, Figure, Index, NodeSet, Protocol, Setup, Span, Time};
-use crate::sim::{Cluster, Kind, Sieve, spent};
+use crate::model::{
+    Arg, ArgKind, Ballot, Command, Index, NodeSet, PredictedMetric, Protocol, Setup, Span, Time,
+};
+use crate::sim::{RecordFilter, RecordKind, SimulatedRun, epoch_cost};
 
 impl Listed for TwoPhase {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "two-phase.about.problem",
                 "a transaction that spans several shards must commit on all of them or on none"
@@ -47,9 +53,9 @@ impl Listed for TwoPhase {
                 ),
             ],
         },
-        properties: || properties(CommitAgreement::default()),
-        goals: |setup| goals(EVERYBODY, 4, 6, setup),
-        figures: Some(|setup, run| figures(TwoPhase::SPEC.id, setup, run)),
+        properties: || safety_properties(CommitAgreement::default()),
+        goals: |setup| liveness_goals(UNANIMOUS_PROGRESS_REQUIREMENTS, 4, 6, setup),
+        figures: Some(|setup, run| run_metrics(TwoPhase::SPEC.id, setup, run)),
         model: Some(Model::Store),
         scenarios: scenarios![
             "two-phase-commit/" in "scenarios/two-phase-commit/":
@@ -62,14 +68,14 @@ impl Listed for TwoPhase {
             "decides-before-log",
         ],
         keywords: "2PC XA distributed transaction 分布式事务 两阶段提交",
-        sandbox: Sandbox::asymmetric(&[1; 3], 3),
+        sandbox: SandboxDefaults::asymmetric(&[1; 3], 3),
         ..Details::of::<Self>()
     };
 }
 
 impl Listed for ThreePhase {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "three-phase.about.problem",
                 "atomic commit that does not block when the coordinator crashes"
@@ -95,12 +101,14 @@ impl Listed for ThreePhase {
                  be delayed, the two sides of a partition can reach opposite decisions."
             )],
         },
-        properties: || properties(CommitAgreement::default()),
+        properties: || safety_properties(CommitAgreement::default()),
         // Managers take over from the coordinator one after another, which takes time.
-        goals: |setup| goals(EVERYBODY, 4 + 3 * setup.rule.nodes() as u64, 16, setup),
-        figures: Some(|setup, run| figures(ThreePhase::SPEC.id, setup, run)),
+        goals: |setup| {
+            liveness_goals(UNANIMOUS_PROGRESS_REQUIREMENTS, 4 + 3 * setup.rule.nodes() as u64, 16, setup)
+        },
+        figures: Some(|setup, run| run_metrics(ThreePhase::SPEC.id, setup, run)),
         // If nodes decide differently, clients see half a transaction.
-        unpromised: &[Unpromised {
+        unpromised: &[UnguaranteedProperty {
             property: COMMIT_AGREEMENT.id,
             why: text!(
                 "three-phase.unpromised.commit-agreement",
@@ -111,7 +119,7 @@ impl Listed for ThreePhase {
                 Assumption::Whole,
                 Assumption::Heard,
                 // A request and its reply, each of which may wait for a disk write.
-                Assumption::InTime(|settings| Wait {
+                Assumption::InTime(|settings| TimeoutBudget {
                     patience: settings.range(RETRY.id).least.min(settings.range(DOUBT.id).least),
                     pause: Span(0),
                     messages: 2,
@@ -131,14 +139,14 @@ impl Listed for ThreePhase {
             "two-coordinators",
         ],
         keywords: "3PC distributed transaction 分布式事务 三阶段提交",
-        sandbox: Sandbox::asymmetric(&[1; 3], 3),
+        sandbox: SandboxDefaults::asymmetric(&[1; 3], 3),
         ..Details::of::<Self>()
     };
 }
 
 impl Listed for PaxosCommit {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "paxos.about.problem",
                 "atomic commit in which no single node failure leaves the participants in doubt"
@@ -167,10 +175,10 @@ impl Listed for PaxosCommit {
                  two-phase commit."
             )],
         },
-        properties: || properties(CommitAgreement::resting_on(PREPARE, ACCEPT)),
+        properties: || safety_properties(CommitAgreement::requiring_overlap(PREPARE, ACCEPT)),
         // Leaders back off exponentially between ballots.
-        goals: |setup| goals(ACCEPTORS, 4, 30, setup),
-        figures: Some(|setup, run| figures(PaxosCommit::SPEC.id, setup, run)),
+        goals: |setup| liveness_goals(PAXOS_PROGRESS_REQUIREMENTS, 4, 30, setup),
+        figures: Some(|setup, run| run_metrics(PaxosCommit::SPEC.id, setup, run)),
         model: Some(Model::Store),
         scenarios: scenarios![
             "paxos-commit/" in "scenarios/paxos-commit/":
@@ -181,14 +189,17 @@ impl Listed for PaxosCommit {
             "decides-before-log",
         ],
         keywords: "Gray Lamport distributed transaction 分布式事务",
-        sandbox: Sandbox::asymmetric(&[1, 1, 1, 0, 0], 3),
+        sandbox: SandboxDefaults::asymmetric(&[1, 1, 1, 0, 0], 3),
         ..Details::of::<Self>()
     };
 }
 
-const EVERYBODY: Ground =
-    Ground { phases: &[(ALL, TwoPhase::SPEC.phases[ALL].name)], epoch: TwoPhase::SPEC.epoch, torn: None };
-const ACCEPTORS: Ground = Ground {
+const UNANIMOUS_PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
+    phases: &[(ALL, TwoPhase::SPEC.phases[ALL].name)],
+    epoch: TwoPhase::SPEC.epoch,
+    torn: None,
+};
+const PAXOS_PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[
         (PREPARE, PaxosCommit::SPEC.phases[PREPARE].name),
         (ACCEPT, PaxosCommit::SPEC.phases[ACCEPT].name),
@@ -197,7 +208,7 @@ const ACCEPTORS: Ground = Ground {
     torn: None,
 };
 
-fn properties(agreement: CommitAgreement) -> Vec<Box<dyn Property>> {
+fn safety_properties(agreement: CommitAgreement) -> Vec<Box<dyn Property>> {
     vec![
         Box::new(agreement),
         Box::new(NoReversal::default()),
@@ -208,44 +219,50 @@ fn properties(agreement: CommitAgreement) -> Vec<Box<dyn Property>> {
     ]
 }
 
-fn goals(ground: Ground, doubts: u64, retries: u64, setup: &Setup<'_>) -> Goals {
+fn liveness_goals(requirements: ProgressRequirements, doubts: u64, retries: u64, setup: &Setup<'_>) -> Goals {
     let (retry, doubt) = (setup.settings.range(RETRY.id).most.0, setup.settings.range(DOUBT.id).most.0);
     let patience = Span(doubts * doubt + retries * retry);
     Goals {
         eventually: vec![
-            (Box::new(Settles::new(ground)), patience),
-            (Box::new(Answers::new(ground).one_by_one()), patience),
+            (Box::new(AllParticipantsDecide::new(requirements)), patience),
+            (Box::new(TimelyReplies::new(requirements).one_by_one()), patience),
         ],
         sometimes: vec![
-            Box::new(Point::transaction_committed()),
-            Box::new(Point::transaction_aborted()),
+            Box::new(CoveragePoint::transaction_committed()),
+            Box::new(CoveragePoint::transaction_aborted()),
             Box::new(KnownToAll::default()),
-            Box::new(Answered),
+            Box::new(ClientAnswered),
         ],
     }
 }
 
 /// The cost of the last transaction that all its participants have decided, compared with the costs in the
 /// papers.
-fn figures(id: &str, setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
+fn run_metrics(id: &str, setup: &Setup<'_>, run: &dyn SimulatedRun) -> Vec<PredictedMetric> {
     let Some(config) = config(id, setup) else { return Vec::new() };
     let predicted = config.cost();
     let (now, _) = run.moment();
     let upto = run.trace().after(now);
     let nodes = setup.rule.nodes();
-    let last = last_decided(&config, run, now);
-    let spent = last.and_then(|(tx, slot)| spent(run.trace(), upto, run.spec(), nodes, tx.bits(), slot));
+    let last = last_committed_transaction(&config, run, now);
+    let spent = last.and_then(|(tx, slot)| epoch_cost(run.trace(), upto, run.spec(), nodes, tx.bits(), slot));
     // The papers state the cost of a fault-free transaction that the first manager begins.
-    let like_that = last.is_some_and(|(tx, _)| {
-        let disturbs = Sieve::of(&[Kind::Vanish, Kind::Crash, Kind::Pause, Kind::Fault, Kind::Hand]);
-        config.begins_as_foretold(tx.node())
+    let prediction_applies = last.is_some_and(|(tx, _)| {
+        let disturbs = RecordFilter::of(&[
+            RecordKind::Vanish,
+            RecordKind::Crash,
+            RecordKind::Pause,
+            RecordKind::Fault,
+            RecordKind::Hand,
+        ]);
+        config.has_predicted_cost(tx.node())
             && run.trace().first(0..upto, &disturbs, &mut |_, _| true).is_none()
     });
-    let row = |name, predicted: u32, measured: Option<u32>| Figure {
+    let row = |name, predicted: u32, measured: Option<u32>| PredictedMetric {
         name,
         predicted: Some(Arg::Packed(ArgKind::Number, predicted)),
         measured: measured.map(|measured| Arg::Packed(ArgKind::Number, measured)),
-        agrees: measured.filter(|_| like_that).map(|measured| measured == predicted),
+        agrees: measured.filter(|_| prediction_applies).map(|measured| measured == predicted),
     };
     vec![
         row(
@@ -273,7 +290,7 @@ fn figures(id: &str, setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
 }
 
 /// The last transaction that is committed at all its participants, with its slot.
-fn last_decided(config: &Config, run: &dyn Cluster, now: Time) -> Option<(Ballot, Index)> {
+fn last_committed_transaction(config: &Config, run: &dyn SimulatedRun, now: Time) -> Option<(Ballot, Index)> {
     let records = &run.trace().records()[..run.trace().after(now)];
     let nodes = run.rule().originals();
     let mut who: Vec<(Index, NodeSet)> = Vec::new();

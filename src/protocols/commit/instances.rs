@@ -6,16 +6,16 @@ use crate::quorum::{Rule, Tally};
 
 /// Counts, for one ballot of Paxos Commit, which acceptors have accepted each resource manager's vote.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Instances {
+pub(super) struct VoteAcceptanceTallies {
     pub(super) ballot: Ballot,
-    parties: NodeSet,
+    participants: NodeSet,
     /// The manager, whether its vote is *prepared*, and the acceptors that have accepted this vote.
     tallies: Vec<(NodeId, bool, Tally)>,
 }
 
 /// The result of handling an acceptor's `Accepted` message at a Paxos Commit leader or resource manager.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Count {
+pub(super) enum AcceptanceResult {
     /// The `Accepted` message was ignored, because the receiver is not tracking its transaction and ballot.
     Ignored,
     /// The acceptance is counted, and no outcome is chosen yet.
@@ -24,9 +24,9 @@ pub(super) enum Count {
     Chosen(bool),
 }
 
-impl Instances {
-    pub(super) const fn new(ballot: Ballot, parties: NodeSet) -> Self {
-        Self { ballot, parties, tallies: Vec::new() }
+impl VoteAcceptanceTallies {
+    pub(super) const fn new(ballot: Ballot, participants: NodeSet) -> Self {
+        Self { ballot, participants, tallies: Vec::new() }
     }
 
     /// Records that an acceptor has accepted *prepared* for some managers and *aborted* for others. Returns
@@ -39,7 +39,7 @@ impl Instances {
         no: NodeSet,
     ) -> Option<bool> {
         for (managers, prepared) in [(yes, true), (no, false)] {
-            for manager in managers.and(self.parties).iter() {
+            for manager in managers.and(self.participants).iter() {
                 self.tally(manager, prepared).record(rule, acceptor, true);
             }
         }
@@ -50,7 +50,7 @@ impl Instances {
         if !chosen(false).is_empty() {
             return Some(false);
         }
-        self.parties.minus(chosen(true)).is_empty().then_some(true)
+        self.participants.minus(chosen(true)).is_empty().then_some(true)
     }
 
     fn tally(&mut self, manager: NodeId, prepared: bool) -> &mut Tally {
@@ -63,7 +63,7 @@ impl Instances {
     }
 
     /// Returns the tally with the fewest acceptors, which the diagram shows as quorum progress.
-    pub(super) fn lacking(&self) -> Option<&Tally> {
+    pub(super) fn smallest_tally(&self) -> Option<&Tally> {
         self.tallies.iter().map(|(.., tally)| tally).min_by_key(|tally| tally.yes().len())
     }
 }

@@ -1,6 +1,6 @@
 //! The messages between nodes.
 
-use super::Deal;
+use super::TransactionInfo;
 use crate::model::declare::{messages, variants};
 use crate::model::{self, Ballot, Command, Fact, Forge, Forgery, NodeId, NodeSet, RequestId};
 
@@ -13,7 +13,7 @@ variants! {
             /// The transaction.
             tx: Ballot,
             /// Its command, and the nodes that take part.
-            deal: Deal,
+            deal: TransactionInfo,
             /// The number of the coordinator's starts, as far as the sender knows.
             era: u32,
         },
@@ -22,7 +22,7 @@ variants! {
             /// The transaction.
             tx: Ballot,
             /// Its command, and the nodes that take part.
-            deal: Deal,
+            deal: TransactionInfo,
         },
         /// A manager's vote.
         Vote {
@@ -63,7 +63,7 @@ variants! {
             /// The transaction.
             tx: Ballot,
             /// Its command, and the nodes that take part.
-            deal: Deal,
+            deal: TransactionInfo,
         },
         /// Three-phase commit: a resource manager that takes over as coordinator asks the others for their
         /// states.
@@ -76,14 +76,14 @@ variants! {
             /// The transaction.
             tx: Ballot,
             /// The state.
-            stage: Reached,
+            stage: ParticipantState,
         },
         /// Paxos, phase 2a: proposes for some managers' instances.
         Propose {
             /// The transaction.
             tx: Ballot,
             /// Its command, and the nodes that take part.
-            deal: Deal,
+            deal: TransactionInfo,
             /// The ballot; zero if a manager proposes for itself.
             ballot: Ballot,
             /// The leader, which is told when this is accepted.
@@ -109,7 +109,7 @@ variants! {
             /// The transaction.
             tx: Ballot,
             /// Its command, and the nodes that take part.
-            deal: Deal,
+            deal: TransactionInfo,
             /// The ballot to promise.
             ballot: Ballot,
         },
@@ -156,7 +156,7 @@ variants! {
 
 /// A manager's state in a transaction, as reported during 3PC's termination protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Reached {
+pub enum ParticipantState {
     /// The manager has not voted, or has voted yes.
     Waiting,
     /// The manager knows that all have voted yes.
@@ -179,10 +179,10 @@ messages! {
         Self::PreCommit(PreCommit { tx }) => PreCommit "PreCommit" Plain { tx },
         Self::PreAck(PreAck { tx }) => Ack "ack" Yes { tx },
         Self::Poll(Poll { tx }) => StateReq "state?" Plain { tx },
-        Self::State(State { tx, stage: Reached::Waiting }) => StateWaiting as "State" "waiting" Plain { tx },
-        Self::State(State { tx, stage: Reached::PreCommitted }) =>
+        Self::State(State { tx, stage: ParticipantState::Waiting }) => StateWaiting as "State" "waiting" Plain { tx },
+        Self::State(State { tx, stage: ParticipantState::PreCommitted }) =>
             StatePreCommitted as "State" "pre-committed" Yes { tx },
-        Self::State(State { tx, stage: Reached::Over(commit) }) => StateKnows as "State" "decided" Plain { tx, commit },
+        Self::State(State { tx, stage: ParticipantState::Over(commit) }) => StateKnows as "State" "decided" Plain { tx, commit },
         Self::Propose(Propose { tx, ballot, yes, no, .. }) if no.is_empty() =>
             Phase2a "prepared" Yes { tx, ballot, votes: yes.len() as u32 },
         Self::Propose(Propose { tx, ballot, no, .. }) =>
@@ -262,7 +262,7 @@ impl model::Message for Message {
     }
 }
 
-impl Forge for Deal {
+impl Forge for TransactionInfo {
     fn forge(&mut self, how: Forgery) -> bool {
         self.command.forge(how)
     }

@@ -66,7 +66,7 @@
 //! - Two phases need only `manager.rs` and `coordinator.rs`: read these first.
 //! - Three phases add `termination.rs`. Paxos Commit has `acceptor.rs` and `leader.rs` in place of the
 //!   coordinator, and counts acceptances in `instances.rs`.
-//! - `site.rs` has the state that all roles share, and `durable.rs` the part of it that is on disk.
+//! - `shared.rs` has the state that all roles share, and `durable.rs` the part of it that is on disk.
 //!   `roles.rs` groups the roles that the manager informs of an outcome.
 //! - `messages.rs` declares the messages, `why.rs` the rules, `spec.rs` the settings; `config.rs` prepares
 //!   them for a run.
@@ -144,7 +144,7 @@ mod node;
 mod picture;
 mod roles;
 mod rounds;
-mod site;
+mod shared;
 mod spec;
 mod termination;
 mod why;
@@ -153,21 +153,25 @@ mod why;
 mod tests;
 
 pub use config::{Config, Cost, config};
-pub use durable::{Durable, Outcomes, Poll, Write};
-pub use messages::{Message, Reached};
+pub use durable::{AcceptorRecord, Durable, Outcomes, Write};
+pub use messages::{Message, ParticipantState};
 pub use spec::{ACCEPT, ALL, Conflict, DOUBT, Layout, PREPARE, RETRY, Role, Timer, Variant};
 pub use why::Why;
 
 use crate::model::{
-    self, Cell, Command, Effect, Effects, Field, Gathering, Input, Inspection, Key, LocalTime, NodeId,
-    NodeSet, Op, Protocol, Rule, Setup, Spec, Transaction, Value, WritePath,
+    self, Command, Effect, Effects, Input, Inspection, InspectorField, Key, LocalTime, NodeId, NodeSet, Op,
+    Protocol, QuorumProgress, Rule, Setup, Spec, StateCell, Transaction, Value, WritePath,
 };
-use config::Kind;
+use config::CommitProtocolKind;
 use node::Node;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{AcceptorRecord as Poll, ParticipantState as Reached, TransactionInfo as Deal};
 
 /// A transaction's command, participants and coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Deal {
+pub struct TransactionInfo {
     /// The client command that the transaction executes.
     pub command: Command,
     /// The participants, which must all vote yes.
@@ -176,7 +180,7 @@ pub struct Deal {
     pub coordinator: NodeId,
 }
 
-impl From<Transaction> for Deal {
+impl From<Transaction> for TransactionInfo {
     fn from(known: Transaction) -> Self {
         let Transaction { command, parties, coordinator, .. } = known;
         Self { command, parties, coordinator }
@@ -185,7 +189,7 @@ impl From<Transaction> for Deal {
 
 /// The context through which a node sends messages, sets timers and persists state while it handles an input. All
 /// three commit protocols share it, so that their code is compiled only once.
-type Turn<'a> = model::Turn<'a, TwoPhase>;
+type StepContext<'a> = model::StepContext<'a, TwoPhase>;
 
 macro_rules! kinds {
     ($($(#[$doc:meta])* $name:ident $kind:ident $spec:ident)*) => {$(
@@ -202,21 +206,21 @@ macro_rules! kinds {
             const SPEC: &'static Spec = spec::$spec;
 
             fn configure(setup: &Setup<'_>) -> Config {
-                Config::new(Kind::$kind, setup)
+                Config::new(CommitProtocolKind::$kind, setup)
             }
 
             fn counts_by(config: &Config, _node: NodeId) -> Option<&Rule> {
-                config.counts_by()
+                config.fixed_quorum_rule()
             }
 
-            fn boot(disk: Durable, turn: &mut model::Turn<'_, Self>) -> Self {
+            fn boot(disk: Durable, turn: &mut model::StepContext<'_, Self>) -> Self {
                 let mut own = Effects::default();
                 let node = Node::boot(&mut turn.inner(turn.config, &mut own), disk);
-                forward(own, turn.out);
+                forward_effects(own, turn.out);
                 Self(node)
             }
 
-            fn step(&mut self, input: Input<Self>, turn: &mut model::Turn<'_, Self>) {
+            fn step(&mut self, input: Input<Self>, turn: &mut model::StepContext<'_, Self>) {
                 let mut own = Effects::default();
                 let input = match input {
                     Input::Message { from, message } => Input::Message { from, message },
@@ -224,7 +228,7 @@ macro_rules! kinds {
                     Input::Request { id, op } => Input::Request { id, op },
                 };
                 self.0.step(&mut turn.inner(turn.config, &mut own), input);
-                forward(own, turn.out);
+                forward_effects(own, turn.out);
             }
 
             fn write_path(&self, config: &Config, _me: NodeId, key: Key, _now: LocalTime) -> WritePath {
@@ -240,23 +244,23 @@ macro_rules! kinds {
             }
 
             fn card(&self, config: &Config, _now: model::LocalTime, card: &mut model::picture::Card) {
-                picture::card(&self.0, config, card);
+                picture::fill_card(&self.0, config, card);
             }
 
-            fn gathering(&self, config: &Config) -> Option<Gathering> {
-                self.0.gathering(config)
+            fn gathering(&self, config: &Config) -> Option<QuorumProgress> {
+                self.0.quorum_progress(config)
             }
 
-            fn fields(&self, config: &Config, out: &mut Vec<Field>) {
+            fn fields(&self, config: &Config, out: &mut Vec<InspectorField>) {
                 self.0.fields(config, out);
             }
 
-            fn cells(&self, _config: &Config, out: &mut Vec<Cell>) {
+            fn cells(&self, _config: &Config, out: &mut Vec<StateCell>) {
                 self.0.cells(out);
             }
 
             fn asks(count: u8) -> Op {
-                crossing(count)
+                conflicting_transaction(count)
             }
         }
     )*};
@@ -273,13 +277,13 @@ kinds! {
 
 /// Returns a transaction that writes two registers. Their order alternates with `count`, so that consecutive
 /// transactions start at different registers and conflict.
-const fn crossing(count: u8) -> Op {
+const fn conflicting_transaction(count: u8) -> Op {
     let first = count % 2;
     Op::Pair { a: Key(first), b: Key(1 - first), value: Value(count as u32) }
 }
 
 /// Moves effects from the shared implementation into the effects of protocol `P`.
-fn forward<P: Protocol<Message = Message, Timer = Timer, Durable = Durable>>(
+fn forward_effects<P: Protocol<Message = Message, Timer = Timer, Durable = Durable>>(
     mut own: Effects<TwoPhase>,
     out: &mut Effects<P>,
 ) {

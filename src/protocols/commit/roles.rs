@@ -4,7 +4,7 @@ use super::acceptor::Acceptor;
 use super::coordinator::Coordinator;
 use super::leader::Leader;
 use super::termination::Termination;
-use super::{Durable, Turn};
+use super::{Durable, StepContext};
 use crate::model::{Ballot, LocalTime};
 
 /// A node's roles other than the resource manager. The manager takes them as one argument, because finishing one
@@ -29,14 +29,14 @@ impl Roles {
 
     /// Discards the state of a finished transaction. The coordinator does this separately, because it must also
     /// update its timer.
-    pub(super) fn forget(&mut self, tx: Ballot) {
-        self.termination.forget(tx);
-        self.acceptor.forget(tx);
-        self.leader.forget(tx);
+    pub(super) fn forget_transaction(&mut self, tx: Ballot) {
+        self.termination.forget_transaction(tx);
+        self.acceptor.forget_transaction(tx);
+        self.leader.forget_transaction(tx);
     }
 
     /// Updates the Paxos Commit acceptor's retry timer for its next undecided transaction.
-    pub(super) fn watch(&mut self, turn: &mut Turn<'_>) {
-        self.acceptor.watch(turn, &self.leader);
+    pub(super) fn update_acceptor_timer(&mut self, ctx: &mut StepContext<'_>) {
+        self.acceptor.update_retry_timer(ctx, &self.leader);
     }
 }

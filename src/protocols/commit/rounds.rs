@@ -1,85 +1,85 @@
 //! The rounds of the three commit protocols and their labels in sequence diagrams.
 
 use super::{ACCEPT, PREPARE};
-use crate::model::rounds::{Needs, RoundKind, RoundTable};
+use crate::model::rounds::{RequiredReplies, RoundKind, RoundTable};
 
 pub(super) const TWO_PHASE: RoundTable = RoundTable {
     kinds: &[RoundKind {
-        grants: &["Prepared", "BeginCommit"],
-        refusals: &["Refused"],
-        subject: &["tx"],
-        needs: Needs::Everyone,
-        opens: &["AskAll"],
-        counts: &["CountYes"],
-        wins: &["DecideCommit"],
-        loses: &["DecideAbort"],
-        gives_up: &["GiveUp", "LearnCommit", "LearnAbort"],
+        granting_replies: &["Prepared", "BeginCommit"],
+        rejections: &["Refused"],
+        identifying_args: &["tx"],
+        required_replies: RequiredReplies::Everyone,
+        round_start_rules: &["AskAll"],
+        vote_counting_rules: &["CountYes"],
+        quorum_reached_rules: &["DecideCommit"],
+        round_failed_rules: &["DecideAbort"],
+        round_abandoned_rules: &["GiveUp", "LearnCommit", "LearnAbort"],
         ..RoundKind::new(text!("Prepare T{tx}: {value}"), &["Prepare"])
     }],
-    notes: &[(&["InDoubt"], text!("blocked: in doubt"))],
+    rule_notes: &[(&["InDoubt"], text!("blocked: in doubt"))],
 };
 
 pub(super) const THREE_PHASE: RoundTable = RoundTable {
     kinds: &[
         RoundKind {
-            grants: &["Prepared", "BeginCommit"],
-            refusals: &["Refused"],
-            subject: &["tx"],
-            needs: Needs::Everyone,
-            opens: &["AskAll"],
-            counts: &["CountYes"],
-            wins: &["PreCommitAll"],
-            loses: &["DecideAbort"],
-            gives_up: &["GiveUp", "LearnCommit", "LearnAbort"],
+            granting_replies: &["Prepared", "BeginCommit"],
+            rejections: &["Refused"],
+            identifying_args: &["tx"],
+            required_replies: RequiredReplies::Everyone,
+            round_start_rules: &["AskAll"],
+            vote_counting_rules: &["CountYes"],
+            quorum_reached_rules: &["PreCommitAll"],
+            round_failed_rules: &["DecideAbort"],
+            round_abandoned_rules: &["GiveUp", "LearnCommit", "LearnAbort"],
             ..RoundKind::new(text!("Prepare T{tx}: {value}"), &["Prepare"])
         },
         RoundKind {
-            grants: &["Ack"],
-            subject: &["tx"],
-            needs: Needs::Everyone,
-            opens: &["PreCommitAll", "EndByCommit"],
-            counts: &["CountAck"],
-            wins: &["DecideCommit"],
-            gives_up: &["CommitWithout", "LearnCommit", "LearnAbort"],
+            granting_replies: &["Ack"],
+            identifying_args: &["tx"],
+            required_replies: RequiredReplies::Everyone,
+            round_start_rules: &["PreCommitAll", "EndByCommit"],
+            vote_counting_rules: &["CountAck"],
+            quorum_reached_rules: &["DecideCommit"],
+            round_abandoned_rules: &["CommitWithout", "LearnCommit", "LearnAbort"],
             ..RoundKind::new(text!("Pre-commit T{tx}"), &["PreCommit"])
         },
     ],
-    notes: &[],
+    rule_notes: &[],
 };
 
 pub(super) const PAXOS: RoundTable = RoundTable {
     kinds: &[
         // Each participant sends its vote to the acceptors, which reply to the leader.
         RoundKind {
-            grants: &["Phase2b"],
-            refusals: &["Nack"],
-            subject: &["tx", "ballot"],
-            needs: Needs::Quorum(ACCEPT),
+            granting_replies: &["Phase2b"],
+            rejections: &["Nack"],
+            identifying_args: &["tx", "ballot"],
+            required_replies: RequiredReplies::Quorum(ACCEPT),
             is_all_to_all: true,
-            counts: &["CountAccepted"],
-            wins: &["DecideCommit", "Chosen", "LearnCommit", "LearnAbort"],
-            gives_up: &["TakeOver"],
+            vote_counting_rules: &["CountAccepted"],
+            quorum_reached_rules: &["DecideCommit", "Chosen", "LearnCommit", "LearnAbort"],
+            round_abandoned_rules: &["TakeOver"],
             ..RoundKind::new(text!("Accept the votes on T{tx}"), &["Phase2a"])
         },
         RoundKind {
-            grants: &["Phase1b"],
-            refusals: &["Nack"],
-            subject: &["tx", "ballot"],
-            needs: Needs::Quorum(PREPARE),
-            opens: &["TakeOver"],
-            counts: &["CountPromise"],
-            wins: &["ProposeRest"],
-            gives_up: &["TakeOver", "LearnCommit", "LearnAbort"],
+            granting_replies: &["Phase1b"],
+            rejections: &["Nack"],
+            identifying_args: &["tx", "ballot"],
+            required_replies: RequiredReplies::Quorum(PREPARE),
+            round_start_rules: &["TakeOver"],
+            vote_counting_rules: &["CountPromise"],
+            quorum_reached_rules: &["ProposeRest"],
+            round_abandoned_rules: &["TakeOver", "LearnCommit", "LearnAbort"],
             ..RoundKind::new(text!("Take over T{tx}, ballot {ballot}"), &["Phase1a"])
         },
     ],
-    notes: &[],
+    rule_notes: &[],
 };
 
 /// The sequence diagram annotations that the three protocols share.
-pub(super) const NOTES: RoundTable = RoundTable {
+pub(super) const SHARED_DIAGRAM_ANNOTATIONS: RoundTable = RoundTable {
     kinds: &[],
-    notes: &[
+    rule_notes: &[
         (&["Begin", "VoteYes"], text!("votes yes")),
         (&["VoteNo"], text!("votes no")),
         (&["LockWaits"], text!("waits for a lock")),

@@ -2,7 +2,7 @@
 
 use super::{Message, Why, rounds};
 use crate::model::declare::{choices, number, phases, range, roles, settings, switch, timers};
-use crate::model::{ArgKind, Epoch, Flaw, MeetRule, PhaseWord, Source, Spec};
+use crate::model::{ArgKind, Citation, EpochSpec, Flaw, OverlapRequirement, PhaseSpec, Spec};
 use crate::papers;
 
 /// The static description of two-phase commit.
@@ -14,9 +14,9 @@ pub(super) const TWO_PHASE: &Spec = &Spec {
         "A transaction commits on all shards or on none. A coordinator asks the participants to prepare, \
          then logs and announces the outcome. If it fails, prepared participants must wait."
     ),
-    sources: &[papers::DATABASES, MOHAN, papers::COMMIT],
+    sources: &[papers::DATABASE_OS_NOTES, MOHAN, papers::PAXOS_COMMIT],
     epoch: EPOCH,
-    phases: UNANIMOUS,
+    phases: UNANIMOUS_PHASES,
     must_meet: &[],
     roles: Role::WORDS,
     messages: Message::WORDS,
@@ -39,7 +39,7 @@ pub(super) const TWO_PHASE: &Spec = &Spec {
         },
     ],
     byzantine: None,
-    rounds: &[&rounds::TWO_PHASE, &rounds::NOTES],
+    rounds: &[&rounds::TWO_PHASE, &rounds::SHARED_DIAGRAM_ANNOTATIONS],
 };
 
 /// The static description of three-phase commit.
@@ -51,9 +51,9 @@ pub(super) const THREE_PHASE: &Spec = &Spec {
         "An extra phase tells the participants that they all voted yes, so they can finish if the \
          coordinator crashes. This relies on timely messages and is unsafe during a partition."
     ),
-    sources: &[SKEEN, papers::COMMIT],
+    sources: &[SKEEN, papers::PAXOS_COMMIT],
     epoch: EPOCH,
-    phases: UNANIMOUS,
+    phases: UNANIMOUS_PHASES,
     must_meet: &[],
     roles: Role::WORDS,
     messages: Message::WORDS,
@@ -76,7 +76,7 @@ pub(super) const THREE_PHASE: &Spec = &Spec {
         },
     ],
     byzantine: None,
-    rounds: &[&rounds::THREE_PHASE, &rounds::NOTES],
+    rounds: &[&rounds::THREE_PHASE, &rounds::SHARED_DIAGRAM_ANNOTATIONS],
 };
 
 /// The static description of Paxos Commit.
@@ -88,10 +88,10 @@ pub(super) const PAXOS: &Spec = &Spec {
         "Acceptors use Paxos to agree on each participant's vote. Any acceptor can recover the votes and \
          finish the transaction, so no single failure leaves participants in doubt."
     ),
-    sources: &[papers::COMMIT],
+    sources: &[papers::PAXOS_COMMIT],
     epoch: EPOCH,
     phases: PHASES,
-    must_meet: &[MeetRule {
+    must_meet: &[OverlapRequirement {
         a: PREPARE,
         b: ACCEPT,
         why: text!(
@@ -118,20 +118,21 @@ pub(super) const PAXOS: &Spec = &Spec {
         },
     ],
     byzantine: None,
-    rounds: &[&rounds::PAXOS, &rounds::NOTES],
+    rounds: &[&rounds::PAXOS, &rounds::SHARED_DIAGRAM_ANNOTATIONS],
 };
 
-const EPOCH: Epoch = Epoch { name: text!("epoch", "transaction"), kind: ArgKind::Ballot };
-const MOHAN: Source = Source {
+const EPOCH: EpochSpec = EpochSpec { name: text!("epoch", "transaction"), kind: ArgKind::Ballot };
+const MOHAN: Citation = Citation {
     by: "C. Mohan, B. Lindsay, R. Obermarck",
     title: "Transaction Management in the R* Distributed Database Management System, TODS",
     year: 1986,
 };
-const SKEEN: Source = Source { by: "D. Skeen", title: "Nonblocking Commit Protocols, SIGMOD", year: 1981 };
+const SKEEN: Citation =
+    Citation { by: "D. Skeen", title: "Nonblocking Commit Protocols, SIGMOD", year: 1981 };
 
 /// The index of the only quorum phase in 2PC and 3PC, which requires all participants.
 pub const ALL: usize = 0;
-const UNANIMOUS: &[PhaseWord] = &[PhaseWord { id: "all", name: text!("phase.all", "Commit") }];
+const UNANIMOUS_PHASES: &[PhaseSpec] = &[PhaseSpec { id: "all", name: text!("phase.all", "Commit") }];
 
 phases! {
     /// Paxos: the phase in which acceptors promise.

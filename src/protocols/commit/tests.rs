@@ -1,25 +1,25 @@
 //! Tests of difficult cases, one by one, and random schedules.
 
 use super::messages::{Decision, Prepare};
-use super::{Deal, Message, PaxosCommit, ThreePhase, Timer, TwoPhase};
+use super::{Message, PaxosCommit, ThreePhase, Timer, TransactionInfo, TwoPhase};
 use crate::catalogue;
 use crate::check::COMMIT_AGREEMENT;
 use crate::model::{
     Ballot, Command, Key, NodeId, Op, Outcome, Protocol, SettingValue, Settings, Span, SpanRange, Value,
 };
-use crate::rig::{Chance, Rig, Storm, s, write};
+use crate::rig::{RandomEventMix, Rig, TestRng, s, write};
 use std::collections::BTreeMap;
 
 /// A coordinator and the given number of managers.
 fn rig<P: Protocol>(managers: usize, tune: impl FnOnce(&mut Settings)) -> Rig<P> {
     let weights = vec![1; managers + 1];
     let thresholds = vec![weights.len() as u32; P::SPEC.phases.len()];
-    Rig::new(&weights, &thresholds, tune).watch_promised()
+    Rig::new(&weights, &thresholds, tune).watch_guaranteed()
 }
 
 /// Three acceptors, and two managers on nodes of their own.
 fn paxos(tune: impl FnOnce(&mut Settings)) -> Rig<PaxosCommit> {
-    Rig::new(&[1, 1, 1, 0, 0], &[2, 2], tune).watch_promised()
+    Rig::new(&[1, 1, 1, 0, 0], &[2, 2], tune).watch_guaranteed()
 }
 
 fn pair(a: u8, b: u8, value: u32) -> Op {
@@ -63,23 +63,23 @@ fn what_is_refused_in_anothers_place_is_never_committed() {
     for restarts in [false, true] {
         let short = SettingValue::Range(SpanRange { least: Span::ms(1), most: Span::ms(1) });
         let tune = |set: &mut Settings| ["retry", "doubt"].iter().for_each(|id| set.set(id, short));
-        let mut rig = Rig::<PaxosCommit>::new(&[1; 3], &[2, 2], tune).watch_promised();
+        let mut rig = Rig::<PaxosCommit>::new(&[1; 3], &[2, 2], tune).watch_guaranteed();
         let id = rig.request(s(2), write(1));
         assert_eq!(rig.reply(id), Some(Outcome::Redirect(Some(s(1)))));
         rig.request_as(s(2), id, write(1));
-        assert_eq!(rig.on_way(s(2), s(1)), ["Seek"]);
+        assert_eq!(rig.in_flight_names(s(2), s(1)), ["Seek"]);
         // Time passes.
         (0..4).for_each(|_| rig.fire(s(3), Timer::Doubt));
         rig.request_as(s(2), id, write(1));
-        assert_eq!((rig.reply(id), rig.fired(s(2), "RefuseForGood")), (Some(Outcome::Refused), 1));
+        assert_eq!((rig.reply(id), rig.times_fired(s(2), "RefuseForGood")), (Some(Outcome::Refused), 1));
         if restarts {
             rig.crash(s(2));
             rig.restart(s(2));
         }
         rig.request_as(s(1), id, write(1));
         rig.deliver_all();
-        assert_eq!((rig.fired(s(1), "Begin"), rig.fired(s(2), "VoteNo")), (1, 1));
-        assert!(rig.decides().iter().all(|(_, _, command)| *command == Command::NOOP));
+        assert_eq!((rig.times_fired(s(1), "Begin"), rig.times_fired(s(2), "VoteNo")), (1, 1));
+        assert!(rig.decisions().iter().all(|(_, _, command)| *command == Command::NOOP));
         assert_eq!(rig.reply(id), Some(Outcome::Refused));
         assert_eq!(rig.violations(), []);
     }
@@ -90,7 +90,7 @@ fn what_is_refused_in_anothers_place_is_never_committed() {
 fn who_stands_in_line_is_not_refused_by_others() {
     let short = SettingValue::Range(SpanRange { least: Span::ms(1), most: Span::ms(1) });
     let tune = |set: &mut Settings| ["retry", "doubt"].iter().for_each(|id| set.set(id, short));
-    let mut rig = Rig::<PaxosCommit>::new(&[1; 3], &[2, 2], tune).watch_promised();
+    let mut rig = Rig::<PaxosCommit>::new(&[1; 3], &[2, 2], tune).watch_guaranteed();
     rig.request(s(1), write(1));
     let id = rig.request(s(1), write(2));
     for _ in 0..4 {
@@ -98,7 +98,7 @@ fn who_stands_in_line_is_not_refused_by_others() {
         rig.deliver_where(|parcel| matches!(parcel.message, Message::Seek(_) | Message::Found(_)));
         (0..4).for_each(|_| rig.fire(s(3), Timer::Doubt));
     }
-    assert_eq!((rig.fired(s(1), "HaveRequest"), rig.fired(s(2), "RefuseForGood")), (2, 0));
+    assert_eq!((rig.times_fired(s(1), "HaveRequest"), rig.times_fired(s(2), "RefuseForGood")), (2, 0));
     rig.deliver_all();
     assert_eq!(rig.reply(id), Some(Outcome::Done));
     assert_eq!(rig.violations(), []);
@@ -109,27 +109,27 @@ fn who_stands_in_line_is_not_refused_by_others() {
 fn what_others_have_refused_leaves_the_line() {
     let short = SettingValue::Range(SpanRange { least: Span::ms(1), most: Span::ms(1) });
     let tune = |set: &mut Settings| ["retry", "doubt"].iter().for_each(|id| set.set(id, short));
-    let mut rig = Rig::<PaxosCommit>::new(&[1; 3], &[2, 2], tune).watch_promised();
+    let mut rig = Rig::<PaxosCommit>::new(&[1; 3], &[2, 2], tune).watch_guaranteed();
     rig.request(s(1), write(1));
     let waiting = [2, 3, 4].map(|value| rig.request(s(1), write(value)));
     for _ in 0..3 {
         waiting.iter().for_each(|id| rig.request_as(s(2), *id, write(2)));
         (0..4).for_each(|_| rig.fire(s(3), Timer::Doubt));
     }
-    assert_eq!(rig.fired(s(2), "RefuseForGood"), 3);
+    assert_eq!(rig.times_fired(s(2), "RefuseForGood"), 3);
     rig.deliver_where(|parcel| matches!(parcel.message, Message::Drop(_)));
     rig.deliver_all();
-    assert_eq!((rig.fired(s(1), "DropRequest"), rig.fired(s(1), "Begin")), (3, 1));
+    assert_eq!((rig.times_fired(s(1), "DropRequest"), rig.times_fired(s(1), "Begin")), (3, 1));
     assert_eq!(rig.violations(), []);
 }
 
 fn weights_changed_by_hand_move_no_data<P: Protocol>(began: &[u8], edited: &[u8]) {
-    let mut rig = Rig::<P>::new(began, &vec![2; P::SPEC.phases.len()], |_| {}).watch_promised();
+    let mut rig = Rig::<P>::new(began, &vec![2; P::SPEC.phases.len()], |_| {}).watch_guaranteed();
     let last = NodeId::at(began.len() - 1);
     let id = rig.request(last, Op::Write { key: Key(1), value: Value(7) });
     rig.deliver_all();
     assert_eq!(rig.reply(id), Some(Outcome::Done));
-    rig.edit(edited, &vec![2; P::SPEC.phases.len()]);
+    rig.set_weights(edited, &vec![2; P::SPEC.phases.len()]);
     let id = rig.request(last, Op::Read { key: Key(1) });
     assert_eq!(rig.reply(id), Some(Outcome::Value(Some(Value(7)))), "{}", P::SPEC.id);
     let id = rig.request(last, pair(1, 0, 8));
@@ -180,7 +180,7 @@ fn a_late_beginning_opens_nothing() {
     for restarts in [false, true] {
         let mut rig = rig::<TwoPhase>(2, |_| {});
         let id = rig.request(s(2), write(1));
-        let begin = rig.take(s(2), s(1));
+        let begin = rig.take_message(s(2), s(1));
         rig.timeout(s(2), Timer::Doubt);
         rig.deliver_all();
         assert_eq!(rig.reply(id), Some(Outcome::Refused), "presumed");
@@ -190,7 +190,7 @@ fn a_late_beginning_opens_nothing() {
         }
         rig.inject(s(2), s(1), begin);
         rig.deliver_all();
-        assert!(rig.decides().iter().all(|(_, _, command)| *command == Command::NOOP));
+        assert!(rig.decisions().iter().all(|(_, _, command)| *command == Command::NOOP));
         assert_eq!(rig.violations(), []);
     }
 }
@@ -213,17 +213,17 @@ fn a_coordinator_that_is_back_aborts_nothing_that_begins_then() {
     rig.crash(s(3));
     rig.restart(s(3));
     done(&mut rig, 3);
-    assert_eq!(rig.fired(s(1), "PresumeAbort"), 0);
+    assert_eq!(rig.times_fired(s(1), "PresumeAbort"), 0);
     // A message that the coordinator sent before its restart arrives late.
     rig.request(s(2), write(2));
     rig.deliver_where(|parcel| !matches!(parcel.message, Message::Decision(_)));
-    let late = rig.take(s(1), s(4));
+    let late = rig.take_message(s(1), s(4));
     rig.crash(s(1));
     rig.restart(s(1));
     rig.deliver_all();
     rig.inject(s(1), s(4), late);
     done(&mut rig, 4);
-    assert_eq!(rig.fired(s(1), "PresumeAbort"), 0);
+    assert_eq!(rig.times_fired(s(1), "PresumeAbort"), 0);
     assert_eq!(rig.violations(), []);
 }
 
@@ -240,7 +240,7 @@ fn what_takes_the_coordinator_to_be_in_an_earlier_life_is_aborted() {
         rig.deliver_all();
         assert_eq!(rig.reply(id), Some(outcome));
     }
-    assert_eq!((rig.fired(s(1), "PresumeAbort"), rig.violations()), (1, &[] as _));
+    assert_eq!((rig.times_fired(s(1), "PresumeAbort"), rig.violations()), (1, &[] as _));
 }
 
 /// A manager that has seen a transaction of another manager gives its own a higher number. So if two
@@ -274,7 +274,7 @@ fn a_lock_that_is_freed_wakes_whoever_takes_it() {
     let asked = [write(0), read, read, write(1), read, write(2), write(3)].map(|op| rig.request(s(2), op));
     // A client that asks again does not wait a second time.
     rig.request_as(s(2), asked[3], write(1));
-    let waits = |rig: &Rig<TwoPhase>| ["BeginWaits", "ReadWaits"].map(|rule| rig.fired(s(2), rule));
+    let waits = |rig: &Rig<TwoPhase>| ["BeginWaits", "ReadWaits"].map(|rule| rig.times_fired(s(2), rule));
     assert_eq!(waits(&rig), [4, 3]);
     rig.deliver_all();
     assert!(asked.iter().all(|id| rig.reply(*id).is_some()));
@@ -290,13 +290,13 @@ fn whoever_waits_for_two_that_ask_votes_once() {
     let mut rig = rig::<ThreePhase>(3, |_| {});
     rig.request(s(3), pair(1, 2, 9));
     let (tx, command) = (Ballot::new(1, s(2)), Command { op: pair(0, 1, 7), ..Command::NOOP });
-    let deal = Deal { command, parties: [s(2), s(3)].into_iter().collect(), coordinator: s(1) };
+    let deal = TransactionInfo { command, parties: [s(2), s(3)].into_iter().collect(), coordinator: s(1) };
     for asks in [1, 4] {
         rig.inject(s(asks), s(3), Prepare { tx, deal });
     }
-    assert_eq!(rig.fired(s(3), "LockWaits"), 2);
+    assert_eq!(rig.times_fired(s(3), "LockWaits"), 2);
     rig.deliver_all();
-    let votes = ["VoteYes", "RepeatVote", "LockDies"].map(|rule| rig.fired(s(3), rule));
+    let votes = ["VoteYes", "RepeatVote", "LockDies"].map(|rule| rig.times_fired(s(3), rule));
     assert_eq!(votes, [1, 1, 0]);
     assert!(rig.inspect(s(3)).transactions.iter().any(|known| known.id == tx));
     assert_eq!(rig.violations(), []);
@@ -334,7 +334,7 @@ fn a_transaction_has_one_coordinator() {
         rig.inject(s(4), s(3), Decision { tx, commit: true, era: 1, aside: false });
         rig.timeout(s(3), Timer::Doubt);
         let begun = |rig: &Rig<ThreePhase>, node| {
-            rig.on_way(s(3), s(node)).into_iter().filter(|name| *name == "BeginCommit").count()
+            rig.in_flight_names(s(3), s(node)).into_iter().filter(|name| *name == "BeginCommit").count()
         };
         let (first, other) = (begun(&rig, 1), begun(&rig, 4));
         assert_eq!((first, other), if flawed { (1, 1) } else { (2, 0) });
@@ -458,7 +458,7 @@ fn where_nothing_is_accepted_the_new_leader_proposes_aborted() {
     rig.deliver_all();
     rig.timeout(s(2), Timer::Retry);
     rig.deliver_all();
-    assert_eq!(rig.fired(s(2), "ProposeRest"), 1);
+    assert_eq!(rig.times_fired(s(2), "ProposeRest"), 1);
     assert_eq!(rig.reply(id), Some(Outcome::Refused));
     assert_eq!(rig.violations(), []);
 }
@@ -488,11 +488,11 @@ fn doubts<P: Protocol>(rig: &Rig<P>) -> usize {
     rig.ids().map(|node| rig.inspect(node).transactions.len()).sum()
 }
 
-fn storms<P: Protocol<Timer = Timer>>(seeds: u64, make: impl Fn(&mut Chance) -> Rig<P>) {
+fn storms<P: Protocol<Timer = Timer>>(seeds: u64, make: impl Fn(&mut TestRng) -> Rig<P>) {
     let mut met = 0;
     for seed in 0..seeds {
-        let mut rig = make(&mut Chance(seed));
-        rig.storm(seed, 400, STORM);
+        let mut rig = make(&mut TestRng(seed));
+        rig.run_random_steps(seed, 400, STORM);
         calm(&mut rig);
         assert_eq!(rig.violations(), [], "seed {seed}");
         assert_eq!(doubts(&rig), 0, "seed {seed}: somebody stays in doubt");
@@ -502,17 +502,17 @@ fn storms<P: Protocol<Timer = Timer>>(seeds: u64, make: impl Fn(&mut Chance) -> 
 }
 
 /// Operations on one register and on two: only transactions that conflict can violate serialisability.
-const STORM: Storm = Storm {
+const STORM: RandomEventMix = RandomEventMix {
     deliver: 800,
     lose: 60,
-    double: 40,
+    duplicate: 40,
     timeout: 60,
     crash: 6,
     restart: 12,
     request: 20,
-    reweigh: 0,
-    pair: 50,
-    written: 0,
+    change_config: 0,
+    write_pair: 50,
+    complete_write: 0,
 };
 
 /// The number of pairs of committed transactions that write the same two registers, directly one after the
@@ -520,7 +520,7 @@ const STORM: Storm = Storm {
 fn met_twice<P: Protocol>(rig: &Rig<P>) -> u64 {
     let mut before: BTreeMap<[Option<Key>; 2], Command> = BTreeMap::new();
     let mut met = 0;
-    for (_, _, command) in rig.decides().iter().filter(|(.., command)| command.op.writes()[1].is_some()) {
+    for (_, _, command) in rig.decisions().iter().filter(|(.., command)| command.op.writes()[1].is_some()) {
         let mut keys = command.op.writes();
         keys.sort_unstable();
         met += u64::from(before.insert(keys, *command).is_some_and(|earlier| earlier != *command));
@@ -528,7 +528,7 @@ fn met_twice<P: Protocol>(rig: &Rig<P>) -> u64 {
     met
 }
 
-fn anything(chance: &mut Chance, set: &mut Settings) {
+fn anything(chance: &mut TestRng, set: &mut Settings) {
     set.set("touched_only", SettingValue::Switch(chance.below(2) == 0));
     set.set("layout", SettingValue::Choice(chance.below(2) as u8));
     set.set("conflict", SettingValue::Choice(chance.below(2) as u8));
@@ -549,7 +549,7 @@ fn paxos_commit_in_a_storm() {
             anything(chance, set);
             set.set("variant", SettingValue::Choice(chance.below(2) as u8));
         })
-        .watch_promised()
+        .watch_guaranteed()
     });
 }
 
@@ -557,8 +557,8 @@ fn paxos_commit_in_a_storm() {
 #[test]
 fn three_phases_in_a_storm() {
     for seed in 0..1_000 {
-        let mut rig = rig::<ThreePhase>(3, |set| anything(&mut Chance(seed), set));
-        rig.storm(seed, 400, STORM);
+        let mut rig = rig::<ThreePhase>(3, |set| anything(&mut TestRng(seed), set));
+        rig.run_random_steps(seed, 400, STORM);
         calm(&mut rig);
         assert_eq!(rig.violations(), [], "seed {seed}");
     }
@@ -572,11 +572,17 @@ fn every_flaw_breaks_what_it_names() {
         for flaw in P::SPEC.flaws.iter().filter(|flaw| entry.unpromised(flaw.breaks).is_none()) {
             let mut settings = Settings::defaults(P::SPEC.settings);
             settings.set_flaw(flaw.id, true);
-            let mix = Storm { crash: 25, restart: 60, request: 60, timeout: 80, ..Storm::default() };
+            let mix = RandomEventMix {
+                crash: 25,
+                restart: 60,
+                request: 60,
+                timeout: 80,
+                ..RandomEventMix::default()
+            };
             let found = (0..3_000).any(|seed| {
                 let mut rig = make(&mut settings.clone());
-                rig.storm(seed, 300, mix);
-                rig.broken().contains(&flaw.breaks)
+                rig.run_random_steps(seed, 300, mix);
+                rig.violated_properties().contains(&flaw.breaks)
             });
             assert!(found, "{}: {} does not break {}", P::SPEC.id, flaw.id, flaw.breaks);
         }
@@ -589,11 +595,11 @@ fn every_flaw_breaks_what_it_names() {
 /// Quorums of acceptors that need not intersect: a new leader does not hear which value was chosen.
 #[test]
 fn acceptors_that_need_not_meet_break_agreement() {
-    let mix = Storm { crash: 25, restart: 60, timeout: 80, ..Storm::default() };
+    let mix = RandomEventMix { crash: 25, restart: 60, timeout: 80, ..RandomEventMix::default() };
     let broken = (0..2_000).any(|seed| {
-        let mut rig = Rig::<PaxosCommit>::new(&[1, 1, 1, 0, 0], &[1, 1], |_| {}).watch_promised();
-        rig.storm(seed, 300, mix);
-        rig.broken().contains(&COMMIT_AGREEMENT.id)
+        let mut rig = Rig::<PaxosCommit>::new(&[1, 1, 1, 0, 0], &[1, 1], |_| {}).watch_guaranteed();
+        rig.run_random_steps(seed, 300, mix);
+        rig.violated_properties().contains(&COMMIT_AGREEMENT.id)
     });
     assert!(broken);
 }

@@ -2,19 +2,20 @@
 //! demonstrate them.
 
 use super::component::Electorate;
-use super::detector::SETTLING_BEATS;
-use super::properties::{PrimaryAnswers, PrimaryChain, PrimaryForms};
+use super::detector::SETTLING_HEARTBEATS;
+use super::properties::{PrimaryChain, PrimaryEventuallyForms, PrimaryTimelyReplies};
 use super::{DynamicVoting, Set};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
-    Agreement, Answered, Goals, LeaderReplaced, LogMatching, Point, STATE_MACHINE_SAFETY, Validity,
+    Agreement, ClientAnswered, CoveragePoint, Goals, LeaderReplaced, LogMatching, STATE_MACHINE_SAFETY,
+    Validity,
 };
-use crate::model::{Heeds, Span};
+use crate::model::{Span, TopologySupport};
 
 impl Listed for DynamicVoting {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "a replicated log that stays available as nodes fail one after another"
@@ -56,23 +57,23 @@ impl Listed for DynamicVoting {
             ]
         },
         goals: |setup| {
-            let (set, electorate) = (Set::of(setup.settings), Electorate::of(setup));
+            let (set, electorate) = (Set::of(setup.settings), Electorate::from_setup(setup));
             // Allow time to detect a failure, agree on a leader and its supporters, and resend lost messages.
-            let beats = u64::from(set.silent_beats_max()) + 5 * u64::from(SETTLING_BEATS);
+            let beats = u64::from(set.missed_heartbeats_max()) + 5 * u64::from(SETTLING_HEARTBEATS);
             let patience = Span(beats * set.heartbeat.0);
             Goals {
                 eventually: vec![
-                    (Box::new(PrimaryForms::new(electorate.clone())), patience),
-                    (Box::new(PrimaryAnswers::new(electorate)), patience),
+                    (Box::new(PrimaryEventuallyForms::new(electorate.clone())), patience),
+                    (Box::new(PrimaryTimelyReplies::new(electorate)), patience),
                 ],
                 sometimes: vec![
                     Box::new(LeaderReplaced::default()),
-                    Box::new(Point::decided(true)),
-                    Box::new(Answered),
+                    Box::new(CoveragePoint::decided(true)),
+                    Box::new(ClientAnswered),
                 ],
             }
         },
-        heeds: Heeds::NONE.with_arbiters(),
+        heeds: TopologySupport::NONE.with_arbiters(),
         model: Some(Model::Kv),
         scenarios: scenarios![
             "dynamic-voting/" in "scenarios/":

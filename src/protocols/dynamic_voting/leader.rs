@@ -3,16 +3,16 @@
 //! The leader is also a member and sends itself the same messages as the others, so its own replies wait for its
 //! disk too.
 
-use super::component::{Count, History, Lack};
-use super::detector::{Detector, SETTLING_BEATS};
-use super::messages::{Attempt, Form, Gather, Progress, Refuse, Replicate, Report, Stored};
-use super::store::{Store, Suffix, Write};
-use super::{Config, DynamicVoting, Seat, Stage, Turn, Why};
+use super::component::{ComponentHistory, ComponentVotes, NotPrimaryReason};
+use super::detector::{FailureDetector, SETTLING_HEARTBEATS};
+use super::messages::{Attempt, Form, Gather, JoinStatus, Refuse, Replicate, Report, Stored};
+use super::store::{LogSuffix, ReplicaStore, Write};
+use super::{ComponentMembership, Config, DynamicVoting, FormationStage, StepContext, Why};
 use crate::model::{Ballot, Command, Entry, Index, Log, NodeId, NodeSet, Outcome, RequestId};
 use std::collections::{BTreeMap, VecDeque};
 
 /// The maximum number of entries in a `Replicate` message.
-const ENTRIES_MAX: usize = 64;
+const BATCH_ENTRIES_MAX: usize = 64;
 
 /// The state of a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -22,199 +22,235 @@ pub(super) struct Leader {
     pub(super) phase: Phase,
     /// The number of heartbeat intervals since the leader entered its current phase of forming a component, capped
     /// at [`SETTLING_HEARTBEATS`].
-    age_beats: u8,
+    ticks_in_phase: u8,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Phase {
     Gathering(BTreeMap<NodeId, Report>),
     Refused {
-        lack: Lack,
+        reason: NotPrimaryReason,
         /// The node weights when the leader found that its component cannot be primary. If they change, the leader
         /// tries again.
         weights: Vec<u8>,
     },
     Attempting {
-        count: Count,
+        votes: ComponentVotes,
         /// The newest log among the members, which becomes the new primary component's initial log.
         log: Log,
         /// The members that have not yet recorded the attempt, each with its commit index.
-        missing: BTreeMap<NodeId, Index>,
+        awaited_members: BTreeMap<NodeId, Index>,
     },
     Serving {
         /// The replication progress of each member that has confirmed the new primary component.
-        confirmed: BTreeMap<NodeId, Confirmed>,
+        member_progress: BTreeMap<NodeId, MemberProgress>,
         /// The unanswered client requests, each with the index of its log entry, in log order.
-        waiting: VecDeque<(Index, RequestId)>,
+        pending_requests: VecDeque<(Index, RequestId)>,
     },
 }
 
 /// A member's last stored index and commit index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Confirmed {
-    upto: Index,
+pub(super) struct MemberProgress {
+    match_index: Index,
     commit: Index,
 }
 
 impl DynamicVoting {
-    pub(super) fn become_leader(&mut self, turn: &mut Turn<'_>, members: NodeSet) {
-        let highest = self.detector.highest_epoch(members).max(self.store.disk.joined);
-        let epoch = Ballot::new(highest.round() + 1, turn.me);
-        turn.because(Why::Propose { count: members.len() as u32, epoch });
-        turn.persist(&mut self.store.disk, Write::Join(epoch));
-        self.seat = Some(Seat { members, stage: Stage::Reported });
-        self.leader = Some(Leader { epoch, members, phase: Phase::Gathering(BTreeMap::new()), age_beats: 0 });
-        turn.tell(members, Gather { epoch, members, commit: self.store.commit });
+    pub(super) fn become_leader(&mut self, ctx: &mut StepContext<'_>, members: NodeSet) {
+        let highest = self.detector.highest_epoch(members).max(self.store.disk.joined_epoch);
+        let epoch = Ballot::new(highest.round() + 1, ctx.me);
+        ctx.because(Why::Propose { count: members.len() as u32, epoch });
+        ctx.persist(&mut self.store.disk, Write::Join(epoch));
+        self.membership = Some(ComponentMembership { members, stage: FormationStage::Reported });
+        self.leader =
+            Some(Leader { epoch, members, phase: Phase::Gathering(BTreeMap::new()), ticks_in_phase: 0 });
+        ctx.broadcast(members, Gather { epoch, members, commit: self.store.commit_index });
     }
 }
 
 impl Leader {
-    pub(super) fn on_report(&mut self, store: &Store, turn: &mut Turn<'_>, from: NodeId, report: Report) {
+    pub(super) fn on_report(
+        &mut self,
+        store: &ReplicaStore,
+        ctx: &mut StepContext<'_>,
+        from: NodeId,
+        report: Report,
+    ) {
         let Self { epoch, members, .. } = *self;
         let Phase::Gathering(reports) = &mut self.phase else {
-            return turn.because(Why::IgnoredLate { from, epoch });
+            return ctx.because(Why::IgnoredLate { from, epoch });
         };
         reports.insert(from, report);
         let missing = members.iter().filter(|node| !reports.contains_key(node)).count() as u32;
         if missing > 0 {
-            return turn.because(Why::CountAnswer { from, missing });
+            return ctx.because(Why::CountAnswer { from, missing });
         }
-        match judge(turn.config, members, reports) {
+        match check_can_form_primary(ctx.config, members, reports) {
             Ok((count, newest)) => {
-                turn.because(Why::Attempt { votes: count.votes, total: count.total });
+                ctx.because(Why::Attempt { votes: count.votes, total: count.total });
                 let mut log = store.disk.log.clone();
                 newest.install(&mut log);
                 let missing = reports.iter().map(|(node, report)| (*node, report.commit)).collect();
-                self.phase = Phase::Attempting { count, log, missing };
+                self.phase = Phase::Attempting { votes: count, log, awaited_members: missing };
             }
-            Err(lack) => {
-                turn.because(match lack {
-                    Lack::Votes(Count { votes, total }) => Why::NoMajority { votes, total },
-                    Lack::VotesOfAttempt(Count { votes, total }) => Why::InDoubt { votes, total },
-                    Lack::Data => Why::NoData {},
+            Err(reason) => {
+                ctx.because(match reason {
+                    NotPrimaryReason::NoMajority(ComponentVotes { votes, total }) => {
+                        Why::NoMajority { votes, total }
+                    }
+                    NotPrimaryReason::NoMajorityOfAttempt(ComponentVotes { votes, total }) => {
+                        Why::InDoubt { votes, total }
+                    }
+                    NotPrimaryReason::StaleData => Why::NoData {},
                 });
-                self.phase = Phase::Refused { lack, weights: turn.config.electorate.weights().to_vec() };
+                self.phase = Phase::Refused { reason, weights: ctx.config.electorate.weights().to_vec() };
             }
         }
-        self.announce(store, turn);
+        self.announce_phase(store, ctx);
     }
 
-    pub(super) fn on_attempted(&mut self, store: &Store, turn: &mut Turn<'_>, from: NodeId) {
-        let Phase::Attempting { missing, .. } = &mut self.phase else {
-            return turn.because(Why::IgnoredLate { from, epoch: self.epoch });
+    pub(super) fn on_attempted(&mut self, store: &ReplicaStore, ctx: &mut StepContext<'_>, from: NodeId) {
+        let Phase::Attempting { awaited_members, .. } = &mut self.phase else {
+            return ctx.because(Why::IgnoredLate { from, epoch: self.epoch });
         };
-        missing.remove(&from);
-        if !missing.is_empty() {
-            return turn.because(Why::CountAnswer { from, missing: missing.len() as u32 });
+        awaited_members.remove(&from);
+        if !awaited_members.is_empty() {
+            return ctx.because(Why::CountAnswer { from, missing: awaited_members.len() as u32 });
         }
-        turn.because(Why::Form { count: self.members.len() as u32 });
-        self.phase = Phase::Serving { confirmed: BTreeMap::new(), waiting: VecDeque::new() };
-        self.announce(store, turn);
+        ctx.because(Why::Form { count: self.members.len() as u32 });
+        self.phase = Phase::Serving { member_progress: BTreeMap::new(), pending_requests: VecDeque::new() };
+        self.announce_phase(store, ctx);
     }
 
-    pub(super) fn on_request(&mut self, store: &mut Store, turn: &mut Turn<'_>, command: Command) {
-        let Phase::Serving { confirmed, waiting } = &mut self.phase else {
-            turn.because(Why::NotPrimary {});
-            return turn.reply(command.request, Outcome::Redirect(None));
+    pub(super) fn on_request(
+        &mut self,
+        store: &mut ReplicaStore,
+        ctx: &mut StepContext<'_>,
+        command: Command,
+    ) {
+        let Phase::Serving { member_progress, pending_requests } = &mut self.phase else {
+            ctx.because(Why::NotPrimary {});
+            return ctx.reply(command.request, Outcome::Redirect(None));
         };
-        if waiting.iter().any(|(_, request)| *request == command.request) {
-            return turn.because(Why::WaitsAlready {});
+        if pending_requests.iter().any(|(_, request)| *request == command.request) {
+            return ctx.because(Why::WaitsAlready {});
         }
         // A request that an earlier component has logged is logged again. The registers apply it once.
         let index = store.disk.log.last_index() + 1;
-        turn.because(Why::Order { index });
-        turn.persist(&mut store.disk, Write::Append(vec![Entry { term: self.epoch.into(), command }]));
-        waiting.push_back((index, command.request));
-        let ready: NodeSet = confirmed.keys().copied().filter(|to| *to != turn.me).collect();
-        ready.iter().for_each(|to| self.prompt(store, turn, to));
-        turn.send(turn.me, Stored { epoch: self.epoch, upto: index, commit: store.commit });
+        ctx.because(Why::Order { index });
+        ctx.persist(&mut store.disk, Write::Append(vec![Entry { term: self.epoch.into(), command }]));
+        pending_requests.push_back((index, command.request));
+        let ready: NodeSet = member_progress.keys().copied().filter(|to| *to != ctx.me).collect();
+        ready.iter().for_each(|to| self.maybe_send_phase_message(store, ctx, to));
+        ctx.send(ctx.me, Stored { epoch: self.epoch, upto: index, commit: store.commit_index });
     }
 
     pub(super) fn on_stored(
         &mut self,
-        store: &mut Store,
-        turn: &mut Turn<'_>,
+        store: &mut ReplicaStore,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         stored: &Stored,
     ) {
-        let Phase::Serving { confirmed, waiting } = &mut self.phase else {
-            return turn.because(Why::IgnoredLate { from, epoch: self.epoch });
+        let Phase::Serving { member_progress, pending_requests } = &mut self.phase else {
+            return ctx.because(Why::IgnoredLate { from, epoch: self.epoch });
         };
-        let before = confirmed.get(&from).map(|known| known.upto);
-        let known = confirmed.entry(from).or_default();
-        *known = Confirmed { upto: known.upto.max(stored.upto), commit: known.commit.max(stored.commit) };
-        turn.because(Why::CountStored { from, upto: known.upto });
+        let before = member_progress.get(&from).map(|known| known.match_index);
+        let known = member_progress.entry(from).or_default();
+        *known = MemberProgress {
+            match_index: known.match_index.max(stored.upto),
+            commit: known.commit.max(stored.commit),
+        };
+        ctx.because(Why::CountStored { from, upto: known.match_index });
         // A member that is not behind has already been sent each entry as it was appended.
-        let is_behind = before.is_none_or(|before| known.upto.since(before) as usize >= ENTRIES_MAX)
-            && known.upto < store.disk.log.last_index();
-        let with_data = turn.config.electorate.with_data();
-        let stored_by = confirmed.iter().filter(|(node, _)| with_data.contains(**node));
-        let everywhere = stored_by.map(|(_, known)| known.upto).min().unwrap_or_default();
+        let is_behind = before
+            .is_none_or(|before| known.match_index.since(before) as usize >= BATCH_ENTRIES_MAX)
+            && known.match_index < store.disk.log.last_index();
+        let with_data = ctx.config.electorate.data_nodes();
+        let stored_by = member_progress.iter().filter(|(node, _)| with_data.contains(**node));
+        let everywhere = stored_by.map(|(_, known)| known.match_index).min().unwrap_or_default();
         // Arbiters must have formed the component too, because they tell a later component which nodes have the data.
-        if confirmed.len() == self.members.len() && everywhere > store.commit {
-            turn.because(Why::Commit { upto: everywhere });
-            while let Some(outcome) = store.apply_next(turn, everywhere) {
-                if let Some(&(_, request)) = waiting.front().filter(|(index, _)| *index == store.commit) {
-                    waiting.pop_front();
-                    turn.reply(request, outcome);
+        if member_progress.len() == self.members.len() && everywhere > store.commit_index {
+            ctx.because(Why::Commit { upto: everywhere });
+            while let Some(outcome) = store.apply_next(ctx, everywhere) {
+                if let Some(&(_, request)) =
+                    pending_requests.front().filter(|(index, _)| *index == store.commit_index)
+                {
+                    pending_requests.pop_front();
+                    ctx.reply(request, outcome);
                 }
             }
         }
-        if is_behind && from != turn.me {
-            self.prompt(store, turn, from);
+        if is_behind && from != ctx.me {
+            self.maybe_send_phase_message(store, ctx, from);
         }
     }
 
     /// Returns whether an operator has changed the weights since this leader found that its component cannot be
     /// primary.
-    pub(super) fn is_outdated(&self, config: &Config) -> bool {
+    pub(super) fn is_refusal_outdated(&self, config: &Config) -> bool {
         matches!(&self.phase, Phase::Refused { weights, .. } if weights != config.electorate.weights())
     }
 
     /// Resends unanswered messages to the other members, and sends them the commit index.
-    pub(super) fn resend(&mut self, store: &Store, detector: &Detector, turn: &mut Turn<'_>) {
-        self.age_beats = SETTLING_BEATS.min(self.age_beats + 1);
+    pub(super) fn resend(
+        &mut self,
+        store: &ReplicaStore,
+        detector: &FailureDetector,
+        ctx: &mut StepContext<'_>,
+    ) {
+        self.ticks_in_phase = SETTLING_HEARTBEATS.min(self.ticks_in_phase + 1);
         // Until then, the answers may still be on their way.
-        let is_overdue = self.age_beats == SETTLING_BEATS;
-        for to in self.members.minus(NodeSet::only(turn.me)).iter() {
+        let is_overdue = self.ticks_in_phase == SETTLING_HEARTBEATS;
+        for to in self.members.minus(NodeSet::only(ctx.me)).iter() {
             let is_due = match &self.phase {
                 Phase::Gathering(_) | Phase::Attempting { .. } => is_overdue,
                 // A refusal is acknowledged only by the member's next heartbeat.
                 Phase::Refused { .. } => {
-                    is_overdue && detector.beat_of(to).is_none_or(|beat| beat.progress != Progress::Settled)
+                    is_overdue
+                        && detector
+                            .last_heartbeat_of(to)
+                            .is_none_or(|heartbeat| heartbeat.progress != JoinStatus::Settled)
                 }
-                Phase::Serving { confirmed, .. } => is_overdue || confirmed.contains_key(&to),
+                Phase::Serving { member_progress, .. } => is_overdue || member_progress.contains_key(&to),
             };
             if is_due {
-                self.prompt(store, turn, to);
+                self.maybe_send_phase_message(store, ctx, to);
             }
         }
     }
 
     /// Tells all members of the phase that has just begun.
-    fn announce(&mut self, store: &Store, turn: &mut Turn<'_>) {
-        self.age_beats = 0;
-        self.members.iter().for_each(|to| self.prompt(store, turn, to));
+    fn announce_phase(&mut self, store: &ReplicaStore, ctx: &mut StepContext<'_>) {
+        self.ticks_in_phase = 0;
+        self.members.iter().for_each(|to| self.maybe_send_phase_message(store, ctx, to));
     }
 
     /// Sends a member the current phase's message, if it still needs it.
-    fn prompt(&self, store: &Store, turn: &mut Turn<'_>, to: NodeId) {
+    fn maybe_send_phase_message(&self, store: &ReplicaStore, ctx: &mut StepContext<'_>, to: NodeId) {
         let Self { epoch, members, .. } = *self;
-        let holds_data = turn.config.electorate.with_data().contains(to);
+        let holds_data = ctx.config.electorate.data_nodes().contains(to);
         match &self.phase {
             Phase::Gathering(reports) if reports.contains_key(&to) => {}
-            Phase::Gathering(_) => turn.send(to, Gather { epoch, members, commit: store.commit }),
-            Phase::Refused { lack, .. } => turn.send(to, Refuse { epoch, lack: *lack }),
-            Phase::Attempting { count, log, missing } => {
-                let Some(commit) = missing.get(&to) else { return };
-                let log = if holds_data { Suffix::of(log, *commit, usize::MAX) } else { Suffix::default() };
-                turn.send(to, Attempt { epoch, count: *count, log });
+            Phase::Gathering(_) => ctx.send(to, Gather { epoch, members, commit: store.commit_index }),
+            Phase::Refused { reason, .. } => ctx.send(to, Refuse { epoch, lack: *reason }),
+            Phase::Attempting { votes, log, awaited_members } => {
+                let Some(commit) = awaited_members.get(&to) else { return };
+                let log = if holds_data {
+                    LogSuffix::from_log(log, *commit, usize::MAX)
+                } else {
+                    LogSuffix::default()
+                };
+                ctx.send(to, Attempt { epoch, count: *votes, log });
             }
-            Phase::Serving { confirmed, .. } => {
-                let Some(known) = confirmed.get(&to) else { return turn.send(to, Form { epoch }) };
-                if holds_data && (known.upto < store.disk.log.last_index() || known.commit < store.commit) {
-                    let log = Suffix::of(&store.disk.log, known.upto, ENTRIES_MAX);
-                    turn.send(to, Replicate { epoch, log, commit: store.commit });
+            Phase::Serving { member_progress, .. } => {
+                let Some(known) = member_progress.get(&to) else { return ctx.send(to, Form { epoch }) };
+                if holds_data
+                    && (known.match_index < store.disk.log.last_index() || known.commit < store.commit_index)
+                {
+                    let log = LogSuffix::from_log(&store.disk.log, known.match_index, BATCH_ENTRIES_MAX);
+                    ctx.send(to, Replicate { epoch, log, commit: store.commit_index });
                 }
             }
         }
@@ -223,28 +259,28 @@ impl Leader {
 
 /// Decides from all members' reports whether they may attempt to form a primary component. Returns their votes in
 /// the last primary component and the suffix of the newest log.
-fn judge<'a>(
+fn check_can_form_primary<'a>(
     config: &Config,
     members: NodeSet,
     reports: &'a BTreeMap<NodeId, Report>,
-) -> Result<(Count, &'a Suffix), Lack> {
+) -> Result<(ComponentVotes, &'a LogSuffix), NotPrimaryReason> {
     let electorate = &config.electorate;
-    let History { last, attempts } =
-        History::merged(&reports.iter().map(|(node, report)| (*node, &report.history)).collect());
-    let count = electorate.count(&last, members);
-    if !electorate.is_quorum(&last, members) {
-        return Err(Lack::Votes(count));
+    let ComponentHistory { last_primary, attempts } =
+        ComponentHistory::merged(&reports.iter().map(|(node, report)| (*node, &report.history)).collect());
+    let count = electorate.count_votes(&last_primary, members);
+    if !electorate.is_quorum(&last_primary, members) {
+        return Err(NotPrimaryReason::NoMajority(count));
     }
     let missed = attempts.iter().find(|attempt| !electorate.is_quorum(attempt, members));
     if let Some(attempt) = missed.filter(|_| !config.flaws.forgets_attempt) {
-        return Err(Lack::VotesOfAttempt(electorate.count(attempt, members)));
+        return Err(NotPrimaryReason::NoMajorityOfAttempt(electorate.count_votes(attempt, members)));
     }
     // An attempt commits nothing until all its members have formed it, so any log from the epoch of `last` or later
     // has all committed entries.
-    let current = reports
-        .iter()
-        .filter(|(node, report)| electorate.with_data().contains(**node) && report.log_epoch >= last.epoch);
+    let current = reports.iter().filter(|(node, report)| {
+        electorate.data_nodes().contains(**node) && report.log_epoch >= last_primary.epoch
+    });
     let newest =
         current.map(|(_, report)| report).max_by_key(|report| (report.log_epoch, report.log.last_index()));
-    newest.map(|report| (count, &report.log)).ok_or(Lack::Data)
+    newest.map(|report| (count, &report.log)).ok_or(NotPrimaryReason::StaleData)
 }

@@ -1,14 +1,14 @@
 //! The messages between nodes.
 
-use super::component::{Component, Count, History, Lack};
-use super::detector::Bid;
-use super::store::Suffix;
+use super::component::{Component, ComponentHistory, ComponentVotes, NotPrimaryReason};
+use super::detector::LeaderBid;
+use super::store::LogSuffix;
 use crate::model::declare::{messages, variants};
 use crate::model::{self, Ballot, Entry, Fact, Forge, Forgery, Index, NodeId, NodeSet};
 
 /// A node's progress in joining the component of its epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Progress {
+pub enum JoinStatus {
     /// The node is no longer in the component.
     Outside,
     /// The node is waiting to learn whether the component is primary.
@@ -25,13 +25,13 @@ variants! {
             /// The latest epoch that it has joined.
             epoch: Ballot,
             /// How far it is in that epoch.
-            progress: Progress,
+            progress: JoinStatus,
             /// The nodes that it does not suspect.
             hears: NodeSet,
             /// The node that it wants as leader; `None` if it is in touch with arbiters only.
             backs: Option<NodeId>,
             /// Its own fitness as a leader.
-            bid: Bid,
+            bid: LeaderBid,
             /// The latest primary component that it has heard of.
             primary: Component,
         },
@@ -49,11 +49,11 @@ variants! {
             /// The epoch.
             epoch: Ballot,
             /// Its last primary component and later attempts.
-            history: History,
+            history: ComponentHistory,
             /// The epoch of the attempt that its log comes from.
             log_epoch: Ballot,
             /// Its log after the leader's committed entries.
-            log: Suffix,
+            log: LogSuffix,
             /// The index up to which its own log is committed.
             commit: Index,
         },
@@ -62,16 +62,16 @@ variants! {
             /// The epoch of the component.
             epoch: Ballot,
             /// The reason.
-            lack: Lack,
+            lack: NotPrimaryReason,
         },
         /// The component may become primary.
         Attempt {
             /// The epoch of the component.
             epoch: Ballot,
             /// Its votes of the last primary component.
-            count: Count,
+            count: ComponentVotes,
             /// Its log after the receiver's committed entries.
-            log: Suffix,
+            log: LogSuffix,
         },
         /// The sender has recorded the attempt.
         Attempted {
@@ -88,7 +88,7 @@ variants! {
             /// The epoch of the component.
             epoch: Ballot,
             /// The entries after those that the receiver has confirmed.
-            log: Suffix,
+            log: LogSuffix,
             /// The index up to which all members have the log.
             commit: Index,
         },
@@ -116,7 +116,7 @@ messages! {
         Self::Beat(Beat { epoch, .. }) => Beat "heartbeat" Routine { epoch },
         Self::Gather(Gather { epoch, members, .. }) => Gather "join?" Plain { epoch, count: members.len() as u32 },
         Self::Report(Report { epoch, history, .. }) =>
-            Report "report" Yes { epoch, count: history.last.members.len() as u32 },
+            Report "report" Yes { epoch, count: history.last_primary.members.len() as u32 },
         Self::Refuse(Refuse { epoch, .. }) => Refuse "not primary" No { epoch },
         Self::Attempt(Attempt { epoch, count, .. }) =>
             Attempt "attempt" Plain { epoch, votes: count.votes, total: count.total },
@@ -126,7 +126,7 @@ messages! {
             Replicate "commit" Routine { epoch, commit },
         Self::Replicate(Replicate { epoch, log, .. }) =>
             ReplicateEntries as "Replicate" "store" Plain {
-                epoch, first: log.after + 1, count: log.entries.len() as u32,
+                epoch, first: log.prev_index + 1, count: log.entries.len() as u32,
             },
         Self::Stored(Stored { epoch, upto, commit }) if upto == commit => Stored "applied" Routine { epoch, commit },
         Self::Stored(Stored { epoch, upto, .. }) => StoredEntries as "Stored" "stored" Yes { epoch, upto },
@@ -167,7 +167,7 @@ impl model::Message for Message {
     }
 }
 
-impl Forge for Suffix {
+impl Forge for LogSuffix {
     fn forge(&mut self, how: Forgery) -> bool {
         self.entries.forge(how)
     }

@@ -91,52 +91,52 @@ mod why;
 use crate::model::declare::fields;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Ballot, Command, Field, Input, Inspection, Key, LocalTime, NodeId, NodeSet, OutageCause, Outcome,
-    Protocol, Setup, Spec, Weight, WritePath,
+    self, Ballot, Command, Input, Inspection, InspectorField, Key, LocalTime, NodeId, NodeSet, OutageCause,
+    Outcome, Protocol, Setup, Spec, Weight, WritePath,
 };
-use component::{Count, Electorate, Lack};
-use detector::Detector;
+use component::{ComponentVotes, Electorate, NotPrimaryReason};
+use detector::FailureDetector;
 use leader::Leader;
-use messages::{Beat, Leave, Message, Progress};
+use messages::{Beat, JoinStatus, Leave, Message};
 use spec::{Flaws, Office, SPEC, Set, Timer};
-use store::{Durable, Store, Write};
+use store::{Durable, ReplicaStore, Write};
 use why::Why;
 
-type Turn<'a> = model::Turn<'a, DynamicVoting>;
+type StepContext<'a> = model::StepContext<'a, DynamicVoting>;
 
 /// The configuration of a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     electorate: Electorate,
-    set: Set,
+    settings: Set,
     flaws: Flaws,
 }
 
 /// A node that runs dynamic voting.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct DynamicVoting {
-    store: Store,
-    detector: Detector,
+    store: ReplicaStore,
+    detector: FailureDetector,
     /// The node's membership in the component that it last joined, or `None` if it is in no component.
-    seat: Option<Seat>,
+    membership: Option<ComponentMembership>,
     /// The leader's additional state, if this node leads its component.
     leader: Option<Leader>,
 }
 
 /// The members of the node's current component, and how far its formation has progressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Seat {
+struct ComponentMembership {
     members: NodeSet,
-    stage: Stage,
+    stage: FormationStage,
 }
 
 /// How far the formation of a component has progressed, from one member's point of view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Stage {
+enum FormationStage {
     Reported,
-    Refused(Lack),
-    Attempted(Count),
-    Formed(Count),
+    Refused(NotPrimaryReason),
+    Attempted(ComponentVotes),
+    Formed(ComponentVotes),
 }
 
 impl Protocol for DynamicVoting {
@@ -148,67 +148,68 @@ impl Protocol for DynamicVoting {
     const SPEC: &'static Spec = &SPEC;
 
     fn configure(setup: &Setup<'_>) -> Config {
-        let (set, flaws) = (Set::of(setup.settings), Flaws::of(setup.settings));
-        Config { electorate: Electorate::of(setup), set, flaws }
+        let (settings, flaws) = (Set::of(setup.settings), Flaws::of(setup.settings));
+        Config { electorate: Electorate::from_setup(setup), settings, flaws }
     }
 
-    fn boot(disk: Durable, turn: &mut Turn<'_>) -> Self {
+    fn boot(disk: Durable, ctx: &mut StepContext<'_>) -> Self {
         let is_new = disk == Durable::default();
-        let store = Store::open(disk, turn);
-        let detector = Detector::new(turn.me, turn.config, store.disk.history.last, is_new);
-        let mut node = Self { store, detector, seat: None, leader: None };
-        turn.set_timer(Timer::Heartbeat, turn.config.set.heartbeat);
+        let store = ReplicaStore::open(disk, ctx);
+        let detector = FailureDetector::new(ctx.me, ctx.config, store.disk.history.last_primary, is_new);
+        let mut node = Self { store, detector, membership: None, leader: None };
+        ctx.set_timer(Timer::Heartbeat, ctx.config.settings.heartbeat);
         if is_new {
-            node.reconsider(turn);
+            node.reevaluate_membership(ctx);
         } else {
-            node.send_beats(turn);
+            node.broadcast_heartbeat(ctx);
         }
         #[cfg(test)]
-        node.invariants();
+        node.assert_invariants();
         node
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match input {
-            Input::Message { from, message } => self.on_message(turn, from, message),
-            Input::Timer(Timer::Heartbeat) => self.on_heartbeat(turn),
-            Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
+            Input::Message { from, message } => self.on_message(ctx, from, message),
+            Input::Timer(Timer::Heartbeat) => self.on_heartbeat_timer(ctx),
+            Input::Request { id, op } => self.on_request(ctx, Command { request: id, op }),
         }
         #[cfg(test)]
-        self.invariants();
+        self.assert_invariants();
     }
 
-    fn leave(&mut self, turn: &mut Turn<'_>) {
+    fn leave(&mut self, ctx: &mut StepContext<'_>) {
         let epoch = self.store.disk.history.latest().epoch;
-        turn.because(Why::Leave {});
-        turn.persist(&mut self.store.disk, Write::Left { epoch, node: turn.me });
-        turn.tell(turn.config.others(turn.me), Leave { epoch });
+        ctx.because(Why::Leave {});
+        ctx.persist(&mut self.store.disk, Write::Left { epoch, node: ctx.me });
+        ctx.broadcast(ctx.config.others(ctx.me), Leave { epoch });
         self.become_outsider();
         #[cfg(test)]
-        self.invariants();
+        self.assert_invariants();
     }
 
     fn write_path(&self, _config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
-        let participants = self.seat.filter(|_| self.leader.is_some()).map(|seat| seat.members);
-        let obstacle = self.seat.and_then(|seat| match seat.stage {
-            Stage::Refused(Lack::Votes(count) | Lack::VotesOfAttempt(count)) => {
-                Some(OutageCause::NoQuorum(Some((count.votes, Weight(count.total.0 / 2 + 1)))))
-            }
-            Stage::Refused(Lack::Data) => Some(OutageCause::Other),
-            Stage::Reported | Stage::Attempted(_) | Stage::Formed(_) => None,
+        let participants =
+            self.membership.filter(|_| self.leader.is_some()).map(|membership| membership.members);
+        let blocked_by = self.membership.and_then(|membership| match membership.stage {
+            FormationStage::Refused(
+                NotPrimaryReason::NoMajority(count) | NotPrimaryReason::NoMajorityOfAttempt(count),
+            ) => Some(OutageCause::NoQuorum(Some((count.votes, Weight(count.total.0 / 2 + 1))))),
+            FormationStage::Refused(NotPrimaryReason::StaleData) => Some(OutageCause::Other),
+            FormationStage::Reported | FormationStage::Attempted(_) | FormationStage::Formed(_) => None,
         });
-        WritePath { participants: participants.unwrap_or_default(), obstacle, ..WritePath::ALONE }
+        WritePath { participants: participants.unwrap_or_default(), blocked_by, ..WritePath::STANDALONE }
     }
 
     fn inspect(&self) -> Inspection<'_> {
-        let (last, role) = (self.store.disk.history.last, self.office());
+        let (last, role) = (self.store.disk.history.last_primary, self.current_role());
         Inspection {
             role: role as u8,
             epoch: last.epoch.bits(),
             leads: role == Office::Leader,
             log: self.store.holds_data.then_some(&self.store.disk.log),
-            commit: self.store.commit,
-            component: last.staying(),
+            commit: self.store.commit_index,
+            component: last.remaining_members(),
             ..Inspection::default()
         }
     }
@@ -218,144 +219,148 @@ impl Protocol for DynamicVoting {
     }
 
     fn card(&self, config: &Config, _now: LocalTime, card: &mut Card) {
-        picture::card(self, config, card);
+        picture::fill_card(self, config, card);
     }
 
-    fn fields(&self, _config: &Config, out: &mut Vec<Field>) {
-        let Durable { joined, history, log, .. } = &self.store.disk;
+    fn fields(&self, _config: &Config, out: &mut Vec<InspectorField>) {
+        let Durable { joined_epoch, history, log, .. } = &self.store.disk;
         fields! { out;
-            Disk "epoch joined" = *joined,
-            Disk "last primary component" = history.last.members,
-            Disk "left cleanly" = history.last.left,
+            Disk "epoch joined" = *joined_epoch,
+            Disk "last primary component" = history.last_primary.members,
+            Disk "left cleanly" = history.last_primary.departed,
             Disk "unfinished attempts" = history.attempts.len() as u32,
             Disk "log ends at" = log.last_index(),
-            Memory "applied up to" = self.store.commit,
-            Memory "reachable nodes" = self.detector.reach(),
-            Memory "supported leader" = self.detector.backs(),
+            Memory "applied up to" = self.store.commit_index,
+            Memory "reachable nodes" = self.detector.reachable_nodes(),
+            Memory "supported leader" = self.detector.supported_leader(),
         }
     }
 }
 
 impl DynamicVoting {
-    fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {
+    fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
         let epoch = message.epoch();
         // Epochs are compared here. Only `Gather` begins an epoch, and heartbeats and `Leave` are handled in any epoch.
-        let seat = self.seat.filter(|_| epoch == self.store.disk.joined);
-        let leader = self.leader.as_mut().filter(|_| seat.is_some());
-        match (message, seat, leader) {
-            (Message::Beat(beat), ..) => self.on_beat(turn, from, beat),
-            (Message::Leave(_), ..) => self.on_leave(turn, from, epoch),
-            (Message::Gather(gather), ..) => self.on_gather(turn, from, &gather),
-            (Message::Refuse(refuse), Some(seat), _) => self.on_refuse(turn, seat, refuse.lack),
-            (Message::Attempt(attempt), Some(seat), _) => self.on_attempt(turn, seat, &attempt),
-            (Message::Form(_), Some(seat), _) => self.on_form(turn, seat),
-            (Message::Replicate(replicate), Some(seat), _) => self.on_replicate(turn, seat, &replicate),
-            (Message::Report(report), _, Some(own)) => own.on_report(&self.store, turn, from, report),
-            (Message::Attempted(_), _, Some(own)) => own.on_attempted(&self.store, turn, from),
-            (Message::Stored(stored), _, Some(own)) => own.on_stored(&mut self.store, turn, from, &stored),
+        let membership = self.membership.filter(|_| epoch == self.store.disk.joined_epoch);
+        let leader = self.leader.as_mut().filter(|_| membership.is_some());
+        match (message, membership, leader) {
+            (Message::Beat(heartbeat), ..) => self.on_peer_heartbeat(ctx, from, heartbeat),
+            (Message::Leave(_), ..) => self.on_leave(ctx, from, epoch),
+            (Message::Gather(gather), ..) => self.on_gather(ctx, from, &gather),
+            (Message::Refuse(refuse), Some(membership), _) => self.on_refuse(ctx, membership, refuse.lack),
+            (Message::Attempt(attempt), Some(membership), _) => self.on_attempt(ctx, membership, &attempt),
+            (Message::Form(_), Some(membership), _) => self.on_form(ctx, membership),
+            (Message::Replicate(replicate), Some(membership), _) => {
+                self.on_replicate(ctx, membership, &replicate)
+            }
+            (Message::Report(report), _, Some(own)) => own.on_report(&self.store, ctx, from, report),
+            (Message::Attempted(_), _, Some(own)) => own.on_attempted(&self.store, ctx, from),
+            (Message::Stored(stored), _, Some(own)) => own.on_stored(&mut self.store, ctx, from, &stored),
             (
                 Message::Refuse(_) | Message::Attempt(_) | Message::Form(_) | Message::Replicate(_),
                 None,
                 _,
             )
             | (Message::Report(_) | Message::Attempted(_) | Message::Stored(_), _, None) => {
-                turn.because(Why::IgnoredLate { from, epoch });
+                ctx.because(Why::IgnoredLate { from, epoch });
             }
         }
     }
 
-    fn on_request(&mut self, turn: &mut Turn<'_>, command: Command) {
-        let to = match (self.office(), &mut self.leader) {
-            (Office::Leader, Some(own)) => return own.on_request(&mut self.store, turn, command),
-            (Office::Member, _) => Some(self.store.disk.joined.node()),
+    fn on_request(&mut self, ctx: &mut StepContext<'_>, command: Command) {
+        let to = match (self.current_role(), &mut self.leader) {
+            (Office::Leader, Some(own)) => return own.on_request(&mut self.store, ctx, command),
+            (Office::Member, _) => Some(self.store.disk.joined_epoch.node()),
             (Office::Leader, None)
             | (Office::Outsider | Office::Joining | Office::Minority | Office::InDoubt | Office::Stale, _) => {
                 None
             }
         };
-        turn.because(to.map_or(Why::NotPrimary {}, |to| Why::Redirect { to }));
-        turn.reply(command.request, Outcome::Redirect(to));
+        ctx.because(to.map_or(Why::NotPrimary {}, |to| Why::Redirect { to }));
+        ctx.reply(command.request, Outcome::Redirect(to));
     }
 
-    fn on_heartbeat(&mut self, turn: &mut Turn<'_>) {
-        turn.because(Why::Heartbeat {});
-        turn.set_timer(Timer::Heartbeat, turn.config.set.heartbeat);
-        self.detector.learn(self.store.disk.history.last);
-        for node in self.detector.tick(turn.config).iter() {
-            turn.because(Why::Suspect { node });
+    fn on_heartbeat_timer(&mut self, ctx: &mut StepContext<'_>) {
+        ctx.because(Why::Heartbeat {});
+        ctx.set_timer(Timer::Heartbeat, ctx.config.settings.heartbeat);
+        self.detector.observe_primary(self.store.disk.history.last_primary);
+        for node in self.detector.tick(ctx.config).iter() {
+            ctx.because(Why::Suspect { node });
         }
         if let Some(leader) = &mut self.leader {
-            leader.resend(&self.store, &self.detector, turn);
+            leader.resend(&self.store, &self.detector, ctx);
         }
-        self.reconsider(turn);
-        self.send_beats(turn);
+        self.reevaluate_membership(ctx);
+        self.broadcast_heartbeat(ctx);
     }
 
-    fn on_beat(&mut self, turn: &mut Turn<'_>, from: NodeId, beat: Beat) {
-        turn.because(Why::Hear { from });
-        if self.detector.hear(turn.config, from, beat) {
-            self.reconsider(turn);
+    fn on_peer_heartbeat(&mut self, ctx: &mut StepContext<'_>, from: NodeId, heartbeat: Beat) {
+        ctx.because(Why::Hear { from });
+        if self.detector.record_heartbeat(ctx.config, from, heartbeat) {
+            self.reevaluate_membership(ctx);
         }
     }
 
-    fn on_leave(&mut self, turn: &mut Turn<'_>, node: NodeId, epoch: Ballot) {
+    fn on_leave(&mut self, ctx: &mut StepContext<'_>, node: NodeId, epoch: Ballot) {
         let known = self.store.disk.history.iter().find(|known| known.epoch == epoch);
-        if !known.is_some_and(|known| known.staying().contains(node)) {
-            return turn.because(Why::IgnoredLate { from: node, epoch });
+        if !known.is_some_and(|known| known.remaining_members().contains(node)) {
+            return ctx.because(Why::IgnoredLate { from: node, epoch });
         }
-        turn.because(Why::NoteLeft { node });
-        turn.persist(&mut self.store.disk, Write::Left { epoch, node });
-        self.detector.forget(turn.config, node);
+        ctx.because(Why::NoteLeft { node });
+        ctx.persist(&mut self.store.disk, Write::Left { epoch, node });
+        self.detector.mark_unreachable(ctx.config, node);
         // A component dissolves when a member leaves, and a refused component may now have enough votes.
-        self.seat.take_if(|seat| seat.members.contains(node) || matches!(seat.stage, Stage::Refused(_)));
-        self.leader.take_if(|_| self.seat.is_none());
-        self.reconsider(turn);
+        self.membership.take_if(|membership| {
+            membership.members.contains(node) || matches!(membership.stage, FormationStage::Refused(_))
+        });
+        self.leader.take_if(|_| self.membership.is_none());
+        self.reevaluate_membership(ctx);
     }
 
     /// Leaves the component if the node no longer supports its leader, and proposes a new component if this node
     /// should lead one.
-    fn reconsider(&mut self, turn: &mut Turn<'_>) {
-        let joined = self.store.disk.joined;
-        if self.seat.is_some() && self.detector.backs() != Some(joined.node()) {
-            turn.because(Why::Withdraw { from: joined.node() });
+    fn reevaluate_membership(&mut self, ctx: &mut StepContext<'_>) {
+        let joined = self.store.disk.joined_epoch;
+        if self.membership.is_some() && self.detector.supported_leader() != Some(joined.node()) {
+            ctx.because(Why::Withdraw { from: joined.node() });
             self.become_outsider();
         }
-        let Some(members) = self.detector.proposal() else { return };
-        let is_intact = self.seat.is_some_and(|seat| seat.members == members)
-            && self.leader.as_ref().is_some_and(|own| !own.is_outdated(turn.config));
-        if !is_intact || self.detector.has_dropout(members, joined) {
-            self.become_leader(turn, members);
+        let Some(members) = self.detector.proposed_members() else { return };
+        let is_intact = self.membership.is_some_and(|membership| membership.members == members)
+            && self.leader.as_ref().is_some_and(|own| !own.is_refusal_outdated(ctx.config));
+        if !is_intact || self.detector.has_member_dropped_out(members, joined) {
+            self.become_leader(ctx, members);
         }
     }
 
     fn become_outsider(&mut self) {
-        (self.seat, self.leader) = (None, None);
+        (self.membership, self.leader) = (None, None);
     }
 
-    fn send_beats(&self, turn: &mut Turn<'_>) {
-        let progress = self.seat.map_or(Progress::Outside, |seat| match seat.stage {
-            Stage::Reported | Stage::Attempted(_) => Progress::Waiting,
-            Stage::Refused(_) | Stage::Formed(_) => Progress::Settled,
+    fn broadcast_heartbeat(&self, ctx: &mut StepContext<'_>) {
+        let progress = self.membership.map_or(JoinStatus::Outside, |membership| match membership.stage {
+            FormationStage::Reported | FormationStage::Attempted(_) => JoinStatus::Waiting,
+            FormationStage::Refused(_) | FormationStage::Formed(_) => JoinStatus::Settled,
         });
-        let beat = self.detector.beat(turn.config, self.store.disk.joined, progress);
-        turn.tell(turn.config.others(turn.me), beat);
+        let heartbeat = self.detector.build_heartbeat(ctx.config, self.store.disk.joined_epoch, progress);
+        ctx.broadcast(ctx.config.others(ctx.me), heartbeat);
     }
 
-    fn office(&self) -> Office {
-        match self.seat.map(|seat| seat.stage) {
+    fn current_role(&self) -> Office {
+        match self.membership.map(|membership| membership.stage) {
             None => Office::Outsider,
-            Some(Stage::Reported | Stage::Attempted(_)) => Office::Joining,
-            Some(Stage::Refused(Lack::Votes(_))) => Office::Minority,
-            Some(Stage::Refused(Lack::VotesOfAttempt(_))) => Office::InDoubt,
-            Some(Stage::Refused(Lack::Data)) => Office::Stale,
-            Some(Stage::Formed(_)) if self.leader.is_some() => Office::Leader,
-            Some(Stage::Formed(_)) => Office::Member,
+            Some(FormationStage::Reported | FormationStage::Attempted(_)) => Office::Joining,
+            Some(FormationStage::Refused(NotPrimaryReason::NoMajority(_))) => Office::Minority,
+            Some(FormationStage::Refused(NotPrimaryReason::NoMajorityOfAttempt(_))) => Office::InDoubt,
+            Some(FormationStage::Refused(NotPrimaryReason::StaleData)) => Office::Stale,
+            Some(FormationStage::Formed(_)) if self.leader.is_some() => Office::Leader,
+            Some(FormationStage::Formed(_)) => Office::Member,
         }
     }
 }
 
 impl Config {
     fn others(&self, me: NodeId) -> NodeSet {
-        self.electorate.all().minus(NodeSet::only(me))
+        self.electorate.all_nodes().minus(NodeSet::only(me))
     }
 }

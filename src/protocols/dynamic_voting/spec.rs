@@ -2,7 +2,7 @@
 
 use super::{Message, Why};
 use crate::model::declare::{flaws, roles, settings, span, switch, timers};
-use crate::model::{ArgKind, Epoch, Source, Span, Spec};
+use crate::model::{ArgKind, Citation, EpochSpec, Span, Spec};
 
 /// The static description of dynamic voting.
 pub(super) const SPEC: Spec = Spec {
@@ -14,18 +14,18 @@ pub(super) const SPEC: Spec = Spec {
          with the cluster. Five nodes tolerate three crashes one after another, but not simultaneously."
     ),
     sources: &[
-        Source {
+        Citation {
             by: "S. Jajodia, D. Mutchler",
             title: "Dynamic Voting Algorithms for Maintaining the Consistency of a Replicated Database, TODS",
             year: 1990,
         },
-        Source {
+        Citation {
             by: "E. Yeger Lotem, I. Keidar, D. Dolev",
             title: "Dynamic Voting for Consistent Primary Components, PODC",
             year: 1997,
         },
     ],
-    epoch: Epoch { name: text!("epoch", "epoch"), kind: ArgKind::Ballot },
+    epoch: EpochSpec { name: text!("epoch", "epoch"), kind: ArgKind::Ballot },
     // Quorums are not defined by a fixed threshold.
     phases: &[],
     must_meet: &[],
@@ -85,7 +85,7 @@ flaws! {
 
 impl Set {
     /// Returns the number of heartbeat intervals for which a peer may be silent before it is suspected.
-    pub(super) fn silent_beats_max(&self) -> u32 {
+    pub(super) fn missed_heartbeats_max(&self) -> u32 {
         self.suspect.0.div_ceil(self.heartbeat.0) as u32
     }
 }

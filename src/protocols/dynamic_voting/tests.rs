@@ -1,16 +1,16 @@
 //! The counting rule against an enumeration, and hand-made schedules for the promises of a node.
 
-use super::component::{Component, Count, Electorate, History, Lack};
+use super::component::{Component, ComponentHistory, ComponentVotes, Electorate, NotPrimaryReason};
 use super::leader::{Leader, Phase};
 use super::messages::Message;
 use super::properties::PrimaryChain;
-use super::{DynamicVoting, Office, SPEC, Stage, Timer};
+use super::{DynamicVoting, FormationStage, Office, SPEC, Timer};
 use crate::model::{
     Ballot, Index, Key, NodeId, NodeSet, Op, Outcome, SettingValue, Settings, Setup, Span, Value, Weight,
 };
 use crate::quorum::Rule;
-use crate::rig::invariants::{assert_noticed, run_among_liars};
-use crate::rig::{Rig, Storm, s, write};
+use crate::rig::invariants::{assert_corruptions_detected, run_with_byzantine_nodes};
+use crate::rig::{RandomEventMix, Rig, s, write};
 use std::collections::BTreeMap;
 
 const READ: Op = Op::Read { key: Key(0) };
@@ -22,12 +22,13 @@ fn set(numbers: &[u8]) -> NodeSet {
 fn electorate(weights: &[u8], tie_breaker: bool) -> Electorate {
     let mut settings = Settings::defaults(SPEC.settings);
     settings.set("tie-breaker", SettingValue::Switch(tie_breaker));
-    Electorate::of(&Setup::new(&Rule::new(weights, &[]), &settings))
+    Electorate::from_setup(&Setup::new(&Rule::new(weights, &[]), &settings))
 }
 
 /// A cluster that has formed its first primary component.
 fn rig(weights: &[u8], tune: impl FnOnce(&mut Settings)) -> Rig<DynamicVoting> {
-    let mut rig = Rig::new(weights, &[], tune).watch_all().after_each(DynamicVoting::invariants_among_honest);
+    let mut rig =
+        Rig::new(weights, &[], tune).watch_all().after_each(DynamicVoting::assert_invariants_among_honest);
     rig.deliver_all();
     rig
 }
@@ -46,7 +47,7 @@ fn settle(rig: &mut Rig<DynamicVoting>, side: &[u8]) {
 }
 
 fn office(rig: &Rig<DynamicVoting>, node: u8) -> Office {
-    rig.node(s(node)).office()
+    rig.node(s(node)).current_role()
 }
 
 fn ask(rig: &mut Rig<DynamicVoting>, node: u8, op: Op) -> Option<Outcome> {
@@ -67,7 +68,7 @@ fn two_successors_of_a_component_share_a_node_whatever_each_knows_of_those_that_
                 // A node that is present reports that it has left; of the others, any may have been heard.
                 subsets().any(|heard| {
                     let left = left.and(present.or(heard));
-                    let base = Component { epoch: Ballot::ZERO, members: NodeSet::full(4), left };
+                    let base = Component { epoch: Ballot::ZERO, members: NodeSet::full(4), departed: left };
                     electorate.is_quorum(&base, *present)
                 })
             };
@@ -87,13 +88,16 @@ fn an_attempt_counts_unless_one_of_its_members_reports_without_it() {
     let component = |round, members: &[u8]| Component {
         epoch: Ballot::new(round, s(1)),
         members: set(members),
-        left: NodeSet::EMPTY,
+        departed: NodeSet::EMPTY,
     };
     let (all, attempt) = (component(1, &[1, 2, 3, 4, 5]), component(2, &[1, 2, 3]));
-    let (without, with) =
-        (History { last: all, attempts: vec![] }, History { last: all, attempts: vec![attempt] });
-    let formed = History { last: attempt, attempts: vec![] };
-    let merged = |other, history| History::merged(&BTreeMap::from([(s(3), &with), (s(other), history)]));
+    let (without, with) = (
+        ComponentHistory { last_primary: all, attempts: vec![] },
+        ComponentHistory { last_primary: all, attempts: vec![attempt] },
+    );
+    let formed = ComponentHistory { last_primary: attempt, attempts: vec![] };
+    let merged =
+        |other, history| ComponentHistory::merged(&BTreeMap::from([(s(3), &with), (s(other), history)]));
     assert_eq!(merged(4, &without), with);
     assert_eq!(merged(2, &with), with);
     assert_eq!(merged(2, &without), without);
@@ -113,7 +117,7 @@ fn nodes_that_return_wait_for_the_last_primary_component_and_get_its_writes() {
     settle(&mut rig, &[1, 2, 3, 4, 5]);
     settle(&mut rig, &[3, 4, 5]);
     assert_eq!(ask(&mut rig, 3, READ), Some(Outcome::Value(Some(Value(7)))));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -141,7 +145,7 @@ fn an_unfinished_attempt_outlives_a_restart_and_blocks_a_rival() {
         [(false, Office::InDoubt, &[][..]), (true, Office::Leader, &["primary-chain"])]
     {
         let mut rig = rig(&[1; 5], |settings| settings.set_flaw("forgets-attempt", flawed))
-            .watch(vec![Box::new(PrimaryChain::default())]);
+            .with_property_checks(vec![Box::new(PrimaryChain::default())]);
         for _ in 0..8 {
             beat(&mut rig, &[1, 2, 3], |to, message| to != s(3) || !matches!(message, Message::Form(_)));
         }
@@ -149,7 +153,10 @@ fn an_unfinished_attempt_outlives_a_restart_and_blocks_a_rival() {
         rig.crash(s(3));
         rig.restart(s(3));
         settle(&mut rig, &[3, 4, 5]);
-        assert_eq!((office(&rig, 1), office(&rig, 3), &*rig.broken()), (Office::Leader, role, broken));
+        assert_eq!(
+            (office(&rig, 1), office(&rig, 3), &*rig.violated_properties()),
+            (Office::Leader, role, broken)
+        );
     }
 }
 
@@ -157,7 +164,7 @@ fn an_unfinished_attempt_outlives_a_restart_and_blocks_a_rival() {
 fn late_and_doubled_entries_are_stored_once_and_not_after_a_restart() {
     let mut rig = rig(&[1; 2], |_| {});
     rig.request(s(1), write(1));
-    let first = rig.take(s(1), s(2));
+    let first = rig.take_message(s(1), s(2));
     assert_eq!(ask(&mut rig, 1, write(2)), Some(Outcome::Done));
     rig.inject(s(1), s(2), first);
     rig.deliver_all();
@@ -187,7 +194,7 @@ fn a_refused_component_counts_again_when_its_weights_are_edited() {
     let mut rig = rig(&[1; 2], |_| {});
     settle(&mut rig, &[1]);
     assert_eq!(office(&rig, 1), Office::Minority);
-    rig.edit(&[2, 1], &[]);
+    rig.set_weights(&[2, 1], &[]);
     settle(&mut rig, &[1]);
     assert_eq!(office(&rig, 1), Office::Leader);
 }
@@ -201,67 +208,79 @@ fn storms_with_hasty_suspicions_and_slow_disks_break_nothing() {
             settings.set("suspect", SettingValue::Span(Span::ms(80)));
             settings.set("tie-breaker", SettingValue::Switch(seed % 8 < 4));
         });
-        rig.storm(seed, 4_000, Storm { timeout: 120, lose: 150, crash: 4, ..Storm::over_slow_disks() });
+        rig.run_random_steps(
+            seed,
+            4_000,
+            RandomEventMix { timeout: 120, lose: 150, crash: 4, ..RandomEventMix::over_slow_disks() },
+        );
         assert_eq!(rig.violations(), [], "seed {seed}");
-        formed += rig.ids().map(|node| rig.fired(node, "Form")).sum::<usize>();
-        in_doubt += rig.ids().map(|node| rig.fired(node, "InDoubt")).sum::<usize>();
+        formed += rig.ids().map(|node| rig.times_fired(node, "Form")).sum::<usize>();
+        in_doubt += rig.ids().map(|node| rig.times_fired(node, "InDoubt")).sum::<usize>();
     }
     assert!(formed > 400 && in_doubt > 0, "{formed} components, {in_doubt} in doubt");
 }
 
 #[test]
 fn each_invariant_can_fail() {
-    fn history(node: &mut DynamicVoting) -> &mut History {
+    fn history(node: &mut DynamicVoting) -> &mut ComponentHistory {
         &mut node.store.disk.history
     }
-    fn set_stage(node: &mut DynamicVoting, stage: Stage) {
-        node.seat.as_mut().expect("a seat").stage = stage;
+    fn set_stage(node: &mut DynamicVoting, stage: FormationStage) {
+        node.membership.as_mut().expect("a seat").stage = stage;
     }
     fn leader(node: &mut DynamicVoting) -> &mut Leader {
         node.leader.as_mut().expect("a leader")
     }
-    const COUNT: Count = Count { votes: Weight(3), total: Weight(3) };
+    const COUNT: ComponentVotes = ComponentVotes { votes: Weight(3), total: Weight(3) };
     // S1 leads, and a request waits for the others.
     let mut rig = rig(&[1; 3], |_| {});
     rig.request(s(1), write(1));
     let check = |node: &DynamicVoting| {
-        node.invariants();
-        node.invariants_among_honest(rig.config());
+        node.assert_invariants();
+        node.assert_invariants_among_honest(rig.config());
     };
-    assert_noticed(
+    assert_corruptions_detected(
         rig.node(s(1)),
         check,
         &[
             ("attempts twice in an epoch, or goes back", |node| {
-                history(node).attempts = vec![history(node).last]
+                history(node).attempts = vec![history(node).last_primary]
             }),
             ("has attempted a component without taking its log", |node| {
                 node.store.disk.log_epoch = Ballot::ZERO
             }),
-            ("has the log of an epoch that it has not joined", |node| node.store.disk.joined = Ballot::ZERO),
+            ("has the log of an epoch that it has not joined", |node| {
+                node.store.disk.joined_epoch = Ballot::ZERO
+            }),
             ("counts by a component that it is no member of", |node| {
-                history(node).last.members = set(&[2, 3])
+                history(node).last_primary.members = set(&[2, 3])
             }),
-            ("notes that a stranger has left", |node| history(node).last.left = set(&[4])),
+            ("notes that a stranger has left", |node| history(node).last_primary.departed = set(&[4])),
             ("stays with a leader that it does not back", |node| {
-                node.store.disk.joined = Ballot::new(9, s(2))
+                node.store.disk.joined_epoch = Ballot::new(9, s(2))
             }),
-            ("is at another stage than its disk says", |node| set_stage(node, Stage::Reported)),
-            ("is at another stage than its disk says", |node| set_stage(node, Stage::Attempted(COUNT))),
-            ("is at another stage than its disk says", |node| history(node).last.members = set(&[1, 2])),
+            ("is at another stage than its disk says", |node| set_stage(node, FormationStage::Reported)),
+            ("is at another stage than its disk says", |node| {
+                set_stage(node, FormationStage::Attempted(COUNT))
+            }),
+            ("is at another stage than its disk says", |node| {
+                history(node).last_primary.members = set(&[1, 2])
+            }),
             ("leads an epoch that is not its own", |node| leader(node).epoch = Ballot::new(9, s(1))),
-            ("leads a component that it is not in", |node| node.seat = None),
+            ("leads a component that it is not in", |node| node.membership = None),
             ("leads as an arbiter", |node| node.store.holds_data = false),
-            ("has applied entries that it does not hold", |node| node.store.commit = Index(2)),
-            ("serves without its own attempt", |node| set_stage(node, Stage::Refused(Lack::Data))),
+            ("has applied entries that it does not hold", |node| node.store.commit_index = Index(2)),
+            ("serves without its own attempt", |node| {
+                set_stage(node, FormationStage::Refused(NotPrimaryReason::StaleData))
+            }),
             ("counts a stranger's answer", |node| {
-                let Phase::Serving { confirmed, .. } = &mut leader(node).phase else { return };
-                confirmed.entry(s(4)).or_default();
+                let Phase::Serving { member_progress, .. } = &mut leader(node).phase else { return };
+                member_progress.entry(s(4)).or_default();
             }),
             ("would answer a request with the outcome of another", |node| {
                 node.store.disk.log.truncate(Index(0))
             }),
-            ("has applied a request without answering it", |node| node.store.commit = Index(1)),
+            ("has applied a request without answering it", |node| node.store.commit_index = Index(1)),
         ],
     );
 }
@@ -274,13 +293,17 @@ fn the_invariants_hold_in_storms_with_each_flaw() {
             settings.set_flaw(flaw, true);
         })
         // A storm would end at the first violation.
-        .watch(Vec::new());
-        rig.storm(seed, 4_000, Storm { timeout: 120, lose: 150, crash: 4, ..Storm::over_slow_disks() });
-        assert!(rig.ids().any(|node| rig.fired(node, "Propose") > 1), "{flaw}, seed {seed}");
+        .with_property_checks(Vec::new());
+        rig.run_random_steps(
+            seed,
+            4_000,
+            RandomEventMix { timeout: 120, lose: 150, crash: 4, ..RandomEventMix::over_slow_disks() },
+        );
+        assert!(rig.ids().any(|node| rig.times_fired(node, "Propose") > 1), "{flaw}, seed {seed}");
     }
 }
 
 #[test]
 fn the_invariants_hold_among_liars() {
-    run_among_liars::<DynamicVoting>(0);
+    run_with_byzantine_nodes::<DynamicVoting>(0);
 }

@@ -12,25 +12,25 @@ settings! {
 
 /// What a replica does with entries that its primary lacks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Divergence {
+pub(super) enum DivergencePolicy {
     /// The replica discards the divergent entries.
     Truncate,
     /// The replica keeps the divergent entries outside its log, as errant transactions.
-    Keep,
+    KeepAsErrant,
     /// The replica does not detect the divergence, because only offsets are compared.
-    Overlook,
+    Undetected,
 }
 
 /// The parameters of a system's log shipping.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Shipping {
+pub(super) struct LogShippingConfig {
     /// The time between the fetches of an idle replica.
-    pub fetch: Span,
+    pub fetch_interval: Span,
     /// The minimum time between the primary's replies to an idle replica's fetches.
-    pub ping: Span,
+    pub ping_interval: Span,
     /// Whether every entry is flushed when it is written.
-    pub flushes: bool,
-    pub divergence: Divergence,
+    pub flushes_every_entry: bool,
+    pub divergence: DivergencePolicy,
     /// Whether the primary ignores fetches from other epochs, because their senders may have truncated their logs
     /// since.
     pub checks_epoch: bool,
@@ -39,19 +39,19 @@ pub(super) struct Shipping {
 /// The configuration of a run. `S` is the system's settings type.
 #[derive(Clone, Debug)]
 pub struct Config<S> {
-    pub(super) set: S,
+    pub(super) settings: S,
     /// The settings of writes that override the defaults, such as Kafka's `acks`. Each write is identified by the
     /// value that it writes.
-    overrides: BTreeMap<Value, S>,
+    per_write_settings: BTreeMap<Value, S>,
     /// The nodes that store a log. They have the lowest IDs.
     pub(super) servers: NodeSet,
     /// The nodes that pick the primary.
     pub(super) controllers: NodeSet,
-    pub(super) first: NodeId,
+    pub(super) initial_primary: NodeId,
     /// The priority of each server. The highest is promoted first, and a server with priority 0 is never promoted.
     pub(super) priorities: Vec<u16>,
-    pub(super) redirects: bool,
-    pub(super) shipping: Shipping,
+    pub(super) redirects_clients: bool,
+    pub(super) shipping: LogShippingConfig,
 }
 
 impl<S> Config<S> {
@@ -61,34 +61,34 @@ impl<S> Config<S> {
         setup: &Setup<'_>,
         read: fn(&Settings) -> S,
         controllers: usize,
-        shipping: Shipping,
+        shipping: LogShippingConfig,
     ) -> Self {
         let (nodes, topology) = (setup.rule.nodes(), setup.rule.topology());
         let servers = NodeSet::full(nodes.saturating_sub(controllers).max(1));
         let mut overrides = BTreeMap::new();
-        for (value, id, own) in setup.settings.of_writes() {
+        for (value, id, own) in setup.settings.write_overrides() {
             overrides.entry(*value).or_insert_with(|| setup.settings.clone()).set(id, *own);
         }
         Self {
-            set: read(setup.settings),
-            overrides: overrides.iter().map(|(value, settings)| (*value, read(settings))).collect(),
+            settings: read(setup.settings),
+            per_write_settings: overrides.iter().map(|(value, settings)| (*value, read(settings))).collect(),
             servers,
             controllers: NodeSet::full(nodes).minus(servers),
-            first: topology.leader.filter(|node| servers.contains(*node)).unwrap_or(NodeId(0)),
+            initial_primary: topology.leader.filter(|node| servers.contains(*node)).unwrap_or(NodeId(0)),
             priorities: servers.iter().map(|node| topology.priority(node)).collect(),
-            redirects: setup.settings.switch(REDIRECT.id),
+            redirects_clients: setup.settings.switch(REDIRECT.id),
             shipping,
         }
     }
 
     /// Returns the settings that apply to an operation.
-    pub(super) fn set_for(&self, op: Op) -> &S {
-        op.value().and_then(|value| self.overrides.get(&value)).unwrap_or(&self.set)
+    pub(super) fn settings_for(&self, op: Op) -> &S {
+        op.value().and_then(|value| self.per_write_settings.get(&value)).unwrap_or(&self.settings)
     }
 
     /// Returns the run's settings, followed by all per-write overrides.
-    pub(super) fn sets(&self) -> impl Iterator<Item = &S> {
-        std::iter::once(&self.set).chain(self.overrides.values())
+    pub(super) fn all_settings(&self) -> impl Iterator<Item = &S> {
+        std::iter::once(&self.settings).chain(self.per_write_settings.values())
     }
 
     /// The servers whose priority allows them to be promoted.
@@ -97,7 +97,7 @@ impl<S> Config<S> {
     }
 
     /// Returns all servers except `node`.
-    pub(super) const fn others(&self, node: NodeId) -> NodeSet {
+    pub(super) const fn other_servers(&self, node: NodeId) -> NodeSet {
         self.servers.minus(NodeSet::only(node))
     }
 }

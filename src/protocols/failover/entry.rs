@@ -4,44 +4,49 @@ pub(super) use crate::check::WRITES_KEPT;
 
 use super::properties;
 use crate::catalogue::Details;
-use crate::check::{Answered, Answers, Goals, Ground, LeaderReplaced, Point};
-use crate::model::{Arg, FOLLOW, Heeds, PROMOTE, Protocol, Settings, Setup, Span, Spec, Text, Witness};
-use crate::sim::{FaultType, Intervention, Plan};
+use crate::check::{
+    ClientAnswered, CoveragePoint, Goals, LeaderReplaced, ProgressRequirements, TimelyReplies,
+};
+use crate::model::{
+    Arg, FOLLOW_TIMER_NAME, PROMOTE_TIMER_NAME, Protocol, Settings, Setup, Span, Spec, Text, TopologySupport,
+    Witness,
+};
+use crate::sim::{FaultType, ManualAction, Plan};
 
-pub(super) const ONE_ACKNOWLEDGES: &str = "one-acknowledges";
-pub(super) const LOGS_AGREE: &str = "logs-agree";
+pub(super) const ONE_PRIMARY_ACKNOWLEDGES_ID: &str = "one-acknowledges";
+pub(super) const LOGS_AGREE_ID: &str = "logs-agree";
 
-pub(super) const fn details<P: Protocol>() -> Details {
+pub(super) const fn base_details<P: Protocol>() -> Details {
     Details {
         properties: properties::all,
         fifo: true,
-        heeds: Heeds::NONE.with_leader(),
+        heeds: TopologySupport::NONE.with_leader(),
         ..Details::of::<P>()
     }
 }
 
 /// Returns the liveness and reachability properties of a system that may keep a client waiting for `deadline_us`.
-pub(super) fn goals(spec: &Spec, patience: u64) -> Goals {
-    let ground = Ground { phases: &[], epoch: spec.epoch, torn: None };
+pub(super) fn liveness_goals(spec: &Spec, deadline_us: u64) -> Goals {
+    let ground = ProgressRequirements { phases: &[], epoch: spec.epoch, torn: None };
     Goals {
-        eventually: vec![(Box::new(Answers::new(ground)), Span(patience))],
+        eventually: vec![(Box::new(TimelyReplies::new(ground)), Span(deadline_us))],
         sometimes: vec![
             Box::new(LeaderReplaced::default()),
-            Box::new(Point::decided(true)),
-            Box::new(Answered),
+            Box::new(CoveragePoint::decided(true)),
+            Box::new(ClientAnswered),
         ],
     }
 }
 
 /// Returns whether an operator issues the named command during the run.
-fn commands(spec: &Spec, plan: &Plan, name: &str) -> bool {
-    let is_it = |hand: &Intervention| matches!(hand, Intervention::Timeout { timer, .. } if Some(*timer) == spec.timer(name));
+fn has_operator_command(spec: &Spec, plan: &Plan, name: &str) -> bool {
+    let is_it = |action: &ManualAction| matches!(action, ManualAction::Timeout { timer, .. } if Some(*timer) == spec.timer_code(name));
     plan.interventions.iter().any(is_it)
 }
 
 /// Describes any operator action or disk loss in this run that can lose a write regardless of the settings.
-pub(super) fn forced(spec: &Spec, plan: &Plan) -> Option<Text> {
-    if commands(spec, plan, PROMOTE) {
+pub(super) fn external_write_loss_cause(spec: &Spec, plan: &Plan) -> Option<Text> {
+    if has_operator_command(spec, plan, PROMOTE_TIMER_NAME) {
         Some(text!("an operator promotes a node that may be missing writes"))
     } else if plan
         .fault_specs()
@@ -50,13 +55,13 @@ pub(super) fn forced(spec: &Spec, plan: &Plan) -> Option<Text> {
     {
         Some(text!("a node loses its disk"))
     } else {
-        commands(spec, plan, FOLLOW)
+        has_operator_command(spec, plan, FOLLOW_TIMER_NAME)
             .then_some(text!("an operator manually changes which primary a node follows"))
     }
 }
 
 /// Warns that weights have no effect, if any weight is not 1.
-pub(super) fn weights(setup: &Setup<'_>) -> Option<Witness> {
+pub(super) fn ignored_weights_warning(setup: &Setup<'_>) -> Option<Witness> {
     let are_given = setup.rule.weights().iter().any(|weight| *weight != 1);
     are_given.then(|| {
         Witness::plain(text!("This system does not use weighted voting, so the weights have no effect."))
@@ -64,7 +69,12 @@ pub(super) fn weights(setup: &Setup<'_>) -> Option<Witness> {
 }
 
 /// Warns if a setting requires more nodes than are available.
-pub(super) fn too_many(setting: &'static str, asked: u32, there: usize, then: Text) -> Option<Witness> {
+pub(super) fn setting_too_large_warning(
+    setting: &'static str,
+    asked: u32,
+    there: usize,
+    then: Text,
+) -> Option<Witness> {
     (asked as usize > there).then(|| Witness {
         args: vec![
             ("setting", Arg::Word(Text::same(setting))),
@@ -77,7 +87,7 @@ pub(super) fn too_many(setting: &'static str, asked: u32, there: usize, then: Te
 }
 
 /// Warns if a system that needs a controller has fewer than two nodes.
-pub(super) fn too_few(setup: &Setup<'_>) -> Option<Witness> {
+pub(super) fn too_few_nodes_warning(setup: &Setup<'_>) -> Option<Witness> {
     let text = text!("The last node is the controller, so this system needs at least two nodes.");
     (setup.rule.nodes() < 2).then(|| Witness::plain(text))
 }
@@ -85,7 +95,11 @@ pub(super) fn too_few(setup: &Setup<'_>) -> Option<Witness> {
 /// Warns if a setting that the real system reads in seconds appears to have been given in milliseconds by mistake.
 /// The test is whether the value is a whole number of at most four times the default in seconds. Timeouts that are
 /// deliberately scaled down 100 times exceed that.
-pub(super) fn mistaken_unit(spec: &Spec, setup: &Setup<'_>, in_seconds: &[&'static str]) -> Option<Witness> {
+pub(super) fn wrong_unit_warning(
+    spec: &Spec,
+    setup: &Setup<'_>,
+    in_seconds: &[&'static str],
+) -> Option<Witness> {
     let defaults = Settings::defaults(spec.settings);
     in_seconds.iter().find_map(|setting| {
         let (us, default_seconds) = (setup.settings.span(setting).0, defaults.span(setting).0 / 1_000_000);

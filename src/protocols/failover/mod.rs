@@ -75,19 +75,19 @@ pub use mysql::MySql;
 pub use patroni::Patroni;
 pub use redis::Redis;
 
-use crate::model::{NodeId, Protocol, Turn};
+use crate::model::{NodeId, Protocol, StepContext};
 
 /// A database or broker that is modelled on top of the shared log shipping code.
-trait System:
+trait FailoverSystem:
     Protocol<
-        Durable = disk::Disk<<Self as System>::Record>,
-        Config = config::Config<<Self as System>::Set>,
+        Durable = disk::Disk<<Self as FailoverSystem>::Record>,
+        Config = config::Config<<Self as FailoverSystem>::Set>,
         Message: From<shipping::Message>,
         Timer: From<shipping::Timer>,
     >
 {
     /// The durable state that the system's nodes store in addition to the log.
-    type Record: disk::Record;
+    type Record: disk::SystemRecord;
     /// The system's settings.
     type Set;
 
@@ -95,9 +95,9 @@ trait System:
     fn invariants(&self, me: NodeId, config: &Self::Config);
 
     /// Checks the invariants in builds with debug assertions.
-    fn debug_check(&self, turn: &Turn<'_, Self>) {
+    fn debug_check(&self, ctx: &StepContext<'_, Self>) {
         if cfg!(debug_assertions) {
-            self.invariants(turn.me, turn.config);
+            self.invariants(ctx.me, ctx.config);
         }
     }
 }

@@ -1,28 +1,28 @@
 //! The rounds of log shipping and their labels in sequence diagrams.
 
-use crate::model::rounds::{Ending, LogFacts, Needs, RoundKind, RoundTable};
+use crate::model::rounds::{LogIndexArgs, RequiredReplies, RoundEndCondition, RoundKind, RoundTable};
 
 pub(crate) const ROUNDS: RoundTable = RoundTable {
     kinds: &[RoundKind {
-        grants: &["Fetch"],
-        refusals: &["Diverged"],
-        subject: &["epoch"],
-        log: Some(LogFacts {
-            first: ("first", 0),
-            count: "count",
-            index: &["upto", "index"],
-            wins_earlier: false,
+        granting_replies: &["Fetch"],
+        rejections: &["Diverged"],
+        identifying_args: &["epoch"],
+        log_args: Some(LogIndexArgs {
+            first_entry_arg: ("first", 0),
+            entry_count_arg: "count",
+            reply_index_args: &["upto", "index"],
+            completes_earlier_indices: false,
         }),
-        needs: Needs::WritePath,
-        counts_itself: true,
-        opens: &["Append"],
-        counts: &["CountCopy"],
-        wins: &["Acknowledge", "AcknowledgeAlone"],
-        gives_up: &["GiveUp"],
-        ends_with: Ending::Epoch,
+        required_replies: RequiredReplies::WritePath,
+        counts_own_vote: true,
+        round_start_rules: &["Append"],
+        vote_counting_rules: &["CountCopy"],
+        quorum_reached_rules: &["Acknowledge", "AcknowledgeAlone"],
+        round_abandoned_rules: &["GiveUp"],
+        end_condition: RoundEndCondition::EpochChange,
         ..RoundKind::new(text!("Replicate {entry}"), &["Ship"])
     }],
-    notes: &[
+    rule_notes: &[
         (&["Demote"], text!("steps down")),
         (&["GiveUp"], text!("times out")),
         (&["Discard"], text!("discards {~from}")),

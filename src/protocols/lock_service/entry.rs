@@ -1,20 +1,21 @@
 //! The lock service's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
-use super::properties::{Overtaken, TokensRise};
+use super::properties::{StaleTokenHolder, TokensRise};
 use super::{LockService, Set};
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
-    Agreement, Answered, Answers, ElectionSafety, Goals, Ground, Leads, LeaseExclusion, LockForEach,
-    LockGranted, MutualExclusion, NoLateWrites, Point, STATE_MACHINE_SAFETY,
+    Agreement, ClientAnswered, CoveragePoint, ElectionSafety, Goals, LeaseExclusion, LockGranted,
+    MutualExclusion, NoLateWrites, NoStarvation, ProgressRequirements, STATE_MACHINE_SAFETY, TimelyElection,
+    TimelyReplies,
 };
-use crate::locking::{turn, turns};
+use crate::locking::{max_hold_time_us, max_lock_wait_us};
 use crate::model::{Protocol, Span};
 use crate::raft::{COMMIT, ELECT};
 
 impl Listed for LockService {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "giving one client at a time access to shared storage, when clients can pause or crash at \
@@ -52,7 +53,7 @@ impl Listed for LockService {
                 Box::new(LeaseExclusion::new()),
                 Box::new(NoLateWrites::new()),
                 Box::new(ElectionSafety::new(ELECT)),
-                Box::new(Agreement::new(&STATE_MACHINE_SAFETY).resting_on(ELECT, COMMIT)),
+                Box::new(Agreement::new(&STATE_MACHINE_SAFETY).requiring_overlap(ELECT, COMMIT)),
             ]
         },
         goals: |setup| Goals {
@@ -64,19 +65,31 @@ impl Listed for LockService {
                 let lease = set.lease.0;
                 let anybody = election + heartbeat + retries + 2 * lease;
                 vec![
-                    (Box::new(Leads::new(GROUND, COMMIT)), Span(election + heartbeat)),
+                    (
+                        Box::new(TimelyElection::new(PROGRESS_REQUIREMENTS, COMMIT)),
+                        Span(election + heartbeat),
+                    ),
                     // A lock holder may renew its lease and execute several requests under it.
-                    (Box::new(LockGranted::new(GROUND)), Span(anybody + turn(setup))),
-                    (Box::new(LockForEach::new(GROUND)), Span(anybody + turns(setup))),
-                    (Box::new(Answers::new(GROUND).one_by_one()), Span(anybody + turns(setup))),
+                    (
+                        Box::new(LockGranted::new(PROGRESS_REQUIREMENTS)),
+                        Span(anybody + max_hold_time_us(setup)),
+                    ),
+                    (
+                        Box::new(NoStarvation::new(PROGRESS_REQUIREMENTS)),
+                        Span(anybody + max_lock_wait_us(setup)),
+                    ),
+                    (
+                        Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS).one_by_one()),
+                        Span(anybody + max_lock_wait_us(setup)),
+                    ),
                 ]
             },
             sometimes: vec![
-                Box::new(Point::leader_elected()),
-                Box::new(Point::lock_granted()),
-                Box::new(Point::written()),
-                Box::new(Answered),
-                Box::new(Overtaken),
+                Box::new(CoveragePoint::leader_elected()),
+                Box::new(CoveragePoint::lock_granted()),
+                Box::new(CoveragePoint::written()),
+                Box::new(ClientAnswered),
+                Box::new(StaleTokenHolder),
             ],
         },
         model: Some(Model::Kv),
@@ -92,12 +105,12 @@ impl Listed for LockService {
             "no-margin",
         ],
         keywords: "Chubby ZooKeeper etcd distributed lock fencing token 分布式锁",
-        sandbox: Sandbox::asymmetric(&[1, 1, 1, 0, 0, 0], 4),
+        sandbox: SandboxDefaults::asymmetric(&[1, 1, 1, 0, 0, 0], 4),
         ..Details::of::<Self>()
     };
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[(ELECT, LockService::SPEC.phases[ELECT].name), (COMMIT, LockService::SPEC.phases[COMMIT].name)],
     epoch: LockService::SPEC.epoch,
     torn: Some(text!(

@@ -1,8 +1,8 @@
 //! The lock service's messages, timers and durable state. Each type combines Raft's version with that of the shared
 //! locking code.
 
-use crate::inside::shifted;
-use crate::locking::{self, Disk, Put};
+use crate::inside::with_code_offset;
+use crate::locking::{self, Disk, LockDiskWrite};
 use crate::model::{self, Fact, Forgery, TimerKind};
 use crate::raft;
 
@@ -39,14 +39,14 @@ pub enum Write {
     /// A write to a lock server's Raft state.
     Raft(raft::Write),
     /// A write by a client or the storage server.
-    Own(Put),
+    Own(LockDiskWrite),
 }
 
 impl model::Message for Message {
     fn brief(&self) -> Fact {
         match self {
             Self::Lock(message) => message.brief(),
-            Self::Raft(message) => shifted(message.brief(), locking::Message::WORDS.len() as u8),
+            Self::Raft(message) => with_code_offset(message.brief(), locking::Message::WORDS.len() as u8),
         }
     }
 

@@ -95,4 +95,4 @@ pub use spec::{Flaws, SPEC, Set};
 use crate::model;
 
 /// The context through which a node emits effects during one step.
-type Turn<'a> = model::Turn<'a, LockService>;
+type StepContext<'a> = model::StepContext<'a, LockService>;

@@ -1,9 +1,9 @@
 //! Declares the lock service's settings and flaws. Its other tables come from the shared locking code and from Raft.
 
-use crate::inside::{joined_messages, joined_roles, joined_rules, joined_timers, quiet};
+use crate::inside::{demote_notable_rules, joined_messages, joined_roles, joined_rules, joined_timers};
 use crate::model::declare::{flaws, number, range, settings, span};
 use crate::model::{
-    ArgKind, Epoch, MessageWord, RoleWord, RuleWord, Source, Span, SpanRange, Spec, TimerWord,
+    ArgKind, Citation, EpochSpec, MessageSpec, RoleSpec, RuleSpec, Span, SpanRange, Spec, TimerSpec,
 };
 use crate::papers;
 use crate::{locking, raft};
@@ -19,19 +19,19 @@ pub const SPEC: Spec = Spec {
     ),
     sources: &[
         papers::LEASES,
-        Source {
+        Citation {
             by: "M. Burrows",
             title: "The Chubby Lock Service for Loosely-Coupled Distributed Systems, OSDI",
             year: 2006,
         },
-        papers::LOCKING,
+        papers::DISTRIBUTED_LOCKING,
     ],
-    epoch: Epoch { name: text!("epoch", "term or token"), kind: ArgKind::Number },
+    epoch: EpochSpec { name: text!("epoch", "term or token"), kind: ArgKind::Number },
     phases: raft::SPEC.phases,
     must_meet: raft::SPEC.must_meet,
     roles: ROLES,
     messages: MESSAGES,
-    rules: RULES,
+    rules: RULE_DESCRIPTIONS,
     timers: TIMERS,
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
@@ -39,18 +39,18 @@ pub const SPEC: Spec = Spec {
     rounds: &[&locking::rounds::ROUNDS, &raft::rounds::ROUNDS],
 };
 
-const RULES: &[RuleWord] = &joined_rules::<{ locking::Why::WORDS.len() + raft::Why::WORDS.len() }>(
+const RULE_DESCRIPTIONS: &[RuleSpec] = &joined_rules::<{ locking::Why::WORDS.len() + raft::Why::WORDS.len() }>(
     locking::Why::WORDS,
-    &quiet::<{ raft::Why::WORDS.len() }>(raft::Why::WORDS),
+    &demote_notable_rules::<{ raft::Why::WORDS.len() }>(raft::Why::WORDS),
 );
-const MESSAGES: &[MessageWord] = &joined_messages::<
+const MESSAGES: &[MessageSpec] = &joined_messages::<
     { locking::Message::WORDS.len() + raft::SPEC.messages.len() },
 >(locking::Message::WORDS, raft::SPEC.messages);
-const TIMERS: &[TimerWord] = &joined_timers::<{ locking::Timer::WORDS.len() + raft::SPEC.timers.len() }>(
+const TIMERS: &[TimerSpec] = &joined_timers::<{ locking::Timer::WORDS.len() + raft::SPEC.timers.len() }>(
     locking::Timer::WORDS,
     raft::SPEC.timers,
 );
-const ROLES: &[RoleWord] = &joined_roles::<{ locking::Role::WORDS.len() + raft::SPEC.roles.len() }>(
+const ROLES: &[RoleSpec] = &joined_roles::<{ locking::Role::WORDS.len() + raft::SPEC.roles.len() }>(
     locking::Role::WORDS,
     raft::SPEC.roles,
 );

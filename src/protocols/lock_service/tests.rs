@@ -3,10 +3,10 @@
 use super::properties::TokensRise;
 use super::{LockService, Timer};
 use crate::check::{LeaseExclusion, MutualExclusion};
-use crate::locking::{self, Crew, Role};
+use crate::locking::{self, LockNodeRoles, Role};
 use crate::model::{NodeId, Outcome, SettingValue, Settings, Span};
 use crate::raft;
-use crate::rig::{Rig, Storm, s, write};
+use crate::rig::{RandomEventMix, Rig, s, write};
 
 const WORK: Timer = Timer::Lock(locking::Timer::Work);
 const RETRY: Timer = Timer::Lock(locking::Timer::Retry);
@@ -21,7 +21,8 @@ fn rig(lease: u64, flaw: Option<&'static str>) -> Rig<LockService> {
         flaw.iter().for_each(|flaw| settings.set_flaw(flaw, true));
     };
     let rig = Rig::new(&[1, 0, 0, 0], &[1, 1], tune);
-    let mut rig = rig.watch(vec![Box::new(MutualExclusion::new()), Box::new(TokensRise::new())]);
+    let mut rig =
+        rig.with_property_checks(vec![Box::new(MutualExclusion::new()), Box::new(TokensRise::new())]);
     rig.timeout(s(1), ELECTION);
     rig
 }
@@ -38,7 +39,7 @@ fn token(rig: &Rig<LockService>, node: NodeId) -> Option<u32> {
 #[test]
 fn weights_say_who_does_what() {
     let crew = |weights: &[u8]| {
-        let Crew { servers, clients, storage } = Crew::of(weights);
+        let LockNodeRoles { servers, clients, storage } = LockNodeRoles::of(weights);
         format!("{servers} {clients} {storage}")
     };
     assert_eq!(crew(&[1, 1, 1, 0, 0, 0]), "{S1, S2, S3} {S4, S5} S6");
@@ -79,7 +80,7 @@ fn late(flaw: Option<&'static str>) -> Rig<LockService> {
     rig.deliver_all();
     assert_eq!(token(&rig, s(3)), Some(34));
     rig.timeout(s(2), WORK);
-    assert_eq!(rig.fired(s(2), "WriteLate"), 1);
+    assert_eq!(rig.times_fired(s(2), "WriteLate"), 1);
     rig
 }
 
@@ -88,7 +89,7 @@ fn who_comes_with_an_old_token_is_turned_away_and_starts_over() {
     let mut rig = late(None);
     rig.deliver(s(2), s(4));
     rig.deliver(s(4), s(2));
-    assert_eq!((rig.fired(s(4), "RefuseToken"), rig.fired(s(2), "Fenced")), (1, 1));
+    assert_eq!((rig.times_fired(s(4), "RefuseToken"), rig.times_fired(s(2), "Fenced")), (1, 1));
     assert_eq!(rig.inspect(s(2)).waits, Some(Default::default()));
     rig.timeout(s(3), WORK);
     rig.deliver_all();
@@ -98,29 +99,29 @@ fn who_comes_with_an_old_token_is_turned_away_and_starts_over() {
     }
     rig.timeout(s(2), WORK);
     rig.deliver_all();
-    assert_eq!(rig.fired(s(2), "Finish"), 1);
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!(rig.times_fired(s(2), "Finish"), 1);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 #[test]
 fn without_the_fence_two_are_in_at_once() {
     let mut rig = late(Some("no-fencing"));
     rig.deliver(s(2), s(4));
-    assert_eq!((rig.fired(s(4), "LetOld"), rig.broken()), (1, vec!["mutual-exclusion"]));
+    assert_eq!((rig.times_fired(s(4), "LetOld"), rig.violated_properties()), (1, vec!["mutual-exclusion"]));
 }
 
 #[test]
 fn what_is_given_back_late_frees_nobody_elses_lock() {
     for (flaw, broken) in [(None, vec![]), (Some("careless-release"), vec!["lease-exclusion"])] {
         // From here on both clients are awake.
-        let mut rig = late(flaw).watch(vec![Box::new(LeaseExclusion::new())]);
+        let mut rig = late(flaw).with_property_checks(vec![Box::new(LeaseExclusion::new())]);
         rig.deliver(s(2), s(4));
         rig.deliver(s(4), s(2));
         // S2 gives token 33 back and asks again, after a pause.
         rig.deliver_all();
         rig.timeout(s(2), RETRY);
         rig.deliver_all();
-        assert_eq!(rig.broken(), broken, "{flaw:?}");
+        assert_eq!(rig.violated_properties(), broken, "{flaw:?}");
     }
 }
 
@@ -130,11 +131,11 @@ fn a_lease_that_is_over_stops_the_work() {
     let asked = rig.request(s(2), write(1));
     rig.deliver_all();
     rig.timeout(s(2), LEASE);
-    assert_eq!((rig.fired(s(2), "LoseLease"), rig.reply(asked)), (1, None));
+    assert_eq!((rig.times_fired(s(2), "LoseLease"), rig.reply(asked)), (1, None));
     rig.fire(s(2), WORK);
-    assert_eq!(rig.fired(s(2), "Write"), 0);
+    assert_eq!(rig.times_fired(s(2), "Write"), 0);
     rig.deliver_all();
-    assert_eq!((rig.fired(s(2), "LetOthers"), token(&rig, s(2))), (1, None), "others have their turn");
+    assert_eq!((rig.times_fired(s(2), "LetOthers"), token(&rig, s(2))), (1, None), "others have their turn");
     rig.timeout(s(2), RETRY);
     rig.deliver_all();
     assert!(token(&rig, s(2)).is_some(), "it has started over");
@@ -148,12 +149,12 @@ fn a_holder_that_died_is_outlived_by_its_lease_only() {
     rig.crash(s(2));
     rig.request(s(3), write(2));
     rig.deliver_all();
-    assert_eq!(rig.fired(s(3), "FindHeld"), 1);
+    assert_eq!(rig.times_fired(s(3), "FindHeld"), 1);
     pass(&mut rig, 60);
     rig.timeout(s(3), RETRY);
     rig.deliver_all();
     assert_eq!(token(&rig, s(3)), Some(34));
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 /// Other clients get the lock in between, however many requests one client has.
@@ -169,7 +170,7 @@ fn a_grant_is_for_a_few_requests() {
         rig.timeout(s(2), WORK);
         rig.deliver_all();
     }
-    assert_eq!((rig.fired(s(2), "CarryOn"), rig.reply(many[3])), (3, Some(Outcome::Done)));
+    assert_eq!((rig.times_fired(s(2), "CarryOn"), rig.reply(many[3])), (3, Some(Outcome::Done)));
     assert_eq!((token(&rig, s(2)), rig.reply(many[4])), (None, None));
     rig.timeout(s(3), RETRY);
     rig.deliver_all();
@@ -179,7 +180,7 @@ fn a_grant_is_for_a_few_requests() {
     rig.timeout(s(2), RETRY);
     rig.deliver_all();
     assert_eq!(token(&rig, s(2)), Some(35));
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 #[test]
@@ -190,8 +191,12 @@ fn storms_break_nothing() {
             // Time passes in this test, but timers do not run out with it.
             settings.set("lease", SettingValue::Span(Span::ms(60_000)));
         })
-        .watch_promised();
-        rig.storm(seed, 2_500, Storm { timeout: 160, crash: 3, ..Storm::default() });
-        assert_eq!(rig.broken(), [] as [&str; 0], "{seed}: {:?}", rig.violations());
+        .watch_guaranteed();
+        rig.run_random_steps(
+            seed,
+            2_500,
+            RandomEventMix { timeout: 160, crash: 3, ..RandomEventMix::default() },
+        );
+        assert_eq!(rig.violated_properties(), [] as [&str; 0], "{seed}: {:?}", rig.violations());
     }
 }

@@ -20,23 +20,31 @@ mod why;
 
 pub use messages::Message;
 pub use picture::{cells, fields};
-pub use section::{Hold, Section, Then, ignore};
-pub use spec::{RETRY, Role, SERVER, Timer, WORK};
+pub use section::{CriticalSection, HeldLease, LockActions, ignore};
+pub use spec::{RETRY, Role, SERVER_ROLE_OFFSET, Timer, WORK};
 pub use storage::Storage;
 pub use why::Why;
 
 use crate::machines::Kv;
 use crate::model::{
-    self, Access, Command, Effect, Key, NodeId, NodeSet, Outcome, Protocol, RequestId, Settings, Setup,
-    SpanRange, Spec, Turn,
+    self, Command, Effect, Key, NodeId, NodeSet, Outcome, Protocol, RequestId, ResourceAccess, Settings,
+    Setup, SpanRange, Spec, StepContext,
 };
 use crate::quorum::Rule;
-use crate::sent_on::SentOn;
+use crate::redirects::RedirectTracker;
 use std::collections::BTreeMap;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    CriticalSection as Section, HeldLease as Hold, LockActions as Then, LockDiskWrite as Put,
+    LockNodeRoles as Crew, LockingConfig as Terms, SERVER_ROLE_OFFSET as SERVER,
+    grant_quorum_rule as granting, max_hold_time_us as turn, max_lock_wait_us as turns,
+};
 
 /// The assignment of nodes to the lock server, client and storage roles.
 #[derive(Clone, Debug)]
-pub struct Crew {
+pub struct LockNodeRoles {
     /// The nodes that grant locks.
     pub servers: NodeSet,
     /// The nodes that take locks.
@@ -45,9 +53,9 @@ pub struct Crew {
     pub storage: NodeId,
 }
 
-impl Crew {
+impl LockNodeRoles {
     /// Returns whether there are lock servers and none of them has another role.
-    fn is_apart(&self) -> bool {
+    fn has_dedicated_servers(&self) -> bool {
         self.servers.and(self.clients.or(NodeSet::only(self.storage))).is_empty() && !self.servers.is_empty()
     }
 
@@ -72,9 +80,9 @@ impl Crew {
 
 /// The configuration of the clients and the storage server.
 #[derive(Clone, Debug)]
-pub struct Terms {
+pub struct LockingConfig {
     /// Which nodes are the lock servers, the lock clients and the storage server.
-    pub crew: Crew,
+    pub crew: LockNodeRoles,
     /// How long a client works under the lock.
     pub work: SpanRange,
     /// How long a client waits before it repeats a request to a server or to the storage.
@@ -85,41 +93,42 @@ pub struct Terms {
     pub late_writes: bool,
 }
 
-impl Terms {
+impl LockingConfig {
     /// Creates the configuration, with durations from the [`WORK`] and [`RETRY`] settings.
     #[must_use]
     pub fn new(weights: &[u8], settings: &Settings, fencing: bool) -> Self {
         let (work, retry) = (settings.range(WORK.id), settings.range(RETRY.id));
-        Self { crew: Crew::of(weights), work, retry, fencing, late_writes: false }
+        Self { crew: LockNodeRoles::of(weights), work, retry, fencing, late_writes: false }
     }
 }
 
 /// Returns the quorum rule for granting locks. Any weight that the user gives to a node other than a lock server is
 /// ignored, and does not raise the default threshold.
 #[must_use]
-pub fn granting(spec: &Spec, setup: &Setup<'_>) -> Rule {
-    let servers = Crew::of(setup.dealt()).servers;
+pub fn grant_quorum_rule(spec: &Spec, setup: &Setup<'_>) -> Rule {
+    let servers = LockNodeRoles::of(setup.placement_weights()).servers;
     let weight = |(node, weight): (NodeId, &u8)| if servers.contains(node) { *weight } else { 0 };
     let weights: Vec<u8> = NodeId::all(setup.rule.nodes()).zip(setup.rule.weights()).map(weight).collect();
-    let usual = spec.usual(setup.rule.weights()).into_iter().zip(spec.usual(&weights));
+    let usual =
+        spec.default_thresholds(setup.rule.weights()).into_iter().zip(spec.default_thresholds(&weights));
     let thresholds = setup.rule.thresholds().into_iter().zip(usual);
     let thresholds = thresholds.map(|(set, (of_all, own))| if set == of_all { own } else { set });
-    Rule::new(&weights, &thresholds.collect::<Vec<u32>>()).with(setup.rule.others().to_vec())
+    Rule::new(&weights, &thresholds.collect::<Vec<u32>>()).with(setup.rule.phase_exprs().to_vec())
 }
 
 /// Returns the longest time, in µs, for which a client can hold a renewable lock before other clients learn that it
 /// is free.
 #[must_use]
-pub fn turn(setup: &Setup<'_>) -> u64 {
+pub fn max_hold_time_us(setup: &Setup<'_>) -> u64 {
     let (work, retry) = (setup.settings.range(WORK.id), setup.settings.range(RETRY.id));
-    u64::from(section::UNDER_ONE_GRANT) * work.most.0 + retry.most.0
+    u64::from(section::REQUESTS_PER_GRANT_MAX) * work.most.0 + retry.most.0
 }
 
 /// Returns how long a client may have to wait for a contended lock, in µs. The order is random, so other clients
 /// may get the lock several times first.
 #[must_use]
-pub fn turns(setup: &Setup<'_>) -> u64 {
-    6 * Crew::of(setup.dealt()).clients.len() as u64 * turn(setup)
+pub fn max_lock_wait_us(setup: &Setup<'_>) -> u64 {
+    6 * LockNodeRoles::of(setup.placement_weights()).clients.len() as u64 * max_hold_time_us(setup)
 }
 
 /// The durable state of a lock client or the storage server.
@@ -132,28 +141,28 @@ pub struct Disk {
     /// The highest token that the storage has seen, for each lock.
     pub highest: BTreeMap<Key, u32>,
     /// The most recent read or write that the storage server has permitted to a lock holder.
-    pub access: Option<Access>,
+    pub access: Option<ResourceAccess>,
 }
 
 /// A write to the durable state of a lock client or the storage server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Put {
+pub enum LockDiskWrite {
     /// Records the sequence number of a lock client's latest request, so that it is not reused after a crash.
     Seq(u32),
     /// Records that the storage server has let a lock holder read, and the fencing token that was used.
-    Access(Access),
+    Access(ResourceAccess),
     /// The storage server permits a write and executes its command.
-    Store(Access, Command),
+    Store(ResourceAccess, Command),
 }
 
 impl Disk {
     /// Applies a write to the durable state.
-    pub fn apply(&mut self, put: &Put) {
+    pub fn apply(&mut self, put: &LockDiskWrite) {
         match *put {
-            Put::Seq(seq) => self.seq = seq,
-            Put::Access(access) => self.note(access),
-            Put::Store(access, command) => {
-                self.note(access);
+            LockDiskWrite::Seq(seq) => self.seq = seq,
+            LockDiskWrite::Access(access) => self.record_access(access),
+            LockDiskWrite::Store(access, command) => {
+                self.record_access(access);
                 self.store.apply(&command);
             }
         }
@@ -165,7 +174,7 @@ impl Disk {
         self.access.map_or(0, |access| access.count)
     }
 
-    fn note(&mut self, access: Access) {
+    fn record_access(&mut self, access: ResourceAccess) {
         let highest = self.highest.entry(access.key).or_default();
         *highest = access.token.max(*highest);
         self.access = Some(access);
@@ -179,30 +188,30 @@ pub trait Locking: Protocol {
     /// Wraps a client timer in the protocol's timer type.
     fn time(timer: Timer) -> Self::Timer;
     /// Wraps a client or storage write in the protocol's write type.
-    fn note(put: Put) -> <Self::Durable as model::Durable>::Write;
+    fn note(put: LockDiskWrite) -> <Self::Durable as model::Durable>::Write;
     /// Whether tokens are ordered across clients, as fencing requires.
     const ORDERED: bool;
     /// Called when the storage has carried out a command.
-    fn stored(_disk: &Disk, _command: Command, _turn: &mut Turn<'_, Self>) {}
+    fn stored(_disk: &Disk, _command: Command, _turn: &mut StepContext<'_, Self>) {}
 }
 
 /// Applies a write to the in-memory copy of the durable state and persists it.
-pub fn write<P: Locking>(disk: &mut Disk, put: Put, turn: &mut Turn<'_, P>) {
+pub fn write<P: Locking>(disk: &mut Disk, put: LockDiskWrite, ctx: &mut StepContext<'_, P>) {
     disk.apply(&put);
-    turn.out.push(Effect::Persist(P::note(put)));
+    ctx.out.push(Effect::Persist(P::note(put)));
 }
 
 /// Redirects a request to a lock client, for use by nodes that are not clients. A retry is redirected to a
 /// different client.
 pub fn redirect<P: Locking>(
-    sent_on: &mut SentOn<u32>,
-    crew: &Crew,
+    sent_on: &mut RedirectTracker<u32>,
+    roles: &LockNodeRoles,
 
     request: RequestId,
-    turn: &mut Turn<'_, P>,
+    ctx: &mut StepContext<'_, P>,
 ) {
-    let first = crew.clients.iter().nth(turn.me.index() % crew.clients.len().max(1));
-    let to = sent_on.name(request, turn.now, crew.clients, first);
-    turn.because(Why::NameClient { to });
-    turn.reply(request, Outcome::Redirect(to));
+    let first = roles.clients.iter().nth(ctx.me.index() % roles.clients.len().max(1));
+    let to = sent_on.redirect_target(request, ctx.now, roles.clients, first);
+    ctx.because(Why::NameClient { to });
+    ctx.reply(request, Outcome::Redirect(to));
 }

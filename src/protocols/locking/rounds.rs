@@ -4,7 +4,7 @@ use crate::model::rounds::RoundTable;
 
 pub(crate) const ROUNDS: RoundTable = RoundTable {
     kinds: &[],
-    notes: &[
+    rule_notes: &[
         (&["Hold"], text!("holds the lock for {left} ms")),
         (&["TooLate", "LoseLease"], text!("sees its lease expire")),
         (&["WriteLate"], text!("unaware that its lease has expired")),

@@ -1,17 +1,20 @@
 //! The majority lock's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::{ACQUIRE, MajorityLock, Set};
-use crate::catalogue::{About, Assumption, Details, Listed, Problem, Sandbox, Unpromised, Wait, scenarios};
-use crate::check::{
-    Answered, Answers, Goals, Ground, LeaseExclusion, LockForEach, LockGranted, MUTUAL_EXCLUSION,
-    MutualExclusion, NoLateWrites, Point,
+use crate::catalogue::{
+    Assumption, Details, Listed, Problem, ProtocolSummary, SandboxDefaults, TimeoutBudget,
+    UnguaranteedProperty, scenarios,
 };
-use crate::locking::turns;
+use crate::check::{
+    ClientAnswered, CoveragePoint, Goals, LeaseExclusion, LockGranted, MUTUAL_EXCLUSION, MutualExclusion,
+    NoLateWrites, NoStarvation, ProgressRequirements, TimelyReplies,
+};
+use crate::locking::max_lock_wait_us;
 use crate::model::{Protocol, Span};
 
 impl Listed for MajorityLock {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "giving one client at a time access to shared storage, using lock servers that do not \
@@ -52,14 +55,24 @@ impl Listed for MajorityLock {
                 let (retry, lease) = (set.retry.most.0, set.lease.0);
                 // Competing clients may collide several times.
                 vec![
-                    (Box::new(LockGranted::new(GROUND)), Span(2 * lease + 32 * retry)),
-                    (Box::new(LockForEach::new(GROUND)), Span(2 * lease + turns(setup))),
-                    (Box::new(Answers::new(GROUND).one_by_one()), Span(2 * lease + turns(setup))),
+                    (Box::new(LockGranted::new(PROGRESS_REQUIREMENTS)), Span(2 * lease + 32 * retry)),
+                    (
+                        Box::new(NoStarvation::new(PROGRESS_REQUIREMENTS)),
+                        Span(2 * lease + max_lock_wait_us(setup)),
+                    ),
+                    (
+                        Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS).one_by_one()),
+                        Span(2 * lease + max_lock_wait_us(setup)),
+                    ),
                 ]
             },
-            sometimes: vec![Box::new(Point::lock_granted()), Box::new(Point::written()), Box::new(Answered)],
+            sometimes: vec![
+                Box::new(CoveragePoint::lock_granted()),
+                Box::new(CoveragePoint::written()),
+                Box::new(ClientAnswered),
+            ],
         },
-        unpromised: &[Unpromised {
+        unpromised: &[UnguaranteedProperty {
             property: MUTUAL_EXCLUSION.id,
             why: text!(
                 "unpromised.mutual-exclusion",
@@ -69,7 +82,7 @@ impl Listed for MajorityLock {
             assumes: &[
                 // The servers keep a grant for the whole lease, and its holder stops writing one drift margin
                 // earlier. The next holder needs three messages: a lock request, its reply and a storage request.
-                Assumption::InTime(|settings| Wait {
+                Assumption::InTime(|settings| TimeoutBudget {
                     patience: Set::of(settings).lease,
                     pause: Span(Set::of(settings).lease.0.saturating_sub(Set::of(settings).margin.0)),
                     messages: 1,
@@ -89,12 +102,12 @@ impl Listed for MajorityLock {
             "no-margin",
         ],
         keywords: "Redlock Redis distributed lock 分布式锁",
-        sandbox: Sandbox::asymmetric(&[1, 1, 1, 0, 0, 0], 4),
+        sandbox: SandboxDefaults::asymmetric(&[1, 1, 1, 0, 0, 0], 4),
         ..Details::of::<Self>()
     };
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[(ACQUIRE, MajorityLock::SPEC.phases[ACQUIRE].name)],
     epoch: MajorityLock::SPEC.epoch,
     torn: None,

@@ -75,4 +75,4 @@ pub use why::Why;
 use crate::model;
 
 /// The context through which a node emits effects during one step.
-type Turn<'a> = model::Turn<'a, MajorityLock>;
+type StepContext<'a> = model::StepContext<'a, MajorityLock>;

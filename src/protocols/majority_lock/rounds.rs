@@ -1,20 +1,20 @@
 //! The majority lock's rounds and their labels in sequence diagrams.
 
 use super::ACQUIRE;
-use crate::model::rounds::{Needs, RoundKind, RoundTable};
+use crate::model::rounds::{RequiredReplies, RoundKind, RoundTable};
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[RoundKind {
-        grants: &["Granted"],
-        refusals: &["Held"],
-        subject: &["seq"],
-        needs: Needs::Quorum(ACQUIRE),
-        opens: &["Ask"],
-        counts: &["CountGrant"],
-        wins: &["WinMajority", "TooLate"],
-        loses: &["LoseMajority"],
-        gives_up: &["GiveUpAttempt", "DoneMeanwhile"],
+        granting_replies: &["Granted"],
+        rejections: &["Held"],
+        identifying_args: &["seq"],
+        required_replies: RequiredReplies::Quorum(ACQUIRE),
+        round_start_rules: &["Ask"],
+        vote_counting_rules: &["CountGrant"],
+        quorum_reached_rules: &["WinMajority", "TooLate"],
+        round_failed_rules: &["LoseMajority"],
+        round_abandoned_rules: &["GiveUpAttempt", "DoneMeanwhile"],
         ..RoundKind::new(text!("Acquire the lock"), &["Acquire"])
     }],
-    notes: &[(&["GiveUpAttempt"], text!("times out"))],
+    rule_notes: &[(&["GiveUpAttempt"], text!("times out"))],
 };

@@ -5,7 +5,9 @@ use super::Why;
 use crate::inside::{joined_roles, joined_rules};
 use crate::locking;
 use crate::model::declare::{flaws, phases, roles, settings, span};
-use crate::model::{ArgKind, Epoch, MeetRule, RoleWord, RuleWord, Source, Span, SpanRange, Spec};
+use crate::model::{
+    ArgKind, Citation, EpochSpec, OverlapRequirement, RoleSpec, RuleSpec, Span, SpanRange, Spec,
+};
 use crate::papers;
 
 /// The static description of the majority lock.
@@ -18,24 +20,24 @@ pub const SPEC: Spec = Spec {
          safe only if clock drift, pauses and delays stay small."
     ),
     sources: &[
-        Source {
+        Citation {
             by: "S. Sanfilippo",
             title: "Distributed Locks with Redis (the Redlock algorithm), Redis documentation",
             year: 2014,
         },
-        papers::LOCKING,
+        papers::DISTRIBUTED_LOCKING,
         papers::LEASES,
     ],
-    epoch: Epoch { name: text!("epoch", "lease"), kind: ArgKind::Number },
+    epoch: EpochSpec { name: text!("epoch", "lease"), kind: ArgKind::Number },
     phases: PHASES,
-    must_meet: &[MeetRule {
+    must_meet: &[OverlapRequirement {
         a: ACQUIRE,
         b: ACQUIRE,
         why: text!("apart.acquire-acquire", "two clients can be granted the lock at the same time"),
     }],
     roles: ROLES,
     messages: locking::Message::WORDS,
-    rules: RULES,
+    rules: RULE_DESCRIPTIONS,
     timers: locking::Timer::WORDS,
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
@@ -43,9 +45,9 @@ pub const SPEC: Spec = Spec {
     rounds: &[&super::rounds::ROUNDS, &locking::rounds::ROUNDS],
 };
 
-const RULES: &[RuleWord] =
+const RULE_DESCRIPTIONS: &[RuleSpec] =
     &joined_rules::<{ locking::Why::WORDS.len() + Why::WORDS.len() }>(locking::Why::WORDS, Why::WORDS);
-const ROLES: &[RoleWord] = &joined_roles::<{ locking::Role::WORDS.len() + Granting::WORDS.len() }>(
+const ROLES: &[RoleSpec] = &joined_roles::<{ locking::Role::WORDS.len() + Granting::WORDS.len() }>(
     locking::Role::WORDS,
     Granting::WORDS,
 );

@@ -4,7 +4,7 @@ use super::{ACQUIRE, MajorityLock};
 use crate::check::{LeaseExclusion, MutualExclusion};
 use crate::locking::Timer;
 use crate::model::{NodeId, Outcome, SettingValue, Settings, Span};
-use crate::rig::{Rig, Storm, s, write};
+use crate::rig::{RandomEventMix, Rig, s, write};
 
 /// Servers S1 to S3, clients S4 and S5, and the storage S6. With each event all clocks advance by 1 ms.
 fn rig(lease: u64, flaw: Option<&'static str>) -> Rig<MajorityLock> {
@@ -12,8 +12,10 @@ fn rig(lease: u64, flaw: Option<&'static str>) -> Rig<MajorityLock> {
         settings.set("lease", SettingValue::Span(Span::ms(lease)));
         flaw.iter().for_each(|flaw| settings.set_flaw(flaw, true));
     };
-    Rig::new(&[1, 1, 1, 0, 0, 0], &[2], tune)
-        .watch(vec![Box::new(LeaseExclusion::by_quorum(ACQUIRE)), Box::new(MutualExclusion::new())])
+    Rig::new(&[1, 1, 1, 0, 0, 0], &[2], tune).with_property_checks(vec![
+        Box::new(LeaseExclusion::by_quorum(ACQUIRE)),
+        Box::new(MutualExclusion::new()),
+    ])
 }
 
 /// Lets the given number of milliseconds pass.
@@ -39,7 +41,7 @@ fn a_quorum_of_grants_is_the_lock() {
     rig.timeout(s(4), Timer::Work);
     rig.deliver_all();
     assert_eq!((rig.reply(asked), holds(&rig, s(4))), (Some(Outcome::Done), false));
-    assert_eq!((1..=3).map(|server| rig.fired(s(server), "TakeBack")).sum::<usize>(), 3);
+    assert_eq!((1..=3).map(|server| rig.times_fired(s(server), "TakeBack")).sum::<usize>(), 3);
 }
 
 #[test]
@@ -53,11 +55,11 @@ fn who_gets_no_quorum_gives_back_everywhere_what_it_has_got() {
     }
     rig.deliver_where(|parcel| [s(4), s(5)].contains(&parcel.to));
     assert!(holds(&rig, s(4)) && !holds(&rig, s(5)));
-    assert_eq!(rig.fired(s(5), "LoseMajority"), 1);
+    assert_eq!(rig.times_fired(s(5), "LoseMajority"), 1);
     rig.deliver_all();
     // The grant of S5 is free again. S5 cannot free the grants of S4.
-    assert_eq!((rig.fired(s(3), "TakeBack"), rig.fired(s(1), "NotOwner")), (1, 1));
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!((rig.times_fired(s(3), "TakeBack"), rig.times_fired(s(1), "NotOwner")), (1, 1));
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 #[test]
@@ -68,13 +70,13 @@ fn who_has_just_had_it_lets_others_have_their_turn() {
     rig.timeout(s(4), Timer::Work);
     rig.deliver_all();
     let again = rig.request(s(4), write(2));
-    assert_eq!((rig.fired(s(4), "LetOthers"), rig.pool().len()), (1, 0), "it asks nobody yet");
+    assert_eq!((rig.times_fired(s(4), "LetOthers"), rig.in_flight().len()), (1, 0), "it asks nobody yet");
     let other = rig.request(s(5), write(3));
     rig.deliver_all();
     assert!(holds(&rig, s(5)));
     rig.timeout(s(4), Timer::Retry);
     rig.deliver_all();
-    assert_eq!((rig.fired(s(4), "LoseMajority"), holds(&rig, s(4))), (1, false));
+    assert_eq!((rig.times_fired(s(4), "LoseMajority"), holds(&rig, s(4))), (1, false));
     rig.timeout(s(5), Timer::Work);
     rig.deliver_all();
     rig.timeout(s(4), Timer::Retry);
@@ -82,7 +84,7 @@ fn who_has_just_had_it_lets_others_have_their_turn() {
     rig.timeout(s(4), Timer::Work);
     rig.deliver_all();
     assert_eq!([other, again].map(|id| rig.reply(id)), [Some(Outcome::Done); 2]);
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 /// If two clients compete, both wait longer after each attempt, but not longer than a lease. If one of them
@@ -90,7 +92,7 @@ fn who_has_just_had_it_lets_others_have_their_turn() {
 #[test]
 fn only_who_competes_waits_longer() {
     let mut rig = Rig::<MajorityLock>::new(&[1, 1, 1, 0, 0, 0], &[3], |_| {});
-    let usual = rig.config().terms.retry;
+    let usual = rig.config().locking.retry;
     let most = |rig: &Rig<MajorityLock>, node| rig.timer(node, Timer::Retry).map(|range| range.most);
     [4, 5].into_iter().for_each(|client| {
         rig.request(s(client), write(u32::from(client)));
@@ -120,10 +122,10 @@ fn careless_servers_free_what_is_not_the_senders() {
     rig.deliver_all();
     rig.request(s(5), write(2));
     rig.deliver_all();
-    assert!(holds(&rig, s(4)) && rig.fired(s(1), "TakeUnchecked") == 1);
+    assert!(holds(&rig, s(4)) && rig.times_fired(s(1), "TakeUnchecked") == 1);
     rig.timeout(s(5), Timer::Retry);
     rig.deliver_all();
-    assert_eq!(rig.broken(), ["lease-exclusion"]);
+    assert_eq!(rig.violated_properties(), ["lease-exclusion"]);
 }
 
 #[test]
@@ -135,7 +137,7 @@ fn a_grant_that_took_too_long_is_none() {
     pass(&mut rig, 60);
     rig.deliver(s(1), s(4));
     rig.deliver(s(2), s(4));
-    assert_eq!((rig.fired(s(4), "TooLate"), holds(&rig, s(4))), (1, false));
+    assert_eq!((rig.times_fired(s(4), "TooLate"), holds(&rig, s(4))), (1, false));
 }
 
 #[test]
@@ -150,7 +152,7 @@ fn a_client_that_stood_still_overwrites_and_that_is_the_lesson() {
     assert_eq!(rig.inspect(s(5)).lease.map(|lease| lease.token), Some(1));
     rig.timeout(s(4), Timer::Work);
     rig.deliver(s(4), s(6));
-    assert!(rig.broken().contains(&"mutual-exclusion"), "{:?}", rig.broken());
+    assert!(rig.violated_properties().contains(&"mutual-exclusion"), "{:?}", rig.violated_properties());
 }
 
 #[test]
@@ -160,8 +162,12 @@ fn storms_break_no_lease() {
             // Time passes in this test, but timers do not run out with it.
             settings.set("lease", SettingValue::Span(Span::ms(60_000)));
         })
-        .watch(vec![Box::new(LeaseExclusion::by_quorum(ACQUIRE))]);
-        rig.storm(seed, 2_500, Storm { timeout: 160, crash: 3, ..Storm::default() });
-        assert_eq!(rig.broken(), [] as [&str; 0], "{seed}: {:?}", rig.violations());
+        .with_property_checks(vec![Box::new(LeaseExclusion::by_quorum(ACQUIRE))]);
+        rig.run_random_steps(
+            seed,
+            2_500,
+            RandomEventMix { timeout: 160, crash: 3, ..RandomEventMix::default() },
+        );
+        assert_eq!(rig.violated_properties(), [] as [&str; 0], "{seed}: {:?}", rig.violations());
     }
 }

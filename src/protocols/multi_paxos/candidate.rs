@@ -1,8 +1,8 @@
 //! The candidate role, which runs phase 1 once for all slots.
 
-use super::{MultiPaxos, Node, PREPARE, Prepare, Promise, Role, Timer, Turn, Why, Write};
+use super::{MultiPaxos, Node, PREPARE, Prepare, Promise, Role, StepContext, Timer, Why, Write};
 use crate::model::{Ballot, Entry, Index, NodeId};
-use crate::quorum::{Standing, Tally};
+use crate::quorum::{Tally, VoteResult};
 use std::collections::BTreeMap;
 
 /// The state of a candidate.
@@ -25,30 +25,30 @@ pub struct Report {
 }
 
 impl MultiPaxos {
-    pub(super) fn on_election_timeout(&mut self, turn: &mut Turn<'_>) {
-        turn.set_timer(Timer::Election, turn.config.set.election);
-        let (promised, first) = (self.node.promised(), self.node.chosen + 1);
-        if self.is_bound(turn, turn.me) {
-            turn.because(Why::StayBound { promised });
+    pub(super) fn on_election_timeout(&mut self, ctx: &mut StepContext<'_>) {
+        ctx.set_timer(Timer::Election, ctx.config.set.election);
+        let (promised, first) = (self.node.promised(), self.node.chosen_through + 1);
+        if self.is_bound_by_lease(ctx, ctx.me) {
+            ctx.because(Why::StayBound { promised });
             return;
         }
         let ballot = if let Role::Candidate(_) = self.role {
             // No node has answered with a higher ballot, so the candidate asks in the same ballot again.
             // Otherwise a node that can send but not receive would depose every leader, again and again, with
             // ever higher ballots.
-            turn.because(Why::PrepareAgain { ballot: promised, first });
+            ctx.because(Why::PrepareAgain { ballot: promised, first });
             promised
         } else {
-            let ballot = Ballot::new(promised.round().saturating_add(1), turn.me);
-            turn.because(Why::Prepare { ballot, first });
+            let ballot = Ballot::new(promised.round().saturating_add(1), ctx.me);
+            ctx.because(Why::Prepare { ballot, first });
             // The ballot is on disk before any other node hears of it, so that it is not used again after a
             // crash.
-            turn.persist(&mut self.node.durable, Write::Promised(ballot));
+            ctx.persist(&mut self.node.durable, Write::Promised(ballot));
             ballot
         };
         self.role = Role::Candidate(Candidate { promises: Tally::new(PREPARE), reports: BTreeMap::new() });
-        turn.config.others(turn.me).for_each(|to| turn.send(to, Prepare { ballot, first }));
-        self.node.promise(turn, turn.me, first);
+        ctx.config.others(ctx.me).for_each(|to| ctx.send(to, Prepare { ballot, first }));
+        self.node.send_promise(ctx, ctx.me, first);
     }
 }
 
@@ -57,18 +57,18 @@ impl Candidate {
     pub(super) fn on_promise(
         &mut self,
         node: &Node,
-        turn: &mut Turn<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         promise: &Promise,
     ) -> bool {
         let Promise { ballot, first, chosen, ref slots } = *promise;
-        if first > node.chosen + 1 {
+        if first > node.chosen_through + 1 {
             // The earlier slots are not in this promise: they arrive as a snapshot.
-            turn.because(Why::AwaitSnapshot { from, ballot, first });
+            ctx.because(Why::AwaitSnapshot { from, ballot, first });
             return false;
         }
         let mut reported = 0;
-        for (slot, entry) in slots.as_slice().iter().filter(|(slot, _)| *slot > node.chosen) {
+        for (slot, entry) in slots.as_slice().iter().filter(|(slot, _)| *slot > node.chosen_through) {
             let report = Report { chosen: *slot <= chosen, entry: *entry };
             let best = self.reports.entry(*slot).or_insert(report);
             if (report.chosen, entry.term) > (best.chosen, best.entry.term) {
@@ -76,33 +76,38 @@ impl Candidate {
             }
             reported += 1;
         }
-        let standing = self.promises.record(&turn.config.rule, from, true);
-        turn.because(if reported == 0 {
+        let standing = self.promises.record(&ctx.config.rule, from, true);
+        ctx.because(if reported == 0 {
             Why::CountPromise { from, ballot }
         } else {
             Why::CountReport { from, ballot, reported }
         });
-        standing == Standing::Won
+        standing == VoteResult::Won
     }
 
     /// Counts a rejection by a node that is bound by a lease rather than a higher ballot. Returns whether a quorum
     /// has become impossible.
-    pub(super) fn on_bound(&mut self, turn: &mut Turn<'_>, from: NodeId, ballot: Ballot) -> bool {
-        turn.because(Why::CountBound { from, ballot });
-        let lost = self.promises.record(&turn.config.rule, from, false) == Standing::Lost;
+    pub(super) fn on_lease_rejection(
+        &mut self,
+        ctx: &mut StepContext<'_>,
+        from: NodeId,
+        ballot: Ballot,
+    ) -> bool {
+        ctx.because(Why::CountBound { from, ballot });
+        let lost = self.promises.record(&ctx.config.rule, from, false) == VoteResult::Lost;
         if lost {
-            turn.because(Why::AwaitLease { ballot });
+            ctx.because(Why::AwaitLease { ballot });
         }
         lost
     }
 
     /// Discards the reports for slots that a snapshot covers, and resends `Prepare` to the nodes whose promises
     /// have not been counted.
-    pub(super) fn on_snapshot(&mut self, node: &Node, turn: &mut Turn<'_>, index: Index) {
-        let (ballot, first, counted) = (node.promised(), node.chosen + 1, self.promises.yes());
+    pub(super) fn on_snapshot(&mut self, node: &Node, ctx: &mut StepContext<'_>, index: Index) {
+        let (ballot, first, counted) = (node.promised(), node.chosen_through + 1, self.promises.yes());
         self.reports = self.reports.split_off(&(index + 1));
-        turn.set_timer(Timer::Election, turn.config.set.election);
-        let rest = turn.config.others(turn.me).filter(|to| !counted.contains(*to));
-        rest.for_each(|to| turn.send(to, Prepare { ballot, first }));
+        ctx.set_timer(Timer::Election, ctx.config.set.election);
+        let rest = ctx.config.others(ctx.me).filter(|to| !counted.contains(*to));
+        rest.for_each(|to| ctx.send(to, Prepare { ballot, first }));
     }
 }

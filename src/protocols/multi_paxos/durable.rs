@@ -2,7 +2,7 @@
 
 use super::messages::Slots;
 use crate::machines::Machine;
-use crate::model::{self, Ballot, Base, Entry, Index, Log};
+use crate::model::{self, Ballot, Entry, Index, Log, LogBase};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -38,7 +38,7 @@ pub enum Write {
     /// Replaces the slots up to this index with a snapshot of the state machine.
     Compact(Index, Arc<Machine>),
     /// Replaces a prefix of the log with a snapshot received from another node.
-    Install(Base, Arc<Machine>),
+    Install(LogBase, Arc<Machine>),
 }
 
 impl model::Durable for Durable {
@@ -48,7 +48,10 @@ impl model::Durable for Durable {
         let mut disk = Self { promised: Ballot::of_term(latest), ..Self::default() };
         // Round 0 stands for an empty slot.
         for (slot, round) in Index(1).onward().zip(rounds).filter(|(_, round)| round.0 > 0) {
-            disk.hold(slot, Entry { term: Ballot::of_term(*round).into(), command: model::Command::NOOP });
+            disk.store_entry(
+                slot,
+                Entry { term: Ballot::of_term(*round).into(), command: model::Command::NOOP },
+            );
         }
         disk
     });
@@ -61,7 +64,7 @@ impl model::Durable for Durable {
                     // A node that accepts in a ballot, or knows of a choice in it, accepts nothing below this
                     // ballot.
                     self.promised = self.promised.max(entry.term.into());
-                    self.hold(*slot, *entry);
+                    self.store_entry(*slot, *entry);
                 }
                 self.chosen = self.chosen.max(*chosen);
             }
@@ -87,7 +90,7 @@ impl model::Durable for Durable {
     }
 
     fn weight(&self) -> usize {
-        size_of::<Self>() + self.log.weight() + self.beyond.len() * 2 * size_of::<(Index, Entry)>()
+        size_of::<Self>() + self.log.approx_bytes() + self.beyond.len() * 2 * size_of::<(Index, Entry)>()
     }
 }
 
@@ -105,7 +108,7 @@ impl Durable {
         near.chain(self.beyond.range(first..).map(|(slot, entry)| (*slot, *entry)))
     }
 
-    fn hold(&mut self, slot: Index, entry: Entry) {
+    fn store_entry(&mut self, slot: Index, entry: Entry) {
         let last = self.log.last_index();
         if slot > last + 1 {
             self.beyond.insert(slot, entry);

@@ -1,18 +1,18 @@
 //! Multi-Paxos's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
-use super::properties::Overtaken;
+use super::properties::LeaderOrderBroken;
 use super::{ACCEPT, MultiPaxos, PREPARE, Set};
-use crate::catalogue::{About, Details, Listed, Problem, StateKind, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, StartingStateKind, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
-    Agreement, Answered, Answers, Goals, Ground, KnownToAll, LeaderReplaced, Leads, NoGap, Point,
-    STATE_MACHINE_SAFETY, Spreads, Validity,
+    Agreement, ClientAnswered, CoveragePoint, Goals, KnownToAll, LeaderReplaced, NoGap, ProgressRequirements,
+    STATE_MACHINE_SAFETY, TimelyElection, TimelyPropagation, TimelyReplies, Validity,
 };
 use crate::model::{NodeSet, Protocol, Span};
 
 impl Listed for MultiPaxos {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "executing the same stream of commands in the same order on several servers"
@@ -57,7 +57,7 @@ impl Listed for MultiPaxos {
         // The phases: prepare, accept.
         properties: || {
             vec![
-                Box::new(Agreement::new(&STATE_MACHINE_SAFETY).resting_on(PREPARE, ACCEPT)),
+                Box::new(Agreement::new(&STATE_MACHINE_SAFETY).requiring_overlap(PREPARE, ACCEPT)),
                 Box::new(NoGap::new()),
                 Box::new(Validity::new()),
             ]
@@ -72,27 +72,27 @@ impl Listed for MultiPaxos {
                     "torn",
                     "Multi-Paxos does not guarantee progress during a one-way or partial partition."
                 );
-                let ground = Ground { torn: Some(torn), ..GROUND };
-                let answers = Answers::new(ground);
+                let ground = ProgressRequirements { torn: Some(torn), ..PROGRESS_REQUIREMENTS };
+                let answers = TimelyReplies::new(ground);
                 let answers = if set.window == 1 { answers.one_by_one() } else { answers };
                 vec![
-                    (Box::new(Leads::new(ground, ACCEPT)), Span(3 * election + heartbeat)),
+                    (Box::new(TimelyElection::new(ground, ACCEPT)), Span(3 * election + heartbeat)),
                     (Box::new(answers), Span(3 * election + 2 * heartbeat)),
-                    (Box::new(Spreads::new(ground, everybody)), Span(3 * election + 3 * heartbeat)),
+                    (Box::new(TimelyPropagation::new(ground, everybody)), Span(3 * election + 3 * heartbeat)),
                 ]
             },
             sometimes: vec![
-                Box::new(Point::leader_elected()),
+                Box::new(CoveragePoint::leader_elected()),
                 Box::new(LeaderReplaced::default()),
-                Box::new(Point::decided(true)),
+                Box::new(CoveragePoint::decided(true)),
                 Box::new(KnownToAll::default()),
-                Box::new(Answered),
-                Box::new(Overtaken::default()),
+                Box::new(ClientAnswered),
+                Box::new(LeaderOrderBroken::default()),
             ],
         },
-        heeds: crate::model::Heeds::NONE.with_leader(),
+        heeds: crate::model::TopologySupport::NONE.with_leader(),
         model: Some(Model::Kv),
-        state: Some(StateKind::MultiPaxos),
+        starting_state_kind: Some(StartingStateKind::MultiPaxos),
         scenarios: scenarios![
             "multi-paxos/" in "scenarios/":
             "new-leader",
@@ -112,7 +112,7 @@ impl Listed for MultiPaxos {
     };
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[
         (PREPARE, MultiPaxos::SPEC.phases[PREPARE].name),
         (ACCEPT, MultiPaxos::SPEC.phases[ACCEPT].name),

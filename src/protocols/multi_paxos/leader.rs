@@ -1,18 +1,18 @@
 //! The leader role, which runs phase 2 for each command and pipelines several commands.
 
-use super::lease::sent_at;
+use super::lease::heartbeat_timestamp;
 use super::{
     ACCEPT, Accept, Accepted, Config, Heard, Heartbeat, MultiPaxos, Node, PREPARE, Report, Role, Slots,
-    Timer, Turn, Why, Write,
+    StepContext, Timer, Why, Write,
 };
 use crate::machines::LogClock;
 use crate::model::{Command, Entry, Index, NodeId, NodeSet, Op, RequestId, Span, SpanRange};
-use crate::quorum::{Standing, Tally};
+use crate::quorum::{Tally, VoteResult};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::ControlFlow::{self, Break, Continue};
 
 /// The maximum number of unchosen proposals that are resent with each heartbeat, oldest first.
-const AGAIN_MAX: usize = 8;
+const RESENT_PROPOSALS_MAX: usize = 8;
 
 /// The state of a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -26,21 +26,21 @@ pub struct Leader {
     /// The commands reported in phase 1 that the `fresh-first` flaw postpones until after new commands.
     pub deferred: Vec<Command>,
     /// The requests that the leader has to answer.
-    waiting: BTreeSet<RequestId>,
+    pending_requests: BTreeSet<RequestId>,
     /// The requests from earlier ballots that this leader has proposed again.
-    taken_over: BTreeSet<RequestId>,
+    reproposed_requests: BTreeSet<RequestId>,
     /// The last slot that may have been chosen before this leader's ballot.
-    pub(super) inherited: Index,
+    pub(super) last_inherited_slot: Index,
     /// The next slot at the time of the last heartbeat. All earlier slots should be chosen by the next
     /// heartbeat.
-    due: Index,
+    next_slot_at_last_heartbeat: Index,
     /// The oldest slot that is still unchosen a heartbeat interval after its proposal (0 if none), and the number
     /// of further heartbeats for which it has stayed so.
-    stuck: (Index, u32),
+    oldest_stalled_slot: (Index, u32),
     /// Generates timestamp entries for state machines that read the time from the log.
     clock: LogClock,
     /// The send time of the last heartbeat that each node has acknowledged. Empty unless leases are enabled.
-    pub(super) heard: Vec<u32>,
+    pub(super) acked_heartbeat_times: Vec<u32>,
 }
 
 /// A proposal for a slot.
@@ -63,75 +63,75 @@ impl MultiPaxos {
     /// been chosen, so the leader proposes it again.
     pub(super) fn become_leader(
         &mut self,
-        turn: &mut Turn<'_>,
+        ctx: &mut StepContext<'_>,
         promises: NodeSet,
         reports: &BTreeMap<Index, Report>,
     ) {
         let node = &mut self.node;
-        let (ballot, first) = (node.promised(), node.chosen + 1);
-        let (weight, threshold) = turn.config.rule.count(PREPARE, promises);
-        turn.because(Why::BecomeLeader { ballot, first, weight, threshold });
-        let mut leader = Leader::new(turn.config, first);
+        let (ballot, first) = (node.promised(), node.chosen_through + 1);
+        let (weight, threshold) = ctx.config.rule.count(PREPARE, promises);
+        ctx.because(Why::BecomeLeader { ballot, first, weight, threshold });
+        let mut leader = Leader::new(ctx.config, first);
         let mut slots = Vec::new();
-        if turn.config.flaws.fresh_first {
+        if ctx.config.flaws.fresh_first {
             let reported = reports.range(first..).map(|(_, report)| report.entry.command);
             leader.deferred = reported.filter(|command| *command != Command::NOOP).collect();
             if !leader.deferred.is_empty() {
-                turn.because(Why::DeferReports { first, reported: leader.deferred.len() as u32 });
+                ctx.because(Why::DeferReports { first, reported: leader.deferred.len() as u32 });
             }
         } else {
-            let last = reports.last_key_value().map_or(node.chosen, |(slot, _)| *slot);
+            let last = reports.last_key_value().map_or(node.chosen_through, |(slot, _)| *slot);
             for slot in first.through(last) {
-                let (entry, chosen) = node.inherit(turn, slot, reports.get(&slot).copied());
+                let (entry, chosen) = node.recover_slot(ctx, slot, reports.get(&slot).copied());
                 slots.push((slot, entry));
-                leader.taken_over.insert(entry.command.request);
+                leader.reproposed_requests.insert(entry.command.request);
                 leader.open.insert(slot, Proposal::new(chosen));
             }
             leader.next = first.max(last + 1);
-            leader.inherited = last.max(node.chosen);
+            leader.last_inherited_slot = last.max(node.chosen_through);
         }
-        turn.cancel_timer(Timer::Election);
-        turn.set_timer(Timer::Heartbeat, turn.config.set.heartbeat);
+        ctx.cancel_timer(Timer::Election);
+        ctx.set_timer(Timer::Heartbeat, ctx.config.set.heartbeat);
         if !slots.is_empty() {
             let held = slots.iter().copied().collect();
-            turn.persist(&mut node.durable, Write::Hold { slots: held, chosen: node.chosen });
+            ctx.persist(&mut node.durable, Write::Hold { slots: held, chosen: node.chosen_through });
         }
         for (slot, entry) in slots.into_iter().filter(|(_, entry)| entry.term == ballot.into()) {
-            node.send_accept(turn, slot, entry.command);
+            node.send_accept(ctx, slot, entry.command);
         }
-        leader.progress(node, turn);
+        leader.execute_and_advance_window(node, ctx);
         // Announce the new leader even if there is nothing to propose.
-        leader.send_heartbeats(node, turn, 0);
+        leader.send_heartbeats(node, ctx, 0);
         self.role = Role::Leader(leader);
     }
 
     /// Steps down when the leader gets too few replies. Otherwise, its heartbeats would keep the other nodes from
     /// electing a replacement.
-    pub(super) fn make_room(&mut self, turn: &mut Turn<'_>) {
-        self.become_follower(turn, None);
+    pub(super) fn step_down(&mut self, ctx: &mut StepContext<'_>) {
+        self.become_follower(ctx, None);
         // The other nodes can stand for election first.
-        let least = turn.config.set.election.most;
-        turn.set_timer(Timer::Election, SpanRange { least, most: Span(2 * least.0) });
+        let least = ctx.config.set.election.most;
+        ctx.set_timer(Timer::Election, SpanRange { least, most: Span(2 * least.0) });
     }
 }
 
 impl Node {
     /// The entry that a new leader puts into a slot that it has not executed yet, and whether this entry is
     /// known to be chosen.
-    fn inherit(&self, turn: &mut Turn<'_>, slot: Index, report: Option<Report>) -> (Entry, bool) {
+    fn recover_slot(&self, ctx: &mut StepContext<'_>, slot: Index, report: Option<Report>) -> (Entry, bool) {
         let ballot = self.promised();
-        let told = self.durable.held(slot).filter(|_| self.was_told(slot)).copied();
+        let told = self.durable.held(slot).filter(|_| self.is_reported_chosen(slot)).copied();
         let known = report.filter(|report| report.chosen).map(|report| report.entry);
         if let Some(entry) = told.or(known) {
-            turn.because(Why::KnowChosen { slot, value: entry.command.op.value() });
+            ctx.because(Why::KnowChosen { slot, value: entry.command.op.value() });
             return (entry, true);
         }
         let command = if let Some(Report { entry, .. }) = report {
             let (earlier, value) = (entry.term.into(), entry.command.op.value());
-            turn.because(Why::ProposeAgain { slot, ballot, earlier, value });
+            ctx.because(Why::ProposeAgain { slot, ballot, earlier, value });
             entry.command
         } else {
-            turn.because(Why::FillGap { slot, ballot });
+            ctx.because(Why::FillGap { slot, ballot });
             Command::NOOP
         };
         (Entry { term: ballot.into(), command }, false)
@@ -139,12 +139,12 @@ impl Node {
 
     /// Sends `Accept` to the other nodes (phase 2a). The leader sends its own acceptance to itself as a message, so
     /// that it also waits for the disk.
-    fn send_accept(&self, turn: &mut Turn<'_>, slot: Index, command: Command) {
-        let (ballot, chosen) = (self.promised(), self.chosen);
-        for to in turn.config.others(turn.me) {
-            turn.send(to, Accept { ballot, slot, command, chosen });
+    fn send_accept(&self, ctx: &mut StepContext<'_>, slot: Index, command: Command) {
+        let (ballot, chosen) = (self.promised(), self.chosen_through);
+        for to in ctx.config.others(ctx.me) {
+            ctx.send(to, Accept { ballot, slot, command, chosen });
         }
-        turn.send(turn.me, Accepted { ballot, slot });
+        ctx.send(ctx.me, Accepted { ballot, slot });
     }
 }
 
@@ -155,97 +155,107 @@ impl Leader {
             open: BTreeMap::new(),
             queue: VecDeque::new(),
             deferred: Vec::new(),
-            waiting: BTreeSet::new(),
-            taken_over: BTreeSet::new(),
-            inherited: first - 1,
-            due: first,
-            stuck: (Index(0), 0),
+            pending_requests: BTreeSet::new(),
+            reproposed_requests: BTreeSet::new(),
+            last_inherited_slot: first - 1,
+            next_slot_at_last_heartbeat: first,
+            oldest_stalled_slot: (Index(0), 0),
             clock: LogClock::default(),
-            heard: if config.lease.is_some() { vec![0; config.rule.nodes()] } else { Vec::new() },
+            acked_heartbeat_times: if config.lease.is_some() {
+                vec![0; config.rule.nodes()]
+            } else {
+                Vec::new()
+            },
         }
     }
 
-    fn send_heartbeats(&self, node: &Node, turn: &mut Turn<'_>, at: u32) {
-        let (ballot, chosen) = (node.promised(), node.chosen);
+    fn send_heartbeats(&self, node: &Node, ctx: &mut StepContext<'_>, at: u32) {
+        let (ballot, chosen) = (node.promised(), node.chosen_through);
         let behind = self.open.range(chosen + 2..chosen + 66).filter(|(_, proposal)| proposal.chosen);
         let behind = behind.fold(0, |bits, (slot, _)| bits | 1 << (*slot - chosen - 2));
-        for to in turn.config.others(turn.me) {
-            turn.send(to, Heartbeat { ballot, chosen, behind, at });
+        for to in ctx.config.others(ctx.me) {
+            ctx.send(to, Heartbeat { ballot, chosen, behind, at });
         }
     }
 
-    pub(super) fn on_client_request(&mut self, node: &mut Node, turn: &mut Turn<'_>, id: RequestId, op: Op) {
+    pub(super) fn on_client_request(
+        &mut self,
+        node: &mut Node,
+        ctx: &mut StepContext<'_>,
+        id: RequestId,
+        op: Op,
+    ) {
         let (client, seq) = (u32::from(id.client.0) + 1, id.seq);
         if let Some(outcome) = node.machine.answer(id, op) {
-            turn.because(Why::AnswerRetry { client, seq });
-            turn.reply(id, outcome);
+            ctx.because(Why::AnswerRetry { client, seq });
+            ctx.reply(id, outcome);
             return;
         }
-        if let Some(outcome) = self.read_under_lease(node, turn, op) {
-            turn.because(Why::ReadUnderLease { client, seq, chosen: node.chosen });
-            turn.reply(id, outcome);
+        if let Some(outcome) = self.read_under_lease(node, ctx, op) {
+            ctx.because(Why::ReadUnderLease { client, seq, chosen: node.chosen_through });
+            ctx.reply(id, outcome);
             return;
         }
-        if !self.waiting.insert(id) || self.taken_over.contains(&id) {
-            turn.because(Why::AwaitRetry { client, seq });
+        if !self.pending_requests.insert(id) || self.reproposed_requests.contains(&id) {
+            ctx.because(Why::AwaitRetry { client, seq });
             return;
         }
-        self.queue.extend(self.clock.stamp(&node.machine, op, turn.now));
+        self.queue.extend(self.clock.stamp(&node.machine, op, ctx.now));
         self.queue.push_back(Command { request: id, op });
-        self.propose_queued(node, turn);
+        self.propose_queued(node, ctx);
         if !self.queue.is_empty() {
-            turn.because(Why::AwaitWindow { client, seq, window: turn.config.set.window });
+            ctx.because(Why::AwaitWindow { client, seq, window: ctx.config.set.window });
         }
-        self.propose_deferred(node, turn);
+        self.propose_deferred(node, ctx);
     }
 
     /// Proposes the waiting commands, as far as the window allows.
-    fn propose_queued(&mut self, node: &mut Node, turn: &mut Turn<'_>) {
-        while self.next <= node.chosen + turn.config.set.window
+    fn propose_queued(&mut self, node: &mut Node, ctx: &mut StepContext<'_>) {
+        while self.next <= node.chosen_through + ctx.config.set.window
             && let Some(command) = self.queue.pop_front()
         {
             let RequestId { client, seq } = command.request;
             if seq != 0 {
                 let (client, slot, ballot) = (u32::from(client.0) + 1, self.next, node.promised());
-                turn.because(Why::Propose { client, seq, slot, ballot });
+                ctx.because(Why::Propose { client, seq, slot, ballot });
             }
-            self.propose(node, turn, command);
+            self.propose(node, ctx, command);
         }
     }
 
     /// Proposes the commands recovered in phase 1 that the `fresh-first` flaw postponed until after new client
     /// commands.
-    fn propose_deferred(&mut self, node: &mut Node, turn: &mut Turn<'_>) {
+    fn propose_deferred(&mut self, node: &mut Node, ctx: &mut StepContext<'_>) {
         for command in std::mem::take(&mut self.deferred) {
-            self.propose(node, turn, command);
+            self.propose(node, ctx, command);
         }
     }
 
     /// Proposes a new command in the next slot (phase 2a).
-    fn propose(&mut self, node: &mut Node, turn: &mut Turn<'_>, command: Command) {
+    fn propose(&mut self, node: &mut Node, ctx: &mut StepContext<'_>, command: Command) {
         let slot = self.next;
         self.next += 1;
         self.open.insert(slot, Proposal::new(false));
         let slots = Slots::One((slot, Entry { term: node.promised().into(), command }));
-        turn.persist(&mut node.durable, Write::Hold { slots, chosen: node.chosen });
-        node.send_accept(turn, slot, command);
+        ctx.persist(&mut node.durable, Write::Hold { slots, chosen: node.chosen_through });
+        node.send_accept(ctx, slot, command);
     }
 
     /// Counts an acceptance. A command that a quorum has accepted is chosen.
     pub(super) fn on_accepted(
         &mut self,
         node: &mut Node,
-        turn: &mut Turn<'_>,
+        turn: &mut StepContext<'_>,
         from: NodeId,
         Accepted { ballot, slot }: Accepted,
     ) {
-        let gap = node.chosen + 1;
+        let gap = node.chosen_through + 1;
         let Some(proposal) = self.open.get_mut(&slot) else {
             turn.because(Why::KnewAccepted { from, slot, ballot });
             return;
         };
         let standing = proposal.accepts.record(&turn.config.rule, from, true);
-        if standing != Standing::Won || proposal.chosen {
+        if standing != VoteResult::Won || proposal.chosen {
             turn.because(Why::CountAccepted { from, slot, ballot });
             return;
         }
@@ -256,51 +266,64 @@ impl Leader {
         } else {
             Why::ChooseBehindGap { slot, ballot, value, gap }
         });
-        self.progress(node, turn);
+        self.execute_and_advance_window(node, turn);
     }
 
     /// Executes the chosen commands up to the first gap, and proposes queued commands that now fit in the window.
-    fn progress(&mut self, node: &mut Node, turn: &mut Turn<'_>) {
-        node.execute(turn, Some(self));
-        self.open = self.open.split_off(&(node.chosen + 1));
-        self.propose_queued(node, turn);
+    fn execute_and_advance_window(&mut self, node: &mut Node, ctx: &mut StepContext<'_>) {
+        node.execute(ctx, Some(self));
+        self.open = self.open.split_off(&(node.chosen_through + 1));
+        self.propose_queued(node, ctx);
     }
 
     /// Sends heartbeats, and repeats old proposals. Returns `Break` if a proposal has waited for too long.
-    pub(super) fn on_heartbeat_timer(&mut self, node: &mut Node, turn: &mut Turn<'_>) -> ControlFlow<()> {
-        self.propose_deferred(node, turn);
-        let (ballot, chosen, set) = (node.promised(), node.chosen, &turn.config.set);
-        turn.because(Why::SendHeartbeats { ballot, chosen });
-        turn.set_timer(Timer::Heartbeat, set.heartbeat);
-        self.send_heartbeats(node, turn, sent_at(turn.config, turn.now));
-        let due = std::mem::replace(&mut self.due, self.next);
+    pub(super) fn on_heartbeat_timer(
+        &mut self,
+        node: &mut Node,
+        ctx: &mut StepContext<'_>,
+    ) -> ControlFlow<()> {
+        self.propose_deferred(node, ctx);
+        let (ballot, chosen, set) = (node.promised(), node.chosen_through, &ctx.config.set);
+        ctx.because(Why::SendHeartbeats { ballot, chosen });
+        ctx.set_timer(Timer::Heartbeat, set.heartbeat);
+        self.send_heartbeats(node, ctx, heartbeat_timestamp(ctx.config, ctx.now));
+        let due = std::mem::replace(&mut self.next_slot_at_last_heartbeat, self.next);
         let late = self.open.range(..due).filter(|(_, proposal)| !proposal.chosen);
         let oldest = late.clone().next().map_or(Index(0), |(slot, _)| *slot);
-        let beats = if oldest == self.stuck.0 { self.stuck.1.saturating_add(1) } else { 0 };
-        self.stuck = (oldest, beats);
-        if oldest > Index(0) && u64::from(beats) * set.heartbeat.0 >= set.election.most.0 {
-            turn.because(Why::MakeRoom { slot: oldest, ballot });
+        let heartbeats = if oldest == self.oldest_stalled_slot.0 {
+            self.oldest_stalled_slot.1.saturating_add(1)
+        } else {
+            0
+        };
+        self.oldest_stalled_slot = (oldest, heartbeats);
+        if oldest > Index(0) && u64::from(heartbeats) * set.heartbeat.0 >= set.election.most.0 {
+            ctx.because(Why::MakeRoom { slot: oldest, ballot });
             return Break(());
         }
-        for (slot, proposal) in late.take(AGAIN_MAX) {
+        for (slot, proposal) in late.take(RESENT_PROPOSALS_MAX) {
             let (slot, answered) = (*slot, proposal.accepts.yes());
             let Some(Entry { command, .. }) = node.durable.held(slot).copied() else { continue };
-            turn.because(Why::SendAgain { slot, ballot });
-            for to in turn.config.others(turn.me).filter(|to| !answered.contains(*to)) {
-                turn.send(to, Accept { ballot, slot, command, chosen });
+            ctx.because(Why::SendAgain { slot, ballot });
+            for to in ctx.config.others(ctx.me).filter(|to| !answered.contains(*to)) {
+                ctx.send(to, Accept { ballot, slot, command, chosen });
             }
         }
         Continue(())
     }
 
     /// Removes a request from the pending set, and returns whether it was there and therefore needs a reply.
-    pub(super) fn owes_answer(&mut self, request: RequestId) -> bool {
-        self.waiting.remove(&request)
+    pub(super) fn take_pending_request(&mut self, request: RequestId) -> bool {
+        self.pending_requests.remove(&request)
     }
 
     /// Records the latest heartbeat that a node has acknowledged.
-    pub(super) fn on_heard(&mut self, turn: &mut Turn<'_>, from: NodeId, Heard { ballot, at }: Heard) {
-        if let Some(heard) = self.heard.get_mut(from.index()) {
+    pub(super) fn on_heartbeat_ack(
+        &mut self,
+        turn: &mut StepContext<'_>,
+        from: NodeId,
+        Heard { ballot, at }: Heard,
+    ) {
+        if let Some(heard) = self.acked_heartbeat_times.get_mut(from.index()) {
             *heard = at.max(*heard);
             turn.because(Why::CountHeard { from, ballot });
         } else {
@@ -308,14 +331,14 @@ impl Leader {
         }
     }
 
-    pub(super) fn invariants(&self, node: &Node, config: &Config) {
-        let Node { durable, chosen, .. } = node;
-        assert!(self.open.keys().all(|slot| slot > chosen), "proposes what is executed");
-        assert!(self.next > *chosen, "would propose in a slot that is executed");
-        assert!(self.queue.is_empty() || self.next > *chosen + config.set.window, "waits needlessly");
+    pub(super) fn assert_invariants(&self, node: &Node, config: &Config) {
+        let Node { durable, chosen_through, .. } = node;
+        assert!(self.open.keys().all(|slot| slot > chosen_through), "proposes what is executed");
+        assert!(self.next > *chosen_through, "would propose in a slot that is executed");
+        assert!(self.queue.is_empty() || self.next > *chosen_through + config.set.window, "waits needlessly");
         if !config.flaws.fresh_first {
             assert!(
-                (*chosen + 1).through(self.next.before()).all(|slot| self.open.contains_key(&slot)),
+                (*chosen_through + 1).through(self.next.before()).all(|slot| self.open.contains_key(&slot)),
                 "forgets a slot"
             );
             assert!(self.next > durable.log.last_index(), "would propose where it has accepted");

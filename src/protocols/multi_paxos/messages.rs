@@ -2,7 +2,7 @@
 
 use crate::machines::Machine;
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Base, Command, Entry, Fact, Forge, Forgery, Index};
+use crate::model::{self, Ballot, Command, Entry, Fact, Forge, Forgery, Index, LogBase};
 use std::sync::Arc;
 
 /// An ordered list of slots and their entries. The common case of one slot needs no allocation, and longer lists
@@ -122,7 +122,7 @@ variants! {
             /// The ballot that the sender has promised.
             ballot: Ballot,
             /// The last slot in the state.
-            base: Base,
+            base: LogBase,
             /// The state.
             machine: Arc<Machine>,
         },
@@ -149,14 +149,14 @@ messages! {
         Self::Learn(Learn { ballot, first }) => Learn "what was chosen?" Plain { ballot, first },
         Self::Chosen(Chosen { ballot, slots }) =>
             Chosen "chosen" Plain {
-                ballot, first: end(slots.as_slice().first()), last: end(slots.as_slice().last()),
+                ballot, first: slot_index_or_zero(slots.as_slice().first()), last: slot_index_or_zero(slots.as_slice().last()),
             },
         Self::Snapshot(Snapshot { ballot, base, .. }) => Snapshot "snapshot" Plain { ballot, index: base.index },
     }
 }
 
 /// Returns the index of a slot, or 0 for `None`.
-fn end(slot: Option<&(Index, Entry)>) -> Index {
+fn slot_index_or_zero(slot: Option<&(Index, Entry)>) -> Index {
     slot.map_or(Index(0), |(slot, _)| *slot)
 }
 

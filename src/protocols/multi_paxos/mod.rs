@@ -117,7 +117,7 @@ pub use candidate::{Candidate, Report};
 pub use config::Config;
 pub use durable::{Durable, Write};
 pub use leader::{Leader, Proposal};
-pub use learner::Told;
+pub use learner::ChosenSlotsReport;
 pub use messages::{
     Accept, Accepted, Chosen, Heard, Heartbeat, Learn, Message, Nack, Prepare, Promise, Slots, Snapshot,
 };
@@ -127,5 +127,9 @@ pub use why::Why;
 
 use crate::model;
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::ChosenSlotsReport as Told;
+
 /// The context through which a server emits effects during one step.
-type Turn<'a> = model::Turn<'a, MultiPaxos>;
+type StepContext<'a> = model::StepContext<'a, MultiPaxos>;

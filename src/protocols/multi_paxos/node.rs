@@ -1,13 +1,14 @@
 //! The Multi-Paxos node, which receives all inputs, checks their ballots and dispatches messages to the roles.
 
 use super::{
-    ACCEPT, Candidate, Config, Durable, Leader, Message, Nack, Office, SPEC, Timer, Told, Turn, Why, Write,
+    ACCEPT, Candidate, ChosenSlotsReport, Config, Durable, Leader, Message, Nack, Office, SPEC, StepContext,
+    Timer, Why, Write,
 };
 use crate::machines::Machine;
 use crate::model::declare::fields;
 use crate::model::{
-    Ballot, Cell, Field, Gathering, Index, Input, Inspection, LocalTime, NodeId, Op, Outcome, Protocol,
-    RequestId, Setup, Spec,
+    Ballot, Index, Input, Inspection, InspectorField, LocalTime, NodeId, Op, Outcome, Protocol,
+    QuorumProgress, RequestId, Setup, Spec, StateCell,
 };
 use std::collections::BTreeSet;
 
@@ -31,15 +32,15 @@ pub enum Role {
 pub struct Node {
     pub(super) durable: Durable,
     /// The slots that a leader has reported as chosen.
-    pub(super) told: Told,
+    pub(super) reported_chosen: ChosenSlotsReport,
     /// The highest slot up to which all commands are known to be chosen and have been executed.
-    pub(super) chosen: Index,
+    pub(super) chosen_through: Index,
     pub(super) machine: Machine,
     /// The slots after a gap that the node has executed. Empty unless the `skips-gaps` flaw is enabled.
-    pub(super) ahead: BTreeSet<Index>,
+    pub(super) executed_after_gap: BTreeSet<Index>,
     /// The expiry time and holder of the lease that this node granted. Until it expires, the node makes promises
     /// only to the holder.
-    pub(super) bound: (LocalTime, Option<NodeId>),
+    pub(super) granted_lease: (LocalTime, Option<NodeId>),
 }
 
 /// A node of Multi-Paxos.
@@ -63,45 +64,47 @@ impl Protocol for MultiPaxos {
         Config::new(setup)
     }
 
-    fn boot(durable: Durable, turn: &mut Turn<'_>) -> Self {
-        let config = turn.config;
+    fn boot(durable: Durable, ctx: &mut StepContext<'_>) -> Self {
+        let config = ctx.config;
         let machine = match &durable.snapshot {
             Some(machine) => Machine::clone(machine),
             None => Machine::new(config.machine),
         };
-        let (chosen, known) = (durable.log.base().index, durable.chosen);
-        let again = durable != Durable::default();
-        let (told, ahead, bound) = (Told::default(), BTreeSet::new(), (LocalTime(0), None));
-        let mut node = Node { durable, told, chosen, machine, ahead, bound };
+        let (chosen_through, known) = (durable.log.base().index, durable.chosen);
+        let is_restart = durable != Durable::default();
+        let (reported_chosen, executed_after_gap, granted_lease) =
+            (ChosenSlotsReport::default(), BTreeSet::new(), (LocalTime(0), None));
+        let mut node =
+            Node { durable, reported_chosen, chosen_through, machine, executed_after_gap, granted_lease };
         let promised = node.promised();
-        if again {
-            turn.because(Why::Restart { promised, chosen: known, last: node.last_held() });
+        if is_restart {
+            ctx.because(Why::Restart { promised, chosen: known, last: node.last_filled_slot() });
             // After a restart the node does not know whether it has granted a lease.
-            node.bind(config, turn.now, None);
+            node.grant_lease(config, ctx.now, None);
         } else {
-            turn.because(Why::Start {});
+            ctx.because(Why::Start {});
         }
-        turn.set_timer(Timer::Election, config.set.election);
-        for slot in (chosen + 1).through(known) {
+        ctx.set_timer(Timer::Election, config.set.election);
+        for slot in (chosen_through + 1).through(known) {
             let Some(entry) = node.durable.log.get(slot).copied() else { break };
-            node.settle(turn, slot, entry.command, None);
+            node.execute_slot(ctx, slot, entry.command, None);
         }
-        Self { me: turn.me, node, role: Role::Follower { leader: None } }
+        Self { me: ctx.me, node, role: Role::Follower { leader: None } }
     }
 
-    fn lead(&mut self, turn: &mut Turn<'_>) {
-        turn.set_timer(Timer::Election, crate::model::Span(0));
+    fn lead(&mut self, ctx: &mut StepContext<'_>) {
+        ctx.set_timer(Timer::Election, crate::model::Span(0));
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match input {
             Input::Message { from, message } => {
-                if self.passes_gate(turn, from, &message) {
-                    self.on_message(turn, from, message);
+                if self.admit_message(ctx, from, &message) {
+                    self.on_message(ctx, from, message);
                 }
             }
-            Input::Timer(timer) => self.on_timer(turn, timer),
-            Input::Request { id, op } => self.on_request(turn, id, op),
+            Input::Timer(timer) => self.on_timer(ctx, timer),
+            Input::Request { id, op } => self.on_request(ctx, id, op),
         }
     }
 
@@ -117,7 +120,7 @@ impl Protocol for MultiPaxos {
             leads,
             log: Some(&self.node.durable.log),
             beyond: Some(&self.node.durable.beyond),
-            commit: self.node.chosen,
+            commit: self.node.chosen_through,
             ..Inspection::default()
         }
     }
@@ -126,13 +129,13 @@ impl Protocol for MultiPaxos {
         super::picture::layout()
     }
 
-    fn gathering(&self, _config: &Config) -> Option<Gathering> {
+    fn gathering(&self, _config: &Config) -> Option<QuorumProgress> {
         let (phase, tally) = match &self.role {
             Role::Follower { .. } => return None,
             Role::Candidate(role) => (role.promises.phase(), &role.promises),
             Role::Leader(role) => (ACCEPT, &role.open.values().find(|proposal| !proposal.chosen)?.accepts),
         };
-        Some(Gathering {
+        Some(QuorumProgress {
             phase: phase as u8,
             epoch: self.node.promised().bits(),
             yes: tally.yes(),
@@ -150,12 +153,12 @@ impl Protocol for MultiPaxos {
         })
     }
 
-    fn fields(&self, _config: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, _config: &Config, out: &mut Vec<InspectorField>) {
         fields! { out;
             Disk "promised" = self.node.promised(),
-            Disk "last slot" = self.node.last_held(),
+            Disk "last slot" = self.node.last_filled_slot(),
             Disk "chosen, on disk" = self.node.durable.chosen,
-            Memory "chosen up to" = self.node.chosen,
+            Memory "chosen up to" = self.node.chosen_through,
         }
         match &self.role {
             Role::Follower { leader } => fields! { out; Memory "leader" = *leader },
@@ -171,7 +174,7 @@ impl Protocol for MultiPaxos {
         }
     }
 
-    fn cells(&self, _config: &Config, out: &mut Vec<Cell>) {
+    fn cells(&self, _config: &Config, out: &mut Vec<StateCell>) {
         self.node.machine.cells(out);
     }
 }
@@ -179,35 +182,35 @@ impl Protocol for MultiPaxos {
 impl MultiPaxos {
     /// Returns whether the message's ballot allows it to be handled. Ballots below the promised ballot are rejected
     /// (P1a). Only a ballot's owner may use it, and a reply counts only for its own ballot.
-    fn passes_gate(&mut self, turn: &mut Turn<'_>, from: NodeId, message: &Message) -> bool {
+    fn admit_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: &Message) -> bool {
         let (ballot, promised) = (message.ballot(), self.node.promised());
         match message {
             Message::Prepare(_) | Message::Accept(_) | Message::Heartbeat(_) => {
-                if ballot.node() != from || from == turn.me {
-                    turn.because(Why::IgnoreStranger { from, ballot });
+                if ballot.node() != from || from == ctx.me {
+                    ctx.because(Why::IgnoreStranger { from, ballot });
                     return false;
                 }
                 if ballot < promised {
-                    turn.because(Why::Refuse { from, ballot, promised });
-                } else if matches!(message, Message::Prepare(_)) && self.is_bound(turn, from) {
-                    turn.because(Why::RefuseBound { from, ballot, promised });
+                    ctx.because(Why::Refuse { from, ballot, promised });
+                } else if matches!(message, Message::Prepare(_)) && self.is_bound_by_lease(ctx, from) {
+                    ctx.because(Why::RefuseBound { from, ballot, promised });
                 } else {
                     return true;
                 }
-                turn.send(from, Nack { ballot, promised });
+                ctx.send(from, Nack { ballot, promised });
                 false
             }
             Message::Nack(Nack { promised: higher, .. }) if *higher > promised => {
                 // Other nodes may have promised the higher ballot, so only a ballot above it can succeed.
-                turn.because(Why::HearHigher { from, ballot: *higher, mine: promised });
-                self.give_way(turn, *higher, from);
-                turn.persist(&mut self.node.durable, Write::Promised(*higher));
+                ctx.because(Why::HearHigher { from, ballot: *higher, mine: promised });
+                self.yield_to_higher_ballot(ctx, *higher, from);
+                ctx.persist(&mut self.node.durable, Write::Promised(*higher));
                 false
             }
             Message::Nack(_) | Message::Promise(_) | Message::Accepted(_) | Message::Heard(_) => {
-                let current = ballot == promised && ballot.node() == turn.me;
+                let current = ballot == promised && ballot.node() == ctx.me;
                 if !current {
-                    turn.because(Why::IgnoreLate { from, ballot });
+                    ctx.because(Why::IgnoreLate { from, ballot });
                 }
                 current
             }
@@ -215,89 +218,89 @@ impl MultiPaxos {
         }
     }
 
-    fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {
+    fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
         let ballot = message.ballot();
         let Self { node, role, .. } = self;
         match (role, message) {
             // The acceptor and learner, independent of the role as a proposer.
-            (_, Message::Prepare(ask)) => self.on_prepare(turn, from, &ask),
-            (_, Message::Accept(ask)) => self.on_accept(turn, &ask),
-            (_, Message::Heartbeat(beat)) => self.on_heartbeat(turn, &beat),
-            (_, Message::Learn(ask)) => node.on_learn(turn, from, ask.first),
+            (_, Message::Prepare(request)) => self.on_prepare(ctx, from, &request),
+            (_, Message::Accept(request)) => self.on_accept(ctx, &request),
+            (_, Message::Heartbeat(heartbeat)) => self.on_heartbeat(ctx, &heartbeat),
+            (_, Message::Learn(request)) => node.on_learn(ctx, from, request.first),
 
             // The proposer.
             (Role::Candidate(candidate), Message::Promise(promise)) => {
-                if candidate.on_promise(node, turn, from, &promise) {
+                if candidate.on_promise(node, ctx, from, &promise) {
                     let (promises, reports) =
                         (candidate.promises.yes(), std::mem::take(&mut candidate.reports));
-                    self.become_leader(turn, promises, &reports);
+                    self.become_leader(ctx, promises, &reports);
                 }
             }
             (Role::Candidate(candidate), Message::Nack(_)) => {
-                if candidate.on_bound(turn, from, ballot) {
-                    self.become_follower(turn, None);
+                if candidate.on_lease_rejection(ctx, from, ballot) {
+                    self.become_follower(ctx, None);
                 }
             }
-            (Role::Leader(leader), Message::Accepted(answer)) => leader.on_accepted(node, turn, from, answer),
-            (Role::Leader(leader), Message::Heard(answer)) => leader.on_heard(turn, from, answer),
+            (Role::Leader(leader), Message::Accepted(answer)) => leader.on_accepted(node, ctx, from, answer),
+            (Role::Leader(leader), Message::Heard(answer)) => leader.on_heartbeat_ack(ctx, from, answer),
 
             // The learner. A leader already knows all chosen slots from phase 1.
             (Role::Follower { .. } | Role::Candidate(_), Message::Chosen(chosen)) => {
-                self.on_chosen(turn, from, &chosen.slots);
+                self.on_chosen(ctx, from, &chosen.slots);
             }
             (Role::Follower { .. } | Role::Candidate(_), Message::Snapshot(snapshot)) => {
-                self.on_snapshot(turn, from, &snapshot);
+                self.on_snapshot(ctx, from, &snapshot);
             }
             (Role::Leader(_), Message::Chosen(_) | Message::Snapshot(_))
             | (_, Message::Promise(_) | Message::Nack(_) | Message::Accepted(_) | Message::Heard(_)) => {
-                turn.because(Why::IgnoreLate { from, ballot });
+                ctx.because(Why::IgnoreLate { from, ballot });
             }
         }
     }
 
-    fn on_timer(&mut self, turn: &mut Turn<'_>, timer: Timer) {
+    fn on_timer(&mut self, ctx: &mut StepContext<'_>, timer: Timer) {
         match (&mut self.role, timer) {
             (Role::Follower { .. } | Role::Candidate(_), Timer::Election) => {
-                self.on_election_timeout(turn);
+                self.on_election_timeout(ctx);
             }
             (Role::Leader(leader), Timer::Heartbeat) => {
-                if leader.on_heartbeat_timer(&mut self.node, turn).is_break() {
-                    self.make_room(turn);
+                if leader.on_heartbeat_timer(&mut self.node, ctx).is_break() {
+                    self.step_down(ctx);
                 }
             }
             // A user can fire any timer, even one that was never set.
             (Role::Leader(_), Timer::Election)
             | (Role::Follower { .. } | Role::Candidate(_), Timer::Heartbeat) => {
-                turn.because(Why::IgnoreTimer {});
+                ctx.because(Why::IgnoreTimer {});
             }
         }
     }
 
-    fn on_request(&mut self, turn: &mut Turn<'_>, id: RequestId, op: Op) {
+    fn on_request(&mut self, ctx: &mut StepContext<'_>, id: RequestId, op: Op) {
         let leader = match &mut self.role {
-            Role::Leader(leader) => return leader.on_client_request(&mut self.node, turn, id, op),
+            Role::Leader(leader) => return leader.on_client_request(&mut self.node, ctx, id, op),
             Role::Follower { leader } => *leader,
             Role::Candidate(_) => None,
         };
-        turn.because(leader.map_or(Why::NoLeader {}, |leader| Why::Redirect { leader }));
-        turn.reply(id, Outcome::Redirect(leader));
+        ctx.because(leader.map_or(Why::NoLeader {}, |leader| Why::Redirect { leader }));
+        ctx.reply(id, Outcome::Redirect(leader));
     }
 
     /// Stops proposing, because there is a higher ballot.
-    pub(super) fn give_way(&mut self, turn: &mut Turn<'_>, ballot: Ballot, to: NodeId) {
+    pub(super) fn yield_to_higher_ballot(&mut self, ctx: &mut StepContext<'_>, ballot: Ballot, to: NodeId) {
         let mine = self.node.promised();
         match self.role {
             Role::Follower { .. } => {}
-            Role::Candidate(_) => turn.because(Why::GiveUp { to, ballot, mine }),
-            Role::Leader(_) => turn.because(Why::StepDown { to, ballot, mine }),
+            Role::Candidate(_) => ctx.because(Why::GiveUp { to, ballot, mine }),
+            Role::Leader(_) => ctx.because(Why::StepDown { to, ballot, mine }),
         }
-        self.become_follower(turn, None);
+        self.become_follower(ctx, None);
     }
 
-    pub(super) fn become_follower(&mut self, turn: &mut Turn<'_>, leader: Option<NodeId>) {
+    pub(super) fn become_follower(&mut self, ctx: &mut StepContext<'_>, leader: Option<NodeId>) {
         if let Role::Leader(_) = self.role {
-            turn.cancel_timer(Timer::Heartbeat);
-            turn.set_timer(Timer::Election, turn.config.set.election);
+            ctx.cancel_timer(Timer::Heartbeat);
+            ctx.set_timer(Timer::Election, ctx.config.set.election);
         }
         self.role = Role::Follower { leader };
     }
@@ -308,7 +311,7 @@ impl MultiPaxos {
     /// Panics if an invariant is violated, which indicates a bug in this module.
     pub fn invariants(&self, config: &Config) {
         let Self { me, node, role } = self;
-        node.invariants(config);
+        node.assert_invariants(config);
         match role {
             Role::Follower { leader } => assert_ne!(*leader, Some(*me), "follows itself"),
             Role::Candidate(candidate) => {
@@ -317,7 +320,7 @@ impl MultiPaxos {
             }
             Role::Leader(leader) => {
                 assert_eq!(node.promised().node(), *me, "leads another's ballot");
-                leader.invariants(node, config);
+                leader.assert_invariants(node, config);
             }
         }
     }
@@ -330,23 +333,23 @@ impl Node {
     }
 
     /// The last slot in which the node has a command.
-    pub(super) fn last_held(&self) -> Index {
+    pub(super) fn last_filled_slot(&self) -> Index {
         let beyond = self.durable.beyond.last_key_value().map(|(slot, _)| *slot);
         beyond.unwrap_or(self.durable.log.last_index())
     }
 
-    fn invariants(&self, config: &Config) {
-        let Self { durable, chosen, told, .. } = self;
-        assert!(*chosen <= durable.log.last_index(), "has executed what it does not have");
-        assert!(durable.chosen <= *chosen, "knew more than it does");
-        assert!(durable.log.base().index <= *chosen, "has compacted what it has not executed");
+    fn assert_invariants(&self, config: &Config) {
+        let Self { durable, chosen_through, reported_chosen, .. } = self;
+        assert!(*chosen_through <= durable.log.last_index(), "has executed what it does not have");
+        assert!(durable.chosen <= *chosen_through, "knew more than it does");
+        assert!(durable.log.base().index <= *chosen_through, "has compacted what it has not executed");
         let compacted = durable.log.base().index > Index(0);
         assert_eq!(compacted, durable.snapshot.is_some(), "slots are gone without a trace");
         let gap = durable.log.last_index() + 1;
         assert!(durable.beyond.keys().all(|slot| *slot > gap), "a gap that is none");
         let highest = durable.held_from(Index(1)).map(|(_, entry)| entry.term).max().unwrap_or_default();
         assert!(highest <= self.promised().into(), "has accepted above its promise");
-        assert!(told.ballot <= self.promised(), "was told by a leader that it does not know");
-        assert!(self.ahead.is_empty() || config.flaws.skips_gaps, "has skipped a gap");
+        assert!(reported_chosen.ballot <= self.promised(), "was told by a leader that it does not know");
+        assert!(self.executed_after_gap.is_empty() || config.flaws.skips_gaps, "has skipped a gap");
     }
 }

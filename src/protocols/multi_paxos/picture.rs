@@ -1,15 +1,15 @@
 //! The diagram layout for Multi-Paxos: a ring of servers next to their logs, which may have gaps.
 
 use super::{ACCEPT, PREPARE};
-use crate::model::picture::{Label, Layout};
+use crate::model::picture::{Layout, MessageLabelTemplate};
 
-const LABELS: &[Label] = &[
-    Label::new("Prepare", text!("prepare {ballot}, slots {first}…")),
-    Label::new("Promise", text!("promise {ballot}, had {slots}")),
-    Label::new("Promise", text!("promise {ballot}")),
-    Label::new("Accept", text!("accept {value} in slot {slot}")),
-    Label::new("Accepted", text!("accepted slot {slot}")),
-    Label::new("Nack", text!("no: promised {promised}")),
+const LABELS: &[MessageLabelTemplate] = &[
+    MessageLabelTemplate::new("Prepare", text!("prepare {ballot}, slots {first}…")),
+    MessageLabelTemplate::new("Promise", text!("promise {ballot}, had {slots}")),
+    MessageLabelTemplate::new("Promise", text!("promise {ballot}")),
+    MessageLabelTemplate::new("Accept", text!("accept {value} in slot {slot}")),
+    MessageLabelTemplate::new("Accepted", text!("accepted slot {slot}")),
+    MessageLabelTemplate::new("Nack", text!("no: promised {promised}")),
 ];
 
 pub(super) fn layout() -> Layout {

@@ -1,40 +1,44 @@
 //! A coverage check that detects when a leader's command is executed without one of its earlier commands.
 
 use crate::check::Sometimes;
-use crate::model::{Entry, Index, Inspection, NodeId, PropertyWord, RequestId};
-use crate::sim::{Nodes, Step};
+use crate::model::{Entry, Index, Inspection, NodeId, PropertySpec, RequestId};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::LeaderOrderBroken as Overtaken;
 
 /// Detects that a node executes a leader's command without having executed a command that the same leader proposed
 /// earlier in the same epoch. Agreement allows this, but primary order (Zab, §III-A) does not.
 ///
 /// A command belongs to the leader that proposed it first, even if others propose it again.
 #[derive(Clone, Debug, Default)]
-pub struct Overtaken {
+pub struct LeaderOrderBroken {
     /// For each command, the epoch of its first leader, and the number of commands which that leader
     /// had proposed before it.
-    first: BTreeMap<RequestId, (u32, u32)>,
+    first_proposals: BTreeMap<RequestId, (u32, u32)>,
     /// The number of commands that the leader of each epoch has proposed.
-    proposed: BTreeMap<u32, u32>,
+    proposal_counts: BTreeMap<u32, u32>,
     /// For each node, the last epoch that it led and the last log index scanned for proposals in that epoch.
-    read: Vec<(u32, Index)>,
+    scan_positions: Vec<(u32, Index)>,
     /// For each (node, epoch), the 1-based position of the furthest command that the node has executed, in the
     /// order in which that epoch's leader proposed them.
-    executed: BTreeMap<(NodeId, u32), u32>,
+    executed_counts: BTreeMap<(NodeId, u32), u32>,
     /// The last slot that each node has executed.
-    slots: Vec<Index>,
+    last_executed_slots: Vec<Index>,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static LEADER_ORDER_LOST: PropertySpec = PropertySpec {
     id: "leader-order-lost",
     name: text!("Leader order is broken"),
     statement: text!("a command is executed even though an earlier command from the same leader was not"),
 };
 
-impl Overtaken {
+impl LeaderOrderBroken {
     /// Records the commands that the node has newly proposed as a leader.
-    fn read(&mut self, now: &Inspection<'_>, node: NodeId) {
-        let (Some(log), Some(read)) = (now.log, self.read.get_mut(node.index())) else { return };
+    fn record_new_proposals(&mut self, now: &Inspection<'_>, node: NodeId) {
+        let (Some(log), Some(read)) = (now.log, self.scan_positions.get_mut(node.index())) else { return };
         if !now.leads {
             return;
         }
@@ -44,8 +48,9 @@ impl Overtaken {
             let own =
                 log.get(index).filter(|entry| entry.term.0 == now.epoch && entry.command.request.seq != 0);
             let Some(entry) = own else { continue };
-            let count = self.proposed.entry(now.epoch).or_default();
-            if let std::collections::btree_map::Entry::Vacant(place) = self.first.entry(entry.command.request)
+            let count = self.proposal_counts.entry(now.epoch).or_default();
+            if let std::collections::btree_map::Entry::Vacant(place) =
+                self.first_proposals.entry(entry.command.request)
             {
                 place.insert((now.epoch, *count));
                 *count += 1;
@@ -54,26 +59,26 @@ impl Overtaken {
     }
 }
 
-impl Sometimes for Overtaken {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+impl Sometimes for LeaderOrderBroken {
+    fn word(&self) -> &'static PropertySpec {
+        &LEADER_ORDER_LOST
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &Step<'_>) -> bool {
-        self.read.resize(nodes.count(), (0, Index(0)));
-        self.slots.resize(nodes.count(), Index(0));
+    fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &ObservedStep<'_>) -> bool {
+        self.scan_positions.resize(nodes.count(), (0, Index(0)));
+        self.last_executed_slots.resize(nodes.count(), Index(0));
         let node = step.node;
         if step.booted {
-            self.slots[node.index()] = Index(0);
-            self.executed.retain(|(known, _), _| *known != node);
+            self.last_executed_slots[node.index()] = Index(0);
+            self.executed_counts.retain(|(known, _), _| *known != node);
         }
-        self.read(now, node);
+        self.record_new_proposals(now, node);
         let mut overtaken = false;
         for (slot, Entry { command, .. }) in step.decided {
             // After a snapshot it is not known which commands it contains.
-            let follows = std::mem::replace(&mut self.slots[node.index()], *slot) + 1 == *slot;
-            let Some((epoch, before)) = self.first.get(&command.request).copied() else { continue };
-            let count = self.executed.entry((node, epoch)).or_default();
+            let follows = std::mem::replace(&mut self.last_executed_slots[node.index()], *slot) + 1 == *slot;
+            let Some((epoch, before)) = self.first_proposals.get(&command.request).copied() else { continue };
+            let count = self.executed_counts.entry((node, epoch)).or_default();
             overtaken |= follows && before > *count;
             *count = (before + 1).max(*count);
         }
@@ -88,14 +93,14 @@ impl Sometimes for Overtaken {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, entry};
+    use crate::check::stage::{FakeCluster, entry};
 
     /// A leader proposes three commands, another leader proposes some of them again, and
     /// a node executes these.
     fn executed(values: &[u32]) -> bool {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
-        let mut property = Overtaken::default();
-        let mut look = |stage: &Stage, node: u8, decided: &[(Index, Entry)]| {
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
+        let mut property = LeaderOrderBroken::default();
+        let mut look = |stage: &FakeCluster, node: u8, decided: &[(Index, Entry)]| {
             let step = stage.step(node, decided);
             property.observe(stage, &stage.inspect(step.node), &step)
         };

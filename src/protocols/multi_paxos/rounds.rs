@@ -1,34 +1,34 @@
 //! The rounds of Multi-Paxos and their labels in sequence diagrams.
 
 use super::{ACCEPT, PREPARE};
-use crate::model::rounds::{Ending, Needs, RoundKind, RoundTable};
+use crate::model::rounds::{RequiredReplies, RoundEndCondition, RoundKind, RoundTable};
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[
         RoundKind {
-            grants: &["Promise"],
-            refusals: &["Nack", "Refuse", "RefuseBound"],
-            subject: &["ballot"],
-            needs: Needs::Quorum(PREPARE),
-            opens: &["Prepare"],
-            counts: &["CountPromise", "CountReport"],
-            wins: &["BecomeLeader"],
-            loses: &["AwaitLease"],
-            ends_with: Ending::Role,
+            granting_replies: &["Promise"],
+            rejections: &["Nack", "Refuse", "RefuseBound"],
+            identifying_args: &["ballot"],
+            required_replies: RequiredReplies::Quorum(PREPARE),
+            round_start_rules: &["Prepare"],
+            vote_counting_rules: &["CountPromise", "CountReport"],
+            quorum_reached_rules: &["BecomeLeader"],
+            round_failed_rules: &["AwaitLease"],
+            end_condition: RoundEndCondition::EpochOrRoleChange,
             ..RoundKind::new(text!("Prepare {ballot}"), &["Prepare"])
         },
         RoundKind {
-            grants: &["Accepted"],
-            refusals: &["Nack", "Refuse"],
-            subject: &["ballot", "slot"],
-            needs: Needs::Quorum(ACCEPT),
-            counts: &["CountAccepted"],
-            wins: &["Choose", "ChooseBehindGap"],
-            ends_with: Ending::Epoch,
+            granting_replies: &["Accepted"],
+            rejections: &["Nack", "Refuse"],
+            identifying_args: &["ballot", "slot"],
+            required_replies: RequiredReplies::Quorum(ACCEPT),
+            vote_counting_rules: &["CountAccepted"],
+            quorum_reached_rules: &["Choose", "ChooseBehindGap"],
+            end_condition: RoundEndCondition::EpochChange,
             ..RoundKind::new(text!("Accept {value}, slot {slot}"), &["Accept"])
         },
     ],
-    notes: &[
+    rule_notes: &[
         (&["Prepare"], text!("times out")),
         (&["PromiseReporting"], text!("has {reported} slots")),
         (&["Refuse"], text!("promised {promised}")),

@@ -1,9 +1,9 @@
 //! The static description of the protocol: its phases, roles, timers and settings, with their display names.
 
 use super::{Message, Why};
-use crate::machines::{MACHINE, Offered};
+use crate::machines::{MACHINE, MachineChoice};
 use crate::model::declare::{flaws, number, phases, range, roles, settings, span, switch, timers};
-use crate::model::{ArgKind, Epoch, MeetRule, Source, Span, SpanRange, Spec};
+use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, Span, SpanRange, Spec};
 use crate::papers;
 
 /// The static description of Multi-Paxos.
@@ -16,23 +16,23 @@ pub const SPEC: Spec = Spec {
          once for all slots, so each command takes only one round trip."
     ),
     sources: &[
-        papers::PARLIAMENT,
-        papers::PAXOS,
-        Source {
+        papers::PART_TIME_PARLIAMENT,
+        papers::PAXOS_MADE_SIMPLE,
+        Citation {
             by: "R. van Renesse, D. Altinbuken",
             title: "Paxos Made Moderately Complex, ACM Computing Surveys",
             year: 2015,
         },
-        Source {
+        Citation {
             by: "T. Chandra, R. Griesemer, J. Redstone",
             title: "Paxos Made Live: An Engineering Perspective, PODC",
             year: 2007,
         },
-        papers::FLEXIBLE,
+        papers::FLEXIBLE_PAXOS,
     ],
-    epoch: Epoch { name: text!("epoch", "ballot"), kind: ArgKind::Ballot },
+    epoch: EpochSpec { name: text!("epoch", "ballot"), kind: ArgKind::Ballot },
     phases: PHASES,
-    must_meet: &[MeetRule {
+    must_meet: &[OverlapRequirement {
         a: PREPARE,
         b: ACCEPT,
         why: text!(
@@ -96,7 +96,7 @@ settings! {
         /// The number of executed slots after which a node compacts its log into a snapshot. Set this to 0 to
         /// disable snapshots.
         snapshot: u32 = ("snapshot", "Snapshot after", Switch, number(0..=100_000, 0)),
-        machine: Offered = (MACHINE),
+        machine: MachineChoice = (MACHINE),
     }
 }
 

@@ -1,6 +1,6 @@
 //! The acceptor role, which stores promises and accepted proposals. All of its state is durable.
 
-use super::{Accept, Accepted, Durable, Nack, Prepare, Promise, Turn, Why, Write};
+use super::{Accept, Accepted, Durable, Nack, Prepare, Promise, StepContext, Why, Write};
 use crate::model::{Ballot, Command, NodeId, NodeSet};
 
 /// An acceptor, and the disk that it shares with the proposer of its node.
@@ -10,10 +10,10 @@ pub(super) struct Acceptor {
 }
 
 impl Acceptor {
-    pub(super) fn boot(turn: &mut Turn<'_>, mut disk: Durable) -> Self {
-        let flaws = turn.config.flaws;
+    pub(super) fn boot(ctx: &mut StepContext<'_>, mut disk: Durable) -> Self {
+        let flaws = ctx.config.flaws;
         if disk == Durable::default() {
-            turn.because(Why::Start {});
+            ctx.because(Why::Start {});
             return Self { disk };
         }
         if flaws.reuses_ballot {
@@ -21,10 +21,10 @@ impl Acceptor {
         }
         if flaws.forgets_promise {
             disk = Durable { round: disk.round, ..Durable::default() };
-            turn.because(Why::ForgetPromise {});
+            ctx.because(Why::ForgetPromise {});
         } else {
             let value = disk.accepted.and_then(|(_, command)| command.op.value());
-            turn.because(Why::Restart { promised: disk.promised, value });
+            ctx.because(Why::Restart { promised: disk.promised, value });
         }
         Self { disk }
     }
@@ -37,11 +37,16 @@ impl Acceptor {
         self.disk.accepted
     }
 
-    pub(super) fn on_prepare(&mut self, turn: &mut Turn<'_>, from: NodeId, Prepare { ballot }: Prepare) {
+    pub(super) fn on_prepare(
+        &mut self,
+        turn: &mut StepContext<'_>,
+        from: NodeId,
+        Prepare { ballot }: Prepare,
+    ) {
         let promised = self.disk.promised;
         if ballot < promised {
             turn.because(Why::RefusePrepare { ballot, promised });
-            refuse(turn, from, Nack { ballot, promised });
+            maybe_send_nack(turn, from, Nack { ballot, promised });
             return;
         }
         // The acceptor has already promised this ballot: the message is repeated, or the acceptor promised by
@@ -62,36 +67,36 @@ impl Acceptor {
         turn.send(from, Promise { ballot, accepted });
     }
 
-    pub(super) fn on_accept(&mut self, turn: &mut Turn<'_>, from: NodeId, ask: &Accept) {
-        let Accept { ballot, command } = *ask;
+    pub(super) fn on_accept(&mut self, ctx: &mut StepContext<'_>, from: NodeId, request: &Accept) {
+        let Accept { ballot, command } = *request;
         let (promised, value) = (self.disk.promised, command.op.value());
         // P1a: the safety of the whole protocol depends on this condition.
-        if ballot < promised && !turn.config.flaws.accepts_below_promise {
-            turn.because(Why::RefuseAccept { ballot, promised, value });
-            refuse(turn, from, Nack { ballot, promised });
+        if ballot < promised && !ctx.config.flaws.accepts_below_promise {
+            ctx.because(Why::RefuseAccept { ballot, promised, value });
+            maybe_send_nack(ctx, from, Nack { ballot, promised });
             return;
         }
         if self.disk.accepted == Some((ballot, command)) {
-            turn.because(Why::AcceptAgain { ballot, value });
+            ctx.because(Why::AcceptAgain { ballot, value });
         } else {
-            turn.persist(&mut self.disk, Write::Accepted(ballot, command));
+            ctx.persist(&mut self.disk, Write::Accepted(ballot, command));
             if ballot < promised {
-                turn.because(Why::AcceptBelowPromise { ballot, promised, value });
+                ctx.because(Why::AcceptBelowPromise { ballot, promised, value });
             } else {
-                turn.because(Why::Accept { ballot, value });
+                ctx.because(Why::Accept { ballot, value });
             }
         }
-        let to = turn.config.learners.or(NodeSet::only(from));
-        turn.tell(to, Accepted { ballot, command });
+        let to = ctx.config.learners.or(NodeSet::only(from));
+        ctx.broadcast(to, Accepted { ballot, command });
     }
 
     /// Replies to a learner's query with the last accepted proposal, if any (Paxos Made Simple §2.3).
-    pub(super) fn on_learn(&self, turn: &mut Turn<'_>, from: NodeId) {
+    pub(super) fn on_learn(&self, ctx: &mut StepContext<'_>, from: NodeId) {
         match self.disk.accepted {
-            None => turn.because(Why::NothingAccepted { to: from }),
+            None => ctx.because(Why::NothingAccepted { to: from }),
             Some((ballot, command)) => {
-                turn.because(Why::TellLearner { to: from, ballot, value: command.op.value() });
-                turn.send(from, Accepted { ballot, command });
+                ctx.because(Why::TellLearner { to: from, ballot, value: command.op.value() });
+                ctx.send(from, Accepted { ballot, command });
             }
         }
     }
@@ -99,8 +104,8 @@ impl Acceptor {
 
 /// Sends a nack if nacks are enabled. This is only an optimisation, because the proposer otherwise abandons the
 /// ballot after a timeout.
-fn refuse(turn: &mut Turn<'_>, to: NodeId, nack: Nack) {
-    if turn.config.set.nack {
-        turn.send(to, nack);
+fn maybe_send_nack(ctx: &mut StepContext<'_>, to: NodeId, nack: Nack) {
+    if ctx.config.settings.nack {
+        ctx.send(to, nack);
     }
 }

@@ -1,17 +1,19 @@
 //! The catalogue entry for Paxos: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::{ACCEPT, PREPARE, Paxos, Set};
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, StateKind, scenarios};
+use crate::catalogue::{
+    Details, Listed, Problem, ProtocolSummary, SandboxDefaults, StartingStateKind, scenarios,
+};
 use crate::check::linear::Model;
 use crate::check::{
-    AGREEMENT, Agreement, Answered, Answers, ChosenStable, Contended, Decides, Goals, Ground, KnownToAll,
-    P2c, Point, Spreads, Validity,
+    AGREEMENT, Agreement, ChosenStable, ClientAnswered, CompetingBallots, CoveragePoint, Goals, KnownToAll,
+    P2c, ProgressRequirements, TimelyDecision, TimelyPropagation, TimelyReplies, Validity,
 };
 use crate::model::{NodeSet, Protocol, SettingValue, Span};
 
 impl Listed for Paxos {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!("about.problem", "getting several nodes to agree permanently on one value"),
             solves: &[Problem::Value],
             guarantees: text!(
@@ -43,7 +45,7 @@ impl Listed for Paxos {
         },
         properties: || {
             vec![
-                Box::new(Agreement::new(&AGREEMENT).resting_on(PREPARE, ACCEPT)),
+                Box::new(Agreement::new(&AGREEMENT).requiring_overlap(PREPARE, ACCEPT)),
                 Box::new(ChosenStable::new(PREPARE, ACCEPT)),
                 Box::new(P2c::new(PREPARE)),
                 Box::new(Validity::new()),
@@ -58,21 +60,24 @@ impl Listed for Paxos {
             let learn = set.learn.most.0;
             Goals {
                 eventually: vec![
-                    (Box::new(Decides::new(GROUND)), Span(4 * retry)),
+                    (Box::new(TimelyDecision::new(PROGRESS_REQUIREMENTS)), Span(4 * retry)),
                     // A learner asks three times, and then proposes in order to learn.
-                    (Box::new(Spreads::new(GROUND, learners)), Span(4 * learn + 4 * retry)),
-                    (Box::new(Answers::new(GROUND)), Span(4 * retry + learn)),
+                    (
+                        Box::new(TimelyPropagation::new(PROGRESS_REQUIREMENTS, learners)),
+                        Span(4 * learn + 4 * retry),
+                    ),
+                    (Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS)), Span(4 * retry + learn)),
                 ],
                 sometimes: vec![
-                    Box::new(Point::decided(false)),
-                    Box::new(Contended),
+                    Box::new(CoveragePoint::decided(false)),
+                    Box::new(CompetingBallots),
                     Box::new(KnownToAll::default()),
-                    Box::new(Answered),
+                    Box::new(ClientAnswered),
                 ],
             }
         },
         model: Some(Model::Once),
-        state: Some(StateKind::Paxos),
+        starting_state_kind: Some(StartingStateKind::Paxos),
         scenarios: scenarios![
             "paxos/" in "scenarios/":
             "adopts",
@@ -88,13 +93,13 @@ impl Listed for Paxos {
             "answers-latecomers",
         ],
         keywords: "Synod single-decree Lamport",
-        sandbox: Sandbox::asymmetric(&[0, 0, 1, 1, 1], 3)
-            .with(const { &[("proposers", SettingValue::Number(2))] }),
+        sandbox: SandboxDefaults::asymmetric(&[0, 0, 1, 1, 1], 3)
+            .with_settings(const { &[("proposers", SettingValue::Number(2))] }),
         ..Details::of::<Self>()
     };
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[(PREPARE, Paxos::SPEC.phases[PREPARE].name), (ACCEPT, Paxos::SPEC.phases[ACCEPT].name)],
     epoch: Paxos::SPEC.epoch,
     torn: None,

@@ -87,15 +87,15 @@ pub use why::Why;
 
 use crate::model::declare::fields;
 use crate::model::{
-    self, Arg, ArgKind, Ballot, Cell, CellState, Command, Field, Gathering, Input, Inspection, Key,
-    LocalTime, NodeId, NodeSet, Op, OutageCause, Outcome, Protocol, Setup, Spec, WritePath,
+    self, Arg, ArgKind, Ballot, CellState, Command, Input, Inspection, InspectorField, Key, LocalTime,
+    NodeId, NodeSet, Op, OutageCause, Outcome, Protocol, QuorumProgress, Setup, Spec, StateCell, WritePath,
 };
 use crate::quorum::Rule;
 use acceptor::Acceptor;
 use learner::Learner;
 use proposer::Proposer;
 
-type Turn<'a> = model::Turn<'a, Paxos>;
+type StepContext<'a> = model::StepContext<'a, Paxos>;
 
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -126,7 +126,7 @@ pub struct Config {
     proposers: NodeSet,
     acceptors: NodeSet,
     learners: NodeSet,
-    set: Set,
+    settings: Set,
     flaws: Flaws,
 }
 
@@ -149,54 +149,54 @@ impl Protocol for Paxos {
     const BY_QUORUM: bool = true;
 
     fn configure(setup: &Setup<'_>) -> Config {
-        let (rule, set) = (setup.rule.clone(), Set::of(setup.settings));
+        let (rule, settings) = (setup.rule.clone(), Set::of(setup.settings));
         let nodes = rule.nodes() as u32;
-        let proposers = set.proposers.clamp(1, nodes.max(1));
-        let deaf = nodes.saturating_sub(set.learners.max(1));
+        let proposers = settings.proposers.clamp(1, nodes.max(1));
+        let non_learners = nodes.saturating_sub(settings.learners.max(1));
         Config {
             proposers: NodeId::all(proposers as usize).collect(),
             acceptors: rule.voters(),
-            learners: NodeId::all(rule.nodes()).skip(deaf as usize).collect(),
+            learners: NodeId::all(rule.nodes()).skip(non_learners as usize).collect(),
             flaws: Flaws::of(setup.settings),
-            set,
+            settings,
             rule,
         }
     }
 
-    fn boot(durable: Durable, turn: &mut Turn<'_>) -> Self {
-        let Turn { me, config, .. } = *turn;
-        let acceptor = Acceptor::boot(turn, durable);
+    fn boot(durable: Durable, ctx: &mut StepContext<'_>) -> Self {
+        let StepContext { me, config, .. } = *ctx;
+        let acceptor = Acceptor::boot(ctx, durable);
         if config.flaws.reuses_ballot && acceptor.promised() > Ballot::ZERO {
-            turn.because(Why::ForgetBallots {});
+            ctx.because(Why::ForgetBallots {});
         }
-        let proposer = Proposer::boot(turn, acceptor.promised());
+        let proposer = Proposer::boot(ctx, acceptor.promised());
         let mut learner = Learner::default();
         if config.learners.contains(me) {
-            learner.boot(turn);
+            learner.boot(ctx);
         }
         Self { me, acceptor, proposer, learner }
     }
 
-    fn set_initial(&mut self, nodes: &[model::InitialNode], _turn: &mut Turn<'_>) {
+    fn set_initial(&mut self, nodes: &[model::InitialNode], _turn: &mut StepContext<'_>) {
         model::Durable::set_initial(&mut self.acceptor.disk, nodes, self.me);
-        self.proposer.heard(self.acceptor.promised());
+        self.proposer.observe_ballot(self.acceptor.promised());
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match input {
-            Input::Message { from, message } => self.on_message(turn, from, message),
+            Input::Message { from, message } => self.on_message(ctx, from, message),
             Input::Timer(Timer::Retry) => {
-                self.proposer.on_retry(turn, &mut self.acceptor.disk);
+                self.proposer.on_retry(ctx, &mut self.acceptor.disk);
             }
-            Input::Timer(Timer::Learn) => self.on_learn_timer(turn),
-            Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
+            Input::Timer(Timer::Learn) => self.on_learn_timer(ctx),
+            Input::Request { id, op } => self.on_request(ctx, Command { request: id, op }),
         }
-        self.invariants();
+        self.assert_invariants();
     }
 
     fn write_path(&self, _config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
-        let obstacle = (self.proposer.lost() > 1).then_some(OutageCause::CompetingProposers);
-        WritePath { obstacle, ..WritePath::QUORUM }
+        let blocked_by = (self.proposer.failed_rounds() > 1).then_some(OutageCause::CompetingProposers);
+        WritePath { blocked_by, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {
@@ -224,14 +224,14 @@ impl Protocol for Paxos {
     }
 
     fn card(&self, config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
-        picture::card(self, config, card);
+        picture::fill_card(self, config, card);
     }
 
-    fn gathering(&self, _config: &Config) -> Option<Gathering> {
-        self.proposer.gathering()
+    fn gathering(&self, _config: &Config) -> Option<QuorumProgress> {
+        self.proposer.quorum_progress()
     }
 
-    fn fields(&self, config: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, config: &Config, out: &mut Vec<InspectorField>) {
         let value = |command: Option<Command>| command.and_then(|command| command.op.value());
         let accepted = self.acceptor.accepted();
         if config.acceptors.contains(self.me) {
@@ -246,8 +246,8 @@ impl Protocol for Paxos {
                 Disk "last round" = self.acceptor.disk.round,
                 Memory "proposing in ballot" = self.proposer.ballot(),
                 Memory "proposed value" = value(self.proposer.proposed().map(|(_, command)| command)),
-                Memory "clients waiting" = self.proposer.waiting(),
-                Memory "rounds lost in a row" = self.proposer.lost(),
+                Memory "clients waiting" = self.proposer.pending_request_count(),
+                Memory "rounds lost in a row" = self.proposer.failed_rounds(),
             }
         }
         if config.learners.contains(self.me) {
@@ -255,11 +255,11 @@ impl Protocol for Paxos {
         }
     }
 
-    fn cells(&self, _config: &Config, out: &mut Vec<Cell>) {
+    fn cells(&self, _config: &Config, out: &mut Vec<StateCell>) {
         let learned = self.learner.decided();
         let accepted = self.acceptor.accepted();
         let Some(command) = learned.or(accepted.map(|(_, command)| command)) else { return };
-        out.push(Cell {
+        out.push(StateCell {
             group: text!("cell.value", "Value"),
             name: Arg::Word(text!("cell.the-one", "single value")),
             value: Arg::Packed(ArgKind::Value, model::Packed::pack(command.op.value())),
@@ -270,47 +270,47 @@ impl Protocol for Paxos {
 }
 
 impl Paxos {
-    fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {
+    fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
         // The proposer notes the ballots of all messages here, so that its next round is higher than all of
         // them.
-        self.proposer.heard(message.ballot());
+        self.proposer.observe_ballot(message.ballot());
         match message {
-            Message::Prepare(ask) => self.acceptor.on_prepare(turn, from, ask),
+            Message::Prepare(request) => self.acceptor.on_prepare(ctx, from, request),
             Message::Promise(promise) => {
-                self.proposer.on_promise(turn, &mut self.acceptor.disk, from, &promise);
+                self.proposer.on_promise(ctx, &mut self.acceptor.disk, from, &promise);
             }
-            Message::Accept(ask) => self.acceptor.on_accept(turn, from, &ask),
-            Message::Accepted(answer) => self.on_accepted(turn, from, &answer),
-            Message::Nack(nack) => self.proposer.on_nack(turn, from, &nack),
-            Message::Learn(_) => self.acceptor.on_learn(turn, from),
+            Message::Accept(request) => self.acceptor.on_accept(ctx, from, &request),
+            Message::Accepted(answer) => self.on_accepted(ctx, from, &answer),
+            Message::Nack(nack) => self.proposer.on_nack(ctx, from, &nack),
+            Message::Learn(_) => self.acceptor.on_learn(ctx, from),
         }
     }
 
     /// Passes an acceptance to the learner, and to the proposer if it owns the ballot.
-    fn on_accepted(&mut self, turn: &mut Turn<'_>, from: NodeId, answer: &Accepted) {
+    fn on_accepted(&mut self, ctx: &mut StepContext<'_>, from: NodeId, answer: &Accepted) {
         let Accepted { ballot, command } = *answer;
         let mine = self.proposer.proposed().is_some_and(|(own, _)| own == ballot);
         if mine {
-            self.proposer.on_accepted(turn, from, ballot);
+            self.proposer.on_accepted(ctx, from, ballot);
         }
-        if turn.config.learners.contains(self.me) {
-            self.learner.on_accepted(turn, from, ballot, command);
-            self.settle(turn);
+        if ctx.config.learners.contains(self.me) {
+            self.learner.on_accepted(ctx, from, ballot, command);
+            self.finish_if_decided(ctx);
         } else if !mine {
-            turn.because(Why::IgnoredAccepted { from, ballot });
+            ctx.because(Why::IgnoredAccepted { from, ballot });
         }
     }
 
-    fn on_learn_timer(&mut self, turn: &mut Turn<'_>) {
-        self.learner.on_learn_timer(turn);
-        let may = turn.config.proposers.contains(self.me) && self.proposer.is_idle();
-        if may && self.learner.asked_in_vain() {
-            self.learner.asked_anew();
-            self.proposer.find_out(turn, &mut self.acceptor.disk);
+    fn on_learn_timer(&mut self, ctx: &mut StepContext<'_>) {
+        self.learner.on_learn_timer(ctx);
+        let may_propose = ctx.config.proposers.contains(self.me) && self.proposer.is_idle();
+        if may_propose && self.learner.has_exhausted_queries() {
+            self.learner.reset_query_count();
+            self.proposer.propose_to_learn(ctx, &mut self.acceptor.disk);
         }
     }
 
-    fn on_request(&mut self, turn: &mut Turn<'_>, command: Command) {
+    fn on_request(&mut self, ctx: &mut StepContext<'_>, command: Command) {
         match command.op {
             Op::Write { .. } | Op::Read { .. } => {}
             Op::Noop
@@ -324,37 +324,37 @@ impl Paxos {
             | Op::Clock { .. }
             | Op::End { .. }
             | Op::Tree(_) => {
-                turn.because(Why::IgnoredRequest {});
-                turn.reply(command.request, Outcome::Refused);
+                ctx.because(Why::IgnoredRequest {});
+                ctx.reply(command.request, Outcome::Refused);
                 return;
             }
         }
         if self.learner.decided().is_some() {
-            turn.because(Why::AnswerDecided { value: command.op.value() });
-            self.proposer.note(command);
-            self.settle(turn);
-        } else if turn.config.proposers.contains(self.me) {
-            self.proposer.on_request(turn, &mut self.acceptor.disk, command);
+            ctx.because(Why::AnswerDecided { value: command.op.value() });
+            self.proposer.add_pending_request(command);
+            self.finish_if_decided(ctx);
+        } else if ctx.config.proposers.contains(self.me) {
+            self.proposer.on_request(ctx, &mut self.acceptor.disk, command);
         } else {
-            let to = turn.config.proposers.iter().next();
-            turn.because(Why::Redirect { to });
-            turn.reply(command.request, Outcome::Redirect(to));
+            let to = ctx.config.proposers.iter().next();
+            ctx.because(Why::Redirect { to });
+            ctx.reply(command.request, Outcome::Redirect(to));
         }
     }
 
     /// Stops the proposer once the outcome is known.
-    fn settle(&mut self, turn: &mut Turn<'_>) {
+    fn finish_if_decided(&mut self, ctx: &mut StepContext<'_>) {
         if let Some(chosen) = self.learner.decided() {
-            self.proposer.settle(turn, chosen);
+            self.proposer.finish_with_chosen(ctx, chosen);
         }
     }
 
     /// Checks conditions that must always hold, whatever messages arrive.
-    fn invariants(&self) {
+    fn assert_invariants(&self) {
         let own = self.proposer.ballot().map_or(0, Ballot::round);
         debug_assert!(own <= self.acceptor.disk.round, "a ballot is used before it is written");
         debug_assert!(
-            self.learner.decided().is_none() || self.proposer.waiting() == 0,
+            self.learner.decided().is_none() || self.proposer.pending_request_count() == 0,
             "a client waits although the outcome is known"
         );
     }
@@ -389,6 +389,6 @@ impl model::Durable for Durable {
 }
 
 /// Returns the reply to a client that requested `command`, given that `chosen` was chosen.
-fn outcome(command: Command, chosen: Command) -> Outcome {
+fn request_outcome(command: Command, chosen: Command) -> Outcome {
     if command == chosen { Outcome::Done } else { Outcome::Value(chosen.op.value()) }
 }

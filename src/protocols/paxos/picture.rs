@@ -1,22 +1,22 @@
 //! The diagram layout for Paxos: cards for the proposers and acceptors, and the chosen value.
 
 use super::{ACCEPT, Config, PREPARE, Paxos};
-use crate::model::picture::{Body, Card, Chip, Group, Label, Layout};
+use crate::model::picture::{Card, Chip, Layout, MessageLabelTemplate, NodeGroup, NodeShape};
 use crate::model::{Ballot, NodeSet};
 
-const LABELS: &[Label] = &[
-    Label::new("Prepare", text!("prepare {ballot}")),
-    Label::new("Promise", text!("promise {ballot}, had {earlier} · {value}")),
-    Label::new("Promise", text!("promise {ballot}")),
-    Label::new("Accept", text!("accept {ballot} · {value}")),
-    Label::new("Accepted", text!("accepted {ballot} · {value}")),
-    Label::new("Nack", text!("no: promised {promised}")),
+const LABELS: &[MessageLabelTemplate] = &[
+    MessageLabelTemplate::new("Prepare", text!("prepare {ballot}")),
+    MessageLabelTemplate::new("Promise", text!("promise {ballot}, had {earlier} · {value}")),
+    MessageLabelTemplate::new("Promise", text!("promise {ballot}")),
+    MessageLabelTemplate::new("Accept", text!("accept {ballot} · {value}")),
+    MessageLabelTemplate::new("Accepted", text!("accepted {ballot} · {value}")),
+    MessageLabelTemplate::new("Nack", text!("no: promised {promised}")),
 ];
 
 /// Returns the layout, which groups proposers and acceptors separately unless a node has both roles.
 pub(super) fn layout(config: &Config) -> Layout {
     let nodes = config.rule.nodes();
-    let cards = |nodes, title| Group::new(nodes, Body::Card).titled(title);
+    let cards = |nodes, title| NodeGroup::new(nodes, NodeShape::Card).titled(title);
     let layout = if config.proposers.and(config.acceptors).is_empty() {
         Layout::default()
             .group(cards(config.proposers, text!("proposers")).named(text!("P{n}")))
@@ -32,10 +32,10 @@ pub(super) fn layout(config: &Config) -> Layout {
         .quorum(ACCEPT, text!("accepted {value}"))
 }
 
-pub(super) fn card(node: &Paxos, config: &Config, card: &mut Card) {
+pub(super) fn fill_card(node: &Paxos, config: &Config, card: &mut Card) {
     let Paxos { me, acceptor, proposer, learner } = node;
     let (proposes, accepts) = (config.proposers.contains(*me), config.acceptors.contains(*me));
-    let (proposed, wanted) = (proposer.proposed(), proposer.wanted());
+    let (proposed, wanted) = (proposer.proposed(), proposer.own_value());
     let adopts = wanted.is_some() && proposed.is_some_and(|(_, command)| command.op.value() != wanted);
     if proposes && !accepts {
         let chip = wanted.map(Chip::of).map(if adopts { Chip::refused } else { Chip::pending });

@@ -1,36 +1,36 @@
 //! The rounds of Paxos and their labels in sequence diagrams.
 
 use super::{ACCEPT, PREPARE};
-use crate::model::rounds::{Needs, RoundKind, RoundTable};
+use crate::model::rounds::{RequiredReplies, RoundKind, RoundTable};
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[
         RoundKind {
-            grants: &["Promise"],
-            refusals: &["Nack", "RefusePrepare"],
-            subject: &["ballot"],
-            needs: Needs::Quorum(PREPARE),
-            opens: &["StartBallot"],
-            counts: &["CountPromise", "CountReport"],
-            wins: &["ProposeOwn", "ProposeBlindly", "AdoptEarlier", "NothingToPropose"],
-            loses: &["BackOff"],
-            gives_up: &["NoQuorumPromised", "Stop"],
+            granting_replies: &["Promise"],
+            rejections: &["Nack", "RefusePrepare"],
+            identifying_args: &["ballot"],
+            required_replies: RequiredReplies::Quorum(PREPARE),
+            round_start_rules: &["StartBallot"],
+            vote_counting_rules: &["CountPromise", "CountReport"],
+            quorum_reached_rules: &["ProposeOwn", "ProposeBlindly", "AdoptEarlier", "NothingToPropose"],
+            round_failed_rules: &["BackOff"],
+            round_abandoned_rules: &["NoQuorumPromised", "Stop"],
             ..RoundKind::new(text!("Prepare {ballot}"), &["Prepare"])
         },
         RoundKind {
-            grants: &["Accepted"],
-            refusals: &["Nack", "RefuseAccept"],
-            subject: &["ballot"],
-            needs: Needs::Quorum(ACCEPT),
-            opens: &["ProposeOwn", "ProposeBlindly", "AdoptEarlier"],
-            counts: &["CountOwn"],
-            wins: &["Chosen"],
-            loses: &["BackOff"],
-            gives_up: &["NoQuorumAccepted", "Stop"],
+            granting_replies: &["Accepted"],
+            rejections: &["Nack", "RefuseAccept"],
+            identifying_args: &["ballot"],
+            required_replies: RequiredReplies::Quorum(ACCEPT),
+            round_start_rules: &["ProposeOwn", "ProposeBlindly", "AdoptEarlier"],
+            vote_counting_rules: &["CountOwn"],
+            quorum_reached_rules: &["Chosen"],
+            round_failed_rules: &["BackOff"],
+            round_abandoned_rules: &["NoQuorumAccepted", "Stop"],
             ..RoundKind::new(text!("Accept {ballot}: {value}"), &["Accept"])
         },
     ],
-    notes: &[
+    rule_notes: &[
         (&["PromiseReporting"], text!("has {value}")),
         (&["RefusePrepare", "RefuseAccept"], text!("promised {promised}")),
         (&["AdoptEarlier"], text!("adopts {value}")),

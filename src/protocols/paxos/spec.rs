@@ -2,7 +2,7 @@
 
 use super::{Message, Why};
 use crate::model::declare::{flaws, number, phases, range, roles, settings, switch, timers};
-use crate::model::{ArgKind, Epoch, MeetRule, SpanRange, Spec};
+use crate::model::{ArgKind, EpochSpec, OverlapRequirement, SpanRange, Spec};
 use crate::papers;
 
 /// The static description of single-decree Paxos.
@@ -14,10 +14,10 @@ pub const SPEC: Spec = Spec {
         "Chooses a single value permanently, despite competing proposers, lost messages and crashes. A \
          proposer first queries a quorum and adopts the latest accepted value, if any."
     ),
-    sources: &[papers::PARLIAMENT, papers::PAXOS, papers::FLEXIBLE],
-    epoch: Epoch { name: text!("epoch", "ballot"), kind: ArgKind::Ballot },
+    sources: &[papers::PART_TIME_PARLIAMENT, papers::PAXOS_MADE_SIMPLE, papers::FLEXIBLE_PAXOS],
+    epoch: EpochSpec { name: text!("epoch", "ballot"), kind: ArgKind::Ballot },
     phases: PHASES,
-    must_meet: &[MeetRule {
+    must_meet: &[OverlapRequirement {
         a: PREPARE,
         b: ACCEPT,
         why: text!(

@@ -3,8 +3,8 @@
 use super::{ACCEPT, PREPARE, Paxos, Timer};
 use crate::check::LINEARIZABLE;
 use crate::model::Protocol;
-use crate::quorum::{Rule, meeting};
-use crate::rig::{Chance, Rig, Storm};
+use crate::quorum::{Rule, check_intersection};
+use crate::rig::{RandomEventMix, Rig, TestRng};
 
 /// Restarts all nodes and delivers all messages, with enough time-outs for all nodes to learn.
 fn calm(rig: &mut Rig<Paxos>) {
@@ -33,16 +33,16 @@ fn calm(rig: &mut Rig<Paxos>) {
 #[test]
 fn storms_with_safe_weights_break_nothing_and_calm_brings_progress() {
     for seed in 0..1_500 {
-        let mut chance = Chance(seed);
+        let mut chance = TestRng(seed);
         let nodes = 2 + chance.below(5);
         let weights: Vec<u8> = (0..nodes).map(|_| chance.below(4) as u8 + u8::from(nodes < 4)).collect();
         let total = Rule::new(&weights, &[]).total().0.max(1) as usize;
         let prepare = 1 + chance.below(total);
         let accept = total - prepare + 1;
         let thresholds = [prepare as u32, accept as u32];
-        assert!(meeting(&Rule::new(&weights, &thresholds), PREPARE, ACCEPT).meets);
+        assert!(check_intersection(&Rule::new(&weights, &thresholds), PREPARE, ACCEPT).meets);
         let mut rig: Rig<Paxos> = Rig::new(&weights, &thresholds, |_| {}).watch_all();
-        rig.storm(seed, 500, Storm::default());
+        rig.run_random_steps(seed, 500, RandomEventMix::default());
         if weights.iter().any(|weight| *weight > 0) {
             calm(&mut rig);
         }
@@ -57,7 +57,7 @@ fn flexible_quorums_are_safe() {
         let weights = vec![1; nodes];
         for seed in 0..60 {
             let mut rig: Rig<Paxos> = Rig::new(&weights, &[prepare, accept], |_| {}).watch_all();
-            rig.storm(seed, 600, Storm::default());
+            rig.run_random_steps(seed, 600, RandomEventMix::default());
             calm(&mut rig);
             assert_eq!(rig.violations(), [], "seed {seed}: {nodes} {prepare} {accept}");
         }
@@ -69,23 +69,25 @@ fn flexible_quorums_are_safe() {
 fn three_to_prepare_and_two_to_accept_of_five_are_not() {
     let broken = (0..400).any(|seed| {
         let mut rig: Rig<Paxos> = Rig::new(&[1; 5], &[3, 2], |_| {}).watch_all();
-        rig.storm(seed, 300, Storm::default());
-        rig.broken().contains(&"chosen-stable")
+        rig.run_random_steps(seed, 300, RandomEventMix::default());
+        rig.violated_properties().contains(&"chosen-stable")
     });
     assert!(broken);
 }
 
 #[test]
 fn every_flaw_breaks_what_it_names() {
-    let mix = Storm { crash: 25, restart: 60, double: 80, request: 60, ..Storm::default() };
+    let mix =
+        RandomEventMix { crash: 25, restart: 60, duplicate: 80, request: 60, ..RandomEventMix::default() };
     // These storms do not check the clients' history.
     for flaw in Paxos::SPEC.flaws.iter().filter(|flaw| flaw.breaks != LINEARIZABLE.id) {
         let mut found = Vec::new();
         let caught = (0..3_000).find(|seed| {
-            let mut rig: Rig<Paxos> = Rig::tuned(3, |settings| settings.set_flaw(flaw.id, true)).watch_all();
-            rig.storm(*seed, 300, mix);
-            found.extend(rig.broken());
-            rig.broken().contains(&flaw.breaks)
+            let mut rig: Rig<Paxos> =
+                Rig::with_settings(3, |settings| settings.set_flaw(flaw.id, true)).watch_all();
+            rig.run_random_steps(*seed, 300, mix);
+            found.extend(rig.violated_properties());
+            rig.violated_properties().contains(&flaw.breaks)
         });
         found.sort_unstable();
         found.dedup();
@@ -95,10 +97,11 @@ fn every_flaw_breaks_what_it_names() {
 
 #[test]
 fn the_same_storms_without_flaws_break_nothing() {
-    let mix = Storm { crash: 25, restart: 60, double: 80, request: 60, ..Storm::default() };
+    let mix =
+        RandomEventMix { crash: 25, restart: 60, duplicate: 80, request: 60, ..RandomEventMix::default() };
     for seed in 0..1_500 {
         let mut rig: Rig<Paxos> = Rig::majority(3).watch_all();
-        rig.storm(seed, 300, mix);
+        rig.run_random_steps(seed, 300, mix);
         assert_eq!(rig.violations(), [], "seed {seed}");
     }
 }

@@ -1,7 +1,7 @@
 //! Hand-made schedules, each for a claim of the paper.
 
 use super::learner::Learner;
-use super::{Accepted, Durable, Learn, Message, Nack, PREPARE, Paxos, Prepare, Promise, Timer, Turn};
+use super::{Accepted, Durable, Learn, Message, Nack, PREPARE, Paxos, Prepare, Promise, StepContext, Timer};
 use crate::check::Monitor;
 use crate::model::{
     Ballot, ClientId, Command, Effects, Inspection, Key, LocalTime, NodeId, Op, Outcome, Protocol, RequestId,
@@ -9,7 +9,7 @@ use crate::model::{
 };
 use crate::quorum::Rule;
 use crate::rig::{Rig, properties, s, write};
-use crate::sim::{ClientPlan, Delay, Plan, Recorder, World, storm};
+use crate::sim::{ClientPlan, Delay, Plan, Recorder, World, random_faults};
 use std::sync::Arc;
 
 fn rig(nodes: usize) -> Rig<Paxos> {
@@ -17,7 +17,7 @@ fn rig(nodes: usize) -> Rig<Paxos> {
 }
 
 fn flawed(nodes: usize, flaw: &'static str) -> Rig<Paxos> {
-    Rig::tuned(nodes, |settings| settings.set_flaw(flaw, true)).watch_all()
+    Rig::with_settings(nodes, |settings| settings.set_flaw(flaw, true)).watch_all()
 }
 
 fn role(inspection: Inspection<'_>) -> &'static str {
@@ -51,7 +51,7 @@ fn one_proposer_gets_its_value_chosen() {
     assert_eq!(rig.reply(id), Some(Outcome::Done));
     assert_eq!(rig.node(s(1)).gathering(rig.config()), None);
     assert_eq!(rig.timer(s(1), Timer::Retry), None, "a proposer that has learned stops");
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 /// P1a: "An acceptor can accept a proposal numbered n iff it has not responded to a prepare request
@@ -68,24 +68,25 @@ fn p1a_a_promise_is_kept() {
     assert_eq!(role(rig.inspect(s(1))), "proposing", "S1 and S2 promised 1.S1");
     rig.deliver(s(1), s(2));
     assert_eq!(rig.inspect(s(2)).accepted, None);
-    assert_eq!(rig.fired(s(2), "RefuseAccept"), 1);
-    assert!(rig.on_way(s(2), s(1)).contains(&"Nack"));
+    assert_eq!(rig.times_fired(s(2), "RefuseAccept"), 1);
+    assert!(rig.in_flight_names(s(2), s(1)).contains(&"Nack"));
     // An acceptor does not promise a lower ballot, either.
     rig.inject(s(1), s(2), Prepare { ballot: ballot(1, 1) });
     assert_eq!(rig.inspect(s(2)).promised, Some(ballot(1, 3)));
-    assert_eq!(rig.fired(s(2), "RefusePrepare"), 1);
+    assert_eq!(rig.times_fired(s(2), "RefusePrepare"), 1);
     rig.deliver_all();
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
 fn without_nacks_a_refusal_is_silent() {
-    let mut rig: Rig<Paxos> = Rig::tuned(3, |settings| settings.set("nack", SettingValue::Switch(false)));
+    let mut rig: Rig<Paxos> =
+        Rig::with_settings(3, |settings| settings.set("nack", SettingValue::Switch(false)));
     rig.request(s(1), write(0));
     rig.inject(s(3), s(2), Prepare { ballot: ballot(7, 3) });
     rig.deliver(s(1), s(2));
-    assert_eq!(rig.on_way(s(2), s(1)), [""; 0]);
-    assert_eq!(rig.fired(s(2), "RefusePrepare"), 1);
+    assert_eq!(rig.in_flight_names(s(2), s(1)), [""; 0]);
+    assert_eq!(rig.times_fired(s(2), "RefusePrepare"), 1);
 }
 
 /// P2c: "v is the value of the highest-numbered proposal among all proposals numbered less than n
@@ -98,8 +99,8 @@ fn p2c_the_highest_accepted_ballot_binds() {
     rig.request_as(s(5), command(2, 2).request, write(2));
     rig.drop_all();
     // S1 hears of the higher ballot first.
-    rig.reseed(s(2), disk(ballot(2, 5), command(2, 2)));
-    rig.reseed(s(3), disk(ballot(1, 4), command(1, 1)));
+    rig.restart_with_disk(s(2), disk(ballot(2, 5), command(2, 2)));
+    rig.restart_with_disk(s(3), disk(ballot(1, 4), command(1, 1)));
     let id = rig.request(s(1), write(0));
     // S1 has heard of neither ballot. Both acceptors refuse 1.S1, so S1 has to try higher rounds.
     rig.deliver_all();
@@ -108,8 +109,8 @@ fn p2c_the_highest_accepted_ballot_binds() {
         rig.deliver_among(&[s(1), s(2), s(3)]);
     }
     assert_eq!(rig.reply(id), Some(Outcome::Value(Some(Value(2)))));
-    assert_eq!(rig.fired(s(1), "AdoptEarlier"), 1);
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.times_fired(s(1), "AdoptEarlier"), 1);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 /// A quorum that has accepted nothing leaves the proposer free, whatever the other acceptors have accepted.
@@ -132,7 +133,7 @@ fn p2c_a_minority_does_not_bind_a_quorum_that_knows_nothing() {
     rig.timeout(s(1), Timer::Learn);
     rig.deliver_all();
     assert_eq!(decided(&rig, s(1)), Some(1), "S1 accepted a, but b is chosen");
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -153,7 +154,7 @@ fn a_chosen_value_survives_the_crash_of_all() {
         rig.deliver_all();
     }
     assert_eq!(rig.reply(id), Some(Outcome::Value(Some(Value(0)))));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 /// §2.4: "two proposers each keep issuing a sequence of proposals with increasing numbers, none of
@@ -162,7 +163,7 @@ fn a_chosen_value_survives_the_crash_of_all() {
 fn proposers_can_duel() {
     for backoff in [false, true] {
         let tune = |settings: &mut Settings| settings.set("backoff", SettingValue::Switch(backoff));
-        let mut rig: Rig<Paxos> = Rig::tuned(3, tune).watch_all();
+        let mut rig: Rig<Paxos> = Rig::with_settings(3, tune).watch_all();
         rig.request(s(1), write(0));
         rig.request(s(3), write(1));
         rig.drop_all();
@@ -182,11 +183,11 @@ fn proposers_can_duel() {
             widest = rig.timer(me, Timer::Retry).expect("it waits for a quorum");
         }
         assert!(rig.inspect(s(1)).promised > Some(ballot(9, 1)), "many rounds");
-        assert_eq!(rig.decides().len(), 0, "and nothing chosen");
+        assert_eq!(rig.decisions().len(), 0, "and nothing chosen");
         let retry = SpanRange { least: Span::ms(60), most: Span::ms(120) };
         let wide = SpanRange { most: Span::ms(120 << 4), ..retry };
         assert_eq!(widest, if backoff { wide } else { retry });
-        assert_eq!(rig.broken(), [""; 0]);
+        assert_eq!(rig.violated_properties(), [""; 0]);
     }
 }
 
@@ -201,7 +202,7 @@ fn nacks_of_so_many_that_no_quorum_is_left_make_it_back_off() {
     rig.inject(s(3), s(1), nack());
     assert_eq!(role(rig.inspect(s(1))), "waiting");
     rig.inject(s(3), s(1), nack());
-    assert_eq!(rig.fired(s(1), "IgnoredNack"), 1);
+    assert_eq!(rig.times_fired(s(1), "IgnoredNack"), 1);
     rig.timeout(s(1), Timer::Retry);
     assert_eq!(rig.inspect(s(1)).epoch, ballot(5, 1).bits(), "above what it heard of");
 }
@@ -226,7 +227,7 @@ fn a_read_of_nothing_says_so_and_a_read_of_something_learns_it() {
     assert_eq!(rig.reply(something), Some(Outcome::Value(Some(Value(4)))));
     let again = rig.request(s(3), write(5));
     assert_eq!(rig.reply(again), Some(Outcome::Value(Some(Value(4)))), "known at once");
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 /// Promises report the state at the time at which they were made. A client that asked later may have heard of
@@ -237,7 +238,7 @@ fn a_read_that_came_after_the_promises_is_not_told_what_was_true_before_it() {
         let mut rig = flaw.map_or_else(|| rig(3), |flaw| flawed(3, flaw));
         let early = rig.request(s(1), READ);
         rig.deliver(s(1), s(2));
-        let promise = rig.take(s(2), s(1));
+        let promise = rig.take_message(s(2), s(1));
         // S1 does not hear of the value that is chosen meanwhile.
         let writer = rig.request(s(3), write(0));
         rig.deliver_among(&[s(2), s(3)]);
@@ -249,7 +250,7 @@ fn a_read_that_came_after_the_promises_is_not_told_what_was_true_before_it() {
         rig.deliver_all();
         let told = if flaw.is_some() { None } else { Some(Value(0)) };
         assert_eq!(rig.reply(late), Some(Outcome::Value(told)));
-        assert_eq!(rig.broken(), [""; 0]);
+        assert_eq!(rig.violated_properties(), [""; 0]);
     }
 }
 
@@ -275,12 +276,12 @@ fn a_learner_that_missed_it_asks() {
     rig.request(s(1), write(0));
     rig.deliver_where(|parcel| !matches!(parcel.message, Message::Accepted(_)));
     rig.drop_all();
-    assert_eq!(rig.decides().len(), 0);
+    assert_eq!(rig.decisions().len(), 0);
     rig.timeout(s(4), Timer::Learn);
     rig.deliver_all();
     assert_eq!(decided(&rig, s(4)), Some(0));
     assert_eq!(rig.timer(s(4), Timer::Learn), None);
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 /// §2.3: "If a learner needs to know whether a value has been chosen, it can have a proposer issue a
@@ -309,9 +310,9 @@ fn a_learner_that_cannot_tell_has_it_proposed_again() {
         rig.timeout(s(3), Timer::Retry);
         rig.deliver_all();
     }
-    assert_eq!(rig.fired(s(3), "ProposeToLearn"), 1);
+    assert_eq!(rig.times_fired(s(3), "ProposeToLearn"), 1);
     assert_eq!(decided(&rig, s(3)), Some(0));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -325,12 +326,12 @@ fn roles_can_be_switched_off() {
     let sent_away = rig.request(s(4), write(1));
     assert_eq!(rig.reply(sent_away), Some(Outcome::Redirect(Some(s(1)))));
     let id = rig.request(s(1), write(0));
-    assert_eq!(rig.on_way(s(1), s(5)), [""; 0], "nobody asks a node of weight 0");
+    assert_eq!(rig.in_flight_names(s(1), s(5)), [""; 0], "nobody asks a node of weight 0");
     rig.deliver_all();
     assert_eq!(rig.reply(id), Some(Outcome::Done), "its proposer hears of it all the same");
-    assert_eq!(rig.decides().iter().map(|(node, ..)| *node).collect::<Vec<_>>(), [s(5)]);
+    assert_eq!(rig.decisions().iter().map(|(node, ..)| *node).collect::<Vec<_>>(), [s(5)]);
     assert_eq!((rig.inspect(s(1)).promised, decided(&rig, s(1))), (None, None));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 /// With quorums of 3 out of 5 to prepare and of 2 to accept, a proposer can miss a chosen value.
@@ -349,8 +350,11 @@ fn quorums_that_do_not_meet_choose_twice() {
     rig.request(s(5), write(1));
     rig.deliver_among(&[s(3), s(4), s(5)]);
     assert_eq!(decided(&rig, s(5)), Some(1));
-    assert!(rig.broken().contains(&"chosen-stable") && rig.broken().contains(&"agreement"));
-    assert!(!rig.broken().contains(&"p2c"), "the protocol is right, the quorums are wrong");
+    assert!(
+        rig.violated_properties().contains(&"chosen-stable")
+            && rig.violated_properties().contains(&"agreement")
+    );
+    assert!(!rig.violated_properties().contains(&"p2c"), "the protocol is right, the quorums are wrong");
     let found = rig.violations().iter().find(|v| v.property.id == "chosen-stable").expect("above");
     let (one, apart) = found.witness.quorums.expect("two quorums that do not meet");
     assert!(one.and(apart).is_empty());
@@ -366,7 +370,7 @@ fn flaw_ignores_accepted() {
     rig.request(s(3), write(1));
     rig.drop_from(s(1));
     rig.deliver_among(&[s(2), s(3)]);
-    assert_eq!(rig.broken(), ["p2c", "chosen-stable", "agreement"]);
+    assert_eq!(rig.violated_properties(), ["p2c", "chosen-stable", "agreement"]);
     let witness = rig.violations()[0].witness.sentence(crate::model::Lang::En);
     assert!(
         witness.starts_with("S3 proposed “b” in ballot 1.S3, but S1 and S2 accepted “a” in ballot 1.S1."),
@@ -384,7 +388,7 @@ fn flaw_forgets_promise() {
     rig.restart(s(2));
     rig.request(s(3), write(1));
     rig.deliver_among(&[s(2), s(3)]);
-    assert!(rig.broken().contains(&"agreement"), "{:?}", rig.broken());
+    assert!(rig.violated_properties().contains(&"agreement"), "{:?}", rig.violated_properties());
 }
 
 /// A value is chosen even if no learner hears of it before the acceptors lose it.
@@ -394,7 +398,7 @@ fn what_was_chosen_unheard_is_not_chosen_anew_unseen() {
         settings.set("learners", SettingValue::Number(1));
         settings.set_flaw("forgets-promise", true);
     };
-    let mut rig: Rig<Paxos> = Rig::tuned(3, tune).watch_all();
+    let mut rig: Rig<Paxos> = Rig::with_settings(3, tune).watch_all();
     rig.request(s(1), write(0));
     rig.deliver(s(1), s(2));
     rig.deliver(s(2), s(1));
@@ -404,11 +408,11 @@ fn what_was_chosen_unheard_is_not_chosen_anew_unseen() {
         rig.crash(node);
         rig.restart(node);
     }
-    assert_eq!((rig.decides().len(), rig.broken()), (0, Vec::new()));
+    assert_eq!((rig.decisions().len(), rig.violated_properties()), (0, Vec::new()));
     rig.request(s(2), write(1));
     rig.deliver_among(&[s(2), s(3)]);
     assert_eq!(decided(&rig, s(3)), Some(1));
-    assert_eq!(rig.broken(), ["p2c", "chosen-stable"]);
+    assert_eq!(rig.violated_properties(), ["p2c", "chosen-stable"]);
 }
 
 /// The scenario of P1a, with the flaw: a is accepted after b's ballot was promised.
@@ -422,9 +426,9 @@ fn flaw_accepts_below_promise() {
     rig.deliver(s(3), s(2));
     rig.deliver(s(2), s(3));
     rig.deliver(s(1), s(2));
-    assert_eq!(rig.fired(s(2), "AcceptBelowPromise"), 1);
+    assert_eq!(rig.times_fired(s(2), "AcceptBelowPromise"), 1);
     rig.deliver_where(|parcel| parcel.from == s(3) && parcel.to == s(2));
-    assert!(rig.broken().contains(&"chosen-stable"), "{:?}", rig.broken());
+    assert!(rig.violated_properties().contains(&"chosen-stable"), "{:?}", rig.violated_properties());
 }
 
 /// S2 accepted a in one ballot, S3 in another: no ballot has a quorum.
@@ -436,16 +440,16 @@ fn flaw_counts_across_ballots() {
         let accepted = Accepted { ballot: ballot(round, 1), command: command(1, 0) };
         rig.inject(s(from), s(1), accepted);
     }
-    assert_eq!(rig.broken(), ["chosen-stable"]);
+    assert_eq!(rig.violated_properties(), ["chosen-stable"]);
     let setup = Settings::defaults(Paxos::SPEC.settings);
     let config = Paxos::configure(&Setup::new(&Rule::majority(3, 2), &setup));
     let (mut learner, mut out) = (Learner::default(), Effects::default());
-    let turn = &mut Turn { me: s(1), config: &config, now: LocalTime(0), out: &mut out };
+    let ctx = &mut StepContext { me: s(1), config: &config, now: LocalTime(0), out: &mut out };
     for (from, round) in [(2, 1), (3, 2)] {
-        learner.on_accepted(turn, s(from), ballot(round, 1), command(1, 0));
+        learner.on_accepted(ctx, s(from), ballot(round, 1), command(1, 0));
     }
     assert_eq!(learner.decided(), None, "the paper's learner counts per ballot");
-    learner.on_accepted(turn, s(2), ballot(2, 1), command(1, 0));
+    learner.on_accepted(ctx, s(2), ballot(2, 1), command(1, 0));
     assert_eq!(learner.decided(), Some(command(1, 0)));
 }
 
@@ -466,7 +470,12 @@ fn flaw_reuses_ballot() {
         let again = Ballot::from_bits(rig.inspect(s(1)).epoch);
         assert_eq!(again, ballot(if flaw.is_some() { 1 } else { 2 }, 1));
         rig.deliver_all();
-        assert_eq!(rig.broken().contains(&"p2c"), flaw.is_some(), "{:?}", rig.broken());
+        assert_eq!(
+            rig.violated_properties().contains(&"p2c"),
+            flaw.is_some(),
+            "{:?}",
+            rig.violated_properties()
+        );
     }
 }
 
@@ -478,7 +487,7 @@ fn odd_input_is_said_and_changes_nothing() {
     rig.inject(s(2), s(1), Nack { ballot: ballot(1, 1), promised: ballot(2, 1) });
     rig.inject(s(2), s(1), Learn {});
     rig.timeout(s(1), Timer::Learn);
-    let rules = rig.rules(s(1));
+    let rules = rig.fired_rules(s(1));
     assert_eq!(
         rules[1..],
         ["IgnoredPromise", "IgnoredNack", "NothingAccepted", "AskAcceptors", "NothingAccepted"]
@@ -496,7 +505,7 @@ fn storms_over_slow_disks_break_nothing() {
     for seed in 0..500 {
         let plan = Plan {
             disk: Delay::Exponential { mean: 20_000.0 },
-            faults: storm(seed, 3, 30, Time::ms(0), Time::ms(1_000)),
+            faults: random_faults(seed, 3, 30, Time::ms(0), Time::ms(1_000)),
             clients: vec![client(1), client(2), client(3)],
             ..Plan::calm(Rule::majority(3, 2), seed)
         };

@@ -1,18 +1,19 @@
 //! PBFT's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
-use super::view_change::DOUBLINGS_MAX;
+use super::view_change::TIMEOUT_DOUBLINGS_MAX;
 use super::{COMMIT, PREPARE, Pbft, SPEC, Set, VIEW_CHANGE};
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
-    Answered, Answers, Blameless, Goals, Ground, LeaderReplaced, NoFork, Point, Spreads, Validity,
+    ClientAnswered, CoveragePoint, Goals, LeaderReplaced, NoConflictingVotes, NoFork, ProgressRequirements,
+    TimelyPropagation, TimelyReplies, Validity,
 };
 use crate::model::{NodeSet, Span};
-use crate::quorum::survival_by_votes;
+use crate::quorum::crash_tolerance_by_weight;
 
 impl Listed for Pbft {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "a replicated log in which some replicas, including the primary, may be Byzantine"
@@ -45,25 +46,36 @@ impl Listed for Pbft {
             ],
         },
         properties: || {
-            vec![Box::new(NoFork::new(&SPEC)), Box::new(Blameless::new(&SPEC)), Box::new(Validity::new())]
+            vec![
+                Box::new(NoFork::new(&SPEC)),
+                Box::new(NoConflictingVotes::new(&SPEC)),
+                Box::new(Validity::new()),
+            ]
         },
         goals: |setup| {
             let set = Set::of(setup.settings);
             // The primaries with the lowest weights may fail in succession, after earlier views have already
             // doubled the timeout.
-            let failing = survival_by_votes(setup.rule, &[PREPARE, COMMIT, VIEW_CHANGE]).largest.len();
+            let failing =
+                crash_tolerance_by_weight(setup.rule, &[PREPARE, COMMIT, VIEW_CHANGE]).largest.len();
             let views = 2 + failing.max(setup.rule.nodes() / 3) as u32;
-            let waits: u64 = (0..views).map(|view| set.timeout.0 << view.min(DOUBLINGS_MAX)).sum();
+            let waits: u64 = (0..views).map(|view| set.timeout.0 << view.min(TIMEOUT_DOUBLINGS_MAX)).sum();
             let patience = Span(set.timeout.0 + waits + 3 * set.status.0);
             Goals {
                 eventually: vec![
-                    (Box::new(Answers::new(GROUND).one_by_one()), patience),
-                    (Box::new(Spreads::new(GROUND, NodeSet::full(setup.rule.nodes()))), patience),
+                    (Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS).one_by_one()), patience),
+                    (
+                        Box::new(TimelyPropagation::new(
+                            PROGRESS_REQUIREMENTS,
+                            NodeSet::full(setup.rule.nodes()),
+                        )),
+                        patience,
+                    ),
                 ],
                 sometimes: vec![
                     Box::new(LeaderReplaced::default()),
-                    Box::new(Point::decided(true)),
-                    Box::new(Answered),
+                    Box::new(CoveragePoint::decided(true)),
+                    Box::new(ClientAnswered),
                 ],
             }
         },
@@ -78,12 +90,12 @@ impl Listed for Pbft {
             "trusts-one-reply",
         ],
         keywords: "Byzantine BFT generals liar 拜占庭 将军",
-        sandbox: Sandbox::symmetric(&[1; 4]),
+        sandbox: SandboxDefaults::symmetric(&[1; 4]),
         ..Details::of::<Self>()
     };
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[
         (PREPARE, SPEC.phases[PREPARE].name),
         (COMMIT, SPEC.phases[COMMIT].name),

@@ -7,21 +7,21 @@ use std::collections::BTreeSet;
 
 impl Pbft {
     /// Panics if an invariant is violated, which indicates a bug in this module.
-    pub(super) fn invariants(&self, me: NodeId, config: &Config) {
-        self.votes_are_sound(me, config);
-        self.view_is_sound(me, config);
+    pub(super) fn assert_invariants(&self, me: NodeId, config: &Config) {
+        self.assert_vote_invariants(me, config);
+        self.assert_view_invariants(me, config);
     }
 
-    fn votes_are_sound(&self, me: NodeId, config: &Config) {
-        let Durable { view, is_changing, signed, prepared, stable, .. } = &self.disk;
-        let steps: BTreeSet<_> = signed.iter().map(SignedVote::step).collect();
-        assert!(steps.len() == signed.len(), "signs twice in a step");
-        assert!(signed.is_sorted_by_key(|vote| vote.round), "signs in a view that it has left");
-        for vote in signed {
-            let has_begun = vote.round < *view || vote.round == *view && !is_changing;
+    fn assert_vote_invariants(&self, me: NodeId, config: &Config) {
+        let Durable { view, is_changing_view, signed_votes, prepared, stable_checkpoint, .. } = &self.disk;
+        let steps: BTreeSet<_> = signed_votes.iter().map(SignedVote::step).collect();
+        assert!(steps.len() == signed_votes.len(), "signs twice in a step");
+        assert!(signed_votes.is_sorted_by_key(|vote| vote.round), "signs in a view that it has left");
+        for vote in signed_votes {
+            let has_begun = vote.round < *view || vote.round == *view && !is_changing_view;
             assert!(has_begun, "signs in a view that has not begun");
             assert!(
-                *stable < vote.slot && vote.slot <= self.high_water(config),
+                *stable_checkpoint < vote.slot && vote.slot <= self.high_watermark(config),
                 "signs outside the water marks"
             );
             let covers = |own: &SignedVote| own.round > vote.round || own.joins(&as_prepare(vote));
@@ -30,34 +30,39 @@ impl Pbft {
                 "commits without a prepared certificate on disk"
             );
             assert!(
-                self.book.signers(vote.slot, |own| own == vote).contains(me),
+                self.votes.signers(vote.slot, |own| own == vote).contains(me),
                 "does not count its own vote"
             );
         }
         assert!(
-            prepared.values().all(|vote| signed.contains(vote)),
+            prepared.values().all(|vote| signed_votes.contains(vote)),
             "is prepared for what it has not signed"
         );
         assert!(
-            self.book.after(Index(0)).first().is_none_or(|(vote, _)| vote.slot > *stable),
+            self.votes.votes_after(Index(0)).first().is_none_or(|(vote, _)| vote.slot > *stable_checkpoint),
             "keeps votes from before the stable checkpoint"
         );
     }
 
-    fn view_is_sound(&self, me: NodeId, config: &Config) {
-        let Durable { view, is_changing, start, stable, .. } = &self.disk;
+    fn assert_view_invariants(&self, me: NodeId, config: &Config) {
+        let Durable { view, is_changing_view, new_view, stable_checkpoint, .. } = &self.disk;
         assert!(self.is_primary == (config.primary(*view) == me), "is wrong about being the primary");
         assert!(
-            !is_changing || self.changes.get(&me).is_some_and(|own| own.view == *view),
+            !is_changing_view || self.view_changes.get(&me).is_some_and(|own| own.view == *view),
             "does not count its own view change"
         );
         assert!(
-            start.as_ref().map(|start| start.view) == (*view > 0 && !is_changing).then_some(*view),
+            new_view.as_ref().map(|new_view| new_view.view)
+                == (*view > 0 && !is_changing_view).then_some(*view),
             "is in a view without its new-view message"
         );
-        for (n, command) in start.iter().flat_map(|start| start.carried(config)).filter(|(n, _)| n > stable) {
+        for (n, command) in new_view
+            .iter()
+            .flat_map(|new_view| new_view.carried_over_requests(config))
+            .filter(|(n, _)| n > stable_checkpoint)
+        {
             assert!(
-                self.own(n, PREPARE).is_some_and(|own| own.command == Some(command)),
+                self.own_vote(n, PREPARE).is_some_and(|own| own.command == Some(command)),
                 "has not prepared what the new view carries over"
             );
         }

@@ -1,8 +1,8 @@
 //! The messages between replicas.
 
 use super::PREPARE;
-use super::catch_up::Mark;
-use crate::byzantine::Tally;
+use super::catch_up::CheckpointId;
+use crate::byzantine::VoteWithSigners;
 use crate::model::declare::{messages, variants};
 use crate::model::{self, Command, Entry, Fact, Forge as _, Forgery, Index, NodeId, SignedVote};
 use std::sync::Arc;
@@ -32,7 +32,7 @@ variants! {
             /// The sender's view.
             view: u32,
             /// The checkpoint.
-            mark: Mark,
+            mark: CheckpointId,
         },
         /// The sender requests a change to this view.
         ViewChange {
@@ -61,9 +61,9 @@ variants! {
             /// Its stable checkpoint.
             stable: Index,
             /// Its last own checkpoint.
-            mark: Mark,
+            mark: CheckpointId,
             /// The votes of its view for the numbers that it has not executed, with their signers.
-            votes: Arc<[Tally]>,
+            votes: Arc<[VoteWithSigners]>,
             /// The request that has waited longest.
             request: Option<Command>,
         },
@@ -80,7 +80,7 @@ variants! {
 }
 
 /// The messages that a Byzantine node cannot alter.
-pub(super) const PASSED_ON: &[&str] = &["Request", "NewView", "Status", "Transfer"];
+pub(super) const UNFORGEABLE_MESSAGES: &[&str] = &["Request", "NewView", "Status", "Transfer"];
 
 messages! {
     impl Message {

@@ -70,11 +70,12 @@ mod tests;
 mod view_change;
 mod why;
 
-use crate::byzantine::{Book, Service, more_than_a_third};
+use crate::byzantine::{ClientService, VoteStore, more_than_a_third};
 use crate::model::declare::fields;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Command, Field, Index, Input, Inspection, LocalTime, NodeId, NodeSet, Protocol, Setup, Spec, Weight,
+    self, Command, Index, Input, Inspection, InspectorField, LocalTime, NodeId, NodeSet, Protocol, Setup,
+    Spec, Weight,
 };
 use crate::quorum::Rule;
 use catch_up::Checkpoints;
@@ -84,13 +85,13 @@ use std::collections::BTreeMap;
 use store::Durable;
 use why::Why;
 
-type Turn<'a> = model::Turn<'a, Pbft>;
+type StepContext<'a> = model::StepContext<'a, Pbft>;
 
 /// The configuration, which is constant during a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     rule: Rule,
-    set: Set,
+    settings: Set,
     flaws: Flaws,
 }
 
@@ -98,15 +99,15 @@ pub struct Config {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pbft {
     disk: Durable,
-    service: Service,
+    service: ClientService,
     /// The prepares and commits after the stable checkpoint. A pre-prepare is the prepare of a view's primary.
-    book: Book,
+    votes: VoteStore,
     checkpoints: Checkpoints,
     /// The latest view-change message from each replica.
-    changes: BTreeMap<NodeId, ViewChange>,
+    view_changes: BTreeMap<NodeId, ViewChange>,
     /// The number of view changes that this replica has started since it last executed its oldest pending request.
-    failures: u32,
-    is_timing: bool,
+    failed_views: u32,
+    is_view_timer_running: bool,
     /// Whether this replica is the primary of its current view, even if that view has not begun yet.
     is_primary: bool,
     is_twin: bool,
@@ -121,58 +122,62 @@ impl Protocol for Pbft {
     const SPEC: &'static Spec = &SPEC;
 
     fn configure(setup: &Setup<'_>) -> Config {
-        Config { rule: setup.rule.clone(), set: Set::of(setup.settings), flaws: Flaws::of(setup.settings) }
+        Config {
+            rule: setup.rule.clone(),
+            settings: Set::of(setup.settings),
+            flaws: Flaws::of(setup.settings),
+        }
     }
 
-    fn boot(disk: Durable, turn: &mut Turn<'_>) -> Self {
-        turn.because(Why::Start { view: disk.view, executed: disk.log.last_index() });
+    fn boot(disk: Durable, ctx: &mut StepContext<'_>) -> Self {
+        ctx.because(Why::Start { view: disk.view, executed: disk.log.last_index() });
         let mut node = Self {
-            service: Service::replay(&disk.log, turn),
-            book: Book::default(),
-            checkpoints: Checkpoints::replay(&disk.log, turn.config),
-            changes: BTreeMap::new(),
-            failures: 0,
-            is_timing: false,
-            is_primary: turn.config.primary(disk.view) == turn.me,
+            service: ClientService::replay(&disk.log, ctx),
+            votes: VoteStore::default(),
+            checkpoints: Checkpoints::replay(&disk.log, ctx.config),
+            view_changes: BTreeMap::new(),
+            failed_views: 0,
+            is_view_timer_running: false,
+            is_primary: ctx.config.primary(disk.view) == ctx.me,
             is_twin: false,
             disk,
         };
-        for vote in &node.disk.signed {
-            node.book.add(*vote, turn.me);
+        for vote in &node.disk.signed_votes {
+            node.votes.add(*vote, ctx.me);
         }
-        if node.disk.is_changing {
-            node.changes.insert(turn.me, node.view_change());
+        if node.disk.is_changing_view {
+            node.view_changes.insert(ctx.me, node.view_change_message());
         } else {
-            node.adopt_view(turn);
+            node.apply_new_view(ctx);
         }
-        turn.set_timer(Timer::Status, turn.config.set.status);
+        ctx.set_timer(Timer::Status, ctx.config.settings.status);
         #[cfg(test)]
-        node.invariants(turn.me, turn.config);
+        node.assert_invariants(ctx.me, ctx.config);
         node
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match input {
             Input::Message { from, message } => match message {
-                Message::PrePrepare(own) => self.on_vote(turn, from, own.vote),
-                Message::Signed(own) => self.on_vote(turn, from, own.vote),
-                Message::Request(own) => self.on_passed_request(turn, from, own.command),
-                Message::Checkpoint(own) => self.on_checkpoint(turn, from, &own),
-                Message::ViewChange(own) => self.on_view_change(turn, from, own),
-                Message::NewView(own) => self.on_new_view(turn, from, own),
-                Message::Status(own) => self.on_status(turn, from, &own),
-                Message::Transfer(own) => self.on_transfer(turn, from, &own),
+                Message::PrePrepare(own) => self.on_vote(ctx, from, own.vote),
+                Message::Signed(own) => self.on_vote(ctx, from, own.vote),
+                Message::Request(own) => self.on_forwarded_request(ctx, from, own.command),
+                Message::Checkpoint(own) => self.on_checkpoint(ctx, from, &own),
+                Message::ViewChange(own) => self.on_view_change(ctx, from, own),
+                Message::NewView(own) => self.on_new_view(ctx, from, own),
+                Message::Status(own) => self.on_status(ctx, from, &own),
+                Message::Transfer(own) => self.on_state_transfer(ctx, from, &own),
             },
-            Input::Timer(Timer::View) => self.on_view_timer(turn),
-            Input::Timer(Timer::Status) => self.send_status(turn),
-            Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
+            Input::Timer(Timer::View) => self.on_view_timer(ctx),
+            Input::Timer(Timer::Status) => self.send_status(ctx),
+            Input::Request { id, op } => self.on_request(ctx, Command { request: id, op }),
         }
-        self.advance(turn);
+        self.advance(ctx);
         #[cfg(test)]
-        self.invariants(turn.me, turn.config);
+        self.assert_invariants(ctx.me, ctx.config);
     }
 
-    fn become_twin(&mut self, _turn: &mut Turn<'_>) {
+    fn become_twin(&mut self, _turn: &mut StepContext<'_>) {
         self.is_twin = true;
     }
 
@@ -181,11 +186,11 @@ impl Protocol for Pbft {
     }
 
     fn is_overgrown(&self) -> bool {
-        self.book.is_overgrown() || self.service.is_overgrown()
+        self.votes.exceeds_size_limit() || self.service.exceeds_size_limit()
     }
 
     fn inspect(&self) -> Inspection<'_> {
-        let role = match (self.disk.is_changing, self.is_primary) {
+        let role = match (self.disk.is_changing_view, self.is_primary) {
             (true, _) => Role::Changing,
             (false, true) => Role::Primary,
             (false, false) => Role::Backup,
@@ -195,8 +200,8 @@ impl Protocol for Pbft {
             epoch: self.disk.view,
             leads: role == Role::Primary,
             log: Some(&self.disk.log),
-            commit: self.executed(),
-            signed: &self.disk.signed,
+            commit: self.last_executed(),
+            signed: &self.disk.signed_votes,
             ..Inspection::default()
         }
     }
@@ -206,37 +211,37 @@ impl Protocol for Pbft {
     }
 
     fn card(&self, _config: &Config, _now: LocalTime, card: &mut Card) {
-        picture::card(self, card);
+        picture::fill_card(self, card);
     }
 
-    fn fields(&self, config: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, config: &Config, out: &mut Vec<InspectorField>) {
         fields! { out;
             Disk "view" = self.disk.view,
             Memory "primary" = config.primary(self.disk.view),
-            Disk "executed up to" = self.executed(),
-            Disk "stable checkpoint" = self.disk.stable,
-            Memory "high watermark" = self.high_water(config),
+            Disk "executed up to" = self.last_executed(),
+            Disk "stable checkpoint" = self.disk.stable_checkpoint,
+            Memory "high watermark" = self.high_watermark(config),
             Disk "prepared certificates" = self.disk.prepared.len() as u32,
-            Memory "pending requests" = self.service.waiting.len() as u32,
+            Memory "pending requests" = self.service.pending_requests.len() as u32,
         }
     }
 }
 
 impl Pbft {
-    fn executed(&self) -> Index {
+    fn last_executed(&self) -> Index {
         self.disk.log.last_index()
     }
 
     /// Returns the highest sequence number for which the replica may vote until the next checkpoint is stable.
-    fn high_water(&self, config: &Config) -> Index {
-        self.disk.stable + 2 * config.set.checkpoint
+    fn high_watermark(&self, config: &Config) -> Index {
+        self.disk.stable_checkpoint + 2 * config.settings.checkpoint
     }
 
     /// Performs any view changes, ordering and execution that the current state allows.
-    fn advance(&mut self, turn: &mut Turn<'_>) {
-        self.follow_view_changes(turn);
-        while self.order_next(turn) || self.execute_next(turn) {}
-        self.watch_primary(turn);
+    fn advance(&mut self, ctx: &mut StepContext<'_>) {
+        self.follow_view_changes(ctx);
+        while self.order_next_request(ctx) || self.execute_next(ctx) {}
+        self.maybe_start_view_timer(ctx);
     }
 }
 

@@ -1,14 +1,14 @@
 //! The diagram layout for PBFT: a ring of replicas with their latest requests, next to the weighted vote tallies.
 
 use super::{COMMIT, PREPARE, Pbft};
-use crate::byzantine::{chip, last_chips};
+use crate::byzantine::{entry_chip, last_entry_chips};
 use crate::model::Text;
-use crate::model::picture::{Card, Label, Layout};
+use crate::model::picture::{Card, Layout, MessageLabelTemplate};
 
-const LABELS: &[Label] = &[
-    Label::new("ViewChange", text!("view change {view}")),
-    Label::new("NewView", text!("new view {view}")),
-    Label::new("Checkpoint", text!("checkpoint {n}")),
+const LABELS: &[MessageLabelTemplate] = &[
+    MessageLabelTemplate::new("ViewChange", text!("view change {view}")),
+    MessageLabelTemplate::new("NewView", text!("new view {view}")),
+    MessageLabelTemplate::new("Checkpoint", text!("checkpoint {n}")),
 ];
 
 pub(super) fn layout() -> Layout {
@@ -17,11 +17,11 @@ pub(super) fn layout() -> Layout {
 }
 
 /// Adds the replica's last two requests to its card, counting the next request if it is already prepared.
-pub(super) fn card(node: &Pbft, card: &mut Card) {
-    let next = node.disk.prepared.get(&(node.executed() + 1));
-    let prepared = next.and_then(|vote| Some(chip(vote.slot, vote.command?).pending()));
+pub(super) fn fill_card(node: &Pbft, card: &mut Card) {
+    let next = node.disk.prepared.get(&(node.last_executed() + 1));
+    let prepared = next.and_then(|vote| Some(entry_chip(vote.slot, vote.command?).pending()));
     card.row(
         Text::same(""),
-        last_chips(&node.disk.log, if prepared.is_some() { 1 } else { 2 }).chain(prepared),
+        last_entry_chips(&node.disk.log, if prepared.is_some() { 1 } else { 2 }).chain(prepared),
     );
 }

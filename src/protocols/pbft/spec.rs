@@ -1,9 +1,9 @@
 //! The static description of the protocol: its phases, roles, timers, settings and flaws, with their display names.
 
-use super::messages::PASSED_ON;
+use super::messages::UNFORGEABLE_MESSAGES;
 use super::{Message, Why};
 use crate::model::declare::{flaws, number, phases, roles, settings, span, timers};
-use crate::model::{ArgKind, Byzantine, Epoch, MeetRule, Source, Span, Spec};
+use crate::model::{ArgKind, Byzantine, Citation, EpochSpec, OverlapRequirement, Span, Spec};
 
 /// The static description of PBFT.
 pub(super) const SPEC: Spec = Spec {
@@ -16,13 +16,21 @@ pub(super) const SPEC: Spec = Spec {
          of four."
     ),
     sources: &[
-        Source { by: "M. Castro, B. Liskov", title: "Practical Byzantine Fault Tolerance, OSDI", year: 1999 },
-        Source { by: "M. Castro", title: "Practical Byzantine Fault Tolerance, PhD thesis, MIT", year: 2001 },
+        Citation {
+            by: "M. Castro, B. Liskov",
+            title: "Practical Byzantine Fault Tolerance, OSDI",
+            year: 1999,
+        },
+        Citation {
+            by: "M. Castro",
+            title: "Practical Byzantine Fault Tolerance, PhD thesis, MIT",
+            year: 2001,
+        },
     ],
-    epoch: Epoch { name: text!("epoch", "view"), kind: ArgKind::Number },
+    epoch: EpochSpec { name: text!("epoch", "view"), kind: ArgKind::Number },
     phases: PHASES,
     must_meet: &[
-        MeetRule {
+        OverlapRequirement {
             a: PREPARE,
             b: PREPARE,
             why: text!(
@@ -30,7 +38,7 @@ pub(super) const SPEC: Spec = Spec {
                 "a Byzantine primary could get two requests prepared with the same sequence number"
             ),
         },
-        MeetRule {
+        OverlapRequirement {
             a: COMMIT,
             b: VIEW_CHANGE,
             why: text!("apart.commit", "a new view could miss an executed request"),
@@ -42,7 +50,7 @@ pub(super) const SPEC: Spec = Spec {
     timers: Timer::WORDS,
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
-    byzantine: Some(Byzantine::new(text!("slot", "number"), text!("epoch", "view"), PASSED_ON)),
+    byzantine: Some(Byzantine::new(text!("slot", "number"), text!("epoch", "view"), UNFORGEABLE_MESSAGES)),
     rounds: &[&super::rounds::ROUNDS],
 };
 

@@ -9,15 +9,15 @@ use std::collections::BTreeMap;
 pub struct Durable {
     pub(super) view: u32,
     /// Whether the replica has left all earlier views but has not yet entered `view`.
-    pub(super) is_changing: bool,
+    pub(super) is_changing_view: bool,
     /// The new-view message that started the current view, or `None` in view 0 and during a view change.
-    pub(super) start: Option<NewView>,
+    pub(super) new_view: Option<NewView>,
     /// This replica's votes since the stable checkpoint, in signing order.
-    pub(super) signed: Vec<SignedVote>,
+    pub(super) signed_votes: Vec<SignedVote>,
     /// For each sequence number after the stable checkpoint, the latest prepare that is known to have a quorum.
     pub(super) prepared: BTreeMap<Index, SignedVote>,
     /// The last checkpoint that a quorum has signed. The replica may not have executed that far.
-    pub(super) stable: Index,
+    pub(super) stable_checkpoint: Index,
     /// The executed requests.
     pub(super) log: Log,
 }
@@ -44,15 +44,15 @@ impl model::Durable for Durable {
 
     fn apply(&mut self, write: &Write) {
         match write {
-            Write::Leave(view) => (self.view, self.is_changing, self.start) = (*view, true, None),
+            Write::Leave(view) => (self.view, self.is_changing_view, self.new_view) = (*view, true, None),
             Write::Enter(start) => {
-                (self.view, self.is_changing, self.start) = (start.view, false, Some(start.clone()))
+                (self.view, self.is_changing_view, self.new_view) = (start.view, false, Some(start.clone()))
             }
-            Write::Sign(vote) => self.signed.push(*vote),
+            Write::Sign(vote) => self.signed_votes.push(*vote),
             Write::Prepared(vote) => _ = self.prepared.insert(vote.slot, *vote),
             Write::Stable(n) => {
-                self.stable = *n;
-                self.signed.retain(|vote| vote.slot > *n);
+                self.stable_checkpoint = *n;
+                self.signed_votes.retain(|vote| vote.slot > *n);
                 self.prepared.retain(|slot, _| slot > n);
             }
             Write::Execute(entry) => self.log.push(*entry),
@@ -65,7 +65,7 @@ impl model::Durable for Durable {
 
     fn weight(&self) -> usize {
         size_of::<Self>()
-            + (self.signed.len() + self.prepared.len()) * size_of::<SignedVote>()
-            + self.log.weight()
+            + (self.signed_votes.len() + self.prepared.len()) * size_of::<SignedVote>()
+            + self.log.approx_bytes()
     }
 }

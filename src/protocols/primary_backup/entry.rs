@@ -1,16 +1,21 @@
 //! The catalogue entry for primary-backup replication: its guarantees, its checked properties and the scenarios
 //! that demonstrate them.
 
-use super::properties::{AnsweredKept, LogsConverge, OnePrimary};
+use super::properties::{AcknowledgedWritesSurvive, LogsConverge, OnePrimary};
 use super::{PrimaryBackup, Set};
-use crate::catalogue::{About, Assumption, Details, Listed, Problem, Unpromised, Wait, scenarios};
+use crate::catalogue::{
+    Assumption, Details, Listed, Problem, ProtocolSummary, TimeoutBudget, UnguaranteedProperty, scenarios,
+};
 use crate::check::linear::Model;
-use crate::check::{Answered, Answers, Goals, Ground, LeaderReplaced, LogMatching, Point, Validity};
+use crate::check::{
+    ClientAnswered, CoveragePoint, Goals, LeaderReplaced, LogMatching, ProgressRequirements, TimelyReplies,
+    Validity,
+};
 use crate::model::{Protocol, Span};
 
 impl Listed for PrimaryBackup {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "a store that survives a machine failure and responds as quickly as a single machine"
@@ -53,7 +58,7 @@ impl Listed for PrimaryBackup {
                 Box::new(LogMatching::new()),
                 Box::new(Validity::new()),
                 Box::new(OnePrimary),
-                Box::new(AnsweredKept::default()),
+                Box::new(AcknowledgedWritesSurvive::default()),
             ]
         },
         goals: |setup| {
@@ -62,19 +67,19 @@ impl Listed for PrimaryBackup {
             let heartbeat = set.heartbeat.0;
             Goals {
                 eventually: vec![
-                    (Box::new(LogsConverge::new(GROUND)), Span(3 * failover + 4 * heartbeat)),
-                    (Box::new(Answers::new(GROUND)), Span(3 * failover + heartbeat)),
+                    (Box::new(LogsConverge::new(PROGRESS_REQUIREMENTS)), Span(3 * failover + 4 * heartbeat)),
+                    (Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS)), Span(3 * failover + heartbeat)),
                 ],
                 sometimes: vec![
                     Box::new(LeaderReplaced::default()),
-                    Box::new(Point::decided(true)),
-                    Box::new(Answered),
+                    Box::new(CoveragePoint::decided(true)),
+                    Box::new(ClientAnswered),
                 ],
             }
         },
         model: Some(Model::Kv),
         unpromised: &[
-            Unpromised {
+            UnguaranteedProperty {
                 property: "one-primary",
                 why: text!(
                     "unpromised.one-primary",
@@ -83,7 +88,7 @@ impl Listed for PrimaryBackup {
                 assumes: &[
                     Assumption::Whole,
                     Assumption::Heard,
-                    Assumption::InTime(|settings| Wait {
+                    Assumption::InTime(|settings| TimeoutBudget {
                         patience: Set::of(settings).failover.least,
                         pause: Set::of(settings).heartbeat,
                         messages: 1,
@@ -94,7 +99,7 @@ impl Listed for PrimaryBackup {
                     Assumption::Apart,
                 ],
             },
-            Unpromised {
+            UnguaranteedProperty {
                 property: "answered-kept",
                 why: text!(
                     "unpromised.answered-kept",
@@ -103,7 +108,7 @@ impl Listed for PrimaryBackup {
                 ),
                 assumes: &[],
             },
-            Unpromised {
+            UnguaranteedProperty {
                 property: "linearizable",
                 why: text!(
                     "unpromised.linearizable",
@@ -125,4 +130,5 @@ impl Listed for PrimaryBackup {
     };
 }
 
-const GROUND: Ground = Ground { phases: &[], epoch: PrimaryBackup::SPEC.epoch, torn: None };
+const PROGRESS_REQUIREMENTS: ProgressRequirements =
+    ProgressRequirements { phases: &[], epoch: PrimaryBackup::SPEC.epoch, torn: None };

@@ -80,13 +80,13 @@ pub use why::Why;
 use crate::machines::Kv;
 use crate::model::declare::fields;
 use crate::model::{
-    self, Ballot, Command, Entry, Field, Gathering, Index, Input, Inspection, Key, LocalTime, Log, NodeId,
-    Outcome, Protocol, Setup, Spec, WritePath,
+    self, Ballot, Command, Entry, Index, Input, Inspection, InspectorField, Key, LocalTime, Log, NodeId,
+    Outcome, Protocol, QuorumProgress, Setup, Spec, WritePath,
 };
 use crate::quorum::Rule;
 use primary::Primary;
 
-type Turn<'a> = model::Turn<'a, PrimaryBackup>;
+type StepContext<'a> = model::StepContext<'a, PrimaryBackup>;
 
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -114,20 +114,20 @@ pub enum Write {
 #[derive(Clone, Debug)]
 pub struct Config {
     rule: Rule,
-    set: Set,
+    settings: Set,
 }
 
 /// A node that acts as either the primary or a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PrimaryBackup {
     me: NodeId,
-    store: Store,
+    store: ReplicaStore,
     role: Role,
 }
 
 /// A node's log and the key-value state that results from applying it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Store {
+struct ReplicaStore {
     disk: Durable,
     kv: Kv,
 }
@@ -148,46 +148,46 @@ impl Protocol for PrimaryBackup {
     const SPEC: &'static Spec = &SPEC;
 
     fn configure(setup: &Setup<'_>) -> Config {
-        Config { rule: setup.rule.clone(), set: Set::of(setup.settings) }
+        Config { rule: setup.rule.clone(), settings: Set::of(setup.settings) }
     }
 
-    fn boot(disk: Durable, turn: &mut Turn<'_>) -> Self {
-        let me = turn.me;
+    fn boot(disk: Durable, ctx: &mut StepContext<'_>) -> Self {
+        let me = ctx.me;
         let (is_new, first) = (disk.epoch.round() == disk.earlier, Ballot::new(disk.earlier + 1, me));
-        let mut node = Self { me, store: Store { disk, kv: Kv::default() }, role: Role::Backup };
-        node.store.rebuild();
+        let mut node = Self { me, store: ReplicaStore { disk, kv: Kv::default() }, role: Role::Backup };
+        node.store.rebuild_from_log();
         if is_new && me == NodeId(0) {
             // The first primary is preconfigured.
-            node.become_primary(turn, first);
+            node.become_primary(ctx, first);
             return node;
         }
         let Durable { epoch, log, .. } = &node.store.disk;
-        turn.because(Why::Start { last: log.last_index(), epoch: *epoch });
-        turn.set_timer(Timer::Failover, turn.config.set.failover);
+        ctx.because(Why::Start { last: log.last_index(), epoch: *epoch });
+        ctx.set_timer(Timer::Failover, ctx.config.settings.failover);
         node
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match input {
-            Input::Message { from, message } => self.on_message(turn, from, message),
-            Input::Timer(Timer::Failover) => self.on_failover(turn),
+            Input::Message { from, message } => self.on_message(ctx, from, message),
+            Input::Timer(Timer::Failover) => self.on_failover_timeout(ctx),
             Input::Timer(Timer::Heartbeat) => match &mut self.role {
-                Role::Primary(primary) => primary.on_heartbeat(&self.store, turn),
-                Role::Backup => turn.because(Why::IgnoredTimer {}),
+                Role::Primary(primary) => primary.on_heartbeat(&self.store, ctx),
+                Role::Backup => ctx.because(Why::IgnoredTimer {}),
             },
-            Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
+            Input::Request { id, op } => self.on_request(ctx, Command { request: id, op }),
         }
     }
 
     fn write_path(&self, config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
-        if config.set.wait { WritePath::QUORUM } else { WritePath::ALONE }
+        if config.settings.wait { WritePath::QUORUM } else { WritePath::STANDALONE }
     }
 
     fn inspect(&self) -> Inspection<'_> {
         let last = self.store.disk.log.last_index();
         let (role, commit) = match &self.role {
             Role::Backup => (Office::Backup, last),
-            Role::Primary(primary) => (Office::Primary, primary.answered(last)),
+            Role::Primary(primary) => (Office::Primary, primary.acknowledged_index(last)),
         };
         Inspection {
             role: role as u8,
@@ -201,14 +201,14 @@ impl Protocol for PrimaryBackup {
 
     fn layout(config: &Config) -> crate::model::picture::Layout {
         let mut layout = picture::layout();
-        layout.ignores_votes = !config.set.wait;
+        layout.ignores_votes = !config.settings.wait;
         layout
     }
 
-    fn gathering(&self, _config: &Config) -> Option<Gathering> {
+    fn gathering(&self, _config: &Config) -> Option<QuorumProgress> {
         match &self.role {
             Role::Backup => None,
-            Role::Primary(primary) => primary.gathering(self.me, self.store.disk.epoch),
+            Role::Primary(primary) => primary.ack_quorum_progress(self.me, self.store.disk.epoch),
         }
     }
 
@@ -216,10 +216,10 @@ impl Protocol for PrimaryBackup {
         let (Role::Primary(primary), Message::Shipped(answer)) = (&self.role, message) else {
             return Some(false);
         };
-        Some(answer.upto > primary.answered(self.store.disk.log.last_index()))
+        Some(answer.upto > primary.acknowledged_index(self.store.disk.log.last_index()))
     }
 
-    fn fields(&self, _config: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, _config: &Config, out: &mut Vec<InspectorField>) {
         let last = self.store.disk.log.last_index();
         fields! { out;
             Disk "epoch" = self.store.disk.epoch,
@@ -227,57 +227,57 @@ impl Protocol for PrimaryBackup {
         }
         if let Role::Primary(primary) = &self.role {
             fields! { out;
-                Memory "acknowledged up to" = primary.answered(last),
-                Memory "on all backups up to" = primary.everywhere(self.me),
+                Memory "acknowledged up to" = primary.acknowledged_index(last),
+                Memory "on all backups up to" = primary.min_match_index(self.me),
             }
         }
     }
 }
 
 impl PrimaryBackup {
-    fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {
+    fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
         // Epochs are compared only here.
         let (epoch, own) = (message.epoch(), self.store.disk.epoch);
         if epoch > own {
-            turn.persist(&mut self.store.disk, Write::Epoch(epoch));
-            self.become_backup(turn, epoch);
+            ctx.persist(&mut self.store.disk, Write::Epoch(epoch));
+            self.become_backup(ctx, epoch);
         } else if epoch < own {
-            turn.because(Why::TellDeposed { to: from, epoch, own });
+            ctx.because(Why::TellDeposed { to: from, epoch, own });
             // The sender of `Deposed` knew of a later epoch than the receiver, so it needs no answer.
             if !matches!(message, Message::Deposed(_)) {
-                turn.send(from, Deposed { epoch: own });
+                ctx.send(from, Deposed { epoch: own });
             }
             return;
         }
         let Self { store, role, .. } = self;
         match (role, message) {
-            (Role::Backup, Message::Ship(ship)) => store.on_ship(turn, from, &ship),
+            (Role::Backup, Message::Ship(ship)) => store.on_shipped_entries(ctx, from, &ship),
             (Role::Primary(primary), Message::Shipped(answer)) => {
-                primary.on_shipped(store, turn, from, &answer);
+                primary.on_shipped(store, ctx, from, &answer);
             }
-            (Role::Primary(_), Message::Missing(answer)) => store.on_missing(turn, from, answer.next),
-            (_, Message::Deposed(_)) => turn.because(Why::KnowsEpoch { from, epoch }),
+            (Role::Primary(_), Message::Missing(answer)) => store.on_missing(ctx, from, answer.next),
+            (_, Message::Deposed(_)) => ctx.because(Why::KnowsEpoch { from, epoch }),
             (Role::Backup, Message::Shipped(_) | Message::Missing(_))
             | (Role::Primary(_), Message::Ship(_)) => {
-                turn.because(Why::Late { from, epoch });
+                ctx.because(Why::Late { from, epoch });
             }
         }
     }
 
-    fn on_request(&mut self, turn: &mut Turn<'_>, command: Command) {
+    fn on_request(&mut self, ctx: &mut StepContext<'_>, command: Command) {
         if let Role::Primary(primary) = &mut self.role {
-            return primary.serve(&mut self.store, turn, command);
+            return primary.serve_request(&mut self.store, ctx, command);
         }
         let epoch = self.store.disk.epoch;
-        let primary = Some(epoch.node()).filter(|node| epoch != Ballot::ZERO && *node != turn.me);
-        turn.because(Why::Redirect { to: primary });
-        turn.reply(command.request, Outcome::Redirect(primary));
+        let primary = Some(epoch.node()).filter(|node| epoch != Ballot::ZERO && *node != ctx.me);
+        ctx.because(Why::Redirect { to: primary });
+        ctx.reply(command.request, Outcome::Redirect(primary));
     }
 }
 
-impl Store {
+impl ReplicaStore {
     /// Computes the state from the whole log, because entries cannot be undone.
-    fn rebuild(&mut self) {
+    fn rebuild_from_log(&mut self) {
         self.kv = Kv::default();
         for entry in self.disk.log.iter_from(Index(1)) {
             self.kv.apply(&entry.command);
@@ -307,6 +307,6 @@ impl model::Durable for Durable {
     }
 
     fn weight(&self) -> usize {
-        size_of::<Self>() + self.log.weight()
+        size_of::<Self>() + self.log.approx_bytes()
     }
 }

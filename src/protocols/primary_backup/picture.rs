@@ -1,14 +1,14 @@
 //! The diagram layout for primary-backup replication: a ring of servers next to their logs.
 
 use super::ACKNOWLEDGE;
-use crate::model::picture::{Label, Layout};
+use crate::model::picture::{Layout, MessageLabelTemplate};
 
-const LABELS: &[Label] = &[
-    Label::new("Ship", text!("replicate {log}")).with_log("first", 0, "count"),
-    Label::new("Shipped", text!("ack {upto}")),
-    Label::new("Missing", text!("need {next}")),
+const MESSAGE_LABELS: &[MessageLabelTemplate] = &[
+    MessageLabelTemplate::new("Ship", text!("replicate {log}")).with_log("first", 0, "count"),
+    MessageLabelTemplate::new("Shipped", text!("ack {upto}")),
+    MessageLabelTemplate::new("Missing", text!("need {next}")),
 ];
 
 pub(super) fn layout() -> Layout {
-    Layout::default().labels(LABELS).quorum(ACKNOWLEDGE, text!("stored {value}"))
+    Layout::default().labels(MESSAGE_LABELS).quorum(ACKNOWLEDGE, text!("stored {value}"))
 }

@@ -2,44 +2,44 @@
 //! their messages.
 
 use super::ACKNOWLEDGE;
-use crate::model::rounds::{Ending, LogFacts, Needs, RoundKind, RoundTable};
+use crate::model::rounds::{LogIndexArgs, RequiredReplies, RoundEndCondition, RoundKind, RoundTable};
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[
         RoundKind {
-            grants: &["Shipped"],
-            refusals: &["Missing", "Deposed"],
-            subject: &["epoch"],
-            log: Some(LogFacts {
-                first: ("first", 0),
-                count: "count",
-                index: &["upto", "index"],
-                wins_earlier: false,
+            granting_replies: &["Shipped"],
+            rejections: &["Missing", "Deposed"],
+            identifying_args: &["epoch"],
+            log_args: Some(LogIndexArgs {
+                first_entry_arg: ("first", 0),
+                entry_count_arg: "count",
+                reply_index_args: &["upto", "index"],
+                completes_earlier_indices: false,
             }),
-            needs: Needs::Quorum(ACKNOWLEDGE),
-            counts_itself: true,
-            opens: &["WaitForBackups"],
-            counts: &["CountShipped"],
-            wins: &["AnswerHeld"],
-            gives_up: &["AnswerAlone"],
-            ends_with: Ending::Epoch,
+            required_replies: RequiredReplies::Quorum(ACKNOWLEDGE),
+            counts_own_vote: true,
+            round_start_rules: &["WaitForBackups"],
+            vote_counting_rules: &["CountShipped"],
+            quorum_reached_rules: &["AnswerHeld"],
+            round_abandoned_rules: &["AnswerAlone"],
+            end_condition: RoundEndCondition::EpochChange,
             ..RoundKind::new(text!("Replicate {entry}"), &["Ship"])
         },
         RoundKind {
-            grants: &["Shipped"],
-            refusals: &["Missing", "Deposed"],
-            subject: &["epoch"],
-            log: Some(LogFacts {
-                first: ("first", 0),
-                count: "count",
-                index: &["upto", "index"],
-                wins_earlier: false,
+            granting_replies: &["Shipped"],
+            rejections: &["Missing", "Deposed"],
+            identifying_args: &["epoch"],
+            log_args: Some(LogIndexArgs {
+                first_entry_arg: ("first", 0),
+                entry_count_arg: "count",
+                reply_index_args: &["upto", "index"],
+                completes_earlier_indices: false,
             }),
-            opens: &["AnswerAtOnce"],
+            round_start_rules: &["AnswerAtOnce"],
             ..RoundKind::new(text!("Replicate {entry}"), &["Ship"])
         },
     ],
-    notes: &[
+    rule_notes: &[
         (&["StepDown"], text!("steps down")),
         (&["AnswerAlone"], text!("stops waiting")),
         (&["Discard"], text!("discards {~from}")),

@@ -2,7 +2,7 @@
 
 use super::{Message, Why};
 use crate::model::declare::{phases, range, roles, settings, span, switch, timers};
-use crate::model::{ArgKind, Epoch, Source, Span, SpanRange, Spec};
+use crate::model::{ArgKind, Citation, EpochSpec, Span, SpanRange, Spec};
 
 /// The static description of primary-backup replication.
 pub const SPEC: Spec = Spec {
@@ -15,23 +15,23 @@ pub const SPEC: Spec = Spec {
          primaries."
     ),
     sources: &[
-        Source {
+        Citation {
             by: "P. Alsberg, J. Day",
             title: "A Principle for Resilient Sharing of Distributed Resources, ICSE",
             year: 1976,
         },
-        Source {
+        Citation {
             by: "J. Gray, P. Helland, P. O'Neil, D. Shasha",
             title: "The Dangers of Replication and a Solution, SIGMOD",
             year: 1996,
         },
-        Source {
+        Citation {
             by: "S. Gilbert, N. Lynch",
             title: "Brewer's Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services, SIGACT News",
             year: 2002,
         },
     ],
-    epoch: Epoch { name: text!("epoch", "epoch"), kind: ArgKind::Ballot },
+    epoch: EpochSpec { name: text!("epoch", "epoch"), kind: ArgKind::Ballot },
     phases: PHASES,
     must_meet: &[],
     roles: Office::WORDS,

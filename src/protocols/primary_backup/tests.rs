@@ -2,7 +2,7 @@
 
 use super::{PrimaryBackup, Timer};
 use crate::model::{Ballot, Index, Key, NodeId, Op, Outcome, SettingValue, Value};
-use crate::rig::{Rig, Storm, s, write};
+use crate::rig::{RandomEventMix, Rig, s, write};
 
 fn rig(nodes: usize) -> Rig<PrimaryBackup> {
     let mut rig: Rig<PrimaryBackup> = Rig::majority(nodes).watch_all();
@@ -29,12 +29,12 @@ fn the_primary_answers_before_anybody_else_has_the_write() {
     assert_eq!((last(&rig, 1), last(&rig, 2), last(&rig, 3)), (1, 0, 0));
     rig.deliver_all();
     assert!(all_alike(&rig));
-    assert_eq!(rig.decides().iter().filter(|(_, slot, _)| *slot == Index(1)).count(), 3);
+    assert_eq!(rig.decisions().iter().filter(|(_, slot, _)| *slot == Index(1)).count(), 3);
     let read = rig.request(s(1), READ);
     assert_eq!(rig.reply(read), Some(Outcome::Value(Some(Value(0)))));
     let elsewhere = rig.request(s(3), READ);
     assert_eq!(rig.reply(elsewhere), Some(Outcome::Redirect(Some(s(1)))));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -64,14 +64,14 @@ fn a_crash_loses_what_was_acknowledged_and_not_shipped() {
     rig.timeout(s(2), Timer::Failover);
     rig.deliver_all();
     assert_eq!(rig.inspect(s(2)).epoch, Ballot::new(2, s(2)).bits());
-    assert_eq!(rig.broken(), ["answered-kept"]);
+    assert_eq!(rig.violated_properties(), ["answered-kept"]);
     // After its restart, the old primary discards the entries that no other node has.
     rig.restart(s(1));
     rig.timeout(s(2), Timer::Heartbeat);
     rig.deliver_all();
     rig.timeout(s(2), Timer::Heartbeat);
     rig.deliver_all();
-    assert_eq!(rig.fired(s(1), "Discard"), 1);
+    assert_eq!(rig.times_fired(s(1), "Discard"), 1);
     assert!(all_alike(&rig) && last(&rig, 1) == 1);
 }
 
@@ -86,13 +86,13 @@ fn a_partition_has_two_primaries_and_heals_to_one_log() {
     let others: Vec<NodeId> = vec![s(3), s(4), s(5)];
     rig.deliver_among(&others);
     assert_eq!((rig.reply(one), rig.reply(two)), (Some(Outcome::Done), Some(Outcome::Done)));
-    assert_eq!(rig.broken(), ["one-primary", "answered-kept"]);
+    assert_eq!(rig.violated_properties(), ["one-primary", "answered-kept"]);
     rig.deliver_all();
     for _ in 0..3 {
         rig.timeout(s(4), Timer::Heartbeat);
         rig.deliver_all();
     }
-    assert!(!rig.inspect(s(1)).leads && rig.fired(s(1), "StepDown") == 1);
+    assert!(!rig.inspect(s(1)).leads && rig.times_fired(s(1), "StepDown") == 1);
     assert!(all_alike(&rig) && last(&rig, 1) == 2);
     let read = rig.request(s(4), READ);
     assert_eq!(rig.reply(read), Some(Outcome::Value(Some(Value(2)))));
@@ -112,27 +112,27 @@ fn two_that_take_over_at_once_have_different_epochs_and_the_lower_gives_way() {
 #[test]
 fn waiting_for_backups_delays_the_answer_and_who_takes_over_asks_nobody_all_the_same() {
     let wait = |settings: &mut crate::model::Settings| settings.set("wait", SettingValue::Switch(true));
-    let mut rig: Rig<PrimaryBackup> = Rig::tuned(3, wait).watch_all();
+    let mut rig: Rig<PrimaryBackup> = Rig::with_settings(3, wait).watch_all();
     rig.deliver_all();
     let id = rig.request(s(1), write(0));
     assert_eq!(rig.reply(id), None);
-    let again = rig.fired(s(1), "WaitsAlready");
+    let again = rig.times_fired(s(1), "WaitsAlready");
     rig.request_as(s(1), id, write(0));
-    assert_eq!(rig.fired(s(1), "WaitsAlready"), again + 1);
+    assert_eq!(rig.times_fired(s(1), "WaitsAlready"), again + 1);
     rig.deliver(s(1), s(2));
     rig.deliver(s(2), s(1));
     assert_eq!(rig.reply(id), Some(Outcome::Done), "S1 and S2 have it");
     rig.crash(s(1));
     rig.drop_all();
     rig.timeout(s(3), Timer::Failover);
-    assert_eq!(rig.broken(), ["answered-kept"], "S3 has not");
+    assert_eq!(rig.violated_properties(), ["answered-kept"], "S3 has not");
 }
 
 /// The primary does not wait for ever for backups that are gone.
 #[test]
 fn a_primary_that_waits_in_vain_answers_alone() {
     let wait = |settings: &mut crate::model::Settings| settings.set("wait", SettingValue::Switch(true));
-    let mut rig: Rig<PrimaryBackup> = Rig::tuned(3, wait);
+    let mut rig: Rig<PrimaryBackup> = Rig::with_settings(3, wait);
     rig.deliver_all();
     rig.crash(s(2));
     rig.crash(s(3));
@@ -143,7 +143,7 @@ fn a_primary_that_waits_in_vain_answers_alone() {
         assert_eq!(rig.reply(id), None);
     }
     rig.timeout(s(1), Timer::Heartbeat);
-    assert_eq!((rig.fired(s(1), "AnswerAlone"), rig.reply(id)), (1, Some(Outcome::Done)));
+    assert_eq!((rig.times_fired(s(1), "AnswerAlone"), rig.reply(id)), (1, Some(Outcome::Done)));
 }
 
 #[test]
@@ -153,7 +153,7 @@ fn a_backup_that_lags_behind_many_writes_is_shipped_each_of_them_once() {
         rig.request(s(1), write(value));
     });
     rig.deliver_all();
-    assert_eq!(rig.fired(s(1), "CountShipped"), 1 + 200, "as it took over, and each write");
+    assert_eq!(rig.times_fired(s(1), "CountShipped"), 1 + 200, "as it took over, and each write");
     assert!(all_alike(&rig) && last(&rig, 2) == 200);
 }
 
@@ -174,7 +174,7 @@ fn a_backup_far_behind_catches_up_in_pieces() {
     // Unexpected and late inputs are reported, and change nothing.
     rig.fire(s(1), Timer::Failover);
     rig.fire(s(2), Timer::Heartbeat);
-    assert_eq!(rig.fired(s(1), "IgnoredTimer") + rig.fired(s(2), "IgnoredTimer"), 2);
+    assert_eq!(rig.times_fired(s(1), "IgnoredTimer") + rig.times_fired(s(2), "IgnoredTimer"), 2);
     let lock = rig.request(s(1), Op::Acquire { key: Key(0) });
     assert_eq!(rig.reply(lock), Some(Outcome::Refused));
 }
@@ -183,8 +183,12 @@ fn a_backup_far_behind_catches_up_in_pieces() {
 #[test]
 fn storms_break_nothing_that_is_promised_and_calm_makes_one_log() {
     for seed in 0..100 {
-        let mut rig: Rig<PrimaryBackup> = Rig::majority(4).watch_promised();
-        rig.storm(seed, 600, Storm { request: 80, crash: 8, restart: 30, ..Storm::default() });
+        let mut rig: Rig<PrimaryBackup> = Rig::majority(4).watch_guaranteed();
+        rig.run_random_steps(
+            seed,
+            600,
+            RandomEventMix { request: 80, crash: 8, restart: 30, ..RandomEventMix::default() },
+        );
         for node in rig.ids().collect::<Vec<_>>() {
             if !rig.is_up(node) {
                 rig.restart(node);

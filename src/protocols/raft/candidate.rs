@@ -1,8 +1,8 @@
 //! Standing for election: a pre-candidate asks whether it could win (PreVote), a candidate asks for votes.
 
-use super::{ELECT, PreVote, PreVoted, Raft, RequestVote, Role, Server, Timer, Turn, Voted, Why};
+use super::{ELECT, PreVote, PreVoted, Raft, RequestVote, Role, Server, StepContext, Timer, Voted, Why};
 use crate::model::{NodeId, Term, Weight};
-use crate::quorum::{Standing, Tally};
+use crate::quorum::{Tally, VoteResult};
 
 /// The state of a server during the PreVote phase.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -20,55 +20,55 @@ pub struct Candidate {
 
 impl Raft {
     /// Handles an election timeout by starting a pre-vote or an election, if this server is eligible.
-    pub(super) fn on_election_timeout(&mut self, turn: &mut Turn<'_>) {
+    pub(super) fn on_election_timeout(&mut self, ctx: &mut StepContext<'_>) {
         let server = &self.server;
         let (term, last) = (server.term().next(), server.durable.log.last());
         let (last_index, last_term) = (last.index, last.term);
-        if server.is_bound(turn.now) {
+        if server.is_bound_by_lease(ctx.now) {
             // The timer was fired manually, or the server has restarted or entered a later term.
-            turn.because(Why::KeepPromise {});
-            turn.set_timer(Timer::Election, turn.config.set.election);
-        } else if !server.is_voter(turn.config) || !turn.config.may_lead(turn.me) {
-            match server.is_voter(turn.config) {
-                true => turn.because(turn.config.abstains(turn.me)),
-                false => turn.because(Why::StayLearner { term: server.term() }),
+            ctx.because(Why::KeepPromise {});
+            ctx.set_timer(Timer::Election, ctx.config.set.election);
+        } else if !server.is_voter(ctx.config) || !ctx.config.may_lead(ctx.me) {
+            match server.is_voter(ctx.config) {
+                true => ctx.because(ctx.config.ineligibility_reason(ctx.me)),
+                false => ctx.because(Why::StayLearner { term: server.term() }),
             }
             // The old leader may be gone, so clients are no longer sent to it.
-            self.become_follower(turn, None);
-            turn.set_timer(Timer::Election, turn.config.set.election);
-        } else if turn.config.set.prevote {
-            turn.because(Why::AskFirst { term, last_index, last_term });
-            self.become_pre_candidate(turn);
+            self.become_follower(ctx, None);
+            ctx.set_timer(Timer::Election, ctx.config.set.election);
+        } else if ctx.config.set.prevote {
+            ctx.because(Why::AskFirst { term, last_index, last_term });
+            self.become_pre_candidate(ctx);
         } else {
-            turn.because(Why::Campaign { term, last_index, last_term });
-            self.become_candidate(turn, false);
+            ctx.because(Why::Campaign { term, last_index, last_term });
+            self.become_candidate(ctx, false);
         }
     }
 
-    fn become_pre_candidate(&mut self, turn: &mut Turn<'_>) {
+    fn become_pre_candidate(&mut self, ctx: &mut StepContext<'_>) {
         self.role = Role::PreCandidate(PreCandidate { votes: Tally::new(ELECT) });
-        turn.set_timer(Timer::Election, turn.config.set.election);
+        ctx.set_timer(Timer::Election, ctx.config.set.election);
         let (term, last) = (self.server.term().next(), self.server.durable.log.last());
-        for to in turn.config.others(turn.me) {
-            turn.send(to, PreVote { term, last });
+        for to in ctx.config.others(ctx.me) {
+            ctx.send(to, PreVote { term, last });
         }
-        turn.send(turn.me, PreVoted { term, granted: true });
+        ctx.send(ctx.me, PreVoted { term, granted: true });
     }
 
     /// Starts an election in the next term. `told` is true if the leader requested the election in order to
     /// transfer leadership.
-    pub(super) fn become_candidate(&mut self, turn: &mut Turn<'_>, told: bool) {
+    pub(super) fn become_candidate(&mut self, ctx: &mut StepContext<'_>, told: bool) {
         let (term, last) = (self.server.term().next(), self.server.durable.log.last());
         self.role = Role::Candidate(Candidate { votes: Tally::new(ELECT) });
         // Each election uses a new random timeout to avoid repeated split votes (§5.2).
-        turn.set_timer(Timer::Election, turn.config.set.election);
-        self.server.write_vote(turn, term, Some(turn.me));
-        for to in turn.config.others(turn.me) {
-            turn.send(to, RequestVote { term, last, told });
+        ctx.set_timer(Timer::Election, ctx.config.set.election);
+        self.server.write_vote(ctx, term, Some(ctx.me));
+        for to in ctx.config.others(ctx.me) {
+            ctx.send(to, RequestVote { term, last, told });
         }
         // The candidate's own vote counts as soon as it is on disk: this message waits for the write, like
         // any other vote.
-        turn.send(turn.me, Voted { term, granted: true, last });
+        ctx.send(ctx.me, Voted { term, granted: true, last });
     }
 }
 
@@ -78,25 +78,25 @@ impl PreCandidate {
     pub(super) fn on_pre_voted(
         &mut self,
         server: &Server,
-        turn: &mut Turn<'_>,
+        ctx: &mut StepContext<'_>,
         voter: NodeId,
         answer: &PreVoted,
-    ) -> Standing {
-        let (term, rule) = (server.term().next(), server.rule(turn.config));
+    ) -> VoteResult {
+        let (term, rule) = (server.term().next(), server.quorum_rule(ctx.config));
         if answer.granted && answer.term != term {
-            turn.because(Why::IgnoreLateVote { voter, term: answer.term });
-            return Standing::Pending;
+            ctx.because(Why::IgnoreLateVote { voter, term: answer.term });
+            return VoteResult::Pending;
         }
-        let standing = self.votes.record(rule, voter, answer.granted);
+        let status = self.votes.record(rule, voter, answer.granted);
         let (weight, threshold) = rule.count(ELECT, self.votes.yes());
-        turn.because(counted(voter, term, answer.granted, (weight, threshold)));
-        match standing {
-            Standing::Pending => {}
-            Standing::Won => turn.because(Why::WinPreVote { term, weight, threshold }),
+        ctx.because(vote_count_reason(voter, term, answer.granted, (weight, threshold)));
+        match status {
+            VoteResult::Pending => {}
+            VoteResult::Won => ctx.because(Why::WinPreVote { term, weight, threshold }),
             // The election timer keeps running, so the server asks again later.
-            Standing::Lost => turn.because(Why::LosePreVote { term }),
+            VoteResult::Lost => ctx.because(Why::LosePreVote { term }),
         }
-        standing
+        status
     }
 }
 
@@ -105,33 +105,33 @@ impl Candidate {
     pub(super) fn on_voted(
         &mut self,
         server: &Server,
-        turn: &mut Turn<'_>,
+        ctx: &mut StepContext<'_>,
         voter: NodeId,
         answer: &Voted,
     ) -> bool {
-        let (term, rule) = (server.term(), server.rule(turn.config));
+        let (term, rule) = (server.term(), server.quorum_rule(ctx.config));
         if answer.granted && answer.last != server.durable.log.last() {
             // The candidate asked for this vote before a restart, and its new term and last entries were not
             // on disk then.
-            turn.because(Why::IgnoreLateVote { voter, term });
+            ctx.because(Why::IgnoreLateVote { voter, term });
             return false;
         }
-        let standing = self.votes.record(rule, voter, answer.granted);
+        let status = self.votes.record(rule, voter, answer.granted);
         let (weight, threshold) = rule.count(ELECT, self.votes.yes());
-        turn.because(counted(voter, term, answer.granted, (weight, threshold)));
+        ctx.because(vote_count_reason(voter, term, answer.granted, (weight, threshold)));
         // The candidate needs its own vote, which is on disk when it counts. Otherwise the server might lead
         // the same term again after a crash, with another log.
-        let elected = self.votes.has_won(rule) && self.votes.yes().contains(turn.me);
+        let elected = self.votes.has_won(rule) && self.votes.yes().contains(ctx.me);
         if elected {
-            turn.because(Why::BecomeLeader { term, weight, threshold });
-        } else if standing == Standing::Lost {
-            turn.because(Why::LoseElection { term });
+            ctx.because(Why::BecomeLeader { term, weight, threshold });
+        } else if status == VoteResult::Lost {
+            ctx.because(Why::LoseElection { term });
         }
         elected
     }
 }
 
-fn counted(voter: NodeId, term: Term, granted: bool, (weight, threshold): (Weight, Weight)) -> Why {
+fn vote_count_reason(voter: NodeId, term: Term, granted: bool, (weight, threshold): (Weight, Weight)) -> Why {
     if granted {
         Why::CountVote { voter, term, weight, threshold }
     } else {

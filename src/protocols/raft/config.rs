@@ -1,10 +1,10 @@
 //! The static configuration of a Raft server: its quorum rules, settings and enabled flaws.
 
-use super::reads::Reads;
+use super::reads::LeaderReadMode;
 use super::spec::{COMMIT, ChangesBy, ELECT, Flaws, NewerFlaws, ReadsBy, Set};
 use crate::machines::MachineSetup;
-use crate::model::{InForce, NodeId, NodeSet, Setup, Span, SpanRange};
-use crate::quorum::{Rule, apart};
+use crate::model::{ActiveConfiguration, NodeId, NodeSet, Setup, Span, SpanRange};
+use crate::quorum::{Rule, find_disjoint_quorums};
 use std::sync::{Arc, OnceLock};
 
 /// The configuration of a server.
@@ -22,15 +22,15 @@ pub struct Config {
     pub changes: u8,
     /// The joint quorum rule for each pair of configurations, which requires a quorum of both. A configuration
     /// paired with itself has its ordinary rule.
-    rules: Arc<[Rule]>,
+    joint_rules: Arc<[Rule]>,
     /// Whether the quorums of each pair of configurations overlap, computed lazily.
-    near: Arc<[OnceLock<bool>]>,
+    quorum_overlap_cache: Arc<[OnceLock<bool>]>,
     /// Whether single-step configuration changes are enabled.
-    single: bool,
+    allows_single_step: bool,
     /// The user-adjustable Raft settings, such as timeouts and PreVote.
     pub set: Set,
     /// How the leader serves reads.
-    pub reads: Reads,
+    pub reads: LeaderReadMode,
     /// The duration of the leader's lease after a round of heartbeats.
     pub lease: Span,
     /// The state machine to which the log is applied.
@@ -41,7 +41,7 @@ pub struct Config {
 }
 
 /// The factor by which the `lease-drifts` flaw slows the leader's clock, which lengthens its lease.
-const DRIFT: u64 = 20;
+const FLAWED_LEASE_FACTOR: u64 = 20;
 
 impl Config {
     /// Creates the configuration from a validated set-up.
@@ -49,11 +49,11 @@ impl Config {
     pub fn new(setup: &Setup<'_>) -> Self {
         let (set, flaws) = (Set::of(setup.settings), Flaws::of(setup.settings));
         let reads = match set.reads {
-            _ if flaws.local_reads => Reads::Local,
-            _ if flaws.forgets_promise || flaws.lease_drifts => Reads::Lease,
-            ReadsBy::Log => Reads::Log,
-            ReadsBy::ReadIndex => Reads::ReadIndex,
-            ReadsBy::Lease => Reads::Lease,
+            _ if flaws.local_reads => LeaderReadMode::Local,
+            _ if flaws.forgets_promise || flaws.lease_drifts => LeaderReadMode::Lease,
+            ReadsBy::Log => LeaderReadMode::Log,
+            ReadsBy::ReadIndex => LeaderReadMode::ReadIndex,
+            ReadsBy::Lease => LeaderReadMode::Lease,
         };
         let least = set.election.least;
         let within = Span(least.0 * (100 - u64::from(set.drift)) / 100);
@@ -63,11 +63,11 @@ impl Config {
             arbiters: setup.rule.topology().arbiters,
             has_priorities: !setup.rule.topology().priorities.is_empty(),
             changes: 0,
-            rules: Arc::new([]),
-            near: Arc::new([]),
-            single: set.change == ChangesBy::Single || flaws.single_step || flaws.early_change,
+            joint_rules: Arc::new([]),
+            quorum_overlap_cache: Arc::new([]),
+            allows_single_step: set.change == ChangesBy::Single || flaws.single_step || flaws.early_change,
             reads,
-            lease: if flaws.lease_drifts { Span(least.0 * DRIFT) } else { within },
+            lease: if flaws.lease_drifts { Span(least.0 * FLAWED_LEASE_FACTOR) } else { within },
             machine: MachineSetup::of(setup.settings),
             set,
             flaws,
@@ -82,64 +82,113 @@ impl Config {
 
     /// Registers the quorum rules that membership changes may switch to, and precomputes the joint-consensus rule
     /// for each pair.
-    pub fn plan(&mut self, changes: &[Rule]) {
+    pub fn plan_config_changes(&mut self, changes: &[Rule]) {
         let all: Vec<Rule> = [&self.rule].into_iter().chain(changes).cloned().collect();
         let pairs = || all.iter().flat_map(|now| all.iter().map(move |next| (now, next)));
         let joint =
             |(now, next): (&Rule, &Rule)| if now == next { now.clone() } else { Rule::joint(now, next) };
         self.changes = changes.len() as u8;
-        self.near = pairs().map(|_| OnceLock::new()).collect();
-        self.rules = pairs().map(joint).collect();
+        self.quorum_overlap_cache = pairs().map(|_| OnceLock::new()).collect();
+        self.joint_rules = pairs().map(joint).collect();
     }
 
     /// Returns the index of a pair of configurations in `joint_rules` and `overlap_cache`.
-    fn place(&self, now: u8, next: u8) -> usize {
+    fn config_pair_index(&self, now: u8, next: u8) -> usize {
         usize::from(now) * (usize::from(self.changes) + 1) + usize::from(next)
     }
 
     /// Returns the quorum rule of the active configuration, which may be joint.
     #[must_use]
-    pub fn in_force(&self, in_force: InForce) -> &Rule {
-        let place = self.place(in_force.now, in_force.next.unwrap_or(in_force.now));
-        self.rules.get(place).unwrap_or(&self.rule)
+    pub fn in_force(&self, in_force: ActiveConfiguration) -> &Rule {
+        let index = self.config_pair_index(in_force.now, in_force.next.unwrap_or(in_force.now));
+        self.joint_rules.get(index).unwrap_or(&self.rule)
     }
 
     /// Returns whether the change from configuration `now` to `next` skips joint consensus. This requires that
     /// their quorums overlap and that the settings allow it.
     #[must_use]
-    pub fn at_once(&self, now: u8, next: u8) -> bool {
-        let place = self.place(now, next);
-        let (Some(now), Some(near)) = (self.rules.get(place), self.near.get(place)) else { return false };
+    pub fn is_single_step_change(&self, now: u8, next: u8) -> bool {
+        let index = self.config_pair_index(now, next);
+        let (Some(now), Some(overlaps)) = (self.joint_rules.get(index), self.quorum_overlap_cache.get(index))
+        else {
+            return false;
+        };
         let next = now.next().unwrap_or(now);
         // Each election quorum of one configuration must overlap the election and commit quorums of the other. For
         // a joint rule, `apart` considers only the old configuration.
-        let meet =
-            |phase| apart(now, ELECT, next, phase).is_none() && apart(next, ELECT, now, phase).is_none();
-        self.single && (self.flaws.single_step || *near.get_or_init(|| meet(ELECT) && meet(COMMIT)))
+        let meet = |phase| {
+            find_disjoint_quorums(now, ELECT, next, phase).is_none()
+                && find_disjoint_quorums(next, ELECT, now, phase).is_none()
+        };
+        self.allows_single_step
+            && (self.flaws.single_step || *overlaps.get_or_init(|| meet(ELECT) && meet(COMMIT)))
     }
 
     /// Returns whether servers ignore candidates while they are in contact with a leader.
     #[must_use]
-    pub fn holds_to_leader(&self) -> bool {
-        self.set.checkquorum || self.leases()
+    pub fn has_sticky_leader(&self) -> bool {
+        self.set.checkquorum || self.uses_leases()
     }
 
     /// Returns whether leader leases are enabled. If so, a server that hears from the leader does not help elect
     /// another server for the minimum election timeout.
     #[must_use]
-    pub fn leases(&self) -> bool {
-        self.reads == Reads::Lease
+    pub fn uses_leases(&self) -> bool {
+        self.reads == LeaderReadMode::Lease
     }
 
     /// Returns the minimum election timeout.
     #[must_use]
-    pub fn election_least(&self) -> SpanRange {
+    pub fn min_election_timeout(&self) -> SpanRange {
         SpanRange::exactly(self.set.election.least)
     }
 
     /// Returns whether servers use a timer to track recent contact with the leader. Leases use the clock instead.
     #[must_use]
-    pub fn minds_contact(&self) -> bool {
+    pub fn tracks_leader_contact(&self) -> bool {
         self.set.prevote || self.set.checkquorum
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Config {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `plan_config_changes`"]
+        pub fn plan(&mut self, changes: &[Rule]) {
+            self.plan_config_changes(changes)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `is_single_step_change`"]
+        pub fn at_once(&self, now: u8, next: u8) -> bool {
+            self.is_single_step_change(now, next)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `has_sticky_leader`"]
+        pub fn holds_to_leader(&self) -> bool {
+            self.has_sticky_leader()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `uses_leases`"]
+        pub fn leases(&self) -> bool {
+            self.uses_leases()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `min_election_timeout`"]
+        pub fn election_least(&self) -> SpanRange {
+            self.min_election_timeout()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `tracks_leader_contact`"]
+        pub fn minds_contact(&self) -> bool {
+            self.tracks_leader_contact()
+        }
     }
 }

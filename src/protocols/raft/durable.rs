@@ -80,6 +80,6 @@ impl DurableTrait for Durable {
     }
 
     fn weight(&self) -> usize {
-        size_of::<Self>() + self.log.weight()
+        size_of::<Self>() + self.log.approx_bytes()
     }
 }

@@ -1,19 +1,20 @@
 //! Raft's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
-use super::properties::Explained;
-use super::spec::BackUpBy;
+use super::properties::ExplainedLivenessCheck;
+use super::spec::LogBacktracking;
 use super::{COMMIT, ELECT, Raft, Set};
-use crate::catalogue::{About, Details, Listed, Problem, StateKind, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, StartingStateKind, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
-    Agreement, Answered, Answers, ElectionSafety, Goals, Ground, KnownToAll, LeaderAppendOnly,
-    LeaderCompleteness, LeaderReplaced, Leads, LogMatching, Point, STATE_MACHINE_SAFETY, Spreads, Validity,
+    Agreement, ClientAnswered, CoveragePoint, ElectionSafety, Goals, KnownToAll, LeaderAppendOnly,
+    LeaderCompleteness, LeaderReplaced, LogMatching, ProgressRequirements, STATE_MACHINE_SAFETY,
+    TimelyElection, TimelyPropagation, TimelyReplies, Validity,
 };
-use crate::model::{Heeds, NodeSet, Protocol, Span};
+use crate::model::{NodeSet, Protocol, Span, TopologySupport};
 
 impl Listed for Raft {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "keeping the same log of commands on several servers, so that clients can rely on every \
@@ -74,7 +75,7 @@ impl Listed for Raft {
                 Box::new(LeaderAppendOnly::new()),
                 Box::new(LogMatching::new()),
                 Box::new(LeaderCompleteness::new(ELECT, COMMIT)),
-                Box::new(Agreement::new(&STATE_MACHINE_SAFETY).resting_on(ELECT, COMMIT)),
+                Box::new(Agreement::new(&STATE_MACHINE_SAFETY).requiring_overlap(ELECT, COMMIT)),
                 Box::new(Validity::new()),
             ]
         },
@@ -86,35 +87,44 @@ impl Listed for Raft {
                 let everybody = NodeSet::full(setup.rule.nodes()).minus(setup.rule.topology().arbiters);
                 let torn =
                     text!("torn", "Raft does not guarantee progress during a one-way or partial partition.");
-                let ground = Ground { torn: Some(torn), ..GROUND };
+                let ground = ProgressRequirements { torn: Some(torn), ..PROGRESS_REQUIREMENTS };
                 let leads = (
-                    Box::new(Explained { goal: Leads::new(ground, COMMIT), checks_quorum }) as _,
+                    Box::new(ExplainedLivenessCheck {
+                        inner: TimelyElection::new(ground, COMMIT),
+                        checks_quorum,
+                    }) as _,
                     Span(3 * election + heartbeat),
                 );
                 match set.back_up {
                     // A repair takes a round trip for each entry, so no deadline fits all logs.
-                    BackUpBy::Entry => vec![leads],
-                    BackUpBy::Term => vec![
+                    LogBacktracking::Entry => vec![leads],
+                    LogBacktracking::Term => vec![
                         leads,
                         (
-                            Box::new(Explained { goal: Answers::new(ground), checks_quorum }),
+                            Box::new(ExplainedLivenessCheck {
+                                inner: TimelyReplies::new(ground),
+                                checks_quorum,
+                            }),
                             Span(3 * election + heartbeat),
                         ),
-                        (Box::new(Spreads::new(ground, everybody)), Span(3 * election + 2 * heartbeat)),
+                        (
+                            Box::new(TimelyPropagation::new(ground, everybody)),
+                            Span(3 * election + 2 * heartbeat),
+                        ),
                     ],
                 }
             },
             sometimes: vec![
-                Box::new(Point::leader_elected()),
+                Box::new(CoveragePoint::leader_elected()),
                 Box::new(LeaderReplaced::default()),
-                Box::new(Point::decided(true)),
+                Box::new(CoveragePoint::decided(true)),
                 Box::new(KnownToAll::default()),
-                Box::new(Answered),
+                Box::new(ClientAnswered),
             ],
         },
         model: Some(Model::Kv),
-        heeds: Heeds::NONE.with_arbiters().storing(COMMIT).with_priorities().with_leader(),
-        state: Some(StateKind::Raft(super::initial::voters)),
+        heeds: TopologySupport::NONE.with_arbiters().storing(COMMIT).with_priorities().with_leader(),
+        starting_state_kind: Some(StartingStateKind::Raft(super::initial::voters_for_candidate)),
         scenarios: scenarios![
             "raft/" in "scenarios/":
             "in-both",
@@ -151,7 +161,7 @@ impl Listed for Raft {
     };
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[(ELECT, Raft::SPEC.phases[ELECT].name), (COMMIT, Raft::SPEC.phases[COMMIT].name)],
     epoch: Raft::SPEC.epoch,
     torn: None,

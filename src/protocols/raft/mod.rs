@@ -59,7 +59,7 @@
 //! - `server.rs` has the state that a server has in every role, and `durable.rs` the part of it that is on
 //!   disk.
 //! - Extensions of the log and of elections have a file each: `members.rs` (changes of weights and
-//!   thresholds), `reads.rs`, `snapshots.rs`, `transfer.rs` (handing over) and `duties.rs` (arbiters and
+//!   thresholds), `reads.rs`, `snapshots.rs`, `transfer.rs` (handing over) and `node_config.rs` (arbiters and
 //!   priorities).
 //! - `messages.rs` declares the messages, `why.rs` the rules, `spec.rs` the settings; `config.rs` prepares
 //!   them for a run.
@@ -125,7 +125,6 @@ crate::model::translations!(crate::raft);
 mod candidate;
 mod config;
 mod durable;
-mod duties;
 pub(crate) mod entry;
 mod follower;
 mod initial;
@@ -133,6 +132,7 @@ mod leader;
 mod members;
 mod messages;
 mod node;
+mod node_config;
 pub(crate) mod picture;
 mod properties;
 mod reads;
@@ -151,13 +151,13 @@ pub use config::Config;
 pub use durable::{Durable, Write};
 pub use follower::Follower;
 pub use leader::Leader;
-pub use members::{Members, Step};
+pub use members::{ConfigHistory, LoggedConfig};
 pub use messages::{
     AppendEntries, Appended, Entries, InstallSnapshot, Message, PreVote, PreVoted, Rejected, RequestVote,
     TimeoutNow, Voted,
 };
 pub use node::{Raft, Role};
-pub use reads::{Reads, Rounds};
+pub use reads::{HeartbeatRounds, LeaderReadMode};
 pub use server::Server;
 pub use snapshots::Snapshot;
 pub use spec::{COMMIT, ChangesBy, ELECT, Flaws, Office, ReadsBy, SPEC, Set, Timer};
@@ -166,5 +166,11 @@ pub use why::Why;
 
 use crate::model;
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ConfigHistory as Members, HeartbeatRounds as Rounds, LeaderReadMode as Reads, LoggedConfig as Step,
+};
+
 /// The context through which a server sends messages, sets timers and writes to disk while it handles one input.
-type Turn<'a> = model::Turn<'a, Raft>;
+type StepContext<'a> = model::StepContext<'a, Raft>;

@@ -1,18 +1,19 @@
 //! The Raft node, which receives all inputs, checks their terms and dispatches messages to the roles.
 
-use super::members::Members;
+use super::members::ConfigHistory;
 use super::transfer::Transfer;
 use super::{
     COMMIT, Candidate, Config, Durable, Follower, Leader, Message, Office, PreCandidate, PreVoted, Rejected,
-    RequestVote, SPEC, Server, Timer, Turn, Voted, Why,
+    RequestVote, SPEC, Server, StepContext, Timer, Voted, Why,
 };
 use crate::machines::Machine;
 use crate::model::declare::fields;
 use crate::model::{
-    Cell, Command, EntryId, Field, Gathering, InForce, Index, Input, Inspection, LocalTime, NodeId, NodeSet,
-    Numbering, Op, Outcome, Protocol, RequestId, Setup, Spec, Term,
+    ActiveConfiguration, Command, EntryId, Index, Input, Inspection, InspectorField, LegacyMessageNumbering,
+    LocalTime, NodeId, NodeSet, Op, Outcome, Protocol, QuorumProgress, RequestId, Setup, Spec, StateCell,
+    Term,
 };
-use crate::quorum::{Rule, Standing, Tally};
+use crate::quorum::{Rule, Tally, VoteResult};
 use std::cmp::Ordering;
 use std::ops::ControlFlow;
 
@@ -54,65 +55,73 @@ impl Protocol for Raft {
 
     /// Decides whether a message gets a sequence number. Saved scenarios refer to messages by these numbers. To
     /// keep them valid, a leader's acknowledgement to itself stays unnumbered unless the leader might commit alone.
-    fn numbering(config: &Config, from: NodeId, to: NodeId, message: &Message) -> Numbering {
+    fn numbering(config: &Config, from: NodeId, to: NodeId, message: &Message) -> LegacyMessageNumbering {
         let is_new = from == to
             && matches!(message, Message::Appended(_))
             && config.changes == 0
             && !config.rule.is_quorum(super::COMMIT, NodeSet::only(from));
-        if is_new { Numbering::Without } else { Numbering::Next }
+        if is_new { LegacyMessageNumbering::Unnumbered } else { LegacyMessageNumbering::NextNumber }
     }
 
     fn plan(config: &mut Config, changes: &[Rule]) {
-        config.plan(changes);
+        config.plan_config_changes(changes);
     }
 
-    fn in_force(&self) -> InForce {
-        self.server.members.latest().in_force
+    fn in_force(&self) -> ActiveConfiguration {
+        self.server.config_history.latest().in_force
     }
 
-    fn boot(mut durable: Durable, turn: &mut Turn<'_>) -> Self {
-        let config = turn.config;
-        turn.because(Why::Start { term: durable.term, last_index: durable.log.last_index() });
+    fn boot(mut durable: Durable, ctx: &mut StepContext<'_>) -> Self {
+        let config = ctx.config;
+        ctx.because(Why::Start { term: durable.term, last_index: durable.log.last_index() });
         if config.flaws.forgets_vote && durable.term > Term(0) {
-            turn.because(Why::ForgetVote { term: durable.term });
+            ctx.because(Why::ForgetVote { term: durable.term });
             durable.voted_for = None;
         }
-        turn.set_timer(Timer::Election, config.set.election);
+        ctx.set_timer(Timer::Election, config.set.election);
         let snapshot = durable.snapshot.as_ref();
         let machine =
             snapshot.map_or_else(|| Machine::new(config.machine), |snapshot| snapshot.machine.clone());
-        let (commit, members) = (durable.log.base().index, Members::read(&durable, config));
-        let mut server = Server { me: turn.me, durable, commit, machine, members, bound: LocalTime(0) };
-        if config.leases() && server.term() > Term(0) {
+        let (commit_index, config_history) =
+            (durable.log.base().index, ConfigHistory::from_durable(&durable, config));
+        let mut server = Server {
+            me: ctx.me,
+            durable,
+            commit_index,
+            machine,
+            config_history,
+            lease_granted_until: LocalTime(0),
+        };
+        if config.uses_leases() && server.term() > Term(0) {
             // A leader may have relied on this server before it went down.
-            turn.because(Why::HoldStill { term: server.term() });
-            server.bind(config, turn.now);
+            ctx.because(Why::HoldStill { term: server.term() });
+            server.grant_lease(config, ctx.now);
         }
         Self { server, role: Role::Follower(Follower::default()) }
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match input {
             Input::Message { from, ref message } => {
-                if self.passes_gate(turn, from, message) {
-                    self.on_message(turn, from, message);
+                if self.check_message_term(ctx, from, message) {
+                    self.on_message(ctx, from, message);
                 }
             }
-            Input::Timer(timer) => self.on_timer(turn, timer),
-            Input::Request { id, op } => self.on_request(turn, id, op),
+            Input::Timer(timer) => self.on_timer(ctx, timer),
+            Input::Request { id, op } => self.on_request(ctx, id, op),
         }
     }
 
-    fn set_initial(&mut self, nodes: &[crate::model::InitialNode], turn: &mut Turn<'_>) {
-        self.enter_initial(nodes, turn);
+    fn set_initial(&mut self, nodes: &[crate::model::InitialNode], ctx: &mut StepContext<'_>) {
+        self.apply_initial_state(nodes, ctx);
     }
 
-    fn lead(&mut self, turn: &mut Turn<'_>) {
-        self.stand_first(turn);
+    fn lead(&mut self, ctx: &mut StepContext<'_>) {
+        self.campaign_as_initial_leader(ctx);
     }
 
-    fn leave(&mut self, turn: &mut Turn<'_>) {
-        self.leave_office(turn);
+    fn leave(&mut self, ctx: &mut StepContext<'_>) {
+        self.transfer_before_shutdown(ctx);
     }
 
     #[inline]
@@ -129,7 +138,7 @@ impl Protocol for Raft {
             leads,
             is_polling: matches!(self.role, Role::PreCandidate(_)),
             log: Some(&self.server.durable.log),
-            commit: self.server.commit,
+            commit: self.server.commit_index,
             ..Inspection::default()
         }
     }
@@ -143,24 +152,25 @@ impl Protocol for Raft {
     fn card(&self, config: &Config, _now: LocalTime, card: &mut crate::model::picture::Card) {
         card.voted_for = self.server.durable.voted_for;
         if let Role::Leader(leader) = &self.role {
-            card.progress = config.others(self.server.me).map(|node| leader.progress(node)).collect();
+            card.follower_progress =
+                config.others(self.server.me).map(|node| leader.progress(node)).collect();
         }
     }
 
-    fn gathering(&self, config: &Config) -> Option<Gathering> {
-        let Server { durable: Durable { term, log, .. }, commit, .. } = &self.server;
+    fn gathering(&self, config: &Config) -> Option<QuorumProgress> {
+        let Server { durable: Durable { term, log, .. }, commit_index, .. } = &self.server;
         let votes = |tally: &Tally, Term(epoch)| {
-            Some(Gathering { phase: tally.phase() as u8, epoch, yes: tally.yes(), no: tally.no() })
+            Some(QuorumProgress { phase: tally.phase() as u8, epoch, yes: tally.yes(), no: tally.no() })
         };
         match &self.role {
             Role::Follower(_) => None,
             Role::PreCandidate(role) => votes(&role.votes, term.next()),
             Role::Candidate(role) => votes(&role.votes, *term),
             Role::Leader(role) => {
-                (*commit < log.last_index() && log.last_term() == *term).then(|| Gathering {
+                (*commit_index < log.last_index() && log.last_term() == *term).then(|| QuorumProgress {
                     phase: COMMIT as u8,
                     epoch: term.0,
-                    yes: role.holders(config, *commit + 1),
+                    yes: role.servers_with_entry(config, *commit_index + 1),
                     no: NodeSet::EMPTY,
                 })
             }
@@ -169,7 +179,7 @@ impl Protocol for Raft {
 
     fn awaits(&self, message: &Message) -> Option<bool> {
         Some(match (&self.role, message) {
-            (Role::Leader(_), Message::Appended(answer)) => answer.matched > self.server.commit,
+            (Role::Leader(_), Message::Appended(answer)) => answer.matched > self.server.commit_index,
             other => matches!(
                 other,
                 (Role::PreCandidate(_), Message::PreVoted(_)) | (Role::Candidate(_), Message::Voted(_))
@@ -177,19 +187,20 @@ impl Protocol for Raft {
         })
     }
 
-    fn fields(&self, config: &Config, out: &mut Vec<Field>) {
-        let Server { durable: Durable { term, voted_for, log, .. }, commit, members, .. } = &self.server;
+    fn fields(&self, config: &Config, out: &mut Vec<InspectorField>) {
+        let Server { durable: Durable { term, voted_for, log, .. }, commit_index, config_history, .. } =
+            &self.server;
         fields! { out;
             Disk "term" = *term,
             Disk "voted for" = *voted_for,
             Disk "last index" = log.last_index(),
             Disk "last term" = log.last_term(),
-            Memory "commit index" = *commit,
+            Memory "commit index" = *commit_index,
         }
         match &self.role {
             Role::Follower(role) => {
                 fields! { out; Memory "leader" = role.leader }
-                if config.minds_contact() {
+                if config.tracks_leader_contact() {
                     fields! { out; Memory "leader reachable" = role.in_touch }
                 }
             }
@@ -198,14 +209,14 @@ impl Protocol for Raft {
             }
             Role::Leader(role) => {
                 fields! { out;
-                    Memory "lowest match index" = role.held_by_all(config),
+                    Memory "lowest match index" = role.min_match_index(config),
                     Memory "probing" = role.probing(),
                 }
                 if config.set.checkquorum {
-                    fields! { out; Memory "heard from" = role.heard() }
+                    fields! { out; Memory "heard from" = role.recently_active() }
                 }
-                if role.rounds.waiting() > 0 {
-                    fields! { out; Memory "pending reads" = role.rounds.waiting() }
+                if role.read_rounds.pending_read_count() > 0 {
+                    fields! { out; Memory "pending reads" = role.read_rounds.pending_read_count() }
                 }
                 if let Some(Transfer { to, .. }) = role.transfer {
                     fields! { out; Memory "transferring to" = to }
@@ -216,7 +227,7 @@ impl Protocol for Raft {
             fields! { out; Disk "snapshot up to" = log.base().index }
         }
         if config.changes > 0 {
-            let InForce { now, next } = members.latest().in_force;
+            let ActiveConfiguration { now, next } = config_history.latest().in_force;
             fields! { out; Disk "configuration" = u32::from(now) }
             if let Some(next) = next {
                 fields! { out; Disk "next configuration" = u32::from(next) }
@@ -224,7 +235,7 @@ impl Protocol for Raft {
         }
     }
 
-    fn cells(&self, _config: &Config, out: &mut Vec<Cell>) {
+    fn cells(&self, _config: &Config, out: &mut Vec<StateCell>) {
         self.server.machine.cells(out);
     }
 }
@@ -232,157 +243,155 @@ impl Protocol for Raft {
 impl Raft {
     /// Compares the message's term with the current term (§5.1), and returns whether to handle the message. The
     /// server adopts a newer term and rejects an older term.
-    fn passes_gate(&mut self, turn: &mut Turn<'_>, from: NodeId, message: &Message) -> bool {
+    fn check_message_term(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: &Message) -> bool {
         // A pre-vote refers to a future term, which must not be adopted (dissertation §9.6).
         if let Message::PreVote(_) | Message::PreVoted(PreVoted { granted: true, .. }) = message {
             return true;
         }
         match message.term().cmp(&self.server.term()) {
             Ordering::Less => {
-                self.tell_term(turn, from, message);
+                self.reject_stale_message(ctx, from, message);
                 false
             }
             Ordering::Equal => true,
-            Ordering::Greater => self.enters_term_of(turn, from, message),
+            Ordering::Greater => self.on_higher_term(ctx, from, message),
         }
     }
 
     /// Rejects a request from an older term by replying with the current term. Other stale messages are ignored.
-    fn tell_term(&self, turn: &mut Turn<'_>, from: NodeId, message: &Message) {
+    fn reject_stale_message(&self, ctx: &mut StepContext<'_>, from: NodeId, message: &Message) {
         let (term, mine) = (message.term(), self.server.term());
         match message {
             Message::RequestVote(RequestVote { last, .. }) => {
-                turn.because(Why::RefuseVoteStale { candidate: from, term, mine });
-                turn.send(from, Voted { term: mine, granted: false, last: *last });
+                ctx.because(Why::RefuseVoteStale { candidate: from, term, mine });
+                ctx.send(from, Voted { term: mine, granted: false, last: *last });
             }
             Message::AppendEntries(_) | Message::InstallSnapshot(_) => {
-                turn.because(Why::RefuseStaleLeader { leader: from, term, mine });
+                ctx.because(Why::RefuseStaleLeader { leader: from, term, mine });
                 let (prev_index, acknowledged, hint, round) = (Index(0), false, EntryId::default(), 0);
-                turn.send(from, Rejected { term: mine, prev_index, acknowledged, hint, round });
+                ctx.send(from, Rejected { term: mine, prev_index, acknowledged, hint, round });
             }
             Message::PreVote(_)
             | Message::PreVoted(_)
             | Message::Voted(_)
             | Message::Appended(_)
             | Message::Rejected(_)
-            | Message::TimeoutNow(_) => turn.because(Why::IgnoreStale { from, term, mine }),
+            | Message::TimeoutNow(_) => ctx.because(Why::IgnoreStale { from, term, mine }),
         }
     }
 
     /// Adopts a message's newer term, unless it is a vote request that the server ignores because it has a leader.
     /// Returns whether to handle the message. Replies are dropped because the server has sent no requests in the
     /// new term, and `TimeoutNow` is dropped because it is valid only from the server's current leader.
-    fn enters_term_of(&mut self, turn: &mut Turn<'_>, from: NodeId, message: &Message) -> bool {
+    fn on_higher_term(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: &Message) -> bool {
         let term = message.term();
         if let Message::RequestVote(RequestVote { told: false, .. }) = message
-            && self.holds_to_leader(turn)
+            && self.ignores_candidates(ctx)
         {
-            turn.because(match self.leader() {
-                Some(leader) if leader == turn.me => Why::KeepOffice { candidate: from, term },
+            ctx.because(match self.leader() {
+                Some(leader) if leader == ctx.me => Why::KeepOffice { candidate: from, term },
                 Some(leader) => Why::IgnoreDisruptive { candidate: from, term, leader },
                 None => Why::StayBound { candidate: from, term },
             });
             return false;
         }
-        self.enter_term(turn, term, from);
+        self.enter_term(ctx, term, from);
         matches!(message, Message::RequestVote(_) | Message::AppendEntries(_) | Message::InstallSnapshot(_))
     }
 
     /// Handles a message of the server's own term, or a pre-vote.
-    fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: &Message) {
+    fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: &Message) {
         let term = message.term();
         let Self { server, role } = self;
         match (role, message) {
-            (_, Message::PreVote(ask)) => self.on_pre_vote(turn, from, ask),
-            (_, Message::RequestVote(ask)) => self.on_request_vote(turn, from, ask),
-            (_, Message::TimeoutNow(_)) => self.on_timeout_now(turn, from),
+            (_, Message::PreVote(request)) => self.on_pre_vote(ctx, from, request),
+            (_, Message::RequestVote(request)) => self.on_request_vote(ctx, from, request),
+            (_, Message::TimeoutNow(_)) => self.on_timeout_now(ctx, from),
 
             (Role::PreCandidate(candidate), Message::PreVoted(answer)) => {
-                match candidate.on_pre_voted(server, turn, from, answer) {
-                    Standing::Pending => {}
-                    Standing::Won => self.become_candidate(turn, false),
-                    Standing::Lost => self.become_follower(turn, None),
+                match candidate.on_pre_voted(server, ctx, from, answer) {
+                    VoteResult::Pending => {}
+                    VoteResult::Won => self.become_candidate(ctx, false),
+                    VoteResult::Lost => self.become_follower(ctx, None),
                 }
             }
             (Role::Candidate(candidate), Message::Voted(answer)) => {
-                if candidate.on_voted(server, turn, from, answer) {
-                    self.become_leader(turn);
+                if candidate.on_voted(server, ctx, from, answer) {
+                    self.become_leader(ctx);
                 }
             }
             (_, Message::PreVoted(_) | Message::Voted(_)) => {
-                turn.because(Why::IgnoreLateVote { voter: from, term });
+                ctx.because(Why::IgnoreLateVote { voter: from, term });
             }
 
             (Role::Follower(follower), Message::AppendEntries(append)) if follower.leader == Some(from) => {
-                follower.on_append_entries(server, turn, from, append);
+                follower.on_append_entries(server, ctx, from, append);
             }
             (Role::Follower(follower), Message::InstallSnapshot(install))
                 if follower.leader == Some(from) =>
             {
-                follower.on_install_snapshot(server, turn, from, install.clone());
+                follower.on_install_snapshot(server, ctx, from, install.clone());
             }
             (Role::Leader(_), Message::AppendEntries(_) | Message::InstallSnapshot(_)) => {
-                turn.because(Why::RefuseRival { rival: from, term });
+                ctx.because(Why::RefuseRival { rival: from, term });
             }
             (_, Message::AppendEntries(_) | Message::InstallSnapshot(_)) => {
                 // The first message from the leader of this term: followers learn who leads, candidates give
                 // up (§5.2).
-                turn.because(Why::FollowLeader { leader: from, term });
-                self.become_follower(turn, Some(from));
-                self.on_message(turn, from, message);
+                ctx.because(Why::FollowLeader { leader: from, term });
+                self.become_follower(ctx, Some(from));
+                self.on_message(ctx, from, message);
             }
 
             (Role::Leader(leader), Message::Appended(answer)) => {
-                let leads = leader.on_appended(server, turn, from, answer);
-                self.maybe_step_down(turn, leads);
+                let leads = leader.on_appended(server, ctx, from, answer);
+                self.maybe_step_down(ctx, leads);
             }
-            (Role::Leader(leader), Message::Rejected(refusal)) => {
-                leader.on_rejected(server, turn, from, refusal);
+            (Role::Leader(leader), Message::Rejected(rejection)) => {
+                leader.on_rejected(server, ctx, from, rejection);
             }
-            (_, Message::Appended(_) | Message::Rejected(_)) => {
-                turn.because(Why::IgnoreAnswer { from, term })
-            }
+            (_, Message::Appended(_) | Message::Rejected(_)) => ctx.because(Why::IgnoreAnswer { from, term }),
         }
     }
 
-    fn on_timer(&mut self, turn: &mut Turn<'_>, timer: Timer) {
+    fn on_timer(&mut self, ctx: &mut StepContext<'_>, timer: Timer) {
         let Self { server, role } = self;
         match (role, timer) {
             (Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_), Timer::Election) => {
-                self.on_election_timeout(turn);
+                self.on_election_timeout(ctx);
             }
             (Role::Follower(Follower { leader: Some(leader), in_touch, .. }), Timer::Contact)
-                if turn.config.minds_contact() =>
+                if ctx.config.tracks_leader_contact() =>
             {
-                turn.because(Why::LoseTouch { leader: *leader });
+                ctx.because(Why::LoseTouch { leader: *leader });
                 *in_touch = false;
             }
             (Role::Leader(leader), Timer::Heartbeat) => {
-                let leads = leader.on_heartbeat_timer(server, turn);
-                self.maybe_step_down(turn, leads);
+                let leads = leader.on_heartbeat_timer(server, ctx);
+                self.maybe_step_down(ctx, leads);
             }
-            (Role::Leader(leader), Timer::Quorum) if turn.config.set.checkquorum => {
-                let leads = leader.on_quorum_timer(server, turn);
-                self.maybe_step_down(turn, leads);
+            (Role::Leader(leader), Timer::Quorum) if ctx.config.set.checkquorum => {
+                let leads = leader.on_quorum_timer(server, ctx);
+                self.maybe_step_down(ctx, leads);
             }
-            (Role::Leader(leader), Timer::Transfer) => leader.on_transfer_timer(server, turn),
+            (Role::Leader(leader), Timer::Transfer) => leader.on_transfer_timer(server, ctx),
             // A user can fire any timer, even one that was never set.
             (Role::Leader(_), Timer::Election | Timer::Contact | Timer::Quorum)
             | (
                 Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_),
                 Timer::Heartbeat | Timer::Contact | Timer::Quorum | Timer::Transfer,
-            ) => turn.because(Why::IgnoreTimer {}),
+            ) => ctx.because(Why::IgnoreTimer {}),
         }
     }
 
-    fn on_request(&mut self, turn: &mut Turn<'_>, id: RequestId, op: Op) {
+    fn on_request(&mut self, ctx: &mut StepContext<'_>, id: RequestId, op: Op) {
         if let Role::Leader(leader) = &mut self.role {
-            leader.on_client_request(&mut self.server, turn, id, op);
+            leader.on_client_request(&mut self.server, ctx, id, op);
             return;
         }
         let leader = self.leader();
-        turn.because(leader.map_or(Why::NoLeader {}, |leader| Why::Redirect { leader }));
-        turn.reply(id, Outcome::Redirect(leader));
+        ctx.because(leader.map_or(Why::NoLeader {}, |leader| Why::Redirect { leader }));
+        ctx.reply(id, Outcome::Redirect(leader));
     }
 
     /// Returns the leader of the current term, if known.
@@ -397,7 +406,7 @@ impl Raft {
     /// Returns whether the server has heard from the leader within the minimum election timeout. This is tracked
     /// only if PreVote or CheckQuorum is enabled. Safety must not depend on it, because a user can fire the timer
     /// at any time.
-    pub(super) const fn is_in_touch(&self) -> bool {
+    pub(super) const fn has_recent_leader_contact(&self) -> bool {
         match &self.role {
             Role::Follower(follower) => follower.in_touch,
             Role::PreCandidate(_) | Role::Candidate(_) => false,
@@ -407,39 +416,40 @@ impl Raft {
 
     /// Returns whether the server ignores vote requests to protect an active leader from disruption (dissertation
     /// §4.2.3).
-    fn holds_to_leader(&self, turn: &Turn<'_>) -> bool {
-        self.server.is_bound(turn.now) || turn.config.holds_to_leader() && self.is_in_touch()
+    fn ignores_candidates(&self, ctx: &StepContext<'_>) -> bool {
+        self.server.is_bound_by_lease(ctx.now)
+            || ctx.config.has_sticky_leader() && self.has_recent_leader_contact()
     }
 
     /// Enters a later term, in which the server knows no leader yet.
-    fn enter_term(&mut self, turn: &mut Turn<'_>, term: Term, from: NodeId) {
+    fn enter_term(&mut self, ctx: &mut StepContext<'_>, term: Term, from: NodeId) {
         let before = self.server.term();
-        turn.because(match self.role {
+        ctx.because(match self.role {
             Role::Leader(_) => Why::StepDown { term, from, before },
             Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {
                 Why::AdoptTerm { term, from, before }
             }
         });
-        self.become_follower(turn, None);
-        if turn.config.flaws.forgets_promise && self.server.is_bound(turn.now) {
-            turn.because(Why::ForgetPromise { term });
-            self.server.bound = LocalTime(0);
+        self.become_follower(ctx, None);
+        if ctx.config.flaws.forgets_promise && self.server.is_bound_by_lease(ctx.now) {
+            ctx.because(Why::ForgetPromise { term });
+            self.server.lease_granted_until = LocalTime(0);
         }
-        self.server.write_vote(turn, term, None);
+        self.server.write_vote(ctx, term, None);
     }
 
     /// Becomes a follower if `leads` is `Break`, which is how the leader's message and timer handlers ask to step down.
-    fn maybe_step_down(&mut self, turn: &mut Turn<'_>, leads: ControlFlow<()>) {
+    fn maybe_step_down(&mut self, ctx: &mut StepContext<'_>, leads: ControlFlow<()>) {
         if leads.is_break() {
-            self.become_follower(turn, None);
+            self.become_follower(ctx, None);
         }
     }
 
     /// Appends a command to the log if this server is the leader. Returns whether it was appended.
-    pub(crate) fn propose(&mut self, turn: &mut Turn<'_>, command: Command) -> bool {
+    pub(crate) fn propose(&mut self, ctx: &mut StepContext<'_>, command: Command) -> bool {
         match &mut self.role {
             Role::Leader(leader) => {
-                leader.append(&mut self.server, turn, command);
+                leader.append(&mut self.server, ctx, command);
                 true
             }
             Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => false,
@@ -457,36 +467,52 @@ impl Raft {
     }
 
     /// The commands in the log that are not applied yet, in order.
-    pub(crate) fn tail(&self) -> impl Iterator<Item = Command> + '_ {
-        let Server { durable, commit, .. } = &self.server;
-        durable.log.iter_from(*commit + 1).map(|entry| entry.command)
+    pub(crate) fn unapplied_commands(&self) -> impl Iterator<Item = Command> + '_ {
+        let Server { durable, commit_index, .. } = &self.server;
+        durable.log.iter_from(*commit_index + 1).map(|entry| entry.command)
     }
 
     /// Asserts the single-server invariants, which must hold after every step.
     ///
     /// # Panics
     /// Panics if an invariant is violated, which indicates a bug in this module.
-    pub fn invariants(&self, config: &Config) {
-        let server @ Server { me, durable, commit, bound, .. } = &self.server;
-        assert!(*commit <= durable.log.last_index(), "commits entries that it does not have");
-        assert!(*commit >= durable.log.base().index, "has compacted what is not committed");
+    pub fn assert_invariants(&self, config: &Config) {
+        let server @ Server { me, durable, commit_index, lease_granted_until, .. } = &self.server;
+        assert!(*commit_index <= durable.log.last_index(), "commits entries that it does not have");
+        assert!(*commit_index >= durable.log.base().index, "has compacted what is not committed");
         assert!(durable.log.last_term() <= durable.term, "holds an entry of a term it has not reached");
-        assert!(*bound == LocalTime(0) || config.leases(), "is bound although nobody relies on it");
+        assert!(
+            *lease_granted_until == LocalTime(0) || config.uses_leases(),
+            "is bound although nobody relies on it"
+        );
         match &self.role {
             Role::Follower(role) => {
                 assert!(!role.in_touch || role.leader.is_some(), "is in touch with nobody");
-                assert!(!role.in_touch || config.minds_contact(), "keeps touch needlessly");
+                assert!(!role.in_touch || config.tracks_leader_contact(), "keeps touch needlessly");
             }
             Role::PreCandidate(_) => assert!(config.set.prevote, "asks first although PreVote is off"),
             Role::Candidate(role) => {
                 assert_eq!(durable.voted_for, Some(*me), "stands without voting for itself");
                 let own = role.votes.yes().contains(*me);
-                assert!(!own || !role.votes.has_won(server.rule(config)), "has won and does not lead");
+                assert!(!own || !role.votes.has_won(server.quorum_rule(config)), "has won and does not lead");
             }
             Role::Leader(leader) => {
                 assert_eq!(durable.voted_for, Some(*me), "leads without its own vote");
-                leader.invariants(server, config);
+                leader.assert_invariants(server, config);
             }
+        }
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Raft {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `assert_invariants`"]
+        pub fn invariants(&self, config: &Config) {
+            self.assert_invariants(config)
         }
     }
 }

@@ -1,47 +1,47 @@
 //! Explains why Raft makes no progress during a partial partition, even though a quorum is connected.
 
 use super::{COMMIT, ELECT};
-use crate::check::{Eventually, Wait};
-use crate::model::{Arg, NodeId, NodeSet, PropertyWord, Text, Time, Witness};
-use crate::sim::{Heard, Nodes, Step};
+use crate::check::{Eventually, WaitState};
+use crate::model::{Arg, NodeId, NodeSet, PropertySpec, Text, Time, Witness};
+use crate::sim::{Nodes, ObservedClientEvent, ObservedStep};
 
 /// Wraps a liveness check. When the check fails, adds a Raft-specific cause to the violation report, if one is known.
 #[derive(Clone)]
-pub(super) struct Explained<G> {
-    pub goal: G,
+pub(super) struct ExplainedLivenessCheck<G> {
+    pub inner: G,
     /// Whether CheckQuorum is on.
     pub checks_quorum: bool,
 }
 
-impl<G: Eventually + Clone + 'static> Eventually for Explained<G> {
-    fn word(&self) -> &'static PropertyWord {
-        self.goal.word()
+impl<G: Eventually + Clone + 'static> Eventually for ExplainedLivenessCheck<G> {
+    fn word(&self) -> &'static PropertySpec {
+        self.inner.word()
     }
 
     fn of_clients(&self) -> bool {
-        self.goal.of_clients()
+        self.inner.of_clients()
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>, calm: bool) -> bool {
-        self.goal.observe(nodes, step, calm)
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>, recovery: bool) -> bool {
+        self.inner.observe(nodes, step, recovery)
     }
 
-    fn heard(&mut self, heard: &Heard<'_>, calm: Time) {
-        self.goal.heard(heard, calm);
+    fn heard(&mut self, heard: &ObservedClientEvent<'_>, recovery: Time) {
+        self.inner.heard(heard, recovery);
     }
 
-    fn wait(&self) -> Wait {
-        self.goal.wait()
+    fn wait(&self) -> WaitState {
+        self.inner.wait()
     }
 
     fn in_vain(&self) -> bool {
-        self.goal.in_vain()
+        self.inner.in_vain()
     }
 
     fn lacks(&mut self, nodes: &dyn Nodes) -> Option<Witness> {
-        let mut witness = self.goal.lacks(nodes)?;
+        let mut witness = self.inner.lacks(nodes)?;
         if let Some(place) = witness.args.iter().position(|(name, _)| *name == "torn")
-            && let Some((text, who)) = cause(nodes, self.checks_quorum)
+            && let Some((text, who)) = explain_stall(nodes, self.checks_quorum)
         {
             witness.args[place].1 = Arg::Word(text);
             witness.args.push(("who", Arg::Nodes(who)));
@@ -56,7 +56,7 @@ impl<G: Eventually + Clone + 'static> Eventually for Explained<G> {
 }
 
 /// Returns a sentence that explains the lack of progress, and the nodes for its `who` placeholder.
-fn cause(nodes: &dyn Nodes, checks_quorum: bool) -> Option<(Text, NodeSet)> {
+fn explain_stall(nodes: &dyn Nodes, checks_quorum: bool) -> Option<(Text, NodeSet)> {
     let (up, is_quorum) = (nodes.up(), |node, phase, set| nodes.rule_of(node).is_quorum(phase, set));
     let hubs: NodeSet = up.iter().filter(|node| is_quorum(*node, ELECT, nodes.in_touch(*node))).collect();
     let last = |node| nodes.inspect(node).log.map(|log| log.last());
@@ -77,8 +77,8 @@ fn cause(nodes: &dyn Nodes, checks_quorum: bool) -> Option<(Text, NodeSet)> {
     }
     let epoch = up.iter().map(|node| nodes.inspect(node).epoch).max()?;
     let leader = up.iter().find(|node| nodes.inspect(*node).leads && nodes.inspect(*node).epoch == epoch)?;
-    let is_deaf = !is_quorum(leader, COMMIT, nodes.in_touch(leader));
-    if !is_deaf || !electable.minus(nodes.reached_by(leader)).is_empty() {
+    let lacks_commit_quorum = !is_quorum(leader, COMMIT, nodes.in_touch(leader));
+    if !lacks_commit_quorum || !electable.minus(nodes.reached_by(leader)).is_empty() {
         return None;
     }
     // With arbiters, CheckQuorum keeps a leader that could still be elected.

@@ -2,47 +2,47 @@
 //! label their messages.
 
 use super::{COMMIT, ELECT};
-use crate::model::rounds::{Ending, LogFacts, Needs, RoundKind, RoundTable};
+use crate::model::rounds::{LogIndexArgs, RequiredReplies, RoundEndCondition, RoundKind, RoundTable};
 
 pub(crate) const ROUNDS: RoundTable = RoundTable {
     kinds: &[
         RoundKind {
-            grants: &["PreVoteGranted"],
-            refusals: &["PreVoteRefused"],
-            subject: &["term"],
-            needs: Needs::Quorum(ELECT),
-            opens: &["AskFirst"],
-            counts: &["CountVote"],
-            wins: &["WinPreVote"],
-            loses: &["LosePreVote"],
-            gives_up: &["AskFirst"],
-            ends_with: Ending::Role,
+            granting_replies: &["PreVoteGranted"],
+            rejections: &["PreVoteRefused"],
+            identifying_args: &["term"],
+            required_replies: RequiredReplies::Quorum(ELECT),
+            round_start_rules: &["AskFirst"],
+            vote_counting_rules: &["CountVote"],
+            quorum_reached_rules: &["WinPreVote"],
+            round_failed_rules: &["LosePreVote"],
+            round_abandoned_rules: &["AskFirst"],
+            end_condition: RoundEndCondition::EpochOrRoleChange,
             ..RoundKind::new(text!("Pre-vote, term {term}"), &["PreVote"])
         },
         RoundKind {
-            grants: &["VoteGranted"],
-            refusals: &["VoteRefused", "IgnoreDisruptive"],
-            subject: &["term"],
-            needs: Needs::Quorum(ELECT),
-            opens: &["Campaign", "WinPreVote", "StandAtOnce", "StandFirst"],
-            counts: &["CountVote"],
-            wins: &["BecomeLeader"],
-            loses: &["LoseElection"],
-            ends_with: Ending::Role,
+            granting_replies: &["VoteGranted"],
+            rejections: &["VoteRefused", "IgnoreDisruptive"],
+            identifying_args: &["term"],
+            required_replies: RequiredReplies::Quorum(ELECT),
+            round_start_rules: &["Campaign", "WinPreVote", "StandAtOnce", "StandFirst"],
+            vote_counting_rules: &["CountVote"],
+            quorum_reached_rules: &["BecomeLeader"],
+            round_failed_rules: &["LoseElection"],
+            end_condition: RoundEndCondition::EpochOrRoleChange,
             ..RoundKind::new(text!("Election, term {term}"), &["RequestVote", "RequestVoteNow"])
         },
         RoundKind {
-            grants: &["Appended"],
-            refusals: &["Rejected"],
-            subject: &["term"],
-            log: Some(LogFacts {
-                first: ("prev_index", 1),
-                count: "entries",
-                index: &["matched", "next", "index"],
-                wins_earlier: true,
+            granting_replies: &["Appended"],
+            rejections: &["Rejected"],
+            identifying_args: &["term"],
+            log_args: Some(LogIndexArgs {
+                first_entry_arg: ("prev_index", 1),
+                entry_count_arg: "entries",
+                reply_index_args: &["matched", "next", "index"],
+                completes_earlier_indices: true,
             }),
-            needs: Needs::Quorum(COMMIT),
-            opens: &[
+            required_replies: RequiredReplies::Quorum(COMMIT),
+            round_start_rules: &[
                 "StartTerm",
                 "AppendRequest",
                 "BeginJoint",
@@ -51,13 +51,13 @@ pub(crate) const ROUNDS: RoundTable = RoundTable {
                 "BeginTooEarly",
                 "FinishJoint",
             ],
-            counts: &["CountAppended"],
-            wins: &["Commit", "CommitSome", "CommitBefore"],
-            ends_with: Ending::Epoch,
+            vote_counting_rules: &["CountAppended"],
+            quorum_reached_rules: &["Commit", "CommitSome", "CommitBefore"],
+            end_condition: RoundEndCondition::EpochChange,
             ..RoundKind::new(text!("Append {entry}, term {term}"), &["AppendEntries"])
         },
     ],
-    notes: &[
+    rule_notes: &[
         (&["Campaign", "AskFirst"], text!("times out")),
         (&["StepDown", "StepDownAlone", "LeaveOffice"], text!("steps down")),
         (&["Redirect", "NoLeader"], text!("not the leader")),

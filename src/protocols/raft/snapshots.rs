@@ -1,36 +1,40 @@
 //! Snapshots (§7): the state of the machine replaces the applied entries. A follower that needs compacted
 //! entries gets the snapshot, in one piece.
 
-use super::members::Step;
-use super::{Appended, Follower, InstallSnapshot, Members, Server, Turn, Why, Write};
+use super::members::LoggedConfig;
+use super::{Appended, ConfigHistory, Follower, InstallSnapshot, Server, StepContext, Why, Write};
 use crate::machines::Machine;
-use crate::model::{Base, NodeId};
+use crate::model::{LogBase, NodeId};
 use std::sync::Arc;
 
 /// The state of a server up to an index.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Snapshot {
     /// The last entry that the snapshot replaces (lastIncludedIndex, lastIncludedTerm).
-    pub base: Base,
+    pub base: LogBase,
     /// The configuration as of the last included entry.
-    pub members: Step,
+    pub members: LoggedConfig,
     /// The state machine after applying the last included entry.
     pub machine: Machine,
 }
 
 impl Server {
     /// Takes a snapshot if enough entries have been applied since the last one.
-    pub(super) fn maybe_snapshot(&mut self, turn: &mut Turn<'_>) {
-        let (every, index) = (turn.config.set.snapshot_every, self.commit);
+    pub(super) fn maybe_snapshot(&mut self, ctx: &mut StepContext<'_>) {
+        let (every, index) = (ctx.config.set.snapshot_every, self.commit_index);
         let entries = index - self.durable.log.base().index;
         if every > 0
             && entries >= every
             && let Some(base) = self.durable.log.base_at(index)
         {
-            let snapshot = Snapshot { base, members: self.members.at(index), machine: self.machine.clone() };
-            turn.because(Why::TakeSnapshot { index, term: base.term, entries });
-            self.members.compact(index);
-            turn.persist(&mut self.durable, Write::Snapshot(Arc::new(snapshot)));
+            let snapshot = Snapshot {
+                base,
+                members: self.config_history.config_at(index),
+                machine: self.machine.clone(),
+            };
+            ctx.because(Why::TakeSnapshot { index, term: base.term, entries });
+            self.config_history.compact(index);
+            ctx.persist(&mut self.durable, Write::Snapshot(Arc::new(snapshot)));
         }
     }
 }
@@ -40,21 +44,21 @@ impl Follower {
     pub(super) fn on_install_snapshot(
         &mut self,
         server: &mut Server,
-        turn: &mut Turn<'_>,
+        turn: &mut StepContext<'_>,
         leader: NodeId,
         InstallSnapshot { term, snapshot }: InstallSnapshot,
     ) {
-        self.hear_leader(server, turn);
-        let Base { index, .. } = snapshot.base;
-        if index <= server.commit {
-            turn.because(Why::HaveSnapshot { leader, index, commit: server.commit });
+        self.record_leader_contact(server, turn);
+        let LogBase { index, .. } = snapshot.base;
+        if index <= server.commit_index {
+            turn.because(Why::HaveSnapshot { leader, index, commit: server.commit_index });
         } else {
             let last_index = server.durable.log.last_index();
             turn.because(Why::InstallSnapshot { leader, index, last_index });
             server.machine = snapshot.machine.clone();
-            server.commit = index;
+            server.commit_index = index;
             turn.persist(&mut server.durable, Write::Snapshot(snapshot));
-            server.members = Members::read(&server.durable, turn.config);
+            server.config_history = ConfigHistory::from_durable(&server.durable, turn.config);
         }
         turn.send(leader, Appended { term, matched: index, beat: false, round: 0 });
     }

@@ -2,9 +2,9 @@
 
 use super::Message;
 use crate::inside::joined_flaws;
-use crate::machines::{MACHINE, Offered};
+use crate::machines::{MACHINE, MachineChoice};
 use crate::model::declare::{choices, flaws, number, phases, range, roles, settings, span, switch, timers};
-use crate::model::{ArgKind, Epoch, MeetRule, Source, Span, SpanRange, Spec};
+use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, Span, SpanRange, Spec};
 use crate::papers;
 
 /// The static description of Raft.
@@ -18,23 +18,23 @@ pub const SPEC: Spec = Spec {
     ),
     sources: &[
         papers::RAFT,
-        Source {
+        Citation {
             by: "D. Ongaro",
             title: "Consensus: Bridging Theory and Practice, PhD dissertation, Stanford",
             year: 2014,
         },
-        Source { by: "D. Ongaro", title: "bug in single-server membership changes, raft-dev", year: 2015 },
-        papers::FLEXIBLE,
+        Citation { by: "D. Ongaro", title: "bug in single-server membership changes, raft-dev", year: 2015 },
+        papers::FLEXIBLE_PAXOS,
     ],
-    epoch: Epoch { name: text!("epoch", "term"), kind: ArgKind::Number },
+    epoch: EpochSpec { name: text!("epoch", "term"), kind: ArgKind::Number },
     phases: PHASES,
     must_meet: &[
-        MeetRule {
+        OverlapRequirement {
             a: ELECT,
             b: ELECT,
             why: text!("apart.elect-elect", "two leaders can be elected in one term"),
         },
-        MeetRule {
+        OverlapRequirement {
             a: ELECT,
             b: COMMIT,
             why: text!(
@@ -45,7 +45,7 @@ pub const SPEC: Spec = Spec {
     ],
     roles: Office::WORDS,
     messages: Message::WORDS,
-    rules: super::duties::RULES,
+    rules: super::node_config::RULE_DESCRIPTIONS,
     timers: Timer::WORDS,
     settings: Set::SETTINGS,
     flaws: &joined_flaws::<{ Flaws::FLAWS.len() + NewerFlaws::FLAWS.len() }>(Flaws::FLAWS, NewerFlaws::FLAWS),
@@ -107,7 +107,7 @@ choices! {
 
 choices! {
     /// The distance by which a leader goes back after a refusal.
-    pub enum BackUpBy {
+    pub enum LogBacktracking {
         Term = "by-term" "one term at a time",
         Entry = "by-entry" "one entry at a time",
     }
@@ -146,8 +146,8 @@ settings! {
         /// When a follower rejects an AppendEntries, the leader either skips all entries that cannot match or
         /// goes back one entry, as in Figure 2 of the Raft paper. The second option can take arbitrarily
         /// long, so reply deadlines are not checked when it is selected.
-        back_up: BackUpBy = ("back-up", "Log backtracking", Switch, BackUpBy::KIND),
-        machine: Offered = (MACHINE),
+        back_up: LogBacktracking = ("back-up", "Log backtracking", Switch, LogBacktracking::KIND),
+        machine: MachineChoice = (MACHINE),
     }
 }
 

@@ -1,8 +1,8 @@
 //! The configuration of a run, including each shard's replicas and quorum thresholds.
 
-use super::mvcc::Options;
+use super::mvcc::MvccOptions;
 use super::{Flaws, Set};
-use crate::machines::{MachineKind, MachineSetup, Partition, SHARDS_MAX};
+use crate::machines::{MachineKind, MachineSetup, SHARDS_MAX, ShardPlacement};
 use crate::model::{NodeId, NodeSet, Protocol, SettingValue, Settings, Setup};
 use crate::quorum::Rule;
 use crate::raft::{self, Raft};
@@ -12,32 +12,32 @@ use crate::raft::{self, Raft};
 pub struct Config {
     /// The configuration of each shard's log.
     shards: Vec<raft::Config>,
-    pub(super) nodes: usize,
-    pub(super) set: Set,
+    pub(super) node_count: usize,
+    pub(super) settings: Set,
     pub(super) flaws: Flaws,
     /// The MVCC options, or `None` if MVCC is disabled.
-    pub(super) mvcc: Option<Options>,
+    pub(super) mvcc: Option<MvccOptions>,
 }
 
 impl Config {
     pub(super) fn new(setup: &Setup<'_>) -> Self {
-        let set = Set::of(setup.settings);
+        let settings = Set::of(setup.settings);
         let rule = setup.rule.clone();
         // Shard membership is fixed at the start of the run, because changing weights does not move data.
-        let groups = groups(&Rule::new(setup.dealt(), &[]), set.shards as usize);
+        let groups = split_into_groups(&Rule::new(setup.placement_weights(), &[]), settings.shards as usize);
         let mut heads = [NodeId(0); SHARDS_MAX];
         for (head, group) in heads.iter_mut().zip(&groups) {
             *head = group.iter().next().unwrap_or(NodeId(0));
         }
         let mut inner = Settings::defaults(Raft::SPEC.settings);
-        inner.set("election", SettingValue::Range(set.election));
-        inner.set("heartbeat", SettingValue::Span(set.heartbeat));
+        inner.set("election", SettingValue::Range(settings.election));
+        inner.set("heartbeat", SettingValue::Span(settings.heartbeat));
         // With CheckQuorum, a leader that hears from no quorum steps down.
         inner.set("checkquorum", SettingValue::Switch(true));
         let count = groups.len() as u8;
         let shard = |(place, nodes): (u8, &NodeSet)| {
-            let part = rule.within(*nodes);
-            let partition = Partition { place, count, nodes: *nodes, heads };
+            let part = rule.restricted_to(*nodes);
+            let partition = ShardPlacement { place, count, nodes: *nodes, heads };
             let mut raft = Raft::configure(&Setup::new(&part, &inner));
             raft.servers = *nodes;
             raft.machine = MachineSetup { kind: MachineKind::Shard, partition, ..raft.machine };
@@ -45,22 +45,22 @@ impl Config {
         };
         Self {
             shards: (0..).zip(&groups).map(shard).collect(),
-            nodes: rule.nodes(),
+            node_count: rule.nodes(),
             flaws: Flaws::of(setup.settings),
             mvcc: None,
-            set,
+            settings,
         }
     }
 
     /// Returns the Raft configuration of the node's shard.
-    pub(super) fn log_of(&self, node: NodeId) -> &raft::Config {
+    pub(super) fn raft_config_of(&self, node: NodeId) -> &raft::Config {
         let own = self.shards.iter().find(|shard| shard.servers.contains(node));
         // Every node of the cluster is in a group. A node outside of the cluster is in none.
         own.unwrap_or(&self.shards[0])
     }
 
     /// Returns the replicas of a shard.
-    pub(super) fn group(&self, place: u8) -> NodeSet {
+    pub(super) fn shard_replicas(&self, place: u8) -> NodeSet {
         self.shards.get(usize::from(place)).map_or(NodeSet::EMPTY, |shard| shard.servers)
     }
 
@@ -72,7 +72,7 @@ impl Config {
 
 /// Divides the voters into consecutive groups of roughly equal size. A node with zero weight joins the preceding
 /// node's group.
-fn groups(rule: &Rule, wanted: usize) -> Vec<NodeSet> {
+fn split_into_groups(rule: &Rule, wanted: usize) -> Vec<NodeSet> {
     let voters = rule.voters();
     let count = wanted.clamp(1, SHARDS_MAX).min(voters.len().max(1));
     let mut groups = vec![NodeSet::EMPTY; count];
@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     fn dealt(weights: &[u8], wanted: usize) -> Vec<String> {
-        groups(&Rule::new(weights, &[1]), wanted).iter().map(ToString::to_string).collect()
+        split_into_groups(&Rule::new(weights, &[1]), wanted).iter().map(ToString::to_string).collect()
     }
 
     #[test]

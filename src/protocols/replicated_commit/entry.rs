@@ -1,16 +1,16 @@
 //! The catalogue entry for two-phase commit over Raft: its guarantees, its checked properties and the scenarios
 //! that demonstrate them.
 
-use super::mvcc::Options;
-use super::properties::OfGroups;
-use super::properties::snapshots::{ConsistentSnapshot, EXTERNAL, ExternalConsistency};
-use super::{ReplicatedCommit, Set, Versioned};
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
+use super::mvcc::MvccOptions;
+use super::properties::PerGroupProperty;
+use super::properties::snapshots::{ConsistentSnapshot, EXTERNAL_CONSISTENCY, ExternalConsistency};
+use super::{MvccNode, ReplicatedCommit, Set};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
-    AllPrepared, Answered, Answers, CommitAgreement, ElectionSafety, Goals, Ground, KnownToAll, LINEARIZABLE,
-    LeaderAppendOnly, LeaderCompleteness, Leads, LogMatching, NoNeedlessAbort, NoReversal, Point,
-    Serializable, Settles, Validity,
+    AllParticipantsDecide, AllPrepared, ClientAnswered, CommitAgreement, CoveragePoint, ElectionSafety,
+    Goals, KnownToAll, LINEARIZABLE, LeaderAppendOnly, LeaderCompleteness, LogMatching, NoNeedlessAbort,
+    NoReversal, ProgressRequirements, Serializable, TimelyElection, TimelyReplies, Validity,
 };
 use crate::model::{NodeId, Protocol, Settings, Span, Text, Time};
 use crate::raft::{COMMIT, ELECT};
@@ -18,7 +18,7 @@ use crate::sim::{FaultType, Plan};
 
 impl Listed for ReplicatedCommit {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "a transaction that spans several shards must commit on all of them or on none, and no \
@@ -55,10 +55,10 @@ impl Listed for ReplicatedCommit {
                 Box::new(NoNeedlessAbort::default()),
                 Box::new(Serializable::default()),
                 Box::new(Validity::new()),
-                Box::new(OfGroups::new(ElectionSafety::new(ELECT))),
-                Box::new(OfGroups::new(LeaderAppendOnly::new())),
-                Box::new(OfGroups::new(LogMatching::new())),
-                Box::new(OfGroups::new(LeaderCompleteness::new(ELECT, COMMIT))),
+                Box::new(PerGroupProperty::new(ElectionSafety::new(ELECT))),
+                Box::new(PerGroupProperty::new(LeaderAppendOnly::new())),
+                Box::new(PerGroupProperty::new(LogMatching::new())),
+                Box::new(PerGroupProperty::new(LeaderCompleteness::new(ELECT, COMMIT))),
             ]
         },
         goals: |setup| {
@@ -70,16 +70,16 @@ impl Listed for ReplicatedCommit {
             let patience = Span(leads + 2 * (10 * retry + 2 * doubt) + 4 * heartbeat);
             Goals {
                 eventually: vec![
-                    (Box::new(Leads::new(GROUND, COMMIT)), Span(leads)),
-                    (Box::new(Settles::new(GROUND)), patience),
-                    (Box::new(Answers::new(GROUND).one_by_one()), patience),
+                    (Box::new(TimelyElection::new(PROGRESS_REQUIREMENTS, COMMIT)), Span(leads)),
+                    (Box::new(AllParticipantsDecide::new(PROGRESS_REQUIREMENTS)), patience),
+                    (Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS).one_by_one()), patience),
                 ],
                 sometimes: vec![
-                    Box::new(Point::leader_elected()),
-                    Box::new(Point::transaction_committed()),
-                    Box::new(Point::transaction_aborted()),
+                    Box::new(CoveragePoint::leader_elected()),
+                    Box::new(CoveragePoint::transaction_committed()),
+                    Box::new(CoveragePoint::transaction_aborted()),
                     Box::new(KnownToAll::default()),
-                    Box::new(Answered),
+                    Box::new(ClientAnswered),
                 ],
             }
         },
@@ -95,12 +95,12 @@ impl Listed for ReplicatedCommit {
             "no-commit-wait",
         ],
         keywords: "Spanner CockroachDB TiDB 2PC shards distributed transaction MVCC snapshot TrueTime 分布式事务 分片 多版本 快照读",
-        sandbox: Sandbox::asymmetric(&[1; 6], 2),
+        sandbox: SandboxDefaults::asymmetric(&[1; 6], 2),
         ..Details::of::<Self>()
     };
 }
 
-impl Listed for Versioned {
+impl Listed for MvccNode {
     const DETAILS: Details = Details {
         spec: Self::SPEC,
         properties: || {
@@ -109,8 +109,8 @@ impl Listed for Versioned {
             all.push(Box::new(ExternalConsistency::default()));
             all
         },
-        clock_waits: Some(clock_waits),
-        conditions: Some(conditions),
+        extend_deadlines_for_clocks: Some(extend_deadlines_for_clocks),
+        conditions: Some(violated_clock_assumption),
         ..ReplicatedCommit::DETAILS
     };
 }
@@ -136,23 +136,24 @@ fn clock_error(plan: &Plan, node: NodeId, end: Time) -> (u64, u64) {
 /// Extends the liveness deadlines to allow for commit wait. A commit wait lasts twice the clock error bound, plus
 /// the time for the slowest clock to catch up with the fastest, even if they exceed the bound. A request may sit
 /// through another request's commit wait before its own.
-fn clock_waits(goals: &mut Goals, plan: &Plan, settings: &Settings, end: Time) {
-    let Some(options) = Options::of(settings) else { return };
+fn extend_deadlines_for_clocks(goals: &mut Goals, plan: &Plan, settings: &Settings, end: Time) {
+    let Some(options) = MvccOptions::from_settings(settings) else { return };
     let errors = NodeId::all(plan.rule.nodes()).map(|node| clock_error(plan, node, end));
     let (ahead, behind) = errors.fold((0, 0), |most, own| (own.0.max(most.0), own.1.max(most.1)));
-    let wait = Span(2 * options.error.0 + (ahead + behind).max(2 * options.error.0));
+    let wait = Span(2 * options.clock_error_bound.0 + (ahead + behind).max(2 * options.clock_error_bound.0));
     let wait = plan.clocks.iter().map(|clock| clock.true_span(wait)).fold(wait, Span::max);
     // The first goal, electing a leader, involves no commit wait.
-    goals.eventually.iter_mut().skip(1).for_each(|(_, patience)| patience.0 += 2 * wait.0);
+    goals.eventually.iter_mut().skip(1).for_each(|(_, deadline)| deadline.0 += 2 * wait.0);
 }
 
 /// Returns why `property` is not guaranteed with these clocks, if that is the case. MVCC reads are fresh only while
 /// every clock is within the error bound, and clocks are never corrected.
-fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
-    let options = Options::of(settings).filter(|_| [EXTERNAL.id, LINEARIZABLE.id].contains(&property))?;
+fn violated_clock_assumption(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
+    let options = MvccOptions::from_settings(settings)
+        .filter(|_| [EXTERNAL_CONSISTENCY.id, LINEARIZABLE.id].contains(&property))?;
     let is_off = |node: NodeId| {
         let (ahead, behind) = clock_error(plan, node, Time(0));
-        ahead.max(behind) > options.error.0
+        ahead.max(behind) > options.clock_error_bound.0
     };
     if NodeId::all(plan.rule.nodes()).any(is_off) {
         return Some(text!("a clock may be off by more than the error bound"));
@@ -161,7 +162,7 @@ fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> 
     drifts.then_some(text!("a clock drifts and will eventually exceed the error bound"))
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[
         (ELECT, ReplicatedCommit::SPEC.phases[ELECT].name),
         (COMMIT, ReplicatedCommit::SPEC.phases[COMMIT].name),

@@ -1,6 +1,6 @@
 //! The messages between nodes, and the state that survives a crash.
 
-use crate::inside::shifted;
+use crate::inside::with_code_offset;
 use crate::model::declare::{messages, variants};
 use crate::model::{self, Ballot, Command, Fact, Forge, Forgery, Message as _, Term};
 use crate::raft;
@@ -58,7 +58,7 @@ messages! {
         Self::Ended(Ended { term, tx, commit: false }) => Abort "Abort!" No { term, tx },
         Self::Inquire(Inquire { term, tx }) => Inquire "outcome?" Plain { term, tx },
     }
-    else Self::Raft(message) => shifted(message.brief(), Self::WORDS.len() as u8);
+    else Self::Raft(message) => with_code_offset(message.brief(), Self::WORDS.len() as u8);
 }
 
 impl model::Message for Message {

@@ -36,7 +36,7 @@
 //! coordinator has to remember the nodes to tell: a shard in doubt asks until it is told.
 //!
 //! Nodes with a weight are distributed over the shards in order; nodes without one join their neighbour's
-//! shard as learners. Each shard has its share of the cluster's thresholds ([`crate::quorum::Rule::within`]).
+//! shard as learners. Each shard has its share of the cluster's thresholds ([`crate::quorum::Rule::restricted_to`]).
 //! Key k is on shard k mod the number of shards. Reads go through the log of their shard and wait for locks
 //! (strict two-phase locking). If two transactions need the same lock, the older waits and the younger is
 //! refused (wait-die).
@@ -46,7 +46,7 @@
 //! Read `raft` and `inside.rs` first: each node runs Raft inside itself. `node.rs` then has the table of what
 //! a node does with each message, as the leader of its shard or not.
 //!
-//! - `server.rs` has the state of every node, its copy of the shard's log. `office.rs` has the state of a
+//! - `server.rs` has the state of every node, its copy of the shard's log. `shard_leader.rs` has the state of a
 //!   leader, whose handlers are in `coordinator.rs` and `participant.rs`.
 //! - `messages.rs` declares the messages, `why.rs` the rules, `spec.rs` the settings; `config.rs` prepares
 //!   them for a run. The table above has the names that are displayed: `Prepared` and `Refused` are the type
@@ -100,12 +100,12 @@ pub(crate) mod entry;
 mod messages;
 mod mvcc;
 mod node;
-mod office;
 mod participant;
 mod picture;
 pub mod properties;
 mod rounds;
 mod server;
+mod shard_leader;
 mod spec;
 #[cfg(test)]
 mod tests;
@@ -114,14 +114,14 @@ mod why;
 pub use config::Config;
 pub use messages::{Durable, Ended, Inquire, Message, Prepare, Vote, Write};
 #[doc(hidden)]
-pub use mvcc::Versioned;
+pub use mvcc::MvccNode;
 pub use node::ReplicatedCommit;
 pub use spec::{Flaws, Leading, SPEC, Set, Timer};
 pub use why::Why;
 
 use crate::model;
-use office::Office;
 use server::Server;
+use shard_leader::ShardLeader;
 
 /// The context through which a node sends messages, sets timers and writes to disk while it handles one input.
-type Turn<'a> = model::Turn<'a, ReplicatedCommit>;
+type StepContext<'a> = model::StepContext<'a, ReplicatedCommit>;

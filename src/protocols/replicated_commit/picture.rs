@@ -1,33 +1,34 @@
 //! The diagram layout for two-phase commit over Raft: a box for each shard, with its servers, log, register and lock.
 
-use super::mvcc::Cut;
+use super::mvcc::SnapshotPosition;
 use super::{Config, Server};
 use crate::machines::Shard;
-use crate::model::mvcc::Version;
-use crate::model::picture::{Body, Card, Chip, Frame, Group, Label, Layout};
+use crate::model::mvcc::CommittedVersion;
+use crate::model::picture::{Card, Chip, GroupFrame, Layout, MessageLabelTemplate, NodeGroup, NodeShape};
 use crate::model::{Key, Op};
 use std::collections::BTreeMap;
 
-const LABELS: &[Label] = &[
-    Label::new("Prepare", text!("prepare T{tx} · {value}")),
-    Label::new("Prepared", text!("vote yes")),
-    Label::new("Refused", text!("vote no")),
-    Label::new("Commit", text!("commit T{tx}")),
-    Label::new("Abort", text!("abort T{tx}")),
-    Label::new("Inquire", text!("outcome of T{tx}?")),
+const MESSAGE_LABELS: &[MessageLabelTemplate] = &[
+    MessageLabelTemplate::new("Prepare", text!("prepare T{tx} · {value}")),
+    MessageLabelTemplate::new("Prepared", text!("vote yes")),
+    MessageLabelTemplate::new("Refused", text!("vote no")),
+    MessageLabelTemplate::new("Commit", text!("commit T{tx}")),
+    MessageLabelTemplate::new("Abort", text!("abort T{tx}")),
+    MessageLabelTemplate::new("Inquire", text!("outcome of T{tx}?")),
 ];
 
 pub(super) fn layout(config: &Config) -> Layout {
-    let shards = (0..=u8::MAX).map(|place| config.group(place)).take_while(|nodes| !nodes.is_empty());
-    shards.fold(crate::raft::picture::layout().labels(LABELS), |layout, nodes| {
-        let shard = Group::new(nodes, Body::Server).framed(Frame::Replicated);
+    let shards =
+        (0..=u8::MAX).map(|place| config.shard_replicas(place)).take_while(|nodes| !nodes.is_empty());
+    shards.fold(crate::raft::picture::layout().labels(MESSAGE_LABELS), |layout, nodes| {
+        let shard = NodeGroup::new(nodes, NodeShape::Server).framed(GroupFrame::Replicated);
         layout.group(shard.titled(text!("shard {key}")).named(text!("{KEY}{n}")))
     })
 }
 
 /// Adds the shard's data and lock to the card that shows a server's state in the diagram. `last` is the server's
 /// most recently committed operation.
-pub(super) fn card(shard: &Shard, last: Option<Op>, card: &mut Card) {
+pub(super) fn fill_card(shard: &Shard, last: Option<Op>, card: &mut Card) {
     let pair = text!("{0} = {1}");
     let stored = shard.stored().iter().take(2).map(|own| Chip::of(own.key).and(own.value).worded(pair));
     card.row(text!("data"), stored);
@@ -56,33 +57,43 @@ const SNAPSHOT_COLOUR: u32 = 4;
 
 /// Replaces the registers on a card with their versions, oldest first, and marks the last snapshot with a line. If
 /// `reads_latest` is set, the label says that there is no snapshot.
-pub(super) fn versions(server: &Server, cuts: &BTreeMap<Key, Cut>, reads_latest: bool, card: &mut Card) {
+pub(super) fn add_version_rows(
+    server: &Server,
+    cuts: &BTreeMap<Key, SnapshotPosition>,
+    reads_latest: bool,
+    card: &mut Card,
+) {
     let Server { versions, .. } = server;
-    let first = Key(server.partition().place);
-    let others = versions.chains.keys().copied().filter(|key| *key != first);
+    let first = Key(server.shard_placement().place);
+    let others = versions.version_chains.keys().copied().filter(|key| *key != first);
     let rest = card.rows.split_off(1);
     card.rows.clear();
     let marked = |chip: Chip| if reads_latest { chip.refused() } else { chip.coloured(SNAPSHOT_COLOUR) };
     for key in [first].into_iter().chain(others.take(1)) {
-        let chain = versions.chains.get(&key).map_or(&[][..], Vec::as_slice);
+        let chain = versions.version_chains.get(&key).map_or(&[][..], Vec::as_slice);
         let hidden = chain.len().saturating_sub(VERSIONS_SHOWN);
-        let before =
-            |cut: &Cut| cut.after.or_else(|| Some(versions.read(key, cut.at)?.number)).unwrap_or(0) as usize;
+        let before = |cut: &SnapshotPosition| {
+            cut.visible_versions.or_else(|| Some(versions.read(key, cut.timestamp)?.number)).unwrap_or(0)
+                as usize
+        };
         // A line that has moved out of sight is not drawn.
         let cut = cuts.get(&key).filter(|cut| before(cut) >= hidden);
         let hidden = cut.map_or(hidden, |cut| hidden.min(before(cut).saturating_sub(1)));
         // The shard is named after its first register.
         let words = if key == first { text!("{0} @{1}") } else { text!("{2}={0} @{1}") };
-        let chip = |own: &Version| {
-            let chip = Chip::of(own.value).and(own.at).and(key).worded(words);
-            if cut.is_some_and(|cut| cut.after == Some(own.number)) { marked(chip) } else { chip }
+        let chip = |own: &CommittedVersion| {
+            let chip = Chip::of(own.value).and(own.commit_timestamp_ms).and(key).worded(words);
+            if cut.is_some_and(|cut| cut.visible_versions == Some(own.number)) { marked(chip) } else { chip }
         };
         card.row(text!("versions"), chain[hidden..].iter().map(chip));
         if let Some((cut, row)) = cut.zip(card.rows.last_mut()) {
             let words = if reads_latest { text!("latest, no snapshot") } else { text!("snapshot @{0}") };
-            let line = marked(Chip::of(cut.at).worded(words));
-            row.chips.insert(before(cut) - hidden, if cut.after.is_some() { line } else { line.pending() });
-            row.cut = Some(before(cut) - hidden);
+            let line = marked(Chip::of(cut.timestamp).worded(words));
+            row.chips.insert(
+                before(cut) - hidden,
+                if cut.visible_versions.is_some() { line } else { line.pending() },
+            );
+            row.snapshot_chip_index = Some(before(cut) - hidden);
         }
     }
     card.rows.extend(rest);

@@ -7,13 +7,13 @@ pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[
         // The other shard's leader replies for the whole shard, so there are no votes to count.
         RoundKind {
-            grants: &["Prepared"],
-            refusals: &["Refused"],
-            subject: &["tx"],
+            granting_replies: &["Prepared"],
+            rejections: &["Refused"],
+            identifying_args: &["tx"],
             ..RoundKind::new(text!("Prepare T{tx}: {value}"), &["Prepare"])
         },
     ],
-    notes: &[
+    rule_notes: &[
         (&["DecideCommit", "DecideUnlogged"], text!("decides to commit")),
         (&["DecideAbort", "AbortUnknown"], text!("decides to abort")),
         (&["GiveUp"], text!("times out")),

@@ -1,10 +1,10 @@
 //! The static description of the protocol: its roles, timers and settings, with their display names.
 
 use super::{Message, Why};
-use crate::inside::{joined_messages, joined_roles, joined_rules, joined_timers, quiet};
+use crate::inside::{demote_notable_rules, joined_messages, joined_roles, joined_rules, joined_timers};
 use crate::machines::SHARDS_MAX;
 use crate::model::declare::{flaws, number, range, roles, settings, span, timers};
-use crate::model::{MessageWord, RoleWord, RuleWord, Source, Span, SpanRange, Spec, TimerWord};
+use crate::model::{Citation, MessageSpec, RoleSpec, RuleSpec, Span, SpanRange, Spec, TimerSpec};
 use crate::papers;
 use crate::raft;
 
@@ -18,18 +18,18 @@ pub const SPEC: Spec = Spec {
          cannot block a transaction."
     ),
     sources: &[
-        Source {
+        Citation {
             by: "J. Corbett et al.",
             title: "Spanner: Google's Globally-Distributed Database, OSDI",
             year: 2012,
         },
-        papers::COMMIT,
-        Source {
+        papers::PAXOS_COMMIT,
+        Citation {
             by: "P. Bernstein, V. Hadzilacos, N. Goodman",
             title: "Concurrency Control and Recovery in Database Systems",
             year: 1987,
         },
-        Source {
+        Citation {
             by: "D. Rosenkrantz, R. Stearns, P. Lewis",
             title: "System Level Concurrency Control for Distributed Database Systems, TODS",
             year: 1978,
@@ -41,7 +41,7 @@ pub const SPEC: Spec = Spec {
     must_meet: raft::SPEC.must_meet,
     roles: ROLES,
     messages: MESSAGES,
-    rules: RULES,
+    rules: PROTOCOL_RULE_SPECS,
     timers: TIMERS,
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
@@ -49,17 +49,17 @@ pub const SPEC: Spec = Spec {
     rounds: &[&super::rounds::ROUNDS, &raft::rounds::ROUNDS],
 };
 
-const RULES: &[RuleWord] = &joined_rules::<{ Why::WORDS.len() + raft::Why::WORDS.len() }>(
+const PROTOCOL_RULE_SPECS: &[RuleSpec] = &joined_rules::<{ Why::WORDS.len() + raft::Why::WORDS.len() }>(
     Why::WORDS,
-    &quiet::<{ raft::Why::WORDS.len() }>(raft::Why::WORDS),
+    &demote_notable_rules::<{ raft::Why::WORDS.len() }>(raft::Why::WORDS),
 );
-const MESSAGES: &[MessageWord] = &joined_messages::<{ Message::WORDS.len() + raft::SPEC.messages.len() }>(
+const MESSAGES: &[MessageSpec] = &joined_messages::<{ Message::WORDS.len() + raft::SPEC.messages.len() }>(
     Message::WORDS,
     raft::SPEC.messages,
 );
-const TIMERS: &[TimerWord] =
+const TIMERS: &[TimerSpec] =
     &joined_timers::<{ Timer::WORDS.len() + raft::SPEC.timers.len() }>(Timer::WORDS, raft::SPEC.timers);
-const ROLES: &[RoleWord] =
+const ROLES: &[RoleSpec] =
     &joined_roles::<{ raft::SPEC.roles.len() + Leading::WORDS.len() }>(raft::SPEC.roles, Leading::WORDS);
 
 roles! {
@@ -72,7 +72,7 @@ roles! {
 
 impl Leading {
     /// Returns this role's index in the combined list of Raft and commit roles.
-    pub(super) const fn role(self) -> u8 {
+    pub(super) const fn role_index(self) -> u8 {
         raft::SPEC.roles.len() as u8 + self as u8
     }
 }

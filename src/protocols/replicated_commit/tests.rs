@@ -4,7 +4,7 @@
 use super::{Ended, Inquire, Message, Prepare, ReplicatedCommit, Timer, Vote};
 use crate::model::{ClientId, Index, Key, NodeId, Op, Outcome, RequestId, Settings, Term, Value};
 use crate::raft;
-use crate::rig::{Chance, Rig, Storm, s, write};
+use crate::rig::{RandomEventMix, Rig, TestRng, s, write};
 
 const ELECTION: Timer = Timer::Raft(raft::Timer::Election);
 const HEARTBEAT: Timer = Timer::Raft(raft::Timer::Heartbeat);
@@ -62,8 +62,8 @@ fn voted(rig: &mut Rig<ReplicatedCommit>) -> RequestId {
     let asked = rig.request(s(1), pair(X, Y, 7));
     rig.deliver(s(1), s(4));
     within(rig);
-    assert_eq!((doubts(rig, s(4)), rig.fired(s(4), "VoteYes")), (1, 1));
-    assert_eq!(rig.on_way(s(4), s(1)), ["Prepared"]);
+    assert_eq!((doubts(rig, s(4)), rig.times_fired(s(4), "VoteYes")), (1, 1));
+    assert_eq!(rig.in_flight_names(s(4), s(1)), ["Prepared"]);
     asked
 }
 
@@ -79,8 +79,8 @@ fn a_transaction_is_in_both_logs_and_on_both_shards() {
         let group = [leader, NodeId(leader.0 + 1), NodeId(leader.0 + 2)];
         assert!(group.iter().all(|node| held(&rig, *node, key) == Some(7)), "{key}");
     }
-    let decided = rig.decides().iter().filter(|(_, slot, _)| *slot == Index(0)).count();
-    assert_eq!((decided, rig.broken().len()), (6, 0), "transaction 1.S1, by everybody");
+    let decided = rig.decisions().iter().filter(|(_, slot, _)| *slot == Index(0)).count();
+    assert_eq!((decided, rig.violated_properties().len()), (6, 0), "transaction 1.S1, by everybody");
 }
 
 #[test]
@@ -88,17 +88,17 @@ fn the_vote_waits_for_a_quorum_of_the_shard_and_so_does_the_decision() {
     let mut rig = rig();
     let asked = rig.request(s(1), pair(X, Y, 7));
     rig.deliver(s(1), s(4));
-    assert_eq!((rig.fired(s(4), "Prepare"), doubts(&rig, s(4))), (1, 0), "in one log of three");
-    assert_eq!(rig.on_way(s(4), s(1)), [] as [&str; 0]);
+    assert_eq!((rig.times_fired(s(4), "Prepare"), doubts(&rig, s(4))), (1, 0), "in one log of three");
+    assert_eq!(rig.in_flight_names(s(4), s(1)), [] as [&str; 0]);
     rig.deliver(s(4), s(5));
     rig.deliver(s(5), s(4));
-    assert_eq!((doubts(&rig, s(4)), rig.on_way(s(4), s(1))), (1, vec!["Prepared"]));
+    assert_eq!((doubts(&rig, s(4)), rig.in_flight_names(s(4), s(1))), (1, vec!["Prepared"]));
     rig.deliver(s(4), s(1));
-    assert_eq!((rig.fired(s(1), "DecideCommit"), rig.reply(asked)), (1, None));
-    assert_eq!(rig.on_way(s(1), s(4)), [] as [&str; 0]);
+    assert_eq!((rig.times_fired(s(1), "DecideCommit"), rig.reply(asked)), (1, None));
+    assert_eq!(rig.in_flight_names(s(1), s(4)), [] as [&str; 0]);
     rig.deliver(s(1), s(2));
     rig.deliver(s(2), s(1));
-    assert_eq!((rig.reply(asked), rig.on_way(s(1), s(4))), (Some(Outcome::Done), vec!["Commit"]));
+    assert_eq!((rig.reply(asked), rig.in_flight_names(s(1), s(4))), (Some(Outcome::Done), vec!["Commit"]));
 }
 
 #[test]
@@ -109,9 +109,9 @@ fn the_coordinator_dies_before_it_decides_and_its_shard_aborts() {
     rig.deliver_all();
     elect(&mut rig, s(2));
     rig.timeout(s(4), Timer::Doubt);
-    assert_eq!(rig.inspect(s(4)).role, super::Leading::InDoubt.role());
+    assert_eq!(rig.inspect(s(4)).role, super::Leading::InDoubt.role_index());
     rig.deliver_all();
-    assert_eq!((rig.fired(s(2), "AbortUnknown"), doubts(&rig, s(4))), (1, 0));
+    assert_eq!((rig.times_fired(s(2), "AbortUnknown"), doubts(&rig, s(4))), (1, 0));
     // The client asks again: the transaction was aborted, and stays so.
     rig.request_as(s(2), asked, pair(X, Y, 7));
     assert_eq!(rig.reply(asked), Some(Outcome::Refused));
@@ -119,7 +119,7 @@ fn the_coordinator_dies_before_it_decides_and_its_shard_aborts() {
     let other = rig.request(s(4), Op::Write { key: Y, value: Value(9) });
     rig.deliver_all();
     assert_eq!((rig.reply(other), held(&rig, s(4), Y)), (Some(Outcome::Done), Some(9)));
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 #[test]
@@ -132,10 +132,10 @@ fn what_the_coordinators_shard_has_decided_survives_its_leader() {
     rig.drop_all();
     elect(&mut rig, s(2));
     // S2 commits the entry, together with one of its own term, and tells the other shard.
-    assert_eq!((rig.fired(s(2), "TellCommit"), held(&rig, s(4), Y)), (1, Some(7)));
+    assert_eq!((rig.times_fired(s(2), "TellCommit"), held(&rig, s(4), Y)), (1, Some(7)));
     rig.request_as(s(2), asked, pair(X, Y, 7));
     assert_eq!((rig.reply(asked), held(&rig, s(2), X)), (Some(Outcome::Done), Some(7)));
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 #[test]
@@ -151,15 +151,19 @@ fn whoever_leads_a_shard_next_has_its_doubts_and_its_locks() {
     within(&mut rig);
     // S5 is in doubt as soon as the record is committed, together with an entry of its own term. Its vote is
     // lost.
-    assert_eq!((doubts(&rig, s(5)), rig.fired(s(5), "VoteYes")), (1, 1));
+    assert_eq!((doubts(&rig, s(5)), rig.times_fired(s(5), "VoteYes")), (1, 1));
     rig.drop_from(s(5));
     let read = rig.request(s(5), Op::Read { key: Y });
-    assert_eq!((rig.reply(read), rig.fired(s(5), "AskWaits")), (None, 1), "what it would read is locked");
+    assert_eq!(
+        (rig.reply(read), rig.times_fired(s(5), "AskWaits")),
+        (None, 1),
+        "what it would read is locked"
+    );
     rig.timeout(s(5), Timer::Doubt);
     rig.deliver_all();
-    assert_eq!(rig.fired(s(1), "AnswerOutcome"), 1);
+    assert_eq!(rig.times_fired(s(1), "AnswerOutcome"), 1);
     assert_eq!(rig.reply(read), Some(Outcome::Value(Some(Value(7)))));
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 #[test]
@@ -167,7 +171,7 @@ fn a_deposed_coordinator_cannot_contradict_its_successor() {
     let mut rig = rig();
     let asked = voted(&mut rig);
     // S1 is cut off and does not know that S2 leads now. The client turns to S2.
-    let late = rig.take(s(4), s(1));
+    let late = rig.take_message(s(4), s(1));
     stand(&mut rig, s(2));
     rig.deliver_among(&[s(2), s(3)]);
     rig.drop_to(s(1));
@@ -178,12 +182,12 @@ fn a_deposed_coordinator_cannot_contradict_its_successor() {
     // S1 counts the vote and decides, but its decision reaches no other node.
     rig.inject(s(4), s(1), late);
     rig.inject(s(4), s(1), Inquire { term: Term(1), tx: crate::model::Ballot::new(1, s(1)) });
-    assert_eq!(rig.fired(s(1), "TellCommit") + rig.fired(s(1), "TellAbort"), 0);
+    assert_eq!(rig.times_fired(s(1), "TellCommit") + rig.times_fired(s(1), "TellAbort"), 0);
     rig.deliver_all();
     rig.fire(s(2), HEARTBEAT);
     rig.deliver_all();
     assert!(!rig.inspect(s(1)).leads);
-    assert_eq!((held(&rig, s(1), X), rig.broken().len()), (Some(7), 0));
+    assert_eq!((held(&rig, s(1), X), rig.violated_properties().len()), (Some(7), 0));
 }
 
 #[test]
@@ -193,11 +197,11 @@ fn of_two_that_cross_the_older_waits_and_the_younger_is_refused() {
     let younger = rig.request(s(4), pair(Y, X, 2));
     rig.deliver(s(1), s(4));
     rig.deliver_where(|parcel| (parcel.from, parcel.to) == (s(4), s(1)));
-    assert_eq!((rig.fired(s(4), "LockWaits"), rig.fired(s(1), "LockDies")), (1, 1));
+    assert_eq!((rig.times_fired(s(4), "LockWaits"), rig.times_fired(s(1), "LockDies")), (1, 1));
     rig.deliver_all();
     assert_eq!((rig.reply(older), rig.reply(younger)), (Some(Outcome::Done), Some(Outcome::Refused)));
     assert_eq!((held(&rig, s(1), X), held(&rig, s(4), Y)), (Some(1), Some(1)));
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 /// S4 refuses, and is deposed before any other node has the refusal in its log. The next leader S5 finds no
@@ -208,7 +212,7 @@ fn what_a_deposed_leader_would_have_refused_is_committed() {
     rig.request(s(4), pair(Y, X, 2));
     let asked = rig.request(s(1), pair(X, Y, 7));
     rig.deliver(s(1), s(4));
-    assert_eq!(rig.fired(s(4), "LockDies"), 1);
+    assert_eq!(rig.times_fired(s(4), "LockDies"), 1);
     rig.drop_between(s(4), s(5));
     rig.drop_between(s(4), s(6));
     stand(&mut rig, s(5));
@@ -216,10 +220,10 @@ fn what_a_deposed_leader_would_have_refused_is_committed() {
     rig.timeout(s(1), Timer::Retry);
     rig.deliver(s(1), s(5));
     rig.deliver_among(&[s(5), s(6)]);
-    assert_eq!(rig.fired(s(5), "VoteYes"), 1);
+    assert_eq!(rig.times_fired(s(5), "VoteYes"), 1);
     rig.deliver(s(4), s(1));
     rig.deliver_all();
-    assert_eq!((rig.reply(asked), rig.broken()), (Some(Outcome::Done), vec![]));
+    assert_eq!((rig.reply(asked), rig.violated_properties()), (Some(Outcome::Done), vec![]));
 }
 
 #[test]
@@ -233,7 +237,7 @@ fn a_shard_that_never_votes_is_given_up() {
         rig.drop_to(s(6));
         rig.timeout(s(1), Timer::Retry);
     }
-    assert_eq!((rig.fired(s(1), "AskAgain"), rig.fired(s(1), "GiveUp")), (8, 1));
+    assert_eq!((rig.times_fired(s(1), "AskAgain"), rig.times_fired(s(1), "GiveUp")), (8, 1));
     rig.deliver_among(&[s(1), s(2), s(3)]);
     assert_eq!((rig.reply(asked), rig.reply(waits)), (Some(Outcome::Refused), Some(Outcome::Done)));
     // Earlier messages arrive late: the shard prepares, asks for the outcome, and is told.
@@ -242,7 +246,7 @@ fn a_shard_that_never_votes_is_given_up() {
         rig.timeout(s(4), Timer::Doubt);
         rig.deliver_all();
     }
-    assert_eq!((doubts(&rig, s(4)), rig.broken().len()), (0, 0));
+    assert_eq!((doubts(&rig, s(4)), rig.violated_properties().len()), (0, 0));
 }
 
 #[test]
@@ -252,7 +256,7 @@ fn a_request_is_one_transaction_however_often_it_is_asked() {
     rig.request_as(s(1), asked, pair(X, Y, 7));
     rig.deliver_all();
     rig.request_as(s(1), asked, pair(X, Y, 7));
-    assert_eq!((rig.fired(s(1), "Begin"), rig.fired(s(1), "UnderWay")), (1, 1));
+    assert_eq!((rig.times_fired(s(1), "Begin"), rig.times_fired(s(1), "UnderWay")), (1, 1));
     assert_eq!(rig.replies().iter().filter(|reply| reply.2 == Outcome::Done).count(), 2);
     rig.fire(s(1), HEARTBEAT);
     rig.deliver_all();
@@ -270,7 +274,7 @@ fn each_asks_the_right_shard_and_odd_input_is_seen() {
     assert_eq!(rig.reply(odd), Some(Outcome::Refused));
     let many = RequestId { client: ClientId(700), seq: 1 };
     rig.request_as(s(1), many, pair(X, Y, 1));
-    assert_eq!((rig.reply(many), rig.fired(s(1), "NoNumberLeft")), (Some(Outcome::Refused), 1));
+    assert_eq!((rig.reply(many), rig.times_fired(s(1), "NoNumberLeft")), (Some(Outcome::Refused), 1));
     let own = rig.request(s(1), pair(X, Key(2), 5));
     rig.deliver_all();
     assert_eq!((rig.reply(own), held(&rig, s(1), Key(2))), (Some(Outcome::Done), Some(5)), "one shard");
@@ -290,7 +294,7 @@ fn each_asks_the_right_shard_and_odd_input_is_seen() {
     rig.fire(s(2), Timer::Retry);
     rig.fire(s(2), Timer::Doubt);
     rig.deliver_all();
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 #[test]
@@ -302,7 +306,7 @@ fn a_vote_before_the_record_is_replicated_commits_what_the_shard_never_had() {
     rig.drop_between(s(4), s(6));
     rig.deliver(s(4), s(1));
     rig.deliver_among(&[s(1), s(2), s(3)]);
-    assert_eq!(rig.broken(), ["commit-validity"]);
+    assert_eq!(rig.violated_properties(), ["commit-validity"]);
 }
 
 #[test]
@@ -315,7 +319,7 @@ fn a_decision_told_before_it_is_replicated_is_contradicted() {
     elect(&mut rig, s(2));
     rig.timeout(s(4), Timer::Doubt);
     rig.deliver_all();
-    assert_eq!(rig.broken(), ["commit-agreement"]);
+    assert_eq!(rig.violated_properties(), ["commit-agreement"]);
 }
 
 #[test]
@@ -326,7 +330,7 @@ fn storms_break_nothing() {
     {
         let total: u32 = weights.iter().map(|weight| u32::from(*weight)).sum();
         let mut rig = Rig::<ReplicatedCommit>::new(weights, &[total / 2 + 1; 2], |_| {}).watch_all();
-        let mut chance = Chance(seed);
+        let mut chance = TestRng(seed);
         let mut asked = Vec::new();
         for step in 0..80 {
             let op = if chance.below(2) == 0 { pair(X, Y, step) } else { pair(Y, X, step) };
@@ -335,13 +339,13 @@ fn storms_break_nothing() {
             // A client asks again.
             let (id, op) = asked[chance.below(asked.len())];
             rig.request_as(NodeId::at(chance.below(weights.len())), id, op);
-            rig.storm(
+            rig.run_random_steps(
                 seed * 1_000 + u64::from(step),
                 60,
-                Storm { timeout: 40, crash: 3, ..Storm::default() },
+                RandomEventMix { timeout: 40, crash: 3, ..RandomEventMix::default() },
             );
         }
-        assert_eq!(rig.broken(), [] as [&str; 0], "{seed}: {:?}", rig.violations());
+        assert_eq!(rig.violated_properties(), [] as [&str; 0], "{seed}: {:?}", rig.violations());
         let done = asked.iter().filter(|(id, _)| rig.reply(*id) == Some(Outcome::Done));
         committed += done.count();
     }

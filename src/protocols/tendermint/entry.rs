@@ -1,16 +1,19 @@
 //! Tendermint's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
-use super::properties::Certified;
-use super::{PRECOMMIT, PREVOTE, SPEC, Set, Tendermint};
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
+use super::properties::ValidCertificates;
+use super::{PRECOMMIT, PREVOTE, SPEC, Tendermint, TendermintSettings};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
 use crate::check::linear::Model;
-use crate::check::{Answered, Answers, Blameless, Goals, Ground, NoFork, Point, Spreads, Validity};
+use crate::check::{
+    ClientAnswered, CoveragePoint, Goals, NoConflictingVotes, NoFork, ProgressRequirements,
+    TimelyPropagation, TimelyReplies, Validity,
+};
 use crate::model::{NodeSet, Span};
-use crate::quorum::survival_by_votes;
+use crate::quorum::crash_tolerance_by_weight;
 
 impl Listed for Tendermint {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "agreeing on a single blockchain among stake-weighted validators, some of which may be \
@@ -49,25 +52,31 @@ impl Listed for Tendermint {
         properties: || {
             vec![
                 Box::new(NoFork::new(&SPEC)),
-                Box::new(Blameless::new(&SPEC)),
-                Box::new(Certified::default()),
+                Box::new(NoConflictingVotes::new(&SPEC)),
+                Box::new(ValidCertificates::default()),
                 Box::new(Validity::new()),
             ]
         },
         goals: |setup| {
-            let set = Set::of(setup.settings);
+            let set = TendermintSettings::of(setup.settings);
             // Proposers with a third of the stake may fail in a row, after rounds that have lengthened the time-outs.
             let phases: Vec<usize> = (0..setup.rule.phases()).collect();
-            let failing = survival_by_votes(setup.rule, &phases).largest.len();
+            let failing = crash_tolerance_by_weight(setup.rule, &phases).largest.len();
             let rounds = 3 + failing.max(setup.rule.nodes() / 3) as u64;
             let round = set.propose.0 + 2 * set.vote.0 + rounds * set.growth.0;
             let patience = Span(rounds * round + 3 * set.gossip.0);
             Goals {
                 eventually: vec![
-                    (Box::new(Answers::new(GROUND).one_by_one()), patience),
-                    (Box::new(Spreads::new(GROUND, NodeSet::full(setup.rule.nodes()))), patience),
+                    (Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS).one_by_one()), patience),
+                    (
+                        Box::new(TimelyPropagation::new(
+                            PROGRESS_REQUIREMENTS,
+                            NodeSet::full(setup.rule.nodes()),
+                        )),
+                        patience,
+                    ),
                 ],
-                sometimes: vec![Box::new(Point::decided(true)), Box::new(Answered)],
+                sometimes: vec![Box::new(CoveragePoint::decided(true)), Box::new(ClientAnswered)],
             }
         },
         model: Some(Model::Kv),
@@ -82,12 +91,12 @@ impl Listed for Tendermint {
             "forgets-vote",
         ],
         keywords: "Byzantine BFT CometBFT Cosmos blockchain proof of stake liar 拜占庭 区块链 权益证明",
-        sandbox: Sandbox::symmetric(&[1; 4]),
+        sandbox: SandboxDefaults::symmetric(&[1; 4]),
         ..Details::of::<Self>()
     };
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[(PREVOTE, SPEC.phases[PREVOTE].name), (PRECOMMIT, SPEC.phases[PRECOMMIT].name)],
     epoch: SPEC.epoch,
     torn: None,

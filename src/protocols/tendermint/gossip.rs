@@ -1,72 +1,86 @@
 //! Gossips requests, votes and blocks, so that everything one honest validator sees eventually reaches all validators.
 
 use super::messages::{Blocks, Gossip, Request};
-use super::{Tendermint, Timer, Turn, Why};
-use crate::byzantine::{Heard, entries_after};
+use super::{StepContext, Tendermint, Timer, Why};
+use crate::byzantine::{RequestAdmission, entries_after};
 use crate::model::{Command, NodeId};
 
 impl Tendermint {
     /// Forwards a client request to all validators, even if it is a retry, because the client needs replies from
     /// several of them.
-    pub(super) fn on_request(&mut self, turn: &mut Turn<'_>, command: Command) {
-        let heard = self.service.hear(command, turn);
-        turn.because(if heard == Heard::Done { Why::AnswerAgain {} } else { Why::PassRequest {} });
-        turn.tell(turn.config.others(turn.me), Request { height: self.height(), command });
-        self.advance(turn);
+    pub(super) fn on_request(&mut self, ctx: &mut StepContext<'_>, command: Command) {
+        let admission = self.service.receive_request(command, ctx);
+        ctx.because(if admission == RequestAdmission::AlreadyExecuted {
+            Why::AnswerAgain {}
+        } else {
+            Why::PassRequest {}
+        });
+        ctx.broadcast(ctx.config.others(ctx.me), Request { height: self.height(), command });
+        self.apply_enabled_rules(ctx);
     }
 
-    pub(super) fn on_passed_request(&mut self, turn: &mut Turn<'_>, from: NodeId, command: Command) {
-        let heard = self.service.hear(command, turn);
-        turn.because(if heard == Heard::Done { Why::AnswerAgain {} } else { Why::HearRequest { from } });
-        self.advance(turn);
+    pub(super) fn on_forwarded_request(&mut self, ctx: &mut StepContext<'_>, from: NodeId, command: Command) {
+        let admission = self.service.receive_request(command, ctx);
+        ctx.because(if admission == RequestAdmission::AlreadyExecuted {
+            Why::AnswerAgain {}
+        } else {
+            Why::HearRequest { from }
+        });
+        self.apply_enabled_rules(ctx);
     }
 
-    pub(super) fn gossip(&mut self, turn: &mut Turn<'_>) {
-        turn.because(Why::Gossip { height: self.height() });
-        turn.tell(turn.config.others(turn.me), self.news());
-        turn.set_timer(Timer::Gossip, turn.config.set.gossip);
+    pub(super) fn gossip(&mut self, ctx: &mut StepContext<'_>) {
+        ctx.because(Why::Gossip { height: self.height() });
+        ctx.broadcast(ctx.config.others(ctx.me), self.gossip_message());
+        ctx.set_timer(Timer::Gossip, ctx.config.settings.gossip);
     }
 
     /// Requests missing blocks from a validator that is ahead by sending it our height, at most once per height.
-    pub(super) fn ask(&mut self, turn: &mut Turn<'_>, ahead: NodeId) {
-        if !std::mem::replace(&mut self.has_asked, true) {
-            turn.send(ahead, self.news());
+    pub(super) fn request_blocks(&mut self, ctx: &mut StepContext<'_>, ahead: NodeId) {
+        if !std::mem::replace(&mut self.has_requested_blocks, true) {
+            ctx.send(ahead, self.gossip_message());
         }
     }
 
-    fn news(&self) -> Gossip {
+    fn gossip_message(&self) -> Gossip {
         let height = self.height();
-        Gossip { height, votes: self.book.at(height).into(), request: self.service.waiting.front().copied() }
+        Gossip {
+            height,
+            votes: self.votes.votes_at(height).into(),
+            request: self.service.pending_requests.front().copied(),
+        }
     }
 
-    pub(super) fn on_gossip(&mut self, turn: &mut Turn<'_>, from: NodeId, gossip: &Gossip) {
+    pub(super) fn on_gossip(&mut self, ctx: &mut StepContext<'_>, from: NodeId, gossip: &Gossip) {
         let Gossip { height, votes, request } = gossip;
         if *height < self.height() {
-            turn.because(Why::SendBlocks { to: from, first: *height });
-            turn.send(
-                from,
-                Blocks { first: *height, blocks: entries_after(&self.disk.log, height.before()) },
-            );
+            ctx.because(Why::SendBlocks { to: from, first: *height });
+            ctx.send(from, Blocks { first: *height, blocks: entries_after(&self.disk.log, height.before()) });
         } else if *height > self.height() {
-            turn.because(Why::HearAhead { from, height: *height });
-            self.ask(turn, from);
+            ctx.because(Why::HearAhead { from, height: *height });
+            self.request_blocks(ctx, from);
         } else {
-            let count = self.book.merge(votes);
-            turn.because(if count > 0 { Why::LearnVotes { from, count } } else { Why::NothingNew { from } });
+            let count = self.votes.merge(votes);
+            ctx.because(if count > 0 { Why::LearnVotes { from, count } } else { Why::NothingNew { from } });
         }
         if let Some(request) = *request {
-            self.service.hear(request, turn);
+            self.service.receive_request(request, ctx);
         }
-        self.advance(turn);
+        self.apply_enabled_rules(ctx);
     }
 
-    pub(super) fn on_blocks(&mut self, turn: &mut Turn<'_>, from: NodeId, Blocks { first, blocks }: &Blocks) {
+    pub(super) fn on_blocks(
+        &mut self,
+        turn: &mut StepContext<'_>,
+        from: NodeId,
+        Blocks { first, blocks }: &Blocks,
+    ) {
         let known = self.height().since(*first) as usize;
         if *first > self.height() || known >= blocks.len() {
             return turn.because(Why::NothingNew { from });
         }
         turn.because(Why::CatchUp { from, last: *first + blocks.len() as u32 - 1 });
         blocks[known..].iter().for_each(|block| self.commit(turn, block.command));
-        self.advance(turn);
+        self.apply_enabled_rules(turn);
     }
 }

@@ -1,10 +1,10 @@
 //! The messages between validators.
 
-use super::spec::PROPOSAL;
+use super::spec::PROPOSAL_PHASE;
 use super::{PRECOMMIT, PREVOTE};
-use crate::byzantine::Tally;
+use crate::byzantine::VoteWithSigners;
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Command, Entry, Fact, Forge as _, Forgery, Index, Lock, SignedVote};
+use crate::model::{self, Command, Entry, Fact, Forge as _, Forgery, Index, SignedVote, VoteLock};
 use std::sync::Arc;
 
 variants! {
@@ -27,7 +27,7 @@ variants! {
             /// That height.
             height: Index,
             /// The proposals and votes, with their signers.
-            votes: Arc<[Tally]>,
+            votes: Arc<[VoteWithSigners]>,
             /// The request that has waited longest.
             request: Option<Command>,
         },
@@ -42,31 +42,31 @@ variants! {
 }
 
 /// The messages that a Byzantine node cannot alter.
-pub(super) const PASSED_ON: &[&str] = &["Request", "Gossip", "Blocks"];
+pub(super) const UNFORGEABLE_MESSAGES: &[&str] = &["Request", "Gossip", "Blocks"];
 
-const fn is_in(vote: &SignedVote, phase: usize) -> bool {
+const fn is_in_phase(vote: &SignedVote, phase: usize) -> bool {
     vote.phase as usize == phase
 }
 
 messages! {
     impl Message {
-        Self::Signed(Signed { vote }) if vote.phase == PROPOSAL =>
+        Self::Signed(Signed { vote }) if vote.phase == PROPOSAL_PHASE =>
             Proposal "propose" Plain { height: vote.slot, round: vote.round, block: vote.value() },
-        Self::Signed(Signed { vote }) if is_in(vote, PREVOTE) && vote.command.is_some() =>
+        Self::Signed(Signed { vote }) if is_in_phase(vote, PREVOTE) && vote.command.is_some() =>
             Prevote "prevote" Yes { height: vote.slot, round: vote.round, block: vote.value() },
-        Self::Signed(Signed { vote }) if is_in(vote, PREVOTE) =>
+        Self::Signed(Signed { vote }) if is_in_phase(vote, PREVOTE) =>
             PrevoteNil as "Prevote" "prevote nil" No { height: vote.slot, round: vote.round, nil: true },
-        Self::Signed(Signed { vote }) if is_in(vote, PRECOMMIT) && vote.command.is_some() =>
+        Self::Signed(Signed { vote }) if is_in_phase(vote, PRECOMMIT) && vote.command.is_some() =>
             Precommit "precommit" Yes { height: vote.slot, round: vote.round, block: vote.value() },
         Self::Signed(Signed { vote }) =>
             PrecommitNil as "Precommit" "precommit nil" No { height: vote.slot, round: vote.round, nil: true },
         Self::Request(Request { height, command }) => Request "request" Plain { height, value: command.op.value() },
-        Self::Gossip(Gossip { height, votes, .. }) => Gossip "gossip" Routine { height, votes: signatures(votes) },
+        Self::Gossip(Gossip { height, votes, .. }) => Gossip "gossip" Routine { height, votes: signature_count(votes) },
         Self::Blocks(Blocks { first, blocks }) => Blocks "blocks" Plain { first, count: blocks.len() as u32 },
     }
 }
 
-fn signatures(votes: &[Tally]) -> u32 {
+fn signature_count(votes: &[VoteWithSigners]) -> u32 {
     votes.iter().map(|(_, signers)| signers.len() as u32).sum()
 }
 
@@ -82,9 +82,9 @@ impl model::Message for Message {
 
     fn bulk(&self) -> u32 {
         match self {
-            Self::Signed(Signed { vote }) => Command::BYTES * u32::from(vote.phase == PROPOSAL),
+            Self::Signed(Signed { vote }) => Command::BYTES * u32::from(vote.phase == PROPOSAL_PHASE),
             Self::Request(_) => Command::BYTES,
-            Self::Gossip(Gossip { votes, .. }) => Entry::BYTES * signatures(votes),
+            Self::Gossip(Gossip { votes, .. }) => Entry::BYTES * signature_count(votes),
             Self::Blocks(Blocks { blocks, .. }) => Entry::BYTES * blocks.len() as u32,
         }
     }
@@ -94,7 +94,8 @@ impl model::Message for Message {
         let is_changed = vote.forge(how);
         if is_changed && how == Forgery::Value {
             // Unlike a nil vote, a vote for a block makes a claim about the signer's lock.
-            vote.lock = if is_in(vote, PRECOMMIT) { Lock::Taken } else { Lock::NoneAfter(None) };
+            vote.lock =
+                if is_in_phase(vote, PRECOMMIT) { VoteLock::Taken } else { VoteLock::NoneAfter(None) };
         }
         is_changed
     }

@@ -71,30 +71,30 @@ mod store;
 mod tests;
 mod why;
 
-use crate::byzantine::{Book, Service, Tally, more_than_a_third};
+use crate::byzantine::{ClientService, VoteStore, VoteWithSigners, more_than_a_third};
 use crate::model::declare::fields;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Arg, Command, Field, Index, Input, Inspection, LocalTime, Lock, NodeId, NodeSet, Protocol, Setup,
-    SignedVote, Spec, Weight,
+    self, Arg, Command, Index, Input, Inspection, InspectorField, LocalTime, NodeId, NodeSet, Protocol,
+    Setup, SignedVote, Spec, VoteLock, Weight,
 };
 use crate::quorum::Rule;
 use messages::Message;
-use rotation::Rotation;
-use spec::{Flaws, PRECOMMIT, PREVOTE, Role, SPEC, Set, Timer};
+use rotation::ProposerRotation;
+use spec::{Flaws, PRECOMMIT, PREVOTE, Role, SPEC, TendermintSettings, Timer};
 use store::Durable;
 use why::Why;
 
-type Turn<'a> = model::Turn<'a, Tendermint>;
+type StepContext<'a> = model::StepContext<'a, Tendermint>;
 
 /// A validator's static configuration: stakes, quorum thresholds, proposer order, settings and enabled flaws.
 #[derive(Clone, Debug)]
 pub struct Config {
     rule: Rule,
     /// The stake required for a prevote quorum and for a precommit quorum.
-    needed: [Weight; 2],
-    rotation: Rotation,
-    set: Set,
+    quorum_stake: [Weight; 2],
+    rotation: ProposerRotation,
+    settings: TendermintSettings,
     flaws: Flaws,
 }
 
@@ -102,28 +102,28 @@ pub struct Config {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Tendermint {
     disk: Durable,
-    service: Service,
+    service: ClientService,
     /// The proposals and votes for the current and later heights.
-    book: Book,
+    votes: VoteStore,
     round: u32,
-    step: Step,
+    step: ValidatorStep,
     is_proposer: bool,
     /// The validator's latest non-nil precommit at the current height.
     lock: Option<SignedVote>,
     /// Whether the prevote and precommit timers have been started in this round.
-    is_timing: [bool; 2],
+    vote_timers_started: [bool; 2],
     /// Whether the validator has already requested missing blocks at this height.
-    has_asked: bool,
+    has_requested_blocks: bool,
     /// The votes that the validator most recently treated as a quorum.
-    certificate: Option<Tally>,
+    certificate: Option<VoteWithSigners>,
     /// The votes counted a second time, with their stake. Empty unless the `counts-twice` flaw is enabled.
-    doubles: Vec<(SignedVote, Weight)>,
-    is_twin: bool,
+    double_counted_votes: Vec<(SignedVote, Weight)>,
+    is_byzantine_twin: bool,
 }
 
 /// A validator's current step within a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Step {
+enum ValidatorStep {
     /// Has not started round 0 of this height, and is waiting for a request, a vote or the empty-block timeout.
     Idle,
     /// Waiting for the proposal.
@@ -145,50 +145,56 @@ impl Protocol for Tendermint {
     fn configure(setup: &Setup<'_>) -> Config {
         let (rule, flaws) = (setup.rule.clone(), Flaws::of(setup.settings));
         let majority = Weight(rule.total().0 / 2 + 1);
-        let needed = [PREVOTE, PRECOMMIT]
+        let quorum_stake = [PREVOTE, PRECOMMIT]
             .map(|phase| if flaws.simple_majority { majority } else { rule.threshold(phase) });
-        Config { rotation: Rotation::new(rule.weights()), rule, needed, set: Set::of(setup.settings), flaws }
+        Config {
+            rotation: ProposerRotation::new(rule.weights()),
+            rule,
+            quorum_stake,
+            settings: TendermintSettings::of(setup.settings),
+            flaws,
+        }
     }
 
-    fn boot(disk: Durable, turn: &mut Turn<'_>) -> Self {
+    fn boot(disk: Durable, ctx: &mut StepContext<'_>) -> Self {
         let mut node = Self {
-            service: Service::replay(&disk.log, turn),
+            service: ClientService::replay(&disk.log, ctx),
             disk,
-            book: Book::default(),
+            votes: VoteStore::default(),
             round: 0,
-            step: Step::Idle,
+            step: ValidatorStep::Idle,
             is_proposer: false,
             lock: None,
-            is_timing: [false; 2],
-            has_asked: false,
+            vote_timers_started: [false; 2],
+            has_requested_blocks: false,
             certificate: None,
-            doubles: Vec::new(),
-            is_twin: false,
+            double_counted_votes: Vec::new(),
+            is_byzantine_twin: false,
         };
-        node.begin_height(turn);
-        node.resume(turn);
+        node.begin_height(ctx);
+        node.resume(ctx);
         #[cfg(test)]
-        node.invariants(turn.me, turn.config.flaws);
+        node.assert_invariants(ctx.me, ctx.config.flaws);
         node
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match input {
             Input::Message { from, message } => match message {
-                Message::Signed(signed) => self.on_vote(turn, from, signed.vote),
-                Message::Request(request) => self.on_passed_request(turn, from, request.command),
-                Message::Gossip(gossip) => self.on_gossip(turn, from, &gossip),
-                Message::Blocks(blocks) => self.on_blocks(turn, from, &blocks),
+                Message::Signed(signed) => self.on_vote(ctx, from, signed.vote),
+                Message::Request(request) => self.on_forwarded_request(ctx, from, request.command),
+                Message::Gossip(gossip) => self.on_gossip(ctx, from, &gossip),
+                Message::Blocks(blocks) => self.on_blocks(ctx, from, &blocks),
             },
-            Input::Timer(timer) => self.on_timer(turn, timer),
-            Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
+            Input::Timer(timer) => self.on_timer(ctx, timer),
+            Input::Request { id, op } => self.on_request(ctx, Command { request: id, op }),
         }
         #[cfg(test)]
-        self.invariants(turn.me, turn.config.flaws);
+        self.assert_invariants(ctx.me, ctx.config.flaws);
     }
 
-    fn become_twin(&mut self, _turn: &mut Turn<'_>) {
-        self.is_twin = true;
+    fn become_twin(&mut self, _turn: &mut StepContext<'_>) {
+        self.is_byzantine_twin = true;
     }
 
     fn vouchers(config: &Config) -> Weight {
@@ -196,7 +202,7 @@ impl Protocol for Tendermint {
     }
 
     fn is_overgrown(&self) -> bool {
-        self.book.is_overgrown() || self.service.is_overgrown()
+        self.votes.exceeds_size_limit() || self.service.exceeds_size_limit()
     }
 
     fn inspect(&self) -> Inspection<'_> {
@@ -210,7 +216,7 @@ impl Protocol for Tendermint {
             epoch: self.height().0,
             log: Some(&self.disk.log),
             commit: self.disk.log.last_index(),
-            signed: &self.disk.signed,
+            signed: &self.disk.signed_votes,
             certificate: self.certificate.as_ref(),
             ..Inspection::default()
         }
@@ -221,15 +227,15 @@ impl Protocol for Tendermint {
     }
 
     fn card(&self, _config: &Config, _now: LocalTime, card: &mut Card) {
-        picture::card(self, card);
+        picture::fill_card(self, card);
     }
 
-    fn fields(&self, config: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, config: &Config, out: &mut Vec<InspectorField>) {
         let none = Arg::from(None::<NodeId>);
         let block =
             |vote: Option<SignedVote>| vote.and_then(|vote| vote.command).map_or(none, |own| Arg::Op(own.op));
         let round = |vote: Option<SignedVote>| vote.map_or(none, |vote| vote.round.into());
-        let valid = self.valid(config, u32::MAX);
+        let valid = self.latest_valid_vote(config, u32::MAX);
         fields! { out;
             Disk "height" = self.height(),
             Memory "round" = self.round,
@@ -238,7 +244,7 @@ impl Protocol for Tendermint {
             Disk "locked in round" = round(self.lock),
             Memory "valid block" = block(valid),
             Memory "valid in round" = round(valid),
-            Memory "pending requests" = self.service.waiting.len() as u32,
+            Memory "pending requests" = self.service.pending_requests.len() as u32,
         }
     }
 }
@@ -254,25 +260,25 @@ impl Tendermint {
     }
 
     /// Restores the round, step and lock from the votes on disk.
-    fn resume(&mut self, turn: &mut Turn<'_>) {
+    fn resume(&mut self, ctx: &mut StepContext<'_>) {
         let height = self.height();
-        let Some(last) = self.disk.signed.last().copied().filter(|last| last.slot == height) else {
-            return turn.because(Why::Start { height });
+        let Some(last) = self.disk.signed_votes.last().copied().filter(|last| last.slot == height) else {
+            return ctx.because(Why::Start { height });
         };
-        if turn.config.flaws.forgets_vote {
-            return turn.because(Why::StartBlank { height });
+        if ctx.config.flaws.forgets_vote {
+            return ctx.because(Why::StartBlank { height });
         }
-        turn.because(Why::Resume { height, round: last.round });
-        self.book.merge(&self.disk.seen);
-        self.lock = self.disk.signed.iter().rfind(|vote| vote.lock == Lock::Taken).copied();
-        self.enter(turn, last.round);
+        ctx.because(Why::Resume { height, round: last.round });
+        self.votes.merge(&self.disk.received_votes);
+        self.lock = self.disk.signed_votes.iter().rfind(|vote| vote.lock == VoteLock::Taken).copied();
+        self.enter_round(ctx, last.round);
         self.step = match usize::from(last.phase) {
-            PREVOTE => Step::Prevote,
-            PRECOMMIT => Step::Precommit,
-            _ => Step::Propose,
+            PREVOTE => ValidatorStep::Prevote,
+            PRECOMMIT => ValidatorStep::Precommit,
+            _ => ValidatorStep::Propose,
         };
         // A validator that forms a quorum by itself needs a timer to continue, because no message may arrive.
-        turn.set_timer(Timer::Idle, model::Span::ms(1));
+        ctx.set_timer(Timer::Idle, model::Span::ms(1));
     }
 }
 

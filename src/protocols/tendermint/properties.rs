@@ -1,17 +1,17 @@
 //! The property specific to this protocol. Shared properties are in [`crate::check`].
 
 use crate::check::Property;
-use crate::model::{Arg, Inspection, NodeSet, PropertyWord, SignedVote, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, Inspection, NodeSet, PropertySpec, SignedVote, Witness};
+use crate::sim::{Nodes, ObservedStep};
 
 /// Checks that a validator precommits or commits only with votes from a quorum of distinct signers.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Certified {
+pub struct ValidCertificates {
     /// The last certificate checked for each validator. It is not checked again, because the stakes may have changed.
-    last: Vec<Option<(SignedVote, NodeSet)>>,
+    last_checked: Vec<Option<(SignedVote, NodeSet)>>,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "certified",
     name: text!("Valid quorum certificates"),
     statement: text!(
@@ -20,16 +20,16 @@ static WORD: PropertyWord = PropertyWord {
     ),
 };
 
-impl Property for Certified {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+impl Property for ValidCertificates {
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
     fn is_of_honest_nodes(&self) -> bool {
         true
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
     }
 
@@ -37,12 +37,12 @@ impl Property for Certified {
         &mut self,
         nodes: &dyn Nodes,
         now: &Inspection<'_>,
-        step: &Step<'_>,
+        step: &ObservedStep<'_>,
     ) -> Option<Box<Witness>> {
-        if self.last.is_empty() {
-            self.last.resize(nodes.count(), None);
+        if self.last_checked.is_empty() {
+            self.last_checked.resize(nodes.count(), None);
         }
-        let last = self.last.get_mut(step.node.index())?;
+        let last = self.last_checked.get_mut(step.node.index())?;
         let &(vote, signers) = now.certificate.filter(|certificate| Some(*certificate) != last.as_ref())?;
         *last = Some((vote, signers));
         let (stake, needed) = nodes.rule().count(vote.phase.into(), signers);

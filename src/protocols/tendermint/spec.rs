@@ -1,9 +1,9 @@
 //! The static description of the protocol: its phases, roles, timers, settings and flaws, with their display names.
 
-use super::messages::PASSED_ON;
+use super::messages::UNFORGEABLE_MESSAGES;
 use super::{Message, Why};
 use crate::model::declare::{flaws, phases, roles, settings, span, timers};
-use crate::model::{ArgKind, Byzantine, Epoch, MeetRule, Source, Span, Spec};
+use crate::model::{ArgKind, Byzantine, Citation, EpochSpec, OverlapRequirement, Span, Spec};
 
 /// The static description of Tendermint.
 pub(super) const SPEC: Spec = Spec {
@@ -14,20 +14,20 @@ pub(super) const SPEC: Spec = Spec {
         "Each block is voted on twice, and a quorum is over two thirds of the stake. Attackers with under \
          a third of the stake cannot fork the chain, and any fork leaves signed evidence."
     ),
-    sources: &[Source {
+    sources: &[Citation {
         by: "E. Buchman, J. Kwon, Z. Milosevic",
         title: "The latest gossip on BFT consensus",
         year: 2018,
     }],
-    epoch: Epoch { name: text!("epoch", "height"), kind: ArgKind::Number },
+    epoch: EpochSpec { name: text!("epoch", "height"), kind: ArgKind::Number },
     phases: PHASES,
     must_meet: &[
-        MeetRule {
+        OverlapRequirement {
             a: PREVOTE,
             b: PREVOTE,
             why: text!("apart.prevote", "validators could lock on two different blocks in the same round"),
         },
-        MeetRule {
+        OverlapRequirement {
             a: PRECOMMIT,
             b: PREVOTE,
             why: text!("apart.precommit", "a later round could ignore the locks on a committed block"),
@@ -37,9 +37,9 @@ pub(super) const SPEC: Spec = Spec {
     messages: Message::WORDS,
     rules: Why::WORDS,
     timers: Timer::WORDS,
-    settings: Set::SETTINGS,
+    settings: TendermintSettings::SETTINGS,
     flaws: Flaws::FLAWS,
-    byzantine: Some(Byzantine::new(text!("epoch", "height"), text!("round", "round"), PASSED_ON)),
+    byzantine: Some(Byzantine::new(text!("epoch", "height"), text!("round", "round"), UNFORGEABLE_MESSAGES)),
     rounds: &[&super::rounds::ROUNDS],
 };
 
@@ -51,7 +51,7 @@ phases! {
 }
 
 /// The pseudo-phase number that marks a signed message as a proposal rather than a vote.
-pub(super) const PROPOSAL: u8 = PHASES.len() as u8;
+pub(super) const PROPOSAL_PHASE: u8 = PHASES.len() as u8;
 
 roles! {
     /// The roles of a validator.
@@ -80,7 +80,7 @@ timers! {
 
 settings! {
     /// What can be set.
-    pub struct Set {
+    pub struct TendermintSettings {
         /// How long a validator waits for a proposal in round 0 before it prevotes nil.
         propose: Span = ("propose", "Proposal timeout", Timing, span(1..=60_000, 80)),
         /// How long a validator waits for more votes in round 0 when a quorum has voted but the votes do not

@@ -1,6 +1,6 @@
 //! A validator's durable state.
 
-use crate::byzantine::Tally;
+use crate::byzantine::VoteWithSigners;
 use crate::model::{self, Entry, Log, SignedVote};
 use std::sync::Arc;
 
@@ -10,16 +10,16 @@ pub struct Durable {
     /// The committed blocks.
     pub(super) log: Log,
     /// The votes and proposals that the validator signed at its most recent signing height, in order.
-    pub(super) signed: Vec<SignedVote>,
+    pub(super) signed_votes: Vec<SignedVote>,
     /// The votes that the validator had received for its then-current height when it last signed a vote or proposal.
-    pub(super) seen: Arc<[Tally]>,
+    pub(super) received_votes: Arc<[VoteWithSigners]>,
 }
 
 /// One write to the disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Write {
     /// A vote or proposal is signed.
-    Sign { vote: SignedVote, seen: Arc<[Tally]> },
+    Sign { vote: SignedVote, seen: Arc<[VoteWithSigners]> },
     /// A block is committed.
     Commit(Entry),
 }
@@ -30,9 +30,9 @@ impl model::Durable for Durable {
     fn apply(&mut self, write: &Write) {
         match write {
             Write::Sign { vote, seen } => {
-                self.signed.retain(|earlier| earlier.slot == vote.slot);
-                self.signed.push(*vote);
-                self.seen = Arc::clone(seen);
+                self.signed_votes.retain(|earlier| earlier.slot == vote.slot);
+                self.signed_votes.push(*vote);
+                self.received_votes = Arc::clone(seen);
             }
             Write::Commit(entry) => self.log.push(*entry),
         }
@@ -43,6 +43,9 @@ impl model::Durable for Durable {
     }
 
     fn weight(&self) -> usize {
-        size_of::<Self>() + size_of_val(self.signed.as_slice()) + size_of_val(&*self.seen) + self.log.weight()
+        size_of::<Self>()
+            + size_of_val(self.signed_votes.as_slice())
+            + size_of_val(&*self.received_votes)
+            + self.log.approx_bytes()
     }
 }

@@ -2,23 +2,25 @@
 //! demonstrate them.
 
 use super::properties::{
-    AGREE_AGAIN, AgreeAgain, Converges, Kept, STANDS_IN, VectorsGrow, WRITE_OVERRULED, WRITES_CONFLICT,
+    AGREE_AGAIN, Converges, FALLBACK_STORES_HINT, NoAcknowledgedWriteLost, ReplicasReconverge, VectorsGrow,
+    WRITE_OVERRULED, WRITES_CONFLICT,
 };
 use super::{READ, Set, VersionStore, WRITE, ring};
-use crate::catalogue::{About, Details, Listed, Problem, Unpromised, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, UnguaranteedProperty, scenarios};
 use crate::check::guarantees::Staleness;
 use crate::check::linear::Model;
-use crate::check::{Answered, Answers, Goals, Ground, StaleRead, lost};
+use crate::check::{ClientAnswered, Goals, ProgressRequirements, StaleRead, TimelyReplies, find_lost_writes};
 use crate::model::{
-    Arg, ArgKind, Fate, Figure, Key, Milli, NodeId, Outcome, Packed, Protocol, Setup, Span, Value,
+    Arg, ArgKind, Key, Milli, NodeId, Outcome, Packed, PredictedMetric, PropertyStatus, Protocol, Setup,
+    Span, Value,
 };
-use crate::quorum::{Ring, missed};
-use crate::sim::Cluster;
+use crate::quorum::{Ring, stale_read_probability};
+use crate::sim::SimulatedRun;
 use std::collections::BTreeSet;
 
 impl Listed for VersionStore {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "staying available for reads and writes during any network partition"
@@ -64,7 +66,7 @@ impl Listed for VersionStore {
                 ),
             ],
         },
-        properties: || vec![Box::new(Kept::new()), Box::new(VectorsGrow::new())],
+        properties: || vec![Box::new(NoAcknowledgedWriteLost::new()), Box::new(VectorsGrow::new())],
         goals: |setup| {
             let set = Set::of(setup.settings);
             let ring = ring(setup);
@@ -72,7 +74,10 @@ impl Listed for VersionStore {
             let compare = set.compare.most.0;
             Goals {
                 eventually: vec![
-                    (Box::new(Answers::new(GROUND).by_keepers(ring.clone())), Span(4 * retry)),
+                    (
+                        Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS).with_ring(ring.clone())),
+                        Span(4 * retry),
+                    ),
                     // Each replica compares its versions with every other replica in turn.
                     (
                         Box::new(Converges::new(ring.clone())),
@@ -81,17 +86,17 @@ impl Listed for VersionStore {
                 ],
                 sometimes: vec![
                     Box::new(WRITES_CONFLICT),
-                    Box::new(STANDS_IN),
+                    Box::new(FALLBACK_STORES_HINT),
                     Box::new(StaleRead::new()),
                     Box::new(WRITE_OVERRULED),
-                    Box::new(AgreeAgain::new(ring)),
-                    Box::new(Answered),
+                    Box::new(ReplicasReconverge::new(ring)),
+                    Box::new(ClientAnswered),
                 ],
             }
         },
-        figures: Some(figures),
+        figures: Some(run_metrics),
         model: Some(Model::Kv),
-        unpromised: &[Unpromised {
+        unpromised: &[UnguaranteedProperty {
             property: "linearizable",
             why: text!(
                 "unpromised.linearizable",
@@ -116,7 +121,7 @@ impl Listed for VersionStore {
     };
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[(READ, VersionStore::SPEC.phases[READ].name), (WRITE, VersionStore::SPEC.phases[WRITE].name)],
     epoch: VersionStore::SPEC.epoch,
     torn: None,
@@ -124,32 +129,32 @@ const GROUND: Ground = Ground {
 
 /// The probability, in thousandths, that a read misses the last write; `None` if the replicas have different
 /// weights.
-fn foretold(ring: &Ring) -> Option<Milli> {
-    let keepers = ring.of(Key(0));
-    if !keepers.rule.others().is_empty() {
+fn predicted_stale_read_rate(ring: &Ring) -> Option<Milli> {
+    let replicas = ring.of(Key(0));
+    if !replicas.rule.phase_exprs().is_empty() {
         return None;
     }
-    let weight = keepers.keepers.first().map(|node| keepers.rule.weight_of(*node))?;
-    if keepers.keepers.iter().any(|node| keepers.rule.weight_of(*node) != weight) {
+    let weight = replicas.keepers.first().map(|node| replicas.rule.weight_of(*node))?;
+    if replicas.keepers.iter().any(|node| replicas.rule.weight_of(*node) != weight) {
         return None;
     }
-    let needed = |phase| keepers.rule.threshold(phase).0.div_ceil(weight.0);
-    let chance = missed(keepers.keepers.len() as u32, needed(READ), needed(WRITE));
+    let needed = |phase| replicas.rule.threshold(phase).0.div_ceil(weight.0);
+    let chance = stale_read_probability(replicas.keepers.len() as u32, needed(READ), needed(WRITE));
     Some(Milli((chance * 1e3).round() as i32))
 }
 
 /// Computes a run's metrics for read staleness, convergence time, siblings and lost writes.
-fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
+fn run_metrics(setup: &Setup<'_>, run: &dyn SimulatedRun) -> Vec<PredictedMetric> {
     let (operations, now) = (run.history().operations(), run.moment().0);
     let reads = Staleness::of(operations, now);
     let behind = reads.iter().filter(|read| read.versions > 0);
     let number = |number: usize| Some(Arg::Packed(ArgKind::Number, number as u32));
     let share = (behind.clone().count() * 1_000).checked_div(reads.len());
-    let mut there: BTreeSet<(Key, Value)> = BTreeSet::new();
+    let mut stored: BTreeSet<(Key, Value)> = BTreeSet::new();
     for node in NodeId::all(setup.rule.nodes()) {
         let seen = run.inspect(node);
         let hints = seen.hints.iter().map(|(_, version)| version);
-        there.extend(seen.versions.iter().chain(hints).map(|version| (version.key, version.value)));
+        stored.extend(seen.versions.iter().chain(hints).map(|version| (version.key, version.value)));
     }
     let answered = operations.iter().filter_map(|operation| operation.returned);
     let siblings =
@@ -157,13 +162,19 @@ fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
     // The time from the end of the last fault until the replicas converge, if they have.
     let healed = run.standings().into_iter().find(|standing| standing.word.id == AGREE_AGAIN.id);
     let healed = healed.and_then(|standing| match standing.fate {
-        Fate::True { at, .. } if at <= now => Some(Arg::Wide((at - run.plan().calm_from(at)).0 / 1_000)),
-        Fate::True { .. } | Fate::Open | Fate::Broken(_) | Fate::Stuck(_) => None,
+        PropertyStatus::True { at, .. } if at <= now => {
+            Some(Arg::Wide((at - run.plan().calm_from(at)).0 / 1_000))
+        }
+        PropertyStatus::True { .. }
+        | PropertyStatus::Open
+        | PropertyStatus::Broken(_)
+        | PropertyStatus::Stuck(_) => None,
     });
-    let figure = |name, measured| Figure { name, predicted: None, measured, agrees: None };
+    let figure = |name, measured| PredictedMetric { name, predicted: None, measured, agrees: None };
     vec![
-        Figure {
-            predicted: foretold(&ring(setup)).map(|milli| Arg::Packed(ArgKind::Milli, milli.pack())),
+        PredictedMetric {
+            predicted: predicted_stale_read_rate(&ring(setup))
+                .map(|milli| Arg::Packed(ArgKind::Milli, milli.pack())),
             ..figure(
                 text!(
                     "figure.reads-that-missed-a-write-foretold-where",
@@ -194,7 +205,7 @@ fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
         ),
         figure(
             text!("figure.acknowledged-writes-that-are-gone", "acknowledged writes lost"),
-            number(lost(operations, now, &there).len()),
+            number(find_lost_writes(operations, now, &stored).len()),
         ),
     ]
 }

@@ -89,7 +89,7 @@ messages! {
     impl Message {
         Self::Get(Get { key, owner, .. }) => Get "get?" Plain { version: Ballot::ZERO, key, for: owner },
         Self::Got(Got { key, owner, versions, .. }) =>
-            Got "have" Yes { version: newest(versions), key, for: owner, count: versions.len() as u32 },
+            Got "have" Yes { version: newest_version_id(versions), key, for: owner, count: versions.len() as u32 },
         Self::Put(Put { version, owner, purpose: Purpose::Write }) =>
             Put "put" Plain { version: version.event, key: version.key, value: version.value, for: owner },
         Self::Stored(Stored { key, event, owner, .. }) => Stored "stored" Yes { version: event, key, for: owner },
@@ -114,7 +114,7 @@ messages! {
 }
 
 /// Returns the highest ID among the given versions.
-fn newest(versions: &[Version]) -> Ballot {
+fn newest_version_id(versions: &[Version]) -> Ballot {
     versions.iter().map(|version| version.event).max().unwrap_or(Ballot::ZERO)
 }
 

@@ -104,8 +104,8 @@ mod picture;
 pub mod properties;
 mod replica;
 mod rounds;
-mod shelf;
 mod spec;
+mod version_set;
 mod why;
 
 #[cfg(test)]
@@ -117,16 +117,16 @@ pub use why::Why;
 
 use crate::model::declare::fields;
 use crate::model::{
-    self, Arg, Ballot, Cell, CellState, Context, Field, Gathering, Input, Inspection, Key, LocalTime, NodeId,
-    Op, Outcome, Protocol, RequestId, Setup, Spec, Version, WritePath,
+    self, Arg, Ballot, CausalContext, CellState, Input, Inspection, InspectorField, Key, LocalTime, NodeId,
+    Op, Outcome, Protocol, QuorumProgress, RequestId, Setup, Spec, StateCell, Version, WritePath,
 };
-use crate::quorum::{Keepers, Ring};
+use crate::quorum::{PreferenceList, Ring};
 use coordinator::Coordinator;
 use gossip::Gossip;
 use replica::Replica;
 use std::collections::BTreeMap;
 
-type Turn<'a> = model::Turn<'a, VersionStore>;
+type StepContext<'a> = model::StepContext<'a, VersionStore>;
 
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -167,19 +167,19 @@ pub enum Write {
 #[derive(Clone, Debug)]
 pub struct Config {
     ring: Ring,
-    nodes: usize,
-    set: Set,
+    node_count: usize,
+    settings: Set,
     flaws: Flaws,
 }
 
 impl Config {
     /// Whether the later timestamp wins between siblings.
-    fn by_clock(&self) -> bool {
-        self.set.conflicts == Conflicts::LastWriterWins
+    fn is_last_writer_wins(&self) -> bool {
+        self.settings.conflicts == Conflicts::LastWriterWins
     }
 
     /// Returns the replicas of a key.
-    fn of(&self, key: Key) -> &Keepers {
+    fn preference_list(&self, key: Key) -> &PreferenceList {
         self.ring.of(key)
     }
 }
@@ -196,11 +196,11 @@ pub struct VersionStore {
 /// and moves no data.
 #[must_use]
 pub fn ring(setup: &Setup<'_>) -> Ring {
-    let (Set { copies, weak, .. }, dealt) = (Set::of(setup.settings), setup.dealt());
-    let without_votes = NodeId::all(dealt.len()).filter(|node| dealt[node.index()] == 0);
+    let (Set { copies, weak, .. }, initial_weights) = (Set::of(setup.settings), setup.placement_weights());
+    let without_votes = NodeId::all(initial_weights.len()).filter(|node| initial_weights[node.index()] == 0);
     // A node named in a custom quorum rule is a replica regardless of its weight.
-    let named = setup.rule.others().iter().flatten().flat_map(|rule| rule.nodes().iter());
-    Ring::new(setup.rule, dealt, copies)
+    let named = setup.rule.phase_exprs().iter().flatten().flat_map(|rule| rule.nodes().iter());
+    Ring::new(setup.rule, initial_weights, copies)
         .and(setup.rule, without_votes.take(weak as usize).chain(named).collect())
 }
 
@@ -214,69 +214,69 @@ impl Protocol for VersionStore {
     const BY_QUORUM: bool = true;
 
     fn configure(setup: &Setup<'_>) -> Config {
-        let (set, flaws) = (Set::of(setup.settings), Flaws::of(setup.settings));
-        Config { ring: ring(setup), nodes: setup.rule.nodes(), set, flaws }
+        let (settings, flaws) = (Set::of(setup.settings), Flaws::of(setup.settings));
+        Config { ring: ring(setup), node_count: setup.rule.nodes(), settings, flaws }
     }
 
-    fn boot(durable: Durable, turn: &mut Turn<'_>) -> Self {
-        let replica = Replica::boot(turn, durable);
-        Self { replica, coordinator: Coordinator::default(), gossip: Gossip::boot(turn) }
+    fn boot(durable: Durable, ctx: &mut StepContext<'_>) -> Self {
+        let replica = Replica::boot(ctx, durable);
+        Self { replica, coordinator: Coordinator::default(), gossip: Gossip::boot(ctx) }
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         let Self { replica, coordinator, gossip, .. } = self;
         match input {
             Input::Message { from, message } => match message {
-                Message::Get(ask) => replica.on_get(turn, from, &ask),
-                Message::Got(answer) => coordinator.on_got(turn, from, &answer),
-                Message::Inquire(ask) => replica.on_inquire(turn, from, ask),
-                Message::Named(answer) => coordinator.on_named(turn, from, answer),
-                Message::Put(put) => replica.on_put(turn, from, put),
+                Message::Get(request) => replica.on_get(ctx, from, &request),
+                Message::Got(answer) => coordinator.on_get_reply(ctx, from, &answer),
+                Message::Inquire(request) => replica.on_inquire(ctx, from, request),
+                Message::Named(answer) => coordinator.on_version_ids(ctx, from, answer),
+                Message::Put(put) => replica.on_put(ctx, from, put),
                 Message::Stored(answer) if answer.purpose == Purpose::Write => {
-                    coordinator.on_stored(turn, from, &answer);
+                    coordinator.on_stored(ctx, from, &answer);
                 }
-                Message::Stored(answer) => replica.on_handed_over(turn, from, &answer),
-                Message::Digest(digest) => gossip.on_digest(turn, &replica.disk.copies, from, &digest),
+                Message::Stored(answer) => replica.on_handoff_ack(ctx, from, &answer),
+                Message::Digest(digest) => gossip.on_digest(ctx, &replica.disk.copies, from, &digest),
             },
-            Input::Timer(Timer::Retry) => coordinator.on_retry(turn),
-            Input::Timer(Timer::Compare) => gossip.on_compare(turn, &replica.disk.copies),
-            Input::Timer(Timer::HandOff) => replica.on_hand_off(turn),
-            Input::Request { id, op } => self.asked(id, op, None, turn),
+            Input::Timer(Timer::Retry) => coordinator.on_retry(ctx),
+            Input::Timer(Timer::Compare) => gossip.on_anti_entropy_timer(ctx, &replica.disk.copies),
+            Input::Timer(Timer::HandOff) => replica.on_handoff_timer(ctx),
+            Input::Request { id, op } => self.asked(id, op, None, ctx),
         }
     }
 
-    fn asked(&mut self, id: RequestId, op: Op, context: Option<&Context>, turn: &mut Turn<'_>) {
+    fn asked(&mut self, id: RequestId, op: Op, context: Option<&CausalContext>, ctx: &mut StepContext<'_>) {
         let Self { replica, coordinator, .. } = self;
         if let Op::Read { key } = op {
-            coordinator.on_read(turn, id, key);
+            coordinator.on_read(ctx, id, key);
         } else if let Op::Write { key, value } = op {
-            coordinator.on_write(turn, replica, id, key, value, context);
+            coordinator.on_write(ctx, replica, id, key, value, context);
         } else {
-            turn.because(Why::IgnoredRequest {});
-            turn.reply(id, Outcome::Refused);
+            ctx.because(Why::IgnoredRequest {});
+            ctx.reply(id, Outcome::Refused);
         }
     }
 
     fn write_path(&self, config: &Config, _me: NodeId, key: Key, _now: LocalTime) -> WritePath {
-        let path = WritePath { phases: 1 << WRITE, ..WritePath::QUORUM };
-        let keepers = || config.of(key).keepers.iter().copied().collect();
-        if config.set.sloppy { path } else { WritePath { voters: keepers(), ..path } }
+        let path = WritePath { quorum_phase_mask: 1 << WRITE, ..WritePath::QUORUM };
+        let keepers = || config.preference_list(key).keepers.iter().copied().collect();
+        if config.settings.sloppy { path } else { WritePath { voters: keepers(), ..path } }
     }
 
     fn inspect(&self) -> Inspection<'_> {
-        let Replica { disk, newest, split } = &self.replica;
+        let Replica { disk, latest_version_id, has_siblings } = &self.replica;
         let role = if self.coordinator.is_busy() {
             Role::Coordinating
         } else if !disk.held.is_empty() {
             Role::StandIn
-        } else if *split {
+        } else if *has_siblings {
             Role::Split
         } else {
             Role::Keeper
         };
         Inspection {
             role: role as u8,
-            epoch: newest.bits(),
+            epoch: latest_version_id.bits(),
             versions: &disk.copies,
             hints: &disk.held,
             overruled: disk.overruled,
@@ -289,26 +289,26 @@ impl Protocol for VersionStore {
     }
 
     fn card(&self, config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
-        picture::card(self, config, card);
+        picture::fill_card(self, config, card);
     }
 
-    fn gathering(&self, _config: &Config) -> Option<Gathering> {
-        self.coordinator.gathering(self.replica.newest.bits())
+    fn gathering(&self, _config: &Config) -> Option<QuorumProgress> {
+        self.coordinator.quorum_progress(self.replica.latest_version_id.bits())
     }
 
     fn awaits(&self, message: &Message) -> Option<bool> {
-        self.coordinator.awaits(message)
+        self.coordinator.is_awaited_reply(message)
     }
 
     fn is_overgrown(&self) -> bool {
         let Durable { copies, held, .. } = &self.replica.disk;
-        shelf::is_overgrown(copies.iter().chain(held.iter().map(|(_, version)| version)))
+        version_set::exceeds_size_limits(copies.iter().chain(held.iter().map(|(_, version)| version)))
     }
 
-    fn fields(&self, config: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, config: &Config, out: &mut Vec<InspectorField>) {
         let disk = &self.replica.disk;
         fields! { out;
-            Disk "conflicts" = config.set.conflicts.name(),
+            Disk "conflicts" = config.settings.conflicts.name(),
             Disk "stored versions" = disk.copies.len() as u32,
             Disk "stored hints" = disk.held.len() as u32,
             Disk "dropped by timestamp" = disk.overruled,
@@ -319,15 +319,15 @@ impl Protocol for VersionStore {
                 Disk "counter value" = *count,
             }
         }
-        fields! { out; Memory "pending requests" = self.coordinator.open() as u32 }
+        fields! { out; Memory "pending requests" = self.coordinator.pending_count() as u32 }
     }
 
-    fn cells(&self, _config: &Config, out: &mut Vec<Cell>) {
+    fn cells(&self, _config: &Config, out: &mut Vec<StateCell>) {
         let disk = &self.replica.disk;
         let (keys, hints) = (text!("cell.keys", "Keys"), text!("cell.hints", "Stored hints"));
         let kept = disk.copies.iter().map(|version| (keys, version, CellState::Settled));
         let held = disk.held.iter().map(|(_, version)| (hints, version, CellState::Pending));
-        out.extend(kept.chain(held).map(|(group, version, state)| Cell {
+        out.extend(kept.chain(held).map(|(group, version, state)| StateCell {
             group,
             name: Arg::Key(version.key),
             value: Arg::from(version.value),
@@ -346,12 +346,12 @@ impl model::Durable for Durable {
                 self.issued.insert(*key, *count);
             }
             Write::Keep { version, by_clock, overruled } => {
-                shelf::merge(&mut self.copies, version, *by_clock);
+                version_set::merge(&mut self.copies, version, *by_clock);
                 self.overruled += u32::from(*overruled);
             }
             Write::Replace(version) => {
                 self.copies.retain(|other| other.key != version.key);
-                shelf::merge(&mut self.copies, version, false);
+                version_set::merge(&mut self.copies, version, false);
             }
             Write::Hold(owner, version) => {
                 self.held.retain(|(other, held)| other != owner || !held.is_covered_by(version));

@@ -2,16 +2,18 @@
 //! nodes with their hints.
 
 use super::{Config, READ, VersionStore, WRITE};
-use crate::model::picture::{Body, Card, Chip, Group, Label, Layout, Places};
+use crate::model::picture::{
+    Card, Chip, GroupArrangement, Layout, MessageLabelTemplate, NodeGroup, NodeShape,
+};
 use crate::model::{Arg, Key, NodeSet, Text, Version};
 
-const LABELS: &[Label] = &[
-    Label::new("Get", text!("get")),
-    Label::new("Got", text!("has {count} versions")),
-    Label::new("Put", text!("put {value}")),
-    Label::new("HandOff", text!("hinted handoff: {value}")),
-    Label::new("Repair", text!("read repair: {value}")),
-    Label::new("Sync", text!("anti-entropy: {value}")),
+const MESSAGE_LABELS: &[MessageLabelTemplate] = &[
+    MessageLabelTemplate::new("Get", text!("get")),
+    MessageLabelTemplate::new("Got", text!("has {count} versions")),
+    MessageLabelTemplate::new("Put", text!("put {value}")),
+    MessageLabelTemplate::new("HandOff", text!("hinted handoff: {value}")),
+    MessageLabelTemplate::new("Repair", text!("read repair: {value}")),
+    MessageLabelTemplate::new("Sync", text!("anti-entropy: {value}")),
 ];
 
 fn replicas(config: &Config) -> NodeSet {
@@ -19,25 +21,25 @@ fn replicas(config: &Config) -> NodeSet {
 }
 
 pub(super) fn layout(config: &Config) -> Layout {
-    let replicas = Group::new(replicas(config), Body::Card).placed(Places::Ring);
+    let replicas = NodeGroup::new(replicas(config), NodeShape::Card).placed(GroupArrangement::Ring);
     let mut layout = Layout::default();
     let votes = |key: u8| {
-        let own = config.of(Key(key));
+        let own = config.preference_list(Key(key));
         own.rule.weight(own.keepers.iter().copied().collect())
     };
     layout.copies = (0..=u8::MAX).all(|key| votes(key) == votes(0)).then(|| votes(0));
     layout
         .group(replicas.titled(text!("replicas of x")))
-        .group(Group::new(NodeSet::full(config.nodes), Body::Card).titled(text!("fallbacks")))
-        .labels(LABELS)
+        .group(NodeGroup::new(NodeSet::full(config.node_count), NodeShape::Card).titled(text!("fallbacks")))
+        .labels(MESSAGE_LABELS)
         .quorum(READ, text!("replied to {by}"))
         .quorum(WRITE, text!("stored for {by}"))
 }
 
-pub(super) fn card(node: &VersionStore, config: &Config, card: &mut Card) {
+pub(super) fn fill_card(node: &VersionStore, config: &Config, card: &mut Card) {
     let disk = &node.replica.disk;
     let chips = |version: &Version| {
-        let order = if config.by_clock() {
+        let order = if config.is_last_writer_wins() {
             Chip::of(Arg::Wide(version.at / 1_000)).worded(text!("@{0}"))
         } else {
             Chip::of(Arg::vector(&version.clock())).worded(text!("[{0}]"))

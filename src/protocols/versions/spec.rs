@@ -2,7 +2,7 @@
 
 use super::{Message, Why};
 use crate::model::declare::{choices, flaws, number, phases, range, roles, settings, switch, timers};
-use crate::model::{ArgKind, Epoch, Source, SpanRange, Spec};
+use crate::model::{ArgKind, Citation, EpochSpec, SpanRange, Spec};
 use crate::papers;
 
 /// The static description of the version-vector store.
@@ -17,21 +17,21 @@ pub const SPEC: Spec = Spec {
          consensus."
     ),
     sources: &[
-        Source {
+        Citation {
             by: "G. DeCandia et al.",
             title: "Dynamo: Amazon's Highly Available Key-value Store, SOSP",
             year: 2007,
         },
-        Source { by: "N. Preguiça et al.", title: "Dotted Version Vectors", year: 2010 },
-        Source { by: "P. Bailis et al.", title: "Probabilistically Bounded Staleness, VLDB", year: 2012 },
-        Source {
+        Citation { by: "N. Preguiça et al.", title: "Dotted Version Vectors", year: 2010 },
+        Citation { by: "P. Bailis et al.", title: "Probabilistically Bounded Staleness, VLDB", year: 2012 },
+        Citation {
             by: "D. B. Terry et al.",
             title: "Session Guarantees for Weakly Consistent Replicated Data, PDIS",
             year: 1994,
         },
-        papers::WEIGHTED,
+        papers::WEIGHTED_VOTING,
     ],
-    epoch: Epoch { name: text!("epoch", "version"), kind: ArgKind::Ballot },
+    epoch: EpochSpec { name: text!("epoch", "version"), kind: ArgKind::Ballot },
     phases: PHASES,
     must_meet: &[],
     roles: Role::WORDS,

@@ -1,12 +1,12 @@
 //! The example of the paper, hand-made schedules, and storms.
 
 use super::{Conflicts, Got, Message, Purpose, Put, READ, Stored, Timer, VersionStore, WRITE};
-use crate::check::lost;
+use crate::check::find_lost_writes;
 use crate::model::{
     ClientId, Key, NodeId, Op, Outcome, Protocol, RequestId, SettingValue, Settings, Time, Value, Version,
 };
-use crate::quorum::{Rule, meeting};
-use crate::rig::{Chance, Rig, Storm, s, write};
+use crate::quorum::{Rule, check_intersection};
+use crate::rig::{RandomEventMix, Rig, TestRng, s, write};
 use crate::sim::Operation;
 use std::collections::BTreeSet;
 
@@ -63,7 +63,7 @@ fn the_versions_of_dynamos_figure_3() {
     for node in [sx, sy, sz] {
         assert_eq!(shelf(&rig, node), [(5, "S1:3 S2:1 S3:1".to_owned())], "D5 covers all");
     }
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 /// Gifford's rule requires that reads intersect writes, but not that writes intersect writes. The store
@@ -71,9 +71,9 @@ fn the_versions_of_dynamos_figure_3() {
 #[test]
 fn giffords_rule() {
     let rule = Rule::new(&[1; 4], &[4, 1]);
-    let reads_meet_writes = meeting(&rule, READ, WRITE);
+    let reads_meet_writes = check_intersection(&rule, READ, WRITE);
     assert!(reads_meet_writes.meets && reads_meet_writes.rule_holds);
-    assert!(!meeting(&rule, WRITE, WRITE).meets, "two writes need not share a node");
+    assert!(!check_intersection(&rule, WRITE, WRITE).meets, "two writes need not share a node");
     assert!(VersionStore::SPEC.must_meet.is_empty());
     // A read of all four nodes sees a write that is on one node only.
     let mut rig = rig(4, 4, 1, |settings| copies(settings, 4));
@@ -115,7 +115,7 @@ fn where_no_keeper_has_a_vote_clients_are_told_at_once() {
     let (write, read) = (rig.request(s(1), write(1)), rig.request(s(2), READ_X));
     assert_eq!(rig.reply(write), Some(Outcome::Unknown), "an earlier try may have been stored");
     assert_eq!(rig.reply(read), Some(Outcome::Refused));
-    assert!(rig.pool().is_empty());
+    assert!(rig.in_flight().is_empty());
 }
 
 /// A node accepts a second write whose client has read nothing. This write does not cover the first.
@@ -140,8 +140,8 @@ fn a_client_takes_its_context_along() {
     assert_eq!(shelf(&rig, s(3)), [(2, "S1:1 S2:1".to_owned())]);
     // The client knows nothing of the other key.
     ask(&mut rig, 0, 3, s(2), Op::Write { key: Key(1), value: Value(3) });
-    assert_eq!(rig.fired(s(2), "WriteBlind"), 1);
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.times_fired(s(2), "WriteBlind"), 1);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 /// A client makes a write before it gets the answer to a read. The write replaces none of the versions that
@@ -164,7 +164,7 @@ fn a_write_replaces_only_what_its_client_had_been_told_of() {
         assert_eq!(rig.reply(read), Some(Outcome::Value(Some(Value(1)))));
         ask(&mut rig, 1, 2, s(2), write(2));
         rig.deliver_all();
-        assert_eq!(rig.fired(s(2), "WriteBlind"), usize::from(asked_before));
+        assert_eq!(rig.times_fired(s(2), "WriteBlind"), usize::from(asked_before));
         assert_eq!(shelf(&rig, s(1)).len(), if asked_before { 2 } else { 1 });
     }
 }
@@ -177,16 +177,16 @@ fn a_write_tried_again_is_the_same_version_where_it_is_known() {
     rig.drop_all();
     assert_eq!(rig.reply(id), None);
     ask(&mut rig, 0, 1, s(2), write(1));
-    assert_eq!(rig.fired(s(2), "WriteAgain"), 1);
+    assert_eq!(rig.times_fired(s(2), "WriteAgain"), 1);
     ask(&mut rig, 0, 1, s(1), write(1));
-    assert_eq!(rig.fired(s(1), "UnderWay"), 1);
+    assert_eq!(rig.times_fired(s(1), "UnderWay"), 1);
     rig.deliver_all();
     assert_eq!(rig.reply(id), Some(Outcome::Done));
     for node in [s(1), s(2), s(3)] {
         assert_eq!(shelf(&rig, node), [(1, "S1:1".to_owned())]);
     }
     ask(&mut rig, 0, 1, s(2), write(1));
-    assert_eq!(rig.fired(s(2), "DoneAlready"), 1);
+    assert_eq!(rig.times_fired(s(2), "DoneAlready"), 1);
     // At a node that does not know the write, it becomes a second version of the same value, which a reader
     // gets once.
     let id = ask(&mut rig, 0, 2, s(1), write(2));
@@ -226,11 +226,11 @@ fn a_stand_in_holds_a_version_and_hands_it_over() {
         rig.timeout(stand_in, Timer::HandOff);
         rig.deliver_all();
         assert!(rig.inspect(stand_in).hints.is_empty());
-        assert_eq!(rig.fired(stand_in, "HandedOver"), 1);
+        assert_eq!(rig.times_fired(stand_in, "HandedOver"), 1);
     }
     assert_eq!(shelf(&rig, s(2)), shelf(&rig, s(1)));
     assert_eq!(shelf(&rig, s(3)), shelf(&rig, s(1)));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -275,7 +275,7 @@ fn a_read_repairs_who_was_behind() {
     let read = ask(&mut rig, 1, 1, s(2), READ_X);
     rig.deliver_all();
     assert_eq!(rig.reply(read), Some(Outcome::Value(Some(Value(1)))));
-    assert_eq!(rig.fired(s(2), "Repair"), 2);
+    assert_eq!(rig.times_fired(s(2), "Repair"), 2);
     assert_eq!(shelf(&rig, s(3)), shelf(&rig, s(1)));
 }
 
@@ -295,7 +295,7 @@ fn keepers_that_compare_come_to_have_the_same() {
     assert_eq!(shelf(&rig, s(3)), shelf(&rig, s(1)), "who has nothing gets it all");
     rig.timeout(s(1), Timer::Compare);
     rig.deliver_all();
-    assert!(rig.fired(s(3), "Same") > 0);
+    assert!(rig.times_fired(s(3), "Same") > 0);
 }
 
 #[test]
@@ -310,7 +310,7 @@ fn where_the_last_writer_wins_one_write_is_gone_and_counted() {
     rig.deliver_all();
     assert_eq!(rig.reply(read), Some(Outcome::Value(Some(Value(2)))), "S2's clock was later");
     assert!(rig.ids().all(|node| rig.inspect(node).overruled == 1));
-    assert_eq!(rig.broken(), [""; 0], "it says what it does");
+    assert_eq!(rig.violated_properties(), [""; 0], "it says what it does");
 }
 
 #[test]
@@ -322,15 +322,15 @@ fn odd_requests_are_refused_and_odd_messages_ignored() {
     let event = crate::model::Ballot::new(1, s(3));
     let version = Version { key: X, event, past: Default::default(), value: Value(1), request: id, at: 0 };
     rig.inject(s(3), s(2), Put { version, owner: s(2), purpose: Purpose::Write });
-    assert_eq!(rig.fired(s(2), "NotMine"), 1);
+    assert_eq!(rig.times_fired(s(2), "NotMine"), 1);
     rig.inject(s(3), s(2), Stored { key: X, event, owner: s(1), purpose: Purpose::Write });
     rig.inject(s(3), s(2), Stored { key: X, event, owner: s(1), purpose: Purpose::HandOff });
     rig.inject(s(3), s(2), Got { key: X, request: id, owner: s(1), versions: Vec::new() });
-    assert_eq!(rig.fired(s(2), "IgnoredAnswer"), 3);
+    assert_eq!(rig.times_fired(s(2), "IgnoredAnswer"), 3);
     for timer in [Timer::Retry, Timer::HandOff] {
         rig.fire(s(2), timer);
     }
-    assert!(rig.rules(s(2)).ends_with(&["NothingOpen", "NothingHeld"]));
+    assert!(rig.fired_rules(s(2)).ends_with(&["NothingOpen", "NothingHeld"]));
 }
 
 /// A reused event: the first write that S1 accepts after its crash has the same name as the one before.
@@ -344,7 +344,7 @@ fn flaw_forgets_count() {
         rig.restart(s(1));
         ask(&mut rig, 1, 1, s(1), write(2));
         rig.deliver_all();
-        assert_eq!(rig.broken().contains(&"acknowledged-kept"), flaw);
+        assert_eq!(rig.violated_properties().contains(&"acknowledged-kept"), flaw);
         assert_eq!(shelf(&rig, s(2)).len(), if flaw { 1 } else { 2 });
     }
 }
@@ -359,7 +359,7 @@ fn flaw_repair_replaces() {
         rig.drop_all();
         ask(&mut rig, 2, 1, s(3), READ_X);
         rig.deliver_all();
-        assert_eq!(rig.broken().contains(&"vectors-grow"), flaw);
+        assert_eq!(rig.violated_properties().contains(&"vectors-grow"), flaw);
     }
 }
 
@@ -387,14 +387,14 @@ fn calm(rig: &mut Rig<VersionStore>) {
 /// Clients that read and write, each through any node. The returned history is recorded separately from the
 /// nodes' own reports.
 fn play(rig: &mut Rig<VersionStore>, seed: u64, steps: u32) -> Vec<Operation> {
-    let mut chance = Chance(seed ^ 0x5eed);
+    let mut chance = TestRng(seed ^ 0x5eed);
     let mut all: Vec<Operation> = Vec::new();
     let mut answered = 0;
     for step in 0..steps {
-        rig.storm(
+        rig.run_random_steps(
             seed.wrapping_mul(977).wrapping_add(u64::from(step)),
             20,
-            Storm { request: 0, ..Storm::default() },
+            RandomEventMix { request: 0, ..RandomEventMix::default() },
         );
         let now = Time::ms(u64::from(step) * 10 + 5);
         for (node, id, outcome) in rig.replies()[answered..].iter().copied() {
@@ -435,7 +435,7 @@ fn play(rig: &mut Rig<VersionStore>, seed: u64, steps: u32) -> Vec<Operation> {
 #[test]
 fn storms_break_nothing_and_in_calm_copies_are_the_same_and_nothing_is_lost() {
     for seed in 0..300 {
-        let mut chance = Chance(seed);
+        let mut chance = TestRng(seed);
         let nodes = 3 + chance.below(4);
         let mut weights: Vec<u8> = (0..nodes).map(|_| 1 + chance.below(3) as u8).collect();
         let weak = seed % 3;
@@ -468,7 +468,7 @@ fn storms_break_nothing_and_in_calm_copies_are_the_same_and_nothing_is_lost() {
             }
         }
         if !by_clock {
-            assert_eq!(lost(&operations, Time(u64::MAX), &there), [0; 0], "seed {seed}");
+            assert_eq!(find_lost_writes(&operations, Time(u64::MAX), &there), [0; 0], "seed {seed}");
         }
     }
 }
@@ -479,7 +479,7 @@ fn storms_find_the_flaws() {
         let caught = (0..400).any(|seed| {
             let mut rig = rig(3, 2, 1, |settings| settings.set_flaw(flaw.id, true));
             play(&mut rig, seed, 40);
-            rig.broken().contains(&flaw.breaks)
+            rig.violated_properties().contains(&flaw.breaks)
         });
         assert!(caught, "{} does not break {}", flaw.id, flaw.breaks);
     }
@@ -506,7 +506,7 @@ fn a_current_copy_without_votes_serves_a_read_once() {
     rig.deliver_among(&[s(2), s(3), s(4)]);
     assert_eq!(rig.reply(read), None, "no vote has been heard");
     rig.deliver_where(|parcel| parcel.to == s(1));
-    rig.double(s(1), s(4));
+    rig.duplicate(s(1), s(4));
     without_the_voters_values(&mut rig);
     assert_eq!(rig.reply(read), Some(Outcome::Value(Some(Value(0)))));
     rig.deliver_all();

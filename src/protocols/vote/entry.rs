@@ -1,16 +1,18 @@
 //! The catalogue entry for the weighted vote: its guarantees, its checked properties and the scenarios that
 //! demonstrate them.
 
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
 
-use super::properties::{Backed, CARRIED, Doubt, REJECTED};
+use super::properties::{CARRIED, DecisionsHaveEnoughVotes, REJECTED, VotersLearnOutcome};
 use super::{DECIDE, Set, Vote};
-use crate::check::{AGREEMENT, Agreement, Answered, Answers, Goals, Ground, KnownToAll, Validity};
+use crate::check::{
+    AGREEMENT, Agreement, ClientAnswered, Goals, KnownToAll, ProgressRequirements, TimelyReplies, Validity,
+};
 use crate::model::{Protocol, SettingValue, Span};
 
 impl Listed for Vote {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "deciding a yes-or-no question by a weighted vote that one coordinator counts"
@@ -30,7 +32,7 @@ impl Listed for Vote {
         },
         properties: || {
             vec![
-                Box::new(Backed::new(DECIDE)),
+                Box::new(DecisionsHaveEnoughVotes::new(DECIDE)),
                 Box::new(Agreement::new(&AGREEMENT)),
                 Box::new(Validity::new()),
             ]
@@ -40,15 +42,18 @@ impl Listed for Vote {
                 let set = Set::of(setup.settings);
                 let (retry, doubt) = (set.retry.most.0, set.doubt.most.0);
                 vec![
-                    (Box::new(Doubt::new(GROUND)), Span(retry + doubt)),
-                    (Box::new(Answers::new(GROUND).by_whom_it_asked().one_by_one()), Span(2 * retry)),
+                    (Box::new(VotersLearnOutcome::new(PROGRESS_REQUIREMENTS)), Span(retry + doubt)),
+                    (
+                        Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS).answered_by_target().one_by_one()),
+                        Span(2 * retry),
+                    ),
                 ]
             },
             sometimes: vec![
                 Box::new(CARRIED),
                 Box::new(REJECTED),
                 Box::new(KnownToAll::default()),
-                Box::new(Answered),
+                Box::new(ClientAnswered),
             ],
         },
         scenarios: scenarios![
@@ -60,10 +65,14 @@ impl Listed for Vote {
             "counts-twice",
         ],
         keywords: "weighted voting Gifford 加权投票",
-        sandbox: Sandbox::symmetric(&[1; 5]).with(const { &[("no_voters", SettingValue::Number(1))] }),
+        sandbox: SandboxDefaults::symmetric(&[1; 5])
+            .with_settings(const { &[("no_voters", SettingValue::Number(1))] }),
         ..Details::of::<Self>()
     };
 }
 
-const GROUND: Ground =
-    Ground { phases: &[(DECIDE, Vote::SPEC.phases[DECIDE].name)], epoch: Vote::SPEC.epoch, torn: None };
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
+    phases: &[(DECIDE, Vote::SPEC.phases[DECIDE].name)],
+    epoch: Vote::SPEC.epoch,
+    torn: None,
+};

@@ -81,14 +81,19 @@ pub use why::Why;
 
 use crate::model::declare::{fields, messages, variants};
 use crate::model::{
-    self, Ballot, Command, Fact, Field, Forge, Forgery, Gathering, Input, Inspection, Key, LocalTime, NodeId,
-    NodeSet, Numbering, Op, Outcome, Protocol, Setup, Spec, WritePath,
+    self, Ballot, Command, Fact, Forge, Forgery, Input, Inspection, InspectorField, Key,
+    LegacyMessageNumbering, LocalTime, NodeId, NodeSet, Op, Outcome, Protocol, QuorumProgress, Setup, Spec,
+    WritePath,
 };
 use crate::quorum::Rule;
 use coordinator::Coordinator;
 use voter::Voter;
 
-type Turn<'a> = model::Turn<'a, Vote>;
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::MotionRecord as Record;
+
+type StepContext<'a> = model::StepContext<'a, Vote>;
 
 variants! {
     /// The messages between nodes.
@@ -142,7 +147,7 @@ messages! {
 /// A node's record of one motion (a proposed write that is put to a vote): its command, the node's vote and the
 /// outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Record {
+pub struct MotionRecord {
     /// The command that the motion proposes.
     pub command: Command,
     /// The node's own vote, if it was asked before it knew the outcome.
@@ -180,15 +185,15 @@ pub enum Write {
 pub struct Config {
     rule: Rule,
     /// A quorum rule with one vote per node, used by the `counts-heads` flaw.
-    heads: Rule,
+    unweighted_rule: Rule,
     /// The nodes that vote no.
-    objectors: NodeSet,
-    set: Set,
+    nodes_voting_no: NodeSet,
+    settings: Set,
     flaws: Flaws,
 }
 
 impl Config {
-    fn all(&self) -> NodeSet {
+    fn all_nodes(&self) -> NodeSet {
         NodeSet::full(self.rule.nodes())
     }
 }
@@ -211,73 +216,78 @@ impl Protocol for Vote {
 
     /// Numbers decision messages as if the coordinator also sent one to itself, which keeps the message numbers in
     /// saved scenarios valid.
-    fn numbering(_: &Config, from: NodeId, _: NodeId, message: &Message) -> Numbering {
+    fn numbering(_: &Config, from: NodeId, _: NodeId, message: &Message) -> LegacyMessageNumbering {
         match message {
             Message::Decision(Decision { motion, .. }) if motion.node() == from => {
-                Numbering::AlsoToItself { round: motion.round() }
+                LegacyMessageNumbering::BroadcastIncludingSender { round: motion.round() }
             }
             Message::Decision(_) | Message::Ask(_) | Message::Answer(_) | Message::Inquire(_) => {
-                Numbering::Next
+                LegacyMessageNumbering::NextNumber
             }
         }
     }
 
     fn configure(setup: &Setup<'_>) -> Config {
-        let (rule, set) = (setup.rule.clone(), Set::of(setup.settings));
-        let in_favour = rule.nodes().saturating_sub(set.no_voters as usize);
+        let (rule, settings) = (setup.rule.clone(), Set::of(setup.settings));
+        let in_favour = rule.nodes().saturating_sub(settings.no_voters as usize);
         Config {
-            heads: Rule::majority(rule.nodes(), 1),
-            objectors: NodeId::all(rule.nodes()).skip(in_favour).collect(),
+            unweighted_rule: Rule::majority(rule.nodes(), 1),
+            nodes_voting_no: NodeId::all(rule.nodes()).skip(in_favour).collect(),
             flaws: Flaws::of(setup.settings),
-            set,
+            settings,
             rule,
         }
     }
 
-    fn boot(durable: Durable, turn: &mut Turn<'_>) -> Self {
-        let voter = Voter::boot(turn, durable);
-        let coordinator = Coordinator::boot(turn, voter.disk.open);
-        Self { me: turn.me, voter, coordinator }
+    fn boot(durable: Durable, ctx: &mut StepContext<'_>) -> Self {
+        let voter = Voter::boot(ctx, durable);
+        let coordinator = Coordinator::boot(ctx, voter.disk.open);
+        Self { me: ctx.me, voter, coordinator }
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match input {
-            Input::Message { from, message } => self.on_message(turn, from, message),
-            Input::Timer(Timer::Retry) => self.coordinator.on_retry(turn),
-            Input::Timer(Timer::Doubt) => self.voter.on_doubt(turn),
-            Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
+            Input::Message { from, message } => self.on_message(ctx, from, message),
+            Input::Timer(Timer::Retry) => self.coordinator.on_retry(ctx),
+            Input::Timer(Timer::Doubt) => self.voter.on_doubt_timer(ctx),
+            Input::Request { id, op } => self.on_request(ctx, Command { request: id, op }),
         }
     }
 
     fn write_path(&self, config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
         // A motion stays open until the supporters pass it, or enough objectors rule that out.
         let (supporters, passes) =
-            (config.all().minus(config.objectors), |yes| config.rule.is_quorum(DECIDE, yes));
-        let is_needed = |node: &NodeId| match config.objectors.contains(*node) {
+            (config.all_nodes().minus(config.nodes_voting_no), |yes| config.rule.is_quorum(DECIDE, yes));
+        let is_needed = |node: &NodeId| match config.nodes_voting_no.contains(*node) {
             true => !passes(supporters) && passes(supporters.or(NodeSet::only(*node))),
             false => passes(supporters) && !passes(supporters.minus(NodeSet::only(*node))),
         };
-        let participants: NodeSet =
-            config.all().iter().filter(is_needed).filter(|_| supporters != config.all()).collect();
-        let voters = if passes(supporters) && participants != supporters { supporters } else { config.all() };
+        let participants: NodeSet = config
+            .all_nodes()
+            .iter()
+            .filter(is_needed)
+            .filter(|_| supporters != config.all_nodes())
+            .collect();
+        let voters =
+            if passes(supporters) && participants != supporters { supporters } else { config.all_nodes() };
         // The smallest set of no voters that can defeat a motion consists of those with the highest weights.
-        let mut heaviest = Vec::from_iter(config.objectors.iter().filter(|_| !passes(supporters)));
+        let mut heaviest = Vec::from_iter(config.nodes_voting_no.iter().filter(|_| !passes(supporters)));
         heaviest.sort_by_cached_key(|node| u64::MAX - u64::from(config.rule.weight_of(*node).0));
-        let left = |count: &usize| config.all().minus(heaviest[..*count].iter().copied().collect());
+        let left = |count: &usize| config.all_nodes().minus(heaviest[..*count].iter().copied().collect());
         let needed = (0..heaviest.len()).take_while(|count| passes(left(count))).count();
         WritePath {
             may_vote_no: true,
             voters,
             participants,
-            replicas: (config.objectors, needed as u8),
+            required_replicas: (config.nodes_voting_no, needed as u8),
             ..WritePath::QUORUM
         }
     }
 
     fn inspect(&self) -> Inspection<'_> {
-        let proposed = self.coordinator.proposed();
+        let proposed = self.coordinator.current_proposal();
         let last = self.voter.last_outcome();
-        let (role, motion) = match (proposed, self.voter.in_doubt(), last) {
+        let (role, motion) = match (proposed, self.voter.latest_in_doubt(), last) {
             (Some((motion, _)), _, _) => (Role::Coordinating, motion),
             (None, Some(motion), _) => (Role::InDoubt, motion),
             (None, None, Some(Decision { motion, carried: true, .. })) => (Role::Carried, *motion),
@@ -290,7 +300,7 @@ impl Protocol for Vote {
             leads: proposed.is_some(),
             accepted: self.voter.disk.voted,
             proposed,
-            decided: last.map(|last| effect(last.command, last.carried)),
+            decided: last.map(|last| decided_command(last.command, last.carried)),
             ..Inspection::default()
         }
     }
@@ -300,19 +310,19 @@ impl Protocol for Vote {
     }
 
     fn card(&self, config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
-        picture::card(self, config, card);
+        picture::fill_card(self, config, card);
     }
 
-    fn gathering(&self, _config: &Config) -> Option<Gathering> {
-        self.coordinator.gathering()
+    fn gathering(&self, _config: &Config) -> Option<QuorumProgress> {
+        self.coordinator.quorum_progress()
     }
 
     fn awaits(&self, message: &Message) -> Option<bool> {
         Some(matches!(message, Message::Answer(_)))
     }
 
-    fn fields(&self, config: &Config, out: &mut Vec<Field>) {
-        let opinion = if config.objectors.contains(self.me) {
+    fn fields(&self, config: &Config, out: &mut Vec<InspectorField>) {
+        let opinion = if config.nodes_voting_no.contains(self.me) {
             text!("opinion.against", "no")
         } else {
             text!("opinion.for", "yes")
@@ -320,58 +330,58 @@ impl Protocol for Vote {
         fields! { out;
             Disk "votes" = opinion,
             Disk "weight" = config.rule.weight_of(self.me),
-            Disk "in doubt about" = self.voter.in_doubt(),
+            Disk "in doubt about" = self.voter.latest_in_doubt(),
             Disk "known motions" = self.voter.disk.motions.count(),
-            Disk "last adopted value" = self.voter.last_carried(),
+            Disk "last adopted value" = self.voter.last_passed_value(),
             Disk "own motion" = self.voter.disk.open.map(|(motion, _)| motion),
         }
-        if let Some(count) = self.coordinator.count(config) {
+        if let Some(count) = self.coordinator.vote_totals(config) {
             fields! { out;
                 Memory "votes for" = count.yes,
                 Memory "votes against" = count.no,
                 Memory "votes needed" = config.rule.needed(DECIDE),
-                Memory "mean vote V" = count.mean,
+                Memory "mean vote V" = count.mean_vote,
             }
         }
-        fields! { out; Memory "queued motions" = self.coordinator.queued() }
+        fields! { out; Memory "queued motions" = self.coordinator.queue_len() }
     }
 }
 
 impl Vote {
-    fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {
+    fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
         match message {
-            Message::Ask(ask) => self.voter.on_ask(turn, from, ask),
+            Message::Ask(ask) => self.voter.on_vote_request(ctx, from, ask),
             Message::Answer(vote) => {
-                if let Some(decision) = self.coordinator.on_answer(turn, from, vote) {
+                if let Some(decision) = self.coordinator.on_answer(ctx, from, vote) {
                     // The outcome is on disk before any other node hears of it. Otherwise, if weights were
                     // edited meanwhile, a new count after a crash could have another outcome.
-                    self.voter.on_decision(turn, self.me, &decision);
-                    let others = turn.config.all().minus(NodeSet::only(self.me));
-                    turn.tell(others, decision.clone());
-                    self.coordinator.close(turn, &mut self.voter.disk, &decision);
+                    self.voter.on_decision(ctx, self.me, &decision);
+                    let others = ctx.config.all_nodes().minus(NodeSet::only(self.me));
+                    ctx.broadcast(others, decision.clone());
+                    self.coordinator.close_motion(ctx, &mut self.voter.disk, &decision);
                 }
             }
             Message::Decision(decision) => {
-                self.voter.on_decision(turn, from, &decision);
-                self.coordinator.close(turn, &mut self.voter.disk, &decision);
+                self.voter.on_decision(ctx, from, &decision);
+                self.coordinator.close_motion(ctx, &mut self.voter.disk, &decision);
             }
-            Message::Inquire(inquiry) => self.voter.on_inquire(turn, from, inquiry),
+            Message::Inquire(inquiry) => self.voter.on_inquire(ctx, from, inquiry),
         }
     }
 
-    fn on_request(&mut self, turn: &mut Turn<'_>, command: Command) {
+    fn on_request(&mut self, ctx: &mut StepContext<'_>, command: Command) {
         match command.op {
             Op::Write { .. } => match self.voter.outcome_of(command) {
                 Some(carried) => {
-                    turn.because(Why::AnswerDecided { value: command.op.value(), carried });
-                    turn.reply(command.request, answer(carried));
+                    ctx.because(Why::AnswerDecided { value: command.op.value(), carried });
+                    ctx.reply(command.request, client_outcome(carried));
                 }
-                None => self.coordinator.on_request(turn, &mut self.voter.disk, command),
+                None => self.coordinator.on_request(ctx, &mut self.voter.disk, command),
             },
             Op::Read { .. } => {
-                let value = self.voter.last_carried();
-                turn.because(Why::AnswerRead { value });
-                turn.reply(command.request, Outcome::Value(value));
+                let value = self.voter.last_passed_value();
+                ctx.because(Why::AnswerRead { value });
+                ctx.reply(command.request, Outcome::Value(value));
             }
             Op::Noop
             | Op::Cas { .. }
@@ -384,20 +394,20 @@ impl Vote {
             | Op::Clock { .. }
             | Op::End { .. }
             | Op::Tree(_) => {
-                turn.because(Why::IgnoredRequest {});
-                turn.reply(command.request, Outcome::Refused);
+                ctx.because(Why::IgnoredRequest {});
+                ctx.reply(command.request, Outcome::Refused);
             }
         }
     }
 }
 
 /// Returns the motion's command if it passed, or a no-op if it was rejected.
-const fn effect(command: Command, carried: bool) -> Command {
+const fn decided_command(command: Command, carried: bool) -> Command {
     if carried { command } else { Command::NOOP }
 }
 
 /// Returns the reply for the client that requested the motion.
-const fn answer(carried: bool) -> Outcome {
+const fn client_outcome(carried: bool) -> Outcome {
     if carried { Outcome::Done } else { Outcome::Refused }
 }
 
@@ -430,11 +440,11 @@ impl model::Durable for Durable {
                 self.open = Some((motion, command));
             }
             Write::Voted(motion, command, yes) => {
-                self.motions.vote(motion, command, yes);
-                self.voted = Some((motion, effect(command, yes)));
+                self.motions.record_vote(motion, command, yes);
+                self.voted = Some((motion, decided_command(command, yes)));
             }
             Write::Decided(motion, command, carried) => {
-                self.motions.decide(motion, command, carried);
+                self.motions.record_decision(motion, command, carried);
                 if self.open.is_some_and(|(open, _)| open == motion) {
                     self.open = None;
                 }

@@ -1,28 +1,28 @@
 //! The diagram layout for the weighted vote: a ring of voters, each showing its vote and the outcome if known.
 
 use super::{Config, DECIDE, Vote};
-use crate::model::picture::{Card, Chip, Label, Layout};
+use crate::model::picture::{Card, Chip, Layout, MessageLabelTemplate};
 
-const LABELS: &[Label] = &[
-    Label::new("Ask", text!("{value}?")),
-    Label::new("Carried", text!("“{value}” passed")),
-    Label::new("Rejected", text!("“{value}” rejected")),
+const MESSAGE_LABELS: &[MessageLabelTemplate] = &[
+    MessageLabelTemplate::new("Ask", text!("{value}?")),
+    MessageLabelTemplate::new("Carried", text!("“{value}” passed")),
+    MessageLabelTemplate::new("Rejected", text!("“{value}” rejected")),
 ];
 
 pub(super) fn layout(config: &Config) -> Layout {
-    Layout::cards(config.rule.nodes()).labels(LABELS).quorum(DECIDE, text!("voted yes"))
+    Layout::cards(config.rule.nodes()).labels(MESSAGE_LABELS).quorum(DECIDE, text!("voted yes"))
 }
 
-pub(super) fn card(node: &Vote, config: &Config, card: &mut Card) {
+pub(super) fn fill_card(node: &Vote, config: &Config, card: &mut Card) {
     let voted = node.voter.disk.voted;
     let last = node.voter.last_outcome();
-    let vote = if config.objectors.contains(node.me) {
+    let vote = if config.nodes_voting_no.contains(node.me) {
         Some(Chip::of(text!("opinion.against", "no")).refused())
     } else {
         voted.map(|(motion, _)| Chip::of(text!("opinion.for", "yes")).coloured(motion))
     };
     card.row(text!("vote"), vote);
-    let outcome = match (voted.filter(|_| node.voter.in_doubt().is_some()), last) {
+    let outcome = match (voted.filter(|_| node.voter.latest_in_doubt().is_some()), last) {
         (Some((motion, _)), _) => {
             let record = node.voter.disk.motions.get(motion);
             record.map(|record| Chip::of(record.command.op.value()).coloured(motion).pending())

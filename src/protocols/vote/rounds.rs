@@ -1,20 +1,20 @@
 //! Describes the request-reply round of the weighted vote, so that sequence diagrams can group and label its messages.
 
 use super::DECIDE;
-use crate::model::rounds::{Needs, RoundKind, RoundTable};
+use crate::model::rounds::{RequiredReplies, RoundKind, RoundTable};
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[RoundKind {
-        grants: &["Yes"],
-        refusals: &["No"],
-        subject: &["motion"],
-        needs: Needs::Quorum(DECIDE),
-        opens: &["Move", "Reopen"],
-        counts: &["CountYes"],
-        wins: &["Carried", "CarriedByHeads"],
-        loses: &["Rejected", "RejectedByHeads"],
-        gives_up: &["LearnCarried", "LearnRejected"],
+        granting_replies: &["Yes"],
+        rejections: &["No"],
+        identifying_args: &["motion"],
+        required_replies: RequiredReplies::Quorum(DECIDE),
+        round_start_rules: &["Move", "Reopen"],
+        vote_counting_rules: &["CountYes"],
+        quorum_reached_rules: &["Carried", "CarriedByHeads"],
+        round_failed_rules: &["Rejected", "RejectedByHeads"],
+        round_abandoned_rules: &["LearnCarried", "LearnRejected"],
         ..RoundKind::new(text!("Vote on {value}"), &["Ask"])
     }],
-    notes: &[(&["AskAgain"], text!("asks again"))],
+    rule_notes: &[(&["AskAgain"], text!("asks again"))],
 };

@@ -2,7 +2,7 @@
 
 use super::{Message, Why};
 use crate::model::declare::{flaws, number, phases, range, roles, settings, switch, timers};
-use crate::model::{ArgKind, Epoch, MeetRule, Source, SpanRange, Spec};
+use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, SpanRange, Spec};
 use crate::papers;
 
 /// The static description of the weighted vote.
@@ -15,17 +15,17 @@ pub const SPEC: Spec = Spec {
          consensus, because the voters are left in doubt if the coordinator crashes."
     ),
     sources: &[
-        papers::WEIGHTED,
-        Source {
+        papers::WEIGHTED_VOTING,
+        Citation {
             by: "R. H. Thomas",
             title: "A Majority Consensus Approach to Concurrency Control, TODS",
             year: 1979,
         },
-        papers::DATABASES,
+        papers::DATABASE_OS_NOTES,
     ],
-    epoch: Epoch { name: text!("epoch", "motion"), kind: ArgKind::Ballot },
+    epoch: EpochSpec { name: text!("epoch", "motion"), kind: ArgKind::Ballot },
     phases: PHASES,
-    must_meet: &[MeetRule {
+    must_meet: &[OverlapRequirement {
         a: DECIDE,
         b: DECIDE,
         why: text!("apart.decide-decide", "two disjoint sets of voters could pass conflicting motions"),

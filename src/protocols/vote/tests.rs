@@ -5,7 +5,7 @@ use crate::model::{
     Ballot, Command, Index, Key, Lang, NodeId, NodeSet, Op, Outcome, Protocol, SettingValue, Settings, Value,
     Weight,
 };
-use crate::rig::{Chance, Rig, Storm, s, write};
+use crate::rig::{RandomEventMix, Rig, TestRng, s, write};
 
 fn rig(weights: &[u8], threshold: u32, tune: impl FnOnce(&mut Settings)) -> Rig<Vote> {
     Rig::new(weights, &[threshold], tune).watch_all()
@@ -29,7 +29,7 @@ fn weights_flip_the_result() {
         rig.deliver_all();
         assert_eq!(rig.reply(id), Some(outcome));
         assert_eq!(roles(&rig), [role; 5]);
-        assert_eq!(rig.broken(), [""; 0]);
+        assert_eq!(rig.violated_properties(), [""; 0]);
     }
 }
 
@@ -44,13 +44,13 @@ fn the_ring_shows_who_has_answered() {
     let ring = rig.node(s(1)).gathering(rig.config()).expect("it counts");
     let yes: NodeSet = [s(1), s(2)].into_iter().collect();
     assert_eq!((ring.yes, ring.no), (yes, NodeSet::only(s(5))));
-    let count = rig.node(s(1)).coordinator.count(rig.config()).expect("it counts");
-    assert_eq!((count.yes, count.no, count.mean.0), (Weight(2), Weight(1), 333), "V = (1 + 1 − 1) / 3");
+    let count = rig.node(s(1)).coordinator.vote_totals(rig.config()).expect("it counts");
+    assert_eq!((count.yes, count.no, count.mean_vote.0), (Weight(2), Weight(1), 333), "V = (1 + 1 − 1) / 3");
     let mut fields = Vec::new();
     rig.node(s(1)).fields(rig.config(), &mut fields);
     let mut shown = String::new();
     let mean = fields.iter().find(|field| field.name.en == "mean vote V").expect("it is shown");
-    crate::model::shown(&mut shown, mean.value, Lang::En);
+    crate::model::write_arg(&mut shown, mean.value, Lang::En);
     assert_eq!(shown, "0.333");
 }
 
@@ -62,7 +62,7 @@ fn flaw_counts_heads() {
         let id = rig.request(s(1), write(0));
         rig.deliver_all();
         assert_eq!(rig.reply(id), Some(if flaw { Outcome::Done } else { Outcome::Refused }));
-        assert_eq!(rig.broken().contains(&"decision-backed"), flaw);
+        assert_eq!(rig.violated_properties().contains(&"decision-backed"), flaw);
     }
 }
 
@@ -75,11 +75,11 @@ fn flaw_counts_twice() {
         });
         rig.request(s(1), write(0));
         rig.deliver(s(1), s(2));
-        rig.double(s(2), s(1));
+        rig.duplicate(s(2), s(1));
         rig.deliver(s(2), s(1));
         rig.deliver(s(2), s(1));
-        assert_eq!(rig.broken().contains(&"decision-backed"), flaw);
-        assert_eq!(rig.decides().len(), usize::from(flaw), "two votes of three are no three");
+        assert_eq!(rig.violated_properties().contains(&"decision-backed"), flaw);
+        assert_eq!(rig.decisions().len(), usize::from(flaw), "two votes of three are no three");
         if flaw {
             let said = rig.violations()[0].witness.sentence(Lang::En);
             assert!(said.contains("only 2 votes are in favour (S1, S2) and 3 are needed"), "{said}");
@@ -101,13 +101,13 @@ fn voters_are_in_doubt_when_the_coordinator_crashes() {
         rig.deliver_all();
     }
     assert_eq!(roles(&rig)[1..], ["in-doubt"; 4], "nobody who is up knows");
-    assert_eq!(rig.fired(s(2), "CannotTell"), 3);
+    assert_eq!(rig.times_fired(s(2), "CannotTell"), 3);
     rig.restart(s(1));
-    assert_eq!(rig.fired(s(1), "Reopen"), 1);
+    assert_eq!(rig.times_fired(s(1), "Reopen"), 1);
     rig.deliver_all();
     assert_eq!(roles(&rig), ["carried"; 5]);
-    assert_eq!(rig.fired(s(2), "RepeatVote"), 1, "a vote never changes");
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.times_fired(s(2), "RepeatVote"), 1, "a vote never changes");
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn whoever_knows_the_outcome_ends_the_doubt_of_others() {
     rig.deliver_all();
     assert_eq!(roles(&rig)[1..], ["carried", "carried"]);
     assert_eq!(rig.timer(s(3), Timer::Doubt), None);
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -141,26 +141,26 @@ fn a_crash_does_not_end_a_doubt() {
     rig.timeout(s(1), Timer::Retry);
     rig.deliver_all();
     assert_eq!(roles(&rig), ["rejected"; 3], "S2 and S3 vote no");
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
 fn motions_wait_for_each_other_at_a_node_and_not_between_nodes() {
     let mut rig = rig(&[1; 3], 2, |settings| settings.set("no_voters", SettingValue::Number(0)));
     let ids = [rig.request(s(1), write(0)), rig.request(s(1), write(1)), rig.request(s(2), write(2))];
-    assert_eq!(rig.fired(s(1), "MoveLater"), 1);
+    assert_eq!(rig.times_fired(s(1), "MoveLater"), 1);
     assert_eq!(rig.inspect(s(2)).epoch, Ballot::new(1, s(2)).bits());
     rig.request_as(s(1), ids[1], write(1));
-    assert_eq!(rig.fired(s(1), "MovedAlready"), 1);
+    assert_eq!(rig.times_fired(s(1), "MovedAlready"), 1);
     rig.deliver_all();
     assert_eq!(ids.map(|id| rig.reply(id)), [Some(Outcome::Done); 3]);
-    assert_eq!(rig.decides().len(), 9);
+    assert_eq!(rig.decisions().len(), 9);
     // A client that did not get the answer asks again, at another node.
     rig.request_as(s(3), ids[0], write(0));
-    assert_eq!(rig.fired(s(3), "AnswerDecided"), 1);
+    assert_eq!(rig.times_fired(s(3), "AnswerDecided"), 1);
     let read = rig.request(s(3), Op::Read { key: Key(0) });
     assert!(matches!(rig.reply(read), Some(Outcome::Value(Some(_)))));
-    assert_eq!(rig.broken(), [""; 0]);
+    assert_eq!(rig.violated_properties(), [""; 0]);
 }
 
 #[test]
@@ -179,13 +179,13 @@ fn odd_input_is_said() {
     let motion = Ballot::new(4, s(1));
     rig.inject(s(2), s(1), Answer { motion, yes: true });
     rig.inject(s(2), s(1), Inquire { motion });
-    assert_eq!(rig.rules(s(1)), ["Start", "IgnoredAnswer", "CannotTell"]);
+    assert_eq!(rig.fired_rules(s(1)), ["Start", "IgnoredAnswer", "CannotTell"]);
     let odd = rig.request(s(1), Op::Noop);
     assert_eq!(rig.reply(odd), Some(Outcome::Refused));
 }
 
 fn storm(seed: u64, tune: impl FnOnce(&mut Settings)) -> Rig<Vote> {
-    let mut chance = Chance(seed);
+    let mut chance = TestRng(seed);
     let nodes = 2 + chance.below(5);
     let weights: Vec<u8> = (0..nodes).map(|_| 1 + chance.below(4) as u8).collect();
     let total: u32 = weights.iter().copied().map(u32::from).sum();
@@ -196,7 +196,7 @@ fn storm(seed: u64, tune: impl FnOnce(&mut Settings)) -> Rig<Vote> {
         settings.set("picky", SettingValue::Switch(picky));
         tune(settings);
     });
-    rig.storm(seed, 400, Storm::default());
+    rig.run_random_steps(seed, 400, RandomEventMix::default());
     rig
 }
 
@@ -235,7 +235,7 @@ fn every_flaw_breaks_what_it_names() {
     for flaw in Vote::SPEC.flaws {
         let caught = (0..300).any(|seed| {
             let rig = storm(seed, |settings| settings.set_flaw(flaw.id, true));
-            rig.broken().contains(&flaw.breaks)
+            rig.violated_properties().contains(&flaw.breaks)
         });
         assert!(caught, "{} does not break {}", flaw.id, flaw.breaks);
     }
@@ -250,7 +250,7 @@ fn edited_weights_end_a_vote_that_waits_and_change_none_that_is_over() {
     let waits = rig.request(s(1), write(1));
     rig.deliver_all();
     assert_eq!(rig.reply(waits), None);
-    rig.edit(&[1, 1, 1], &[2]);
+    rig.set_weights(&[1, 1, 1], &[2]);
     rig.timeout(s(1), Timer::Retry);
     rig.deliver_all();
     assert_eq!(rig.reply(waits), Some(Outcome::Done));
@@ -261,13 +261,13 @@ fn edited_weights_end_a_vote_that_waits_and_change_none_that_is_over() {
     assert_eq!(rig.reply(over), Some(Outcome::Done));
     rig.drop_all();
     rig.crash(s(1));
-    rig.edit(&[1, 1, 1], &[3]);
+    rig.set_weights(&[1, 1, 1], &[3]);
     rig.restart(s(1));
     rig.restart(s(3));
     rig.deliver_all();
     rig.timeout(s(2), Timer::Doubt);
     rig.deliver_all();
-    let outcomes: Vec<_> = rig.decides().iter().filter(|(_, slot, _)| *slot == Index(3)).collect();
+    let outcomes: Vec<_> = rig.decisions().iter().filter(|(_, slot, _)| *slot == Index(3)).collect();
     assert!(outcomes.iter().all(|(.., command)| command.op == write(2)), "{outcomes:?}");
     assert_eq!(outcomes.len(), 2);
 }

@@ -43,7 +43,20 @@ impl Config {
 
     /// Whether a server is an observer.
     #[must_use]
-    pub fn observes(&self, node: NodeId) -> bool {
+    pub fn is_observer(&self, node: NodeId) -> bool {
         !self.voters.contains(node)
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Config {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `is_observer`"]
+        pub fn observes(&self, node: NodeId) -> bool {
+            self.is_observer(node)
+        }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Epoch;
 use crate::machines::Machine;
-use crate::model::{Base, Durable as DurableTrait, Entry, Index, Log};
+use crate::model::{Durable as DurableTrait, Entry, Index, Log, LogBase};
 use std::sync::Arc;
 
 /// A transaction ID, made of the primary's epoch and a counter that starts at 1 in each epoch.
@@ -16,7 +16,7 @@ pub struct Zxid {
 
 /// The key for comparing how up to date two histories are. A new epoch should start from the greatest history.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Summary {
+pub struct HistoryPosition {
     /// The last epoch that the server entered (f.a in the paper).
     pub epoch: Epoch,
     /// The zxid of the last transaction in the history.
@@ -27,7 +27,7 @@ pub struct Summary {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Snapshot {
     /// The log position of the last transaction in the snapshot.
-    pub base: Base,
+    pub base: LogBase,
     /// The zxid counter of the last transaction in the snapshot.
     pub counter: u32,
     /// The state machine after applying the snapshot's transactions.
@@ -97,7 +97,7 @@ impl DurableTrait for Durable {
     }
 
     fn weight(&self) -> usize {
-        size_of::<Self>() + self.log.weight()
+        size_of::<Self>() + self.log.approx_bytes()
     }
 }
 
@@ -110,12 +110,12 @@ impl Durable {
 
     /// Returns the current epoch and the last zxid, which determine how up to date this server's history is.
     #[must_use]
-    pub fn summary(&self) -> Summary {
-        Summary { epoch: self.current_epoch, last: self.last() }
+    pub fn summary(&self) -> HistoryPosition {
+        HistoryPosition { epoch: self.current_epoch, last: self.last() }
     }
 
     /// Returns the index and zxid of the last compacted transaction.
-    fn base(&self) -> (Index, Zxid) {
+    fn last_compacted(&self) -> (Index, Zxid) {
         let base = self.log.base();
         let counter = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.counter);
         (base.index, Zxid { epoch: base.term, counter })
@@ -125,16 +125,16 @@ impl Durable {
     #[must_use]
     pub fn zxid(&self, index: Index) -> Option<Zxid> {
         let epoch = self.log.term(index)?;
-        let counter = if index == Index(0) { 0 } else { index - self.before(epoch)? };
+        let counter = if index == Index(0) { 0 } else { index - self.index_before_epoch(epoch)? };
         Some(Zxid { epoch, counter })
     }
 
     /// The last index before an epoch's first transaction; `None` if that transaction is compacted away.
     #[must_use]
-    pub fn before(&self, epoch: Epoch) -> Option<Index> {
-        let (index, base) = self.base();
+    pub fn index_before_epoch(&self, epoch: Epoch) -> Option<Index> {
+        let (index, base) = self.last_compacted();
         match epoch.cmp(&base.epoch) {
-            std::cmp::Ordering::Greater => Some(self.last_not_above(epoch.before())),
+            std::cmp::Ordering::Greater => Some(self.last_index_up_to_epoch(epoch.before())),
             std::cmp::Ordering::Equal => Some(index - base.counter),
             std::cmp::Ordering::Less => None,
         }
@@ -146,13 +146,13 @@ impl Durable {
         if zxid == Zxid::default() {
             return (self.log.base().index == Index(0)).then_some(Index(0));
         }
-        let index = self.before(zxid.epoch)?.checked_add(zxid.counter)?;
+        let index = self.index_before_epoch(zxid.epoch)?.checked_add(zxid.counter)?;
         (zxid.counter > 0 && self.log.term(index) == Some(zxid.epoch)).then_some(index)
     }
 
     /// Returns the last index whose epoch is at most `epoch`, or the snapshot's index if there is none.
     #[must_use]
-    pub fn last_not_above(&self, epoch: Epoch) -> Index {
+    pub fn last_index_up_to_epoch(&self, epoch: Epoch) -> Index {
         self.log.last_not_above(epoch, Index::MAX).unwrap_or(self.log.base().index)
     }
 
@@ -161,5 +161,24 @@ impl Durable {
     pub fn snapshot_at(&self, index: Index, machine: &Machine) -> Option<Snapshot> {
         let (base, counter) = (self.log.base_at(index)?, self.zxid(index)?.counter);
         Some(Snapshot { base, counter, machine: Arc::new(machine.clone()) })
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Durable {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `index_before_epoch`"]
+        pub fn before(&self, epoch: Epoch) -> Option<Index> {
+            self.index_before_epoch(epoch)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `last_index_up_to_epoch`"]
+        pub fn last_not_above(&self, epoch: Epoch) -> Index {
+            self.last_index_up_to_epoch(epoch)
+        }
     }
 }

@@ -5,17 +5,17 @@ use super::properties::{
     TotalOrder,
 };
 use super::{COMMIT, DISCOVER, SYNC, Set, Zab};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
-    Agreement, Answered, Answers, ElectionSafety, Goals, Ground, KnownToAll, LeaderReplaced, Leads, Point,
-    Spreads, StaleRead, Validity,
+    Agreement, ClientAnswered, CoveragePoint, ElectionSafety, Goals, KnownToAll, LeaderReplaced,
+    ProgressRequirements, StaleRead, TimelyElection, TimelyPropagation, TimelyReplies, Validity,
 };
 use crate::model::{NodeSet, Protocol, Span};
 
 impl Listed for Zab {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!(
                 "about.problem",
                 "delivering a primary's state changes to its backups in order, even when the primary is \
@@ -60,10 +60,10 @@ impl Listed for Zab {
         },
         properties: || {
             vec![
-                Box::new(ElectionSafety::new(DISCOVER).called(&LEADERSHIP, Zab::SPEC.epoch.name)),
+                Box::new(ElectionSafety::new(DISCOVER).with_names(&LEADERSHIP, Zab::SPEC.epoch.name)),
                 Box::new(Integrity::new()),
                 Box::new(TotalOrder::new()),
-                Box::new(Agreement::new(&PREFIX_CONSISTENCY).resting_on(DISCOVER, COMMIT)),
+                Box::new(Agreement::new(&PREFIX_CONSISTENCY).requiring_overlap(DISCOVER, COMMIT)),
                 Box::new(LocalPrimaryOrder::new()),
                 Box::new(GlobalPrimaryOrder::new()),
                 Box::new(PrimaryIntegrity::new(DISCOVER, COMMIT)),
@@ -80,17 +80,17 @@ impl Listed for Zab {
                 let patience = Span(4 * timeout + 4 * vote + 4 * set.tick.0);
                 let everybody = NodeSet::full(setup.rule.nodes());
                 vec![
-                    (Box::new(Leads::new(GROUND, COMMIT)), patience),
-                    (Box::new(Answers::new(GROUND)), patience),
-                    (Box::new(Spreads::new(GROUND, everybody)), patience),
+                    (Box::new(TimelyElection::new(PROGRESS_REQUIREMENTS, COMMIT)), patience),
+                    (Box::new(TimelyReplies::new(PROGRESS_REQUIREMENTS)), patience),
+                    (Box::new(TimelyPropagation::new(PROGRESS_REQUIREMENTS, everybody)), patience),
                 ]
             },
             sometimes: vec![
-                Box::new(Point::leader_elected()),
+                Box::new(CoveragePoint::leader_elected()),
                 Box::new(LeaderReplaced::default()),
-                Box::new(Point::decided(true)),
+                Box::new(CoveragePoint::decided(true)),
                 Box::new(KnownToAll::default()),
-                Box::new(Answered),
+                Box::new(ClientAnswered),
                 Box::new(StaleRead::new()),
             ],
         },
@@ -113,7 +113,7 @@ impl Listed for Zab {
     };
 }
 
-const GROUND: Ground = Ground {
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[
         (DISCOVER, Zab::SPEC.phases[DISCOVER].name),
         (SYNC, Zab::SPEC.phases[SYNC].name),

@@ -3,18 +3,18 @@
 
 use super::channel::Channel;
 use super::{
-    Body, COMMIT, DISCOVER, Durable, Epoch, FollowerInfo, Packet, Role, SYNC, Server, Summary, Sync, Timer,
-    Turn, Why, Write, Zab, Zxid,
+    Body, COMMIT, DISCOVER, Durable, Epoch, FollowerInfo, HistoryPosition, Packet, Role, SYNC, Server,
+    StepContext, Sync, Timer, Why, Write, Zab, Zxid,
 };
 use crate::machines::{LogClock, Sessions};
 use crate::model::{Command, Entry, Index, NodeId, NodeSet, Op};
-use crate::quorum::{Standing, Tally};
+use crate::quorum::{Tally, VoteResult};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow::{self, Break, Continue};
 
 /// The protocol phase that a leader is in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Phase {
+pub enum LeaderPhase {
     /// The leader is learning which epochs the servers have promised.
     Discovery,
     /// The leader has chosen an epoch and is collecting promises.
@@ -27,13 +27,13 @@ pub enum Phase {
 
 /// How far the leader has progressed in synchronising one follower or observer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-enum Step {
+enum LearnerStage {
     /// The learner has connected.
     Connected,
     /// The learner has acknowledged the new epoch.
-    Answered,
+    AckedEpoch,
     /// The learner was sent the history.
-    Handed,
+    HistorySent,
     /// The learner has acknowledged the history.
     Synced,
     /// The learner is serving clients.
@@ -44,18 +44,18 @@ enum Step {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Learner {
     channel: Channel,
-    step: Step,
+    stage: LearnerStage,
     /// The zxid of the last transaction in the history that the learner reported.
-    last: Zxid,
+    last_zxid: Zxid,
     /// The last index of the history that was sent to the learner.
-    handed: Index,
+    sync_end_index: Index,
 }
 
 impl Learner {
     /// Creates the state for a follower or observer that has just replied on the connection numbered `session`.
     fn new(session: u32) -> Self {
-        let channel = Channel::asking(session);
-        Self { channel, step: Step::Connected, last: Zxid::default(), handed: Index(0) }
+        let channel = Channel::leader_end(session);
+        Self { channel, stage: LearnerStage::Connected, last_zxid: Zxid::default(), sync_end_index: Index(0) }
     }
 }
 
@@ -65,67 +65,67 @@ pub struct Leader {
     /// The leader's epoch, or 0 until it is chosen.
     pub epoch: Epoch,
     /// The leader's current phase.
-    pub phase: Phase,
+    pub phase: LeaderPhase,
     /// The highest epoch that a server has promised.
-    highest: Epoch,
+    highest_promised_epoch: Epoch,
     /// The epoch and last zxid of this server's history when it became the leader.
-    summary: Summary,
+    initial_position: HistoryPosition,
     /// The servers that have reported their last promised epoch.
-    infos: Tally,
+    epoch_reports: Tally,
     /// The servers that have promised the new epoch.
     promises: Tally,
     /// The servers that have acknowledged the history.
-    histories: Tally,
+    sync_acks: Tally,
     /// The connection number offered to each server that requested one. It replaces an existing connection only
     /// when the server replies on it, so a late or duplicate request cannot break a connection.
-    offered: BTreeMap<NodeId, u32>,
+    offered_sessions: BTreeMap<NodeId, u32>,
     learners: BTreeMap<NodeId, Learner>,
     /// The last index up to which each server is known to have the history on disk, in this epoch.
-    acked: Vec<Index>,
+    acked_index: Vec<Index>,
     /// The last log index of the history that the leader had when its epoch began, and the log's hash up to that index.
-    initial: (Index, u64),
+    initial_history_end: (Index, u64),
     /// The number of connections that the leader has opened.
-    sessions: u32,
+    session_count: u32,
     /// The servers that the leader has heard from since the last check.
-    heard: NodeSet,
+    recently_active: NodeSet,
     /// The IDs of the requests in the leader's history, used to detect retries.
-    logged: Sessions,
+    logged_requests: Sessions,
     /// The clock that generates timestamp transactions for the state machine.
     clock: LogClock,
-    stamped: u32,
+    last_logged_time: u32,
 }
 
 impl Zab {
     /// Becomes a prospective leader (Phase 1).
-    pub(super) fn become_leader(&mut self, turn: &mut Turn<'_>) {
-        turn.cancel_timer(Timer::Notify);
-        turn.cancel_timer(Timer::Settle);
-        turn.set_timer(Timer::Contact, turn.config.set.timeout);
-        turn.set_timer(Timer::Tick, turn.config.set.tick);
+    pub(super) fn become_leader(&mut self, ctx: &mut StepContext<'_>) {
+        ctx.cancel_timer(Timer::Notify);
+        ctx.cancel_timer(Timer::Settle);
+        ctx.set_timer(Timer::Contact, ctx.config.set.timeout);
+        ctx.set_timer(Timer::Tick, ctx.config.set.tick);
         let server = &mut self.server;
         let accepted = server.durable.accepted_epoch;
         let mut leader = Leader {
             epoch: Epoch(0),
-            phase: Phase::Discovery,
-            highest: accepted,
-            summary: server.durable.summary(),
-            infos: Tally::new(DISCOVER),
+            phase: LeaderPhase::Discovery,
+            highest_promised_epoch: accepted,
+            initial_position: server.durable.summary(),
+            epoch_reports: Tally::new(DISCOVER),
             promises: Tally::new(DISCOVER),
-            histories: Tally::new(SYNC),
-            offered: BTreeMap::new(),
+            sync_acks: Tally::new(SYNC),
+            offered_sessions: BTreeMap::new(),
             learners: BTreeMap::new(),
-            acked: vec![Index(0); turn.config.rule.nodes()],
-            initial: (Index(0), 0),
-            sessions: 0,
-            heard: NodeSet::EMPTY,
-            logged: Sessions::default(),
+            acked_index: vec![Index(0); ctx.config.rule.nodes()],
+            initial_history_end: (Index(0), 0),
+            session_count: 0,
+            recently_active: NodeSet::EMPTY,
+            logged_requests: Sessions::default(),
             clock: LogClock::default(),
-            stamped: 0,
+            last_logged_time: 0,
         };
-        if turn.config.flaws.stale_epoch {
-            leader.choose_epoch(server, turn);
+        if ctx.config.flaws.stale_epoch {
+            leader.choose_epoch(server, ctx);
         } else {
-            leader.count_info(server, turn, turn.me, accepted);
+            leader.count_epoch_report(server, ctx, ctx.me, accepted);
         }
         self.role = Role::Leader(Box::new(leader));
     }
@@ -133,51 +133,57 @@ impl Zab {
 
 impl Leader {
     /// Counts a server's report of its last promised epoch.
-    fn count_info(&mut self, server: &mut Server, turn: &mut Turn<'_>, from: NodeId, accepted: Epoch) {
-        self.highest = self.highest.max(accepted);
-        let standing = self.infos.record(&turn.config.rule, from, true);
-        let (weight, threshold) = turn.config.rule.count(DISCOVER, self.infos.yes());
-        turn.because(Why::CountInfo { from, accepted, weight, threshold });
-        if standing == Standing::Won {
-            self.choose_epoch(server, turn);
+    fn count_epoch_report(
+        &mut self,
+        server: &mut Server,
+        ctx: &mut StepContext<'_>,
+        from: NodeId,
+        accepted: Epoch,
+    ) {
+        self.highest_promised_epoch = self.highest_promised_epoch.max(accepted);
+        let status = self.epoch_reports.record(&ctx.config.rule, from, true);
+        let (weight, threshold) = ctx.config.rule.count(DISCOVER, self.epoch_reports.yes());
+        ctx.because(Why::CountInfo { from, accepted, weight, threshold });
+        if status == VoteResult::Won {
+            self.choose_epoch(server, ctx);
         }
     }
 
     /// Chooses an epoch higher than all that a quorum has promised.
-    fn choose_epoch(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
-        let epoch = self.highest.next();
-        turn.because(if turn.config.flaws.stale_epoch {
+    fn choose_epoch(&mut self, server: &mut Server, ctx: &mut StepContext<'_>) {
+        let epoch = self.highest_promised_epoch.next();
+        ctx.because(if ctx.config.flaws.stale_epoch {
             Why::ChooseStale { epoch }
         } else {
-            Why::ChooseEpoch { epoch, highest: self.highest }
+            Why::ChooseEpoch { epoch, highest: self.highest_promised_epoch }
         });
-        (self.epoch, self.phase) = (epoch, Phase::Promises);
-        turn.set_timer(Timer::Contact, turn.config.set.timeout);
+        (self.epoch, self.phase) = (epoch, LeaderPhase::Promises);
+        ctx.set_timer(Timer::Contact, ctx.config.set.timeout);
         // The epoch is on disk before any other server hears of it, so that it is not proposed again after a
         // crash.
-        turn.persist(&mut server.durable, Write::Promise(epoch));
-        for (to, session) in &self.offered {
-            self.ask(turn, *to, *session);
+        ctx.persist(&mut server.durable, Write::Promise(epoch));
+        for (to, session) in &self.offered_sessions {
+            self.send_new_epoch(ctx, *to, *session);
         }
         // The leader's own promise counts once it is on disk: this message waits for the write, like any
         // other.
-        self.tell_self(turn, Body::AckEpoch { summary: self.summary, counts: true });
+        self.send_to_self(ctx, Body::AckEpoch { summary: self.initial_position, counts: true });
     }
 
     /// Sends a message to the leader itself, which is delivered once its earlier writes are on disk.
-    fn tell_self(&self, turn: &mut Turn<'_>, body: Body) {
-        turn.send(turn.me, Packet { epoch: self.epoch, session: 0, number: 0, body });
+    fn send_to_self(&self, ctx: &mut StepContext<'_>, body: Body) {
+        ctx.send(ctx.me, Packet { epoch: self.epoch, session: 0, number: 0, body });
     }
 
     /// Offers a connection by sending `NewEpoch`, which requests the follower's promise.
-    fn ask(&self, turn: &mut Turn<'_>, to: NodeId, session: u32) {
-        turn.send(to, Packet { epoch: self.epoch, session, number: 0, body: Body::NewEpoch });
+    fn send_new_epoch(&self, ctx: &mut StepContext<'_>, to: NodeId, session: u32) {
+        ctx.send(to, Packet { epoch: self.epoch, session, number: 0, body: Body::NewEpoch });
     }
 
     /// Sends a message to a learner, if the learner is connected.
-    fn say(&mut self, turn: &mut Turn<'_>, to: NodeId, body: Body) {
+    fn send_to_learner(&mut self, ctx: &mut StepContext<'_>, to: NodeId, body: Body) {
         if let Some(learner) = self.learners.get_mut(&to) {
-            turn.send(to, learner.channel.packet(self.epoch, body));
+            ctx.send(to, learner.channel.next_packet(self.epoch, body));
         }
     }
 
@@ -185,32 +191,32 @@ impl Leader {
     pub(super) fn on_follower_info(
         &mut self,
         server: &mut Server,
-        turn: &mut Turn<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         info: &FollowerInfo,
     ) -> ControlFlow<()> {
         let (accepted, epoch) = (info.accepted, self.epoch);
-        if from.index() >= turn.config.rule.nodes() || from == turn.me {
-            turn.because(Why::IgnoreStray { from });
+        if from.index() >= ctx.config.rule.nodes() || from == ctx.me {
+            ctx.because(Why::IgnoreStray { from });
             return Continue(());
         }
-        if self.phase > Phase::Discovery && accepted > epoch {
+        if self.phase > LeaderPhase::Discovery && accepted > epoch {
             // The follower can no longer promise this epoch: only a higher epoch is possible for all.
-            turn.because(Why::Outranked { from, accepted, epoch });
+            ctx.because(Why::Outranked { from, accepted, epoch });
             return Break(());
         }
-        self.heard.insert(from);
+        self.recently_active.insert(from);
         // The follower may ask again before the answer has reached it.
-        let again = self.offered.contains_key(&from);
+        let again = self.offered_sessions.contains_key(&from);
         if !again {
-            self.sessions += 1;
+            self.session_count += 1;
         }
-        let session = *self.offered.entry(from).or_insert(self.sessions);
-        if self.phase == Phase::Discovery {
-            self.count_info(server, turn, from, accepted);
+        let session = *self.offered_sessions.entry(from).or_insert(self.session_count);
+        if self.phase == LeaderPhase::Discovery {
+            self.count_epoch_report(server, ctx, from, accepted);
         } else {
-            turn.because(if again { Why::AskAgain { from, epoch } } else { Why::Connect { from, epoch } });
-            self.ask(turn, from, session);
+            ctx.because(if again { Why::AskAgain { from, epoch } } else { Why::Connect { from, epoch } });
+            self.send_new_epoch(ctx, from, session);
         }
         Continue(())
     }
@@ -220,45 +226,51 @@ impl Leader {
     pub(super) fn on_packet(
         &mut self,
         server: &mut Server,
-        turn: &mut Turn<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         packet: Packet,
     ) {
         let Packet { epoch, session, number, body } = packet;
-        if epoch == self.epoch && from == turn.me {
-            self.on_body(server, turn, from, body);
+        if epoch == self.epoch && from == ctx.me {
+            self.on_learner_message(server, ctx, from, body);
             return;
         }
-        if epoch == self.epoch && self.offered.get(&from) == Some(&session) {
-            self.offered.remove(&from);
+        if epoch == self.epoch && self.offered_sessions.get(&from) == Some(&session) {
+            self.offered_sessions.remove(&from);
             self.learners.insert(from, Learner::new(session));
         }
         let learner = self.learners.get_mut(&from);
         let Some(learner) = learner.filter(|it| epoch == self.epoch && it.channel.session == session) else {
-            turn.because(Why::IgnoreConnection { from, epoch, session });
+            ctx.because(Why::IgnoreConnection { from, epoch, session });
             return;
         };
-        let Continue(mut next) = learner.channel.take(turn, from, number, body) else {
+        let Continue(mut next) = learner.channel.receive(ctx, from, number, body) else {
             self.learners.remove(&from);
             return;
         };
         if next.is_some() {
             // Only in-order messages count as contact, because buffered messages suggest a broken connection.
-            self.heard.insert(from);
+            self.recently_active.insert(from);
         }
         while let Some(body) = next {
-            self.on_body(server, turn, from, body);
-            next = self.learners.get_mut(&from).and_then(|learner| learner.channel.next());
+            self.on_learner_message(server, ctx, from, body);
+            next = self.learners.get_mut(&from).and_then(|learner| learner.channel.next_buffered());
         }
     }
 
-    fn on_body(&mut self, server: &mut Server, turn: &mut Turn<'_>, from: NodeId, body: Body) {
+    fn on_learner_message(
+        &mut self,
+        server: &mut Server,
+        ctx: &mut StepContext<'_>,
+        from: NodeId,
+        body: Body,
+    ) {
         match body {
-            Body::AckEpoch { summary, counts } => self.on_ack_epoch(server, turn, from, summary, counts),
-            Body::AckNewLeader => self.on_ack_new_leader(server, turn, from),
-            Body::Ack { counter } => self.on_ack(server, turn, from, counter),
-            Body::Request(command) => self.order(server, turn, Some(from), command),
-            Body::Pong => turn.because(Why::HearPong { from }),
+            Body::AckEpoch { summary, counts } => self.on_ack_epoch(server, ctx, from, summary, counts),
+            Body::AckNewLeader => self.on_ack_new_leader(server, ctx, from),
+            Body::Ack { counter } => self.on_ack(server, ctx, from, counter),
+            Body::Request(command) => self.propose_request(server, ctx, Some(from), command),
+            Body::Pong => ctx.because(Why::HearPong { from }),
             Body::NewEpoch
             | Body::Sync(_)
             | Body::NewLeader
@@ -266,7 +278,7 @@ impl Leader {
             | Body::Propose { .. }
             | Body::Commit { .. }
             | Body::Inform { .. }
-            | Body::Ping => turn.because(Why::IgnoreStray { from }),
+            | Body::Ping => ctx.because(Why::IgnoreStray { from }),
         }
     }
 
@@ -275,313 +287,327 @@ impl Leader {
     fn on_ack_epoch(
         &mut self,
         server: &mut Server,
-        turn: &mut Turn<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
-        summary: Summary,
+        summary: HistoryPosition,
         counts: bool,
     ) {
-        let (epoch, Summary { epoch: current, last }) = (self.epoch, summary);
-        let gathering = self.phase == Phase::Promises;
-        if gathering && summary > self.summary {
+        let (epoch, HistoryPosition { epoch: current, last }) = (self.epoch, summary);
+        let gathering = self.phase == LeaderPhase::Promises;
+        if gathering && summary > self.initial_position {
             // The epoch should begin with the other, better history. The next election will elect a server
             // that has it.
-            turn.because(Why::Ahead { from, current, epoch: last.epoch, counter: last.counter });
+            ctx.because(Why::Ahead { from, current, epoch: last.epoch, counter: last.counter });
             self.learners.remove(&from);
             return;
         }
         if let Some(learner) = self.learners.get_mut(&from) {
-            (learner.step, learner.last) = (Step::Answered, last);
+            (learner.stage, learner.last_zxid) = (LearnerStage::AckedEpoch, last);
         }
-        if gathering && (counts || turn.config.flaws.stale_epoch) {
-            let standing = self.promises.record(&turn.config.rule, from, true);
-            let (weight, threshold) = turn.config.rule.count(DISCOVER, self.promises.yes());
-            turn.because(Why::CountPromise { from, epoch, weight, threshold });
-            if standing == Standing::Won {
-                self.begin_sync(server, turn);
+        if gathering && (counts || ctx.config.flaws.stale_epoch) {
+            let status = self.promises.record(&ctx.config.rule, from, true);
+            let (weight, threshold) = ctx.config.rule.count(DISCOVER, self.promises.yes());
+            ctx.because(Why::CountPromise { from, epoch, weight, threshold });
+            if status == VoteResult::Won {
+                self.begin_sync(server, ctx);
             }
             return;
         }
-        turn.because(if gathering {
+        ctx.because(if gathering {
             Why::NotAPromise { from, epoch }
         } else {
             Why::LateLearner { from, epoch }
         });
-        self.hand_over(server, turn, from);
+        self.sync_learner(server, ctx, from);
     }
 
     /// Phase 2: enters the epoch, because a quorum has promised it and no server of the quorum has a better
     /// history.
-    fn begin_sync(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
+    fn begin_sync(&mut self, server: &mut Server, ctx: &mut StepContext<'_>) {
         let (epoch, Zxid { epoch: of, counter }) = (self.epoch, server.durable.last());
-        turn.because(Why::BeginSync { epoch, of, counter });
-        self.phase = Phase::Synchronisation;
+        ctx.because(Why::BeginSync { epoch, of, counter });
+        self.phase = LeaderPhase::Synchronisation;
         let end = server.durable.log.last_index();
-        self.initial = (end, server.durable.log.chain(end).unwrap_or(0));
-        turn.set_timer(Timer::Contact, turn.config.set.timeout);
-        turn.persist(&mut server.durable, Write::Enter(epoch));
-        self.tell_self(turn, Body::AckNewLeader);
-        for to in self.learners_from(Step::Connected) {
-            self.hand_over(server, turn, to);
+        self.initial_history_end = (end, server.durable.log.chain(end).unwrap_or(0));
+        ctx.set_timer(Timer::Contact, ctx.config.set.timeout);
+        ctx.persist(&mut server.durable, Write::Enter(epoch));
+        self.send_to_self(ctx, Body::AckNewLeader);
+        for to in self.learners_at_or_past(LearnerStage::Connected) {
+            self.sync_learner(server, ctx, to);
         }
     }
 
     /// Returns the followers and observers that have reached at least the synchronisation stage `step`, in ID order.
-    fn learners_from(&self, step: Step) -> impl Iterator<Item = NodeId> + use<> {
-        let learners = self.learners.iter().filter(|(_, learner)| learner.step >= step);
+    fn learners_at_or_past(&self, step: LearnerStage) -> impl Iterator<Item = NodeId> + use<> {
+        let learners = self.learners.iter().filter(|(_, learner)| learner.stage >= step);
         learners.map(|(node, _)| *node).collect::<NodeSet>().iter()
     }
 
     /// Synchronises a learner's history with the leader's, if the learner has acknowledged the epoch. An observer
     /// receives only committed transactions.
-    fn hand_over(&mut self, server: &Server, turn: &mut Turn<'_>, to: NodeId) {
-        let (durable, observes) = (&server.durable, turn.config.observes(to));
-        let soon = if observes { Phase::Broadcast } else { Phase::Synchronisation };
-        let learner = self.learners.get_mut(&to).filter(|learner| learner.step == Step::Answered);
-        let Some(learner) = learner.filter(|_| self.phase >= soon) else { return };
-        let end = if observes { server.commit } else { durable.log.last_index() };
-        (learner.step, learner.handed) = (Step::Handed, end);
-        let from = learner.last;
-        if turn.config.flaws.skips_sync {
-            turn.because(Why::SkipSync { to, epoch: self.epoch });
+    fn sync_learner(&mut self, server: &Server, ctx: &mut StepContext<'_>, to: NodeId) {
+        let (durable, observes) = (&server.durable, ctx.config.is_observer(to));
+        let earliest_phase = if observes { LeaderPhase::Broadcast } else { LeaderPhase::Synchronisation };
+        let learner = self.learners.get_mut(&to).filter(|learner| learner.stage == LearnerStage::AckedEpoch);
+        let Some(learner) = learner.filter(|_| self.phase >= earliest_phase) else { return };
+        let end = if observes { server.commit_index } else { durable.log.last_index() };
+        (learner.stage, learner.sync_end_index) = (LearnerStage::HistorySent, end);
+        let from = learner.last_zxid;
+        if ctx.config.flaws.skips_sync {
+            ctx.because(Why::SkipSync { to, epoch: self.epoch });
         } else {
-            let sync = plan(durable, from, end);
+            let sync = build_sync_message(durable, from, end);
             let Zxid { epoch: of, counter } = from;
-            turn.because(if sync.snapshot.is_some() {
+            ctx.because(if sync.snapshot.is_some() {
                 Why::SendSnapshot { to, of, counter }
             } else if sync.keep < from {
                 Why::SendTruncate { to, of, counter, keep: sync.keep.counter }
             } else {
                 Why::SendDifference { to, of, counter, count: sync.entries.len() as u32 }
             });
-            self.say(turn, to, Body::Sync(sync.into()));
+            self.send_to_learner(ctx, to, Body::Sync(sync.into()));
         }
-        self.say(turn, to, Body::NewLeader);
+        self.send_to_learner(ctx, to, Body::NewLeader);
     }
 
     /// Phase 2: counts a server that has the history on disk.
-    fn on_ack_new_leader(&mut self, server: &mut Server, turn: &mut Turn<'_>, from: NodeId) {
-        let handed = if from == turn.me {
-            self.initial.0
+    fn on_ack_new_leader(&mut self, server: &mut Server, ctx: &mut StepContext<'_>, from: NodeId) {
+        let synced_index = if from == ctx.me {
+            self.initial_history_end.0
         } else {
-            let learner = self.learners.get_mut(&from).filter(|learner| learner.step == Step::Handed);
+            let learner =
+                self.learners.get_mut(&from).filter(|learner| learner.stage == LearnerStage::HistorySent);
             let Some(learner) = learner else {
-                turn.because(Why::IgnoreStray { from });
+                ctx.because(Why::IgnoreStray { from });
                 return;
             };
-            learner.step = Step::Synced;
-            learner.handed
+            learner.stage = LearnerStage::Synced;
+            learner.sync_end_index
         };
-        self.note_acked(from, handed);
-        let standing = self.histories.record(&turn.config.rule, from, true);
-        let (weight, threshold) = turn.config.rule.count(SYNC, self.histories.yes());
-        turn.because(Why::CountHistory { from, epoch: self.epoch, weight, threshold });
-        if self.phase == Phase::Broadcast {
-            self.activate(server, turn, from);
-            self.maybe_commit(server, turn);
-        } else if standing == Standing::Won {
-            self.establish(server, turn);
+        self.record_ack(from, synced_index);
+        let status = self.sync_acks.record(&ctx.config.rule, from, true);
+        let (weight, threshold) = ctx.config.rule.count(SYNC, self.sync_acks.yes());
+        ctx.because(Why::CountHistory { from, epoch: self.epoch, weight, threshold });
+        if self.phase == LeaderPhase::Broadcast {
+            self.activate_learner(server, ctx, from);
+            self.maybe_commit(server, ctx);
+        } else if status == VoteResult::Won {
+            self.begin_broadcast(server, ctx);
         }
     }
 
     /// Starts the broadcast phase once a quorum has the history. The whole history is committed and delivered
     /// before any new proposal (Primary Integrity).
-    fn establish(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
-        let (weight, threshold) = turn.config.rule.count(SYNC, self.histories.yes());
-        turn.because(Why::Establish { epoch: self.epoch, weight, threshold });
-        self.phase = Phase::Broadcast;
-        self.heard = self.heard.or(self.histories.yes());
-        self.logged = server.machine.sessions().and_logged(&server.durable.log, server.commit + 1);
-        turn.set_timer(Timer::Contact, turn.config.set.timeout);
-        server.deliver_up_to(turn, self.initial.0);
-        for learner in self.learners_from(Step::Connected) {
-            self.activate(server, turn, learner);
-            self.hand_over(server, turn, learner);
+    fn begin_broadcast(&mut self, server: &mut Server, ctx: &mut StepContext<'_>) {
+        let (weight, threshold) = ctx.config.rule.count(SYNC, self.sync_acks.yes());
+        ctx.because(Why::Establish { epoch: self.epoch, weight, threshold });
+        self.phase = LeaderPhase::Broadcast;
+        self.recently_active = self.recently_active.or(self.sync_acks.yes());
+        self.logged_requests =
+            server.machine.sessions().and_logged(&server.durable.log, server.commit_index + 1);
+        ctx.set_timer(Timer::Contact, ctx.config.set.timeout);
+        server.deliver_up_to(ctx, self.initial_history_end.0);
+        for learner in self.learners_at_or_past(LearnerStage::Connected) {
+            self.activate_learner(server, ctx, learner);
+            self.sync_learner(server, ctx, learner);
         }
     }
 
     /// Tells a learner to start serving clients, if it has acknowledged the history.
-    fn activate(&mut self, server: &Server, turn: &mut Turn<'_>, to: NodeId) {
-        if let Some(learner) = self.learners.get_mut(&to).filter(|learner| learner.step == Step::Synced) {
-            learner.step = Step::Active;
-            turn.because(Why::Activate { to, epoch: self.epoch });
-            let commit = server.durable.zxid(server.commit).unwrap_or_default();
-            self.say(turn, to, Body::UpToDate { commit });
+    fn activate_learner(&mut self, server: &Server, ctx: &mut StepContext<'_>, to: NodeId) {
+        if let Some(learner) =
+            self.learners.get_mut(&to).filter(|learner| learner.stage == LearnerStage::Synced)
+        {
+            learner.stage = LearnerStage::Active;
+            ctx.because(Why::Activate { to, epoch: self.epoch });
+            let commit = server.durable.zxid(server.commit_index).unwrap_or_default();
+            self.send_to_learner(ctx, to, Body::UpToDate { commit });
         }
     }
 
     /// Proposes a client request as the next transaction. A follower may have forwarded the request.
-    pub(super) fn order(
+    pub(super) fn propose_request(
         &mut self,
         server: &mut Server,
-        turn: &mut Turn<'_>,
+        ctx: &mut StepContext<'_>,
         of: Option<NodeId>,
         command: Command,
     ) {
         let request = command.request;
         let (client, seq) = (u32::from(request.client.0) + 1, request.seq);
-        if self.phase != Phase::Broadcast {
-            turn.because(Why::NotEstablished { client, seq });
+        if self.phase != LeaderPhase::Broadcast {
+            ctx.because(Why::NotEstablished { client, seq });
             return;
         }
-        if !self.logged.insert(request) {
+        if !self.logged_requests.insert(request) {
             // The server that the client has asked answers when it delivers the transaction.
-            turn.because(Why::AwaitRetry { client, seq });
+            ctx.because(Why::AwaitRetry { client, seq });
             return;
         }
         // Log the time before a command that depends on it, so that all servers apply both in the same order.
-        if let Some(stamp) = self.clock.stamp(&server.machine, command.op, turn.now)
+        if let Some(stamp) = self.clock.stamp(&server.machine, command.op, ctx.now)
             && let Op::Clock { at } = stamp.op
-            && at > self.stamped
+            && at > self.last_logged_time
         {
-            self.stamped = at;
-            self.propose(server, turn, stamp);
+            self.last_logged_time = at;
+            self.propose(server, ctx, stamp);
         }
-        let counter = self.propose(server, turn, command);
-        turn.because(match of {
+        let counter = self.propose(server, ctx, command);
+        ctx.because(match of {
             Some(from) => Why::ProposeFor { from, client, seq, counter },
             None => Why::Propose { client, seq, epoch: self.epoch, counter },
         });
     }
 
     /// Sends a transaction to all followers that have been sent the history (phase 3). Returns its zxid counter.
-    fn propose(&mut self, server: &mut Server, turn: &mut Turn<'_>, command: Command) -> u32 {
-        let (start, _) = self.initial;
+    fn propose(&mut self, server: &mut Server, ctx: &mut StepContext<'_>, command: Command) -> u32 {
+        let (start, _) = self.initial_history_end;
         let counter = server.durable.log.last_index() + 1 - start;
-        for to in self.learners_from(Step::Handed).filter(|to| !turn.config.observes(*to)) {
-            self.say(turn, to, Body::Propose { counter, command });
+        for to in
+            self.learners_at_or_past(LearnerStage::HistorySent).filter(|to| !ctx.config.is_observer(*to))
+        {
+            self.send_to_learner(ctx, to, Body::Propose { counter, command });
         }
         // The leader writes to its own disk at the same time as the followers.
-        turn.persist(&mut server.durable, Write::Append(Entry { term: self.epoch, command }));
-        self.tell_self(turn, Body::Ack { counter });
+        ctx.persist(&mut server.durable, Write::Append(Entry { term: self.epoch, command }));
+        self.send_to_self(ctx, Body::Ack { counter });
         counter
     }
 
     /// Phase 3: counts a server that has a transaction, and all earlier ones, on disk.
-    fn on_ack(&mut self, server: &mut Server, turn: &mut Turn<'_>, from: NodeId, counter: u32) {
-        let (start, _) = self.initial;
+    fn on_ack(&mut self, server: &mut Server, ctx: &mut StepContext<'_>, from: NodeId, counter: u32) {
+        let (start, _) = self.initial_history_end;
         match start.checked_add(counter) {
             Some(index) if self.is_established() && index <= server.durable.log.last_index() => {
-                turn.because(Why::CountAck { from, epoch: self.epoch, counter });
-                self.note_acked(from, index);
-                self.maybe_commit(server, turn);
+                ctx.because(Why::CountAck { from, epoch: self.epoch, counter });
+                self.record_ack(from, index);
+                self.maybe_commit(server, ctx);
             }
-            Some(_) | None => turn.because(Why::IgnoreStray { from }),
+            Some(_) | None => ctx.because(Why::IgnoreStray { from }),
         }
     }
 
     /// Commits the transactions that a quorum has on disk.
-    fn maybe_commit(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
-        let (before, last) = (server.commit, server.durable.log.last_index());
-        let index = turn.config.rule.quorum_value(COMMIT, &self.acked).min(last);
+    fn maybe_commit(&mut self, server: &mut Server, ctx: &mut StepContext<'_>) {
+        let (before, last) = (server.commit_index, server.durable.log.last_index());
+        let index = ctx.config.rule.quorum_value(COMMIT, &self.acked_index).min(last);
         if !self.is_established() || index <= before {
             return;
         }
-        let (epoch, counter) = (self.epoch, index.since(self.initial.0));
-        let threshold = turn.config.rule.behind(COMMIT, &self.acked, index);
-        turn.because(if index == last {
+        let (epoch, counter) = (self.epoch, index.since(self.initial_history_end.0));
+        let threshold = ctx.config.rule.supporting_weight(COMMIT, &self.acked_index, index);
+        ctx.because(if index == last {
             Why::Commit { epoch, counter, threshold }
         } else {
             Why::CommitSome { epoch, counter, threshold }
         });
-        for to in self.learners_from(Step::Handed) {
-            if turn.config.observes(to) {
+        for to in self.learners_at_or_past(LearnerStage::HistorySent) {
+            if ctx.config.is_observer(to) {
                 // An observer gets them as soon as the history was sent to it, because they may be compacted
                 // away later.
-                self.inform(server, turn, to, before, index);
-            } else if self.learners[&to].step == Step::Active {
-                self.say(turn, to, Body::Commit { counter });
+                self.inform_observer(server, ctx, to, before, index);
+            } else if self.learners[&to].stage == LearnerStage::Active {
+                self.send_to_learner(ctx, to, Body::Commit { counter });
             }
         }
-        server.deliver_up_to(turn, index);
+        server.deliver_up_to(ctx, index);
     }
 
     /// Sends an observer the committed transactions after index `after`, up to and including `last`.
-    fn inform(&mut self, server: &Server, turn: &mut Turn<'_>, to: NodeId, after: Index, last: Index) {
+    fn inform_observer(
+        &mut self,
+        server: &Server,
+        ctx: &mut StepContext<'_>,
+        to: NodeId,
+        after: Index,
+        last: Index,
+    ) {
         for index in (after + 1).through(last) {
             let Some(Entry { command, .. }) = server.durable.log.get(index).copied() else { break };
-            let counter = index.since(self.initial.0);
-            self.say(turn, to, Body::Inform { counter, command });
+            let counter = index.since(self.initial_history_end.0);
+            self.send_to_learner(ctx, to, Body::Inform { counter, command });
         }
     }
 
-    pub(super) fn on_tick(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
-        turn.because(Why::SendPings { epoch: self.epoch });
-        turn.set_timer(Timer::Tick, turn.config.set.tick);
-        for to in self.learners_from(Step::Answered) {
-            self.say(turn, to, Body::Ping);
+    pub(super) fn on_tick(&mut self, server: &mut Server, ctx: &mut StepContext<'_>) {
+        ctx.because(Why::SendPings { epoch: self.epoch });
+        ctx.set_timer(Timer::Tick, ctx.config.set.tick);
+        for to in self.learners_at_or_past(LearnerStage::AckedEpoch) {
+            self.send_to_learner(ctx, to, Body::Ping);
         }
         // If the weights were changed manually, the acknowledgements may now be sufficient.
-        self.maybe_commit(server, turn);
-        server.maybe_compact(turn);
+        self.maybe_commit(server, ctx);
+        server.maybe_compact(ctx);
     }
 
     /// Continues to lead if the leader still hears from a quorum.
-    pub(super) fn on_contact_timer(&mut self, turn: &mut Turn<'_>) -> ControlFlow<()> {
-        if self.phase != Phase::Broadcast {
-            turn.because(Why::GiveUpEarly {});
+    pub(super) fn on_contact_timer(&mut self, ctx: &mut StepContext<'_>) -> ControlFlow<()> {
+        if self.phase != LeaderPhase::Broadcast {
+            ctx.because(Why::GiveUpEarly {});
             return Break(());
         }
-        let heard = std::mem::take(&mut self.heard).or(NodeSet::only(turn.me));
-        let (epoch, (weight, threshold)) = (self.epoch, turn.config.rule.count(COMMIT, heard));
-        if !turn.config.rule.is_quorum(COMMIT, heard) {
-            turn.because(Why::GiveUp { epoch, weight, threshold });
+        let heard = std::mem::take(&mut self.recently_active).or(NodeSet::only(ctx.me));
+        let (epoch, (weight, threshold)) = (self.epoch, ctx.config.rule.count(COMMIT, heard));
+        if !ctx.config.rule.is_quorum(COMMIT, heard) {
+            ctx.because(Why::GiveUp { epoch, weight, threshold });
             return Break(());
         }
-        turn.because(Why::KeepLeading { epoch, weight, threshold });
-        turn.set_timer(Timer::Contact, turn.config.set.timeout);
+        ctx.because(Why::KeepLeading { epoch, weight, threshold });
+        ctx.set_timer(Timer::Contact, ctx.config.set.timeout);
         self.learners.retain(|node, _| heard.contains(*node));
         Continue(())
     }
 
-    fn note_acked(&mut self, node: NodeId, index: Index) {
-        if let Some(acked) = self.acked.get_mut(node.index()) {
+    fn record_ack(&mut self, node: NodeId, index: Index) {
+        if let Some(acked) = self.acked_index.get_mut(node.index()) {
             *acked = index.max(*acked);
         }
     }
 
     /// Returns whether a quorum has acknowledged the leader's history, so that it may broadcast transactions.
     pub(super) fn is_established(&self) -> bool {
-        self.phase == Phase::Broadcast
+        self.phase == LeaderPhase::Broadcast
     }
 
     /// The phase for which the leader needs a quorum now, and the servers that have answered.
-    pub(super) fn gathered(&self, durable: &Durable, commit: Index) -> Option<(usize, NodeSet)> {
+    pub(super) fn quorum_progress(&self, durable: &Durable, commit: Index) -> Option<(usize, NodeSet)> {
         match self.phase {
-            Phase::Discovery => Some((DISCOVER, self.infos.yes())),
-            Phase::Promises => Some((DISCOVER, self.promises.yes())),
-            Phase::Synchronisation => Some((SYNC, self.histories.yes())),
-            Phase::Broadcast => (commit < durable.log.last_index()).then(|| {
+            LeaderPhase::Discovery => Some((DISCOVER, self.epoch_reports.yes())),
+            LeaderPhase::Promises => Some((DISCOVER, self.promises.yes())),
+            LeaderPhase::Synchronisation => Some((SYNC, self.sync_acks.yes())),
+            LeaderPhase::Broadcast => (commit < durable.log.last_index()).then(|| {
                 let holds = |(place, acked): (usize, &Index)| (*acked > commit).then(|| NodeId::at(place));
-                (COMMIT, self.acked.iter().enumerate().filter_map(holds).collect())
+                (COMMIT, self.acked_index.iter().enumerate().filter_map(holds).collect())
             }),
         }
     }
 
     /// Returns whether the transaction with this zxid counter still needs a quorum.
-    pub(super) fn awaits(&self, counter: u32, commit: Index) -> bool {
-        self.is_established() && self.initial.0.checked_add(counter).is_some_and(|index| index > commit)
+    pub(super) fn awaits_quorum(&self, counter: u32, commit: Index) -> bool {
+        self.is_established()
+            && self.initial_history_end.0.checked_add(counter).is_some_and(|index| index > commit)
     }
 
     /// Returns the connected servers, and the subset that is serving clients.
-    pub(super) fn connected(&self) -> (NodeSet, NodeSet) {
-        let active = self.learners.iter().filter(|(_, learner)| learner.step == Step::Active);
-        let connected = self.learners.keys().chain(self.offered.keys());
+    pub(super) fn connected_and_active(&self) -> (NodeSet, NodeSet) {
+        let active = self.learners.iter().filter(|(_, learner)| learner.stage == LearnerStage::Active);
+        let connected = self.learners.keys().chain(self.offered_sessions.keys());
         (connected.copied().collect(), active.map(|(node, _)| *node).collect())
     }
 
-    pub(super) fn invariants(&self, durable: &Durable, commit: Index) {
-        if self.phase == Phase::Discovery {
+    pub(super) fn assert_invariants(&self, durable: &Durable, commit: Index) {
+        if self.phase == LeaderPhase::Discovery {
             return;
         }
         assert_eq!(durable.accepted_epoch, self.epoch, "leads an epoch that it has not promised");
-        assert!(self.acked.iter().all(|acked| *acked <= durable.log.last_index()));
-        if self.phase < Phase::Synchronisation {
+        assert!(self.acked_index.iter().all(|acked| *acked <= durable.log.last_index()));
+        if self.phase < LeaderPhase::Synchronisation {
             return;
         }
         assert_eq!(durable.current_epoch, self.epoch, "leads an epoch that it has not entered");
-        let (end, chain) = self.initial;
+        let (end, chain) = self.initial_history_end;
         assert!(!durable.log.lacks(end, chain), "its epoch does not begin with the history it had");
-        if self.phase == Phase::Broadcast {
+        if self.phase == LeaderPhase::Broadcast {
             assert!(commit >= end, "proposes before the history is delivered");
         } else {
             assert_eq!(end, durable.log.last_index(), "adds to the history before it is established");
@@ -590,14 +616,14 @@ impl Leader {
 }
 
 /// Builds the DIFF, TRUNC or SNAP message that makes a history ending at `last` match the leader's history up to `end`.
-fn plan(durable: &Durable, last: Zxid, end: Index) -> Sync {
+fn build_sync_message(durable: &Durable, last: Zxid, end: Index) -> Sync {
     let base = durable.log.base();
     if let Some(index) = durable.index_of(last).filter(|index| *index <= end) {
         let entries = durable.log.iter_from(index + 1).take((end - index) as usize).copied().collect();
         return Sync { from: last, snapshot: None, keep: last, entries };
     }
     // The last place up to which both may be equal: the other history has no transaction of a later epoch.
-    let shared = durable.last_not_above(last.epoch).min(end);
+    let shared = durable.last_index_up_to_epoch(last.epoch).min(end);
     let seen = shared > base.index || base.index == Index(0) || base.term <= last.epoch;
     match durable.zxid(shared).filter(|keep| seen && *keep < last) {
         Some(keep) => {

@@ -1,7 +1,7 @@
 //! The messages between servers.
 
 use super::Epoch;
-use super::durable::{Snapshot, Summary, Zxid};
+use super::durable::{HistoryPosition, Snapshot, Zxid};
 use super::election::Vote;
 use crate::model::declare::{messages, variants};
 use crate::model::{Command, Entry, Fact, Forge, Forgery, Message as MessageTrait};
@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 /// The state that a server reports in its election notifications.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Stance {
+pub enum ElectionState {
     /// The server is looking for a leader.
     Looking,
     /// The server follows the leader that it voted for.
@@ -30,7 +30,7 @@ variants! {
             /// The vote.
             vote: Vote,
             /// The stance of the sender towards its vote.
-            stance: Stance,
+            stance: ElectionState,
         },
         /// A follower asks for a connection (the paper's CEPOCH).
         FollowerInfo {
@@ -92,7 +92,7 @@ pub enum Body {
     /// The follower has promised the new epoch.
     AckEpoch {
         /// The follower's current epoch and last zxid, which show how up to date its history is.
-        summary: Summary,
+        summary: HistoryPosition,
         /// Whether the reply counts towards the quorum. It is `false` if the follower had already promised this epoch.
         counts: bool,
     },
@@ -125,13 +125,13 @@ pub struct Sync {
 
 messages! {
     impl Message {
-        Self::Notification(Notification { round, vote, stance: Stance::Looking }) =>
+        Self::Notification(Notification { round, vote, stance: ElectionState::Looking }) =>
             Notification "my vote" Plain {
                 epoch: vote.epoch, round, leader: vote.leader, counter: vote.zxid.counter,
             },
         Self::Notification(Notification { round, vote, stance }) =>
             Settled "elected" Plain {
-                epoch: vote.epoch, round, leader: vote.leader, leads: *stance >= Stance::Leading,
+                epoch: vote.epoch, round, leader: vote.leader, leads: *stance >= ElectionState::Leading,
             },
         Self::FollowerInfo(FollowerInfo { accepted }) => FOLLOWERINFO "connect" Plain { epoch: accepted },
         Self::Packet(Packet { epoch, body: Body::NewEpoch, .. }) => NEWEPOCH "new epoch?" Plain { epoch },
@@ -189,20 +189,20 @@ impl MessageTrait for Message {
             // No guarantee depends on an election, so these messages need not wait for the disk. If a crash loses a
             // promise that a follower has reported, the next epoch is merely higher than necessary.
             Self::Notification(_) | Self::FollowerInfo(_) => false,
-            Self::Packet(packet) => packet.body.promises(),
+            Self::Packet(packet) => packet.body.waits_for_disk(),
         }
     }
 
     fn bulk(&self) -> u32 {
         match self {
             Self::Notification(_) | Self::FollowerInfo(_) => 0,
-            Self::Packet(packet) => packet.body.bulk(),
+            Self::Packet(packet) => packet.body.payload_bytes(),
         }
     }
 }
 
 impl Body {
-    const fn promises(&self) -> bool {
+    const fn waits_for_disk(&self) -> bool {
         match self {
             // Each epoch must be proposed only once, even if its leader crashes.
             Self::NewEpoch | Self::AckEpoch { .. } | Self::AckNewLeader | Self::Ack { .. } => true,
@@ -220,7 +220,7 @@ impl Body {
         }
     }
 
-    fn bulk(&self) -> u32 {
+    fn payload_bytes(&self) -> u32 {
         match self {
             Self::Propose { .. } | Self::Inform { .. } | Self::Request(_) => Command::BYTES,
             Self::Sync(sync) => {

@@ -133,11 +133,11 @@ mod tests;
 mod why;
 
 pub use config::Config;
-pub use durable::{Durable, Snapshot, Summary, Write, Zxid};
+pub use durable::{Durable, HistoryPosition, Snapshot, Write, Zxid};
 pub use election::{Looking, Vote};
 pub use follower::Follower;
 pub use leader::Leader;
-pub use messages::{Body, FollowerInfo, Message, Notification, Packet, Stance, Sync};
+pub use messages::{Body, ElectionState, FollowerInfo, Message, Notification, Packet, Sync};
 pub use node::{Role, Zab};
 pub use server::Server;
 pub use spec::{COMMIT, DISCOVER, Flaws, Office, Reads, SPEC, SYNC, Set, Timer};
@@ -147,5 +147,9 @@ pub use crate::model::Term as Epoch;
 
 use crate::model;
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{ElectionState as Stance, HistoryPosition as Summary};
+
 /// The context through which a server sends messages, sets timers and writes to disk while it handles one input.
-type Turn<'a> = model::Turn<'a, Zab>;
+type StepContext<'a> = model::StepContext<'a, Zab>;

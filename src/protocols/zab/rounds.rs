@@ -2,50 +2,55 @@
 //! can group and label their messages.
 
 use super::{COMMIT, DISCOVER, SYNC};
-use crate::model::rounds::{Ending, LogFacts, Needs, RoundKind, RoundTable};
+use crate::model::rounds::{LogIndexArgs, RequiredReplies, RoundEndCondition, RoundKind, RoundTable};
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[
         // Servers change their votes during an election, so it has no single tally.
         RoundKind {
-            subject: &["round"],
+            identifying_args: &["round"],
             is_all_to_all: true,
             ..RoundKind::new(text!("Election, round {round}"), &["Notification"])
         },
         RoundKind {
-            grants: &["ACKEPOCH"],
-            refusals: &["ACKEPOCH-again"],
-            subject: &["epoch"],
-            needs: Needs::Quorum(DISCOVER),
-            opens: &["ChooseEpoch", "ChooseStale"],
-            counts: &["CountPromise"],
-            wins: &["BeginSync"],
-            gives_up: &["Look"],
+            granting_replies: &["ACKEPOCH"],
+            rejections: &["ACKEPOCH-again"],
+            identifying_args: &["epoch"],
+            required_replies: RequiredReplies::Quorum(DISCOVER),
+            round_start_rules: &["ChooseEpoch", "ChooseStale"],
+            vote_counting_rules: &["CountPromise"],
+            quorum_reached_rules: &["BeginSync"],
+            round_abandoned_rules: &["Look"],
             ..RoundKind::new(text!("New epoch {epoch}"), &["NEWEPOCH"])
         },
         RoundKind {
-            grants: &["ACK-NEWLEADER"],
-            subject: &["epoch"],
-            needs: Needs::Quorum(SYNC),
-            opens: &["BeginSync"],
-            counts: &["CountHistory"],
-            wins: &["Establish"],
-            gives_up: &["Look"],
+            granting_replies: &["ACK-NEWLEADER"],
+            identifying_args: &["epoch"],
+            required_replies: RequiredReplies::Quorum(SYNC),
+            round_start_rules: &["BeginSync"],
+            vote_counting_rules: &["CountHistory"],
+            quorum_reached_rules: &["Establish"],
+            round_abandoned_rules: &["Look"],
             ..RoundKind::new(text!("Synchronise, epoch {epoch}"), &["NEWLEADER", "DIFF", "TRUNC", "SNAP"])
         },
         RoundKind {
-            grants: &["ACK"],
-            subject: &["epoch"],
-            log: Some(LogFacts { first: ("counter", 0), count: "", index: &["counter"], wins_earlier: true }),
-            needs: Needs::Quorum(COMMIT),
-            opens: &["Propose", "ProposeFor"],
-            counts: &["CountAck", "CountHistory"],
-            wins: &["Commit", "CommitSome"],
-            ends_with: Ending::Epoch,
+            granting_replies: &["ACK"],
+            identifying_args: &["epoch"],
+            log_args: Some(LogIndexArgs {
+                first_entry_arg: ("counter", 0),
+                entry_count_arg: "",
+                reply_index_args: &["counter"],
+                completes_earlier_indices: true,
+            }),
+            required_replies: RequiredReplies::Quorum(COMMIT),
+            round_start_rules: &["Propose", "ProposeFor"],
+            vote_counting_rules: &["CountAck", "CountHistory"],
+            quorum_reached_rules: &["Commit", "CommitSome"],
+            end_condition: RoundEndCondition::EpochChange,
             ..RoundKind::new(text!("Propose {entry}, epoch {epoch}"), &["PROPOSE"])
         },
     ],
-    notes: &[
+    rule_notes: &[
         (&["LoseLeader"], text!("times out")),
         (&["Elected"], text!("elected with {weight} votes")),
         (&["GiveUp", "GiveUpEarly", "Outranked"], text!("steps down")),

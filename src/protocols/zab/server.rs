@@ -1,6 +1,6 @@
 //! The state that a server has in every role, with its methods.
 
-use super::{Config, Durable, Notification, Stance, Turn, Vote, Why, Write};
+use super::{Config, Durable, ElectionState, Notification, StepContext, Vote, Why, Write};
 use crate::machines::Machine;
 use crate::model::{Index, NodeId, NodeSet, RequestId};
 use std::collections::BTreeSet;
@@ -10,17 +10,17 @@ use std::collections::BTreeSet;
 pub struct Server {
     pub(super) me: NodeId,
     /// Whether the server has zero weight, and therefore receives transactions without voting.
-    pub(super) observer: bool,
+    pub(super) is_observer: bool,
     pub(super) durable: Durable,
     /// The server's latest election round, which ZooKeeper calls the logical clock.
-    pub(super) clock: u32,
+    pub(super) election_round: u32,
     /// The server's vote in the latest election round.
     pub(super) vote: Vote,
     /// The index of the last delivered transaction.
-    pub(super) commit: Index,
+    pub(super) commit_index: Index,
     pub(super) machine: Machine,
     /// The client requests that this server has received and not yet replied to.
-    pub(super) asked: BTreeSet<RequestId>,
+    pub(super) pending_requests: BTreeSet<RequestId>,
 }
 
 impl Server {
@@ -30,49 +30,52 @@ impl Server {
     }
 
     /// The notification that tells other servers this server's vote.
-    pub(super) const fn notification(&self, stance: Stance) -> Notification {
-        Notification { round: self.clock, vote: self.vote, stance }
+    pub(super) const fn notification(&self, stance: ElectionState) -> Notification {
+        Notification { round: self.election_round, vote: self.vote, stance }
     }
 
     /// Sends this server's vote to all other voters during an election.
-    pub(super) fn notify_all(&self, turn: &mut Turn<'_>) {
-        for to in turn.config.voters.minus(NodeSet::only(self.me)).iter() {
-            turn.send(to, self.notification(Stance::Looking));
+    pub(super) fn broadcast_vote(&self, ctx: &mut StepContext<'_>) {
+        for to in ctx.config.voters.minus(NodeSet::only(self.me)).iter() {
+            ctx.send(to, self.notification(ElectionState::Looking));
         }
     }
 
     /// Delivers the history up to an index, in order, and answers the clients that have asked here.
-    pub(super) fn deliver_up_to(&mut self, turn: &mut Turn<'_>, index: Index) {
-        for index in (self.commit + 1).through(index) {
+    pub(super) fn deliver_up_to(&mut self, ctx: &mut StepContext<'_>, index: Index) {
+        for index in (self.commit_index + 1).through(index) {
             let Some(entry) = self.durable.log.get(index).copied() else { break };
             let outcome = self.machine.apply(&entry.command);
-            turn.decide(index, entry);
-            self.commit = index;
-            if self.asked.remove(&entry.command.request) {
-                turn.reply(entry.command.request, outcome);
+            ctx.decide(index, entry);
+            self.commit_index = index;
+            if self.pending_requests.remove(&entry.command.request) {
+                ctx.reply(entry.command.request, outcome);
             }
         }
     }
 
     /// Replaces the delivered part of the history by a snapshot, if it has become long.
-    pub(super) fn maybe_compact(&mut self, turn: &mut Turn<'_>) {
-        let (most, long) = (turn.config.set.snapshot, self.commit - self.durable.log.base().index);
+    pub(super) fn maybe_compact(&mut self, ctx: &mut StepContext<'_>) {
+        let (most, long) = (ctx.config.set.snapshot, self.commit_index - self.durable.log.base().index);
         if most > 0
             && long >= most
-            && let Some(snapshot) = self.durable.snapshot_at(self.commit, &self.machine)
+            && let Some(snapshot) = self.durable.snapshot_at(self.commit_index, &self.machine)
         {
-            turn.because(Why::Compact { epoch: snapshot.base.term, counter: snapshot.counter, long });
-            turn.persist(&mut self.durable, Write::Compact(snapshot));
+            ctx.because(Why::Compact { epoch: snapshot.base.term, counter: snapshot.counter, long });
+            ctx.persist(&mut self.durable, Write::Compact(snapshot));
         }
     }
 
     /// Checks conditions that must hold for a server in every role.
-    pub(super) fn invariants(&self, config: &Config) {
-        let Self { durable, commit, .. } = self;
+    pub(super) fn assert_invariants(&self, config: &Config) {
+        let Self { durable, commit_index, .. } = self;
         let log = &durable.log;
-        assert_eq!(self.observer, config.observes(self.me));
+        assert_eq!(self.is_observer, config.is_observer(self.me));
         // Invariant 5 of §VI-B.
-        assert!(*commit <= log.last_index() && *commit >= log.base().index, "delivers what it lacks");
+        assert!(
+            *commit_index <= log.last_index() && *commit_index >= log.base().index,
+            "delivers what it lacks"
+        );
         assert!(durable.current_epoch <= durable.accepted_epoch, "in an epoch that it has not promised");
         // (1): a history that the server has just taken over may contain transactions of the epoch that it
         // enters next.

@@ -1,9 +1,9 @@
 //! The static description of Zab: its phases, roles, timers and settings, with their display names.
 
 use super::{Message, Why};
-use crate::machines::{MACHINE, Offered};
+use crate::machines::{MACHINE, MachineChoice};
 use crate::model::declare::{choices, flaws, number, phases, range, roles, settings, span, timers};
-use crate::model::{ArgKind, Epoch, MeetRule, Source, Span, SpanRange, Spec};
+use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, Span, SpanRange, Spec};
 
 /// The static description of Zab.
 pub const SPEC: Spec = Spec {
@@ -15,26 +15,26 @@ pub const SPEC: Spec = Spec {
          in order. A new primary first copies its history to a quorum."
     ),
     sources: &[
-        Source {
+        Citation {
             by: "F. Junqueira, B. Reed, M. Serafini",
             title: "Zab: High-performance broadcast for primary-backup systems, DSN",
             year: 2011,
         },
-        Source {
+        Citation {
             by: "B. Reed, F. Junqueira",
             title: "A simple totally ordered broadcast protocol, LADIS",
             year: 2008,
         },
     ],
-    epoch: Epoch { name: text!("epoch", "epoch"), kind: ArgKind::Number },
+    epoch: EpochSpec { name: text!("epoch", "epoch"), kind: ArgKind::Number },
     phases: PHASES,
     must_meet: &[
-        MeetRule {
+        OverlapRequirement {
             a: DISCOVER,
             b: DISCOVER,
             why: text!("apart.discover-discover", "two leaders can start the same epoch"),
         },
-        MeetRule {
+        OverlapRequirement {
             a: DISCOVER,
             b: SYNC,
             why: text!(
@@ -42,7 +42,7 @@ pub const SPEC: Spec = Spec {
                 "a new leader can be missing the initial history of an earlier epoch"
             ),
         },
-        MeetRule {
+        OverlapRequirement {
             a: DISCOVER,
             b: COMMIT,
             why: text!("apart.discover-commit", "a new leader can be missing committed transactions"),
@@ -117,7 +117,7 @@ settings! {
         /// Whether reads are ordered like writes or served locally, as in ZooKeeper. Local reads can be
         /// stale.
         reads: Reads = ("reads", "Reads", Switch, Reads::KIND),
-        machine: Offered = (MACHINE),
+        machine: MachineChoice = (MACHINE),
         /// The number of transactions that a server delivers before it takes a snapshot. Use 0 to disable
         /// snapshots.
         snapshot: u32 = ("snapshot", "Snapshot after", Switch, number(0..=10_000, 0)),

@@ -6,7 +6,7 @@ pub(crate) fn quoted(text: &str) -> String {
 }
 
 /// Formats a number or text as a CSV cell, which is [`quoted`] only if necessary.
-pub(crate) fn cell(text: &str) -> String {
+pub(crate) fn escape_cell(text: &str) -> String {
     let is_number = text.trim_start_matches('-').bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     // Some spreadsheets also separate cells at semicolons and tabs.
     let is_plain = is_number || !is_formula(text) && !text.contains([',', '"', '\n', '\r', ';', '\t']);
@@ -34,7 +34,7 @@ mod tests {
             ("-1+A1", r#""'-1+A1""#),
             (" @A1", r#""' @A1""#),
         ] {
-            assert_eq!(cell(text), written);
+            assert_eq!(escape_cell(text), written);
         }
     }
 }

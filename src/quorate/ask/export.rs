@@ -2,7 +2,7 @@
 
 use super::{csv, event};
 use crate::model::{ClientId, Lang, Spec};
-use crate::sim::{Detail, Kind, Record, Trace};
+use crate::sim::{Record, RecordDetail, RecordKind, Trace};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
@@ -19,10 +19,10 @@ pub enum Format {
     ShiViz,
 }
 
-const HEADS: &str = "ms,event,kind,node,peer,name,line\n";
+const CSV_HEADER: &str = "ms,event,kind,node,peer,name,line\n";
 
 /// The first line of a ShiViz log, which is the regular expression that ShiViz uses to parse the rest.
-const EXPRESSION: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
+const SHIVIZ_HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
 
 impl Format {
     /// All formats with their names and file extensions.
@@ -39,103 +39,119 @@ impl Format {
 pub struct Export {
     format: Format,
     lang: Lang,
-    next: usize,
-    clocks: Clocks,
+    next_record: usize,
+    clocks: VectorClocks,
 }
 
 impl Export {
     /// Starts an export. `lang` is the language of the explanations in the JSON format.
     #[must_use]
     pub fn new(format: Format, lang: Lang) -> Self {
-        Self { format, lang, next: 0, clocks: Clocks::default() }
+        Self { format, lang, next_record: 0, clocks: VectorClocks::default() }
     }
 
     /// Appends the next records, up to the given number. Returns whether there are more.
-    pub fn write(&mut self, trace: &Trace, spec: &Spec, most: usize, out: &mut String) -> bool {
+    pub fn write(&mut self, trace: &Trace, spec: &Spec, records_max: usize, out: &mut String) -> bool {
         match self.format {
-            Format::Csv if self.next == 0 => out.push_str(HEADS),
-            Format::ShiViz if self.next == 0 => out.push_str(EXPRESSION),
+            Format::Csv if self.next_record == 0 => out.push_str(CSV_HEADER),
+            Format::ShiViz if self.next_record == 0 => out.push_str(SHIVIZ_HEADER),
             Format::Text | Format::Json | Format::Csv | Format::ShiViz => {}
         }
         let records = trace.records();
-        let until = self.next.saturating_add(most).min(records.len());
-        for (place, record) in records.iter().enumerate().take(until).skip(self.next) {
+        let until = self.next_record.saturating_add(records_max).min(records.len());
+        for (index, record) in records.iter().enumerate().take(until).skip(self.next_record) {
             // Writing to a String cannot fail.
             let _ = match self.format {
                 Format::Text => writeln!(out, "{}", trace.line(record, spec)),
                 Format::Json => {
-                    writeln!(out, "{}", event::object(trace, trace.event_of(place), record, spec, self.lang))
+                    writeln!(
+                        out,
+                        "{}",
+                        event::record_to_json(trace, trace.event_of(index), record, spec, self.lang)
+                    )
                 }
-                Format::Csv => writeln!(out, "{}", row(trace, place, spec)),
+                Format::Csv => writeln!(out, "{}", format_csv_row(trace, index, spec)),
                 Format::ShiViz => {
-                    let clock = self.clocks.tick(place, record);
+                    let clock = self.clocks.tick(index, record);
                     writeln!(out, "{clock}\n{}", trace.line(record, spec))
                 }
             };
         }
-        self.next = until;
+        self.next_record = until;
         until < records.len()
     }
 }
 
 /// Formats the trace record at `index` as a CSV row.
-fn row(trace: &Trace, place: usize, spec: &Spec) -> String {
-    let record = &trace.records()[place];
+fn format_csv_row(trace: &Trace, index: usize, spec: &Spec) -> String {
+    let record = &trace.records()[index];
     let name = match record.detail() {
-        Detail::Send { .. } | Detail::Arrive { .. } | Detail::Vanish { .. } => {
+        RecordDetail::Send { .. } | RecordDetail::Arrive { .. } | RecordDetail::Vanish { .. } => {
             let message = trace.message(record, spec);
             message.and_then(|name| spec.messages.get(usize::from(name.kind))).map(|word| word.name)
         }
-        Detail::Because { rule } => spec.rules.get(usize::from(rule.code)).map(|rule| rule.name),
-        Detail::Timer { timer } | Detail::Hand { timer, .. } => {
+        RecordDetail::Because { rule } => spec.rules.get(usize::from(rule.code)).map(|rule| rule.name),
+        RecordDetail::Timer { timer } | RecordDetail::Hand { timer, .. } => {
             spec.timers.get(usize::from(timer)).map(|timer| timer.name)
         }
-        Detail::Role { role, .. } => spec.roles.get(usize::from(role)).map(|role| role.id),
-        Detail::Decide { .. } | Detail::Written | Detail::Level { .. } => None,
-        Detail::Boot | Detail::Crash { .. } | Detail::Pause | Detail::Resume => None,
-        Detail::Call { .. } | Detail::Return { .. } => None,
-        Detail::LostRequest { .. } | Detail::LostAnswer { .. } => None,
-        Detail::Fault { .. } | Detail::Change { .. } => None,
+        RecordDetail::Role { role, .. } => spec.roles.get(usize::from(role)).map(|role| role.id),
+        RecordDetail::Decide { .. } | RecordDetail::Written | RecordDetail::Level { .. } => None,
+        RecordDetail::Boot | RecordDetail::Crash { .. } | RecordDetail::Pause | RecordDetail::Resume => None,
+        RecordDetail::Call { .. } | RecordDetail::Return { .. } => None,
+        RecordDetail::LostRequest { .. } | RecordDetail::LostAnswer { .. } => None,
+        RecordDetail::Fault { .. } | RecordDetail::Change { .. } => None,
     };
     let peer = if record.peer == record.node { String::new() } else { record.peer.to_string() };
-    let (at, event, kind) = (record.at(), trace.event_of(place), record.kind.name());
-    let (name, line) = (csv::cell(name.unwrap_or_default()), csv::quoted(&trace.line(record, spec)));
+    let (at, event, kind) = (record.at(), trace.event_of(index), record.kind.name());
+    let (name, line) = (csv::escape_cell(name.unwrap_or_default()), csv::quoted(&trace.line(record, spec)));
     format!("{at},{event},{kind},{},{peer},{name},{line}", record.node)
 }
 
 /// The number of known events of each host, keyed by host name.
-type Clock = BTreeMap<String, u32>;
+type VectorClock = BTreeMap<String, u32>;
 
 /// The vector clocks of all hosts.
 #[derive(Debug, Default)]
-struct Clocks {
-    hosts: BTreeMap<String, Clock>,
+struct VectorClocks {
+    hosts: BTreeMap<String, VectorClock>,
     /// The clocks of in-flight messages, keyed by the index of their send record.
-    sent: BTreeMap<usize, Clock>,
+    in_flight: BTreeMap<usize, VectorClock>,
 }
 
-impl Clocks {
+impl VectorClocks {
     /// Advances the clocks for an event, and returns its host and clock in ShiViz's format: `S1 {"S1":2,"S3":5}`.
-    fn tick(&mut self, place: usize, record: &Record) -> String {
+    fn tick(&mut self, index: usize, record: &Record) -> String {
         let (kind, node) = (record.kind, record.node.to_string());
-        let host = host(record);
+        let host = host_name(record);
         let learnt = match kind {
-            Kind::Arrive | Kind::Vanish => record.sent().and_then(|sent| self.sent.remove(&sent)),
-            Kind::Return => self.hosts.get(&node).cloned(),
-            Kind::Send | Kind::Call | Kind::Unheard | Kind::Timer | Kind::Because | Kind::Role => None,
-            Kind::Decide | Kind::Written | Kind::Boot | Kind::Crash | Kind::Pause | Kind::Resume => None,
-            Kind::Fault | Kind::Change | Kind::Hand | Kind::Level => None,
+            RecordKind::Arrive | RecordKind::Vanish => {
+                record.sent().and_then(|sent| self.in_flight.remove(&sent))
+            }
+            RecordKind::Return => self.hosts.get(&node).cloned(),
+            RecordKind::Send
+            | RecordKind::Call
+            | RecordKind::Unheard
+            | RecordKind::Timer
+            | RecordKind::Because
+            | RecordKind::Role => None,
+            RecordKind::Decide
+            | RecordKind::Written
+            | RecordKind::Boot
+            | RecordKind::Crash
+            | RecordKind::Pause
+            | RecordKind::Resume => None,
+            RecordKind::Fault | RecordKind::Change | RecordKind::Hand | RecordKind::Level => None,
         };
         let own = self.hosts.entry(host.clone()).or_default();
         // A lost message does not pass on its sender's clock.
-        merge(own, &learnt.filter(|_| kind != Kind::Vanish).unwrap_or_default());
+        merge(own, &learnt.filter(|_| kind != RecordKind::Vanish).unwrap_or_default());
         *own.entry(host.clone()).or_default() += 1;
         let clock = own.clone();
         let entries: Vec<_> = clock.iter().map(|(host, count)| format!("\"{host}\":{count}")).collect();
         let text = format!("{host} {{{}}}", entries.join(","));
-        if kind == Kind::Send {
-            self.sent.insert(place, clock);
-        } else if kind == Kind::Call {
+        if kind == RecordKind::Send {
+            self.in_flight.insert(index, clock);
+        } else if kind == RecordKind::Call {
             // The node receives the client's request in the same event.
             merge(self.hosts.entry(node).or_default(), &clock);
         }
@@ -144,30 +160,34 @@ impl Clocks {
 }
 
 /// Returns the ShiViz host of an event: a node, a client, or `world` for faults and configuration changes.
-fn host(record: &Record) -> String {
+fn host_name(record: &Record) -> String {
     let client = |id: ClientId| format!("c{}", id.0 + 1);
     match record.detail() {
-        Detail::Call { command, .. } | Detail::LostRequest { command, .. } => client(command.request.client),
-        Detail::Return { request, .. } | Detail::LostAnswer { request, .. } => client(request.client),
-        Detail::Fault { .. } | Detail::Change { .. } => "world".to_owned(),
-        Detail::Send { .. }
-        | Detail::Arrive { .. }
-        | Detail::Vanish { .. }
-        | Detail::Timer { .. }
-        | Detail::Because { .. }
-        | Detail::Role { .. }
-        | Detail::Decide { .. }
-        | Detail::Written
-        | Detail::Boot
-        | Detail::Crash { .. }
-        | Detail::Pause
-        | Detail::Resume
-        | Detail::Hand { .. }
-        | Detail::Level { .. } => record.node.to_string(),
+        RecordDetail::Call { command, .. } | RecordDetail::LostRequest { command, .. } => {
+            client(command.request.client)
+        }
+        RecordDetail::Return { request, .. } | RecordDetail::LostAnswer { request, .. } => {
+            client(request.client)
+        }
+        RecordDetail::Fault { .. } | RecordDetail::Change { .. } => "world".to_owned(),
+        RecordDetail::Send { .. }
+        | RecordDetail::Arrive { .. }
+        | RecordDetail::Vanish { .. }
+        | RecordDetail::Timer { .. }
+        | RecordDetail::Because { .. }
+        | RecordDetail::Role { .. }
+        | RecordDetail::Decide { .. }
+        | RecordDetail::Written
+        | RecordDetail::Boot
+        | RecordDetail::Crash { .. }
+        | RecordDetail::Pause
+        | RecordDetail::Resume
+        | RecordDetail::Hand { .. }
+        | RecordDetail::Level { .. } => record.node.to_string(),
     }
 }
 
-fn merge(own: &mut Clock, other: &Clock) {
+fn merge(own: &mut VectorClock, other: &VectorClock) {
     for (host, count) in other {
         let known = own.entry(host.clone()).or_default();
         *known = (*known).max(*count);
@@ -179,10 +199,10 @@ mod tests {
     use super::*;
     use crate::ask::{Run, scenario};
 
-    fn written(format: Format, most: usize) -> (Run, String) {
+    fn written(format: Format, records_max: usize) -> (Run, String) {
         let run = Run::of(&scenario("raft/leader-crash").expect("a scenario"));
         let (mut export, mut out) = (Export::new(format, Lang::En), String::new());
-        while export.write(run.cluster.trace(), run.cluster.spec(), most, &mut out) {}
+        while export.write(run.cluster.trace(), run.cluster.spec(), records_max, &mut out) {}
         (run, out)
     }
 
@@ -228,11 +248,11 @@ mod tests {
             assert_eq!(clock[*host], own[host], "{host}");
         }
         let mut arrivals = 0;
-        for (place, record) in run.cluster.trace().records().iter().enumerate() {
-            if let Detail::Arrive { sent } = record.detail() {
+        for (index, record) in run.cluster.trace().records().iter().enumerate() {
+            if let RecordDetail::Arrive { sent } = record.detail() {
                 arrivals += 1;
                 let sent = &clocks[sent].1;
-                assert!(sent.iter().all(|(host, count)| clocks[place].1[host] >= *count), "{}", lines[place]);
+                assert!(sent.iter().all(|(host, count)| clocks[index].1[host] >= *count), "{}", lines[index]);
             }
         }
         assert!(arrivals > 100);

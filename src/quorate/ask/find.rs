@@ -1,65 +1,68 @@
 //! Searches for a counterexample, shrinks it and reports the result as JSON.
 
-use super::job::{Job, OF_CALLER, SLICE, Work, shard};
-use super::{Place, Wrong, choice, flag, lang, parse, simulated};
+use super::job::{CALLER_HANDLED_OPTIONS, IncrementalJob, Job, WORK_PER_SLICE, read_shard_option};
+use super::{
+    ApiError, JsonCursor, parse, parse_simulated_scenario, read_choice_option, read_flag_option,
+    read_lang_option,
+};
 use crate::model::{Fingerprint, Lang, NodeSet, PropertyKind};
-use crate::scenario::{Scenario, Words, seed, to_json, to_link};
-use crate::search::{Finder, Found, Options, Search, Shard, Shrinker, interesting};
-use crate::sim::{Cluster, Progress};
+use crate::scenario::{LocalizedText, Scenario, read_seed, to_json, to_link};
+use crate::search::{FailingSchedule, Finder, FinderStatus, Options, Shard, Shrinker, count_notable_events};
+use crate::sim::{Progress, SimulatedRun};
 use serde_json::{Value, json};
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
 /// The number of fault schedules that a counterexample search tries if no limit is given.
-const SCHEDULES: u64 = 20_000;
+const DEFAULT_SCHEDULE_LIMIT: u64 = 20_000;
 /// The largest schedule count that a JavaScript number can represent exactly.
 const SCHEDULES_MAX: i64 = 1 << 53;
 /// The maximum search time in seconds, chosen so that the clock cannot overflow.
 pub(crate) const SECONDS_MAX: f64 = 1e9;
 
 /// The options of `quorate find`, which say what to search for and for how long.
-pub(crate) struct Query {
+pub(crate) struct FindOptions {
     pub seconds: Option<f64>,
     pub schedules: Option<u64>,
     pub shard: Shard,
     pub seed: u64,
     pub property: Option<&'static str>,
-    pub promised: bool,
+    pub guaranteed_properties_only: bool,
     pub shrink: bool,
     pub lang: Lang,
 }
 
 /// A job that searches for a counterexample and then shrinks it.
-pub(crate) struct Finding {
-    query: Query,
+pub(crate) struct FindJob {
+    query: FindOptions,
     /// A hash that identifies the reports that belong to the same search.
     fingerprint: u64,
     /// The maximum number of schedules to try.
-    limit: Option<u64>,
+    schedules_max: Option<u64>,
     finder: Finder,
     /// The time spent searching, excluding shrinking.
-    spent: Duration,
-    stage: Stage,
+    search_time: Duration,
+    phase: FindJobPhase,
 }
 
-enum Stage {
+enum FindJobPhase {
     Searching,
     Shrinking(Box<Shrinker>),
     /// A counterexample that was not shrunk is being rerun to count its notable events.
-    Replaying(Box<Found>, Box<dyn Cluster>),
+    Replaying(Box<FailingSchedule>, Box<dyn SimulatedRun>),
     /// The search has finished. Holds the counterexample, if any, and the number of notable events that lead up to
     /// its violation.
-    Done(Option<(Box<Found>, u32)>),
+    Done(Option<(Box<FailingSchedule>, u32)>),
 }
 
 /// Returns the IDs of the flaws that a search can enable.
-pub(crate) fn flaws(scenario: &Scenario) -> Vec<&'static str> {
+pub(crate) fn flaw_ids(scenario: &Scenario) -> Vec<&'static str> {
     scenario.spec().flaws.iter().map(|flaw| flaw.id).collect()
 }
 
 /// Returns the IDs of the properties that a search can try to violate.
-pub(crate) fn properties(scenario: &Scenario) -> Vec<&'static str> {
-    let words = scenario.entry.words().into_iter();
+pub(crate) fn safety_property_ids(scenario: &Scenario) -> Vec<&'static str> {
+    let words = scenario.entry.property_specs().into_iter();
     words.filter(|(kind, _)| *kind == PropertyKind::Always).map(|(_, word)| word.id).collect()
 }
 
@@ -70,63 +73,71 @@ pub(crate) fn properties(scenario: &Scenario) -> Vec<&'static str> {
 ///
 /// # Errors
 /// Fails if the text is not a scenario, or if an option is unknown or invalid.
-pub fn find(text: &str, options: &str) -> Result<Job, Wrong> {
-    let (mut scenario, _) = simulated(text)?;
+pub fn find(text: &str, options: &str) -> Result<Job, ApiError> {
+    let (mut scenario, _) = parse_simulated_scenario(text)?;
     let options = parse(options)?;
     let own = ["seconds", "schedules", "shard", "seed", "flaws", "property", "promised", "shrink", "lang"];
-    let options = Place::named("options", &options).fields(&[&own[..], &OF_CALLER].concat())?;
-    let (flaws, properties) = (flaws(&scenario), properties(&scenario));
+    let options = JsonCursor::with_path("options", &options)
+        .read_fields(&[&own[..], &CALLER_HANDLED_OPTIONS].concat())?;
+    let (flaws, properties) = (flaw_ids(&scenario), safety_property_ids(&scenario));
     if let Some(list) = options.get("flaws") {
-        for place in list.items(0, flaws.len().max(1))? {
-            scenario.settings.set_flaw(flaws[place.choice(&flaws)?], true);
+        for place in list.read_list(0, flaws.len().max(1))? {
+            scenario.settings.set_flaw(flaws[place.read_choice(&flaws)?], true);
         }
     }
-    let schedules = options.get("schedules").map(|place| place.whole(0, SCHEDULES_MAX)).transpose()?;
-    let query = Query {
-        seconds: options.get("seconds").map(|place| place.decimal(0.0, SECONDS_MAX)).transpose()?,
+    let schedules = options.get("schedules").map(|place| place.read_integer(0, SCHEDULES_MAX)).transpose()?;
+    let query = FindOptions {
+        seconds: options.get("seconds").map(|place| place.read_decimal(0.0, SECONDS_MAX)).transpose()?,
         schedules: schedules.map(i64::unsigned_abs),
-        shard: shard(&options)?,
-        seed: options.get("seed").map_or(Ok(0), |place| seed(&place))?,
-        property: choice(&options, "property", &properties)?.map(|place| properties[place]),
-        promised: flag(&options, "promised")?.unwrap_or(false),
-        shrink: flag(&options, "shrink")?.unwrap_or(true),
-        lang: lang(&options)?,
+        shard: read_shard_option(&options)?,
+        seed: options.get("seed").map_or(Ok(0), |place| read_seed(&place))?,
+        property: read_choice_option(&options, "property", &properties)?.map(|place| properties[place]),
+        guaranteed_properties_only: read_flag_option(&options, "promised")?.unwrap_or(false),
+        shrink: read_flag_option(&options, "shrink")?.unwrap_or(true),
+        lang: read_lang_option(&options)?,
     };
-    if query.promised && query.property.is_some() {
-        let expected = Words::only(Lang::En, "omitted when `property` is set");
-        return Err(options.need("promised").refuse(expected).into());
+    if query.guaranteed_properties_only && query.property.is_some() {
+        let expected = LocalizedText::only(Lang::En, "omitted when `property` is set");
+        return Err(options.required("promised").error(expected).into());
     }
-    Ok(Job(Box::new(Finding::new(&scenario, query))))
+    Ok(Job(Box::new(FindJob::new(&scenario, query))))
 }
 
-impl Finding {
-    pub(crate) fn new(scenario: &Scenario, query: Query) -> Self {
-        let limit = query.schedules.or(query.seconds.is_none().then_some(SCHEDULES));
+impl FindJob {
+    pub(crate) fn new(scenario: &Scenario, query: FindOptions) -> Self {
+        let schedules_max = query.schedules.or(query.seconds.is_none().then_some(DEFAULT_SCHEDULE_LIMIT));
         let options = Options {
             seed: query.seed,
             shard: query.shard,
-            schedules: limit,
+            schedules: schedules_max,
             property: query.property,
-            promised_only: query.promised,
+            promised_only: query.guaranteed_properties_only,
         };
         let mut fingerprint = Fingerprint::after(0);
-        (to_json(scenario), query.property, query.promised).hash(&mut fingerprint);
+        (to_json(scenario), query.property, query.guaranteed_properties_only).hash(&mut fingerprint);
         let (fingerprint, finder) = (fingerprint.finish(), Finder::new(scenario, options));
-        Self { query, fingerprint, limit, finder, spent: Duration::ZERO, stage: Stage::Searching }
+        Self {
+            query,
+            fingerprint,
+            schedules_max,
+            finder,
+            search_time: Duration::ZERO,
+            phase: FindJobPhase::Searching,
+        }
     }
 
     /// Searches for about `work` units of work, and returns whether the search is still running. `elapsed` returns
     /// the time since the search began.
     pub(crate) fn search(&mut self, work: u32, elapsed: impl FnOnce() -> Duration) -> bool {
-        let is_running = self.finder.advance(work) == Search::Running;
-        self.spent = elapsed();
-        if is_running && self.query.seconds.is_none_or(|most| self.spent.as_secs_f64() < most) {
+        let is_running = self.finder.advance(work) == FinderStatus::Running;
+        self.search_time = elapsed();
+        if is_running && self.query.seconds.is_none_or(|most| self.search_time.as_secs_f64() < most) {
             return true;
         }
-        self.stage = match self.finder.found() {
-            None => Stage::Done(None),
-            Some(found) if self.query.shrink => Stage::Shrinking(Box::new(Shrinker::new(found))),
-            Some(found) => replaying(found),
+        self.phase = match self.finder.found() {
+            None => FindJobPhase::Done(None),
+            Some(found) if self.query.shrink => FindJobPhase::Shrinking(Box::new(Shrinker::new(found))),
+            Some(found) => start_replay(found),
         };
         false
     }
@@ -134,24 +145,24 @@ impl Finding {
     /// Shrinks or replays the counterexample for about `work` units of work. Returns `false` if nothing was left to do.
     pub(crate) fn simplify(&mut self, work: u32) -> bool {
         let Some(first) = self.finder.found() else { return false };
-        match &mut self.stage {
-            Stage::Searching | Stage::Done(_) => return false,
-            Stage::Shrinking(shrinker) => {
+        match &mut self.phase {
+            FindJobPhase::Searching | FindJobPhase::Done(_) => return false,
+            FindJobPhase::Shrinking(shrinker) => {
                 if !self.query.shrink || shrinker.advance(work) {
-                    self.stage = shrinker.shrunk().map_or_else(
-                        || replaying(first),
+                    self.phase = shrinker.shrunk().map_or_else(
+                        || start_replay(first),
                         |small| {
                             let (scenario, violation) = (small.scenario, small.violation);
-                            let found = Found { scenario, violation, schedule: first.schedule };
-                            Stage::Done(Some((Box::new(found), small.interesting)))
+                            let found = FailingSchedule { scenario, violation, schedule: first.schedule };
+                            FindJobPhase::Done(Some((Box::new(found), small.interesting)))
                         },
                     );
                 }
             }
-            Stage::Replaying(found, run) => {
+            FindJobPhase::Replaying(found, run) => {
                 if run.advance(work) != Progress::Running {
-                    let count = interesting(&**run, found.violation.event);
-                    self.stage = Stage::Done(Some((found.clone(), count)));
+                    let count = count_notable_events(&**run, found.violation.event);
+                    self.phase = FindJobPhase::Done(Some((found.clone(), count)));
                 }
             }
         }
@@ -170,43 +181,43 @@ impl Finding {
     }
 
     /// Returns the counterexample to report, with its number of notable events.
-    pub(crate) fn failure(&self) -> Option<(&Found, u32)> {
-        let Stage::Done(Some((found, interesting))) = &self.stage else { return None };
+    pub(crate) fn counterexample(&self) -> Option<(&FailingSchedule, u32)> {
+        let FindJobPhase::Done(Some((found, interesting))) = &self.phase else { return None };
         Some((found, *interesting))
     }
 
     pub(crate) fn report(&self) -> Value {
         let Self { query, finder, .. } = self;
-        let (spent, coverage) = (self.spent.as_secs_f64(), finder.coverage());
-        let never: Vec<&str> = coverage.never().map(|rule| rule.name).collect();
+        let (spent, coverage) = (self.search_time.as_secs_f64(), finder.coverage());
+        let never: Vec<&str> = coverage.unfired_rules().map(|rule| rule.name).collect();
         json!({
             "tried": finder.tried(),
             "undecided": finder.undecided(),
-            "unchecked": super::sweep::Unchecked::all(finder.unchecked()),
+            "unchecked": super::sweep::SkippedCheck::from_checks(finder.skipped_checks()),
             "seconds": (spent * 1e3).round() / 1e3,
             "per_second": (finder.tried() as f64 / spent.max(1e-6)).round(),
             "search": format!("{:016x}", self.fingerprint),
             "seed": query.seed,
-            "shard": format!("{}/{}", query.shard.index, query.shard.of),
+            "shard": format!("{}/{}", query.shard.index, query.shard.count),
             "coverage": { "rules": coverage.rules(), "fired": coverage.fired(), "never": never },
-            "found": self.failure().map(|(found, interesting)| failure(found, interesting, query.lang)),
+            "found": self.counterexample().map(|(found, interesting)| counterexample_to_json(found, interesting, query.lang)),
         })
     }
 }
 
-impl Work for Finding {
-    fn advance(&mut self, elapsed: Duration) -> Result<bool, Wrong> {
-        if matches!(self.stage, Stage::Searching) {
-            self.search(SLICE, || elapsed);
+impl IncrementalJob for FindJob {
+    fn advance(&mut self, elapsed: Duration) -> Result<bool, ApiError> {
+        if matches!(self.phase, FindJobPhase::Searching) {
+            self.search(WORK_PER_SLICE, || elapsed);
         } else {
-            self.simplify(SLICE);
+            self.simplify(WORK_PER_SLICE);
         }
-        Ok(!matches!(self.stage, Stage::Done(_)))
+        Ok(!matches!(self.phase, FindJobPhase::Done(_)))
     }
 
     fn progress(&self) -> Value {
-        let simplifying = matches!(self.stage, Stage::Shrinking(_));
-        json!({ "tried": self.finder.tried(), "schedules": self.limit, "simplifying": simplifying })
+        let simplifying = matches!(self.phase, FindJobPhase::Shrinking(_));
+        json!({ "tried": self.finder.tried(), "schedules": self.schedules_max, "simplifying": simplifying })
     }
 
     fn answer(self: Box<Self>) -> Value {
@@ -214,13 +225,17 @@ impl Work for Finding {
     }
 }
 
-fn replaying(found: &Found) -> Stage {
-    let found = found.retold();
+fn start_replay(found: &FailingSchedule) -> FindJobPhase {
+    let found = found.with_description();
     let run = found.scenario.run();
-    Stage::Replaying(Box::new(found), run)
+    FindJobPhase::Replaying(Box::new(found), run)
 }
 
-fn failure(Found { schedule, scenario, violation }: &Found, interesting: u32, lang: Lang) -> Value {
+fn counterexample_to_json(
+    FailingSchedule { schedule, scenario, violation }: &FailingSchedule,
+    interesting: u32,
+    lang: Lang,
+) -> Value {
     let names = |set: NodeSet| set.iter().map(|node| node.to_string()).collect::<Vec<_>>();
     json!({
         "schedule": schedule,

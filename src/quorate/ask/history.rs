@@ -1,40 +1,44 @@
 //! Checks a client history for linearizability and reports the verdict as JSON.
 
-use super::{Place, Wrong, choice, lang, parse};
-use crate::check::linear::{Checked, Failure, Names, Verdict, deed};
+use super::{ApiError, JsonCursor, parse, read_choice_option, read_lang_option};
+use crate::check::linear::{
+    HistoryNames, LinearizabilityReport, LinearizabilityVerdict, LinearizabilityViolation, describe_call,
+};
 use crate::history::{self, Findings, Format, History, Options};
 use crate::model::Lang;
 use serde_json::{Value, json};
 
 /// The maximum number of conflicting operations to list. The most recently invoked operations are kept.
-const UNORDERED_MAX: usize = 1_000;
+const CONFLICTING_OPERATIONS_MAX: usize = 1_000;
 
 /// Checks whether a history of clients is linearizable: see [`findings`]. Options: the `format` of the text,
 /// the `model` of the object that the clients used, its `initial` value, and `lang`.
 ///
 /// # Errors
 /// Fails if the text is not a history, or if an option is unknown or invalid.
-pub fn check(text: &str, options: &str) -> Result<Value, Wrong> {
+pub fn check(text: &str, options: &str) -> Result<Value, ApiError> {
     let given = parse(options)?;
-    let fields = Place::named("options", &given).fields(&["format", "model", "initial", "lang"])?;
-    let lang = lang(&fields)?;
+    let fields =
+        JsonCursor::with_path("options", &given).read_fields(&["format", "model", "initial", "lang"])?;
+    let lang = read_lang_option(&fields)?;
     let models = Options::models();
-    let model = choice(&fields, "model", &models)?;
+    let model = read_choice_option(&fields, "model", &models)?;
     let mut options =
         model.and_then(|place| Options::default().with_model(models[place])).unwrap_or_default();
-    options.format =
-        choice(&fields, "format", &Format::NAMES)?.and_then(|place| Format::named(Format::NAMES[place]));
+    options.format = read_choice_option(&fields, "format", &Format::NAMES)?
+        .and_then(|place| Format::named(Format::NAMES[place]));
     if let Some(initial) = given.get("initial") {
         options = options.with_initial(&initial.to_string());
     }
-    let history = history::read_with(text.as_bytes(), &options).map_err(|bad| Wrong::of_line(&bad, lang))?;
+    let history = history::read_with(text.as_bytes(), &options)
+        .map_err(|bad| ApiError::from_history_error(&bad, lang))?;
     Ok(findings(&history, &history.examine(history.budget()), lang))
 }
 
 /// Returns the verdict on a history as JSON. If the history is not linearizable, the result includes the operations
 /// that cannot be ordered and an explanation. Use [`findings`] to report the other failing keys too.
 #[must_use]
-pub fn verdict(history: &History, checked: &Checked, lang: Lang) -> Value {
+pub fn verdict(history: &History, checked: &LinearizabilityReport, lang: Lang) -> Value {
     findings(history, &checked.clone().into(), lang)
 }
 
@@ -49,10 +53,10 @@ pub fn findings(history: &History, findings: &Findings, lang: Lang) -> Value {
         let mut operation = json!({
             "process": history.process(call.process),
             "key": history.key(call.key),
-            "what": deed(call, history.object.model(), history, lang),
+            "what": describe_call(call, history.object.model(), history, lang),
             "lines": [from, to],
         });
-        if let Some(node) = history.node(place) {
+        if let Some(node) = history.node_for_call(place) {
             operation["node"] = node.into();
         }
         operation
@@ -61,21 +65,22 @@ pub fn findings(history: &History, findings: &Findings, lang: Lang) -> Value {
         "format": history.format_name(),
         "model": history.model_names().0,
         "verdict": match checked.verdict {
-            Verdict::Linearizable { .. } => "linearizable",
-            Verdict::Not(_) => "not linearizable",
-            Verdict::Undecided => "not decided",
+            LinearizabilityVerdict::Linearizable { .. } => "linearizable",
+            LinearizabilityVerdict::Not(_) => "not linearizable",
+            LinearizabilityVerdict::Undecided => "not decided",
         },
         "operations": history.calls.len(),
         "never_returned": history.calls.iter().filter(|call| call.returned.is_none()).count(),
         "keys": checked.keys,
         "configurations": checked.configurations,
     });
-    if let Verdict::Not(failure) = &checked.verdict {
-        let unordered = &failure.unordered[failure.unordered.len().saturating_sub(UNORDERED_MAX)..];
+    if let LinearizabilityVerdict::Not(failure) = &checked.verdict {
+        let unordered =
+            &failure.unordered[failure.unordered.len().saturating_sub(CONFLICTING_OPERATIONS_MAX)..];
         answer["stuck"] = operation(failure.stuck);
         answer["unordered"] = unordered.iter().copied().map(operation).collect();
         answer["longest_prefix"] = failure.prefix.len().into();
-        let key = |failure: &Failure| {
+        let key = |failure: &LinearizabilityViolation| {
             json!({
                 "key": history.key(failure.key),
                 "answer": operation(failure.stuck),
@@ -86,9 +91,9 @@ pub fn findings(history: &History, findings: &Findings, lang: Lang) -> Value {
     }
     let texts = [
         ("sentence", history.explanation(findings, history, lang)),
-        ("warning", history.warning(findings, lang)),
+        ("warning", history.no_success_warning(findings, lang)),
         ("initial", history.initial()),
-        ("assumed", history.assumed(findings, lang)),
+        ("assumed", history.describe_assumptions(findings, lang)),
     ];
     for (name, text) in texts {
         if let Some(text) = text {

@@ -1,21 +1,21 @@
 //! Long-running jobs that the caller advances in short time slices.
 
-use super::Wrong;
-use crate::scenario::{Fields, Refusal, Words};
+use super::ApiError;
+use crate::scenario::{Fields, InputError, LocalizedText};
 use crate::search::Shard;
 use serde_json::Value;
 use std::time::Duration;
 
-/// The amount of work in one time slice of a few ms, in the units of [`crate::sim::Cluster::advance`].
-pub(super) const SLICE: u32 = 2_000;
+/// The amount of work in one time slice of a few ms, in the units of [`crate::sim::SimulatedRun::advance`].
+pub(super) const WORK_PER_SLICE: u32 = 2_000;
 
 /// The names of the job options for cancellation and progress callbacks. The caller of [`Job::advance`] handles
 /// them, so jobs accept and ignore them.
-pub(super) const OF_CALLER: [&str; 2] = ["signal", "onProgress"];
+pub(super) const CALLER_HANDLED_OPTIONS: [&str; 2] = ["signal", "onProgress"];
 
 /// The interface that each kind of [`Job`] implements.
-pub(super) trait Work {
-    fn advance(&mut self, elapsed: Duration) -> Result<bool, Wrong>;
+pub(super) trait IncrementalJob {
+    fn advance(&mut self, elapsed: Duration) -> Result<bool, ApiError>;
     fn progress(&self) -> Value;
     fn answer(self: Box<Self>) -> Value;
 }
@@ -29,10 +29,10 @@ pub(super) trait Work {
 /// while job.advance(begun.elapsed())? {}
 /// assert_eq!(job.progress()["done"], 4);
 /// assert_eq!(job.answer()["rows"][3]["vary"]["faults[0]"], 1500);
-/// # Ok::<(), ask::Wrong>(())
+/// # Ok::<(), ask::ApiError>(())
 /// ```
 #[non_exhaustive]
-pub struct Job(pub(super) Box<dyn Work>);
+pub struct Job(pub(super) Box<dyn IncrementalJob>);
 
 impl Job {
     /// Works for a few ms, and returns whether work is left. The library reads no clock, so the caller says how much
@@ -40,7 +40,7 @@ impl Job {
     ///
     /// # Errors
     /// Fails if a sweep's values are valid individually but not in combination.
-    pub fn advance(&mut self, elapsed: Duration) -> Result<bool, Wrong> {
+    pub fn advance(&mut self, elapsed: Duration) -> Result<bool, ApiError> {
         self.0.advance(elapsed)
     }
 
@@ -58,7 +58,7 @@ impl Job {
 }
 
 /// A description of the shard syntax, which follows "should be" in error messages.
-pub(crate) const SHARD_FORM: &str = "I/N, with I from 0 to N - 1 and N up to 4294967296, such as 0/4";
+pub(crate) const SHARD_SYNTAX_HINT: &str = "I/N, with I from 0 to N - 1 and N up to 4294967296, such as 0/4";
 
 /// Parses a shard written as `I/N`.
 pub(crate) fn parse_shard(text: &str) -> Option<Shard> {
@@ -67,7 +67,8 @@ pub(crate) fn parse_shard(text: &str) -> Option<Shard> {
 }
 
 /// Reads the option `shard`, which defaults to the whole job.
-pub(super) fn shard(options: &Fields<'_>) -> Result<Shard, Refusal> {
+pub(super) fn read_shard_option(options: &Fields<'_>) -> Result<Shard, InputError> {
     let Some(place) = options.get("shard") else { return Ok(Shard::WHOLE) };
-    parse_shard(place.word()).ok_or_else(|| place.refuse(Words::each(|_| SHARD_FORM.to_owned())))
+    parse_shard(place.str_or_empty())
+        .ok_or_else(|| place.error(LocalizedText::each(|_| SHARD_SYNTAX_HINT.to_owned())))
 }

@@ -1,6 +1,6 @@
 //! Builds the link that opens a scenario in the playground.
 
-use super::{Place, Wrong, parse, simulated, time};
+use super::{ApiError, JsonCursor, parse, parse_simulated_scenario, read_time_option};
 use crate::model::Time;
 use crate::scenario::{DURATION_MAX, LINK_MAX, Scenario, to_link};
 
@@ -10,16 +10,16 @@ use crate::scenario::{DURATION_MAX, LINK_MAX, Scenario, to_link};
 ///
 /// # Errors
 /// Fails if the text is not a scenario, or if an option is unknown or invalid.
-pub fn link(text: &str, options: &str) -> Result<String, Wrong> {
-    let (scenario, linked) = simulated(text)?;
+pub fn link(text: &str, options: &str) -> Result<String, ApiError> {
+    let (scenario, linked) = parse_simulated_scenario(text)?;
     let options = parse(options)?;
-    let options = Place::named("options", &options).fields(&["at", "base"])?;
-    let at = time(&options, "at", DURATION_MAX)?;
-    let base = options.get("base").map(|place| place.text(LINK_MAX)).transpose()?;
-    Ok(address(base.unwrap_or_default(), &scenario, at.or(linked)))
+    let options = JsonCursor::with_path("options", &options).read_fields(&["at", "base"])?;
+    let at = read_time_option(&options, "at", DURATION_MAX)?;
+    let base = options.get("base").map(|place| place.read_string(LINK_MAX)).transpose()?;
+    Ok(scenario_url(base.unwrap_or_default(), &scenario, at.or(linked)))
 }
 
 /// Returns the URL `base` with its fragment replaced by the encoded scenario.
-pub(crate) fn address(base: &str, scenario: &Scenario, at: Option<Time>) -> String {
+pub(crate) fn scenario_url(base: &str, scenario: &Scenario, at: Option<Time>) -> String {
     format!("{}{}", base.split('#').next().unwrap_or_default(), to_link(scenario, at))
 }

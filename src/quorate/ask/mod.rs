@@ -10,7 +10,7 @@
 //!
 //! let wrong = ask::scenario(r#"{"version": 1, "protocol": "raft", "nodes": 0}"#).unwrap_err();
 //! assert_eq!(wrong.path, "nodes");
-//! # Ok::<(), ask::Wrong>(())
+//! # Ok::<(), ask::ApiError>(())
 //! ```
 
 crate::model::translations!(crate::ask);
@@ -36,24 +36,29 @@ pub use render::render;
 pub use sweep::sweep;
 
 use crate::catalogue::Entry;
-use crate::compare::{Comparison, Figures};
+use crate::compare::{Comparison, RunMetrics};
 use crate::history::{BadHistory, recording};
 use crate::model::{Lang, Span, Time};
-use crate::quorum::Unanswered;
-use crate::quorum::spec::{self, Question, SpecError};
+use crate::quorum::QuorumAnalysisError;
+use crate::quorum::spec::{self, QuorumQuery, SpecError};
 use crate::scenario::{
-    DURATION_LEAST, DURATION_MAX, Fields, Place, Refusal, Scenario, fragment_of, parse, replay, seed, slip,
+    DURATION_MAX, DURATION_MIN, Fields, InputError, JsonCursor, Scenario, fragment_of, parse, read_seed,
+    replay, syntax_hints,
 };
-use crate::sim::{Cluster, Progress};
+use crate::sim::{Progress, SimulatedRun};
 use crate::survive::{from_json, from_link};
 use serde_json::{Map, Value, json};
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::ApiError as Wrong;
+
 /// The number of simulation events to compute in each call to a run's `advance` method.
-const SLICE: u32 = 10_000;
+const EVENTS_PER_SLICE: u32 = 10_000;
 
 /// An error returned by the JSON API.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Wrong {
+pub struct ApiError {
     /// The path of the invalid field, such as `faults[0].until` or `weighted.votes[2]`. Empty if the error concerns
     /// the whole input.
     pub path: String,
@@ -61,9 +66,9 @@ pub struct Wrong {
     pub sentence: String,
 }
 
-impl Wrong {
+impl ApiError {
     /// Converts an error from parsing a history or a recording.
-    fn of_line(bad: &BadHistory, lang: Lang) -> Self {
+    fn from_history_error(bad: &BadHistory, lang: Lang) -> Self {
         Self {
             path: bad.line.map_or_else(String::new, |line| format!("line {line}")),
             sentence: bad.sentence(lang),
@@ -71,20 +76,20 @@ impl Wrong {
     }
 }
 
-impl From<Refusal> for Wrong {
-    fn from(refusal: Refusal) -> Self {
-        Self { sentence: refusal.sentence(Lang::En), path: refusal.path }
+impl From<InputError> for ApiError {
+    fn from(error: InputError) -> Self {
+        Self { sentence: error.sentence(Lang::En), path: error.path }
     }
 }
 
-impl From<SpecError> for Wrong {
+impl From<SpecError> for ApiError {
     fn from(error: SpecError) -> Self {
         Self { sentence: format!("{error}."), path: error.path }
     }
 }
 
-impl From<Unanswered> for Wrong {
-    fn from(why: Unanswered) -> Self {
+impl From<QuorumAnalysisError> for ApiError {
+    fn from(why: QuorumAnalysisError) -> Self {
         let mut letters = why.to_string();
         if let Some(first) = letters.get_mut(..1) {
             first.make_ascii_uppercase();
@@ -94,74 +99,74 @@ impl From<Unanswered> for Wrong {
 }
 
 /// Reads an option that takes one of `names`, as an index; `None` if it is not given.
-fn choice(options: &Fields<'_>, name: &str, names: &[&str]) -> Result<Option<usize>, Refusal> {
-    options.get(name).map(|place| place.choice(names)).transpose()
+fn read_choice_option(options: &Fields<'_>, name: &str, names: &[&str]) -> Result<Option<usize>, InputError> {
+    options.get(name).map(|place| place.read_choice(names)).transpose()
 }
 
 /// Reads an option that is `true` or `false`; `None` if it is not given.
-fn flag(options: &Fields<'_>, name: &str) -> Result<Option<bool>, Refusal> {
-    options.get(name).map(|place| place.flag()).transpose()
+fn read_flag_option(options: &Fields<'_>, name: &str) -> Result<Option<bool>, InputError> {
+    options.get(name).map(|place| place.read_bool()).transpose()
 }
 
 /// Reads a time in ms, which must not exceed `end`.
-fn moment(place: &Place<'_>, end: Span) -> Result<Time, Refusal> {
-    place.span(Span(0), end).map(|since_start| Time(since_start.0))
+fn read_time(place: &JsonCursor<'_>, end: Span) -> Result<Time, InputError> {
+    place.read_duration(Span(0), end).map(|since_start| Time(since_start.0))
 }
 
 /// Reads an option that is a time in ms, or returns `None` if it is absent.
-fn time(options: &Fields<'_>, name: &str, end: Span) -> Result<Option<Time>, Refusal> {
-    options.get(name).map(|place| moment(&place, end)).transpose()
+fn read_time_option(options: &Fields<'_>, name: &str, end: Span) -> Result<Option<Time>, InputError> {
+    options.get(name).map(|place| read_time(&place, end)).transpose()
 }
 
 /// Reads the language for the result's text, which defaults to English.
-fn lang(options: &Fields<'_>) -> Result<Lang, Refusal> {
-    Ok(choice(options, "lang", Lang::CODES)?.map(|place| Lang::ALL[place]).unwrap_or_default())
+fn read_lang_option(options: &Fields<'_>) -> Result<Lang, InputError> {
+    Ok(read_choice_option(options, "lang", Lang::CODES)?.map(|place| Lang::ALL[place]).unwrap_or_default())
 }
 
 /// Reads a scenario from a JSON document, a link or the name of a gallery scenario.
 ///
 /// # Errors
 /// Fails if the text is none of these.
-pub fn scenario(text: &str) -> Result<Scenario, Wrong> {
-    opened(text).map(|(scenario, _)| scenario)
+pub fn scenario(text: &str) -> Result<Scenario, ApiError> {
+    parse_scenario_and_time(text).map(|(scenario, _)| scenario)
 }
 
 /// Like [`parse_scenario_and_time`], but if the text is a recording, the error explains that the operation does not
 /// support recordings.
-fn simulated(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
-    opened(text).map_err(|wrong| match recording::is_recording(text) {
-        true => Wrong {
+fn parse_simulated_scenario(text: &str) -> Result<(Scenario, Option<Time>), ApiError> {
+    parse_scenario_and_time(text).map_err(|error| match recording::is_recording(text) {
+        true => ApiError {
             path: String::new(),
             sentence: "A recording cannot be modified, searched for counterexamples or shared as a link."
                 .into(),
         },
-        false => wrong,
+        false => error,
     })
 }
 
 /// Like [`scenario`], but also returns the time if the text is a link that specifies one.
-fn opened(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
+fn parse_scenario_and_time(text: &str) -> Result<(Scenario, Option<Time>), ApiError> {
     let text = text.trim_start_matches('\u{feff}');
     // Unlike a JSON document that contains a `#`, a link has no brace or space before the `#`.
     let is_address = !text.trim().split('#').next().is_some_and(|site| site.contains(['{', ' ', '\n']));
     let fragment = fragment_of(text).filter(|fragment| is_address && !fragment.starts_with(' '));
     let found = match fragment {
         Some(fragment) => from_link(&fragment),
-        None if slip::is_document(text) && (!is_address || text.contains('\n')) => {
+        None if syntax_hints::looks_like_document(text) && (!is_address || text.contains('\n')) => {
             return Ok((from_json(text)?, None));
         }
-        None => {
-            from_link(&format!("scenario={text}")).map_err(|why| Refusal { path: "scenario".into(), ..why })
-        }
+        None => from_link(&format!("scenario={text}"))
+            .map_err(|why| InputError { path: "scenario".into(), ..why }),
     };
-    let nothing = || Wrong { path: String::new(), sentence: "The link does not contain a scenario.".into() };
+    let nothing =
+        || ApiError { path: String::new(), sentence: "The link does not contain a scenario.".into() };
     found?.ok_or_else(nothing)
 }
 
 /// A scenario's run, computed to its end.
 pub struct Run {
     /// The simulated cluster after the run, with its trace and check results.
-    pub cluster: Box<dyn Cluster>,
+    pub cluster: Box<dyn SimulatedRun>,
     /// Whether the run stopped early because it grew too large.
     pub cut_short: bool,
 }
@@ -172,7 +177,7 @@ impl Run {
     pub fn of(scenario: &Scenario) -> Self {
         let mut cluster = scenario.run();
         loop {
-            match cluster.advance(SLICE) {
+            match cluster.advance(EVENTS_PER_SLICE) {
                 Progress::Running => {}
                 Progress::Done => return Self { cluster, cut_short: false },
                 Progress::TooLong => return Self { cluster, cut_short: true },
@@ -189,7 +194,7 @@ impl Run {
     /// Returns each trace record as a JSON object. All objects have `at` (ms), `event` (counted from 1), `kind`,
     /// `node` and `line`. The other fields depend on the kind.
     pub fn events(&self, lang: Lang) -> impl Iterator<Item = Value> {
-        event::all(self.cluster.trace(), self.cluster.spec(), lang)
+        event::trace_to_json(self.cluster.trace(), self.cluster.spec(), lang)
     }
 }
 
@@ -198,15 +203,15 @@ impl Run {
 ///
 /// # Errors
 /// Fails if an option is unknown or invalid.
-pub fn run(scenario: &Scenario, options: &str) -> Result<(Run, Lang), Wrong> {
+pub fn run(scenario: &Scenario, options: &str) -> Result<(Run, Lang), ApiError> {
     let options = parse(options)?;
-    let options = Place::named("options", &options).fields(&["seed", "until", "lang"])?;
-    let (mut scenario, lang) = (scenario.clone(), lang(&options)?);
+    let options = JsonCursor::with_path("options", &options).read_fields(&["seed", "until", "lang"])?;
+    let (mut scenario, lang) = (scenario.clone(), read_lang_option(&options)?);
     if let Some(place) = options.get("seed") {
-        scenario.seed = seed(&place)?;
+        scenario.seed = read_seed(&place)?;
     }
     if let Some(place) = options.get("until") {
-        scenario.duration = place.span(DURATION_LEAST, DURATION_MAX)?;
+        scenario.duration = place.read_duration(DURATION_MIN, DURATION_MAX)?;
     }
     Ok((Run::of(&scenario), lang))
 }
@@ -215,8 +220,10 @@ pub fn run(scenario: &Scenario, options: &str) -> Result<(Run, Lang), Wrong> {
 /// the scenario's warnings as JSON, in English and Chinese.
 #[must_use]
 pub fn verify(scenario: &Scenario) -> Value {
-    let kept = replay(scenario);
-    let claims = kept.iter().map(|kept| json!({ "ok": kept.ok, "claim": kept.text, "reason": kept.reason }));
+    let checked = replay(scenario);
+    let claims = checked
+        .iter()
+        .map(|checked| json!({ "ok": checked.ok, "claim": checked.text, "reason": checked.reason }));
     let warning = |why| json!({ "ok": true, "warning": true, "claim": why, "reason": why });
     claims.chain(scenario.warnings().into_iter().map(warning)).collect()
 }
@@ -225,8 +232,8 @@ pub fn verify(scenario: &Scenario) -> Value {
 ///
 /// # Errors
 /// Fails if the text is not a quorum system, or if the system is too large to analyse.
-pub fn quorum(system: &str) -> Result<Value, Wrong> {
-    let (row, ignored) = quorum_row(system)?;
+pub fn quorum(system: &str) -> Result<Value, ApiError> {
+    let (row, ignored) = parse_quorum_query(system)?;
     let mut report = row.report()?;
     if !ignored.is_empty() {
         report["ignored"] = ignored.into();
@@ -238,21 +245,21 @@ pub fn quorum(system: &str) -> Result<Value, Wrong> {
 ///
 /// # Errors
 /// Fails if the text does not describe a cluster, or if an option is unknown or invalid.
-pub fn survive(cluster: &str, options: &str) -> Result<Value, Wrong> {
+pub fn survive(cluster: &str, options: &str) -> Result<Value, ApiError> {
     Ok(crate::survive::answer(cluster, options)?)
 }
 
 /// Parses a query about a quorum system. Also returns the names of the ignored fields.
-pub(crate) fn quorum_row(text: &str) -> Result<(Question, Vec<String>), SpecError> {
+pub(crate) fn parse_quorum_query(text: &str) -> Result<(QuorumQuery, Vec<String>), SpecError> {
     let text = text.trim_start_matches('\u{feff}');
     let value = serde_json::from_str(text).map_err(|error| {
         let (line, column) = (error.line(), error.column());
-        let slip = slip::slip(text, &error)
+        let slip = syntax_hints::explain_syntax_error(text, &error)
             .map(|slip| format!("{} at line {line} column {column}", slip.get(Lang::En)));
         let found = slip.unwrap_or_else(|| error.to_string());
         SpecError { path: String::new(), expected: "a JSON object".into(), found }
     })?;
-    Ok((Question::parse(text)?, spec::ignored(&value)))
+    Ok((QuorumQuery::parse(text)?, spec::ignored_keys(&value)))
 }
 
 /// Runs a scenario with several protocols and returns the metrics ([`figures`]) of each run. The option `protocols`
@@ -260,25 +267,25 @@ pub(crate) fn quorum_row(text: &str) -> Result<(Question, Vec<String>), SpecErro
 ///
 /// # Errors
 /// Fails if an option is unknown or invalid.
-pub fn compare(scenario: &Scenario, options: &str) -> Result<Value, Wrong> {
+pub fn compare(scenario: &Scenario, options: &str) -> Result<Value, ApiError> {
     let options = parse(options)?;
-    let options = Place::named("options", &options).fields(&["protocols"])?;
+    let options = JsonCursor::with_path("options", &options).read_fields(&["protocols"])?;
     let all = scenario.comparable();
     let ids: Vec<&str> = all.iter().map(|entry| entry.id).collect();
-    let named = |place: &Place<'_>| Ok(all[place.choice(&ids)?]);
+    let named = |place: &JsonCursor<'_>| Ok(all[place.read_choice(&ids)?]);
     let entries: Vec<&'static Entry> = match options.get("protocols") {
-        Some(place) => place.items(1, ids.len())?.iter().map(named).collect::<Result<_, Refusal>>()?,
+        Some(place) => place.read_list(1, ids.len())?.iter().map(named).collect::<Result<_, InputError>>()?,
         None => all,
     };
     let mut comparison = Comparison::new(scenario, &entries);
-    while comparison.advance(SLICE) {}
+    while comparison.advance(EVENTS_PER_SLICE) {}
     Ok(comparison_rows(&comparison).collect())
 }
 
 /// Returns a JSON row for each finished run of a comparison, with its metrics ([`figures`]), `outcome`, `outages`,
 /// `first_try` and `timed_out`.
 pub(crate) fn comparison_rows(comparison: &Comparison) -> impl Iterator<Item = Value> {
-    comparison.finished().map(|(id, own, outcome, availability)| {
+    comparison.finished_rows().map(|(id, own, outcome, availability)| {
         let mut row = figures(id, own);
         row["outcome"] = json!(outcome);
         if let (Some(row), Value::Object(fields)) = (row.as_object_mut(), json!(availability)) {
@@ -290,7 +297,7 @@ pub(crate) fn comparison_rows(comparison: &Comparison) -> impl Iterator<Item = V
 
 /// Returns the metrics of a run, and its `protocol`, as a JSON object.
 #[must_use]
-pub fn figures(protocol: &str, figures: &Figures) -> Value {
+pub fn figures(protocol: &str, figures: &RunMetrics) -> Value {
     let mut all = Map::from_iter([("protocol".to_owned(), json!(protocol))]);
     if let Value::Object(fields) = json!(figures) {
         all.extend(fields);

@@ -1,69 +1,75 @@
 //! Renders a run as SVG: a still image, an animation, its story or a figure.
 
-use super::{Place, Run, Wrong, lang, opened, parse, time};
-use crate::draw::{Excerpt, Picture, Show, Theme};
+use super::{ApiError, JsonCursor, Run, parse, parse_scenario_and_time, read_lang_option, read_time_option};
+use crate::draw::{Picture, PictureContent, SequenceExcerpt, Theme};
 use crate::figure::Figure;
 use crate::history::recording;
 use crate::model::{Lang, Time};
-use crate::scenario::{Fields, Refusal, Scenario, View, Words, words};
-use crate::sim::Moment;
-use crate::survive::lacks_run;
-use crate::view::sequence::unknown_kind;
+use crate::scenario::{Fields, InputError, LocalizedText, Scenario, View, words};
+use crate::sim::RunPosition;
+use crate::survive::reason_not_simulated;
+use crate::view::sequence::unknown_message_error;
 
 /// The minimum, default and maximum width of an image in pixels.
 pub(crate) const WIDTH_MIN: u16 = 240;
-pub(crate) const WIDTH_USUAL: u16 = 800;
+pub(crate) const WIDTH_DEFAULT: u16 = 800;
 pub(crate) const WIDTH_MAX: u16 = 4_000;
 /// The maximum length in characters of the render option `vary`, which lists the parameter values of an interactive
 /// figure.
-const VARY_MAX: usize = 4_000;
+const VARY_OPTION_CHARS_MAX: usize = 4_000;
 /// The maximum length in characters of the render option `hide`, which lists the message types to omit from a
 /// sequence diagram.
-const HIDE_MAX: usize = 1_000;
+const HIDE_OPTION_CHARS_MAX: usize = 1_000;
 
-const SHOWS: [(&str, Show); 4] =
-    [("watch", Show::Watch), ("stage", Show::Stage), ("lanes", Show::Lanes), ("both", Show::Both)];
+const PICTURE_CONTENT_CHOICES: [(&str, PictureContent); 4] = [
+    ("watch", PictureContent::Watch),
+    ("stage", PictureContent::Stage),
+    ("lanes", PictureContent::Lanes),
+    ("both", PictureContent::Both),
+];
 const THEMES: [(&str, Theme); 3] = [("light", Theme::Light), ("dark", Theme::Dark), ("auto", Theme::Auto)];
-const GROUNDS: [(&str, bool); 2] = [("own", true), ("none", false)];
+const BACKGROUND_CHOICES: [(&str, bool); 2] = [("own", true), ("none", false)];
 
 /// The part of a run that a picture shows.
-pub(crate) struct Shot<'a> {
+pub(crate) struct RenderSelection<'a> {
     /// The time to show. For an animation, this is the frame shown to readers who prefer reduced motion.
     pub at: Option<Time>,
     /// The time specified in the scenario's link.
-    pub linked: Option<Time>,
+    pub link_time: Option<Time>,
     /// The start and the end of an animation.
-    pub film: Option<(Time, Time)>,
+    pub animation_range: Option<(Time, Time)>,
     /// The kind of diagram to draw in a still image, or `None` to let the scenario's story choose.
     pub view: Option<View>,
     /// The start time and the hidden message types of a sequence diagram.
-    pub excerpt: Excerpt<'a>,
+    pub excerpt: SequenceExcerpt<'a>,
 }
 
-impl Shot<'_> {
+impl RenderSelection<'_> {
     /// Returns the requested view. Selecting an excerpt of the run implies the sequence diagram.
     fn view(&self) -> Option<View> {
-        self.view.or((self.excerpt != Excerpt::default()).then_some(View::Sequence))
+        self.view.or((self.excerpt != SequenceExcerpt::default()).then_some(View::Sequence))
     }
 
     /// Validates the options `since` and `hide`. The error holds the name of the invalid option and a message.
-    pub(crate) fn check(&self, scenario: &Scenario) -> Result<(), (&'static str, Words)> {
-        let Excerpt { since, hide } = self.excerpt;
-        if self.excerpt != Excerpt::default() && self.view() != Some(View::Sequence) {
+    pub(crate) fn validate(&self, scenario: &Scenario) -> Result<(), (&'static str, LocalizedText)> {
+        let SequenceExcerpt { since, hidden_messages } = self.excerpt;
+        if self.excerpt != SequenceExcerpt::default() && self.view() != Some(View::Sequence) {
             let option = if since.is_some() { "since" } else { "hide" };
             return Err((option, words!("`{option}` only applies to the Sequence view.", option)));
         }
-        if let Some((since, at)) = since.zip(self.at.or(self.linked)).filter(|(since, at)| since > at) {
+        if let Some((since, at)) = since.zip(self.at.or(self.link_time)).filter(|(since, at)| since > at) {
             let [since, at] = [since, at].map(Time::as_ms);
             return Err((
                 "since",
                 words!("`since` is {since} ms, which is after the time of the image, {at} ms.", since, at),
             ));
         }
-        match unknown_kind(scenario.spec(), hide, Lang::En) {
+        match unknown_message_error(scenario.spec(), hidden_messages, Lang::En) {
             Some(_) => Err((
                 "hide",
-                Words::each(|lang| unknown_kind(scenario.spec(), hide, lang).unwrap_or_default()),
+                LocalizedText::each(|lang| {
+                    unknown_message_error(scenario.spec(), hidden_messages, lang).unwrap_or_default()
+                }),
             )),
             None => Ok(()),
         }
@@ -73,35 +79,41 @@ impl Shot<'_> {
     /// range is empty or does not contain `at`.
     pub(crate) fn draw(&self, picture: &Picture, scenario: &Scenario) -> Option<String> {
         let mut run = Run::of(scenario).cluster;
-        let Some((from, until)) = self.film else {
-            return Some(picture.poster(
+        let Some((from, until)) = self.animation_range else {
+            return Some(picture.draw_poster(
                 scenario,
                 &mut *run,
-                self.at.or(self.linked),
+                self.at.or(self.link_time),
                 self.view(),
                 self.excerpt,
             ));
         };
         let (at, end) = (self.at.unwrap_or(from), until.min(run.end()));
         (from <= at && at <= until && from < end).then(|| {
-            run.seek(Moment::Time(at));
+            run.seek(RunPosition::Time(at));
             picture.film(scenario, &mut *run, from, end)
         })
     }
 
     /// Draws the initial state of an interactive figure as SVG. `vary` specifies the scenario parameter that the
     /// figure lets readers change.
-    pub(crate) fn figure(&self, picture: &Picture, scenario: &Scenario, vary: &str) -> Result<String, Words> {
+    pub(crate) fn draw_figure(
+        &self,
+        picture: &Picture,
+        scenario: &Scenario,
+        vary: &str,
+    ) -> Result<String, LocalizedText> {
         let view = self.view().unwrap_or(View::Scene);
-        let figure = Figure::new(scenario, vary, view)?.with_moment(self.at.or(self.linked));
-        let scenario = figure.scenario(figure.initial());
+        let figure = Figure::new(scenario, vary, view)?.with_time(self.at.or(self.link_time));
+        let scenario = figure.scenario(figure.initial_index());
         let mut run = Run::of(&scenario).cluster;
-        let statement = figure.captioned(figure.initial(), figure.statement(&scenario, &*run));
+        let statement =
+            figure.apply_caption(figure.initial_index(), figure.describe_outcome(&scenario, &*run));
 
-        Ok(picture.figure(
+        Ok(picture.draw_figure(
             &scenario,
             &mut *run,
-            (statement.at, self.at.or(self.linked), self.excerpt),
+            (statement.at, self.at.or(self.link_time), self.excerpt),
             &figure,
             statement.sentence.get(picture.lang),
         ))
@@ -110,12 +122,20 @@ impl Shot<'_> {
 
 /// Runs the scenario and draws its narrated story as SVG: as still panels if `has_panels` is set, and otherwise as
 /// a looping animation.
-pub(crate) fn story(picture: &Picture, scenario: &Scenario, has_panels: bool) -> Result<String, Words> {
+pub(crate) fn draw_story(
+    picture: &Picture,
+    scenario: &Scenario,
+    has_panels: bool,
+) -> Result<String, LocalizedText> {
     if scenario.story.is_empty() {
         return Err(words!("This scenario has no story to draw. Add a `story` with at least one step."));
     }
     let run = &mut *Run::of(scenario).cluster;
-    let drawn = if has_panels { picture.panels(scenario, run) } else { picture.story(scenario, run) };
+    let drawn = if has_panels {
+        picture.draw_story_panels(scenario, run)
+    } else {
+        picture.draw_story_animation(scenario, run)
+    };
     drawn.ok_or_else(|| {
         words!("The run does not reach any sentence or question of the story, so there is nothing to draw.")
     })
@@ -126,86 +146,101 @@ pub(crate) fn story(picture: &Picture, scenario: &Scenario, has_panels: bool) ->
 ///
 /// # Errors
 /// Returns an error if the text does not describe a run, or if an option is unknown or has an invalid value.
-pub fn render(text: &str, options: &str) -> Result<String, Wrong> {
-    let (scenario, linked) = played(text)?;
+pub fn render(text: &str, options: &str) -> Result<String, ApiError> {
+    let (scenario, link_time) = parse_runnable_scenario(text)?;
     let options = parse(options)?;
     let known = [
         "at", "from", "to", "story", "panels", "vary", "show", "view", "theme", "ground", "width", "lang",
         "since", "hide",
     ];
-    let options = Place::named("options", &options).fields(&known)?;
-    let width = options.get("width").map(|place| place.count(WIDTH_MIN.into(), WIDTH_MAX.into()));
+    let options = JsonCursor::with_path("options", &options).read_fields(&known)?;
+    let width = options.get("width").map(|place| place.read_u32(WIDTH_MIN.into(), WIDTH_MAX.into()));
     let picture = Picture {
-        show: named(&options, "show", &SHOWS)?.unwrap_or(Show::Watch),
-        theme: named(&options, "theme", &THEMES)?.unwrap_or(Theme::Auto),
-        lang: lang(&options)?,
-        width: width.transpose()?.unwrap_or(WIDTH_USUAL.into()).into(),
-        has_ground: named(&options, "ground", &GROUNDS)?.unwrap_or(true),
+        show: read_choice_option(&options, "show", &PICTURE_CONTENT_CHOICES)?
+            .unwrap_or(PictureContent::Watch),
+        theme: read_choice_option(&options, "theme", &THEMES)?.unwrap_or(Theme::Auto),
+        lang: read_lang_option(&options)?,
+        width: width.transpose()?.unwrap_or(WIDTH_DEFAULT.into()).into(),
+        has_ground: read_choice_option(&options, "ground", &BACKGROUND_CHOICES)?.unwrap_or(true),
     };
-    let at = time(&options, "at", scenario.duration)?;
-    let (film, view) = (film(&options, &scenario)?, named(&options, "view", &View::NAMED)?);
-    let hide = options.get("hide");
-    let hide = hide.as_ref().map_or(Ok(""), |place| place.text(HIDE_MAX))?;
-    let excerpt = Excerpt { since: time(&options, "since", scenario.duration)?, hide };
-    let shot = Shot { at, linked, film, view, excerpt };
-    let is_set = |name| options.get(name).map_or(Ok(false), |place| place.flag());
+    let at = read_time_option(&options, "at", scenario.duration)?;
+    let (animation_range, view) =
+        (read_animation_range(&options, &scenario)?, read_choice_option(&options, "view", &View::NAMED)?);
+    let hidden_messages = options.get("hide");
+    let hidden_messages =
+        hidden_messages.as_ref().map_or(Ok(""), |place| place.read_string(HIDE_OPTION_CHARS_MAX))?;
+    let excerpt =
+        SequenceExcerpt { since: read_time_option(&options, "since", scenario.duration)?, hidden_messages };
+    let shot = RenderSelection { at, link_time, animation_range, view, excerpt };
+    let is_set = |name| options.get(name).map_or(Ok(false), |place| place.read_bool());
     let (is_story, has_panels) = (is_set("story")?, is_set("panels")?);
-    let refused =
-        |path: &str, why: Words| Wrong { path: path.to_owned(), sentence: why.get(Lang::En).to_owned() };
+    let refused = |path: &str, why: LocalizedText| ApiError {
+        path: path.to_owned(),
+        sentence: why.get(Lang::En).to_owned(),
+    };
     let forbid = |names: &[&str], expected: &str| {
         // Stories and figures have no timeline.
-        named(&options, "show", &SHOWS[..2])?;
-        names.iter().try_for_each(|name| options.forbid(name, Words::only(Lang::En, expected)))
+        read_choice_option(&options, "show", &PICTURE_CONTENT_CHOICES[..2])?;
+        names.iter().try_for_each(|name| options.forbid(name, LocalizedText::only(Lang::En, expected)))
     };
-    shot.check(&scenario).map_err(|(option, why)| refused(&format!("options.{option}"), why))?;
+    shot.validate(&scenario).map_err(|(option, why)| refused(&format!("options.{option}"), why))?;
     if is_story || has_panels {
         forbid(&["at", "from", "view", "vary", "since", "hide"], "omitted for a story")?;
-        return story(&picture, &scenario, has_panels).map_err(|why| refused("story", why));
+        return draw_story(&picture, &scenario, has_panels).map_err(|why| refused("story", why));
     }
     if let Some(vary) = options.get("vary") {
         forbid(&["from"], "omitted for a figure")?;
         return shot
-            .figure(&picture, &scenario, vary.text(VARY_MAX)?)
+            .draw_figure(&picture, &scenario, vary.read_string(VARY_OPTION_CHARS_MAX)?)
             .map_err(|why| refused("options.vary", why));
     }
     shot.draw(&picture, &scenario).ok_or_else(|| {
-        let is_outside =
-            film.zip(at).is_some_and(|((from, until), at)| from < until && !(from..=until).contains(&at));
+        let is_outside = animation_range
+            .zip(at)
+            .is_some_and(|((from, until), at)| from < until && !(from..=until).contains(&at));
         let (name, expected) = match is_outside {
             true => ("at", "a time between `from` and `to`"),
             false => ("from", "a time before `to` and before the end of the run"),
         };
-        options.need(name).refuse(Words::only(Lang::En, expected)).into()
+        options.required(name).error(LocalizedText::only(Lang::En, expected)).into()
     })
 }
 
 /// Parses a runnable scenario or a recording. Also returns the time that a link points to, if any.
-fn played(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
+fn parse_runnable_scenario(text: &str) -> Result<(Scenario, Option<Time>), ApiError> {
     if recording::is_recording(text) {
-        let recorded = recording::read(text.as_bytes()).map_err(|bad| Wrong::of_line(&bad, Lang::En))?;
+        let recorded =
+            recording::read(text.as_bytes()).map_err(|bad| ApiError::from_history_error(&bad, Lang::En))?;
         return Ok((recorded, None));
     }
-    let (scenario, linked) = opened(text)?;
-    match lacks_run(&scenario) {
-        Some(why) => Err(Wrong { path: String::new(), sentence: why.get(Lang::En).to_owned() }),
+    let (scenario, linked) = parse_scenario_and_time(text)?;
+    match reason_not_simulated(&scenario) {
+        Some(why) => Err(ApiError { path: String::new(), sentence: why.get(Lang::En).to_owned() }),
         None => Ok((scenario, linked)),
     }
 }
 
 /// Reads the `from` and `to` times of an animation. They must be given together, and without `view`, `since` or `hide`.
-fn film(options: &Fields<'_>, scenario: &Scenario) -> Result<Option<(Time, Time)>, Refusal> {
+fn read_animation_range(
+    options: &Fields<'_>,
+    scenario: &Scenario,
+) -> Result<Option<(Time, Time)>, InputError> {
     if !options.has("from") && !options.has("to") {
         return Ok(None);
     }
     for name in ["view", "since", "hide"] {
-        options.forbid(name, Words::only(Lang::En, "omitted for an animation"))?;
+        options.forbid(name, LocalizedText::only(Lang::En, "omitted for an animation"))?;
     }
-    let end = |name| super::moment(&options.need(name), scenario.duration);
+    let end = |name| super::read_time(&options.required(name), scenario.duration);
     Ok(Some((end("from")?, end("to")?)))
 }
 
 /// Reads an option that takes one of the names in a table.
-fn named<T: Copy>(options: &Fields<'_>, name: &str, table: &[(&str, T)]) -> Result<Option<T>, Refusal> {
+fn read_choice_option<T: Copy>(
+    options: &Fields<'_>,
+    name: &str,
+    table: &[(&str, T)],
+) -> Result<Option<T>, InputError> {
     let names: Vec<&str> = table.iter().map(|(name, _)| *name).collect();
-    Ok(super::choice(options, name, &names)?.map(|place| table[place].1))
+    Ok(super::read_choice_option(options, name, &names)?.map(|place| table[place].1))
 }

@@ -1,16 +1,16 @@
 //! Converts the message rounds of a run to JSON objects.
 
 use crate::model::Fact;
-use crate::model::rounds::Needs;
+use crate::model::rounds::RequiredReplies;
 use crate::rounds::{Round, Rounds};
-use crate::sim::Cluster;
+use crate::sim::SimulatedRun;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::{Value, json};
 
 /// A JSON object that keeps its fields in order.
-struct Ordered<T>(Vec<(String, T)>);
+struct OrderedObject<T>(Vec<(String, T)>);
 
-impl<T: Serialize> Serialize for Ordered<T> {
+impl<T: Serialize> Serialize for OrderedObject<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(Some(self.0.len()))?;
         self.0.iter().try_for_each(|(name, value)| map.serialize_entry(name, value))?;
@@ -20,7 +20,7 @@ impl<T: Serialize> Serialize for Ordered<T> {
 
 /// The JSON representation of a round. `docs/book/en/reference/rounds.md` describes the fields.
 #[derive(serde::Serialize)]
-struct Line {
+struct RoundJson {
     at: f64,
     until: f64,
     node: Option<String>,
@@ -28,7 +28,7 @@ struct Line {
     result: Option<&'static str>,
     votes: Option<u32>,
     needed: Option<u32>,
-    answers: Ordered<&'static str>,
+    answers: OrderedObject<&'static str>,
     total: Option<u32>,
     phase: Option<&'static str>,
     args: Value,
@@ -41,18 +41,18 @@ struct Line {
 }
 
 /// Returns one line of JSON for each round of a finished run, ordered by start time.
-pub(crate) fn lines(run: &dyn Cluster) -> impl Iterator<Item = String> {
-    let rounds = Rounds::of(run, 0..usize::MAX);
+pub(crate) fn json_lines(run: &dyn SimulatedRun) -> impl Iterator<Item = String> {
+    let rounds = Rounds::from_records(run, 0..usize::MAX);
     let mut order: Vec<usize> = (0..rounds.rounds.len()).collect();
-    order.sort_by_key(|place| rounds.rounds[*place].start);
+    order.sort_by_key(|place| rounds.rounds[*place].start_record);
     order.into_iter().map(move |place| {
         // Serialisation cannot fail, because a round holds only numbers, strings and collections of them.
-        serde_json::to_string(&line(&rounds, &rounds.rounds[place], run)).unwrap_or_default()
+        serde_json::to_string(&round_to_json(&rounds, &rounds.rounds[place], run)).unwrap_or_default()
     })
 }
 
-fn line(rounds: &Rounds, round: &Round, run: &dyn Cluster) -> Line {
-    let (spec, tally, answers) = (run.spec(), round.tally(), rounds.answers(round, run));
+fn round_to_json(rounds: &Rounds, round: &Round, run: &dyn SimulatedRun) -> RoundJson {
+    let (spec, tally, answers) = (run.spec(), round.tally(), rounds.voter_responses(round, run));
     let time = |record: usize| run.trace().records()[record].at().as_ms();
     let messages = round.messages.iter().map(|message| &rounds.messages[*message]);
     let mut counted =
@@ -63,31 +63,36 @@ fn line(rounds: &Rounds, round: &Round, run: &dyn Cluster) -> Line {
     };
     let vote = counted
         .next_back()
-        .map(|message| message.fact)
+        .map(|message| message.contents)
         .filter(|fact| round.has_broadcast_votes() && is_alike(fact));
     let request = vote.or(round.request);
     let word = request.and_then(|request| spec.messages.get(usize::from(request.code)));
-    let phase = round.kind.and_then(|kind| match kind.needs {
-        Needs::Quorum(phase) | Needs::Owners(phase) => spec.phases.get(phase),
-        Needs::Nothing | Needs::Everyone | Needs::Component | Needs::WritePath => None,
+    let phase = round.kind.and_then(|kind| match kind.required_replies {
+        RequiredReplies::Quorum(phase) | RequiredReplies::KeyOwnerQuorum(phase) => spec.phases.get(phase),
+        RequiredReplies::Nothing
+        | RequiredReplies::Everyone
+        | RequiredReplies::PrimaryComponent
+        | RequiredReplies::WritePath => None,
     });
-    let is_open = tally.is_some_and(|tally| tally.end.is_none());
+    let is_open = tally.is_some_and(|tally| tally.end_record.is_none());
     let is_shared = round.has_broadcast_votes();
-    Line {
-        at: time(round.start),
+    RoundJson {
+        at: time(round.start_record),
         until: if is_open { run.computed().as_ms() } else { time(rounds.last_record(round)) },
-        node: round.asker().filter(|_| !is_shared).map(|node| node.to_string()),
+        node: round.requester().filter(|_| !is_shared).map(|node| node.to_string()),
         message: round.kind.and_then(|kind| kind.requests.first().copied()).or(word.map(|word| word.name)),
         result: tally.map(|tally| tally.result.name()),
         votes: tally.map(|tally| tally.count.votes),
         needed: tally.map(|tally| tally.count.needed),
-        answers: Ordered(answers.iter().map(|(node, answer, _)| (node.to_string(), answer.name())).collect()),
+        answers: OrderedObject(
+            answers.iter().map(|(node, answer, _)| (node.to_string(), answer.name())).collect(),
+        ),
         total: tally.map(|tally| tally.count.total),
         phase: phase.map(|phase| phase.id),
-        args: word
-            .zip(request)
-            .map_or(json!({}), |(word, fact)| super::event::args(word.args, &fact, Default::default())),
-        index: round.index,
+        args: word.zip(request).map_or(json!({}), |(word, fact)| {
+            super::event::args_to_json(word.args, &fact, Default::default())
+        }),
+        index: round.log_index,
         receiver: tally.filter(|_| round.is_all_to_all()).map(|tally| tally.node.to_string()),
         lost_replies: answers
             .iter()

@@ -1,13 +1,13 @@
 //! Builds the votes bars that show the deciding round in each run, and matches a round with its counterpart in
 //! another run.
 
-use super::run::{Reading, Run};
+use super::run::{RoundsWindow, RunExplainer};
 use crate::model::{Lang, Names, NodeId, Time};
-use crate::rounds::{Answer, Count, Part, Round, RoundResult};
-use crate::scenario::{Words, words};
-use crate::sim::Kind;
-use crate::view::scene::wording::Wording;
-use crate::view::sequence::Texts;
+use crate::rounds::{MessageRole, Round, RoundResult, VoteCount, VoterResponse};
+use crate::scenario::{LocalizedText, words};
+use crate::sim::RecordKind;
+use crate::view::scene::wording::SceneFormatter;
+use crate::view::sequence::SequenceFormatter;
 
 /// The voting round that caused a difference between two runs.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,155 +22,177 @@ pub struct DecidingRound {
 #[non_exhaustive]
 pub struct VotesBar {
     /// The voting round's display title, such as "Election, term 2".
-    pub title: Words,
+    pub title: LocalizedText,
     /// The node that counts the votes.
-    pub asker: NodeId,
+    pub requester: NodeId,
     /// The index of the trace record that starts the round.
-    pub start: usize,
+    pub start_record: usize,
     /// The start and end times of the round.
     pub period: (Time, Time),
     /// One segment for each voter. Voters whose votes were counted come first.
-    pub shares: Vec<Share>,
+    pub segments: Vec<VoterSegment>,
     /// The number of votes needed to win the round.
-    pub needed: u32,
+    pub votes_needed: u32,
     /// Whether the requester acted on a quorum.
     pub is_won: bool,
     /// A short caption for the vote count, such as "2 of 5, needs 3".
-    pub summary: Words,
+    pub summary: LocalizedText,
     /// What the requester does with the votes. Empty if the protocol does not describe this.
-    pub note: Words,
+    pub outcome_note: LocalizedText,
 }
 
 /// One voter's segment in the bar chart of a voting round.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Share {
+pub struct VoterSegment {
     /// The voter.
     pub node: NodeId,
     /// The voter's weight.
     pub votes: u32,
     /// The outcome of the request to this voter.
-    pub answer: Answer,
+    pub answer: VoterResponse,
     /// The content of the voter's reply. Empty if the protocol does not describe it.
-    pub note: Words,
+    pub reply_note: LocalizedText,
 }
 
 /// A key that identifies a round across runs.
 #[derive(Clone, Copy)]
-pub(super) struct Key {
+pub(super) struct RoundKey {
     /// The type of the voting round, identified by its English title template.
     kind: Option<&'static str>,
-    asker: Option<NodeId>,
-    subject: ([Option<u32>; 3], Option<u32>),
-    at: Time,
+    requester: Option<NodeId>,
+    identifying_args_and_log_index: ([Option<u32>; 3], Option<u32>),
+    started_at: Time,
 }
 
 /// The round that an explanation refers to.
-pub(super) struct Shown {
-    pub key: Key,
-    bar: VotesBar,
+pub(super) struct ExplainedRound {
+    pub key: RoundKey,
+    votes_bar: VotesBar,
     /// The title of the round that the requester starts on winning this one. Empty if there is none.
-    next: Words,
-    pub is_of_original: bool,
+    next_round_title: LocalizedText,
+    pub is_from_original_run: bool,
 }
 
-impl Shown {
+impl ExplainedRound {
     pub(super) const fn is_replication(&self) -> bool {
-        self.key.subject.1.is_some()
+        self.key.identifying_args_and_log_index.1.is_some()
     }
 
-    pub(super) const fn asker(&self) -> NodeId {
-        self.bar.asker
+    pub(super) const fn requester(&self) -> NodeId {
+        self.votes_bar.requester
     }
 
-    pub(super) const fn began(&self) -> Time {
-        self.key.at
+    pub(super) const fn start_time(&self) -> Time {
+        self.key.started_at
     }
 
-    pub(super) const fn ended(&self) -> Time {
-        self.bar.period.1
+    pub(super) const fn end_time(&self) -> Time {
+        self.votes_bar.period.1
     }
 
     pub(super) const fn is_won(&self) -> bool {
-        self.bar.is_won
+        self.votes_bar.is_won
     }
 
-    pub(super) fn is_like(&self, other: &Self) -> bool {
-        (&self.bar.title, self.bar.is_won) == (&other.bar.title, other.bar.is_won)
+    pub(super) fn has_same_title_and_result(&self, other: &Self) -> bool {
+        (&self.votes_bar.title, self.votes_bar.is_won) == (&other.votes_bar.title, other.votes_bar.is_won)
     }
 
     /// Pairs the round with its counterpart in another run.
-    pub(super) fn beside(self, other: Option<&Run<'_>>) -> DecidingRound {
-        let reading = other.map(|other| other.read_around(self.key.at));
+    pub(super) fn pair_with_counterpart(self, other: Option<&RunExplainer<'_>>) -> DecidingRound {
+        let reading = other.map(|other| other.read_rounds_around(self.key.started_at));
         // Require a common voter, because different shards hold elections with the same term numbers.
         let has_own_voter = |other: &Self| {
-            other.bar.shares.iter().any(|one| self.bar.shares.iter().any(|own| own.node == one.node))
+            other
+                .votes_bar
+                .segments
+                .iter()
+                .any(|one| self.votes_bar.segments.iter().any(|own| own.node == one.node))
         };
-        let other =
-            reading.and_then(|reading| reading.shown(reading.find(self.key, true)?)).filter(has_own_voter);
-        let both = if self.is_of_original { [Some(self), other] } else { [other, Some(self)] };
+        let other = reading
+            .and_then(|reading| reading.explained_round(reading.find_counterpart(self.key, true)?))
+            .filter(has_own_voter);
+        let both = if self.is_from_original_run { [Some(self), other] } else { [other, Some(self)] };
         // If one bar says what the requester does with the votes, the other bar must do so too.
-        let has_note = both.iter().flatten().any(|one| !one.bar.note.en.is_empty());
-        let bar = |Self { bar, next, .. }| {
-            if has_note && bar.note.en.is_empty() { VotesBar { note: next, ..bar } } else { bar }
+        let has_note = both.iter().flatten().any(|one| !one.votes_bar.outcome_note.en.is_empty());
+        let votes_bar = |Self { votes_bar, next_round_title, .. }| {
+            if has_note && votes_bar.outcome_note.en.is_empty() {
+                VotesBar { outcome_note: next_round_title, ..votes_bar }
+            } else {
+                votes_bar
+            }
         };
-        DecidingRound { bars: both.map(|one| one.map(bar)) }
+        DecidingRound { bars: both.map(|one| one.map(votes_bar)) }
     }
 }
 
-impl Reading<'_> {
-    pub(super) fn key(&self, round: &Round) -> Key {
+impl RoundsWindow<'_> {
+    pub(super) fn round_key(&self, round: &Round) -> RoundKey {
         let kind = round.kind.map(|kind| kind.heading.en);
-        let asker = round.asker().filter(|_| !round.is_all_to_all());
-        Key { kind, asker, subject: (round.subject(), round.index), at: self.run.time(round.start) }
+        let requester = round.requester().filter(|_| !round.is_all_to_all());
+        RoundKey {
+            kind,
+            requester,
+            identifying_args_and_log_index: (round.key(), round.log_index),
+            started_at: self.run.record_time(round.start_record),
+        }
     }
 
     /// Finds the counterpart of a round from another run. It must have the same kind and requester, and either the
     /// same subject or the same start time. With `allow_other_requester`, the same kind and subject are enough, as
     /// for two candidates in one term.
-    pub(super) fn find(&self, key: Key, may_have_other_asker: bool) -> Option<&Round> {
-        let misfit = |round: &Round| {
-            let own = self.key(round);
-            let (is_asker, is_subject) = (own.asker == key.asker, own.subject == key.subject);
-            let fits = is_asker && (is_subject || own.at == key.at)
-                || is_subject && may_have_other_asker && round.index.is_none();
-            (own.kind == key.kind && own.kind.is_some() && fits)
-                .then(|| (!is_asker, own.at != key.at, own.at.0.abs_diff(key.at.0)))
+    pub(super) fn find_counterpart(&self, key: RoundKey, allow_other_requester: bool) -> Option<&Round> {
+        let distance = |round: &Round| {
+            let own = self.round_key(round);
+            let (is_asker, is_subject) = (
+                own.requester == key.requester,
+                own.identifying_args_and_log_index == key.identifying_args_and_log_index,
+            );
+            let fits = is_asker && (is_subject || own.started_at == key.started_at)
+                || is_subject && allow_other_requester && round.log_index.is_none();
+            (own.kind == key.kind && own.kind.is_some() && fits).then(|| {
+                (!is_asker, own.started_at != key.started_at, own.started_at.0.abs_diff(key.started_at.0))
+            })
         };
-        self.all
+        self.rounds_and_messages
             .rounds
             .iter()
-            .filter_map(|round| Some((misfit(round)?, round)))
-            .min_by_key(|(misfit, _)| *misfit)
+            .filter_map(|round| Some((distance(round)?, round)))
+            .min_by_key(|(distance, _)| *distance)
             .map(|(_, round)| round)
     }
 
     /// Builds a text in every language, using the sequence diagram's wording but node IDs instead of names.
-    pub(super) fn text(&self, make: &dyn Fn(&Texts<'_>) -> String) -> Words {
-        Words::each(|lang: Lang| {
-            let mut words = Wording::new(self.run.cluster, &self.run.layout, lang);
+    pub(super) fn localized_text(&self, make: &dyn Fn(&SequenceFormatter<'_>) -> String) -> LocalizedText {
+        LocalizedText::each(|lang: Lang| {
+            let mut words = SceneFormatter::new(self.run.cluster, &self.run.layout, lang);
             words.names = Names::default();
-            make(&Texts::new(&words, &self.all))
+            make(&SequenceFormatter::new(&words, &self.rounds_and_messages))
         })
     }
 
-    pub(super) fn title(&self, round: &Round) -> Words {
-        self.text(&|texts| texts.title(round))
+    pub(super) fn round_title(&self, round: &Round) -> LocalizedText {
+        self.localized_text(&|texts| texts.round_title(round))
     }
 
     /// Returns the short sequence-diagram annotation, such as "steps down", for a protocol rule applied in the same
     /// event as the trace record at index `record`.
-    fn note(&self, record: Option<usize>) -> Words {
+    fn protocol_rule_annotation(&self, record: Option<usize>) -> LocalizedText {
         let trace = self.run.cluster.trace();
-        let Some(event) = record.map(|record| trace.event_of(record)) else { return Words::default() };
+        let Some(event) = record.map(|record| trace.event_of(record)) else {
+            return LocalizedText::default();
+        };
         let spec = self.run.cluster.spec();
         let mut records = trace.records_until(event.saturating_sub(1))..trace.records_until(event);
         let noted = records.find_map(|index| {
             let rule = self.run.record(index).rule()?;
-            spec.note(spec.rules.get(usize::from(rule.code))?.name).map(|_| (index, rule))
+            spec.rule_note(spec.rules.get(usize::from(rule.code))?.name).map(|_| (index, rule))
         });
         let text = |(index, rule)| {
-            self.text(&|texts| texts.note(self.run.record(index).node, rule, index).unwrap_or_default())
+            self.localized_text(&|texts| {
+                texts.rule_note(self.run.record(index).node, rule, index).unwrap_or_default()
+            })
         };
         noted.map(text).unwrap_or_default()
     }
@@ -178,37 +200,42 @@ impl Reading<'_> {
     /// Returns whether a round that is still open at the end of this trace window is won afterwards.
     fn is_won_later(&self, round: &Round) -> bool {
         self.run
-            .read_around(self.period(round).1)
-            .all
+            .read_rounds_around(self.period(round).1)
+            .rounds_and_messages
             .rounds
             .iter()
-            .any(|own| own.start == round.start && own.is_won())
+            .any(|own| own.start_record == round.start_record && own.is_won())
     }
 
     /// Builds the votes bar and key of a round, or returns `None` if the round has no tally.
-    pub(super) fn shown(&self, round: &Round) -> Option<Shown> {
+    pub(super) fn explained_round(&self, round: &Round) -> Option<ExplainedRound> {
         let (tally, counted) = (round.tally()?, self.counted_voters(round));
-        let share = |(node, answer, is_reply): (NodeId, Answer, bool)| {
+        let share = |(node, answer, is_reply): (NodeId, VoterResponse, bool)| {
             // The voter is up, but its reply arrives after the requester has gone down.
-            let answer = if is_reply && answer == Answer::Down { Answer::Late } else { answer };
-            let answer = if counted.contains(node) { Answer::Yes } else { answer };
-            let reply = self
-                .messages(round)
-                .rfind(|one| one.from == node && matches!(one.part, Part::Grant | Part::Refusal));
+            let answer = if is_reply && answer == VoterResponse::Down { VoterResponse::Late } else { answer };
+            let answer = if counted.contains(node) { VoterResponse::Yes } else { answer };
+            let reply = self.messages(round).rfind(|one| {
+                one.from == node && matches!(one.role, MessageRole::Grant | MessageRole::Refusal)
+            });
             let arrival = reply
-                .filter(|_| matches!(answer, Answer::Yes | Answer::No))
-                .and_then(|reply| self.all.messages[reply.request?].end);
-            Share { node, votes: tally.count.weight_of(node), answer, note: self.note(arrival) }
+                .filter(|_| matches!(answer, VoterResponse::Yes | VoterResponse::No))
+                .and_then(|reply| self.rounds_and_messages.messages[reply.request?].end_record);
+            VoterSegment {
+                node,
+                votes: tally.count.weight_of(node),
+                answer,
+                reply_note: self.protocol_rule_annotation(arrival),
+            }
         };
-        let answers = self.all.answers(round, self.run.cluster).into_iter();
-        let mut shares: Vec<Share> =
+        let answers = self.rounds_and_messages.voter_responses(round, self.run.cluster).into_iter();
+        let mut segments: Vec<VoterSegment> =
             answers.filter(|(node, ..)| tally.count.voters.or(counted).contains(*node)).map(share).collect();
-        shares.sort_by_cached_key(|share| share.answer as u64);
+        segments.sort_by_cached_key(|share| share.answer as u64);
         let is_won = tally.result == RoundResult::Won;
-        let (node, Count { votes, total, needed, .. }) = (tally.node, &tally.count);
-        let summary = match tally.end.map(|end| self.run.record(end).kind) {
-            _ if is_won => self.text(&|texts| texts.summary(round)),
-            Some(Kind::Crash) => {
+        let (node, VoteCount { votes, total, needed, .. }) = (tally.node, &tally.count);
+        let summary = match tally.end_record.map(|end| self.run.record(end).kind) {
+            _ if is_won => self.localized_text(&|texts| texts.tally_summary(round)),
+            Some(RecordKind::Crash) => {
                 words!("{node} crashes ✗", node)
             }
             None if self.is_won_later(round) => {
@@ -222,21 +249,34 @@ impl Reading<'_> {
             ),
         };
         let event = |record: usize| self.run.cluster.trace().event_of(record);
-        let follows = |next: &&Round| {
-            is_won && next.start > round.start && Some(event(next.start)) == tally.end.map(event)
+        let follows = |next_round_title: &&Round| {
+            is_won
+                && next_round_title.start_record > round.start_record
+                && Some(event(next_round_title.start_record)) == tally.end_record.map(event)
         };
-        let next = self.all.rounds.iter().find(follows).map(|next| self.title(next)).unwrap_or_default();
-        let bar = VotesBar {
-            title: self.title(round),
-            asker: tally.node,
-            start: round.start,
+        let next_round_title = self
+            .rounds_and_messages
+            .rounds
+            .iter()
+            .find(follows)
+            .map(|next_round_title| self.round_title(next_round_title))
+            .unwrap_or_default();
+        let votes_bar = VotesBar {
+            title: self.round_title(round),
+            requester: tally.node,
+            start_record: round.start_record,
             period: self.period(round),
-            shares,
-            needed: tally.count.needed,
+            segments,
+            votes_needed: tally.count.needed,
             is_won,
             summary,
-            note: self.note(tally.end.filter(|_| is_won)),
+            outcome_note: self.protocol_rule_annotation(tally.end_record.filter(|_| is_won)),
         };
-        Some(Shown { key: self.key(round), bar, next, is_of_original: self.run.is_original })
+        Some(ExplainedRound {
+            key: self.round_key(round),
+            votes_bar,
+            next_round_title,
+            is_from_original_run: self.run.is_original,
+        })
     }
 }

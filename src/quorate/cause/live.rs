@@ -1,10 +1,10 @@
 //! Finds a failed round that shows why a live run is not making progress.
 
-use super::run::{Reading, Run, at_ms};
+use super::run::{RoundsWindow, RunExplainer, time_to_ms};
 use crate::model::Time;
 use crate::rounds::{RoundResult, Rounds};
-use crate::scenario::{Scenario, Words, words};
-use crate::sim::Cluster;
+use crate::scenario::{LocalizedText, Scenario, words};
+use crate::sim::SimulatedRun;
 use crate::view::sequence::window;
 
 /// The maximum number of trace records to read, so that the cost does not depend on the length of an outage.
@@ -14,27 +14,27 @@ const RECORDS_MAX: usize = 1_000;
 /// long period is examined.
 pub(crate) fn closest_failed_round(
     scenario: &Scenario,
-    cluster: &dyn Cluster,
+    cluster: &dyn SimulatedRun,
     (from, until): (Time, Time),
-) -> Option<Words> {
+) -> Option<LocalizedText> {
     let (first, last) = (cluster.trace().after(from), cluster.trace().after(until));
     let last =
         if last > first + RECORDS_MAX { window::event_start(cluster, first + RECORDS_MAX) } else { last };
-    let run = Run::with_summary(scenario, cluster, Default::default());
-    let reading = Reading { run: &run, all: Rounds::of(cluster, first..last) };
-    let failed = reading.all.rounds.iter().filter_map(|round| {
+    let run = RunExplainer::with_summary(scenario, cluster, Default::default());
+    let reading = RoundsWindow { run: &run, rounds_and_messages: Rounds::from_records(cluster, first..last) };
+    let failed = reading.rounds_and_messages.rounds.iter().filter_map(|round| {
         let tally = round
             .tally()
             .filter(|tally| tally.result != RoundResult::Won && tally.count.votes < tally.count.needed)?;
-        Some((tally.end?, round, tally))
+        Some((tally.end_record?, round, tally))
     });
     let (end, round, tally) =
         failed.min_by_key(|(end, _, tally)| (tally.count.needed - tally.count.votes, *end))?;
     Some(words!(
         "at {ms} ms, {node} ended “{title}” with {votes} of the {needed} votes that it needed",
-        ms = at_ms(run.time(end)),
+        ms = time_to_ms(run.record_time(end)),
         node = tally.node,
-        title = reading.title(round),
+        title = reading.round_title(round),
         votes = tally.count.votes,
         needed = tally.count.needed
     ))

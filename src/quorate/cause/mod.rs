@@ -31,20 +31,20 @@
 
 crate::model::translations!(crate::cause);
 
-mod account;
 mod averaging;
 mod bar;
 mod brief;
+mod divergence;
 mod edit;
 mod effect;
-mod gain;
+mod explanation;
 mod harmless;
+mod improvement;
 mod inquiry;
 mod live;
 mod lock;
-mod loss;
+mod lost_write;
 mod outage;
-mod parting;
 mod recovery;
 mod request;
 mod rules;
@@ -53,17 +53,17 @@ mod setting;
 mod steps;
 mod votes;
 
-pub use bar::{DecidingRound, Share, VotesBar};
-pub(crate) use brief::Brief;
-pub(crate) use inquiry::{Edit, inquire};
+pub use bar::{DecidingRound, VoterSegment, VotesBar};
+pub(crate) use brief::BriefExplainer;
+pub(crate) use inquiry::{ComparedScenarios, analyse_edit};
 pub(crate) use live::closest_failed_round;
 
 use crate::explain::{self, Period};
 use crate::model::{Lang, Time};
-use crate::scenario::{Scenario, Words};
-use crate::sim::{Cluster, FaultSpec};
-use account::Account;
-use run::Run;
+use crate::scenario::{LocalizedText, Scenario};
+use crate::sim::{FaultSpec, SimulatedRun};
+use explanation::ExplanationDraft;
+use run::RunExplainer;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -73,9 +73,9 @@ use std::rc::Rc;
 #[non_exhaustive]
 pub struct Cause {
     /// The sentences of the explanation, without initial capitals or full stops. Empty if no cause was found.
-    clauses: Vec<Words>,
+    clauses: Vec<LocalizedText>,
     /// The sentence that says why a round fails during an outage.
-    pub(crate) failure: Option<Words>,
+    pub(crate) round_failure_clause: Option<LocalizedText>,
     /// The faults blamed for the deciding round, message or loss of connectivity. They may belong to the original
     /// or the edited run.
     pub faults: Vec<FaultSpec>,
@@ -85,42 +85,49 @@ pub struct Cause {
 
 /// A cache of the outage explanations that have been computed for a run.
 #[derive(Default)]
-struct OutageCauses(RefCell<Vec<(Period, Rc<Cause>)>>);
+struct OutageCauseCache(RefCell<Vec<(Period, Rc<Cause>)>>);
 
 impl Cause {
     /// Returns the explanation as full sentences.
     #[must_use]
     pub fn text(&self, lang: Lang) -> String {
         // Chinese has a space after the name of a node, but none after a full-width parenthesis.
-        let sentence = |clause: &Words| explain::sentence(clause.get(lang).replace("） ", "）"), lang);
+        let sentence =
+            |clause: &LocalizedText| explain::sentence(clause.get(lang).replace("） ", "）"), lang);
         self.clauses.iter().map(sentence).collect::<Vec<_>>().join(lang.marks().space)
     }
 
     /// Returns the sentence about the round that keeps failing, if there is one.
-    pub(crate) fn failing_round(&self, lang: Lang) -> Option<String> {
-        Some(explain::sentence(self.failure.as_ref()?.get(lang).to_owned(), lang))
+    pub(crate) fn describe_failing_round(&self, lang: Lang) -> Option<String> {
+        Some(explain::sentence(self.round_failure_clause.as_ref()?.get(lang).to_owned(), lang))
     }
 
     /// Explains the outage that a finished run has at time `at`, or returns `None` if there is none. The result is
     /// cached with the run.
     #[must_use]
-    pub fn of_outage(scenario: &Scenario, run: &dyn Cluster, at: Time) -> Option<Rc<Self>> {
-        let summary = crate::verdict::RunSummary::finished(run)?;
+    pub fn for_outage(scenario: &Scenario, run: &dyn SimulatedRun, at: Time) -> Option<Rc<Self>> {
+        let summary = crate::verdict::RunSummary::if_finished(run)?;
         let outage = summary.outages.iter().find(|outage| outage.covers(at))?;
         let last = Period::last(&summary).filter(|last| last.from <= at);
         let period = last.or_else(|| Period::all(outage).take_while(|period| period.from <= at).last())?;
-        let known = run.memo()?.get_or(OutageCauses::default);
+        let known = run.memo()?.get_or_insert_with(OutageCauseCache::default);
         let mut known = known.0.borrow_mut();
         if known.iter().all(|(own, _)| *own != period) {
-            let account = Run::new(scenario, run).outage(&period).unwrap_or_default();
-            known.push((period, Rc::new(Self::of(account, None))));
+            let draft = RunExplainer::new(scenario, run).explain_outage(&period).unwrap_or_default();
+            known.push((period, Rc::new(Self::from_draft(draft, None))));
         }
         known.iter().find(|(own, _)| *own == period).map(|(_, cause)| Rc::clone(cause))
     }
 
     /// Finishes a draft explanation, pairing its deciding round with the counterpart in the `other` run.
-    fn of(account: Account, other: Option<&Run<'_>>) -> Self {
-        let Account { clauses, failure, faults, round, .. } = account;
-        Self { clauses, failure, faults, round: round.map(|round| round.beside(other)) }
+    fn from_draft(draft: ExplanationDraft, other: Option<&RunExplainer<'_>>) -> Self {
+        let ExplanationDraft { clauses, round_failure_clause, blamed_faults: faults, deciding_round, .. } =
+            draft;
+        Self {
+            clauses,
+            round_failure_clause,
+            faults,
+            round: deciding_round.map(|deciding_round| deciding_round.pair_with_counterpart(other)),
+        }
     }
 }

@@ -1,30 +1,34 @@
 //! Explains the fault tolerance of the quorum rules, using only the weights and thresholds.
 
-use super::run::nodes;
+use super::run::format_nodes;
 use crate::explain::{Effect, Fact, listed};
-use crate::scenario::{Words, words};
-use crate::verdict::Configuration;
+use crate::scenario::{LocalizedText, words};
+use crate::verdict::QuorumConfiguration;
 
 /// Explains a property of the quorum configuration, such as the number of crashes that it tolerates. `effect` says
 /// whether the edit made that property better or worse.
-pub(super) fn explain(fact: &Fact, effect: Effect, rules: &Configuration) -> Option<Words> {
+pub(super) fn explain_quorum_fact(
+    fact: &Fact,
+    effect: Effect,
+    rules: &QuorumConfiguration,
+) -> Option<LocalizedText> {
     if let Fact::LoneForker(Some(node)) = *fact {
         Some(words!("two quorums may have only {node} in common, and it could cast conflicting votes", node))
     } else if let Fact::DisjointQuorums(_) = fact {
-        let gap = rules.gap()?;
-        let [one, other] = gap.quorums.map(|quorum| Words::each(|lang| listed(quorum, lang)));
+        let gap = rules.disjoint_quorums()?;
+        let [one, other] = gap.quorums.map(|quorum| LocalizedText::each(|lang| listed(quorum, lang)));
         Some(words!(
             "the quorums ({one}) and ({other}) do not overlap, so {harm}",
             one,
             other,
-            harm = gap.why
+            harm = gap.consequence
         ))
     } else if let Fact::SmallestQuorum(_) = fact {
-        let (mut heaviest, needed) = rules.heaviest_quorum()?;
+        let (mut heaviest, needed) = rules.smallest_weighted_quorum()?;
         let is_larger = effect == Effect::Worse && heaviest.len() > 1;
         heaviest.truncate(heaviest.len() - usize::from(is_larger));
         let votes: u32 = heaviest.iter().map(|(_, votes)| votes).sum();
-        let nodes = nodes(heaviest.iter().map(|(node, _)| *node).collect());
+        let nodes = format_nodes(heaviest.iter().map(|(node, _)| *node).collect());
         Some(match is_larger {
             true => words!(
                 "a quorum needs {needed} votes, and even the heaviest smaller group ({nodes}) has only {votes}",
@@ -41,7 +45,7 @@ pub(super) fn explain(fact: &Fact, effect: Effect, rules: &Configuration) -> Opt
         })
     } else if let Fact::ByzantineWeightTolerated(weight) = fact {
         let shared = weight + 1;
-        Some(match rules.threshold() {
+        Some(match rules.threshold_and_total() {
             Some((needed, total)) => words!(
                 "a quorum needs {needed} of {total} votes, so any two share at least {shared}, and one of those must be honest",
                 needed,
@@ -54,11 +58,11 @@ pub(super) fn explain(fact: &Fact, effect: Effect, rules: &Configuration) -> Opt
             ),
         })
     } else if let Fact::CrashesTolerated(_) = fact {
-        let (lost, left, needed) = rules.fatal_crashes().filter(|(lost, ..)| !lost.is_empty())?;
+        let (lost, left, needed) = rules.smallest_fatal_crash_set().filter(|(lost, ..)| !lost.is_empty())?;
         Some(words!(
             "a quorum needs {needed} votes, but losing {nodes} would leave {left}",
             needed,
-            nodes = nodes(lost),
+            nodes = format_nodes(lost),
             left
         ))
     } else {

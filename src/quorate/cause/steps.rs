@@ -1,53 +1,61 @@
 //! Compares the steps that nodes take in two runs. This finds differences that votes do not reveal, such as a
 //! setting that changes a timeout or a decision, or a step that a stopped node misses.
 
-use super::account::Account;
-use super::run::{Run, at_ms};
-use crate::model::{ArgKind, NodeId, Notice, Time};
+use super::explanation::ExplanationDraft;
+use super::run::{RunExplainer, time_to_ms};
+use crate::model::{ArgKind, NodeId, NoticeLevel, Time};
 use crate::scenario::words;
-use crate::sim::{Kind, Record, Sieve};
+use crate::sim::{Record, RecordFilter, RecordKind};
 
 /// The maximum number of node actions to read from each run when looking for the first difference between two runs.
 const STEPS_MAX: usize = 200;
 
 /// The first step at which an edited run differs from the original. Each `usize` is the index of a trace record.
 #[derive(Clone, Copy)]
-pub(super) enum OtherStep {
+pub(super) enum StepDifference {
     /// The edited run takes the same step at a different time. The second field is the original time.
-    Moved(usize, Time),
+    DifferentTime(usize, Time),
     /// A node acts differently in the edited run. The fields are the action's trace indices in the edited and the
     /// original run.
     Changed(usize, usize),
     /// The node action at this trace index occurs only in the edited run.
-    New(usize),
+    OnlyInEdited(usize),
     /// The node action at this trace index occurs only in the original run.
-    Missing(usize),
+    OnlyInOriginal(usize),
 }
 
-impl Run<'_> {
+impl RunExplainer<'_> {
     /// Returns the trace index of the first notable protocol rule that a node applies by `until` in this run, but
     /// never in the `other` run.
-    pub(super) fn own_rule(&self, other: &Run<'_>, until: Time) -> Option<usize> {
-        self.first_own(Notice::Notable, other, until, other.summary.end)
+    pub(super) fn first_notable_rule_absent_from(
+        &self,
+        other: &RunExplainer<'_>,
+        until: Time,
+    ) -> Option<usize> {
+        self.first_rule_absent_from(NoticeLevel::Notable, other, until, other.summary.end)
     }
 
     /// Returns the trace index of the first non-routine protocol rule that a node applies by `until` in this run,
     /// but not by then in the `other` run.
-    pub(super) fn own_step(&self, other: &Run<'_>, until: Time) -> Option<usize> {
-        self.first_own(Notice::Step, other, until, until)
+    pub(super) fn first_step_absent_from(&self, other: &RunExplainer<'_>, until: Time) -> Option<usize> {
+        self.first_rule_absent_from(NoticeLevel::Step, other, until, until)
     }
 
-    pub(super) fn fires(&self, code: u8, until: Time) -> bool {
+    pub(super) fn has_rule_fired(&self, code: u8, until: Time) -> bool {
         let trace = self.cluster.trace();
         trace
-            .first(0..trace.after(until), &Sieve::of(&[]).and(Kind::Because, code), &mut |_, _| true)
+            .first(
+                0..trace.after(until),
+                &RecordFilter::of(&[]).and(RecordKind::Because, code),
+                &mut |_, _| true,
+            )
             .is_some()
     }
 
-    pub(super) fn first_own(
+    pub(super) fn first_rule_absent_from(
         &self,
-        least: Notice,
-        other: &Run<'_>,
+        least: NoticeLevel,
+        other: &RunExplainer<'_>,
         until: Time,
         others_until: Time,
     ) -> Option<usize> {
@@ -55,23 +63,27 @@ impl Run<'_> {
         let is_own = &mut |_, record: &Record| {
             record.rule().is_some_and(|rule| {
                 !std::mem::replace(&mut known[usize::from(rule.code)], true)
-                    && !other.fires(rule.code, others_until)
+                    && !other.has_rule_fired(rule.code, others_until)
             })
         };
-        trace.first(0..trace.after(until), &Sieve::of(&[]).and_rules(self.cluster.spec(), least), is_own)
+        trace.first(
+            0..trace.after(until),
+            &RecordFilter::of(&[]).and_rules(self.cluster.spec(), least),
+            is_own,
+        )
     }
 
     /// Returns the trace indices of a limited number of node actions from `since` onwards that are notable or
     /// triggered by a timer.
-    pub(super) fn steps(&self, since: Time) -> Vec<usize> {
+    pub(super) fn significant_steps(&self, since: Time) -> Vec<usize> {
         let (trace, mut steps) = (self.cluster.trace(), Vec::new());
         trace.first(
-            self.first_at(since)..usize::MAX,
-            &Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Step),
+            self.first_record_from(since)..usize::MAX,
+            &RecordFilter::of(&[]).and_rules(self.cluster.spec(), NoticeLevel::Step),
             &mut |index, _| {
-                steps.extend(
-                    Some(index).filter(|_| self.is_timed(index) || self.notice(index) == Notice::Notable),
-                );
+                steps.extend(Some(index).filter(|_| {
+                    self.is_triggered_by_timer(index) || self.record_importance(index) == NoticeLevel::Notable
+                }));
                 steps.len() >= STEPS_MAX
             },
         );
@@ -80,7 +92,7 @@ impl Run<'_> {
 
     /// Returns the IDs of the nodes that the protocol rule in a trace record mentions, followed by the node that
     /// applied the rule.
-    pub(super) fn nodes_in(&self, step: &Record) -> Vec<u32> {
+    pub(super) fn involved_nodes(&self, step: &Record) -> Vec<u32> {
         let facts = step
             .rule()
             .into_iter()
@@ -93,50 +105,60 @@ impl Run<'_> {
     }
 
     /// Returns whether this run takes `step`, which comes from another run, at the same time.
-    pub(super) fn takes(&self, step: &Record) -> bool {
-        let (trace, rules) = (self.cluster.trace(), Sieve::of(&[Kind::Because]).at(step.node));
-        let records = self.first_at(step.at())..trace.after(step.at());
+    pub(super) fn has_same_step(&self, step: &Record) -> bool {
+        let (trace, rules) = (self.cluster.trace(), RecordFilter::of(&[RecordKind::Because]).at(step.node));
+        let records = self.first_record_from(step.at())..trace.after(step.at());
         trace.first(records, &rules, &mut |_, own| own.says_the_same(step)).is_some()
     }
 
     /// Returns the trace index of the non-routine action that a node performs in this run at the time when it
     /// performs `step` in the `original` run.
-    fn step_instead(&self, original: &Run<'_>, step: &Record) -> Option<usize> {
+    fn replacement_step(&self, original: &RunExplainer<'_>, step: &Record) -> Option<usize> {
         let [now, before] = [self, original].map(|run| {
             let trace = run.cluster.trace();
-            let records = run.first_at(step.at())..trace.after(step.at());
-            let is_step =
-                |index: &usize| run.record(*index).node == step.node && run.notice(*index) > Notice::Routine;
-            Vec::from_iter(trace.select(records, &[Kind::Because], &[]).into_iter().filter(is_step))
+            let records = run.first_record_from(step.at())..trace.after(step.at());
+            let is_step = |index: &usize| {
+                run.record(*index).node == step.node && run.record_importance(*index) > NoticeLevel::Routine
+            };
+            Vec::from_iter(trace.select(records, &[RecordKind::Because], &[]).into_iter().filter(is_step))
         });
         now.into_iter()
             .find(|own| before.iter().all(|old| original.record(*old).sort() != self.record(*own).sort()))
     }
 
     /// Finds the first notable step of `node` within a period whose time differs from the original run.
-    pub(super) fn moved_step(
+    pub(super) fn first_timing_difference(
         &self,
-        original: &Run<'_>,
+        original: &RunExplainer<'_>,
         node: NodeId,
         (from, until): (Time, Time),
-    ) -> Option<OtherStep> {
+    ) -> Option<StepDifference> {
         let [now, before] = [self, original].map(|run| {
-            let mut steps = run.steps(from);
-            steps.retain(|step| run.record(*step).node == node && run.notice(*step) == Notice::Notable);
+            let mut steps = run.significant_steps(from);
+            steps.retain(|step| {
+                run.record(*step).node == node && run.record_importance(*step) == NoticeLevel::Notable
+            });
             steps
         });
-        let (step, old) =
-            now.into_iter().zip(before).find(|(own, old)| self.time(*own) != original.time(*old))?;
-        (self.time(step) <= until && self.record(step).sort() == original.record(old).sort())
-            .then(|| OtherStep::Moved(step, original.time(old)))
+        let (step, old) = now
+            .into_iter()
+            .zip(before)
+            .find(|(own, old)| self.record_time(*own) != original.record_time(*old))?;
+        (self.record_time(step) <= until && self.record(step).sort() == original.record(old).sort())
+            .then(|| StepDifference::DifferentTime(step, original.record_time(old)))
     }
 
     /// Finds the first step from `since` onwards at which this run differs from the original.
-    pub(super) fn other_step(&self, original: &Run<'_>, since: Time) -> Option<OtherStep> {
-        let [now, before] = [self, original]
-            .map(|run| Vec::from_iter(run.steps(since).into_iter().map(|index| (index, run.record(index)))));
+    pub(super) fn first_step_difference(
+        &self,
+        original: &RunExplainer<'_>,
+        since: Time,
+    ) -> Option<StepDifference> {
+        let [now, before] = [self, original].map(|run| {
+            Vec::from_iter(run.significant_steps(since).into_iter().map(|index| (index, run.record(index))))
+        });
         let is_alike = |one: &Record, other: &Record| {
-            one.sort() == other.sort() && self.nodes_in(one) == self.nodes_in(other)
+            one.sort() == other.sort() && self.involved_nodes(one) == self.involved_nodes(other)
         };
         let is_same = |one: &Record, other: &Record| {
             is_alike(one, other) && one.at() == other.at() && one.says_the_same(other)
@@ -155,40 +177,56 @@ impl Run<'_> {
         };
         Some(match (now.first(), before.first()) {
             (Some((index, step)), Some((old, other))) if is_alike(step, other) && step.at() == other.at() => {
-                OtherStep::Changed(*index, *old)
+                StepDifference::Changed(*index, *old)
             }
             (Some((index, step)), old) if old.is_none_or(|(_, old)| step.at() <= old.at()) => {
-                later(before, step).map_or(OtherStep::New(*index), |(_, at)| OtherStep::Moved(*index, at))
+                later(before, step).map_or(StepDifference::OnlyInEdited(*index), |(_, at)| {
+                    StepDifference::DifferentTime(*index, at)
+                })
             }
             (_, old) => {
                 let (index, step) = old?;
                 let instead = || {
-                    self.step_instead(original, step)
-                        .map_or(OtherStep::Missing(*index), |own| OtherStep::Changed(own, *index))
+                    self.replacement_step(original, step)
+                        .map_or(StepDifference::OnlyInOriginal(*index), |own| {
+                            StepDifference::Changed(own, *index)
+                        })
                 };
-                later(now, step).map_or_else(instead, |(own, _)| OtherStep::Moved(own, step.at()))
+                later(now, step)
+                    .map_or_else(instead, |(own, _)| StepDifference::DifferentTime(own, step.at()))
             }
         })
     }
 
-    pub(super) fn account_of(&self, step: OtherStep, original: &Run<'_>) -> Account {
+    pub(super) fn explain_step_difference(
+        &self,
+        step: StepDifference,
+        original: &RunExplainer<'_>,
+    ) -> ExplanationDraft {
         match step {
-            OtherStep::Moved(step, before) => Account::of(words!(
+            StepDifference::DifferentTime(step, before) => ExplanationDraft::from_clause(words!(
                 "at {ms} ms instead of {before} ms, {step}",
-                ms = at_ms(self.time(step)),
-                before = at_ms(before),
-                step = self.step(step)
+                ms = time_to_ms(self.record_time(step)),
+                before = time_to_ms(before),
+                step = self.describe_step(step)
             )),
-            OtherStep::Changed(step, old) => {
-                Account::of(self.timed_step(step)).and(Some(Account::of(original.step(old)).of_original()))
+            StepDifference::Changed(step, old) => {
+                ExplanationDraft::from_clause(self.describe_step_with_time(step)).followed_by(Some(
+                    ExplanationDraft::from_clause(original.describe_step(old)).about_original_run(),
+                ))
             }
-            OtherStep::New(step) => Account::of(self.timed_step(step)),
-            OtherStep::Missing(step) => {
+            StepDifference::OnlyInEdited(step) => {
+                ExplanationDraft::from_clause(self.describe_step_with_time(step))
+            }
+            StepDifference::OnlyInOriginal(step) => {
                 let clause = words!(
                     "this step of the original run no longer happens: {step}",
-                    step = original.timed_step(step)
+                    step = original.describe_step_with_time(step)
                 );
-                Account { original_from: Some(0), ..Account::of(clause) }
+                ExplanationDraft {
+                    first_original_run_clause: Some(0),
+                    ..ExplanationDraft::from_clause(clause)
+                }
             }
         }
     }

@@ -4,147 +4,153 @@
 //! `editions.jsonl` lists, newest first, each released lesson whose run or tasks have since changed.
 //! `tests/released/lessons.rs` generates the file.
 
-use super::handed::{Handed, as_graded, has_same_tasks};
-use crate::scenario::{Scenario, from_json, graded_if_decided, lesson_of, link_field, read, to_link};
+use super::submission::{Submission, has_same_tasks, normalise_attempt};
+use crate::scenario::{Scenario, from_json, grade_untrusted_copy, lesson_of, link_field, read, to_link};
 use std::collections::{BTreeMap, BTreeSet};
 
-const EDITIONS: &str = include_str!("editions.jsonl");
+const EARLIER_EDITIONS_JSONL: &str = include_str!("editions.jsonl");
 
 /// Returns the lesson on which the run in `link` is based. For an attempt at a goal, this is the edition that sets
 /// that goal. `stored` is the lesson that the browser saved with the link. It is preferred if it allows the
 /// attempt, which may be unfinished.
 #[doc(hidden)]
 #[must_use]
-pub fn original_of(link: &str, kept: Option<Scenario>) -> Option<Scenario> {
-    let is_kept = kept.is_some();
-    let lesson = kept.or_else(|| lesson_of(link))?;
+pub fn original_lesson(link: &str, stored: Option<Scenario>) -> Option<Scenario> {
+    let is_stored = stored.is_some();
+    let lesson = stored.or_else(|| lesson_of(link))?;
     let edition = || {
-        let handed = link_field(link, "goal").and_then(|_| Handed::read(link).ok())?;
-        let allows = |lesson: &Scenario| allowed(lesson, &[&handed]) > 0;
-        if is_kept && allows(&lesson) {
+        let submission = link_field(link, "goal").and_then(|_| Submission::parse(link).ok())?;
+        let allows = |lesson: &Scenario| count_allowed_attempts(lesson, &[&submission]) > 0;
+        if is_stored && allows(&lesson) {
             return None;
         }
-        let mut poll = Poll::of(&lesson, false).filter(|poll| poll.is_open)?;
-        poll.count(&[&handed]);
-        poll.other_winner().filter(allows)
+        let mut poll =
+            LessonEditionDetector::for_lesson(&lesson, false).filter(|poll| poll.can_switch_edition)?;
+        poll.add_vote(&[&submission]);
+        poll.into_winner_if_changed().filter(allows)
     };
     Some(edition().unwrap_or(lesson))
 }
 
 /// Infers which edition of a lesson a class worked on, by treating each student's submissions as a vote. This is
 /// needed because a link names a gallery lesson, but not its release.
-pub(super) struct Poll {
+pub(super) struct LessonEditionDetector {
     /// The current edition, followed by the earlier editions.
-    candidates: Vec<Candidate>,
+    candidates: Vec<EditionCandidate>,
     /// The index in `candidates` of the lesson supplied by the caller. It stands in for the released version that
     /// has the same goals and questions.
-    given: usize,
+    given_lesson_index: usize,
     /// Whether grading may use another released version of the lesson than the supplied one. If not, the votes only
     /// identify students who would score higher with another version.
-    is_open: bool,
+    can_switch_edition: bool,
 }
 
-struct Candidate {
+struct EditionCandidate {
     lesson: Scenario,
     votes: usize,
     /// Votes from students whose links do not clearly indicate an edition. A wrong attempt may match an edition by
     /// chance, so these votes count only if there are no others.
-    guesses: usize,
+    weak_votes: usize,
     /// The number of goals that each student reaches in this edition, in voting order.
-    reached: Vec<usize>,
+    goals_reached_by_student: Vec<usize>,
     /// A cache of the goals that each attempt reaches, keyed by its link, because many students submit the same
     /// attempt.
-    known: BTreeMap<String, Vec<bool>>,
+    goal_results_cache: BTreeMap<String, Vec<bool>>,
 }
 
-impl Poll {
+impl LessonEditionDetector {
     /// Starts detecting which released version (edition) of `lesson` the students used. Returns `None` unless it
     /// has the same tasks as a gallery lesson with several editions. A teacher's own copy is always kept, whereas
     /// the gallery's lesson, or one taken from the submissions (`is_from_links`), may be replaced.
-    pub(super) fn of(lesson: &Scenario, is_from_links: bool) -> Option<Self> {
-        let (given, mut all) = editions_of(lesson)?;
-        let is_open = is_from_links || all[0] == *lesson;
-        all[given] = lesson.clone();
+    pub(super) fn for_lesson(lesson: &Scenario, is_from_links: bool) -> Option<Self> {
+        let (given_lesson_index, mut all) = editions_of(lesson)?;
+        let can_switch_edition = is_from_links || all[0] == *lesson;
+        all[given_lesson_index] = lesson.clone();
         let candidates = all
             .into_iter()
-            .map(|lesson| Candidate {
+            .map(|lesson| EditionCandidate {
                 lesson,
                 votes: 0,
-                guesses: 0,
-                reached: Vec::new(),
-                known: BTreeMap::new(),
+                weak_votes: 0,
+                goals_reached_by_student: Vec::new(),
+                goal_results_cache: BTreeMap::new(),
             })
             .collect();
-        Some(Self { candidates, given, is_open })
+        Some(Self { candidates, given_lesson_index, can_switch_edition })
     }
 
     /// Adds a student's vote to each edition that best matches their submissions. Editions that differ only in
     /// their goals' claims are distinguished by running the submissions.
-    pub(super) fn count(&mut self, links: &[&Handed]) {
-        let telling: Vec<&Handed> = links.iter().copied().filter(|link| self.is_telling(link)).collect();
-        let is_guess = telling.is_empty();
-        let counted = if is_guess { links } else { &telling };
+    pub(super) fn add_vote(&mut self, links: &[&Submission]) {
+        let informative: Vec<&Submission> =
+            links.iter().copied().filter(|link| self.indicates_edition(link)).collect();
+        let is_guess = informative.is_empty();
+        let counted = if is_guess { links } else { &informative };
         // Uninformative links can count against an earlier edition, but not in its favour.
-        let today = fit(&self.candidates[0].lesson, links);
-        let score = |one: &mut Candidate| {
+        let today = match_score(&self.candidates[0].lesson, links);
+        let score = |one: &mut EditionCandidate| {
             let reached = one.goals_reached(counted);
-            one.reached.push(reached);
-            (fit(&one.lesson, counted), reached, fit(&one.lesson, links).min(today))
+            one.goals_reached_by_student.push(reached);
+            (match_score(&one.lesson, counted), reached, match_score(&one.lesson, links).min(today))
         };
         let scores: Vec<_> = self.candidates.iter_mut().map(score).collect();
         let Some(&best @ (1.., ..)) = scores.iter().max() else { return };
         for (candidate, _) in self.candidates.iter_mut().zip(scores).filter(|(_, own)| *own == best) {
-            *if is_guess { &mut candidate.guesses } else { &mut candidate.votes } += 1;
+            *if is_guess { &mut candidate.weak_votes } else { &mut candidate.votes } += 1;
         }
     }
 
     /// Returns whether a submission shows which released version (edition) of the lesson the student used. It must
     /// come from a handout or, in some edition, reach a goal or name a goal that allows its changes.
-    fn is_telling(&mut self, link: &Handed) -> bool {
-        let tells = |one: &mut Candidate| allowed(&one.lesson, &[link]) > 0 || one.goals_reached(&[link]) > 0;
+    fn indicates_edition(&mut self, link: &Submission) -> bool {
+        let tells = |one: &mut EditionCandidate| {
+            count_allowed_attempts(&one.lesson, &[link]) > 0 || one.goals_reached(&[link]) > 0
+        };
         !link.is_single_run() || self.candidates.iter_mut().any(tells)
     }
 
     /// Returns the index of the lesson version to grade against: the one that matches the most students (the newest
     /// in a tie), unless the supplied lesson must be kept.
     fn winner(&self) -> usize {
-        if !self.is_open {
-            return self.given;
+        if !self.can_switch_edition {
+            return self.given_lesson_index;
         }
         let has_votes = self.candidates.iter().any(|one| one.votes > 0);
         let all = self.candidates.iter().enumerate().rev();
-        all.max_by_key(|(_, one)| if has_votes { one.votes } else { one.guesses })
-            .map_or(0, |(place, _)| place)
+        all.max_by_key(|(_, one)| if has_votes { one.votes } else { one.weak_votes })
+            .map_or(0, |(index, _)| index)
     }
 
     /// Returns the indices of the students who reach more goals in another edition than in the winning edition.
-    pub(super) fn outvoted(&self) -> Vec<usize> {
-        let own = &self.candidates[self.winner()].reached;
+    pub(super) fn students_better_in_other_edition(&self) -> Vec<usize> {
+        let own = &self.candidates[self.winner()].goals_reached_by_student;
         (0..own.len())
-            .filter(|&voter| self.candidates.iter().any(|one| one.reached[voter] > own[voter]))
+            .filter(|&voter| {
+                self.candidates.iter().any(|one| one.goals_reached_by_student[voter] > own[voter])
+            })
             .collect()
     }
 
-    pub(super) fn newest(&self) -> &Scenario {
+    pub(super) fn current_edition(&self) -> &Scenario {
         &self.candidates[0].lesson
     }
 
-    pub(super) fn is_for_earlier(&self) -> bool {
-        self.is_open && self.winner() > 0
+    pub(super) fn earlier_edition_wins(&self) -> bool {
+        self.can_switch_edition && self.winner() > 0
     }
 
     /// Returns the version of the lesson that matches the most students, or `None` if the supplied lesson should be
     /// kept.
-    pub(super) fn other_winner(mut self) -> Option<Scenario> {
-        let place = self.winner();
-        (place != self.given).then(|| self.candidates.swap_remove(place).lesson)
+    pub(super) fn into_winner_if_changed(mut self) -> Option<Scenario> {
+        let index = self.winner();
+        (index != self.given_lesson_index).then(|| self.candidates.swap_remove(index).lesson)
     }
 }
 
 /// Finds the gallery lesson that has an edition with the same tasks as `lesson`. Returns that edition's index and
 /// all editions, newest first. Tasks are compared because a handout has no ID.
 fn editions_of(lesson: &Scenario) -> Option<(usize, Vec<Scenario>)> {
-    let lines = EDITIONS.lines().filter(|line| line.contains(lesson.spec().id));
+    let lines = EARLIER_EDITIONS_JSONL.lines().filter(|line| line.contains(lesson.spec().id));
     let earlier: Vec<Scenario> = lines.filter_map(|line| from_json(line).ok()).collect();
     let ids: BTreeSet<&str> = earlier.iter().map(|edition| edition.id.as_str()).collect();
     ids.into_iter().find_map(|id| {
@@ -154,19 +160,19 @@ fn editions_of(lesson: &Scenario) -> Option<(usize, Vec<Scenario>)> {
     })
 }
 
-impl Candidate {
+impl EditionCandidate {
     /// Counts the goals that the submissions reach. An attempt that names a goal counts only for that goal.
-    fn goals_reached(&mut self, links: &[&Handed]) -> usize {
+    fn goals_reached(&mut self, links: &[&Submission]) -> usize {
         let (lesson, mut reached) = (&self.lesson, BTreeSet::new());
-        for (meant, copy) in attempts(lesson, links) {
-            let copy = as_graded(lesson, &copy);
+        for (intended_goal, copy) in attempts(lesson, links) {
+            let copy = normalise_attempt(lesson, &copy);
             let marks = self
-                .known
+                .goal_results_cache
                 .entry(to_link(&copy, None))
-                .or_insert_with(|| graded_if_decided(lesson, &copy).unwrap_or_default());
-            for ((beat, _), is_reached) in lesson.goals().zip(&*marks) {
-                if *is_reached && meant.is_none_or(|meant| meant == beat) {
-                    reached.insert(beat);
+                .or_insert_with(|| grade_untrusted_copy(lesson, &copy).unwrap_or_default());
+            for ((story_step, _), is_reached) in lesson.goals().zip(&*marks) {
+                if *is_reached && intended_goal.is_none_or(|intended_goal| intended_goal == story_step) {
+                    reached.insert(story_step);
                 }
             }
         }
@@ -176,20 +182,22 @@ impl Candidate {
 
 /// Returns the attempts in the submissions that are valid for `lesson`, each with the story step index of its
 /// intended goal.
-fn attempts(lesson: &Scenario, links: &[&Handed]) -> Vec<(Option<usize>, Scenario)> {
-    links.iter().filter_map(|link| link.copies(lesson).ok()).flatten().collect()
+fn attempts(lesson: &Scenario, links: &[&Submission]) -> Vec<(Option<usize>, Scenario)> {
+    links.iter().filter_map(|link| link.attempt_scenarios(lesson).ok()).flatten().collect()
 }
 
 /// Scores how well submissions match a lesson: one point for each valid submission, and one for each attempt whose
 /// goal allows its changes.
-fn fit(lesson: &Scenario, links: &[&Handed]) -> usize {
-    links.iter().filter(|link| link.check(lesson).is_ok()).count() + allowed(lesson, links)
+fn match_score(lesson: &Scenario, links: &[&Submission]) -> usize {
+    links.iter().filter(|link| link.validate(lesson).is_ok()).count() + count_allowed_attempts(lesson, links)
 }
 
 /// Counts the attempts whose changes are allowed by their intended goal.
-fn allowed(lesson: &Scenario, links: &[&Handed]) -> usize {
-    let is_allowed = |(meant, copy): &&(Option<usize>, Scenario)| {
-        lesson.goals().any(|(beat, goal)| *meant == Some(beat) && lesson.fixed(goal, copy).is_none())
+fn count_allowed_attempts(lesson: &Scenario, links: &[&Submission]) -> usize {
+    let is_allowed = |(intended_goal, copy): &&(Option<usize>, Scenario)| {
+        lesson.goals().any(|(story_step, goal)| {
+            *intended_goal == Some(story_step) && lesson.first_forbidden_change(goal, copy).is_none()
+        })
     };
     attempts(lesson, links).iter().filter(is_allowed).count()
 }

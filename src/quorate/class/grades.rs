@@ -1,9 +1,9 @@
 //! The grades of a class, and their export as CSV.
 
-use super::exercise_set_by;
-use crate::ask::csv::cell;
+use super::assigned_exercise;
+use crate::ask::csv::escape_cell;
 use crate::model::{Lang, said};
-use crate::scenario::{Scenario, Words};
+use crate::scenario::{LocalizedText, Scenario};
 
 /// The results of grading a class.
 #[derive(Clone, Debug, PartialEq)]
@@ -12,19 +12,19 @@ pub struct Grades {
     /// The lesson against which the submissions were graded.
     pub lesson: Scenario,
     /// How the lesson was chosen.
-    pub source: Source,
+    pub source: LessonSource,
     /// The students, in the order of the class list.
     pub people: Vec<Person>,
     /// The submissions that could not be graded, in the order of the class list.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<GradingProblem>,
     /// Warnings about submissions that were graded as one student's work, but could belong to several students.
-    pub warnings: Vec<Problem>,
+    pub warnings: Vec<GradingProblem>,
 }
 
 /// How the lesson used for grading was chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Source {
+pub enum LessonSource {
     /// The caller supplied the lesson.
     Given,
     /// The lesson is a gallery lesson from an earlier release.
@@ -53,7 +53,7 @@ pub struct Person {
     /// A group number, starting at 1, shared by all students with identical attempts and answers.
     pub group: Option<usize>,
     /// For a programming exercise, the checks that the student's code failed.
-    pub failed_checks: Vec<Words>,
+    pub failed_checks: Vec<LocalizedText>,
     /// Whether grading was interrupted before all of this student's rows were graded.
     pub(crate) is_pending: bool,
 }
@@ -71,7 +71,7 @@ pub struct Attempt {
 /// Something in a row of the list that could not be graded, or that the teacher should check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Problem {
+pub struct GradingProblem {
     /// The line number in the class list, starting at 1.
     pub line: usize,
     /// The student's name on that line.
@@ -79,7 +79,7 @@ pub struct Problem {
     /// The student's index in `Grades::people`.
     pub person: usize,
     /// A sentence that describes the problem.
-    pub why: Words,
+    pub why: LocalizedText,
 }
 
 impl Person {
@@ -97,7 +97,7 @@ impl Person {
     }
 
     /// Returns, for each goal, whether the student reached it.
-    pub fn reached(&self) -> impl Iterator<Item = bool> {
+    pub fn goals_reached(&self) -> impl Iterator<Item = bool> {
         self.attempts.iter().map(|attempt| attempt.as_ref().is_some_and(|attempt| attempt.is_reached))
     }
 }
@@ -106,8 +106,8 @@ impl Grades {
     /// Returns the number of goals. A programming exercise has a single goal, which is to pass its test.
     #[doc(hidden)]
     #[must_use]
-    pub fn goals(&self) -> usize {
-        if exercise_set_by(&self.lesson).is_some() { 1 } else { self.lesson.goals().count() }
+    pub fn goal_count(&self) -> usize {
+        if assigned_exercise(&self.lesson).is_some() { 1 } else { self.lesson.goals().count() }
     }
 
     /// Returns a student's score, with one point for each goal reached and each correct answer, or `None` if none
@@ -116,16 +116,16 @@ impl Grades {
     pub fn points(&self, person: &Person) -> Option<usize> {
         let questions = self.lesson.questions().zip(&person.answers);
         let right = questions.map(|((_, question), answer)| answer.is_some_and(|own| question.is_right(own)));
-        person.is_graded.then(|| person.reached().chain(right).filter(|mark| *mark).count())
+        person.is_graded.then(|| person.goals_reached().chain(right).filter(|mark| *mark).count())
     }
 
     /// Formats the grades as CSV with a header row. The text starts with a byte order mark, without which Excel
     /// misreads non-ASCII names.
     #[must_use]
     pub fn csv(&self, lang: Lang) -> String {
-        let (goals, questions) = (self.goals(), self.lesson.questions().count());
+        let (goals, questions) = (self.goal_count(), self.lesson.questions().count());
         let mut heading = vec![said!(lang, "name"), said!(lang, "id"), said!(lang, "name in the link")];
-        match exercise_set_by(&self.lesson) {
+        match assigned_exercise(&self.lesson) {
             Some(_) => heading.push(said!(lang, "test")),
             None => heading.extend((1..=goals).map(|n| said!(lang, "goal {n}", n))),
         }
@@ -134,32 +134,46 @@ impl Grades {
         }
         let points = said!(lang, "points of {all}", all = goals + questions);
         heading.extend([points, said!(lang, "identical group"), said!(lang, "problems")]);
-        heading.extend(exercise_set_by(&self.lesson).map(|_| said!(lang, "failed checks")));
-        let rows = (0..self.people.len()).map(|person| self.row(person, lang));
-        let line =
-            |row: Vec<String>| row.iter().map(|text| cell(text)).collect::<Vec<_>>().join(",") + "\r\n";
+        heading.extend(assigned_exercise(&self.lesson).map(|_| said!(lang, "failed checks")));
+        let rows = (0..self.people.len()).map(|person| self.csv_row(person, lang));
+        let line = |row: Vec<String>| {
+            row.iter().map(|text| escape_cell(text)).collect::<Vec<_>>().join(",") + "\r\n"
+        };
         std::iter::once("\u{feff}".to_owned()).chain(std::iter::once(heading).chain(rows).map(line)).collect()
     }
 
-    fn row(&self, place: usize, lang: Lang) -> Vec<String> {
-        let person = &self.people[place];
+    fn csv_row(&self, index: usize, lang: Lang) -> Vec<String> {
+        let person = &self.people[index];
         let number = |number: Option<usize>| number.map(|number| number.to_string()).unwrap_or_default();
         let mark = |is_right: bool| number(person.is_graded.then_some(is_right.into()));
         let mut row = vec![person.name.clone(), person.id.clone(), person.signed.clone()];
-        row.extend(person.reached().map(mark));
+        row.extend(person.goals_reached().map(mark));
         let names = self.lesson.names(lang);
         for ((_, question), answer) in self.lesson.questions().zip(&person.answers) {
             let (text, is_right) =
                 answer.and_then(|own| question.answers.get(own)).cloned().unwrap_or_default();
-            row.extend([mark(is_right), names.authored(text.get(lang))]);
+            row.extend([mark(is_right), names.apply_to_authored(text.get(lang))]);
         }
-        let problems = self.problems.iter().chain(&self.warnings).filter(|problem| problem.person == place);
+        let problems = self.problems.iter().chain(&self.warnings).filter(|problem| problem.person == index);
         let mut problems: Vec<String> = problems.map(|problem| problem.why.get(lang).to_owned()).collect();
         problems
             .extend(person.is_pending.then(|| said!(lang, "not graded, because grading was interrupted.")));
         row.extend([number(self.points(person)), number(person.group), problems.join(" ")]);
         let failed: Vec<&str> = person.failed_checks.iter().map(|check| check.get(lang)).collect();
-        row.extend(exercise_set_by(&self.lesson).map(|_| failed.join(lang.marks().semicolon)));
+        row.extend(assigned_exercise(&self.lesson).map(|_| failed.join(lang.marks().semicolon)));
         row
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Person {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `goals_reached`"]
+        pub fn reached(&self) -> impl Iterator<Item = bool> {
+            self.goals_reached()
+        }
     }
 }

@@ -1,54 +1,54 @@
 //! Grades a class list, a row at a time.
 
-use super::editions::Poll;
-use super::grades::{Attempt, Grades, Person, Problem, Source};
-use super::handed::{Handed, as_graded, has_same_tasks};
-use super::homework::{self, exercise_set_by, is_assignable};
-use super::list::{self, Entry};
+use super::editions::LessonEditionDetector;
+use super::grades::{Attempt, Grades, GradingProblem, LessonSource, Person};
+use super::homework::{self, assigned_exercise, is_assignable};
+use super::list::{self, ClassListEntry};
 use super::names::is_same_name;
-use crate::course::{TestReport, scenario_of, whole_test};
+use super::submission::{Submission, has_same_tasks, normalise_attempt};
+use crate::course::{TestReport, run_isolated_test, scenario_of};
 use crate::model::Lang;
-use crate::scenario::{Scenario, Words, graded_if_decided, of_goal, to_link, words};
+use crate::scenario::{LocalizedText, Scenario, goal_link_params, grade_untrusted_copy, to_link, words};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Grades a class list incrementally. All submitted links are parsed first, because they may determine which lesson
 /// to grade against.
 pub struct Grading {
-    entries: Vec<Entry>,
-    rows: Vec<Row>,
+    entries: Vec<ClassListEntry>,
+    rows: Vec<SubmissionRow>,
     /// For each student, the index of their first row in `entries`.
-    firsts: Vec<usize>,
-    graded: usize,
+    first_entry_by_student: Vec<usize>,
+    graded_row_count: usize,
     /// Whether the lesson in the submitted links may replace the supplied lesson.
-    may_choose: bool,
+    may_infer_lesson: bool,
     /// Whether the class received personalised handouts, in which case only links made from such a handout count.
-    varies: bool,
+    is_personalised: bool,
     /// The ongoing detection of which released version of the lesson the class used, and the number of students
     /// examined so far.
-    poll: Option<(Poll, usize)>,
+    edition_detection: Option<(LessonEditionDetector, usize)>,
     /// The indices of the students who would reach more goals in another released version of the lesson than in the
     /// one used for grading.
-    outvoted: Vec<usize>,
+    students_better_in_other_edition: Vec<usize>,
     /// The current edition of the lesson, if it has several. A link that refers to the lesson by name resolves to
     /// this edition.
-    newest: Option<Scenario>,
+    current_edition: Option<Scenario>,
     /// The link to the lesson. Empty until the lesson is chosen.
-    link: String,
+    lesson_link: String,
     /// A cache of the goals that each attempt reaches, keyed by its link, because many students submit the same
     /// attempt. `None` means inconclusive.
-    known: BTreeMap<String, Option<Vec<bool>>>,
+    goal_results_cache: BTreeMap<String, Option<Vec<bool>>>,
     /// The result and the failed checks of each tested script, keyed by its source code. `None` means that the test
     /// was inconclusive.
-    tested: BTreeMap<String, Option<(Attempt, Vec<Words>)>>,
+    test_results_by_code: BTreeMap<String, Option<(Attempt, Vec<LocalizedText>)>>,
     /// The (student, question) index pairs for which the student has given or revealed the answer.
-    answered: Vec<(usize, usize)>,
+    answered_questions: Vec<(usize, usize)>,
     grades: Grades,
 }
 
 /// The parsed links of one entry in the class list, and the index of its student.
-struct Row {
-    person: usize,
-    links: Vec<Result<Handed, Words>>,
+struct SubmissionRow {
+    student_index: usize,
+    links: Vec<Result<Submission, LocalizedText>>,
 }
 
 impl Grading {
@@ -56,8 +56,8 @@ impl Grading {
     ///
     /// # Errors
     /// Fails if the list is empty or cannot be parsed. The message starts with the file name `name`.
-    pub fn new(lesson: Scenario, name: &str, list: &str) -> Result<Self, Words> {
-        let entries = list::entries(list).map_err(|list::Unclosed { line }| {
+    pub fn new(lesson: Scenario, name: &str, list: &str) -> Result<Self, LocalizedText> {
+        let entries = list::parse_entries(list).map_err(|list::UnclosedQuoteError { line }| {
             words!("{name}:{line}: missing closing quotation mark.", name, line)
         })?;
         if entries.is_empty() {
@@ -66,20 +66,20 @@ impl Grading {
         Ok(Self {
             entries,
             rows: Vec::new(),
-            firsts: Vec::new(),
-            graded: 0,
-            may_choose: false,
-            varies: false,
-            poll: None,
-            outvoted: Vec::new(),
-            newest: None,
-            link: String::new(),
-            known: BTreeMap::new(),
-            tested: BTreeMap::new(),
-            answered: Vec::new(),
+            first_entry_by_student: Vec::new(),
+            graded_row_count: 0,
+            may_infer_lesson: false,
+            is_personalised: false,
+            edition_detection: None,
+            students_better_in_other_edition: Vec::new(),
+            current_edition: None,
+            lesson_link: String::new(),
+            goal_results_cache: BTreeMap::new(),
+            test_results_by_code: BTreeMap::new(),
+            answered_questions: Vec::new(),
             grades: Grades {
                 lesson,
-                source: Source::Given,
+                source: LessonSource::Given,
                 people: Vec::new(),
                 problems: Vec::new(),
                 warnings: Vec::new(),
@@ -90,8 +90,8 @@ impl Grading {
     /// Grades against the lesson in the submitted links instead, if more students worked on it than on the supplied
     /// lesson.
     #[must_use]
-    pub fn or_by_their_lesson(self) -> Self {
-        Self { may_choose: true, ..self }
+    pub fn with_lesson_inference(self) -> Self {
+        Self { may_infer_lesson: true, ..self }
     }
 
     /// Returns the lesson used for grading. A call to `advance` may replace it with a lesson from the submitted
@@ -104,144 +104,149 @@ impl Grading {
     /// Returns the fraction of the work that is done, from 0 to 1.
     #[must_use]
     pub fn progress(&self) -> f64 {
-        (self.rows.len() + self.graded) as f64 / (2 * self.entries.len()) as f64
+        (self.rows.len() + self.graded_row_count) as f64 / (2 * self.entries.len()) as f64
     }
 
     /// The number of rows that are graded, and the total number of rows.
     #[doc(hidden)]
     #[must_use]
     pub const fn rows_graded(&self) -> (usize, usize) {
-        (self.graded, self.entries.len())
+        (self.graded_row_count, self.entries.len())
     }
 
     /// Returns the student script that the next call to `advance` would test. Testing takes seconds, so a caller
     /// that cannot block should run the test elsewhere and pass the result to [`Self::record_test_report`].
     #[doc(hidden)]
     #[must_use]
-    pub fn untested(&self) -> Option<Scenario> {
+    pub fn next_untested_script(&self) -> Option<Scenario> {
         let lesson = &self.grades.lesson;
-        exercise_set_by(lesson).filter(|_| !self.link.is_empty())?;
-        let links = self.rows.get(self.graded)?.links.iter().flatten();
+        assigned_exercise(lesson).filter(|_| !self.lesson_link.is_empty())?;
+        let links = self.rows.get(self.graded_row_count)?.links.iter().flatten();
         let codes = links.filter_map(|link| link.code_for(lesson).ok());
         codes
-            .filter(|code| !self.tested.contains_key(*code))
+            .filter(|code| !self.test_results_by_code.contains_key(*code))
             .find_map(|code| scenario_of(code, Lang::En).ok())
     }
 
     /// Records the final test report for an [untested](Self::next_untested_script) script. Pass `None` if the test
     /// could not finish.
     #[doc(hidden)]
-    pub fn take_report(&mut self, tested: &Scenario, report: Option<&TestReport>) {
-        let attempt = report
-            .and_then(|report| Some((homework::attempt(tested, report)?, homework::failed_checks(report))));
-        self.tested.insert(tested.script().unwrap_or_default().to_owned(), attempt);
+    pub fn record_test_report(&mut self, tested: &Scenario, report: Option<&TestReport>) {
+        let attempt = report.and_then(|report| {
+            Some((homework::attempt_from_report(tested, report)?, homework::failed_checks(report)))
+        });
+        self.test_results_by_code.insert(tested.script().unwrap_or_default().to_owned(), attempt);
     }
 
     /// Reads or grades the next row, or tests its code, and returns whether all are graded.
     pub fn advance(&mut self) -> bool {
         if self.rows.len() < self.entries.len() {
-            self.read(self.rows.len());
-        } else if let Some((poll, person)) = self.poll.take() {
-            self.vote(poll, person);
-        } else if self.link.is_empty() {
+            self.parse_entry(self.rows.len());
+        } else if let Some((poll, person)) = self.edition_detection.take() {
+            self.count_edition_vote(poll, person);
+        } else if self.lesson_link.is_empty() {
             self.choose_lesson();
-        } else if let Some(scenario) = self.untested() {
-            self.take_report(&scenario, whole_test(&scenario).as_ref());
-        } else if self.graded < self.rows.len() {
-            self.grade(self.graded);
-            self.graded += 1;
+        } else if let Some(scenario) = self.next_untested_script() {
+            self.record_test_report(&scenario, run_isolated_test(&scenario).as_ref());
+        } else if self.graded_row_count < self.rows.len() {
+            self.grade_row(self.graded_row_count);
+            self.graded_row_count += 1;
         }
-        self.graded == self.entries.len()
+        self.graded_row_count == self.entries.len()
     }
 
     /// Grades the remaining rows and returns the grades.
     #[must_use]
     pub fn finish(mut self) -> Grades {
         while !self.advance() {}
-        self.stop()
+        self.into_grades()
     }
 
     /// Returns the grades so far. A student with an ungraded row gets no marks, because that row could change them.
-    pub(crate) fn stop(mut self) -> Grades {
-        for row in &self.rows[self.graded..] {
-            if let Some(person) = self.grades.people.get_mut(row.person) {
+    pub(crate) fn into_grades(mut self) -> Grades {
+        for row in &self.rows[self.graded_row_count..] {
+            if let Some(person) = self.grades.people.get_mut(row.student_index) {
                 (person.is_pending, person.is_graded, person.failed_checks) = (true, false, Vec::new());
                 person.attempts.fill(None);
                 person.answers.fill(None);
             }
         }
-        group_identical(&mut self.grades.people);
-        if exercise_set_by(&self.grades.lesson).is_some() {
+        group_identical_submissions(&mut self.grades.people);
+        if assigned_exercise(&self.grades.lesson).is_some() {
             for person in 0..self.grades.people.len() {
-                let signature = self.signature(person);
+                let signature = self.best_signed_name(person);
                 homework::sign_links(&mut self.grades.people[person], signature.as_deref());
             }
         }
         self.grades
     }
 
-    fn read(&mut self, place: usize) {
-        let entry = &mut self.entries[place];
-        let links: Vec<_> = entry.links.iter().map(|link| Handed::read(link)).collect();
-        let mut signed = links.iter().flatten().filter_map(Handed::handout).map(|handout| &handout.student);
+    fn parse_entry(&mut self, index: usize) {
+        let entry = &mut self.entries[index];
+        let links: Vec<_> = entry.links.iter().map(|link| Submission::parse(link)).collect();
+        let mut signed =
+            links.iter().flatten().filter_map(Submission::handout).map(|handout| &handout.student);
         if let Some(signed) = signed.find(|signed| !signed.is_empty() && entry.is_anonymous) {
             entry.name.clone_from(signed);
             entry.is_anonymous = false;
         }
-        let entry = &self.entries[place];
-        let known = self.firsts.iter().position(|first| self.entries[*first].is_of_same_person(entry));
-        let person = known.unwrap_or_else(|| {
-            self.firsts.push(place);
-            self.firsts.len() - 1
+        let entry = &self.entries[index];
+        let known =
+            self.first_entry_by_student.iter().position(|first| self.entries[*first].is_same_student(entry));
+        let student_index = known.unwrap_or_else(|| {
+            self.first_entry_by_student.push(index);
+            self.first_entry_by_student.len() - 1
         });
-        self.rows.push(Row { person, links });
+        self.rows.push(SubmissionRow { student_index, links });
     }
 
     fn choose_lesson(&mut self) {
         let links = links_by_person(&self.rows);
         let Grades { lesson, source, .. } = &mut self.grades;
-        let answers = |lesson: &Scenario, link: &Handed| is_assignable(lesson) && link.check(lesson).is_ok();
-        let own =
-            |lesson: &Scenario| votes(&links, |link| link.has_tasks_of(lesson) && answers(lesson, link));
-        if let Some(theirs) = most_carried(&links).filter(|_| self.may_choose)
+        let answers =
+            |lesson: &Scenario, link: &Submission| is_assignable(lesson) && link.validate(lesson).is_ok();
+        let own = |lesson: &Scenario| {
+            count_students_with(&links, |link| link.has_tasks_of(lesson) && answers(lesson, link))
+        };
+        if let Some(theirs) = most_submitted_lesson(&links).filter(|_| self.may_infer_lesson)
             && (own(theirs) > own(lesson) || own(lesson) == 0)
         {
-            (*lesson, *source) = (theirs.signed(""), Source::Links);
+            (*lesson, *source) = (theirs.signed(""), LessonSource::Links);
         }
-        let varied = votes(&links, |link| link.handout().is_some_and(|handout| handout.varies));
-        self.varies = 2 * varied >= links.len() && exercise_set_by(lesson).is_none();
-        match Poll::of(lesson, *source == Source::Links) {
-            Some(poll) => self.poll = Some((poll, 0)),
-            None => self.begin_table(),
+        let varied = count_students_with(&links, |link| link.handout().is_some_and(|handout| handout.varies));
+        self.is_personalised = 2 * varied >= links.len() && assigned_exercise(lesson).is_none();
+        match LessonEditionDetector::for_lesson(lesson, *source == LessonSource::Links) {
+            Some(poll) => self.edition_detection = Some((poll, 0)),
+            None => self.init_grade_table(),
         }
     }
 
     /// Records which released versions of the lesson match one student's submissions. After the last student,
     /// selects the version to grade against.
-    fn vote(&mut self, mut poll: Poll, person: usize) {
-        let rows = self.rows.iter().filter(|row| row.person == person);
-        poll.count(&rows.flat_map(|row| row.links.iter().flatten()).collect::<Vec<_>>());
-        if person + 1 < self.firsts.len() {
-            self.poll = Some((poll, person + 1));
+    fn count_edition_vote(&mut self, mut poll: LessonEditionDetector, person: usize) {
+        let rows = self.rows.iter().filter(|row| row.student_index == person);
+        poll.add_vote(&rows.flat_map(|row| row.links.iter().flatten()).collect::<Vec<_>>());
+        if person + 1 < self.first_entry_by_student.len() {
+            self.edition_detection = Some((poll, person + 1));
             return;
         }
-        self.outvoted = poll.outvoted();
-        self.newest = Some(poll.newest().clone());
-        if poll.is_for_earlier() {
-            self.grades.source = Source::Edition;
+        self.students_better_in_other_edition = poll.students_better_in_other_edition();
+        self.current_edition = Some(poll.current_edition().clone());
+        if poll.earlier_edition_wins() {
+            self.grades.source = LessonSource::Edition;
         }
-        if let Some(edition) = poll.other_winner() {
+        if let Some(edition) = poll.into_winner_if_changed() {
             self.grades.lesson = edition;
         }
-        self.begin_table();
+        self.init_grade_table();
     }
 
     /// Creates an empty result for each student, sized for the tasks of the chosen lesson.
-    fn begin_table(&mut self) {
-        list::mark_line_numbers(&mut self.entries);
-        let goals = self.grades.goals();
+    fn init_grade_table(&mut self) {
+        list::name_anonymous_entries(&mut self.entries);
+        let goals = self.grades.goal_count();
         let Grades { lesson, people, .. } = &mut self.grades;
-        self.link = to_link(lesson, None);
+        self.lesson_link = to_link(lesson, None);
         let blank = |first: &usize| Person {
             name: self.entries[*first].name.clone(),
             id: self.entries[*first].id.clone(),
@@ -249,48 +254,51 @@ impl Grading {
             answers: vec![None; lesson.questions().count()],
             ..Person::default()
         };
-        *people = self.firsts.iter().map(blank).collect();
+        *people = self.first_entry_by_student.iter().map(blank).collect();
     }
 
-    fn grade(&mut self, place: usize) {
+    fn grade_row(&mut self, index: usize) {
         let mut problems = Vec::new();
-        if self.rows[place].links.is_empty() {
+        if self.rows[index].links.is_empty() {
             problems.push(words!("the link is missing."));
         }
-        for link in 0..self.rows[place].links.len() {
-            problems.extend(self.grade_link(place, link).err());
+        for link in 0..self.rows[index].links.len() {
+            problems.extend(self.grade_link(index, link).err());
         }
-        let (entry, person) = (&self.entries[place], self.rows[place].person);
-        if self.firsts[person] == place && self.outvoted.contains(&person) {
+        let (entry, person) = (&self.entries[index], self.rows[index].student_index);
+        if self.first_entry_by_student[person] == index
+            && self.students_better_in_other_edition.contains(&person)
+        {
             problems.push(words!(
                 "this submission would score higher against another version of the lesson. Move it to a \
                  separate list and grade that list against the lesson in the gallery."
             ));
         }
         let mut earlier =
-            self.rows.iter().zip(&self.entries).take(place).filter(|(row, _)| row.person == person);
+            self.rows.iter().zip(&self.entries).take(index).filter(|(row, _)| row.student_index == person);
         if let Some((_, other)) = earlier.find(|(_, other)| other.has_other_name_than(entry)) {
             problems.push(words!(
                 "this row was merged with “{name}” on line {line} because they have the same ID. Use the \
                  same name in both rows, or different IDs.",
                 name = other.name.as_str(),
-                line = other.line
+                line = other.line_number
             ));
         }
-        let problem = |why| Problem { line: entry.line, name: entry.name.clone(), person, why };
+        let problem = |why| GradingProblem { line: entry.line_number, name: entry.name.clone(), person, why };
         self.grades.problems.extend(problems.into_iter().map(problem));
-        let warnings = [self.merged_rows(place), self.merged_links(place)];
+        let warnings = [self.merged_rows_warning(index), self.merged_links_warning(index)];
         self.grades.warnings.extend(warnings.into_iter().flatten().map(problem));
     }
 
     /// Returns a warning for a student's first row if several rows were merged. Even rows with the same ID get a
     /// warning, because a whole group may share an ID.
-    fn merged_rows(&self, place: usize) -> Option<Words> {
-        let person = Some(self.rows[place].person).filter(|person| self.firsts[*person] == place)?;
-        let rows = self.rows.iter().zip(&self.entries).filter(|(row, _)| row.person == person);
-        let lines: Vec<String> = rows.map(|(_, entry)| entry.line.to_string()).collect();
+    fn merged_rows_warning(&self, index: usize) -> Option<LocalizedText> {
+        let person = Some(self.rows[index].student_index)
+            .filter(|person| self.first_entry_by_student[*person] == index)?;
+        let rows = self.rows.iter().zip(&self.entries).filter(|(row, _)| row.student_index == person);
+        let lines: Vec<String> = rows.map(|(_, entry)| entry.line_number.to_string()).collect();
         let lines = (lines.len() > 1).then(|| lines.join(", "))?;
-        Some(match self.entries[place].id.as_str() {
+        Some(match self.entries[index].id.as_str() {
             "" => words!(
                 "lines {lines} were graded as one student because they have the same name. If they are \
                  different students, add a “Student ID” column.",
@@ -305,8 +313,8 @@ impl Grading {
     }
 
     /// Returns a warning if a row may contain two students.
-    fn merged_links(&self, place: usize) -> Option<Words> {
-        let text = self.entries[place].second_name.as_deref()?;
+    fn merged_links_warning(&self, index: usize) -> Option<LocalizedText> {
+        let text = self.entries[index].possible_partner_name.as_deref()?;
         Some(words!(
             "all links in this row were graded as one student. If “{text}” is another student, move that \
              student to a separate row.",
@@ -315,33 +323,33 @@ impl Grading {
     }
 
     /// Of the names with which a student's links are signed, returns the first that best matches the class list.
-    fn signature(&self, person: usize) -> Option<String> {
-        let rows = self.rows.iter().zip(&self.entries).filter(|(row, _)| row.person == person);
+    fn best_signed_name(&self, person: usize) -> Option<String> {
+        let rows = self.rows.iter().zip(&self.entries).filter(|(row, _)| row.student_index == person);
         let signed = rows.flat_map(|(row, entry)| {
-            let handouts = row.links.iter().flatten().filter_map(Handed::handout);
+            let handouts = row.links.iter().flatten().filter_map(Submission::handout);
             handouts.map(move |handout| (&handout.student, entry))
         });
-        let best = signed
-            .filter(|(student, _)| !student.is_empty())
-            .min_by_key(|(student, entry)| (!is_same_name(student, &entry.name), !entry.may_sign(student)));
+        let best = signed.filter(|(student, _)| !student.is_empty()).min_by_key(|(student, entry)| {
+            (!is_same_name(student, &entry.name), !entry.matches_signed_name(student))
+        });
         best.map(|(student, _)| student.clone())
     }
 
-    fn grade_link(&mut self, place: usize, link: usize) -> Result<(), Words> {
-        let signature = self.signature(self.rows[place].person);
-        self.check_signer(place, link)?;
-        let row = &self.rows[place];
-        let handed = row.links[link].as_ref().map_err(Words::clone)?;
-        let (lesson, person) = (&self.grades.lesson, &mut self.grades.people[row.person]);
-        if self.varies && !handed.handout().is_some_and(|handout| handout.varies) {
+    fn grade_link(&mut self, index: usize, link: usize) -> Result<(), LocalizedText> {
+        let signature = self.best_signed_name(self.rows[index].student_index);
+        self.check_signer(index, link)?;
+        let row = &self.rows[index];
+        let submission = row.links[link].as_ref().map_err(LocalizedText::clone)?;
+        let (lesson, person) = (&self.grades.lesson, &mut self.grades.people[row.student_index]);
+        if self.is_personalised && !submission.handout().is_some_and(|handout| handout.varies) {
             return Err(words!(
                 "unlike the other submissions, this one was not made from a personalised copy of the \
                  lesson."
             ));
         }
-        let code = exercise_set_by(lesson).map(|_| handed.code_for(lesson)).transpose()?;
-        let copies = handed.copies(lesson)?;
-        if let (Some(handout), Some(own)) = (handed.handout(), &signature)
+        let code = assigned_exercise(lesson).map(|_| submission.code_for(lesson)).transpose()?;
+        let copies = submission.attempt_scenarios(lesson)?;
+        if let (Some(handout), Some(own)) = (submission.handout(), &signature)
             && !handout.student.is_empty()
             && !is_same_name(&handout.student, own)
         {
@@ -353,10 +361,10 @@ impl Grading {
             ));
         }
         if let Some(code) = code {
-            let attempt = self.tested.get(code).cloned().flatten();
+            let attempt = self.test_results_by_code.get(code).cloned().flatten();
             let (attempt, failed_checks) =
                 attempt.ok_or_else(|| words!("the tests for this code did not finish."))?;
-            if attempt.is_reached || person.reached().all(|is_reached| !is_reached) {
+            if attempt.is_reached || person.goals_reached().all(|is_reached| !is_reached) {
                 person.attempts = vec![Some(attempt)];
                 person.failed_checks = failed_checks;
             }
@@ -364,38 +372,48 @@ impl Grading {
             return Ok(());
         }
         let mut is_undecided = false;
-        for (meant, copy) in copies {
-            let copy = as_graded(lesson, &copy);
+        for (intended_goal, copy) in copies {
+            let copy = normalise_attempt(lesson, &copy);
             let link = to_link(&copy, None);
-            let reached = self.known.entry(link.clone()).or_insert_with(|| graded_if_decided(lesson, &copy));
+            let reached = self
+                .goal_results_cache
+                .entry(link.clone())
+                .or_insert_with(|| grade_untrusted_copy(lesson, &copy));
             let Some(reached) = reached else {
                 is_undecided = true;
                 continue;
             };
-            if !reached.contains(&true) && !self.newest.iter().any(|newest| handed.has_tasks_of(newest)) {
-                // Before an attempt, the playground converts the lesson's numbered message references to names.
-                handed.check_tasks(lesson).or_else(|_| handed.check_tasks(&lesson.named()))?;
-            }
-            for (((beat, goal), is_reached), kept) in lesson.goals().zip(&*reached).zip(&mut person.attempts)
+            if !reached.contains(&true)
+                && !self.current_edition.iter().any(|newest| submission.has_tasks_of(newest))
             {
-                let is_meant = meant == Some(beat) && lesson.fixed(goal, &copy).is_none();
+                // Before an attempt, the playground converts the lesson's numbered message references to names.
+                submission
+                    .check_tasks(lesson)
+                    .or_else(|_| submission.check_tasks(&lesson.with_named_messages()))?;
+            }
+            for (((story_step, goal), is_reached), best_attempt) in
+                lesson.goals().zip(&*reached).zip(&mut person.attempts)
+            {
+                let is_meant =
+                    intended_goal == Some(story_step) && lesson.first_forbidden_change(goal, &copy).is_none();
                 // If two attempts reach the goal, prefer the attempt that was intended for it.
-                let is_better = match kept {
-                    Some(kept) if kept.is_reached => *is_reached && is_meant,
+                let is_better = match best_attempt {
+                    Some(best_attempt) if best_attempt.is_reached => *is_reached && is_meant,
                     Some(_) | None => *is_reached || is_meant,
                 };
                 if is_better {
-                    let link = link.clone() + &of_goal(&self.link, beat);
-                    *kept = Some(Attempt { is_reached: *is_reached, link });
+                    let link = link.clone() + &goal_link_params(&self.lesson_link, story_step);
+                    *best_attempt = Some(Attempt { is_reached: *is_reached, link });
                 }
             }
         }
-        for (number, (beat, question)) in lesson.questions().enumerate() {
-            if let Some(answer) =
-                handed.answer(beat).filter(|_| !self.answered.contains(&(row.person, number)))
+        for (number, (story_step, question)) in lesson.questions().enumerate() {
+            if let Some(answer) = submission
+                .answer(story_step)
+                .filter(|_| !self.answered_questions.contains(&(row.student_index, number)))
             {
                 person.answers[number] = answer.filter(|answer| *answer < question.answers.len());
-                self.answered.push((row.person, number));
+                self.answered_questions.push((row.student_index, number));
             }
         }
         if is_undecided {
@@ -411,28 +429,39 @@ impl Grading {
     }
 
     /// Records the name in a submission if it differs from the student's, and rejects another student's personalised copy.
-    fn check_signer(&mut self, place: usize, link: usize) -> Result<(), Words> {
-        let (entry, row) = (&self.entries[place], &self.rows[place]);
-        let handed = row.links[link].as_ref().map_err(Words::clone)?;
-        let person = &mut self.grades.people[row.person];
-        if let Some(handout) = handed.handout().filter(|handout| !is_same_name(&handout.student, &entry.name))
+    fn check_signer(&mut self, index: usize, link: usize) -> Result<(), LocalizedText> {
+        let (entry, row) = (&self.entries[index], &self.rows[index]);
+        let submission = row.links[link].as_ref().map_err(LocalizedText::clone)?;
+        let person = &mut self.grades.people[row.student_index];
+        if let Some(handout) =
+            submission.handout().filter(|handout| !is_same_name(&handout.student, &entry.name))
         {
             let student = &handout.student;
             if !student.is_empty() {
                 person.signed.clone_from(student);
             }
-            let has_it = |other: &Row| {
-                other.links.iter().flatten().filter_map(Handed::handout).any(|own| own.student == *student)
+            let has_it = |other: &SubmissionRow| {
+                other
+                    .links
+                    .iter()
+                    .flatten()
+                    .filter_map(Submission::handout)
+                    .any(|own| own.student == *student)
             };
-            if handout.varies && !entry.may_sign(student) {
+            if handout.varies && !entry.matches_signed_name(student) {
                 return Err(words!(
                     "this submission was made under the name “{student}” and only counts for that student.",
                     student
                 ));
             }
-            let mut others =
-                self.rows.iter().zip(&self.entries).filter(|(other, _)| other.person != row.person);
-            if handout.varies && others.any(|(other, entry)| has_it(other) && entry.may_sign(student)) {
+            let mut others = self
+                .rows
+                .iter()
+                .zip(&self.entries)
+                .filter(|(other, _)| other.student_index != row.student_index);
+            if handout.varies
+                && others.any(|(other, entry)| has_it(other) && entry.matches_signed_name(student))
+            {
                 return Err(words!(
                     "several students submitted work under the name “{student}”. It only counts for the \
                      student whose name matches exactly.",
@@ -445,19 +474,20 @@ impl Grading {
 }
 
 /// Groups the valid submissions by student, omitting students who have none.
-fn links_by_person(rows: &[Row]) -> Vec<Vec<&Handed>> {
-    let mut links: BTreeMap<usize, Vec<&Handed>> = BTreeMap::new();
-    rows.iter().for_each(|row| links.entry(row.person).or_default().extend(row.links.iter().flatten()));
+fn links_by_person(rows: &[SubmissionRow]) -> Vec<Vec<&Submission>> {
+    let mut links: BTreeMap<usize, Vec<&Submission>> = BTreeMap::new();
+    rows.iter()
+        .for_each(|row| links.entry(row.student_index).or_default().extend(row.links.iter().flatten()));
     links.into_values().filter(|own| !own.is_empty()).collect()
 }
 
 /// Counts the students who have at least one submission that satisfies `predicate`.
-fn votes(links: &[Vec<&Handed>], is_such: impl Fn(&Handed) -> bool) -> usize {
-    links.iter().filter(|own| own.iter().any(|link| is_such(link))).count()
+fn count_students_with(links: &[Vec<&Submission>], predicate: impl Fn(&Submission) -> bool) -> usize {
+    links.iter().filter(|own| own.iter().any(|link| predicate(link))).count()
 }
 
 /// Returns the lesson that appears in the most students' submissions. Ties go to the first lesson.
-fn most_carried<'a>(links: &[Vec<&'a Handed>]) -> Option<&'a Scenario> {
+fn most_submitted_lesson<'a>(links: &[Vec<&'a Submission>]) -> Option<&'a Scenario> {
     let mut carriers: Vec<(&Scenario, BTreeSet<usize>)> = Vec::new();
     for (person, own) in links.iter().enumerate() {
         for lesson in
@@ -473,16 +503,29 @@ fn most_carried<'a>(links: &[Vec<&'a Handed>]) -> Option<&'a Scenario> {
 }
 
 /// Numbers the groups of people who have made the same attempts and given the same answers.
-fn group_identical(people: &mut [Person]) {
+fn group_identical_submissions(people: &mut [Person]) {
     let mut alike: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    for (place, person) in
+    for (index, person) in
         people.iter().enumerate().filter(|(_, one)| one.attempts.iter().any(Option::is_some))
     {
-        alike.entry((&person.attempts, &person.answers)).or_default().push(place);
+        alike.entry((&person.attempts, &person.answers)).or_default().push(index);
     }
     let mut groups: Vec<Vec<usize>> = alike.into_values().filter(|group| group.len() > 1).collect();
     groups.sort();
     for (number, group) in (1..).zip(groups) {
-        group.into_iter().for_each(|place| people[place].group = Some(number));
+        group.into_iter().for_each(|index| people[index].group = Some(number));
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Grading {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `with_lesson_inference`"]
+        pub fn or_by_their_lesson(self) -> Self {
+            self.with_lesson_inference()
+        }
     }
 }

@@ -3,12 +3,12 @@
 
 use super::grades::{Attempt, Person};
 use crate::course::{Exercise, TestReport, exercise_of};
-use crate::scenario::{Scenario, Words, from_json, from_link, to_link};
+use crate::scenario::{LocalizedText, Scenario, from_json, from_link, to_link};
 
 /// Returns the exercise named in a scenario's script, or `None` if the scenario's story has its own tasks.
 #[doc(hidden)]
 #[must_use]
-pub fn exercise_set_by(lesson: &Scenario) -> Option<&'static Exercise> {
+pub fn assigned_exercise(lesson: &Scenario) -> Option<&'static Exercise> {
     lesson.script().filter(|_| !lesson.has_tasks()).and_then(exercise_of)
 }
 
@@ -16,12 +16,12 @@ pub fn exercise_set_by(lesson: &Scenario) -> Option<&'static Exercise> {
 #[doc(hidden)]
 #[must_use]
 pub fn is_assignable(lesson: &Scenario) -> bool {
-    lesson.has_tasks() || exercise_set_by(lesson).is_some()
+    lesson.has_tasks() || assigned_exercise(lesson).is_some()
 }
 
 /// Converts a finished test's report to an attempt, whose link opens the failing run if there is one. Returns
 /// `None` if the test was inconclusive.
-pub(super) fn attempt(tested: &Scenario, report: &TestReport) -> Option<Attempt> {
+pub(super) fn attempt_from_report(tested: &Scenario, report: &TestReport) -> Option<Attempt> {
     let Some(failure) = &report.failure else {
         let is_passed = report.checks.iter().all(|check| check.passed == Some(true));
         return is_passed.then(|| Attempt { is_reached: true, link: to_link(tested, None) });
@@ -34,10 +34,10 @@ pub(super) fn attempt(tested: &Scenario, report: &TestReport) -> Option<Attempt>
 }
 
 /// The names of the checks that failed, or the cause if the test could not start.
-pub(super) fn failed_checks(report: &TestReport) -> Vec<Words> {
+pub(super) fn failed_checks(report: &TestReport) -> Vec<LocalizedText> {
     let Some(failure) = &report.failure else { return Vec::new() };
     let failed = report.checks.iter().filter(|check| check.passed == Some(false));
-    let names: Vec<Words> = failed.map(|check| check.name.clone()).collect();
+    let names: Vec<LocalizedText> = failed.map(|check| check.name.clone()).collect();
     if names.is_empty() { vec![failure.sentence.clone()] } else { names }
 }
 

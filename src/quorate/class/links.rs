@@ -1,29 +1,33 @@
 //! Extracts scenario links from typed or pasted text.
 
-use super::work::{self, Work};
+use super::work::{self, StudentWork};
 use crate::scenario::{LINK_MAX, fragment_of, from_link, lesson_of, link_field};
 
-const SCHEMES: [&str; 5] = ["https://", "http://", "file://", "https%3A", "http%3A"];
+const URL_SCHEMES: [&str; 5] = ["https://", "http://", "file://", "https%3A", "http%3A"];
 /// The URL fragment fields that specify a scenario.
-const FIELDS: [&str; 3] = ["s=", "scenario=", "json="];
+const SCENARIO_FIELDS: [&str; 3] = ["s=", "scenario=", "json="];
 /// The URL fragment fields that may follow the scenario field.
-const LATER_FIELDS: [&str; 6] = ["t", "open", "goal", "of", "draft", work::FIELD];
+const TRAILING_LINK_FIELDS: [&str; 6] = ["t", "open", "goal", "of", "draft", work::WORK_LINK_FIELD];
 /// The smallest line width, in characters, at which links are assumed to be wrapped.
-const WIDTH_LEAST: usize = 30;
+const WRAP_WIDTH_MIN: usize = 30;
 /// The length from which a word is trusted to be the end of a line-wrapped link, even if its line contains another
 /// link. A shorter word could be a student's name that completes the link by chance.
-const TAIL_LEAST: usize = 8;
+const WRAPPED_LINK_TAIL_LEN_MIN: usize = 8;
 
 /// Splits a cell into the text before its first link, and all of its links, including links to other sites.
-pub(super) fn split(cell: &str) -> (&str, Vec<&str>) {
-    if FIELDS.iter().any(|field| cell.starts_with(field)) {
+pub(super) fn extract_links(cell: &str) -> (&str, Vec<&str>) {
+    if SCENARIO_FIELDS.iter().any(|field| cell.starts_with(field)) {
         return ("", vec![cell]);
     }
-    let (before, mut rest) = cell.split_at(start(cell).unwrap_or(cell.len()));
+    let (before, mut rest) = cell.split_at(find_link_start(cell).unwrap_or(cell.len()));
     let mut links = Vec::new();
-    while let Some(from) = start(rest) {
+    while let Some(from) = find_link_start(rest) {
         // An uncompressed JSON scenario may contain any character.
-        let link = if word(&rest[from..]).contains("#json=") { &rest[from..] } else { word(&rest[from..]) };
+        let link = if leading_link_chars(&rest[from..]).contains("#json=") {
+            &rest[from..]
+        } else {
+            leading_link_chars(&rest[from..])
+        };
         links.push(link);
         rest = &rest[from + link.len()..];
     }
@@ -34,58 +38,58 @@ pub(super) fn split(cell: &str) -> (&str, Vec<&str>) {
 /// a JSON document.
 #[must_use]
 pub fn is_class_list(head: &str) -> bool {
-    !crate::scenario::unfenced(head.trim_start_matches('\u{feff}')).trim_start().starts_with('{')
-        && split(head).1.into_iter().any(is_ours)
+    !crate::scenario::strip_code_fence(head.trim_start_matches('\u{feff}')).trim_start().starts_with('{')
+        && extract_links(head).1.into_iter().any(is_scenario_link)
 }
 
 /// Whether a link is meant to open a scenario.
-pub(super) fn is_ours(link: &str) -> bool {
+pub(super) fn is_scenario_link(link: &str) -> bool {
     let fragment = fragment_of(link).unwrap_or_else(|| link.to_owned());
-    fragment.split('&').any(|field| FIELDS.iter().any(|known| field.starts_with(known)))
+    fragment.split('&').any(|field| SCENARIO_FIELDS.iter().any(|known| field.starts_with(known)))
 }
 
 /// Rejoins links that an email client has wrapped. Blank lines replace the joined lines, so that line numbers do
 /// not change.
-pub(super) fn unwrapped(text: &str) -> String {
-    let (mut joined, mut rest, mut owed) = (String::with_capacity(text.len()), text, 0);
+pub(super) fn join_wrapped_links(text: &str) -> String {
+    let (mut joined, mut rest, mut removed_newlines) = (String::with_capacity(text.len()), text, 0);
     loop {
-        let (between, from_link) = rest.split_at(start(rest).unwrap_or(rest.len()));
-        joined.push_str(&between.replacen('\n', &"\n".repeat(owed + 1), 1));
+        let (between, from_link) = rest.split_at(find_link_start(rest).unwrap_or(rest.len()));
+        joined.push_str(&between.replacen('\n', &"\n".repeat(removed_newlines + 1), 1));
         if between.contains('\n') {
-            owed = 0;
+            removed_newlines = 0;
         }
         if from_link.is_empty() {
             return joined;
         }
-        let (link, after) = pieces(from_link);
+        let (link, after) = reassemble_link(from_link);
         joined.push_str(&link);
-        owed += from_link[..from_link.len() - after.len()].matches('\n').count();
+        removed_newlines += from_link[..from_link.len() - after.len()].matches('\n').count();
         rest = after;
     }
 }
 
 /// Reassembles the wrapped link at the start of `text`, and returns it with the remaining text. The next word could
 /// be a name from another row, so a piece is accepted only if it completes the link or adds fields to it.
-fn pieces(text: &str) -> (String, &str) {
-    let mut link = word(text).to_owned();
+fn reassemble_link(text: &str) -> (String, &str) {
+    let mut link = leading_link_chars(text).to_owned();
     let mut rest = &text[link.len()..];
     let (mut proven, mut after_proven) = (link.len(), rest);
     while link.len() <= LINK_MAX {
         let next = rest.trim_start_matches([' ', '\n', '>']);
-        let piece = word(next);
-        if piece.is_empty() || piece.contains('@') || is_another(&link, piece) {
+        let piece = leading_link_chars(next);
+        if piece.is_empty() || piece.contains('@') || starts_new_link(&link, piece) {
             break;
         }
         link.push_str(piece);
         rest = &next[piece.len()..];
-        let is_proven = || match is_whole(&link[..proven]) {
-            true => adds_fields(&link, proven),
-            false => piece.contains('=') || is_tail(&link, piece, rest),
+        let is_proven = || match is_complete_link(&link[..proven]) {
+            true => suffix_only_adds_url_fields(&link, proven),
+            false => piece.contains('=') || is_needed_to_complete_link(&link, piece, rest),
         };
-        if is_whole(&link) && is_proven() {
+        if is_complete_link(&link) && is_proven() {
             (proven, after_proven) = (link.len(), rest);
         }
-        if piece.len() < WIDTH_LEAST && !piece.contains(['&', '=']) {
+        if piece.len() < WRAP_WIDTH_MIN && !piece.contains(['&', '=']) {
             break;
         }
     }
@@ -94,57 +98,60 @@ fn pieces(text: &str) -> (String, &str) {
 }
 
 /// Whether a word after a link begins a link of its own.
-fn is_another(link: &str, word: &str) -> bool {
+fn starts_new_link(link: &str, word: &str) -> bool {
     let has_fragment = link.trim_end_matches('#').contains('#');
-    SCHEMES.iter().any(|scheme| word.contains(scheme)) || is_ours(word) && (has_fragment || is_whole(word))
+    URL_SCHEMES.iter().any(|scheme| word.contains(scheme))
+        || is_scenario_link(word) && (has_fragment || is_complete_link(word))
 }
 
 /// Returns whether only additional fields follow the first `known` bytes of `link`.
-fn adds_fields(link: &str, known: usize) -> bool {
+fn suffix_only_adds_url_fields(link: &str, known: usize) -> bool {
     let is_field = |field: &str| {
         field
             .split_once('=')
-            .is_some_and(|(name, value)| LATER_FIELDS.contains(&name) && !value.contains('='))
+            .is_some_and(|(name, value)| TRAILING_LINK_FIELDS.contains(&name) && !value.contains('='))
     };
     // The last field may be cut in two.
     let last =
-        link[..known].rfind(['&', '#']).filter(|place| link[*place..].starts_with('&')).unwrap_or(known);
+        link[..known].rfind(['&', '#']).filter(|offset| link[*offset..].starts_with('&')).unwrap_or(known);
     link[known..].contains('=') && link[last..].trim_start_matches('&').split('&').all(is_field)
 }
 
 /// Returns whether every character of `piece` is needed to complete `link`. Decompression ignores trailing data, so
 /// a name could otherwise complete a link that lacks one character.
-fn is_tail(link: &str, piece: &str, after: &str) -> bool {
-    let is_row = after.lines().next().and_then(start).is_some();
+fn is_needed_to_complete_link(link: &str, piece: &str, after: &str) -> bool {
+    let is_row = after.lines().next().and_then(find_link_start).is_some();
     let letters = piece.trim_end_matches(|last: char| !last.is_ascii_alphanumeric());
-    let mut shorter = letters.char_indices().map(|(place, _)| &link[..link.len() - piece.len() + place]);
-    (!is_row || piece.len() >= TAIL_LEAST) && !shorter.any(is_whole)
+    let mut shorter = letters.char_indices().map(|(offset, _)| &link[..link.len() - piece.len() + offset]);
+    (!is_row || piece.len() >= WRAPPED_LINK_TAIL_LEN_MIN) && !shorter.any(is_complete_link)
 }
 
-fn is_whole(link: &str) -> bool {
+fn is_complete_link(link: &str) -> bool {
     let fragment = fragment_of(link).unwrap_or_else(|| link.to_owned());
     let has_lesson = || !fragment.contains("&of=") || lesson_of(&fragment).is_some();
-    let has_work = || link_field(&fragment, work::FIELD).is_none_or(|work| Work::unpacked(&work).is_some());
+    let has_work = || {
+        link_field(&fragment, work::WORK_LINK_FIELD).is_none_or(|work| StudentWork::unpacked(&work).is_some())
+    };
     from_link(&fragment).is_ok_and(|found| found.is_some()) && has_lesson() && has_work()
 }
 
 /// Returns the byte offset of the first link in `text`.
-fn start(text: &str) -> Option<usize> {
+fn find_link_start(text: &str) -> Option<usize> {
     let begins = |rest: &str| match rest.strip_prefix('#') {
-        Some(_) => is_ours(word(rest)),
-        None => SCHEMES.iter().any(|scheme| rest.starts_with(scheme)),
+        Some(_) => is_scenario_link(leading_link_chars(rest)),
+        None => URL_SCHEMES.iter().any(|scheme| rest.starts_with(scheme)),
     };
-    let (place, first) = text.match_indices(['#', 'h', 'f']).find(|(place, _)| begins(&text[*place..]))?;
+    let (offset, first) = text.match_indices(['#', 'h', 'f']).find(|(offset, _)| begins(&text[*offset..]))?;
     // An address may lack its scheme.
-    let site = text[..place].trim_end_matches(is_in_link).len();
-    Some(if first == "#" && text[site..place].contains('/') { site } else { place })
+    let site = text[..offset].trim_end_matches(is_link_char).len();
+    Some(if first == "#" && text[site..offset].contains('/') { site } else { offset })
 }
 
 /// Returns the longest prefix of `text` that can be part of a link.
-fn word(text: &str) -> &str {
-    &text[..text.find(|letter| !is_in_link(letter)).unwrap_or(text.len())]
+fn leading_link_chars(text: &str) -> &str {
+    &text[..text.find(|letter| !is_link_char(letter)).unwrap_or(text.len())]
 }
 
-fn is_in_link(letter: char) -> bool {
+fn is_link_char(letter: char) -> bool {
     letter.is_ascii_graphic() && !",;|\"<>()[]".contains(letter) || ['\u{ad}', '\u{200b}'].contains(&letter)
 }

@@ -1,6 +1,6 @@
 //! The manifest of a SCORM 1.2 package.
 
-use super::Work;
+use super::StudentWork;
 use crate::draw::xml_escaped;
 use crate::model::Lang;
 use crate::scenario::Scenario;
@@ -11,7 +11,7 @@ use crate::scenario::Scenario;
 pub fn scorm_manifest(handout: &Scenario, lang: Lang) -> String {
     let title = Some(handout.title.get(lang)).filter(|title| !title.trim().is_empty());
     let title = xml_escaped(title.unwrap_or(handout.spec().name.get(lang)));
-    let key = Work::key(handout);
+    let key = StudentWork::key(handout);
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="quorate-{key}" version="1"

@@ -1,4 +1,4 @@
-//! Classroom support: a student's work on a handout ([`Work`]), and the grading of a class's submissions ([`Grading`]).
+//! Classroom support: a student's work on a handout ([`StudentWork`]), and the grading of a class's submissions ([`Grading`]).
 //!
 //! Grading trusts only the student's choices, never the results that a submission claims. Every attempt at a goal
 //! is rerun on the teacher's lesson, and all exercise code is tested.
@@ -8,19 +8,23 @@ crate::model::translations!(crate::class);
 mod editions;
 mod grades;
 mod grading;
-mod handed;
 mod heading;
 mod homework;
 mod links;
 mod list;
 mod manifest;
 mod names;
+mod submission;
 mod work;
 
-pub use editions::original_of;
-pub use grades::{Attempt, Grades, Person, Problem, Source};
+pub use editions::original_lesson;
+pub use grades::{Attempt, Grades, GradingProblem, LessonSource, Person};
 pub use grading::Grading;
-pub use homework::{exercise_set_by, is_assignable};
+pub use homework::{assigned_exercise, is_assignable};
 pub use links::is_class_list;
 pub use manifest::scorm_manifest;
-pub use work::Work;
+pub use work::StudentWork;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{GradingProblem as Problem, LessonSource as Source, StudentWork as Work};

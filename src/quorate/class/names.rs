@@ -2,7 +2,7 @@
 
 /// Each plain letter, followed by its accented forms in European languages, Vietnamese and pinyin. Unicode's own tables
 /// would be a large download, and do not decompose `ł` or `ø`.
-const LETTERS: &[&str] = &[
+const ACCENTED_LETTERS: &[&str] = &[
     "aàáâãäåāăąǎạảấầẩẫậắằẳẵặ",
     "cçćĉċč",
     "dďđ",
@@ -26,8 +26,8 @@ const LETTERS: &[&str] = &[
 
 /// Returns whether two names could belong to the same person, because one contains all words of the other, or they
 /// differ only in spacing and punctuation.
-pub(super) fn is_alike(one: &str, other: &str) -> bool {
-    let (one, other) = (words(one), words(other));
+pub(super) fn is_similar_name(one: &str, other: &str) -> bool {
+    let (one, other) = (normalised_words(one), normalised_words(other));
     let is_within = |one: &[Vec<char>], other: &[Vec<char>]| {
         !one.is_empty() && one.iter().all(|word| other.contains(word))
     };
@@ -36,17 +36,18 @@ pub(super) fn is_alike(one: &str, other: &str) -> bool {
 
 /// Whether two names differ at most in case, accents, punctuation, spaces and the order of their words.
 pub(super) fn is_same_name(one: &str, other: &str) -> bool {
-    is_alike(one, other) && words(one).concat().len() == words(other).concat().len()
+    is_similar_name(one, other)
+        && normalised_words(one).concat().len() == normalised_words(other).concat().len()
 }
 
 /// The words of a name, in lower case and without accents.
-fn words(name: &str) -> Vec<Vec<char>> {
+fn normalised_words(name: &str) -> Vec<Vec<char>> {
     let name = name.to_lowercase().replace(|mark| ('\u{300}'..='\u{36f}').contains(&mark), "");
     let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
-    words.map(|word| word.chars().map(plain).collect()).collect()
+    words.map(|word| word.chars().map(strip_accent).collect()).collect()
 }
 
-fn plain(letter: char) -> char {
-    let forms = LETTERS.iter().find(|forms| !letter.is_ascii() && forms.contains(letter));
+fn strip_accent(letter: char) -> char {
+    let forms = ACCENTED_LETTERS.iter().find(|forms| !letter.is_ascii() && forms.contains(letter));
     forms.and_then(|forms| forms.chars().next()).unwrap_or(letter)
 }

@@ -3,13 +3,13 @@
 //! Independent keys are searched in parallel. Their costs are charged in key order, so the result does not depend on
 //! the number of threads.
 
-use super::progress::meanwhile;
-use super::quorum::told;
-use super::readable::{self, Output};
-use super::recognise::{Content, misplaced, refuse_named};
-use super::{BAD_INPUT, BROKEN, Failure, complain, input, source};
+use super::progress::with_progress;
+use super::quorum::report_input_error;
+use super::readable::{self, OutputFormatArgs};
+use super::recognise::{InputFileKind, reject_scenario_argument, suggest_other_subcommand};
+use super::{CliError, EXIT_BAD_INPUT, EXIT_CHECK_FAILED, input, print_diagnostic, source};
 use crate::ask;
-use crate::check::linear::{Budget, Limit, Verdict};
+use crate::check::linear::{Budget, Limit, LinearizabilityVerdict};
 use crate::history::{self, BYTES_MAX, Format, Options};
 use crate::model::{Lang, said};
 use clap::Args;
@@ -54,16 +54,16 @@ Examples:
   quorate check store/latest/history.edn
   quorate check *.edn --model cas-register --initial 0
   quorate check - --format jsonl < history.jsonl")]
-pub(crate) struct Histories {
+pub(crate) struct CheckArgs {
     /// History files, or `-` for standard input.
     #[arg(required = true, value_name = "HISTORY")]
     files: Vec<PathBuf>,
     /// The format: jepsen, etcd, knossos or jsonl. By default it is detected from the first lines.
-    #[arg(long, value_parser = format)]
+    #[arg(long, value_parser = parse_format)]
     format: Option<Format>,
     /// The kind of object that the clients used, such as register or queue. By default it is inferred from the
     /// operations.
-    #[arg(long, value_parser = model)]
+    #[arg(long, value_parser = parse_model)]
     model: Option<Options>,
     /// The initial value of each register or counter, such as 0, nil or '"text"'. By default, a register
     /// starts at nil.
@@ -77,23 +77,23 @@ pub(crate) struct Histories {
     #[arg(long, value_name = "MIB", default_value_t = Budget::default().words >> 17)]
     memory: u64,
     #[command(flatten)]
-    output: Output,
+    output: OutputFormatArgs,
 }
 
-fn format(name: &str) -> Result<Format, String> {
-    Format::named(name).ok_or_else(|| known(&Format::NAMES))
+fn parse_format(name: &str) -> Result<Format, String> {
+    Format::named(name).ok_or_else(|| expected_one_of(&Format::NAMES))
 }
 
-fn model(name: &str) -> Result<Options, String> {
-    Options::default().with_model(name).ok_or_else(|| known(&Options::models()))
+fn parse_model(name: &str) -> Result<Options, String> {
+    Options::default().with_model(name).ok_or_else(|| expected_one_of(&Options::models()))
 }
 
-fn known(names: &[&str]) -> String {
+fn expected_one_of(names: &[&str]) -> String {
     format!("expected one of {}", names.join(", "))
 }
 
 /// Checks files, with one line of output for each. A file that cannot be read is reported and skipped.
-pub(crate) fn histories(args: &Histories, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+pub(crate) fn check_histories(args: &CheckArgs, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
     let mut options = args.model.clone().unwrap_or_default();
     options.format = args.format;
     if let Some(initial) = &args.initial {
@@ -101,31 +101,31 @@ pub(crate) fn histories(args: &Histories, lang: Lang, out: &mut impl Write) -> R
     }
     let mut code = 0;
     for path in &args.files {
-        code = code.max(told(history(path, args, &options, lang, out))?);
+        code = code.max(report_input_error(check_history(path, args, &options, lang, out))?);
     }
     Ok(code)
 }
 
-fn history(
+fn check_history(
     path: &Path,
-    args: &Histories,
+    args: &CheckArgs,
     options: &Options,
     lang: Lang,
     out: &mut impl Write,
-) -> Result<u8, Failure> {
+) -> Result<u8, CliError> {
     let name = if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() };
     let start = Instant::now();
-    refuse_named(path, lang)?;
+    reject_scenario_argument(path, lang)?;
     let text = input::read(path, BYTES_MAX, lang)?;
     let bytes = text.as_bytes();
     if source::is_recording(bytes) {
         // Validate the whole recording, because the history parser skips the lines about nodes.
-        source::recorded(&name, bytes, lang)?;
+        source::parse_recording(&name, bytes, lang)?;
     }
     let reading = |seconds| said!(lang, "{name}: reading ({seconds} s elapsed)", name, seconds);
-    let history = meanwhile(reading, || history::read_text(&text, options)).map_err(|refusal| {
-        misplaced(path, &text, &[Content::History, Content::Recording], lang)
-            .unwrap_or_else(|| Failure::Input(format!("{name}: {}", refusal.sentence(lang))))
+    let history = with_progress(reading, || history::read_text(&text, options)).map_err(|error| {
+        suggest_other_subcommand(path, &text, &[InputFileKind::History, InputFileKind::Recording], lang)
+            .unwrap_or_else(|| CliError::Input(format!("{name}: {}", error.sentence(lang))))
     })?;
     drop(text);
     let looks = args.budget.unwrap_or(history.budget().looks);
@@ -135,25 +135,25 @@ fn history(
     };
     let budget = Budget { looks, words: args.memory.saturating_mul(1 << 17) };
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    let findings = meanwhile(checking, || history.examine_on(cores, budget));
+    let findings = with_progress(checking, || history.examine_parallel(cores, budget));
     let checked = &findings.checked;
     let ms = start.elapsed().as_secs_f64() * 1e3;
     let mut answer = ask::findings(&history, &findings, lang);
     answer["file"] = name.as_str().into();
     answer["ms"] = ((ms * 1e3).round() / 1e3).into();
-    args.output.print(&answer, readable::history, lang, out)?;
+    args.output.print(&answer, readable::format_check_result, lang, out)?;
     Ok(match checked.verdict {
-        Verdict::Linearizable { .. } => 0,
-        Verdict::Not(_) => BROKEN,
-        Verdict::Undecided => {
+        LinearizabilityVerdict::Linearizable { .. } => 0,
+        LinearizabilityVerdict::Not(_) => EXIT_CHECK_FAILED,
+        LinearizabilityVerdict::Undecided => {
             let sentence = history.sentence(checked, lang).unwrap_or_default();
-            complain(&undecided(&name, checked.limit, &sentence, lang));
-            BAD_INPUT
+            print_diagnostic(&inconclusive_message(&name, checked.limit, &sentence, lang));
+            EXIT_BAD_INPUT
         }
     })
 }
 
-fn undecided(name: &str, limit: Option<Limit>, sentence: &str, lang: Lang) -> String {
+fn inconclusive_message(name: &str, limit: Option<Limit>, sentence: &str, lang: Lang) -> String {
     let option = if limit == Some(Limit::Memory) { "--memory" } else { "--budget" };
     said!(
         lang,

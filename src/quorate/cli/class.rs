@@ -1,12 +1,12 @@
 //! `quorate grade`, also spelled `verify --links`: reports the grades of a class.
 
-use super::interrupt::Interrupt;
-use super::progress::Ticker;
-use super::recognise::{Content, misplaced};
-use super::{BAD_INPUT, Failure, complain, input, source};
+use super::interrupt::SignalGuard;
+use super::progress::ProgressTicker;
+use super::recognise::{InputFileKind, suggest_other_subcommand};
+use super::{CliError, EXIT_BAD_INPUT, input, print_diagnostic, source};
 use crate::ask::csv::quoted;
-use crate::class::{Grades, Grading, Person, Problem, Source};
-use crate::course::whole_test;
+use crate::class::{Grades, Grading, GradingProblem, LessonSource, Person};
+use crate::course::run_isolated_test;
 use crate::model::{Lang, said};
 use clap::Args;
 use std::io::Write;
@@ -17,7 +17,7 @@ use std::thread;
 use std::time::Duration;
 
 /// How often Ctrl-C is checked while a script is being tested.
-const POLL: Duration = Duration::from_millis(50);
+const INTERRUPT_POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// The arguments of `quorate grade`.
 #[derive(Args)]
@@ -28,7 +28,7 @@ Ctrl-C prints the grades so far.
 Examples:
   quorate grade primary-backup/split-brain class.csv
   quorate grade lesson.json class.csv --table > grades.csv")]
-pub(super) struct Options {
+pub(super) struct GradeArgs {
     /// The lesson or exercise: a file, the name of a gallery scenario, or a link.
     lesson: String,
     /// The file of submissions, or `-` for standard input. It contains a name and links on each line, or a
@@ -43,30 +43,30 @@ pub(super) struct Options {
     table: bool,
 }
 
-impl Options {
-    pub(super) fn execute(self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-        grade(&self.lesson, &self.file, Format::of(self.csv, self.table), lang, out)
+impl GradeArgs {
+    pub(super) fn execute(self, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
+        grade(&self.lesson, &self.file, GradeFormat::from_flags(self.csv, self.table), lang, out)
     }
 }
 
 /// How grades are printed.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Format {
+pub(crate) enum GradeFormat {
     /// One line per student, with a symbol for each goal.
-    Marks,
+    GoalSymbols,
     /// One CSV row per student, with a column for each goal.
     Csv,
     /// The same CSV table that the playground exports, including questions and points.
     Table,
 }
 
-impl Format {
+impl GradeFormat {
     /// The format that `--csv` and `--table` ask for.
-    pub(crate) const fn of(csv: bool, table: bool) -> Self {
+    pub(crate) const fn from_flags(csv: bool, table: bool) -> Self {
         match (csv, table) {
             (_, true) => Self::Table,
             (true, false) => Self::Csv,
-            (false, false) => Self::Marks,
+            (false, false) => Self::GoalSymbols,
         }
     }
 }
@@ -76,62 +76,64 @@ impl Format {
 pub(crate) fn grade(
     lesson: &str,
     file: &Path,
-    format: Format,
+    format: GradeFormat,
     lang: Lang,
     out: &mut impl Write,
-) -> Result<u8, Failure> {
+) -> Result<u8, CliError> {
     let word = lesson;
-    let (lesson, _) = source::scenario(word, lang)?;
-    if let Some(refusal) = lesson.invalid_solution() {
+    let (lesson, _) = source::load_scenario(word, lang)?;
+    if let Some(error) = lesson.invalid_solution() {
         // Only warn, because grading needs just the field names of a solution.
-        complain(&Failure::Input(format!("{word}: {}", refusal.sentence(lang))));
+        print_diagnostic(&CliError::Input(format!("{word}: {}", error.sentence(lang))));
     }
-    let (list, text) = (input::name(file), input::whole(file, input::LIST_MAX_MB, lang)?);
+    let (list, text) =
+        (input::display_name(file), input::read_with_size_limit(file, input::LIST_MAX_MB, lang)?);
     let mut grading = Grading::new(lesson, &list, &text);
-    let interrupt = Interrupt::catch_once()?;
+    let interrupt = SignalGuard::catch_once()?;
     if let Ok(grading) = &mut grading {
-        advance(grading, &interrupt, lang)?;
+        grade_with_progress(grading, &interrupt, lang)?;
     }
-    let grades = grading.map(Grading::stop);
+    let grades = grading.map(Grading::into_grades);
     if !interrupt.is_caught()
         && !grades.as_ref().is_ok_and(|grades| grades.people.iter().any(|person| person.is_graded))
-        && let Some(refusal) = misplaced(file, &text, &[Content::Link, Content::Links], lang)
+        && let Some(error) =
+            suggest_other_subcommand(file, &text, &[InputFileKind::Link, InputFileKind::SubmissionList], lang)
     {
-        return Err(refusal);
+        return Err(error);
     }
-    let grades = grades.map_err(|why| Failure::Input(why.get(lang).to_owned()))?;
-    let reported = report(&grades, word, &list, format, lang, &mut interrupt.rescuing(out));
+    let grades = grades.map_err(|why| CliError::Input(why.get(lang).to_owned()))?;
+    let reported = print_grades(&grades, word, &list, format, lang, &mut interrupt.with_stderr_fallback(out));
     if !interrupt.is_caught() {
         return reported;
     }
     if let Err(failure) = reported {
-        complain(&failure);
+        print_diagnostic(&failure);
     }
     let n = grades.people.iter().filter(|person| person.is_graded).count();
-    complain(&said!(lang, "interrupted. The grades are incomplete. Students graded so far: {n}.", n));
-    Ok(interrupt.pass_on())
+    print_diagnostic(&said!(lang, "interrupted. The grades are incomplete. Students graded so far: {n}.", n));
+    Ok(interrupt.reraise())
 }
 
 /// Grades until all rows are done or Ctrl-C is pressed, and shows the progress.
-fn advance(grading: &mut Grading, interrupt: &Interrupt, lang: Lang) -> std::io::Result<()> {
-    let mut ticker = Ticker::start();
+fn grade_with_progress(grading: &mut Grading, interrupt: &SignalGuard, lang: Lang) -> std::io::Result<()> {
+    let mut ticker = ProgressTicker::start();
     let mut continues = |grading: &Grading| {
         let (n, all) = grading.rows_graded();
         ticker.tick(|| said!(lang, "{n} of {all} submissions graded", n, all));
         !interrupt.is_caught()
     };
     while continues(grading) {
-        if let Some(scenario) = grading.untested() {
+        if let Some(scenario) = grading.next_untested_script() {
             // A test can take minutes, so Ctrl-C does not wait for it.
             let (tested, (sender, receiver)) = (scenario.clone(), channel());
-            let test = thread::Builder::new().spawn(move || _ = sender.send(whole_test(&tested)))?;
+            let test = thread::Builder::new().spawn(move || _ = sender.send(run_isolated_test(&tested)))?;
             while continues(grading) {
-                match receiver.recv_timeout(POLL) {
+                match receiver.recv_timeout(INTERRUPT_POLL_INTERVAL) {
                     Err(RecvTimeoutError::Timeout) => continue,
                     Err(RecvTimeoutError::Disconnected) => {
                         test.join().unwrap_or_else(|panic| resume_unwind(panic))
                     }
-                    Ok(report) => grading.take_report(&scenario, report.as_ref()),
+                    Ok(report) => grading.record_test_report(&scenario, report.as_ref()),
                 }
                 break;
             }
@@ -143,49 +145,61 @@ fn advance(grading: &mut Grading, interrupt: &Interrupt, lang: Lang) -> std::io:
 }
 
 /// Prints the grades and any problems. `word` and `list` identify the lesson and the class list in messages.
-fn report(
+fn print_grades(
     grades: &Grades,
     word: &str,
     list: &str,
-    format: Format,
+    format: GradeFormat,
     lang: Lang,
     out: &mut impl Write,
-) -> Result<u8, Failure> {
+) -> Result<u8, CliError> {
     let Grades { lesson, source, people, problems, warnings } = grades;
-    let (has_goals, has_questions) = (grades.goals() > 0, lesson.questions().next().is_some());
+    let (has_goals, has_questions) = (grades.goal_count() > 0, lesson.questions().next().is_some());
     let has_answers = people.iter().flat_map(|person| &person.answers).any(Option::is_some);
-    if format != Format::Table && has_questions && (has_answers || !has_goals) {
-        complain(&said!(lang, "{word}: use --table to see the points for this lesson's questions.", word));
+    if format != GradeFormat::Table && has_questions && (has_answers || !has_goals) {
+        print_diagnostic(&said!(
+            lang,
+            "{word}: use --table to see the points for this lesson's questions.",
+            word
+        ));
     }
     // An earlier edition may have goals even if the current edition has none.
-    if !(has_goals || has_questions && format == Format::Table) {
-        return Err(Failure::Input(said!(lang, "{word}: this scenario has no goals to grade.", word)));
+    if !(has_goals || has_questions && format == GradeFormat::Table) {
+        return Err(CliError::Input(said!(lang, "{word}: this scenario has no goals to grade.", word)));
     }
-    if *source == Source::Edition {
-        complain(&said!(
+    if *source == LessonSource::Edition {
+        print_diagnostic(&said!(
             lang,
             "{id}: these links were submitted for an earlier release of this lesson, so they are graded \
              against that release's goals.",
             id = lesson.id
         ));
     }
-    for Problem { line, name, why, .. } in warnings.iter().chain(problems) {
-        complain(&format!("{list}:{line}: {name}: {}", why.get(lang)));
+    for GradingProblem { line, name, why, .. } in warnings.iter().chain(problems) {
+        print_diagnostic(&format!("{list}:{line}: {name}: {}", why.get(lang)));
     }
     match format {
-        Format::Marks | Format::Csv => print_goals(people, format, lang, out)?,
-        Format::Table => grades.csv(lang).lines().try_for_each(|row| writeln!(out, "{row}"))?,
+        GradeFormat::GoalSymbols | GradeFormat::Csv => print_goals(people, format, lang, out)?,
+        GradeFormat::Table => grades.csv(lang).lines().try_for_each(|row| writeln!(out, "{row}"))?,
     }
-    Ok(if problems.is_empty() { 0 } else { BAD_INPUT })
+    Ok(if problems.is_empty() { 0 } else { EXIT_BAD_INPUT })
 }
 
-fn print_goals(people: &[Person], format: Format, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
+fn print_goals(
+    people: &[Person],
+    format: GradeFormat,
+    lang: Lang,
+    out: &mut impl Write,
+) -> std::io::Result<()> {
     for person @ Person { name, id, is_graded, .. } in people {
         let is_shared = people.iter().filter(|other| other.name == *name).count() > 1;
         let who = if is_shared && !id.is_empty() { format!("{name} ({id})") } else { name.clone() };
         let marks = |yes: &'static str, no: &'static str, none: &'static str| -> Vec<&str> {
             let mark = |is_reached| if is_reached { yes } else { no };
-            person.reached().map(|is_reached| if *is_graded { mark(is_reached) } else { none }).collect()
+            person
+                .goals_reached()
+                .map(|is_reached| if *is_graded { mark(is_reached) } else { none })
+                .collect()
         };
         let signed = (!person.signed.is_empty()).then(|| {
             said!(
@@ -201,10 +215,10 @@ fn print_goals(people: &[Person], format: Format, lang: Lang, out: &mut impl Wri
             None if person.is_pending => Some(said!(lang, "{who}: not graded (interrupted)", who = label)),
             None => signed,
         };
-        if format == Format::Csv {
+        if format == GradeFormat::Csv {
             // This format has no header, so another column would be read as a goal.
             if let Some(remark) = &remark {
-                complain(remark);
+                print_diagnostic(remark);
             }
             writeln!(out, "{},{}", quoted(&who), marks("1", "0", "").join(","))?;
         } else {

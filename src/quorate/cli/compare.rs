@@ -1,11 +1,11 @@
 //! `quorate compare`: runs a scenario under several protocols and measures each in the same way.
 
-use super::{Failure, skipped, source, table, unless_gone};
+use super::{CliError, describe_skipped_checks, ignore_broken_pipe, source, table};
 use crate::ask;
 use crate::catalogue::Entry;
-use crate::compare::{Availability, Comparison, Figures};
+use crate::compare::{Availability, Comparison, RunMetrics};
 use crate::model::{Lang, said};
-use crate::verdict::Outcome;
+use crate::verdict::RunOutcome;
 use clap::Args;
 use std::io::Write;
 
@@ -36,7 +36,7 @@ outcome      lost, unsafe, stuck, undecided or fine, as in `quorate sweep`
 Examples:
   quorate compare raft/partitioned-leader
   quorate compare my.json --protocols raft,paxos --json")]
-pub(crate) struct Compare {
+pub(crate) struct CompareArgs {
     /// A scenario file, `-` for standard input, the name of a gallery scenario, or a link.
     scenario: String,
     /// The protocols to compare. Defaults to all protocols.
@@ -48,9 +48,9 @@ pub(crate) struct Compare {
 }
 
 /// The amount of work per call of [`Comparison::advance`].
-const SLICE: u32 = 20_000;
+const WORK_PER_SLICE: u32 = 20_000;
 
-const HEADS: [&str; 12] = [
+const COLUMN_HEADERS: [&str; 12] = [
     "protocol",
     "answered",
     "refused",
@@ -65,72 +65,77 @@ const HEADS: [&str; 12] = [
     "outcome",
 ];
 
-impl Compare {
+impl CompareArgs {
     /// Runs the comparison and prints one line per protocol.
-    pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-        let (scenario, _) = source::scenario(&self.scenario, lang)?;
+    pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
+        let (scenario, _) = source::load_scenario(&self.scenario, lang)?;
         let entries: Vec<&'static Entry> = if self.protocols.is_empty() {
             scenario.comparable()
         } else {
             self.protocols
                 .iter()
-                .map(|id| named(id, &scenario.comparable(), lang))
+                .map(|id| find_protocol(id, &scenario.comparable(), lang))
                 .collect::<Result<_, _>>()?
         };
-        if scenario.has_state() {
+        if scenario.has_starting_state() {
             source::print_warning(
-                source::label(&self.scenario),
-                &crate::scenario::state::PARTLY_SUPPORTED.into(),
+                source::display_name(&self.scenario),
+                &crate::scenario::state::PARTIAL_SUPPORT_NOTE.into(),
                 lang,
             );
         }
         let mut comparison = Comparison::new(&scenario, &entries);
         let mut unchecked = Vec::new();
-        while comparison.advance_with(SLICE, &mut |_, run| unchecked.push(skipped(run, lang))) {}
+        while comparison
+            .advance_with(WORK_PER_SLICE, &mut |_, run| unchecked.push(describe_skipped_checks(run, lang)))
+        {
+        }
         if self.json {
             for row in ask::comparison_rows(&comparison) {
-                unless_gone(writeln!(out, "{row}"))?;
+                ignore_broken_pipe(writeln!(out, "{row}"))?;
             }
             return Ok(0);
         }
-        let mut table = vec![HEADS.map(str::to_owned).to_vec()];
-        table.extend(comparison.finished().map(line));
+        let mut table = vec![COLUMN_HEADERS.map(str::to_owned).to_vec()];
+        table.extend(comparison.finished_rows().map(format_row));
         table::print(&table, 1, out)?;
-        for (id, ..) in comparison.finished().filter(|(_, figures, ..)| figures.cut_short) {
+        for (id, ..) in comparison.finished_rows().filter(|(_, figures, ..)| figures.cut_short) {
             let note = said!(
                 lang,
                 "{id}: the run grew too large and stopped early. Its statistics cover only the completed \
                  part.",
                 id
             );
-            unless_gone(writeln!(out, "{note}"))?;
+            ignore_broken_pipe(writeln!(out, "{note}"))?;
         }
         for (row, note) in comparison.rows().iter().zip(unchecked) {
             if let Some(note) = note {
-                unless_gone(writeln!(out, "{}: {note}", row.entry.id))?;
+                ignore_broken_pipe(writeln!(out, "{}: {note}", row.entry.id))?;
             }
         }
         Ok(0)
     }
 }
 
-fn named(id: &str, all: &[&'static Entry], lang: Lang) -> Result<&'static Entry, Failure> {
+fn find_protocol(id: &str, all: &[&'static Entry], lang: Lang) -> Result<&'static Entry, CliError> {
     all.iter().copied().find(|entry| entry.id.eq_ignore_ascii_case(id)).ok_or_else(|| {
         let names: Vec<&str> = all.iter().map(|entry| entry.spec.id).collect();
         let names = names.join(", ");
-        Failure::Input(said!(lang, "--protocols: unknown protocol {id}. Choose from {names}.", names, id))
+        CliError::Input(said!(lang, "--protocols: unknown protocol {id}. Choose from {names}.", names, id))
     })
 }
 
-fn ms(us: u64) -> String {
+fn format_ms(us: u64) -> String {
     format!("{:.1}", us as f64 / 1e3)
 }
 
-fn line((id, figures, outcome, availability): (&str, &Figures, Outcome, &Availability)) -> Vec<String> {
+fn format_row(
+    (id, figures, outcome, availability): (&str, &RunMetrics, RunOutcome, &Availability),
+) -> Vec<String> {
     let outage = availability.outages.iter().map(|outage| outage.until - outage.from).fold(0.0, f64::max);
     let none = || "-".to_owned();
     let latency = match (figures.median_us, figures.p95_us) {
-        (Some(median), Some(p95)) => format!("{} / {} ms", ms(median), ms(p95)),
+        (Some(median), Some(p95)) => format!("{} / {} ms", format_ms(median), format_ms(p95)),
         _ => none(),
     };
     let broken = if figures.violations.is_empty() { "" } else { " !" };
@@ -140,7 +145,7 @@ fn line((id, figures, outcome, availability): (&str, &Figures, Outcome, &Availab
         figures.refused.to_string(),
         figures.stale.to_string(),
         figures.lost.map_or_else(none, |lost| lost.to_string()),
-        format!("{} ms", ms(figures.unavailable_us)),
+        format!("{} ms", format_ms(figures.unavailable_us)),
         latency,
         figures.in_a_row.map_or_else(none, |row| format!("{:.1}", f64::from(row) / 2.0)),
         format!("{} + {}", figures.messages, figures.with_clients),

@@ -10,20 +10,23 @@ use std::thread;
 use std::time::{Duration, SystemTime};
 
 /// The size limit for a request's headers. Browsers send the cookies of every program on localhost, whatever its port.
-pub(super) const HEADERS_MAX: u64 = 1 << 20;
+pub(super) const HEADER_BYTES_MAX: u64 = 1 << 20;
 /// How long a client may stay idle.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A request without its body, or the status with which to reject it.
-type Parsed = Result<Request<()>, StatusCode>;
+type ParsedRequest = Result<Request<()>, StatusCode>;
 
 /// Responds to requests until the process ends.
-pub(super) fn accept(listener: &TcpListener, respond: &(impl Fn(Parsed) -> Response<Vec<u8>> + Sync)) {
+pub(super) fn accept_loop(
+    listener: &TcpListener,
+    respond: &(impl Fn(ParsedRequest) -> Response<Vec<u8>> + Sync),
+) {
     thread::scope(|scope| {
         for stream in listener.incoming() {
             // Browsers often drop a connection, for example on reload, so its errors are not reported.
             let started = stream.and_then(|stream| {
-                thread::Builder::new().spawn_scoped(scope, move || _ = exchange(&stream, respond))
+                thread::Builder::new().spawn_scoped(scope, move || _ = handle_connection(&stream, respond))
             });
             if started.is_err() {
                 // Wait for other connections to release their threads and descriptors.
@@ -33,11 +36,14 @@ pub(super) fn accept(listener: &TcpListener, respond: &(impl Fn(Parsed) -> Respo
     });
 }
 
-fn exchange(stream: &TcpStream, respond: impl Fn(Parsed) -> Response<Vec<u8>>) -> io::Result<()> {
+fn handle_connection(
+    stream: &TcpStream,
+    respond: impl Fn(ParsedRequest) -> Response<Vec<u8>>,
+) -> io::Result<()> {
     stream.set_read_timeout(Some(TIMEOUT))?;
     stream.set_write_timeout(Some(TIMEOUT))?;
     stream.set_nodelay(true)?;
-    let request = read(stream)?;
+    let request = read_request(stream)?;
     let is_head = request.as_ref().is_ok_and(|request| request.method() == Method::HEAD);
     let (response, mut out) = (respond(request), BufWriter::new(stream));
     write!(out, "HTTP/1.1 {}\r\nconnection: close\r\n", response.status())?;
@@ -55,11 +61,11 @@ fn exchange(stream: &TcpStream, respond: impl Fn(Parsed) -> Response<Vec<u8>>) -
     out.flush()?;
     // Closing a socket with unread input would reset it, and the client could lose the response.
     stream.shutdown(Shutdown::Write)?;
-    io::copy(&mut stream.take(16 * HEADERS_MAX), &mut io::sink()).map(drop)
+    io::copy(&mut stream.take(16 * HEADER_BYTES_MAX), &mut io::sink()).map(drop)
 }
 
-fn read(stream: &TcpStream) -> io::Result<Parsed> {
-    let (mut reader, mut bytes) = (BufReader::new(stream).take(HEADERS_MAX), Vec::new());
+fn read_request(stream: &TcpStream) -> io::Result<ParsedRequest> {
+    let (mut reader, mut bytes) = (BufReader::new(stream).take(HEADER_BYTES_MAX), Vec::new());
     while let chunk @ [_, ..] = reader.fill_buf()? {
         let count = chunk.len();
         bytes.extend_from_slice(chunk);
@@ -68,7 +74,9 @@ fn read(stream: &TcpStream) -> io::Result<Parsed> {
         let mut head = httparse::Request::new(&mut headers);
         match head.parse(&bytes) {
             Ok(httparse::Status::Partial) => {}
-            Ok(httparse::Status::Complete(_)) => return Ok(request(&head).ok_or(StatusCode::BAD_REQUEST)),
+            Ok(httparse::Status::Complete(_)) => {
+                return Ok(build_request(&head).ok_or(StatusCode::BAD_REQUEST));
+            }
             Err(_) => return Ok(Err(StatusCode::BAD_REQUEST)),
         }
     }
@@ -79,7 +87,7 @@ fn read(stream: &TcpStream) -> io::Result<Parsed> {
     }))
 }
 
-fn request(head: &httparse::Request<'_, '_>) -> Option<Request<()>> {
+fn build_request(head: &httparse::Request<'_, '_>) -> Option<Request<()>> {
     let request = Request::builder().method(head.method?).uri(head.path?);
     head.headers
         .iter()

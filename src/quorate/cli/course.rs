@@ -1,10 +1,10 @@
 //! `quorate test` and `quorate exercise`: the programming exercises on the command line.
 
-use super::progress::Ticker;
-use super::recognise::Content;
-use super::{BROKEN, Failure, output, source, unless_gone};
+use super::progress::ProgressTicker;
+use super::recognise::InputFileKind;
+use super::{CliError, EXIT_CHECK_FAILED, ignore_broken_pipe, output, source};
 use crate::course::{EXERCISES, TestReport, exercise_of, parallel_test};
-use crate::model::{Lang, Quote, said};
+use crate::model::{InternedText, Lang, said};
 use clap::Args;
 use clap::builder::PossibleValuesParser;
 use std::io::{self, Write};
@@ -39,7 +39,7 @@ pub(super) struct TestOptions {
     json: bool,
 }
 
-pub(super) fn exercise(options: &ExerciseOptions, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+pub(super) fn print_exercise(options: &ExerciseOptions, lang: Lang, out: &mut impl Write) -> io::Result<()> {
     let Some(exercise) = EXERCISES.iter().find(|exercise| options.name.as_deref() == Some(exercise.id))
     else {
         return EXERCISES.iter().try_for_each(|exercise| {
@@ -50,12 +50,12 @@ pub(super) fn exercise(options: &ExerciseOptions, lang: Lang, out: &mut impl Wri
     write!(out, "{}", scenario.script().unwrap_or_default())
 }
 
-pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+pub(super) fn test_script(options: &TestOptions, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
     let name = &options.script;
-    let (scenario, _) = source::scenario(name, lang)?;
+    let (scenario, _) = source::load_scenario(name, lang)?;
     if scenario.script().is_none() {
         if scenario.cluster.is_some() {
-            return Err(Content::Cluster.refusal(name, lang));
+            return Err(InputFileKind::Cluster.wrong_subcommand_error(name, lang));
         }
         let why = said!(
             lang,
@@ -63,46 +63,46 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
              script.",
             name
         );
-        return Err(Failure::Input(why));
+        return Err(CliError::Input(why));
     }
-    output::check(&[name], &[("--out", options.out.as_deref())], lang)?;
+    output::check_paths(&[name], &[("--out", options.out.as_deref())], lang)?;
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    let (mut test, mut ticker) = (parallel_test(&scenario, cores), Ticker::start());
+    let (mut test, mut ticker) = (parallel_test(&scenario, cores), ProgressTicker::start());
     // A test that cannot start reports its failure immediately.
     if let Some(failure) = test.report().failure {
-        return Err(Failure::Input(format!("{name}: {}", failure.sentence.get(lang))));
+        return Err(CliError::Input(format!("{name}: {}", failure.sentence.get(lang))));
     }
     while test.advance() {
-        ticker.tick(|| progress(&test.report(), lang));
+        ticker.tick(|| progress_message(&test.report(), lang));
     }
     let report = test.report();
     let is_saved = (report.failure.as_ref())
         .is_none_or(|failure| output::save(options.out.as_deref(), || failure.document.clone()));
-    unless_gone(if options.json {
+    ignore_broken_pipe(if options.json {
         writeln!(out, "{}", serde_json::json!(report))
     } else {
-        print(&report, scenario.script().unwrap_or_default(), lang, out)
+        print_report(&report, scenario.script().unwrap_or_default(), lang, out)
     })?;
     if !options.json && scenario.script().and_then(exercise_of).is_none() {
         let note =
             said!(lang, "The code does not specify an exercise, so no exercise requirements were tested.");
-        unless_gone(writeln!(out, "{note}"))?;
+        ignore_broken_pipe(writeln!(out, "{note}"))?;
     }
     let Some(failure) = report.failure else { return Ok(0) };
     if !is_saved {
-        return Ok(super::BAD_OUTPUT);
+        return Ok(super::EXIT_OUTPUT_ERROR);
     }
-    Ok(if failure.is_undecided { super::BAD_INPUT } else { BROKEN })
+    Ok(if failure.is_undecided { super::EXIT_BAD_INPUT } else { EXIT_CHECK_FAILED })
 }
 
-fn progress(report: &TestReport, lang: Lang) -> String {
+fn progress_message(report: &TestReport, lang: Lang) -> String {
     if report.is_shrinking {
         return said!(lang, "found a counterexample, minimising it");
     }
     said!(lang, "{tried} of {total} schedules tried", tried = report.tried, total = report.total)
 }
 
-fn print(report: &TestReport, source: &str, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+fn print_report(report: &TestReport, source: &str, lang: Lang, out: &mut impl Write) -> io::Result<()> {
     for check in &report.checks {
         let mark = check.passed.map_or('-', |passed| if passed { '✓' } else { '✗' });
         writeln!(out, "{mark} {}", check.name.get(lang))?;
@@ -114,6 +114,6 @@ fn print(report: &TestReport, source: &str, lang: Lang, out: &mut impl Write) ->
     };
     writeln!(out, "\n{verdict}")?;
     let Some(line) = report.failure.as_ref().and_then(|failure| failure.line) else { return Ok(()) };
-    let code = Quote::one_line(source.lines().nth(line as usize - 1).unwrap_or_default().trim(), 160);
+    let code = InternedText::one_line(source.lines().nth(line as usize - 1).unwrap_or_default().trim(), 160);
     writeln!(out, "{}", said!(lang, "See line {line}: {code}", line, code))
 }

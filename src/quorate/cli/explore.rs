@@ -1,9 +1,12 @@
 //! `quorate explore`: explores all states of a specification or a protocol.
 
-use super::progress::Ticker;
-use super::readable::{self, Output};
-use super::{BROKEN, Failure, OUT_OF_MEMORY, complain, source};
-use crate::explore::{Bounds, Constants, Expect, Explorer, Limits, MODELS, Model, Progress, Refusal, model};
+use super::progress::ProgressTicker;
+use super::readable::{self, OutputFormatArgs};
+use super::{CliError, EXIT_CHECK_FAILED, EXIT_OUT_OF_MEMORY, print_diagnostic, source};
+use crate::explore::{
+    Bounds, Constants, Expect, ExplorationStatus, ExploreError, Explorer, Limits, MODELS, Specification,
+    model,
+};
 use crate::model::{Lang, said};
 use crate::{scenario, search};
 use clap::Args;
@@ -13,53 +16,53 @@ use std::io::Write;
 use std::path::Path;
 use std::time::Instant;
 
-const USUAL: Bounds = Bounds::USUAL;
+const DEFAULT_BOUNDS: Bounds = Bounds::USUAL;
 /// The heading of the options that only apply to specifications.
-const SPECIFICATION: &str = "Options for specifications";
+const SPECIFICATION_HELP_HEADING: &str = "Options for specifications";
 /// The heading of the options that only apply to protocols.
-const PROTOCOL: &str = "Bounds for protocols";
+const PROTOCOL_HELP_HEADING: &str = "Bounds for protocols";
 /// The number of successor states that the model checker generates between progress updates.
-const SLICE: u64 = 1 << 16;
+const SUCCESSORS_PER_SLICE: u64 = 1 << 16;
 
 /// The arguments of `quorate explore`.
 #[derive(Args)]
-pub(crate) struct Arguments {
+pub(crate) struct ExploreArgs {
     /// A specification from the list below, or a scenario (a file, `-` for standard input, a gallery name or
     /// a link). For a scenario, its protocol and settings are explored. The result lists anything that was
     /// not modelled, such as Byzantine nodes.
     model: String,
     /// The specification's constants, as comma-separated name=value pairs.
-    #[arg(long, default_value = "", hide_default_value = true, help_heading = SPECIFICATION)]
+    #[arg(long, default_value = "", hide_default_value = true, help_heading = SPECIFICATION_HELP_HEADING)]
     constants: String,
     /// A quorum system written as sets, such as `{{a1,a2},{a3,a4}}`, or `q1={{a1},{a2}}` for a single phase.
     /// May be repeated.
-    #[arg(long, help_heading = SPECIFICATION)]
+    #[arg(long, help_heading = SPECIFICATION_HELP_HEADING)]
     quorums: Vec<String>,
     /// How many messages may be lost.
-    #[arg(long, value_name = "N", default_value_t = USUAL.losses, help_heading = PROTOCOL)]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_BOUNDS.losses, help_heading = PROTOCOL_HELP_HEADING)]
     losses: u8,
     /// How many messages may arrive twice.
-    #[arg(long, value_name = "N", default_value_t = USUAL.duplicates, help_heading = PROTOCOL)]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_BOUNDS.duplicates, help_heading = PROTOCOL_HELP_HEADING)]
     duplicates: u8,
     /// How many crashes may happen. A crashed node may restart at any time.
-    #[arg(long, value_name = "N", default_value_t = USUAL.crashes, help_heading = PROTOCOL)]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_BOUNDS.crashes, help_heading = PROTOCOL_HELP_HEADING)]
     crashes: u8,
     /// How many timers may expire.
-    #[arg(long, value_name = "N", default_value_t = USUAL.timeouts, help_heading = PROTOCOL)]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_BOUNDS.timeouts, help_heading = PROTOCOL_HELP_HEADING)]
     timeouts: u8,
     /// How many updates the clients request.
-    #[arg(long, value_name = "N", default_value_t = USUAL.requests, help_heading = PROTOCOL)]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_BOUNDS.requests, help_heading = PROTOCOL_HELP_HEADING)]
     requests: u8,
     /// How many reads the clients send after the updates. If there are any reads, the replies are checked for
     /// linearizability.
-    #[arg(long, value_name = "N", default_value_t = USUAL.reads, help_heading = PROTOCOL)]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_BOUNDS.reads, help_heading = PROTOCOL_HELP_HEADING)]
     reads: u8,
     /// How many messages may be in flight at the same time.
-    #[arg(long, value_name = "N", default_value_t = USUAL.in_flight, help_heading = PROTOCOL)]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_BOUNDS.in_flight, help_heading = PROTOCOL_HELP_HEADING)]
     in_flight: u8,
     /// Enable symmetry reduction, which treats states as equal if they differ only in the names of
     /// interchangeable elements.
-    #[arg(long, help_heading = SPECIFICATION)]
+    #[arg(long, help_heading = SPECIFICATION_HELP_HEADING)]
     symmetry: bool,
     /// Continue after a violation, to count all states.
     #[arg(long)]
@@ -68,10 +71,10 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "MIB", default_value_t = 512, value_parser = clap::value_parser!(u32).range(1..=1 << 20))]
     memory: u32,
     #[command(flatten)]
-    output: Output,
+    output: OutputFormatArgs,
 }
 
-impl Arguments {
+impl ExploreArgs {
     const fn bounds(&self) -> Bounds {
         let Self { losses, duplicates, crashes, timeouts, requests, reads, in_flight, .. } = *self;
         Bounds { losses, duplicates, crashes, timeouts, requests, reads, in_flight }
@@ -103,78 +106,78 @@ pub(crate) fn help() -> String {
 }
 
 /// Explores a specification or a protocol and prints the result.
-pub(crate) fn explore(arguments: &Arguments, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+pub(crate) fn explore(arguments: &ExploreArgs, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
     let limits = Limits {
         memory: usize::try_from(u64::from(arguments.memory) << 20).unwrap_or(usize::MAX),
         symmetry: arguments.symmetry,
         go_on: arguments.all,
     };
-    let mut told = Map::new();
+    let mut report = Map::new();
     let mut explorer = match model(&arguments.model) {
-        Some(model) => specification(model, arguments, limits, lang, &mut told)?,
-        None => return protocol(arguments, limits, lang, told, out),
+        Some(model) => specification_explorer(model, arguments, limits, lang, &mut report)?,
+        None => return explore_protocol(arguments, limits, lang, report, out),
     };
-    run(&mut explorer, lang, &mut told);
-    tell(&mut explorer, None, lang, &mut told);
-    finish(&explorer, told, arguments.output, lang, out)
+    run(&mut explorer, lang, &mut report);
+    add_results(&mut explorer, None, lang, &mut report);
+    print_report(&explorer, report, arguments.output, lang, out)
 }
 
-fn specification(
-    model: &Model,
-    arguments: &Arguments,
+fn specification_explorer(
+    model: &Specification,
+    arguments: &ExploreArgs,
     limits: Limits,
     lang: Lang,
-    told: &mut Map<String, Value>,
-) -> Result<Explorer, Failure> {
-    let refused = |refusal: Refusal| Failure::Input(refusal.sentence(lang));
-    if arguments.bounds() != USUAL {
-        complain(&said!(
+    report: &mut Map<String, Value>,
+) -> Result<Explorer, CliError> {
+    let refused = |error: ExploreError| CliError::Input(error.sentence(lang));
+    if arguments.bounds() != DEFAULT_BOUNDS {
+        print_diagnostic(&said!(
             lang,
             "warning: bounds apply only to protocols. Use --constants for a specification."
         ));
     }
     let quorums: Vec<&str> = arguments.quorums.iter().map(String::as_str).collect();
     let constants = Constants::read(model, &arguments.constants, &quorums).map_err(refused)?;
-    told.insert("model".into(), model.id.into());
+    report.insert("model".into(), model.id.into());
     let numbers = constants.numbers().iter().map(|(id, number)| ((*id).into(), (*number).into()));
-    told.insert("constants".into(), Value::Object(numbers.collect()));
+    report.insert("constants".into(), Value::Object(numbers.collect()));
     if !model.quorums.is_empty() {
         let systems = model.quorums.iter().enumerate();
         let systems = systems.map(|(place, id)| ((*id).into(), constants.quorums(place).to_string().into()));
-        told.insert("quorums".into(), Value::Object(systems.collect()));
+        report.insert("quorums".into(), Value::Object(systems.collect()));
     }
     let system = model.build(&constants).map_err(refused)?;
     let explorer = Explorer::begin(system, limits).map_err(refused)?;
-    told.insert("symmetry".into(), explorer.symmetry().into());
+    report.insert("symmetry".into(), explorer.symmetry().into());
     Ok(explorer)
 }
 
 /// Explores the protocol of a scenario, with its settings.
-fn protocol(
-    arguments: &Arguments,
+fn explore_protocol(
+    arguments: &ExploreArgs,
     limits: Limits,
     lang: Lang,
-    mut told: Map<String, Value>,
+    mut report: Map<String, Value>,
     out: &mut impl Write,
-) -> Result<u8, Failure> {
+) -> Result<u8, CliError> {
     let name = &arguments.model;
     if !arguments.constants.is_empty() || !arguments.quorums.is_empty() || arguments.symmetry {
         // Only specifications have constants and quorum systems.
-        return Err(Failure::Input(Refusal::Model { name: name.clone() }.sentence(lang)));
+        return Err(CliError::Input(ExploreError::Model { name: name.clone() }.sentence(lang)));
     }
-    let (scenario, _) = source::scenario(name, lang).map_err(|failure| match failure {
+    let (scenario, _) = source::load_scenario(name, lang).map_err(|failure| match failure {
         // If the argument is not a file, it may be the mistyped name of a specification.
-        Failure::Input(text) if name == "-" || Path::new(name).is_file() => Failure::Input(text),
-        Failure::Input(text) => {
-            let models = Refusal::Model { name: name.clone() }.sentence(lang);
-            Failure::Input(format!("{text} {models}"))
+        CliError::Input(text) if name == "-" || Path::new(name).is_file() => CliError::Input(text),
+        CliError::Input(text) => {
+            let models = ExploreError::Model { name: name.clone() }.sentence(lang);
+            CliError::Input(format!("{text} {models}"))
         }
-        Failure::Output(error) => Failure::Output(error),
+        CliError::Output(error) => CliError::Output(error),
     })?;
     let bounds @ Bounds { losses, duplicates, crashes, timeouts, requests, reads, in_flight } =
         arguments.bounds();
-    told.insert("protocol".into(), scenario.spec().id.into());
-    told.insert(
+    report.insert("protocol".into(), scenario.spec().id.into());
+    report.insert(
         "bounds".into(),
         json!({
             "losses": losses,
@@ -187,74 +190,80 @@ fn protocol(
         }),
     );
     let mut explorer = search::explorer(&scenario, bounds, limits);
-    run(&mut explorer, lang, &mut told);
-    tell(&mut explorer, Some(&scenario), lang, &mut told);
-    told.insert("left_out".into(), scenario::beyond_explorer(&scenario).into());
-    match search::shortest(&mut explorer, &scenario) {
+    run(&mut explorer, lang, &mut report);
+    add_results(&mut explorer, Some(&scenario), lang, &mut report);
+    report.insert("left_out".into(), scenario::fields_ignored_by_explorer(&scenario).into());
+    match search::shortest_counterexample(&mut explorer, &scenario) {
         Some(Ok(made)) => {
             let document = serde_json::from_str(&scenario::to_json(&made)).unwrap_or(Value::Null);
-            told.insert("scenario".into(), document);
-            told.insert("link".into(), scenario::to_link(&made, None).into());
+            report.insert("scenario".into(), document);
+            report.insert("link".into(), scenario::to_link(&made, None).into());
         }
         Some(Err(odd)) => {
-            told.insert("scenario".into(), Value::Null);
-            told.insert("odd".into(), odd.sentence(lang).into());
+            report.insert("scenario".into(), Value::Null);
+            report.insert("odd".into(), odd.sentence(lang).into());
         }
         None => {}
     }
-    finish(&explorer, told, arguments.output, lang, out)
+    print_report(&explorer, report, arguments.output, lang, out)
 }
 
-fn finish(
+fn print_report(
     explorer: &Explorer,
-    told: Map<String, Value>,
-    output: Output,
+    report: Map<String, Value>,
+    output: OutputFormatArgs,
     lang: Lang,
     out: &mut impl Write,
-) -> Result<u8, Failure> {
-    output.print(&Value::Object(told), readable::exploration, lang, out)?;
+) -> Result<u8, CliError> {
+    output.print(&Value::Object(report), readable::format_explore_result, lang, out)?;
     Ok(match (explorer.violation(), explorer.progress()) {
-        (Some(_), _) => BROKEN,
-        (None, Progress::OutOfMemory) => OUT_OF_MEMORY,
-        (None, Progress::Running | Progress::Complete | Progress::Bounded | Progress::Violated) => 0,
+        (Some(_), _) => EXIT_CHECK_FAILED,
+        (None, ExplorationStatus::OutOfMemory) => EXIT_OUT_OF_MEMORY,
+        (
+            None,
+            ExplorationStatus::Running
+            | ExplorationStatus::Complete
+            | ExplorationStatus::Bounded
+            | ExplorationStatus::Violated,
+        ) => 0,
     })
 }
 
 /// Runs the exploration to its end and reports its speed.
-fn run(explorer: &mut Explorer, lang: Lang, told: &mut Map<String, Value>) {
-    let (start, mut ticker) = (Instant::now(), Ticker::start());
-    while explorer.advance(SLICE) == Progress::Running {
+fn run(explorer: &mut Explorer, lang: Lang, report: &mut Map<String, Value>) {
+    let (start, mut ticker) = (Instant::now(), ProgressTicker::start());
+    while explorer.advance(SUCCESSORS_PER_SLICE) == ExplorationStatus::Running {
         let (counts, mib) = (explorer.counts(), explorer.bytes() >> 20);
         let (distinct, depth) = (counts.distinct, counts.depth);
         ticker.tick(|| said!(lang, "{distinct} states, depth {depth}, {mib} MiB used", distinct, depth, mib));
     }
     let seconds = start.elapsed().as_secs_f64();
     let rate = explorer.counts().distinct as f64 / seconds.max(1e-9);
-    told.insert("seconds".into(), json!((seconds * 1e3).round() / 1e3));
-    told.insert("states_per_second".into(), json!(rate.round()));
+    report.insert("seconds".into(), json!((seconds * 1e3).round() / 1e3));
+    report.insert("states_per_second".into(), json!(rate.round()));
 }
 
 /// Adds the state counts, the property results and any violation to the report.
-fn tell(
+fn add_results(
     explorer: &mut Explorer,
     scenario: Option<&scenario::Scenario>,
     lang: Lang,
-    told: &mut Map<String, Value>,
+    report: &mut Map<String, Value>,
 ) {
     let counts = explorer.counts();
-    told.insert("distinct".into(), counts.distinct.into());
-    told.insert("generated".into(), counts.generated.into());
-    told.insert("depth".into(), counts.depth.into());
-    told.insert("bytes".into(), explorer.bytes().into());
-    told.insert("outside".into(), counts.outside.into());
+    report.insert("distinct".into(), counts.distinct.into());
+    report.insert("generated".into(), counts.generated.into());
+    report.insert("depth".into(), counts.depth.into());
+    report.insert("bytes".into(), explorer.bytes().into());
+    report.insert("outside".into(), counts.outside.into());
     let (result, all) = match explorer.progress() {
-        Progress::Complete => ("complete", true),
-        Progress::Bounded => ("bounded", false),
-        Progress::OutOfMemory => ("out-of-memory", false),
-        Progress::Running | Progress::Violated => ("violated", false),
+        ExplorationStatus::Complete => ("complete", true),
+        ExplorationStatus::Bounded => ("bounded", false),
+        ExplorationStatus::OutOfMemory => ("out-of-memory", false),
+        ExplorationStatus::Running | ExplorationStatus::Violated => ("violated", false),
     };
-    told.insert("result".into(), result.into());
-    told.insert("message".into(), search::explored(explorer, scenario, lang).into());
+    report.insert("result".into(), result.into());
+    report.insert("message".into(), search::describe_exploration(explorer, scenario, lang).into());
     let properties = explorer.properties().iter().enumerate().map(|(place, property)| {
         let seen = explorer.found().iter().any(|found| found.property == place);
         // While states remain unexplored, a property that has held so far may still be violated.
@@ -270,7 +279,7 @@ fn tell(
             "holds": holds,
         })
     });
-    told.insert("properties".into(), properties.collect());
+    report.insert("properties".into(), properties.collect());
     let Some(found) = explorer.violation() else { return };
     let property = explorer.properties()[found.property].word.id;
     let path = explorer.path(found.state);
@@ -282,7 +291,7 @@ fn tell(
         })
         .collect();
     let length = path.len();
-    told.insert(
+    report.insert(
         "violation".into(),
         json!({
             "property": property,

@@ -8,7 +8,7 @@ use clap::{Arg, Command};
 use std::fmt::Write;
 
 /// The subcommands grouped by purpose, in display order. A program may lack some of them.
-const GROUPS: [(&str, &[&str]); 6] = [
+const SUBCOMMAND_GROUPS: [(&str, &[&str]); 6] = [
     ("Watch a run", &["serve", "list", "tell", "run"]),
     ("Test a scenario", &["verify", "find", "sweep", "compare", "explore"]),
     ("Analyse a real system", &["survive", "quorum", "check", "exec"]),
@@ -18,13 +18,13 @@ const GROUPS: [(&str, &[&str]); 6] = [
 ];
 
 /// Returns `command` with its subcommands grouped in the help text, and its option names made consistent.
-pub(super) fn arranged(command: Command) -> Command {
+pub(super) fn with_grouped_help(command: Command) -> Command {
     let has_grade = command.find_subcommand("grade").is_some();
     let command = command.mut_subcommands(|subcommand| {
         let name = subcommand.get_name().to_owned();
-        subcommand.mut_args(|option| spelled(&name, option, has_grade))
+        subcommand.mut_args(|option| normalise_option(&name, option, has_grade))
     });
-    let (groups, style) = (groups(&command), *command.get_styles().get_header());
+    let (groups, style) = (format_subcommand_groups(&command), *command.get_styles().get_header());
     command.help_template(format!(
         "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{groups}{style}Options:{style:#}\n{{options}}{{after-help}}"
     ))
@@ -32,7 +32,7 @@ pub(super) fn arranged(command: Command) -> Command {
 
 /// Makes an option's name consistent across subcommands: `-o` and `--out` set the output file, and `--json` prints
 /// JSON.
-fn spelled(subcommand: &str, option: Arg, has_grade: bool) -> Arg {
+fn normalise_option(subcommand: &str, option: Arg, has_grade: bool) -> Arg {
     match (subcommand, option.get_long().unwrap_or_default()) {
         (_, "out") => option.short('o'),
         ("render", "output") => option.long("out").alias("output"),
@@ -43,12 +43,13 @@ fn spelled(subcommand: &str, option: Arg, has_grade: bool) -> Arg {
 }
 
 /// Formats the list of subcommands for the help text. Ungrouped subcommands come last.
-fn groups(command: &Command) -> String {
+fn format_subcommand_groups(command: &Command) -> String {
     let line = |own: &Command| (own.get_name().to_owned(), own.get_about().unwrap_or_default().to_string());
-    let grouped = GROUPS.map(|(heading, names)| {
+    let grouped = SUBCOMMAND_GROUPS.map(|(heading, names)| {
         (heading, names.iter().filter_map(|name| command.find_subcommand(name)).map(line).collect::<Vec<_>>())
     });
-    let is_grouped = |own: &Command| GROUPS.iter().any(|(_, names)| names.contains(&own.get_name()));
+    let is_grouped =
+        |own: &Command| SUBCOMMAND_GROUPS.iter().any(|(_, names)| names.contains(&own.get_name()));
     let others = command.get_subcommands().filter(|own| !is_grouped(own)).map(line);
     let help = ("help".to_owned(), "Print the options and examples for a subcommand".to_owned());
     let width = command.get_subcommands().map(|own| own.get_name().len()).max().unwrap_or(0);
@@ -85,7 +86,7 @@ mod tests {
 
     #[test]
     fn groups_list_what_a_program_has() {
-        let mut kit = arranged(command().subcommand(Command::new("dance").about("Move")));
+        let mut kit = with_grouped_help(command().subcommand(Command::new("dance").about("Move")));
         let help = kit.render_help().to_string();
         assert!(help.contains("Other:\n  dance ") && !help.contains("Learn and teach"), "{help}");
         let verify = kit.find_subcommand_mut("verify").expect("a subcommand").render_help().to_string();

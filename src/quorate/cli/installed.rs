@@ -1,8 +1,10 @@
 //! The subcommands specific to the `quorate` binary. Programs that extend [`command`] do not inherit them, and may
 //! reuse their names.
 
-use super::page::{Effort, Page};
-use super::{Failure, carry_out, class, command, course, exec, execute, help, list, serve, site, terminal};
+use super::page::{PageBuildProfile, PlaygroundFiles};
+use super::{
+    CliError, class, command, course, exec, execute, help, list, run_subcommand, serve, site, terminal,
+};
 use crate::model::Lang;
 use crate::script::sandbox::THREAD_STACK_BYTES;
 use clap::{FromArgMatches, Subcommand};
@@ -14,13 +16,13 @@ use std::process::ExitCode;
 use std::thread;
 
 #[derive(Subcommand)]
-enum Installed {
+enum QuorateOnlyCommand {
     /// Serve the playground locally, optionally with a scenario, lesson or recording.
     ///
     /// The playground updates whenever the file changes. Only the playground and that file are served. The
     /// first line of output is the URL.
     #[command(display_order = 0)]
-    Serve(serve::Options),
+    Serve(serve::ServeArgs),
     /// Export the playground as static files, to embed runs in your own site.
     Site {
         /// The output folder. It must be new, empty, or previously written by this command.
@@ -45,14 +47,14 @@ enum Installed {
     /// A student reaches a goal if any of their links reaches it. For an exercise such as `script/election`,
     /// the submitted code is graded by running the exercise's tests. The exit code is 2 if a link cannot be
     /// graded.
-    Grade(class::Options),
+    Grade(class::GradeArgs),
     /// Run a Maelstrom lin-kv program as a cluster and check it for linearizability.
     ///
     /// The program can be written in any language. Other Maelstrom workloads are not supported. The nodes run
     /// with the scenario's clients, delays, partitions, crashes and pauses. They run in real time, so a run
     /// is not exactly reproducible. Prints the verdict in the same format as `check`, and writes a recording
     /// that you can play with `serve`.
-    Exec(exec::Options),
+    Exec(exec::ExecArgs),
     /// Print a shell completion script.
     #[command(after_help = "\
 Examples:
@@ -66,47 +68,50 @@ Examples:
 /// not inherit.
 #[doc(hidden)]
 #[must_use]
-pub fn whole() -> clap::Command {
-    help::arranged(Installed::augment_subcommands(command()))
+pub fn full_command() -> clap::Command {
+    help::with_grouped_help(QuorateOnlyCommand::augment_subcommands(command()))
 }
 
 /// The entry point of the `quorate` binary. `embedded_page` is the playground as a gzipped tar archive.
 #[doc(hidden)]
 #[must_use]
-pub fn main(carried: Option<&[u8]>) -> ExitCode {
+pub fn main(embedded_page: Option<&[u8]>) -> ExitCode {
     thread::scope(|scope| {
-        match thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn_scoped(scope, || run(carried)) {
+        match thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn_scoped(scope, || run(embedded_page))
+        {
             Ok(program) => program.join().unwrap_or_else(|panic| resume_unwind(panic)),
-            Err(_) => run(carried),
+            Err(_) => run(embedded_page),
         }
     })
 }
 
-fn run(carried: Option<&[u8]>) -> ExitCode {
-    let arguments = terminal::parsed(whole());
-    if !arguments.subcommand_name().is_some_and(Installed::has_subcommand) {
+fn run(embedded_page: Option<&[u8]>) -> ExitCode {
+    let arguments = terminal::parse_or_exit(full_command());
+    if !arguments.subcommand_name().is_some_and(QuorateOnlyCommand::has_subcommand) {
         return execute(&arguments);
     }
     let lang = arguments.get_one::<Lang>("lang").copied().unwrap_or_default();
-    let installed = Installed::from_arg_matches(&arguments).unwrap_or_else(|error| error.exit());
-    carry_out(|out| installed.execute(carried, lang, out))
+    let installed = QuorateOnlyCommand::from_arg_matches(&arguments).unwrap_or_else(|error| error.exit());
+    run_subcommand(|out| installed.execute(embedded_page, lang, out))
 }
 
-impl Installed {
-    fn execute(self, carried: Option<&[u8]>, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-        let page = |effort| move || Page::find(carried, effort, lang);
+impl QuorateOnlyCommand {
+    fn execute(self, embedded_page: Option<&[u8]>, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
+        let page = |profile| move || PlaygroundFiles::load(embedded_page, profile, lang);
         match self {
-            Self::Serve(options) => serve::serve(&options, page(Effort::Quick), lang, out)?,
-            Self::Site { folder } => site::write(&folder, page(Effort::Optimised), lang, out)?,
+            Self::Serve(options) => serve::serve(&options, page(PageBuildProfile::Quick), lang, out)?,
+            Self::Site { folder } => {
+                site::export_site(&folder, page(PageBuildProfile::Optimised), lang, out)?
+            }
             Self::List { word } => list::print(&word.join(" "), lang, out)?,
-            Self::Exercise(options) => course::exercise(&options, lang, out)?,
-            Self::Test(options) => return course::test(&options, lang, out),
+            Self::Exercise(options) => course::print_exercise(&options, lang, out)?,
+            Self::Test(options) => return course::test_script(&options, lang, out),
             Self::Grade(options) => return options.execute(lang, out),
             Self::Exec(options) => return exec::exec(&options, lang, out),
             Self::Completions { shell } => {
                 // The generator panics if it cannot write.
                 let mut script = Vec::new();
-                clap_complete::generate(shell, &mut whole(), "quorate", &mut script);
+                clap_complete::generate(shell, &mut full_command(), "quorate", &mut script);
                 out.write_all(&script)?;
             }
         }

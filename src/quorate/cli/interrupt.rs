@@ -1,6 +1,6 @@
 //! Defers Ctrl-C and other termination signals, so that a subcommand can stop its nodes or print partial results.
 
-use super::terminal::Escaping;
+use super::terminal::EscapingWriter;
 use signal_hook::consts::{SIGINT, SIGTERM, TERM_SIGNALS};
 use signal_hook::flag;
 use std::ffi::c_int;
@@ -12,43 +12,44 @@ use std::time::Duration;
 
 /// Signals within this interval count as one, because npm's wrapper and `timeout` forward a signal that the whole
 /// process group has already received.
-const ECHO: Duration = Duration::from_millis(200);
+const DUPLICATE_SIGNAL_WINDOW: Duration = Duration::from_millis(200);
 
 /// Catches termination signals while it exists. Dropping it restores their default behaviour.
 #[derive(Default)]
-pub(super) struct Interrupt {
+pub(super) struct SignalGuard {
     /// The number of the most recently caught signal, or 0 if none has been caught.
     signal: Arc<AtomicUsize>,
-    is_released: Arc<AtomicBool>,
+    uses_default_handler: Arc<AtomicBool>,
 }
 
-impl Interrupt {
+impl SignalGuard {
     /// Catches every signal that would end the command.
     pub fn catch() -> io::Result<Self> {
         let signals = TERM_SIGNALS.iter().copied();
         #[cfg(unix)]
         let signals = signals.chain([signal_hook::consts::SIGHUP]);
-        Self::of(signals)
+        Self::register(signals)
     }
 
     /// Catches one Ctrl-C or SIGTERM; a second one ends the command at once. SIGHUP is left to `nohup`.
     pub fn catch_once() -> io::Result<Self> {
-        let interrupt = Self::of([SIGINT, SIGTERM])?;
-        let (signal, is_released) = (Arc::clone(&interrupt.signal), Arc::clone(&interrupt.is_released));
+        let interrupt = Self::register([SIGINT, SIGTERM])?;
+        let (signal, is_released) =
+            (Arc::clone(&interrupt.signal), Arc::clone(&interrupt.uses_default_handler));
         thread::Builder::new().spawn(move || {
             while !is_released.load(SeqCst) {
                 let is_caught = signal.load(SeqCst) != 0;
-                thread::sleep(ECHO);
+                thread::sleep(DUPLICATE_SIGNAL_WINDOW);
                 is_released.fetch_or(is_caught, SeqCst);
             }
         })?;
         Ok(interrupt)
     }
 
-    fn of(signals: impl IntoIterator<Item = c_int>) -> io::Result<Self> {
+    fn register(signals: impl IntoIterator<Item = c_int>) -> io::Result<Self> {
         let interrupt = Self::default();
         for signal in signals {
-            flag::register_conditional_default(signal, Arc::clone(&interrupt.is_released))?;
+            flag::register_conditional_default(signal, Arc::clone(&interrupt.uses_default_handler))?;
             flag::register_usize(signal, Arc::clone(&interrupt.signal), signal as usize)?;
         }
         Ok(interrupt)
@@ -65,44 +66,44 @@ impl Interrupt {
 
     /// Terminates the process with the caught signal, because only that stops a shell loop. On platforms where this
     /// is impossible, returns the exit code instead.
-    pub fn pass_on(&self) -> u8 {
+    pub fn reraise(&self) -> u8 {
         #[cfg(unix)]
         let _ = signal_hook::low_level::emulate_default_handler(self.signal.load(SeqCst) as c_int);
         self.exit_code().unwrap_or_default()
     }
 
     /// Wraps `out` so that output goes to standard error if Ctrl-C has also killed the reader of the pipe.
-    pub fn rescuing<W: Write>(&self, out: W) -> impl Write {
-        Rescuing(self, out)
+    pub fn with_stderr_fallback<W: Write>(&self, out: W) -> impl Write {
+        StderrFallbackWriter(self, out)
     }
 }
 
-struct Rescuing<'a, W>(&'a Interrupt, W);
+struct StderrFallbackWriter<'a, W>(&'a SignalGuard, W);
 
-impl<W> Rescuing<'_, W> {
+impl<W> StderrFallbackWriter<'_, W> {
     /// Returns whether an error means that Ctrl-C killed the pipe's reader. Connection resets count too, because
     /// some programs use sockets as pipes.
-    fn has_ended_reader(&self, error: &io::Error) -> bool {
+    fn is_reader_interrupted(&self, error: &io::Error) -> bool {
         self.0.is_caught() && matches!(error.kind(), ErrorKind::BrokenPipe | ErrorKind::ConnectionReset)
     }
 }
 
-impl<W: Write> Write for Rescuing<'_, W> {
+impl<W: Write> Write for StderrFallbackWriter<'_, W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         match self.1.write_all(bytes).and_then(|()| if self.0.is_caught() { self.1.flush() } else { Ok(()) })
         {
-            Err(error) if self.has_ended_reader(&error) => Escaping(io::stderr()).write(bytes),
+            Err(error) if self.is_reader_interrupted(&error) => EscapingWriter(io::stderr()).write(bytes),
             written => written.map(|()| bytes.len()),
         }
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        self.1.flush().or_else(|error| if self.has_ended_reader(&error) { Ok(()) } else { Err(error) })
+        self.1.flush().or_else(|error| if self.is_reader_interrupted(&error) { Ok(()) } else { Err(error) })
     }
 }
 
-impl Drop for Interrupt {
+impl Drop for SignalGuard {
     fn drop(&mut self) {
-        self.is_released.store(true, SeqCst);
+        self.uses_default_handler.store(true, SeqCst);
     }
 }

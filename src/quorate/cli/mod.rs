@@ -20,6 +20,7 @@ mod interrupt;
 mod list;
 mod merged;
 mod new;
+mod outcome_ranges;
 mod output;
 mod page;
 mod pages;
@@ -34,7 +35,6 @@ mod render;
 mod serve;
 mod site;
 mod source;
-mod stretches;
 mod survive;
 mod sweep;
 mod table;
@@ -44,14 +44,14 @@ mod time;
 mod verify;
 pub mod www;
 
-pub use installed::{main, whole};
+pub use installed::{full_command, main};
 #[doc(hidden)]
 pub use output::write_file;
-pub use terminal::arguments;
+pub use terminal::parse_arguments;
 
 use crate::ask::{self, Export, TraceFormat};
 use crate::model::{Lang, Span, Time, Violation, said};
-use crate::scenario::{self, DURATION_LEAST, DURATION_MAX, Refusal};
+use crate::scenario::{self, DURATION_MAX, DURATION_MIN, InputError};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 use std::fmt;
@@ -59,7 +59,11 @@ use std::io::{self, BufWriter, Write};
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use terminal::{Escaping, escaped};
+use terminal::{EscapingWriter, escape_controls};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::EXIT_BAD_INPUT as BAD_INPUT;
 
 /// Run, verify and share simulations of consensus protocols, and analyse quorum systems.
 #[derive(Parser)]
@@ -102,7 +106,7 @@ Examples:
 )]
 struct Cli {
     /// Language of messages and descriptions.
-    #[arg(long, global = true, value_parser = language(), default_value = "en", display_order = 100)]
+    #[arg(long, global = true, value_parser = language_parser(), default_value = "en", display_order = 100)]
     lang: Lang,
     #[command(subcommand)]
     command: Command,
@@ -132,7 +136,7 @@ enum Command {
         #[arg(long)]
         seed: Option<u64>,
         /// End the run at this time, in ms, instead of at the scenario's end.
-        #[arg(long, value_name = "MS", value_parser = time::ms, allow_negative_numbers = true)]
+        #[arg(long, value_name = "MS", value_parser = time::parse_ms, allow_negative_numbers = true)]
         until: Option<f64>,
     },
     /// Print the narration of a run, sentence by sentence.
@@ -183,7 +187,7 @@ enum Command {
         /// file size is 64 MB.
         files: Vec<PathBuf>,
         #[command(flatten)]
-        output: readable::Output,
+        output: readable::OutputFormatArgs,
     },
     /// Report which node, site and link failures a real cluster can survive.
     ///
@@ -196,20 +200,20 @@ enum Command {
     /// for each property, and the steps of the shortest counterexample. The exit code is 1 if a property is
     /// violated, and 4 if the memory limit is reached first.
     #[command(after_help = explore::help())]
-    Explore(explore::Arguments),
+    Explore(explore::ExploreArgs),
     /// Check a history of client operations from any system for linearizability.
     ///
     /// When output is piped, prints a JSON object with the verdict for each file. If a history is not
     /// linearizable, the object also contains the operations that cannot be ordered and an explanation.
-    Check(check::Histories),
+    Check(check::CheckArgs),
     /// Search for a fault schedule that violates a property, and minimise it.
     ///
     /// Runs the scenario repeatedly with different faults and timings. When output is piped, prints a JSON
     /// object with the number of schedules tried, the speed, the protocol rules not covered, and the
     /// counterexample (or null). The exit code is 1 if a counterexample was found.
-    Find(find::Find),
+    Find(find::FindArgs),
     /// Run a scenario under several protocols and compare the results.
-    Compare(compare::Compare),
+    Compare(compare::CompareArgs),
     /// Run a scenario over a range of parameter values and summarise the results.
     ///
     /// Prints a table with a row for each combination of values. With --lines, prints a JSON object for each
@@ -218,13 +222,13 @@ enum Command {
     /// Render a run as a static or animated SVG image.
     ///
     /// The image matches what the playground shows. It includes a title and a description for screen readers.
-    Render(render::Render),
+    Render(render::RenderArgs),
     /// Print a link that opens a scenario in the playground.
     Link {
         /// A scenario file, `-` for standard input, the name of a gallery scenario, or a link.
         scenario: String,
         /// Open the run at this time, in ms.
-        #[arg(long, value_name = "MS", value_parser = time::ms, allow_negative_numbers = true)]
+        #[arg(long, value_name = "MS", value_parser = time::parse_ms, allow_negative_numbers = true)]
         at: Option<f64>,
         /// The URL of the playground. If omitted, only the URL fragment (starting with #) is printed.
         #[arg(long, value_name = "URL", default_value = "", hide_default_value = true)]
@@ -274,7 +278,7 @@ enum Format {
 
 impl Format {
     /// Returns the corresponding trace format, or `None` if this format does not list events.
-    const fn of_events(self) -> Option<TraceFormat> {
+    const fn trace_format(self) -> Option<TraceFormat> {
         match self {
             Self::Text => Some(TraceFormat::Text),
             Self::Json => Some(TraceFormat::Json),
@@ -286,33 +290,33 @@ impl Format {
 }
 
 /// Returns the parser for the language code in `--lang`.
-fn language() -> impl TypedValueParser<Value = Lang> {
+fn language_parser() -> impl TypedValueParser<Value = Lang> {
     PossibleValuesParser::new(Lang::CODES).map(|code| Lang::of(&code).unwrap_or_default())
 }
 
 /// Why a command failed.
 #[derive(Debug)]
-pub(crate) enum Failure {
+pub(crate) enum CliError {
     /// An argument, a file, a link or a line of input is invalid.
     Input(String),
     /// The output could not be written.
     Output(io::Error),
 }
 
-impl From<io::Error> for Failure {
+impl From<io::Error> for CliError {
     fn from(error: io::Error) -> Self {
         Self::Output(error)
     }
 }
 
-impl Failure {
+impl CliError {
     /// Creates the error for an invalid scenario that was read from `source`.
-    fn refused(source: &str, refusal: &Refusal, lang: Lang) -> Self {
-        Self::Input(format!("{source}: {}", refusal.sentence(lang)))
+    fn invalid_scenario(source: &str, error: &InputError, lang: Lang) -> Self {
+        Self::Input(format!("{source}: {}", error.sentence(lang)))
     }
 }
 
-impl fmt::Display for Failure {
+impl fmt::Display for CliError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Input(text) => f.write_str(text),
@@ -322,13 +326,13 @@ impl fmt::Display for Failure {
 }
 
 /// Exit code if a claim or check fails, or a search finds a counterexample.
-const BROKEN: u8 = 1;
+const EXIT_CHECK_FAILED: u8 = 1;
 /// Exit code for invalid input; `clap` uses it as well.
-pub const BAD_INPUT: u8 = 2;
+pub const EXIT_BAD_INPUT: u8 = 2;
 /// Exit code if the output could not be written.
-const BAD_OUTPUT: u8 = 3;
+const EXIT_OUTPUT_ERROR: u8 = 3;
 /// Exit code if a search reached its memory limit.
-const OUT_OF_MEMORY: u8 = 4;
+const EXIT_OUT_OF_MEMORY: u8 = 4;
 
 /// Returns the `clap` definition of the shared subcommands, to which another program can add its own.
 #[must_use]
@@ -340,40 +344,40 @@ pub fn command() -> clap::Command {
 #[must_use]
 pub fn execute(arguments: &ArgMatches) -> ExitCode {
     let cli = Cli::from_arg_matches(arguments).unwrap_or_else(|error| error.exit());
-    carry_out(|out| cli.command.execute(cli.lang, out))
+    run_subcommand(|out| cli.command.execute(cli.lang, out))
 }
 
 /// Runs a subcommand with buffered standard output, prints any error and returns the exit code.
-fn carry_out(
-    work: impl FnOnce(&mut Escaping<BufWriter<io::StdoutLock<'static>>>) -> Result<u8, Failure>,
+fn run_subcommand(
+    work: impl FnOnce(&mut EscapingWriter<BufWriter<io::StdoutLock<'static>>>) -> Result<u8, CliError>,
 ) -> ExitCode {
     #[cfg(not(target_arch = "wasm32"))]
     crate::script::sandbox::on_stall(|| {
-        complain(
+        print_diagnostic(
             &"inconclusive: a script is stuck in a built-in function that cannot be interrupted. Open \
                  the script in the playground to see which line is stuck.",
         );
-        std::process::exit(BAD_INPUT.into());
+        std::process::exit(EXIT_BAD_INPUT.into());
     });
-    let mut out = Escaping(BufWriter::new(io::stdout().lock()));
+    let mut out = EscapingWriter(BufWriter::new(io::stdout().lock()));
     let done = work(&mut out);
-    let done = done.and_then(|code| unless_gone(out.flush()).map(|()| code));
+    let done = done.and_then(|code| ignore_broken_pipe(out.flush()).map(|()| code));
     match done {
         Ok(code) => ExitCode::from(code),
         // The reader of the pipe has stopped reading, as in `| head`, and there is nothing left to do.
-        Err(Failure::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
+        Err(CliError::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(failure) => {
-            complain(&failure);
+            print_diagnostic(&failure);
             ExitCode::from(match failure {
-                Failure::Input(_) => BAD_INPUT,
-                Failure::Output(_) => BAD_OUTPUT,
+                CliError::Input(_) => EXIT_BAD_INPUT,
+                CliError::Output(_) => EXIT_OUTPUT_ERROR,
             })
         }
     }
 }
 
 /// Ignores a broken pipe, for callers that must continue even if nobody reads their output.
-fn unless_gone(written: io::Result<()>) -> Result<(), Failure> {
+fn ignore_broken_pipe(written: io::Result<()>) -> Result<(), CliError> {
     match written {
         Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
         Ok(()) | Err(_) => Ok(()),
@@ -381,55 +385,57 @@ fn unless_gone(written: io::Result<()>) -> Result<(), Failure> {
 }
 
 /// Prints a message to standard error, ignoring any write error.
-fn complain(what: &dyn fmt::Display) {
-    let _ = writeln!(io::stderr(), "quorate: {}", escaped(&what.to_string()));
+fn print_diagnostic(what: &dyn fmt::Display) {
+    let _ = writeln!(io::stderr(), "quorate: {}", escape_controls(&what.to_string()));
 }
 
 impl Command {
-    fn execute(self, lang: Lang, out: &mut Escaping<impl Write>) -> Result<u8, Failure> {
+    fn execute(self, lang: Lang, out: &mut EscapingWriter<impl Write>) -> Result<u8, CliError> {
         match self {
             Self::Run { scenario, format, json, digest, seed, until } => {
                 let format = if json { Format::Json } else { format };
-                run(&scenario, (!digest).then_some(format), seed, until, lang, out)
+                run_and_print_trace(&scenario, (!digest).then_some(format), seed, until, lang, out)
             }
-            Self::Tell { scenario } => tell::tell(&scenario, lang, out),
+            Self::Tell { scenario } => tell::print_narration(&scenario, lang, out),
             Self::Verify { scenarios, links: None, .. } => verify::verify(&scenarios, lang, out),
             Self::Verify { scenarios, links: Some(file), csv, table } => match scenarios.as_slice() {
-                [lesson] => class::grade(lesson, &file, class::Format::of(csv, table), lang, out),
-                _ => Err(Failure::Input(said!(
+                [lesson] => {
+                    class::grade(lesson, &file, class::GradeFormat::from_flags(csv, table), lang, out)
+                }
+                _ => Err(CliError::Input(said!(
                     lang,
                     "--links requires exactly one scenario, the lesson to grade."
                 ))),
             },
-            Self::Quorum { files, output } => quorum::answer(&files, output, lang, out),
-            Self::Survive(options) => survive::answer(options, lang, out),
+            Self::Quorum { files, output } => quorum::analyse_files(&files, output, lang, out),
+            Self::Survive(options) => survive::execute(options, lang, out),
             Self::Explore(arguments) => explore::explore(&arguments, lang, out),
-            Self::Check(histories) => check::histories(&histories, lang, out),
+            Self::Check(histories) => check::check_histories(&histories, lang, out),
             Self::Find(search) => search.execute(lang, out),
             Self::Compare(comparison) => comparison.execute(lang, out),
             Self::Sweep(sweep) => sweep.execute(lang, out),
             // Bypass terminal escaping, because SVG has its own escaping.
             Self::Render(picture) => picture.execute(lang, &mut out.0),
             Self::Link { scenario, at, base } => {
-                let (scenario, named) = source::scenario(&scenario, lang)?;
+                let (scenario, named) = source::load_scenario(&scenario, lang)?;
                 let at = at
-                    .map(|ms| span("--at", ms, Span(0)..=DURATION_MAX, lang))
+                    .map(|ms| checked_span("--at", ms, Span(0)..=DURATION_MAX, lang))
                     .transpose()?
                     .map(|at| Time(at.0));
-                writeln!(out, "{}", ask::link::address(&base, &scenario, at.or(named)))?;
+                writeln!(out, "{}", ask::link::scenario_url(&base, &scenario, at.or(named)))?;
                 Ok(0)
             }
             Self::Unlink { link } => {
-                let (scenario, _) = source::scenario(&link, lang)?;
-                if scenario.has_numbers() {
-                    complain(&said!(
+                let (scenario, _) = source::load_scenario(&link, lang)?;
+                if scenario.has_numbered_messages() {
+                    print_diagnostic(&said!(
                         lang,
                         "warning: references to messages by number were converted to names. Check that \
                          they refer to the right messages, because the run may have changed since the \
                          scenario was written."
                     ));
                 }
-                let scenario = scenario.named();
+                let scenario = scenario.with_named_messages();
                 out.write_all(scenario::to_json_pretty(&scenario).as_bytes())?;
                 Ok(0)
             }
@@ -444,7 +450,7 @@ impl Command {
 }
 
 /// Converts an option's value in ms to a `Span`, or fails if it is outside `range`.
-fn span(option: &str, ms: f64, range: RangeInclusive<Span>, lang: Lang) -> Result<Span, Failure> {
+fn checked_span(option: &str, ms: f64, range: RangeInclusive<Span>, lang: Lang) -> Result<Span, CliError> {
     let (least, most) = (range.start().as_ms(), range.end().as_ms());
     if (least..=most).contains(&ms) {
         return Ok(Span((ms * 1e3).round() as u64));
@@ -452,7 +458,7 @@ fn span(option: &str, ms: f64, range: RangeInclusive<Span>, lang: Lang) -> Resul
     // Debug format writes a huge number in few digits.
     let ms = format!("{ms:?}");
     let ms = ms.trim_end_matches(".0");
-    Err(Failure::Input(said!(
+    Err(CliError::Input(said!(
         lang,
         "{option} must be between {least} and {most} ms, not {ms}.",
         option,
@@ -462,52 +468,55 @@ fn span(option: &str, ms: f64, range: RangeInclusive<Span>, lang: Lang) -> Resul
     )))
 }
 
-fn violated(violation: &Violation, lang: Lang) -> String {
+fn describe_violation(violation: &Violation, lang: Lang) -> String {
     let (property, sentence) = (violation.property.name.get(lang), violation.witness.sentence(lang));
     said!(lang, "{property} is violated at {at} ms: {sentence}", property, at = violation.at, sentence)
 }
 
 /// Describes the checks that a run skipped, or returns `None` if it skipped none.
-fn skipped(run: &dyn crate::sim::Cluster, lang: Lang) -> Option<String> {
-    let checks = crate::verdict::unchecked(run).into_iter();
-    crate::verdict::not_checked(checks.map(|check| (check.property.name.get(lang), check.why.en)), lang)
+fn describe_skipped_checks(run: &dyn crate::sim::SimulatedRun, lang: Lang) -> Option<String> {
+    let checks = crate::verdict::skipped_checks(run).into_iter();
+    crate::verdict::describe_skipped_checks(
+        checks.map(|check| (check.property.name.get(lang), check.why.en)),
+        lang,
+    )
 }
 
 /// The number of trace records that are formatted for each write to the output.
-const PIECE: usize = 1_000;
+const RECORDS_PER_WRITE: usize = 1_000;
 
 /// Prints the trace of a run, or only its fingerprint if no format is given.
-fn run(
+fn run_and_print_trace(
     name: &str,
     format: Option<Format>,
     seed: Option<u64>,
     until: Option<f64>,
     lang: Lang,
     out: &mut impl Write,
-) -> Result<u8, Failure> {
-    let (mut scenario, _) = source::played(name, lang)?;
+) -> Result<u8, CliError> {
+    let (mut scenario, _) = source::load_playable(name, lang)?;
     if seed.is_some() {
-        source::simulated("--seed", &scenario, lang)?;
+        source::require_simulated("--seed", &scenario, lang)?;
     }
     scenario.seed = seed.unwrap_or(scenario.seed);
     if let Some(until) = until {
-        scenario.duration = span("--until", until, DURATION_LEAST..=DURATION_MAX, lang)?;
+        scenario.duration = checked_span("--until", until, DURATION_MIN..=DURATION_MAX, lang)?;
     }
     let run = ask::Run::of(&scenario);
     let trace = run.cluster.trace();
     let mut printed = Ok(());
     if let Some(legend) = scenario.trace_legend(lang).filter(|_| format.is_some()) {
-        complain(&format_args!("{name}: {legend}"));
+        print_diagnostic(&format_args!("{name}: {legend}"));
     }
-    if let Some(format) = format.and_then(Format::of_events) {
-        let (mut export, mut piece, mut goes_on) = (Export::new(format, lang), String::new(), true);
-        while goes_on && printed.is_ok() {
-            goes_on = export.write(trace, scenario.spec(), PIECE, &mut piece);
+    if let Some(format) = format.and_then(Format::trace_format) {
+        let (mut export, mut piece, mut has_more) = (Export::new(format, lang), String::new(), true);
+        while has_more && printed.is_ok() {
+            has_more = export.write(trace, scenario.spec(), RECORDS_PER_WRITE, &mut piece);
             printed = out.write_all(piece.as_bytes());
             piece.clear();
         }
     } else if format.is_some() {
-        printed = ask::rounds::lines(&*run.cluster).try_for_each(|line| writeln!(out, "{line}"));
+        printed = ask::rounds::json_lines(&*run.cluster).try_for_each(|line| writeln!(out, "{line}"));
     } else {
         printed = writeln!(out, "{}", run.digest());
     }
@@ -515,28 +524,30 @@ fn run(
     let defect = crate::script::defect(&*run.cluster).map(|(_, defect)| defect.property);
     for violation in run.cluster.violations() {
         let is_defect = defect == Some(violation.property);
-        let what = if is_defect { violation.witness.sentence(lang) } else { violated(violation, lang) };
+        let what =
+            if is_defect { violation.witness.sentence(lang) } else { describe_violation(violation, lang) };
         // Use the real node names for a recording.
         let what = if scenario.recording.is_some() { scenario.names(lang).apply(&what) } else { what };
-        complain(&format_args!("{name}: {what}"));
+        print_diagnostic(&format_args!("{name}: {what}"));
         let (entry, id) = (scenario.entry, violation.property.id);
-        let never = entry.unpromised(id).filter(|_| entry.failover.is_some()).map(|known| known.why);
-        if let Some(why) = never.or_else(|| entry.unmet(id, run.cluster.plan(), &scenario.settings)) {
+        let never = entry.unpromised(id).filter(|_| entry.failover_duration.is_some()).map(|known| known.why);
+        if let Some(why) = never.or_else(|| entry.unmet_condition(id, run.cluster.plan(), &scenario.settings))
+        {
             let unpromised =
                 said!(lang, "This property is not guaranteed in this run: {why}.", why = why.get(lang));
-            complain(&format_args!("{name}: {unpromised}"));
+            print_diagnostic(&format_args!("{name}: {unpromised}"));
         }
     }
-    let objection = scenario.objection().map(|objection| objection.sentence(lang));
-    for sentence in objection.into_iter().chain(skipped(&*run.cluster, lang)) {
-        complain(&format_args!("{name}: {sentence}"));
+    let objection = scenario.settings_warning().map(|objection| objection.sentence(lang));
+    for sentence in objection.into_iter().chain(describe_skipped_checks(&*run.cluster, lang)) {
+        print_diagnostic(&format_args!("{name}: {sentence}"));
     }
     // Propagate write errors only now, so that violations are reported even if the pipe was closed, as by `| head`.
     printed?;
     if run.cut_short {
         let at = run.cluster.computed();
         if run.cluster.is_overgrown() && scenario.script().is_none() {
-            return Err(Failure::Input(said!(
+            return Err(CliError::Input(said!(
                 lang,
                 "{name}: the run stopped at {at} ms because a node's state grew too large (for example, \
                  256 siblings for one key). Use --until to end the run earlier.",
@@ -544,7 +555,7 @@ fn run(
                 at
             )));
         }
-        return Err(Failure::Input(said!(
+        return Err(CliError::Input(said!(
             lang,
             "{name}: the run reached the event limit and stopped at {at} ms. Use --until to end the run \
              earlier.",

@@ -1,7 +1,7 @@
 //! Writes output files. A subcommand calls [`check_paths`] before it starts its work, and [`write()`] or [`save`]
 //! afterwards.
 
-use super::{Failure, complain, input};
+use super::{CliError, input, print_diagnostic};
 use crate::model::{Lang, said};
 use same_file::{Handle, is_same_file};
 use std::fs::{self, File, Metadata};
@@ -10,56 +10,56 @@ use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf, is_separator};
 
 /// The longest chain of symbolic links that is followed, as on Linux.
-const LINKS_MAX: usize = 40;
+const SYMLINK_DEPTH_MAX: usize = 40;
 
 /// Fails if an output file is also an input, is specified twice or cannot be written.
 ///
 /// Each output is an option and its value, if it was given. The input `-` is standard input.
-pub(super) fn check(
+pub(super) fn check_paths(
     inputs: &[impl AsRef<Path>],
     outputs: &[(&str, Option<&Path>)],
     lang: Lang,
-) -> Result<(), Failure> {
+) -> Result<(), CliError> {
     let outputs = Vec::from_iter(outputs.iter().filter_map(|(option, path)| Some((*option, (*path)?))));
     for (index, &(option, path)) in outputs.iter().enumerate() {
         if let Some(input) = inputs.iter().map(AsRef::as_ref).find(|input| overwrites(path, input)) {
-            let name = input::name(if input == Path::new("-") { path } else { input });
+            let name = input::display_name(if input == Path::new("-") { path } else { input });
             let why = said!(lang, "{name}: {option} would overwrite this file.", name, option);
-            return Err(Failure::Input(why));
+            return Err(CliError::Input(why));
         }
-        if let Some(&(other, _)) = outputs[..index].iter().find(|(_, other)| collide(path, other)) {
+        if let Some(&(other, _)) = outputs[..index].iter().find(|(_, other)| is_same_output(path, other)) {
             let name = path.display();
             let why =
                 said!(lang, "{name}: {other} and {option} would write the same file.", name, other, option);
-            return Err(Failure::Input(why));
+            return Err(CliError::Input(why));
         }
     }
-    outputs.iter().try_for_each(|(_, path)| probe(path).map_err(|error| unwritable(path, &error)))
+    outputs.iter().try_for_each(|(_, path)| check_writable(path).map_err(|error| write_error(path, &error)))
 }
 
 /// Like [`write_file`], with an error that names the file.
-pub(super) fn write(path: &Path, bytes: impl AsRef<[u8]>) -> Result<(), Failure> {
-    write_file(path, bytes.as_ref()).map_err(|error| unwritable(path, &error))
+pub(super) fn write(path: &Path, bytes: impl AsRef<[u8]>) -> Result<(), CliError> {
+    write_file(path, bytes.as_ref()).map_err(|error| write_error(path, &error))
 }
 
 /// Writes an optional output. On failure, reports the error and returns false, so that the caller can print its result.
 #[must_use]
 pub(super) fn save(path: Option<&Path>, text: impl FnOnce() -> String) -> bool {
-    path.is_none_or(|path| write(path, text()).inspect_err(|failure| complain(failure)).is_ok())
+    path.is_none_or(|path| write(path, text()).inspect_err(|failure| print_diagnostic(failure)).is_ok())
 }
 
 /// Whether writing to this path would replace an existing file.
-pub(super) fn replaces(path: &Path) -> bool {
-    matches!(Target::of(path), Ok(Target::Existing(_)))
+pub(super) fn would_replace_file(path: &Path) -> bool {
+    matches!(OutputTarget::resolve(path), Ok(OutputTarget::Existing(_)))
 }
 
 /// Creates a folder and its parents.
-pub(super) fn create_folder(folder: &Path) -> Result<(), Failure> {
-    fs::create_dir_all(folder).map_err(|error| unwritable(folder, &error))
+pub(super) fn create_folder(folder: &Path) -> Result<(), CliError> {
+    fs::create_dir_all(folder).map_err(|error| write_error(folder, &error))
 }
 
-pub(super) fn unwritable(path: &Path, error: &io::Error) -> Failure {
-    Failure::Output(io::Error::other(format!("{}: {error}.", path.display())))
+pub(super) fn write_error(path: &Path, error: &io::Error) -> CliError {
+    CliError::Output(io::Error::other(format!("{}: {error}.", path.display())))
 }
 
 /// Replaces a regular file atomically, keeping its permissions and symbolic links. Devices and pipes are written directly.
@@ -70,15 +70,15 @@ pub(super) fn unwritable(path: &Path, error: &io::Error) -> Failure {
 ///
 /// Fails if the file cannot be written.
 pub fn write_file(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    match Target::of(path)? {
-        Target::Stream => append(path, bytes),
-        Target::New(path) => replace(&path, None, bytes),
-        Target::Existing(path) => {
+    match OutputTarget::resolve(path)? {
+        OutputTarget::Stream => append(path, bytes),
+        OutputTarget::New(path) => replace_atomically(&path, None, bytes),
+        OutputTarget::Existing(path) => {
             // A rename would ignore that the file is read-only.
             let old = File::options().write(true).open(&path)?.metadata()?;
             // A writable file cannot be replaced if its folder is read-only, or if it is mounted into a container.
             let fixed = [ErrorKind::PermissionDenied, ErrorKind::ReadOnlyFilesystem, ErrorKind::ResourceBusy];
-            match replace(&path, Some(&old), bytes) {
+            match replace_atomically(&path, Some(&old), bytes) {
                 Err(error) if fixed.contains(&error.kind()) => fs::write(path, bytes),
                 result => result,
             }
@@ -87,7 +87,7 @@ pub fn write_file(path: &Path, bytes: &[u8]) -> io::Result<()> {
 }
 
 /// What an output path refers to, after symbolic links are resolved.
-enum Target {
+enum OutputTarget {
     New(PathBuf),
     /// A regular file.
     Existing(PathBuf),
@@ -95,8 +95,8 @@ enum Target {
     Stream,
 }
 
-impl Target {
-    fn of(path: &Path) -> io::Result<Self> {
+impl OutputTarget {
+    fn resolve(path: &Path) -> io::Result<Self> {
         let exists = match fs::metadata(path) {
             Ok(known) if known.is_dir() => return Err(ErrorKind::IsADirectory.into()),
             Ok(known) if !known.is_file() => return Ok(Self::Stream),
@@ -117,7 +117,7 @@ impl Target {
         };
         // Unlike `canonicalize`, this also follows a link to a file that does not exist yet.
         let mut path = std::path::absolute(path)?;
-        for _ in 0..=LINKS_MAX {
+        for _ in 0..=SYMLINK_DEPTH_MAX {
             let (folder, name) = path.parent().zip(path.file_name()).ok_or(ErrorKind::NotFound)?;
             let folder = folder.canonicalize()?;
             if exists && (folder.starts_with("/proc") || folder.starts_with("/dev/fd")) {
@@ -146,22 +146,22 @@ fn overwrites(output: &Path, input: &Path) -> bool {
     output.is_file() && input.is_file() && is_same_file(output, input).unwrap_or(false)
 }
 
-fn collide(one: &Path, other: &Path) -> bool {
-    match (Target::of(one), Target::of(other)) {
-        (Ok(Target::New(one)), Ok(Target::New(other))) => one == other,
-        (Ok(Target::Stream), Ok(Target::Stream)) => false,
+fn is_same_output(one: &Path, other: &Path) -> bool {
+    match (OutputTarget::resolve(one), OutputTarget::resolve(other)) {
+        (Ok(OutputTarget::New(one)), Ok(OutputTarget::New(other))) => one == other,
+        (Ok(OutputTarget::Stream), Ok(OutputTarget::Stream)) => false,
         _ => overwrites(one, other),
     }
 }
 
 /// Tests whether a file can be written, without changing it.
-fn probe(path: &Path) -> io::Result<()> {
-    match Target::of(path)? {
+fn check_writable(path: &Path) -> io::Result<()> {
+    match OutputTarget::resolve(path)? {
         // Do not open a stream, because closing a named pipe would send end-of-file to its reader.
-        Target::Stream => Ok(()),
-        Target::Existing(path) => File::options().append(true).open(path).map(drop),
-        Target::New(path) => {
-            let temporary = temporary(&path);
+        OutputTarget::Stream => Ok(()),
+        OutputTarget::Existing(path) => File::options().append(true).open(path).map(drop),
+        OutputTarget::New(path) => {
+            let temporary = temporary_path(&path);
             File::create_new(&temporary)?;
             fs::remove_file(temporary)
         }
@@ -183,12 +183,12 @@ fn append(path: &Path, bytes: &[u8]) -> io::Result<()> {
 }
 
 /// Returns a random file name in the same folder as `path`, because a rename cannot cross file systems.
-fn temporary(path: &Path) -> PathBuf {
+fn temporary_path(path: &Path) -> PathBuf {
     path.with_file_name(format!(".quorate-{:x}.tmp", RandomState::new().hash_one(0)))
 }
 
-fn replace(path: &Path, old: Option<&Metadata>, bytes: &[u8]) -> io::Result<()> {
-    let temporary = temporary(path);
+fn replace_atomically(path: &Path, old: Option<&Metadata>, bytes: &[u8]) -> io::Result<()> {
+    let temporary = temporary_path(path);
     let mut file = File::create_new(&temporary)?;
     // Only root can change an owner, and some file systems have no permissions.
     if let Some(old) = old {

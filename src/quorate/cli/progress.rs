@@ -5,39 +5,39 @@ use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
-pub(super) const SAY_EVERY: Duration = Duration::from_secs(2);
+pub(super) const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Prints rate-limited progress messages for work that is done in steps.
-pub(super) struct Ticker {
+pub(super) struct ProgressTicker {
     /// When the last message was printed, or `None` if standard error is not a terminal.
-    said: Option<Instant>,
+    last_printed_at: Option<Instant>,
 }
 
-impl Ticker {
+impl ProgressTicker {
     pub fn start() -> Self {
-        Self { said: io::stderr().is_terminal().then(Instant::now) }
+        Self { last_printed_at: io::stderr().is_terminal().then(Instant::now) }
     }
 
     /// Prints a progress message if enough time has passed since the previous message.
     pub fn tick(&mut self, line: impl FnOnce() -> String) {
-        if self.said.is_some_and(|said| said.elapsed() >= SAY_EVERY) {
-            self.said = Some(Instant::now());
-            say(&line());
+        if self.last_printed_at.is_some_and(|said| said.elapsed() >= PROGRESS_INTERVAL) {
+            self.last_printed_at = Some(Instant::now());
+            print_progress(&line());
         }
     }
 }
 
 /// Runs blocking `work` while another thread prints progress messages. `line` formats a message from the elapsed
 /// seconds.
-pub(super) fn meanwhile<T>(line: impl Fn(u64) -> String + Send, work: impl FnOnce() -> T) -> T {
+pub(super) fn with_progress<T>(line: impl Fn(u64) -> String + Send, work: impl FnOnce() -> T) -> T {
     if !io::stderr().is_terminal() {
         return work();
     }
     let (began, (working, is_over)) = (Instant::now(), channel::<()>());
     thread::scope(|scope| {
         scope.spawn(move || {
-            while is_over.recv_timeout(SAY_EVERY) == Err(RecvTimeoutError::Timeout) {
-                say(&line(began.elapsed().as_secs()));
+            while is_over.recv_timeout(PROGRESS_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+                print_progress(&line(began.elapsed().as_secs()));
             }
         });
         let _working = working;
@@ -45,6 +45,6 @@ pub(super) fn meanwhile<T>(line: impl Fn(u64) -> String + Send, work: impl FnOnc
     })
 }
 
-fn say(line: &str) {
-    let _ = writeln!(io::stderr(), "{}", super::escaped(line));
+fn print_progress(line: &str) {
+    let _ = writeln!(io::stderr(), "{}", super::escape_controls(line));
 }

@@ -1,12 +1,12 @@
 //! `quorate quorum`: analyses quorum systems, which are given one per line or taken from a scenario.
 
-use super::progress::meanwhile;
-use super::readable::{self, Output};
-use super::recognise::Content;
-use super::{BAD_INPUT, Failure, complain, input, source};
+use super::progress::with_progress;
+use super::readable::{self, OutputFormatArgs};
+use super::recognise::InputFileKind;
+use super::{CliError, EXIT_BAD_INPUT, input, print_diagnostic, source};
 use crate::ask;
 use crate::model::{Lang, NodeId, Rule, said};
-use crate::quorum::spec::Row;
+use crate::quorum::spec::RuleQuery;
 use crate::scenario::{self, Scenario};
 use serde::de::IgnoredAny;
 use serde_json::{Deserializer, Map, Value, json};
@@ -42,62 +42,71 @@ A strategy specifies how often to use each quorum, given the fraction of reads i
 
 /// Analyses every quorum system in `files`, or on standard input if there are none. Invalid input is reported and
 /// skipped.
-pub(crate) fn answer(
+pub(crate) fn analyse_files(
     files: &[PathBuf],
-    output: Output,
+    output: OutputFormatArgs,
     lang: Lang,
     out: &mut impl Write,
-) -> Result<u8, Failure> {
+) -> Result<u8, CliError> {
     if files.is_empty() {
-        return questions(Path::new("-"), output, lang, out);
+        return analyse_file(Path::new("-"), output, lang, out);
     }
     let mut code = 0;
     for path in files {
-        code = code.max(told(questions(path, output, lang, out))?);
+        code = code.max(report_input_error(analyse_file(path, output, lang, out))?);
     }
     Ok(code)
 }
 
 /// Prints an input error and converts it to an exit code, so that the remaining inputs can still be processed.
-pub(crate) fn told(answered: Result<u8, Failure>) -> Result<u8, Failure> {
+pub(crate) fn report_input_error(answered: Result<u8, CliError>) -> Result<u8, CliError> {
     match answered {
-        Err(failure @ Failure::Input(_)) => {
-            complain(&failure);
-            Ok(BAD_INPUT)
+        Err(failure @ CliError::Input(_)) => {
+            print_diagnostic(&failure);
+            Ok(EXIT_BAD_INPUT)
         }
         other => other,
     }
 }
 
-fn questions(path: &Path, output: Output, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+fn analyse_file(
+    path: &Path,
+    output: OutputFormatArgs,
+    lang: Lang,
+    out: &mut impl Write,
+) -> Result<u8, CliError> {
     if let Some(word) = path.to_str().filter(|word| *word != "-" && !path.exists()) {
-        return of_scenario(source::label(word), &source::read(word, lang)?.0, output, lang, out);
+        return analyse_scenario(source::display_name(word), &source::read(word, lang)?.0, output, lang, out);
     }
     // Concatenated files may contain several byte order marks.
-    let (name, text) =
-        (input::name(path), input::whole(path, input::LIST_MAX_MB, lang)?.replace("\n\u{feff}", "\n"));
-    if !has_question(&scenario::unfenced(&text)) {
-        match (scenario::from_json(&text), Content::of(path, &text)) {
-            (Ok(scenario), _) => return of_scenario(&name, &scenario, output, lang, out),
-            (Err(refusal), Some(Content::Scenario)) => return Err(Failure::refused(&name, &refusal, lang)),
-            (Err(_), None | Some(Content::QuorumSystem)) => {}
-            (Err(_), Some(other)) => return Err(other.refusal(&name, lang)),
+    let (name, text) = (
+        input::display_name(path),
+        input::read_with_size_limit(path, input::LIST_MAX_MB, lang)?.replace("\n\u{feff}", "\n"),
+    );
+    if !has_valid_query(&scenario::strip_code_fence(&text)) {
+        match (scenario::from_json(&text), InputFileKind::detect(path, &text)) {
+            (Ok(scenario), _) => return analyse_scenario(&name, &scenario, output, lang, out),
+            (Err(refusal), Some(InputFileKind::Scenario)) => {
+                return Err(CliError::invalid_scenario(&name, &refusal, lang));
+            }
+            (Err(_), None | Some(InputFileKind::QuorumSystem)) => {}
+            (Err(_), Some(other)) => return Err(other.wrong_subcommand_error(&name, lang)),
         }
     }
-    let text = scenario::unfenced(&text);
+    let text = scenario::strip_code_fence(&text);
     let (mut code, mut rest, mut number) = (0, &*text, 1);
     while !rest.is_empty() {
-        let (question, after) = rest.split_at(first_length(rest));
-        if !question.trim().is_empty() {
+        let (query, after) = rest.split_at(first_query_len(rest));
+        if !query.trim().is_empty() {
             let analysing = |seconds| {
                 said!(lang, "{name}:{number}: analysing ({seconds} s elapsed)", name, number, seconds)
             };
-            match meanwhile(analysing, || report(question.trim())) {
+            match with_progress(analysing, || analyse_query(query.trim())) {
                 Ok((answer, ignored)) => {
-                    output.print(&answer, readable::quorums, lang, out)?;
+                    output.print(&answer, readable::format_quorum_result, lang, out)?;
                     if !ignored.is_empty() {
                         let fields = format!("`{}`", ignored.join("`, `"));
-                        complain(&said!(
+                        print_diagnostic(&said!(
                             lang,
                             "{name}:{number}: warning: ignoring unknown fields: {fields}",
                             name,
@@ -107,22 +116,22 @@ fn questions(path: &Path, output: Output, lang: Lang, out: &mut impl Write) -> R
                     }
                 }
                 Err(error) => {
-                    complain(&format!("{name}:{number}: {error}"));
-                    code = BAD_INPUT;
+                    print_diagnostic(&format!("{name}:{number}: {error}"));
+                    code = EXIT_BAD_INPUT;
                 }
             }
         }
-        number += question.matches('\n').count();
+        number += query.matches('\n').count();
         rest = after;
     }
     Ok(code)
 }
 
 /// Returns whether `text` contains at least one valid quorum query.
-fn has_question(mut text: &str) -> bool {
+fn has_valid_query(mut text: &str) -> bool {
     while !text.is_empty() {
-        let (question, rest) = text.split_at(first_length(text));
-        if ask::quorum_row(question.trim()).is_ok() {
+        let (query, rest) = text.split_at(first_query_len(text));
+        if ask::parse_quorum_query(query.trim()).is_ok() {
             return true;
         }
         text = rest;
@@ -132,18 +141,18 @@ fn has_question(mut text: &str) -> bool {
 
 /// Analyses a scenario's quorums. Prints one result for each pair of protocol phases whose quorums must overlap, in
 /// each group of nodes that has its own quorums.
-fn of_scenario(
+fn analyse_scenario(
     name: &str,
     scenario: &Scenario,
-    output: Output,
+    output: OutputFormatArgs,
     lang: Lang,
     out: &mut impl Write,
-) -> Result<u8, Failure> {
-    source::warn(name, scenario, lang);
-    if let Some(why) = crate::survive::lacks_run(scenario) {
-        return Err(Failure::Input(format!("{name}: {}", why.get(lang))));
-    } else if scenario.has_copies() {
-        return Err(Failure::Input(said!(
+) -> Result<u8, CliError> {
+    source::print_warnings(name, scenario, lang);
+    if let Some(why) = crate::survive::reason_not_simulated(scenario) {
+        return Err(CliError::Input(format!("{name}: {}", why.get(lang))));
+    } else if scenario.has_per_key_replicas() {
+        return Err(CliError::Input(said!(
             lang,
             "{name}: each key has its own replicas and quorums. To analyse them, describe them as a \
              `threshold` or `weighted` system.",
@@ -152,7 +161,7 @@ fn of_scenario(
     }
     let (spec, names) = (scenario.spec(), scenario.names(lang));
     let Some(last) = spec.phases.len().checked_sub(1) else {
-        return Err(Failure::Input(said!(
+        return Err(CliError::Input(said!(
             lang,
             "{name}: this protocol has no fixed quorums to analyse.",
             name
@@ -168,30 +177,30 @@ fn of_scenario(
         let nodes: Vec<_> = (0..rule.nodes()).map(|place| names.of(NodeId::at(place))).collect();
         for pair in &pairs {
             let analysing = |seconds| said!(lang, "{name}: analysing ({seconds} s elapsed)", name, seconds);
-            let mut answer = meanwhile(analysing, || of_phases(&rule, *pair, &nodes))
-                .map_err(|why| Failure::Input(format!("{name}: {why}")))?;
+            let mut answer = with_progress(analysing, || analyse_phase_pair(&rule, *pair, &nodes))
+                .map_err(|why| CliError::Input(format!("{name}: {why}")))?;
             answer["id"] = name.into();
             answer["phases"] = json!({ "read": spec.phases[pair[0]].id, "write": spec.phases[pair[1]].id });
-            output.print(&answer, readable::quorums, lang, out)?;
+            output.print(&answer, readable::format_quorum_result, lang, out)?;
         }
     }
     out.flush()?;
     if !scenario.changes.is_empty() {
-        complain(&said!(
+        print_diagnostic(&said!(
             lang,
             "{name}: warning: only the initial quorums are analysed. The scenario's `changes` are ignored.",
             name
         ));
     }
     if spec.must_meet.is_empty() {
-        complain(&said!(
+        print_diagnostic(&said!(
             lang,
             "{name}: warning: this protocol does not guarantee that these quorums overlap.",
             name
         ));
     }
     if scenario.settings.flaws().next().is_some() {
-        complain(&said!(
+        print_diagnostic(&said!(
             lang,
             "{name}: warning: a flaw is enabled, so the run may use different quorums from those shown \
              here.",
@@ -199,7 +208,7 @@ fn of_scenario(
         ));
     }
     if spec.byzantine.is_some() {
-        complain(&said!(
+        print_diagnostic(&said!(
             lang,
             "{name}: warning: with Byzantine nodes, quorums must also overlap in an honest node. This \
              analysis does not check that.",
@@ -211,12 +220,16 @@ fn of_scenario(
 
 /// Analyses two protocol phases of a quorum rule. `pair` holds the indices of the phases to treat as the read and
 /// the write.
-fn of_phases(rule: &Rule, pair: [usize; 2], nodes: &[String]) -> Result<Value, crate::quorum::Unanswered> {
-    let others = pair.map(|phase| rule.other(phase).cloned());
+fn analyse_phase_pair(
+    rule: &Rule,
+    pair: [usize; 2],
+    nodes: &[String],
+) -> Result<Value, crate::quorum::QuorumAnalysisError> {
+    let others = pair.map(|phase| rule.phase_expr(phase).cloned());
     let is_mixed = others[0].is_some() != others[1].is_some();
     let rule = Rule::new(rule.weights(), &pair.map(|phase| rule.threshold(phase).0)).with(others.into());
     let mut answer =
-        Row { asked: Map::new(), rule, nodes: nodes.to_vec(), costs: None, wish: None }.report()?;
+        RuleQuery { asked: Map::new(), rule, nodes: nodes.to_vec(), costs: None, wish: None }.report()?;
     if is_mixed && let Some(fields) = answer.as_object_mut() {
         // Vote thresholds are meaningless for a phase that has a custom quorum expression.
         fields.retain(|field, _| !matches!(field.as_str(), "r" | "w") && !field.ends_with("rule_holds"));
@@ -226,14 +239,14 @@ fn of_phases(rule: &Rule, pair: [usize; 2], nodes: &[String]) -> Result<Value, c
 
 /// Parses and analyses one JSON description of a quorum system. Returns the analysis and the names of the unknown
 /// fields that were ignored.
-fn report(question: &str) -> Result<(Value, Vec<String>), Box<dyn std::error::Error>> {
-    let (row, ignored) = ask::quorum_row(question)?;
+fn analyse_query(query: &str) -> Result<(Value, Vec<String>), Box<dyn std::error::Error>> {
+    let (row, ignored) = ask::parse_quorum_query(query)?;
     Ok((row.report()?, ignored))
 }
 
 /// Returns the length in bytes of the first query or blank line, up to the end of a line. A query may span several
 /// indented lines. A malformed query ends where the next object starts.
-fn first_length(text: &str) -> usize {
+fn first_query_len(text: &str) -> usize {
     let first = text.split_inclusive('\n').next().unwrap_or_default();
     if first.trim().is_empty() {
         return first.len();

@@ -1,33 +1,33 @@
 //! `quorate render`: draws a run as an SVG or PNG image.
 
-use super::{Failure, output, source, span, time};
-use crate::ask::render::{Shot, WIDTH_MAX, WIDTH_MIN, WIDTH_USUAL, story};
-use crate::draw::{Excerpt, Picture, Show, Theme};
+use super::{CliError, checked_span, output, source, time};
+use crate::ask::render::{RenderSelection, WIDTH_DEFAULT, WIDTH_MAX, WIDTH_MIN, draw_story};
+use crate::draw::{Picture, PictureContent, SequenceExcerpt, Theme};
 use crate::figure::Figure;
 use crate::model::{Lang, Span, Time, said};
-use crate::scenario::{View, Words};
+use crate::scenario::{LocalizedText, View};
 use clap::{Args, ValueEnum};
 use std::io::Write;
 use std::path::PathBuf;
 
 /// File extensions that imply a format other than SVG or PNG.
-const OTHER_FORMATS: &str = "ai apng avi avif bmp csv doc docx drawio emf eps gif gz heic heif ico jfif jp2 jpeg jpg json \
+const UNSUPPORTED_EXTENSIONS: &str = "ai apng avi avif bmp csv doc docx drawio emf eps gif gz heic heif ico jfif jp2 jpeg jpg json \
     jsonl jxl m4v mkv mov mp4 mpeg mpg odg odp ogv pdf ppm ppt pptx ps psd svgz tex tga tif tiff webm webp wmf wmv zip";
 
 #[derive(Args)]
-pub(crate) struct Render {
+pub(crate) struct RenderArgs {
     /// A scenario file or a recording, `-` for standard input, the name of a gallery scenario, or a link.
     scenario: String,
     /// Draw the run at this time, in ms. Defaults to the time in the link, if any. Otherwise a representative
     /// time is chosen, such as the story's `poster` step, the scenario's `start` time or the first violation.
-    #[arg(long, value_name = "MS", value_parser = time::ms, allow_negative_numbers = true)]
+    #[arg(long, value_name = "MS", value_parser = time::parse_ms, allow_negative_numbers = true)]
     at: Option<f64>,
     /// Draw an animation that starts at this time, in ms. Viewers who prefer reduced motion see a still image
     /// instead, taken at --at or at the start.
-    #[arg(long, value_name = "MS", value_parser = time::ms, requires = "to")]
+    #[arg(long, value_name = "MS", value_parser = time::parse_ms, requires = "to")]
     from: Option<f64>,
     /// End the animation at this time, in ms.
-    #[arg(long, value_name = "MS", value_parser = time::ms, requires = "from")]
+    #[arg(long, value_name = "MS", value_parser = time::parse_ms, requires = "from")]
     to: Option<f64>,
     /// Draw the scenario's story as a looping animation that shows each sentence long enough to read it.
     /// Viewers who prefer reduced motion see a single step instead.
@@ -47,13 +47,13 @@ pub(crate) struct Render {
     output: Option<PathBuf>,
     /// The part of the playground to draw.
     #[arg(long, value_enum, default_value = "watch")]
-    show: Part,
+    show: PictureContentArg,
     /// The diagram view. Defaults to the view that the story selects at that time, or to the Scene view.
     #[arg(long, value_enum, conflicts_with = "from")]
-    view: Option<Sight>,
+    view: Option<ViewArg>,
     /// Begin the sequence diagram at this time, in ms. By default it shows the exchange that leads to --at.
     /// Implies --view sequence.
-    #[arg(long, value_name = "MS", value_parser = time::ms, allow_negative_numbers = true, conflicts_with = "from")]
+    #[arg(long, value_name = "MS", value_parser = time::parse_ms, allow_negative_numbers = true, conflicts_with = "from")]
     since: Option<f64>,
     /// Leave these kinds of message out of the sequence diagram, such as `PreVote,Commit`. Their replies are
     /// left out too. Implies --view sequence.
@@ -61,18 +61,18 @@ pub(crate) struct Render {
     hide: Vec<String>,
     /// The colour theme.
     #[arg(long, value_enum, default_value = "auto")]
-    theme: Colours,
+    theme: ThemeArg,
     /// The background of the image.
     #[arg(long, value_enum, default_value = "own")]
-    ground: Ground,
+    ground: BackgroundArg,
     /// The width in pixels. The height is calculated automatically.
-    #[arg(long, value_name = "PIXELS", default_value_t = WIDTH_USUAL)]
+    #[arg(long, value_name = "PIXELS", default_value_t = WIDTH_DEFAULT)]
     #[arg(value_parser = clap::value_parser!(u16).range(i64::from(WIDTH_MIN)..=i64::from(WIDTH_MAX)))]
     width: u16,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-enum Part {
+enum PictureContentArg {
     /// The diagram as shown in the Watch view, with names, votes and the leader.
     Watch,
     /// The diagram with full node details.
@@ -84,7 +84,7 @@ enum Part {
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-enum Sight {
+enum ViewArg {
     /// The nodes with their state.
     Scene,
     /// A sequence diagram of the rounds that lead to the selected time.
@@ -94,7 +94,7 @@ enum Sight {
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-enum Colours {
+enum ThemeArg {
     Light,
     Dark,
     /// Light or dark, following the viewer's system setting.
@@ -102,64 +102,67 @@ enum Colours {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum Ground {
+enum BackgroundArg {
     /// The playground's background colour.
     Own,
     /// A transparent background.
     None,
 }
 
-impl Render {
-    pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-        output::check(&[&self.scenario], &[("--out", self.output.as_deref())], lang)?;
+impl RenderArgs {
+    pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
+        output::check_paths(&[&self.scenario], &[("--out", self.output.as_deref())], lang)?;
         let is_png = self.is_png(lang)?;
         let is_story = self.story || self.panels;
-        if (is_story || self.vary.is_some()) && matches!(self.show, Part::Lanes | Part::Both) {
-            return Err(Failure::Input(said!(
+        if (is_story || self.vary.is_some())
+            && matches!(self.show, PictureContentArg::Lanes | PictureContentArg::Both)
+        {
+            return Err(CliError::Input(said!(
                 lang,
                 "Stories and figures have no timeline, so --show must be `watch` or `stage`."
             )));
         }
         let is_sequence =
-            matches!(self.view, Some(Sight::Sequence)) || self.since.is_some() || !self.hide.is_empty();
-        let (scenario, linked) = source::played_as(&self.scenario, lang, &|scenario| {
+            matches!(self.view, Some(ViewArg::Sequence)) || self.since.is_some() || !self.hide.is_empty();
+        let (scenario, link_time) = source::load_playable_with(&self.scenario, lang, &|scenario| {
             let vary = self.vary.as_ref().filter(|_| is_sequence)?;
-            Some(Figure::new(scenario, vary, View::Sequence).ok()?.to_check())
+            Some(Figure::new(scenario, vary, View::Sequence).ok()?.scenario_to_verify())
         })?;
         let time = |option: &str, ms: Option<f64>| {
-            let asked = ms.map(|ms| span(option, ms, Span(0)..=scenario.duration, lang)).transpose()?;
-            Ok::<_, Failure>(asked.map(|at| Time(at.0)))
+            let asked =
+                ms.map(|ms| checked_span(option, ms, Span(0)..=scenario.duration, lang)).transpose()?;
+            Ok::<_, CliError>(asked.map(|at| Time(at.0)))
         };
-        let film = time("--from", self.from)?.zip(time("--to", self.to)?);
+        let animation_range = time("--from", self.from)?.zip(time("--to", self.to)?);
         let view = self.view.map(|view| View::NAMED[view as usize].1);
         let hide = self.hide.join(",");
-        let excerpt = Excerpt { since: time("--since", self.since)?, hide: &hide };
-        let shot = Shot { at: time("--at", self.at)?, linked, film, view, excerpt };
+        let excerpt = SequenceExcerpt { since: time("--since", self.since)?, hidden_messages: &hide };
+        let shot = RenderSelection { at: time("--at", self.at)?, link_time, animation_range, view, excerpt };
         let picture = Picture {
             show: match self.show {
-                Part::Watch => Show::Watch,
-                Part::Stage => Show::Stage,
-                Part::Lanes => Show::Lanes,
-                Part::Both => Show::Both,
+                PictureContentArg::Watch => PictureContent::Watch,
+                PictureContentArg::Stage => PictureContent::Stage,
+                PictureContentArg::Lanes => PictureContent::Lanes,
+                PictureContentArg::Both => PictureContent::Both,
             },
             theme: match self.theme {
-                Colours::Light => Theme::Light,
-                Colours::Dark => Theme::Dark,
-                Colours::Auto => Theme::Auto,
+                ThemeArg::Light => Theme::Light,
+                ThemeArg::Dark => Theme::Dark,
+                ThemeArg::Auto => Theme::Auto,
             },
             lang,
             width: f64::from(self.width),
-            has_ground: self.ground == Ground::Own,
+            has_ground: self.ground == BackgroundArg::Own,
         };
-        let refused = |why: Words| Failure::Input(why.get(lang).to_owned());
-        shot.check(&scenario).map_err(|(_, why)| refused(why))?;
+        let refused = |why: LocalizedText| CliError::Input(why.get(lang).to_owned());
+        shot.validate(&scenario).map_err(|(_, why)| refused(why))?;
         let text = match &self.vary {
-            Some(vary) => Some(shot.figure(&picture, &scenario, vary).map_err(refused)?),
-            None if is_story => Some(story(&picture, &scenario, self.panels).map_err(refused)?),
+            Some(vary) => Some(shot.draw_figure(&picture, &scenario, vary).map_err(refused)?),
+            None if is_story => Some(draw_story(&picture, &scenario, self.panels).map_err(refused)?),
             None => shot.draw(&picture, &scenario),
         };
         let text = text.ok_or_else(|| {
-            Failure::Input(said!(
+            CliError::Input(said!(
                 lang,
                 "--from must be earlier than both --to and the end of the run, and --at must be between \
                  --from and --to."
@@ -176,22 +179,24 @@ impl Render {
     }
 
     /// Returns whether the output file is a PNG image. Fails if its extension implies a format that cannot be written.
-    fn is_png(&self, lang: Lang) -> Result<bool, Failure> {
+    fn is_png(&self, lang: Lang) -> Result<bool, CliError> {
         let Some(file) = &self.output else { return Ok(false) };
         let extension = file.extension().unwrap_or_default().to_string_lossy().to_lowercase();
         let is_animation = self.from.is_some() || self.story && !self.panels;
         match extension.as_str() {
-            "png" if is_animation => Err(Failure::Input(said!(
+            "png" if is_animation => Err(CliError::Input(said!(
                 lang,
                 "Animations are always SVG, so the -o file name must not end in .png."
             ))),
-            "png" if !cfg!(feature = "png") => Err(no_png(lang)),
-            own if OTHER_FORMATS.split(' ').any(|other| other == own) => Err(Failure::Input(said!(
-                lang,
-                "{file}: .{extension} files are not supported. Use .svg, or .png for a still image.",
-                file = file.display().to_string(),
-                extension
-            ))),
+            "png" if !cfg!(feature = "png") => Err(png_unsupported_error(lang)),
+            own if UNSUPPORTED_EXTENSIONS.split(' ').any(|other| other == own) => {
+                Err(CliError::Input(said!(
+                    lang,
+                    "{file}: .{extension} files are not supported. Use .svg, or .png for a still image.",
+                    file = file.display().to_string(),
+                    extension
+                )))
+            }
             own => Ok(own == "png"),
         }
     }
@@ -199,17 +204,17 @@ impl Render {
 
 /// Converts a picture to PNG.
 #[cfg(feature = "png")]
-fn pixels(picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
+fn pixels(picture: &str, lang: Lang) -> Result<Vec<u8>, CliError> {
     super::png::png(picture, lang)
 }
 
 #[cfg(not(feature = "png"))]
-fn pixels(_picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
-    Err(no_png(lang))
+fn pixels(_picture: &str, lang: Lang) -> Result<Vec<u8>, CliError> {
+    Err(png_unsupported_error(lang))
 }
 
-fn no_png(lang: Lang) -> Failure {
-    Failure::Input(said!(
+fn png_unsupported_error(lang: Lang) -> CliError {
+    CliError::Input(said!(
         lang,
         "This build does not support PNG. Rebuild with `--features png`, or use SVG instead."
     ))

@@ -1,8 +1,8 @@
 //! `quorate serve`: serves the playground on localhost, optionally with a file that it reloads on every change.
 
-use super::connection::{self, HEADERS_MAX};
-use super::page::{INDEX, Page};
-use super::{Failure, complain, input, source};
+use super::connection::{self, HEADER_BYTES_MAX};
+use super::page::{INDEX, PlaygroundFiles};
+use super::{CliError, input, print_diagnostic, source};
 use crate::model::{Lang, said};
 use crate::scenario::{DOCUMENT_MAX, from_json, to_link};
 use clap::Args;
@@ -19,7 +19,7 @@ use std::time::UNIX_EPOCH;
 
 /// The arguments of `quorate serve`.
 #[derive(Args)]
-pub(super) struct Options {
+pub(super) struct ServeArgs {
     /// A scenario, lesson, recording or cluster file, the name of a gallery scenario, or a link.
     #[arg(value_name = "FILE")]
     scenario: Option<String>,
@@ -33,17 +33,17 @@ pub(super) struct Options {
 
 /// Serves the playground over HTTP on localhost until the process is stopped.
 pub(super) fn serve(
-    options: &Options,
-    page: impl FnOnce() -> Result<Page, Failure>,
+    options: &ServeArgs,
+    page: impl FnOnce() -> Result<PlaygroundFiles, CliError>,
     lang: Lang,
     out: &mut impl Write,
-) -> Result<(), Failure> {
+) -> Result<(), CliError> {
     let file = options.scenario.as_ref().map(PathBuf::from).filter(|path| path.is_file());
     let named = options.scenario.as_deref().filter(|_| file.is_none());
-    let fragment = named.map(|name| fragment(name, lang)).transpose()?.unwrap_or_default();
+    let fragment = named.map(|name| scenario_fragment(name, lang)).transpose()?.unwrap_or_default();
     let taken = |error: std::io::Error| {
         let (port, error) = (options.port, error.kind().to_string());
-        Failure::Input(said!(
+        CliError::Input(said!(
             lang,
             "cannot listen on port {port} ({error}). Choose another port with --port.",
             port,
@@ -55,18 +55,17 @@ pub(super) fn serve(
     let mut page = page()?;
     // Disable the service worker, which would outlive this server and intercept requests for the next program on
     // this port.
-    page.edit("data-offline=\"offline.js\"", "data-offline");
+    page.replace_in_index("data-offline=\"offline.js\"", "data-offline");
     if file.is_some() {
         page.0.insert("follow.js".into(), include_bytes!("follow.js").into());
-        page.edit("</head>", "<script type=\"module\" src=\"follow.js\"></script></head>");
+        page.replace_in_index("</head>", "<script type=\"module\" src=\"follow.js\"></script></head>");
     }
     let followed = options.scenario.as_deref().filter(|_| file.is_some());
     let server = thread::Builder::new().spawn(move || {
-        connection::accept(&listener, &|request| match request {
-            Ok(request) => {
-                refusal(&request, address, lang).unwrap_or_else(|| answer(&request, &page, file.as_deref()))
-            }
-            Err(status) => unreadable(status, address, lang),
+        connection::accept_loop(&listener, &|request| match request {
+            Ok(request) => reject_disallowed_request(&request, address, lang)
+                .unwrap_or_else(|| handle_request(&request, &page, file.as_deref())),
+            Err(status) => bad_request_response(status, address, lang),
         });
     })?;
     let query = if lang == Lang::En { String::new() } else { format!("?lang={}", lang.code()) };
@@ -83,44 +82,48 @@ pub(super) fn serve(
     // Keep serving if the file is invalid, because the user can still fix it.
     if let Some(file) = followed {
         match source::read(file, lang) {
-            Ok((scenario, _)) => source::warn(file, &scenario, lang),
-            Err(failure) => complain(&failure),
+            Ok((scenario, _)) => source::print_warnings(file, &scenario, lang),
+            Err(failure) => print_diagnostic(&failure),
         }
     }
     if options.open && open::that_detached(&link).is_err() {
-        complain(&said!(lang, "warning: could not open a browser."));
+        print_diagnostic(&said!(lang, "warning: could not open a browser."));
     }
     server.join().map_err(|panic| std::panic::resume_unwind(panic))
 }
 
 /// The response to a request that could not be parsed.
-fn unreadable(status: StatusCode, address: SocketAddr, lang: Lang) -> Response<Vec<u8>> {
+fn bad_request_response(status: StatusCode, address: SocketAddr, lang: Lang) -> Response<Vec<u8>> {
     let why = if status == StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE {
         said!(
             lang,
             "The request's headers exceed {most} MB. Delete your browser's cookies for this address.",
-            most = HEADERS_MAX >> 20
+            most = HEADER_BYTES_MAX >> 20
         )
     } else {
         said!(lang, "This is not a valid HTTP request. Open http://{address}/ in a browser.", address)
     };
-    explained(status, &why)
+    error_response(status, &why)
 }
 
-fn explained(status: StatusCode, why: &str) -> Response<Vec<u8>> {
-    let mut answer = contents("refusal.txt", format!("{why}\n").into_bytes());
-    *answer.status_mut() = status;
-    answer
+fn error_response(status: StatusCode, why: &str) -> Response<Vec<u8>> {
+    let mut response = content_response("refusal.txt", format!("{why}\n").into_bytes());
+    *response.status_mut() = status;
+    response
 }
 
 /// Returns an error response if the request's host is not local, or its method is not GET or HEAD.
-fn refusal(request: &Request<()>, address: SocketAddr, lang: Lang) -> Option<Response<Vec<u8>>> {
+fn reject_disallowed_request(
+    request: &Request<()>,
+    address: SocketAddr,
+    lang: Lang,
+) -> Option<Response<Vec<u8>>> {
     let mut headers = request.headers().get_all(HOST).iter();
     let header = headers.next().and_then(|host| Authority::try_from(host.as_bytes()).ok());
     let host = request.uri().authority().or(header.as_ref()).map(Authority::host);
     // A request must not have a second `Host` header.
     let (Some(host), None) = (host, headers.next()) else {
-        return Some(unreadable(StatusCode::BAD_REQUEST, address, lang));
+        return Some(bad_request_response(StatusCode::BAD_REQUEST, address, lang));
     };
     // Prevent DNS rebinding, in which another site points its host name at this machine to read the file.
     if !matches!(host.to_ascii_lowercase().as_str(), "127.0.0.1" | "localhost") {
@@ -132,57 +135,59 @@ fn refusal(request: &Request<()>, address: SocketAddr, lang: Lang) -> Option<Res
             host,
             address
         );
-        return Some(explained(StatusCode::FORBIDDEN, &why));
+        return Some(error_response(StatusCode::FORBIDDEN, &why));
     }
     (![Method::GET, Method::HEAD].contains(request.method())).then(|| {
-        let mut answer = empty(StatusCode::METHOD_NOT_ALLOWED);
-        answer.headers_mut().insert(ALLOW, HeaderValue::from_static("GET, HEAD"));
-        answer
+        let mut response = empty_response(StatusCode::METHOD_NOT_ALLOWED);
+        response.headers_mut().insert(ALLOW, HeaderValue::from_static("GET, HEAD"));
+        response
     })
 }
 
-fn answer(request: &Request<()>, page: &Page, file: Option<&Path>) -> Response<Vec<u8>> {
+fn handle_request(request: &Request<()>, page: &PlaygroundFiles, file: Option<&Path>) -> Response<Vec<u8>> {
     let name =
         Some(request.uri().path().trim_start_matches('/')).filter(|name| !name.is_empty()).unwrap_or(INDEX);
     match (name, file, page.0.get(name)) {
         // Some editors remove a file for a moment while they save it.
-        ("file", Some(file), _) => changed(file, request).unwrap_or_else(|| empty(StatusCode::NO_CONTENT)),
-        ("link", Some(file), _) => {
-            contents("link.json", linked(file).unwrap_or_default().to_string().into_bytes())
+        ("file", Some(file), _) => {
+            serve_file_if_changed(file, request).unwrap_or_else(|| empty_response(StatusCode::NO_CONTENT))
         }
-        (_, _, Some(bytes)) => contents(name, bytes.clone()),
-        (_, _, None) => empty(StatusCode::NOT_FOUND),
+        ("link", Some(file), _) => {
+            content_response("link.json", link_info(file).unwrap_or_default().to_string().into_bytes())
+        }
+        (_, _, Some(bytes)) => content_response(name, bytes.clone()),
+        (_, _, None) => empty_response(StatusCode::NOT_FOUND),
     }
 }
 
 /// Returns the URL fragment, including the `#`, that opens a gallery name or a link.
-fn fragment(word: &str, lang: Lang) -> Result<String, Failure> {
-    let (scenario, at) = source::scenario(word, lang)?;
+fn scenario_fragment(word: &str, lang: Lang) -> Result<String, CliError> {
+    let (scenario, at) = source::load_scenario(word, lang)?;
     // Keep a link's own fragment, which may have more fields, such as the display mode.
-    Ok(source::fragment(word)
+    Ok(source::link_fragment(word)
         .map_or_else(|| to_link(&scenario, at), |own| format!("#{}", own.trim_start_matches('#'))))
 }
 
 /// Returns the link and duration of the scenario in a file, as JSON. Returns `None` for recordings, which have no
 /// link, and for cluster descriptions, whose link would omit their notes.
-fn linked(file: &Path) -> Option<Value> {
+fn link_info(file: &Path) -> Option<Value> {
     let scenario = from_json(&input::read(file, DOCUMENT_MAX, Lang::En).ok()?).ok()?;
     Some(json!({ "link": to_link(&scenario, None), "duration": scenario.duration.as_ms() }))
 }
 
 /// Responds with the file's contents, or with 304 Not Modified if the browser already has this version.
-fn changed(file: &Path, request: &Request<()>) -> Option<Response<Vec<u8>>> {
+fn serve_file_if_changed(file: &Path, request: &Request<()>) -> Option<Response<Vec<u8>>> {
     let known = fs::metadata(file).ok()?;
     let at = known.modified().ok()?.duration_since(UNIX_EPOCH).unwrap_or_default();
     let version = format!("\"{}-{}\"", at.as_nanos(), known.len());
-    let mut answer = if is_cached(request, &version) {
-        empty(StatusCode::NOT_MODIFIED)
+    let mut response = if is_cached(request, &version) {
+        empty_response(StatusCode::NOT_MODIFIED)
     } else {
         // Some editors briefly truncate a file while they save it.
-        contents("file", fs::read(file).ok().filter(|bytes| !bytes.is_empty())?)
+        content_response("file", fs::read(file).ok().filter(|bytes| !bytes.is_empty())?)
     };
-    answer.headers_mut().insert(ETAG, version.parse().ok()?);
-    Some(answer)
+    response.headers_mut().insert(ETAG, version.parse().ok()?);
+    Some(response)
 }
 
 /// Returns whether `If-None-Match` matches `etag`, using the weak comparison of RFC 9110.
@@ -191,7 +196,7 @@ fn is_cached(request: &Request<()>, etag: &str) -> bool {
     lists.any(|list| list == "*" || list.split(',').any(|tag| tag.trim().trim_start_matches("W/") == etag))
 }
 
-fn contents(name: &str, bytes: Vec<u8>) -> Response<Vec<u8>> {
+fn content_response(name: &str, bytes: Vec<u8>) -> Response<Vec<u8>> {
     let kind = match name.rsplit('.').next().unwrap_or_default() {
         "css" => "text/css",
         "html" => "text/html; charset=utf-8",
@@ -202,16 +207,16 @@ fn contents(name: &str, bytes: Vec<u8>) -> Response<Vec<u8>> {
         "wasm" => "application/wasm",
         _ => "text/plain; charset=utf-8",
     };
-    let mut answer = empty(StatusCode::OK);
-    answer.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static(kind));
-    answer.headers_mut().insert(X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
-    *answer.body_mut() = bytes;
-    answer
+    let mut response = empty_response(StatusCode::OK);
+    response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static(kind));
+    response.headers_mut().insert(X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
+    *response.body_mut() = bytes;
+    response
 }
 
-fn empty(status: StatusCode) -> Response<Vec<u8>> {
-    let mut answer = Response::new(Vec::new());
-    answer.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
-    *answer.status_mut() = status;
-    answer
+fn empty_response(status: StatusCode) -> Response<Vec<u8>> {
+    let mut response = Response::new(Vec::new());
+    response.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    *response.status_mut() = status;
+    response
 }

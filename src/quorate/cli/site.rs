@@ -1,7 +1,7 @@
 //! `quorate site`: exports the playground as static files.
 
-use super::page::{self, INDEX, Page};
-use super::{Failure, output};
+use super::page::{self, INDEX, PlaygroundFiles};
+use super::{CliError, output};
 use crate::model::{Lang, said};
 use std::fs;
 use std::io::Write;
@@ -9,16 +9,18 @@ use std::path::Path;
 
 /// Writes the playground to a folder. Files from an earlier version are kept, because open browser tabs may still
 /// request them.
-pub(super) fn write(
+pub(super) fn export_site(
     folder: &Path,
-    page: impl FnOnce() -> Result<Page, Failure>,
+    page: impl FnOnce() -> Result<PlaygroundFiles, CliError>,
     lang: Lang,
     out: &mut impl Write,
-) -> Result<(), Failure> {
+) -> Result<(), CliError> {
     let path = folder.display();
-    if !page::is_in(folder) && fs::read_dir(folder).is_ok_and(|mut files| files.next().is_some()) {
+    if !page::contains_built_page(folder)
+        && fs::read_dir(folder).is_ok_and(|mut files| files.next().is_some())
+    {
         let inner = folder.join("quorate");
-        return Err(Failure::Input(said!(
+        return Err(CliError::Input(said!(
             lang,
             "{path}: the folder contains other files that could be overwritten. Try {inner} instead.",
             path,
@@ -30,7 +32,7 @@ pub(super) fn write(
     let first = index.ancestors().take_while(|path| *path != Path::new("") && !path.exists()).last();
     let source = std::env::var_os(page::VARIABLE).filter(|source| !source.is_empty());
     let source = source.map(|source| Path::new(&source).join(INDEX));
-    output::check(source.as_slice(), &[("`site`", first.or(Some(&index)))], lang)?;
+    output::check_paths(source.as_slice(), &[("`site`", first.or(Some(&index)))], lang)?;
     let mut files = page()?.0;
     // Write the index last, so that it never refers to a file that does not exist yet.
     let index = files.remove_entry(INDEX);

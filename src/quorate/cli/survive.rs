@@ -1,17 +1,20 @@
 //! `quorate survive`: reports which failures a real cluster tolerates.
 
-use super::recognise::{Content, misplaced, refuse_named};
-use super::{BROKEN, Failure, complain, input, unless_gone};
+use super::recognise::{InputFileKind, reject_scenario_argument, suggest_other_subcommand};
+use super::{CliError, EXIT_CHECK_FAILED, ignore_broken_pipe, input, print_diagnostic};
 use crate::model::{Lang, said};
-use crate::scenario::{self, Refusal};
-use crate::survive::{Cluster, Imported, READY, STEPS_MAX, Step, assumptions, import_files, with_notes};
+use crate::scenario::{self, InputError};
+use crate::survive::{
+    CLUSTER_PRESETS, Cluster, FailureStep, ImportedCluster, STEPS_MAX, import_files, unconfirmed_assumptions,
+    with_notes,
+};
 use clap::{Arg, ArgAction, ArgMatches, Args, Command, FromArgMatches};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
 /// The maximum file size in bytes. It is large because a genesis file contains a chain's state as well as its
 /// validators.
-const FILE_MAX: usize = 64 << 20;
+const FILE_BYTES_MAX: usize = 64 << 20;
 
 #[derive(Args)]
 pub(crate) struct Options {
@@ -19,7 +22,7 @@ pub(crate) struct Options {
     #[arg(value_name = "FILE", required = true, long_help = file_help())]
     files: Vec<PathBuf>,
     #[command(flatten)]
-    steps: Steps,
+    steps: FailureStepArgs,
     /// Assign nodes to a site, by name or address. May be repeated.
     #[arg(long, value_name = "NAME=NODES")]
     site: Vec<String>,
@@ -43,7 +46,7 @@ pub(crate) struct Options {
 }
 
 fn file_help() -> String {
-    let ready: Vec<&str> = READY.iter().map(|ready| ready.id).collect();
+    let ready: Vec<&str> = CLUSTER_PRESETS.iter().map(|ready| ready.id).collect();
     format!(
         "The files that describe the cluster, or `-` for standard input. Accepts one Quorate cluster file, or \
          any number of configurations (zoo.cfg, corosync.conf, genesis.json, controller.quorum.voters, \
@@ -57,9 +60,9 @@ fn file_help() -> String {
 
 /// The argument of each `--lose` and `--stop`, and whether it is a clean shutdown. These are parsed manually
 /// because clap's derive macro would lose their relative order.
-struct Steps(Vec<(String, bool)>);
+struct FailureStepArgs(Vec<(String, bool)>);
 
-impl Args for Steps {
+impl Args for FailureStepArgs {
     fn augment_args(command: Command) -> Command {
         let step =
             |name: &'static str| Arg::new(name).long(name).value_name("NAMES").action(ArgAction::Append);
@@ -79,7 +82,7 @@ impl Args for Steps {
     }
 }
 
-impl FromArgMatches for Steps {
+impl FromArgMatches for FailureStepArgs {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
         let mut steps = Vec::new();
         for (id, clean) in [("lose", false), ("stop", true)] {
@@ -97,29 +100,31 @@ impl FromArgMatches for Steps {
 }
 
 /// Runs the subcommand, prints its result and returns the exit code.
-pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-    let read = |file: &PathBuf| Ok((input::name(file), text_of(file, lang)?));
-    let files = options.files.iter().map(read).collect::<Result<Vec<_>, Failure>>()?;
-    let refused = |refusal: Refusal| match files.as_slice() {
-        [(name, _)] => Failure::refused(name, &refusal, lang),
-        _ => Failure::Input(refusal.sentence(lang)),
+pub(crate) fn execute(options: Options, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
+    let read = |file: &PathBuf| Ok((input::display_name(file), read_file_or_example(file, lang)?));
+    let files = options.files.iter().map(read).collect::<Result<Vec<_>, CliError>>()?;
+    let refused = |error: InputError| match files.as_slice() {
+        [(name, _)] => CliError::invalid_scenario(name, &error, lang),
+        _ => CliError::Input(error.sentence(lang)),
     };
-    let mut imported = import_files(&files).map_err(|refusal| {
+    let mut imported = import_files(&files).map_err(|error| {
         let mut all = options.files.iter().zip(&files);
-        all.find_map(|(file, (_, text))| misplaced(file, text, &[Content::Cluster], lang))
-            .unwrap_or_else(|| refused(refusal))
+        all.find_map(|(file, (_, text))| {
+            suggest_other_subcommand(file, text, &[InputFileKind::Cluster], lang)
+        })
+        .unwrap_or_else(|| refused(error))
     })?;
-    imported.notes.iter().for_each(|note| complain(&note.get(lang)));
-    let addresses = addresses(&imported, lang);
-    let unknown = |refusal| {
-        addresses.iter().for_each(|line| complain(line));
-        refused(refusal)
+    imported.notes.iter().for_each(|note| print_diagnostic(&note.get(lang)));
+    let addresses = format_addresses(&imported, lang);
+    let unknown = |error| {
+        addresses.iter().for_each(|line| print_diagnostic(line));
+        refused(error)
     };
-    options.site.iter().try_for_each(|site| imported.assign(site)).map_err(unknown)?;
+    options.site.iter().try_for_each(|site| imported.assign_site(site)).map_err(unknown)?;
     let cluster = &imported.cluster;
     cluster.check().map_err(refused)?;
     if options.steps.0.len() > STEPS_MAX {
-        return Err(Failure::Input(said!(
+        return Err(CliError::Input(said!(
             lang,
             "--lose and --stop can be used at most {STEPS_MAX} times in total.",
             STEPS_MAX
@@ -127,33 +132,33 @@ pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Resu
     }
     let step = |(names, clean): &(String, bool)| {
         let path = if *clean { "--stop" } else { "--lose" }.to_owned();
-        imported.step(names, *clean).map_err(|refusal| unknown(Refusal { path, ..refusal }))
+        imported.parse_failure_step(names, *clean).map_err(|error| unknown(InputError { path, ..error }))
     };
     let steps = options.steps.0.iter().map(step).collect::<Result<Vec<_>, _>>()?;
     let json = |answer| format!("{}\n", with_notes(answer, &imported, lang));
     let mut text = match options.run {
-        Some(row) => run(cluster, row, &steps, lang)?,
-        None if options.cluster => cluster.to_text(),
-        None if options.advised => advised(cluster, lang),
+        Some(row) => scenario_json(cluster, row, &steps, lang)?,
+        None if options.cluster => cluster.to_pretty_json(),
+        None if options.advised => advised_cluster_text(cluster, lang),
         None if steps.is_empty() && options.json => json(cluster.survey().to_json(cluster, lang)),
-        None if steps.is_empty() => table(&imported, options.all, lang),
-        None if options.json => json(cluster.after_json(&steps, lang).map_err(refused)?),
-        None => cluster.after_text(&steps, options.all, lang).map_err(refused)?,
+        None if steps.is_empty() => format_table(&imported, options.all, lang),
+        None if options.json => json(cluster.outcome_after_steps_json(&steps, lang).map_err(refused)?),
+        None => cluster.outcome_after_steps_text(&steps, options.all, lang).map_err(refused)?,
     };
     if options.cluster || options.advised || options.run.is_some() {
-        assumptions(cluster).iter().for_each(|text| complain(&text.get(lang)));
+        unconfirmed_assumptions(cluster).iter().for_each(|text| print_diagnostic(&text.get(lang)));
     } else if !options.json {
         text.extend(addresses.map(|line| line + "\n"));
     }
-    unless_gone(out.write_all(text.as_bytes()))?;
+    ignore_broken_pipe(out.write_all(text.as_bytes()))?;
     let is_asked = options.run.is_none() && !steps.is_empty();
-    Ok(if is_asked && !cluster.is_certain_to_survive(&steps) { BROKEN } else { 0 })
+    Ok(if is_asked && !cluster.is_certain_to_survive(&steps) { EXIT_CHECK_FAILED } else { 0 })
 }
 
 /// Lists the name assigned to each address, or returns `None` if all nodes are named after their hosts.
-fn addresses(imported: &Imported, lang: Lang) -> Option<String> {
+fn format_addresses(imported: &ImportedCluster, lang: Lang) -> Option<String> {
     let pairs: Vec<_> = imported
-        .names()
+        .names_by_address()
         .iter()
         .map(|(address, names)| format!("{address} = {}", names.join(lang.marks().list)))
         .collect();
@@ -162,33 +167,33 @@ fn addresses(imported: &Imported, lang: Lang) -> Option<String> {
 
 /// Formats the cluster's title, followed by the table of failures and their outcomes, or only its summary unless
 /// `is_full`.
-fn table(imported: &Imported, is_full: bool, lang: Lang) -> String {
+fn format_table(imported: &ImportedCluster, is_full: bool, lang: Lang) -> String {
     let (cluster, survey) = (&imported.cluster, imported.cluster.survey());
     let title = if cluster.title.is_empty() { String::new() } else { format!("{}\n", cluster.title) };
     let notes: String = imported.notes.iter().map(|note| format!("quorate: {}\n", note.get(lang))).collect();
-    let beside = notes + &title + &addresses(imported, lang).unwrap_or_default();
-    title + &if is_full { survey.to_text(lang) } else { survey.summary(cluster.system, &beside, lang) }
+    let beside = notes + &title + &format_addresses(imported, lang).unwrap_or_default();
+    title + &if is_full { survey.to_text(lang) } else { survey.format_summary(cluster.system, &beside, lang) }
 }
 
 /// Reads a file. If no such file exists, returns the example cluster with that name.
-fn text_of(file: &Path, lang: Lang) -> Result<String, Failure> {
-    if let Some(ready) = READY.iter().find(|ready| file == Path::new(ready.id) && !file.is_file()) {
+fn read_file_or_example(file: &Path, lang: Lang) -> Result<String, CliError> {
+    if let Some(ready) = CLUSTER_PRESETS.iter().find(|ready| file == Path::new(ready.id) && !file.is_file()) {
         return Ok(ready.document.to_owned());
     }
-    refuse_named(file, lang)?;
-    let name = input::name(file);
+    reject_scenario_argument(file, lang)?;
+    let name = input::display_name(file);
     if file != Path::new("-") && matches!(file.try_exists(), Ok(false)) {
-        let list = READY.iter().map(|ready| ready.id).collect::<Vec<_>>().join(lang.marks().list);
-        return Err(Failure::Input(said!(
+        let list = CLUSTER_PRESETS.iter().map(|ready| ready.id).collect::<Vec<_>>().join(lang.marks().list);
+        return Err(CliError::Input(said!(
             lang,
             "{name}: no such file. The example clusters are {list}.",
             name,
             list
         )));
     }
-    let (text, most) = (input::read(file, FILE_MAX, lang)?, FILE_MAX >> 20);
-    if text.len() > FILE_MAX {
-        return Err(Failure::Input(said!(
+    let (text, most) = (input::read(file, FILE_BYTES_MAX, lang)?, FILE_BYTES_MAX >> 20);
+    if text.len() > FILE_BYTES_MAX {
+        return Err(CliError::Input(said!(
             lang,
             "{name}: a cluster file must not exceed {most} MB.",
             name,
@@ -200,21 +205,26 @@ fn text_of(file: &Path, lang: Lang) -> Result<String, Failure> {
 
 /// Prints the recommended configuration change and returns the cluster file with that change applied. If there is
 /// none, the cluster is returned unchanged, so that a shell pipeline still works.
-fn advised(cluster: &Cluster, lang: Lang) -> String {
+fn advised_cluster_text(cluster: &Cluster, lang: Lang) -> String {
     let survey = cluster.survey();
     let advice = survey.data_advice.as_ref().or(survey.advice.as_ref());
-    complain(&advice.map_or(&survey.weakness, |advice| &advice.text).get(lang));
-    advice.map_or(cluster, |advice| &advice.cluster).to_text()
+    print_diagnostic(&advice.map_or(&survey.weakness, |advice| &advice.text).get(lang));
+    advice.map_or(cluster, |advice| &advice.cluster).to_pretty_json()
 }
 
 /// Returns the scenario JSON that simulates a 1-based `row` of the cluster's failure table, or the given failure steps.
-fn run(cluster: &Cluster, row: Option<usize>, steps: &[Step], lang: Lang) -> Result<String, Failure> {
+fn scenario_json(
+    cluster: &Cluster,
+    row: Option<usize>,
+    steps: &[FailureStep],
+    lang: Lang,
+) -> Result<String, CliError> {
     let scenario = match (row, steps) {
         (None, [_, ..]) => cluster.run(steps, None),
         (Some(number), []) => {
             let rows = cluster.survey().rows;
             let row = number.checked_sub(1).and_then(|index| rows.get(index)).ok_or_else(|| {
-                Failure::Input(said!(
+                CliError::Input(said!(
                     lang,
                     "--run must be a row number from 1 to {most}, not {number}.",
                     most = rows.len(),
@@ -224,12 +234,12 @@ fn run(cluster: &Cluster, row: Option<usize>, steps: &[Step], lang: Lang) -> Res
             cluster.run(&row.steps, row.leader)
         }
         (None, []) | (Some(_), [_, ..]) => {
-            return Err(Failure::Input(said!(
+            return Err(CliError::Input(said!(
                 lang,
                 "--run requires either a row number or failures from --lose or --stop, but not both."
             )));
         }
     };
-    let scenario = scenario.map_err(|why| Failure::Input(why.get(lang).to_owned()))?;
+    let scenario = scenario.map_err(|why| CliError::Input(why.get(lang).to_owned()))?;
     Ok(scenario::to_json_pretty(&scenario))
 }

@@ -1,17 +1,22 @@
 //! `quorate sweep`: runs a scenario with many values of its fields, on all cores or as part of an array job.
 
-use super::find::shard;
-use super::interrupt::Interrupt;
-use super::progress::SAY_EVERY;
-use super::{BROKEN, Failure, complain, input, source, stretches, table, unless_gone};
+use super::find::parse_shard_arg;
+use super::interrupt::SignalGuard;
+use super::progress::PROGRESS_INTERVAL;
+use super::{
+    CliError, EXIT_CHECK_FAILED, ignore_broken_pipe, input, outcome_ranges, print_diagnostic, source, table,
+};
 use crate::ask::csv;
-use crate::ask::sweep::{Line, Overrides};
+use crate::ask::sweep::{SweepOverrides, SweepRunJson};
 use crate::model::{Lang, said};
-use crate::scenario::{Claim, Measure, Refusal, Scenario, Words};
+use crate::scenario::{Claim, InputError, LocalizedText, Scenario, SweepStatistic};
 use crate::script::sandbox::THREAD_STACK_BYTES;
 use crate::search::Shard;
-use crate::sweep::{Axis, Clock, Drawn, Figure, Group, Measured, Outcome, Sweep, grouped};
-use crate::verdict::not_checked;
+use crate::sweep::{
+    Axis, MeasuredRun, RandomizedField, RunOutcome, Sweep, SweepGroup, SweepMetric, TimedInterval,
+    group_samples,
+};
+use crate::verdict::describe_skipped_checks;
 use clap::Args;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, IsTerminal, Write};
@@ -102,9 +107,9 @@ pub(crate) struct Arguments {
     claim: Vec<String>,
     /// Add columns with the mean of each of these per-run metrics.
     #[arg(long, value_name = "FIGURES", value_delimiter = ',', conflicts_with = "lines")]
-    mean: Vec<Figure>,
+    mean: Vec<SweepMetric>,
     /// Run only shard I of N (numbered from 0), to spread a sweep over several machines.
-    #[arg(long, value_name = "I/N", value_parser = shard, default_value = "0/1")]
+    #[arg(long, value_name = "I/N", value_parser = parse_shard_arg, default_value = "0/1")]
     shard: Shard,
     /// Print a JSON object per run instead of a table. --mean and --merge always produce tables, so use --csv
     /// to get machine-readable output from them.
@@ -123,13 +128,13 @@ pub(crate) struct Arguments {
 
 impl Arguments {
     /// Runs the sweep, or merges the output of earlier sweeps, and prints the result.
-    pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+    pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
         let Some(name) = &self.scenario else { return self.summarise(None, lang, out) };
-        let (scenario, _) = source::scenario(name, lang)?;
-        let interrupt = Interrupt::catch_once()?;
-        let out = &mut interrupt.rescuing(out);
+        let (scenario, _) = source::load_scenario(name, lang)?;
+        let interrupt = SignalGuard::catch_once()?;
+        let out = &mut interrupt.with_stderr_fallback(out);
         let done = if self.stretches {
-            stretches::print(&scenario, &self.vary, &interrupt, lang, out).map(|()| 0)
+            outcome_ranges::print_ranges(&scenario, &self.vary, &interrupt, lang, out).map(|()| 0)
         } else {
             self.summarise(Some((name, &scenario, &interrupt)), lang, out)
         };
@@ -138,40 +143,40 @@ impl Arguments {
         }
         match done {
             // Ctrl-C also kills the reader of a pipe. The broken pipe must not make the command exit successfully.
-            Err(Failure::Output(error)) => unless_gone(Err(error))?,
-            Err(failure @ Failure::Input(_)) => return Err(failure),
-            Ok(_) => unless_gone(out.flush())?,
+            Err(CliError::Output(error)) => ignore_broken_pipe(Err(error))?,
+            Err(failure @ CliError::Input(_)) => return Err(failure),
+            Ok(_) => ignore_broken_pipe(out.flush())?,
         }
-        complain(&said!(
+        print_diagnostic(&said!(
             lang,
             "interrupted. The result is incomplete and includes only the runs that had finished."
         ));
-        Ok(interrupt.pass_on())
+        Ok(interrupt.reraise())
     }
 
     /// Sweeps the scenario in `swept`, or reads the `--merge` files if it is `None`, and prints the results.
     fn summarise(
         &self,
-        swept: Option<(&str, &Scenario, &Interrupt)>,
+        swept: Option<(&str, &Scenario, &SignalGuard)>,
         lang: Lang,
         out: &mut impl Write,
-    ) -> Result<u8, Failure> {
+    ) -> Result<u8, CliError> {
         let (mut lines, mut published) = (Vec::new(), Vec::new());
         let mut all = 0;
         for file in &self.merge {
-            all = all.max(read(file, lang, &mut lines)?);
+            all = all.max(read_shard_file(file, lang, &mut lines)?);
         }
         let merged = lines.iter().map(|line| line.sample.point).collect::<BTreeSet<_>>().len() as u64;
         let mut is_broken = lines.iter().any(|line| line.sample.broken == Some(true));
         if let Some((name, scenario, interrupt)) = swept {
-            let prepared = self.overrides(scenario, lang)?.apply(scenario);
+            let prepared = self.parse_overrides(scenario, lang)?.apply(scenario);
             let sweep;
-            (sweep, published) = prepared.map_err(|refusal| Failure::refused(name, &refusal, lang))?;
-            if let Some(objection) = sweep.scenario(0).ok().and_then(|(_, first)| first.objection()) {
-                complain(&format_args!("{name}: {}", objection.sentence(lang)));
+            (sweep, published) = prepared.map_err(|error| CliError::invalid_scenario(name, &error, lang))?;
+            if let Some(objection) = sweep.scenario(0).ok().and_then(|(_, first)| first.settings_warning()) {
+                print_diagnostic(&format_args!("{name}: {}", objection.sentence(lang)));
             }
-            self.carry_out(&sweep, interrupt, lang, |measured| {
-                let line = Line::new(measured, &sweep);
+            self.run_shard(&sweep, interrupt, lang, |measured| {
+                let line = SweepRunJson::new(measured, &sweep);
                 is_broken |= line.sample.broken == Some(true);
                 if self.lines {
                     writeln!(out, "{}", serde_json::json!(line))?;
@@ -183,36 +188,45 @@ impl Arguments {
         }
         if !self.lines {
             let behind = lines.iter().filter(|line| !line.behind.is_empty());
-            let behind = grouped(behind.map(|line| line.sample.clone()));
+            let behind = group_samples(behind.map(|line| line.sample.clone()));
             let unchecked = lines.iter().flat_map(|line| &line.unchecked);
-            let unchecked = not_checked(unchecked.map(|check| (&*check.property, &*check.why)), lang);
-            self.print(&grouped(lines.into_iter().map(|line| line.sample)), &behind, &published, out)?;
-            unchecked.iter().for_each(|sentence| complain(sentence));
+            let unchecked =
+                describe_skipped_checks(unchecked.map(|check| (&*check.property, &*check.why)), lang);
+            self.print_table(
+                &group_samples(lines.into_iter().map(|line| line.sample)),
+                &behind,
+                &published,
+                out,
+            )?;
+            unchecked.iter().for_each(|sentence| print_diagnostic(sentence));
         }
         if merged < all || merged == 0 && !self.merge.is_empty() {
-            return Err(Failure::Input(said!(
+            return Err(CliError::Input(said!(
                 lang,
                 "The files contain only {merged} of {all} runs. A shard is missing or incomplete.",
                 merged,
                 all
             )));
         }
-        Ok(if is_broken { BROKEN } else { 0 })
+        Ok(if is_broken { EXIT_CHECK_FAILED } else { 0 })
     }
 
-    fn print(
+    fn print_table(
         &self,
-        groups: &[Group],
-        behind: &[Group],
-        published: &[Vec<(Measure, f64)>],
+        groups: &[SweepGroup],
+        behind: &[SweepGroup],
+        published: &[Vec<(SweepStatistic, f64)>],
         out: &mut impl Write,
-    ) -> Result<(), Failure> {
-        let (rows, fields) =
-            if published.is_empty() { rows(groups, behind, &self.mean) } else { beside(groups, published) };
+    ) -> Result<(), CliError> {
+        let (rows, fields) = if published.is_empty() {
+            summary_rows(groups, behind, &self.mean)
+        } else {
+            published_comparison_rows(groups, published)
+        };
         if self.csv {
             for row in rows {
-                let cells: Vec<String> = row.iter().map(|cell| csv::cell(cell)).collect();
-                unless_gone(writeln!(out, "{}", cells.join(",")))?;
+                let cells: Vec<String> = row.iter().map(|cell| csv::escape_cell(cell)).collect();
+                ignore_broken_pipe(writeln!(out, "{}", cells.join(",")))?;
             }
             return Ok(());
         }
@@ -221,40 +235,41 @@ impl Arguments {
     }
 
     /// Parses the options that override the scenario's own `sweep`.
-    fn overrides(&self, scenario: &Scenario, lang: Lang) -> Result<Overrides, Failure> {
+    fn parse_overrides(&self, scenario: &Scenario, lang: Lang) -> Result<SweepOverrides, CliError> {
         let claim = |option: &str, text: &String| {
-            Claim::from_json(text, scenario).map_err(|refusal| Failure::refused(option, &refusal, lang))
+            Claim::from_json(text, scenario).map_err(|error| CliError::invalid_scenario(option, &error, lang))
         };
         let from = self.from.as_ref().map(|text| claim("--from", text)).transpose()?;
         let to = self.to.as_ref().map(|text| claim("--to", text)).transpose()?;
         let claims = self.claim.iter().map(|text| claim("--claim", text)).collect::<Result<_, _>>()?;
-        let refused =
-            |option: &'static str| move |why: Words| Failure::Input(format!("{option}: {}", why.get(lang)));
+        let refused = |option: &'static str| {
+            move |why: LocalizedText| CliError::Input(format!("{option}: {}", why.get(lang)))
+        };
         let vary = self.vary.iter().map(|text| Axis::parse(text)).collect::<Result<_, _>>();
-        let draw = self.draw.iter().map(|text| Drawn::parse(text)).collect::<Result<_, _>>();
-        Ok(Overrides {
-            vary: vary.map_err(refused("--vary"))?,
-            draw: draw.map_err(refused("--draw"))?,
+        let draw = self.draw.iter().map(|text| RandomizedField::parse(text)).collect::<Result<_, _>>();
+        Ok(SweepOverrides {
+            varied_axes: vary.map_err(refused("--vary"))?,
+            random_fields: draw.map_err(refused("--draw"))?,
             seeds: self.seeds,
-            clock: to.map(|to| Clock { from, to }),
+            measured_interval: to.map(|to| TimedInterval { from, to }),
             claims,
-            is_comparable: self.mean.is_empty() && self.shard == Shard::WHOLE,
+            can_compare_with_published: self.mean.is_empty() && self.shard == Shard::WHOLE,
         })
     }
 
     /// Simulates the shard's runs on all cores and passes the results to `take` in order.
-    fn carry_out(
+    fn run_shard(
         &self,
         sweep: &Sweep,
-        interrupt: &Interrupt,
+        interrupt: &SignalGuard,
         lang: Lang,
-        mut take: impl FnMut(Measured) -> Result<(), Failure>,
-    ) -> Result<(), Failure> {
-        let count = sweep.points_in(self.shard);
+        mut take: impl FnMut(MeasuredRun) -> Result<(), CliError>,
+    ) -> Result<(), CliError> {
+        let count = sweep.run_count_in_shard(self.shard);
         let next = AtomicU64::new(0);
         let cores = thread::available_parallelism().map_or(1, usize::from);
-        let (sender, receiver) = sync_channel::<(u64, Result<Measured, Refusal>)>(cores * 16);
-        let mut estimate = Estimate::new(count, self.shard != Shard::WHOLE);
+        let (sender, receiver) = sync_channel::<(u64, Result<MeasuredRun, InputError>)>(cores * 16);
+        let mut estimate = ProgressReporter::new(count, self.shard != Shard::WHOLE);
         thread::scope(|scope| {
             for _ in 0..cores {
                 let (sender, next) = (sender.clone(), &next);
@@ -277,10 +292,10 @@ impl Arguments {
             for (number, sample) in receiver {
                 early.insert(number, sample);
                 while let Some(sample) = early.remove(&done) {
-                    take(sample.map_err(|refusal| Failure::refused("--vary", &refusal, lang))?)?;
+                    take(sample.map_err(|error| CliError::invalid_scenario("--vary", &error, lang))?)?;
                     done += 1;
                 }
-                estimate.tell(done, lang);
+                estimate.report_progress(done, lang);
             }
             Ok(())
         })
@@ -289,34 +304,41 @@ impl Arguments {
 
 /// Reports a sweep's remaining time. It prints repeatedly on a terminal. Otherwise it prints once, and only for a
 /// long sweep.
-struct Estimate {
-    count: u64,
-    began: Instant,
-    said: Instant,
-    is_watched: bool,
+struct ProgressReporter {
+    total_runs: u64,
+    started_at: Instant,
+    last_report_at: Instant,
+    is_terminal: bool,
     /// Whether the single progress line for non-terminal output has yet to be printed.
-    is_owed: bool,
+    is_log_line_pending: bool,
 }
 
-impl Estimate {
+impl ProgressReporter {
     /// The minimum remaining time for which a progress line is printed to non-terminal output.
-    const LONG: Duration = Duration::from_secs(20);
+    const LOG_THRESHOLD: Duration = Duration::from_secs(20);
 
     /// Creates a progress reporter. A shard of a sweep reports progress only to a terminal, because some job
     /// schedulers merge stderr into stdout.
-    fn new(count: u64, is_shard: bool) -> Self {
-        let began = Instant::now();
-        Self { count, began, said: began, is_watched: io::stderr().is_terminal(), is_owed: !is_shard }
+    fn new(total_runs: u64, is_shard: bool) -> Self {
+        let started_at = Instant::now();
+        Self {
+            total_runs,
+            started_at,
+            last_report_at: started_at,
+            is_terminal: io::stderr().is_terminal(),
+            is_log_line_pending: !is_shard,
+        }
     }
 
-    fn tell(&mut self, done: u64, lang: Lang) {
-        if done == 0 || self.said.elapsed() < SAY_EVERY {
+    fn report_progress(&mut self, done: u64, lang: Lang) {
+        if done == 0 || self.last_report_at.elapsed() < PROGRESS_INTERVAL {
             return;
         }
-        let count = self.count;
-        let left = self.began.elapsed().mul_f64((count - done) as f64 / done as f64);
-        self.said = Instant::now();
-        if self.is_watched || (left >= Self::LONG && std::mem::take(&mut self.is_owed)) {
+        let count = self.total_runs;
+        let left = self.started_at.elapsed().mul_f64((count - done) as f64 / done as f64);
+        self.last_report_at = Instant::now();
+        if self.is_terminal || (left >= Self::LOG_THRESHOLD && std::mem::take(&mut self.is_log_line_pending))
+        {
             let left = match left.as_secs() {
                 seconds @ ..120 => format!("{seconds} s"),
                 seconds @ 120..7_200 => format!("{} min", seconds / 60),
@@ -330,11 +352,13 @@ impl Estimate {
 
 /// Parses a file written by `quorate sweep --lines` and appends its runs to `lines`. Returns the total number of
 /// runs in all shards of the sweep.
-fn read(file: &Path, lang: Lang, lines: &mut Vec<Line>) -> Result<u64, Failure> {
-    let (name, mut all) = (input::name(file), 0);
-    for (number, line) in input::lines(&input::whole(file, input::SWEEP_MAX_MB, lang)?) {
-        let line: Line = serde_json::from_str(line).map_err(|_| {
-            Failure::Input(said!(
+fn read_shard_file(file: &Path, lang: Lang, lines: &mut Vec<SweepRunJson>) -> Result<u64, CliError> {
+    let (name, mut all) = (input::display_name(file), 0);
+    for (number, line) in
+        input::numbered_lines(&input::read_with_size_limit(file, input::SWEEP_MAX_MB, lang)?)
+    {
+        let line: SweepRunJson = serde_json::from_str(line).map_err(|_| {
+            CliError::Input(said!(
                 lang,
                 "{name}:{number}: expected a line of output from `quorate sweep --lines`.",
                 name,
@@ -348,68 +372,77 @@ fn read(file: &Path, lang: Lang, lines: &mut Vec<Line>) -> Result<u64, Failure> 
 }
 
 /// Returns the names of the varied fields, and a function that formats a group's values for those fields.
-fn fields(groups: &[Group]) -> (Vec<String>, impl Fn(&Group) -> Vec<String>) {
+fn varied_columns(groups: &[SweepGroup]) -> (Vec<String>, impl Fn(&SweepGroup) -> Vec<String>) {
     let mut fields: Vec<String> = groups.iter().flat_map(|group| group.vary.keys().cloned()).collect();
     fields.sort_unstable();
     fields.dedup();
     let names = fields.clone();
-    let cells = move |group: &Group| {
+    let cells = move |group: &SweepGroup| {
         names.iter().map(|name| group.vary.get(name).map_or_else(String::new, ToString::to_string)).collect()
     };
     (fields, cells)
 }
 
 /// Returns the table's rows and the number of columns for varied fields. `behind` contains the runs with lagging nodes.
-fn rows(groups: &[Group], behind: &[Group], means: &[Figure]) -> (Vec<Vec<String>>, usize) {
-    let (mut heads, varied) = fields(groups);
-    let count = heads.len();
+fn summary_rows(
+    groups: &[SweepGroup],
+    behind: &[SweepGroup],
+    means: &[SweepMetric],
+) -> (Vec<Vec<String>>, usize) {
+    let (mut headers, varied) = varied_columns(groups);
+    let count = headers.len();
     let is_timed = groups.iter().any(|group| !group.ms.is_empty());
-    heads.extend(["runs", "lost", "unsafe", "stuck", "undecided", "answered"].map(str::to_owned));
+    headers.extend(["runs", "lost", "unsafe", "stuck", "undecided", "answered"].map(str::to_owned));
     if is_timed {
-        heads.extend(["median ms", "mean ms", "90% ms"].map(str::to_owned));
+        headers.extend(["median ms", "mean ms", "90% ms"].map(str::to_owned));
     }
-    heads.extend(means.iter().map(|figure| format!("mean {figure:?}").to_lowercase()));
+    headers.extend(means.iter().map(|figure| format!("mean {figure:?}").to_lowercase()));
     let is_claimed = groups.iter().any(|group| group.broken.is_some());
-    heads.extend(is_claimed.then(|| "claims broken".to_owned()));
-    heads.extend((!behind.is_empty()).then(|| "left behind".to_owned()));
-    let row = |group: &Group| {
+    headers.extend(is_claimed.then(|| "claims broken".to_owned()));
+    headers.extend((!behind.is_empty()).then(|| "left behind".to_owned()));
+    let row = |group: &SweepGroup| {
         let mut cells = varied(group);
         cells.push(group.runs.to_string());
-        cells.extend(group.outcomes[..Outcome::Fine as usize].iter().map(u64::to_string));
+        cells.extend(group.outcomes[..RunOutcome::Fine as usize].iter().map(u64::to_string));
         cells.push(format!("{} of {}", group.answered, group.asked));
         if is_timed {
             let ms = |ms: Option<f64>| ms.map_or_else(|| "never".to_owned(), |ms| format!("{ms:.1}"));
             cells.extend([group.percentile(50), group.mean(), group.percentile(90)].map(ms));
         }
-        cells.extend(means.iter().map(|mean| group.figure(*mean).map_or_else(|| "-".to_owned(), figure)));
+        cells.extend(
+            means.iter().map(|mean| group.metric_mean(*mean).map_or_else(|| "-".to_owned(), format_number)),
+        );
         cells.extend(is_claimed.then(|| group.broken.unwrap_or(0).to_string()));
         let lagging = behind.iter().find(|own| own.vary == group.vary).map_or(0, |own| own.runs);
         cells.extend((!behind.is_empty()).then(|| lagging.to_string()));
         cells
     };
-    let rows = std::iter::once(heads.clone()).chain(groups.iter().map(row)).collect();
+    let rows = std::iter::once(headers.clone()).chain(groups.iter().map(row)).collect();
     (rows, count)
 }
 
 /// Returns the rows of the table that compares published results with ours, and the number of label columns.
-fn beside(groups: &[Group], published: &[Vec<(Measure, f64)>]) -> (Vec<Vec<String>>, usize) {
-    let (mut heads, varied) = fields(groups);
-    let names = heads.len() + 1;
-    heads.extend(["measured", "runs", "ours", "published", "difference"].map(str::to_owned));
+fn published_comparison_rows(
+    groups: &[SweepGroup],
+    published: &[Vec<(SweepStatistic, f64)>],
+) -> (Vec<Vec<String>>, usize) {
+    let (mut headers, varied) = varied_columns(groups);
+    let names = headers.len() + 1;
+    headers.extend(["measured", "runs", "ours", "published", "difference"].map(str::to_owned));
     let mut pairs = groups.iter().zip(published);
     let is_sampled =
         pairs.any(|(group, row)| row.iter().any(|(measure, _)| group.interval(*measure).is_some()));
-    heads.extend(is_sampled.then(|| "95 % interval of ours".to_owned()));
-    let mut rows = vec![heads];
+    headers.extend(is_sampled.then(|| "95 % interval of ours".to_owned()));
+    let mut rows = vec![headers];
     for (group, published) in groups.iter().zip(published) {
         for (measure, theirs) in published {
             let ours = group.measured(*measure);
             let mut row = varied(group);
             row.extend([measure.to_string(), group.runs.to_string()]);
-            row.push(ours.map_or_else(|| "never".to_owned(), figure));
-            row.push(figure(*theirs));
-            row.push(ours.map_or_else(String::new, |ours| difference(*measure, ours, *theirs)));
-            let interval = group.interval(*measure).map(|ends| ends.map(figure).join(" to "));
+            row.push(ours.map_or_else(|| "never".to_owned(), format_number));
+            row.push(format_number(*theirs));
+            row.push(ours.map_or_else(String::new, |ours| format_difference(*measure, ours, *theirs)));
+            let interval = group.interval(*measure).map(|ends| ends.map(format_number).join(" to "));
             row.extend(is_sampled.then(|| interval.unwrap_or_default()));
             rows.push(row);
         }
@@ -418,14 +451,14 @@ fn beside(groups: &[Group], published: &[Vec<(Measure, f64)>]) -> (Vec<Vec<Strin
 }
 
 /// Formats a number with up to four decimals, or up to one if it is 100 or more.
-fn figure(number: f64) -> String {
+fn format_number(number: f64) -> String {
     let text = if number < 100.0 { format!("{number:.4}") } else { format!("{number:.1}") };
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 /// Formats how much our result exceeds the published one, in percentage points for a fraction and in per cent
 /// otherwise.
-fn difference(measure: Measure, ours: f64, theirs: f64) -> String {
+fn format_difference(measure: SweepStatistic, ours: f64, theirs: f64) -> String {
     if measure.is_share() {
         format!("{:+.2} points", (ours - theirs) * 100.0)
     } else if theirs == 0.0 {

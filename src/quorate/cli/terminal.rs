@@ -7,7 +7,7 @@ use std::io::{self, Write};
 
 /// Escapes control characters and bidirectional overrides in the form `\u001b`, which preserves their meaning
 /// inside a JSON string. Line feeds and tabs are not escaped.
-pub(crate) fn escaped(text: &str) -> Cow<'_, str> {
+pub(crate) fn escape_controls(text: &str) -> Cow<'_, str> {
     if !text.contains(is_control) {
         return Cow::Borrowed(text);
     }
@@ -26,21 +26,22 @@ pub(crate) fn escaped(text: &str) -> Cow<'_, str> {
 /// Parses the arguments of a program that extends [`command`](super::command), with help and options as in `quorate`.
 #[doc(hidden)]
 #[must_use]
-pub fn arguments(command: clap::Command) -> clap::ArgMatches {
-    parsed(super::help::arranged(command))
+pub fn parse_arguments(command: clap::Command) -> clap::ArgMatches {
+    parse_or_exit(super::help::with_grouped_help(command))
 }
 
 /// Parses the process's arguments. On failure, exits with `clap`'s message, with control characters in the
 /// arguments escaped.
-pub(super) fn parsed(command: clap::Command) -> clap::ArgMatches {
+pub(super) fn parse_or_exit(command: clap::Command) -> clap::ArgMatches {
     command.clone().try_get_matches().unwrap_or_else(|error| {
         // In a rendered message, clap's colour codes cannot be distinguished from those in an argument, so parse
         // again with escaped arguments.
-        let shown = std::env::args_os().map(|word| escaped(&word.to_string_lossy()).replace('\n', "\\u000a"));
+        let shown =
+            std::env::args_os().map(|word| escape_controls(&word.to_string_lossy()).replace('\n', "\\u000a"));
         match command.try_get_matches_from(shown) {
             Err(again) if again.kind() == error.kind() => again.exit(),
             Ok(_) | Err(_) => {
-                let _ = write!(io::stderr(), "{}", escaped(&error.to_string()));
+                let _ = write!(io::stderr(), "{}", escape_controls(&error.to_string()));
                 std::process::exit(error.exit_code())
             }
         }
@@ -52,11 +53,11 @@ fn is_control(letter: char) -> bool {
 }
 
 /// A writer that applies [`escape_controls`] to its text. Each write must consist of whole characters.
-pub(crate) struct Escaping<W>(pub(crate) W);
+pub(crate) struct EscapingWriter<W>(pub(crate) W);
 
-impl<W: Write> Write for Escaping<W> {
+impl<W: Write> Write for EscapingWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.0.write_all(escaped(&String::from_utf8_lossy(bytes)).as_bytes())?;
+        self.0.write_all(escape_controls(&String::from_utf8_lossy(bytes)).as_bytes())?;
         Ok(bytes.len())
     }
 

@@ -1,7 +1,7 @@
 //! Availability metrics of a run. They are separate from [`RunMetrics`](super::RunMetrics) because that released
 //! type cannot gain fields.
 
-use crate::verdict::{RequestOutcome, RunSummary};
+use crate::verdict::{RequestStatus, RunSummary};
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of outages to list.
@@ -27,16 +27,20 @@ pub(crate) struct OutageEntry {
 }
 
 impl Availability {
-    pub(crate) fn of(summary: &RunSummary) -> Self {
+    pub(crate) fn from_summary(summary: &RunSummary) -> Self {
         let outages = summary.longest_outages(OUTAGES_MAX).into_iter().map(|outage| OutageEntry {
-            from: outage.from().as_ms(),
+            from: outage.start_time().as_ms(),
             until: outage.until.as_ms(),
             cause: outage.cause().id().to_owned(),
         });
         Self {
             outages: outages.collect(),
-            first_try: summary.requests.iter().filter(|one| one.outcome == RequestOutcome::Succeeded).count(),
-            timed_out: summary.requests.iter().filter(|one| one.timed_out.is_some()).count(),
+            first_try: summary
+                .requests
+                .iter()
+                .filter(|request| request.outcome == RequestStatus::Succeeded)
+                .count(),
+            timed_out: summary.requests.iter().filter(|request| request.first_timeout_at.is_some()).count(),
         }
     }
 }

@@ -2,16 +2,16 @@
 //! clients.
 //!
 //! Articles usually compare protocols by their descriptions, and rarely under the same faults. This module converts
-//! a scenario for each protocol ([`crate::scenario::Scenario::under`]), runs it to the end and takes the same
+//! a scenario for each protocol ([`crate::scenario::Scenario::with_protocol`]), runs it to the end and takes the same
 //! measurements ([`RunMetrics`]). Manual actions on individual messages and timers are protocol-specific, so they
 //! are not carried over.
 //!
 //! | what | where |
 //! |---|---|
-//! | outcomes of requests over time | [`Deeds`] |
+//! | outcomes of requests over time | [`RequestOutcomes`] |
 //! | messages in a row behind an answer | `chain` |
 //! | acknowledged writes that were lost | [`lost_values`] |
-//! | all figures of a run | [`Figures`] |
+//! | all figures of a run | [`RunMetrics`] |
 //!
 //! ```
 //! use quorate::{catalogue::PROTOCOLS, compare::Comparison, scenario::Scenario};
@@ -25,47 +25,54 @@
 
 mod availability;
 mod chain;
-mod deeds;
 mod downtime;
-mod figures;
+mod metrics;
+mod request_outcomes;
 #[cfg(test)]
 mod tests;
 
 pub(crate) use availability::Availability;
-pub use deeds::{Bucket, Deed, Deeds};
 #[doc(hidden)]
 pub use downtime::Downtime;
-pub use figures::{Figures, HEADER_BYTES, WORD_BYTES, bytes};
+pub use metrics::{HEADER_BYTES, RunMetrics, WORD_BYTES, approx_message_bytes};
+pub use request_outcomes::{OutcomeCounts, RequestOutcome, RequestOutcomes};
 
 use crate::catalogue::Entry;
 use crate::model::Value;
 use crate::scenario::Scenario;
-use crate::sim::{Cluster, Progress};
-use crate::verdict::{Outcome, RunSummary};
+use crate::sim::{Progress, SimulatedRun};
+use crate::verdict::{RunOutcome, RunSummary};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ComparedProtocol as Row, OutcomeCounts as Bucket, RequestOutcome as Deed, RequestOutcomes as Deeds,
+    RunMetrics as Figures, approx_message_bytes as bytes,
+};
 
 /// Returns the values of acknowledged writes that were lost, because they are on no disk or the cluster continued
 /// without them.
 #[must_use]
-pub fn lost_values(run: &dyn Cluster) -> Vec<Value> {
+pub fn lost_values(run: &dyn SimulatedRun) -> Vec<Value> {
     RunSummary::of(run).lost_values()
 }
 
 /// A protocol in a comparison.
-pub struct Row {
+pub struct ComparedProtocol {
     /// The protocol's entry in the catalogue.
     pub entry: &'static Entry,
     /// The scenario, converted for this protocol.
     pub scenario: Scenario,
     /// The run's metrics, or `None` until the run has finished.
-    pub figures: Option<Figures>,
+    pub figures: Option<RunMetrics>,
 }
 
 /// A comparison of several protocols under the same conditions. They are run one after the other.
 pub struct Comparison {
-    rows: Vec<Row>,
+    rows: Vec<ComparedProtocol>,
     /// The outcome and the availability of each protocol whose run has finished, in the order of `rows`.
-    results: Vec<(Outcome, Availability)>,
-    run: Option<Box<dyn Cluster>>,
+    results: Vec<(RunOutcome, Availability)>,
+    current_run: Option<Box<dyn SimulatedRun>>,
 }
 
 impl Comparison {
@@ -73,8 +80,12 @@ impl Comparison {
     /// defaults.
     #[must_use]
     pub fn new(scenario: &Scenario, entries: &[&'static Entry]) -> Self {
-        let row = |entry: &&'static Entry| Row { entry, scenario: set_up(scenario, entry), figures: None };
-        Self { rows: entries.iter().map(row).collect(), results: Vec::new(), run: None }
+        let row = |entry: &&'static Entry| ComparedProtocol {
+            entry,
+            scenario: scenario_for_protocol(scenario, entry),
+            figures: None,
+        };
+        Self { rows: entries.iter().map(row).collect(), results: Vec::new(), current_run: None }
     }
 
     /// Does roughly the work of simulating `events` events. Returns whether there is more to do.
@@ -86,30 +97,30 @@ impl Comparison {
     pub(crate) fn advance_with(
         &mut self,
         events: u32,
-        on_finish: &mut dyn FnMut(&Scenario, &dyn Cluster),
+        on_finish: &mut dyn FnMut(&Scenario, &dyn SimulatedRun),
     ) -> bool {
         let Some(row) = self.rows.iter_mut().find(|row| row.figures.is_none()) else { return false };
-        let run = self.run.get_or_insert_with(|| row.scenario.run());
+        let run = self.current_run.get_or_insert_with(|| row.scenario.run());
         if run.advance(events) != Progress::Running {
-            row.figures = Some(Figures::of(&**run));
+            row.figures = Some(RunMetrics::of(&**run));
             let summary = RunSummary::of(&**run);
-            self.results.push((summary.verdict.outcome(), Availability::of(&summary)));
+            self.results.push((summary.verdict.outcome(), Availability::from_summary(&summary)));
             on_finish(&row.scenario, &**run);
-            self.run = None;
+            self.current_run = None;
         }
         self.rows.iter().any(|row| row.figures.is_none())
     }
 
     /// The protocols, in the order in which they were given.
     #[must_use]
-    pub fn rows(&self) -> &[Row] {
+    pub fn rows(&self) -> &[ComparedProtocol] {
         &self.rows
     }
 
     /// Returns the ID, metrics, outcome and availability of each protocol whose run has finished.
-    pub(crate) fn finished(
+    pub(crate) fn finished_rows(
         &self,
-    ) -> impl Iterator<Item = (&'static str, &Figures, Outcome, &Availability)> + Clone {
+    ) -> impl Iterator<Item = (&'static str, &RunMetrics, RunOutcome, &Availability)> + Clone {
         let rows = self.rows.iter().zip(&self.results);
         rows.filter_map(|(row, (outcome, availability))| {
             Some((row.entry.id, row.figures.as_ref()?, *outcome, availability))
@@ -118,21 +129,35 @@ impl Comparison {
 
     /// Returns the overall progress, from 0 to 1.
     #[must_use]
-    pub fn part(&self) -> f64 {
+    pub fn progress(&self) -> f64 {
         let done = self.rows.iter().filter(|row| row.figures.is_some()).count() as f64;
-        let now = self.run.as_ref().map_or(0.0, |run| run.computed().0 as f64 / run.end().0.max(1) as f64);
+        let now =
+            self.current_run.as_ref().map_or(0.0, |run| run.computed().0 as f64 / run.end().0.max(1) as f64);
         (done + now) / self.rows.len().max(1) as f64
     }
 }
 
 /// Converts the scenario for a protocol. If the scenario already uses that protocol, as its main one or in
 /// `beside`, the settings are kept.
-fn set_up(scenario: &Scenario, entry: &'static Entry) -> Scenario {
+fn scenario_for_protocol(scenario: &Scenario, entry: &'static Entry) -> Scenario {
     if scenario.entry == entry {
-        return scenario.alone();
+        return scenario.without_second_run();
     }
     match scenario.swapped() {
-        Some(other) if other.entry == entry => other.alone(),
-        Some(_) | None => scenario.under(entry),
+        Some(other) if other.entry == entry => other.without_second_run(),
+        Some(_) | None => scenario.with_protocol(entry),
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Comparison {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `progress`"]
+        pub fn part(&self) -> f64 {
+            self.progress()
+        }
     }
 }

@@ -15,7 +15,7 @@ fn steady(entry: &'static Entry) -> Scenario {
     Scenario { network, clients: vec![client], ..Scenario::plain(entry, 5) }
 }
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
     run
@@ -23,7 +23,7 @@ fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
 
 #[test]
 fn an_entry_is_committed_in_one_round_trip() {
-    let figures = Figures::of(&*finished(&steady(&PROTOCOLS[0])));
+    let figures = RunMetrics::of(&*finished(&steady(&PROTOCOLS[0])));
     // 2 ms from the client to the leader and back, 20 ms from the leader to a majority and back.
     assert_eq!((figures.in_a_row, figures.median_us, figures.p95_us), (Some(2), Some(22_000), Some(22_000)));
     assert_eq!((figures.refused, figures.stale, figures.lost, figures.unavailable_us), (0, 0, Some(0), 0));
@@ -35,7 +35,7 @@ fn an_entry_is_committed_in_one_round_trip() {
 fn every_message_between_nodes_counts_with_its_facts() {
     let scenario = steady(&PROTOCOLS[0]);
     let run = finished(&scenario);
-    let figures = Figures::of(&*run);
+    let figures = RunMetrics::of(&*run);
     let spec = scenario.spec();
     let sent: Vec<_> = run
         .trace()
@@ -62,7 +62,7 @@ fn every_message_between_nodes_counts_with_its_facts() {
 #[test]
 fn a_write_that_is_told_another_value_is_refused() {
     let paxos = PROTOCOLS.iter().find(|entry| entry.spec.id == "paxos").expect("registered");
-    let figures = Figures::of(&*finished(&steady(paxos)));
+    let figures = RunMetrics::of(&*finished(&steady(paxos)));
     assert_eq!(figures.answered, 1, "one value is decided, once");
     assert!(figures.refused > 5);
 }
@@ -80,14 +80,14 @@ fn a_wait_beyond_patience_is_refused_service_and_unavailable_time() {
     });
     scenario.faults = majority_down.to_vec();
     let run = finished(&scenario);
-    let figures = Figures::of(&*run);
+    let figures = RunMetrics::of(&*run);
     assert!(figures.refused > 4, "{figures:?}");
     assert!((1_000_000..1_500_000).contains(&figures.unavailable_us), "{figures:?}");
     assert_eq!(figures.lost, Some(0));
-    let deeds = Deeds::of(&*run);
+    let deeds = RequestOutcomes::of(&*run);
     let buckets = deeds.buckets(Span::ms(500), Time::ms(3_000));
     assert_eq!(buckets.len(), 6);
-    assert_eq!(buckets[0], Bucket::default(), "nobody asks");
+    assert_eq!(buckets[0], OutcomeCounts::default(), "nobody asks");
     assert!(buckets[2].answered > 3 && buckets[3].answered == 0, "{buckets:?}");
     assert_eq!(buckets.iter().map(|bucket| bucket.answered).sum::<u32>(), figures.answered);
     assert_eq!(deeds.until(Time::ms(3_000)).refused, figures.refused);
@@ -98,9 +98,9 @@ fn the_same_conditions_for_every_protocol() {
     let scenario = steady(&PROTOCOLS[0]);
     let all: Vec<_> = PROTOCOLS.iter().collect();
     let mut comparison = Comparison::new(&scenario, &all);
-    assert_eq!(comparison.part(), 0.0);
+    assert_eq!(comparison.progress(), 0.0);
     while comparison.advance(4_000) {}
-    assert_eq!(comparison.part(), 1.0);
+    assert_eq!(comparison.progress(), 1.0);
     for row in comparison.rows() {
         let figures = row.figures.as_ref().expect("it is done");
         assert_eq!(row.scenario.weights, scenario.weights);
@@ -131,7 +131,7 @@ fn a_client_beside_a_node_is_cut_off_with_it() {
     assert!(answered(0, 1_900, 2_200) > 0, "the majority's side goes on");
     assert_eq!(answered(1, 1_505, 2_200), 0, "the other side is cut off, and its client with it");
     assert!(answered(1, 2_200, 3_000) > 5, "it is served once they meet again");
-    let deeds = Deeds::of(&*run);
+    let deeds = RequestOutcomes::of(&*run);
     assert!(deeds.until(Time::ms(2_200)).refused > 0);
     assert_eq!(deeds.until(Time::ms(3_000)).stale, 0);
 }

@@ -13,9 +13,9 @@
 
 crate::model::translations!(crate::course);
 
-mod account;
+mod failure_text;
 #[cfg(feature = "cli")]
-mod ahead;
+mod parallel;
 mod phases;
 mod report;
 mod suite;
@@ -24,21 +24,25 @@ mod trial;
 
 pub use crate::diagnosis::replies::{wrong_refusal, wrong_reply};
 pub use crate::scenario::exercises::{EXERCISES, Exercise, exercise_of};
-pub use account::account;
+pub use failure_text::describe_violation;
 #[cfg(feature = "cli")]
-pub(crate) use ahead::parallel_test;
-pub use report::{Check, Failure, TestReport, is_failure};
+pub(crate) use parallel::parallel_test;
+pub use report::{TestCheck, TestFailure, TestReport, is_failure};
 pub use test::Test;
 
 use crate::model::Lang;
-use crate::scenario::exercises::named_in;
-use crate::scenario::{Refusal, Scenario, exercises};
+use crate::scenario::exercises::declared_exercise_id;
+use crate::scenario::{InputError, Scenario, exercises};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{TestCheck as Check, TestFailure as Failure};
 
 /// Returns a scenario that runs a script. If the script names an exercise, that exercise's scenario is used.
 ///
 /// # Errors
 /// If the source is too long.
-pub fn scenario_of(source: &str, lang: Lang) -> Result<Scenario, Refusal> {
+pub fn scenario_of(source: &str, lang: Lang) -> Result<Scenario, InputError> {
     match exercise_of(source) {
         Some(exercise) => exercise.skeleton(lang).with_script(source),
         None => Scenario::of_script(source),
@@ -48,13 +52,13 @@ pub fn scenario_of(source: &str, lang: Lang) -> Result<Scenario, Refusal> {
 /// Returns a scenario with a small working script, as a starting point for a new protocol.
 #[must_use]
 pub fn example(lang: Lang) -> Scenario {
-    exercises::EXAMPLE.skeleton(lang)
+    exercises::EXAMPLE_SCRIPT.skeleton(lang)
 }
 
 /// Runs the full test of an untrusted script. Returns `None` if the script hangs.
-pub(crate) fn whole_test(scenario: &Scenario) -> Option<TestReport> {
+pub(crate) fn run_isolated_test(scenario: &Scenario) -> Option<TestReport> {
     let scenario = scenario.clone();
-    crate::script::sandbox::isolated(move || {
+    crate::script::sandbox::run_isolated(move || {
         let mut test = Test::new(&scenario);
         while test.advance() {}
         test.report()

@@ -1,13 +1,13 @@
 //! The test of a script, in slices: its scenarios, a search, and the shrinking of a failure.
 
-use super::suite::{Requirement, Suite, with_jumps};
-use super::trial::{SLICE, STEPS_MAX, Trial, Verdict};
-use super::{Check, Failure, TestReport};
+use super::suite::{Suite, TestRequirement, with_clock_jumps};
+use super::trial::{STEPS_MAX, Trial, TrialVerdict, WORK_PER_SLICE};
+use super::{TestCheck, TestFailure, TestReport};
 use crate::model::{Span, Time, Violation};
-use crate::scenario::{INTERVENTIONS_MAX, Scenario, Words, words};
+use crate::scenario::{LocalizedText, MANUAL_ACTIONS_MAX, Scenario, words};
 use crate::script::sandbox;
-use crate::search::{Found, Schedules, Shrinker, postponed};
-use crate::sim::{Intervention, Progress, Which};
+use crate::search::{FailingSchedule, Schedules, Shrinker, with_events_delayed};
+use crate::sim::{ManualAction, MessageSelector, Progress};
 use std::sync::{Arc, OnceLock};
 
 /// The number of random schedules that are still tried after a failure, as they may show a shorter one.
@@ -33,13 +33,13 @@ pub struct Test {
     /// The number of schedules after which the search ends.
     limit: u32,
     /// The violation with the fewest events so far.
-    shortest: Option<Box<Found>>,
+    shortest: Option<Box<FailingSchedule>>,
     /// The number of simplifications of that run that are tried.
     tries: u32,
     /// The first failure that is no violation. A violation is shown rather than this.
-    unmet: Option<Failure>,
+    unmet: Option<TestFailure>,
     /// The first run with too many events. Any other failure is shown rather than this.
-    flood: Option<Failure>,
+    flood: Option<TestFailure>,
     /// The runs of the present check, once it has missed a deadline.
     retrial: Option<Retrial>,
     /// What is added to every seed.
@@ -51,7 +51,7 @@ pub struct Test {
 }
 
 struct Retrial {
-    first: Failure,
+    first: TestFailure,
     missed: u64,
     met: u64,
 }
@@ -63,7 +63,7 @@ enum Stage {
     Done,
 }
 
-fn search_name() -> Words {
+fn search_name() -> LocalizedText {
     words!("Search with random faults and timings")
 }
 
@@ -80,14 +80,14 @@ impl Test {
     #[must_use]
     pub fn sample(scenario: &Scenario, seed: u32, schedules: u32) -> Self {
         let mut report = TestReport::default();
-        let suite = Suite::of(scenario).unwrap_or_else(|why| {
+        let suite = Suite::for_scenario(scenario).unwrap_or_else(|why| {
             let named = Scenario { title: words!("The exercise name is valid"), ..scenario.clone() };
-            report.failure = Some(Failure::of_check(&named, why, Time(scenario.duration.0)));
+            report.failure = Some(TestFailure::from_check(&named, why, Time(scenario.duration.0)));
             Suite::default()
         });
         let names = suite.checks.iter().map(|check| check.scenario.title.clone()).chain([search_name()]);
-        report.checks = names.map(|name| Check { name, passed: None }).collect();
-        report.total = suite.directed.len() as u32 + suite.schedules.min(schedules);
+        report.checks = names.map(|name| TestCheck { name, passed: None }).collect();
+        report.total = suite.directed_schedules.len() as u32 + suite.random_schedule_count.min(schedules);
         let mut test = Self {
             limit: report.total,
             suite,
@@ -112,25 +112,26 @@ impl Test {
         if matches!(self.stage, Stage::Done) {
             return false;
         }
-        let (before, is_exhausted) = (sandbox::steps(), self.steps > STEPS_MAX);
+        let (before, is_exhausted) = (sandbox::interpreter_step_count(), self.steps > STEPS_MAX);
         if is_exhausted && let Some(found) = self.shortest.take() {
-            self.report.failure = Some(Failure::of_violation(&found.scenario, &found.violation));
+            self.report.failure = Some(TestFailure::from_violation(&found.scenario, &found.violation));
             self.stage = Stage::Done;
         }
         match &mut self.stage {
             Stage::Running(place, trial) => {
-                let verdict = if is_exhausted { Some(trial.exhausted()) } else { trial.advance() };
-                if let Some(Verdict::Violated(found)) = &verdict
+                let verdict = if is_exhausted { Some(trial.step_limit_verdict()) } else { trial.advance() };
+                if let Some(TrialVerdict::Violated(found)) = &verdict
                     && self.shortest.as_ref().is_none_or(|it| found.violation.event < it.violation.event)
                 {
-                    self.tries = TRIES_MAX.min((TRIED_BYTES_MAX / trial.bytes().max(1)) as u32);
+                    self.tries = TRIES_MAX.min((TRIED_BYTES_MAX / trial.bytes_sent().max(1)) as u32);
                 }
                 // The search has no use for a run that is longer than its shortest violation.
                 let shortest = self.shortest.as_ref().filter(|_| *place == self.suite.checks.len());
-                let is_useless = shortest.is_some_and(|found| trial.events() > found.violation.event)
+                let is_useless = shortest.is_some_and(|found| trial.event_count() > found.violation.event)
                     || self.flood.is_some()
-                        && u64::from(trial.events()) > EVENTS_AFTER_FLOOD + EVENTS_PER_MS * trial.ms();
-                let verdict = verdict.or(is_useless.then_some(Verdict::Abandoned));
+                        && u64::from(trial.event_count())
+                            > EVENTS_AFTER_FLOOD + EVENTS_PER_MS * trial.simulated_ms();
+                let verdict = verdict.or(is_useless.then_some(TrialVerdict::Abandoned));
                 if let (place, Some(verdict)) = (*place, verdict) {
                     self.stage = match self.over_seeds(place, verdict) {
                         Some(verdict) => {
@@ -142,18 +143,20 @@ impl Test {
                 }
             }
             Stage::Shrinking(shrinker) => {
-                if shrinker.advance(SLICE) || shrinker.tries() > self.tries {
+                if shrinker.advance(WORK_PER_SLICE) || shrinker.tries() > self.tries {
                     let found = self.shortest.take();
                     self.report.failure = match shrinker.shrunk() {
                         Some(small) => Some(with_lead_in(&small.scenario, &small.violation)),
-                        None => found.map(|found| Failure::of_violation(&found.scenario, &found.violation)),
+                        None => {
+                            found.map(|found| TestFailure::from_violation(&found.scenario, &found.violation))
+                        }
                     };
                     self.stage = Stage::Done;
                 }
             }
             Stage::Done => {}
         }
-        self.steps += sandbox::steps() - before;
+        self.steps += sandbox::interpreter_step_count() - before;
         let is_done = matches!(self.stage, Stage::Done);
         if let Some(failure) = self.report.failure.as_mut().filter(|_| is_done && !is_exhausted) {
             failure.diagnose();
@@ -169,59 +172,64 @@ impl Test {
 
     /// The stage that runs a check, with a seed that it has not had yet; `None` after the last check.
     fn check(&self, place: usize) -> Option<Stage> {
-        let mut check: Requirement = self.suite.checks.get(place)?.clone();
+        let mut check: TestRequirement = self.suite.checks.get(place)?.clone();
         let runs = self.retrial.as_ref().map_or(0, |retrial| retrial.missed + retrial.met);
         check.scenario.seed = check.scenario.seed.wrapping_add(self.seed + runs);
         Some(Stage::Running(place, Box::new(Trial::new(check, self.suite.is_exercise))))
     }
 
     /// The verdict of a check after one more of its runs; `None` if it needs another.
-    fn over_seeds(&mut self, place: usize, verdict: Verdict) -> Option<Verdict> {
+    fn over_seeds(&mut self, place: usize, verdict: TrialVerdict) -> Option<TrialVerdict> {
         let retrial = match (self.retrial.take(), verdict) {
-            (None, Verdict::Late(first)) if place < self.suite.checks.len() => {
+            (None, TrialVerdict::MissedDeadline(first)) if place < self.suite.checks.len() => {
                 Retrial { first, missed: 1, met: 0 }
             }
-            (Some(retrial), Verdict::Late(_)) => Retrial { missed: retrial.missed + 1, ..retrial },
-            (Some(retrial), Verdict::Passed) => Retrial { met: retrial.met + 1, ..retrial },
+            (Some(retrial), TrialVerdict::MissedDeadline(_)) => {
+                Retrial { missed: retrial.missed + 1, ..retrial }
+            }
+            (Some(retrial), TrialVerdict::Passed) => Retrial { met: retrial.met + 1, ..retrial },
             (_, verdict) => return Some(verdict),
         };
         if retrial.missed == RUNS_TO_DECIDE {
-            return Some(Verdict::Late(retrial.first));
+            return Some(TrialVerdict::MissedDeadline(retrial.first));
         }
         self.retrial = Some(retrial).filter(|retrial| retrial.met < RUNS_TO_DECIDE);
-        self.retrial.is_none().then_some(Verdict::Passed)
+        self.retrial.is_none().then_some(TrialVerdict::Passed)
     }
 
-    fn note(&mut self, place: usize, verdict: Verdict) {
+    fn note(&mut self, place: usize, verdict: TrialVerdict) {
         let is_search = place == self.suite.checks.len();
         self.report.tried += u32::from(is_search);
         let TestReport { checks, tried, total, failure: shown, .. } = &mut self.report;
         match verdict {
-            Verdict::Abandoned if !is_search => return,
-            Verdict::Passed | Verdict::Abandoned => {
+            TrialVerdict::Abandoned if !is_search => return,
+            TrialVerdict::Passed | TrialVerdict::Abandoned => {
                 if !is_search || tried == total {
                     checks[place].passed.get_or_insert(true);
                 }
                 return;
             }
-            Verdict::Violated(found) => {
+            TrialVerdict::Violated(found) => {
                 self.shortest =
                     self.shortest.take().into_iter().chain([found]).min_by_key(|it| it.violation.event);
             }
-            Verdict::Unmet(failure) | Verdict::Late(failure) => _ = self.unmet.get_or_insert(failure),
-            Verdict::Flooded(failure) => _ = self.flood.get_or_insert(failure),
-            Verdict::Fatal(failure) if failure.is_undecided => {
+            TrialVerdict::RequirementUnmet(failure) | TrialVerdict::MissedDeadline(failure) => {
+                _ = self.unmet.get_or_insert(failure)
+            }
+            TrialVerdict::TooManyEvents(failure) => _ = self.flood.get_or_insert(failure),
+            TrialVerdict::Fatal(failure) if failure.is_undecided => {
                 // What has failed before the clock's stop is decided.
                 let violated =
-                    self.shortest.take().map(|it| Failure::of_violation(&it.scenario, &it.violation));
+                    self.shortest.take().map(|it| TestFailure::from_violation(&it.scenario, &it.violation));
                 *shown = violated.or(self.unmet.take()).or(self.flood.take()).or(Some(failure));
                 return;
             }
-            Verdict::Fatal(failure) => *shown = Some(failure),
+            TrialVerdict::Fatal(failure) => *shown = Some(failure),
         }
         checks[place].passed = Some(false);
         self.passed_ahead = Arc::default();
-        self.limit = self.limit.min((*tried).max(self.suite.directed.len() as u32) + SCHEDULES_AFTER);
+        self.limit =
+            self.limit.min((*tried).max(self.suite.directed_schedules.len() as u32) + SCHEDULES_AFTER);
     }
 
     fn stage_after(&mut self, place: usize) -> Stage {
@@ -236,7 +244,7 @@ impl Test {
             && self.steps + steps < STEPS_MAX / 2
         {
             self.steps += steps;
-            self.note(self.suite.checks.len(), Verdict::Passed);
+            self.note(self.suite.checks.len(), TrialVerdict::Passed);
         }
         if self.report.tried < self.limit {
             let trial = self.search_trial(self.report.tried as usize);
@@ -253,41 +261,44 @@ impl Test {
         Trial::new(self.schedule(index), self.suite.is_exercise)
     }
 
-    fn schedule(&mut self, index: usize) -> Requirement {
-        let Suite { directed, around, .. } = &self.suite;
-        let Some(tried) = index.checked_sub(directed.len()) else {
-            let mut next = directed[index].clone();
+    fn schedule(&mut self, index: usize) -> TestRequirement {
+        let Suite { directed_schedules, base_scenarios, .. } = &self.suite;
+        let Some(tried) = index.checked_sub(directed_schedules.len()) else {
+            let mut next = directed_schedules[index].clone();
             next.scenario.title = search_name();
             next.scenario.seed += self.seed;
             return next;
         };
-        let missing = around.iter().zip(self.seed..).take(tried + 1).skip(self.schedules.len());
+        let missing = base_scenarios.iter().zip(self.seed..).take(tried + 1).skip(self.schedules.len());
         self.schedules.extend(missing.map(|(scenario, seed)| Schedules::new(scenario, seed)));
-        let schedule = self.schedules[tried % around.len()].brief((tried / around.len()) as u64);
+        let schedule = self.schedules[tried % base_scenarios.len()]
+            .nth_short_schedule((tried / base_scenarios.len()) as u64);
         let has_jumps = self.suite.reads_clock && !tried.is_multiple_of(3);
-        let schedule = if has_jumps { with_jumps(schedule) } else { schedule };
+        let schedule = if has_jumps { with_clock_jumps(schedule) } else { schedule };
         Scenario { title: search_name(), ..schedule }.into()
     }
 }
 
 /// The failure of a shrunk run. Its first picture would already show what was moved to 0 ms, so all begins a little
 /// later, if the violation stays.
-fn with_lead_in(run: &Scenario, violation: &Violation) -> Failure {
+fn with_lead_in(run: &Scenario, violation: &Violation) -> TestFailure {
     let fails = |run: Scenario| {
         Trial::new(run.into(), false)
-            .violation()
+            .run_to_violation()
             .filter(|found| found.violation.property == violation.property)
     };
-    match fails(postponed(run, Span::ms(10))).map(|later| fails(undisturbed(&later)).unwrap_or(later)) {
-        Some(found) => Failure::of_violation(&found.scenario, &found.violation),
-        None => Failure::of_violation(run, violation),
+    match fails(with_events_delayed(run, Span::ms(10)))
+        .map(|later| fails(undisturbed(&later)).unwrap_or(later))
+    {
+        Some(found) => TestFailure::from_violation(&found.scenario, &found.violation),
+        None => TestFailure::from_violation(run, violation),
     }
 }
 
 /// Delays the messages that change a culprit's role within a ms of the violation, so that the last picture still shows it.
-fn undisturbed(Found { scenario, violation, .. }: &Found) -> Scenario {
+fn undisturbed(FailingSchedule { scenario, violation, .. }: &FailingSchedule) -> Scenario {
     let (mut run, mut scenario, by) = (scenario.run(), scenario.clone(), Span::ms(1));
-    while run.advance(SLICE) == Progress::Running && run.computed() <= violation.at + by {}
+    while run.advance(WORK_PER_SLICE) == Progress::Running && run.computed() <= violation.at + by {}
     let trace = run.trace();
     for event in (violation.event + 1..=trace.events_until(violation.at + by)).map(|event| trace.event(event))
     {
@@ -296,10 +307,10 @@ fn undisturbed(Found { scenario, violation, .. }: &Found) -> Scenario {
         {
             scenario
                 .interventions
-                .push(Intervention::Delay { message: Which::Named(name), by: Span(2 * by.0) });
+                .push(ManualAction::Delay { message: MessageSelector::Named(name), by: Span(2 * by.0) });
         }
     }
-    scenario.interventions.truncate(INTERVENTIONS_MAX);
+    scenario.interventions.truncate(MANUAL_ACTIONS_MAX);
     scenario
 }
 
@@ -318,8 +329,8 @@ mod tests {
             while test.report.checks[0].passed.is_none() {
                 assert!(test.advance(), "{:?}", test.report);
             }
-            let stop = Failure::of_check(&scenario, Words::default(), Time(0));
-            test.note(1, Verdict::Fatal(Failure { is_undecided: true, ..stop }));
+            let stop = TestFailure::from_check(&scenario, LocalizedText::default(), Time(0));
+            test.note(1, TrialVerdict::Fatal(TestFailure { is_undecided: true, ..stop }));
             let TestReport { checks, failure, .. } = test.report();
             assert_eq!((checks[0].passed, checks[1].passed), (Some(false), None));
             let failure = failure.expect("a failure");

@@ -1,161 +1,169 @@
 //! Runs a student's script in one test scenario and decides whether it passes.
 
-use super::suite::{Ending, Requirement};
-use super::{Failure, account, wrong_refusal, wrong_reply};
+use super::suite::{EndCondition, TestRequirement};
+use super::{TestFailure, failure_text, wrong_refusal, wrong_reply};
 use crate::model::Time;
-use crate::scenario::{Census, Kept, What, words};
-use crate::search::Found;
-use crate::sim::{Cluster, Kind, Progress};
+use crate::scenario::{ClaimResult, EventPattern, OccurrenceIndex, words};
+use crate::search::FailingSchedule;
+use crate::sim::{Progress, RecordKind, SimulatedRun};
 
-/// The amount of simulation work to do before yielding to the caller, in the unit of [`Cluster::advance`].
-pub(super) const SLICE: u32 = 1_024;
+/// The amount of simulation work to do before yielding to the caller, in the unit of [`SimulatedRun::advance`].
+pub(super) const WORK_PER_SLICE: u32 = 1_024;
 /// The maximum number of events in one run of an exercise.
 const EVENTS_MAX: u32 = 20_000;
 /// The number of piled-up client writes that a student's solution must handle without exceeding the resource limits.
-const BACKLOG_REQUIRED: u32 = 36;
-/// The maximum number of bytes that nodes may send in a run whose backlog exceeds `BACKLOG_REQUIRED`.
+const REQUIRED_WRITE_BACKLOG: u32 = 36;
+/// The maximum number of bytes that nodes may send in a run whose backlog exceeds `REQUIRED_WRITE_BACKLOG`.
 const BACKLOG_BYTES_MAX: u64 = 32 << 20;
 /// The maximum number of interpreter steps that a script may execute over all runs of a test.
 pub(super) const STEPS_MAX: u64 = 1_000_000_000;
 
-pub(super) enum Verdict {
+pub(super) enum TrialVerdict {
     Passed,
-    Violated(Box<Found>),
+    Violated(Box<FailingSchedule>),
     /// No property is violated, but another requirement is not met.
-    Unmet(Failure),
+    RequirementUnmet(TestFailure),
     /// An exercise's deadline was missed. The run might pass with another seed.
-    Late(Failure),
+    MissedDeadline(TestFailure),
     /// The run has too many events. That is often a symptom of a mistake that another run shows better.
-    Flooded(Failure),
+    TooManyEvents(TestFailure),
     /// The run was stopped before it could pass or fail.
     Abandoned,
     /// A node's script was stopped. This ends the test, because each further run could take as long as the limits
     /// allow.
-    Fatal(Failure),
+    Fatal(TestFailure),
 }
 
 pub(super) struct Trial {
-    required: Requirement,
-    run: Box<dyn Cluster>,
+    requirement: TestRequirement,
+    run: Box<dyn SimulatedRun>,
     is_exercise: bool,
 }
 
 impl Trial {
-    pub fn new(required: Requirement, is_exercise: bool) -> Self {
-        Self { run: required.scenario.run(), required, is_exercise }
+    pub fn new(requirement: TestRequirement, is_exercise: bool) -> Self {
+        Self { run: requirement.scenario.run(), requirement, is_exercise }
     }
 
-    pub fn events(&self) -> u32 {
+    pub fn event_count(&self) -> u32 {
         self.run.trace().events()
     }
 
     /// Returns the simulated time so far.
-    pub fn ms(&self) -> u64 {
+    pub fn simulated_ms(&self) -> u64 {
         self.run.computed().0 / 1_000
     }
 
     /// Returns the total size of the messages sent so far.
-    pub fn bytes(&self) -> u64 {
+    pub fn bytes_sent(&self) -> u64 {
         self.run.trace().bulk()
     }
 
     /// Simulates the next part of the test run. Returns the verdict, or `None` if more work is needed.
-    pub fn advance(&mut self) -> Option<Verdict> {
+    pub fn advance(&mut self) -> Option<TrialVerdict> {
         let seen = self.run.trace().records().len();
-        let progress = self.run.advance(SLICE);
-        let may_exceed_limits = self.required.backlog > Some(BACKLOG_REQUIRED);
+        let progress = self.run.advance(WORK_PER_SLICE);
+        let may_exceed_limits = self.requirement.write_backlog > Some(REQUIRED_WRITE_BACKLOG);
         if let Some(violation) = self.run.violations().first().cloned() {
             if crate::script::defect(&*self.run).is_some_and(|(_, defect)| *defect == violation) {
                 if may_exceed_limits && crate::script::exceeds_limit(&violation.witness) {
-                    return Some(Verdict::Abandoned);
+                    return Some(TrialVerdict::Abandoned);
                 }
-                return Some(Verdict::Fatal(Failure::of_violation(&self.required.scenario, &violation)));
+                return Some(TrialVerdict::Fatal(TestFailure::from_violation(
+                    &self.requirement.scenario,
+                    &violation,
+                )));
             }
-            return Some(Verdict::Violated(Box::new(Found {
+            return Some(TrialVerdict::Violated(Box::new(FailingSchedule {
                 schedule: 0,
-                scenario: self.required.scenario.clone(),
+                scenario: self.requirement.scenario.clone(),
                 violation,
             })));
         }
-        if let Some(phases) = self.required.phases.as_mut().filter(|phases| phases.is_waiting()) {
-            let event = phases.event(&*self.run, seen);
+        if let Some(phases) = self.requirement.phases.as_mut().filter(|phases| phases.has_pending_phases()) {
+            let event = phases.find_end_event(&*self.run, seen);
             if event.is_some() || progress == Progress::Done && phases.has_claims() {
-                phases.end(event);
-                self.required.rebuild();
-                self.run = self.required.scenario.run();
+                phases.end_phase(event);
+                self.requirement.rebuild_scenario();
+                self.run = self.requirement.scenario.run();
                 return None;
             }
         }
         if progress == Progress::Done {
-            return Some(self.judge());
+            return Some(self.final_verdict());
         }
-        let is_flooded = progress == Progress::TooLong || self.is_exercise && self.events() > EVENTS_MAX;
-        if may_exceed_limits && (is_flooded || self.bytes() > BACKLOG_BYTES_MAX) {
-            return Some(Verdict::Abandoned);
+        let is_flooded = progress == Progress::TooLong || self.is_exercise && self.event_count() > EVENTS_MAX;
+        if may_exceed_limits && (is_flooded || self.bytes_sent() > BACKLOG_BYTES_MAX) {
+            return Some(TrialVerdict::Abandoned);
         }
-        is_flooded.then(|| Verdict::Flooded(self.flood()))
+        is_flooded.then(|| TrialVerdict::TooManyEvents(self.too_many_events_failure()))
     }
 
     /// Simulates the whole run and returns its violation, if any.
-    pub fn violation(mut self) -> Option<Box<Found>> {
+    pub fn run_to_violation(mut self) -> Option<Box<FailingSchedule>> {
         let verdict = std::iter::repeat_with(|| self.advance()).flatten().next()?;
-        if let Verdict::Violated(found) = verdict { Some(found) } else { None }
+        if let TrialVerdict::Violated(found) = verdict { Some(found) } else { None }
     }
 
     /// Simulates the whole test run. Returns the number of interpreter steps that the script executed, or `None` if
     /// the run does not pass.
     #[cfg(feature = "cli")]
-    pub fn steps_to_pass(mut self) -> Option<u64> {
-        let before = crate::script::sandbox::steps();
+    pub fn interpreter_steps_if_passed(mut self) -> Option<u64> {
+        let before = crate::script::sandbox::interpreter_step_count();
         let verdict = std::iter::repeat_with(|| self.advance()).flatten().next()?;
-        matches!(verdict, Verdict::Passed).then(|| crate::script::sandbox::steps() - before)
+        matches!(verdict, TrialVerdict::Passed)
+            .then(|| crate::script::sandbox::interpreter_step_count() - before)
     }
 
     /// Returns the verdict for a run that finished without a violation.
-    fn judge(&mut self) -> Verdict {
-        match self.required.ends_with {
-            Some(Ending::OneLeader) => {
-                if let late @ Verdict::Late(_) = self.count_leaders() {
+    fn final_verdict(&mut self) -> TrialVerdict {
+        match self.requirement.end_condition {
+            Some(EndCondition::OneLeader) => {
+                if let late @ TrialVerdict::MissedDeadline(_) = self.check_single_leader() {
                     return late;
                 }
                 // The other claims, and the text, are about the election.
-                let scenario = &mut self.required.scenario;
-                scenario.claims.retain(|claim| matches!(claim.what, What::Answered { .. }));
+                let scenario = &mut self.requirement.scenario;
+                scenario.claims.retain(|claim| matches!(claim.what, EventPattern::Answered { .. }));
                 scenario.text = words!("A connected quorum that has a leader must serve clients.");
-                return self.false_claim().unwrap_or(Verdict::Passed);
+                return self.check_claims().unwrap_or(TrialVerdict::Passed);
             }
-            Some(Ending::AllCommitted) => self.claim_all_commits(),
+            Some(EndCondition::AllCommitted) => self.require_all_entries_committed(),
             None => {}
         }
-        if let Some((why, at)) = wrong_reply(&self.required.scenario, &*self.run) {
-            return Verdict::Unmet(Failure::of_check(&self.required.scenario, why, at));
+        if let Some((why, at)) = wrong_reply(&self.requirement.scenario, &*self.run) {
+            return TrialVerdict::RequirementUnmet(TestFailure::from_check(
+                &self.requirement.scenario,
+                why,
+                at,
+            ));
         }
-        self.refusal().or_else(|| self.false_claim()).unwrap_or(Verdict::Passed)
+        self.check_rejections().or_else(|| self.check_claims()).unwrap_or(TrialVerdict::Passed)
     }
 
     /// Raises the claimed number of commits to the highest commit index at the time of the last reply.
-    fn claim_all_commits(&mut self) {
+    fn require_all_entries_committed(&mut self) {
         let replied = self.run.history().operations().iter().filter_map(|it| Some(it.returned?.0)).max();
-        let commits = self.run.trace().of_kind(Kind::Decide).filter(|(_, it)| Some(it.at()) <= replied);
+        let commits = self.run.trace().of_kind(RecordKind::Decide).filter(|(_, it)| Some(it.at()) <= replied);
         let highest = commits.filter_map(|(_, it)| it.decides()).map(|(slot, _)| slot.0).max().unwrap_or(0);
-        for claim in &mut self.required.scenario.claims {
-            if matches!(claim.what, What::Decided { .. }) {
+        for claim in &mut self.requirement.scenario.claims {
+            if matches!(claim.what, EventPattern::Decided { .. }) {
                 claim.at_least = claim.at_least.max(highest);
             }
         }
     }
 
     /// Returns the verdict for a script that used up the whole test's step budget during this run.
-    pub fn exhausted(&self) -> Verdict {
+    pub fn step_limit_verdict(&self) -> TrialVerdict {
         let why = words!(
             "The test was stopped after {millions} million steps because the code does too much work. Look \
              for a long loop that runs often.",
             millions = STEPS_MAX / 1_000_000
         );
-        Verdict::Fatal(Failure::of_check(&self.required.scenario, why, self.run.computed()))
+        TrialVerdict::Fatal(TestFailure::from_check(&self.requirement.scenario, why, self.run.computed()))
     }
 
-    fn flood(&self) -> Failure {
+    fn too_many_events_failure(&self) -> TestFailure {
         let (events, at) = (self.run.trace().events(), self.run.computed());
         let ms = at.0 / 1_000;
         let why = words!(
@@ -163,14 +171,14 @@ impl Trial {
             events,
             ms
         );
-        Failure::of_check(&self.required.scenario, why, at)
+        TestFailure::from_check(&self.requirement.scenario, why, at)
     }
 
-    fn count_leaders(&self) -> Verdict {
+    fn check_single_leader(&self) -> TrialVerdict {
         let run = &*self.run;
         // A script may give its leader any role name, so this asks the nodes.
         if self
-            .required
+            .requirement
             .scenario
             .nodes()
             .filter_map(|node| run.inspect_last(node))
@@ -178,44 +186,54 @@ impl Trial {
             .count()
             == 1
         {
-            return Verdict::Passed;
+            return TrialVerdict::Passed;
         }
-        let why = account::joined(&[self.required.scenario.text.clone(), account::roles(run)]);
-        Verdict::Late(Failure::of_check(&self.required.scenario, why, run.end()))
+        let why = failure_text::join_sentences(&[
+            self.requirement.scenario.text.clone(),
+            failure_text::describe_roles(run),
+        ]);
+        TrialVerdict::MissedDeadline(TestFailure::from_check(&self.requirement.scenario, why, run.end()))
     }
 
-    fn refusal(&self) -> Option<Verdict> {
-        let (why, at) = wrong_refusal(&self.required.scenario, &*self.run).filter(|_| self.is_exercise)?;
+    fn check_rejections(&self) -> Option<TrialVerdict> {
+        let (why, at) = wrong_refusal(&self.requirement.scenario, &*self.run).filter(|_| self.is_exercise)?;
         // The failing scenario is truncated here, but must still claim that replies are required.
-        let mut scenario = self.required.scenario.clone();
-        let claim = scenario.claims.iter_mut().find(|claim| matches!(claim.what, What::Answered { .. }))?;
+        let mut scenario = self.requirement.scenario.clone();
+        let claim =
+            scenario.claims.iter_mut().find(|claim| matches!(claim.what, EventPattern::Answered { .. }))?;
         claim.from = claim.from.min(at);
-        Some(Verdict::Unmet(Failure::of_check(&scenario, why, at)))
+        Some(TrialVerdict::RequirementUnmet(TestFailure::from_check(&scenario, why, at)))
     }
 
     /// Returns the verdict for the first claim that fails. The failing scenario ends as soon as the claim is
     /// certain to be false.
-    fn false_claim(&self) -> Option<Verdict> {
-        let (run, claims) = (&*self.run, &self.required.scenario.claims);
-        let census = Census::of(claims, run);
+    fn check_claims(&self) -> Option<TrialVerdict> {
+        let (run, claims) = (&*self.run, &self.requirement.scenario.claims);
+        let census = OccurrenceIndex::of(claims, run);
         let claim = claims.iter().find(|claim| !claim.is_true(&census, run))?;
-        let Kept { text, reason, .. } = claim.check_by(&census, run);
+        let ClaimResult { text, reason, .. } = claim.check_by(&census, run);
         let exceeded = claim.exceeded(&census, run).and_then(|event| run.trace().event(event).last());
         let at = exceeded.map(|record| record.at()).or(claim.by).unwrap_or(run.end());
-        let failure = |why| Failure::of_check(&self.required.scenario, why, at);
+        let failure = |why| TestFailure::from_check(&self.requirement.scenario, why, at);
         if !self.is_exercise {
-            return Some(Verdict::Unmet(failure(words!(
+            return Some(TrialVerdict::RequirementUnmet(failure(words!(
                 "This claim failed: {text} In this run, {reason}.",
                 text,
                 reason
             ))));
         }
-        let seen = exceeded
-            .map_or_else(|| account::shortfall(claim, run), |record| account::excess(record.node, at));
-        let failure = failure(account::joined(&[self.required.scenario.text.clone(), seen]));
+        let seen = exceeded.map_or_else(
+            || failure_text::describe_unmet_claim(claim, run),
+            |record| failure_text::describe_forbidden_event(record.node, at),
+        );
+        let failure = failure(failure_text::join_sentences(&[self.requirement.scenario.text.clone(), seen]));
         // A forbidden event is a failure regardless of the seed.
         let is_deadline = exceeded.is_none() || claim.from > Time(0);
-        Some(if is_deadline { Verdict::Late(failure) } else { Verdict::Unmet(failure) })
+        Some(if is_deadline {
+            TrialVerdict::MissedDeadline(failure)
+        } else {
+            TrialVerdict::RequirementUnmet(failure)
+        })
     }
 }
 
@@ -227,10 +245,12 @@ mod tests {
 
     #[test]
     fn the_run_of_a_refusal_fails_alike_although_it_ends_before_answers_are_due() {
-        let refusal = |document: &str| {
+        let error = |document: &str| {
             let mut trial = Trial::new(from_json(document).expect("a scenario").into(), true);
             let verdict = std::iter::repeat_with(|| trial.advance()).flatten().next();
-            let Some(Verdict::Unmet(failure)) = verdict else { panic!("no refusal in {document}") };
+            let Some(TrialVerdict::RequirementUnmet(failure)) = verdict else {
+                panic!("no refusal in {document}")
+            };
             failure
         };
         let document = json!({
@@ -239,8 +259,8 @@ mod tests {
             "by_hand": [{"propose": "S1", "write": {"value": "a"}, "at": 10}],
             "claims": [{"answered": "anyone", "from": 500, "by": 800}],
         });
-        let first = refusal(&document.to_string());
+        let first = error(&document.to_string());
         assert!(first.sentence.en.starts_with("S1 rejected a request to write"), "{first:?}");
-        assert_eq!(refusal(&first.document).sentence, first.sentence);
+        assert_eq!(error(&first.document).sentence, first.sentence);
     }
 }

@@ -3,16 +3,16 @@
 use super::finding::{Finding, entry, ms, short};
 use super::history::History;
 use super::misstatements;
-use crate::model::{Arg, Command, Index, Literals, Log, NodeSet, Op, Outcome, RequestId, Value};
-use crate::scenario::{Words, words};
-use crate::script::replay::{Input, Probe, Reply, Step};
+use crate::model::{Arg, Command, Index, KeyValueLiterals, Log, NodeSet, Op, Outcome, RequestId, Value};
+use crate::scenario::{LocalizedText, words};
+use crate::script::replay::{HandlerCall, HandlerInput, LineProbe, ScriptReply};
 
-fn describe_operation(op: Op) -> Words {
-    Words::each(|lang| op.task(Literals::NONE, lang))
+fn describe_operation(op: Op) -> LocalizedText {
+    LocalizedText::each(|lang| op.verb_phrase(KeyValueLiterals::NONE, lang))
 }
 
-const fn request(step: &Step) -> Option<Command> {
-    if let Input::Request(command) = step.input { Some(command) } else { None }
+const fn request(step: &HandlerCall) -> Option<Command> {
+    if let HandlerInput::Request(command) = step.input { Some(command) } else { None }
 }
 
 const fn is_read(op: Op) -> bool {
@@ -22,8 +22,8 @@ const fn is_read(op: Op) -> bool {
 /// Returns each client reply that a step sends, with the request and the step that received the request.
 fn replies<'a>(
     history: &History<'a>,
-    step: &'a Step,
-) -> impl Iterator<Item = (&'a Reply, Command, &'a Step)> {
+    step: &'a HandlerCall,
+) -> impl Iterator<Item = (&'a ScriptReply, Command, &'a HandlerCall)> {
     step.replies.iter().filter_map(move |reply| {
         let mut steps = std::iter::once(step).chain(history.node_steps_before(step));
         steps.find_map(|it| Some((reply, request(it).filter(|it| it.request == reply.request)?, it)))
@@ -31,7 +31,7 @@ fn replies<'a>(
 }
 
 /// The index at which a step appends its request to the log.
-fn appended_index(arrival: &Step) -> Option<Index> {
+fn appended_index(arrival: &HandlerCall) -> Option<Index> {
     let (op, log) = (request(arrival)?.op, &arrival.after.log);
     (arrival.before.log.last_index() + 1)
         .through(log.last_index())
@@ -39,7 +39,7 @@ fn appended_index(arrival: &Step) -> Option<Index> {
 }
 
 /// Whether the entry that was appended at `arrival` is committed after a step.
-fn is_committed(arrival: &Step, index: Index, step: &Step) -> bool {
+fn is_committed(arrival: &HandlerCall, index: Index, step: &HandlerCall) -> bool {
     step.after.commit >= index && step.after.log.get(index) == arrival.after.log.get(index)
 }
 
@@ -53,7 +53,7 @@ fn violating_request(history: &History<'_>) -> Option<RequestId> {
 }
 
 /// The nodes that have responded, in the leader's term, to a message that it sent after a read arrived.
-fn confirmations<'a>(history: &History<'a>, arrival: &'a Step, step: &'a Step) -> NodeSet {
+fn confirmations<'a>(history: &History<'a>, arrival: &'a HandlerCall, step: &'a HandlerCall) -> NodeSet {
     history.peers_heard_from(arrival, step, |it, peer| {
         peer.after.term == step.after.term
             && history.original_request(it).map_or(peer, |(_, own)| own).index >= arrival.index
@@ -61,7 +61,7 @@ fn confirmations<'a>(history: &History<'a>, arrival: &'a Step, step: &'a Step) -
 }
 
 /// Returns whether the node has committed an entry of its current term.
-fn has_own_commit(step: &Step) -> bool {
+fn has_own_commit(step: &HandlerCall) -> bool {
     step.after.log.term(step.after.commit).is_some_and(|term| term.0 == step.after.term)
 }
 
@@ -77,7 +77,7 @@ fn is_applied_twice(history: &History<'_>, op: Op) -> bool {
 
 /// Detects a reply to a request whose log entry is not committed, or a redirect of a write that is already in the
 /// log.
-pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     if history.violation.is_some() && violating_request(history).is_none() {
         return None;
     }
@@ -125,7 +125,7 @@ pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a Step) -> Option<F
 }
 
 /// Detects a read that is served without a log entry and without the leadership checks of Raft, §8.
-pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (reply, _, arrival) = replies(history, step).find(|(reply, _, arrival)| {
         let is_meant = history.violation.is_none() || violating_request(history) == Some(reply.request);
         is_meant
@@ -134,8 +134,8 @@ pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a Step) -> Option<F
             && arrival.before.log == arrival.after.log
     })?;
     let (node, term, nodes) = (step.node, step.after.term, confirmations(history, arrival, step));
-    let finding = if !step.after.leads {
-        if arrival.index != step.index && !arrival.after.leads {
+    let finding = if !step.after.is_leader {
+        if arrival.index != step.index && !arrival.after.is_leader {
             // The node may have asked the leader.
             return None;
         }
@@ -160,13 +160,13 @@ pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a Step) -> Option<F
         let old_term = || {
             let late = history
                 .node_steps_before(step)
-                .take_while(|it| it.after.leads)
+                .take_while(|it| it.after.is_leader)
                 .find(|it| history.original_request(it).is_some_and(|(_, own)| own.after.term < term))?;
             history.describe_invalid_response(late, late)
         };
         let suspect = std::iter::once(step)
             .chain(history.node_steps_before(step))
-            .take_while(|it| it.after.leads)
+            .take_while(|it| it.after.is_leader)
             .filter(|it| history.sender(it).is_some_and(|peer| !nodes.contains(peer.node)))
             .find_map(|it| misstatements::misleading_confirmation(history, it));
         let finding = Finding::new(step, fact, rule)
@@ -198,7 +198,7 @@ fn expected_outcome(op: Op, value: Option<Value>) -> Outcome {
     }
 }
 
-fn describe_outcome(outcome: Outcome) -> Words {
+fn describe_outcome(outcome: Outcome) -> LocalizedText {
     if let Outcome::Value(value) = outcome {
         return value.map_or_else(|| words!("no value"), |value| words!("the value “{value}”", value));
     }
@@ -210,7 +210,7 @@ fn operations(log: &Log, last: Index) -> impl Iterator<Item = Op> {
 }
 
 /// Detects a reply that contradicts the committed log or, on a single node, the earlier requests.
-pub(super) fn wrong_result<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn wrong_result<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let wrong = violating_request(history)?;
     let (reply, Command { op, .. }, arrival) = replies(history, step)
         .find(|(it, ..)| it.request == wrong && !matches!(it.outcome, Outcome::Redirect(_)))?;
@@ -280,22 +280,25 @@ pub(super) fn wrong_result<'a>(history: &History<'a>, step: &'a Step) -> Option<
 }
 
 /// Detects a read that is appended to the log in the exercise that forbids this.
-pub(super) fn logged_read<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn logged_read<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     request(step).filter(|it| is_read(it.op) && history.exercise == Some("reads"))?;
     let fact = words!(
         "{node} appends a read to its log as entry {index}.",
         node = step.node,
         index = appended_index(step)?
     );
-    Some(Finding::new(step, fact, text!("Reads must be served without new log entries.")).probe(Probe::Log))
+    Some(
+        Finding::new(step, fact, text!("Reads must be served without new log entries."))
+            .probe(LineProbe::FirstLogWrite),
+    )
 }
 
 /// Detects a request that the node could have completed but never replies to.
-pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a HandlerCall) -> Option<Finding<'a>> {
     let Command { request, op } = request(arrival)?;
     let (node, task) = (arrival.node, describe_operation(op));
-    let is_answered = |it: &Step| it.replies.iter().any(|reply| reply.request == request);
-    if arrival.after.leads
+    let is_answered = |it: &HandlerCall| it.replies.iter().any(|reply| reply.request == request);
+    if arrival.after.is_leader
         && let Some(reply) = arrival.replies.iter().find(|it| matches!(it.outcome, Outcome::Redirect(_)))
         && has_own_commit(arrival)
     {
@@ -314,8 +317,9 @@ pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a Step) -> Option<F
     {
         return None;
     }
-    let mut leading = history.node_steps_from(arrival).take_while(|it| it.after.leads);
-    let (step, fact, rule) = if let Some(index) = appended_index(arrival).filter(|_| arrival.after.leads) {
+    let mut leading = history.node_steps_from(arrival).take_while(|it| it.after.is_leader);
+    let (step, fact, rule) = if let Some(index) = appended_index(arrival).filter(|_| arrival.after.is_leader)
+    {
         (
             leading.find(|it| is_committed(arrival, index, it))?,
             words!(
@@ -327,7 +331,7 @@ pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a Step) -> Option<F
             ),
             text!("A leader must reply to a request once its entry is committed."),
         )
-    } else if arrival.after.leads && is_read(op) && history.exercise == Some("reads") {
+    } else if arrival.after.is_leader && is_read(op) && history.exercise == Some("reads") {
         (
             leading
                 .find(|it| has_own_commit(it) && history.is_quorum(confirmations(history, arrival, it)))?,
@@ -348,7 +352,7 @@ pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a Step) -> Option<F
             words!("{node} receives a request to {task} and never replies.", node, task),
             text!("Every request must receive a reply."),
         )
-    } else if arrival.after.leads
+    } else if arrival.after.is_leader
         && arrival.after.has_log
         && !is_read(op)
         && leading.all(|it| it.after.log == arrival.before.log)

@@ -5,7 +5,7 @@ use super::history::History;
 use super::misstatements;
 use crate::model::{NodeId, Text};
 use crate::scenario::words;
-use crate::script::replay::{Probe, Step};
+use crate::script::replay::{HandlerCall, LineProbe};
 use serde_json::{Map, Value};
 
 pub(super) const NEWER_TERM: Text =
@@ -15,7 +15,7 @@ pub(super) const DURABLE_VOTE: Text =
     text!("A vote must be stored in `node.disk` and still apply after a restart.");
 
 /// Detects a node whose term decreases, for example because it was not persisted.
-pub(super) fn lost_term<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn lost_term<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, old, new) = (step.node, step.before.term, step.after.term);
     if new >= old || !step.after.has_role {
         return None;
@@ -31,12 +31,12 @@ pub(super) fn lost_term<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
 /// Finds an earlier vote by this node for another candidate in the same term. Returns that step and that candidate.
 pub(super) fn rival_vote<'a>(
     history: &History<'a>,
-    step: &'a Step,
-    candidate: &Step,
-) -> Option<(&'a Step, NodeId)> {
+    step: &'a HandlerCall,
+    candidate: &HandlerCall,
+) -> Option<(&'a HandlerCall, NodeId)> {
     history.node_steps_before(step).find_map(|earlier| {
         // A candidate that sends its request to itself votes only when that arrives.
-        let is_own = |it: &&Step| it.index == earlier.index && it.sent_to(it.node).is_none();
+        let is_own = |it: &&HandlerCall| it.index == earlier.index && it.sent_to(it.node).is_none();
         let own =
             (earlier.after.term > earlier.before.term).then(|| history.campaign(earlier).filter(is_own));
         let rival = own
@@ -47,12 +47,12 @@ pub(super) fn rival_vote<'a>(
     })
 }
 
-fn wins(history: &History<'_>, candidate: &Step) -> bool {
+fn wins(history: &History<'_>, candidate: &HandlerCall) -> bool {
     history.wins.iter().any(|win| (win.node, win.after.term) == (candidate.node, candidate.after.term))
 }
 
 /// Finds the field of `node.disk` that contains a node's name, which is presumably the script's `votedFor`.
-fn field_with(step: &Step, node: NodeId) -> Option<String> {
+fn field_with(step: &HandlerCall, node: NodeId) -> Option<String> {
     let (disk, name): (Map<String, Value>, _) =
         (serde_json::from_str(&step.after.disk).ok()?, node.to_string());
     disk.into_iter().find(|(_, value)| *value == name).map(|(field, _)| field)
@@ -60,7 +60,7 @@ fn field_with(step: &Step, node: NodeId) -> Option<String> {
 
 /// Detects votes for two candidates in one term (Raft, §5.2). If the first vote was erased from disk, blames the step
 /// that erased it.
-pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let candidate = history.candidate(step).filter(|it| it.after.term >= step.before.term)?;
     let (vote, (first, rival)) = (history.grant(step)?, rival_vote(history, step, candidate)?);
     let (node, peer, term) = (step.node, candidate.node, candidate.after.term);
@@ -106,7 +106,7 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
             Finding::new(cleared, erases, rule)
                 .detail(history.describe_input(cleared))
                 .detail(words!("At {ms} ms, it votes for {peer} in the same term.", ms = ms(step), peer))
-                .probe(Probe::Field(field))
+                .probe(LineProbe::FirstFieldWrite(field))
         }
         (None, _) if restart.is_some() => {
             Finding::new(step, fact, DURABLE_VOTE).detail(restart).line(vote.line)
@@ -120,7 +120,7 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
 }
 
 /// Detects a vote for a candidate with an outdated term or log (Raft, §5.1 and §5.4.1).
-pub(super) fn stale_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn stale_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (candidate, vote) = (history.candidate(step)?, history.grant(step)?);
     let (node, peer, term, own) = (step.node, candidate.node, candidate.after.term, step.before.term);
     let finding = if term < own {
@@ -149,13 +149,13 @@ pub(super) fn stale_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Fi
 }
 
 /// Detects a node that becomes the leader without a quorum of votes in its term.
-pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, term) = (step.node, step.after.term);
     if !step.takes_lead() || step.is_start() || term == 0 {
         return None;
     }
     let Some(campaign) = history.campaign(step) else {
-        let (fact, rule) = match step.before.leads {
+        let (fact, rule) = match step.before.is_leader {
             true => (
                 words!(
                     "{node} moves from term {old} to term {term} and remains the leader.",
@@ -199,7 +199,7 @@ pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a Step) -> Opt
     Some(
         Finding::new(step, fact, rule)
             .detail(history.describe_invalid_response(campaign, step).or(counted))
-            .probe(Probe::Quorum)
+            .probe(LineProbe::QuorumReached)
             .unless_misled(
                 history,
                 history

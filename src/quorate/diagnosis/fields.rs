@@ -1,6 +1,6 @@
 //! Recognises the numbers in a script's message by their names, such as those of the skeletons and the Raft paper.
 
-use crate::script::replay::Sent;
+use crate::script::replay::SentScriptMessage;
 use serde_json::Value;
 
 /// The role of an integer field in a Raft message, inferred from the field's name.
@@ -64,7 +64,7 @@ fn collect(path: &str, object: &Value, fields: &mut Vec<Field>) {
     }
 }
 
-impl Sent {
+impl SentScriptMessage {
     pub(super) fn fields(&self) -> Vec<Field> {
         let mut fields = Vec::new();
         collect("", &self.body, &mut fields);

@@ -1,24 +1,24 @@
 //! A step that breaks a rule, and phrases that several checks share.
 
-use crate::model::{Index, Log, Quote, Text};
-use crate::scenario::{Words, words};
-use crate::script::replay::{Probe, Sent, Step};
+use crate::model::{Index, InternedText, Log, Text};
+use crate::scenario::{LocalizedText, words};
+use crate::script::replay::{HandlerCall, LineProbe, SentScriptMessage};
 
 /// The most characters that are quoted from a message or a disk.
 const QUOTE_MAX: usize = 120;
 
 /// A step in which a script breaks a protocol rule, with the evidence.
 pub(super) struct Finding<'a> {
-    pub step: &'a Step,
+    pub step: &'a HandlerCall,
     /// One sentence that says what the node did.
-    pub fact: Words,
-    pub details: Vec<Words>,
+    pub fact: LocalizedText,
+    pub details: Vec<LocalizedText>,
     pub rule: Text,
     pub line: Option<u32>,
     /// The state to watch when the step is replayed to locate the faulty source line.
-    pub probe: Option<Probe>,
+    pub probe: Option<LineProbe>,
     /// A message and the name of its incorrect field.
-    pub field: Option<(&'a Sent, String)>,
+    pub field: Option<(&'a SentScriptMessage, String)>,
     /// Whether the step contributes to the violation. The same mistake may have been harmless earlier.
     pub is_decisive: bool,
     /// Whether the finding already accounts for a message that may have misled the node.
@@ -26,7 +26,7 @@ pub(super) struct Finding<'a> {
 }
 
 impl<'a> Finding<'a> {
-    pub const fn new(step: &'a Step, fact: Words, rule: Text) -> Self {
+    pub const fn new(step: &'a HandlerCall, fact: LocalizedText, rule: Text) -> Self {
         Self {
             step,
             fact,
@@ -40,7 +40,7 @@ impl<'a> Finding<'a> {
         }
     }
 
-    pub fn detail(mut self, detail: impl Into<Option<Words>>) -> Self {
+    pub fn detail(mut self, detail: impl Into<Option<LocalizedText>>) -> Self {
         self.details.extend(detail.into());
         self
     }
@@ -49,7 +49,7 @@ impl<'a> Finding<'a> {
         Self { line: line.into(), ..self }
     }
 
-    pub fn probe(self, probe: Probe) -> Self {
+    pub fn probe(self, probe: LineProbe) -> Self {
         Self { probe: Some(probe), ..self }
     }
 
@@ -59,16 +59,16 @@ impl<'a> Finding<'a> {
 }
 
 /// Returns the time of a step in milliseconds.
-pub(super) const fn ms(step: &Step) -> u64 {
+pub(super) const fn ms(step: &HandlerCall) -> u64 {
     step.at.0 / 1_000
 }
 
 pub(super) fn short(text: &str) -> String {
-    Quote::one_line(text, QUOTE_MAX)
+    InternedText::one_line(text, QUOTE_MAX)
 }
 
 /// The JSON of a message. The arrays of a long one are left out, so that its other fields remain visible.
-pub(super) fn quoted(Sent { text, .. }: &Sent) -> String {
+pub(super) fn quoted(SentScriptMessage { text, .. }: &SentScriptMessage) -> String {
     match text
         .find('[')
         .zip(text.rfind(']'))
@@ -79,7 +79,7 @@ pub(super) fn quoted(Sent { text, .. }: &Sent) -> String {
     }
 }
 
-pub(super) fn entry(log: &Log, index: Index) -> Words {
+pub(super) fn entry(log: &Log, index: Index) -> LocalizedText {
     match log.get(index).map(|entry| (entry.term.0, entry.command.op.value())) {
         Some((term, Some(value))) => words!("entry {index} (“{value}”, term {term})", index, value, term),
         Some((term, None)) => words!("entry {index} (term {term})", index, term),
@@ -88,7 +88,7 @@ pub(super) fn entry(log: &Log, index: Index) -> Words {
 }
 
 /// Describes the last index and term of a node's log.
-pub(super) fn log_end(step: &Step) -> Words {
+pub(super) fn log_end(step: &HandlerCall) -> LocalizedText {
     let (node, log) = (step.node, &step.after.log);
     match log.last_index().0 {
         0 => words!("{node}’s log is empty", node),
@@ -102,6 +102,6 @@ pub(super) fn log_end(step: &Step) -> Words {
 }
 
 /// Describes the last entries of two nodes' logs. Returns `None` if the script reports no log.
-pub(super) fn log_ends(one: &Step, other: &Step) -> Option<Words> {
+pub(super) fn log_ends(one: &HandlerCall, other: &HandlerCall) -> Option<LocalizedText> {
     one.after.has_log.then(|| words!("{one}, and {other}.", one = log_end(one), other = log_end(other)))
 }

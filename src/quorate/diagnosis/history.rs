@@ -2,10 +2,10 @@
 
 use super::finding::{ms, quoted, short};
 use crate::model::{Index, Log, NodeId, NodeSet, Violation};
-use crate::scenario::{Words, words};
-use crate::script::QUORUM;
-use crate::script::replay::{Input, Sent, Step};
-use crate::sim::Cluster;
+use crate::scenario::{LocalizedText, words};
+use crate::script::QUORUM_PHASE;
+use crate::script::replay::{HandlerCall, HandlerInput, SentScriptMessage};
+use crate::sim::SimulatedRun;
 use serde_json::{Value, json};
 use std::cell::Cell;
 
@@ -14,15 +14,15 @@ pub(super) const GRACE_MS: u64 = 120;
 
 /// The replayed steps of a script's run, with the queries that the checks share.
 pub(super) struct History<'a> {
-    steps: &'a [Step],
-    pub run: &'a dyn Cluster,
+    steps: &'a [HandlerCall],
+    pub run: &'a dyn SimulatedRun,
     pub violation: Option<&'a Violation>,
     pub exercise: Option<&'static str>,
     pub source: &'a str,
     /// The steps that start an election: the node moves to a term that it has not learned from a message.
-    pub campaigns: Vec<&'a Step>,
+    pub campaigns: Vec<&'a HandlerCall>,
     /// The steps in which a node becomes the leader or decides.
-    pub wins: Vec<&'a Step>,
+    pub wins: Vec<&'a HandlerCall>,
     /// Whether the script may use zero-based log indices. This is assumed if a request contains -1, or if the logs
     /// start with a sentinel entry.
     pub may_count_from_zero: bool,
@@ -33,7 +33,7 @@ pub(super) struct History<'a> {
     budget: &'a Cell<u32>,
 }
 
-impl Sent {
+impl SentScriptMessage {
     /// Returns whether the message grants or rejects a request, judging by a Boolean field such as `success`.
     pub(super) fn is_granted(&self) -> Option<bool> {
         self.body.as_object()?.iter().find_map(|(name, value)| {
@@ -57,25 +57,25 @@ impl Sent {
     }
 }
 
-impl Step {
-    pub(super) fn message(&self) -> Option<&Sent> {
-        if let Input::Message(message) = &self.input { Some(message) } else { None }
+impl HandlerCall {
+    pub(super) fn message(&self) -> Option<&SentScriptMessage> {
+        if let HandlerInput::Message(message) = &self.input { Some(message) } else { None }
     }
 
     pub(super) const fn is_start(&self) -> bool {
-        matches!(self.input, Input::Start(_))
+        matches!(self.input, HandlerInput::Start(_))
     }
 
     pub(super) fn receives_refusal(&self) -> bool {
-        self.message().and_then(Sent::is_granted) == Some(false)
+        self.message().and_then(SentScriptMessage::is_granted) == Some(false)
     }
 
-    pub(super) fn sent_to(&self, node: NodeId) -> Option<&Sent> {
-        self.sent.iter().find(|sent| sent.to == node).map(|sent| &**sent)
+    pub(super) fn sent_to(&self, node: NodeId) -> Option<&SentScriptMessage> {
+        self.sent_messages.iter().find(|sent| sent.to == node).map(|sent| &**sent)
     }
 
     pub(super) const fn takes_lead(&self) -> bool {
-        self.after.leads && (!self.before.leads || self.before.term != self.after.term)
+        self.after.is_leader && (!self.before.is_leader || self.before.term != self.after.term)
     }
 
     pub(super) fn decides(&self) -> bool {
@@ -85,28 +85,29 @@ impl Step {
 
 impl<'a> History<'a> {
     pub fn new(
-        steps: &'a [Step],
-        run: &'a dyn Cluster,
+        steps: &'a [HandlerCall],
+        run: &'a dyn SimulatedRun,
         exercise: Option<&'static str>,
         source: &'a str,
         budget: &'a Cell<u32>,
     ) -> Self {
-        let known =
-            |step: &Step| step.message().map_or(0, |it| steps[it.step].after.term).max(step.before.term);
+        let known = |step: &HandlerCall| {
+            step.message().map_or(0, |it| steps[it.step].after.term).max(step.before.term)
+        };
         let all = || steps.iter().filter(|step| !step.is_start());
         let history = Self {
             steps,
             budget,
             granting: None,
             may_count_from_zero: steps.first().is_some_and(|step| step.after.log.last_index().0 > 0)
-                || steps.iter().flat_map(|step| &step.sent).any(|sent| {
+                || steps.iter().flat_map(|step| &step.sent_messages).any(|sent| {
                     sent.is_granted().is_none() && sent.fields().iter().any(|field| field.value == -1)
                 }),
             run,
             violation: run.violations().first(),
             exercise,
             source,
-            campaigns: all().filter(|step| !step.is_lost && step.after.term > known(step)).collect(),
+            campaigns: all().filter(|step| !step.is_lost_in_crash && step.after.term > known(step)).collect(),
             wins: all().filter(|step| step.takes_lead() || step.decides()).collect(),
         };
         Self { granting: history.infer_grant_pattern(), ..history }
@@ -119,79 +120,89 @@ impl<'a> History<'a> {
     }
 
     /// Iterates over steps, and charges each one to the work budget.
-    fn visit(&self, steps: &'a [Step]) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
+    fn visit(&self, steps: &'a [HandlerCall]) -> impl DoubleEndedIterator<Item = &'a HandlerCall> + use<'a> {
         let (budget, steps) = (self.budget, if self.has_budget() { steps } else { &[] });
         steps.iter().inspect(move |_| budget.set(budget.get().saturating_sub(1)))
     }
 
-    pub fn all(&self) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
-        self.visit(self.steps).filter(|step| !step.is_lost)
+    pub fn all(&self) -> impl DoubleEndedIterator<Item = &'a HandlerCall> + use<'a> {
+        self.visit(self.steps).filter(|step| !step.is_lost_in_crash)
     }
 
     /// The steps of all nodes before this one, the latest first.
-    pub fn before(&self, step: &Step) -> impl Iterator<Item = &'a Step> + use<'a> {
-        self.visit(&self.steps[..step.index]).rev().filter(|step| !step.is_lost)
+    pub fn before(&self, step: &HandlerCall) -> impl Iterator<Item = &'a HandlerCall> + use<'a> {
+        self.visit(&self.steps[..step.index]).rev().filter(|step| !step.is_lost_in_crash)
     }
 
     /// The earlier steps of the same node, the latest first.
-    pub fn node_steps_before(&self, step: &'a Step) -> impl Iterator<Item = &'a Step> + use<'a> {
+    pub fn node_steps_before(
+        &self,
+        step: &'a HandlerCall,
+    ) -> impl Iterator<Item = &'a HandlerCall> + use<'a> {
         self.before(step).filter(move |it| it.node == step.node)
     }
 
     /// This step and the later steps of the same node.
-    pub fn node_steps_from(&self, step: &'a Step) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
+    pub fn node_steps_from(
+        &self,
+        step: &'a HandlerCall,
+    ) -> impl DoubleEndedIterator<Item = &'a HandlerCall> + use<'a> {
         self.visit(&self.steps[step.index..]).filter(move |it| it.node == step.node)
     }
 
     /// The steps of a node from `first` to `last`, inclusive.
-    pub fn between(&self, first: &'a Step, last: &'a Step) -> impl Iterator<Item = &'a Step> + use<'a> {
+    pub fn between(
+        &self,
+        first: &'a HandlerCall,
+        last: &'a HandlerCall,
+    ) -> impl Iterator<Item = &'a HandlerCall> + use<'a> {
         self.node_steps_from(first).take_while(move |it| it.index <= last.index)
     }
 
     /// The last step of a node that is up at the end of the run.
-    pub fn last(&self, node: NodeId) -> Option<&'a Step> {
+    pub fn last(&self, node: NodeId) -> Option<&'a HandlerCall> {
         self.run.inspect_last(node).and_then(|_| self.all().rfind(|step| step.node == node))
     }
 
     /// Whether the node stays up, and the run continues, long enough to act on a step.
-    pub fn has_time_to_act(&self, step: &'a Step) -> bool {
-        let mut life = self.node_steps_from(step).skip(1);
-        match life.find(|it| it.is_start() || ms(it) >= ms(step) + GRACE_MS) {
+    pub fn has_time_to_act(&self, step: &'a HandlerCall) -> bool {
+        let mut incarnation = self.node_steps_from(step).skip(1);
+        match incarnation.find(|it| it.is_start() || ms(it) >= ms(step) + GRACE_MS) {
             Some(later) => !later.is_start(),
             None => self.last(step.node).is_some() && self.run.end().0 / 1_000 >= ms(step) + GRACE_MS,
         }
     }
 
     /// The step that sent the message which this step receives.
-    pub fn sender(&self, step: &Step) -> Option<&'a Step> {
+    pub fn sender(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
         step.message().map(|message| &self.steps[message.step])
     }
 
     /// Returns the step that sent the received message, if the sender is another node and was a leader.
-    pub fn sending_leader(&self, step: &Step) -> Option<&'a Step> {
-        self.sender(step).filter(|sender| sender.after.leads && sender.node != step.node)
+    pub fn sending_leader(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
+        self.sender(step).filter(|sender| sender.after.is_leader && sender.node != step.node)
     }
 
     /// Like [`Self::sending_leader`], but ignores a leader's responses, such as a rejected vote request.
-    pub fn heartbeat(&self, step: &Step) -> Option<&'a Step> {
+    pub fn heartbeat(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
         self.sending_leader(step)
             .filter(|leader| leader.takes_lead() || self.original_request(step).is_none())
     }
 
     /// Returns the message that a step sends back to the node whose message it is handling.
-    pub fn response(&self, step: &'a Step) -> Option<&'a Sent> {
+    pub fn response(&self, step: &'a HandlerCall) -> Option<&'a SentScriptMessage> {
         step.sent_to(self.sender(step)?.node)
     }
 
     /// For a step that receives a response, returns the original request and the step that sent it.
-    pub fn original_request(&self, step: &Step) -> Option<(&'a Sent, &'a Step)> {
+    pub fn original_request(&self, step: &HandlerCall) -> Option<(&'a SentScriptMessage, &'a HandlerCall)> {
         let peer = self.sender(step)?;
         peer.message().zip(self.sender(peer).filter(|own| own.node == step.node))
     }
 
     /// A step's response, with placeholders for the two nodes' names and for fields that repeat the request.
     /// Returns `None` if a field is false or null, which may be a refusal.
-    fn response_pattern(&self, step: &'a Step) -> Option<Value> {
+    fn response_pattern(&self, step: &'a HandlerCall) -> Option<Value> {
         let (request, response) = (step.message()?.body.as_object()?, self.response(step)?);
         let names = [step.node, response.to].map(|node| node.to_string());
         let fields = response.body.as_object()?.iter().map(|(name, value)| {
@@ -211,37 +222,40 @@ impl<'a> History<'a> {
         let request = voter.message()?;
         let first = self.all().find(|step| {
             step.message().is_some_and(|it| it.has_type_of(request))
-                && self.node_steps_before(step).flat_map(|it| &it.sent).all(|it| !it.has_type_of(request))
+                && self
+                    .node_steps_before(step)
+                    .flat_map(|it| &it.sent_messages)
+                    .all(|it| !it.has_type_of(request))
         })?;
         self.response_pattern(voter).filter(|form| self.response_pattern(first).as_ref() == Some(form))
     }
 
     /// Returns a step's response if it is known to grant the request.
-    pub fn grant(&self, step: &'a Step) -> Option<&'a Sent> {
+    pub fn grant(&self, step: &'a HandlerCall) -> Option<&'a SentScriptMessage> {
         let is_granting = || self.granting.is_some() && self.response_pattern(step) == self.granting;
         self.response(step).filter(|sent| sent.is_granted().unwrap_or_else(is_granting))
     }
 
     /// Whether a step says no to a request, or the node does not respond even on a later tick.
-    pub fn refuses(&self, step: &'a Step) -> bool {
+    pub fn refuses(&self, step: &'a HandlerCall) -> bool {
         if let Some(response) = self.response(step) {
             return response.is_granted() == Some(false);
         }
         let Some((request, sender)) = step.message().zip(self.sender(step)) else { return false };
         let soon = self.node_steps_from(step).take_while(|it| ms(it) <= ms(step) + GRACE_MS);
         self.has_time_to_act(step)
-            && soon.flat_map(|it| &it.sent).all(|it| it.to != sender.node || it.has_type_of(request))
+            && soon.flat_map(|it| &it.sent_messages).all(|it| it.to != sender.node || it.has_type_of(request))
     }
 
     /// The latest election that a step's node has started in its current term.
-    pub fn campaign(&self, step: &Step) -> Option<&'a Step> {
+    pub fn campaign(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
         let mut own = self.campaigns.iter().copied().filter(|it| it.node == step.node);
         own.rfind(|it| it.after.term == step.after.term && it.index <= step.index)
     }
 
     /// If the step receives a request for a vote, the step that started the election.
-    pub fn candidate(&self, step: &Step) -> Option<&'a Step> {
-        let campaign = self.campaign(self.sender(step).filter(|sender| !sender.after.leads)?)?;
+    pub fn candidate(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
+        let campaign = self.campaign(self.sender(step).filter(|sender| !sender.after.is_leader)?)?;
         (campaign.sent_to(step.node)?.text == step.message()?.text).then_some(campaign)
     }
 
@@ -249,9 +263,9 @@ impl<'a> History<'a> {
     /// given the receiving and the sending step.
     pub fn peers_heard_from(
         &self,
-        first: &'a Step,
-        last: &'a Step,
-        counts: impl Fn(&'a Step, &'a Step) -> bool,
+        first: &'a HandlerCall,
+        last: &'a HandlerCall,
+        counts: impl Fn(&'a HandlerCall, &'a HandlerCall) -> bool,
     ) -> NodeSet {
         let senders =
             self.between(first, last).filter_map(|it| self.sender(it).filter(|sender| counts(it, sender)));
@@ -261,12 +275,13 @@ impl<'a> History<'a> {
     /// Returns whether a source line sends several types of message. Such a line is in a shared helper, so it should
     /// not be blamed.
     pub fn is_send_helper(&self, line: u32) -> bool {
-        let mut sent = self.steps.iter().flat_map(|step| &step.sent).filter(|sent| sent.line == line);
+        let mut sent =
+            self.steps.iter().flat_map(|step| &step.sent_messages).filter(|sent| sent.line == line);
         sent.next().is_some_and(|first| sent.any(|it| !it.has_type_of(first)))
     }
 
     pub fn is_quorum(&self, nodes: NodeSet) -> bool {
-        self.run.rule().is_quorum(QUORUM, nodes)
+        self.run.rule().is_quorum(QUORUM_PHASE, nodes)
     }
 
     pub fn weight(&self, node: NodeId) -> u32 {
@@ -274,9 +289,9 @@ impl<'a> History<'a> {
     }
 
     /// Formats nodes with their total weight, as in “S1, S2 (weight 2 of 5)”.
-    pub fn describe_voters(&self, nodes: NodeSet) -> Words {
+    pub fn describe_voters(&self, nodes: NodeSet) -> LocalizedText {
         let (rule, names) = (self.run.rule(), Vec::from_iter(nodes.iter().map(|node| node.to_string())));
-        let names = Words::each(|lang| names.join(lang.marks().list));
+        let names = LocalizedText::each(|lang| names.join(lang.marks().list));
         words!(
             "{names} (weight {weight} of {total})",
             names,
@@ -286,9 +301,9 @@ impl<'a> History<'a> {
     }
 
     /// Describes the timer or message that a step handles.
-    pub fn describe_input(&self, step: &'a Step) -> Option<Words> {
+    pub fn describe_input(&self, step: &'a HandlerCall) -> Option<LocalizedText> {
         let node = step.node;
-        if let Input::Timer { name, .. } = &step.input {
+        if let HandlerInput::Timer { name, .. } = &step.input {
             return Some(words!("{node} is handling its “{name}” timer.", node, name = short(name)));
         }
         let (message, sender) = (quoted(step.message()?), self.sender(step)?);
@@ -302,7 +317,7 @@ impl<'a> History<'a> {
     }
 
     /// Describes a step's response, or says that there is none.
-    pub fn describe_response(&self, step: &'a Step) -> Words {
+    pub fn describe_response(&self, step: &'a HandlerCall) -> LocalizedText {
         match self.response(step) {
             Some(sent) => words!("It responds with {message}.", message = quoted(sent)),
             None => words!("It does not respond."),
@@ -311,9 +326,13 @@ impl<'a> History<'a> {
 
     /// Describes the last response between two steps that must not count towards a quorum: a response to a request
     /// from before `first`, a rejection or a duplicate.
-    pub fn describe_invalid_response(&self, first: &'a Step, last: &'a Step) -> Option<Words> {
+    pub fn describe_invalid_response(
+        &self,
+        first: &'a HandlerCall,
+        last: &'a HandlerCall,
+    ) -> Option<LocalizedText> {
         let mut seen = NodeSet::EMPTY;
-        let describe = |step: &'a Step| {
+        let describe = |step: &'a HandlerCall| {
             let ((question, asked), peer) = (self.original_request(step)?, self.sender(step)?.node);
             let message = quoted(step.message()?);
             if asked.index < first.index {
@@ -328,7 +347,7 @@ impl<'a> History<'a> {
             } else if step.receives_refusal() {
                 Some(words!("It has received a refusal from {peer}: {message}.", peer, message))
             } else {
-                (!seen.insert(peer) && !step.before.leads)
+                (!seen.insert(peer) && !step.before.is_leader)
                     .then(|| words!("It has received {peer}’s vote more than once.", peer))
             }
         };
@@ -336,7 +355,7 @@ impl<'a> History<'a> {
     }
 
     /// Describes the first restart between two steps of a node, if there is one.
-    pub fn describe_restart(&self, first: &'a Step, last: &'a Step) -> Option<Words> {
+    pub fn describe_restart(&self, first: &'a HandlerCall, last: &'a HandlerCall) -> Option<LocalizedText> {
         let start = self.between(first, last).find(|step| step.is_start())?;
         Some(words!(
             "It restarted in between, at {ms} ms, after which `node.disk` was {disk}.",

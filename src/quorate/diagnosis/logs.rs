@@ -6,7 +6,7 @@ use super::history::{GRACE_MS, History};
 use super::misstatements::{self, SuspectMessage};
 use crate::model::{Index, Log, NodeSet};
 use crate::scenario::words;
-use crate::script::replay::{Probe, Sent, Step};
+use crate::script::replay::{HandlerCall, LineProbe, SentScriptMessage};
 use std::rc::Rc;
 
 /// The time that a follower gets to catch up. It exceeds the usual grace period because the leader may have to retry.
@@ -17,12 +17,17 @@ fn first_difference(log: &Log, other: &Log) -> Option<Index> {
     Index(1).through(log.last_index()).find(|index| log.get(*index) != other.get(*index))
 }
 
-fn changes_log(Step { before, after, .. }: &Step) -> bool {
+fn changes_log(HandlerCall { before, after, .. }: &HandlerCall) -> bool {
     after.has_log && !Rc::ptr_eq(&before.log, &after.log) && before.log != after.log
 }
 
 /// Finds the earliest step before `step`, on any node, that committed the entry at `index` of `log`.
-fn commit_of<'a>(history: &History<'a>, step: &Step, log: &Log, index: Index) -> Option<&'a Step> {
+fn commit_of<'a>(
+    history: &History<'a>,
+    step: &HandlerCall,
+    log: &Log,
+    index: Index,
+) -> Option<&'a HandlerCall> {
     history
         .before(step)
         .filter(|it| it.after.commit >= index && it.after.log.get(index) == log.get(index))
@@ -31,7 +36,11 @@ fn commit_of<'a>(history: &History<'a>, step: &Step, log: &Log, index: Index) ->
 
 /// Returns the step in which the leader was elected, and the nodes that have since responded while storing the entry
 /// at `index`.
-fn replicas<'a>(history: &History<'a>, step: &'a Step, index: Index) -> Option<(&'a Step, NodeSet)> {
+fn replicas<'a>(
+    history: &History<'a>,
+    step: &'a HandlerCall,
+    index: Index,
+) -> Option<(&'a HandlerCall, NodeSet)> {
     let elected = *history.wins.iter().rfind(|it| it.node == step.node && it.index <= step.index)?;
     let nodes = history.peers_heard_from(elected, step, |it, peer| {
         peer.after.term == step.after.term
@@ -42,7 +51,7 @@ fn replicas<'a>(history: &History<'a>, step: &'a Step, index: Index) -> Option<(
 }
 
 /// Detects a follower that accepts entries from the leader of an earlier term (Raft, §5.1).
-pub(super) fn stale_append<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn stale_append<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let leader =
         history.sending_leader(step).filter(|it| it.after.term < step.before.term && changes_log(step))?;
     let fact = words!(
@@ -53,11 +62,11 @@ pub(super) fn stale_append<'a>(history: &History<'a>, step: &'a Step) -> Option<
         term = leader.after.term,
         own = step.before.term
     );
-    Some(Finding::new(step, fact, OLDER_TERM).probe(Probe::Log))
+    Some(Finding::new(step, fact, OLDER_TERM).probe(LineProbe::FirstLogWrite))
 }
 
 /// Detects the removal of an entry that is committed or does not conflict with the leader's log (Raft, §5.3).
-pub(super) fn removal<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn removal<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, log) = (step.node, &*step.before.log);
     let index = changes_log(step).then(|| first_difference(log, &step.after.log))??;
     let (removed, commit) = (log.get(index)?, commit_of(history, step, log, index));
@@ -85,16 +94,16 @@ pub(super) fn removal<'a>(history: &History<'a>, step: &'a Step) -> Option<Findi
         commit.map(|it| words!("{peer} committed that entry at {ms} ms.", peer = it.node, ms = ms(it)));
     let finding = finding.detail(committed).detail(history.describe_input(step)).decisive(commit.is_some());
     // A follower has to replace an entry that conflicts with its leader's, so that line is not wrong.
-    let finding = if conflicts { finding } else { finding.probe(Probe::Log) };
+    let finding = if conflicts { finding } else { finding.probe(LineProbe::FirstLogWrite) };
     Some(finding.unless_misled(history, misstatements::inconsistent_append(history, step)))
 }
 
 /// Detects a follower whose log does not match the leader's up to the entries that it has just accepted (Raft, §5.3).
-pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let leader =
         history.sending_leader(step).filter(|it| it.after.term == step.after.term && it.after.has_log)?;
     let response = history.response(step);
-    if !changes_log(step) && response.and_then(Sent::is_granted) != Some(true) {
+    if !changes_log(step) && response.and_then(SentScriptMessage::is_granted) != Some(true) {
         return None;
     }
     let (log, source, entries) = (&*step.after.log, &*leader.after.log, step.message()?.entries());
@@ -129,13 +138,13 @@ pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
         Finding::new(step, fact, rule)
             .detail(history.describe_input(step))
             .line(response.map(|it| it.line))
-            .probe(Probe::Log)
+            .probe(LineProbe::FirstLogWrite)
             .unless_misled(history, suspect),
     )
 }
 
 /// Detects a follower that replaces a conflicting entry but keeps the entries after it (Raft, §5.3).
-pub(super) fn untruncated_conflict<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn untruncated_conflict<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let leader = history.sending_leader(step).filter(|_| changes_log(step))?;
     let (old, new, source) = (&*step.before.log, &*step.after.log, &*leader.after.log);
     let replaced = first_difference(old, new)?;
@@ -152,15 +161,16 @@ pub(super) fn untruncated_conflict<'a>(history: &History<'a>, step: &'a Step) ->
     Some(
         Finding::new(step, fact, rule)
             .detail(history.describe_input(step))
-            .probe(Probe::Log)
+            .probe(LineProbe::FirstLogWrite)
             .unless_misled(history, misstatements::inconsistent_append(history, step)),
     )
 }
 
 /// Detects a leader that commits without a quorum, or by counting the replicas of an entry from an earlier term.
-pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, term, index, log) = (step.node, step.after.term, step.after.commit, &*step.after.log);
-    if !step.after.leads || index <= step.before.commit || commit_of(history, step, log, index).is_some() {
+    if !step.after.is_leader || index <= step.before.commit || commit_of(history, step, log, index).is_some()
+    {
         return None;
     }
     let ((elected, nodes), entry) = (replicas(history, step, index)?, entry(log, index));
@@ -177,7 +187,7 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<
              acknowledged it in the current term."
         );
         let led =
-            history.node_steps_before(elected).take_while(|it| !it.is_start()).find(|it| it.after.leads);
+            history.node_steps_before(elected).take_while(|it| !it.is_start()).find(|it| it.after.is_leader);
         let led = led.map(|it| {
             words!(
                 "It was also the leader of term {term}, whose acknowledgements no longer count.",
@@ -222,15 +232,15 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<
     let mut cells = history.violation.iter().flat_map(|it| &it.witness.cells);
     Some(
         finding
-            .probe(Probe::Quorum)
+            .probe(LineProbe::QuorumReached)
             .decisive(cells.any(|(_, cell)| step.before.commit < *cell && *cell <= index))
             .unless_misled(history, suspect),
     )
 }
 
 /// Detects a follower that commits an entry which no node has committed before.
-pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    let leader = history.sending_leader(step).filter(|_| !step.after.leads)?;
+pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+    let leader = history.sending_leader(step).filter(|_| !step.after.is_leader)?;
     let (node, peer, log, source) = (step.node, leader.node, &*step.after.log, &*leader.after.log);
     let index = (step.before.commit + 1)
         .through(step.after.commit)
@@ -265,13 +275,13 @@ pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a Step) -> Opti
 }
 
 /// Detects a leader that does not commit an entry which a quorum has acknowledged.
-pub(super) fn missed_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn missed_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, log) = (step.node, &*step.after.log);
     let is_own =
-        |index: &Index| step.after.leads && log.term(*index).is_some_and(|it| it.0 == step.after.term);
+        |index: &Index| step.after.is_leader && log.term(*index).is_some_and(|it| it.0 == step.after.term);
     let index = (step.after.commit + 1).through(log.last_index()).find(is_own)?;
     let mut soon = history.node_steps_from(step).take_while(|it| ms(it) < ms(step) + GRACE_MS);
-    if soon.any(|it| it.after.commit >= index || !it.after.leads) || !history.has_time_to_act(step) {
+    if soon.any(|it| it.after.commit >= index || !it.after.is_leader) || !history.has_time_to_act(step) {
         return None;
     }
     // Only the response of the step that stored the entry is certain to acknowledge it.
@@ -298,7 +308,7 @@ pub(super) fn missed_commit<'a>(history: &History<'a>, step: &'a Step) -> Option
 }
 
 /// Detects a follower that never commits a stored entry, although its leader has committed it.
-pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let leader = history.sending_leader(step).filter(|it| it.after.term == step.after.term)?;
     let (node, own, index) = (step.node, step.after.commit, leader.after.commit);
     let lags = own < index
@@ -335,7 +345,7 @@ pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a Step) -> Optio
 }
 
 /// Detects a follower that keeps hearing from its leader, but never catches up or never acknowledges entries.
-pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let leader =
         history.sending_leader(step).filter(|it| it.after.has_log && it.after.term == step.after.term)?;
     let (node, peer) = (step.node, leader.node);

@@ -7,8 +7,8 @@ use super::fields::{Field, FieldRole};
 use super::finding::{Finding, entry, log_end, ms, quoted, short};
 use super::history::History;
 use crate::model::{Index, Log, Text};
-use crate::scenario::{Words, words};
-use crate::script::replay::{Sent, Step};
+use crate::scenario::{LocalizedText, words};
+use crate::script::replay::{HandlerCall, SentScriptMessage};
 
 const ACKNOWLEDGEMENT: Text = text!(
     "A follower must acknowledge exactly the part of its log that the leader’s message proves to match."
@@ -17,21 +17,27 @@ const ACKNOWLEDGEMENT: Text = text!(
 /// A message that may have misled its receiver.
 pub(super) struct SuspectMessage<'a> {
     /// The step that receives the message.
-    receipt: &'a Step,
+    receipt: &'a HandlerCall,
     /// A description of the incorrect content and the rule that it breaks. `None` if either the sender or the
     /// receiver could be at fault.
-    falsehood: Option<(Words, Text)>,
+    falsehood: Option<(LocalizedText, Text)>,
     /// The name of the incorrect field, if it can be identified.
     field: Option<String>,
 }
 
 impl<'a> SuspectMessage<'a> {
-    const fn unclear(receipt: &'a Step) -> Self {
+    const fn unclear(receipt: &'a HandlerCall) -> Self {
         Self { receipt, falsehood: None, field: None }
     }
 
     /// Blames a message field that contradicts the sender's actual state, which `truth` describes.
-    fn new(history: &History<'a>, receipt: &'a Step, field: &Field, truth: &Words, rule: Text) -> Self {
+    fn new(
+        history: &History<'a>,
+        receipt: &'a HandlerCall,
+        field: &Field,
+        truth: &LocalizedText,
+        rule: Text,
+    ) -> Self {
         let fact = history.sender(receipt).map(|sender| {
             words!(
                 "{node} sends “{name}: {value}” to {peer}, although {truth}.",
@@ -102,7 +108,7 @@ fn possible_indices(history: &History<'_>, field: &Field) -> impl Iterator<Item 
         .flatten()
 }
 
-fn describe_entry_at(step: &Step, index: Index) -> Words {
+fn describe_entry_at(step: &HandlerCall, index: Index) -> LocalizedText {
     match step.after.log.get(index) {
         Some(_) => words!("its log has {entry}", entry = entry(&step.after.log, index)),
         None => words!("its log has no entry {index}", index),
@@ -110,12 +116,15 @@ fn describe_entry_at(step: &Step, index: Index) -> Words {
 }
 
 /// Whether the script reads one of these fields, and the message lacks it. Either side may have the wrong name.
-fn lacks_read_field(history: &History<'_>, message: &Sent, names: &[&str]) -> bool {
+fn lacks_read_field(history: &History<'_>, message: &SentScriptMessage, names: &[&str]) -> bool {
     names.iter().any(|name| message.body[name].is_null() && history.source.contains(&format!(".{name}")))
 }
 
 /// Detects a message that misstates its sender's term or weight.
-pub(super) fn wrong_term_or_weight<'a>(history: &History<'a>, step: &'a Step) -> Option<SuspectMessage<'a>> {
+pub(super) fn wrong_term_or_weight<'a>(
+    history: &History<'a>,
+    step: &'a HandlerCall,
+) -> Option<SuspectMessage<'a>> {
     let (message, sender) = (step.message()?, history.sender(step)?);
     let (term, weight) = (sender.after.term, history.weight(sender.node));
     if let Some(field) = message.field(FieldRole::Weight).filter(|it| it.value != i64::from(weight))
@@ -150,7 +159,7 @@ pub(super) fn wrong_term_or_weight<'a>(history: &History<'a>, step: &'a Step) ->
 /// Detects a vote request that misstates the candidate's log in a way that justifies the voter's response.
 pub(super) fn wrong_last_entry<'a>(
     history: &History<'a>,
-    step: &'a Step,
+    step: &'a HandlerCall,
     is_granted: bool,
 ) -> Option<SuspectMessage<'a>> {
     let (message, candidate) = (step.message()?, history.candidate(step).filter(|it| it.after.has_log)?);
@@ -175,7 +184,10 @@ pub(super) fn wrong_last_entry<'a>(
 }
 
 /// Detects a vote request whose `candidateId` names another node, or is missing although the script reads it.
-pub(super) fn wrong_candidate_id<'a>(history: &History<'a>, step: &'a Step) -> Option<SuspectMessage<'a>> {
+pub(super) fn wrong_candidate_id<'a>(
+    history: &History<'a>,
+    step: &'a HandlerCall,
+) -> Option<SuspectMessage<'a>> {
     let (message, candidate) = (step.message()?, history.candidate(step)?.node.to_string());
     let is_false = |name: &&str| match message.body[name].as_str() {
         Some(stated) => stated != candidate,
@@ -185,7 +197,10 @@ pub(super) fn wrong_candidate_id<'a>(history: &History<'a>, step: &'a Step) -> O
 }
 
 /// Detects an append request whose entries or preceding entry do not match the leader's log.
-pub(super) fn inconsistent_append<'a>(history: &History<'a>, step: &'a Step) -> Option<SuspectMessage<'a>> {
+pub(super) fn inconsistent_append<'a>(
+    history: &History<'a>,
+    step: &'a HandlerCall,
+) -> Option<SuspectMessage<'a>> {
     let (message, leader) = (step.message()?, history.sending_leader(step).filter(|it| it.after.has_log)?);
     let (log, entries) = (&*leader.after.log, message.entries());
     let start = message.first_index(log).map(Index::before);
@@ -234,7 +249,7 @@ pub(super) fn inconsistent_append<'a>(history: &History<'a>, step: &'a Step) -> 
 /// Detects a leader's message whose commit index satisfies `misleads`, and so explains the follower's behaviour.
 pub(super) fn wrong_commit_index<'a>(
     history: &History<'a>,
-    step: &'a Step,
+    step: &'a HandlerCall,
     misleads: impl Fn(i64) -> bool,
 ) -> Option<SuspectMessage<'a>> {
     let (message, leader) = (step.message()?, history.sending_leader(step)?);
@@ -252,10 +267,10 @@ pub(super) fn wrong_commit_index<'a>(
 }
 
 /// Returns whether a step receives a response that appears, to the receiver, to belong to its current term.
-fn seems_current(history: &History<'_>, step: &Step) -> bool {
+fn seems_current(history: &History<'_>, step: &HandlerCall) -> bool {
     history.original_request(step).is_some_and(|(_, asked)| {
         let stated = step.message().and_then(|it| it.field(FieldRole::Term));
-        asked.after.leads
+        asked.after.is_leader
             && stated.map_or(asked.after.term.into(), |it| it.value) == i64::from(step.after.term)
     })
 }
@@ -263,7 +278,7 @@ fn seems_current(history: &History<'_>, step: &Step) -> bool {
 /// Detects an acknowledgement that covers the entry at `index`, although the follower does not store it.
 pub(super) fn overstated_match_index<'a>(
     history: &History<'a>,
-    step: &'a Step,
+    step: &'a HandlerCall,
     log: &Log,
     index: Index,
 ) -> Option<SuspectMessage<'a>> {
@@ -297,7 +312,7 @@ pub(super) fn overstated_match_index<'a>(
 /// Detects an acknowledgement that omits an entry which the follower has just stored.
 pub(super) fn understated_match_index<'a>(
     history: &History<'a>,
-    step: &'a Step,
+    step: &'a HandlerCall,
     index: Index,
 ) -> Option<SuspectMessage<'a>> {
     let field = step.message()?.field(FieldRole::Index).filter(|it| it.mentions(&["match", "position"]))?;
@@ -309,14 +324,14 @@ pub(super) fn understated_match_index<'a>(
 /// Detects a response that the leader could mistake for a confirmation of its current term or read round.
 pub(super) fn misleading_confirmation<'a>(
     history: &History<'a>,
-    step: &'a Step,
+    step: &'a HandlerCall,
 ) -> Option<SuspectMessage<'a>> {
     let (message, peer, (question, asked)) =
         (step.message()?, history.sender(step)?, history.original_request(step)?);
     if !seems_current(history, step) {
         return None;
     }
-    let round = |sent: &Sent| sent.field(FieldRole::Round).map(|it| it.value);
+    let round = |sent: &SentScriptMessage| sent.field(FieldRole::Round).map(|it| it.value);
     let is_of_old_term = asked.after.term < step.after.term && round(message) > Some(0);
     (peer.after.term != step.after.term || is_of_old_term || round(message) > round(question))
         .then(|| SuspectMessage::unclear(step))

@@ -25,15 +25,15 @@ mod stalls;
 
 use crate::model::{Lang, NodeId, Text, Time, said};
 use crate::scenario::exercises::exercise_of;
-use crate::scenario::{Census, Claim, Scenario, What, Words};
-use crate::script::replay::{EVENTS_MAX, Replay, Step};
-use crate::sim::{Cluster, FaultType};
+use crate::scenario::{Claim, EventPattern, LocalizedText, OccurrenceIndex, Scenario};
+use crate::script::replay::{EVENTS_MAX, HandlerCall, Replay};
+use crate::sim::{FaultType, SimulatedRun};
 use finding::Finding;
 use history::History;
 use std::cell::Cell;
 
 /// Examines one step for one kind of mistake.
-type Check = for<'a> fn(&History<'a>, &'a Step) -> Option<Finding<'a>>;
+type Check = for<'a> fn(&History<'a>, &'a HandlerCall) -> Option<Finding<'a>>;
 
 /// Checks for unsafe steps. The rule that is broken first is reported, because later ones may be consequences.
 const SAFETY: &[Check] = &[
@@ -96,8 +96,8 @@ pub(crate) struct Diagnosis {
     /// The node that took the step.
     pub node: NodeId,
     /// What the node does, in one sentence.
-    pub fact: Words,
-    details: Vec<Words>,
+    pub fact: LocalizedText,
+    details: Vec<LocalizedText>,
     /// The rule of the exercise. A script without an exercise may follow other rules.
     rule: Option<Text>,
     pub line: Option<u32>,
@@ -106,7 +106,7 @@ pub(crate) struct Diagnosis {
 impl Diagnosis {
     /// Diagnoses the first violation of a run. If there is none, call this only for a run that has failed a test
     /// requirement.
-    pub fn of(scenario: &Scenario, run: &dyn Cluster) -> Option<Self> {
+    pub fn of(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<Self> {
         let source = scenario.script()?;
         let exercise = exercise_of(source).map(|exercise| exercise.id);
         let violation = run.violations().first();
@@ -121,11 +121,11 @@ impl Diagnosis {
             return None;
         }
         let exceeded = unmet_claim(scenario, run)
-            .filter(|claim| claim.exceeded(&Census::of(&[*claim], run), run).is_some());
+            .filter(|claim| claim.exceeded(&OccurrenceIndex::of(&[*claim], run), run).is_some());
         let replay =
-            Replay::of(&scenario.settings, run, violation.map_or(run.trace().events(), |it| it.event))?;
+            Replay::from_run(&scenario.settings, run, violation.map_or(run.trace().events(), |it| it.event))?;
         let budget = Cell::new(VISITS_MAX);
-        let history = History::new(&replay.steps, run, exercise, source, &budget);
+        let history = History::new(&replay.handler_calls, run, exercise, source, &budget);
         let Finding { step, fact, details, rule, line, probe, field, .. } =
             find(&history, exceeded, replay.is_complete)?;
         Some(Self {
@@ -138,7 +138,7 @@ impl Diagnosis {
             line: match field {
                 Some((sent, name)) => sent.line_of(&name, source),
                 None => probe
-                    .and_then(|probe| replay.line(step.index, &probe))
+                    .and_then(|probe| replay.find_line(step.index, &probe))
                     .or(line.filter(|line| !history.is_send_helper(*line)))
                     .and_then(|line| call_start(source, line)),
             },
@@ -164,14 +164,14 @@ fn call_start(source: &str, line: u32) -> Option<u32> {
 
 /// Returns the first of the scenario's assertions that has failed in a run without violations. Assertions that expect
 /// a violation are ignored, because the script may have been fixed.
-pub(crate) fn unmet_claim(scenario: &Scenario, run: &dyn Cluster) -> Option<Claim> {
+pub(crate) fn unmet_claim(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<Claim> {
     if !run.violations().is_empty() || scenario.claims.is_empty() {
         return None;
     }
-    let census = Census::of(&scenario.claims, run);
+    let census = OccurrenceIndex::of(&scenario.claims, run);
     scenario.claims.iter().copied().find(|claim| {
         let is_due = claim.by.is_none_or(|by| by <= run.end()) || claim.exceeded(&census, run).is_some();
-        is_due && !matches!(claim.what, What::Violated(_)) && !claim.is_true(&census, run)
+        is_due && !matches!(claim.what, EventPattern::Violated(_)) && !claim.is_true(&census, run)
     })
 }
 
@@ -189,7 +189,7 @@ fn find<'a>(history: &History<'a>, exceeded: Option<Claim>, is_complete: bool) -
         findings(check).find(|it| it.is_decisive && it.rule == first.rule).unwrap_or(first)
     });
     let decisive = |it: &Finding<'_>| it.is_decisive;
-    let has_extra_elections = exceeded.map(|claim| matches!(claim.what, What::Role { .. }));
+    let has_extra_elections = exceeded.map(|claim| matches!(claim.what, EventPattern::Role { .. }));
     let found = match has_extra_elections {
         _ if history.violation.is_some() => unsafe_step.or_else(|| proposals::second_decision(history)),
         // A truncated replay cannot show that something never happens.

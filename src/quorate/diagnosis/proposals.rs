@@ -5,7 +5,7 @@ use super::finding::{Finding, ms, quoted, short};
 use super::history::History;
 use crate::model::{NodeId, NodeSet, Value};
 use crate::scenario::words;
-use crate::script::replay::{Input, Probe, Sent, Step};
+use crate::script::replay::{HandlerCall, HandlerInput, LineProbe, SentScriptMessage};
 
 fn mentions(json: &str, value: Value) -> bool {
     json.contains(&format!(":\"{value}\""))
@@ -16,8 +16,8 @@ fn is_weighted_vote(history: &History<'_>) -> bool {
 }
 
 /// The value that a client proposes in a step.
-fn proposal(history: &History<'_>, step: &Step) -> Option<Value> {
-    if let Input::Request(command) = step.input {
+fn proposal(history: &History<'_>, step: &HandlerCall) -> Option<Value> {
+    if let HandlerInput::Request(command) = step.input {
         command.op.value().filter(|_| is_weighted_vote(history))
     } else {
         None
@@ -26,34 +26,35 @@ fn proposal(history: &History<'_>, step: &Step) -> Option<Value> {
 
 /// Returns whether a message has a field that could be a round number. With rounds, a node may legitimately vote
 /// again.
-fn has_round(sent: &Sent) -> bool {
+fn has_round(sent: &SentScriptMessage) -> bool {
     sent.body.as_object().into_iter().flatten().any(|(_, field)| !field.is_string() && !field.is_boolean())
 }
 
 /// The value for which a step is asked to vote, in a design without rounds.
-fn requested_value(history: &History<'_>, step: &Step) -> Option<Value> {
+fn requested_value(history: &History<'_>, step: &HandlerCall) -> Option<Value> {
     let message = step.message().filter(|it| is_weighted_vote(history) && !has_round(it))?;
     let sender = history.sender(step).filter(|it| it.message().is_none())?;
-    let mut own =
-        history.all().filter(|it| it.node == sender.node && it.sent.iter().any(|it| it.text == message.text));
+    let mut own = history
+        .all()
+        .filter(|it| it.node == sender.node && it.sent_messages.iter().any(|it| it.text == message.text));
     own.find_map(|it| proposal(history, it)).filter(|value| mentions(&message.text, *value))
 }
 
 /// The value for which a step votes: it grants a request, or counts itself for its own proposal.
-fn vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Value> {
+fn vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Value> {
     let own = proposal(history, step).filter(|value| {
         step.after.votes.contains(step.node)
-            && step.sent.first().is_some_and(|it| !has_round(it) && mentions(&it.text, *value))
+            && step.sent_messages.first().is_some_and(|it| !has_round(it) && mentions(&it.text, *value))
     });
     own.or_else(|| requested_value(history, step).filter(|_| history.grant(step).is_some()))
 }
 
-fn decision(step: &Step) -> Option<Value> {
+fn decision(step: &HandlerCall) -> Option<Value> {
     step.after.decided?.op.value()
 }
 
 /// Detects a node that votes for two different values in a protocol without rounds.
-pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, value) = (step.node, vote(history, step)?);
     let (first, other) = history
         .node_steps_before(step)
@@ -85,7 +86,10 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
 }
 
 /// Detects a node that decides one value but announces another.
-pub(super) fn wrong_decision_announced<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn wrong_decision_announced<'a>(
+    history: &History<'a>,
+    step: &'a HandlerCall,
+) -> Option<Finding<'a>> {
     let (message, sender) =
         (step.message()?, history.sender(step).filter(|it| is_weighted_vote(history) && it.decides())?);
     let (value, own) = (decision(step).filter(|_| step.decides())?, decision(sender)?);
@@ -104,13 +108,15 @@ pub(super) fn wrong_decision_announced<'a>(history: &History<'a>, step: &'a Step
 
 /// For a step that receives a response, returns the step that started the current round of requests, and the nodes
 /// that have responded without rejecting it.
-fn round<'a>(history: &History<'a>, step: &'a Step) -> Option<(&'a Step, NodeSet)> {
+fn round<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<(&'a HandlerCall, NodeSet)> {
     let (question, _) = history.original_request(step)?;
-    let latest =
-        history.node_steps_before(step).flat_map(|it| &it.sent).find(|it| it.has_type_of(question))?;
+    let latest = history
+        .node_steps_before(step)
+        .flat_map(|it| &it.sent_messages)
+        .find(|it| it.has_type_of(question))?;
     let first = history
         .node_steps_before(step)
-        .filter(|it| it.sent.iter().any(|it| it.text == latest.text))
+        .filter(|it| it.sent_messages.iter().any(|it| it.text == latest.text))
         .last()?;
     let is_current =
         |it| history.original_request(it).is_some_and(|(question, _)| question.text == latest.text);
@@ -118,19 +124,22 @@ fn round<'a>(history: &History<'a>, step: &'a Step) -> Option<(&'a Step, NodeSet
 }
 
 /// Detects a proposer that decides, or starts its next phase, without a quorum of responses to its current request.
-pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     // A new phase is recognised by its broadcast, and a response by being the only message of its step.
-    let broadcasts = step.sent.len() > 1;
+    let broadcasts = step.sent_messages.len() > 1;
     if !is_weighted_vote(history) || !step.decides() && !broadcasts {
         return None;
     }
     let is_new = step.decides() && history.before(step).all(|it| it.after.decided != step.after.decided);
     let (first, nodes) = match step.input {
-        Input::Request(_) if history.node_steps_before(step).all(|it| it.message().is_none()) => {
+        HandlerInput::Request(_) if history.node_steps_before(step).all(|it| it.message().is_none()) => {
             (step, NodeSet::only(step.node))
         }
-        Input::Message(_) if history.sender(step)?.sent.len() == 1 => round(history, step)?,
-        Input::Request(_) | Input::Message(_) | Input::Start(_) | Input::Timer { .. } => return None,
+        HandlerInput::Message(_) if history.sender(step)?.sent_messages.len() == 1 => round(history, step)?,
+        HandlerInput::Request(_)
+        | HandlerInput::Message(_)
+        | HandlerInput::Start(_)
+        | HandlerInput::Timer { .. } => return None,
     };
     if history.is_quorum(nodes) {
         return None;
@@ -144,14 +153,17 @@ pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a Step) -> Optio
         let opening = history
             .node_steps_before(step)
             .filter(|it| proposal(history, it).is_some())
-            .find_map(|it| it.sent.first())?;
-        let next = step.sent.first().filter(|it| step.after.decided.is_none() && !it.has_type_of(opening))?;
+            .find_map(|it| it.sent_messages.first())?;
+        let next = step
+            .sent_messages
+            .first()
+            .filter(|it| step.after.decided.is_none() && !it.has_type_of(opening))?;
         words!(
             "{node} sends {next}, although its current request {request} is granted only by \
              {nodes}.",
             node,
             next = quoted(next),
-            request = quoted(first.sent.first()?),
+            request = quoted(first.sent_messages.first()?),
             nodes
         )
     };
@@ -159,7 +171,7 @@ pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a Step) -> Optio
         "A proposer needs more than half of the total weight. Only responses that grant its \
          current proposal and round count, and each counts once."
     );
-    Some(Finding::new(step, fact, rule).detail(invalid).probe(Probe::Quorum))
+    Some(Finding::new(step, fact, rule).detail(invalid).probe(LineProbe::QuorumReached))
 }
 
 /// Two values were decided, each with a quorum. Reports the second response of a node that is in both quorums.
@@ -167,8 +179,10 @@ pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> 
     let one = *history.wins.first().filter(|_| is_weighted_vote(history))?;
     let other = *history.wins.iter().find(|it| it.after.decided != one.after.decided)?;
     let ((a, voters_a), (b, voters_b)) = (round(history, one)?, round(history, other)?);
-    let support = |node: NodeId, request: &'a Step| match request.node == node {
-        true => (has_round(request.sent.first()?) || vote(history, request).is_some()).then_some(request),
+    let support = |node: NodeId, request: &'a HandlerCall| match request.node == node {
+        true => {
+            (has_round(request.sent_messages.first()?) || vote(history, request).is_some()).then_some(request)
+        }
         false => history.all().find(|it| {
             it.node == node
                 && it.message().zip(request.sent_to(node)).is_some_and(|(got, sent)| got.text == sent.text)
@@ -177,7 +191,7 @@ pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> 
     };
     let (node, for_a, for_b) =
         voters_a.and(voters_b).iter().find_map(|node| Some((node, support(node, a)?, support(node, b)?)))?;
-    let mut both = [(for_a, a.sent.first()?), (for_b, b.sent.first()?)];
+    let mut both = [(for_a, a.sent_messages.first()?), (for_b, b.sent_messages.first()?)];
     both.sort_by_key(|(step, _)| step.index);
     let [(first, old), (step, new)] = both;
     let fact = words!(
@@ -202,7 +216,7 @@ pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> 
 }
 
 /// Detects a first proposer that receives a quorum of votes but never decides.
-pub(super) fn uncounted_votes<'a>(history: &History<'a>, first: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn uncounted_votes<'a>(history: &History<'a>, first: &'a HandlerCall) -> Option<Finding<'a>> {
     let value = proposal(history, first)
         .filter(|_| history.node_steps_from(first).all(|it| it.after.decided.is_none()))?;
     if history.before(first).any(|it| proposal(history, it).is_some()) {
@@ -229,14 +243,15 @@ pub(super) fn uncounted_votes<'a>(history: &History<'a>, first: &'a Step) -> Opt
 }
 
 /// Detects a running node that never learns the decision.
-pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, value) =
         (step.node, decision(step).filter(|_| step.decides() && history.has_time_to_act(step))?);
     let mut last = NodeId::all(history.run.rule().nodes()).filter_map(|node| history.last(node));
     let peer = last.find(|it| it.after.decided.is_none())?.node;
     let rule = text!("Every node must be notified of the decision and show it.");
-    let is_notice =
-        |it: &&Step| it.node == peer && history.sender(it).is_some_and(|it| it.after.decided.is_some());
+    let is_notice = |it: &&HandlerCall| {
+        it.node == peer && history.sender(it).is_some_and(|it| it.after.decided.is_some())
+    };
     Some(match history.all().rfind(is_notice) {
         Some(notice) if notice.after.decided.is_some() => return None,
         Some(notice) => {
@@ -261,7 +276,7 @@ pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a Step) -> Opt
 }
 
 /// Detects a node that withholds its vote although only one value has been proposed.
-pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, value, response) = (step.node, requested_value(history, step)?, history.response(step));
     let has_rival = history.before(step).filter_map(|it| proposal(history, it)).any(|it| it != value);
     if has_rival || !history.refuses(step) {
@@ -288,14 +303,14 @@ pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<
 }
 
 /// Detects an undecided proposer that never requests votes, or has no timer to request them again.
-pub(super) fn no_retry<'a>(history: &History<'a>, first: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn no_retry<'a>(history: &History<'a>, first: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, value) = (first.node, proposal(history, first)?);
     let step = history.last(node).filter(|it| it.after.decided.is_none())?;
     let rule = text!(
         "A proposer must request votes, and repeat the request until a value is decided, \
          because messages can be lost."
     );
-    let Some(last) = history.node_steps_from(first).rfind(|it| !it.sent.is_empty()) else {
+    let Some(last) = history.node_steps_from(first).rfind(|it| !it.sent_messages.is_empty()) else {
         let fact =
             words!("{node} receives the proposal “{value}” and never sends it to another node.", node, value);
         return Some(Finding::new(first, fact, rule));

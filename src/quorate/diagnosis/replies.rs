@@ -1,15 +1,15 @@
 //! Finds replies that are linearizable, but that an exercise forbids.
 
-use crate::model::{Literals, Op, Outcome, Span, Time};
+use crate::model::{KeyValueLiterals, Op, Outcome, Span, Time};
 use crate::scenario::exercises::exercise_of;
-use crate::scenario::{Scenario, What, Words, words};
-use crate::sim::{Cluster, FaultType, Kind};
+use crate::scenario::{EventPattern, LocalizedText, Scenario, words};
+use crate::sim::{FaultType, RecordKind, SimulatedRun};
 
 /// The time that a node may take to show a decision after it has acknowledged the write.
 const SHOW_WITHIN: Span = Span::ms(400);
 
 /// Describes a client reply that the exercise forbids, if there is one. Such a failure needs no further diagnosis.
-pub(crate) fn forbidden_reply(scenario: &Scenario, run: &dyn Cluster) -> Option<Words> {
+pub(crate) fn forbidden_reply(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<LocalizedText> {
     exercise_of(scenario.script()?)?;
     wrong_reply(scenario, run).or_else(|| wrong_refusal(scenario, run)).map(|(why, _)| why)
 }
@@ -18,18 +18,18 @@ pub(crate) fn forbidden_reply(scenario: &Scenario, run: &dyn Cluster) -> Option<
 /// the time at which this becomes evident.
 #[doc(hidden)]
 #[must_use]
-pub fn wrong_reply(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
+pub fn wrong_reply(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<(LocalizedText, Time)> {
     exercise_of(scenario.script()?).filter(|exercise| exercise.id == "weighted-vote")?;
     reply_contradicting_decision(run).or_else(|| premature_acknowledgement(scenario, run))
 }
 
 /// Detects an acknowledged write that is not followed by a decision in time. Applies only if no fault or manual timer
 /// could delay the decision.
-fn premature_acknowledgement(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
+fn premature_acknowledgement(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<(LocalizedText, Time)> {
     let is_timely = !scenario.timers_by_hand
-        && scenario.claims.iter().any(|claim| matches!(claim.what, What::Decided { .. }))
+        && scenario.claims.iter().any(|claim| matches!(claim.what, EventPattern::Decided { .. }))
         && run.faults().iter().all(|fault| matches!(fault.kind, FaultType::Partition { .. }));
-    let decided = run.trace().of_kind(Kind::Decide).next().map(|(_, decision)| decision.at());
+    let decided = run.trace().of_kind(RecordKind::Decide).next().map(|(_, decision)| decision.at());
     run.history().operations().iter().find_map(|write| {
         let ((at, node, outcome), value) = (write.returned?, write.command.op.value()?);
         let due = at + SHOW_WITHIN;
@@ -49,8 +49,8 @@ fn premature_acknowledgement(scenario: &Scenario, run: &dyn Cluster) -> Option<(
 }
 
 /// Detects an acknowledged write of a value other than the decided one, or a rejected write of the decided value.
-fn reply_contradicting_decision(run: &dyn Cluster) -> Option<(Words, Time)> {
-    let (_, decision) = run.trace().of_kind(Kind::Decide).next()?;
+fn reply_contradicting_decision(run: &dyn SimulatedRun) -> Option<(LocalizedText, Time)> {
+    let (_, decision) = run.trace().of_kind(RecordKind::Decide).next()?;
     let (decided, decider) = (decision.decides()?.1.op.value()?, decision.node);
     let writes = run.history().operations();
     // If several clients propose the same value, only one of them has to succeed.
@@ -88,8 +88,8 @@ fn reply_contradicting_decision(run: &dyn Cluster) -> Option<(Words, Time)> {
 /// check, a script could pass by rejecting every request.
 #[doc(hidden)]
 #[must_use]
-pub fn wrong_refusal(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
-    if !scenario.claims.iter().any(|claim| matches!(claim.what, What::Answered { .. })) {
+pub fn wrong_refusal(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<(LocalizedText, Time)> {
+    if !scenario.claims.iter().any(|claim| matches!(claim.what, EventPattern::Answered { .. })) {
         return None;
     }
     run.history().operations().iter().find_map(|operation| {
@@ -97,7 +97,7 @@ pub fn wrong_refusal(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, T
         let is_wrong =
             matches!(outcome, Outcome::Refused | Outcome::Differs) && !matches!(op, Op::Cas { .. });
         is_wrong.then(|| {
-            let task = Words::each(|lang| op.task(Literals::NONE, lang));
+            let task = LocalizedText::each(|lang| op.verb_phrase(KeyValueLiterals::NONE, lang));
             (
                 words!(
                     "{node} rejected a request to {task}, but only a compare-and-set may be rejected.",

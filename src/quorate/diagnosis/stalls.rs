@@ -5,8 +5,8 @@ use super::finding::{Finding, log_ends, ms, quoted, short};
 use super::history::{GRACE_MS, History};
 use super::misstatements::{self, SuspectMessage};
 use crate::model::{NodeId, Text};
-use crate::scenario::{Words, words};
-use crate::script::replay::{Input, Sent, Step};
+use crate::scenario::{LocalizedText, words};
+use crate::script::replay::{HandlerCall, HandlerInput, SentScriptMessage};
 use std::collections::BTreeMap;
 
 /// An election this soon after a heartbeat means that the election timer was not reset, or is too short.
@@ -22,12 +22,12 @@ fn has_elections(history: &History<'_>) -> bool {
 }
 
 /// Whether no node becomes the leader after a step.
-fn is_after_last_win(history: &History<'_>, step: &Step) -> bool {
+fn is_after_last_win(history: &History<'_>, step: &HandlerCall) -> bool {
     history.wins.last().is_none_or(|win| win.index < step.index)
 }
 
 /// Detects a node that does not adopt a newer term from a message (Raft, §5.1).
-pub(super) fn ignored_term<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn ignored_term<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     // A node that has a leader may ignore candidates.
     let sender = history
         .sending_leader(step)
@@ -46,15 +46,15 @@ pub(super) fn ignored_term<'a>(history: &History<'a>, step: &'a Step) -> Option<
 }
 
 /// Detects a leader or candidate that steps down without seeing a newer term or a current leader.
-pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, own, sender) = (step.node, step.before.term, history.sender(step)?);
     let (peer, term) = (sender.node, sender.after.term);
-    let steps_down = step.before.leads && !step.after.leads
-        || step.before.is_candidate && !step.after.is_candidate && !step.after.leads;
+    let steps_down = step.before.is_leader && !step.after.is_leader
+        || step.before.is_candidate && !step.after.is_candidate && !step.after.is_leader;
     // A candidate may give up after refusals, which can have any form.
     let is_harmless =
-        || step.before.leads || history.candidate(step).is_some() || history.grant(sender).is_some();
-    (steps_down && (term < own || term == own && !sender.after.leads && is_harmless())).then(|| {
+        || step.before.is_leader || history.candidate(step).is_some() || history.grant(sender).is_some();
+    (steps_down && (term < own || term == own && !sender.after.is_leader && is_harmless())).then(|| {
         let fact = words!(
             "{node} steps down in term {own} after a message from {peer} in term {term}.",
             node,
@@ -72,11 +72,11 @@ pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a Step) -> O
 }
 
 /// Detects a candidate that receives a quorum of votes but does not become the leader.
-pub(super) fn uncounted_votes<'a>(history: &History<'a>, campaign: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn uncounted_votes<'a>(history: &History<'a>, campaign: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, term) =
         (campaign.node, history.campaign(campaign).filter(|it| it.index == campaign.index)?.after.term);
     let steps = || history.node_steps_from(campaign).take_while(|it| it.after.term == term && !it.is_start());
-    if steps().any(|it| it.after.leads) {
+    if steps().any(|it| it.after.is_leader) {
         return None;
     }
     steps().take_while(|it| history.sending_leader(it).is_none()).find_map(|step| {
@@ -102,7 +102,7 @@ pub(super) fn uncounted_votes<'a>(history: &History<'a>, campaign: &'a Step) -> 
 }
 
 /// Detects a node that withholds its vote from the first eligible candidate of a new term.
-pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let candidate =
         history.candidate(step).filter(|_| is_after_last_win(history, step) && history.refuses(step))?;
     let (node, peer, term) = (step.node, candidate.node, candidate.after.term);
@@ -138,7 +138,7 @@ pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<
 }
 
 /// Describes the last vote that a node refused because the candidate's log was outdated.
-fn last_refusal<'a>(history: &History<'a>, from: &'a Step) -> Option<Words> {
+fn last_refusal<'a>(history: &History<'a>, from: &'a HandlerCall) -> Option<LocalizedText> {
     history.node_steps_from(from).rev().find_map(|step| {
         let candidate = history
             .candidate(step)
@@ -153,7 +153,7 @@ fn last_refusal<'a>(history: &History<'a>, from: &'a Step) -> Option<Words> {
 }
 
 /// Detects a node that never has a timer running again, and so cannot start elections or send heartbeats.
-pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let node = step.node;
     if !has_elections(history)
         || history.node_steps_from(step).any(|it| it.after.has_timer)
@@ -161,14 +161,14 @@ pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
     {
         return None;
     }
-    let fact = if step.before.leads && !step.after.leads && !step.is_start() {
+    let fact = if step.before.is_leader && !step.after.is_leader && !step.is_start() {
         words!("{node} steps down as the leader, and has no timer running from then on.", node)
     } else if step.is_start() {
         words!("{node} starts without setting a timer.", node)
     } else {
         words!("{node} is left with no timer running.", node)
     };
-    let rule = if step.after.leads {
+    let rule = if step.after.is_leader {
         HEARTBEATS
     } else {
         text!("Every follower and candidate must have an election timer running.")
@@ -181,13 +181,13 @@ pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
 }
 
 /// Detects a candidate that ignores the leader of its term and then starts another election.
-pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, term) = (step.node, step.after.term);
     let peer = history.heartbeat(step).filter(|it| it.after.term == term && step.after.is_candidate)?.node;
     let next = history.node_steps_from(step).find(|it| !it.after.is_candidate || it.after.term > term)?;
     // With pre-votes, the new term begins some steps after the timeout.
     let campaign = history.campaigns.iter().find(|it| it.node == node && it.before.term == term)?;
-    if !matches!(next.input, Input::Timer { .. }) && campaign.index != next.index {
+    if !matches!(next.input, HandlerInput::Timer { .. }) && campaign.index != next.index {
         return None;
     }
     let fact = words!(
@@ -205,12 +205,15 @@ pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a Step) -> Optio
 }
 
 /// Detects an election that is triggered by a message instead of a timeout, although the current term has a winner.
-pub(super) fn election_without_timeout<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn election_without_timeout<'a>(
+    history: &History<'a>,
+    step: &'a HandlerCall,
+) -> Option<Finding<'a>> {
     let (node, term, sender) = (step.node, step.before.term, history.sender(step)?);
     history.campaign(step).filter(|it| it.index == step.index)?;
     let peer = history.wins.iter().find(|it| it.after.term == term)?.node;
     // Any other message may complete a pre-vote.
-    (step.receives_refusal() || sender.after.leads || history.candidate(step).is_some()).then(|| {
+    (step.receives_refusal() || sender.after.is_leader || history.candidate(step).is_some()).then(|| {
         let fact = words!(
             "{node} leaves term {term}, which {peer} wins, without waiting for a timeout.",
             node,
@@ -224,12 +227,12 @@ pub(super) fn election_without_timeout<'a>(history: &History<'a>, step: &'a Step
 
 /// Detects an election timeout despite a working leader, caused by a timer that was not reset or by missing
 /// heartbeats.
-pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let (node, term) = (step.node, step.before.term);
-    if !matches!(step.input, Input::Timer { is_manual: false, .. }) || step.after.term <= term {
+    if !matches!(step.input, HandlerInput::Timer { is_manual: false, .. }) || step.after.term <= term {
         return None;
     }
-    if step.before.leads {
+    if step.before.is_leader {
         let fact = words!("{node} starts an election, although it is the leader of term {term}.", node, term);
         let rule = text!("A leader must stop its election timer and send heartbeats instead.");
         return Some(Finding::new(step, fact, rule).detail(history.describe_input(step)));
@@ -261,7 +264,7 @@ pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Op
         history.between(elected, step).filter(|it| it.sent_to(node).is_some()).last().unwrap_or(elected);
     let next = history.node_steps_from(elected).find(|it| it.index > step.index)?;
     // A leader that has crashed, is paused or has stepped down is not to blame for its silence.
-    let is_leader_active = next.before.leads && !next.is_start() && ms(next) < ms(step) + GRACE_MS;
+    let is_leader_active = next.before.is_leader && !next.is_start() && ms(next) < ms(step) + GRACE_MS;
     (is_leader_active && ms(step) - ms(sent) > GRACE_MS).then(|| {
         let fact = words!(
             "{node} starts an election, and its leader {peer} has sent it nothing since {ms} ms.",
@@ -274,10 +277,10 @@ pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Op
 }
 
 /// Explains why the last election failed in a run that ends without a leader.
-pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
     let mut last = NodeId::all(history.run.rule().nodes()).filter_map(|node| history.last(node));
     if !has_elections(history)
-        || !matches!(step.input, Input::Timer { .. })
+        || !matches!(step.input, HandlerInput::Timer { .. })
         || !is_after_last_win(history, step)
     {
         return None;
@@ -294,10 +297,10 @@ pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
             .is_empty()
             .then(|| Finding::new(step, fact, start).detail(history.describe_input(step)));
     };
-    if campaign.index != step.index || last.any(|it| it.after.leads) {
+    if campaign.index != step.index || last.any(|it| it.after.is_leader) {
         return None;
     }
-    if step.sent.is_empty() {
+    if step.sent_messages.is_empty() {
         return Some(Finding::new(
             step,
             words!("{node} moves to term {term} but sends no messages.", node, term),
@@ -305,9 +308,11 @@ pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
         ));
     }
     let is_asked =
-        |it: &&Step| it.node != node && history.candidate(it).is_some_and(|it| it.index == step.index);
-    let voter =
-        history.all().filter(is_asked).min_by_key(|it| history.response(it).and_then(Sent::is_granted))?;
+        |it: &&HandlerCall| it.node != node && history.candidate(it).is_some_and(|it| it.index == step.index);
+    let voter = history
+        .all()
+        .filter(is_asked)
+        .min_by_key(|it| history.response(it).and_then(SentScriptMessage::is_granted))?;
     let fact = words!("{node} starts an election in term {term} and does not win it.", node, term);
     Some(match history.campaign(voter) {
         Some(rival) => Finding::new(
@@ -338,7 +343,7 @@ pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
 pub(super) fn flood<'a>(history: &History<'a>) -> Option<Finding<'a>> {
     let mut lines = BTreeMap::new();
     for step in history.all().filter(|it| history.sender(it).is_some_and(|it| it.message().is_some())) {
-        for sent in &step.sent {
+        for sent in &step.sent_messages {
             let (count, last) = lines.entry(sent.line).or_insert((0, (step, sent)));
             (*count, *last) = (*count + 1, (step, sent));
         }

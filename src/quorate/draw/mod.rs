@@ -6,7 +6,7 @@
 //!
 //! | what | file |
 //! |---|---|
-//! | the scene, the sequence diagram and the quorums | [`Stage`] |
+//! | the scene, the sequence diagram and the quorums | [`ClusterDiagram`] |
 //! | bars, arrows and marks on the lanes | `lanes` |
 //! | names, times and faults around them | `around` |
 //! | styles from the page's stylesheet | `sheet` |
@@ -19,11 +19,11 @@
 
 crate::model::translations!(crate::draw);
 
-mod around;
+mod animation;
 mod caption;
 #[cfg_attr(not(test), deprecated = "use `Stage`")]
 mod compat;
-mod film;
+mod lane_decorations;
 mod lanes;
 mod outline;
 mod pen;
@@ -31,22 +31,37 @@ mod picture;
 mod portable;
 mod poster;
 mod shape;
-mod sheet;
 mod stage;
 mod story;
+mod stylesheet;
 mod svg;
 
-pub use around::{
-    AXIS, broken, flag, hatches, label_room, name, name_size, named, pane, pane_label, sign, ticks,
-};
 #[allow(deprecated, reason = "they keep their paths")]
 pub use compat::*;
-pub use lanes::{Bars, mark_at};
-pub use pen::{Colour, Label, Letters, Line, Pen};
-pub use picture::{Picture, Seen, Show};
+pub use lane_decorations::{
+    AXIS_HEIGHT_PX, custom_lane_label, fault_box, fault_box_label, fault_label_width, hatches, lane_label,
+    name_size, stop_sign_path, ticks, violation_flag_path, violation_line,
+};
+pub use lanes::{LaneRenderer, decision_marker_position};
+pub use pen::{Colour, MessageLabel, Pen, StrokeStyle, TextStyle};
+pub use picture::{Picture, PictureContent, PictureSubject};
 pub use shape::{Shape, round};
-pub use stage::{Clocks, Drawing, Moment, Sight, Stage, Target, Thing, Tie, fill, tied};
+pub use stage::{
+    Clocks, ClusterDiagram, DiagramInput, DiagramMention, Drawing, InteractiveItem, SequenceStepId,
+    TapTarget, fill, find_mentions,
+};
 #[doc(hidden)]
-pub use stage::{CrashPosition, Excerpt, Sequence, SequenceFigure};
+pub use stage::{CrashPosition, SequenceDrawing, SequenceExcerpt, SequenceFigure};
 pub use svg::Theme;
-pub(crate) use svg::escaped as xml_escaped;
+pub(crate) use svg::escape_xml as xml_escaped;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    AXIS_HEIGHT_PX as AXIS, ClusterDiagram as Stage, DiagramInput as Sight, DiagramMention as Tie,
+    InteractiveItem as Thing, LaneRenderer as Bars, MessageLabel as Label, PictureContent as Show,
+    PictureSubject as Seen, SequenceStepId as Moment, StrokeStyle as Line, TapTarget as Target,
+    TextStyle as Letters, custom_lane_label as named, decision_marker_position as mark_at, fault_box as pane,
+    fault_box_label as pane_label, find_mentions as tied, lane_label as name, stop_sign_path as sign,
+    violation_flag_path as flag, violation_line as broken,
+};

@@ -1,14 +1,14 @@
 //! The interface for drawing numerous or moving things, implemented by the page's canvas and by the SVG
 //! writer.
 
-use crate::view::Ink;
+use crate::view::MessageColour;
 
 /// A colour of the page's stylesheet, as an index in [`Self::NAMES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Colour(usize);
 
 impl Colour {
-    /// The CSS variables of all colours, beginning with those of [`Ink`].
+    /// The CSS variables of all colours, beginning with those of [`MessageColour`].
     pub const NAMES: [&'static str; 14] = [
         "--ink-2", "--t1", "--t2", "--t3", "--t4", "--t5", "--t6", "--ink-3", "--bad", "--line-2", "--panel",
         "--down", "--good", "--accent",
@@ -37,19 +37,19 @@ impl Colour {
     }
 }
 
-impl From<Ink> for Colour {
-    fn from(ink: Ink) -> Self {
+impl From<MessageColour> for Colour {
+    fn from(ink: MessageColour) -> Self {
         Self(ink.index())
     }
 }
 
 /// The style of a line: colour, width in pixels, opacity from 0 to 1, and whether its ends are round.
 #[derive(Clone, Copy, Debug)]
-pub struct Line(pub Colour, pub f64, pub f64, pub bool);
+pub struct StrokeStyle(pub Colour, pub f64, pub f64, pub bool);
 
 /// The size, colour and alignment of text.
 #[derive(Clone, Copy, Debug)]
-pub struct Letters {
+pub struct TextStyle {
     /// Font size in pixels.
     pub size: f64,
     /// The text colour.
@@ -77,16 +77,16 @@ pub trait Pen {
     /// Fills the path; `seen` is the opacity, from 0 to 1.
     fn fill(&mut self, colour: Colour, seen: f64);
     /// Strokes the path.
-    fn stroke(&mut self, line: Line);
+    fn stroke(&mut self, line: StrokeStyle);
     /// Measures the width of `text` in pixels.
     fn width(&mut self, text: &str, size: f64) -> f64;
     /// Draws text, vertically centred on `at`.
-    fn write(&mut self, text: &str, at: (f64, f64), letters: Letters);
+    fn write(&mut self, text: &str, at: (f64, f64), letters: TextStyle);
     /// Sets the opacity of everything that follows, from 0 to 1.
     fn fade(&mut self, seen: f64);
 
     /// The width and height of a message's label.
-    fn label_size(&mut self, label: &Label) -> (f64, f64)
+    fn label_size(&mut self, label: &MessageLabel) -> (f64, f64)
     where
         Self: Sized,
     {
@@ -94,7 +94,7 @@ pub trait Pen {
     }
 
     /// Draws a message's label centred on a point, and returns its width and height.
-    fn label(&mut self, label: &Label, at: (f64, f64)) -> (f64, f64)
+    fn label(&mut self, label: &MessageLabel, at: (f64, f64)) -> (f64, f64)
     where
         Self: Sized,
     {
@@ -104,39 +104,39 @@ pub trait Pen {
 
 /// The label of a message.
 #[derive(Clone, Copy, Debug)]
-pub struct Label {
+pub struct MessageLabel {
     /// The message type, as an index into [`crate::model::Spec::messages`].
     pub code: u8,
     /// The display name of the message type.
     pub text: &'static str,
     /// The label's colour.
-    pub ink: Ink,
+    pub ink: MessageColour,
     /// The scale factor for the text.
     pub scale: f64,
 }
 
-impl Label {
+impl MessageLabel {
     /// Returns the font size, height and horizontal padding.
-    fn measures(&self) -> [f64; 3] {
-        let plain = if self.ink == Ink::Grey { [9.5, 16.0, 10.0] } else { [11.5, 20.0, 15.0] };
+    fn metrics(&self) -> [f64; 3] {
+        let plain = if self.ink == MessageColour::Grey { [9.5, 16.0, 10.0] } else { [11.5, 20.0, 15.0] };
         plain.map(|length| length * self.scale)
     }
 
     /// The width and height of the label.
     pub fn size(&self, pen: &mut impl Pen) -> (f64, f64) {
-        let [size, height, pad] = self.measures();
+        let [size, height, pad] = self.metrics();
         ((pen.width(self.text, size) + pad).ceil(), height)
     }
 
     /// Draws the label centred on a point, and returns its width and height.
     pub fn draw(&self, pen: &mut impl Pen, (x, y): (f64, f64)) -> (f64, f64) {
-        let [size, ..] = self.measures();
+        let [size, ..] = self.metrics();
         let (width, height) = self.size(pen);
         pen.begin();
         pen.tile((x - width / 2.0, y - height / 2.0), (width, height), height / 2.0);
         pen.fill(self.ink.into(), 1.0);
-        let letters = Letters { size, colour: Colour::PANEL, centred: true, rimmed: false };
-        pen.write(self.text, (x, y + 0.5), letters);
+        let style = TextStyle { size, colour: Colour::PANEL, centred: true, rimmed: false };
+        pen.write(self.text, (x, y + 0.5), style);
         (width, height)
     }
 }

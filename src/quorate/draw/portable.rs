@@ -7,152 +7,163 @@
 //! | CairoSVG, MuPDF | `paint-order` | a second text for the halo |
 //! | CairoSVG | fallback fonts | a first font that suits each text |
 
-use super::outline::{clockwise, dashed, flattened, hatched, numbers, rounded, widened};
-use super::sheet::Values;
-use super::svg::escaped;
+use super::outline::{
+    clockwise_path, dashed_path, flatten_path, hatch_path, parse_numbers, rounded_rect_path, stroke_outline,
+};
+use super::stylesheet::StyleMap;
+use super::svg::escape_xml;
 use crate::view::scene::geometry::Rect;
 use std::fmt::Write as _;
 
 const LATIN_FONTS: &str = "system-ui,Segoe UI,DejaVu Sans,sans-serif";
 const CHINESE_FONTS: &str = "Noto Sans CJK SC,PingFang SC,Microsoft YaHei,sans-serif";
 /// The name prefixes of the CSS properties that SVG elements inherit from their parents.
-const INHERITED: [&str; 5] = ["fill", "stroke", "font", "text", "paint"];
+const INHERITED_PROPERTY_PREFIXES: [&str; 5] = ["fill", "stroke", "font", "text", "paint"];
 
 /// An element whose attributes include its computed styles.
 #[derive(Clone)]
-pub(super) struct Styled {
+pub(super) struct StyledElement {
     pub tag: &'static str,
-    pub values: Values,
+    pub attributes: StyleMap,
     pub text: String,
-    pub inside: Vec<Self>,
+    pub children: Vec<Self>,
 }
 
-impl Styled {
+impl StyledElement {
     fn get(&self, name: &str) -> &str {
-        self.values.get(name).map_or("", String::as_str)
+        self.attributes.get(name).map_or("", String::as_str)
     }
 
-    fn number(&self, name: &str) -> f64 {
-        numbers(self.get(name)).first().copied().unwrap_or(0.0)
+    fn numeric_attribute(&self, name: &str) -> f64 {
+        parse_numbers(self.get(name)).first().copied().unwrap_or(0.0)
     }
 
-    fn with(mut self, name: &str, value: impl Into<String>) -> Self {
-        self.values.insert(name.to_owned(), value.into());
+    fn with_attribute(mut self, name: &str, value: impl Into<String>) -> Self {
+        self.attributes.insert(name.to_owned(), value.into());
         self
     }
 
     /// Removes the attributes whose names start with `prefix`.
-    fn without(mut self, prefix: &str) -> Self {
-        self.values.retain(|name, _| !name.starts_with(prefix));
+    fn without_attributes(mut self, prefix: &str) -> Self {
+        self.attributes.retain(|name, _| !name.starts_with(prefix));
         self
     }
 
     /// Returns the element's `fill` or `stroke` colour, or `None` if it is invisible.
-    fn paint(&self, name: &str) -> Option<&str> {
+    fn visible_colour(&self, name: &str) -> Option<&str> {
         Some(self.get(name)).filter(|colour| !matches!(*colour, "" | "none" | "transparent"))
     }
 
     /// Returns the bounds of a `rect` element.
-    fn area(&self) -> Rect {
-        let [x, y, width, height] = ["x", "y", "width", "height"].map(|name| self.number(name));
-        Rect::between((x, y), (x + width, y + height))
+    fn bounds(&self) -> Rect {
+        let [x, y, width, height] = ["x", "y", "width", "height"].map(|name| self.numeric_attribute(name));
+        Rect::from_corners((x, y), (x + width, y + height))
     }
 
-    fn outline(&self) -> String {
-        let [x, y, r] = ["cx", "cy", "r"].map(|name| self.number(name));
+    fn outline_path(&self) -> String {
+        let [x, y, r] = ["cx", "cy", "r"].map(|name| self.numeric_attribute(name));
         match self.tag {
-            "rect" => rounded(&self.area(), self.number("rx")),
-            "circle" => rounded(&Rect::at((x, y), (2.0 * r, 2.0 * r)), r),
+            "rect" => rounded_rect_path(&self.bounds(), self.numeric_attribute("rx")),
+            "circle" => rounded_rect_path(&Rect::from_centre((x, y), (2.0 * r, 2.0 * r)), r),
             _ => self.get("d").to_owned(),
         }
     }
 
     /// Creates an unfilled path with this element's stroke style.
-    fn stroked(&self, path: String) -> Self {
-        let mut values = self.values.clone();
-        values.retain(|name, _| name.starts_with("stroke") || name == "opacity" || name == "transform");
-        Self { tag: "path", values, ..self.clone() }.with("fill", "none").with("d", path)
+    fn path_with_same_stroke(&self, path: String) -> Self {
+        let mut attributes = self.attributes.clone();
+        attributes.retain(|name, _| name.starts_with("stroke") || name == "opacity" || name == "transform");
+        Self { tag: "path", attributes, ..self.clone() }
+            .with_attribute("fill", "none")
+            .with_attribute("d", path)
     }
 
     /// Moves the element's inheritable properties to its children.
-    fn hand_down(&mut self) {
-        self.values.retain(|name, value| {
-            let is_inherited = INHERITED.iter().any(|prefix| name.starts_with(prefix));
-            for inner in self.inside.iter_mut().filter(|_| is_inherited) {
-                inner.values.entry(name.clone()).or_insert_with(|| value.clone());
+    fn push_styles_to_children(&mut self) {
+        self.attributes.retain(|name, value| {
+            let is_inherited = INHERITED_PROPERTY_PREFIXES.iter().any(|prefix| name.starts_with(prefix));
+            for inner in self.children.iter_mut().filter(|_| is_inherited) {
+                inner.attributes.entry(name.clone()).or_insert_with(|| value.clone());
             }
             !is_inherited
         });
     }
 
     /// Merges a translucent group of one colour into a single path, so that it is not darker where its parts overlap.
-    fn united(&self) -> Option<Self> {
-        self.values.get("opacity")?;
-        let (colour, mut path) = (self.inside.first()?.paint("fill")?, String::new());
-        for part in &self.inside {
-            let (fill, stroke) = (part.paint("fill"), part.paint("stroke"));
+    fn merge_translucent_group(&self) -> Option<Self> {
+        self.attributes.get("opacity")?;
+        let (colour, mut path) = (self.children.first()?.visible_colour("fill")?, String::new());
+        for part in &self.children {
+            let (fill, stroke) = (part.visible_colour("fill"), part.visible_colour("stroke"));
             if fill.into_iter().chain(stroke).any(|own| own != colour) {
                 return None;
             }
             match (part.tag, stroke) {
-                ("rect" | "circle", None) => path += &part.outline(),
+                ("rect" | "circle", None) => path += &part.outline_path(),
                 ("path", Some(_)) if part.get("stroke-linecap") == "round" => {
-                    for line in flattened(part.get("d"))? {
-                        path += &widened(&line, part.number("stroke-width"));
-                        path.extend(fill.map(|_| clockwise(line)));
+                    for line in flatten_path(part.get("d"))? {
+                        path += &stroke_outline(&line, part.numeric_attribute("stroke-width"));
+                        path.extend(fill.map(|_| clockwise_path(line)));
                     }
                 }
                 _ => return None,
             }
         }
-        let own = Self { tag: "path", values: self.values.clone(), text: String::new(), inside: Vec::new() };
-        Some(own.with("fill", colour).with("d", path))
+        let own = Self {
+            tag: "path",
+            attributes: self.attributes.clone(),
+            text: String::new(),
+            children: Vec::new(),
+        };
+        Some(own.with_attribute("fill", colour).with_attribute("d", path))
     }
 
     /// Returns the stroke's dashes as an explicit path, or `None` if the stroke is not dashed.
-    fn dashes(&self) -> Option<String> {
-        let [dash, gap] = numbers(self.get("stroke-dasharray"))[..] else { return None };
-        let lines = flattened(&self.outline()).filter(|_| dash > 0.0 && gap > 0.0)?;
-        Some(lines.iter().map(|line| dashed(line, dash, gap)).collect())
+    fn dash_path(&self) -> Option<String> {
+        let [dash, gap] = parse_numbers(self.get("stroke-dasharray"))[..] else { return None };
+        let lines = flatten_path(&self.outline_path()).filter(|_| dash > 0.0 && gap > 0.0)?;
+        Some(lines.iter().map(|line| dashed_path(line, dash, gap)).collect())
     }
 }
 
 /// Writes the elements of a portable SVG file.
 #[derive(Default)]
-pub(super) struct Portable {
-    patterns: Vec<Styled>,
+pub(super) struct PortableWriter {
+    fill_patterns: Vec<StyledElement>,
     pub out: String,
 }
 
-impl Portable {
-    pub(super) fn put(&mut self, mut element: Styled) {
+impl PortableWriter {
+    pub(super) fn write_element(&mut self, mut element: StyledElement) {
         match element.tag {
-            "defs" => self.patterns.append(&mut element.inside),
+            "defs" => self.fill_patterns.append(&mut element.children),
             // The nested `svg` clips the lanes to part of the run. A still image shows the whole run, so it needs
             // no clipping.
-            "svg" => {
-                self.group(["x", "width", "height", "viewBox"].into_iter().fold(element, Styled::without))
-            }
-            "g" => self.group(element),
-            "text" => self.text(element),
-            _ => self.shape(element.without("font").without("text")),
+            "svg" => self.write_group(
+                ["x", "width", "height", "viewBox"]
+                    .into_iter()
+                    .fold(element, StyledElement::without_attributes),
+            ),
+            "g" => self.write_group(element),
+            "text" => self.write_text(element),
+            _ => self.write_shape(element.without_attributes("font").without_attributes("text")),
         }
     }
 
-    fn group(&mut self, mut group: Styled) {
-        group.hand_down();
-        if let Some(path) = group.united() {
-            return self.leaf(path);
+    fn write_group(&mut self, mut group: StyledElement) {
+        group.push_styles_to_children();
+        if let Some(path) = group.merge_translucent_group() {
+            return self.write_leaf(path);
         }
-        let has_tag = !group.values.is_empty() && !group.inside.is_empty();
+        let has_tag = !group.attributes.is_empty() && !group.children.is_empty();
         if has_tag {
-            let _ = write!(self.out, "<g{}>", attributes(&group.values));
+            let _ = write!(self.out, "<g{}>", format_attributes(&group.attributes));
         }
-        group.inside.into_iter().for_each(|inner| self.put(inner));
+        group.children.into_iter().for_each(|inner| self.write_element(inner));
         self.out += if has_tag { "</g>" } else { "" };
     }
 
-    fn text(&mut self, mut text: Styled) {
+    fn write_text(&mut self, mut text: StyledElement) {
         let fonts = if text.text.contains(|letter| letter >= '\u{2e80}') {
             // Chinese fonts lack these crosses.
             text.text = text.text.replace(['✗', '✕'], "×");
@@ -162,67 +173,81 @@ impl Portable {
         } else {
             LATIN_FONTS
         };
-        let text = text.with("font-family", fonts).without("paint-order");
+        let text = text.with_attribute("font-family", fonts).without_attributes("paint-order");
         if !text.text.is_empty() {
-            self.leaf(text.clone().with("fill", "none"));
-            self.leaf(text.without("stroke"));
+            self.write_leaf(text.clone().with_attribute("fill", "none"));
+            self.write_leaf(text.without_attributes("stroke"));
         }
     }
 
-    fn shape(&mut self, mut shape: Styled) {
-        let is_used = |pattern: &&Styled| shape.get("fill") == format!("url(#{})", pattern.get("id"));
-        if let Some(pattern) = self.patterns.iter().find(is_used).cloned()
-            && let [ground, line] = &pattern.inside[..]
+    fn write_shape(&mut self, mut shape: StyledElement) {
+        let is_used = |pattern: &&StyledElement| shape.get("fill") == format!("url(#{})", pattern.get("id"));
+        if let Some(pattern) = self.fill_patterns.iter().find(is_used).cloned()
+            && let [ground, line] = &pattern.children[..]
         {
-            self.leaf(shape.clone().without("stroke").with("fill", ground.get("fill")));
-            let lines = line.stroked(hatched(&shape.area().grown(-1.0), pattern.number("width")));
+            self.write_leaf(
+                shape.clone().without_attributes("stroke").with_attribute("fill", ground.get("fill")),
+            );
+            let lines = line.path_with_same_stroke(hatch_path(
+                &shape.bounds().expanded(-1.0),
+                pattern.numeric_attribute("width"),
+            ));
             // The pattern's line lies on the edge of its tile, which cuts off half of it.
-            self.leaf(lines.with("stroke-width", (line.number("stroke-width") / 2.0).to_string()));
-            shape = shape.with("fill", "none");
+            self.write_leaf(
+                lines.with_attribute(
+                    "stroke-width",
+                    (line.numeric_attribute("stroke-width") / 2.0).to_string(),
+                ),
+            );
+            shape = shape.with_attribute("fill", "none");
         }
-        match shape.dashes() {
+        match shape.dash_path() {
             Some(dashes) => {
-                self.leaf(shape.clone().without("stroke"));
-                self.leaf(shape.stroked(dashes).without("stroke-dasharray"));
+                self.write_leaf(shape.clone().without_attributes("stroke"));
+                self.write_leaf(shape.path_with_same_stroke(dashes).without_attributes("stroke-dasharray"));
             }
-            None => self.leaf(shape),
+            None => self.write_leaf(shape),
         }
     }
 
     /// Writes a shape or a text, unless it is invisible.
-    fn leaf(&mut self, mut leaf: Styled) {
-        if leaf.number("rx") > 0.0 && leaf.number("width") > 0.0 && leaf.number("height") > 0.0 {
-            let path = leaf.outline();
+    fn write_leaf(&mut self, mut leaf: StyledElement) {
+        if leaf.numeric_attribute("rx") > 0.0
+            && leaf.numeric_attribute("width") > 0.0
+            && leaf.numeric_attribute("height") > 0.0
+        {
+            let path = leaf.outline_path();
             leaf = ["x", "y", "width", "height", "rx"]
                 .into_iter()
-                .fold(Styled { tag: "path", ..leaf }, Styled::without)
-                .with("d", path);
+                .fold(StyledElement { tag: "path", ..leaf }, StyledElement::without_attributes)
+                .with_attribute("d", path);
         }
         for name in ["fill", "stroke"] {
-            let Some(colour) = leaf.paint(name) else {
-                leaf = leaf.without(name);
+            let Some(colour) = leaf.visible_colour(name) else {
+                leaf = leaf.without_attributes(name);
                 continue;
             };
-            let parts = numbers(&colour.replace(['(', ')', '%'], " "));
+            let parts = parse_numbers(&colour.replace(['(', ')', '%'], " "));
             if let [red, green, blue, alpha] = parts[..] {
                 let alpha = if colour.contains('%') { alpha / 100.0 } else { alpha };
-                leaf = leaf.with(name, format!("#{:02x}{:02x}{:02x}", red as u8, green as u8, blue as u8));
-                leaf = leaf.with(&format!("{name}-opacity"), alpha.to_string());
+                leaf = leaf
+                    .with_attribute(name, format!("#{:02x}{:02x}{:02x}", red as u8, green as u8, blue as u8));
+                leaf = leaf.with_attribute(&format!("{name}-opacity"), alpha.to_string());
             }
         }
-        if leaf.paint("fill").or(leaf.paint("stroke")).is_some() {
-            leaf.values.entry("fill".to_owned()).or_insert_with(|| "none".to_owned());
+        if leaf.visible_colour("fill").or(leaf.visible_colour("stroke")).is_some() {
+            leaf.attributes.entry("fill".to_owned()).or_insert_with(|| "none".to_owned());
             let _ = write!(
                 self.out,
                 "<{0}{1}>{2}</{0}>",
                 leaf.tag,
-                attributes(&leaf.values),
-                escaped(&leaf.text)
+                format_attributes(&leaf.attributes),
+                escape_xml(&leaf.text)
             );
         }
     }
 }
 
-fn attributes(values: &Values) -> String {
-    values.iter().map(|(name, value)| format!(" {name}=\"{}\"", escaped(value))).collect()
+fn format_attributes(values: &StyleMap) -> String {
+    values.iter().map(|(name, value)| format!(" {name}=\"{}\"", escape_xml(value))).collect()
 }

@@ -30,8 +30,8 @@ impl Shape {
 
     /// Creates a `path` element whose `d` attribute is `data`.
     #[must_use]
-    pub fn path(class: impl Into<String>, way: String) -> Self {
-        Self::new("path", class).with("d", way)
+    pub fn path(class: impl Into<String>, data: String) -> Self {
+        Self::new("path", class).with("d", data)
     }
 
     /// Creates a `circle` element.

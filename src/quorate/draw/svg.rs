@@ -1,10 +1,10 @@
 //! Writes shapes and pen strokes as an SVG file, in the playground's colours.
 
-use super::pen::{Colour, Letters, Line, Pen};
-use super::picture::DESK;
-use super::portable::{Portable, Styled};
+use super::pen::{Colour, Pen, StrokeStyle, TextStyle};
+use super::picture::DESKTOP_FONT_SIZE;
+use super::portable::{PortableWriter, StyledElement};
 use super::shape::{Shape, round};
-use super::sheet::{Element, Sheet, Values};
+use super::stylesheet::{StyleMap, Stylesheet, TagAndClasses};
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;
 use std::fmt::Write as _;
@@ -21,113 +21,122 @@ pub enum Theme {
     Auto,
 }
 
-const LETTERS: &str = "var(--sans)";
+const DEFAULT_FONT_FAMILY: &str = "var(--sans)";
 
 /// A [`Pen`] that collects SVG shapes.
 #[derive(Default)]
-pub(super) struct Strokes {
+pub(super) struct SvgPen {
     pub(super) shapes: Vec<Shape>,
-    path: String,
-    seen: Option<f64>,
+    current_path: String,
+    opacity: Option<f64>,
 }
 
-impl Strokes {
-    fn put(&mut self, shape: Shape) {
-        let shape = match self.seen {
-            Some(seen) => shape.with("opacity", hundredths(seen)),
+impl SvgPen {
+    fn push_shape(&mut self, shape: Shape) {
+        let shape = match self.opacity {
+            Some(opacity) => shape.with("opacity", format_hundredths(opacity)),
             None => shape,
         };
         self.shapes.push(shape);
     }
 }
 
-fn hundredths(value: f64) -> String {
+fn format_hundredths(value: f64) -> String {
     ((value * 100.0).round() / 100.0).to_string()
 }
 
 /// Returns the `var(…)` expression for a colour. It is resolved later, along with the stylesheet's variables.
-fn named(colour: Colour) -> String {
+fn css_variable(colour: Colour) -> String {
     format!("var({})", Colour::NAMES[colour.index()])
 }
 
-impl Pen for Strokes {
+impl Pen for SvgPen {
     fn begin(&mut self) {
-        self.path.clear();
+        self.current_path.clear();
     }
 
     fn move_to(&mut self, (x, y): (f64, f64)) {
-        let _ = write!(self.path, "M{} {}", round(x), round(y));
+        let _ = write!(self.current_path, "M{} {}", round(x), round(y));
     }
 
     fn line_to(&mut self, (x, y): (f64, f64)) {
-        let _ = write!(self.path, "L{} {}", round(x), round(y));
+        let _ = write!(self.current_path, "L{} {}", round(x), round(y));
     }
 
     fn bend_to(&mut self, control: (f64, f64), to: (f64, f64)) {
         let [a, b, x, y] = [control.0, control.1, to.0, to.1].map(round);
-        let _ = write!(self.path, "Q{a} {b} {x} {y}");
+        let _ = write!(self.current_path, "Q{a} {b} {x} {y}");
     }
 
     fn arc(&mut self, middle: (f64, f64), radius: f64, turn: f64) {
         if turn > 0.0 {
-            self.path.push_str(&arc(middle, radius, 0.0, turn));
+            self.current_path.push_str(&arc_path(middle, radius, 0.0, turn));
         }
     }
 
     fn tile(&mut self, (x, y): (f64, f64), (width, height): (f64, f64), corner: f64) {
         let r = corner.min(width / 2.0).min(height / 2.0).max(0.0);
         let (w, h) = (round(width - 2.0 * r), round(height - 2.0 * r));
-        let _ = write!(self.path, "M{} {}h{w}", round(x + r), round(y));
+        let _ = write!(self.current_path, "M{} {}h{w}", round(x + r), round(y));
         if r == 0.0 {
-            let _ = write!(self.path, "v{h}h-{w}z");
+            let _ = write!(self.current_path, "v{h}h-{w}z");
             return;
         }
         let r = round(r);
         let _ = write!(
-            self.path,
+            self.current_path,
             "a{r} {r} 0 0 1 {r} {r}v{h}a{r} {r} 0 0 1-{r} {r}h-{w}a{r} {r} 0 0 1-{r}-{r}v-{h}a{r} {r} 0 0 1 {r}-{r}z"
         );
     }
 
-    fn fill(&mut self, colour: Colour, seen: f64) {
-        if self.path.is_empty() {
+    fn fill(&mut self, colour: Colour, opacity: f64) {
+        if self.current_path.is_empty() {
             return;
         }
-        let shape = Shape::path("", std::mem::take(&mut self.path)).with("fill", named(colour));
-        self.put(if seen < 1.0 { shape.with("fill-opacity", hundredths(seen)) } else { shape });
+        let shape =
+            Shape::path("", std::mem::take(&mut self.current_path)).with("fill", css_variable(colour));
+        self.push_shape(if opacity < 1.0 {
+            shape.with("fill-opacity", format_hundredths(opacity))
+        } else {
+            shape
+        });
     }
 
-    fn stroke(&mut self, Line(colour, width, seen, rounded): Line) {
-        let shape = Shape::path("", std::mem::take(&mut self.path)).with("fill", "none");
-        let shape = shape.with("stroke", named(colour)).with("stroke-width", hundredths(width));
+    fn stroke(&mut self, StrokeStyle(colour, width, opacity, rounded): StrokeStyle) {
+        let shape = Shape::path("", std::mem::take(&mut self.current_path)).with("fill", "none");
+        let shape = shape.with("stroke", css_variable(colour)).with("stroke-width", format_hundredths(width));
         let shape = if rounded { shape.with("stroke-linecap", "round") } else { shape };
-        self.put(if seen < 1.0 { shape.with("stroke-opacity", hundredths(seen)) } else { shape });
+        self.push_shape(if opacity < 1.0 {
+            shape.with("stroke-opacity", format_hundredths(opacity))
+        } else {
+            shape
+        });
     }
 
     fn width(&mut self, text: &str, size: f64) -> f64 {
-        crate::view::scene::geometry::width(text, size)
+        crate::view::scene::geometry::estimate_text_width(text, size)
     }
 
-    fn write(&mut self, text: &str, (x, y): (f64, f64), letters: Letters) {
-        let Letters { size, colour, centred, rimmed } = letters;
+    fn write(&mut self, text: &str, (x, y): (f64, f64), letters: TextStyle) {
+        let TextStyle { size, colour, centred, rimmed } = letters;
         // Shift the baseline to centre the text vertically, between the heights of lower-case letters and capitals.
         let shape = Shape::words("", (x, y + size * 0.35), text).at([("font-size", size)]);
-        let shape = shape.with("font-weight", "600").with("fill", named(colour));
+        let shape = shape.with("font-weight", "600").with("fill", css_variable(colour));
         let shape = if centred { shape.with("text-anchor", "middle") } else { shape };
         let rim = |shape: Shape| {
-            let shape = shape.with("stroke", named(Colour::PANEL)).with("stroke-width", "3");
+            let shape = shape.with("stroke", css_variable(Colour::PANEL)).with("stroke-width", "3");
             shape.with("stroke-linejoin", "round").with("paint-order", "stroke")
         };
-        self.put(if rimmed { rim(shape) } else { shape });
+        self.push_shape(if rimmed { rim(shape) } else { shape });
     }
 
-    fn fade(&mut self, seen: f64) {
-        self.seen = Some(seen).filter(|seen| *seen < 1.0);
+    fn fade(&mut self, opacity: f64) {
+        self.opacity = Some(opacity).filter(|opacity| *opacity < 1.0);
     }
 }
 
 /// Returns the SVG path of an arc. `from` and `until` are fractions of a full turn, clockwise from the top.
-pub(super) fn arc((x, y): (f64, f64), r: f64, from: f64, until: f64) -> String {
+pub(super) fn arc_path((x, y): (f64, f64), r: f64, from: f64, until: f64) -> String {
     if until - from > 0.995 {
         let (top, low) = (y - r, y + r);
         return format!(
@@ -141,118 +150,119 @@ pub(super) fn arc((x, y): (f64, f64), r: f64, from: f64, until: f64) -> String {
 }
 
 /// The declarations of a generated CSS class, and their overrides for the dark theme.
-type Style = (Vec<(String, String)>, Vec<(String, String)>);
+type ThemedStyle = (Vec<(String, String)>, Vec<(String, String)>);
 
 /// Serialises shapes to SVG, with the styles from the playground's stylesheets.
-pub(super) struct Writer {
-    sheet: Sheet,
+pub(super) struct SvgWriter {
+    stylesheet: Stylesheet,
     theme: Theme,
-    rem: f64,
-    around: Vec<Element>,
-    variables: Vec<Rc<Values>>,
+    rem_px: f64,
+    element_stack: Vec<TagAndClasses>,
+    variable_stack: Vec<Rc<StyleMap>>,
     /// The styles and variables of each element stack seen so far. Caching helps because an image has many shapes
     /// of only a few kinds.
-    ruled: BTreeMap<Vec<Element>, (Values, Rc<Values>)>,
-    styles: Vec<Style>,
+    cascade_cache: BTreeMap<Vec<TagAndClasses>, (StyleMap, Rc<StyleMap>)>,
+    styles: Vec<ThemedStyle>,
     /// Maps property values and variables to an index in `styles`. It is valid only for the current `rem_px`.
-    styled: BTreeMap<(Values, Rc<Values>), usize>,
+    style_index_cache: BTreeMap<(StyleMap, Rc<StyleMap>), usize>,
     out: String,
     /// The writer that is used instead of `out` if the file needs no stylesheet.
-    portable: Option<Portable>,
+    portable: Option<PortableWriter>,
 }
 
-impl Writer {
+impl SvgWriter {
     pub(super) fn new(theme: Theme, is_animated: bool) -> Self {
         Self {
-            sheet: Sheet::new(),
+            stylesheet: Stylesheet::new(),
             theme,
-            rem: DESK,
-            around: Vec::new(),
-            variables: vec![Rc::default()],
-            ruled: BTreeMap::new(),
+            rem_px: DESKTOP_FONT_SIZE,
+            element_stack: Vec::new(),
+            variable_stack: vec![Rc::default()],
+            cascade_cache: BTreeMap::new(),
             styles: Vec::new(),
-            styled: BTreeMap::new(),
+            style_index_cache: BTreeMap::new(),
             out: String::new(),
-            portable: (theme != Theme::Auto && !is_animated).then(Portable::default),
+            portable: (theme != Theme::Auto && !is_animated).then(PortableWriter::default),
         }
     }
 
     /// Writes a top-level shape, unless it is invisible. `rem` is the size of a CSS rem in pixels.
-    pub(super) fn put(&mut self, shape: &Shape, rem: f64) {
-        self.rem = rem;
-        self.styled.clear();
+    pub(super) fn write(&mut self, shape: &Shape, rem: f64) {
+        self.rem_px = rem;
+        self.style_index_cache.clear();
         if self.portable.is_none() {
-            self.shape(shape);
-        } else if let Some((styled, portable)) = self.computed(shape).zip(self.portable.as_mut()) {
-            portable.put(styled);
+            self.write_shape(shape);
+        } else if let Some((styled, portable)) = self.inline_styles(shape).zip(self.portable.as_mut()) {
+            portable.write_element(styled);
         }
     }
 
     /// Converts a shape to an element whose attributes include its computed styles. Returns `None` if it is not
     /// displayed.
-    fn computed(&mut self, shape: &Shape) -> Option<Styled> {
-        self.around.push((shape.tag, shape.class.split_whitespace().map(str::to_owned).collect()));
-        let (mut values, variables) = self.ruled();
+    fn inline_styles(&mut self, shape: &Shape) -> Option<StyledElement> {
+        self.element_stack.push((shape.tag, shape.class.split_whitespace().map(str::to_owned).collect()));
+        let (mut attributes, variables) = self.cascaded_styles();
         for (name, value) in shape.attributes.iter().filter(|(name, _)| !name.starts_with("data-")) {
-            values.entry((*name).to_owned()).or_insert_with(|| value.clone());
+            attributes.entry((*name).to_owned()).or_insert_with(|| value.clone());
         }
-        for value in values.values_mut() {
-            *value = self.sheet.resolve(value, &variables, self.theme == Theme::Dark, self.rem);
+        for value in attributes.values_mut() {
+            *value = self.stylesheet.resolve(value, &variables, self.theme == Theme::Dark, self.rem_px);
         }
-        self.variables.push(variables);
-        let inside = shape.inside.iter().filter_map(|inner| self.computed(inner)).collect();
-        self.variables.pop();
-        self.around.pop();
-        let is_displayed = values.remove("display").is_none_or(|display| display != "none");
-        is_displayed.then(|| Styled { tag: shape.tag, values, text: shape.text.clone(), inside })
+        self.variable_stack.push(variables);
+        let children = shape.inside.iter().filter_map(|inner| self.inline_styles(inner)).collect();
+        self.variable_stack.pop();
+        self.element_stack.pop();
+        let is_displayed = attributes.remove("display").is_none_or(|display| display != "none");
+        is_displayed.then(|| StyledElement { tag: shape.tag, attributes, text: shape.text.clone(), children })
     }
 
-    fn shape(&mut self, shape: &Shape) {
+    fn write_shape(&mut self, shape: &Shape) {
         let classes = shape.class.split_whitespace().map(str::to_owned).collect();
-        self.around.push((shape.tag, classes));
-        let (mut values, variables) = self.ruled();
+        self.element_stack.push((shape.tag, classes));
+        let (mut values, variables) = self.cascaded_styles();
         // A shape's own attributes apply unless a rule overrides them. Colours may be CSS variables.
         let mut plain = String::new();
         for (name, value) in &shape.attributes {
             if value.starts_with("var(") {
                 values.entry((*name).to_owned()).or_insert_with(|| value.clone());
             } else if !values.contains_key(*name) {
-                let _ = write!(plain, " {name}=\"{}\"", escaped(value));
+                let _ = write!(plain, " {name}=\"{}\"", escape_xml(value));
             }
         }
-        if is_seen(shape, &values) {
+        if is_visible(shape, &values) {
             values.remove("display");
             // The font is set once for the whole picture.
-            values.retain(|_, value| value != LETTERS);
-            self.variables.push(variables);
-            self.element(shape, values, &plain);
-            self.variables.pop();
+            values.retain(|_, value| value != DEFAULT_FONT_FAMILY);
+            self.variable_stack.push(variables);
+            self.write_element(shape, values, &plain);
+            self.variable_stack.pop();
         }
-        self.around.pop();
+        self.element_stack.pop();
     }
 
     /// Returns the styles that the rules assign to the innermost element, and the CSS variables in scope.
-    fn ruled(&mut self) -> (Values, Rc<Values>) {
-        if let Some(known) = self.ruled.get(&self.around) {
+    fn cascaded_styles(&mut self) -> (StyleMap, Rc<StyleMap>) {
+        if let Some(known) = self.cascade_cache.get(&self.element_stack) {
             return known.clone();
         }
-        let mut values = self.sheet.of(&self.around);
-        let mut variables = self.variables.last().map(|outer| Values::clone(outer)).unwrap_or_default();
+        let mut values = self.stylesheet.styles_for(&self.element_stack);
+        let mut variables =
+            self.variable_stack.last().map(|outer| StyleMap::clone(outer)).unwrap_or_default();
         let own: Vec<String> = values.keys().filter(|name| name.starts_with("--")).cloned().collect();
         variables.extend(own.into_iter().filter_map(|name| values.remove_entry(&name)));
-        self.ruled.entry(self.around.clone()).or_insert((values, Rc::new(variables))).clone()
+        self.cascade_cache.entry(self.element_stack.clone()).or_insert((values, Rc::new(variables))).clone()
     }
 
     /// Returns the index of the style that gives the innermost element these values, adding the style if it is new.
-    fn style(&mut self, values: Values) -> usize {
-        let key = (values, self.variables.last().cloned().unwrap_or_default());
-        if let Some(place) = self.styled.get(&key) {
-            return *place;
+    fn intern_style(&mut self, values: StyleMap) -> usize {
+        let key = (values, self.variable_stack.last().cloned().unwrap_or_default());
+        if let Some(index) = self.style_index_cache.get(&key) {
+            return *index;
         }
         let (values, variables) = &key;
         let resolved = |dark: bool| -> Vec<(String, String)> {
             let one = |(name, value): (&String, &String)| {
-                (name.clone(), self.sheet.resolve(value, variables, dark, self.rem))
+                (name.clone(), self.stylesheet.resolve(value, variables, dark, self.rem_px))
             };
             values.iter().map(one).collect()
         };
@@ -265,28 +275,28 @@ impl Writer {
                 (light, dark)
             }
         };
-        let place = self.styles.iter().position(|known| *known == style).unwrap_or_else(|| {
+        let index = self.styles.iter().position(|known| *known == style).unwrap_or_else(|| {
             self.styles.push(style);
             self.styles.len() - 1
         });
-        self.styled.insert(key, place);
-        place
+        self.style_index_cache.insert(key, index);
+        index
     }
 
-    fn element(&mut self, shape: &Shape, values: Values, plain: &str) {
+    fn write_element(&mut self, shape: &Shape, values: StyleMap, plain: &str) {
         if shape.tag == "g" && plain.is_empty() && values.is_empty() {
-            return shape.inside.iter().for_each(|shape| self.shape(shape));
+            return shape.inside.iter().for_each(|shape| self.write_shape(shape));
         }
         let begin = self.out.len();
         let _ = write!(self.out, "<{}{plain}", shape.tag);
         if !values.is_empty() {
-            let place = self.style(values);
-            let _ = write!(self.out, " class=\"{}\"", class(place));
+            let index = self.intern_style(values);
+            let _ = write!(self.out, " class=\"{}\"", short_class_name(index));
         }
         self.out.push('>');
         let inside = self.out.len();
-        self.out.push_str(&escaped(&shape.text));
-        shape.inside.iter().for_each(|shape| self.shape(shape));
+        self.out.push_str(&escape_xml(&shape.text));
+        shape.inside.iter().for_each(|shape| self.write_shape(shape));
         if self.out.len() > inside {
             let _ = write!(self.out, "</{}>", shape.tag);
         } else if matches!(shape.tag, "g" | "text" | "svg") {
@@ -302,18 +312,19 @@ impl Writer {
         if let Some(portable) = self.portable {
             return (String::new(), portable.out);
         }
-        let letters = self.sheet.resolve(LETTERS, &Values::new(), false, DESK);
+        let letters =
+            self.stylesheet.resolve(DEFAULT_FONT_FAMILY, &StyleMap::new(), false, DESKTOP_FONT_SIZE);
         let (mut rules, mut dark) = (format!("{scope}{{font-family:{letters}}}"), String::new());
-        let rule = |out: &mut String, place: usize, values: &[(String, String)]| {
+        let rule = |out: &mut String, index: usize, values: &[(String, String)]| {
             if values.is_empty() {
                 return;
             }
             let values: Vec<String> = values.iter().map(|(name, value)| format!("{name}:{value}")).collect();
-            let _ = write!(out, "{scope} .{}{{{}}}", class(place), values.join(";"));
+            let _ = write!(out, "{scope} .{}{{{}}}", short_class_name(index), values.join(";"));
         };
-        for (place, (light, other)) in self.styles.iter().enumerate() {
-            rule(&mut rules, place, light);
-            rule(&mut dark, place, other);
+        for (index, (light, other)) in self.styles.iter().enumerate() {
+            rule(&mut rules, index, light);
+            rule(&mut dark, index, other);
         }
         if !dark.is_empty() {
             let _ = write!(rules, "@media (prefers-color-scheme:dark){{{dark}}}");
@@ -323,13 +334,13 @@ impl Writer {
 }
 
 /// A short class name: `a`, `b`, … `z`, `a1`.
-fn class(place: usize) -> String {
-    let letter = char::from(b'a' + (place % 26) as u8);
-    if place < 26 { letter.to_string() } else { format!("{letter}{}", place / 26) }
+fn short_class_name(index: usize) -> String {
+    let letter = char::from(b'a' + (index % 26) as u8);
+    if index < 26 { letter.to_string() } else { format!("{letter}{}", index / 26) }
 }
 
 /// Whether a shape is visible: it is displayed, and has a fill or a stroke.
-fn is_seen(shape: &Shape, values: &Values) -> bool {
+fn is_visible(shape: &Shape, values: &StyleMap) -> bool {
     let value = |name: &str| {
         let own = shape.attributes.iter().find(|(known, _)| *known == name).map(|(_, value)| value.as_str());
         values.get(name).map(String::as_str).or(own)
@@ -342,7 +353,7 @@ fn is_seen(shape: &Shape, values: &Values) -> bool {
 
 /// Escapes text for XML. Removes control characters, bidirectional marks and characters that XML does not allow.
 #[must_use]
-pub fn escaped(text: &str) -> String {
+pub fn escape_xml(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {
         match letter {

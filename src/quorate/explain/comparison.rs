@@ -6,7 +6,7 @@ use super::subject::{Focus, new_failures, unfinished};
 use super::traits::Topic;
 use super::{Difference, Effect, Fact};
 use crate::model::Time;
-use crate::verdict::{Outage, Request, RequestOutcome, RunSummary};
+use crate::verdict::{Outage, RequestStatus, RequestSummary, RunSummary};
 use std::cmp::Ordering;
 use std::sync::Arc;
 
@@ -201,7 +201,7 @@ impl Comparison {
             .or(self.findings().find_map(|aspect| aspect.at))
             .or(self.first_new_fault())
             .or(run.leaders.first().map(|leader| leader.from.0).filter(|at| at.0 > 0))
-            .or(run.requests.iter().find_map(Request::succeeded));
+            .or(run.requests.iter().find_map(RequestSummary::succeeded_at));
         at.unwrap_or(run.end).min(run.end)
     }
 }
@@ -215,8 +215,8 @@ fn has_clear_change(one: &Difference) -> bool {
 /// node wins the first election.
 fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -> bool {
     let causes = |run: &RunSummary| {
-        let periods = run.outages.iter().flat_map(Outage::joined_periods);
-        Vec::from_iter(periods.map(|(.., cause)| cause.without_elections().id()))
+        let periods = run.outages.iter().flat_map(Outage::merged_periods);
+        Vec::from_iter(periods.map(|(.., cause)| cause.electing_as_no_leader().id()))
     };
     let first_leader = |run: &RunSummary| run.leaders.first().map(|first| first.node);
     // A run with few requests is usually scripted by its author, so a request that fails in it is not a matter of luck.
@@ -238,18 +238,18 @@ pub(super) struct FailureCounts {
 }
 
 pub(super) fn failures(run: &RunSummary) -> FailureCounts {
-    let failed = run.requests.iter().filter(|request| request.is_disturbed());
-    let permanent = failed.clone().filter(|request| request.succeeded().is_none()).count();
+    let failed = run.requests.iter().filter(|request| request.is_rejected_or_timed_out());
+    let permanent = failed.clone().filter(|request| request.succeeded_at().is_none()).count();
     FailureCounts { permanent, total: failed.count() }
 }
 
 pub(super) fn successes(run: &RunSummary) -> usize {
-    run.requests.iter().filter_map(Request::succeeded).count()
+    run.requests.iter().filter_map(RequestSummary::succeeded_at).count()
 }
 
 /// The number of requests that succeed at the first attempt.
 pub(super) fn first_tries(run: &RunSummary) -> usize {
-    run.requests.iter().filter(|request| request.outcome == RequestOutcome::Succeeded).count()
+    run.requests.iter().filter(|request| request.outcome == RequestStatus::Succeeded).count()
 }
 
 /// Whether the clients are served better or worse.
@@ -294,7 +294,8 @@ fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Diffe
         let is_side_effect = match aspect.topic() {
             Topic::Requests => {
                 aspect.effect = requests;
-                let is_lost_now = |old: &&Request| edited.counterpart(old).is_some_and(|one| one.is_lost);
+                let is_lost_now =
+                    |old: &&RequestSummary| edited.counterpart(old).is_some_and(|one| one.is_lost);
                 wrong_replies(edited) > wrong_replies(original)
                     || requests == Effect::Better
                         && new_failures(original, edited).first().is_some_and(is_lost_now)

@@ -2,7 +2,7 @@
 
 use super::{Difference, Fact, Requests};
 use crate::model::{Lang, NodeId, NodeSet, Op, OutageCause, Span, Text, Value, said};
-use crate::verdict::{ImpairmentKind, Request, RunResult};
+use crate::verdict::{ImpairmentKind, RequestSummary, RunResult};
 
 /// The most nodes or values that a clause lists.
 pub(super) const LISTED_MAX: usize = 5;
@@ -69,7 +69,7 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
                 nodes = listed_with_and(nodes, lang)
             )
         }
-        OutageCause::ShardsApart => said!(lang, "the shards of a transaction cannot reach each other"),
+        OutageCause::ShardsDisconnected => said!(lang, "the shards of a transaction cannot reach each other"),
         OutageCause::SlowLinks(time) => {
             said!(lang, "a round trip between nodes takes up to {ms} ms", ms = ms(time))
         }
@@ -112,7 +112,7 @@ pub fn impairment(kind: ImpairmentKind, lang: Lang) -> String {
 
 /// Names a request within a sentence.
 #[must_use]
-pub fn request(request: &Request, lang: Lang) -> String {
+pub fn request(request: &RequestSummary, lang: Lang) -> String {
     let op = request.operation.command.op;
     match op.value() {
         Some(value) => said!(lang, "write “{value}”", value),
@@ -149,7 +149,7 @@ pub(crate) fn listed_with_and(nodes: NodeSet, lang: Lang) -> String {
     if nodes.len() > LISTED_MAX {
         return listed(nodes, lang);
     }
-    crate::model::listed_with_and(&nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
+    crate::model::join_with_and(&nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
 }
 
 /// Formats a range whose bounds are in hundredths, or a single number if they are equal.
@@ -275,7 +275,7 @@ impl Fact {
                 counted(*requests, texts, lang)
             }
             Self::Result(None) => said!(lang, "nothing is decided"),
-            Self::Result(Some(RunResult::Holders(nodes))) => {
+            Self::Result(Some(RunResult::LockHolders(nodes))) => {
                 said!(lang, "the lock is granted to {nodes}", nodes = sequence(nodes))
             }
             Self::Result(Some(RunResult::Mean(least, most))) => {

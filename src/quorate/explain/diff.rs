@@ -4,7 +4,7 @@ use super::describe::LISTED_MAX;
 use super::traits::{EXACT, Tolerance, Topic};
 use super::{Fact, configuration_facts, facts};
 use crate::model::{Outcome, Time};
-use crate::verdict::{Request, RunResult, RunSummary};
+use crate::verdict::{RequestSummary, RunResult, RunSummary};
 use std::mem::discriminant;
 
 /// The maximum number of requests for which runs are compared request by request. In busier runs, individual replies
@@ -93,7 +93,7 @@ fn first_differing_reply(original: &RunSummary, edited: &RunSummary) -> Option<D
     if original.result.is_some() || original.requests.len().max(edited.requests.len()) > FEW_REQUESTS {
         return None;
     }
-    let reply = |one: &Request| match (one.operation.command.op.value(), one.operation.returned?.2) {
+    let reply = |one: &RequestSummary| match (one.operation.command.op.value(), one.operation.returned?.2) {
         (None, Outcome::Value(value)) if !one.is_write() => Some(Fact::Read(Vec::from_iter(value))),
         (None, Outcome::Siblings { first, second, more: 0 }) => {
             Some(Fact::Read(vec![first.min(second), first.max(second)]))
@@ -109,7 +109,7 @@ fn first_differing_reply(original: &RunSummary, edited: &RunSummary) -> Option<D
             original,
             edited,
             effect: Effect::Neither,
-            at: now.ended(),
+            at: now.ended_at(),
         })
     })
 }
@@ -137,12 +137,12 @@ pub(super) fn is_equivalent(one: &Fact, other: &Fact) -> bool {
     match (one, other) {
         (Fact::Outage(Some((_, cause))), Fact::Outage(Some((_, other_cause)))) => {
             is_within_tolerance(one, other)
-                && cause.without_elections().id() == other_cause.without_elections().id()
+                && cause.electing_as_no_leader().id() == other_cause.electing_as_no_leader().id()
         }
         _ if one.traits().tolerance != EXACT => is_within_tolerance(one, other),
         // Only the first few nodes are listed.
         (Fact::Leaders(a), Fact::Leaders(b))
-        | (Fact::Result(Some(RunResult::Holders(a))), Fact::Result(Some(RunResult::Holders(b)))) => {
+        | (Fact::Result(Some(RunResult::LockHolders(a))), Fact::Result(Some(RunResult::LockHolders(b)))) => {
             a.iter().take(LISTED_MAX).eq(b.iter().take(LISTED_MAX))
         }
         // Only a single request is named.

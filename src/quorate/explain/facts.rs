@@ -1,9 +1,10 @@
 //! The facts by which runs are compared, most important first.
 
 use super::Tone;
-use crate::model::{NodeId, NodeSet, Op, OutageCause, PropertyWord, Span, Text, Time, Value};
+use crate::model::{NodeId, NodeSet, Op, OutageCause, PropertySpec, Span, Text, Time, Value};
 use crate::verdict::{
-    Configuration, Finding, Outcome, Request, RequestOutcome, RunResult, RunSummary, Service,
+    Finding, QuorumConfiguration, RequestStatus, RequestSummary, RunOutcome, RunResult, RunSummary,
+    ServiceStatus,
 };
 
 /// Averaging nodes have converged if their values differ by at most this many hundredths, which allows for rounding.
@@ -24,7 +25,7 @@ pub enum Fact {
     /// The values of the acknowledged writes that are lost.
     Lost(Vec<Value>),
     /// The first safety property that is violated.
-    Violation(Option<&'static PropertyWord>),
+    Violation(Option<&'static PropertySpec>),
     /// Whether the cluster is stuck at the end; `None` if that is not known.
     Stuck(Option<bool>),
     /// Whether a check has given up.
@@ -44,7 +45,7 @@ pub enum Fact {
     /// What the protocol has decided.
     Result(Option<RunResult>),
     /// Whether the run reaches a milestone that the protocol defines.
-    Point(&'static PropertyWord, bool),
+    Point(&'static PropertySpec, bool),
     /// The values that a read returns. Runs are compared by the first read that differs.
     Read(Vec<Value>),
     /// The value of a conditional write, and whether its condition holds. Runs are compared by the first that differs.
@@ -81,33 +82,35 @@ pub enum Fact {
 /// ended before `since`.
 #[must_use]
 pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
-    let requests = || run.requests.iter().filter(|one| one.ended().is_none_or(|at| at >= since));
-    let some = |fact: fn(Requests) -> Fact, moment: &dyn Fn(&Request) -> Option<Time>| {
+    let requests = || run.requests.iter().filter(|one| one.ended_at().is_none_or(|at| at >= since));
+    let some = |fact: fn(Requests) -> Fact, moment: &dyn Fn(&RequestSummary) -> Option<Time>| {
         let found = || requests().filter_map(|one| Some((one.operation.command.op, moment(one)?)));
         let (first, at) = found().next().unzip();
         (fact(Requests { count: found().count(), first: first.unwrap_or_default() }), at)
     };
-    let timed_out = |one: &Request| one.timed_out.filter(|at| *at >= since);
-    let found = |outcome: Outcome| run.verdict.findings.iter().find(|finding| finding.outcome() == outcome);
-    let (violation, stuck) = (found(Outcome::Unsafe).copied(), found(Outcome::Stuck));
-    let is_stuck = stuck.map(|_| true).or((run.service == Service::Serving).then_some(false));
+    let timed_out = |one: &RequestSummary| one.first_timeout_at.filter(|at| *at >= since);
+    let found =
+        |outcome: RunOutcome| run.verdict.findings.iter().find(|finding| finding.outcome() == outcome);
+    let (violation, stuck) = (found(RunOutcome::Unsafe).copied(), found(RunOutcome::Stuck));
+    let is_stuck = stuck.map(|_| true).or((run.service == ServiceStatus::Serving).then_some(false));
     let (lost, violated) = (run.lost_values(), violation.and_then(Finding::at));
     let outage = run
         .outages
         .iter()
-        .filter(|outage| outage.until >= since && !outage.is_imminent())
+        .filter(|outage| outage.until >= since && !outage.is_placeholder())
         .max_by_key(|outage| outage.length());
     let mut leaders: Vec<NodeId> = run.leaders.iter().map(|tenure| tenure.node).collect();
     leaders.dedup();
-    let latency =
-        requests().filter_map(|one| Some((one.succeeded()? - one.operation.called, one.succeeded()))).max();
+    let latency = requests()
+        .filter_map(|one| Some((one.succeeded_at()? - one.operation.called, one.succeeded_at())))
+        .max();
     let in_doubt = run.in_doubt.iter().filter(|doubt| doubt.until.is_none_or(|(at, _)| at >= since));
     let mut facts = vec![
         (Fact::Lost(lost.clone()), (!lost.is_empty()).then(|| violated.unwrap_or(run.end))),
         (Fact::Violation(violation.and_then(Finding::property)), violated),
         (Fact::Stuck(is_stuck), stuck.map(|stuck| stuck.at().unwrap_or(run.end))),
-        (Fact::Undecided(found(Outcome::Undecided).is_some()), None),
-        some(Fact::Stale, &|one| one.ended().filter(|_| one.is_stale)),
+        (Fact::Undecided(found(RunOutcome::Undecided).is_some()), None),
+        some(Fact::Stale, &|one| one.ended_at().filter(|_| one.is_stale)),
         (
             Fact::InDoubt(in_doubt.clone().map(|doubt| doubt.node).collect()),
             in_doubt.map(|doubt| doubt.from.0).max(),
@@ -122,18 +125,18 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
                 .map(|(result, at)| if matches!(result, RunResult::Mean(..)) { run.end } else { *at }),
         ),
     ];
-    facts.extend(run.points.iter().map(|(point, at)| (Fact::Point(point, at.is_some()), *at)));
+    facts.extend(run.coverage_points.iter().map(|(point, at)| (Fact::Point(point, at.is_some()), *at)));
     facts.extend([
         (Fact::EndsInOutage(run.ends_in_outage()), run.ends_in_outage().then_some(run.end)),
-        some(Fact::Refused, &|one| one.ended().filter(|_| one.outcome == RequestOutcome::Refused)),
+        some(Fact::Refused, &|one| one.ended_at().filter(|_| one.outcome == RequestStatus::Refused)),
         some(Fact::TimedOut, &timed_out),
         (
             Fact::Outage(outage.map(|outage| (outage.length(), outage.cause()))),
-            outage.map(|outage| outage.from()),
+            outage.map(|outage| outage.start_time()),
         ),
         (Fact::Downtime(run.downtime()), None),
         (Fact::Leaders(leaders), run.leaders.last().map(|tenure| tenure.from.0)),
-        (Fact::FirstTry(requests().filter(|one| one.outcome == RequestOutcome::Succeeded).count()), None),
+        (Fact::FirstTry(requests().filter(|one| one.outcome == RequestStatus::Succeeded).count()), None),
     ]);
     facts.extend(run.leaders.first().map(|first| (Fact::StartUp(Span(first.from.0.0)), Some(first.from.0))));
     if let Some((RunResult::Mean(least, most), at)) = run.result
@@ -147,12 +150,12 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
 
 /// Returns the facts about the quorum rules, which hold for every run.
 #[must_use]
-pub fn configuration_facts(configuration: &Configuration) -> Vec<Fact> {
+pub fn configuration_facts(configuration: &QuorumConfiguration) -> Vec<Fact> {
     let mut facts = vec![
-        Fact::DisjointQuorums(configuration.gap().map(|gap| gap.why)),
-        Fact::LoneForker(configuration.lone_forker()),
+        Fact::DisjointQuorums(configuration.disjoint_quorums().map(|gap| gap.consequence)),
+        Fact::LoneForker(configuration.node_able_to_fork_alone()),
     ];
-    if let Some((crashes, nodes)) = configuration.crashes_and_smallest_quorum() {
+    if let Some((crashes, nodes)) = configuration.crash_tolerance_and_min_quorum_size() {
         facts.extend([Fact::CrashesTolerated(crashes), Fact::SmallestQuorum(nodes)]);
     }
     facts.extend(configuration.byzantine_weight_tolerated().map(Fact::ByzantineWeightTolerated));
@@ -213,7 +216,7 @@ impl Fact {
             Self::Refused(_) => Self::Refused(any),
             Self::TimedOut(_) => Self::TimedOut(any),
             Self::Outage(_) => Self::Outage(None),
-            Self::Result(None | Some(RunResult::Holders(_) | RunResult::Mean(..)))
+            Self::Result(None | Some(RunResult::LockHolders(_) | RunResult::Mean(..)))
             | Self::Stuck(None)
             | Self::Point(_, false)
             | Self::ByzantineWeightTolerated(_)

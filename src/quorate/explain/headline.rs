@@ -9,7 +9,7 @@ use super::subject::{new_failures, unfinished};
 use super::traits::Topic;
 use super::{Comparison, Difference, Effect, Fact, Period, Subject};
 use crate::model::{Lang, Text, said};
-use crate::verdict::{Impairment, RequestOutcome, RunResult};
+use crate::verdict::{Impairment, RequestStatus, RunResult};
 
 /// The headline for two runs that do not differ.
 pub(crate) const SAME_OUTCOME: Text = text!("The outcome is the same.");
@@ -19,7 +19,9 @@ impl Comparison {
     /// also names the nodes that can continue.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
-        let Some(sides) = self.edited.survivors else { return self.describe_changes(lang) };
+        let Some(sides) = self.edited.available_and_excluded_servers else {
+            return self.describe_changes(lang);
+        };
         let [nodes, others] = sides.map(|nodes| match nodes.len() {
             count if count > LISTED_MAX => said!(lang, "{count} nodes", count),
             _ => listed_with_and(nodes, lang),
@@ -120,7 +122,7 @@ impl Comparison {
             }
             (_, Fact::Stuck(Some(true)))
                 if !self.edited.requests.is_empty()
-                    && self.edited.requests.iter().all(|one| one.succeeded().is_some()) =>
+                    && self.edited.requests.iter().all(|one| one.succeeded_at().is_some()) =>
             {
                 said!(lang, "the cluster ends up stuck, although all requests in this run succeed")
             }
@@ -214,33 +216,33 @@ impl Comparison {
         let (worse, better) = (new_failures(edited, original), new_failures(original, edited));
         let writes = || edited.requests.iter().filter(|one| one.is_write());
         let all_writes_fail = writes().count() > 1
-            && writes().all(|one| one.succeeded().is_none())
+            && writes().all(|one| one.succeeded_at().is_none())
             && worse.iter().any(|one| one.is_write());
         let open = unfinished(edited, original).filter(|_| failures(edited) < failures(original));
         let single = match (effect, &worse[..], &better[..]) {
             (Effect::Worse, [], _) => open.as_ref(),
             (Effect::Worse, [one], _) => Some(*one),
-            (Effect::Better, [], [one]) => edited.counterpart(one).filter(|one| one.succeeded().is_some()),
+            (Effect::Better, [], [one]) => edited.counterpart(one).filter(|one| one.succeeded_at().is_some()),
             _ => None,
         };
         let [failed_before, failed] = [original, edited].map(|run| failures(run).permanent);
         match single {
-            _ if all_writes_fail && writes().all(|one| one.outcome == RequestOutcome::Refused) => {
+            _ if all_writes_fail && writes().all(|one| one.outcome == RequestStatus::Refused) => {
                 said!(lang, "every write is rejected")
             }
             _ if all_writes_fail => said!(lang, "no write succeeds"),
             Some(one) => {
                 let text = match one.outcome {
-                    RequestOutcome::Succeeded => text!("{request} now succeeds on the first try"),
-                    RequestOutcome::SucceededAfterRetry if effect == Effect::Better => {
+                    RequestStatus::Succeeded => text!("{request} now succeeds on the first try"),
+                    RequestStatus::SucceededAfterRetry if effect == Effect::Better => {
                         text!("{request} now succeeds after a retry")
                     }
-                    RequestOutcome::SucceededAfterRetry => text!("{request} times out and needs a retry"),
-                    RequestOutcome::Refused => text!("{request} is rejected"),
-                    RequestOutcome::Open if one.timed_out.is_none() => {
+                    RequestStatus::SucceededAfterRetry => text!("{request} times out and needs a retry"),
+                    RequestStatus::Refused => text!("{request} is rejected"),
+                    RequestStatus::Open if one.first_timeout_at.is_none() => {
                         text!("{request} gets no reply before the run ends")
                     }
-                    RequestOutcome::TimedOut | RequestOutcome::Open => text!("{request} times out"),
+                    RequestStatus::TimedOut | RequestStatus::Open => text!("{request} times out"),
                 };
                 text.with(lang, &[("request", &request(one, lang))])
             }
@@ -274,7 +276,7 @@ fn result(before: &RunResult, now: &RunResult, lang: Lang) -> String {
         (RunResult::Chosen(before), RunResult::Chosen(now)) => {
             said!(lang, "“{now}” is chosen instead of “{before}”", before, now)
         }
-        (RunResult::Holders(before), RunResult::Holders(now)) => {
+        (RunResult::LockHolders(before), RunResult::LockHolders(now)) => {
             said!(
                 lang,
                 "the lock is granted to {now} instead of {before}",

@@ -3,7 +3,7 @@
 use super::traits::Topic;
 use super::{Difference, Effect, Fact};
 use crate::model::{NodeSet, OutageCause, Time};
-use crate::verdict::{Outage, Request, RunResult, RunSummary, Tenure};
+use crate::verdict::{Outage, RequestSummary, RolePeriod, RunResult, RunSummary};
 use std::collections::BTreeMap;
 
 /// Only this many of each run's longest outages are compared, because the comparison takes quadratic time.
@@ -22,7 +22,7 @@ impl Period {
     /// Splits an outage into periods by cause.
     pub(crate) fn all(outage: &Outage) -> impl Iterator<Item = Self> + use<> {
         let shard = outage.shard;
-        outage.joined_periods().into_iter().map(move |(from, until, cause)| Self {
+        outage.merged_periods().into_iter().map(move |(from, until, cause)| Self {
             shard,
             from,
             until,
@@ -46,20 +46,20 @@ impl Period {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Subject {
     /// An acknowledged write that is lost.
-    Loss(Request),
+    Loss(RequestSummary),
     /// The first violation.
     Violation,
     /// A request that fails or is slow.
-    Request(Request),
+    Request(RequestSummary),
     /// The value that a request returns.
-    Reply(Request),
+    Reply(RequestSummary),
     Outage(Period),
     /// The protocol's result.
     Result,
     /// A protocol milestone that is reached at this time.
     Point(Time),
     /// A node becomes the leader or acquires a lock.
-    Takeover(Tenure),
+    Takeover(RolePeriod),
     /// A property of the quorum rules, and how it compares.
     Rules(Fact, Effect),
 }
@@ -88,11 +88,12 @@ impl Focus {
         };
         let (run, other) = if is_of_original { (original, edited) } else { (edited, original) };
         let request =
-            || new_failures(run, other).into_iter().min_by_key(|one| one.succeeded().is_some()).copied();
+            || new_failures(run, other).into_iter().min_by_key(|one| one.succeeded_at().is_some()).copied();
         let outage = || new_outage(run, other).map(Subject::Outage);
         let subject = match (aspect.topic(), &aspect.edited) {
             (Topic::Safety, _) => {
-                let is_lost_there = |one: &&Request| other.counterpart(one).is_some_and(|one| one.is_lost);
+                let is_lost_there =
+                    |one: &&RequestSummary| other.counterpart(one).is_some_and(|one| one.is_lost);
                 let lost = run.requests.iter().filter(|one| one.is_lost).min_by_key(is_lost_there);
                 lost.map_or(Subject::Violation, |write| Subject::Loss(*write))
             }
@@ -106,9 +107,11 @@ impl Focus {
                 Subject::Rules(fact.clone(), aspect.effect)
             }
             (Topic::Staleness, _) => Subject::Reply(*run.requests.iter().find(|one| one.is_stale)?),
-            (Topic::Replies, _) => Subject::Reply(*run.requests.iter().find(|one| one.ended() == aspect.at)?),
+            (Topic::Replies, _) => {
+                Subject::Reply(*run.requests.iter().find(|one| one.ended_at() == aspect.at)?)
+            }
             (_, Fact::Point(..)) => Subject::Point(aspect.at?),
-            (_, Fact::Result(Some(RunResult::Holders(_)))) => {
+            (_, Fact::Result(Some(RunResult::LockHolders(_)))) => {
                 first_differing_tenure(&run.lock_holders, &other.lock_holders)
                     .map_or(Subject::Result, Subject::Takeover)
             }
@@ -123,7 +126,7 @@ impl Focus {
             (Topic::Leaders, _) => Subject::Takeover(first_differing_tenure(&run.leaders, &other.leaders)?),
         };
         let at = match &subject {
-            Subject::Request(Request { operation, timed_out: Some(until), .. }) => {
+            Subject::Request(RequestSummary { operation, first_timeout_at: Some(until), .. }) => {
                 // Show the fault that interrupted the request, because nothing visible happens at the timeout.
                 let starts = run.impairments.iter().map(|fault| fault.from);
                 Some(
@@ -133,7 +136,7 @@ impl Focus {
                         .unwrap_or(operation.called),
                 )
             }
-            Subject::Request(one) | Subject::Reply(one) => one.ended(),
+            Subject::Request(one) | Subject::Reply(one) => one.ended_at(),
             Subject::Outage(period) => Some(Time(period.from.0.midpoint(period.until.0))),
             Subject::Takeover(tenure) => Some(tenure.from.0),
             Subject::Loss(_)
@@ -163,60 +166,66 @@ impl Focus {
 
 impl RunSummary {
     /// Finds the request in this run that has the same command as `request`, which is from another run.
-    pub(crate) fn counterpart(&self, request: &Request) -> Option<&Request> {
+    pub(crate) fn counterpart(&self, request: &RequestSummary) -> Option<&RequestSummary> {
         self.requests.iter().find(|one| one.operation.command == request.operation.command)
     }
 }
 
-fn latency(request: &Request) -> Option<u64> {
-    Some((request.succeeded()? - request.operation.called).0)
+fn latency(request: &RequestSummary) -> Option<u64> {
+    Some((request.succeeded_at()? - request.operation.called).0)
 }
 
 /// Finds the request whose latency in `run` exceeds its latency in `other` by the most.
 fn most_delayed(run: &RunSummary, other: &RunSummary) -> Option<Subject> {
     let known: BTreeMap<_, _> =
         other.requests.iter().map(|one| (one.operation.command.request, latency(one))).collect();
-    let delay = |one: &&Request| latency(one)?.checked_sub((*known.get(&one.operation.command.request)?)?);
+    let delay =
+        |one: &&RequestSummary| latency(one)?.checked_sub((*known.get(&one.operation.command.request)?)?);
     run.requests.iter().max_by_key(delay).copied().map(Subject::Request)
 }
 
 /// A request that only the `other` run answers, although both send it at the same time.
-pub(super) fn unfinished(run: &RunSummary, other: &RunSummary) -> Option<Request> {
-    let completes = |own: &Request, theirs: &Request| {
+pub(super) fn unfinished(run: &RunSummary, other: &RunSummary) -> Option<RequestSummary> {
+    let completes = |own: &RequestSummary, theirs: &RequestSummary| {
         theirs.operation.called == own.operation.called
-            && theirs.ended().is_some()
-            && theirs.timed_out.is_none()
+            && theirs.ended_at().is_some()
+            && theirs.first_timeout_at.is_none()
     };
     let mut both = run.requests.iter().zip(&other.requests);
-    Some(*both.find(|(own, theirs)| own.ended().is_none() && completes(own, theirs))?.0)
+    Some(*both.find(|(own, theirs)| own.ended_at().is_none() && completes(own, theirs))?.0)
 }
 
 /// Returns the first leader or lock holder in `own` that differs from the one at the same position in `others`.
 /// Consecutive tenures of one node count as one.
-fn first_differing_tenure(own: &[Tenure], others: &[Tenure]) -> Option<Tenure> {
+fn first_differing_tenure(own: &[RolePeriod], others: &[RolePeriod]) -> Option<RolePeriod> {
     let [own, others] =
         [own, others].map(|all| Vec::from_iter(all.chunk_by(|a, b| a.node == b.node).map(|same| same[0])));
-    let differs =
-        |(index, tenure): &(usize, Tenure)| others.get(*index).is_none_or(|other| other.node != tenure.node);
+    let differs = |(index, tenure): &(usize, RolePeriod)| {
+        others.get(*index).is_none_or(|other| other.node != tenure.node)
+    };
     own.into_iter().enumerate().find(differs).map(|(_, tenure)| tenure)
 }
 
 /// Returns the requests that have a worse outcome in `run` than in `other`.
-pub(super) fn new_failures<'a>(run: &'a RunSummary, other: &RunSummary) -> Vec<&'a Request> {
+pub(super) fn new_failures<'a>(run: &'a RunSummary, other: &RunSummary) -> Vec<&'a RequestSummary> {
     #[derive(Clone, Copy, PartialEq, PartialOrd)]
     enum Severity {
         Unaffected,
         Retried,
         Failed,
     }
-    let severity = |one: &Request| match (one.is_disturbed(), one.succeeded()) {
+    let severity = |one: &RequestSummary| match (one.is_rejected_or_timed_out(), one.succeeded_at()) {
         (false, _) => Severity::Unaffected,
         (true, Some(_)) => Severity::Retried,
         (true, None) => Severity::Failed,
     };
-    let id = |one: &Request| one.operation.command.request;
-    let known: BTreeMap<_, _> =
-        other.requests.iter().filter(|one| one.is_disturbed()).map(|one| (id(one), severity(one))).collect();
+    let id = |one: &RequestSummary| one.operation.command.request;
+    let known: BTreeMap<_, _> = other
+        .requests
+        .iter()
+        .filter(|one| one.is_rejected_or_timed_out())
+        .map(|one| (id(one), severity(one)))
+        .collect();
     run.requests
         .iter()
         .filter(|one| severity(one) > known.get(&id(one)).copied().unwrap_or(Severity::Unaffected))
@@ -230,9 +239,9 @@ fn new_outage(run: &RunSummary, other: &RunSummary) -> Option<Period> {
         |run: &RunSummary| Vec::from_iter(run.longest_outages(OUTAGES_MAX).into_iter().flat_map(Period::all));
     let known = periods(other);
     let new_time = |own: &Period| {
-        let alike = known
-            .iter()
-            .filter(|known| known.cause.without_elections().id() == own.cause.without_elections().id());
+        let alike = known.iter().filter(|known| {
+            known.cause.electing_as_no_leader().id() == own.cause.electing_as_no_leader().id()
+        });
         let shared =
             alike.map(|known| own.until.min(known.until).0.saturating_sub(own.from.max(known.from).0));
         let length = own.until - own.from;

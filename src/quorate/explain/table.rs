@@ -3,8 +3,8 @@
 use super::describe::{listed, mean, ms, read_value, sequence};
 use super::diff::is_equivalent;
 use super::{Comparison, Difference, Effect, Fact};
-use crate::model::{Lang, Undecided, said};
-use crate::verdict::{Finding, Outcome, RunResult, RunSummary};
+use crate::model::{InconclusivePeriod, Lang, said};
+use crate::verdict::{Finding, RunOutcome, RunResult, RunSummary};
 
 /// The number of rows in the compact form of the table.
 const MAIN_ROWS: usize = 2;
@@ -68,7 +68,8 @@ impl Comparison {
                 let holds = value == said!(lang, "holds");
                 Some(if holds { said!(lang, "safety holds") } else { said!(lang, "safety: {value}", value) })
             } else if matches!(fact, Fact::Lost(lost) if lost.is_empty()) {
-                (run.detects_loss && !run.requests.is_empty()).then(|| said!(lang, "no write is lost"))
+                (run.can_detect_lost_writes && !run.requests.is_empty())
+                    .then(|| said!(lang, "no write is lost"))
             } else if *fact == Fact::Stuck(Some(false)) {
                 Some(said!(lang, "not stuck"))
             } else {
@@ -103,10 +104,14 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
     let yes_or_no = |is_so: bool| if is_so { said!(lang, "yes") } else { said!(lang, "no") };
     let is_open = |finding: &Finding| matches!(finding, Finding::CutShort(_) | Finding::Undecided(..));
     match fact {
-        Fact::Violation(_) if run.verdict.outcome() <= Outcome::Unsafe => said!(lang, "violated"),
+        Fact::Violation(_) if run.verdict.outcome() <= RunOutcome::Unsafe => said!(lang, "violated"),
         Fact::Violation(_) if run.verdict.findings.iter().any(is_open) => said!(lang, "unknown"),
         Fact::Violation(_)
-            if run.verdict.unchecked.iter().any(|check| check.why.en != Undecided::NO_TIMERS.en) =>
+            if run
+                .verdict
+                .skipped_checks
+                .iter()
+                .any(|check| check.why.en != InconclusivePeriod::MANUAL_TIMERS_REASON.en) =>
         {
             said!(lang, "holds (partly checked)")
         }
@@ -126,11 +131,11 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
         | Fact::Unconfirmed(requests)
         | Fact::Refused(requests)
         | Fact::TimedOut(requests) => requests.count.to_string(),
-        Fact::Result(Some(RunResult::Holders(nodes))) | Fact::Leaders(nodes) if !nodes.is_empty() => {
+        Fact::Result(Some(RunResult::LockHolders(nodes))) | Fact::Leaders(nodes) if !nodes.is_empty() => {
             sequence(nodes)
         }
         Fact::LoneForker(None)
-        | Fact::Result(None | Some(RunResult::Holders(_)))
+        | Fact::Result(None | Some(RunResult::LockHolders(_)))
         | Fact::Leaders(_)
         | Fact::InDoubt(_)
         | Fact::Outage(None) => said!(lang, "none"),

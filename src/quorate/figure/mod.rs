@@ -20,27 +20,27 @@ mod notes;
 mod quorums;
 mod statement;
 
-pub use bar::{BarRange, BarSearch};
-pub use control::{Control, vary_of};
-pub use field::Field;
+pub use bar::{OutcomeBarSearch, OutcomeBarSegment};
+pub use control::{FigureControl, suggest_vary_attribute};
+pub use field::VariedField;
 pub use quorums::QuorumPicture;
-pub use statement::Statement;
+pub use statement::OutcomeStatement;
 
 use crate::model::Time;
-use crate::scenario::{Parameter, Scenario, View, Words, words};
-use crate::sim::Cluster;
+use crate::scenario::{LocalizedText, Parameter, Scenario, View, words};
+use crate::sim::SimulatedRun;
 
 /// An interactive figure for documentation, made of a scenario and an optional control with which the reader
 /// changes one of its fields.
 #[derive(Clone, Debug)]
 pub struct Figure {
-    written: Scenario,
-    control: Option<Control>,
+    base_scenario: Scenario,
+    control: Option<FigureControl>,
     /// For each value of the figure's control, the index of its caption in the scenario's `captions`, if it has one.
-    caption_of: Vec<Option<usize>>,
+    caption_index_by_value: Vec<Option<usize>>,
     view: View,
     /// The time that the author asked the figure to show.
-    moment: Option<Time>,
+    requested_time: Option<Time>,
 }
 
 impl Figure {
@@ -49,19 +49,20 @@ impl Figure {
     /// # Errors
     /// Returns a message if the field cannot be varied, a value gives an invalid scenario, or a caption does not
     /// match the values.
-    pub fn new(scenario: &Scenario, vary: &str, view: View) -> Result<Self, Words> {
+    pub fn new(scenario: &Scenario, vary: &str, view: View) -> Result<Self, LocalizedText> {
         if scenario.beside.is_some() {
             return Err(words!("A figure shows one run, so its scenario must not have `beside`."));
         }
-        let written = Scenario { cluster: None, ..scenario.clone() };
-        let control = (vary.trim() != "none").then(|| Control::new(&written, vary)).transpose()?;
-        let caption_of = captions::assign(&written.captions, control.as_ref())?;
-        Ok(Self { written, control, caption_of, view, moment: None })
+        let base_scenario = Scenario { cluster: None, ..scenario.clone() };
+        let control =
+            (vary.trim() != "none").then(|| FigureControl::new(&base_scenario, vary)).transpose()?;
+        let caption_index_by_value = captions::assign_to_values(&base_scenario.captions, control.as_ref())?;
+        Ok(Self { base_scenario, control, caption_index_by_value, view, requested_time: None })
     }
 
     /// Returns the figure's control, or `None` if `vary` is `none`.
     #[must_use]
-    pub const fn control(&self) -> Option<&Control> {
+    pub const fn control(&self) -> Option<&FigureControl> {
         self.control.as_ref()
     }
 
@@ -73,33 +74,36 @@ impl Figure {
 
     /// Returns whether the figure illustrates the overlap of two quorums instead of crash tolerance.
     #[must_use]
-    pub fn shows_overlap(&self) -> bool {
+    pub fn shows_quorum_overlap(&self) -> bool {
         self.control()
-            .is_some_and(|control| matches!(control.field, Field::Parameter(Parameter::Threshold(_))))
+            .is_some_and(|control| matches!(control.field, VariedField::Parameter(Parameter::Threshold(_))))
     }
 
     /// Returns the index of the control's value that is closest to the value in the base scenario.
     #[must_use]
-    pub fn initial(&self) -> usize {
-        self.control().map_or(0, |control| control.initial)
+    pub fn initial_index(&self) -> usize {
+        self.control().map_or(0, |control| control.initial_index)
     }
 
     /// Returns the scenario for the value at `index`. The author's texts and claims are kept only if the value
     /// leaves the scenario unchanged.
     #[must_use]
     pub fn scenario(&self, index: usize) -> Scenario {
-        let changed = self.control().and_then(|control| control.scenario(index).ok());
-        let changed = changed.map(|changed| changed.with_site_order(&self.written.site_names()));
-        changed.filter(|changed| *changed != self.written.unsaid()).unwrap_or_else(|| self.written.clone())
+        let changed = self.control().and_then(|control| control.scenario_for_value(index).ok());
+        let changed = changed.map(|changed| changed.with_site_order(&self.base_scenario.site_names()));
+        changed
+            .filter(|changed| *changed != self.base_scenario.without_annotations())
+            .unwrap_or_else(|| self.base_scenario.clone())
     }
 
     /// Warns if the control adds nodes that the scenario's `names` or `sites` leave out.
     #[must_use]
-    pub fn warning(&self) -> Option<Words> {
-        let control = self.control().filter(|control| control.field == Field::Nodes)?;
-        let most =
-            (0..control.count()).filter_map(|index| control.number(index)).fold(0.0, f64::max) as usize;
-        let Scenario { names, sites, weights, .. } = &self.written;
+    pub fn warning(&self) -> Option<LocalizedText> {
+        let control = self.control().filter(|control| control.field == VariedField::Nodes)?;
+        let most = (0..control.value_count())
+            .filter_map(|index| control.numeric_value(index))
+            .fold(0.0, f64::max) as usize;
+        let Scenario { names, sites, weights, .. } = &self.base_scenario;
         (most > weights.len() && !(names.is_empty() && sites.is_empty())).then(|| {
             words!("`vary` goes up to {most} nodes, but the added nodes have no name or site. Write the scenario for the largest cluster.", most)
         })
@@ -107,15 +111,19 @@ impl Figure {
 
     /// Summarises the finished run of one of the figure's scenarios.
     #[must_use]
-    pub fn statement(&self, scenario: &Scenario, run: &dyn Cluster) -> Statement {
+    pub fn describe_outcome(&self, scenario: &Scenario, run: &dyn SimulatedRun) -> OutcomeStatement {
         let varies_votes = self.control().is_some_and(|control| {
             matches!(
                 control.field,
-                Field::Nodes | Field::Parameter(Parameter::Weight(_) | Parameter::Threshold(_))
+                VariedField::Nodes | VariedField::Parameter(Parameter::Weight(_) | Parameter::Threshold(_))
             )
         });
         let is_about_quorums = run.faults().is_empty()
             && (self.view == View::Quorums || varies_votes && scenario.interventions.is_empty());
-        self.about_picture(scenario, run, Statement::of(self, scenario, run, is_about_quorums))
+        self.statement_for_diagram(
+            scenario,
+            run,
+            OutcomeStatement::from_run(self, scenario, run, is_about_quorums),
+        )
     }
 }

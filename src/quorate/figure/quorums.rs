@@ -1,76 +1,80 @@
 //! Captions for a Quorums figure, which describe the nodes that are down or the two groups that the reader has picked.
 
-use super::{Figure, Statement};
+use super::{Figure, OutcomeStatement};
 use crate::explain::{self, Tone};
 use crate::model::{Lang, NodeSet, Time};
-use crate::scenario::{Scenario, View, Words, words};
-use crate::sim::{Cluster, Frame, Moment, Progress};
-use crate::verdict::{Outcome, Peak, RunSummary};
+use crate::scenario::{LocalizedText, Scenario, View, words};
+use crate::sim::{Frame, Progress, RunPosition, SimulatedRun};
+use crate::verdict::{RunOutcome, RunSummary, WorstMoment};
 use crate::view::names;
-use crate::view::scene::survivors::{self, Survivors};
-use crate::view::scene::wording::Wording;
-use crate::view::scene::{has_one_threshold, picked_groups};
+use crate::view::scene::survivors::{self, AvailableVoters};
+use crate::view::scene::wording::SceneFormatter;
+use crate::view::scene::{has_one_threshold, user_selected_groups};
 
 /// The number of events to simulate per call while advancing to the figure's time.
-const STRIDE: u32 = 256;
+const EVENTS_PER_ADVANCE: u32 = 256;
 
 /// The point in a run that a Quorums figure shows.
 #[doc(hidden)]
 #[non_exhaustive]
 pub struct QuorumPicture<'a> {
     scenario: &'a Scenario,
-    run: &'a dyn Cluster,
+    run: &'a dyn SimulatedRun,
     frame: &'a Frame,
 }
 
 impl<'a> QuorumPicture<'a> {
     /// Creates the picture for a run that is positioned at `frame`.
     #[must_use]
-    pub fn new(scenario: &'a Scenario, run: &'a dyn Cluster, frame: &'a Frame) -> Self {
+    pub fn new(scenario: &'a Scenario, run: &'a dyn SimulatedRun, frame: &'a Frame) -> Self {
         Self { scenario, run, frame }
     }
 
     /// Returns the nodes that are down after the reader's toggles are applied.
     #[must_use]
-    pub fn down(&self, toggled: NodeSet) -> NodeSet {
-        survivors::down(self.frame, toggled)
+    pub fn down_nodes(&self, toggled: NodeSet) -> NodeSet {
+        survivors::down_nodes(self.frame, toggled)
     }
 
     /// Describes the phases for which the surviving nodes form a quorum. Returns `None` if the run does not depend
     /// on quorums.
     #[must_use]
-    pub fn survivors(&self, toggled: NodeSet) -> Option<Statement> {
-        let (layout, down) = (self.scenario.layout(), self.down(toggled));
-        let all = Survivors::of(&Wording::new(self.run, &layout, Lang::En), self.frame, down);
+    pub fn describe_survivors(&self, toggled: NodeSet) -> Option<OutcomeStatement> {
+        let (layout, down) = (self.scenario.layout(), self.down_nodes(toggled));
+        let all = AvailableVoters::for_each_rule(
+            &SceneFormatter::new(self.run, &layout, Lang::En),
+            self.frame,
+            down,
+        );
         // If there are several shards, report the worst one.
-        let left = all
-            .iter()
-            .min_by_key(|left| (left.rivals.is_none(), left.phases().count(), left.connected.len()))?;
-        if let Some(rivals) = left.rivals {
-            let [one, other] = [left.connected, rivals].map(listed);
+        let left = all.iter().min_by_key(|left| {
+            (left.rival_group.is_none(), left.phases_with_quorum().count(), left.connected.len())
+        })?;
+        if let Some(rivals) = left.rival_group {
+            let [one, other] = [left.connected, rivals].map(format_node_list);
             let sentence = words!(
                 "one side ({one}) and the other ({other}) each have a quorum, so they can disagree",
                 one,
                 other
             );
-            return Some(self.say(Tone::Bad, words!("rival quorums"), &sentence));
+            return Some(self.make_statement(Tone::Bad, words!("rival quorums"), &sentence));
         }
-        let (tone, label, verdict) = self.verdict(left);
-        let sentence = words!("{count}: {verdict}", count = self.count(left), verdict);
-        Some(if left.is_unsafe(self.run.spec()) {
-            self.say(
+        let (tone, label, verdict) = self.describe_quorum_status(left);
+        let sentence = words!("{count}: {verdict}", count = self.describe_survivor_count(left), verdict);
+        Some(if left.allows_disjoint_quorums(self.run.spec()) {
+            self.make_statement(
                 Tone::Bad,
                 words!("no overlap"),
                 &words!("{sentence}. Two quorums can miss each other", sentence),
             )
         } else if self.can_fork() {
-            self.say(
+            self.make_statement(
                 Tone::Bad,
                 words!("can fork"),
                 &words!("{sentence}. Two quorums may share no honest node", sentence),
             )
         } else {
-            self.say(tone, label, &sentence)
+            self.make_statement(tone, label, &sentence)
         })
     }
 
@@ -86,7 +90,10 @@ impl<'a> QuorumPicture<'a> {
             && spec.must_meet.iter().any(|pair| thresholds[pair.a] + thresholds[pair.b] <= limit)
     }
 
-    fn count(&self, Survivors { rule, up, connected, .. }: &Survivors) -> Words {
+    fn describe_survivor_count(
+        &self,
+        AvailableVoters { rule, up, connected, .. }: &AvailableVoters,
+    ) -> LocalizedText {
         let [count, total] = [*connected, rule.voters()].map(|nodes| rule.identities(nodes).len());
         let mut text = match (connected == up, count) {
             (_, 0) if total == 1 => words!("the only voter is down"),
@@ -104,14 +111,14 @@ impl<'a> QuorumPicture<'a> {
             );
         }
         match (2..self.scenario.weights.len()).contains(&total) {
-            true => words!("among {voters}, {text}", voters = listed(rule.voters()), text),
+            true => words!("among {voters}, {text}", voters = format_node_list(rule.voters()), text),
             false => text,
         }
     }
 
     /// Returns the tone, label and clause that describe for which phases the surviving nodes form a quorum.
-    fn verdict(&self, left: &Survivors) -> (Tone, Words, Words) {
-        let (rule, enough) = (&left.rule, Vec::from_iter(left.phases()));
+    fn describe_quorum_status(&self, left: &AvailableVoters) -> (Tone, LocalizedText, LocalizedText) {
+        let (rule, enough) = (&left.rule, Vec::from_iter(left.phases_with_quorum()));
         if has_one_threshold(rule) || self.run.spec().phases.len() < rule.phases() {
             let needed = rule.needed(0);
             return match enough.is_empty() {
@@ -120,12 +127,15 @@ impl<'a> QuorumPicture<'a> {
             };
         }
         // A single threshold cannot describe a custom or joint quorum rule.
-        let is_counted = rule.next().is_none() && (0..rule.phases()).all(|phase| rule.other(phase).is_none());
+        let is_counted =
+            rule.next().is_none() && (0..rule.phases()).all(|phase| rule.phase_expr(phase).is_none());
         let list = |is_enough: bool, has_numbers: bool| {
             let phases = (0..rule.phases()).filter(|phase| enough.contains(phase) == is_enough);
             let named = phases.map(|phase| match has_numbers {
-                true => words!("{phase} ({needed})", needed = rule.needed(phase), phase = self.phase(phase)),
-                false => self.phase(phase),
+                true => {
+                    words!("{phase} ({needed})", needed = rule.needed(phase), phase = self.phase_name(phase))
+                }
+                false => self.phase_name(phase),
             });
             let join = |one, other| {
                 if is_enough {
@@ -150,22 +160,25 @@ impl<'a> QuorumPicture<'a> {
     }
 
     /// The name of a phase, without a symbol such as “(R)”.
-    fn phase(&self, phase: usize) -> Words {
+    fn phase_name(&self, phase: usize) -> LocalizedText {
         let name = self.run.spec().phases[phase].name;
-        Words::each(|lang| names::within(name.get(lang).split(['(', '（']).next().unwrap_or_default().trim()))
+        LocalizedText::each(|lang| {
+            names::mid_sentence_case(name.get(lang).split(['(', '（']).next().unwrap_or_default().trim())
+        })
     }
 
     /// Describes whether the reader's two groups are quorums and which nodes they share. Returns `None` if there
     /// are no groups to pick.
     #[must_use]
-    pub fn groups(&self, toggled: [NodeSet; 2]) -> Option<Statement> {
+    pub fn describe_groups(&self, toggled: [NodeSet; 2]) -> Option<OutcomeStatement> {
         let layout = self.scenario.layout();
-        let (rule, groups) = picked_groups(&Wording::new(self.run, &layout, Lang::En), self.frame, toggled)?;
+        let (rule, groups) =
+            user_selected_groups(&SceneFormatter::new(self.run, &layout, Lang::En), self.frame, toggled)?;
         let [one, other] = groups.map(|(_, members)| members);
         let shared = if one.and(other).is_empty() {
             words!("they share no node")
         } else {
-            words!("they share {nodes}", nodes = listed(one.and(other)))
+            words!("they share {nodes}", nodes = format_node_list(one.and(other)))
         };
         let (tone, sentence) = match groups.map(|(phase, members)| rule.is_quorum(phase, members)) {
             [true, true] => (
@@ -188,80 +201,86 @@ impl<'a> QuorumPicture<'a> {
                 )
             }
         };
-        Some(self.say(tone, shared, &sentence))
+        Some(self.make_statement(tone, shared, &sentence))
     }
 
-    fn say(&self, tone: Tone, label: Words, clause: &Words) -> Statement {
+    fn make_statement(&self, tone: Tone, label: LocalizedText, clause: &LocalizedText) -> OutcomeStatement {
         let layout = self.scenario.layout();
-        let sentence = Words::each(|lang| {
+        let sentence = LocalizedText::each(|lang| {
             layout.names(lang).apply(&explain::sentence(clause.get(lang).to_owned(), lang))
         });
-        Statement { sentence, label, at: self.frame.at, tone: tone.class() }
+        OutcomeStatement { sentence, label, at: self.frame.at, tone: tone.class() }
     }
 }
 
-fn listed(nodes: NodeSet) -> Words {
-    Words::each(|lang| names::nodes(nodes.iter(), lang))
+fn format_node_list(nodes: NodeSet) -> LocalizedText {
+    LocalizedText::each(|lang| names::nodes(nodes.iter(), lang))
 }
 
 impl Figure {
     /// Sets the time to show. A Quorums figure draws and counts the faults that are active at that time.
     #[doc(hidden)]
     #[must_use]
-    pub fn with_moment(self, moment: Option<Time>) -> Self {
-        Self { moment, ..self }
+    pub fn with_time(self, requested_time: Option<Time>) -> Self {
+        Self { requested_time, ..self }
     }
 
-    /// Returns the time that was set with [`Self::with_moment`].
+    /// Returns the time that was set with [`Self::with_time`].
     #[doc(hidden)]
     #[must_use]
     pub const fn moment(&self) -> Option<Time> {
-        self.moment
+        self.requested_time
     }
 
     /// For a Quorums figure with faults, replaces the statement about the run with one about the displayed state.
-    pub(super) fn about_picture(
+    pub(super) fn statement_for_diagram(
         &self,
         scenario: &Scenario,
-        run: &dyn Cluster,
-        of_run: Statement,
-    ) -> Statement {
-        if self.view != View::Quorums || self.written.faults.is_empty() {
-            return of_run;
+        run: &dyn SimulatedRun,
+        run_statement: OutcomeStatement,
+    ) -> OutcomeStatement {
+        if self.view != View::Quorums || self.base_scenario.faults.is_empty() {
+            return run_statement;
         }
         let summary = RunSummary::of(run);
         let at = self
-            .moment
-            .or_else(|| Some(Peak::of(run, &summary)?.at))
-            .unwrap_or(of_run.at)
+            .requested_time
+            .or_else(|| Some(WorstMoment::from_run(run, &summary)?.at))
+            .unwrap_or(run_statement.at)
             .min(run.computed());
         // Seek in a copy, because the caller's run may be on screen.
         let (mut copy, mut frame) = (scenario.run(), Frame::default());
-        while copy.computed() <= at && copy.advance(STRIDE) == Progress::Running {}
-        copy.seek(Moment::Time(at));
+        while copy.computed() <= at && copy.advance(EVENTS_PER_ADVANCE) == Progress::Running {}
+        copy.seek(RunPosition::Time(at));
         copy.frame(&mut frame);
-        let Some(drawn) = QuorumPicture::new(scenario, &*copy, &frame).survivors(NodeSet::EMPTY) else {
-            return of_run;
+        let Some(drawn) = QuorumPicture::new(scenario, &*copy, &frame).describe_survivors(NodeSet::EMPTY)
+        else {
+            return run_statement;
         };
         // Having a quorum must not hide a failure that has another cause.
         let is_out = summary.outages.iter().any(|outage| outage.covers(at));
-        let is_explained = match Outcome::of(run) {
-            Outcome::Fine => {
+        let is_explained = match RunOutcome::of(run) {
+            RunOutcome::Fine => {
                 drawn.tone != Tone::Good.class()
-                    || !is_out && ![Tone::Warn, Tone::Bad].map(Tone::class).contains(&of_run.tone)
+                    || !is_out && ![Tone::Warn, Tone::Bad].map(Tone::class).contains(&run_statement.tone)
             }
-            Outcome::Stuck => drawn.tone != Tone::Good.class(),
-            Outcome::Lost | Outcome::Unsafe | Outcome::Undecided => false,
+            RunOutcome::Stuck => drawn.tone != Tone::Good.class(),
+            RunOutcome::Lost | RunOutcome::Unsafe | RunOutcome::Undecided => false,
         };
         if is_explained {
-            return Statement { at, ..drawn };
+            return OutcomeStatement { at, ..drawn };
         }
-        let of_run = match explain::severity(of_run.tone) <= explain::severity(Tone::Plain.class()) {
-            true => Statement { label: words!("outage"), tone: Tone::Mild.class(), ..of_run },
-            false => of_run,
+        let run_statement = match explain::severity(run_statement.tone)
+            <= explain::severity(Tone::Plain.class())
+        {
+            true => OutcomeStatement { label: words!("outage"), tone: Tone::Mild.class(), ..run_statement },
+            false => run_statement,
         };
-        let sentence =
-            words!("{count} Outcome of the run: {label}.", count = drawn.sentence, label = of_run.label);
-        Statement { sentence, at, ..of_run }
+        let sentence = words!(
+            "{count} Outcome of the run: {label}.",
+            count = drawn.sentence,
+            label = run_statement.label
+        );
+        OutcomeStatement { sentence, at, ..run_statement }
     }
 }

@@ -1,7 +1,7 @@
 //! The error for an invalid history file, with a line number and a localised message.
 
 use crate::model::{Lang, Text, said};
-use crate::scenario::{Words, excerpt, words};
+use crate::scenario::{LocalizedText, excerpt, words};
 use std::fmt;
 
 /// An error from parsing a history. The previously opened document stays open.
@@ -10,20 +10,20 @@ pub struct BadHistory {
     /// The 1-based line number, or `None` if the error concerns the whole file.
     pub line: Option<u32>,
     /// What is wrong and what was expected, without a final full stop.
-    pub why: Words,
+    pub why: LocalizedText,
 }
 
 impl BadHistory {
-    pub(super) fn at(line: u32, why: Words) -> Self {
+    pub(super) fn at_line(line: u32, why: LocalizedText) -> Self {
         Self { line: Some(line), why }
     }
 
-    pub(super) fn whole(why: Words) -> Self {
+    pub(super) fn for_whole_file(why: LocalizedText) -> Self {
         Self { line: None, why }
     }
 
     /// Adds a hint that the file may be truncated, for an error on a last line that has no line break.
-    pub(super) fn unended(self) -> Self {
+    pub(super) fn with_truncation_hint(self) -> Self {
         Self {
             why: words!(
                 "{why}. The file ends in the middle of this line, so it may be truncated",
@@ -55,7 +55,7 @@ impl std::error::Error for BadHistory {}
 
 /// Creates an "expected X, found Y" error for a line.
 pub(super) fn expected(line: u32, what: Text, found: &str) -> BadHistory {
-    BadHistory::at(line, words!("expected {what}, found {found}", what, found = quoted(found)))
+    BadHistory::at_line(line, words!("expected {what}, found {found}", what, found = quoted(found)))
 }
 
 /// Returns the beginning of `text` in backticks.

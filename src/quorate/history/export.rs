@@ -1,6 +1,6 @@
 //! Writes the history of a run as JSON lines, for this and other checkers.
 
-use super::builder::Function;
+use super::builder::OperationName;
 use crate::check::linear::moments::Event;
 use crate::check::linear::{Model, events};
 use crate::model::{Op, Outcome};
@@ -29,15 +29,15 @@ pub fn to_jsonl(operations: &[Operation], model: Model) -> String {
     for Event { at, place, is_return } in events(operations) {
         let operation = &operations[place as usize];
         let client = usize::from(operation.command.request.client.0);
-        let Some((function, key, value)) = asked(operation.command.op) else { continue };
+        let Some((function, key, value)) = operation_fields(operation.command.op) else { continue };
         if busy.len() <= client {
             busy.resize(client + 1, Vec::new());
         }
-        let under_way = &mut busy[client];
+        let pending = &mut busy[client];
         if !is_return {
-            let lane = under_way.iter().position(Option::is_none).unwrap_or(under_way.len());
-            under_way.resize(under_way.len().max(lane + 1), None);
-            under_way[lane] = Some(place);
+            let lane = pending.iter().position(Option::is_none).unwrap_or(pending.len());
+            pending.resize(pending.len().max(lane + 1), None);
+            pending[lane] = Some(place);
             lanes[place as usize] = lane;
         }
         let lane = lanes[place as usize];
@@ -49,10 +49,12 @@ pub fn to_jsonl(operations: &[Operation], model: Model) -> String {
         let key = (model != Model::Once).then_some(key);
         let (kind, value) = match operation.returned {
             Some((_, _, outcome)) if is_return => {
-                under_way[lane] = None;
+                pending[lane] = None;
                 match outcome {
                     Outcome::Done => ("ok", value),
-                    Outcome::Value(told) => ("ok", told.map(|told| told.to_string()).into()),
+                    Outcome::Value(read_value) => {
+                        ("ok", read_value.map(|read_value| read_value.to_string()).into())
+                    }
                     Outcome::Differs => ("differs", value),
                     Outcome::Refused | Outcome::Held => ("fail", value),
                     // A redirect is never the final answer to a request.
@@ -75,7 +77,7 @@ pub fn to_jsonl(operations: &[Operation], model: Model) -> String {
 }
 
 /// Returns an operation's name, key and value, or `None` if the format does not support the operation.
-fn asked(op: Op) -> Option<(Function, String, Value)> {
+fn operation_fields(op: Op) -> Option<(OperationName, String, Value)> {
     let text = |value: crate::model::Value| Value::from(value.to_string());
     Some(match op {
         Op::Noop
@@ -88,10 +90,10 @@ fn asked(op: Op) -> Option<(Function, String, Value)> {
         | Op::Clock { .. }
         | Op::End { .. }
         | Op::Tree(_) => return None,
-        Op::Read { key } => (Function::Read, key.to_string(), Value::Null),
-        Op::Write { key, value } => (Function::Write, key.to_string(), text(value)),
+        Op::Read { key } => (OperationName::Read, key.to_string(), Value::Null),
+        Op::Write { key, value } => (OperationName::Write, key.to_string(), text(value)),
         Op::Cas { key, expect, value } => {
-            (Function::Cas, key.to_string(), json!([text(expect), text(value)]))
+            (OperationName::Cas, key.to_string(), json!([text(expect), text(value)]))
         }
     })
 }

@@ -1,11 +1,11 @@
 //! The full results of checking a history, including every failing key and the assumptions behind the verdict.
 
-use super::reasons::written;
-use super::totals::Total;
-use super::{History, finish};
+use super::reasons::written_value;
+use super::totals::CumulativeObject;
+use super::{History, run_to_completion};
 use crate::check::linear::{
-    Answer, Budget, Call, Checked, Checking, Datum, Doing, Failure, Model, Names, Object, Texts, Verdict,
-    check,
+    Budget, Call, Datum, HistoryNames, LinearizabilityCheck, LinearizabilityReport, LinearizabilityVerdict,
+    LinearizabilityViolation, Model, Object, ObjectOperation, ObjectResponse, Texts, check,
 };
 use crate::model::{Lang, Text, said};
 use std::borrow::Cow;
@@ -16,25 +16,25 @@ use std::collections::BTreeMap;
 const KEYS_MAX: usize = 10;
 
 /// The first words of [`History::no_success_warning`].
-pub(crate) const NOTHING_SUCCEEDED: Text = text!("No operation succeeded");
+pub(crate) const NO_SUCCESS_WARNING_PREFIX: Text = text!("No operation succeeded");
 
 /// The result of checking a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Findings {
     /// The verdict, with the earliest failure.
-    pub checked: Checked,
+    pub checked: LinearizabilityReport,
     /// The first failure of each key that is not linearizable, the earliest first.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<LinearizabilityViolation>,
     /// The result of rechecking the history with the other common initial register value (0 or nil), if that
     /// changes the result.
-    pub other_start: Option<OtherStart>,
+    pub other_start: Option<AlternativeInitialValue>,
 }
 
 /// The result if registers start at 0 instead of nil, or at nil instead of another value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct OtherStart {
+pub struct AlternativeInitialValue {
     /// The alternative initial value, formatted for display.
     pub initial: &'static str,
     /// The index of the call with the first non-linearizable reply, or `None` if the history is linearizable with
@@ -43,10 +43,13 @@ pub struct OtherStart {
 }
 
 /// Creates findings from the verdict alone, without further checks.
-impl From<Checked> for Findings {
-    fn from(checked: Checked) -> Self {
-        let failures =
-            if let Verdict::Not(failure) = &checked.verdict { vec![failure.clone()] } else { Vec::new() };
+impl From<LinearizabilityReport> for Findings {
+    fn from(checked: LinearizabilityReport) -> Self {
+        let failures = if let LinearizabilityVerdict::Not(failure) = &checked.verdict {
+            vec![failure.clone()]
+        } else {
+            Vec::new()
+        };
         Self { checked, failures, other_start: None }
     }
 }
@@ -64,37 +67,44 @@ impl History {
     /// initial value.
     #[must_use]
     pub fn examine(&self, budget: Budget) -> Findings {
-        self.conclude(self.checking(budget), budget)
+        self.finish_check(self.start_check(budget), budget)
     }
 
     /// Like [`History::examine`], but checks independent keys on up to `threads` threads. The result is the same.
     #[doc(hidden)]
     #[must_use]
-    pub fn examine_on(&self, threads: usize, budget: Budget) -> Findings {
-        let mut checking = self.checking(budget);
-        checking.search_on(threads);
-        self.conclude(checking, budget)
+    pub fn examine_parallel(&self, threads: usize, budget: Budget) -> Findings {
+        let mut checking = self.start_check(budget);
+        checking.search_in_parallel(threads);
+        self.finish_check(checking, budget)
     }
 
-    fn conclude(&self, mut checking: Checking, budget: Budget) -> Findings {
-        let checked = finish(&mut checking);
+    fn finish_check(&self, mut checking: LinearizabilityCheck, budget: Budget) -> Findings {
+        let checked = run_to_completion(&mut checking);
         let failures = self.first_failures(&checking);
         // The check of the other initial value may need as much memory again.
         drop(checking);
-        Findings { other_start: self.other_start(&checked.verdict, budget), checked, failures }
+        Findings { other_start: self.check_alternative_initial(&checked.verdict, budget), checked, failures }
     }
 
     /// Like `examine`, but collects the findings of a check that the caller ran incrementally.
     #[must_use]
-    pub fn findings(&self, checked: Checked, checking: &Checking, budget: Budget) -> Findings {
+    pub fn findings(
+        &self,
+        checked: LinearizabilityReport,
+        checking: &LinearizabilityCheck,
+        budget: Budget,
+    ) -> Findings {
         let failures = self.first_failures(checking);
-        Findings { other_start: self.other_start(&checked.verdict, budget), checked, failures }
+        Findings { other_start: self.check_alternative_initial(&checked.verdict, budget), checked, failures }
     }
 
     /// Returns the first linearizability violation on each key, in chronological order.
-    fn first_failures(&self, checking: &Checking) -> Vec<Failure> {
+    fn first_failures(&self, checking: &LinearizabilityCheck) -> Vec<LinearizabilityViolation> {
         let mut failures = checking.failures().to_vec();
-        let end = |failure: &Failure| self.calls[failure.stuck as usize].returned.map(|(at, _)| at);
+        let end = |failure: &LinearizabilityViolation| {
+            self.calls[failure.stuck as usize].returned.map(|(at, _)| at)
+        };
         // Each element of a set fails separately, so a key can have several failures.
         failures.sort_by_key(|failure| (failure.key, end(failure)));
         failures.dedup_by_key(|failure| failure.key);
@@ -105,50 +115,58 @@ impl History {
     /// Returns the initial value of each register or counter, formatted for display, or `None` for other objects.
     #[must_use]
     pub fn initial(&self) -> Option<String> {
-        let has_one = self.object.model().takes(Doing::Read) || matches!(self.total, Some(Total::Counter));
+        let has_one = self.object.model().takes(ObjectOperation::Read)
+            || matches!(self.special_checker, Some(CumulativeObject::Counter));
         has_one.then(|| self.value(self.object.initial()))
     }
 
-    fn other_start(&self, verdict: &Verdict, budget: Budget) -> Option<OtherStart> {
+    fn check_alternative_initial(
+        &self,
+        verdict: &LinearizabilityVerdict,
+        budget: Budget,
+    ) -> Option<AlternativeInitialValue> {
         let (model, start) = (self.object.model(), self.object.initial());
-        let appends = self.calls.iter().any(|call| matches!(call.doing, Doing::Append(_)));
-        if !model.takes(Doing::Read) || model == Model::Once || appends || self.total.is_some() {
+        let appends = self.calls.iter().any(|call| matches!(call.doing, ObjectOperation::Append(_)));
+        if !model.takes(ObjectOperation::Read)
+            || model == Model::Once
+            || appends
+            || self.special_checker.is_some()
+        {
             return None;
         }
         let (initial, other) = match start {
             Datum::NIL => ("0", self.object.texts().find("0").map(Datum)),
             Datum(_) => ("nil", Some(Datum::NIL)),
         };
-        let tells = |call: &Call| match (call.doing, call.returned) {
-            (Doing::Read, Some((_, Answer::Value(value)))) | (Doing::Cas { expect: value, .. }, _) => {
-                value == start || Some(value) == other
-            }
+        let observes_initial = |call: &Call| match (call.doing, call.returned) {
+            (ObjectOperation::Read, Some((_, ObjectResponse::Value(value))))
+            | (ObjectOperation::Cas { expect: value, .. }, _) => value == start || Some(value) == other,
             _ => false,
         };
         // Only an operation before a key's first write can distinguish the two initial values.
         let mut keys = Vec::new();
         let now = match verdict {
-            Verdict::Undecided => return None,
-            Verdict::Linearizable { order, .. } => {
+            LinearizabilityVerdict::Undecided => return None,
+            LinearizabilityVerdict::Linearizable { order, .. } => {
                 let mut is_over = BTreeMap::new();
                 for call in order.iter().map(|place| &self.calls[*place as usize]) {
                     let is_over = is_over.entry(call.key).or_insert(false);
-                    if !*is_over && tells(call) {
+                    if !*is_over && observes_initial(call) {
                         keys.push(call.key);
                     }
                     if keys.len() == KEYS_MAX {
                         break;
                     }
-                    *is_over |= tells(call) || matches!(call.doing, Doing::Write(_));
+                    *is_over |= observes_initial(call) || matches!(call.doing, ObjectOperation::Write(_));
                 }
                 keys.first()?;
                 None
             }
-            Verdict::Not(failure) => {
+            LinearizabilityVerdict::Not(failure) => {
                 let own = || self.calls.iter().filter(|call| call.key == failure.key);
-                let writes = own().filter(|call| written(call).is_some());
+                let writes = own().filter(|call| written_value(call).is_some());
                 let end = writes.filter_map(|call| Some(call.returned?.0)).min().unwrap_or(u64::MAX);
-                own().find(|call| call.called < end && tells(call))?;
+                own().find(|call| call.called < end && observes_initial(call))?;
                 Some(failure.stuck)
             }
         };
@@ -164,29 +182,31 @@ impl History {
                 false => chosen().map(|(_, call)| *call).collect(),
             };
             match check(&object, &calls, budget).verdict {
-                Verdict::Linearizable { .. } => Some(None),
-                Verdict::Not(failure) => Some(Some(chosen().nth(failure.stuck as usize)?.0)),
-                Verdict::Undecided => None,
+                LinearizabilityVerdict::Linearizable { .. } => Some(None),
+                LinearizabilityVerdict::Not(failure) => Some(Some(chosen().nth(failure.stuck as usize)?.0)),
+                LinearizabilityVerdict::Undecided => None,
             }
         };
         if now.is_some_and(|now| stuck(&[self.calls[now as usize].key]) == Some(Some(now))) {
             return None;
         }
-        stuck(&keys).filter(|stuck| *stuck != now).map(|stuck| OtherStart { initial, stuck })
+        stuck(&keys).filter(|stuck| *stuck != now).map(|stuck| AlternativeInitialValue { initial, stuck })
     }
 
     /// Explains why and on which keys the history is not linearizable, or where the check was inconclusive. Returns
     /// `None` if it is linearizable.
     #[must_use]
-    pub fn explanation(&self, findings: &Findings, names: &dyn Names, lang: Lang) -> Option<String> {
-        let mut first = self.sentence_with(names, &findings.checked, lang)?;
-        if let Verdict::Not(failure) = &findings.checked.verdict
-            && let Some(node) = self.node(failure.stuck).filter(|_| failure.is_exact)
+    pub fn explanation(&self, findings: &Findings, names: &dyn HistoryNames, lang: Lang) -> Option<String> {
+        let mut first = self.describe_verdict(names, &findings.checked, lang)?;
+        if let LinearizabilityVerdict::Not(failure) = &findings.checked.verdict
+            && let Some(node) = self.node_for_call(failure.stuck).filter(|_| failure.is_exact)
         {
             let source = said!(lang, "The first non-linearizable reply came from {node}.", node);
             first = [first, source].join(lang.marks().space);
         }
-        if let Some(line) = findings.failures.first().and_then(|failure| self.unended_answer(failure.stuck)) {
+        if let Some(line) =
+            findings.failures.first().and_then(|failure| self.truncated_reply_line(failure.stuck))
+        {
             first = said!(lang, "Assuming that line {line} is not truncated: {first}", line, first);
         }
         let others = findings.failures.get(1..).unwrap_or_default();
@@ -202,12 +222,13 @@ impl History {
     }
 
     /// A warning if the history is linearizable, but no operation in it succeeded.
-    pub(crate) fn warning(&self, findings: &Findings, lang: Lang) -> Option<String> {
+    pub(crate) fn no_success_warning(&self, findings: &Findings, lang: Lang) -> Option<String> {
         // For a set, `Differs` is the successful reply `false`.
-        let is_success = |(_, answer)| answer != Answer::Differs || self.object.model() == Model::Set;
-        let is_vacuous = matches!(findings.checked.verdict, Verdict::Linearizable { .. })
+        let is_success = |(_, answer)| answer != ObjectResponse::Differs || self.object.model() == Model::Set;
+        let is_vacuous = matches!(findings.checked.verdict, LinearizabilityVerdict::Linearizable { .. })
             && !self.calls.iter().any(|call| call.returned.is_some_and(is_success));
-        let (start, count) = (NOTHING_SUCCEEDED.get(lang), self.calls.len() + self.failed.len());
+        let (start, count) =
+            (NO_SUCCESS_WARNING_PREFIX.get(lang), self.calls.len() + self.failed_calls.len());
         is_vacuous.then(|| {
             said!(
                 lang,
@@ -219,20 +240,20 @@ impl History {
     }
 
     /// Returns the line of a call's reply if the file ends in the middle of that line.
-    fn unended_answer(&self, call: u32) -> Option<u32> {
-        self.lines[call as usize].1.filter(|line| Some(*line) == self.unended)
+    fn truncated_reply_line(&self, call: u32) -> Option<u32> {
+        self.lines[call as usize].1.filter(|line| Some(*line) == self.unterminated_line)
     }
 
     /// Describes the assumptions behind the verdict, and whether another initial value would change it. Returns
     /// `None` if there are no assumptions.
     #[must_use]
-    pub fn assumed(&self, findings: &Findings, lang: Lang) -> Option<String> {
+    pub fn describe_assumptions(&self, findings: &Findings, lang: Lang) -> Option<String> {
         let mut sentences = Vec::new();
         sentences.extend(
             self.initial()
                 .map(|initial| said!(lang, "The initial value is assumed to be {initial}.", initial)),
         );
-        if let Some(OtherStart { initial, stuck }) = findings.other_start {
+        if let Some(AlternativeInitialValue { initial, stuck }) = findings.other_start {
             let when = stuck.map(|stuck| self.span(stuck, lang));
             sentences.push(match when {
                 None => said!(
@@ -250,29 +271,32 @@ impl History {
                 ),
             });
         }
-        let is_blind =
-            |call: &Call| call.doing == Doing::Read && matches!(call.returned, Some((_, Answer::Done)));
+        let is_blind = |call: &Call| {
+            call.doing == ObjectOperation::Read && matches!(call.returned, Some((_, ObjectResponse::Done)))
+        };
         if self.calls.iter().any(is_blind) {
             sentences.push(said!(lang, "A read that returns nil matches any value, as in Knossos."));
         }
         let fails = !findings.failures.is_empty();
-        if let Some(Total::Versioned(_)) = self.total {
+        if let Some(CumulativeObject::Versioned(_)) = self.special_checker {
             sentences.push(said!(lang, "Versions start at 0, and each write increments the version by one."));
-        } else if self.total.is_some() && fails {
+        } else if self.special_checker.is_some() && fails {
             sentences.push(said!(
                 lang,
                 "This check requires every read to be up to date. Jepsen's set and counter checkers are \
                  less strict."
             ));
         }
-        if let Some(field) = self.ignored.as_ref().filter(|_| fails) {
+        if let Some(field) = self.ignored_field.as_ref().filter(|_| fails) {
             sentences.push(said!(
                 lang,
                 "The field {field} is ignored. If it contains the key, rename it to `key`.",
                 field
             ));
         }
-        if let Some(line) = findings.failures.iter().find_map(|failure| self.unended_answer(failure.stuck)) {
+        if let Some(line) =
+            findings.failures.iter().find_map(|failure| self.truncated_reply_line(failure.stuck))
+        {
             sentences.push(said!(
                 lang,
                 "The file ends in the middle of line {line}, so the reply on that line may be truncated.",
@@ -280,5 +304,18 @@ impl History {
             ));
         }
         (!sentences.is_empty()).then(|| sentences.join(lang.marks().space))
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl History {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `describe_assumptions`"]
+        pub fn assumed(&self, findings: &Findings, lang: Lang) -> Option<String> {
+            self.describe_assumptions(findings, lang)
+        }
     }
 }

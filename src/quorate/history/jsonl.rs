@@ -1,18 +1,18 @@
 //! Parses JSON histories, either with one object per line, as the [module](super) describes, or as a single array,
 //! as elle-cli uses.
 
-use super::builder::Type;
-use super::entry::{Entry, Sink};
+use super::builder::HistoryEventType;
+use super::entry::{EventSink, RawEvent};
 use super::error::{BadHistory, expected, quoted};
-use super::fields::Fields;
-use super::flat::Flat;
+use super::fields::EventFields;
+use super::flat::FlatObjectParser;
 use super::options::Options;
 use super::value::Value;
 use crate::model::Text;
 use crate::scenario::words;
 
 /// Describes the expected form of a line, for error messages.
-const OBJECT: Text = text!("a JSON object with `process`, `type` and `f`");
+const EXPECTED_OBJECT: Text = text!("a JSON object with `process`, `type` and `f`");
 
 /// Returns whether the events are wrapped in an array.
 pub(super) fn is_array(text: &str) -> bool {
@@ -20,37 +20,37 @@ pub(super) fn is_array(text: &str) -> bool {
 }
 
 /// A streaming parser for a sequence of JSON objects.
-struct Objects<'a> {
+struct ObjectReader<'a> {
     rest: &'a str,
     line: u32,
     /// Whether the enclosing array has been opened and not yet closed.
-    is_open: bool,
+    is_in_array: bool,
 }
 
-impl<'a> Objects<'a> {
+impl<'a> ObjectReader<'a> {
     fn new(text: &'a str) -> Self {
-        let mut objects = Self { rest: text, line: 1, is_open: is_array(text) };
-        objects.blank();
-        objects.pass(objects.is_open.into());
+        let mut objects = Self { rest: text, line: 1, is_in_array: is_array(text) };
+        objects.skip_separators();
+        objects.advance(objects.is_in_array.into());
         objects
     }
 
-    fn pass(&mut self, bytes: usize) {
+    fn advance(&mut self, bytes: usize) {
         let (passed, rest) = self.rest.split_at(bytes);
         self.line += passed.bytes().filter(|byte| *byte == b'\n').count() as u32;
         self.rest = rest;
     }
 
-    fn blank(&mut self) {
-        let rest = self.rest.trim_start_matches(|c: char| c.is_whitespace() || self.is_open && c == ',');
-        self.pass(self.rest.len() - rest.len());
+    fn skip_separators(&mut self) {
+        let rest = self.rest.trim_start_matches(|c: char| c.is_whitespace() || self.is_in_array && c == ',');
+        self.advance(self.rest.len() - rest.len());
     }
 
     /// Reads the next object into `flat` if it is [flat](super::flat), and returns its text.
-    fn next_flat(&mut self, flat: &mut Flat<'a>) -> Option<&'a str> {
+    fn next_flat(&mut self, flat: &mut FlatObjectParser<'a>) -> Option<&'a str> {
         match self.rest.as_bytes() {
             [b'\n', b'{', ..] => (self.rest, self.line) = (&self.rest[1..], self.line + 1),
-            _ => self.blank(),
+            _ => self.skip_separators(),
         }
         let (text, rest) = self.rest.split_at(flat.read(self.rest)?);
         self.rest = rest;
@@ -59,19 +59,20 @@ impl<'a> Objects<'a> {
 
     /// Returns the next object with its line number and source text, or `None` at the end.
     fn next(&mut self) -> Result<Option<(u32, Value<'a>, &'a str)>, BadHistory> {
-        self.blank();
-        if self.is_open && self.rest.starts_with(']') {
-            self.is_open = false;
-            self.pass(1);
-            self.blank();
+        self.skip_separators();
+        if self.is_in_array && self.rest.starts_with(']') {
+            self.is_in_array = false;
+            self.advance(1);
+            self.skip_separators();
         }
         let (line, rest) = (self.line, self.rest);
-        let cut_off =
-            |close: char| BadHistory::at(line, words!("the file is truncated (expected `{close}`)", close));
-        match Value::of_json(rest) {
+        let cut_off = |close: char| {
+            BadHistory::at_line(line, words!("the file is truncated (expected `{close}`)", close))
+        };
+        match Value::parse_json_prefix(rest) {
             Some(Ok((object @ Value::Map(_), length))) => {
-                super::keys::check(line, &object)?;
-                self.pass(length);
+                super::keys::check_unique(line, &object)?;
+                self.advance(length);
                 Ok(Some((line, object, &rest[..length])))
             }
             Some(Err(error)) if error.is_eof() && rest.starts_with('{') => Err(cut_off('}')),
@@ -79,7 +80,7 @@ impl<'a> Objects<'a> {
             Some(Err(error)) if rest.lines().next().is_some_and(|first| first.trim() == "{") => {
                 let below = error.line().saturating_sub(1);
                 let found = rest.lines().nth(below).unwrap_or_default().trim();
-                Err(BadHistory::at(
+                Err(BadHistory::at_line(
                     line,
                     words!(
                         "the object that starts here has a syntax error at {found} on line {line}",
@@ -88,44 +89,46 @@ impl<'a> Objects<'a> {
                     ),
                 ))
             }
-            Some(_) => Err(expected(line, OBJECT, rest.lines().next().unwrap_or_default())),
-            None if self.is_open => Err(cut_off(']')),
+            Some(_) => Err(expected(line, EXPECTED_OBJECT, rest.lines().next().unwrap_or_default())),
+            None if self.is_in_array => Err(cut_off(']')),
             None => Ok(None),
         }
     }
 }
 
 /// Returns the first object and its line number, if that object is a header rather than an event.
-fn head(text: &str) -> Result<Option<(u32, Value<'_>)>, BadHistory> {
-    let first = Objects::new(text).next()?.filter(|(_, object, _)| object.get("type").is_none());
+fn parse_header(text: &str) -> Result<Option<(u32, Value<'_>)>, BadHistory> {
+    let first = ObjectReader::new(text).next()?.filter(|(_, object, _)| object.get("type").is_none());
     Ok(first.map(|(line, object, _)| (line, object)))
 }
 
 /// Returns the `given` options, with missing values filled in from the file's header.
-pub(super) fn options(text: &str, given: &Options) -> Result<Options, BadHistory> {
+pub(super) fn merge_header_options(text: &str, given: &Options) -> Result<Options, BadHistory> {
     let mut options = given.clone();
-    let Some((line, head)) = head(text)? else { return Ok(options) };
-    head.get("initial").map_or(Ok(()), |initial| super::keys::check_nested(line, initial))?;
+    let Some((line, head)) = parse_header(text)? else { return Ok(options) };
+    head.get("initial").map_or(Ok(()), |initial| super::keys::check_unique_recursively(line, initial))?;
     if let Some(name) = head.get("model") {
-        let named = name.name().and_then(|name| given.clone().with_model(name));
-        let named = named.ok_or_else(|| expected(line, text!("the name of a model"), &name.shown()))?;
+        let named = name.as_name().and_then(|name| given.clone().with_model(name));
+        let named =
+            named.ok_or_else(|| expected(line, text!("the name of a model"), &name.canonical_text()))?;
         if given.model.is_none() {
             options = named;
         }
     }
-    options.initial =
-        options.initial.or_else(|| head.get("initial").map(|value| value.given().map(String::from)));
+    options.initial = options
+        .initial
+        .or_else(|| head.get("initial").map(|value| value.text_unless_nil().map(String::from)));
     Ok(options)
 }
 
-pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
-    let mut objects = Objects::new(text);
-    let head = head(text)?;
+pub(super) fn parse_events(text: &str, sink: EventSink<'_>) -> Result<(), BadHistory> {
+    let mut objects = ObjectReader::new(text);
+    let head = parse_header(text)?;
     if head.is_some() {
         objects.next()?;
     }
     let is_recording = head.is_some_and(|(_, head)| head.get("recording").is_some());
-    let mut flat = Flat::default();
+    let mut flat = FlatObjectParser::default();
     loop {
         let object;
         let (line, fields, text) = if let Some(text) = objects.next_flat(&mut flat) {
@@ -133,14 +136,15 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
         } else {
             object = objects.next()?;
             let Some((line, object, text)) = &object else { break };
-            (*line, Fields::of(object), *text)
+            (*line, EventFields::from_value(object), *text)
         };
         let is_other = if is_recording {
-            fields.kind.and_then(Value::name).and_then(Type::named).is_none() && fields.function.is_none()
+            fields.kind.and_then(Value::as_name).and_then(HistoryEventType::from_name).is_none()
+                && fields.operation.is_none()
         } else {
-            matches!(fields.process.and_then(Value::name), Some("nemesis" | ":nemesis"))
+            matches!(fields.process.and_then(Value::as_name), Some("nemesis" | ":nemesis"))
         };
-        if !sink(if is_other { None } else { Some(parse(line, &fields, text)?) })? {
+        if !sink(if is_other { None } else { Some(parse_client_event(line, &fields, text)?) })? {
             break;
         }
     }
@@ -148,25 +152,29 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
 }
 
 /// Parses a client event. `text` is the source text of the object, for use in error messages.
-pub(super) fn parse<'a>(line: u32, fields: &Fields<'a>, text: &str) -> Result<Entry<'a>, BadHistory> {
-    let wrong = || expected(line, OBJECT, text);
+pub(super) fn parse_client_event<'a>(
+    line: u32,
+    fields: &EventFields<'a>,
+    text: &str,
+) -> Result<RawEvent<'a>, BadHistory> {
+    let wrong = || expected(line, EXPECTED_OBJECT, text);
     let process = match fields.process {
-        Some(Value::Whole(name) | Value::Text(name)) => name,
-        Some(Value::Word(number)) if !matches!(&**number, "true" | "false") => number,
+        Some(Value::Integer(name) | Value::Text(name)) => name,
+        Some(Value::Atom(number)) if !matches!(&**number, "true" | "false") => number,
         Some(_) | None => return Err(wrong()),
     };
-    let kind = fields.kind.and_then(Value::name).ok_or_else(wrong)?;
-    let kind =
-        Type::named(kind).ok_or_else(|| expected(line, text!("invoke, ok, differs, fail or info"), kind))?;
-    let name = fields.function.and_then(Value::name).ok_or_else(wrong)?;
-    Ok(Entry {
+    let kind = fields.kind.and_then(Value::as_name).ok_or_else(wrong)?;
+    let kind = HistoryEventType::from_name(kind)
+        .ok_or_else(|| expected(line, text!("invoke, ok, differs, fail or info"), kind))?;
+    let name = fields.operation.and_then(Value::as_name).ok_or_else(wrong)?;
+    Ok(RawEvent {
         line,
         process,
         kind,
         name,
         key: fields.key,
-        node: fields.node.and_then(Value::name),
-        unknown: fields.unknown,
+        node: fields.node.and_then(Value::as_name),
+        unknown_field: fields.unknown_field,
         value: fields.value(line, kind, name)?,
     })
 }

@@ -6,19 +6,21 @@ use crate::scenario::words;
 use std::collections::BTreeSet;
 
 /// Maps with up to this many keys are checked for duplicates by pairwise comparison, which avoids allocating.
-pub(super) const PAIRED_MAX: usize = 16;
+pub(super) const PAIRWISE_KEYS_MAX: usize = 16;
 
 /// Rejects duplicate keys in a map. Nested maps are not checked.
-pub(super) fn check(line: u32, map: &Value<'_>) -> Result<(), BadHistory> {
+pub(super) fn check_unique(line: u32, map: &Value<'_>) -> Result<(), BadHistory> {
     let (fields, mut seen) = (map.fields(), BTreeSet::new());
     for (index, (key, _)) in fields.iter().enumerate() {
-        let is_duplicate = match key.name().filter(|_| fields.len() <= PAIRED_MAX) {
-            Some(name) => fields[..index].iter().any(|(other, _)| other.name() == Some(name) && other == key),
-            None => !seen.insert(key.shown().into_owned()),
+        let is_duplicate = match key.as_name().filter(|_| fields.len() <= PAIRWISE_KEYS_MAX) {
+            Some(name) => {
+                fields[..index].iter().any(|(other, _)| other.as_name() == Some(name) && other == key)
+            }
+            None => !seen.insert(key.canonical_text().into_owned()),
         };
         if is_duplicate {
-            let key = quoted(&key.shown());
-            return Err(BadHistory::at(
+            let key = quoted(&key.canonical_text());
+            return Err(BadHistory::at_line(
                 line,
                 words!("duplicate key {key}. Keep only one of its values", key),
             ));
@@ -28,13 +30,17 @@ pub(super) fn check(line: u32, map: &Value<'_>) -> Result<(), BadHistory> {
 }
 
 /// Checks every map nested in a value for duplicate keys.
-pub(super) fn check_nested(line: u32, value: &Value<'_>) -> Result<(), BadHistory> {
+pub(super) fn check_unique_recursively(line: u32, value: &Value<'_>) -> Result<(), BadHistory> {
     match value {
-        Value::List(items) | Value::Set(items) => items.iter().try_for_each(|item| check_nested(line, item)),
-        Value::Map(fields) => {
-            check(line, value)?;
-            fields.iter().try_for_each(|(key, value)| check_nested(line, key).and(check_nested(line, value)))
+        Value::List(items) | Value::Set(items) => {
+            items.iter().try_for_each(|item| check_unique_recursively(line, item))
         }
-        Value::Nil | Value::Whole(_) | Value::Word(_) | Value::Text(_) | Value::Keyword(_) => Ok(()),
+        Value::Map(fields) => {
+            check_unique(line, value)?;
+            fields.iter().try_for_each(|(key, value)| {
+                check_unique_recursively(line, key).and(check_unique_recursively(line, value))
+            })
+        }
+        Value::Nil | Value::Integer(_) | Value::Atom(_) | Value::Text(_) | Value::Keyword(_) => Ok(()),
     }
 }

@@ -65,20 +65,25 @@ mod value;
 use crate::scenario::words;
 pub use error::BadHistory;
 pub use export::to_jsonl;
-pub(crate) use fence::unfenced;
-pub(crate) use findings::NOTHING_SUCCEEDED;
-pub use findings::{Findings, OtherStart};
+pub(crate) use fence::strip_fence;
+pub(crate) use findings::NO_SUCCESS_WARNING_PREFIX;
+pub use findings::{AlternativeInitialValue, Findings};
 pub use options::Options;
 
-use builder::Builder;
-use entry::{Entries, Layout};
-use totals::Total;
+use builder::HistoryBuilder;
+use entry::{EventParser, ValueLayout};
+use totals::CumulativeObject;
 
 use crate::check::linear::moments::Event;
 use crate::check::linear::{
-    Budget, Call, Checked, Checking, Datum, Doubt, Model, Names, Object, Texts, Verdict,
+    Budget, Call, Datum, HistoryNames, InconclusiveRange, LinearizabilityCheck, LinearizabilityReport,
+    LinearizabilityVerdict, Model, Object, Texts,
 };
 use crate::model::{Lang, Text, said};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::AlternativeInitialValue as OtherStart;
 
 /// The maximum number of operations in a history.
 pub const OPERATIONS_MAX: usize = 1_000_000;
@@ -87,10 +92,10 @@ pub const OPERATIONS_MAX: usize = 1_000_000;
 pub const BYTES_MAX: usize = 256 << 20;
 
 /// The name used for [`Format::Etcd`] when the file is in Jepsen's current log format.
-const JEPSEN: &str = "jepsen";
+const JEPSEN_FORMAT_NAME: &str = "jepsen";
 
 /// The maximum number of inconclusive ranges that a message lists.
-const SHOWN: usize = 3;
+const LISTED_RANGES_MAX: usize = 3;
 
 /// The format of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,12 +125,15 @@ impl Format {
 
     /// The names that [`Format::named`] accepts.
     pub const NAMES: [&'static str; 4] =
-        [Self::Etcd.name(), Self::Knossos.name(), Self::Jsonl.name(), JEPSEN];
+        [Self::Etcd.name(), Self::Knossos.name(), Self::Jsonl.name(), JEPSEN_FORMAT_NAME];
 
     /// The format with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|format| format.name() == name).or((name == JEPSEN).then_some(Self::Etcd))
+        Self::ALL
+            .into_iter()
+            .find(|format| format.name() == name)
+            .or((name == JEPSEN_FORMAT_NAME).then_some(Self::Etcd))
     }
 
     /// Guesses the format from the beginning of a text. Returns `None` if it is not recognised.
@@ -137,23 +145,23 @@ impl Format {
         let is_json =
             |text: &str| text.strip_prefix('{').is_some_and(|text| text.trim_start().starts_with(['"', '}']));
         /// The number of lines to search for an event if the text starts with something else.
-        const LINES: usize = 2_000;
+        const SNIFFED_LINES_MAX: usize = 2_000;
         let is_vector = first.starts_with(['(', '[']) && log::is_event(after);
         if is_json(after) && !first.starts_with('(') {
             Some(Self::Jsonl)
         } else if first.starts_with([';', '#']) || after.starts_with('{') || is_vector {
             Some(Self::Knossos)
-        } else if log::is_log(first) || log::is_event(first) || log::logged(first).is_some() {
+        } else if log::is_log(first) || log::is_event(first) || log::extract_event(first).is_some() {
             Some(Self::Etcd)
         } else if first.starts_with(['(', '[']) {
             Some(Self::Knossos)
         } else {
-            lines.take(LINES).find_map(log::logged).map(|_| Self::Etcd)
+            lines.take(SNIFFED_LINES_MAX).find_map(log::extract_event).map(|_| Self::Etcd)
         }
     }
 
     /// Returns an example of this format, for error messages.
-    const fn expects(self) -> Text {
+    const fn expected_syntax(self) -> Text {
         match self {
             Self::Etcd => text!("lines such as `INFO  jepsen.util - 0 :invoke :read nil`"),
             Self::Knossos => text!("events such as `{:process 0, :type :invoke, :f :read, :value nil}`"),
@@ -174,26 +182,26 @@ pub struct History {
     /// For each operation, the line numbers of its call and of its completion.
     pub lines: Vec<(u32, Option<u32>)>,
     format_name: &'static str,
-    processes: Texts,
-    keys: Texts,
-    nodes: Texts,
+    process_names: Texts,
+    key_names: Texts,
+    node_names: Texts,
     /// The line number and node index of each event that names a node.
     node_lines: Vec<(u32, u32)>,
     /// The operations that did not take effect, each with the line of its call.
-    failed: Vec<(Call, u32)>,
+    failed_calls: Vec<(Call, u32)>,
     /// The kind of object, if it needs a specialised checker. A counter uses [`Model::Set`] as its model.
-    total: Option<Total>,
+    special_checker: Option<CumulativeObject>,
     /// The name of the first unrecognised field in the file's events, which may have been intended as `key`.
-    ignored: Option<String>,
+    ignored_field: Option<String>,
     /// The number of a log's last line, if that line has no line break.
-    unended: Option<u32>,
+    unterminated_line: Option<u32>,
 }
 
 impl History {
     /// Checks whether the history is linearizable.
     #[must_use]
-    pub fn check(&self, budget: Budget) -> Checked {
-        finish(&mut self.checking(budget))
+    pub fn check(&self, budget: Budget) -> LinearizabilityReport {
+        run_to_completion(&mut self.start_check(budget))
     }
 
     /// Returns the name of the file's format. Unlike [`Format::name`], it distinguishes current Jepsen logs from
@@ -206,9 +214,9 @@ impl History {
     /// Returns the model's command-line name and display name. Unlike [`Model`], this distinguishes counters from sets.
     #[must_use]
     pub const fn model_names(&self) -> (&'static str, Text) {
-        match self.total {
-            Some(Total::Counter) => (options::COUNTER, text!("counter")),
-            Some(Total::Set(_) | Total::Versioned(_)) | None => {
+        match self.special_checker {
+            Some(CumulativeObject::Counter) => (options::COUNTER_MODEL_NAME, text!("counter")),
+            Some(CumulativeObject::Set(_) | CumulativeObject::Versioned(_)) | None => {
                 (self.object.model().name(), self.object.model().text())
             }
         }
@@ -216,12 +224,12 @@ impl History {
 
     /// Returns the node that replied to an operation, falling back to the node that received it. Returns `None` if
     /// the file names neither.
-    pub(crate) fn node(&self, place: u32) -> Option<&str> {
+    pub(crate) fn node_for_call(&self, place: u32) -> Option<&str> {
         // Events that share a line cannot be told apart.
         let named = |line: u32| {
             let from = self.node_lines.partition_point(|(other, _)| *other < line);
             let mut own = self.node_lines[from..].iter().take_while(|(other, _)| *other == line);
-            self.nodes.get(own.next().filter(|_| own.next().is_none())?.1)
+            self.node_names.get(own.next().filter(|_| own.next().is_none())?.1)
         };
         let (call, end) = *self.lines.get(place as usize)?;
         end.and_then(named).or_else(|| named(call))
@@ -229,36 +237,48 @@ impl History {
 
     /// Starts a linearizability check that the caller advances incrementally.
     #[must_use]
-    pub fn checking(&self, budget: Budget) -> Checking {
-        match &self.total {
-            Some(total) => total.checking(&self.object, &self.calls, budget),
-            None => Checking::new(&self.object, &self.calls, budget),
+    pub fn start_check(&self, budget: Budget) -> LinearizabilityCheck {
+        match &self.special_checker {
+            Some(total) => total.check_history(&self.object, &self.calls, budget),
+            None => LinearizabilityCheck::new(&self.object, &self.calls, budget),
         }
     }
 
     /// Explains why the history is not linearizable, or where the check was inconclusive. Returns `None` if it is
     /// linearizable.
     #[must_use]
-    pub fn sentence(&self, checked: &Checked, lang: Lang) -> Option<String> {
-        self.sentence_with(self, checked, lang)
+    pub fn sentence(&self, checked: &LinearizabilityReport, lang: Lang) -> Option<String> {
+        self.describe_verdict(self, checked, lang)
     }
 
     /// Like `sentence`, but formats processes, keys and values with `names`.
-    fn sentence_with(&self, names: &dyn Names, checked: &Checked, lang: Lang) -> Option<String> {
+    fn describe_verdict(
+        &self,
+        names: &dyn HistoryNames,
+        checked: &LinearizabilityReport,
+        lang: Lang,
+    ) -> Option<String> {
         match &checked.verdict {
-            Verdict::Not(failure) => Some(self.reasons(failure, names, lang)),
-            Verdict::Linearizable { .. } => None,
-            Verdict::Undecided => Some(self.doubted(&checked.doubts, names, lang)),
+            LinearizabilityVerdict::Not(failure) => Some(self.explain_failure(failure, names, lang)),
+            LinearizabilityVerdict::Linearizable { .. } => None,
+            LinearizabilityVerdict::Undecided => {
+                Some(self.describe_inconclusive(&checked.doubts, names, lang))
+            }
         }
     }
 
     /// Describes the ranges in which the check was inconclusive, by key and line numbers.
-    fn doubted(&self, doubts: &[Doubt], names: &dyn Names, lang: Lang) -> String {
+    fn describe_inconclusive(
+        &self,
+        doubts: &[InconclusiveRange],
+        names: &dyn HistoryNames,
+        lang: Lang,
+    ) -> String {
         let line = |event: Event| {
             let (call, end) = self.lines[event.place as usize];
             end.filter(|_| event.is_return).unwrap_or(call)
         };
-        let stretch = |doubt: &Doubt| {
+        let describe_range = |doubt: &InconclusiveRange| {
             let from = line(doubt.from);
             let lines = match doubt.until.map(line) {
                 Some(until) => said!(lang, "in lines {from}–{until}", from, until),
@@ -270,8 +290,9 @@ impl History {
             }
         };
         let between = lang.marks().semicolon;
-        let said = doubts.iter().take(SHOWN).map(stretch).collect::<Vec<_>>().join(between);
-        let more = doubts.len().saturating_sub(SHOWN);
+        let said =
+            doubts.iter().take(LISTED_RANGES_MAX).map(describe_range).collect::<Vec<_>>().join(between);
+        let more = doubts.len().saturating_sub(LISTED_RANGES_MAX);
         match more {
             _ if doubts.is_empty() => {
                 said!(lang, "There are too many concurrent operations to try every ordering.")
@@ -289,14 +310,14 @@ impl History {
     }
 }
 
-impl Names for History {
+impl HistoryNames for History {
     fn process(&self, process: u32) -> String {
-        let name = self.processes.get(process).unwrap_or_default();
+        let name = self.process_names.get(process).unwrap_or_default();
         if name.starts_with(|c: char| c.is_ascii_digit()) { format!("P{name}") } else { name.to_owned() }
     }
 
     fn key(&self, key: u32) -> Option<String> {
-        self.keys.get(key).filter(|key| !key.is_empty()).map(|key| value::unquoted(key).to_owned())
+        self.key_names.get(key).filter(|key| !key.is_empty()).map(|key| value::unquoted(key).to_owned())
     }
 
     fn value(&self, value: Datum) -> String {
@@ -320,7 +341,7 @@ impl Names for History {
     }
 }
 
-fn finish(checking: &mut Checking) -> Checked {
+fn run_to_completion(checking: &mut LinearizabilityCheck) -> LinearizabilityReport {
     loop {
         if let Some(checked) = checking.advance(u64::MAX) {
             return checked;
@@ -336,10 +357,10 @@ fn finish(checking: &mut Checking) -> Checked {
 /// operations. The error names the line and what was expected.
 ///
 /// ```
-/// use quorate::check::linear::{Budget, Verdict};
+/// use quorate::check::linear::{Budget, LinearizabilityVerdict};
 /// let log = "INFO  jepsen.util - 0\t:invoke\t:write\t4\nINFO  jepsen.util - 0\t:ok\t:write\t4\n";
 /// let history = quorate::history::read(log.as_bytes(), None, None).unwrap();
-/// assert!(matches!(history.check(Budget::default()).verdict, Verdict::Linearizable { .. }));
+/// assert!(matches!(history.check(Budget::default()).verdict, LinearizabilityVerdict::Linearizable { .. }));
 /// let refused = quorate::history::read(b"hello", None, None).unwrap_err();
 /// assert!(refused.to_string().starts_with("Line 1: expected a history"));
 /// ```
@@ -356,7 +377,7 @@ pub fn read_with(bytes: &[u8], options: &Options) -> Result<History, BadHistory>
     check_size(bytes.len())?;
     let text = std::str::from_utf8(bytes).map_err(|error| {
         let line = 1 + bytes[..error.valid_up_to()].iter().filter(|byte| **byte == b'\n').count();
-        BadHistory::at(line as u32, words!("the text is not valid UTF-8"))
+        BadHistory::at_line(line as u32, words!("the text is not valid UTF-8"))
     })?;
     read_text(text, options)
 }
@@ -364,7 +385,7 @@ pub fn read_with(bytes: &[u8], options: &Options) -> Result<History, BadHistory>
 fn check_size(bytes: usize) -> Result<(), BadHistory> {
     if bytes > BYTES_MAX {
         let most = BYTES_MAX >> 20;
-        return Err(BadHistory::whole(words!(
+        return Err(BadHistory::for_whole_file(words!(
             "The file is larger than {most} MiB. A history can contain at most {OPERATIONS_MAX} operations",
             most,
             OPERATIONS_MAX
@@ -376,55 +397,79 @@ fn check_size(bytes: usize) -> Result<(), BadHistory> {
 /// Like [`read_with`], for a file that is already decoded.
 pub(crate) fn read_text(text: &str, options: &Options) -> Result<History, BadHistory> {
     check_size(text.len())?;
-    let (text, stray) = unfenced(text);
+    let (text, stray) = strip_fence(text);
     let text = &*stray.map_or(Ok(text), Err)?;
     let Some(first) = text.lines().find(|line| !line.trim().is_empty()) else {
-        return Err(BadHistory::whole(words!("The file is empty")));
+        return Err(BadHistory::for_whole_file(words!("The file is empty")));
     };
     let Some(format) = options.format.or_else(|| Format::sniff(text)) else {
         let found = error::quoted(first);
-        return Err(BadHistory::at(
+        return Err(BadHistory::at_line(
             1,
             words!("expected a history (a Jepsen log, EDN or JSON), found {found}", found),
         ));
     };
-    let (entries, is_jepsen): (Entries, bool) = match format {
-        Format::Etcd => (log::entries, !log::is_old(text)),
-        Format::Knossos => (knossos::entries, true),
-        Format::Jsonl => (jsonl::entries, jsonl::is_array(text)),
+    let (entries, is_jepsen): (EventParser, bool) = match format {
+        Format::Etcd => (log::parse_events, !log::is_old_format(text)),
+        Format::Knossos => (knossos::parse_events, true),
+        Format::Jsonl => (jsonl::parse_events, jsonl::is_array(text)),
     };
-    let options = if format == Format::Jsonl { jsonl::options(text, options)? } else { options.clone() };
+    let options =
+        if format == Format::Jsonl { jsonl::merge_header_options(text, options)? } else { options.clone() };
     // In the other formats, a bracket shows that an event is complete.
-    let unended = (format == Format::Etcd && !text.ends_with('\n')).then(|| text.lines().count() as u32);
-    let history =
-        build(text, first, entries, is_jepsen, &options).and_then(|builder| builder.finish(format, &options));
-    let history =
-        history.map_err(|bad| if unended.is_some() && bad.line == unended { bad.unended() } else { bad })?;
-    let format_name = if format == Format::Etcd && is_jepsen { JEPSEN } else { history.format_name };
-    Ok(History { format_name, unended, ..history })
+    let unterminated_line =
+        (format == Format::Etcd && !text.ends_with('\n')).then(|| text.lines().count() as u32);
+    let history = load_events(text, first, entries, is_jepsen, &options)
+        .and_then(|builder| builder.finish(format, &options));
+    let history = history.map_err(|bad| {
+        if unterminated_line.is_some() && bad.line == unterminated_line {
+            bad.with_truncation_hint()
+        } else {
+            bad
+        }
+    })?;
+    let format_name =
+        if format == Format::Etcd && is_jepsen { JEPSEN_FORMAT_NAME } else { history.format_name };
+    Ok(History { format_name, unterminated_line, ..history })
 }
 
 /// Parses all events in `text` and adds them to a new builder. `first` is the first line of the text.
-fn build(
+fn load_events(
     text: &str,
     first: &str,
-    entries: Entries,
+    entries: EventParser,
     is_jepsen: bool,
     options: &Options,
-) -> Result<Builder, BadHistory> {
-    let layout =
-        if recording::is_recording(first) { Layout::default() } else { Layout::of(text, entries, options)? };
-    let mut builder = Builder::new(is_jepsen);
+) -> Result<HistoryBuilder, BadHistory> {
+    let layout = if recording::is_recording(first) {
+        ValueLayout::default()
+    } else {
+        ValueLayout::detect(text, entries, options)?
+    };
+    let mut builder = HistoryBuilder::new(is_jepsen);
     entries(text, &mut |entry| {
         match entry {
             Some(entry) => {
-                keys::check_nested(entry.line, entry.value)?;
-                entry.key.map_or(Ok(()), |key| keys::check_nested(entry.line, key))?;
-                layout.event(entry, &mut builder).and_then(|event| builder.event(&event))?;
+                keys::check_unique_recursively(entry.line, entry.value)?;
+                entry.key.map_or(Ok(()), |key| keys::check_unique_recursively(entry.line, key))?;
+                layout.interpret(entry, &mut builder).and_then(|event| builder.add_event(&event))?;
             }
-            None => builder.skip(),
+            None => builder.skip_event(),
         }
         Ok(true)
     })?;
     Ok(builder)
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl History {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `start_check`"]
+        pub fn checking(&self, budget: Budget) -> LinearizabilityCheck {
+            self.start_check(budget)
+        }
+    }
 }

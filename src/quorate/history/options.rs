@@ -1,11 +1,11 @@
 //! Options for parsing a history.
 
 use super::Format;
-use super::edn::Reader;
+use super::edn::EdnReader;
 use super::value::Value;
 use crate::check::linear::Model;
 
-pub(super) const COUNTER: &str = "counter";
+pub(super) const COUNTER_MODEL_NAME: &str = "counter";
 
 /// How to read a history. By default, everything is inferred from the file.
 ///
@@ -24,7 +24,7 @@ pub struct Options {
     pub(super) model: Option<Model>,
     /// Whether the model is a counter, which is parsed like a set.
     pub(super) is_counter: bool,
-    /// The initial value in its [display form](Value::shown). `Some(None)` means nil, and `None` means that no
+    /// The initial value in its [display form](Value::canonical_text). `Some(None)` means nil, and `None` means that no
     /// value was specified.
     pub(super) initial: Option<Option<String>>,
 }
@@ -33,14 +33,14 @@ impl Options {
     /// Returns the names that [`Options::with_model`] accepts.
     #[must_use]
     pub fn models() -> Vec<&'static str> {
-        Model::ALL.into_iter().map(Model::name).chain([COUNTER]).collect()
+        Model::ALL.into_iter().map(Model::name).chain([COUNTER_MODEL_NAME]).collect()
     }
 
     /// Sets the kind of object that the history is checked against, such as a register or counter. Returns `None`
     /// if the name is unknown.
     #[must_use]
     pub fn with_model(self, name: &str) -> Option<Self> {
-        let is_counter = name == COUNTER;
+        let is_counter = name == COUNTER_MODEL_NAME;
         let model = if is_counter { Model::Set } else { Model::named(name)? };
         Some(Self { model: Some(model), is_counter, ..self })
     }
@@ -49,12 +49,15 @@ impl Options {
     /// `nil` or `"0"`; anything else is a string.
     #[must_use]
     pub fn with_initial(self, written: &str) -> Self {
-        let edn = Reader::first(written, 1).filter(|(_, rest)| rest.trim().is_empty());
+        let edn = EdnReader::parse_leading_values(written, 1).filter(|(_, rest)| rest.trim().is_empty());
         let edn = edn.and_then(|(list, _)| if let Value::List(mut one) = list { one.pop() } else { None });
-        let is_symbol = |value: &Value<'_>| matches!(value, Value::Word(word) if word.starts_with('\''));
-        let json = Value::of_json(written).and_then(Result::ok);
+        let is_symbol = |value: &Value<'_>| matches!(value, Value::Atom(word) if word.starts_with('\''));
+        let json = Value::parse_json_prefix(written).and_then(Result::ok);
         let json = json.filter(|(_, length)| written[*length..].trim().is_empty());
         let value = json.map(|(value, _)| value).or(edn.filter(|value| !is_symbol(value)));
-        Self { initial: Some(value.unwrap_or(Value::Text(written.into())).given().map(String::from)), ..self }
+        Self {
+            initial: Some(value.unwrap_or(Value::Text(written.into())).text_unless_nil().map(String::from)),
+            ..self
+        }
     }
 }

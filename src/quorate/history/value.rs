@@ -1,6 +1,6 @@
 //! EDN and JSON values, and the canonical text that is used to compare and display them.
 
-use super::edn::Reader;
+use super::edn::EdnReader;
 use serde::de::{Deserialize, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use std::borrow::Cow;
 use std::fmt;
@@ -11,9 +11,9 @@ pub(super) enum Value<'a> {
     #[default]
     Nil,
     /// An integer that fits in an `i64`, in its shortest decimal form.
-    Whole(Cow<'a, str>),
+    Integer(Cow<'a, str>),
     /// Any other number, a boolean, a character or a symbol, in canonical form.
-    Word(Cow<'a, str>),
+    Atom(Cow<'a, str>),
     Text(Cow<'a, str>),
     /// A keyword, without its colon.
     Keyword(&'a str),
@@ -25,11 +25,13 @@ pub(super) enum Value<'a> {
 
 impl<'a> Value<'a> {
     /// Returns the text of a keyword or string.
-    pub(super) fn name(&self) -> Option<&str> {
+    pub(super) fn as_name(&self) -> Option<&str> {
         match self {
             Self::Keyword(name) => Some(name),
             Self::Text(name) => Some(name),
-            Self::Nil | Self::Whole(_) | Self::Word(_) | Self::List(_) | Self::Set(_) | Self::Map(_) => None,
+            Self::Nil | Self::Integer(_) | Self::Atom(_) | Self::List(_) | Self::Set(_) | Self::Map(_) => {
+                None
+            }
         }
     }
 
@@ -40,13 +42,13 @@ impl<'a> Value<'a> {
 
     /// Looks up a field, ignoring case. Returns `None` if the field is missing or this is not a map.
     pub(super) fn get(&self, name: &str) -> Option<&Self> {
-        let named = || self.fields().iter().filter_map(|(key, value)| Some((key.name()?, value)));
+        let named = || self.fields().iter().filter_map(|(key, value)| Some((key.as_name()?, value)));
         let exact = named().find(|(key, _)| *key == name);
         exact.or_else(|| named().find(|(key, _)| key.eq_ignore_ascii_case(name))).map(|(_, value)| value)
     }
 
     /// Returns the items of a two-element list.
-    pub(super) fn pair(&self) -> Option<(&Self, &Self)> {
+    pub(super) fn as_pair(&self) -> Option<(&Self, &Self)> {
         if let Self::List(items) = self
             && let [first, second] = items.as_slice()
         {
@@ -58,74 +60,74 @@ impl<'a> Value<'a> {
     /// Returns the canonical text, which two values share only if they are equal. A string is quoted only if it
     /// would otherwise look like another kind of value.
     #[inline]
-    pub(super) fn shown(&self) -> Cow<'_, str> {
+    pub(super) fn canonical_text(&self) -> Cow<'_, str> {
         match self {
-            Self::Text(text) if is_ambiguous(text) => ["\"", text, "\""].concat().into(),
-            Self::Text(text) | Self::Whole(text) | Self::Word(text) => Cow::Borrowed(text),
+            Self::Text(text) if needs_quotes(text) => ["\"", text, "\""].concat().into(),
+            Self::Text(text) | Self::Integer(text) | Self::Atom(text) => Cow::Borrowed(text),
             Self::Nil | Self::Keyword(_) | Self::List(_) | Self::Set(_) | Self::Map(_) => {
-                self.written().into()
+                self.to_edn().into()
             }
         }
     }
 
     /// Returns the canonical text, or `None` for nil.
     #[inline]
-    pub(super) fn given(&self) -> Option<Cow<'_, str>> {
-        (!matches!(self, Self::Nil)).then(|| self.shown())
+    pub(super) fn text_unless_nil(&self) -> Option<Cow<'_, str>> {
+        (!matches!(self, Self::Nil)).then(|| self.canonical_text())
     }
 
     /// Formats the value as EDN, with sets and maps sorted.
-    fn written(&self) -> String {
+    fn to_edn(&self) -> String {
         let sorted = |mut items: Vec<String>, between: &str| {
             items.sort_unstable();
             items.join(between)
         };
         match self {
             Self::Nil => "nil".into(),
-            Self::Whole(word) | Self::Word(word) => word.to_string(),
+            Self::Integer(word) | Self::Atom(word) => word.to_string(),
             Self::Text(text) => format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"")),
             Self::Keyword(name) => format!(":{name}"),
             Self::List(items) => {
-                format!("[{}]", items.iter().map(Self::written).collect::<Vec<_>>().join(" "))
+                format!("[{}]", items.iter().map(Self::to_edn).collect::<Vec<_>>().join(" "))
             }
-            Self::Set(items) => format!("#{{{}}}", sorted(items.iter().map(Self::written).collect(), " ")),
+            Self::Set(items) => format!("#{{{}}}", sorted(items.iter().map(Self::to_edn).collect(), " ")),
             Self::Map(fields) => {
-                let field = |(key, value): &(Self, Self)| format!("{} {}", key.written(), value.written());
+                let field = |(key, value): &(Self, Self)| format!("{} {}", key.to_edn(), value.to_edn());
                 format!("{{{}}}", sorted(fields.iter().map(field).collect(), ", "))
             }
         }
     }
 
     /// Parses an EDN number, boolean, symbol or `nil`. As in Clojure, `1N` equals 1, but `1.0` does not.
-    pub(super) fn of_word(word: &'a str) -> Self {
+    pub(super) fn from_edn_token(word: &'a str) -> Self {
         if let Ok(number) = word.parse() {
             let is_shortest = word.len() == 1 || !word.starts_with(['+', '-', '0']);
-            return if is_shortest { Self::Whole(word.into()) } else { Self::whole(number) };
+            return if is_shortest { Self::Integer(word.into()) } else { Self::from_integer(number) };
         }
         if !word.trim_start_matches(['+', '-']).starts_with(|c: char| c.is_ascii_digit()) {
             return match word {
                 "nil" => Self::Nil,
-                "true" | "false" => Self::Word(word.into()),
-                _ => Self::Word(format!("'{word}").into()),
+                "true" | "false" => Self::Atom(word.into()),
+                _ => Self::Atom(format!("'{word}").into()),
             };
         }
         let word = word.strip_prefix('+').unwrap_or(word);
         let word = word.strip_suffix('N').unwrap_or(word);
         if let Ok(number) = word.parse() {
-            return Self::whole(number);
+            return Self::from_integer(number);
         }
         let fraction = word.contains(['.', 'e', 'E']).then(|| serde_json::from_str::<f64>(word).ok());
         match fraction.flatten() {
-            Some(number) => Self::fraction(number),
-            None if is_ambiguous(word) => Self::Word(word.into()),
-            None => Self::Word(format!("'{word}").into()),
+            Some(number) => Self::from_float(number),
+            None if needs_quotes(word) => Self::Atom(word.into()),
+            None => Self::Atom(format!("'{word}").into()),
         }
     }
 
     /// Parses a JSON number, boolean or `null`. An integer keeps all its digits, regardless of its notation.
-    pub(super) fn of_json_word(word: &'a str) -> Self {
+    pub(super) fn from_json_token(word: &'a str) -> Self {
         /// The maximum number of zeros that an exponent is expanded to.
-        const ZEROS_MAX: usize = 1_000;
+        const EXPONENT_ZEROS_MAX: usize = 1_000;
         if word == "null" {
             return Self::Nil;
         }
@@ -137,46 +139,46 @@ impl<'a> Value<'a> {
             let length = whole.len().checked_add_signed(exponent.parse().ok()?)?;
             let (kept, dropped) = digits.split_at(length.min(digits.len()));
             let zeros = length - kept.len();
-            let is_whole = zeros <= ZEROS_MAX && dropped.bytes().all(|digit| digit == b'0');
+            let is_whole = zeros <= EXPONENT_ZEROS_MAX && dropped.bytes().all(|digit| digit == b'0');
             is_whole.then(|| match kept.trim_start_matches('0') {
                 "" => "0".to_owned(),
                 kept => [sign, kept, &"0".repeat(zeros)].concat(),
             })
         };
         match whole().filter(|_| !matches!(word, "true" | "false")) {
-            Some(digits) => digits.parse().map_or_else(|_| Self::Word(digits.into()), Self::whole),
-            None => Self::of_word(word),
+            Some(digits) => digits.parse().map_or_else(|_| Self::Atom(digits.into()), Self::from_integer),
+            None => Self::from_edn_token(word),
         }
     }
 
     /// Parses the JSON value at the start of `text`. Returns the value and its length in bytes, or `None` if the
     /// text is blank.
-    pub(super) fn of_json(text: &'a str) -> Option<serde_json::Result<(Self, usize)>> {
+    pub(super) fn parse_json_prefix(text: &'a str) -> Option<serde_json::Result<(Self, usize)>> {
         let mut values = serde_json::Deserializer::from_str(text).into_iter();
         let error = match values.next()? {
             Ok(value) => return Some(Ok((value, values.byte_offset()))),
-            Err(error) if error.to_string().starts_with(INEXACT) => error,
+            Err(error) if error.to_string().starts_with(NUMBER_RANGE_ERROR) => error,
             Err(error) => return Some(Err(error)),
         };
         // serde_json rounds large numbers, so a value that contains one uses it only for the syntax check.
         let mut checked = serde_json::Deserializer::from_str(text).into_iter::<IgnoredAny>();
         Some(checked.next()?.and_then(|_| {
             let length = checked.byte_offset();
-            Ok((Reader::json(&text[..length]).ok_or(error)?, length))
+            Ok((EdnReader::parse_json(&text[..length]).ok_or(error)?, length))
         }))
     }
 
-    fn whole(number: i64) -> Self {
-        Self::Whole(number.to_string().into())
+    fn from_integer(number: i64) -> Self {
+        Self::Integer(number.to_string().into())
     }
 
-    fn fraction(number: f64) -> Self {
-        Self::Word(serde_json::Value::from(number).to_string().into())
+    fn from_float(number: f64) -> Self {
+        Self::Atom(serde_json::Value::from(number).to_string().into())
     }
 }
 
 /// Whether a string without quotes could be taken for another kind of value.
-fn is_ambiguous(text: &str) -> bool {
+fn needs_quotes(text: &str) -> bool {
     let is_number = text.trim_start_matches('-').starts_with(|c: char| c.is_ascii_digit())
         && text.chars().all(|c| c.is_ascii_digit() || "+-./eEM".contains(c));
     is_number
@@ -190,18 +192,18 @@ pub(super) fn unquoted(shown: &str) -> &str {
 }
 
 /// The error message for a number that overflows `f64` (from serde_json) or may have been rounded (from our visitor).
-const INEXACT: &str = "number out of range";
+const NUMBER_RANGE_ERROR: &str = "number out of range";
 
 /// Reads JSON, in which 2 and 2.0 are the same number.
 impl<'de> Deserialize<'de> for Value<'de> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(Json)
+        deserializer.deserialize_any(JsonVisitor)
     }
 }
 
-struct Json;
+struct JsonVisitor;
 
-impl<'de> Visitor<'de> for Json {
+impl<'de> Visitor<'de> for JsonVisitor {
     type Value = Value<'de>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -213,22 +215,22 @@ impl<'de> Visitor<'de> for Json {
     }
 
     fn visit_bool<E>(self, flag: bool) -> Result<Self::Value, E> {
-        Ok(Value::Word(if flag { "true" } else { "false" }.into()))
+        Ok(Value::Atom(if flag { "true" } else { "false" }.into()))
     }
 
     fn visit_i64<E>(self, number: i64) -> Result<Self::Value, E> {
-        Ok(Value::whole(number))
+        Ok(Value::from_integer(number))
     }
 
     fn visit_u64<E>(self, number: u64) -> Result<Self::Value, E> {
-        Ok(i64::try_from(number).map_or_else(|_| Value::Word(number.to_string().into()), Value::whole))
+        Ok(i64::try_from(number).map_or_else(|_| Value::Atom(number.to_string().into()), Value::from_integer))
     }
 
     fn visit_f64<E: Error>(self, number: f64) -> Result<Self::Value, E> {
         if number.abs() >= 1e14 {
-            return Err(E::custom(INEXACT));
+            return Err(E::custom(NUMBER_RANGE_ERROR));
         }
-        Ok(if number.fract() == 0.0 { Value::whole(number as i64) } else { Value::fraction(number) })
+        Ok(if number.fract() == 0.0 { Value::from_integer(number as i64) } else { Value::from_float(number) })
     }
 
     fn visit_borrowed_str<E>(self, text: &'de str) -> Result<Self::Value, E> {

@@ -1,26 +1,26 @@
 //! An inverted index of passages, and the ranking of the items that they describe.
 
-use super::query::{Dictionary, Query, Reading, Word};
+use super::query::{CandidateTerm, Dictionary, IndexedWord, Query};
 use super::text::{self, is_chinese};
 use std::collections::BTreeMap;
 
 /// The minimum weight of a label, which is a passage that names an item or its topic.
-pub(super) const LABEL: f64 = 6.0;
+pub(super) const LABEL_WEIGHT_MIN: f64 = 6.0;
 /// The fraction of a query that an item's fully matched names, titles or topics must cover for the item to be
 /// listed when the rest of the query does not match.
-const NAMED_LEAST: f64 = 0.33;
+const LABEL_COVERAGE_MIN: f64 = 0.33;
 /// The fraction of the best score that an item needs if it matches only part of the query.
-const PARTIAL_LEAST: f64 = 0.6;
+const PARTIAL_MATCH_SCORE_RATIO_MIN: f64 = 0.6;
 /// The fraction of the best score that an item needs if it matches the whole query. This filters out passing
 /// mentions when better results exist.
-const FULL_LEAST: f64 = 0.06;
+const FULL_MATCH_SCORE_RATIO_MIN: f64 = 0.06;
 
 /// An indexed text that describes one or more search items.
 struct Passage {
     /// The search items that this text describes, as (item index, ranking weight).
-    items: Vec<(usize, f64)>,
+    item_weights: Vec<(usize, f64)>,
     /// The number of distinct terms.
-    terms: usize,
+    term_count: usize,
 }
 
 #[derive(Default)]
@@ -33,49 +33,50 @@ pub(super) struct Index {
 
 /// How well an item matches one unit (a word or a Chinese character) of a query.
 #[derive(Clone, Copy, Default)]
-struct Match {
+struct QueryWordMatch {
     strength: f64,
     /// Whether this query word or character belongs to a name, title or topic that appears in full in the query.
-    is_named: bool,
+    matches_full_label: bool,
 }
 
 impl Index {
     pub(super) fn add(&mut self, passage: &str, items: &[(usize, f64)]) {
-        let (id, mut terms) = (self.passages.len(), 0);
-        let is_in_label = items.iter().any(|(_, weight)| *weight >= LABEL);
+        let (id, mut term_count) = (self.passages.len(), 0);
+        let is_in_title_or_topic = items.iter().any(|(_, weight)| *weight >= LABEL_WEIGHT_MIN);
         for word in text::words(passage) {
             let cached = self.words.get(&word).map(|known| vec![known.term.clone()]);
-            for term in cached.unwrap_or_else(|| text::terms(&word)) {
+            for term in cached.unwrap_or_else(|| text::index_terms(&word)) {
                 let spelling = if term.starts_with(is_chinese) { &term } else { &word };
-                let new = || Word { term: term.clone(), is_in_label };
-                self.words.entry(spelling.clone()).or_insert_with(new).is_in_label |= is_in_label;
+                let new = || IndexedWord { term: term.clone(), is_in_title_or_topic };
+                self.words.entry(spelling.clone()).or_insert_with(new).is_in_title_or_topic |=
+                    is_in_title_or_topic;
                 let passages = self.postings.entry(term).or_default();
                 if passages.last() != Some(&id) {
                     passages.push(id);
-                    terms += 1;
+                    term_count += 1;
                 }
             }
         }
-        self.passages.push(Passage { items: items.to_vec(), terms });
+        self.passages.push(Passage { item_weights: items.to_vec(), term_count });
     }
 
     /// Returns the relevance score of each search item, which is 0 if it does not match. Query words that match few
     /// items count more.
     pub(super) fn scores(&self, query: &Query, items: usize) -> Vec<f64> {
-        let matches = self.matches(query, items);
+        let matches = self.best_matches(query, items);
         let importance = |(unit, size): (usize, &f64)| {
             let matching = matches.iter().filter(|units| units[unit].strength > 0.0).count();
             size * libm::log(4.0 + items as f64 / (4 + matching) as f64)
         };
-        let importance: Vec<f64> = query.sizes.iter().enumerate().map(importance).collect();
-        let score = |units: &Vec<Match>| {
-            let covered = share(query, |unit| units[unit].strength > 0.0);
-            let named = share(query, |unit| units[unit].is_named);
+        let importance: Vec<f64> = query.token_sizes_in_words.iter().enumerate().map(importance).collect();
+        let score = |units: &Vec<QueryWordMatch>| {
+            let covered = query_coverage(query, |unit| units[unit].strength > 0.0);
+            let named = query_coverage(query, |unit| units[unit].matches_full_label);
             let sum: f64 = units.iter().zip(&importance).map(|(unit, factor)| unit.strength * factor).sum();
             if covered >= 1.0 {
-                (sum, FULL_LEAST)
+                (sum, FULL_MATCH_SCORE_RATIO_MIN)
             } else {
-                (if named >= NAMED_LEAST { sum * covered } else { 0.0 }, PARTIAL_LEAST)
+                (if named >= LABEL_COVERAGE_MIN { sum * covered } else { 0.0 }, PARTIAL_MATCH_SCORE_RATIO_MIN)
             }
         };
         let scores: Vec<_> = matches.iter().map(score).collect();
@@ -84,26 +85,29 @@ impl Index {
     }
 
     /// Finds each item's best match for each query unit. A passage scores higher the more it overlaps with the query.
-    fn matches(&self, query: &Query, items: usize) -> Vec<Vec<Match>> {
-        let mut hits: Vec<Vec<&Reading>> = vec![Vec::new(); self.passages.len()];
-        for reading in &query.readings {
+    fn best_matches(&self, query: &Query, items: usize) -> Vec<Vec<QueryWordMatch>> {
+        let mut hits: Vec<Vec<&CandidateTerm>> = vec![Vec::new(); self.passages.len()];
+        for reading in &query.candidate_terms {
             for passage in self.postings.get(&reading.term).into_iter().flatten() {
                 hits[*passage].push(reading);
             }
         }
-        let mut matches = vec![vec![Match::default(); query.sizes.len()]; items];
+        let mut matches = vec![vec![QueryWordMatch::default(); query.token_sizes_in_words.len()]; items];
         for (passage, readings) in self.passages.iter().zip(&hits).filter(|(_, hits)| !hits.is_empty()) {
             let is_first = |at: &usize| readings[..*at].iter().all(|other| other.term != readings[*at].term);
             let terms = (0..readings.len()).filter(is_first).count();
-            let of_passage = terms as f64 / passage.terms as f64;
-            let of_query = share(query, |unit| readings.iter().any(|reading| reading.units.contains(&unit)));
+            let of_passage = terms as f64 / passage.term_count as f64;
+            let of_query = query_coverage(query, |unit| {
+                readings.iter().any(|reading| reading.query_range.contains(&unit))
+            });
             let fit = (1.0 + of_passage * of_passage) * (1.0 + of_query);
-            for (item, weight) in &passage.items {
+            for (item, weight) in &passage.item_weights {
                 for reading in readings {
-                    for best in &mut matches[*item][reading.units.clone()] {
+                    for best in &mut matches[*item][reading.query_range.clone()] {
                         best.strength = best.strength.max(weight * fit * reading.confidence);
-                        best.is_named |=
-                            *weight >= LABEL && terms == passage.terms && reading.confidence >= 1.0;
+                        best.matches_full_label |= *weight >= LABEL_WEIGHT_MIN
+                            && terms == passage.term_count
+                            && reading.confidence >= 1.0;
                     }
                 }
             }
@@ -113,7 +117,8 @@ impl Index {
 }
 
 /// Returns the fraction of a query made up of the words and Chinese characters whose indices satisfy `is_selected`.
-fn share(query: &Query, is_selected: impl Fn(usize) -> bool) -> f64 {
-    let selected = query.sizes.iter().enumerate().filter(|(unit, _)| is_selected(*unit));
-    selected.map(|(_, size)| size).sum::<f64>() / query.sizes.iter().sum::<f64>().max(f64::MIN_POSITIVE)
+fn query_coverage(query: &Query, is_selected: impl Fn(usize) -> bool) -> f64 {
+    let selected = query.token_sizes_in_words.iter().enumerate().filter(|(unit, _)| is_selected(*unit));
+    selected.map(|(_, size)| size).sum::<f64>()
+        / query.token_sizes_in_words.iter().sum::<f64>().max(f64::MIN_POSITIVE)
 }

@@ -7,24 +7,24 @@ use std::ops::Range;
 /// The maximum query length in characters. The rest is ignored.
 pub(super) const LENGTH_MAX: usize = 200;
 /// The maximum number of words that are joined into a compound or split from one.
-const COMPOUND_MAX: usize = 4;
+const COMPOUND_WORDS_MAX: usize = 4;
 /// The factor by which a match's score is multiplied if the query word had to be completed or spell-corrected.
-const GUESS: f64 = 0.6;
+const GUESS_CONFIDENCE: f64 = 0.6;
 
 /// A word or a pair of Chinese characters that occurs in the index.
-pub(super) struct Word {
+pub(super) struct IndexedWord {
     pub term: String,
     /// Whether the word occurs in a label, such as a title or topic. Only these words are used to correct typos, so
     /// that unrelated queries find nothing.
-    pub is_in_label: bool,
+    pub is_in_title_or_topic: bool,
 }
 
-pub(super) type Dictionary = BTreeMap<String, Word>;
+pub(super) type Dictionary = BTreeMap<String, IndexedWord>;
 
 /// An index term that a range of the query's words or characters may stand for.
-pub(super) struct Reading {
+pub(super) struct CandidateTerm {
     pub term: String,
-    pub units: Range<usize>,
+    pub query_range: Range<usize>,
     pub confidence: f64,
 }
 
@@ -32,55 +32,60 @@ pub(super) struct Reading {
 #[derive(Default)]
 pub(super) struct Query {
     /// The length in words of each token of the query, which is 1 for a word and 0.5 for a Chinese character.
-    pub sizes: Vec<f64>,
-    pub readings: Vec<Reading>,
+    pub token_sizes_in_words: Vec<f64>,
+    pub candidate_terms: Vec<CandidateTerm>,
 }
 
 impl Query {
-    pub(super) fn read(typed: &str, known: &Dictionary) -> Self {
+    pub(super) fn parse(typed: &str, known: &Dictionary) -> Self {
         let mut words = Vec::new();
         for word in text::words(&typed.chars().take(LENGTH_MAX).collect::<String>()) {
             // A compound such as "splitbrain" is split unless it is more likely a typo.
-            let may_split = word.is_ascii() && (is_known(&word, known) || guesses(&word, known).is_empty());
-            let parts = may_split.then(|| split(&word, COMPOUND_MAX, known)).flatten();
+            let may_split =
+                word.is_ascii() && (is_known(&word, known) || complete_or_correct(&word, known).is_empty());
+            let parts = may_split.then(|| split_compound(&word, COMPOUND_WORDS_MAX, known)).flatten();
             words.extend(parts.unwrap_or_else(|| vec![word]));
         }
         let (mut query, mut starts) = (Self::default(), Vec::new());
         for (last, word) in words.iter().enumerate() {
-            starts.push(query.sizes.len());
-            query.push(word, known);
+            starts.push(query.token_sizes_in_words.len());
+            query.push_word(word, known);
             // "request vote" also stands for "RequestVote".
-            for first in (last + 1).saturating_sub(COMPOUND_MAX)..last {
+            for first in (last + 1).saturating_sub(COMPOUND_WORDS_MAX)..last {
                 let joined = words[first..=last].concat();
                 if joined.is_ascii() {
-                    query.add(text::terms(&joined), starts[first]..query.sizes.len(), 1.0);
+                    query.add_candidates(
+                        text::index_terms(&joined),
+                        starts[first]..query.token_sizes_in_words.len(),
+                        1.0,
+                    );
                 }
             }
         }
         query
     }
 
-    fn push(&mut self, word: &str, known: &Dictionary) {
-        let (start, terms) = (self.sizes.len(), text::terms(word));
+    fn push_word(&mut self, word: &str, known: &Dictionary) {
+        let (start, terms) = (self.token_sizes_in_words.len(), text::index_terms(word));
         let Some(first) = terms.first() else { return };
         if first.starts_with(is_chinese) {
-            self.sizes.extend(word.chars().map(|_| 0.5));
+            self.token_sizes_in_words.extend(word.chars().map(|_| 0.5));
         } else {
-            self.sizes.push(1.0);
+            self.token_sizes_in_words.push(1.0);
         }
-        let end = self.sizes.len();
+        let end = self.token_sizes_in_words.len();
         for (unit, term) in (start..).zip(terms) {
-            self.add(vec![term], unit..end.min(unit + 2), 1.0);
+            self.add_candidates(vec![term], unit..end.min(unit + 2), 1.0);
         }
         if end == start + 1 {
-            self.add(guesses(word, known), start..end, GUESS);
+            self.add_candidates(complete_or_correct(word, known), start..end, GUESS_CONFIDENCE);
         }
     }
 
-    fn add(&mut self, terms: Vec<String>, units: Range<usize>, confidence: f64) {
-        self.readings.extend(terms.into_iter().map(|term| Reading {
+    fn add_candidates(&mut self, terms: Vec<String>, units: Range<usize>, confidence: f64) {
+        self.candidate_terms.extend(terms.into_iter().map(|term| CandidateTerm {
             term,
-            units: units.clone(),
+            query_range: units.clone(),
             confidence,
         }));
     }
@@ -88,25 +93,25 @@ impl Query {
 
 /// Whether some form of a word is indexed, or the word is ignored.
 fn is_known(word: &str, known: &Dictionary) -> bool {
-    text::terms(word).iter().all(|term| known.values().any(|other| other.term == *term))
+    text::index_terms(word).iter().all(|term| known.values().any(|other| other.term == *term))
 }
 
 /// Returns the terms of the completions of `word`. Falls back to spelling corrections if the word is unknown and
 /// has no completions.
-fn guesses(word: &str, known: &Dictionary) -> Vec<String> {
-    let select = |fits: &dyn Fn(&str, &Word) -> bool| -> Vec<String> {
+fn complete_or_correct(word: &str, known: &Dictionary) -> Vec<String> {
+    let select = |fits: &dyn Fn(&str, &IndexedWord) -> bool| -> Vec<String> {
         known.iter().filter(|(text, it)| fits(text, it)).map(|(_, it)| it.term.clone()).collect()
     };
     if !word.is_ascii() {
         return select(&|other, _| other.contains(word));
     }
     if is_known(word, known) {
-        return select(&|other, it| word.len() > 4 && it.is_in_label && other.starts_with(word));
+        return select(&|other, it| word.len() > 4 && it.is_in_title_or_topic && other.starts_with(word));
     }
     let mut found = select(&|other, _| other.starts_with(word));
     for edits in 1..=(word.len() / 4).min(2) {
         if found.is_empty() {
-            found = select(&|other, it| it.is_in_label && is_typo(word, other, edits));
+            found = select(&|other, it| it.is_in_title_or_topic && is_typo(word, other, edits));
         }
     }
     found
@@ -123,20 +128,20 @@ fn is_typo(typed: &str, word: &str, edits: usize) -> bool {
 }
 
 /// Splits an ASCII word into two to `most` words that occur in labels. The last may be an ignored word instead.
-fn split(word: &str, most: usize, known: &Dictionary) -> Option<Vec<String>> {
+fn split_compound(word: &str, most: usize, known: &Dictionary) -> Option<Vec<String>> {
     let is_part = |part: &str| {
         let is_long = part.len() > 2 || part.parse::<u8>().is_ok() && word.parse::<u64>().is_err();
-        is_long && known.get(part).is_some_and(|it| it.is_in_label)
+        is_long && known.get(part).is_some_and(|it| it.is_in_title_or_topic)
     };
-    if most < 2 || known.get(word).is_some_and(|it| it.is_in_label) {
+    if most < 2 || known.get(word).is_some_and(|it| it.is_in_title_or_topic) {
         return None;
     }
     (1..word.len()).rev().map(|at| word.split_at(at)).filter(|(head, _)| is_part(head)).find_map(
         |(head, tail)| {
-            let mut parts = if is_part(tail) || tail.len() > 2 && text::terms(tail).is_empty() {
+            let mut parts = if is_part(tail) || tail.len() > 2 && text::index_terms(tail).is_empty() {
                 vec![tail.to_owned()]
             } else {
-                split(tail, most - 1, known)?
+                split_compound(tail, most - 1, known)?
             };
             parts.insert(0, head.to_owned());
             Some(parts)

@@ -1,14 +1,14 @@
 //! Determines the outcome of a round for each voter.
 
-use super::vocabulary::Facts;
-use super::{Message, Part, Round, Rounds};
-use crate::model::{NodeId, NodeSet, Tone};
-use crate::sim::{Cluster, FaultSpec, Loss};
+use super::declarations::NamedArgs;
+use super::{MessageRole, Round, RoundMessage, Rounds};
+use crate::model::{MessageTone, NodeId, NodeSet};
+use crate::sim::{FaultSpec, LossReason, SimulatedRun};
 
 /// How a voter responded in a round, or why no response arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Answer {
+pub enum VoterResponse {
     /// The vote was counted. In a round without a tally, the node received the request and did not reject it.
     Yes,
     /// The vote arrived after the round had ended.
@@ -27,7 +27,7 @@ pub enum Answer {
     DiskStalled,
 }
 
-impl Answer {
+impl VoterResponse {
     /// Returns the name used in JSON.
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -43,11 +43,11 @@ impl Answer {
         }
     }
 
-    pub(crate) const fn of_loss(loss: Loss) -> Self {
+    pub(crate) const fn from_loss(loss: LossReason) -> Self {
         match loss {
-            Loss::Down => Self::Down,
-            Loss::Cut => Self::Cut,
-            Loss::Chance | Loss::Broken | Loss::Hand => Self::Lost,
+            LossReason::Down => Self::Down,
+            LossReason::Cut => Self::Cut,
+            LossReason::Chance | LossReason::Broken | LossReason::Hand => Self::Lost,
         }
     }
 }
@@ -56,52 +56,59 @@ impl Rounds {
     /// Returns the response of each node that can vote in a round or was sent a request, in node order. The flag is
     /// true if the reply was lost rather than the request.
     #[must_use]
-    pub fn answers(&self, round: &Round, run: &dyn Cluster) -> Vec<(NodeId, Answer, bool)> {
+    pub fn voter_responses(
+        &self,
+        round: &Round,
+        run: &dyn SimulatedRun,
+    ) -> Vec<(NodeId, VoterResponse, bool)> {
         let (trace, spec, tally) = (run.trace(), run.spec(), round.tally());
         let end = self.last_record(round);
-        let mut answers: Vec<Option<(Answer, bool)>> = vec![None; self.crashes.len()];
-        let mut asked_at = vec![round.start; self.crashes.len()];
+        let mut answers: Vec<Option<(VoterResponse, bool)>> = vec![None; self.crashes.len()];
+        let mut asked_at = vec![round.start_record; self.crashes.len()];
         let is_vote = round.has_broadcast_votes();
-        let receiver = tally.map(|tally| tally.node).or(round.asker());
+        let receiver = tally.map(|tally| tally.node).or(round.requester());
         for message in round.messages.iter().map(|message| &self.messages[*message]) {
-            let is_reply = is_vote || message.part != Part::Request;
-            if message.part == Part::Copy || is_reply && receiver.is_some_and(|node| node != message.to) {
+            let is_reply = is_vote || message.role != MessageRole::Request;
+            if message.role == MessageRole::Copy
+                || is_reply && receiver.is_some_and(|node| node != message.to)
+            {
                 continue;
             }
             let voter = if is_reply { message.from } else { message.to };
-            let says_no = || is_vote && spec.messages[usize::from(message.fact.code)].tone == Tone::No;
-            let answer = match (message.loss(trace), message.end) {
-                (Some(loss), _) => Answer::of_loss(loss),
+            let says_no =
+                || is_vote && spec.messages[usize::from(message.contents.code)].tone == MessageTone::No;
+            let answer = match (message.loss_reason(trace), message.end_record) {
+                (Some(loss), _) => VoterResponse::from_loss(loss),
                 (None, None) => {
                     // A reply in flight arrives even if its sender has crashed since.
                     if is_reply {
                         asked_at[voter.index()] = usize::MAX;
                     }
-                    Answer::Waiting
+                    VoterResponse::Waiting
                 }
-                _ if message.part == Part::Refusal || says_no() => Answer::No,
-                _ if tally.is_none() => Answer::Yes,
+                _ if message.role == MessageRole::Refusal || says_no() => VoterResponse::No,
+                _ if tally.is_none() => VoterResponse::Yes,
                 (None, Some(arrival)) if is_reply && arrival > end && acknowledges(message, round, run) => {
-                    Answer::Late
+                    VoterResponse::Late
                 }
                 (None, Some(arrival)) => {
                     asked_at[voter.index()] = arrival;
-                    Answer::Waiting
+                    VoterResponse::Waiting
                 }
             };
             // The last attempt determines the response. However, a late vote is final, and a pending retry does not
             // replace a rejection.
             let known = answers[voter.index()].map(|(known, _)| known);
-            let stays = known == Some(Answer::Late)
-                || answer == Answer::Waiting
-                    && known.is_some_and(|known| known == Answer::No || tally.is_none());
+            let stays = known == Some(VoterResponse::Late)
+                || answer == VoterResponse::Waiting
+                    && known.is_some_and(|known| known == VoterResponse::No || tally.is_none());
             if !stays {
                 answers[voter.index()] =
-                    Some((answer, is_reply && !is_vote && message.loss(trace).is_some()));
+                    Some((answer, is_reply && !is_vote && message.loss_reason(trace).is_some()));
             }
         }
-        let (yes, voters) =
-            tally.map_or((NodeSet::EMPTY, NodeSet::EMPTY), |tally| (tally.count.yes, tally.count.voters));
+        let (yes, voters) = tally
+            .map_or((NodeSet::EMPTY, NodeSet::EMPTY), |tally| (tally.count.granted_by, tally.count.voters));
         let waits_for_disk = |node: NodeId| {
             let stalls = |fault: &FaultSpec| {
                 trace.records().get(end).is_some_and(|last| fault.stalls_disk(node, last.at()))
@@ -109,13 +116,16 @@ impl Rounds {
             asked_at[node.index()] <= end && run.faults().iter().any(stalls)
         };
         let answer = |node: NodeId| {
-            let known = answers[node.index()].or(voters.contains(node).then_some((Answer::Waiting, false)));
+            let known =
+                answers[node.index()].or(voters.contains(node).then_some((VoterResponse::Waiting, false)));
             Some(match known {
-                _ if yes.contains(node) => (node, Answer::Yes, false),
-                Some((Answer::Waiting, _)) if self.is_down(node, asked_at[node.index()], end) => {
-                    (node, Answer::Down, false)
+                _ if yes.contains(node) => (node, VoterResponse::Yes, false),
+                Some((VoterResponse::Waiting, _)) if self.is_down(node, asked_at[node.index()], end) => {
+                    (node, VoterResponse::Down, false)
                 }
-                Some((Answer::Waiting, _)) if waits_for_disk(node) => (node, Answer::DiskStalled, false),
+                Some((VoterResponse::Waiting, _)) if waits_for_disk(node) => {
+                    (node, VoterResponse::DiskStalled, false)
+                }
                 known => (node, known?.0, known?.1),
             })
         };
@@ -132,7 +142,8 @@ impl Rounds {
 }
 
 /// Returns whether a reply acknowledges the log entry of its round, rather than only earlier entries.
-pub(crate) fn acknowledges(reply: &Message, round: &Round, run: &dyn Cluster) -> bool {
-    let index = round.kind.and_then(|kind| Facts::of_message(run.spec(), reply.fact).index(kind));
-    index.is_none() || index >= round.index
+pub(crate) fn acknowledges(reply: &RoundMessage, round: &Round, run: &dyn SimulatedRun) -> bool {
+    let index =
+        round.kind.and_then(|kind| NamedArgs::from_message(run.spec(), reply.contents).log_index(kind));
+    index.is_none() || index >= round.log_index
 }

@@ -19,19 +19,19 @@
 
 mod answers;
 mod count;
+mod declarations;
 mod messages;
 mod reader;
 mod tallies;
-mod vocabulary;
 
-pub use answers::Answer;
+pub use answers::VoterResponse;
 pub(crate) use answers::acknowledges;
-pub use count::Count;
-pub(crate) use vocabulary::{message_fact, rule_fact};
+pub use count::VoteCount;
+pub(crate) use declarations::{message_arg, rule_arg};
 
 use crate::model::rounds::RoundKind;
 use crate::model::{Fact, NodeId, NodeSet};
-use crate::sim::{Cluster, Detail, Loss, Trace};
+use crate::sim::{LossReason, RecordDetail, SimulatedRun, Trace};
 use std::ops::Range;
 
 /// The rounds and messages of a part of a run. Both refer to records by their index in the trace.
@@ -41,7 +41,7 @@ pub struct Rounds {
     /// The rounds, in the order in which they were found.
     pub rounds: Vec<Round>,
     /// The messages. Heartbeats and their replies are included only if they decide something.
-    pub messages: Vec<Message>,
+    pub messages: Vec<RoundMessage>,
     /// For each node, its crashes and starts, as (trace record index, whether it is a crash).
     crashes: Vec<Vec<(usize, bool)>>,
     /// The range of trace records that was analysed.
@@ -55,26 +55,26 @@ pub struct Round {
     /// The protocol's declaration of this kind of round, or `None` for an undeclared broadcast.
     pub kind: Option<&'static RoundKind>,
     /// The nodes that send requests. Only an all-to-all round has several.
-    pub askers: NodeSet,
+    pub requesters: NodeSet,
     /// The index of the trace record at which the round begins.
-    pub start: usize,
+    pub start_record: usize,
     /// The protocol rule that the requester applied to start the round.
-    pub opening: Option<Fact>,
+    pub opening_rule: Option<Fact>,
     /// The round's first request.
     pub request: Option<Fact>,
     /// The index of the log entry that the round replicates.
-    pub index: Option<u32>,
+    pub log_index: Option<u32>,
     /// The round's messages, as indices into [`Rounds::messages`].
     pub messages: Vec<usize>,
     /// The requester's tally or, in an all-to-all round, one tally per receiver.
     pub tallies: Vec<Tally>,
-    subject: Subject,
+    key: RoundKeyValues,
     /// The number of the last event in which this round's requests were sent, and the nodes that they were sent to.
-    asked: (u32, NodeSet),
+    last_broadcast: (u32, NodeSet),
 }
 
-/// The values of [`RoundKind::subject`], such as the term, that identify a round. Unknown values are `None`.
-type Subject = [Option<u32>; 3];
+/// The values of [`RoundKind::identifying_args`], such as the term, that identify a round. Unknown values are `None`.
+type RoundKeyValues = [Option<u32>; 3];
 
 /// The votes that one node has counted in a round.
 #[derive(Clone, Debug)]
@@ -85,14 +85,14 @@ pub struct Tally {
     /// How the round ended for this node.
     pub result: RoundResult,
     /// The index of the trace record that decided the result, or `None` while the round is open.
-    pub end: Option<usize>,
+    pub end_record: Option<usize>,
     /// The votes at the end of the round, or so far.
-    pub count: Count,
+    pub count: VoteCount,
     /// Each value that received votes, with the nodes that voted for it. Only Byzantine nodes cause more than one
     /// entry.
-    by_value: Vec<(u32, NodeSet)>,
-    /// The index of the entry in [`Cluster::write_paths`] whose quorum rule the node last used to count.
-    path: Option<usize>,
+    voters_by_value: Vec<(u32, NodeSet)>,
+    /// The index of the entry in [`SimulatedRun::write_paths`] whose quorum rule the node last used to count.
+    write_path_index: Option<usize>,
 }
 
 /// How a round has ended.
@@ -125,19 +125,19 @@ impl RoundResult {
 /// A message from the trace, with its role in a round.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
-pub struct Message {
+pub struct RoundMessage {
     /// The index of the trace record in which the message was sent.
-    pub sent: usize,
+    pub send_record: usize,
     /// The index of the trace record in which the message arrived or was lost, or `None` while it is in flight.
-    pub end: Option<usize>,
+    pub end_record: Option<usize>,
     /// The sender.
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
     /// The message's kind and arguments.
-    pub fact: Fact,
+    pub contents: Fact,
     /// The message's role in its round.
-    pub part: Part,
+    pub role: MessageRole,
     /// The message's round, as an index into [`Rounds::rounds`].
     pub round: Option<usize>,
     /// The index of the request that this message replies to.
@@ -149,7 +149,7 @@ pub struct Message {
 /// The role of a message in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Part {
+pub enum MessageRole {
     /// A request or notification, as opposed to a reply.
     Request,
     /// A reply that does not reject the request.
@@ -160,24 +160,28 @@ pub enum Part {
     Copy,
 }
 
-impl Message {
+impl RoundMessage {
     /// Returns why the message was lost, or `None` if it arrived or is in flight.
     #[must_use]
-    pub fn loss(&self, trace: &Trace) -> Option<Loss> {
-        if let Detail::Vanish { why, .. } = trace.records()[self.end?].detail() { Some(why) } else { None }
+    pub fn loss_reason(&self, trace: &Trace) -> Option<LossReason> {
+        if let RecordDetail::Vanish { why, .. } = trace.records()[self.end_record?].detail() {
+            Some(why)
+        } else {
+            None
+        }
     }
 }
 
 impl Round {
     /// Returns the requester, or `None` unless there is exactly one.
     #[must_use]
-    pub fn asker(&self) -> Option<NodeId> {
-        self.askers.iter().next().filter(|_| self.askers.len() == 1)
+    pub fn requester(&self) -> Option<NodeId> {
+        self.requesters.iter().next().filter(|_| self.requesters.len() == 1)
     }
 
     /// Returns the known values, such as the term, that distinguish this round from the requester's other rounds.
-    pub(crate) const fn subject(&self) -> Subject {
-        self.subject
+    pub(crate) const fn key(&self) -> RoundKeyValues {
+        self.key
     }
 
     /// Returns whether this is an all-to-all round, in which each receiver counts the votes itself.
@@ -189,7 +193,7 @@ impl Round {
     /// Whether every node sends its vote to every other, and nobody replies.
     #[must_use]
     pub fn has_broadcast_votes(&self) -> bool {
-        self.kind.is_some_and(|kind| kind.is_all_to_all && kind.grants.is_empty())
+        self.kind.is_some_and(|kind| kind.is_all_to_all && kind.granting_replies.is_empty())
     }
 
     /// Returns whether any node has reached a quorum in this round and acted on it.
@@ -201,22 +205,22 @@ impl Round {
     #[must_use]
     pub fn tally(&self) -> Option<&Tally> {
         let won = self.tallies.iter().filter(|tally| tally.result == RoundResult::Won);
-        let closeness = |tally: &&Tally| (tally.count.votes, tally.end.is_some());
-        won.min_by_key(|tally| tally.end).or_else(|| self.tallies.iter().rev().max_by_key(closeness))
+        let closeness = |tally: &&Tally| (tally.count.votes, tally.end_record.is_some());
+        won.min_by_key(|tally| tally.end_record).or_else(|| self.tallies.iter().rev().max_by_key(closeness))
     }
 }
 
 impl Rounds {
     /// Finds the rounds that begin within a range of trace records. The range must begin and end between events.
     #[must_use]
-    pub fn of(run: &dyn Cluster, records: Range<usize>) -> Self {
-        reader::Reader::new(run, records.start).read(records)
+    pub fn from_records(run: &dyn SimulatedRun, records: Range<usize>) -> Self {
+        reader::RoundReader::new(run, records.start).read(records)
     }
 
     /// Like `from_records`, but treats heartbeats as ordinary messages.
-    pub(crate) fn with_heartbeats(run: &dyn Cluster, records: Range<usize>) -> Self {
-        let mut reader = reader::Reader::new(run, records.start);
-        reader.vocabulary.reads_heartbeats = true;
+    pub(crate) fn with_heartbeats(run: &dyn SimulatedRun, records: Range<usize>) -> Self {
+        let mut reader = reader::RoundReader::new(run, records.start);
+        reader.declarations.includes_heartbeats = true;
         reader.read(records)
     }
 
@@ -224,9 +228,11 @@ impl Rounds {
     #[must_use]
     pub fn last_record(&self, round: &Round) -> usize {
         if let Some(tally) = round.tally() {
-            return tally.end.unwrap_or(self.records.end - 1);
+            return tally.end_record.unwrap_or(self.records.end - 1);
         }
         let messages = round.messages.iter().map(|message| &self.messages[*message]);
-        messages.map(|message| message.end.unwrap_or(message.sent)).fold(round.start, usize::max)
+        messages
+            .map(|message| message.end_record.unwrap_or(message.send_record))
+            .fold(round.start_record, usize::max)
     }
 }

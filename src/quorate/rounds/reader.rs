@@ -1,118 +1,128 @@
 //! Scans a range of a trace, event by event, to reconstruct its rounds.
 
-use super::vocabulary::Vocabulary;
-use super::{Round, RoundResult, Rounds, Subject};
+use super::declarations::RoundDeclarations;
+use super::{Round, RoundKeyValues, RoundResult, Rounds};
 use crate::model::rounds::RoundKind;
 use crate::model::{NodeId, NodeSet, Spec};
-use crate::sim::{Cluster, Detail, Kind, Record, Sieve, Trace};
+use crate::sim::{Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun, Trace};
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
 /// The number of recent rounds per node that are kept for matching late messages. The limit for all-to-all rounds
 /// is a multiple of it.
-pub(super) const RECENT_MAX: usize = 64;
+pub(super) const RECENT_ROUNDS_MAX: usize = 64;
 
 /// A node's role, its epoch and whether it leads.
-pub(super) type Standing = (u8, u32, bool);
+pub(super) type RoleState = (u8, u32, bool);
 
 /// The state that the reader tracks for each node.
 #[derive(Clone, Default)]
-pub(super) struct Node {
-    pub standing: Standing,
+pub(super) struct TrackedNode {
+    pub role_state: RoleState,
     /// The indices of the rounds in which the node is still counting votes, oldest first.
-    pub open: VecDeque<usize>,
+    pub open_rounds: VecDeque<usize>,
     /// The most recent rounds that the node started, oldest first.
-    pub recent: VecDeque<usize>,
+    pub recent_rounds: VecDeque<usize>,
     /// The requests that the node has received in this incarnation and not yet replied to.
-    pub unanswered: VecDeque<usize>,
+    pub unanswered_requests: VecDeque<usize>,
     /// The last message that the node sent, or `None` if it has received a message since.
     pub last_sent: Option<usize>,
-    /// The index of the node's entry in [`Cluster::write_paths`] before the current event.
-    pub path: Option<usize>,
+    /// The index of the node's entry in [`SimulatedRun::write_paths`] before the current event.
+    pub write_path_index: Option<usize>,
 }
 
-pub(super) struct Reader<'a> {
-    pub run: &'a dyn Cluster,
+pub(super) struct RoundReader<'a> {
+    pub run: &'a dyn SimulatedRun,
     pub trace: &'a Trace,
     pub spec: &'static Spec,
-    pub vocabulary: Vocabulary,
-    pub out: Rounds,
-    pub nodes: Vec<Node>,
+    pub declarations: RoundDeclarations,
+    pub found_rounds: Rounds,
+    pub nodes: Vec<TrackedNode>,
     /// The most recent all-to-all rounds, oldest first.
-    pub shared: VecDeque<usize>,
+    pub all_to_all_rounds: VecDeque<usize>,
     /// Maps the index of each send record to the index of its message.
-    pub by_record: BTreeMap<usize, usize>,
+    pub message_by_send_record: BTreeMap<usize, usize>,
     /// The number of the event being read.
     pub event: u32,
-    pub records: Range<usize>,
+    pub event_records: Range<usize>,
     /// The requests that were replied to in the current event.
-    pub answered: Vec<usize>,
+    pub answered_requests: Vec<usize>,
     /// The number of entries in the run's `write_paths` that precede the current event and have been processed.
-    pub paths_read: usize,
+    pub write_paths_read: usize,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> RoundReader<'a> {
     /// Creates a reader, initialised with each node's role and crash status just before record `start`.
-    pub(super) fn new(run: &'a dyn Cluster, start: usize) -> Self {
+    pub(super) fn new(run: &'a dyn SimulatedRun, start: usize) -> Self {
         let (trace, spec, count) = (run.trace(), run.spec(), run.rule().nodes());
-        let mut out = Rounds { crashes: vec![Vec::new(); count], ..Rounds::default() };
-        let mut nodes = vec![Node::default(); count];
+        let mut found_rounds = Rounds { crashes: vec![Vec::new(); count], ..Rounds::default() };
+        let mut nodes = vec![TrackedNode::default(); count];
         for node in NodeId::all(count) {
-            let last = |kinds| trace.last(0..start, &Sieve::of(kinds).at(node), &mut |_, _| true);
-            if let Some(Detail::Role { role, epoch, leads }) =
-                last(&[Kind::Role]).map(|place| trace.records()[place].detail())
+            let last = |kinds| trace.last(0..start, &RecordFilter::of(kinds).at(node), &mut |_, _| true);
+            if let Some(RecordDetail::Role { role, epoch, leads }) =
+                last(&[RecordKind::Role]).map(|index| trace.records()[index].detail())
             {
-                nodes[node.index()].standing = (role, epoch, leads);
+                nodes[node.index()].role_state = (role, epoch, leads);
             }
-            let crash = last(&[Kind::Crash, Kind::Boot]);
-            out.crashes[node.index()]
-                .extend(crash.map(|place| (place, trace.records()[place].kind == Kind::Crash)));
+            let crash = last(&[RecordKind::Crash, RecordKind::Boot]);
+            found_rounds.crashes[node.index()]
+                .extend(crash.map(|index| (index, trace.records()[index].kind == RecordKind::Crash)));
         }
-        let (shared, by_record, event, records, answered, paths_read) = Default::default();
-        let vocabulary = Vocabulary::of(spec);
+        let (
+            all_to_all_rounds,
+            message_by_send_record,
+            event,
+            event_records,
+            answered_requests,
+            write_paths_read,
+        ) = Default::default();
+        let declarations = RoundDeclarations::from_spec(spec);
         Self {
             run,
             trace,
             spec,
-            vocabulary,
-            out,
+            declarations,
+            found_rounds,
             nodes,
-            shared,
-            by_record,
+            all_to_all_rounds,
+            message_by_send_record,
             event,
-            records,
-            answered,
-            paths_read,
+            event_records,
+            answered_requests,
+            write_paths_read,
         }
     }
 
     pub(super) fn read(mut self, records: Range<usize>) -> Rounds {
-        let (trace, sieve) = (self.trace, self.vocabulary.sieve(self.spec));
-        self.out.records = records.start..records.end.min(trace.records().len());
-        trace.first(records, &sieve, &mut |place, record| {
-            let is_lost_heartbeat = record.kind == Kind::Vanish
-                && record.sent().is_none_or(|sent| !self.by_record.contains_key(&sent));
-            if place >= self.records.end && !is_lost_heartbeat {
-                self.begin_event(trace.event_of(place));
+        let (trace, filter) = (self.trace, self.declarations.record_filter(self.spec));
+        self.found_rounds.records = records.start..records.end.min(trace.records().len());
+        trace.first(records, &filter, &mut |index, record| {
+            let is_lost_heartbeat = record.kind == RecordKind::Vanish
+                && record.sent().is_none_or(|sent| !self.message_by_send_record.contains_key(&sent));
+            if index >= self.event_records.end && !is_lost_heartbeat {
+                self.begin_event(trace.event_of(index));
                 self.read_event();
             }
             false
         });
-        self.begin_event(trace.event_of(self.out.records.end.saturating_sub(1)) + 1);
+        self.begin_event(trace.event_of(self.found_rounds.records.end.saturating_sub(1)) + 1);
         for node in NodeId::all(self.nodes.len()) {
-            for round in std::mem::take(&mut self.nodes[node.index()].open) {
-                self.settle(round, node, RoundResult::Open, None);
+            for round in std::mem::take(&mut self.nodes[node.index()].open_rounds) {
+                self.finalize_tally(round, node, RoundResult::Open, None);
             }
         }
-        self.out
+        self.found_rounds
     }
 
     fn begin_event(&mut self, event: u32) {
         self.event = event;
-        self.records = self.trace.records_until(event.saturating_sub(1))..self.trace.records_until(event);
-        while let Some(path) = self.run.write_paths().get(self.paths_read).filter(|path| path.event < event) {
-            self.nodes[path.node.index()].path = Some(self.paths_read);
-            self.paths_read += 1;
+        self.event_records =
+            self.trace.records_until(event.saturating_sub(1))..self.trace.records_until(event);
+        while let Some(path) =
+            self.run.write_paths().get(self.write_paths_read).filter(|path| path.event < event)
+        {
+            self.nodes[path.node.index()].write_path_index = Some(self.write_paths_read);
+            self.write_paths_read += 1;
         }
     }
 
@@ -120,80 +130,83 @@ impl<'a> Reader<'a> {
     /// rule that opens a round after it has sent the requests.
     fn read_event(&mut self) {
         let trace = self.trace;
-        let records = self.records.clone().zip(&trace.records()[self.records.clone()]);
-        for (place, record) in records.clone() {
+        let records = self.event_records.clone().zip(&trace.records()[self.event_records.clone()]);
+        for (index, record) in records.clone() {
             if let Some(sent) = record.sent() {
-                self.on_end(place, record, sent);
+                self.on_arrival_or_loss(index, record, sent);
             } else if let Some(rule) = record.rule() {
-                self.on_rule(place, record.node, rule);
+                self.on_rule(index, record.node, rule);
             }
         }
-        for (place, record) in records.clone().filter(|(_, record)| record.kind == Kind::Send) {
-            self.on_send(place, record);
+        for (index, record) in records.clone().filter(|(_, record)| record.kind == RecordKind::Send) {
+            self.on_send(index, record);
         }
-        for message in std::mem::take(&mut self.answered) {
-            self.nodes[self.out.messages[message].to.index()].unanswered.retain(|other| *other != message);
+        for message in std::mem::take(&mut self.answered_requests) {
+            self.nodes[self.found_rounds.messages[message].to.index()]
+                .unanswered_requests
+                .retain(|other| *other != message);
         }
-        for (place, record) in records {
-            if let Detail::Role { role, epoch, leads } = record.detail() {
-                self.on_role(place, record.node, (role, epoch, leads));
-            } else if matches!(record.kind, Kind::Crash | Kind::Boot) {
-                self.out.crashes[record.node.index()].push((place, record.kind == Kind::Crash));
-                if record.kind == Kind::Crash {
-                    self.on_crash(place, record.node);
+        for (index, record) in records {
+            if let RecordDetail::Role { role, epoch, leads } = record.detail() {
+                self.on_role(index, record.node, (role, epoch, leads));
+            } else if matches!(record.kind, RecordKind::Crash | RecordKind::Boot) {
+                self.found_rounds.crashes[record.node.index()]
+                    .push((index, record.kind == RecordKind::Crash));
+                if record.kind == RecordKind::Crash {
+                    self.on_crash(index, record.node);
                 }
             }
         }
     }
 
     /// Returns the first record of the current event, which is the event's cause.
-    pub(super) fn cause(&self) -> &'a Record {
-        &self.trace.records()[self.records.start]
+    pub(super) fn event_cause(&self) -> &'a Record {
+        &self.trace.records()[self.event_records.start]
     }
 
     /// Returns the index of the send record of the message that arrives in the current event.
-    pub(super) fn arrival(&self) -> Option<usize> {
-        self.cause().sent().filter(|_| self.cause().kind == Kind::Arrive)
+    pub(super) fn arriving_send_record(&self) -> Option<usize> {
+        self.event_cause().sent().filter(|_| self.event_cause().kind == RecordKind::Arrive)
     }
 
     /// Returns the index of the message that arrives in the current event, unless it was skipped as a heartbeat.
-    pub(super) fn trigger(&self) -> Option<usize> {
-        self.by_record.get(&self.arrival()?).copied()
+    pub(super) fn arriving_message(&self) -> Option<usize> {
+        self.message_by_send_record.get(&self.arriving_send_record()?).copied()
     }
 
     /// Adds a round, and returns its index.
     pub(super) fn add_round(
         &mut self,
         kind: Option<&'static RoundKind>,
-        start: usize,
-        subject: Subject,
+        start_record: usize,
+        key: RoundKeyValues,
     ) -> usize {
-        let (opening, request, index, messages, tallies) = Default::default();
-        let (askers, asked) = (NodeSet::EMPTY, (0, NodeSet::EMPTY));
-        self.out.rounds.push(Round {
+        let (opening_rule, request, log_index, messages, tallies) = Default::default();
+        let (requesters, last_broadcast) = (NodeSet::EMPTY, (0, NodeSet::EMPTY));
+        self.found_rounds.rounds.push(Round {
             kind,
-            askers,
-            start,
-            opening,
+            requesters,
+            start_record,
+            opening_rule,
             request,
-            index,
+            log_index,
             messages,
             tallies,
-            subject,
-            asked,
+            key,
+            last_broadcast,
         });
-        self.out.rounds.len() - 1
+        self.found_rounds.rounds.len() - 1
     }
 
     /// Whether a round is of this kind.
-    pub(super) fn is_of(&self, round: usize, kind: &RoundKind) -> bool {
-        self.out.rounds[round].kind.is_some_and(|own| std::ptr::eq(own, kind))
+    pub(super) fn round_has_kind(&self, round: usize, kind: &RoundKind) -> bool {
+        self.found_rounds.rounds[round].kind.is_some_and(|own| std::ptr::eq(own, kind))
     }
 }
 
 /// Appends an item, dropping the oldest item if the list is full.
-pub(super) fn remember(list: &mut VecDeque<usize>, item: usize, most: usize) {
-    if list.len() == most {
+pub(super) fn push_bounded(list: &mut VecDeque<usize>, item: usize, capacity: usize) {
+    if list.len() == capacity {
         list.pop_front();
     }
     list.push_back(item);

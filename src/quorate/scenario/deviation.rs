@@ -1,20 +1,20 @@
 //! Lists the differences between an edited scenario and its original, and reverts them individually.
 
-use super::format::document::{copy_field, differs, unmarked};
-use super::format::marks::{ALIAS, SAID, SHOWN};
+use super::format::document::{copy_field, differs, fields_without_flags};
+use super::format::field_flags::{ALIAS, ANNOTATION, DISPLAY_ONLY};
 use super::{Parameter, Scenario};
 use crate::model::NodeId;
 use crate::sim::FaultSpec;
 
 /// The scenario fields for which each changed item is reported separately, instead of the field as a whole.
-const ITEMISED: [&str; 6] = ["weights", "thresholds", "settings", "flaws", "faults", "by_hand"];
+const ITEMISED_FIELDS: [&str; 6] = ["weights", "thresholds", "settings", "flaws", "faults", "by_hand"];
 
 /// The index of an item in the original and in the copy. An item that was added or removed has only one.
-type Indices = (Option<usize>, Option<usize>);
+type OldAndNewIndex = (Option<usize>, Option<usize>);
 
 /// One difference between an edited scenario and its original.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deviation {
+pub enum ScenarioDifference {
     /// The number of nodes was changed.
     Nodes,
     /// This node's weight was changed.
@@ -26,17 +26,17 @@ pub enum Deviation {
     /// A flaw (a deliberate protocol bug) was enabled or disabled. Holds its index in the protocol's list of flaws.
     Flaw(usize),
     /// A fault was added, removed or changed. A site-wide fault is identified by the fault of the site's first node.
-    Fault(Indices),
+    Fault(OldAndNewIndex),
     /// A manual action was added, removed or changed.
-    Intervention(Indices),
+    ManualAction(OldAndNewIndex),
     /// The scenario field with this name was changed, and no other variant covers it.
     Field(&'static str),
 }
 
-impl Deviation {
+impl ScenarioDifference {
     /// Returns all differences between `original` and `copy`, which must have the same protocol and number of nodes.
     #[must_use]
-    pub fn all(original: &Scenario, copy: &Scenario) -> Vec<Self> {
+    pub fn find_all(original: &Scenario, copy: &Scenario) -> Vec<Self> {
         let (spec, [before, now]) = (copy.spec(), [&original.settings, &copy.settings]);
         let is_reweighed =
             |node: &NodeId| copy.weights.get(node.index()) != original.weights.get(node.index());
@@ -58,8 +58,9 @@ impl Deviation {
         let interventions = changed_items(&original.interventions, &copy.interventions, |a, b| {
             std::mem::discriminant(a) == std::mem::discriminant(b)
         });
-        all.extend(interventions.into_iter().map(Self::Intervention));
-        let others = unmarked(SAID | SHOWN | ALIAS).filter(|name| !ITEMISED.contains(name));
+        all.extend(interventions.into_iter().map(Self::ManualAction));
+        let others = fields_without_flags(ANNOTATION | DISPLAY_ONLY | ALIAS)
+            .filter(|name| !ITEMISED_FIELDS.contains(name));
         all.extend(others.filter(|name| differs(name, original, copy)).map(Self::Field));
         all
     }
@@ -87,7 +88,7 @@ impl Deviation {
                     Some(_) | None => Parameter::Fault(index),
                 }
             }
-            Self::Nodes | Self::Flaw(_) | Self::Fault(_) | Self::Intervention(_) | Self::Field(_) => {
+            Self::Nodes | Self::Flaw(_) | Self::Fault(_) | Self::ManualAction(_) | Self::Field(_) => {
                 return None;
             }
         })
@@ -101,7 +102,7 @@ impl Deviation {
             Self::Nodes | Self::Weight(_) => {}
             Self::Thresholds => {
                 copy.thresholds = unedited_thresholds(original, copy);
-                *copy.as_written.pins_mut() = original.as_written.thresholds;
+                *copy.as_written.pinned_phases_mut() = original.as_written.pinned_phases;
             }
             Self::Setting(index) => {
                 let id = spec.settings[index].id;
@@ -119,10 +120,12 @@ impl Deviation {
                         .flat_map(|(index, group)| std::iter::repeat_n(index, group.len()))
                         .nth(fault?)
                 };
-                restore((group_of(&before, old), group_of(&now, new)), &before, &mut now);
+                restore_item((group_of(&before, old), group_of(&now, new)), &before, &mut now);
                 copy.set_faults(now.concat());
             }
-            Self::Intervention(indices) => restore(indices, &original.interventions, &mut copy.interventions),
+            Self::ManualAction(indices) => {
+                restore_item(indices, &original.interventions, &mut copy.interventions)
+            }
             Self::Field(name) => copy_field(name, copy, original),
         }
     }
@@ -130,9 +133,13 @@ impl Deviation {
 
 /// The thresholds that the copy would have if only its weights had been edited.
 fn unedited_thresholds(original: &Scenario, copy: &Scenario) -> Vec<u32> {
-    let usual = copy.spec().usual(&copy.weights).into_iter().enumerate();
+    let usual = copy.spec().default_thresholds(&copy.weights).into_iter().enumerate();
     usual
-        .map(|(phase, usual)| if original.is_pinned(phase) { original.thresholds[phase] } else { usual })
+        .map(
+            |(phase, usual)| {
+                if original.is_threshold_pinned(phase) { original.thresholds[phase] } else { usual }
+            },
+        )
         .collect()
 }
 
@@ -140,24 +147,29 @@ fn unedited_thresholds(original: &Scenario, copy: &Scenario) -> Vec<u32> {
 fn fault_groups(scenario: &Scenario) -> Vec<Vec<FaultSpec>> {
     let (mut entries, mut groups) = (scenario.fault_specs(), Vec::new());
     while !entries.is_empty() {
-        groups.push(entries.drain(..scenario.of_one_site(&entries)).collect());
+        groups.push(entries.drain(..scenario.site_fault_len(&entries)).collect());
     }
     groups
 }
 
 /// Returns the items that differ. A removed item and an added one that are alike count as one changed item.
-fn changed_items<T: PartialEq>(original: &[T], copy: &[T], is_alike: fn(&T, &T) -> bool) -> Vec<Indices> {
+fn changed_items<T: PartialEq>(
+    original: &[T],
+    copy: &[T],
+    is_alike: fn(&T, &T) -> bool,
+) -> Vec<OldAndNewIndex> {
     let mut unmatched: Vec<usize> = (0..original.len()).collect();
     let mut take = |index: usize, matches: fn(&T, &T) -> bool| {
         let found = unmatched.iter().position(|known| matches(&original[*known], &copy[index]))?;
         Some(unmatched.remove(found))
     };
     let new: Vec<usize> = (0..copy.len()).filter(|index| take(*index, T::eq).is_none()).collect();
-    let changed: Vec<Indices> = new.into_iter().map(|index| (take(index, is_alike), Some(index))).collect();
+    let changed: Vec<OldAndNewIndex> =
+        new.into_iter().map(|index| (take(index, is_alike), Some(index))).collect();
     unmatched.into_iter().map(|index| (Some(index), None)).chain(changed).collect()
 }
 
-fn restore<T: Clone + PartialEq>((before, now): Indices, original: &[T], copy: &mut Vec<T>) {
+fn restore_item<T: Clone + PartialEq>((before, now): OldAndNewIndex, original: &[T], copy: &mut Vec<T>) {
     now.into_iter().for_each(|index| drop(copy.remove(index)));
     if let Some(index) = before {
         // Insert the item before its original successors, to restore the order too.

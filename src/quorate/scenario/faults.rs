@@ -40,7 +40,7 @@ impl Scenario {
     /// Returns whether the protocol would still guarantee a property if a node also lost power.
     #[doc(hidden)]
     #[must_use]
-    pub fn promises_with_power_cut(&self, property: &str) -> bool {
+    pub fn guarantees_with_power_cut(&self, property: &str) -> bool {
         let kind = FaultType::Crash { node: NodeId(0), amnesia: false, shutdown: Shutdown::PowerLoss };
         let cut = FaultSpec::new(kind, Time(u64::MAX), None);
         let mut worse = self.clone();
@@ -132,7 +132,7 @@ impl Scenario {
 
     /// Returns how many faults at the start of the list form one site-wide fault, or 1 if they do not. Such faults
     /// cover the site's nodes in order and are otherwise identical.
-    pub(super) fn of_one_site(&self, faults: &[FaultSpec]) -> usize {
+    pub(super) fn site_fault_len(&self, faults: &[FaultSpec]) -> usize {
         let Some(first) = faults.first() else { return 1 };
         let site =
             first.kind.node().and_then(|node| self.sites.iter().find(|site| site.nodes.contains(node)));
@@ -145,10 +145,10 @@ impl Scenario {
     /// Returns the index range of the site-wide fault that includes the fault at `place`, or just that index for
     /// other faults.
     #[must_use]
-    pub fn together(&self, place: usize) -> Range<usize> {
+    pub fn fault_group_range(&self, place: usize) -> Range<usize> {
         let (entries, mut start) = (self.fault_specs(), 0);
         loop {
-            let end = start + self.of_one_site(entries.get(start..).unwrap_or_default());
+            let end = start + self.site_fault_len(entries.get(start..).unwrap_or_default());
             if place < end {
                 return start..end;
             }
@@ -159,12 +159,25 @@ impl Scenario {
     /// Replaces a fault. If only its time window changes, the change applies to the whole site-wide fault.
     pub(crate) fn set_fault(&mut self, place: usize, fault: FaultSpec) {
         let Some(old) = self.fault_spec(place) else { return };
-        let followers = if old.kind == fault.kind { self.together(place) } else { place..place + 1 };
+        let followers = if old.kind == fault.kind { self.fault_group_range(place) } else { place..place + 1 };
         self.edit_faults(|entries| {
             entries[place].kind = fault.kind;
             for own in &mut entries[followers] {
                 (own.from, own.until) = (fault.from, fault.until);
             }
         });
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Scenario {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `fault_group_range`"]
+        pub fn together(&self, place: usize) -> Range<usize> {
+            self.fault_group_range(place)
+        }
     }
 }

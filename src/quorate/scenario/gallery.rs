@@ -5,9 +5,9 @@ use super::{Scenario, exercises, from_json};
 use crate::catalogue::{Entry, PROTOCOLS};
 use std::sync::OnceLock;
 
-type Known = (&'static str, Scenario);
+type NamedScenario = (&'static str, Scenario);
 
-static GALLERY: OnceLock<Vec<Known>> = OnceLock::new();
+static GALLERY: OnceLock<Vec<NamedScenario>> = OnceLock::new();
 
 /// Returns every built-in scenario with its name, in menu order. The files are parsed only once.
 ///
@@ -15,7 +15,7 @@ static GALLERY: OnceLock<Vec<Known>> = OnceLock::new();
 #[must_use]
 pub fn gallery() -> &'static [(&'static str, Scenario)] {
     // In a code-split page, the gallery is empty until all protocols are loaded.
-    if !PROTOCOLS.iter().all(Entry::is_complete) {
+    if !PROTOCOLS.iter().all(Entry::is_fully_loaded) {
         return &[];
     }
     GALLERY.get_or_init(|| documents().filter_map(|(id, text)| Some((id, from_json(text).ok()?))).collect())
@@ -30,7 +30,7 @@ pub(super) fn documents() -> impl Iterator<Item = (&'static str, &'static str)> 
 #[must_use]
 pub fn read(id: &str) -> Option<Scenario> {
     let Some((_, text)) = documents().find(|(known, _)| *known == id) else {
-        return super::sandbox::named(id).or_else(|| (SCRIPT_READERS.get()?.exercise)(id));
+        return super::sandbox::find_by_name(id).or_else(|| (SCRIPT_READERS.get()?.read_exercise)(id));
     };
     from_json(text).ok()
 }

@@ -3,6 +3,16 @@
 
 use crate::model::Span;
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    CAPTION_CHARS_MAX as SAY_MAX, CLIENT_REQUESTS_MAX as LIMIT_MAX, DIFFICULTY_MAX as GRADE_MAX,
+    DURATION_MIN as DURATION_LEAST, FAULT_END_MAX as UNTIL_MAX, MANUAL_ACTIONS_MAX as INTERVENTIONS_MAX,
+    MIXTURE_COMPONENTS_MAX as MIXED_MAX, PARETO_ALPHA_MAX as ALPHA_MAX, PARETO_ALPHA_MIN as ALPHA_LEAST,
+    PUBLISHED_CASES_MAX as PUBLISHED_MAX, REQUEST_INTERVAL_MIN as EVERY_LEAST,
+    RETRY_TIMEOUT_MIN as RETRY_LEAST, STORY_STEPS_MAX as BEATS_MAX, STUDENT_NAME_MAX as STUDENT_MAX,
+};
+
 /// The maximum size of a scenario file, in bytes.
 pub const DOCUMENT_MAX: usize = 256 * 1024;
 /// The minimum number of nodes.
@@ -24,19 +34,19 @@ pub const TITLE_MAX: usize = 120;
 /// The maximum length of a description, in characters.
 pub const TEXT_MAX: usize = 4_000;
 /// The minimum duration of a run.
-pub const DURATION_LEAST: Span = Span::ms(10);
+pub const DURATION_MIN: Span = Span::ms(10);
 /// The maximum duration of a run.
 pub const DURATION_MAX: Span = Span::ms(600_000);
 /// The maximum number of faults in a scenario.
 pub const FAULTS_MAX: usize = 200;
 /// The latest end time of a fault. It is one second after the longest run, so that a fault that starts at the last
 /// moment still has a duration.
-pub const UNTIL_MAX: Span = Span(DURATION_MAX.0 + 1_000_000);
+pub const FAULT_END_MAX: Span = Span(DURATION_MAX.0 + 1_000_000);
 /// The maximum number of weight and threshold changes in a scenario. Every pair of changes has a joint quorum rule,
 /// so the cost grows quadratically.
 pub const CHANGES_MAX: usize = 8;
 /// The maximum number of manual actions in a scenario.
-pub const INTERVENTIONS_MAX: usize = 500;
+pub const MANUAL_ACTIONS_MAX: usize = 500;
 /// The maximum number of Byzantine lies in a scenario.
 pub const LIES_MAX: usize = 200;
 /// The maximum number of claims in a scenario.
@@ -52,22 +62,22 @@ pub const FIGURES_MAX: usize = 32;
 /// The maximum number of runs for each combination of sweep values.
 pub const SEEDS_MAX: u32 = 100_000_000;
 /// The maximum number of combinations of sweep values that have published results.
-pub const PUBLISHED_MAX: usize = 1_000;
+pub const PUBLISHED_CASES_MAX: usize = 1_000;
 /// The maximum number of steps in a story.
-pub const BEATS_MAX: usize = 32;
+pub const STORY_STEPS_MAX: usize = 32;
 /// The maximum number of goals in a story. Checking a story runs each goal's solution.
 pub const GOALS_MAX: usize = 6;
 /// The maximum length of a story caption, in characters.
-pub const SAY_MAX: usize = 240;
+pub const CAPTION_CHARS_MAX: usize = 240;
 /// The maximum number of trace records in a run that is narrated or checked against goals. A run with more records
 /// counts as large.
 pub const TOLD_MAX: usize = 200_000;
 /// The maximum number of answer choices for a question.
 pub const ANSWERS_MAX: usize = 5;
 /// The maximum length of a student's name, in characters.
-pub const STUDENT_MAX: usize = 255;
+pub const STUDENT_NAME_MAX: usize = 255;
 /// The highest difficulty of a goal.
-pub const GRADE_MAX: u8 = 3;
+pub const DIFFICULTY_MAX: u8 = 3;
 /// The maximum initial offset of a clock.
 pub const OFFSET_MAX: Span = DURATION_MAX;
 /// The maximum size of a clock jump, in milliseconds.
@@ -78,24 +88,24 @@ pub const DRIFT_MAX: i64 = 500_000;
 /// The maximum number of clients in a scenario.
 pub const CLIENTS_MAX: usize = 32;
 /// The maximum number of requests from one client.
-pub const LIMIT_MAX: u32 = u32::MAX;
+pub const CLIENT_REQUESTS_MAX: u32 = u32::MAX;
 /// The maximum number of requests that a client can have in flight.
 pub const WINDOW_MAX: u16 = 1_000;
 /// The maximum number of keys that a client uses.
 pub const KEYS_MAX: u8 = 100;
 /// The minimum interval between the requests of an open-loop client. It is not zero, because virtual time would
 /// then never advance.
-pub const EVERY_LEAST: Span = Span(100);
+pub const REQUEST_INTERVAL_MIN: Span = Span(100);
 /// The minimum time after which a client retries a request.
-pub const RETRY_LEAST: Span = Span::ms(1);
+pub const RETRY_TIMEOUT_MIN: Span = Span::ms(1);
 
 /// The maximum number of samples in an empirical distribution.
 pub const EMPIRICAL_MAX: usize = 1_000;
 /// The maximum number of components in a mixture distribution.
-pub const MIXED_MAX: usize = 8;
+pub const MIXTURE_COMPONENTS_MAX: usize = 8;
 /// The greatest `sigma` of a log-normal distribution.
 pub const SIGMA_MAX: f64 = 100.0;
 /// The smallest `alpha` of a Pareto distribution.
-pub const ALPHA_LEAST: f64 = 0.01;
+pub const PARETO_ALPHA_MIN: f64 = 0.01;
 /// The greatest `alpha` of a Pareto distribution.
-pub const ALPHA_MAX: f64 = 100.0;
+pub const PARETO_ALPHA_MAX: f64 = 100.0;

@@ -14,105 +14,128 @@ crate::model::translations!(crate::scenario);
 #[macro_use]
 mod format;
 
-mod beside;
+mod byzantine;
 mod captions;
 mod claims;
 mod compat;
 mod deviation;
+mod encoding;
 mod error;
 mod faults;
 mod gallery;
-mod liars;
+mod layout;
 mod limits;
 mod parameter;
-mod paths;
-mod picture;
 mod published;
+mod quorum_notation;
 mod recording;
 mod sandbox;
-mod saved;
 mod script;
 mod series;
+mod side_by_side;
 mod sites;
 mod story;
+mod tours;
 mod vocabulary;
 mod votes;
 mod warnings;
 mod words;
-mod written;
 
 #[doc(hidden)]
-pub use crate::verdict::Gap;
-pub use beside::{Beside, Fork};
+pub use crate::verdict::MissingQuorumOverlap;
 #[doc(hidden)]
 pub use captions::FigureCaption;
-pub use claims::census::Census;
-pub use claims::claim::{Bound, Claim, Faults, What, Where};
+pub use claims::claim::{Claim, ClaimBound, DecisionScope, EventPattern, FaultSelector};
+pub use claims::occurrences::OccurrenceIndex;
 #[cfg(feature = "cli")]
 pub(crate) use claims::replay::replay_with;
-pub use claims::replay::{Kept, replay};
-pub(crate) use claims::review::graded_if_decided;
-pub use claims::review::{Checked, Review, Trouble, check_story, graded, is_short};
+pub use claims::replay::{ClaimResult, replay};
+pub(crate) use claims::review::grade_untrusted_copy;
+pub use claims::review::{StoryCheckResult, StoryChecker, StoryProblem, check_story, grade_goals, is_short};
 pub use compat::*;
 #[doc(hidden)]
-pub use deviation::Deviation;
-pub use error::{Found, Refusal};
-pub(crate) use format::conditions::keep_nodes;
+pub use deviation::ScenarioDifference;
+pub use encoding::encoding_of;
+pub(crate) use encoding::has_byte;
 #[cfg(feature = "cli")]
-pub(crate) use format::document::beyond_exec;
-pub(crate) use format::document::seed;
-pub use format::document::{EDITABLE, NODES_USUAL, fill, from_json, to_json, to_json_pretty};
-pub(crate) use format::document::{beyond_explorer, version};
+pub(crate) use encoding::non_ascii_sample;
+pub use error::{FoundInput, InputError};
+pub(crate) use format::conditions::trim_per_node_values;
+#[cfg(feature = "cli")]
+pub(crate) use format::document::fields_ignored_by_exec;
+pub(crate) use format::document::read_seed;
+pub use format::document::{
+    DEFAULT_NODE_COUNT, EDITABLE_FIELDS, from_json, register_readers, to_json, to_json_pretty,
+};
+pub(crate) use format::document::{check_version, fields_ignored_by_explorer};
 #[doc(hidden)]
-pub use format::document::{fill_built_in, from_json_with_any_state};
+pub use format::document::{from_json_with_any_state, register_built_in_readers};
 pub(crate) use format::duration::{as_ms, parse_ms};
-pub(crate) use format::fence::{Fenced, unfenced};
+pub(crate) use format::fence::{FencedText, strip_code_fence};
 pub(crate) use format::json::parse;
 pub use format::json::too_large;
-pub use format::link::{LINK_MAX, from_address, from_link, lesson_of, of_goal, of_moment, to_link};
-pub(crate) use format::link::{field as link_field, fragment_of, moment as link_moment, packed, unpacked};
+pub use format::link::{
+    LINK_MAX, from_address, from_link, goal_link_params, lesson_of, time_link_param, to_link,
+};
+pub(crate) use format::link::{
+    decode_payload, encode_payload, fragment_of, link_param as link_field, parse_time as link_moment,
+};
 #[doc(hidden)]
 pub use format::link::{
-    from_link_with_any_state, is_live_link, names_original, of_original, original_in, protocols_in,
+    from_link_with_any_state, is_live_link, link_has_original, original_from_link, original_link_param,
+    protocols_in_link,
 };
-pub(crate) use format::names::fitted_names;
+pub(crate) use format::names::sanitize_names;
 pub use format::quorums::Quorums;
-pub(crate) use format::reader::{Fields, Place, clipped, excerpt};
+pub(crate) use format::reader::{Fields, JsonCursor, excerpt, excerpt_for_error};
 #[cfg(not(target_arch = "wasm32"))]
 pub use format::schema::schema;
-pub(crate) use format::slip;
+pub(crate) use format::syntax_hints;
 pub use gallery::{find, gallery, read};
+pub(crate) use layout::shadows_node_id;
+pub use layout::{StepPresentation, View};
 pub use limits::*;
 pub use parameter::Parameter;
-pub use paths::Path;
-pub(crate) use picture::hides_an_id;
-pub use picture::{Staging, View};
-pub use published::PUBLISHED;
+pub use published::PUBLISHED_EXPERIMENTS;
+pub use quorum_notation::QuorumNotation;
 pub use recording::{Legend, Recording};
-#[cfg(feature = "cli")]
-pub(crate) use saved::beyond_ascii;
-pub use saved::encoding_of;
-pub(crate) use saved::has_byte;
-pub use series::{Measure, Series};
-pub(crate) use sites::{each_vote, of_site, site_member, stands_for};
+pub use series::{SweepSpec, SweepStatistic};
+pub use side_by_side::{Fork, SecondProtocol};
+pub(crate) use sites::{one_expr_per_vote, resolve_node_or_site, site_id_of, site_member};
 pub use story::handout::Handout;
 pub(crate) use story::handout::fingerprint;
-pub use story::told::{Told, told};
-pub use story::{Beat, Cue, Goal, Question, Solution, Task};
+pub use story::placement::{StoryPosition, locate_story_steps};
+pub use story::{Goal, Question, ReaderTask, Solution, StoryStep, StoryTrigger};
+pub use tours::GalleryTour;
 #[doc(hidden)]
-pub use vocabulary::Vocabulary;
-pub use words::Words;
+pub use vocabulary::CustomNames;
+pub use words::LocalizedText;
 pub(crate) use words::words;
-pub use written::AsWritten;
 
 use crate::catalogue::{self, Entry};
 use crate::model::{
-    FaultKey, Figure, Latency, Lie, Manner, Manners, NodeId, NodeSet, PhaseWord, Settings, Setup, Site, Span,
-    Spec, Term, Time, Witness,
+    FaultKey, Latency, Lie, Manner, Manners, NodeId, NodeSet, PhaseSpec, PredictedMetric, Settings, Setup,
+    Site, Span, Spec, Term, Time, Witness,
 };
 use crate::quorum::Rule;
-use crate::sim::{Change, ClientPlan, Clock, Cluster, Delay, Fault, Intervention, Network, Plan};
+use crate::sim::{
+    ClientPlan, Clock, Delay, Fault, ManualAction, Network, Plan, PlannedReconfiguration, SimulatedRun,
+};
 use std::sync::Arc;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ClaimBound as Bound, ClaimResult as Kept, DEFAULT_NODE_COUNT as NODES_USUAL, DecisionScope as Where,
+    EDITABLE_FIELDS as EDITABLE, EventPattern as What, FaultSelector as Faults, FoundInput as Found,
+    GalleryTour as Path, InputError as Refusal, LocalizedText as Words, OccurrenceIndex as Census,
+    PUBLISHED_EXPERIMENTS as PUBLISHED, QuorumNotation as AsWritten, ReaderTask as Task,
+    SecondProtocol as Beside, StepPresentation as Staging, StoryCheckResult as Checked,
+    StoryChecker as Review, StoryPosition as Told, StoryProblem as Trouble, StoryStep as Beat,
+    StoryTrigger as Cue, SweepSpec as Series, SweepStatistic as Measure, goal_link_params as of_goal,
+    grade_goals as graded, locate_story_steps as told, register_readers as fill,
+    time_link_param as of_moment,
+};
 
 /// A fault that can be enabled or disabled. A disabled fault stays in the scenario but is not injected.
 #[derive(Clone, Debug, PartialEq)]
@@ -130,9 +153,9 @@ pub struct Scenario {
     /// The name in the gallery, such as `raft/leader-crash`; empty if the scenario does not come from there.
     pub id: String,
     /// The title, in one line.
-    pub title: Words,
+    pub title: LocalizedText,
     /// The scenario's description, which tells the reader what to watch for in the run.
-    pub text: Words,
+    pub text: LocalizedText,
     /// The catalogue entry of the protocol that the nodes run.
     pub entry: &'static Entry,
     /// A weight for each node; its length is the number of nodes.
@@ -141,7 +164,7 @@ pub struct Scenario {
     pub names: Vec<String>,
     /// The names of clients, values and roles.
     #[doc(hidden)]
-    pub vocabulary: Vocabulary,
+    pub vocabulary: CustomNames,
     /// The Byzantine nodes, each of which runs as two instances. Their twins take the IDs after the last node, in
     /// this order.
     pub twins: Vec<NodeId>,
@@ -176,7 +199,7 @@ pub struct Scenario {
     /// The quorum system, or `None` if vote thresholds define all quorums.
     pub quorums: Option<Quorums>,
     /// Records which thresholds the scenario file set explicitly, and which quorum rules it wrote as `dual`.
-    pub as_written: AsWritten,
+    pub as_written: QuorumNotation,
     /// The protocol's settings, switches and flaws.
     pub settings: Settings,
     /// The random seed.
@@ -206,22 +229,22 @@ pub struct Scenario {
     /// The faults, enabled or not.
     pub faults: Vec<Planned>,
     /// Changes of weights and thresholds during the run.
-    pub changes: Vec<Change>,
+    pub changes: Vec<PlannedReconfiguration>,
     /// The manual actions on messages and nodes.
-    pub interventions: Vec<Intervention>,
+    pub interventions: Vec<ManualAction>,
     /// The author's claims about the run; tests replay them.
     pub claims: Vec<Claim>,
     /// A second protocol that runs under the same conditions.
-    pub beside: Option<Box<Beside>>,
+    pub beside: Option<Box<SecondProtocol>>,
     /// The story steps that narrate the run.
-    pub story: Vec<Beat>,
+    pub story: Vec<StoryStep>,
     /// Display options for the story steps that do not use the default diagram.
-    pub stagings: Vec<Staging>,
+    pub stagings: Vec<StepPresentation>,
     /// The captions that a figure shows for the values of its control.
     #[doc(hidden)]
     pub captions: Vec<FigureCaption>,
     /// A parameter sweep, which specifies the fields to vary and what to measure.
-    pub sweep: Option<Box<Series>>,
+    pub sweep: Option<Box<SweepSpec>>,
     /// The next lesson, as a gallery name or a link. Empty if there is none.
     pub next: String,
     /// The handout data, if this is a student's copy of a lesson.
@@ -238,13 +261,13 @@ impl Scenario {
         let weights = vec![1; nodes];
         Self {
             id: String::new(),
-            title: Words::default(),
-            text: Words::default(),
+            title: LocalizedText::default(),
+            text: LocalizedText::default(),
             entry,
-            thresholds: entry.spec.usual(&weights),
+            thresholds: entry.spec.default_thresholds(&weights),
             weights,
             names: Vec::new(),
-            vocabulary: Vocabulary::default(),
+            vocabulary: CustomNames::default(),
             twins: Vec::new(),
             lies: Vec::new(),
             sites: Vec::new(),
@@ -258,7 +281,7 @@ impl Scenario {
             manner_overrides: Default::default(),
             cluster: None,
             quorums: None,
-            as_written: AsWritten::default(),
+            as_written: QuorumNotation::default(),
             settings: Settings::defaults(entry.spec.settings),
             seed: 1,
             duration: Span::ms(3_000),
@@ -313,8 +336,8 @@ impl Scenario {
 
     /// Returns the IDs of the settings that, apart from the votes, determine the outcome of a run.
     #[doc(hidden)]
-    pub fn deciding_settings(&self) -> impl Iterator<Item = &'static str> + use<> {
-        self.entry.deciding.iter().chain(self.entry.also_deciding).copied()
+    pub fn key_setting_ids(&self) -> impl Iterator<Item = &'static str> + use<> {
+        self.entry.deciding.iter().chain(self.entry.other_key_settings).copied()
     }
 
     /// Every node, without the twins.
@@ -325,12 +348,12 @@ impl Scenario {
     /// Returns the scenario's quorum rule.
     #[must_use]
     pub fn rule(&self) -> Rule {
-        self.completed(&self.votes())
+        self.build_full_rule(&self.votes())
     }
 
     /// Extends a rule of weights and thresholds with the scenario's quorum system, sites and node configuration.
-    fn completed(&self, votes: &Rule) -> Rule {
-        self.placed(match &self.quorums {
+    fn build_full_rule(&self, votes: &Rule) -> Rule {
+        self.attach_topology(match &self.quorums {
             Some(quorums) => votes.with(quorums.of_phases(self.spec())),
             None => votes.clone(),
         })
@@ -341,7 +364,7 @@ impl Scenario {
     #[must_use]
     pub fn votes(&self) -> Rule {
         let total = self.weights.iter().copied().map(u32::from).sum();
-        let needed = |(phase, threshold): (&PhaseWord, &u32)| {
+        let needed = |(phase, threshold): (&PhaseSpec, &u32)| {
             if phase.is_unanimous() { total } else { *threshold }
         };
         let thresholds: Vec<u32> = self.spec().phases.iter().zip(&self.thresholds).map(needed).collect();
@@ -351,16 +374,19 @@ impl Scenario {
     /// Builds the simulator's input, omitting disabled faults.
     #[must_use]
     pub fn plan(&self) -> Plan {
-        let late = format::document::READERS.get().filter(|_| self.has_state());
+        let late = format::document::READERS.get().filter(|_| self.has_starting_state());
         let (logs, initial) =
-            late.map_or_else(|| (self.logs.clone(), Vec::new()), |late| (late.initial)(self));
+            late.map_or_else(|| (self.logs.clone(), Vec::new()), |late| (late.initial_state)(self));
         let of_run = |votes: &Rule| {
-            let rule = self.completed(votes);
+            let rule = self.build_full_rule(votes);
             let mut topology = rule.topology().clone();
-            topology.initial.clone_from(&initial);
+            topology.initial_states.clone_from(&initial);
             rule.with_topology(topology).with_twins(&self.twins)
         };
-        let kept = |change: &Change| Change { rule: of_run(&change.rule), ..change.clone() };
+        let kept = |change: &PlannedReconfiguration| PlannedReconfiguration {
+            rule: of_run(&change.rule),
+            ..change.clone()
+        };
         Plan {
             network: self.network.clone(),
             disk: self.disk.clone(),
@@ -384,8 +410,8 @@ impl Scenario {
     /// Returns a warning if the settings cannot work as written, which explains how the protocol interprets them.
     #[doc(hidden)]
     #[must_use]
-    pub fn objection(&self) -> Option<Witness> {
-        self.entry.objection?(&Setup::new(&self.rule(), &self.settings))
+    pub fn settings_warning(&self) -> Option<Witness> {
+        self.entry.setup_warning?(&Setup::new(&self.rule(), &self.settings))
     }
 
     /// The quorum rules of the run: a single one for all nodes, or one per group, in which nodes outside the
@@ -399,16 +425,16 @@ impl Scenario {
 
     /// Starts a run that checks the protocol's properties, and computes it up to its first event.
     #[must_use]
-    pub fn run(&self) -> Box<dyn Cluster> {
+    pub fn run(&self) -> Box<dyn SimulatedRun> {
         if let Some(recording) = &self.recording {
-            return (recording.play)(self);
+            return (recording.start_playback)(self);
         }
         catalogue::open(self.entry, self.plan(), &self.settings, Time(self.duration.0))
     }
 
     /// Returns the metrics that theory predicts for this configuration, with the values measured so far in `run`.
     #[must_use]
-    pub fn figures(&self, run: &dyn Cluster) -> Vec<Figure> {
+    pub fn figures(&self, run: &dyn SimulatedRun) -> Vec<PredictedMetric> {
         let rule = self.rule();
         let setup = Setup::new(&rule, &self.settings);
         self.entry.figures.map_or_else(Vec::new, |of| of(&setup, run))

@@ -7,7 +7,7 @@ use crate::sim::FaultSpec;
 use std::ops::RangeInclusive;
 
 /// The minimum duration to which a user can shorten a fault by dragging its start or end.
-const FAULT_LEAST: Span = Span::ms(1);
+const FAULT_DURATION_MIN: Span = Span::ms(1);
 
 /// A numeric parameter of a scenario. Times are in µs. Faults, phases and settings are identified by index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,7 +46,7 @@ impl Parameter {
     /// Returns the top-level JSON field that contains the parameter.
     #[doc(hidden)]
     #[must_use]
-    pub const fn field(self) -> &'static str {
+    pub const fn json_field(self) -> &'static str {
         match self {
             Self::Fault(_) | Self::Start(_) | Self::End(_) => "faults",
             Self::Weight(_) => "weights",
@@ -68,7 +68,8 @@ impl Parameter {
             all.push((format!("thresholds.{}", phase.id), Self::Threshold(Some(index))));
         }
         // A site-wide fault is a single entry in the file.
-        let faults = (0..scenario.faults.len()).filter(|index| scenario.together(*index).start == *index);
+        let faults =
+            (0..scenario.faults.len()).filter(|index| scenario.fault_group_range(*index).start == *index);
         for (item, index) in faults.enumerate() {
             for (field, time) in
                 [("", Self::Fault(index)), (".from", Self::Start(index)), (".until", Self::End(index))]
@@ -94,7 +95,7 @@ impl Parameter {
     pub fn setting(self, scenario: &Scenario, value: u64) -> Option<(&'static Setting, SettingValue)> {
         let Self::Setting(index) = self else { return None };
         let setting =
-            scenario.spec().settings.get(index).filter(|setting| limits(setting).contains(&value))?;
+            scenario.spec().settings.get(index).filter(|setting| setting_range(setting).contains(&value))?;
         let value = match setting.kind {
             SettingKind::Span { .. } => SettingValue::Span(Span(value)),
             SettingKind::Switch { .. } => SettingValue::Switch(value > 0),
@@ -109,7 +110,7 @@ impl Parameter {
     pub(crate) fn clamp(self, scenario: &Scenario, value: u64) -> u64 {
         let range = match self {
             Self::Weight(_) => Some(0..=WEIGHT_MAX.into()),
-            Self::Setting(index) => scenario.spec().settings.get(index).map(limits),
+            Self::Setting(index) => scenario.spec().settings.get(index).map(setting_range),
             Self::Fault(_) | Self::Start(_) | Self::End(_) | Self::Threshold(_) => self.range(scenario),
         };
         range.map_or(0, |range| value.clamp(*range.start(), *range.end()))
@@ -118,10 +119,10 @@ impl Parameter {
     /// Returns the parameter's current value, or `None` if the scenario does not have this parameter.
     #[must_use]
     pub fn value(self, scenario: &Scenario) -> Option<u64> {
-        let for_good = scenario.duration.0 + 1;
+        let after_end = scenario.duration.0 + 1;
         Some(match self {
             Self::Fault(_) | Self::Start(_) => self.fault_in(scenario)?.from.0,
-            Self::End(_) => self.fault_in(scenario)?.until.map_or(for_good, |until| until.0.min(for_good)),
+            Self::End(_) => self.fault_in(scenario)?.until.map_or(after_end, |until| until.0.min(after_end)),
             Self::Weight(node) => (*scenario.weights.get(node.index())?).into(),
             Self::Threshold(phase) => (*scenario.thresholds.get(phase.unwrap_or(0))?).into(),
             Self::Setting(index) => match scenario.settings.get(scenario.spec().settings.get(index)?.id)? {
@@ -141,18 +142,18 @@ impl Parameter {
         let (value, end) = (self.value(scenario)?, scenario.duration.0);
         let total: u64 = scenario.weights.iter().copied().map(u64::from).sum();
         let (least, most) = match self {
-            Self::Fault(_) => (0, end.saturating_sub(FAULT_LEAST.0)),
+            Self::Fault(_) => (0, end.saturating_sub(FAULT_DURATION_MIN.0)),
             Self::Start(place) => {
-                (0, Self::End(place).value(scenario)?.min(end).saturating_sub(FAULT_LEAST.0))
+                (0, Self::End(place).value(scenario)?.min(end).saturating_sub(FAULT_DURATION_MIN.0))
             }
-            Self::End(place) => (Self::Start(place).value(scenario)? + FAULT_LEAST.0, end + 1),
+            Self::End(place) => (Self::Start(place).value(scenario)? + FAULT_DURATION_MIN.0, end + 1),
             Self::Weight(_) => (0, (total - value + 1).min(WEIGHT_MAX.into())),
             Self::Threshold(_) => (1, total),
             Self::Setting(index) => {
                 let setting = &scenario.spec().settings[index];
-                let (least, most) = limits(setting).into_inner();
+                let (least, most) = setting_range(setting).into_inner();
                 // The numeric settings in `key_setting_ids` are replica counts.
-                let is_deciding = scenario.deciding_settings().any(|id| id == setting.id);
+                let is_deciding = scenario.key_setting_ids().any(|id| id == setting.id);
                 match setting.kind {
                     SettingKind::Span { .. } => (least, most.min(end)),
                     SettingKind::Number { .. } if is_deciding => {
@@ -182,14 +183,14 @@ impl Parameter {
                 let until = Some(at).filter(|until| until.0 <= scenario.duration.0);
                 changed.set_fault(place, self.fault_in(scenario)?.with_end(until));
             }
-            Self::Weight(node) => changed.weigh(node, u8::try_from(value).ok()?),
+            Self::Weight(node) => changed.set_weight_and_update_thresholds(node, u8::try_from(value).ok()?),
             Self::Threshold(phase) => {
-                changed.pin(phase, u32::try_from(value).ok().filter(|votes| *votes > 0)?)
+                changed.pin_threshold(phase, u32::try_from(value).ok().filter(|votes| *votes > 0)?)
             }
             Self::Setting(_) => {
                 let (setting, value) = self.setting(scenario, value)?;
                 changed.settings.set(setting.id, value);
-                if changed.quorums.is_some() && changed.no_quorums().is_some() {
+                if changed.quorums.is_some() && changed.quorum_system_error().is_some() {
                     changed.quorums = None;
                 }
             }
@@ -200,7 +201,7 @@ impl Parameter {
 }
 
 /// Returns the valid range of a protocol setting, with its values encoded as integers.
-fn limits(setting: &Setting) -> RangeInclusive<u64> {
+fn setting_range(setting: &Setting) -> RangeInclusive<u64> {
     match setting.kind {
         SettingKind::Span { least, most, .. } => least.0..=most.0,
         SettingKind::Number { least, most, .. } => least.into()..=most.into(),

@@ -8,7 +8,7 @@ macro_rules! document {
 }
 
 /// The JSON text of each published experiment, grouped by subject.
-pub const PUBLISHED: [&str; 15] = [
+pub const PUBLISHED_EXPERIMENTS: [&str; 15] = [
     document!("raft-elections"),
     document!("raft-same-time-outs"),
     document!("raft-wide-area"),

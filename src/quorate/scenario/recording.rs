@@ -2,7 +2,7 @@
 
 use super::Scenario;
 use crate::check::linear::Texts;
-use crate::sim::Cluster;
+use crate::sim::SimulatedRun;
 use std::fmt;
 
 /// Maps a run's numbered nodes, clients, keys and values to their names in the recording.
@@ -19,7 +19,7 @@ pub struct Legend {
 }
 
 /// Starts the playback. This is a closure, so that the page loads the playback code only when a recording is opened.
-type Play = Box<dyn Fn(&Scenario) -> Box<dyn Cluster> + Send + Sync>;
+type StartPlayback = Box<dyn Fn(&Scenario) -> Box<dyn SimulatedRun> + Send + Sync>;
 
 /// A recorded run of a real cluster. Recordings are compared by identity.
 pub struct Recording {
@@ -27,7 +27,7 @@ pub struct Recording {
     pub legend: Legend,
     /// The positions and names of the recorded nodes in the diagram.
     pub(crate) layout: crate::model::picture::Layout,
-    pub(crate) play: Play,
+    pub(crate) start_playback: StartPlayback,
 }
 
 impl PartialEq for Recording {

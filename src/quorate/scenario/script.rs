@@ -1,10 +1,10 @@
 //! Scenarios whose nodes run a script.
 
 use super::format::document::{SCRIPT_READERS, read};
-use super::{Goal, Refusal, Scenario, What, to_json};
+use super::{EventPattern, Goal, InputError, Scenario, to_json};
 use crate::catalogue::{Entry, PROTOCOLS};
 use crate::script::ID;
-use crate::sim::Cluster;
+use crate::sim::SimulatedRun;
 use serde_json::{Value, json};
 
 impl Scenario {
@@ -35,12 +35,12 @@ impl Scenario {
     /// let source = r#"export function start(node) { node.broadcast({ type: "hello" }); }"#;
     /// let scenario = quorate::scenario::Scenario::of_script(source)?;
     /// assert!(scenario.spec().message_kinds().any(|(_, name)| name == "hello"));
-    /// # Ok::<(), quorate::scenario::Refusal>(())
+    /// # Ok::<(), quorate::scenario::InputError>(())
     /// ```
     ///
     /// # Errors
     /// Fails if the source is too long. Errors in the script are only reported when it runs.
-    pub fn of_script(source: &str) -> Result<Self, Refusal> {
+    pub fn of_script(source: &str) -> Result<Self, InputError> {
         let clients = ["S1", "S2"].map(|target| json!({ "target": target, "reads": 50 }));
         read(&json!({ "version": 1, "protocol": ID, ID: source, "nodes": 3, "clients": clients }))
     }
@@ -50,23 +50,23 @@ impl Scenario {
     ///
     /// # Errors
     /// Fails if the source is too long.
-    pub fn with_script(&self, source: &str) -> Result<Self, Refusal> {
+    pub fn with_script(&self, source: &str) -> Result<Self, InputError> {
         if self.script().is_some() {
-            return self.rewritten(source);
+            return self.replace_script(source);
         }
-        let Self { entry, settings, .. } = bare(&source.into())?;
-        Ok(Self { settings, ..self.under(entry) })
+        let Self { entry, settings, .. } = minimal_script_scenario(&source.into())?;
+        Ok(Self { settings, ..self.with_protocol(entry) })
     }
 
     /// Replaces an existing script. This goes through JSON, which refers to messages, timers and roles by name
     /// instead of by script-specific codes.
-    fn rewritten(&self, source: &str) -> Result<Self, Refusal> {
+    fn replace_script(&self, source: &str) -> Result<Self, InputError> {
         // Parsing cannot fail: the text has just been written.
         let mut document: Value = serde_json::from_str(&to_json(self)).unwrap_or_default();
         document[ID] = source.into();
         loop {
             match read(&document) {
-                Err(refusal) if refusal.path != ID && remove(&mut document, &refusal.path).is_some() => {}
+                Err(error) if error.path != ID && remove_at_path(&mut document, &error.path).is_some() => {}
                 result => return result,
             }
         }
@@ -76,17 +76,17 @@ impl Scenario {
     /// codes are only comparable under the same script.
     pub(super) fn with_script_of(&self, other: &Self) -> Option<Self> {
         let source = other.script().filter(|source| self.script().is_some_and(|own| own != *source))?;
-        (SCRIPT_READERS.get()?.rewritten)(&self.unsaid(), source).ok()
+        (SCRIPT_READERS.get()?.replace_script)(&self.without_annotations(), source).ok()
     }
 }
 
 impl Goal {
     /// Translates the role codes in a lesson's goal to those of a student's run, whose script may number its roles
     /// differently or lack some.
-    pub(crate) fn recoded(&self, lesson: &Scenario, run: &dyn Cluster) -> Self {
+    pub(crate) fn remap_role_codes(&self, lesson: &Scenario, run: &dyn SimulatedRun) -> Self {
         let mut goal = self.clone();
         for claim in goal.claims.iter_mut().filter(|_| lesson.script().is_some()) {
-            if let What::Role { role, .. } = &mut claim.what {
+            if let EventPattern::Role { role, .. } = &mut claim.what {
                 let id = lesson.spec().roles.get(usize::from(*role)).map(|word| word.id);
                 *role = run
                     .spec()
@@ -101,19 +101,19 @@ impl Goal {
 }
 
 /// Returns a default scenario with only its `script` field set.
-pub(super) fn bare(source: &Value) -> Result<Scenario, Refusal> {
+pub(super) fn minimal_script_scenario(source: &Value) -> Result<Scenario, InputError> {
     read(&json!({ "version": 1, "protocol": ID, ID: source.clone() }))
 }
 
 /// Removes the first list item along a path such as `by_hand[2].drop.kind`. If the path has no list, removes its
 /// last field.
-fn remove(value: &mut Value, path: &str) -> Option<Value> {
+fn remove_at_path(value: &mut Value, path: &str) -> Option<Value> {
     if let Some(field) = value.as_object_mut()?.remove(path) {
         return Some(field);
     }
     let (name, rest) = path.split_once(['.', '['])?;
     let inner = value.get_mut(name)?;
-    let Value::Array(items) = inner else { return remove(inner, rest) };
+    let Value::Array(items) = inner else { return remove_at_path(inner, rest) };
     let place = rest.split_once(']')?.0.parse().ok().filter(|place| *place < items.len())?;
     Some(items.remove(place))
 }

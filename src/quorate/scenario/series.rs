@@ -10,16 +10,16 @@
 //! Fields are identified by their JSON paths. `vary` runs the Cartesian product of the values, and `cases` lists
 //! explicit combinations. `crate::sweep` validates paths and values before it runs anything.
 
-use super::beside::kinds_of;
 use super::claims::claim::ClaimForm;
 use super::format::form::*;
-use super::{Claim, FIGURES_MAX, PATH_MAX, PATHS_MAX, PUBLISHED_MAX, SEEDS_MAX, VALUES_MAX};
+use super::side_by_side::distinct_message_kinds;
+use super::{Claim, FIGURES_MAX, PATH_MAX, PATHS_MAX, PUBLISHED_CASES_MAX, SEEDS_MAX, VALUES_MAX};
 use serde_json::{Map, Value};
 use std::fmt;
 
 /// The specification of a sweep, which runs a scenario with different field values and seeds.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Series {
+pub struct SweepSpec {
     /// The fields to vary, each with its values as a list or as a string in command-line syntax.
     pub vary: Map<String, Value>,
     /// The explicit combinations to run. Each maps the JSON paths of scenario fields to their values.
@@ -35,10 +35,10 @@ pub struct Series {
     /// The kinds of messages that are not counted, by name.
     pub uncounted: Vec<&'static str>,
     /// The published results to compare with, one list for each combination of values.
-    pub published: Vec<Vec<(Measure, f64)>>,
+    pub published: Vec<Vec<(SweepStatistic, f64)>>,
 }
 
-impl Default for Series {
+impl Default for SweepSpec {
     fn default() -> Self {
         Self {
             vary: Map::new(),
@@ -53,7 +53,7 @@ impl Default for Series {
     }
 }
 
-impl Series {
+impl SweepSpec {
     /// Returns whether the nodes and clients that the sweep refers to exist in a scenario of this size.
     #[must_use]
     pub fn fits(&self, nodes: usize, clients: usize) -> bool {
@@ -63,7 +63,7 @@ impl Series {
 
 /// A statistic over the runs of a sweep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Measure {
+pub enum SweepStatistic {
     /// The minimum of the measured interval, in ms.
     Shortest,
     /// The mean of the measured interval, in ms.
@@ -87,28 +87,28 @@ pub enum Measure {
 }
 
 /// The names of the metrics that take no argument.
-const PLAIN: [(&str, Measure); 6] = [
-    ("min", Measure::Shortest),
-    ("mean", Measure::Mean),
-    ("max", Measure::Longest),
-    ("fresh", Measure::Fresh),
-    ("messages", Measure::Messages),
-    ("disk", Measure::Disk),
+const METRICS_WITHOUT_ARGUMENT: [(&str, SweepStatistic); 6] = [
+    ("min", SweepStatistic::Shortest),
+    ("mean", SweepStatistic::Mean),
+    ("max", SweepStatistic::Longest),
+    ("fresh", SweepStatistic::Fresh),
+    ("messages", SweepStatistic::Messages),
+    ("disk", SweepStatistic::Disk),
 ];
 /// Creates a metric from a quantile in parts per million.
-type OfShare = fn(u32) -> Measure;
+type QuantileConstructor = fn(u32) -> SweepStatistic;
 /// The name prefixes of the metrics that take a percentile, as in `q99`.
-const QUANTILES: [(&str, OfShare); 3] =
-    [("q", Measure::Within), ("read", Measure::Read), ("write", Measure::Write)];
+const QUANTILE_METRIC_PREFIXES: [(&str, QuantileConstructor); 3] =
+    [("q", SweepStatistic::Within), ("read", SweepStatistic::Read), ("write", SweepStatistic::Write)];
 /// The regular expression for metric names in the schema.
 #[cfg(not(target_arch = "wasm32"))]
-const PATTERN: &str = r"^(min|mean|max|fresh|messages|disk|(q|read|write)[0-9]{1,2}(\.[0-9]{1,3})?|by[0-9]{1,6}(\.[0-9]{1,3})?)$";
+const METRIC_NAME_PATTERN: &str = r"^(min|mean|max|fresh|messages|disk|(q|read|write)[0-9]{1,2}(\.[0-9]{1,3})?|by[0-9]{1,6}(\.[0-9]{1,3})?)$";
 
-impl Measure {
+impl SweepStatistic {
     /// Parses a metric name, such as `mean`, `q99.9` or `by210`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        if let Some((_, plain)) = PLAIN.iter().find(|(name, _)| *name == text) {
+        if let Some((_, plain)) = METRICS_WITHOUT_ARGUMENT.iter().find(|(name, _)| *name == text) {
             return Some(*plain);
         }
         let thousandths = |digits: &str, most: usize| {
@@ -120,7 +120,8 @@ impl Measure {
             let fits = fits(whole, most) && part.is_none_or(|part| fits(part, 3));
             fits.then(|| format!("{whole}{:0<3}", part.unwrap_or_default()).parse().ok())?
         };
-        let share = QUANTILES.iter().find_map(|(name, make)| Some((text.strip_prefix(name)?, make)));
+        let share =
+            QUANTILE_METRIC_PREFIXES.iter().find_map(|(name, make)| Some((text.strip_prefix(name)?, make)));
         match share {
             Some((percent, make)) => thousandths(percent, 2).map(|thousandths: u32| make(thousandths * 10)),
             None => thousandths(text.strip_prefix("by")?, 6).map(Self::By),
@@ -134,7 +135,7 @@ impl Measure {
     }
 }
 
-impl fmt::Display for Measure {
+impl fmt::Display for SweepStatistic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Within(ppm) => write!(f, "q{}", f64::from(*ppm) / 1e4),
@@ -142,7 +143,10 @@ impl fmt::Display for Measure {
             Self::Write(ppm) => write!(f, "write{}", f64::from(*ppm) / 1e4),
             Self::By(us) => write!(f, "by{}", f64::from(*us) / 1e3),
             Self::Shortest | Self::Mean | Self::Longest | Self::Fresh | Self::Messages | Self::Disk => {
-                let name = PLAIN.iter().find(|(_, known)| known == self).map_or("", |(name, _)| name);
+                let name = METRICS_WITHOUT_ARGUMENT
+                    .iter()
+                    .find(|(_, known)| known == self)
+                    .map_or("", |(name, _)| name);
                 f.write_str(name)
             }
         }
@@ -151,30 +155,30 @@ impl fmt::Display for Measure {
 
 object! {
     /// A series.
-    struct SeriesForm: Series, |fields, run|
-    [Series { vary, cases, draw, seeds, from, to, uncounted, published }] => {
+    struct SweepSpecForm: SweepSpec, |fields, run|
+    [SweepSpec { vary, cases, draw, seeds, from, to, uncounted, published }] => {
         /// The fields to vary, keyed by path (such as `faults[0].from`). Give the values as a list or as a
         /// range such as "0..100/11". Every combination of values is run.
-        vary: Axes.or(Map::new());
+        vary: SweepAxesForm.or(Map::new());
         /// The combinations of values to run. Each combination maps field paths to values.
-        cases: List(Case, 1, VALUES_MAX).or(Vec::new());
+        cases: ListForm(SweepCaseForm, 1, VALUES_MAX).or(Vec::new());
         /// Fields whose values are chosen at random for each run, either from a range such as "1000..1075" or
         /// from a list.
-        draw: Axes.or(Map::new());
+        draw: SweepAxesForm.or(Map::new());
         /// The number of runs with different seeds for each combination.
-        seeds: Whole(1, i64::from(SEEDS_MAX)).or(1), get *seeds as i64;
+        seeds: IntegerForm(1, i64::from(SEEDS_MAX)).or(1), get *seeds as i64;
         /// The event that starts the measurement. Defaults to the start of the run.
         from: ClaimForm.optional();
         /// The event that ends the measurement.
         to: ClaimForm.optional();
         /// Message types to exclude from the count, named as in the trace.
-        uncounted: Kinds.or(Vec::new());
+        uncounted: MessageKindListForm.or(Vec::new());
         /// The published results for each combination, in order. The supported metrics are the measured time
         /// in ms (min, mean, max, or a quantile such as q90), the fraction of runs that finish within a given
         /// time (by210), read and write latency quantiles (read99.9, write50), the fraction of runs without a
         /// stale read (fresh), and the mean number of messages (messages) and disk writes (disk) during the
         /// measurement.
-        published: List(Figures, 0, PUBLISHED_MAX).or(Vec::new());
+        published: ListForm(PublishedResultsForm, 0, PUBLISHED_CASES_MAX).or(Vec::new());
 
         let seeds = seeds as u64;
     }
@@ -182,95 +186,95 @@ object! {
 
 forms! {
     /// A series, as a scenario keeps it.
-    pub(super) struct Sweep: Box<Series> {
-        read(place, run) => SeriesForm.read(place, run).map(Box::new);
-        write(series, run) => SeriesForm.write(series, run);
-        schema(run) => SeriesForm.schema(run);
+    pub(super) struct BoxedSweepForm: Box<SweepSpec> {
+        read(place, run) => SweepSpecForm.read(place, run).map(Box::new);
+        write(series, run) => SweepSpecForm.write(series, run);
+        schema(run) => SweepSpecForm.schema(run);
     }
 
     /// Paths of fields, each with a list of values or a text that gives them.
-    struct Axes: Map<String, Value> {
-        read(place, _) => paths(place, |values| match values.value() {
-            Some(Value::String(_)) => values.text(VALUES_MAX).map(|_| ()),
-            _ => values.items(1, VALUES_MAX).map(|_| ()),
+    struct SweepAxesForm: Map<String, Value> {
+        read(place, _) => read_path_map(place, |values| match values.value() {
+            Some(Value::String(_)) => values.read_string(VALUES_MAX).map(|_| ()),
+            _ => values.read_list(1, VALUES_MAX).map(|_| ()),
         });
-        write(axes, run) => Case.write(axes, run);
+        write(axes, run) => SweepCaseForm.write(axes, run);
         schema(run) => {
             let list = json!({ "type": "array", "minItems": 1, "maxItems": VALUES_MAX });
-            json!({ "type": "object", "additionalProperties": { "anyOf": [list, Plain(VALUES_MAX).schema(run)] } })
+            json!({ "type": "object", "additionalProperties": { "anyOf": [list, StringForm(VALUES_MAX).schema(run)] } })
         };
     }
 
     /// Paths of fields, each with a value.
-    struct Case: Map<String, Value> {
-        read(place, _) => paths(place, |_| Ok(()));
+    struct SweepCaseForm: Map<String, Value> {
+        read(place, _) => read_path_map(place, |_| Ok(()));
         write(case, _) => Value::Object(case.clone()).into();
         schema(_) => json!({ "type": "object" });
     }
 
     /// Names of the protocol's messages.
-    struct Kinds: Vec<&'static str> {
+    struct MessageKindListForm: Vec<&'static str> {
         read(place, run) => {
-            let kinds = kinds_of(&[run.entry]);
-            place.items(0, kinds.len())?.iter().map(|kind| Ok(kinds[kind.choice(&kinds)?])).collect()
+            let kinds = distinct_message_kinds(&[run.entry]);
+            place.read_list(0, kinds.len())?.iter().map(|kind| Ok(kinds[kind.read_choice(&kinds)?])).collect()
         };
         write(kinds, _) => Json::list(kinds.iter().copied());
         schema(_) => json!({ "type": "array", "items": { "type": "string" } });
     }
 
     /// Numbers by measure.
-    struct Figures: Vec<(Measure, f64)> {
-        read(place, _) => row(place);
+    struct PublishedResultsForm: Vec<(SweepStatistic, f64)> {
+        read(place, _) => read_published_results(place);
         write(row, _) => {
-            let mut out = Object::default();
-            row.iter().for_each(|(measure, number)| out.put(measure.to_string(), figure(*number)));
+            let mut out = OrderedJsonObject::default();
+            row.iter().for_each(|(measure, number)| out.put(measure.to_string(), number_to_json(*number)));
             out.into()
         };
         schema(_) => json!({
-            "type": "object", "patternProperties": { PATTERN: { "type": "number" } }, "additionalProperties": false,
+            "type": "object", "patternProperties": { METRIC_NAME_PATTERN: { "type": "number" } }, "additionalProperties": false,
         });
     }
 }
 
 /// Reads an object whose keys are paths of fields, and checks each value.
-fn paths(
-    place: &Place<'_>,
-    check: impl Fn(&Place<'_>) -> Result<(), Refusal>,
-) -> Result<Map<String, Value>, Refusal> {
+fn read_path_map(
+    place: &JsonCursor<'_>,
+    check: impl Fn(&JsonCursor<'_>) -> Result<(), InputError>,
+) -> Result<Map<String, Value>, InputError> {
     let Some(Value::Object(paths)) = place.value() else {
         return Err(
-            place.refuse(words!("an object keyed by field path, such as {\"network.loss\": [0, 0.1]}"))
+            place.error(words!("an object keyed by field path, such as {\"network.loss\": [0, 0.1]}"))
         );
     };
     if paths.len() > PATHS_MAX || paths.keys().any(|path| path.chars().nth(PATH_MAX).is_some()) {
-        return Err(place.refuse(words!(
+        return Err(place.error(words!(
             "an object with at most {PATHS_MAX} paths of at most {PATH_MAX} characters",
             PATHS_MAX,
             PATH_MAX
         )));
     }
     let names: Vec<&str> = paths.keys().map(String::as_str).collect();
-    place.fields(&names)?.iter().try_for_each(|(_, place)| check(&place))?;
+    place.read_fields(&names)?.iter().try_for_each(|(_, place)| check(&place))?;
     Ok(paths.clone())
 }
 
-fn row(place: &Place<'_>) -> Result<Vec<(Measure, f64)>, Refusal> {
+fn read_published_results(place: &JsonCursor<'_>) -> Result<Vec<(SweepStatistic, f64)>, InputError> {
     let expected =
         || words!("an object that maps metrics to numbers, such as {\"mean\": 180.7, \"q99.9\": 603.3}");
-    let Some(Value::Object(numbers)) = place.value() else { return Err(place.refuse(expected())) };
+    let Some(Value::Object(numbers)) = place.value() else { return Err(place.error(expected())) };
     if numbers.len() > FIGURES_MAX {
-        return Err(place.refuse(words!("an object with at most {FIGURES_MAX} numbers", FIGURES_MAX)));
+        return Err(place.error(words!("an object with at most {FIGURES_MAX} numbers", FIGURES_MAX)));
     }
     let number = |(name, value): (&String, &Value)| {
         // Accept only the canonical name of a metric, so that no metric appears twice.
-        let measure = Measure::parse(name).filter(|measure| measure.to_string() == *name)?;
+        let measure = SweepStatistic::parse(name).filter(|measure| measure.to_string() == *name)?;
         Some((measure, value.as_f64()?))
     };
-    numbers.iter().map(|entry| number(entry).ok_or_else(|| place.refuse(expected()))).collect()
+    numbers.iter().map(|entry| number(entry).ok_or_else(|| place.error(expected()))).collect()
 }
 
 /// Converts a number to JSON without rounding, as an integer if it is whole.
-fn figure(number: f64) -> Value {
+fn number_to_json(number: f64) -> Value {
     let whole = number as i64;
     if whole as f64 == number { whole.into() } else { number.into() }
 }
@@ -296,11 +300,11 @@ mod tests {
             "by210",
             "by1.5",
         ] {
-            assert_eq!(Measure::parse(text).map(|measure| measure.to_string()).as_deref(), Some(text));
+            assert_eq!(SweepStatistic::parse(text).map(|measure| measure.to_string()).as_deref(), Some(text));
         }
-        assert_eq!(Measure::parse("q99.9"), Some(Measure::Within(999_000)));
+        assert_eq!(SweepStatistic::parse("q99.9"), Some(SweepStatistic::Within(999_000)));
         for text in ["", "median", "q", "q100", "q5.", "q.5", "q+5", "by", "by-1", "by1234567", "q50.1234"] {
-            assert_eq!(Measure::parse(text), None, "{text}");
+            assert_eq!(SweepStatistic::parse(text), None, "{text}");
         }
     }
 }

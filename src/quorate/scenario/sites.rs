@@ -1,52 +1,54 @@
 //! Passes a scenario's sites and node configuration to the simulator, and encodes sites as node IDs.
 
-use super::format::document::{OF_MODEL, READERS, differs};
-use super::{Beat, Scenario, Task};
-use crate::model::{Expr, Heeds, NodeId, NodeSet, PRIORITY_USUAL, Rule, Site, Topology};
+use super::format::document::{CLUSTER_MODEL_FIELDS, READERS, differs};
+use super::{ReaderTask, Scenario, StoryStep};
+use crate::model::{DEFAULT_PRIORITY, Expr, NodeId, NodeSet, Rule, Site, Topology, TopologySupport};
 
 /// The bit that makes a `NodeId` refer to that node's whole site, as claims may do. Real node IDs are always smaller.
-const SITE: u8 = 128;
+const SITE_ID_BIT: u8 = 128;
 
 /// Returns the pseudo node ID that refers to the site of `member`.
-pub(crate) const fn of_site(member: NodeId) -> NodeId {
-    NodeId(member.0 | SITE)
+pub(crate) const fn site_id_of(member: NodeId) -> NodeId {
+    NodeId(member.0 | SITE_ID_BIT)
 }
 
 /// Returns the member node encoded in a site ID, or `None` for an ordinary node ID.
 pub(crate) const fn site_member(id: NodeId) -> Option<NodeId> {
-    if id.0 < SITE { None } else { Some(NodeId(id.0 - SITE)) }
+    if id.0 < SITE_ID_BIT { None } else { Some(NodeId(id.0 - SITE_ID_BIT)) }
 }
 
 /// Resolves a node ID or site ID to a set of nodes.
-pub(crate) fn stands_for(id: NodeId, sites: &[Site]) -> NodeSet {
+pub(crate) fn resolve_node_or_site(id: NodeId, sites: &[Site]) -> NodeSet {
     let site = site_member(id).and_then(|member| sites.iter().find(|site| site.nodes.contains(member)));
     site.map_or(NodeSet::only(site_member(id).unwrap_or(id)), |site| site.nodes)
 }
 
 impl Scenario {
     /// Adds the sites, and the node configuration that the protocol supports, to a quorum rule.
-    pub(super) fn placed(&self, rule: Rule) -> Rule {
-        let (heeds, mut topology) = (self.entry.heeds, Topology::default());
+    pub(super) fn attach_topology(&self, rule: Rule) -> Rule {
+        let (support, mut topology) = (self.entry.heeds, Topology::default());
         topology.sites.clone_from(&self.sites);
         topology.latencies.clone_from(&self.latencies);
         topology.set_manners(self.manners_in_run());
         topology.lies.clone_from(&self.lies);
-        topology.consecutive_values = self.consecutive_values;
-        topology.leader = self.leader.filter(|_| heeds.leader);
-        if heeds.priorities {
+        topology.writes_consecutive_values = self.consecutive_values;
+        topology.leader = self.leader.filter(|_| support.leader);
+        if support.priorities {
             topology.priorities.clone_from(&self.priorities);
         }
-        if heeds.arbiters {
+        if support.arbiters {
             topology.arbiters = self.arbiters;
         }
-        let storing = heeds.storing.filter(|phase| !self.arbiters.is_empty() && rule.other(*phase).is_none());
-        let stored = storing.and_then(|phase| (READERS.get()?.without_arbiters)(&rule, phase, self.arbiters));
+        let storing =
+            support.storing.filter(|phase| !self.arbiters.is_empty() && rule.phase_expr(*phase).is_none());
+        let stored = storing
+            .and_then(|phase| (READERS.get()?.add_quorums_without_arbiters)(&rule, phase, self.arbiters));
         stored.unwrap_or(rule).with_topology(topology)
     }
 
     /// Returns whether the main protocol or the protocol that it is compared with supports a topology feature, such
     /// as arbiters.
-    pub(crate) fn heeds(&self, what: fn(Heeds) -> bool) -> bool {
+    pub(crate) fn supports_topology(&self, what: fn(TopologySupport) -> bool) -> bool {
         what(self.entry.heeds) || self.beside.as_ref().is_some_and(|beside| what(beside.entry.heeds))
     }
 
@@ -54,13 +56,13 @@ impl Scenario {
     /// than logs.
     pub(crate) fn has_topology(&self) -> bool {
         let mut plain = Topology::default();
-        plain.consecutive_values = self.consecutive_values;
+        plain.writes_consecutive_values = self.consecutive_values;
         *self.rule().topology() != plain || !self.twins.is_empty() || !self.state.is_empty()
     }
 
     /// Returns whether both scenarios model the same cluster, even if their faults or workloads differ.
-    pub(crate) fn models_as(&self, other: &Self) -> bool {
-        !OF_MODEL.iter().any(|field| differs(field, self, other))
+    pub(crate) fn models_same_cluster(&self, other: &Self) -> bool {
+        !CLUSTER_MODEL_FIELDS.iter().any(|field| differs(field, self, other))
     }
 
     /// Looks up a site by name.
@@ -71,14 +73,14 @@ impl Scenario {
 
     /// Returns whether the sites are sorted by their first node instead of kept in file order. Stored answers and
     /// tables identify lessons and cluster models by their JSON, so that order must never change.
-    fn has_sites_by_nodes(&self) -> bool {
+    fn needs_canonical_site_order(&self) -> bool {
         self.handout.is_some()
             || self.cluster.is_some()
-            || self.story.iter().any(|beat| !matches!(beat.task, Task::Listen))
+            || self.story.iter().any(|story_step| !matches!(story_step.task, ReaderTask::Listen))
     }
 
     pub(crate) fn order_sites_by_nodes(&mut self) {
-        order(&mut self.sites);
+        sort_by_first_node(&mut self.sites);
     }
 
     pub(crate) fn site_names(&self) -> Vec<String> {
@@ -87,7 +89,7 @@ impl Scenario {
 
     /// Restores the order of the sites, which a [`serde_json::Value`] does not keep.
     pub(crate) fn with_site_order(mut self, names: &[String]) -> Self {
-        let names = if self.has_sites_by_nodes() { &[] } else { names };
+        let names = if self.needs_canonical_site_order() { &[] } else { names };
         for name in names.iter().rev() {
             if let Some(index) = self.sites.iter().position(|site| site.name == *name) {
                 let site = self.sites.remove(index);
@@ -99,14 +101,14 @@ impl Scenario {
 
     /// Updates the site IDs in claims after nodes have moved between sites, so that they refer to the same sites as
     /// in `before`.
-    pub(crate) fn keep_site_claims(&mut self, before: &Self) {
+    pub(crate) fn remap_site_ids_in_claims(&mut self, before: &Self) {
         let sites = &self.sites;
         let same = |id: NodeId| {
             let site = site_member(id)
                 .and_then(|node| before.sites.iter().find(|site| site.nodes.contains(node)))?;
-            sites.iter().find(|own| own.name == site.name)?.nodes.iter().next().map(of_site)
+            sites.iter().find(|own| own.name == site.name)?.nodes.iter().next().map(site_id_of)
         };
-        let of_story = self.story.iter_mut().flat_map(Beat::claims_mut);
+        let of_story = self.story.iter_mut().flat_map(StoryStep::claims_mut);
         let second = self.beside.iter_mut().flat_map(|beside| &mut beside.claims);
         for id in
             self.claims.iter_mut().chain(second).chain(of_story).filter_map(|claim| claim.what.node_mut())
@@ -116,26 +118,26 @@ impl Scenario {
     }
 
     /// Removes references to deleted nodes, sites and crashes, and puts the rest in canonical order.
-    pub(crate) fn fit_topology(&mut self) {
+    pub(crate) fn normalize_topology(&mut self) {
         let all = NodeSet::full(self.weights.len());
         self.sites.iter_mut().for_each(|site| site.nodes = site.nodes.and(all));
-        if self.has_sites_by_nodes() {
+        if self.needs_canonical_site_order() {
             self.order_sites_by_nodes();
         }
         let sites = &self.sites;
         self.latencies.retain(|own| own.between.iter().all(|end| sites.iter().any(|site| site.name == *end)));
-        self.fit_lies();
-        self.fit_state();
+        self.remove_invalid_lies();
+        self.normalize_state();
         self.arbiters = self.arbiters.and(all);
         self.leader = self.leader.filter(|node| self.can_lead(*node));
         self.priorities.truncate(all.len());
-        while self.priorities.pop_if(|priority| *priority == PRIORITY_USUAL).is_some() {}
+        while self.priorities.pop_if(|priority| *priority == DEFAULT_PRIORITY).is_some() {}
         self.fit_manners();
     }
 }
 
 /// Sorts sites by their first node, and then by name.
-pub(super) fn order(sites: &mut Vec<Site>) {
+pub(super) fn sort_by_first_node(sites: &mut Vec<Site>) {
     for site in std::mem::take(sites) {
         let first = |site: &Site| site.nodes.bits().trailing_zeros();
         let place = sites.partition_point(|other| (first(other), &other.name) < (first(&site), &site.name));
@@ -146,16 +148,16 @@ pub(super) fn order(sites: &mut Vec<Site>) {
 /// Returns a rule in which `phase` counts only data-bearing nodes, with its threshold capped at their total votes.
 /// Returns `None` if they have no votes.
 pub(super) fn without_arbiters(rule: &Rule, phase: usize, arbiters: NodeSet) -> Option<Rule> {
-    let votes = each_vote(rule, NodeSet::full(rule.nodes()).minus(arbiters));
+    let votes = one_expr_per_vote(rule, NodeSet::full(rule.nodes()).minus(arbiters));
     let needed = Some(votes.len().min(rule.threshold(phase).0 as usize)).filter(|needed| *needed > 0)?;
-    let mut others = rule.others().to_vec();
+    let mut others = rule.phase_exprs().to_vec();
     others.resize(rule.phases(), None);
     if needed < rule.threshold(phase).0 as usize {
         // Otherwise the arbiters alone could form a quorum that is disjoint from this phase's. During a weight
         // change, the candidate may have no vote.
         for (other, own) in others.iter_mut().enumerate().filter(|(_, own)| own.is_none()) {
             let mut all = votes.clone();
-            all.extend(each_vote(rule, arbiters));
+            all.extend(one_expr_per_vote(rule, arbiters));
             let least = rule.threshold(other).0 as usize;
             *own = (least <= all.len())
                 .then(|| Expr::all(vec![Expr::choose(least, all), Expr::any(votes.clone())]));
@@ -166,7 +168,7 @@ pub(super) fn without_arbiters(rule: &Rule, phase: usize, arbiters: NodeSet) -> 
 }
 
 /// Returns one quorum expression per vote, so that a node of weight 3 appears three times.
-pub(crate) fn each_vote(rule: &Rule, nodes: NodeSet) -> Vec<Expr> {
+pub(crate) fn one_expr_per_vote(rule: &Rule, nodes: NodeSet) -> Vec<Expr> {
     let mut votes = Vec::new();
     for node in nodes.iter() {
         votes.resize(votes.len() + rule.weight_of(node).0 as usize, Expr::Node(node));

@@ -1,19 +1,19 @@
 //! Custom display names for clients, values and roles. They do not affect the run.
 
-use super::{Scenario, Words};
-use crate::model::{Alias, AliasScope, ClientId, Lang, NodeId, Op, RoleWord, Text, TreeOp, Value, said};
-use crate::sim::{ClientPlan, Intervention};
+use super::{LocalizedText, Scenario};
+use crate::model::{Alias, AliasScope, ClientId, Lang, NodeId, Op, RoleSpec, Text, TreeOp, Value, said};
+use crate::sim::{ClientPlan, ManualAction};
 
 /// The first internal value that is allocated to named values in manual requests. Traces show these as `manuala`,
 /// `manualb` and so on.
-const FIRST_MANUAL: &str = "manuala";
+const FIRST_MANUAL_VALUE: &str = "manuala";
 /// The ids of the roles that follow a leader.
-const FOLLOWERS: [&str; 4] = ["follower", "backup", "replica", "standby"];
+const FOLLOWER_ROLE_IDS: [&str; 4] = ["follower", "backup", "replica", "standby"];
 
 /// A scenario's custom names for clients, values and roles.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Vocabulary {
-    pub(super) terms: Terms,
+pub struct CustomNames {
+    pub(super) terminology: Terminology,
     /// The custom names of each client. Clients beyond the end of the list have none.
     pub(super) clients: Vec<ClientNames>,
     /// The custom value names that manual requests introduce.
@@ -22,9 +22,9 @@ pub struct Vocabulary {
 
 /// The `words` field of a scenario file, which renames roles and the manual client. An empty text keeps the default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Terms {
-    pub leader: Words,
-    pub follower: Words,
+pub(super) struct Terminology {
+    pub leader: LocalizedText,
+    pub follower: LocalizedText,
     pub manual_client: String,
     pub keep: Vec<String>,
 }
@@ -41,27 +41,27 @@ impl Scenario {
     /// as generated text.
     #[doc(hidden)]
     #[must_use]
-    pub fn quoted(&self, text: &str) -> String {
-        if self.has_aliases() { self.names(Lang::En).quoted(text) } else { text.to_owned() }
+    pub fn mark_as_authored(&self, text: &str) -> String {
+        if self.has_aliases() { self.names(Lang::En).mark_as_authored(text) } else { text.to_owned() }
     }
 
     pub(super) fn has_aliases(&self) -> bool {
-        self.vocabulary != Vocabulary::default()
+        self.vocabulary != CustomNames::default()
             || !self.state.is_empty()
-            || self.nodes().any(|node| self.is_id_taken(node))
+            || self.nodes().any(|node| self.is_id_another_nodes_name(node))
     }
 
     /// Whether the id of a node is the name of another, so that documents must refer to the node by name.
-    pub(super) fn is_id_taken(&self, node: NodeId) -> bool {
+    pub(super) fn is_id_another_nodes_name(&self, node: NodeId) -> bool {
         self.names.iter().skip(node.index() + 1).any(|name| NodeId::parse(name) == Some(node))
     }
 
-    pub(super) fn terms(&self) -> Terms {
-        self.vocabulary.terms.clone()
+    pub(super) fn terminology(&self) -> Terminology {
+        self.vocabulary.terminology.clone()
     }
 
-    pub(super) fn set_terms(&mut self, terms: Terms) {
-        self.vocabulary.terms = terms;
+    pub(super) fn set_terminology(&mut self, terms: Terminology) {
+        self.vocabulary.terminology = terms;
     }
 
     pub(super) fn named_clients(&self) -> Vec<(ClientPlan, ClientNames)> {
@@ -74,7 +74,7 @@ impl Scenario {
 
     pub(super) fn set_named_clients(&mut self, clients: Vec<(ClientPlan, ClientNames)>) {
         (self.clients, self.vocabulary.clients) = clients.into_iter().unzip();
-        super::keep_nodes(&mut self.vocabulary.clients, self.clients.len());
+        super::trim_per_node_values(&mut self.vocabulary.clients, self.clients.len());
     }
 
     /// Removes a client with its names.
@@ -96,7 +96,7 @@ impl Scenario {
     /// The name of a client, if it has one. The client after the last one sends the manual requests.
     pub(crate) fn client_name(&self, client: ClientId) -> Option<&str> {
         let name = match usize::from(client.0) {
-            index if index == self.clients.len() => &self.vocabulary.terms.manual_client,
+            index if index == self.clients.len() => &self.vocabulary.terminology.manual_client,
             index => &self.vocabulary.clients.get(index)?.name,
         };
         Some(name.as_str()).filter(|name| !name.is_empty())
@@ -113,11 +113,11 @@ impl Scenario {
             }
         }
         for (value, name) in
-            (Value::parse(FIRST_MANUAL).unwrap_or_default().0..).zip(&self.vocabulary.manual_values)
+            (Value::parse(FIRST_MANUAL_VALUE).unwrap_or_default().0..).zip(&self.vocabulary.manual_values)
         {
             named.push((Value(value), name.as_str()));
         }
-        named.extend(self.given_values());
+        named.extend(self.named_accepted_values());
         named
     }
 
@@ -130,7 +130,7 @@ impl Scenario {
         }
         let old_names = std::mem::take(&mut self.vocabulary.manual_values);
         let (first, names) =
-            (Value::parse(FIRST_MANUAL).unwrap_or_default().0, &mut self.vocabulary.manual_values);
+            (Value::parse(FIRST_MANUAL_VALUE).unwrap_or_default().0, &mut self.vocabulary.manual_values);
         let mut renumber = |value: &mut Value| {
             let Some(name) = value.0.checked_sub(first).and_then(|index| old_names.get(index as usize))
             else {
@@ -143,7 +143,7 @@ impl Scenario {
             *value = Value(first + index as u32);
         };
         for action in &mut self.interventions {
-            let Intervention::Propose { op, .. } = action else { continue };
+            let ManualAction::Propose { op, .. } = action else { continue };
             if let Op::Cas { expect, .. } = op {
                 renumber(expect);
             }
@@ -162,7 +162,8 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn trace_legend(&self, lang: Lang) -> Option<String> {
-        let (names, is_ambiguous) = (self.names(lang), self.nodes().any(|node| self.is_id_taken(node)));
+        let (names, is_ambiguous) =
+            (self.names(lang), self.nodes().any(|node| self.is_id_another_nodes_name(node)));
         let nodes =
             self.nodes().filter(|_| is_ambiguous).map(|node| format!("{node} = “{}”", names.of(node)));
         let values = self.named_values().into_iter().map(|(value, name)| format!("{value} = “{name}”"));
@@ -171,11 +172,11 @@ impl Scenario {
     }
 
     /// Returns the roles that `words.leader` and `words.follower` rename.
-    pub(super) fn renamable_roles(&self) -> [Option<&'static RoleWord>; 2] {
+    pub(super) fn renamable_roles(&self) -> [Option<&'static RoleSpec>; 2] {
         let roles = || self.spec().roles.iter();
         [
-            roles().find(|role| role.is_office() || role.id == "leader"),
-            roles().find(|role| FOLLOWERS.contains(&role.id)),
+            roles().find(|role| role.is_stable_leader() || role.id == "leader"),
+            roles().find(|role| FOLLOWER_ROLE_IDS.contains(&role.id)),
         ]
     }
 }
@@ -183,14 +184,14 @@ impl Scenario {
 /// Returns the text substitutions that apply a scenario's custom names in one language, in the order in which they
 /// are tried.
 pub(super) fn aliases(run: &Scenario, lang: Lang) -> Vec<Alias> {
-    let (terms, mut all) = (&run.vocabulary.terms, Vec::new());
+    let (terms, mut all) = (&run.vocabulary.terminology, Vec::new());
     let mut add = |scope, phrase: &str, shown: &str| {
-        all.push(Alias { phrase: phrase.to_owned(), shown: shown.to_owned(), scope });
+        all.push(Alias { phrase: phrase.to_owned(), replacement: shown.to_owned(), scope });
     };
     for phrase in terms.keep.iter().chain(run.names.iter().filter(|name| NodeId::parse(name).is_some())) {
-        add(AliasScope::Authored, phrase, phrase);
+        add(AliasScope::AuthoredText, phrase, phrase);
     }
-    let mut protect = |name: &str| add(AliasScope::Prose, name, name);
+    let mut protect = |name: &str| add(AliasScope::GeneratedText, name, name);
     protect(run.spec().name.get(lang));
     for site in &run.sites {
         protect(&site.name);
@@ -202,34 +203,34 @@ pub(super) fn aliases(run: &Scenario, lang: Lang) -> Vec<Alias> {
         // The internal name of a manual value is not a real word, so it is safe to replace anywhere.
         let letters = value.to_string();
         add(AliasScope::Value, &letters, name);
-        if letters.len() == FIRST_MANUAL.len() {
-            add(AliasScope::Prose, &letters, name);
+        if letters.len() == FIRST_MANUAL_VALUE.len() {
+            add(AliasScope::GeneratedText, &letters, name);
         }
     }
     for client in 0..=run.clients.len() as u16 {
         let Some(name) = run.client_name(ClientId(client)) else { continue };
         let (word, number) = (said!(lang, "client"), client + 1);
         for phrase in [format!("{word} c{number}"), format!("{word} {number}")] {
-            add(AliasScope::Prose, &capitalised(&phrase), name);
-            add(AliasScope::Prose, &phrase, name);
+            add(AliasScope::GeneratedText, &capitalised(&phrase), name);
+            add(AliasScope::GeneratedText, &phrase, name);
         }
-        add(AliasScope::Prose, &format!("c{number}"), name);
+        add(AliasScope::GeneratedText, &format!("c{number}"), name);
     }
     // Sentences that all protocols share say “leader”, whatever the role is called.
     let [leader, follower] = run.renamable_roles().map(|role| role.map(|role| role.name));
     let shared: Option<Text> = leader.and(Some(text!("leader")));
     for (own, word) in [(leader, &terms.leader), (shared, &terms.leader), (follower, &terms.follower)] {
         let Some(own) = own.filter(|_| !word.get(lang).is_empty()) else { continue };
-        for (phrase, shown) in inflected(own.get(lang)).iter().zip(&inflected(word.get(lang))) {
-            add(AliasScope::Prose, phrase, shown);
-            add(AliasScope::Prose, &capitalised(phrase), &capitalised(shown));
+        for (phrase, shown) in noun_forms(own.get(lang)).iter().zip(&noun_forms(word.get(lang))) {
+            add(AliasScope::GeneratedText, phrase, shown);
+            add(AliasScope::GeneratedText, &capitalised(phrase), &capitalised(shown));
         }
     }
     all
 }
 
 /// Returns an English noun on its own, with its indefinite article, and in the plural.
-fn inflected(noun: &str) -> [String; 3] {
+fn noun_forms(noun: &str) -> [String; 3] {
     const VOWELS: [char; 10] = ['a', 'e', 'i', 'o', 'u', 'A', 'E', 'I', 'O', 'U'];
     let plural =
         match noun.strip_suffix('y').filter(|stem| !stem.ends_with(VOWELS) && !noun.ends_with("standby")) {

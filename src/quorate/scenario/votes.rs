@@ -5,10 +5,10 @@
 
 use super::Scenario;
 use crate::model::{NodeId, Spec};
-use crate::verdict::{Configuration, Gap};
+use crate::verdict::{MissingQuorumOverlap, QuorumConfiguration};
 
 /// Returns the bit mask of a phase in [`QuorumNotation`](super::QuorumNotation), or 0 after the eighth phase.
-fn bit(phase: usize) -> u8 {
+fn phase_bit(phase: usize) -> u8 {
     1_u8.checked_shl(phase as u32).unwrap_or(0)
 }
 
@@ -16,59 +16,69 @@ impl Scenario {
     /// Returns whether a phase's threshold stays fixed when a weight changes.
     #[doc(hidden)]
     #[must_use]
-    pub fn is_pinned(&self, phase: usize) -> bool {
-        self.as_written.thresholds & bit(phase) != 0
-            || self.thresholds.get(phase) != self.spec().usual(&self.weights).get(phase)
+    pub fn is_threshold_pinned(&self, phase: usize) -> bool {
+        self.as_written.pinned_phases & phase_bit(phase) != 0
+            || self.thresholds.get(phase) != self.spec().default_thresholds(&self.weights).get(phase)
     }
 
     /// Returns whether every threshold that `other` sets explicitly is also pinned in this scenario.
-    pub(crate) const fn has_pins_of(&self, other: &Self) -> bool {
-        other.as_written.thresholds & !self.as_written.thresholds == 0
+    pub(crate) const fn keeps_pinned_thresholds_of(&self, other: &Self) -> bool {
+        other.as_written.pinned_phases & !self.as_written.pinned_phases == 0
     }
 
     /// Sets and pins the threshold of a phase, or of all phases.
-    pub(super) fn pin(&mut self, phase: Option<usize>, votes: u32) {
+    pub(super) fn pin_threshold(&mut self, phase: Option<usize>, votes: u32) {
         for place in (0..self.thresholds.len()).filter(|place| phase.is_none_or(|phase| phase == *place)) {
             self.thresholds[place] = votes;
-            *self.as_written.pins_mut() |= bit(place);
+            *self.as_written.pinned_phases_mut() |= phase_bit(place);
         }
     }
 
     /// Pins every quorum threshold at its current value, so that weight changes no longer recompute it.
-    pub(crate) fn pin_all(&mut self) {
-        self.as_written.thresholds = (0..self.thresholds.len()).map(bit).sum();
+    pub(crate) fn pin_all_thresholds(&mut self) {
+        self.as_written.pinned_phases = (0..self.thresholds.len()).map(phase_bit).sum();
     }
 
     /// Resets each threshold to its default, which then follows the weights.
-    pub(crate) fn unpin(&mut self) {
-        self.thresholds = self.spec().usual(&self.weights);
-        *self.as_written.pins_mut() = 0;
+    pub(crate) fn reset_thresholds(&mut self) {
+        self.thresholds = self.spec().default_thresholds(&self.weights);
+        *self.as_written.pinned_phases_mut() = 0;
     }
 
     /// Sets a node's weight and recomputes the unpinned thresholds.
-    pub(super) fn weigh(&mut self, node: NodeId, weight: u8) {
+    pub(super) fn set_weight_and_update_thresholds(&mut self, node: NodeId, weight: u8) {
         // A pinned threshold stays pinned even if it happens to equal the new default.
-        let pinned: u8 = (0..self.thresholds.len()).filter(|phase| self.is_pinned(*phase)).map(bit).sum();
-        let written = std::mem::replace(self.as_written.pins_mut(), pinned);
-        self.reweigh(node, weight, |_, phase| written & bit(phase) == 0);
+        let pinned: u8 =
+            (0..self.thresholds.len()).filter(|phase| self.is_threshold_pinned(*phase)).map(phase_bit).sum();
+        let written = std::mem::replace(self.as_written.pinned_phases_mut(), pinned);
+        self.apply_weight_change(node, weight, |_, phase| written & phase_bit(phase) == 0);
     }
 
     /// Sets a node's weight and returns whether it changed. Byzantine protocols recompute their default thresholds,
     /// because those are fractions of the total stake.
     pub(crate) fn set_weight(&mut self, node: NodeId, weight: u8) -> bool {
-        self.reweigh(node, weight, |spec, _| spec.byzantine.is_some())
+        self.apply_weight_change(node, weight, |spec, _| spec.byzantine.is_some())
     }
 
     /// Sets a node's weight and returns whether it changed. A default quorum threshold of the main or the compared
     /// protocol is recomputed if `follows` returns true for its phase.
-    fn reweigh(&mut self, node: NodeId, weight: u8, follows: impl Fn(&Spec, usize) -> bool) -> bool {
+    fn apply_weight_change(
+        &mut self,
+        node: NodeId,
+        weight: u8,
+        follows: impl Fn(&Spec, usize) -> bool,
+    ) -> bool {
         let before = self.weights.clone();
         let Some(own) = self.weights.get_mut(node.index()) else { return false };
         *own = weight;
         let second = self.beside.as_deref_mut().filter(|beside| beside.fork.is_none());
         let second = second.map(|beside| (beside.entry, &mut beside.thresholds));
         for (entry, thresholds) in second.into_iter().chain([(self.entry, &mut self.thresholds)]) {
-            let usual = entry.spec.usual(&before).into_iter().zip(entry.spec.usual(&self.weights));
+            let usual = entry
+                .spec
+                .default_thresholds(&before)
+                .into_iter()
+                .zip(entry.spec.default_thresholds(&self.weights));
             for (phase, (threshold, (was, is))) in thresholds.iter_mut().zip(usual).enumerate() {
                 if follows(entry.spec, phase) && *threshold == was {
                     *threshold = is;
@@ -80,26 +90,26 @@ impl Scenario {
 
     /// Returns whether each key has its own replica set, within which quorums are counted.
     #[cfg(feature = "cli")]
-    pub(crate) fn has_copies(&self) -> bool {
+    pub(crate) fn has_per_key_replicas(&self) -> bool {
         self.spec().settings.iter().any(|setting| setting.id == crate::model::COPIES)
     }
 
     /// Returns the first node with the highest weight.
-    pub(crate) fn heaviest(&self) -> Option<NodeId> {
+    pub(crate) fn heaviest_node(&self) -> Option<NodeId> {
         self.nodes().rev().max_by_key(|node| self.weights[node.index()])
     }
 
     /// Returns the heaviest node if the protocol is Byzantine fault tolerant and that node alone can fork the log.
     #[doc(hidden)]
     #[must_use]
-    pub fn lone_forker(&self) -> Option<NodeId> {
-        Configuration::new(self.spec(), vec![self.votes()]).lone_forker()
+    pub fn node_that_can_fork_alone(&self) -> Option<NodeId> {
+        QuorumConfiguration::new(self.spec(), vec![self.votes()]).node_able_to_fork_alone()
     }
 
     /// Returns the first pair of quorums that must overlap but are disjoint, in any voting group.
     #[doc(hidden)]
     #[must_use]
-    pub fn gap(&self) -> Option<Gap> {
-        Configuration::new(self.spec(), self.rules()).gap()
+    pub fn find_disjoint_quorums(&self) -> Option<MissingQuorumOverlap> {
+        QuorumConfiguration::new(self.spec(), self.rules()).disjoint_quorums()
     }
 }

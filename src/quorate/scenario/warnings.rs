@@ -1,58 +1,59 @@
 //! Warnings about a scenario that is valid, but probably differs from what its author meant.
 
-use super::{Scenario, Task, Words, words};
-use crate::model::{Lang, NodeId, Value, listed_with_and};
-use crate::sim::{ClientPlan, Intervention};
+use super::{LocalizedText, ReaderTask, Scenario, words};
+use crate::model::{Lang, NodeId, Value, join_with_and};
+use crate::sim::{ClientPlan, ManualAction};
 
 /// The maximum number of nodes that a warning lists.
 const LISTED_MAX: usize = 6;
 /// Manual request values with three or more letters are assumed to be words that the author chose.
-const FIRST_WORD: Value = Value(26 + 26 * 26);
+const FIRST_THREE_LETTER_VALUE: Value = Value(26 + 26 * 26);
 
 impl Scenario {
     /// Returns warnings about ways in which the run or its texts may differ from what the author intended.
     #[doc(hidden)]
     #[must_use]
-    pub fn warnings(&self) -> Vec<Words> {
+    pub fn warnings(&self) -> Vec<LocalizedText> {
         // Recordings and handouts are generated, so the user has no file to correct.
         if self.recording.is_some() || self.handout.is_some() {
             return Vec::new();
         }
-        let checks: [fn(&Self) -> Option<Words>; 7] = [
-            Self::unnamed_nodes,
-            Self::nodes_without_site,
-            Self::unused_role_word,
-            Self::unnamed_values,
-            Self::unused_values,
-            Self::default_client_writes,
-            Self::unused_client_name,
+        let checks: [fn(&Self) -> Option<LocalizedText>; 7] = [
+            Self::warn_unnamed_nodes,
+            Self::warn_nodes_without_site,
+            Self::warn_unused_role_name,
+            Self::warn_unnamed_values,
+            Self::warn_unused_values,
+            Self::warn_default_client_writes,
+            Self::warn_unused_client_name,
         ];
-        let mut warnings: Vec<Words> = checks.iter().filter_map(|check| check(self)).collect();
-        self.rewritten_sentences(&mut warnings);
+        let mut warnings: Vec<LocalizedText> = checks.iter().filter_map(|check| check(self)).collect();
+        self.warn_replaced_node_ids(&mut warnings);
         warnings
     }
 
-    fn listed(&self, is_listed: &dyn Fn(NodeId) -> bool) -> Option<Words> {
+    fn format_matching_nodes(&self, is_listed: &dyn Fn(NodeId) -> bool) -> Option<LocalizedText> {
         self.nodes().any(is_listed).then(|| {
-            Words::each(|lang| {
+            LocalizedText::each(|lang| {
                 let names = self.names(lang);
                 let all: Vec<String> =
                     self.nodes().filter(|node| is_listed(*node)).map(|node| names.of(node)).collect();
                 if all.len() > LISTED_MAX {
                     all[..LISTED_MAX].join(lang.marks().list) + "…"
                 } else {
-                    listed_with_and(&all, lang)
+                    join_with_and(&all, lang)
                 }
             })
         })
     }
 
-    fn unnamed_nodes(&self) -> Option<Words> {
+    fn warn_unnamed_nodes(&self) -> Option<LocalizedText> {
         let (named, count) = (self.names.len(), self.weights.len());
         // Nodes such as Kafka's controller have a name already.
         let names = self.names(Lang::En);
         let lacks_name = named > 0 && self.nodes().skip(named).any(|node| names.of(node) == node.to_string());
-        let rest = self.listed(&|node| lacks_name && node.index() >= named && self.cluster.is_none())?;
+        let rest = self
+            .format_matching_nodes(&|node| lacks_name && node.index() >= named && self.cluster.is_none())?;
         Some(words!(
             "`names` covers {named} of the {count} nodes, so the run also includes {rest}. Set the \
              cluster size with `nodes` or `weights`, or give every node a name (an empty string keeps \
@@ -63,10 +64,11 @@ impl Scenario {
         ))
     }
 
-    fn nodes_without_site(&self) -> Option<Words> {
+    fn warn_nodes_without_site(&self) -> Option<LocalizedText> {
         let is_placed = self.cluster.is_none() && self.sites.iter().any(|site| !site.nodes.is_empty());
-        let rest =
-            self.listed(&|node| is_placed && !self.sites.iter().any(|site| site.nodes.contains(node)))?;
+        let rest = self.format_matching_nodes(&|node| {
+            is_placed && !self.sites.iter().any(|site| site.nodes.contains(node))
+        })?;
         Some(words!(
             "The run has {count} nodes, but `sites` leaves out {rest}. Set the cluster size with \
              `nodes` or `weights`, or put every node in a site.",
@@ -75,8 +77,8 @@ impl Scenario {
         ))
     }
 
-    fn unused_role_word(&self) -> Option<Words> {
-        let terms = &self.vocabulary.terms;
+    fn warn_unused_role_name(&self) -> Option<LocalizedText> {
+        let terms = &self.vocabulary.terminology;
         let mut all = [("leader", &terms.leader), ("follower", &terms.follower)]
             .into_iter()
             .zip(self.renamable_roles());
@@ -85,7 +87,7 @@ impl Scenario {
         Some(words!("`words.{field}` has no effect because this protocol has no such role.", field))
     }
 
-    fn unnamed_values(&self) -> Option<Words> {
+    fn warn_unnamed_values(&self) -> Option<LocalizedText> {
         self.clients.iter().zip(&self.vocabulary.clients).enumerate().find_map(|(index, (plan, names))| {
             let count = names.values.len();
             (count > 0 && plan.limit.is_none_or(|limit| limit as usize > count)).then(|| {
@@ -96,15 +98,15 @@ impl Scenario {
         })
     }
 
-    fn unused_values(&self) -> Option<Words> {
+    fn warn_unused_values(&self) -> Option<LocalizedText> {
         self.clients.iter().zip(&self.vocabulary.clients).enumerate().find_map(|(index, (plan, names))| {
             let value = names.values.get(plan.limit? as usize)?.as_str();
             Some(words!("`clients[{index}]` reaches its `limit` before it writes “{value}”.", index, value))
         })
     }
 
-    fn default_client_writes(&self) -> Option<Words> {
-        let writes_word = |action: &Intervention| matches!(action, Intervention::Propose { op, .. } if op.value() >= Some(FIRST_WORD));
+    fn warn_default_client_writes(&self) -> Option<LocalizedText> {
+        let writes_word = |action: &ManualAction| matches!(action, ManualAction::Propose { op, .. } if op.value() >= Some(FIRST_THREE_LETTER_VALUE));
         let is_default = self.clients == [ClientPlan::default()] && self.vocabulary.clients.is_empty();
         (is_default && self.interventions.iter().any(writes_word)).then(|| {
             words!(
@@ -114,9 +116,9 @@ impl Scenario {
         })
     }
 
-    fn unused_client_name(&self) -> Option<Words> {
+    fn warn_unused_client_name(&self) -> Option<LocalizedText> {
         let index = self.vocabulary.clients.iter().position(|client| !client.name.is_empty())?;
-        self.layout().groups.iter().any(|group| group.body == crate::model::picture::Body::Client).then(|| {
+        self.layout().groups.iter().any(|group| group.body == crate::model::picture::NodeShape::Client).then(|| {
             words!(
             "`clients[{index}].name` is not shown in the diagram because this protocol draws nodes as \
              its clients. Name them in `names`.", index)
@@ -125,16 +127,16 @@ impl Scenario {
 
     /// Returns the author's texts, grouped by the field that contains them. The first text of a story step is its
     /// caption.
-    pub(super) fn authored_texts(&self) -> Vec<(String, Vec<&Words>)> {
+    pub(super) fn authored_texts(&self) -> Vec<(String, Vec<&LocalizedText>)> {
         let mut all = vec![("title".to_owned(), vec![&self.title]), ("text".to_owned(), vec![&self.text])];
-        for (index, beat) in self.story.iter().enumerate() {
-            let mut texts = vec![&beat.say, &beat.more];
-            match &beat.task {
-                Task::Listen => {}
-                Task::Answer(question) => {
+        for (index, story_step) in self.story.iter().enumerate() {
+            let mut texts = vec![&story_step.say, &story_step.more];
+            match &story_step.task {
+                ReaderTask::Listen => {}
+                ReaderTask::Answer(question) => {
                     texts.extend(question.answers.iter().map(|(say, _)| say).chain([&question.then]))
                 }
-                Task::Reach(goal) => texts.push(&goal.hint),
+                ReaderTask::Reach(goal) => texts.push(&goal.hint),
             }
             texts.extend(self.staging(index).map(|staging| &staging.why));
             all.push((format!("story[{index}]"), texts));
@@ -148,7 +150,7 @@ impl Scenario {
 
     /// Adds a warning for each node ID in the author's text that is displayed as a custom name. Gallery texts and
     /// default names are exempt, because IDs are intentional there.
-    fn rewritten_sentences(&self, warnings: &mut Vec<Words>) {
+    fn warn_replaced_node_ids(&self, warnings: &mut Vec<LocalizedText>) {
         let is_built_in = |text: &str| {
             let literal = serde_json::Value::from(text).to_string();
             self.entry.scenarios.iter().any(|(_, document)| document.contains(&literal))

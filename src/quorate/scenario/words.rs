@@ -1,15 +1,15 @@
 //! Localised text that is created at run time.
 
-use crate::model::{Lang, Said, Text, languages};
+use crate::model::{Lang, LocalizedDisplay, Text, languages};
 
 macro_rules! declare {
     ([] $($lang:ident $code:ident $tag:literal $short:literal $label:literal $marks:ident;)+) => {
         /// An owned text in every supported language. An empty translation falls back to another language.
         #[derive(Clone, Debug, PartialEq, Eq, Default, serde::Serialize, serde::Deserialize)]
         #[allow(missing_docs, reason = "the fields are the codes of the languages")]
-        pub struct Words { $(pub $code: String),+ }
+        pub struct LocalizedText { $(pub $code: String),+ }
 
-        impl Words {
+        impl LocalizedText {
             /// Builds the text by calling `text` for each language.
             #[must_use]
             pub fn each(mut text: impl FnMut(Lang) -> String) -> Self {
@@ -31,7 +31,7 @@ macro_rules! declare {
 }
 languages!(declare, []);
 
-impl Words {
+impl LocalizedText {
     /// Creates a text from its English and Chinese versions.
     #[must_use]
     pub fn new(en: impl Into<String>, zh: impl Into<String>) -> Self {
@@ -42,7 +42,7 @@ impl Words {
 
     /// Fills in the `{name}` placeholders of a template in every language.
     #[must_use]
-    pub fn with(text: &Text, values: &[(&str, &dyn Said)]) -> Self {
+    pub fn with(text: &Text, values: &[(&str, &dyn LocalizedDisplay)]) -> Self {
         Self::each(|lang| text.with(lang, values))
     }
 
@@ -63,7 +63,7 @@ impl Words {
     }
 }
 
-impl Said for Words {
+impl LocalizedDisplay for LocalizedText {
     fn say(&self, out: &mut String, lang: Lang) {
         out.push_str(self.get(lang));
     }
@@ -72,10 +72,10 @@ impl Said for Words {
 /// Formats a translated template in every language, as in `words!("a list of {most}", most)`.
 macro_rules! words {
     ($en:literal $(,)?) => {
-        $crate::scenario::Words::from(text!($en))
+        $crate::scenario::LocalizedText::from(text!($en))
     };
     ($en:literal $(, $name:ident $(= $value:expr)?)+ $(,)?) => {
-        $crate::scenario::Words::with(
+        $crate::scenario::LocalizedText::with(
             &text!($en),
             &[$((stringify!($name), &$crate::model::declare::first!($($value,)? $name))),+],
         )
@@ -83,7 +83,7 @@ macro_rules! words {
 }
 pub(crate) use words;
 
-impl From<Text> for Words {
+impl From<Text> for LocalizedText {
     fn from(text: Text) -> Self {
         Self::each(|lang| text.get(lang).to_owned())
     }

@@ -3,7 +3,7 @@
 
 use super::defect::{Defect, MESSAGE_TOO_LARGE};
 use super::wire;
-use crate::model::{Fact, Forgery, Message, Quote, Spec, Tone, Value};
+use crate::model::{Fact, Forgery, InternedText, Message, MessageTone, Spec, Value};
 use serde_json::Value as Json;
 use std::cell::RefCell;
 use std::hash::{Hash, Hasher};
@@ -14,19 +14,19 @@ const BODY_KB_MAX: usize = 64;
 
 /// A script's JSON message, with the source line that sent it.
 #[derive(Clone, Debug)]
-pub(super) struct Body(Rc<Sent>);
+pub(super) struct ScriptMessage(Rc<ScriptMessageData>);
 
 #[derive(Debug)]
-struct Sent {
-    brief: Fact,
-    json: Quote,
+struct ScriptMessageData {
+    trace_summary: Fact,
+    json: InternedText,
     /// The versions of this message that Byzantine nodes have forged. They are kept alive because the trace refers
     /// to their text after delivery.
-    forged: RefCell<Vec<Body>>,
+    forged_copies: RefCell<Vec<ScriptMessage>>,
 }
 
-impl Body {
-    pub(super) fn read(text: &str, line: u32, spec: &Spec) -> Result<Self, Defect> {
+impl ScriptMessage {
+    pub(super) fn parse(text: &str, line: u32, spec: &Spec) -> Result<Self, Defect> {
         if text.len() > BODY_KB_MAX * 1024 {
             return Err(Defect::new(MESSAGE_TOO_LARGE, BODY_KB_MAX));
         }
@@ -34,15 +34,19 @@ impl Body {
         if !body.is_object() {
             return Err(Defect::new(text!("a message must be an object with a `type`, not {detail}."), text));
         }
-        let (name, tone) = (body["type"].as_str().unwrap_or_default(), tone(&body));
+        let (name, tone) = (body["type"].as_str().unwrap_or_default(), classify_message(&body));
         let code = |name| spec.messages.iter().position(|word| word.tone == tone && word.name == name);
         let code = code(name).or_else(|| code(spec.messages[0].name)).unwrap_or_default();
-        Ok(Self::new(text, code as u8, [wire::whole(&body["term"]).unwrap_or(0), line]))
+        Ok(Self::new(text, code as u8, [wire::parse_u32(&body["term"]).unwrap_or(0), line]))
     }
 
     fn new(text: &str, code: u8, term_and_line: [u32; 2]) -> Self {
-        let json = Quote::new(text);
-        Self(Rc::new(Sent { brief: json.fact(code, term_and_line), json, forged: RefCell::default() }))
+        let json = InternedText::new(text);
+        Self(Rc::new(ScriptMessageData {
+            trace_summary: json.fact(code, term_and_line),
+            json,
+            forged_copies: RefCell::default(),
+        }))
     }
 
     pub(super) fn json(&self) -> &str {
@@ -50,23 +54,23 @@ impl Body {
     }
 }
 
-fn tone(body: &Json) -> Tone {
+fn classify_message(body: &Json) -> MessageTone {
     match ["ok", "granted", "voteGranted", "vote_granted", "success"]
         .iter()
         .find_map(|field| body[field].as_bool())
     {
-        Some(true) => Tone::Yes,
-        Some(false) => Tone::No,
+        Some(true) => MessageTone::Yes,
+        Some(false) => MessageTone::No,
         None if body["type"] == "heartbeat" || body["entries"].as_array().is_some_and(Vec::is_empty) => {
-            Tone::Routine
+            MessageTone::Routine
         }
-        None => Tone::Plain,
+        None => MessageTone::Plain,
     }
 }
 
 /// Falsifies the last `value` field in a message that holds a client value. Returns whether such a field exists.
 fn forge_value(part: &mut Json) -> bool {
-    if wire::value(&part["value"]).is_some_and(|value| value != Value::LIE) {
+    if wire::parse_value(&part["value"]).is_some_and(|value| value != Value::LIE) {
         part["value"] = Value::LIE.to_string().into();
         return true;
     }
@@ -77,9 +81,9 @@ fn forge_value(part: &mut Json) -> bool {
     }
 }
 
-impl Message for Body {
+impl Message for ScriptMessage {
     fn brief(&self) -> Fact {
-        self.0.brief
+        self.0.trace_summary
     }
 
     fn promises(&self) -> bool {
@@ -91,7 +95,7 @@ impl Message for Body {
     }
 
     fn lie(&mut self, how: Forgery) -> bool {
-        let Fact { code, args: [mut term, line, ..] } = self.0.brief;
+        let Fact { code, args: [mut term, line, ..] } = self.0.trace_summary;
         let Ok(mut body) = wire::parse(self.json()) else { return false };
         if body["term"] == term && how.shift(&mut term, 0) {
             body["term"] = term.into();
@@ -99,7 +103,7 @@ impl Message for Body {
             return false;
         }
         let (lie, truth) = (Self::new(&body.to_string(), code, [term, line]), Rc::clone(&self.0));
-        let mut forged = truth.forged.borrow_mut();
+        let mut forged = truth.forged_copies.borrow_mut();
         *self = forged.iter().find(|known| **known == lie).cloned().unwrap_or_else(|| {
             forged.push(lie.clone());
             lie
@@ -108,16 +112,16 @@ impl Message for Body {
     }
 }
 
-impl PartialEq for Body {
+impl PartialEq for ScriptMessage {
     fn eq(&self, other: &Self) -> bool {
-        self.0.brief == other.0.brief
+        self.0.trace_summary == other.0.trace_summary
     }
 }
 
-impl Eq for Body {}
+impl Eq for ScriptMessage {}
 
-impl Hash for Body {
+impl Hash for ScriptMessage {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.brief.hash(state);
+        self.0.trace_summary.hash(state);
     }
 }

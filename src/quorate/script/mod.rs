@@ -23,17 +23,17 @@ mod message;
 mod node;
 mod properties;
 pub(crate) mod replay;
+mod reported;
 pub mod sandbox;
-mod shown;
 mod spec;
 mod step;
 mod vocabulary;
 mod wire;
 
 pub(crate) use defect::exceeds_limit;
-pub(crate) use lines::line_in;
-pub use lines::{defect, is_undecided, line_of, line_of_message};
-pub(crate) use spec::entry;
+pub(crate) use lines::defect_line;
+pub use lines::{defect, is_wall_clock_timeout, line_of, line_of_message};
+pub(crate) use spec::protocol_entry;
 
 /// The protocol ID of scripts in scenario files.
 pub const ID: &str = "script";
@@ -41,4 +41,4 @@ pub const ID: &str = "script";
 pub const SOURCE_MAX: usize = 64 * 1024;
 
 /// The only quorum phase that scripts have.
-pub(crate) const QUORUM: crate::model::Phase = 0;
+pub(crate) const QUORUM_PHASE: crate::model::Phase = 0;

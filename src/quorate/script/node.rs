@@ -1,15 +1,15 @@
 //! The adapter that implements `Protocol` for scripted nodes.
 
-use super::journal::{Journal, Page, Stimulus};
-use super::message::Body;
-use super::shown::plain;
-use super::spec::{SPEC, entry};
-use super::step::{Member, State};
-use super::{QUORUM, wire};
+use super::journal::{Journal, JournalEntry, ScriptInput};
+use super::message::ScriptMessage;
+use super::reported::display_text;
+use super::spec::{SPEC, protocol_entry};
+use super::step::{NodeIdentity, ScriptState};
+use super::{QUORUM_PHASE, wire};
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    Durable, Gathering, Input, Inspection, LocalTime, Outcome, Protocol, Quote, Rule, Setup, Spec, TimerKind,
-    Turn,
+    Durable, Input, Inspection, InternedText, LocalTime, Outcome, Protocol, QuorumProgress, Rule, Setup,
+    Spec, StepContext, TimerKind,
 };
 use serde_json::Value as Json;
 use std::cell::RefCell;
@@ -18,7 +18,7 @@ use std::rc::Rc;
 
 /// The maximum number of variables that the inspector lists for a node.
 const VARIABLES_MAX: usize = 100;
-const VARIABLE_MAX: usize = 2_000;
+const VARIABLE_CHARS_MAX: usize = 2_000;
 
 /// `node.disk` as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -57,39 +57,39 @@ pub(super) struct Config {
     spec: &'static Spec,
     rule: Rule,
     /// The quorum rule in the JSON format that `driver.js` expects.
-    quorums: Rc<str>,
+    quorum_rule_json: Rc<str>,
     pub(super) journal: Rc<RefCell<Journal>>,
 }
 
 /// A node that runs a script.
 #[derive(Clone, Debug)]
-pub(super) struct Script {
+pub(super) struct ScriptNode {
     /// The record of handler calls that all nodes of the run share, taken from the `Config` that this node started
     /// with.
     journal: Rc<RefCell<Journal>>,
-    page: Rc<Page>,
+    last_step: Rc<JournalEntry>,
     /// The quorum rule that was last passed to the script.
-    quorums: Rc<str>,
+    quorum_rule_json: Rc<str>,
     /// The time of the node's last step, and its [count of steps](ScriptInput::zero_time_steps) at that time.
-    spins: (LocalTime, u32),
+    zero_time_steps: (LocalTime, u32),
 }
 
-impl Script {
-    fn state(&self) -> &State {
-        &self.page.outcome.state
+impl ScriptNode {
+    fn state(&self) -> &ScriptState {
+        &self.last_step.outcome.state
     }
 
-    fn emit(&self, turn: &mut Turn<'_, Self>) {
-        self.page.outcome.effects.iter().for_each(|effect| turn.out.push(effect.clone()));
+    fn emit_effects(&self, ctx: &mut StepContext<'_, Self>) {
+        self.last_step.outcome.effects.iter().for_each(|effect| ctx.out.push(effect.clone()));
     }
 }
 
-fn member(turn: &Turn<'_, Script>) -> Member {
-    Member { me: turn.me, nodes: turn.config.rule.nodes(), spec: turn.config.spec }
+fn node_identity(ctx: &StepContext<'_, ScriptNode>) -> NodeIdentity {
+    NodeIdentity { me: ctx.me, node_count: ctx.config.rule.nodes(), spec: ctx.config.spec }
 }
 
-impl Protocol for Script {
-    type Message = Body;
+impl Protocol for ScriptNode {
+    type Message = ScriptMessage;
     type Timer = Timer;
     type Durable = Disk;
     type Config = Config;
@@ -106,71 +106,84 @@ impl Protocol for Script {
         let source = setup.settings.script().unwrap_or_default();
         let journal = Rc::new(RefCell::new(Journal::new(source)));
         Config {
-            spec: entry(source).spec,
+            spec: protocol_entry(source).spec,
             rule: setup.rule.clone(),
-            quorums: wire::quorums(setup.rule).into(),
+            quorum_rule_json: wire::encode_quorum_rule(setup.rule).into(),
             journal,
         }
     }
 
-    fn boot(disk: Disk, turn: &mut Turn<'_, Self>) -> Self {
-        let (journal, quorums) = (Rc::clone(&turn.config.journal), Rc::clone(&turn.config.quorums));
-        let json = format!(r#"["start",{},{quorums},"{}",{}]"#, turn.now.0, turn.me, Json::from(&*disk.0));
-        let input = Stimulus { json: json.into(), fired: None, spins: 0 };
-        let page = journal.borrow_mut().step(member(turn), None, &State { disk, ..State::default() }, input);
-        let node = Self { journal, page, quorums, spins: (turn.now, 0) };
-        node.emit(turn);
+    fn boot(disk: Disk, ctx: &mut StepContext<'_, Self>) -> Self {
+        let (journal, quorums) = (Rc::clone(&ctx.config.journal), Rc::clone(&ctx.config.quorum_rule_json));
+        let json = format!(r#"["start",{},{quorums},"{}",{}]"#, ctx.now.0, ctx.me, Json::from(&*disk.0));
+        let input = ScriptInput { json: json.into(), fired_timer: None, zero_time_steps: 0 };
+        let last_step = journal.borrow_mut().step(
+            node_identity(ctx),
+            None,
+            &ScriptState { disk, ..ScriptState::default() },
+            input,
+        );
+        let node = Self { journal, last_step, quorum_rule_json: quorums, zero_time_steps: (ctx.now, 0) };
+        node.emit_effects(ctx);
         node
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_, Self>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_, Self>) {
         if self.state().defect.is_some() {
             return;
         }
-        let (handler, arguments, fired, may_spin) = match input {
+        let (handler, arguments, fired_timer, may_spin) = match input {
             Input::Message { from, message } => {
-                ("message", format!(r#""{from}",{}"#, message.json()), None, from == turn.me)
+                ("message", format!(r#""{from}",{}"#, message.json()), None, from == ctx.me)
             }
             // A search may fire any timer, but a script only expects the timers that it has set.
             Input::Timer(timer) => match self.state().timers.iter().find(|running| running.timer == timer) {
                 Some(running) => ("timer", running.name.to_string(), Some(timer), true),
                 None => return,
             },
-            Input::Request { id, op } => match wire::request(id, op) {
+            Input::Request { id, op } => match wire::encode_request(id, op) {
                 Some(arguments) => ("request", arguments, None, true),
-                None => return turn.reply(id, Outcome::Refused),
+                None => return ctx.reply(id, Outcome::Refused),
             },
         };
-        self.spins = (turn.now, if may_spin && self.spins.0 == turn.now { self.spins.1 + 1 } else { 0 });
-        let known = std::mem::replace(&mut self.quorums, Rc::clone(&turn.config.quorums));
-        let quorums = if known == self.quorums { "null" } else { &self.quorums };
-        let json = format!(r#"["{handler}",{},{quorums},{arguments}]"#, turn.now.0);
-        let input = Stimulus { json: json.into(), fired, spins: self.spins.1 };
-        self.page = self.journal.borrow_mut().step(member(turn), Some(self.page.number), self.state(), input);
-        self.emit(turn);
+        self.zero_time_steps = (
+            ctx.now,
+            if may_spin && self.zero_time_steps.0 == ctx.now { self.zero_time_steps.1 + 1 } else { 0 },
+        );
+        let known = std::mem::replace(&mut self.quorum_rule_json, Rc::clone(&ctx.config.quorum_rule_json));
+        let quorums = if known == self.quorum_rule_json { "null" } else { &self.quorum_rule_json };
+        let json = format!(r#"["{handler}",{},{quorums},{arguments}]"#, ctx.now.0);
+        let input = ScriptInput { json: json.into(), fired_timer, zero_time_steps: self.zero_time_steps.1 };
+        self.last_step = self.journal.borrow_mut().step(
+            node_identity(ctx),
+            Some(self.last_step.index),
+            self.state(),
+            input,
+        );
+        self.emit_effects(ctx);
     }
 
     fn inspect(&self) -> Inspection<'_> {
-        let state @ State { shown, log, defect, .. } = self.state();
+        let state @ ScriptState { reported, log, defect, .. } = self.state();
         Inspection {
-            role: shown.role,
-            epoch: shown.term,
-            leads: shown.leads,
+            role: reported.role_index,
+            epoch: reported.term,
+            leads: reported.is_leader,
             log: log.as_deref(),
             commit: state.commit(),
-            decided: shown.decided,
+            decided: reported.decided,
             defect: defect.as_deref(),
             ..Inspection::default()
         }
     }
 
-    fn gathering(&self, config: &Config) -> Option<Gathering> {
-        let shown = &self.state().shown;
-        let yes = shown.votes.filter(|votes| !config.rule.is_quorum(QUORUM, *votes))?;
-        Some(Gathering { phase: QUORUM as u8, epoch: shown.term, yes, no: Default::default() })
+    fn gathering(&self, config: &Config) -> Option<QuorumProgress> {
+        let shown = &self.state().reported;
+        let yes = shown.votes.filter(|votes| !config.rule.is_quorum(QUORUM_PHASE, *votes))?;
+        Some(QuorumProgress { phase: QUORUM_PHASE as u8, epoch: shown.term, yes, no: Default::default() })
     }
 
-    fn awaits(&self, _message: &Body) -> Option<bool> {
+    fn awaits(&self, _message: &ScriptMessage) -> Option<bool> {
         Some(true)
     }
 
@@ -180,35 +193,41 @@ impl Protocol for Script {
 
     fn variables(&self, _config: &Config) -> Vec<(String, String, bool)> {
         let disk = wire::parse(&self.state().disk.0).unwrap_or_default();
-        let disk =
-            disk.as_object().into_iter().flatten().map(|(name, value)| (name.clone(), plain(value), true));
-        let state =
-            self.journal.borrow_mut().state(&self.page).unwrap_or_else(|| vec![("state".into(), "…".into())]);
+        let disk = disk
+            .as_object()
+            .into_iter()
+            .flatten()
+            .map(|(name, value)| (name.clone(), display_text(value), true));
+        let state = self
+            .journal
+            .borrow_mut()
+            .inspect_state(&self.last_step)
+            .unwrap_or_else(|| vec![("state".into(), "…".into())]);
         let all = disk.chain(state.into_iter().map(|(name, value)| (name, value, false))).take(VARIABLES_MAX);
-        let short = |text: String| Quote::one_line(&text, VARIABLE_MAX);
+        let short = |text: String| InternedText::one_line(&text, VARIABLE_CHARS_MAX);
         all.map(|(name, value, is_durable)| (short(name), short(value), is_durable)).collect()
     }
 
     fn layout(_config: &Config) -> Layout {
-        Layout::default().quorum(QUORUM, text!("said yes to {by}"))
+        Layout::default().quorum(QUORUM_PHASE, text!("said yes to {by}"))
     }
 
     fn card(&self, _config: &Config, _now: LocalTime, card: &mut Card) {
-        self.state().shown.card(card);
+        self.state().reported.add_card_rows(card);
     }
 }
 
 /// A script may keep its state in closures, so nodes are only equal after the same inputs.
-impl PartialEq for Script {
+impl PartialEq for ScriptNode {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.page, &other.page)
+        Rc::ptr_eq(&self.last_step, &other.last_step)
     }
 }
 
-impl Eq for Script {}
+impl Eq for ScriptNode {}
 
-impl Hash for Script {
+impl Hash for ScriptNode {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.page.number.hash(state);
+        self.last_step.index.hash(state);
     }
 }

@@ -1,38 +1,41 @@
 //! The properties that are checked for scripts. The shared properties explain a violation in terms of a correct
 //! protocol, so their messages are rewritten here to state only what was observed.
 
-use super::QUORUM;
-use super::node::Script;
-use crate::catalogue::{About, Details, Listed, Problem};
+use super::QUORUM_PHASE;
+use super::node::ScriptNode;
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary};
 use crate::check::linear::Model;
 use crate::check::{
-    AGREEMENT, Agreement, Answered, ElectionSafety, Goals, LeaderCompleteness, LeaderReplaced, LogMatching,
-    Point, Property, WellBehaved,
+    AGREEMENT, Agreement, ClientAnswered, CoveragePoint, ElectionSafety, Goals, LeaderCompleteness,
+    LeaderReplaced, LogMatching, Property, WellBehaved,
 };
-use crate::model::{Arg, NodeId, NodeSet, PropertyWord, Term, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, NodeId, NodeSet, PropertySpec, Term, Witness};
+use crate::sim::{Nodes, ObservedStep};
 use std::hash::Hash;
 
-impl Listed for Script {
+impl Listed for ScriptNode {
     const DETAILS: Details = Details {
-        about: About { solves: &[Problem::Register], ..Details::of::<Self>().about },
+        about: ProtocolSummary { solves: &[Problem::Register], ..Details::of::<Self>().about },
         properties: || {
             vec![
                 Box::new(WellBehaved::default()),
-                Box::new(Adapted(Elections::new(), two_leaders)),
-                Box::new(Adapted(LogMatching::new(), two_logs)),
-                Box::new(Adapted(LeaderCompleteness::new(QUORUM, QUORUM), of_terms)),
-                Box::new(Adapted(Agreement::new(&AGREEMENT), two_decisions)),
+                Box::new(AdaptedProperty(ScriptElectionSafety::new(), explain_two_leaders)),
+                Box::new(AdaptedProperty(LogMatching::new(), explain_log_mismatch)),
+                Box::new(AdaptedProperty(
+                    LeaderCompleteness::new(QUORUM_PHASE, QUORUM_PHASE),
+                    filter_log_violation,
+                )),
+                Box::new(AdaptedProperty(Agreement::new(&AGREEMENT), explain_conflicting_decisions)),
             ]
         },
         goals: |_| Goals {
             // Liveness deadlines are derived from a protocol's timeouts, which a script does not declare.
             eventually: Vec::new(),
             sometimes: vec![
-                Box::new(Point::leader_elected()),
+                Box::new(CoveragePoint::leader_elected()),
                 Box::new(LeaderReplaced::default()),
-                Box::new(Point::decided(false)),
-                Box::new(Answered),
+                Box::new(CoveragePoint::decided(false)),
+                Box::new(ClientAnswered),
             ],
         },
         model: Some(Model::Kv),
@@ -43,16 +46,16 @@ impl Listed for Script {
 /// A property check that is shared with the built-in protocols, with a function that rewords or suppresses its
 /// violations for scripts.
 #[derive(Clone)]
-struct Adapted<P>(P, fn(Witness, &dyn Nodes, &Step<'_>) -> Option<Witness>);
+struct AdaptedProperty<P>(P, fn(Witness, &dyn Nodes, &ObservedStep<'_>) -> Option<Witness>);
 
-impl<P: Hash> Hash for Adapted<P> {
+impl<P: Hash> Hash for AdaptedProperty<P> {
     fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
         self.0.hash(state);
     }
 }
 
-impl<P: Property + Clone + Hash + 'static> Property for Adapted<P> {
-    fn word(&self) -> &'static PropertyWord {
+impl<P: Property + Clone + Hash + 'static> Property for AdaptedProperty<P> {
+    fn word(&self) -> &'static PropertySpec {
         self.0.word()
     }
 
@@ -60,7 +63,7 @@ impl<P: Property + Clone + Hash + 'static> Property for Adapted<P> {
         self.0.is_of_honest_nodes()
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         self.1(self.0.observe(nodes, step)?, nodes, step)
     }
 }
@@ -68,20 +71,20 @@ impl<P: Property + Clone + Hash + 'static> Property for Adapted<P> {
 /// Election safety for scripts. A node that is a quorum by itself reports leadership before its term is on disk,
 /// and so before any other node can know. If it restarts and no node has that term, the election is disregarded.
 #[derive(Clone, Hash)]
-struct Elections {
+struct ScriptElectionSafety {
     safety: ElectionSafety,
     /// The last leader that was a quorum by itself, with its term and the checker's state before its election.
-    sole: Option<(NodeId, u32, ElectionSafety)>,
+    self_elected_leader: Option<(NodeId, u32, ElectionSafety)>,
 }
 
-impl Elections {
+impl ScriptElectionSafety {
     const fn new() -> Self {
-        Self { safety: ElectionSafety::new(QUORUM), sole: None }
+        Self { safety: ElectionSafety::new(QUORUM_PHASE), self_elected_leader: None }
     }
 }
 
-impl Property for Elections {
-    fn word(&self) -> &'static PropertyWord {
+impl Property for ScriptElectionSafety {
+    fn word(&self) -> &'static PropertySpec {
         self.safety.word()
     }
 
@@ -89,24 +92,27 @@ impl Property for Elections {
         true
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         let now = nodes.inspect(step.node);
         let is_unknown = |term| NodeId::all(nodes.count()).all(|node| nodes.inspect(node).epoch < term);
-        let lost =
-            self.sole.take_if(|(node, term, _)| step.booted && *node == step.node && is_unknown(*term));
+        let lost = self
+            .self_elected_leader
+            .take_if(|(node, term, _)| step.booted && *node == step.node && is_unknown(*term));
         if let Some((.., before)) = lost {
             self.safety = before;
         }
-        let is_new =
-            self.sole.as_ref().is_none_or(|(node, term, _)| (*node, *term) != (step.node, now.epoch));
-        if now.leads && is_new && nodes.rule().is_quorum(QUORUM, NodeSet::only(step.node)) {
-            self.sole = Some((step.node, now.epoch, self.safety.clone()));
+        let is_new = self
+            .self_elected_leader
+            .as_ref()
+            .is_none_or(|(node, term, _)| (*node, *term) != (step.node, now.epoch));
+        if now.leads && is_new && nodes.rule().is_quorum(QUORUM_PHASE, NodeSet::only(step.node)) {
+            self.self_elected_leader = Some((step.node, now.epoch, self.safety.clone()));
         }
         self.safety.observe(nodes, step)
     }
 }
 
-fn two_logs(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+fn explain_log_mismatch(mut witness: Witness, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
     let entry = |(node, index): &(NodeId, _)| {
         nodes.inspect(*node).held(*index).map(|entry| (entry.term, entry.command.op))
     };
@@ -120,10 +126,10 @@ fn two_logs(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Option<
         );
         witness.args.extend([("both", witness.nodes.into()), ("place", one.1.into())]);
     }
-    of_terms(witness, nodes, step)
+    filter_log_violation(witness, nodes, step)
 }
 
-fn two_leaders(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+fn explain_two_leaders(mut witness: Witness, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
     let (term, all) = (nodes.inspect(step.node).epoch, nodes.quorums().unwrap_or_default());
     let voters =
         |leader| Some(all.iter().find(|quorum| (quorum.by, quorum.epoch) == (leader, term))?.members);
@@ -155,14 +161,18 @@ fn two_leaders(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Opti
 
 /// Suppresses a violation of Raft's log properties if no entry has a term, or if one node is a quorum by itself.
 /// Such a node reports a term or commit before it is on disk, and may legitimately lose it in a crash.
-fn of_terms(witness: Witness, nodes: &dyn Nodes, _: &Step<'_>) -> Option<Witness> {
+fn filter_log_violation(witness: Witness, nodes: &dyn Nodes, _: &ObservedStep<'_>) -> Option<Witness> {
     let has_terms = |node| nodes.inspect(node).log.is_some_and(|log| log.last_term() > Term(0));
-    let is_quorum = |node| nodes.rule().is_quorum(QUORUM, NodeSet::only(node));
+    let is_quorum = |node| nodes.rule().is_quorum(QUORUM_PHASE, NodeSet::only(node));
     let all = || NodeId::all(nodes.count());
     (all().any(has_terms) && !all().any(is_quorum)).then_some(witness)
 }
 
-fn two_decisions(mut witness: Witness, _: &dyn Nodes, _: &Step<'_>) -> Option<Witness> {
+fn explain_conflicting_decisions(
+    mut witness: Witness,
+    _: &dyn Nodes,
+    _: &ObservedStep<'_>,
+) -> Option<Witness> {
     let value = |(_, arg): &(_, Arg)| if let Arg::Op(op) = arg { op.value() } else { None };
     let values: Vec<_> = witness.args.iter().filter_map(value).collect();
     witness.cells.retain(|(_, slot)| slot.0 > 0);

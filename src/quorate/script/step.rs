@@ -1,18 +1,18 @@
 //! Validates the calls that a script made in one step, as logged by `driver.js`, and converts them to effects.
 
 use super::defect::{DISK_TOO_LARGE, Defect, TOO_MANY_CALLS, VALUE_TOO_LARGE};
-use super::message::Body;
-use super::node::{Disk, Script, Timer};
-use super::shown::{self, Shown, plain};
-use super::spec::{COMPUTED, COMPUTED_TIMERS, DEFECTIVE, Why};
+use super::message::ScriptMessage;
+use super::node::{Disk, ScriptNode, Timer};
+use super::reported::{self, ReportedState, display_text};
+use super::spec::{DYNAMIC_TIMER_PREFIX, DYNAMIC_TIMERS_MAX, STOPPED_ROLE, Why};
 use super::wire::{self, parse};
-use crate::model::{Effect, Fact, Index, Log, NodeId, Quote, Span, SpanRange, Spec, Witness};
+use crate::model::{Effect, Fact, Index, InternedText, Log, NodeId, Span, SpanRange, Spec, Witness};
 use serde_json::Value as Json;
 use std::iter::repeat_n;
 use std::rc::Rc;
 
 /// The maximum number of calls to `node` and `console` in one step.
-const CALLS_MAX: usize = 2_000;
+const API_CALLS_PER_STEP_MAX: usize = 2_000;
 /// The maximum size of the disk, and of any other value except a message, in KB of JSON.
 const VALUE_KB_MAX: usize = 256;
 /// The maximum timer delay in ms, which is longer than any run.
@@ -20,16 +20,16 @@ const TIMER_MS_MAX: f64 = 3_600_000.0;
 
 /// The part of a scripted node's state that is visible outside the interpreter.
 #[derive(Clone, Debug, Default)]
-pub(super) struct State {
+pub(super) struct ScriptState {
     pub(super) disk: Disk,
-    pub(super) shown: Rc<Shown>,
+    pub(super) reported: Rc<ReportedState>,
     pub(super) log: Option<Rc<Log>>,
-    pub(super) timers: Vec<Running>,
+    pub(super) timers: Vec<RunningTimer>,
     pub(super) defect: Option<Rc<Witness>>,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Running {
+pub(super) struct RunningTimer {
     pub(super) timer: Timer,
     /// The timer's name as JSON.
     pub(super) name: Rc<str>,
@@ -37,87 +37,93 @@ pub(super) struct Running {
     line: u32,
 }
 
-impl State {
+impl ScriptState {
     pub(super) fn commit(&self) -> Index {
-        self.log.as_ref().map_or(Index(0), |log| self.shown.commit.min(log.last_index()))
+        self.log.as_ref().map_or(Index(0), |log| self.reported.commit.min(log.last_index()))
     }
 }
 
 /// A node's ID, with its cluster's size and protocol description.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Member {
+pub(super) struct NodeIdentity {
     pub(super) me: NodeId,
-    pub(super) nodes: usize,
+    pub(super) node_count: usize,
     pub(super) spec: &'static Spec,
 }
 
 /// The new state and the effects that result from one step of a script.
 #[derive(Debug)]
-pub(super) struct Outcome {
-    pub(super) state: State,
-    pub(super) effects: Vec<Effect<Script>>,
+pub(super) struct ScriptStepResult {
+    pub(super) state: ScriptState,
+    pub(super) effects: Vec<Effect<ScriptNode>>,
     /// The size of the disk contents that were rebuilt from patches, which the call log's length does not include.
     pub(super) patched_bytes: usize,
     /// The interned strings that the effects refer to, which are stored here to keep them alive.
-    quotes: Vec<Quote>,
-    pub(super) member: Member,
+    referenced_texts: Vec<InternedText>,
+    pub(super) identity: NodeIdentity,
     /// The number of previously committed entries that this step left unchanged.
-    settled: Index,
-    line_of_show: u32,
+    unchanged_commit_index: Index,
+    show_call_line: u32,
 }
 
-impl Outcome {
+impl ScriptStepResult {
     /// Creates the initial result of a script's handler call. `fired` is the timer that triggered the call, if any.
-    pub(super) fn new(member: Member, state: State, fired: Option<Timer>) -> Self {
-        let settled = state.commit();
+    pub(super) fn new(identity: NodeIdentity, state: ScriptState, fired: Option<Timer>) -> Self {
+        let unchanged_commit_index = state.commit();
         let mut step = Self {
             state,
             effects: Vec::new(),
             patched_bytes: 0,
-            quotes: Vec::new(),
-            member,
-            settled,
-            line_of_show: 0,
+            referenced_texts: Vec::new(),
+            identity,
+            unchanged_commit_index,
+            show_call_line: 0,
         };
         if let Some(place) = step.state.timers.iter().position(|running| Some(running.timer) == fired) {
-            let Running { name, line, .. } = step.state.timers.remove(place);
-            step.quote(Why::Timeout, line, name.trim_matches('"'));
+            let RunningTimer { name, line, .. } = step.state.timers.remove(place);
+            step.emit_rule_with_text(Why::Timeout, line, name.trim_matches('"'));
         }
         step
     }
 
     /// Applies each call in the driver's call log.
-    pub(super) fn read(&mut self, list: &str) -> Result<(), Defect> {
-        let before = Rc::clone(&self.state.shown);
+    pub(super) fn apply_calls(&mut self, list: &str) -> Result<(), Defect> {
+        let before = Rc::clone(&self.state.reported);
         for (count, call) in list.lines().enumerate() {
             let mut parts = call.split('\t');
             let [name, line, first, second] = [(); 4].map(|()| parts.next().unwrap_or_default());
             let line = line.parse().unwrap_or(0);
-            if count == CALLS_MAX {
-                return Err(Defect::new(TOO_MANY_CALLS, CALLS_MAX).at(line));
+            if count == API_CALLS_PER_STEP_MAX {
+                return Err(Defect::new(TOO_MANY_CALLS, API_CALLS_PER_STEP_MAX).with_default_line(line));
             }
-            self.call(name, line, first, second).map_err(|defect| defect.at(line))?;
+            self.apply_call(name, line, first, second).map_err(|defect| defect.with_default_line(line))?;
         }
-        self.announce(&before);
+        self.emit_role_and_decisions(&before);
         Ok(())
     }
 
-    fn call(&mut self, name: &str, line: u32, first: &str, second: &str) -> Result<(), Defect> {
-        let Member { me, nodes, spec } = self.member;
+    fn apply_call(&mut self, name: &str, line: u32, first: &str, second: &str) -> Result<(), Defect> {
+        let NodeIdentity { me, node_count, spec } = self.identity;
         let is_large = first.len().max(second.len()) > VALUE_KB_MAX * 1024;
         match name {
             "send" => {
-                let (to, message) = (wire::node(&parse(first)?, nodes)?, Body::read(second, line, spec)?);
+                let (to, message) = (
+                    wire::parse_node_id(&parse(first)?, node_count)?,
+                    ScriptMessage::parse(second, line, spec)?,
+                );
                 self.effects.push(Effect::Send { to, message });
             }
             "broadcast" => {
-                let (others, body) =
-                    (NodeId::all(nodes).filter(|to| *to != me), Body::read(first, line, spec)?);
+                let (others, body) = (
+                    NodeId::all(node_count).filter(|to| *to != me),
+                    ScriptMessage::parse(first, line, spec)?,
+                );
                 self.effects.extend(others.map(|to| Effect::Send { to, message: body.clone() }));
             }
             "disk" => self.persist(first)?,
             "patch" => {
-                let json = patched(&self.state.disk.0, first).ok_or_else(|| misuse(name, ""))?;
+                let json =
+                    apply_patch(&self.state.disk.0, first).ok_or_else(|| api_misuse_error(name, ""))?;
                 self.patched_bytes += json.len();
                 self.persist(&json)?;
             }
@@ -133,12 +139,13 @@ impl Outcome {
                     _ => parse(first)?,
                 };
                 let kept = Index(second.parse().unwrap_or(0));
-                let (log, same) = shown::log(kept, entries, self.state.log.as_deref())?;
-                (self.state.log, self.settled) = (Some(Rc::new(log)), self.settled.min(same));
+                let (log, same) = reported::updated_log(kept, entries, self.state.log.as_deref())?;
+                (self.state.log, self.unchanged_commit_index) =
+                    (Some(Rc::new(log)), self.unchanged_commit_index.min(same));
             }
             "show" => {
-                (self.state.shown, self.line_of_show) =
-                    (Rc::new(Shown::read(&parse(first)?, spec, nodes)?), line)
+                (self.state.reported, self.show_call_line) =
+                    (Rc::new(ReportedState::from_json(&parse(first)?, spec, node_count)?), line)
             }
             "set" => self.set_timer(first, second, line)?,
             "cancel" => {
@@ -146,10 +153,10 @@ impl Outcome {
                 self.effects.extend(cancelled.map(Effect::CancelTimer));
             }
             "reply" => self.reply(first, second, line)?,
-            "say" => self.quote(Why::Say, line, &unquoted(first)),
-            "print" => self.quote(Why::Print, line, &unquoted(first)),
+            "say" => self.emit_rule_with_text(Why::Say, line, &unquoted(first)),
+            "print" => self.emit_rule_with_text(Why::Print, line, &unquoted(first)),
             "thrown" | "missing" => {}
-            _ => return Err(misuse(name, first)),
+            _ => return Err(api_misuse_error(name, first)),
         }
         Ok(())
     }
@@ -177,8 +184,8 @@ impl Outcome {
         );
         let (least, most) = ends.ok_or_else(|| Defect::new(cause, range))?;
         let [least, most] = [least, most].map(|ms| Span((ms.min(TIMER_MS_MAX) * 1e3).round() as u64));
-        let timer = self.take_timer(name).map_or_else(|| self.free_timer(name), Ok)?;
-        self.state.timers.push(Running { timer, name: name.into(), line });
+        let timer = self.take_timer(name).map_or_else(|| self.allocate_timer(name), Ok)?;
+        self.state.timers.push(RunningTimer { timer, name: name.into(), line });
         self.effects.push(Effect::SetTimer { timer, range: SpanRange { least, most } });
         Ok(())
     }
@@ -189,74 +196,77 @@ impl Outcome {
     }
 
     /// Returns the timer with this name, or else an unused timer from the pool for computed names.
-    fn free_timer(&self, name: &str) -> Result<Timer, Defect> {
+    fn allocate_timer(&self, name: &str) -> Result<Timer, Defect> {
         let is_free = |timer| self.state.timers.iter().all(|running| running.timer != timer);
-        let mut timers = self.member.spec.timers.iter().zip((0..).map(Timer));
+        let mut timers = self.identity.spec.timers.iter().zip((0..).map(Timer));
         let found = timers.find(|(word, timer)| {
-            (word.name == name.trim_matches('"') || word.name.starts_with(COMPUTED)) && is_free(*timer)
+            (word.name == name.trim_matches('"') || word.name.starts_with(DYNAMIC_TIMER_PREFIX))
+                && is_free(*timer)
         });
         let cause = text!("more than {detail} timers are running.");
-        found.map(|(_, timer)| timer).ok_or_else(|| Defect::new(cause, COMPUTED_TIMERS))
+        found.map(|(_, timer)| timer).ok_or_else(|| Defect::new(cause, DYNAMIC_TIMERS_MAX))
     }
 
     fn reply(&mut self, id: &str, answer: &str, line: u32) -> Result<(), Defect> {
         let cause = text!("`reply` expects a request ID, not {detail}.");
-        let (request, f) = wire::request_id(id.trim_matches('"')).ok_or_else(|| Defect::new(cause, id))?;
-        let outcome = wire::outcome(f, &parse(answer)?, self.member.nodes)?;
-        self.quote(Why::Reply, line, &request.to_string());
+        let (request, f) =
+            wire::parse_request_id(id.trim_matches('"')).ok_or_else(|| Defect::new(cause, id))?;
+        let outcome = wire::parse_reply(f, &parse(answer)?, self.identity.node_count)?;
+        self.emit_rule_with_text(Why::Reply, line, &request.to_string());
         self.effects.push(Effect::Reply { request, outcome, context: None });
         Ok(())
     }
 
     /// Reports a new role, and new decisions. A committed entry that was changed is decided again.
-    fn announce(&mut self, before: &Shown) {
-        let (now, line) = (Rc::clone(&self.state.shown), self.line_of_show);
-        if (&now.role_name, now.term, now.leads) != (&before.role_name, before.term, before.leads) {
-            match self.member.spec.roles[usize::from(now.role)].id {
-                _ if now.leads => self.because(Why::Lead, line),
-                "candidate" => self.because(Why::Stand, line),
-                "follower" => self.because(Why::Follow, line),
+    fn emit_role_and_decisions(&mut self, before: &ReportedState) {
+        let (now, line) = (Rc::clone(&self.state.reported), self.show_call_line);
+        if (&now.role_name, now.term, now.is_leader) != (&before.role_name, before.term, before.is_leader) {
+            match self.identity.spec.roles[usize::from(now.role_index)].id {
+                _ if now.is_leader => self.emit_rule(Why::BecomeLeader, line),
+                "candidate" => self.emit_rule(Why::BecomeCandidate, line),
+                "follower" => self.emit_rule(Why::BecomeFollower, line),
                 _ if now.role_name == before.role_name || now.role_name.is_empty() => {}
-                _ => self.quote(Why::Become, line, &now.role_name),
+                _ => self.emit_rule_with_text(Why::BecomeCustomRole, line, &now.role_name),
             }
         }
         if let Some(command) = now.decided.filter(|_| now.decided != before.decided) {
             self.effects.push(Effect::Decide { slot: Index(0), entry: command.into() });
         }
         let decide = |slot| Some(Effect::Decide { slot, entry: *self.state.log.as_ref()?.get(slot)? });
-        self.effects.extend((self.settled + 1).through(self.state.commit()).filter_map(decide));
+        self.effects
+            .extend((self.unchanged_commit_index + 1).through(self.state.commit()).filter_map(decide));
     }
 
-    fn because(&mut self, why: Why, line: u32) {
-        self.effects.push(Effect::Because(Fact::of(why as u8, &[self.state.shown.term, line])));
+    fn emit_rule(&mut self, why: Why, line: u32) {
+        self.effects.push(Effect::Because(Fact::of(why as u8, &[self.state.reported.term, line])));
     }
 
-    fn quote(&mut self, why: Why, line: u32, text: &str) {
-        let quote = Quote::new(text);
-        self.effects.push(Effect::Because(quote.fact(why as u8, [self.state.shown.term, line])));
-        self.quotes.push(quote);
+    fn emit_rule_with_text(&mut self, why: Why, line: u32, text: &str) {
+        let quote = InternedText::new(text);
+        self.effects.push(Effect::Because(quote.fact(why as u8, [self.state.reported.term, line])));
+        self.referenced_texts.push(quote);
     }
 
     /// Stops the node and restores its state from before the step. Only the step's printed output is kept.
-    pub(super) fn stop(&mut self, before: &State, defect: &Defect) {
+    pub(super) fn stop(&mut self, before: &ScriptState, defect: &Defect) {
         self.effects
             .retain(|effect| matches!(effect, Effect::Because(rule) if rule.code == Why::Print as u8));
         self.effects.extend(before.timers.iter().map(|running| Effect::CancelTimer(running.timer)));
-        let defect = Some(Rc::new(defect.witness(self.member.me)));
-        self.state = State { defect, timers: Vec::new(), ..before.clone() };
-        let shown = Rc::make_mut(&mut self.state.shown);
-        (shown.role, shown.leads, shown.votes) = (DEFECTIVE, false, None);
+        let defect = Some(Rc::new(defect.to_witness(self.identity.me)));
+        self.state = ScriptState { defect, timers: Vec::new(), ..before.clone() };
+        let shown = Rc::make_mut(&mut self.state.reported);
+        (shown.role_index, shown.is_leader, shown.votes) = (STOPPED_ROLE, false, None);
         // The line in which a loop is stopped may differ between interpreters, so it stays out of the trace.
-        self.because(Why::Stop, 0);
+        self.emit_rule(Why::StopOnError, 0);
     }
 }
 
 /// Applies a patch from `disk.js` to the JSON text `before`. Stops early once the result exceeds the disk size limit.
-fn patched(before: &str, patch: &str) -> Option<String> {
+fn apply_patch(before: &str, patch: &str) -> Option<String> {
     let is_ascii = before.is_ascii();
     // JavaScript offsets count UTF-16 code units.
     let offset = |units: &Json| {
-        let units = wire::whole(units)? as usize;
+        let units = wire::parse_u32(units)? as usize;
         if is_ascii {
             return Some(units);
         }
@@ -273,11 +283,11 @@ fn patched(before: &str, patch: &str) -> Option<String> {
 }
 
 fn unquoted(json: &str) -> String {
-    parse(json).map_or_else(|_| json.to_owned(), |text| plain(&text))
+    parse(json).map_or_else(|_| json.to_owned(), |text| display_text(&text))
 }
 
 /// Returns the error for an API misuse that the driver detected.
-fn misuse(name: &str, detail: &str) -> Defect {
+fn api_misuse_error(name: &str, detail: &str) -> Defect {
     let cause = match name {
         "set-in-message" => {
             text!("messages are sent as JSON and cannot contain a Set or Map. Use an array or an object.")

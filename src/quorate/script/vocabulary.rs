@@ -14,23 +14,23 @@ const SET_TIMER: &str = "setTimer";
 
 /// The message, timer and role names found in a script's source.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Vocabulary {
+pub(super) struct ScriptVocabulary {
     pub(super) messages: Vec<String>,
     pub(super) timers: Vec<String>,
     pub(super) roles: Vec<String>,
     /// Whether the script may set timers that are not listed in `timers`.
-    pub(super) computes_timers: bool,
+    pub(super) has_dynamic_timers: bool,
 }
 
-impl Vocabulary {
-    pub(super) fn of(source: &str) -> Self {
+impl ScriptVocabulary {
+    pub(super) fn from_source(source: &str) -> Self {
         let (mut names, mut unclear, mut plain_timers) = (Self::default(), Vec::new(), 0);
-        for (before, name, after) in literals(source) {
-            match last_word(before) {
-                "type" => add(&mut names.messages, name),
-                "role" => add(&mut names.roles, name),
+        for (before, name, after) in name_literals(source) {
+            match preceding_identifier(before) {
+                "type" => add_unique_name(&mut names.messages, name),
+                "role" => add_unique_name(&mut names.roles, name),
                 SET_TIMER if after.trim_start().starts_with(',') => {
-                    add(&mut names.timers, name);
+                    add_unique_name(&mut names.timers, name);
                     plain_timers += usize::from(names.timers.len() < NAMES_MAX);
                 }
                 SET_TIMER | "cancelTimer" | "say" | "log" | "f" | "name" => {}
@@ -38,24 +38,24 @@ impl Vocabulary {
                 _ => unclear.push(name),
             }
         }
-        names.computes_timers = source.matches(SET_TIMER).count() > plain_timers;
+        names.has_dynamic_timers = source.matches(SET_TIMER).count() > plain_timers;
         unclear.retain(|name| names.messages.iter().chain(&names.roles).all(|known| known != name));
         for name in unclear {
-            add(&mut names.messages, name);
-            add(&mut names.roles, name);
+            add_unique_name(&mut names.messages, name);
+            add_unique_name(&mut names.roles, name);
         }
         names
     }
 }
 
-fn add(names: &mut Vec<String>, name: &str) {
+fn add_unique_name(names: &mut Vec<String>, name: &str) {
     if names.len() < NAMES_MAX && names.iter().all(|known| known != name) {
         names.push(name.to_owned());
     }
 }
 
 /// Returns each string literal that could be a name, as (preceding source, literal, following source).
-fn literals(source: &str) -> impl Iterator<Item = (&str, &str, &str)> {
+fn name_literals(source: &str) -> impl Iterator<Item = (&str, &str, &str)> {
     source.match_indices(QUOTES).filter_map(|(place, quote)| {
         let (before, rest) = (&source[..place], &source[place + 1..]);
         let (name, after) =
@@ -67,7 +67,7 @@ fn literals(source: &str) -> impl Iterator<Item = (&str, &str, &str)> {
 
 /// Returns the identifier that precedes a literal: the field that it is assigned to or compared with, or the
 /// function that takes it as the first argument.
-fn last_word(before: &str) -> &str {
+fn preceding_identifier(before: &str) -> &str {
     let before = before.trim_end_matches(|c: char| c.is_whitespace() || ":=!(".contains(c));
     before.rsplit(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or_default()
 }
@@ -78,14 +78,14 @@ mod tests {
 
     #[test]
     fn names_are_sorted_by_where_they_stand() {
-        let names = Vocabulary::of(
+        let names = ScriptVocabulary::from_source(
             r#"// It's half typed: /* `
             node.send("S1", { type: 'vote?' }); node.setTimer("tick", 5); node.say("hello");
             if (body.type !== `ack` && op.f === "read") become("boss"); node.show({ role: "idle" });"#,
         );
         assert_eq!(names.messages, ["vote?", "ack", "boss"]);
         assert_eq!(names.roles, ["idle", "boss"]);
-        assert_eq!((names.timers, names.computes_timers), (vec!["tick".to_owned()], false));
-        assert!(Vocabulary::of(r#"node.setTimer("retry:" + id, 5)"#).computes_timers);
+        assert_eq!((names.timers, names.has_dynamic_timers), (vec!["tick".to_owned()], false));
+        assert!(ScriptVocabulary::from_source(r#"node.setTimer("retry:" + id, 5)"#).has_dynamic_timers);
     }
 }

@@ -6,265 +6,303 @@
 //! configuration's guarantees. The first schedules have no manual promotion, because that can lose a write under
 //! any settings.
 
-use super::aims::{self, Moment};
-use super::draft::{Draft, LENGTH_MAX};
-use crate::model::{FOLLOW, NodeId, NodeSet, PROMOTE, PropertyKind, Span, SpanRange};
+use super::schedule_builder::{DURATION_US_MAX, ScheduleBuilder};
+use super::targeted_faults::{self, NotableEvent};
+use crate::model::{FOLLOW_TIMER_NAME, NodeId, NodeSet, PROMOTE_TIMER_NAME, PropertyKind, Span, SpanRange};
 use crate::scenario::{DURATION_MAX, Scenario};
-use crate::sim::{Delay, FaultType, Intervention, Pace, Shutdown};
+use crate::sim::{Delay, FaultType, ManualAction, Pace, Shutdown};
 
 /// The number of initial schedules without a manual promotion, unless the system or the scenario needs one.
-const UNFORCED: u64 = 640;
+const SCHEDULES_BEFORE_MANUAL_PROMOTION: u64 = 640;
 /// One in this many schedules may violate the preconditions of a guarantee.
-const FREE_EVERY: u64 = 4;
+const IGNORE_PRECONDITIONS_ONE_IN: u64 = 4;
 /// The maximum number of randomly timed failures in a schedule.
-const BLOWS_MAX: u64 = 6;
+const FAILURES_MAX: u64 = 6;
 /// The maximum length of the original run that a fault schedule keeps, as a multiple of the time that one failover
 /// takes. It applies only if it exceeds the usual maximum duration.
-const OWN_PERIODS_MAX: u64 = 8;
+const KEPT_FAILOVER_PERIODS_MAX: u64 = 8;
 
 /// Generates the failover schedules for one scenario.
 #[derive(Clone)]
-pub(super) struct Failovers {
+pub(super) struct FailoverSchedules {
     /// The time that the system needs to recover from a failure, in µs.
-    period: u64,
+    failover_period_us: u64,
     /// The duration of the part of the original run that schedules keep.
-    length: u64,
+    original_duration_us: u64,
     /// The nodes that keep a log.
     servers: Vec<NodeId>,
-    first: NodeId,
+    initial_primary: NodeId,
     /// Whether the system has only manual promotion, or the scenario contains a manual promotion.
-    has_operator: bool,
+    has_manual_promotion: bool,
     /// The properties that the configuration guarantees in a run without faults.
-    promised: Vec<&'static str>,
+    guaranteed_properties: Vec<&'static str>,
 }
 
 /// A failover schedule under construction.
-struct Play<'a> {
-    of: &'a Failovers,
-    draft: Draft,
+struct FailoverScheduleBuilder<'a> {
+    generator: &'a FailoverSchedules,
+    schedule_builder: ScheduleBuilder,
     /// The properties whose preconditions this schedule must satisfy.
-    kept: &'a [&'static str],
+    preserved_guarantees: &'a [&'static str],
 }
 
-impl Failovers {
+impl FailoverSchedules {
     /// Returns `None` if the protocol is not a failover system. `unit` is the typical message delay, in µs.
     pub(super) fn new(scenario: &Scenario, unit: u64) -> Option<Self> {
-        let period = scenario.entry.failover?(&scenario.settings).0.clamp(16 * unit, DURATION_MAX.0 / 6);
-        let mut calm = Scenario { interventions: Vec::new(), ..scenario.unsaid() };
-        calm.set_faults(Vec::new());
-        let run = calm.run();
-        let servers: Vec<NodeId> = calm.nodes().filter(|node| run.log(*node).is_some()).collect();
-        let always = calm.entry.words().into_iter().filter(|(kind, _)| *kind == PropertyKind::Always);
-        let promote = scenario.spec().timer(PROMOTE);
-        let promotes = |hand: &Intervention| matches!(hand, Intervention::Timeout { timer, .. } if Some(*timer) == promote);
+        let failover_period_us =
+            scenario.entry.failover_duration?(&scenario.settings).0.clamp(16 * unit, DURATION_MAX.0 / 6);
+        let mut fault_free = Scenario { interventions: Vec::new(), ..scenario.without_annotations() };
+        fault_free.set_faults(Vec::new());
+        let run = fault_free.run();
+        let servers: Vec<NodeId> = fault_free.nodes().filter(|node| run.log(*node).is_some()).collect();
+        let always =
+            fault_free.entry.property_specs().into_iter().filter(|(kind, _)| *kind == PropertyKind::Always);
+        let promote = scenario.spec().timer_code(PROMOTE_TIMER_NAME);
+        let promotes = |action: &ManualAction| matches!(action, ManualAction::Timeout { timer, .. } if Some(*timer) == promote);
         Some(Self {
-            period,
-            has_operator: servers.len() == scenario.weights.len()
+            failover_period_us,
+            has_manual_promotion: servers.len() == scenario.weights.len()
                 || scenario.interventions.iter().any(promotes),
-            length: scenario.duration.0.min(LENGTH_MAX.max(OWN_PERIODS_MAX * period)),
-            first: calm.leader.filter(|node| servers.contains(node)).unwrap_or(NodeId(0)),
+            original_duration_us: scenario
+                .duration
+                .0
+                .min(DURATION_US_MAX.max(KEPT_FAILOVER_PERIODS_MAX * failover_period_us)),
+            initial_primary: fault_free.leader.filter(|node| servers.contains(node)).unwrap_or(NodeId(0)),
             servers,
-            promised: always.map(|(_, word)| word.id).filter(|id| calm.promises(id)).collect(),
+            guaranteed_properties: always
+                .map(|(_, word)| word.id)
+                .filter(|id| fault_free.promises(id))
+                .collect(),
         })
     }
 
     /// Generates the schedule with the given number.
-    pub(super) fn play(&self, mut draft: Draft, number: u64) -> Scenario {
-        let is_free = draft.one_in(FREE_EVERY);
-        let is_forced = is_free && (number >= UNFORCED || self.has_operator) && !draft.one_in(3);
-        let mut play = Play { of: self, draft, kept: if is_free { &[] } else { &self.promised } };
-        let own_end = play.prepare(is_forced);
-        let mut now = play.periods(1, 12);
+    pub(super) fn generate(&self, mut schedule_builder: ScheduleBuilder, number: u64) -> Scenario {
+        let is_unconstrained = schedule_builder.one_in(IGNORE_PRECONDITIONS_ONE_IN);
+        let promotes_manually = is_unconstrained
+            && (number >= SCHEDULES_BEFORE_MANUAL_PROMOTION || self.has_manual_promotion)
+            && !schedule_builder.one_in(3);
+        let mut builder = FailoverScheduleBuilder {
+            generator: self,
+            schedule_builder,
+            preserved_guarantees: if is_unconstrained { &[] } else { &self.guaranteed_properties },
+        };
+        let own_end = builder.prepare(promotes_manually);
+        let mut now = builder.random_fraction_of_failover_time(1, 12);
         let mut end = now;
-        for _ in 0..=play.draft.chance.below(BLOWS_MAX) {
-            let node = if play.draft.one_in(3) { self.first } else { play.any_node() };
-            play.write_before(now);
-            let until = play.strike(node, now);
-            if is_forced && play.draft.one_in(4) {
-                let at = now + play.periods(0, 12);
-                play.promote(at);
+        for _ in 0..=builder.schedule_builder.rng.below(FAILURES_MAX) {
+            let node =
+                if builder.schedule_builder.one_in(3) { self.initial_primary } else { builder.random_node() };
+            builder.add_writes_just_before(now);
+            let until = builder.inject_fault(node, now);
+            if promotes_manually && builder.schedule_builder.one_in(4) {
+                let at = now + builder.random_fraction_of_failover_time(0, 12);
+                builder.promote(at);
             }
-            now = play.pass(now, until);
+            now = builder.advance_to_next_fault(now, until);
             end = end.max(now).max(until.unwrap_or(0));
         }
-        if is_forced {
-            end += play.periods(0, 12);
-            play.promote(end);
+        if promotes_manually {
+            end += builder.random_fraction_of_failover_time(0, 12);
+            builder.promote(end);
         }
-        let last = end + play.periods(10, 16);
-        play.write_within(end, last);
-        play.draft.scenario.duration = Span(last.max(own_end).min(DURATION_MAX.0) / 1_000 * 1_000);
-        if play.draft.one_in(3) {
-            play.aim();
+        let last = end + builder.random_fraction_of_failover_time(10, 16);
+        builder.add_writes_between(end, last);
+        builder.schedule_builder.scenario.duration =
+            Span(last.max(own_end).min(DURATION_MAX.0) / 1_000 * 1_000);
+        if builder.schedule_builder.one_in(3) {
+            builder.add_targeted_faults();
         }
-        play.draft.finish()
+        builder.schedule_builder.finish()
     }
 }
 
-impl Play<'_> {
+impl FailoverScheduleBuilder<'_> {
     /// Randomises the network and clients, and usually removes the scenario's own events. Returns the duration that
     /// the remaining events need.
-    fn prepare(&mut self, is_forced: bool) -> u64 {
-        let draft = &mut self.draft;
+    fn prepare(&mut self, promotes_manually: bool) -> u64 {
+        let draft = &mut self.schedule_builder;
         draft.scenario.duration = DURATION_MAX;
-        draft.thin_out();
-        let (faults, hands) =
+        draft.perturb_original_events();
+        let (faults, actions) =
             (draft.scenario.fault_specs(), std::mem::take(&mut draft.scenario.interventions));
         draft.scenario.set_faults(Vec::new());
         draft.reseed();
-        draft.vary_links();
-        draft.vary_clients();
+        draft.randomize_network();
+        draft.randomize_clients();
         if draft.one_in(2) {
             draft.scenario.clients.clear();
         }
         // At its usual rate, a client would send thousands of requests within one timeout.
-        let rest = Span(draft.round(self.of.period / 8));
+        let rest = Span(draft.round_time(self.generator.failover_period_us / 8));
         for client in &mut draft.scenario.clients {
             let (Pace::Closed { think: range, .. } | Pace::Open { every: range }) = &mut client.pace;
             *range = SpanRange { least: range.least.max(rest), most: range.most.max(rest) };
         }
-        if faults.is_empty() && hands.is_empty() || !draft.one_in(4) {
+        if faults.is_empty() && actions.is_empty() || !draft.one_in(4) {
             return 0;
         }
-        let commands = [PROMOTE, FOLLOW].map(|name| draft.scenario.spec().timer(name));
+        let commands =
+            [PROMOTE_TIMER_NAME, FOLLOW_TIMER_NAME].map(|name| draft.scenario.spec().timer_code(name));
         for entry in faults {
-            if is_forced || !matches!(entry.kind, FaultType::Crash { amnesia: true, .. }) {
-                self.attempt(|draft| draft.scenario.edit_faults(|faults| faults.push(entry)));
+            if promotes_manually || !matches!(entry.kind, FaultType::Crash { amnesia: true, .. }) {
+                self.try_add(|draft| draft.scenario.edit_faults(|faults| faults.push(entry)));
             }
         }
-        for hand in hands {
+        for action in actions {
             let is_command =
-                matches!(hand, Intervention::Timeout { timer, .. } if commands.contains(&Some(timer)));
-            if is_forced || !is_command {
-                self.attempt(|draft| draft.hand(hand));
+                matches!(action, ManualAction::Timeout { timer, .. } if commands.contains(&Some(timer)));
+            if promotes_manually || !is_command {
+                self.try_add(|draft| draft.add_manual_action(action));
             }
         }
-        self.of.length
+        self.generator.original_duration_us
     }
 
     /// Calls `add`, and reverts its additions if they violate a precondition of a preserved guarantee.
-    fn attempt(&mut self, add: impl FnOnce(&mut Draft)) {
-        let (faults, hands) = (self.draft.scenario.fault_specs(), self.draft.scenario.interventions.len());
-        add(&mut self.draft);
-        let scenario = &mut self.draft.scenario;
+    fn try_add(&mut self, add: impl FnOnce(&mut ScheduleBuilder)) {
+        let (faults, actions) = (
+            self.schedule_builder.scenario.fault_specs(),
+            self.schedule_builder.scenario.interventions.len(),
+        );
+        add(&mut self.schedule_builder);
+        let scenario = &mut self.schedule_builder.scenario;
         let plan = scenario.plan();
-        if !self.kept.iter().all(|id| scenario.entry.promises(id, &plan, &scenario.settings)) {
+        if !self.preserved_guarantees.iter().all(|id| scenario.entry.promises(id, &plan, &scenario.settings))
+        {
             scenario.set_faults(faults);
-            scenario.interventions.truncate(hands);
+            scenario.interventions.truncate(actions);
         }
     }
 
     /// Returns a random duration in µs, between `least` and `most` eighths of the failover period.
-    fn periods(&mut self, least: u64, most: u64) -> u64 {
-        let eighth = self.of.period / 8;
-        least * eighth + self.draft.chance.below((most - least) * eighth + 1)
+    fn random_fraction_of_failover_time(&mut self, least: u64, most: u64) -> u64 {
+        let eighth = self.generator.failover_period_us / 8;
+        least * eighth + self.schedule_builder.rng.below((most - least) * eighth + 1)
     }
 
-    fn any_server(&mut self) -> NodeId {
-        self.draft.pick(&self.of.servers).unwrap_or(self.of.first)
+    fn random_server(&mut self) -> NodeId {
+        self.schedule_builder.pick(&self.generator.servers).unwrap_or(self.generator.initial_primary)
     }
 
     /// Picks a random node, preferring nodes that keep a log.
-    fn any_node(&mut self) -> NodeId {
-        if self.draft.one_in(3) { self.draft.any_node() } else { self.any_server() }
+    fn random_node(&mut self) -> NodeId {
+        if self.schedule_builder.one_in(3) {
+            self.schedule_builder.random_node()
+        } else {
+            self.random_server()
+        }
     }
 
     /// Returns a random set of nodes that contains `node`.
-    fn with_others(&mut self, node: NodeId) -> NodeSet {
-        self.draft.everyone().iter().filter(|other| *other == node || self.draft.one_in(2)).collect()
+    fn random_group_with(&mut self, node: NodeId) -> NodeSet {
+        self.schedule_builder
+            .all_nodes()
+            .iter()
+            .filter(|other| *other == node || self.schedule_builder.one_in(2))
+            .collect()
     }
 
     /// Adds writes that are in flight or have just been acknowledged at time `at`.
-    fn write_before(&mut self, at: u64) {
-        let node = if self.draft.one_in(2) { self.of.first } else { self.any_server() };
-        for _ in 0..self.draft.chance.below(4) {
-            let early = self.draft.quarters(1, 24);
-            self.draft.propose(node, at.saturating_sub(early));
+    fn add_writes_just_before(&mut self, at: u64) {
+        let node = if self.schedule_builder.one_in(2) {
+            self.generator.initial_primary
+        } else {
+            self.random_server()
+        };
+        for _ in 0..self.schedule_builder.rng.below(4) {
+            let early = self.schedule_builder.random_duration_in_quarter_delays(1, 24);
+            self.schedule_builder.send_write(node, at.saturating_sub(early));
         }
     }
 
     /// Adds writes at several servers, because two of them may be acting as primary.
-    fn write_within(&mut self, from: u64, until: u64) {
+    fn add_writes_between(&mut self, from: u64, until: u64) {
         for turn in 0..4 {
-            let node = if turn == 0 { self.of.first } else { self.any_server() };
-            let at = from + self.draft.chance.below(until - from + 1);
-            self.draft.propose(node, at);
+            let node = if turn == 0 { self.generator.initial_primary } else { self.random_server() };
+            let at = from + self.schedule_builder.rng.below(until - from + 1);
+            self.schedule_builder.send_write(node, at);
         }
     }
 
     /// Picks the start of the fault that follows the one from `from` to `until`. If the gap is long, also adds
     /// writes during it.
-    fn pass(&mut self, from: u64, until: Option<u64>) -> u64 {
-        let next = match (self.draft.chance.below(6), until) {
-            (0 | 1, _) => return from + self.draft.quarters(0, 12),
-            (2, Some(until)) => until + self.draft.quarters(0, 8),
-            _ => from + self.periods(2, 16),
+    fn advance_to_next_fault(&mut self, from: u64, until: Option<u64>) -> u64 {
+        let next = match (self.schedule_builder.rng.below(6), until) {
+            (0 | 1, _) => return from + self.schedule_builder.random_duration_in_quarter_delays(0, 12),
+            (2, Some(until)) => until + self.schedule_builder.random_duration_in_quarter_delays(0, 8),
+            _ => from + self.random_fraction_of_failover_time(2, 16),
         };
-        self.write_within(from, next);
+        self.add_writes_between(from, next);
         next
     }
 
     /// Adds a random fault that affects `node` or its links. Returns the fault's end, or `None` if it is permanent.
-    fn strike(&mut self, node: NodeId, from: u64) -> Option<u64> {
-        let until = match self.draft.chance.below(8) {
+    fn inject_fault(&mut self, node: NodeId, from: u64) -> Option<u64> {
+        let until = match self.schedule_builder.rng.below(8) {
             0 => None,
-            1..3 => Some(from + self.draft.quarters(1, 16)),
-            _ => Some(from + self.periods(2, 24)),
+            1..3 => Some(from + self.schedule_builder.random_duration_in_quarter_delays(1, 16)),
+            _ => Some(from + self.random_fraction_of_failover_time(2, 24)),
         };
-        let (alone, group) = (NodeSet::only(node), self.with_others(node));
-        let rest = self.draft.everyone().minus(group);
+        let (alone, group) = (NodeSet::only(node), self.random_group_with(node));
+        let rest = self.schedule_builder.all_nodes().minus(group);
 
         let shutdowns =
             [Shutdown::Killed, Shutdown::Killed, Shutdown::Clean, Shutdown::PowerLoss, Shutdown::PowerLoss];
-        let shutdown = self.draft.pick(&shutdowns).unwrap_or(Shutdown::Killed);
+        let shutdown = self.schedule_builder.pick(&shutdowns).unwrap_or(Shutdown::Killed);
         let crash = |node| FaultType::Crash { node, amnesia: false, shutdown };
-        let kinds = match self.draft.chance.below(12) {
+        let kinds = match self.schedule_builder.rng.below(12) {
             0..4 => vec![crash(node)],
-            4 => group.iter().take(BLOWS_MAX as usize).map(crash).collect(),
-            5 if self.draft.scenario.entry.has_agent && !self.draft.one_in(3) => {
+            4 => group.iter().take(FAILURES_MAX as usize).map(crash).collect(),
+            5 if self.schedule_builder.scenario.entry.has_agent && !self.schedule_builder.one_in(3) => {
                 vec![FaultType::AgentPause { node }]
             }
             5 => vec![FaultType::Pause { node }],
             6 | 7 if !rest.is_empty() => vec![FaultType::Partition { groups: vec![group] }],
             8 | 9 if !rest.is_empty() => {
-                let (from, to) = if self.draft.one_in(2) { (alone, rest) } else { (rest, alone) };
+                let (from, to) = if self.schedule_builder.one_in(2) { (alone, rest) } else { (rest, alone) };
                 vec![FaultType::Cut { from, to }]
             }
             10 if !rest.is_empty() => {
-                let (from, to) = if self.draft.one_in(2) { (alone, rest) } else { (rest, alone) };
-                let extra = self.periods(1, 12).min(crate::sim::DELAY_MAX.0);
-                vec![FaultType::Slow { from, to, extra: Delay::Constant(self.draft.round(extra)) }]
+                let (from, to) = if self.schedule_builder.one_in(2) { (alone, rest) } else { (rest, alone) };
+                let extra = self.random_fraction_of_failover_time(1, 12).min(crate::sim::DELAY_MAX.0);
+                vec![FaultType::Slow {
+                    from,
+                    to,
+                    extra: Delay::Constant(self.schedule_builder.round_time(extra)),
+                }]
             }
             _ => vec![FaultType::Partition { groups: vec![alone] }],
         };
         for kind in kinds {
-            self.attempt(|draft| draft.fault(kind, from, until.unwrap_or(u64::MAX)));
+            self.try_add(|draft| draft.add_fault(kind, from, until.unwrap_or(u64::MAX)));
         }
         until
     }
 
     /// Manually promotes a random server, and may make some other nodes follow it.
     fn promote(&mut self, at: u64) {
-        let (node, spec) = (self.any_server(), self.draft.scenario.spec());
-        if let Some(timer) = spec.timer(PROMOTE) {
-            self.draft.run_out(node, timer, at);
+        let (node, spec) = (self.random_server(), self.schedule_builder.scenario.spec());
+        if let Some(timer) = spec.timer_code(PROMOTE_TIMER_NAME) {
+            self.schedule_builder.fire_timer(node, timer, at);
         }
-        let Some(timer) = spec.timer(FOLLOW) else { return };
-        for other in self.with_others(node).iter().filter(|other| *other != node) {
-            let later = self.periods(0, 8);
-            self.draft.run_out(other, timer, at + later);
+        let Some(timer) = spec.timer_code(FOLLOW_TIMER_NAME) else { return };
+        for other in self.random_group_with(node).iter().filter(|other| *other != node) {
+            let later = self.random_fraction_of_failover_time(0, 8);
+            self.schedule_builder.fire_timer(other, timer, at + later);
         }
     }
 
     /// Runs the schedule, and adds faults close to notable events such as a promotion.
-    fn aim(&mut self) {
-        let moments = aims::survey(&self.draft.scenario);
-        for _ in 0..1 + self.draft.chance.below(2) {
-            let Some(Moment { at, node }) = self.draft.pick(&moments) else { return };
-            let node = if self.draft.one_in(2) { node } else { self.any_node() };
-            let from = (at.0 + self.draft.quarters(0, 8)).saturating_sub(self.draft.unit);
-            self.write_before(from + 2 * self.draft.unit);
-            self.strike(node, from);
+    fn add_targeted_faults(&mut self) {
+        let moments = targeted_faults::find_notable_events(&self.schedule_builder.scenario);
+        for _ in 0..1 + self.schedule_builder.rng.below(2) {
+            let Some(NotableEvent { at, node }) = self.schedule_builder.pick(&moments) else { return };
+            let node = if self.schedule_builder.one_in(2) { node } else { self.random_node() };
+            let from = (at.0 + self.schedule_builder.random_duration_in_quarter_delays(0, 8))
+                .saturating_sub(self.schedule_builder.time_unit_us);
+            self.add_writes_just_before(from + 2 * self.schedule_builder.time_unit_us);
+            self.inject_fault(node, from);
         }
     }
 }

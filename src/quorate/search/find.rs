@@ -1,10 +1,10 @@
 //! Runs schedules until one violates a property.
 
 use super::Schedules;
-use super::shrink::told;
-use crate::model::{Lang, RuleWord, Violation};
+use super::shrink::describe_counterexample;
+use crate::model::{Lang, RuleSpec, Violation};
 use crate::scenario::Scenario;
-use crate::sim::{Cluster, Progress, Record};
+use crate::sim::{Progress, Record, SimulatedRun};
 
 /// The subset of schedules that a search tries: those whose number modulo `count` is `index`. The `count` shards
 /// are disjoint and together cover every schedule.
@@ -18,12 +18,12 @@ use crate::sim::{Cluster, Progress, Record};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shard {
     pub(crate) index: u64,
-    pub(crate) of: u64,
+    pub(crate) count: u64,
 }
 
 impl Shard {
     /// The shard that contains every fault schedule, for a search that is not split.
-    pub const WHOLE: Self = Self { index: 0, of: 1 };
+    pub const WHOLE: Self = Self { index: 0, count: 1 };
 
     /// The maximum number of shards. Up to this limit, overflow cannot make schedule numbers collide.
     pub const MOST: u64 = 1 << 32;
@@ -31,14 +31,14 @@ impl Shard {
     /// Returns shard `index` (zero-based) of `count`, or `None` if `index` is out of range or `count` exceeds
     /// [`Self::MOST`].
     #[must_use]
-    pub const fn new(index: u64, of: u64) -> Option<Self> {
-        if index < of && of <= Self::MOST { Some(Self { index, of }) } else { None }
+    pub const fn new(index: u64, count: u64) -> Option<Self> {
+        if index < count && count <= Self::MOST { Some(Self { index, count }) } else { None }
     }
 
     /// Returns the number of the schedule at `position` in this shard.
     #[must_use]
-    pub const fn schedule(self, place: u64) -> u64 {
-        self.index.wrapping_add(place.wrapping_mul(self.of))
+    pub const fn schedule(self, position: u64) -> u64 {
+        self.index.wrapping_add(position.wrapping_mul(self.count))
     }
 }
 
@@ -67,7 +67,7 @@ impl Default for Options {
 
 /// The state of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Search {
+pub enum FinderStatus {
     /// There are more schedules to try.
     Running,
     /// A violation was found: see [`Finder::found`].
@@ -79,7 +79,7 @@ pub enum Search {
 /// The rules of a protocol that have fired in any schedule so far.
 #[derive(Clone, Debug)]
 pub struct Coverage {
-    words: &'static [RuleWord],
+    rules: &'static [RuleSpec],
     fired: Vec<bool>,
 }
 
@@ -87,7 +87,7 @@ impl Coverage {
     /// Returns the total number of protocol rules that coverage is measured against.
     #[must_use]
     pub fn rules(&self) -> usize {
-        self.words.len()
+        self.rules.len()
     }
 
     /// Returns the number of protocol rules that have fired in at least one fault schedule.
@@ -98,14 +98,14 @@ impl Coverage {
 
     /// Returns the protocol rules that no fault schedule has triggered. These include all rules of disabled flaws
     /// and settings.
-    pub fn never(&self) -> impl Iterator<Item = &'static RuleWord> + '_ {
-        self.words.iter().zip(&self.fired).filter(|(_, fired)| !**fired).map(|(word, _)| word)
+    pub fn unfired_rules(&self) -> impl Iterator<Item = &'static RuleSpec> + '_ {
+        self.rules.iter().zip(&self.fired).filter(|(_, fired)| !**fired).map(|(word, _)| word)
     }
 }
 
 /// A schedule that violates a property.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Found {
+pub struct FailingSchedule {
     /// The number of the schedule.
     pub schedule: u64,
     /// The generated scenario, before any shrinking.
@@ -114,11 +114,14 @@ pub struct Found {
     pub violation: Violation,
 }
 
-impl Found {
+impl FailingSchedule {
     /// Returns a copy whose scenario has a title, a description and a claim about the violation.
     #[must_use]
-    pub fn retold(&self) -> Self {
-        Self { scenario: told(&self.scenario, &self.violation, self.schedule), ..self.clone() }
+    pub fn with_description(&self) -> Self {
+        Self {
+            scenario: describe_counterexample(&self.scenario, &self.violation, self.schedule),
+            ..self.clone()
+        }
     }
 
     /// Returns a sentence that explains which property was violated and why.
@@ -131,11 +134,11 @@ impl Found {
 /// An incremental search for a schedule that violates a property.
 ///
 /// ```
-/// use quorate::{scenario, search::{Finder, Options, Search}};
+/// use quorate::{scenario, search::{Finder, Options, FinderStatus}};
 /// let mut around = scenario::find("paxos/two-proposers").expect("a scenario").clone();
 /// around.settings.set_flaw("ignores-accepted", true);
 /// let mut finder = Finder::new(&around, Options::default());
-/// while finder.advance(10_000) == Search::Running {}
+/// while finder.advance(10_000) == FinderStatus::Running {}
 /// let found = finder.found().expect("a schedule that shows the flaw");
 /// assert!(found.schedule < 20_000);
 /// ```
@@ -143,29 +146,29 @@ pub struct Finder {
     schedules: Schedules,
     options: Options,
     /// The number of schedules that were run to their end.
-    tried: u64,
+    schedules_tried: u64,
     /// The number of schedules that had no violation but an inconclusive check.
-    undecided: u64,
+    inconclusive_count: u64,
     /// The checks that were skipped because they did not apply to a schedule.
-    unchecked: Vec<crate::model::Undecided>,
-    cut_short: u64,
+    skipped_checks: Vec<crate::model::InconclusivePeriod>,
+    event_limit_hit_count: u64,
     coverage: Coverage,
     /// The schedule that is being run.
-    run: Option<Run>,
+    current_run: Option<ScheduleRun>,
     /// All properties violated so far, in the order of their first violation.
-    others: Vec<&'static str>,
-    found: Option<Found>,
+    violated_properties: Vec<&'static str>,
+    found: Option<FailingSchedule>,
 }
 
-struct Run {
+struct ScheduleRun {
     scenario: Scenario,
-    cluster: Box<dyn Cluster>,
+    simulation: Box<dyn SimulatedRun>,
     /// The number of trace records already counted towards rule coverage.
-    seen: usize,
-    is_cut_short: bool,
+    records_scanned: usize,
+    hit_event_limit: bool,
     /// A violation of a property that is not guaranteed. While this is set, `cluster` reruns the schedule without
     /// flaws to determine whether a flaw caused the violation.
-    suspect: Option<Violation>,
+    unconfirmed_violation: Option<Violation>,
 }
 
 /// The same scenario with all flaws disabled.
@@ -176,142 +179,144 @@ pub(super) fn without_flaws(scenario: &Scenario) -> Scenario {
 }
 
 /// The amount of simulation work between two checks for violations.
-const SLICE: u32 = 256;
+const WORK_PER_SLICE: u32 = 256;
 /// The approximate work needed to generate and set up a schedule.
-const SETUP: u32 = 64;
+const SCHEDULE_SETUP_COST: u32 = 64;
 
 impl Finder {
     /// Starts a search over schedules derived from `scenario`.
     #[must_use]
     pub fn new(scenario: &Scenario, options: Options) -> Self {
-        let words = scenario.spec().rules;
+        let rules = scenario.spec().rules;
         Self {
             schedules: Schedules::new(scenario, options.seed),
             options,
-            tried: 0,
-            undecided: 0,
-            unchecked: Vec::new(),
-            cut_short: 0,
-            coverage: Coverage { words, fired: vec![false; words.len()] },
-            run: None,
-            others: Vec::new(),
+            schedules_tried: 0,
+            inconclusive_count: 0,
+            skipped_checks: Vec::new(),
+            event_limit_hit_count: 0,
+            coverage: Coverage { rules, fired: vec![false; rules.len()] },
+            current_run: None,
+            violated_properties: Vec::new(),
             found: None,
         }
     }
 
-    /// Continues the search for about `work` units, as defined by [`Cluster::advance`]. A few thousand units take a
+    /// Continues the search for about `work` units, as defined by [`SimulatedRun::advance`]. A few thousand units take a
     /// few milliseconds.
-    pub fn advance(&mut self, work: u32) -> Search {
+    pub fn advance(&mut self, work: u32) -> FinderStatus {
         let mut left = work;
         while self.found.is_none() {
-            if self.run.is_none() {
-                if self.options.schedules.is_some_and(|most| self.tried >= most) {
-                    return Search::Exhausted;
+            if self.current_run.is_none() {
+                if self.options.schedules.is_some_and(|most| self.schedules_tried >= most) {
+                    return FinderStatus::Exhausted;
                 }
                 if left == 0 {
-                    return Search::Running;
+                    return FinderStatus::Running;
                 }
-                let scenario = self.schedules.nth(self.options.shard.schedule(self.tried));
-                self.run = Some(Run {
-                    cluster: scenario.run(),
+                let scenario = self.schedules.nth(self.options.shard.schedule(self.schedules_tried));
+                self.current_run = Some(ScheduleRun {
+                    simulation: scenario.run(),
                     scenario,
-                    seen: 0,
-                    is_cut_short: false,
-                    suspect: None,
+                    records_scanned: 0,
+                    hit_event_limit: false,
+                    unconfirmed_violation: None,
                 });
-                left = left.saturating_sub(SETUP);
+                left = left.saturating_sub(SCHEDULE_SETUP_COST);
             }
             if left == 0 {
-                return Search::Running;
+                return FinderStatus::Running;
             }
-            self.go_on();
-            left = left.saturating_sub(SLICE);
+            self.run_slice();
+            left = left.saturating_sub(WORK_PER_SLICE);
         }
-        Search::Found
+        FinderStatus::Found
     }
 
     /// Advances the current fault schedule's simulation by `WORK_PER_SLICE`, and checks for violations.
-    fn go_on(&mut self) {
-        let Some(run) = &mut self.run else { return };
-        let progress = run.cluster.advance(SLICE);
-        run.is_cut_short |= progress == Progress::TooLong;
-        if let Some(suspect) = &run.suspect {
-            let breaks = run.cluster.violations().iter().any(|other| other.property == suspect.property);
+    fn run_slice(&mut self) {
+        let Some(run) = &mut self.current_run else { return };
+        let progress = run.simulation.advance(WORK_PER_SLICE);
+        run.hit_event_limit |= progress == Progress::TooLong;
+        if let Some(suspect) = &run.unconfirmed_violation {
+            let breaks = run.simulation.violations().iter().any(|other| other.property == suspect.property);
             if breaks || progress != Progress::Running {
-                let violation = run.suspect.take().filter(|_| !breaks);
-                self.end(violation);
+                let violation = run.unconfirmed_violation.take().filter(|_| !breaks);
+                self.finish_schedule(violation);
             }
             return;
         }
-        let records = run.cluster.trace().records();
-        for rule in records[run.seen..].iter().filter_map(Record::rule) {
+        let records = run.simulation.trace().records();
+        for rule in records[run.records_scanned..].iter().filter_map(Record::rule) {
             if let Some(fired) = self.coverage.fired.get_mut(usize::from(rule.code)) {
                 *fired = true;
             }
         }
-        run.seen = records.len();
+        run.records_scanned = records.len();
         let Options { property, promised_only, .. } = self.options;
         let Scenario { entry, settings, .. } = &run.scenario;
         let wanted = |violation: &&Violation| property.is_none_or(|wanted| wanted == violation.property.id);
         let promised = |violation: &&Violation| {
-            !promised_only || entry.promises(violation.property.id, run.cluster.plan(), settings)
+            !promised_only || entry.promises(violation.property.id, run.simulation.plan(), settings)
         };
-        let mut broken = run.cluster.violations().iter().filter(wanted);
+        let mut broken = run.simulation.violations().iter().filter(wanted);
         let violation = broken.clone().find(promised).cloned();
         if violation.is_none() && progress == Progress::Running {
             return;
         }
         let suspect =
             broken.next().filter(|_| violation.is_none() && settings.flaws().next().is_some()).cloned();
-        for violation in run.cluster.violations() {
-            if !self.others.contains(&violation.property.id) {
-                self.others.push(violation.property.id);
+        for violation in run.simulation.violations() {
+            if !self.violated_properties.contains(&violation.property.id) {
+                self.violated_properties.push(violation.property.id);
             }
         }
         if suspect.is_some() {
-            (run.suspect, run.cluster) = (suspect, without_flaws(&run.scenario).run());
+            (run.unconfirmed_violation, run.simulation) = (suspect, without_flaws(&run.scenario).run());
             return;
         }
-        self.end(violation);
+        self.finish_schedule(violation);
     }
 
     /// Finishes the current schedule. `violation` is set if the schedule is a counterexample that ends the search.
-    fn end(&mut self, violation: Option<Violation>) {
-        let Some(run) = self.run.take() else { return };
-        let schedule = self.options.shard.schedule(self.tried);
-        self.tried += 1;
+    fn finish_schedule(&mut self, violation: Option<Violation>) {
+        let Some(run) = self.current_run.take() else { return };
+        let schedule = self.options.shard.schedule(self.schedules_tried);
+        self.schedules_tried += 1;
         if violation.is_none() {
-            self.cut_short += u64::from(run.is_cut_short);
-            let has_given_up = run.cluster.undecided().iter().any(|doubt| !doubt.is_skipped());
-            self.undecided += u64::from(run.is_cut_short || has_given_up);
-            if self.unchecked.is_empty() {
-                self.unchecked.extend(run.cluster.undecided().iter().filter(|doubt| doubt.is_skipped()));
+            self.event_limit_hit_count += u64::from(run.hit_event_limit);
+            let has_given_up = run.simulation.undecided().iter().any(|check| !check.is_skipped());
+            self.inconclusive_count += u64::from(run.hit_event_limit || has_given_up);
+            if self.skipped_checks.is_empty() {
+                self.skipped_checks
+                    .extend(run.simulation.undecided().iter().filter(|check| check.is_skipped()));
             }
         }
-        self.found = violation.map(|violation| Found { schedule, scenario: run.scenario, violation });
+        self.found =
+            violation.map(|violation| FailingSchedule { schedule, scenario: run.scenario, violation });
     }
 
     /// The number of schedules that were run to their end, or to a violation.
     #[must_use]
     pub const fn tried(&self) -> u64 {
-        self.tried
+        self.schedules_tried
     }
 
     /// Returns the number of schedules that had no violation but were inconclusive.
     #[must_use]
     pub const fn undecided(&self) -> u64 {
-        self.undecided
+        self.inconclusive_count
     }
 
     /// Returns the checks that were skipped in at least one schedule.
-    pub(crate) fn unchecked(&self) -> &[crate::model::Undecided] {
-        &self.unchecked
+    pub(crate) fn skipped_checks(&self) -> &[crate::model::InconclusivePeriod] {
+        &self.skipped_checks
     }
 
     /// Returns the number of schedules that were inconclusive because they reached the event limit.
     #[must_use]
     pub const fn cut_short(&self) -> u64 {
-        self.cut_short
+        self.event_limit_hit_count
     }
 
     /// Returns which protocol rules have fired in the search so far.
@@ -323,13 +328,34 @@ impl Finder {
     /// Returns the IDs of all violated properties, in the order of their first violation.
     #[must_use]
     pub fn broken(&self) -> &[&'static str] {
-        &self.others
+        &self.violated_properties
     }
 
     /// The violation that was found.
     #[must_use]
-    pub const fn found(&self) -> Option<&Found> {
+    pub const fn found(&self) -> Option<&FailingSchedule> {
         self.found.as_ref()
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Coverage {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `unfired_rules`"]
+        pub fn never(&self) -> impl Iterator<Item = &'static RuleSpec> + '_ {
+            self.unfired_rules()
+        }
+    }
+
+    impl FailingSchedule {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `with_description`"]
+        pub fn retold(&self) -> Self {
+            self.with_description()
+        }
     }
 }
 
@@ -341,15 +367,15 @@ mod tests {
 
     #[test]
     fn shards_are_apart_and_make_up_the_whole() {
-        for of in 1..8 {
+        for count in 1..8 {
             let mut taken = BTreeSet::new();
-            for index in 0..of {
-                let shard = Shard::new(index, of).expect("a shard");
-                for place in 0..100 {
-                    assert!(taken.insert(shard.schedule(place)), "taken twice");
+            for index in 0..count {
+                let shard = Shard::new(index, count).expect("a shard");
+                for position in 0..100 {
+                    assert!(taken.insert(shard.schedule(position)), "taken twice");
                 }
             }
-            assert_eq!(taken, (0..100 * of).collect());
+            assert_eq!(taken, (0..100 * count).collect());
         }
     }
 
@@ -360,7 +386,7 @@ mod tests {
         let search = |work| {
             let options = Options { schedules: Some(2_000), ..Options::default() };
             let mut finder = Finder::new(&around, options);
-            while finder.advance(work) == Search::Running {}
+            while finder.advance(work) == FinderStatus::Running {}
             (finder.tried(), finder.coverage().fired.clone(), finder.found().cloned())
         };
         let whole = search(u32::MAX);
@@ -373,11 +399,11 @@ mod tests {
     fn a_search_ends_where_it_is_told_to() {
         let around = scenario::find("vote/weights-decide").expect("a scenario");
         let mut finder = Finder::new(around, Options { schedules: Some(9), ..Options::default() });
-        while finder.advance(100) == Search::Running {}
+        while finder.advance(100) == FinderStatus::Running {}
         assert_eq!((finder.tried(), finder.found()), (9, None));
-        assert_eq!(finder.advance(100), Search::Exhausted);
+        assert_eq!(finder.advance(100), FinderStatus::Exhausted);
         let coverage = finder.coverage();
         assert!(coverage.fired() > 3 && coverage.fired() < coverage.rules());
-        assert_eq!(coverage.never().count(), coverage.rules() - coverage.fired());
+        assert_eq!(coverage.unfired_rules().count(), coverage.rules() - coverage.fired());
     }
 }

@@ -16,30 +16,38 @@
 
 crate::model::translations!(crate::search);
 
-mod aims;
 mod as_test;
-mod brief;
-mod change;
-mod draft;
+mod byzantine;
+mod explorer_replay;
 mod extras;
 mod failovers;
 mod find;
-mod liars;
+mod mutations;
 mod rounds;
 mod schedule;
+mod schedule_builder;
+mod short_schedules;
 mod shrink;
-mod sight;
-mod simpler;
-mod steps;
+mod shrink_candidates;
 mod sweeps;
+mod targeted_faults;
 mod themes;
+mod trial_run;
 mod turns;
 
 pub use as_test::as_test;
-pub(crate) use change::postponed;
-pub use find::{Coverage, Finder, Found, Options, Search, Shard};
+pub(crate) use explorer_replay::describe_exploration;
+pub use explorer_replay::{PathReplayError, explorer, scenario_reaching_state, shortest_counterexample};
+pub use find::{Coverage, FailingSchedule, Finder, FinderStatus, Options, Shard};
+pub(crate) use mutations::with_events_delayed;
 pub use schedule::Schedules;
-pub(crate) use shrink::end_at;
-pub use shrink::{Shrinker, Shrunk, interesting};
-pub(crate) use steps::explored;
-pub use steps::{Odd, explorer, shortest, way_to};
+pub(crate) use shrink::truncate_scenario;
+pub use shrink::{ShrinkResult, Shrinker, count_notable_events};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    FailingSchedule as Found, FinderStatus as Search, PathReplayError as Odd, ShrinkResult as Shrunk,
+    count_notable_events as interesting, scenario_reaching_state as way_to,
+    shortest_counterexample as shortest,
+};

@@ -9,79 +9,98 @@
 //! Two mutations are of the same kind if they affect the same message type or node in the same way, at turning
 //! points with the same kind of event. The kinds are tried in round-robin order. Pairs of mutations come last.
 
-use super::draft::Draft;
-use super::sight::{Deed, Sent, Sight};
+use super::schedule_builder::ScheduleBuilder;
+use super::trial_run::{EventSignature, ObservedMessage, TrialRunSummary};
 use crate::model::{NodeId, Span, Time};
-use crate::sim::{FaultType, Force, Intervention, Stream};
+use crate::sim::{FaultType, ManualAction, RandomSource, RandomStream};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The possible downtimes of a crashed node, in quarters of the typical message delay. `None` means that it never
 /// restarts.
-const AWAY: [Option<u64>; 3] = [Some(2), Some(40), None];
+const DOWNTIME_CHOICES: [Option<u64>; 3] = [Some(2), Some(40), None];
 /// The number of ways to redeliver a message around a non-routine protocol event: late or a second time, before or
 /// after the event.
-const ARRIVALS: u64 = 4;
+const DELIVERY_VARIANT_COUNT: u64 = 4;
 /// The number of ways to crash a node around a non-routine protocol event: before or after the event, with each of
 /// the [`DOWNTIME_CHOICES`].
-const STOPS: u64 = 2 * AWAY.len() as u64;
+const CRASH_VARIANT_COUNT: u64 = 2 * DOWNTIME_CHOICES.len() as u64;
 
 #[derive(Clone, Copy)]
-enum Kind {
+enum MutationKind {
     /// A message of type `code` arrives late or a second time, just before or after a protocol event of the kind
     /// `signature`.
-    Arrives { code: u8, deed: Deed },
+    LateDelivery { code: u8, signature: EventSignature },
     /// The node crashes, and the messages that it has just sent are lost. `code` is the type of the first of these
     /// messages.
-    Unsaid { node: NodeId, code: u8 },
+    CrashLosingMessages { node: NodeId, code: u8 },
     /// The node crashes just before or after a protocol event of the kind `signature`.
-    Stops { node: NodeId, deed: Deed },
+    CrashAtEvent { node: NodeId, signature: EventSignature },
 }
 
 /// A base run and an index of its possible mutations.
 #[derive(Clone)]
-pub(super) struct Sweep {
-    base: Draft,
+pub(super) struct MutationSweep {
+    base: ScheduleBuilder,
     /// The messages by type, in the order of arrival.
-    messages: BTreeMap<u8, Vec<Sent>>,
+    messages: BTreeMap<u8, Vec<ObservedMessage>>,
     /// The times of the run's non-routine protocol events, by kind of event. Each time occurs only once.
-    turns: BTreeMap<Deed, Vec<Time>>,
+    event_times: BTreeMap<EventSignature, Vec<Time>>,
     /// The times at which a node sends something, by node and type of the first message.
-    sendings: BTreeMap<(NodeId, u8), Vec<Time>>,
+    send_times: BTreeMap<(NodeId, u8), Vec<Time>>,
     /// The number of mutations of each kind, in ascending order.
-    kinds: Vec<(u64, Kind)>,
+    mutation_counts: Vec<(u64, MutationKind)>,
     /// Rotates the order in which the kinds of mutation are tried, so that different seeds begin with different kinds.
     seed: u64,
 }
 
-impl Sweep {
-    pub(super) fn new(base: Draft, sight: &Sight, seed: u64) -> Self {
-        let mut messages: BTreeMap<u8, Vec<Sent>> = BTreeMap::new();
-        let mut sendings: BTreeMap<(NodeId, u8), Vec<Time>> = BTreeMap::new();
+impl MutationSweep {
+    pub(super) fn new(base: ScheduleBuilder, trial: &TrialRunSummary, seed: u64) -> Self {
+        let mut messages: BTreeMap<u8, Vec<ObservedMessage>> = BTreeMap::new();
+        let mut send_times: BTreeMap<(NodeId, u8), Vec<Time>> = BTreeMap::new();
         let mut sent_at = BTreeSet::new();
-        for sent in &sight.sent {
-            messages.entry(sent.code).or_default().push(*sent);
-            if sent_at.insert((sent.at, sent.message.from)) {
-                sendings.entry((sent.message.from, sent.code)).or_default().push(sent.at);
+        for sent in &trial.messages {
+            messages.entry(sent.type_code).or_default().push(*sent);
+            if sent_at.insert((sent.sent_at, sent.message.from)) {
+                send_times.entry((sent.message.from, sent.type_code)).or_default().push(sent.sent_at);
             }
         }
-        messages.values_mut().for_each(|alike| alike.sort_by_key(|sent| sent.arrives));
-        let mut sweep = Self { turns: turns(sight), base, messages, sendings, kinds: Vec::new(), seed };
-        sweep.kinds = sweep.counted();
+        messages.values_mut().for_each(|same_type| same_type.sort_by_key(|sent| sent.arrives_at));
+        let mut sweep = Self {
+            event_times: group_event_times(trial),
+            base,
+            messages,
+            send_times,
+            mutation_counts: Vec::new(),
+            seed,
+        };
+        sweep.mutation_counts = sweep.count_mutations_by_kind();
         sweep
     }
 
-    fn counted(&self) -> Vec<(u64, Kind)> {
+    fn count_mutations_by_kind(&self) -> Vec<(u64, MutationKind)> {
         let mut kinds = Vec::new();
-        for (deed, turns) in &self.turns {
-            for (code, alike) in &self.messages {
-                let pairs: u64 = alike.iter().map(|sent| later(turns, sent.arrives).len() as u64).sum();
-                kinds.push((pairs * ARRIVALS, Kind::Arrives { code: *code, deed: *deed }));
+        for (signature, turns) in &self.event_times {
+            for (code, same_type) in &self.messages {
+                let pairs: u64 =
+                    same_type.iter().map(|sent| times_after(turns, sent.arrives_at).len() as u64).sum();
+                kinds.push((
+                    pairs * DELIVERY_VARIANT_COUNT,
+                    MutationKind::LateDelivery { code: *code, signature: *signature },
+                ));
             }
-            let stops = turns.len() as u64 * STOPS;
-            kinds.extend(self.base.everyone().iter().map(|node| (stops, Kind::Stops { node, deed: *deed })));
+            let stops = turns.len() as u64 * CRASH_VARIANT_COUNT;
+            kinds.extend(
+                self.base
+                    .all_nodes()
+                    .iter()
+                    .map(|node| (stops, MutationKind::CrashAtEvent { node, signature: *signature })),
+            );
         }
-        for ((node, code), moments) in &self.sendings {
-            kinds.push((moments.len() as u64 * AWAY.len() as u64, Kind::Unsaid { node: *node, code: *code }));
+        for ((node, code), moments) in &self.send_times {
+            kinds.push((
+                moments.len() as u64 * DOWNTIME_CHOICES.len() as u64,
+                MutationKind::CrashLosingMessages { node: *node, code: *code },
+            ));
         }
         kinds.retain(|(count, _)| *count > 0);
         kinds.sort_by_key(|(count, _)| *count);
@@ -89,40 +108,44 @@ impl Sweep {
     }
 
     /// Returns the number of single mutations.
-    fn total(&self) -> u64 {
-        self.kinds.iter().map(|(count, _)| count).sum()
+    fn total_mutations(&self) -> u64 {
+        self.mutation_counts.iter().map(|(count, _)| count).sum()
     }
 
     /// Returns the schedule with the given number. Single mutations come first, then pairs, then the base run with
     /// other seeds.
-    pub(super) fn nth(&self, number: u64) -> Draft {
-        let (mut draft, total) = (self.base.clone(), self.total());
+    pub(super) fn nth(&self, number: u64) -> ScheduleBuilder {
+        let (mut draft, total) = (self.base.clone(), self.total_mutations());
         let Some(pair) = number.checked_sub(total) else {
-            self.change(&mut draft, number);
+            self.apply_mutation(&mut draft, number);
             return draft;
         };
         // The pairs are (1, 0), (2, 0), (2, 1), (3, 0), …
         let first = ((8 * u128::from(pair) + 1).isqrt() as u64).div_ceil(2);
         if first < total {
-            self.change(&mut draft, first);
-            self.change(&mut draft, pair - first * (first - 1) / 2);
+            self.apply_mutation(&mut draft, first);
+            self.apply_mutation(&mut draft, pair - first * (first - 1) / 2);
         } else {
-            draft.chance = Stream::of(number, Force::Search, 10, 0);
+            draft.rng = RandomStream::of(number, RandomSource::Search, 10, 0);
             draft.reseed();
         }
         draft
     }
 
     /// Applies the mutation with the given number.
-    fn change(&self, draft: &mut Draft, number: u64) {
+    fn apply_mutation(&self, draft: &mut ScheduleBuilder, number: u64) {
         let (mut left, mut before) = (number, 0);
-        for (place, (count, _)) in self.kinds.iter().enumerate() {
+        for (index, (count, _)) in self.mutation_counts.iter().enumerate() {
             // This kind and all later kinds have more than `before` mutations, so they are interleaved.
-            let width = (self.kinds.len() - place) as u64;
+            let width = (self.mutation_counts.len() - index) as u64;
             if left < (count - before) * width {
-                let which = place + spread((left % width + self.seed % width) % width, width) as usize;
-                let (count, kind) = self.kinds[which];
-                self.make(draft, kind, spread((before + left / width + which as u64) % count, count));
+                let which = index + permute_index((left % width + self.seed % width) % width, width) as usize;
+                let (count, kind) = self.mutation_counts[which];
+                self.apply_mutation_of_kind(
+                    draft,
+                    kind,
+                    permute_index((before + left / width + which as u64) % count, count),
+                );
                 return;
             }
             left -= (count - before) * width;
@@ -131,31 +154,44 @@ impl Sweep {
     }
 
     /// Applies the `index`-th mutation of `kind`.
-    fn make(&self, draft: &mut Draft, kind: Kind, place: u64) {
+    fn apply_mutation_of_kind(&self, draft: &mut ScheduleBuilder, kind: MutationKind, index: u64) {
         match kind {
-            Kind::Arrives { code, deed } => {
-                let (manner, mut pair) = (place % ARRIVALS, place / ARRIVALS);
+            MutationKind::LateDelivery { code, signature } => {
+                let (variant, mut pair) = (index % DELIVERY_VARIANT_COUNT, index / DELIVERY_VARIANT_COUNT);
                 for sent in &self.messages[&code] {
-                    let turns = later(&self.turns[&deed], sent.arrives);
+                    let turns = times_after(&self.event_times[&signature], sent.arrives_at);
                     if let Some(turn) = turns.get(pair as usize) {
-                        return arrive(draft, sent, beside(*turn, manner % 2 == 1), manner / 2 == 1);
+                        return deliver_late(
+                            draft,
+                            sent,
+                            adjacent_time(*turn, variant % 2 == 1),
+                            variant / 2 == 1,
+                        );
                     }
                     pair -= turns.len() as u64;
                 }
             }
-            Kind::Unsaid { node, code } => {
-                let moments = &self.sendings[&(node, code)];
-                let at = moments[place as usize % moments.len()];
+            MutationKind::CrashLosingMessages { node, code } => {
+                let moments = &self.send_times[&(node, code)];
+                let at = moments[index as usize % moments.len()];
                 let unsaid = self.messages.values().flatten();
-                for sent in unsaid.filter(|sent| sent.message.from == node && sent.at == at) {
-                    draft.hand(Intervention::Drop { message: sent.message.into(), at: beside(at, true) });
+                for sent in unsaid.filter(|sent| sent.message.from == node && sent.sent_at == at) {
+                    draft.add_manual_action(ManualAction::Drop {
+                        message: sent.message.into(),
+                        at: adjacent_time(at, true),
+                    });
                 }
-                stop(draft, node, beside(at, true), AWAY[place as usize / moments.len()]);
+                crash_node(
+                    draft,
+                    node,
+                    adjacent_time(at, true),
+                    DOWNTIME_CHOICES[index as usize / moments.len()],
+                );
             }
-            Kind::Stops { node, deed } => {
-                let (manner, turn) = (place % STOPS, place / STOPS);
-                let at = beside(self.turns[&deed][turn as usize], manner % 2 == 1);
-                stop(draft, node, at, AWAY[manner as usize / 2]);
+            MutationKind::CrashAtEvent { node, signature } => {
+                let (variant, turn) = (index % CRASH_VARIANT_COUNT, index / CRASH_VARIANT_COUNT);
+                let at = adjacent_time(self.event_times[&signature][turn as usize], variant % 2 == 1);
+                crash_node(draft, node, at, DOWNTIME_CHOICES[variant as usize / 2]);
             }
         }
     }
@@ -163,49 +199,49 @@ impl Sweep {
 
 /// Groups the times of a run's non-routine protocol events by kind of event. Simultaneous events count only towards
 /// the rarest kind.
-fn turns(sight: &Sight) -> BTreeMap<Deed, Vec<Time>> {
-    let mut often: BTreeMap<Deed, usize> = BTreeMap::new();
-    sight.turns.iter().for_each(|turn| *often.entry(turn.deed).or_default() += 1);
-    let mut moments: BTreeMap<Time, Deed> = BTreeMap::new();
-    for turn in &sight.turns {
-        let deed = moments.entry(turn.at).or_insert(turn.deed);
-        if often[&turn.deed] < often[deed] {
-            *deed = turn.deed;
+fn group_event_times(trial: &TrialRunSummary) -> BTreeMap<EventSignature, Vec<Time>> {
+    let mut frequencies: BTreeMap<EventSignature, usize> = BTreeMap::new();
+    trial.events.iter().for_each(|turn| *frequencies.entry(turn.signature).or_default() += 1);
+    let mut moments: BTreeMap<Time, EventSignature> = BTreeMap::new();
+    for turn in &trial.events {
+        let signature = moments.entry(turn.at).or_insert(turn.signature);
+        if frequencies[&turn.signature] < frequencies[signature] {
+            *signature = turn.signature;
         }
     }
-    let mut turns: BTreeMap<Deed, Vec<Time>> = BTreeMap::new();
-    moments.into_iter().for_each(|(at, deed)| turns.entry(deed).or_default().push(at));
+    let mut turns: BTreeMap<EventSignature, Vec<Time>> = BTreeMap::new();
+    moments.into_iter().for_each(|(at, signature)| turns.entry(signature).or_default().push(at));
     turns
 }
 
 /// The times after `than`.
-fn later(moments: &[Time], than: Time) -> &[Time] {
+fn times_after(moments: &[Time], than: Time) -> &[Time] {
     &moments[moments.partition_point(|at| *at <= than)..]
 }
 
 /// The time just before or just after `at`.
-const fn beside(at: Time, after: bool) -> Time {
+const fn adjacent_time(at: Time, after: bool) -> Time {
     if after { Time(at.0 + 1) } else { Time(at.0.saturating_sub(1)) }
 }
 
 /// Delivers a message at `at`, either instead of or (if `twice`) in addition to its original delivery.
-fn arrive(draft: &mut Draft, sent: &Sent, at: Time, twice: bool) {
+fn deliver_late(draft: &mut ScheduleBuilder, sent: &ObservedMessage, at: Time, twice: bool) {
     let message = sent.message.into();
-    draft.hand(if twice {
-        Intervention::Duplicate { message, by: Span(at.0.saturating_sub(sent.arrives.0)) }
+    draft.add_manual_action(if twice {
+        ManualAction::Duplicate { message, by: Span(at.0.saturating_sub(sent.arrives_at.0)) }
     } else {
-        Intervention::Deliver { message, at }
+        ManualAction::Deliver { message, at }
     });
 }
 
 /// Crashes a node for `downtime` quarters of the typical message delay, or permanently if `downtime` is `None`.
-fn stop(draft: &mut Draft, node: NodeId, from: Time, away: Option<u64>) {
-    let until = away.map_or(u64::MAX, |quarters| from.0 + (draft.unit * quarters / 4).max(1));
-    draft.window(FaultType::crash(node), from.0, until);
+fn crash_node(draft: &mut ScheduleBuilder, node: NodeId, from: Time, downtime: Option<u64>) {
+    let until = downtime.map_or(u64::MAX, |quarters| from.0 + (draft.time_unit_us * quarters / 4).max(1));
+    draft.add_unrounded_fault(FaultType::crash(node), from.0, until);
 }
 
 /// Permutes the numbers below `count` so that neighbours end up far apart.
-fn spread(place: u64, count: u64) -> u64 {
+fn permute_index(index: u64, count: u64) -> u64 {
     let gcd = |mut a: u64, mut b: u64| {
         while b > 0 {
             (a, b) = (b, a % b);
@@ -213,7 +249,7 @@ fn spread(place: u64, count: u64) -> u64 {
         a
     };
     let step = (count * 5 / 8..).find(|step| gcd(*step, count) == 1).unwrap_or(1);
-    (u128::from(place) * u128::from(step) % u128::from(count.max(1))) as u64
+    (u128::from(index) * u128::from(step) % u128::from(count.max(1))) as u64
 }
 
 #[cfg(test)]
@@ -221,19 +257,19 @@ mod tests {
     use super::*;
     use crate::scenario::find;
     use crate::search::Schedules;
-    use crate::sim::Which;
+    use crate::sim::MessageSelector;
 
-    fn sweep(id: &str) -> (Sweep, Sight) {
+    fn sweep(id: &str) -> (MutationSweep, TrialRunSummary) {
         let mut scenario = find(id).expect("a scenario").clone();
         scenario.duration = Span::ms(200);
         let schedules = Schedules::new(&scenario, 0);
-        (schedules.open().clone(), Sight::of(&scenario.unsaid()))
+        (schedules.base_sweep().clone(), TrialRunSummary::from_scenario(&scenario.without_annotations()))
     }
 
     #[test]
     fn places_are_spread_and_none_is_left_out() {
         for count in 1..200 {
-            let all: BTreeSet<u64> = (0..count).map(|place| spread(place, count)).collect();
+            let all: BTreeSet<u64> = (0..count).map(|index| permute_index(index, count)).collect();
             assert_eq!(all, (0..count).collect());
         }
     }
@@ -244,8 +280,8 @@ mod tests {
             let (sweep, _) = sweep(id);
             let mut seen = BTreeSet::new();
             // This includes some of the pairs.
-            for number in 0..sweep.total() + 1_000 {
-                let Draft { scenario, .. } = sweep.nth(number);
+            for number in 0..sweep.total_mutations() + 1_000 {
+                let ScheduleBuilder { scenario, .. } = sweep.nth(number);
                 let all = format!("{:?} {:?}", scenario.faults, scenario.interventions);
                 assert!(seen.insert(all), "{id}: {number} has been there");
             }
@@ -254,27 +290,28 @@ mod tests {
 
     #[test]
     fn every_message_arrives_late_and_twice_at_every_later_turning_point() {
-        let (sweep, sight) = sweep("paxos/two-proposers");
+        let (sweep, trial) = sweep("paxos/two-proposers");
         let before = sweep.base.scenario.interventions.len();
         let mut made = BTreeSet::new();
-        for number in 0..sweep.total() {
+        for number in 0..sweep.total_mutations() {
             match sweep.nth(number).scenario.interventions[before..] {
-                [Intervention::Deliver { message: Which::Named(message), at }] => {
+                [ManualAction::Deliver { message: MessageSelector::Named(message), at }] => {
                     made.insert((message, at, false));
                 }
-                [Intervention::Duplicate { message: Which::Named(message), by }] => {
-                    let sent = sight.sent.iter().find(|sent| sent.message == message).expect("it is sent");
-                    made.insert((message, sent.arrives + by, true));
+                [ManualAction::Duplicate { message: MessageSelector::Named(message), by }] => {
+                    let sent =
+                        trial.messages.iter().find(|sent| sent.message == message).expect("it is sent");
+                    made.insert((message, sent.arrives_at + by, true));
                 }
                 _ => {}
             }
         }
         assert!(made.len() > 100);
-        for sent in &sight.sent {
-            for turn in sight.turns.iter().filter(|turn| turn.at > sent.arrives) {
+        for sent in &trial.messages {
+            for turn in trial.events.iter().filter(|turn| turn.at > sent.arrives_at) {
                 for (after, twice) in [(false, false), (false, true), (true, false), (true, true)] {
                     assert!(
-                        made.contains(&(sent.message, beside(turn.at, after), twice)),
+                        made.contains(&(sent.message, adjacent_time(turn.at, after), twice)),
                         "{sent:?} {turn:?}"
                     );
                 }

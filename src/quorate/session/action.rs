@@ -4,7 +4,7 @@
 use super::{Edit, Selection, Side, Speed};
 use crate::model::Time;
 use crate::scenario::Scenario;
-use crate::tell::{Reader, Topic};
+use crate::tell::{ExplanationTopic, Reader};
 
 /// A user action that controls playback or changes the session.
 #[derive(Clone, Debug)]
@@ -69,7 +69,7 @@ pub enum Action {
     /// Selects an item to inspect.
     Select(Selection),
     /// Requests an explanation of something that is displayed.
-    Ask(Topic),
+    Ask(ExplanationTopic),
     /// Moves the focus to one of the two side-by-side runs.
     Look(Side),
 }

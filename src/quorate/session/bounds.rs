@@ -4,34 +4,38 @@ use crate::model::{NodeSet, Span, SpanRange, Spec, Time};
 use crate::quorum::Rule;
 use crate::quorum::spec::THRESHOLD_MAX;
 use crate::scenario::{
-    ALPHA_LEAST, ALPHA_MAX, DURATION_MAX, EMPIRICAL_MAX, EVERY_LEAST, JUMP_MAX, KEYS_MAX, MIXED_MAX,
-    RETRY_LEAST, SIGMA_MAX, UNTIL_MAX, WINDOW_MAX, Words,
+    DURATION_MAX, EMPIRICAL_MAX, FAULT_END_MAX, JUMP_MAX, KEYS_MAX, LocalizedText, MIXTURE_COMPONENTS_MAX,
+    PARETO_ALPHA_MAX, PARETO_ALPHA_MIN, REQUEST_INTERVAL_MIN, RETRY_TIMEOUT_MIN, SIGMA_MAX, WINDOW_MAX,
 };
 use crate::sim::{
-    Change, ClientPlan, DELAY_MAX, Delay, FaultSpec, FaultType, Intervention, MessageName, NTH_MAX, Network,
-    Pace, Which,
+    ClientPlan, DELAY_MAX, Delay, FaultSpec, FaultType, ManualAction, MessageName, MessageSelector, NTH_MAX,
+    Network, Pace, PlannedReconfiguration,
 };
 use std::sync::Arc;
 
 /// The duration given to a fault that does not end after it starts.
-const WINDOW_LEAST: Span = Span::ms(1);
+const FAULT_DURATION_MIN: Span = Span::ms(1);
 
 /// Shortens a text to `most` characters in each language.
-pub(super) fn words(words: &Words, most: usize) -> Words {
-    Words::each(|lang| words.own(lang).chars().take(most).collect())
+pub(super) fn truncate_text(words: &LocalizedText, most: usize) -> LocalizedText {
+    LocalizedText::each(|lang| words.own(lang).chars().take(most).collect())
 }
 
-fn share(ppm: u32) -> u32 {
+fn clamp_ppm(ppm: u32) -> u32 {
     ppm.min(1_000_000)
 }
 
-fn span(span: Span, least: Span, most: Span) -> Span {
+fn clamp_span(span: Span, least: Span, most: Span) -> Span {
     span.clamp(least, most)
 }
 
 /// Adapts a weight change to a scenario with the weights `own` and `phases` phases. Nodes that the change does not
 /// cover keep their weights.
-pub(super) fn change(change: &Change, own: &[u8], phases: usize) -> Change {
+pub(super) fn clamp_weight_change(
+    change: &PlannedReconfiguration,
+    own: &[u8],
+    phases: usize,
+) -> PlannedReconfiguration {
     let named = change.rule.weights();
     let rest = own.iter().skip(named.len());
     let weights: Vec<u8> = named.iter().chain(rest).take(own.len()).copied().collect();
@@ -40,22 +44,26 @@ pub(super) fn change(change: &Change, own: &[u8], phases: usize) -> Change {
     let threshold = |phase: usize| change.rule.threshold(phase).0.clamp(1, THRESHOLD_MAX);
     let thresholds: Vec<u32> =
         (0..phases).map(|phase| if whole { threshold(phase) } else { total / 2 + 1 }).collect();
-    Change { at: moment(change.at), by: change.by, rule: Rule::new(&weights, &thresholds) }
+    PlannedReconfiguration {
+        at: clamp_time(change.at),
+        by: change.by,
+        rule: Rule::new(&weights, &thresholds),
+    }
 }
 
 /// Clamps both ends of a range and puts them in order.
-pub(super) fn range(range: SpanRange, least: Span, most: Span) -> SpanRange {
-    let low = span(range.least, least, most);
-    SpanRange { least: low, most: span(range.most, low, most) }
+pub(super) fn clamp_range(range: SpanRange, least: Span, most: Span) -> SpanRange {
+    let low = clamp_span(range.least, least, most);
+    SpanRange { least: low, most: clamp_span(range.most, low, most) }
 }
 
-fn moment(at: Time) -> Time {
+fn clamp_time(at: Time) -> Time {
     at.min(Time(DURATION_MAX.0))
 }
 
 /// Clamps the parameters of a delay distribution. Times are rounded to whole µs, shape parameters are rounded to
 /// six decimals, and NaN is replaced.
-pub(super) fn delay(delay: &Delay) -> Delay {
+pub(super) fn clamp_delay(delay: &Delay) -> Delay {
     let most = DELAY_MAX.0;
     let us = |us: f64| if us.is_nan() { 0.0 } else { us.round().clamp(0.0, most as f64) };
     let shape = |shape: f64, least: f64, most: f64| {
@@ -72,7 +80,7 @@ pub(super) fn delay(delay: &Delay) -> Delay {
             Delay::LogNormal { median: us(*median), sigma: shape(*sigma, 0.0, SIGMA_MAX) }
         }
         Delay::Pareto { least, alpha } => {
-            Delay::Pareto { least: us(*least), alpha: shape(*alpha, ALPHA_LEAST, ALPHA_MAX) }
+            Delay::Pareto { least: us(*least), alpha: shape(*alpha, PARETO_ALPHA_MIN, PARETO_ALPHA_MAX) }
         }
         Delay::Exponential { mean } => Delay::Exponential { mean: us(*mean) },
         Delay::Empirical(values) if values.is_empty() => Delay::NONE,
@@ -83,10 +91,15 @@ pub(super) fn delay(delay: &Delay) -> Delay {
             Delay::Empirical(values.iter().take(EMPIRICAL_MAX).map(|us| (*us).min(most)).collect())
         }
         Delay::Mixed(parts) => {
-            let is_plain = parts.iter().all(|(_, law)| !matches!(law, Delay::Mixed(_)));
+            let is_plain = parts.iter().all(|(_, distribution)| !matches!(distribution, Delay::Mixed(_)));
             let whole: u64 = parts.iter().map(|(share, _)| u64::from(*share)).sum();
-            if is_plain && whole == 1_000_000 && parts.len() <= MIXED_MAX {
-                Delay::Mixed(parts.iter().map(|(share, law)| (*share, self::delay(law))).collect())
+            if is_plain && whole == 1_000_000 && parts.len() <= MIXTURE_COMPONENTS_MAX {
+                Delay::Mixed(
+                    parts
+                        .iter()
+                        .map(|(share, distribution)| (*share, self::clamp_delay(distribution)))
+                        .collect(),
+                )
             } else {
                 Delay::NONE
             }
@@ -94,29 +107,31 @@ pub(super) fn delay(delay: &Delay) -> Delay {
     }
 }
 
-pub(super) fn network(network: &Network) -> Network {
+pub(super) fn clamp_network(network: &Network) -> Network {
     Network {
-        delay: delay(&network.delay),
-        own: network.own.iter().map(|(kind, own)| (*kind, delay(own))).collect(),
-        clients: delay(&network.clients),
-        loss_ppm: share(network.loss_ppm),
-        duplicate_ppm: share(network.duplicate_ppm),
+        delay: clamp_delay(&network.delay),
+        own: network.own.iter().map(|(kind, own)| (*kind, clamp_delay(own))).collect(),
+        clients: clamp_delay(&network.clients),
+        loss_ppm: clamp_ppm(network.loss_ppm),
+        duplicate_ppm: clamp_ppm(network.duplicate_ppm),
         fifo: network.fifo,
     }
 }
 
 /// Clamps a client's settings for a cluster of `nodes` nodes.
-pub(super) fn client(plan: &ClientPlan, nodes: usize) -> ClientPlan {
+pub(super) fn clamp_client(plan: &ClientPlan, nodes: usize) -> ClientPlan {
     let reads = plan.reads.min(100);
     ClientPlan {
-        start: moment(plan.start),
+        start: clamp_time(plan.start),
         limit: plan.limit,
         pace: match plan.pace {
             Pace::Closed { window, think } => Pace::Closed {
                 window: window.clamp(1, WINDOW_MAX),
-                think: range(think, Span(0), DURATION_MAX),
+                think: clamp_range(think, Span(0), DURATION_MAX),
             },
-            Pace::Open { every } => Pace::Open { every: range(every, EVERY_LEAST, DURATION_MAX) },
+            Pace::Open { every } => {
+                Pace::Open { every: clamp_range(every, REQUEST_INTERVAL_MIN, DURATION_MAX) }
+            }
         },
         in_turn: plan.in_turn && matches!(plan.pace, Pace::Closed { .. }),
         target: plan.target.filter(|node| node.index() < nodes),
@@ -126,12 +141,12 @@ pub(super) fn client(plan: &ClientPlan, nodes: usize) -> ClientPlan {
         cas: plan.cas.min(100 - reads),
         key: plan.key,
         keys: plan.keys.clamp(1, KEYS_MAX),
-        retry: span(plan.retry, RETRY_LEAST, DURATION_MAX),
+        retry: clamp_span(plan.retry, RETRY_TIMEOUT_MIN, DURATION_MAX),
     }
 }
 
 /// Restricts a fault to the existing nodes, or returns `None` if it no longer applies.
-pub(super) fn fault(fault: &FaultSpec, nodes: usize) -> Option<FaultSpec> {
+pub(super) fn clamp_fault(fault: &FaultSpec, nodes: usize) -> Option<FaultSpec> {
     let everyone = NodeSet::full(nodes);
     #[expect(clippy::wildcard_enum_match_arm, reason = "all single-node faults are handled alike")]
     let kind = match &fault.kind {
@@ -153,29 +168,29 @@ pub(super) fn fault(fault: &FaultSpec, nodes: usize) -> Option<FaultSpec> {
         }
         FaultType::Cut { from, to } => FaultType::Cut { from: from.and(everyone), to: to.and(everyone) },
         FaultType::Slow { from, to, extra } => {
-            FaultType::Slow { from: from.and(everyone), to: to.and(everyone), extra: delay(extra) }
+            FaultType::Slow { from: from.and(everyone), to: to.and(everyone), extra: clamp_delay(extra) }
         }
-        FaultType::Loss { ppm } => FaultType::Loss { ppm: share(*ppm) },
+        FaultType::Loss { ppm } => FaultType::Loss { ppm: clamp_ppm(*ppm) },
         FaultType::Jump { nodes, by_ms } => {
             let most = JUMP_MAX as i32;
             FaultType::Jump { nodes: nodes.and(everyone), by_ms: (*by_ms).clamp(-most, most) }
         }
         kind => kind.with_node(kind.node().filter(|node| node.index() < nodes)?),
     };
-    let from = moment(fault.from);
+    let from = clamp_time(fault.from);
     let until = fault
         .until
-        .map(|until| if until > from { until.min(Time(UNTIL_MAX.0)) } else { from + WINDOW_LEAST });
+        .map(|until| if until > from { until.min(Time(FAULT_END_MAX.0)) } else { from + FAULT_DURATION_MIN });
     let mut fitted = fault.with_kind(kind);
     (fitted.from, fitted.until) = (from, until);
     Some(fitted)
 }
 
 /// Whether this protocol on `nodes` nodes can send such a message.
-fn can_be(message: Which, nodes: usize, spec: &Spec) -> bool {
+fn is_possible_message(message: MessageSelector, nodes: usize, spec: &Spec) -> bool {
     match message {
-        Which::Numbered(number) => number > 0,
-        Which::Named(MessageName { from, to, kind, nth, .. }) => {
+        MessageSelector::Numbered(number) => number > 0,
+        MessageSelector::Named(MessageName { from, to, kind, nth, .. }) => {
             from != to
                 && from.index().max(to.index()) < nodes
                 && usize::from(kind) < spec.messages.len()
@@ -186,31 +201,33 @@ fn can_be(message: Which, nodes: usize, spec: &Spec) -> bool {
 }
 
 /// Clamps a manual action, or returns `None` if its node, timer or message cannot exist.
-pub(super) fn hand(hand: &Intervention, nodes: usize, spec: &Spec) -> Option<Intervention> {
-    if hand.message().is_some_and(|message| !can_be(message, nodes, spec)) {
+pub(super) fn clamp_manual_action(action: &ManualAction, nodes: usize, spec: &Spec) -> Option<ManualAction> {
+    if action.message().is_some_and(|message| !is_possible_message(message, nodes, spec)) {
         return None;
     }
     let by_most = |by: Span| by.min(DURATION_MAX);
-    Some(match *hand {
-        Intervention::Timeout { node, timer, .. } | Intervention::PutOff { node, timer, .. }
+    Some(match *action {
+        ManualAction::Timeout { node, timer, .. } | ManualAction::PutOff { node, timer, .. }
             if node.index() >= nodes || usize::from(timer) >= spec.timers.len() =>
         {
             return None;
         }
-        Intervention::Propose { node, .. } if node.index() >= nodes => return None,
-        Intervention::Drop { message, at } => Intervention::Drop { message, at: moment(at) },
-        Intervention::Deliver { message, at } => Intervention::Deliver { message, at: moment(at) },
-        Intervention::Hold { message, at, until } => {
-            let at = moment(at);
-            let until = until.map(|until| until.clamp(at, Time(UNTIL_MAX.0)));
-            Intervention::Hold { message, at, until }
+        ManualAction::Propose { node, .. } if node.index() >= nodes => return None,
+        ManualAction::Drop { message, at } => ManualAction::Drop { message, at: clamp_time(at) },
+        ManualAction::Deliver { message, at } => ManualAction::Deliver { message, at: clamp_time(at) },
+        ManualAction::Hold { message, at, until } => {
+            let at = clamp_time(at);
+            let until = until.map(|until| until.clamp(at, Time(FAULT_END_MAX.0)));
+            ManualAction::Hold { message, at, until }
         }
-        Intervention::Delay { message, by } => Intervention::Delay { message, by: by_most(by) },
-        Intervention::Duplicate { message, by } => Intervention::Duplicate { message, by: by_most(by) },
-        Intervention::Timeout { node, timer, at } => Intervention::Timeout { node, timer, at: moment(at) },
-        Intervention::PutOff { node, timer, by, at } => {
-            Intervention::PutOff { node, timer, by: by_most(by), at: moment(at) }
+        ManualAction::Delay { message, by } => ManualAction::Delay { message, by: by_most(by) },
+        ManualAction::Duplicate { message, by } => ManualAction::Duplicate { message, by: by_most(by) },
+        ManualAction::Timeout { node, timer, at } => {
+            ManualAction::Timeout { node, timer, at: clamp_time(at) }
         }
-        Intervention::Propose { node, op, at } => Intervention::Propose { node, op, at: moment(at) },
+        ManualAction::PutOff { node, timer, by, at } => {
+            ManualAction::PutOff { node, timer, by: by_most(by), at: clamp_time(at) }
+        }
+        ManualAction::Propose { node, op, at } => ManualAction::Propose { node, op, at: clamp_time(at) },
     })
 }

@@ -1,9 +1,9 @@
 //! Applies edits to the session's scenario, and implements undo and redo.
 
-use super::edit::Now;
-use super::live::Live;
-use super::narrator::Lesson;
-use super::{Edit, Lab, Selection, Session, Side, fork};
+use super::edit::PlayheadContext;
+use super::live::LiveState;
+use super::narrator::ActiveGoal;
+use super::{DisplayedRun, Edit, Selection, Session, Side, fork};
 use crate::model::{COPIES, Time};
 use crate::scenario::Scenario;
 use std::rc::Rc;
@@ -12,62 +12,65 @@ use std::rc::Rc;
 pub(super) const UNDO_MAX: usize = 200;
 
 /// The maximum number of slices to simulate when resolving a scenario's message numbers to message names.
-const NAMING_SLICES: u32 = 1_024;
+const MESSAGE_NAMING_SLICES_MAX: u32 = 1_024;
 
 /// An entry on the undo or redo stack. It holds a scenario and the original from which it was derived.
 #[derive(Clone)]
-pub(super) struct State {
+pub(super) struct UndoEntry {
     pub(super) scenario: Rc<Scenario>,
-    pub(super) opened: Rc<Scenario>,
+    pub(super) original: Rc<Scenario>,
     /// The story step index of the goal whose solution the author was recording, if any, and the scenario with the
     /// edits recorded so far.
-    pub(super) tried: Option<(usize, Rc<Scenario>)>,
+    pub(super) solution_in_progress: Option<(usize, Rc<Scenario>)>,
     /// Which of a forked scenario's two runs the edit changes, or `None` if it changes both or there is no fork.
     pub(super) side: Option<Side>,
     /// The position of the playhead, if the session was live.
-    pub(super) live_at: Option<Time>,
+    pub(super) live_playhead: Option<Time>,
 }
 
 /// The part of the scenario that an edit affects. It determines how the session reacts to the edit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Scope {
+pub(super) enum EditScope {
     /// Only the text, story or claims change, and the run stays the same.
-    Words,
+    TextOnly,
     /// Any part of the run may change.
-    Run,
+    WholeRun,
     /// One parameter changes. The playhead moves to a time that shows the effect.
     Parameter,
     /// The run changes from the playhead on.
-    Now,
+    FromPlayhead,
     /// The nodes or their code change, which may invalidate manual actions.
-    Actors,
+    NodesOrProtocol,
 }
 
-impl Scope {
-    const fn of(edit: &Edit) -> Self {
-        if edit.is_of_words() {
-            Self::Words
-        } else if edit.is_done_now() {
-            Self::Now
+impl EditScope {
+    const fn from_edit(edit: &Edit) -> Self {
+        if edit.is_text_only() {
+            Self::TextOnly
+        } else if edit.applies_at_playhead() {
+            Self::FromPlayhead
         } else if matches!(edit, Edit::Nodes(_) | Edit::Protocol(_)) {
-            Self::Actors
+            Self::NodesOrProtocol
         } else {
-            Self::Run
+            Self::WholeRun
         }
     }
 }
 
 impl Session {
     pub(super) fn edit(&mut self, edit: &Edit, gesture: Option<u32>) {
-        let focus = self.focus;
-        let copies = if let Edit::Quorums(None) = edit { self.copies_with_votes() } else { None };
+        let focus = self.focused_side;
+        let copies = if let Edit::Quorums(None) = edit { self.edit_to_restore_copy_count() } else { None };
         let is_past =
-            |name| self.acts_live() && self.frame().flights.iter().all(|flight| flight.name() != name);
-        let scope =
-            if matches!(edit, Edit::Touch(name, _) if is_past(*name)) { Scope::Run } else { Scope::of(edit) };
-        let is_made = self.edit_by(scope, gesture, |before, now| {
-            let scenario = edit.made(before, focus, now)?;
-            copies.and_then(|copies| copies.made(&scenario, focus, now)).or(Some(scenario))
+            |name| self.are_actions_live() && self.frame().flights.iter().all(|flight| flight.name() != name);
+        let scope = if matches!(edit, Edit::Touch(name, _) if is_past(*name)) {
+            EditScope::WholeRun
+        } else {
+            EditScope::from_edit(edit)
+        };
+        let is_made = self.try_edit_with(scope, gesture, |before, now| {
+            let scenario = edit.applied_to(before, focus, now)?;
+            copies.and_then(|copies| copies.applied_to(&scenario, focus, now)).or(Some(scenario))
         });
         if is_made && matches!(edit, Edit::AddFault(_) | Edit::Break(..)) {
             self.select_last_fault();
@@ -75,84 +78,90 @@ impl Session {
     }
 
     pub(super) fn select_last_fault(&mut self) {
-        self.selection = Selection::Fault(fork::faults(&self.scenario, self.focus).len().saturating_sub(1));
+        self.selection =
+            Selection::Fault(fork::faults_on_side(&self.scenario, self.focused_side).len().saturating_sub(1));
     }
 
     /// Replaces the scenario with the result of `make`, unless a recording, a goal or the session's restrictions
     /// forbid the edit. Returns whether the scenario changed.
-    pub(super) fn edit_by(
+    pub(super) fn try_edit_with(
         &mut self,
-        scope: Scope,
+        scope: EditScope,
         gesture: Option<u32>,
-        make: impl FnOnce(&Scenario, &Now<'_>) -> Option<Scenario>,
+        make: impl FnOnce(&Scenario, &PlayheadContext<'_>) -> Option<Scenario>,
     ) -> bool {
         if self.plays_recording() {
-            self.fixed = Some("recording");
+            self.rejected_field = Some("recording");
             return false;
         }
-        if scope == Scope::Words {
+        if scope == EditScope::TextOnly {
             // A text edit applies to the lesson, not to the reader's attempt at a goal.
             self.leave_goal();
         }
         self.update_duration();
         // A text edit does not change the run, so message numbers stay valid.
-        let named = if scope == Scope::Words { None } else { self.with_names() };
+        let named = if scope == EditScope::TextOnly { None } else { self.scenario_with_message_names() };
         let before = named.as_ref().unwrap_or(&self.scenario);
-        let until_now = self.live.as_ref().map(|live| live.until_now(before));
+        let until_now = self.live.as_ref().map(|live| live.with_played_duration(before));
         let before = until_now.as_ref().unwrap_or(before);
-        let now = Now { at: self.present(), flights: &self.frame().flights };
+        let now = PlayheadContext { at: self.next_action_time(), messages_in_flight: &self.frame().flights };
         let Some(mut scenario) = make(before, &now) else { return false };
-        if scope == Scope::Now {
+        if scope == EditScope::FromPlayhead {
             // The playhead moves on so that the effect is visible.
-            self.playback.wanted = now.at;
+            self.playback.target_time = now.at;
         }
-        self.fixed = self.allowed.as_ref().and_then(|may| before.changed_beside(may, &scenario));
-        if self.fixed.is_some() {
+        self.rejected_field =
+            self.editable_fields.as_ref().and_then(|may| before.changed_beside(may, &scenario));
+        if self.rejected_field.is_some() {
             return false;
         }
-        if let Some(task) = &mut self.task {
-            task.is_unseen = scope == Scope::Now;
-            self.fixed = task.fixed(&scenario);
-            if self.fixed.is_some() {
+        if let Some(task) = &mut self.active_goal {
+            task.has_unseen_edit = scope == EditScope::FromPlayhead;
+            self.rejected_field = task.changed_locked_field(&scenario);
+            if self.rejected_field.is_some() {
                 return false;
             }
             // The story belongs to the lesson and does not describe this modified run.
             scenario.story.clear();
         }
-        if scope == Scope::Actors {
-            self.left_out = self.scenario.interventions.len().saturating_sub(scenario.interventions.len());
+        if scope == EditScope::NodesOrProtocol {
+            self.removed_action_count =
+                self.scenario.interventions.len().saturating_sub(scenario.interventions.len());
         }
-        self.is_cut = self.is_written
-            && self.task.is_none()
-            && scope != Scope::Words
+        self.did_remove_story_steps = self.is_authoring
+            && self.active_goal.is_none()
+            && scope != EditScope::TextOnly
             && scenario.story.len() < self.scenario.story.len();
-        let scenario = self.live_edit(scope, scenario);
-        let scenario = if self.is_written {
-            scenario.named_after(&self.opened)
+        let scenario = self.finalize_live_edit(scope, scenario);
+        let scenario = if self.is_authoring {
+            scenario.named_after(&self.opened_scenario)
         } else {
-            scenario.said_anew(&self.scenario, &self.opened)
+            scenario.with_updated_annotations(&self.scenario, &self.opened_scenario)
         };
-        let is_opened = scenario == *self.opened && scenario.has_pins_of(&self.opened);
-        let scenario = if is_opened { Rc::clone(&self.opened) } else { Rc::new(scenario) };
-        if scope == Scope::Parameter {
-            self.return_if_opened(&scenario);
+        let is_opened =
+            scenario == *self.opened_scenario && scenario.keeps_pinned_thresholds_of(&self.opened_scenario);
+        let scenario = if is_opened { Rc::clone(&self.opened_scenario) } else { Rc::new(scenario) };
+        if scope == EditScope::Parameter {
+            self.restore_playhead_if_original(&scenario);
         }
-        self.change_by(scope, scenario, gesture);
-        if scope == Scope::Now && self.is_presented && self.is_live() {
-            self.when_computed(Self::wait_at_fault);
+        self.commit_scoped_change(scope, scenario, gesture);
+        if scope == EditScope::FromPlayhead && self.is_in_present_mode && self.is_live() {
+            self.when_computed(Self::seek_to_latest_fault);
         }
         if let Some(last) = self.undo.last_mut() {
-            last.side = fork::changed_side(&last.scenario, &self.scenario).filter(|_| scope != Scope::Words);
+            last.side =
+                fork::changed_side(&last.scenario, &self.scenario).filter(|_| scope != EditScope::TextOnly);
         }
         true
     }
 
     /// Returns the edit that restores the number of copies from before a quorum system raised it to one per node.
     /// Returns `None` if the protocol has no such setting, or the scenario has always had a quorum system.
-    fn copies_with_votes(&self) -> Option<Edit> {
-        let earlier = self.undo.iter().rev().take_while(|state| Rc::ptr_eq(&state.opened, &self.opened));
-        let mut sides = earlier.map(|state| &state.scenario).chain([&self.opened]).map(|scenario| {
-            let second = scenario.beside.as_ref().filter(|_| self.focus == Side::Second);
+    fn edit_to_restore_copy_count(&self) -> Option<Edit> {
+        let earlier =
+            self.undo.iter().rev().take_while(|state| Rc::ptr_eq(&state.original, &self.opened_scenario));
+        let mut sides = earlier.map(|state| &state.scenario).chain([&self.opened_scenario]).map(|scenario| {
+            let second = scenario.beside.as_ref().filter(|_| self.focused_side == Side::Second);
             second
                 .map_or((&scenario.quorums, &scenario.settings), |second| (&second.quorums, &second.settings))
         });
@@ -163,23 +172,23 @@ impl Session {
     /// Returns the time at which an action made now takes effect, which is after all displayed events. Faults are
     /// ordered first within a microsecond, so the next microsecond is used if any event has already happened in
     /// this one.
-    fn present(&self) -> Time {
+    fn next_action_time(&self) -> Time {
         let at = self.frame().at;
-        if self.is_selection_due() {
+        if self.selection_has_pending_delivery() {
             return Time(at.0.saturating_sub(1));
         }
-        let next = if self.labs().any(|lab| lab.has_events_at(at)) { Time(at.0 + 1) } else { at };
-        self.within(next)
+        let next = if self.displayed_runs().any(|lab| lab.has_events_at(at)) { Time(at.0 + 1) } else { at };
+        self.clamp_to_run(next)
     }
 
     /// Returns the scenario with message numbers replaced by message names, or `None` if it uses no numbers. After
     /// an edit, a number could refer to a different message.
-    pub(super) fn with_names(&mut self) -> Option<Scenario> {
-        if self.labs().any(Lab::has_numbers) {
-            self.compute_at_once(NAMING_SLICES);
+    pub(super) fn scenario_with_message_names(&mut self) -> Option<Scenario> {
+        if self.displayed_runs().any(DisplayedRun::has_numbered_messages) {
+            self.compute_synchronously(MESSAGE_NAMING_SLICES_MAX);
         }
-        let first = self.first.with_names();
-        let second = self.second.as_ref().and_then(Lab::with_names);
+        let first = self.first_run.scenario_with_message_names();
+        let second = self.second_run.as_ref().and_then(DisplayedRun::scenario_with_message_names);
         if first.is_none() && second.is_none() {
             return None;
         }
@@ -193,43 +202,44 @@ impl Session {
         Some(scenario)
     }
 
-    pub(super) fn change(&mut self, scenario: Rc<Scenario>, gesture: Option<u32>) {
-        self.return_if_opened(&scenario);
-        self.change_by(Scope::Run, scenario, gesture);
+    pub(super) fn commit_change(&mut self, scenario: Rc<Scenario>, gesture: Option<u32>) {
+        self.restore_playhead_if_original(&scenario);
+        self.commit_scoped_change(EditScope::WholeRun, scenario, gesture);
     }
 
     /// Restores a scenario without preparing a comparison, so that the initial wasm download does not need the
     /// comparison code.
     pub(super) fn restore(&mut self, scenario: Rc<Scenario>) {
-        self.return_if_opened(&scenario);
-        self.gesture = None;
-        self.remember();
-        self.show(scenario);
+        self.restore_playhead_if_original(&scenario);
+        self.last_gesture_id = None;
+        self.push_undo_entry();
+        self.show_edited_scenario(scenario);
     }
 
     /// Moves the playhead back to its position before the edits, if `scenario` is the original.
-    fn return_if_opened(&mut self, scenario: &Rc<Scenario>) {
-        if let Some(at) = self.left_at.take_if(|_| Rc::ptr_eq(scenario, &self.opened)) {
-            self.playback.wanted = at;
+    fn restore_playhead_if_original(&mut self, scenario: &Rc<Scenario>) {
+        if let Some(at) = self.playhead_before_edit.take_if(|_| Rc::ptr_eq(scenario, &self.opened_scenario)) {
+            self.playback.target_time = at;
         }
     }
 
-    fn change_by(&mut self, scope: Scope, scenario: Rc<Scenario>, gesture: Option<u32>) {
-        let same_gesture = gesture.is_some() && gesture == self.gesture;
-        self.gesture = gesture;
-        self.expect_edit(scope == Scope::Parameter);
+    fn commit_scoped_change(&mut self, scope: EditScope, scenario: Rc<Scenario>, gesture: Option<u32>) {
+        let same_gesture = gesture.is_some() && gesture == self.last_gesture_id;
+        self.last_gesture_id = gesture;
+        self.prepare_comparison(scope == EditScope::Parameter);
         if same_gesture {
             self.redo.clear();
         } else {
-            self.remember();
+            self.push_undo_entry();
         }
-        self.show(scenario);
+        self.show_edited_scenario(scenario);
     }
 
     /// The edits to the opened scenario that can be undone, latest first. Each is the scenario before and after it.
     #[doc(hidden)]
     pub fn recent_edits(&self) -> impl Iterator<Item = (&Scenario, &Scenario)> {
-        let states = self.undo.iter().rev().take_while(|state| Rc::ptr_eq(&state.opened, &self.opened));
+        let states =
+            self.undo.iter().rev().take_while(|state| Rc::ptr_eq(&state.original, &self.opened_scenario));
         let before = states.map(|state| &*state.scenario);
         before.clone().zip(std::iter::once(&*self.scenario).chain(before))
     }
@@ -242,104 +252,114 @@ impl Session {
     }
 
     /// Pushes the current scenario onto the undo stack and clears the redo stack.
-    pub(super) fn remember(&mut self) {
+    pub(super) fn push_undo_entry(&mut self) {
         self.redo.clear();
-        self.undo.push(self.state());
+        self.undo.push(self.current_undo_entry());
         if self.undo.len() > UNDO_MAX {
             self.undo.remove(0);
         }
     }
 
-    fn state(&self) -> State {
-        State {
+    fn current_undo_entry(&self) -> UndoEntry {
+        UndoEntry {
             scenario: Rc::clone(&self.scenario),
-            opened: Rc::clone(&self.opened),
-            tried: None,
+            original: Rc::clone(&self.opened_scenario),
+            solution_in_progress: None,
             side: None,
-            live_at: self.is_live().then_some(self.playback.wanted),
+            live_playhead: self.is_live().then_some(self.playback.target_time),
         }
     }
 
-    pub(super) fn turn_back(&mut self, back: bool) {
-        let next = if back { self.take_undoable() } else { self.redo.pop() };
-        let Some(State { scenario, opened, tried, side, live_at }) = next else { return };
-        let now = State { side, ..self.state() };
-        if back { &mut self.redo } else { &mut self.undo }.push(now);
-        self.gesture = None;
-        if let Some(task) = &mut self.task {
-            task.is_unseen = false;
+    pub(super) fn undo_or_redo(&mut self, is_undo: bool) {
+        let next = if is_undo { self.pop_undo_entry() } else { self.redo.pop() };
+        let Some(UndoEntry { scenario, original, solution_in_progress, side, live_playhead }) = next else {
+            return;
+        };
+        let now = UndoEntry { side, ..self.current_undo_entry() };
+        if is_undo { &mut self.redo } else { &mut self.undo }.push(now);
+        self.last_gesture_id = None;
+        if let Some(task) = &mut self.active_goal {
+            task.has_unseen_edit = false;
         }
-        let is_way = |task: &Lesson| {
-            let is_try = scenario.story.is_empty() && task.fixed(&scenario).is_none();
+        let belongs_to_goal = |task: &ActiveGoal| {
+            let is_try = scenario.story.is_empty() && task.changed_locked_field(&scenario).is_none();
             is_try || Rc::ptr_eq(&task.scenario, &scenario)
         };
-        if self.task.as_ref().is_some_and(|task| !is_way(task)) {
+        if self.active_goal.as_ref().is_some_and(|task| !belongs_to_goal(task)) {
             // The restored scenario is not an attempt at the goal.
-            self.task = None;
+            self.active_goal = None;
         }
         if self.what_changed().is_none() {
-            self.live.iter_mut().for_each(|live| live.baseline = None);
+            self.live.iter_mut().for_each(|live| live.scenario_before_edit = None);
         }
-        self.expect_edit(self.left_at.is_some() && self.headline_moment() == Some(self.playback.wanted));
-        if Rc::ptr_eq(&opened, &self.opened) {
-            if let Some((live, at)) = self.live.as_mut().filter(|live| live.baseline.is_none()).zip(live_at) {
+        self.prepare_comparison(
+            self.playhead_before_edit.is_some() && self.headline_moment() == Some(self.playback.target_time),
+        );
+        if Rc::ptr_eq(&original, &self.opened_scenario) {
+            if let Some((live, at)) =
+                self.live.as_mut().filter(|live| live.scenario_before_edit.is_none()).zip(live_playhead)
+            {
                 // Undoing a restart of a live run moves the playhead past the restored actions.
-                live.reached = if back { at.max(self.playback.wanted) } else { at };
-                self.playback.wanted = live.reached;
+                live.played_until = if is_undo { at.max(self.playback.target_time) } else { at };
+                self.playback.target_time = live.played_until;
             }
-            self.return_if_opened(&scenario);
-            self.show(scenario);
+            self.restore_playhead_if_original(&scenario);
+            self.show_edited_scenario(scenario);
         } else {
-            self.take((scenario, opened), live_at.unwrap_or(self.playback.wanted), live_at.is_some());
+            self.switch_scenario(
+                (scenario, original),
+                live_playhead.unwrap_or(self.playback.target_time),
+                live_playhead.is_some(),
+            );
         }
-        if let Some((beat, tried)) = tried {
-            self.record(beat);
-            self.change(tried, None);
+        if let Some((story_step, solution_in_progress)) = solution_in_progress {
+            self.start_recording_solution(story_step);
+            self.commit_change(solution_in_progress, None);
         }
     }
 
     /// Replaces the scenario with an edited version, and keeps the playhead where it is.
-    pub(super) fn show(&mut self, scenario: Rc<Scenario>) {
-        self.selection = self.selection.carried(&self.scenario, &scenario, self.focus);
+    pub(super) fn show_edited_scenario(&mut self, scenario: Rc<Scenario>) {
+        self.selection = self.selection.after_edit(&self.scenario, &scenario, self.focused_side);
         self.scenario = scenario;
-        self.playback.wanted = self.within(self.playback.wanted);
+        self.playback.target_time = self.clamp_to_run(self.playback.target_time);
         self.recompute(true);
     }
 
     /// Switches to an unrelated scenario and stops displaying the old run.
-    fn take(&mut self, (scenario, opened): (Rc<Scenario>, Rc<Scenario>), at: Time, is_live: bool) {
+    fn switch_scenario(&mut self, (scenario, opened): (Rc<Scenario>, Rc<Scenario>), at: Time, is_live: bool) {
         if is_live != self.is_live() {
             self.playback.speed = super::Speed::Auto;
         }
-        self.live = is_live.then(|| Live::new(&scenario, at));
+        self.live = is_live.then(|| LiveState::new(&scenario, at));
         self.playback.playing = false;
         self.selection = Selection::Nothing;
-        self.focus = Side::First;
-        (self.task, self.left_at, self.comparisons.moves_playhead) = (None, None, false);
-        self.narrator.forget();
-        (self.scenario, self.opened) = (scenario, opened);
-        self.playback.wanted = self.within(at);
+        self.focused_side = Side::First;
+        (self.active_goal, self.playhead_before_edit, self.comparisons.moves_playhead) = (None, None, false);
+        self.narrator.clear_answers();
+        (self.scenario, self.opened_scenario) = (scenario, opened);
+        self.playback.target_time = self.clamp_to_run(at);
         self.recompute(false);
     }
 
     /// Performs [`Action::Open`](super::Action::Open) without linking the code for the other actions.
     #[doc(hidden)]
     pub fn open(&mut self, scenario: Scenario, at: Option<Time>) {
-        self.open_as(scenario, at, false);
+        self.open_scenario(scenario, at, false);
     }
 
-    pub(super) fn open_as(&mut self, scenario: Scenario, at: Option<Time>, is_live: bool) {
-        self.end_detour();
-        let tried = self.recorded().map(|beat| (beat, Rc::clone(&self.scenario)));
+    pub(super) fn open_scenario(&mut self, scenario: Scenario, at: Option<Time>, is_live: bool) {
+        self.return_to_lesson();
+        let tried = self.recording_goal_index().map(|story_step| (story_step, Rc::clone(&self.scenario)));
         self.stop_recording();
-        self.remember();
+        self.push_undo_entry();
         if let Some(left) = self.undo.last_mut() {
-            left.tried = tried;
+            left.solution_in_progress = tried;
         }
-        self.gesture = None;
+        self.last_gesture_id = None;
         let at = at.unwrap_or(scenario.start);
         let scenario = Rc::new(scenario);
-        self.take((Rc::clone(&scenario), scenario), at, is_live);
-        self.open_state_editor_if_question();
+        self.switch_scenario((Rc::clone(&scenario), scenario), at, is_live);
+        self.maybe_open_state_editor();
     }
 }

@@ -1,20 +1,21 @@
 //! Edits to a scenario. The result is always valid, because values are clamped to their limits and an edit to a
 //! nonexistent item has no effect.
 
-use super::fitting::changed;
-use super::nodes::{drop_claims, set_nodes};
+use super::nodes::{prune_claims, set_node_count};
+use super::reconcile::apply_and_reconcile;
 use super::{Side, bounds};
 use crate::catalogue::Entry;
 use crate::model::{
     COPIES, Key, LINKED_NODES, NodeId, Op, Setting, SettingKind, SettingValue, Span, Time, Value, link_bit,
 };
 use crate::scenario::{
-    BEATS_MAX, Beat, CHANGES_MAX, CLAIMS_MAX, CLIENTS_MAX, Claim, DURATION_LEAST, DURATION_MAX, FAULTS_MAX,
-    GOALS_MAX, INTERVENTIONS_MAX, LINK_MAX, Quorums, Scenario, TEXT_MAX, TITLE_MAX, Task, Words,
+    CHANGES_MAX, CLAIMS_MAX, CLIENTS_MAX, Claim, DURATION_MAX, DURATION_MIN, FAULTS_MAX, GOALS_MAX, LINK_MAX,
+    LocalizedText, MANUAL_ACTIONS_MAX, Quorums, ReaderTask, STORY_STEPS_MAX, Scenario, StoryStep, TEXT_MAX,
+    TITLE_MAX,
 };
 use crate::sim::{
-    Change, ClientPlan, Delay, Fault, FaultKind, FaultSpec, FaultType, Flight, Intervention, MessageName,
-    Network, storm,
+    ClientPlan, Delay, Fault, FaultKind, FaultSpec, FaultType, InFlightMessage, ManualAction, MessageName,
+    Network, PlannedReconfiguration, random_faults,
 };
 use std::collections::BTreeSet;
 
@@ -77,15 +78,15 @@ pub enum Edit {
     /// Pauses a node from now on.
     Pause(NodeId),
     /// Adds a change of weights and thresholds during the run.
-    AddChange(Change),
+    AddChange(PlannedReconfiguration),
     /// Replaces the weight change at this index.
-    SetChange(usize, Change),
+    SetChange(usize, PlannedReconfiguration),
     /// Removes the weight change at this index.
     RemoveChange(usize),
     /// Adds a manual action on a message or a node.
-    Intervene(Intervention),
+    Intervene(ManualAction),
     /// Applies a manual action to a message at the playhead.
-    Touch(MessageName, Touch),
+    Touch(MessageName, MessageAction),
     /// Removes the manual action at this index.
     RemoveIntervention(usize),
     /// Sends a client read to a node at the playhead.
@@ -99,20 +100,20 @@ pub enum Edit {
     /// Sets whether timers fire only when triggered manually.
     TimersByHand(bool),
     /// Sets the title.
-    Title(Words),
+    Title(LocalizedText),
     /// Sets the description, which tells the reader what to look for.
-    Text(Words),
+    Text(LocalizedText),
     /// Replaces the claims about the run.
     Claims(Vec<Claim>),
     /// Replaces the story.
-    Story(Vec<Beat>),
+    Story(Vec<StoryStep>),
     /// Sets the scenario with which the lesson continues.
     Next(String),
 }
 
 /// A manual action on a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Touch {
+pub enum MessageAction {
     /// The message is lost.
     Drop,
     /// The message arrives now.
@@ -127,17 +128,17 @@ pub enum Touch {
     Duplicate(Span),
 }
 
-impl Touch {
+impl MessageAction {
     /// The default for the additional delay of a message, and for the delay of its copy.
     pub const BY: Span = Span::ms(50);
 }
 
 /// The state at the playhead, where an edit takes effect.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Now<'a> {
+pub(super) struct PlayheadContext<'a> {
     /// The time at which the edit takes effect, which is after all displayed events.
     pub(super) at: Time,
-    pub(super) flights: &'a [Flight],
+    pub(super) messages_in_flight: &'a [InFlightMessage],
 }
 
 impl Edit {
@@ -147,7 +148,7 @@ impl Edit {
     pub const FOR_GOOD: Span = Span(u64::MAX);
 
     /// Returns whether the edit takes effect at the playhead instead of throughout the run.
-    pub(super) const fn is_done_now(&self) -> bool {
+    pub(super) const fn applies_at_playhead(&self) -> bool {
         matches!(
             self,
             Self::Break(..)
@@ -164,7 +165,7 @@ impl Edit {
     }
 
     /// Returns whether the edit changes only the scenario's text, story or claims, and leaves the run unchanged.
-    pub(super) const fn is_of_words(&self) -> bool {
+    pub(super) const fn is_text_only(&self) -> bool {
         matches!(self, Self::Title(_) | Self::Text(_) | Self::Claims(_) | Self::Story(_) | Self::Next(_))
     }
 
@@ -172,8 +173,13 @@ impl Edit {
     /// too large.
     ///
     /// Edits to settings and manual actions apply to the protocol on the given `side`.
-    pub(super) fn made(&self, before: &Scenario, side: Side, now: &Now<'_>) -> Option<Scenario> {
-        let of_both = matches!(
+    pub(super) fn applied_to(
+        &self,
+        before: &Scenario,
+        side: Side,
+        now: &PlayheadContext<'_>,
+    ) -> Option<Scenario> {
+        let affects_both_sides = matches!(
             self,
             Self::Beside(_)
                 | Self::Fork
@@ -183,34 +189,38 @@ impl Edit {
                 | Self::Story(_)
                 | Self::Next(_)
         );
-        changed(before, (!of_both).then_some(side), self.is_of_words(), |scenario| self.apply(scenario, now))
+        apply_and_reconcile(before, (!affects_both_sides).then_some(side), self.is_text_only(), |scenario| {
+            self.apply(scenario, now)
+        })
     }
 
     /// Whether the edit would change this scenario.
     #[must_use]
     pub fn is_possible(&self, scenario: &Scenario) -> bool {
-        self.apply(&mut scenario.clone(), &Now { at: Time(0), flights: &[] })
+        self.apply(&mut scenario.clone(), &PlayheadContext { at: Time(0), messages_in_flight: &[] })
     }
 
     /// Applies the edit, and returns whether it changed anything.
-    fn apply(&self, scenario: &mut Scenario, now: &Now<'_>) -> bool {
-        let Now { at, flights } = *now;
+    fn apply(&self, scenario: &mut Scenario, now: &PlayheadContext<'_>) -> bool {
+        let PlayheadContext { at, messages_in_flight } = *now;
         match self {
             Self::Protocol(entry) => set_protocol(scenario, entry),
-            Self::Beside(entry) => set_beside(scenario, *entry),
+            Self::Beside(entry) => set_second_protocol(scenario, *entry),
             Self::Fork => {
                 *scenario = scenario.forked();
                 true
             }
             Self::ForkName(name) => {
                 let fork = scenario.beside.as_mut().and_then(|beside| beside.fork.as_mut());
-                fork.is_some_and(|fork| replace(&mut fork.name, name.chars().take(TITLE_MAX).collect()))
+                fork.is_some_and(|fork| {
+                    set_and_report_change(&mut fork.name, name.chars().take(TITLE_MAX).collect())
+                })
             }
-            Self::Nodes(count) => set_nodes(scenario, *count),
+            Self::Nodes(count) => set_node_count(scenario, *count),
             Self::Weight(node, weight) => scenario.set_weight(*node, *weight),
             Self::Threshold(phase, threshold) => {
-                let threshold = (*threshold).clamp(1, total(scenario).max(1));
-                scenario.thresholds.get_mut(*phase).is_some_and(|slot| replace(slot, threshold))
+                let threshold = (*threshold).clamp(1, total_weight(scenario).max(1));
+                scenario.thresholds.get_mut(*phase).is_some_and(|slot| set_and_report_change(slot, threshold))
             }
             Self::Majorities => set_majorities(scenario),
             Self::Quorums(quorums) => set_quorums(scenario, quorums.as_ref()),
@@ -223,165 +233,184 @@ impl Edit {
                 }
             }
             Self::Network(network) => {
-                let mut network = bounds::network(network);
-                network.own.retain(|(kind, _)| scenario.sends(kind));
-                replace(&mut scenario.network, network)
+                let mut network = bounds::clamp_network(network);
+                network.own.retain(|(kind, _)| scenario.has_message_kind(kind));
+                set_and_report_change(&mut scenario.network, network)
             }
-            Self::Disk(delay) => replace(&mut scenario.disk, bounds::delay(delay)),
+            Self::Disk(delay) => set_and_report_change(&mut scenario.disk, bounds::clamp_delay(delay)),
             Self::Clients(clients) => {
                 let nodes = scenario.instances();
-                let clients = clients.iter().take(CLIENTS_MAX).map(|plan| bounds::client(plan, nodes));
+                let clients = clients.iter().take(CLIENTS_MAX).map(|plan| bounds::clamp_client(plan, nodes));
                 let clients: Vec<_> = clients.collect();
                 scenario.clients != clients && {
                     scenario.set_clients(clients);
-                    drop_claims(scenario);
+                    prune_claims(scenario);
                     true
                 }
             }
-            Self::Seed(seed) => replace(&mut scenario.seed, *seed),
+            Self::Seed(seed) => set_and_report_change(&mut scenario.seed, *seed),
             Self::Duration(span) => {
-                replace(&mut scenario.duration, (*span).clamp(DURATION_LEAST, DURATION_MAX))
+                set_and_report_change(&mut scenario.duration, (*span).clamp(DURATION_MIN, DURATION_MAX))
             }
             Self::AddFault(fault) => add_fault(scenario, &fault.into()),
-            Self::Storm => add_storm(scenario, at),
-            Self::SetFault(place, fault) => {
-                let Some(old) = scenario.fault_spec(*place) else { return false };
-                let fault = bounds::fault(&old.overwritten_by(fault), scenario.instances());
-                fault.filter(|new| *new != old).map(|fault| scenario.set_fault(*place, fault)).is_some()
+            Self::Storm => add_random_faults(scenario, at),
+            Self::SetFault(index, fault) => {
+                let Some(old) = scenario.fault_spec(*index) else { return false };
+                let fault = bounds::clamp_fault(&old.overwritten_by(fault), scenario.instances());
+                fault.filter(|new| *new != old).map(|fault| scenario.set_fault(*index, fault)).is_some()
             }
-            Self::EnableFault(place, on) => {
-                scenario.faults.get_mut(*place).is_some_and(|planned| replace(&mut planned.enabled, *on))
-            }
-            Self::RemoveFault(place) => {
-                let there = *place < scenario.faults.len();
-                if there {
-                    scenario.edit_faults(|faults| _ = faults.remove(*place));
+            Self::EnableFault(index, on) => scenario
+                .faults
+                .get_mut(*index)
+                .is_some_and(|planned| set_and_report_change(&mut planned.enabled, *on)),
+            Self::RemoveFault(index) => {
+                let exists = *index < scenario.faults.len();
+                if exists {
+                    scenario.edit_faults(|faults| _ = faults.remove(*index));
                 }
-                there
+                exists
             }
             Self::Break(kind, long) => {
                 let until = (*long != Self::FOR_GOOD).then(|| at + *long);
                 add_fault(scenario, &FaultSpec::new(kind.into(), at, until))
             }
-            Self::Crash(node) => add_fault(scenario, &window(FaultType::crash(*node), at)),
-            Self::CrashUnsent(node) => {
-                for name in sent_last(flights, *node) {
-                    touch(scenario, name, Touch::Drop, at);
-                }
-                add_fault(scenario, &window(FaultType::crash(*node), at))
+            Self::Crash(node) => {
+                add_fault(scenario, &fault_with_default_duration(FaultType::crash(*node), at))
             }
-            Self::Pause(node) => add_fault(scenario, &window(FaultType::Pause { node: *node }, at)),
+            Self::CrashUnsent(node) => {
+                for name in last_sent_messages(messages_in_flight, *node) {
+                    apply_message_action(scenario, name, MessageAction::Drop, at);
+                }
+                add_fault(scenario, &fault_with_default_duration(FaultType::crash(*node), at))
+            }
+            Self::Pause(node) => {
+                add_fault(scenario, &fault_with_default_duration(FaultType::Pause { node: *node }, at))
+            }
             Self::Recover(node) => recover(scenario, *node, at),
             Self::AddChange(change) => {
-                let room = scenario.changes.len() < CHANGES_MAX;
-                if room {
-                    let change = bounds::change(change, &scenario.weights, scenario.thresholds.len());
+                let has_room = scenario.changes.len() < CHANGES_MAX;
+                if has_room {
+                    let change =
+                        bounds::clamp_weight_change(change, &scenario.weights, scenario.thresholds.len());
                     scenario.changes.push(change);
                 }
-                room
+                has_room
             }
-            Self::SetChange(place, change) => {
-                let change = bounds::change(change, &scenario.weights, scenario.thresholds.len());
-                scenario.changes.get_mut(*place).is_some_and(|slot| replace(slot, change))
+            Self::SetChange(index, change) => {
+                let change =
+                    bounds::clamp_weight_change(change, &scenario.weights, scenario.thresholds.len());
+                scenario.changes.get_mut(*index).is_some_and(|slot| set_and_report_change(slot, change))
             }
-            Self::RemoveChange(place) => {
-                let there = *place < scenario.changes.len();
-                if there {
-                    scenario.changes.remove(*place);
+            Self::RemoveChange(index) => {
+                let exists = *index < scenario.changes.len();
+                if exists {
+                    scenario.changes.remove(*index);
                 }
-                there
+                exists
             }
-            Self::Intervene(hand) => intervene(scenario, hand),
-            Self::RemoveIntervention(place) => {
-                let there = *place < scenario.interventions.len();
-                if there {
-                    scenario.interventions.remove(*place);
+            Self::Intervene(action) => add_manual_action(scenario, action),
+            Self::RemoveIntervention(index) => {
+                let exists = *index < scenario.interventions.len();
+                if exists {
+                    scenario.interventions.remove(*index);
                 }
-                there
+                exists
             }
-            Self::Touch(name, what) => touch(scenario, *name, *what, at),
-            Self::Read(node, key) => {
-                intervene(scenario, &Intervention::Propose { node: *node, op: Op::Read { key: *key }, at })
-            }
+            Self::Touch(name, what) => apply_message_action(scenario, *name, *what, at),
+            Self::Read(node, key) => add_manual_action(
+                scenario,
+                &ManualAction::Propose { node: *node, op: Op::Read { key: *key }, at },
+            ),
             Self::Write(node, key, value) => {
                 let value = value.unwrap_or_else(|| fresh_value(scenario));
                 let op = Op::Write { key: *key, value };
-                intervene(scenario, &Intervention::Propose { node: *node, op, at })
+                add_manual_action(scenario, &ManualAction::Propose { node: *node, op, at })
             }
             Self::Timeout(node, timer) => {
-                intervene(scenario, &Intervention::Timeout { node: *node, timer: *timer, at })
+                add_manual_action(scenario, &ManualAction::Timeout { node: *node, timer: *timer, at })
             }
             Self::PutOff(node, timer, by) => {
-                intervene(scenario, &Intervention::PutOff { node: *node, timer: *timer, by: *by, at })
+                add_manual_action(scenario, &ManualAction::PutOff { node: *node, timer: *timer, by: *by, at })
             }
-            Self::TimersByHand(on) => replace(&mut scenario.timers_by_hand, *on),
-            Self::Title(words) => replace(&mut scenario.title, bounds::words(words, TITLE_MAX)),
-            Self::Text(words) => replace(&mut scenario.text, bounds::words(words, TEXT_MAX)),
+            Self::TimersByHand(on) => set_and_report_change(&mut scenario.timers_by_hand, *on),
+            Self::Title(words) => {
+                set_and_report_change(&mut scenario.title, bounds::truncate_text(words, TITLE_MAX))
+            }
+            Self::Text(words) => {
+                set_and_report_change(&mut scenario.text, bounds::truncate_text(words, TEXT_MAX))
+            }
             Self::Story(story) => {
                 let mut goals = 0;
-                let fits = |beat: &&Beat| {
-                    goals += usize::from(matches!(beat.task, Task::Reach(_)));
+                let fits = |story_step: &&StoryStep| {
+                    goals += usize::from(matches!(story_step.task, ReaderTask::Reach(_)));
                     goals <= GOALS_MAX
                 };
-                let story: Vec<Beat> = story.iter().take(BEATS_MAX).filter(fits).cloned().collect();
+                let story: Vec<StoryStep> =
+                    story.iter().take(STORY_STEPS_MAX).filter(fits).cloned().collect();
                 let story = scenario.fitting(&story);
                 let differs = scenario.story != story;
                 scenario.set_story(story);
                 differs
             }
-            Self::Next(next) => next.len() <= LINK_MAX && replace(&mut scenario.next, next.clone()),
+            Self::Next(next) => {
+                next.len() <= LINK_MAX && set_and_report_change(&mut scenario.next, next.clone())
+            }
             Self::Claims(claims) => {
                 let (nodes, clients) = (scenario.instances(), scenario.clients.len());
                 let claims = claims.iter().filter(|claim| claim.fits(nodes, clients)).take(CLAIMS_MAX);
                 let claims = claims.copied().collect();
-                replace(&mut scenario.claims, claims)
+                set_and_report_change(&mut scenario.claims, claims)
             }
         }
     }
 }
 
 /// Returns the in-flight messages from `node` that share the latest send time.
-pub(super) fn sent_last(flights: &[Flight], node: NodeId) -> impl Iterator<Item = MessageName> {
+pub(super) fn last_sent_messages(
+    flights: &[InFlightMessage],
+    node: NodeId,
+) -> impl Iterator<Item = MessageName> {
     let own = flights.iter().filter(move |flight| flight.from == node);
     let last = own.clone().map(|flight| flight.sent).max();
-    own.filter(move |flight| Some(flight.sent) == last).map(Flight::name)
+    own.filter(move |flight| Some(flight.sent) == last).map(InFlightMessage::name)
 }
 
-fn touch(scenario: &mut Scenario, name: MessageName, what: Touch, at: Time) -> bool {
+fn apply_message_action(scenario: &mut Scenario, name: MessageName, what: MessageAction, at: Time) -> bool {
     let message = name.into();
-    let hand = match what {
-        Touch::Drop => Intervention::Drop { message, at },
-        Touch::Deliver => Intervention::Deliver { message, at },
-        Touch::Hold => Intervention::Hold { message, at, until: None },
-        Touch::Delay(by) => Intervention::Delay { message, by },
-        Touch::Duplicate(by) => Intervention::Duplicate { message, by },
-        Touch::Release => {
-            let held = scenario.interventions.iter_mut().rev().find_map(|hand| {
-                let Intervention::Hold { message: held, at: from, until } = hand else { return None };
+    let action = match what {
+        MessageAction::Drop => ManualAction::Drop { message, at },
+        MessageAction::Deliver => ManualAction::Deliver { message, at },
+        MessageAction::Hold => ManualAction::Hold { message, at, until: None },
+        MessageAction::Delay(by) => ManualAction::Delay { message, by },
+        MessageAction::Duplicate(by) => ManualAction::Duplicate { message, by },
+        MessageAction::Release => {
+            let held = scenario.interventions.iter_mut().rev().find_map(|action| {
+                let ManualAction::Hold { message: held, at: from, until } = action else { return None };
                 let is_held = *held == message && *from <= at && until.is_none_or(|until| until > at);
                 is_held.then_some(until)
             });
-            return held.is_some_and(|until| replace(until, Some(at)));
+            return held.is_some_and(|until| set_and_report_change(until, Some(at)));
         }
     };
-    intervene(scenario, &hand)
+    add_manual_action(scenario, &action)
 }
 
-fn replace<T: PartialEq>(slot: &mut T, value: T) -> bool {
+fn set_and_report_change<T: PartialEq>(slot: &mut T, value: T) -> bool {
     let differs = *slot != value;
     *slot = value;
     differs
 }
 
-fn total(scenario: &Scenario) -> u32 {
+fn total_weight(scenario: &Scenario) -> u32 {
     scenario.weights.iter().map(|weight| u32::from(*weight)).sum()
 }
 
 fn set_majorities(scenario: &mut Scenario) -> bool {
     let spec = scenario.spec();
-    let majorities = vec![total(scenario) / 2 + 1; spec.phases.len()];
-    let thresholds = if spec.byzantine.is_some() { spec.usual(&scenario.weights) } else { majorities };
-    replace(&mut scenario.thresholds, thresholds)
+    let majorities = vec![total_weight(scenario) / 2 + 1; spec.phases.len()];
+    let thresholds =
+        if spec.byzantine.is_some() { spec.default_thresholds(&scenario.weights) } else { majorities };
+    set_and_report_change(&mut scenario.thresholds, thresholds)
 }
 
 /// Sets the quorum system, if it is valid. A protocol that stores copies on only some nodes is changed to store a
@@ -391,7 +420,7 @@ fn set_quorums(scenario: &mut Scenario, quorums: Option<&Quorums>) -> bool {
     if quorums.is_some() && matches!(changed.settings.get(COPIES), Some(SettingValue::Number(_))) {
         changed.settings.set(COPIES, SettingValue::Number(changed.weights.len() as u32));
     }
-    let differs = changed.quorums != scenario.quorums && changed.no_quorums().is_none();
+    let differs = changed.quorums != scenario.quorums && changed.quorum_system_error().is_none();
     if differs {
         *scenario = changed;
     }
@@ -405,24 +434,24 @@ fn set_protocol(scenario: &mut Scenario, entry: &'static Entry) -> bool {
     let entries: Vec<&Entry> = scenario.beside.iter().map(|beside| beside.entry).chain([entry]).collect();
     // The other protocol keeps the delays of its own messages.
     let network = scenario.network_for(&entries);
-    let (second, lies) = (scenario.second(), std::mem::take(&mut scenario.lies));
-    let mut other = scenario.under(entry);
-    if entry.takes_logs && entry.state.is_some() {
+    let (second, lies) = (scenario.second_run(), std::mem::take(&mut scenario.lies));
+    let mut other = scenario.with_protocol(entry);
+    if entry.takes_logs && entry.starting_state_kind.is_some() {
         // Keep the logs even if they are invalid for the new protocol, because the state editor explains the problem.
         other.logs.clone_from(&scenario.logs);
     }
     *scenario = Scenario { network, lies, ..other };
-    scenario.set_second(second);
-    scenario.fit_lies();
+    scenario.set_second_run(second);
+    scenario.remove_invalid_lies();
     true
 }
 
-fn set_beside(scenario: &mut Scenario, entry: Option<&'static Entry>) -> bool {
+fn set_second_protocol(scenario: &mut Scenario, entry: Option<&'static Entry>) -> bool {
     let is_fork = scenario.beside.as_ref().is_some_and(|beside| beside.fork.is_some());
     if !is_fork && scenario.beside.as_ref().map(|beside| beside.entry) == entry {
         return false;
     }
-    *scenario = entry.map_or_else(|| scenario.alone(), |entry| scenario.with_beside(entry));
+    *scenario = entry.map_or_else(|| scenario.without_second_run(), |entry| scenario.with_beside(entry));
     true
 }
 
@@ -436,15 +465,15 @@ fn set_setting(scenario: &mut Scenario, id: &str, value: SettingValue) -> bool {
             SettingValue::Span(span.clamp(least, most))
         }
         (SettingKind::Range { least, most, .. }, SettingValue::Range(range)) => {
-            SettingValue::Range(bounds::range(range, least, most))
+            SettingValue::Range(bounds::clamp_range(range, least, most))
         }
         (SettingKind::Switch { .. }, SettingValue::Switch(on)) => SettingValue::Switch(on),
         (SettingKind::Links, SettingValue::Links(bits)) => {
             // Clears the bits beyond the last pair of nodes.
             SettingValue::Links(bits & (link_bit(0, LINKED_NODES) - 1))
         }
-        (SettingKind::Choice { options, .. }, SettingValue::Choice(place)) => {
-            SettingValue::Choice(place.min(options.len().saturating_sub(1) as u8))
+        (SettingKind::Choice { options, .. }, SettingValue::Choice(index)) => {
+            SettingValue::Choice(index.min(options.len().saturating_sub(1) as u8))
         }
         (SettingKind::Number { least, most, .. }, SettingValue::Number(number)) => {
             SettingValue::Number(number.clamp(least, most))
@@ -456,28 +485,30 @@ fn set_setting(scenario: &mut Scenario, id: &str, value: SettingValue) -> bool {
     differs
 }
 
-fn window(kind: FaultType, from: Time) -> FaultSpec {
+fn fault_with_default_duration(kind: FaultType, from: Time) -> FaultSpec {
     FaultSpec::new(kind, from, Some(from + Edit::WINDOW))
 }
 
 fn add_fault(scenario: &mut Scenario, fault: &FaultSpec) -> bool {
-    let Some(fault) = bounds::fault(fault, scenario.instances()) else { return false };
-    let room = scenario.faults.len() < FAULTS_MAX;
-    if room {
+    let Some(fault) = bounds::clamp_fault(fault, scenario.instances()) else { return false };
+    let has_room = scenario.faults.len() < FAULTS_MAX;
+    if has_room {
         scenario.push_fault(fault);
     }
-    room
+    has_room
 }
 
 /// The number of faults that `Edit::Storm` adds.
-const STORM: usize = 10;
+const RANDOM_FAULT_COUNT: usize = 10;
 
 /// Adds random faults after `now`. The same seed and time produce the same faults.
-fn add_storm(scenario: &mut Scenario, now: Time) -> bool {
+fn add_random_faults(scenario: &mut Scenario, now: Time) -> bool {
     let end = scenario.duration.0;
-    let calm = Time(now.0.max(end.saturating_sub(end / 4)));
+    let recovery_start = Time(now.0.max(end.saturating_sub(end / 4)));
     let before = scenario.faults.len();
-    for fault in storm(scenario.seed ^ now.0, scenario.instances(), STORM, now, calm) {
+    for fault in
+        random_faults(scenario.seed ^ now.0, scenario.instances(), RANDOM_FAULT_COUNT, now, recovery_start)
+    {
         add_fault(scenario, &FaultSpec::from(&fault));
     }
     scenario.faults.len() > before
@@ -500,13 +531,15 @@ fn recover(scenario: &mut Scenario, node: NodeId, now: Time) -> bool {
     changed
 }
 
-fn intervene(scenario: &mut Scenario, hand: &Intervention) -> bool {
-    let Some(hand) = bounds::hand(hand, scenario.instances(), scenario.spec()) else { return false };
-    let room = scenario.interventions.len() < INTERVENTIONS_MAX;
-    if room {
-        scenario.interventions.push(hand);
+fn add_manual_action(scenario: &mut Scenario, action: &ManualAction) -> bool {
+    let Some(action) = bounds::clamp_manual_action(action, scenario.instances(), scenario.spec()) else {
+        return false;
+    };
+    let has_room = scenario.interventions.len() < MANUAL_ACTIONS_MAX;
+    if has_room {
+        scenario.interventions.push(action);
     }
-    room
+    has_room
 }
 
 /// Returns a value that no client or earlier manual request writes. It counts down from `z`, and then up from `aa`.
@@ -516,15 +549,15 @@ fn fresh_value(scenario: &Scenario) -> Value {
     let used: BTreeSet<Value> = scenario
         .interventions
         .iter()
-        .filter_map(|hand| match hand {
-            Intervention::Propose { op, .. } => op.value(),
-            Intervention::Drop { .. }
-            | Intervention::Deliver { .. }
-            | Intervention::Hold { .. }
-            | Intervention::Delay { .. }
-            | Intervention::Duplicate { .. }
-            | Intervention::Timeout { .. }
-            | Intervention::PutOff { .. } => None,
+        .filter_map(|action| match action {
+            ManualAction::Propose { op, .. } => op.value(),
+            ManualAction::Drop { .. }
+            | ManualAction::Deliver { .. }
+            | ManualAction::Hold { .. }
+            | ManualAction::Delay { .. }
+            | ManualAction::Duplicate { .. }
+            | ManualAction::Timeout { .. }
+            | ManualAction::PutOff { .. } => None,
         })
         .collect();
     let clients = scenario.clients.len() as u32;

@@ -3,14 +3,14 @@
 //! Both sides share one undo stack. An edit to one side is independent of edits to the other, so it can be moved
 //! past them to the top of the stack. An edit to both sides, such as a new seed, cannot be moved.
 
-use super::changes::State;
+use super::changes::UndoEntry;
 use super::{Session, Side};
 use crate::scenario::Scenario;
 use crate::sim::FaultSpec;
 use std::rc::Rc;
 
 /// Returns the planned faults of one of the two side-by-side runs. They differ only if the scenario is forked.
-pub(super) fn faults(scenario: &Scenario, side: Side) -> Vec<FaultSpec> {
+pub(super) fn faults_on_side(scenario: &Scenario, side: Side) -> Vec<FaultSpec> {
     if side == Side::Second && scenario.fork().is_some() {
         scenario.fork_fault_specs()
     } else {
@@ -21,32 +21,33 @@ pub(super) fn faults(scenario: &Scenario, side: Side) -> Vec<FaultSpec> {
 /// The side of a fork that an edit has changed; `None` if it has changed both or neither, or there is no fork.
 pub(super) fn changed_side(before: &Scenario, after: &Scenario) -> Option<Side> {
     before.fork().and(after.fork()).filter(|_| before != after)?;
-    if before.alone() == after.alone() {
+    if before.without_second_run() == after.without_second_run() {
         return Some(Side::Second);
     }
-    (before.swapped()?.alone() == after.swapped()?.alone()).then_some(Side::First)
+    (before.swapped()?.without_second_run() == after.swapped()?.without_second_run()).then_some(Side::First)
 }
 
 impl Session {
     /// Returns the index of the undo entry that applies next to the focused side.
-    pub(super) fn undoable(&self) -> Option<usize> {
-        let place = self.undo.iter().rposition(|state| state.side.is_none_or(|side| side == self.focus))?;
-        (place + 1 == self.undo.len() || self.undo[place].side.is_some()).then_some(place)
+    pub(super) fn next_undo_index(&self) -> Option<usize> {
+        let index =
+            self.undo.iter().rposition(|state| state.side.is_none_or(|side| side == self.focused_side))?;
+        (index + 1 == self.undo.len() || self.undo[index].side.is_some()).then_some(index)
     }
 
     /// Removes the focused side's next undo entry, and returns the state with that edit reverted.
-    pub(super) fn take_undoable(&mut self) -> Option<State> {
-        let place = self.undoable()?;
-        let mut state = self.undo.remove(place);
-        if place < self.undo.len() {
-            let (own, focus) = (Rc::clone(&state.scenario), self.focus);
+    pub(super) fn pop_undo_entry(&mut self) -> Option<UndoEntry> {
+        let index = self.next_undo_index()?;
+        let mut state = self.undo.remove(index);
+        if index < self.undo.len() {
+            let (own, focus) = (Rc::clone(&state.scenario), self.focused_side);
             let without = |later: &Scenario| {
                 let (first, second) = if focus == Side::First { (&*own, later) } else { (later, &*own) };
                 let mut both = first.clone();
-                both.set_second(second.second());
+                both.set_second_run(second.second_run());
                 Rc::new(both)
             };
-            self.undo[place..].iter_mut().for_each(|later| later.scenario = without(&later.scenario));
+            self.undo[index..].iter_mut().for_each(|later| later.scenario = without(&later.scenario));
             state.scenario = without(&self.scenario);
         }
         Some(state)

@@ -1,9 +1,9 @@
 //! The entry point for changing a session. Every user request is an [`Intent`].
 
-use super::{Action, Arrange, Session};
+use super::{Action, Session, TopologyEdit};
 use crate::model::{Manner, NodeId};
-use crate::scenario::{Deviation, Parameter, Refusal};
-use crate::sim::{FaultType, Intervention};
+use crate::scenario::{InputError, Parameter, ScenarioDifference};
+use crate::sim::{FaultType, ManualAction};
 use crate::survive::Cluster;
 
 /// A user's request to a session. Unlike [`Action`] and [`Edit`](super::Edit), this enum can gain variants.
@@ -16,7 +16,7 @@ pub enum Intent {
     Rename(NodeId, String),
     /// Changes the sites, node config or Byzantine nodes. If the run models a real cluster, the cluster's sites
     /// change too.
-    Arrange(Arrange),
+    Arrange(TopologyEdit),
     /// Shuts a node down cleanly and permanently at the playhead.
     StopCleanly(NodeId),
     /// Permanently crashes a node, or pauses its failover agent, at the playhead. The second field selects how the
@@ -34,7 +34,7 @@ pub enum Intent {
         /// The index of the manual action.
         place: usize,
         /// The manual action as it was when the move began.
-        hand: Intervention,
+        hand: ManualAction,
         /// The offset in µs. A negative offset moves the action earlier.
         by: i64,
         /// Whether a manual message drop moves to the next matching message in the direction of `by`, regardless of
@@ -57,16 +57,16 @@ pub enum Intent {
     Unpin,
     /// Reverts one edit and keeps the others.
     #[doc(hidden)]
-    Revert(Deviation),
+    Revert(ScenarioDifference),
     /// Goes to the last step of the story as soon as the run is computed, even past unanswered questions.
     #[doc(hidden)]
-    TellLast,
+    SeekToLastStoryStep,
     /// Opens or changes the sandbox.
     #[doc(hidden)]
     Live(super::LiveIntent),
     /// Sets the starting state.
     #[doc(hidden)]
-    State(super::StateIntent),
+    EditStartingState(super::StateEditorAction),
 }
 
 impl Session {
@@ -75,14 +75,14 @@ impl Session {
     ///
     /// # Errors
     /// If a name, cluster or script would be invalid in a scenario file.
-    pub fn perform(&mut self, intent: Intent) -> Result<(), Refusal> {
+    pub fn perform(&mut self, intent: Intent) -> Result<(), InputError> {
         if let Intent::SetCluster(cluster) = &intent {
             self.open_cluster(cluster)
         } else if let Intent::SetScript(source) = &intent {
             self.replace_script(source)
         } else if let Intent::Arrange(change) = &intent {
-            self.rearrange_with_cluster(change)
-        } else if let Intent::State(intent) = intent {
+            self.edit_topology_and_cluster(change)
+        } else if let Intent::EditStartingState(intent) = intent {
             self.perform_state(intent);
             Ok(())
         } else {
@@ -96,23 +96,23 @@ impl Session {
     /// # Errors
     /// If a name would be invalid in a scenario file.
     #[doc(hidden)]
-    pub fn perform_built_in(&mut self, intent: Intent) -> Result<(), Refusal> {
+    pub fn perform_built_in(&mut self, intent: Intent) -> Result<(), InputError> {
         match intent {
-            Intent::Act(action) => self.act(action),
-            Intent::Rename(node, name) => self.name_node(node, &name)?,
-            Intent::Arrange(change) => self.rearrange(&change)?,
+            Intent::Act(action) => self.perform_action(action),
+            Intent::Rename(node, name) => self.rename_node(node, &name)?,
+            Intent::Arrange(change) => self.edit_topology(&change)?,
             Intent::StopCleanly(node) => self.add_fault(&FaultType::from_manner(node, Manner::Clean)),
             Intent::Fail(node, manner) => self.add_fault(&FaultType::from_manner(node, manner)),
-            Intent::SetCluster(_) => self.fixed = Some("cluster"),
-            Intent::SetScript(_) => self.fixed = Some("script"),
+            Intent::SetCluster(_) => self.rejected_field = Some("cluster"),
+            Intent::SetScript(_) => self.rejected_field = Some("script"),
             Intent::MoveIntervention { place, hand, by, is_step, gesture } => {
-                self.shift_intervention(place, &hand, by, is_step, gesture);
+                self.shift_manual_action(place, &hand, by, is_step, gesture);
             }
-            Intent::Set { parameter, value, gesture } => self.set(parameter, value, gesture),
-            Intent::TellLast => self.when_computed(Self::tell_last),
+            Intent::Set { parameter, value, gesture } => self.set_parameter(parameter, value, gesture),
+            Intent::SeekToLastStoryStep => self.when_computed(Self::seek_to_last_step),
             Intent::Live(intent) => self.perform_live(intent),
-            Intent::State(_) => self.fixed = Some("state"),
-            Intent::Unpin => self.unpin(),
+            Intent::EditStartingState(_) => self.rejected_field = Some("state"),
+            Intent::Unpin => self.unpin_thresholds(),
             Intent::Revert(edit) => self.revert(edit)?,
         }
         Ok(())
@@ -120,14 +120,14 @@ impl Session {
 
     /// Performs [`Intent::Act`], which cannot fail.
     pub fn apply(&mut self, action: Action) {
-        self.act(action);
+        self.perform_action(action);
     }
 
     /// Performs [`Intent::Rename`].
     ///
     /// # Errors
     /// If the node name is invalid.
-    pub fn rename(&mut self, node: NodeId, name: &str) -> Result<(), Refusal> {
+    pub fn rename(&mut self, node: NodeId, name: &str) -> Result<(), InputError> {
         self.perform(Intent::Rename(node, name.to_owned()))
     }
 
@@ -135,7 +135,7 @@ impl Session {
     ///
     /// # Errors
     /// If a site name is invalid.
-    pub fn arrange(&mut self, change: &Arrange) -> Result<(), Refusal> {
+    pub fn arrange(&mut self, change: &TopologyEdit) -> Result<(), InputError> {
         self.perform(Intent::Arrange(change.clone()))
     }
 
@@ -148,7 +148,7 @@ impl Session {
     ///
     /// # Errors
     /// If the cluster is not valid.
-    pub fn set_cluster(&mut self, cluster: &Cluster) -> Result<(), Refusal> {
+    pub fn set_cluster(&mut self, cluster: &Cluster) -> Result<(), InputError> {
         self.perform(Intent::SetCluster(Box::new(cluster.clone())))
     }
 
@@ -156,7 +156,7 @@ impl Session {
     ///
     /// # Errors
     /// If the source is too long.
-    pub fn set_script(&mut self, source: &str) -> Result<(), Refusal> {
+    pub fn set_script(&mut self, source: &str) -> Result<(), InputError> {
         self.perform(Intent::SetScript(source.to_owned()))
     }
 
@@ -164,7 +164,7 @@ impl Session {
     pub fn move_intervention(
         &mut self,
         place: usize,
-        hand: &Intervention,
+        hand: &ManualAction,
         by: i64,
         is_step: bool,
         gesture: u32,

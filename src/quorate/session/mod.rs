@@ -10,68 +10,77 @@
 crate::model::translations!(crate::session);
 
 mod action;
-mod acts;
-mod arrange;
 mod author;
 mod bounds;
 mod changes;
 mod compute;
+mod diagram_edits;
+mod displayed_run;
 mod edit;
-mod fitting;
 mod fork;
 mod intent;
-mod lab;
 mod live;
-mod moments;
-mod moves;
+mod move_action;
 mod narrator;
+mod navigation;
 mod nodes;
 mod original;
 mod parameters;
 mod playback;
+mod reconcile;
 mod script;
 mod selection;
 mod state;
 #[cfg(test)]
 mod tests;
 mod told;
+mod topology_edit;
 mod variant;
 
 pub use action::Action;
-pub use arrange::Arrange;
-pub use author::{Step, Troubles};
-pub use compute::{Clock, Starting};
-pub use edit::{Edit, Touch};
-#[doc(hidden)]
-pub use fitting::fill;
+pub use author::{StoryProblems, StoryStepKind};
+pub use compute::{SessionLoader, WallClock};
+pub use displayed_run::{DisplayedRun, Side};
+pub use edit::{Edit, MessageAction};
 pub use intent::Intent;
-pub use lab::{Lab, Side};
 #[doc(hidden)]
 pub use live::LiveIntent;
-pub use narrator::{Answer, Telling, Trial};
+pub use narrator::{GoalProgress, NarrationView, QuestionResponse};
 #[doc(hidden)]
 pub use original::WhatChanged;
 pub use playback::{Playback, Speed};
+#[doc(hidden)]
+pub use reconcile::fill;
 pub use selection::Selection;
 #[doc(hidden)]
-pub use state::StateIntent;
-pub use variant::titled;
+pub use state::StateEditorAction;
+pub use topology_edit::TopologyEdit;
+pub use variant::with_variant_title;
 
 use crate::model::{Lang, Time};
 use crate::scenario::{Goal, Scenario, is_short};
-use crate::sim::{Cluster, Frame, Moment, Progress};
-use crate::tell::{Topic, Why};
-use changes::State;
-use live::Live;
-use narrator::{Lesson, Narrator};
+use crate::sim::{Frame, Progress, RunPosition, SimulatedRun};
+use crate::tell::{ExplanationTopic, TopicExplanation};
+use changes::UndoEntry;
+use live::LiveState;
+use narrator::{ActiveGoal, Narrator};
 use std::rc::Rc;
 
-/// The amount of simulation work between two reads of the wall clock. See [`Cluster::advance`].
-const SLICE: u32 = 32;
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    DirtyFlags as Changed, DisplayedRun as Lab, GoalProgress as Trial, MessageAction as Touch,
+    NarrationView as Telling, QuestionResponse as Answer, SessionLoader as Starting,
+    StoryProblems as Troubles, StoryStepKind as Step, TopologyEdit as Arrange, WallClock as Clock,
+    with_variant_title as titled,
+};
+
+/// The amount of simulation work between two reads of the wall clock. See [`SimulatedRun::advance`].
+const WORK_PER_SLICE: u32 = 32;
 
 /// The parts of a session that have changed since the last tick.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub struct Changed {
+pub struct DirtyFlags {
     /// Whether the displayed frame changed.
     pub moment: bool,
     /// Whether the run and its trace changed.
@@ -80,7 +89,7 @@ pub struct Changed {
     pub progress: bool,
 }
 
-impl Changed {
+impl DirtyFlags {
     /// Whether anything has changed.
     #[must_use]
     pub const fn any(self) -> bool {
@@ -89,57 +98,57 @@ impl Changed {
 }
 
 /// An action that is deferred until the runs are computed.
-type Later = Box<dyn FnOnce(&mut Session)>;
+type DeferredAction = Box<dyn FnOnce(&mut Session)>;
 
 /// An open scenario with its runs, playback state and edit history.
 pub struct Session {
     scenario: Rc<Scenario>,
-    opened: Rc<Scenario>,
-    undo: Vec<State>,
-    redo: Vec<State>,
-    gesture: Option<u32>,
-    first: Lab,
-    second: Option<Lab>,
-    live: Option<Live>,
+    opened_scenario: Rc<Scenario>,
+    undo: Vec<UndoEntry>,
+    redo: Vec<UndoEntry>,
+    last_gesture_id: Option<u32>,
+    first_run: DisplayedRun,
+    second_run: Option<DisplayedRun>,
+    live: Option<LiveState>,
     state_editor: state::StateEditor,
-    detour: Option<live::Detour>,
-    is_presented: bool,
+    interrupted_lesson: Option<live::InterruptedLesson>,
+    is_in_present_mode: bool,
     /// The wall clock that limits how long an action computes synchronously. It never affects the final result.
-    clock: Clock,
-    focus: Side,
+    clock: WallClock,
+    focused_side: Side,
     playback: Playback,
     /// The seek in progress, if its target was too far away to reach in one call.
-    heading: Option<moments::Heading>,
+    pending_seek: Option<navigation::PendingSeek>,
     /// The actions that wait until the runs are computed.
-    later: Vec<Later>,
+    deferred_actions: Vec<DeferredAction>,
     narrator: Narrator,
     /// The goal that the reader is attempting, or whose solution the author is recording.
-    task: Option<Lesson>,
+    active_goal: Option<ActiveGoal>,
     /// Whether an author is editing the lesson, in which case edits keep its text.
-    is_written: bool,
-    trial: Option<Trial>,
+    is_authoring: bool,
+    goal_progress: Option<GoalProgress>,
     /// The locked field that the last edit tried to change, if any.
-    fixed: Option<&'static str>,
+    rejected_field: Option<&'static str>,
     /// Whether the last edit removed story steps while authoring.
-    is_cut: bool,
+    did_remove_story_steps: bool,
     /// The number of manual actions that the last edit removed because their targets no longer exist.
-    left_out: usize,
+    removed_action_count: usize,
     /// The scenario fields that may be edited, or `None` if all may be.
-    allowed: Option<Vec<&'static str>>,
+    editable_fields: Option<Vec<&'static str>>,
     comparisons: original::Comparisons,
     /// The playhead's position in the original scenario, before it was moved to show the effect of an edit.
-    left_at: Option<Time>,
+    playhead_before_edit: Option<Time>,
     /// The most recently requested explanation.
-    why: Option<Why>,
+    explanation: Option<TopicExplanation>,
     /// The topic to explain once the runs are computed and the playhead has reached its target.
-    question: Option<Topic>,
+    pending_explanation: Option<ExplanationTopic>,
     /// The function that computes explanations. It is set on the first request, so that the initial wasm download
     /// does not include it.
-    answer: fn(&mut dyn Cluster, Topic) -> Option<Why>,
+    explain_fn: fn(&mut dyn SimulatedRun, ExplanationTopic) -> Option<TopicExplanation>,
     /// Whether the narration still belongs to an earlier run.
-    untold: bool,
+    is_narration_stale: bool,
     selection: Selection,
-    changed: Changed,
+    changed: DirtyFlags,
 }
 
 impl Session {
@@ -147,112 +156,112 @@ impl Session {
     /// event counts limit the work done in an action.
     #[must_use]
     pub fn new(scenario: Scenario, at: Option<Time>) -> Self {
-        Starting::new(scenario, at, compute::STOPPED).finish()
+        SessionLoader::new(scenario, at, compute::FROZEN_CLOCK).finish()
     }
 
     /// Creates a session without computing or narrating its runs.
-    fn blank(scenario: Scenario, at: Option<Time>, clock: Clock, is_live: bool) -> Self {
+    fn new_uncomputed(scenario: Scenario, at: Option<Time>, clock: WallClock, is_live: bool) -> Self {
         let scenario = Rc::new(scenario);
-        let live = is_live.then(|| Live::new(&scenario, at.unwrap_or(scenario.start)));
-        let horizon = live.as_ref().and_then(Live::horizon);
-        let (first, second) = parts(&scenario);
+        let live = is_live.then(|| LiveState::new(&scenario, at.unwrap_or(scenario.start)));
+        let horizon = live.as_ref().and_then(LiveState::horizon);
+        let (first, second) = split_sides(&scenario);
         let mut session = Self {
-            opened: Rc::clone(&scenario),
+            opened_scenario: Rc::clone(&scenario),
             undo: Vec::new(),
             redo: Vec::new(),
-            gesture: None,
-            first: Lab::new(first, horizon),
-            second: second.map(|second| Lab::new(second, horizon)),
+            last_gesture_id: None,
+            first_run: DisplayedRun::new(first, horizon),
+            second_run: second.map(|second| DisplayedRun::new(second, horizon)),
             live,
-            detour: None,
+            interrupted_lesson: None,
             state_editor: state::StateEditor::default(),
-            is_presented: false,
+            is_in_present_mode: false,
             clock,
-            focus: Side::First,
+            focused_side: Side::First,
             playback: Playback::default(),
-            heading: None,
-            later: Vec::new(),
+            pending_seek: None,
+            deferred_actions: Vec::new(),
             narrator: Narrator::default(),
-            task: None,
-            is_written: false,
-            trial: None,
-            fixed: None,
-            is_cut: false,
-            left_out: 0,
-            allowed: None,
+            active_goal: None,
+            is_authoring: false,
+            goal_progress: None,
+            rejected_field: None,
+            did_remove_story_steps: false,
+            removed_action_count: 0,
+            editable_fields: None,
             comparisons: original::Comparisons::default(),
-            left_at: None,
-            why: None,
-            question: None,
-            answer: |_, _| None,
-            untold: true,
+            playhead_before_edit: None,
+            explanation: None,
+            pending_explanation: None,
+            explain_fn: |_, _| None,
+            is_narration_stale: true,
             selection: Selection::Nothing,
-            changed: Changed { moment: true, run: true, progress: true },
+            changed: DirtyFlags { moment: true, run: true, progress: true },
             scenario,
         };
-        session.playback.wanted = session.within(at.unwrap_or(session.scenario.start));
-        session.open_state_editor_if_question();
+        session.playback.target_time = session.clamp_to_run(at.unwrap_or(session.scenario.start));
+        session.maybe_open_state_editor();
         session
     }
 
     /// Returns the open scenario, including all of the user's edits.
     #[must_use]
     pub fn scenario(&self) -> &Rc<Scenario> {
-        self.live.as_ref().map_or(&self.scenario, |live| &live.played)
+        self.live.as_ref().map_or(&self.scenario, |live| &live.export_scenario)
     }
 
     /// The scenario as it was opened.
     #[must_use]
     pub fn opened(&self) -> &Rc<Scenario> {
-        &self.opened
+        &self.opened_scenario
     }
 
     /// Whether the scenario differs from the opened one.
     #[must_use]
     pub fn is_edited(&self) -> bool {
-        !Rc::ptr_eq(&self.scenario, &self.opened)
+        !Rc::ptr_eq(&self.scenario, &self.opened_scenario)
     }
 
     /// Returns whether an author is editing the lesson.
     #[must_use]
-    pub const fn is_written(&self) -> bool {
-        self.is_written
+    pub const fn is_authoring(&self) -> bool {
+        self.is_authoring
     }
 
     /// Returns the displayed run on `side`, or `None` if that side does not exist.
     #[must_use]
-    pub const fn lab(&self, side: Side) -> Option<&Lab> {
+    pub const fn lab(&self, side: Side) -> Option<&DisplayedRun> {
         match side {
-            Side::First => Some(&self.first),
-            Side::Second => self.second.as_ref(),
+            Side::First => Some(&self.first_run),
+            Side::Second => self.second_run.as_ref(),
         }
     }
 
     /// Returns which of the two side-by-side runs has the focus.
     #[must_use]
     pub const fn focus(&self) -> Side {
-        self.focus
+        self.focused_side
     }
 
-    fn labs(&self) -> impl Iterator<Item = &Lab> {
-        std::iter::once(&self.first).chain(&self.second)
+    fn displayed_runs(&self) -> impl Iterator<Item = &DisplayedRun> {
+        std::iter::once(&self.first_run).chain(&self.second_run)
     }
 
     /// Returns the run of the scenario's main protocol, to which the lesson, its goals and its claims refer.
     #[must_use]
-    pub const fn first(&self) -> &Lab {
-        &self.first
+    pub const fn first(&self) -> &DisplayedRun {
+        &self.first_run
     }
 
     /// Returns the displayed run that has the focus.
     #[must_use]
-    pub fn focused(&self) -> &Lab {
-        self.lab(self.focus).unwrap_or(&self.first)
+    pub fn focused(&self) -> &DisplayedRun {
+        self.lab(self.focused_side).unwrap_or(&self.first_run)
     }
 
     /// Returns the simulated run on the focused side.
     #[must_use]
-    pub fn run(&self) -> &dyn Cluster {
+    pub fn run(&self) -> &dyn SimulatedRun {
         self.focused().run()
     }
 
@@ -264,8 +273,8 @@ impl Session {
 
     /// Returns the playhead's target time. It can be later than the displayed time while the run is being computed.
     #[must_use]
-    pub const fn wanted(&self) -> Time {
-        self.playback.wanted
+    pub const fn playhead_target(&self) -> Time {
+        self.playback.target_time
     }
 
     /// Returns the item that is selected for inspection.
@@ -276,36 +285,36 @@ impl Session {
 
     /// Returns the narrator's current caption for the focused run.
     #[must_use]
-    pub fn telling(&self, lang: Lang) -> Option<Telling> {
-        let lab = self.focused();
-        self.narrator.telling(&lab.scenario, &*lab.run, lang)
+    pub fn telling(&self, lang: Lang) -> Option<NarrationView> {
+        let displayed = self.focused();
+        self.narrator.current_view(&displayed.scenario, &*displayed.run, lang)
     }
 
     /// The time of the next unanswered question. What happens after it would give away the answer.
     #[doc(hidden)]
     #[must_use]
-    pub fn next_question(&self) -> Option<Time> {
+    pub fn next_question_time(&self) -> Option<Time> {
         self.narrator.next_question(&self.focused().scenario).map(|stop| stop.at)
     }
 
     /// Returns the index of the current narration step.
     #[must_use]
-    pub const fn stop(&self) -> usize {
-        self.narrator.place
+    pub const fn narration_step_index(&self) -> usize {
+        self.narrator.step_index
     }
 
     /// Estimates how long it takes to watch the whole narration, in seconds.
     #[must_use]
     pub fn telling_seconds(&self, lang: Lang) -> u32 {
-        let lab = self.focused();
-        self.narrator.seconds(&lab.scenario, &*lab.run, lang)
+        let displayed = self.focused();
+        self.narrator.estimated_seconds(&displayed.scenario, &*displayed.run, lang)
     }
 
     /// Returns the reader's current goal and the displayed run's progress towards it, or `None` until that has been
     /// computed.
     #[must_use]
-    pub fn trial(&self) -> Option<(&Goal, &Trial)> {
-        let (task, trial) = (self.reader_task()?, self.trial.as_ref()?);
+    pub fn trial(&self) -> Option<(&Goal, &GoalProgress)> {
+        let (task, trial) = (self.reader_goal()?, self.goal_progress.as_ref()?);
         Some((task.goal()?, trial))
     }
 
@@ -313,48 +322,48 @@ impl Session {
     /// caused them.
     #[must_use]
     pub fn holds_back(&self) -> bool {
-        self.narrator.has_won(self.frame().event)
+        self.narrator.shows_completed_quorum(self.frame().event)
     }
 
     /// Returns the most recently requested explanation, if it still applies at the playhead.
     #[must_use]
-    pub fn why(&self) -> Option<&Why> {
-        self.why.as_ref().filter(|why| why.holds(self.frame()))
+    pub fn why(&self) -> Option<&TopicExplanation> {
+        self.explanation.as_ref().filter(|why| why.is_valid_in_frame(self.frame()))
     }
 
     /// Returns the topic of a requested explanation that is waiting for the run to be computed.
     #[must_use]
-    pub const fn question(&self) -> Option<Topic> {
-        self.question
+    pub const fn question(&self) -> Option<ExplanationTopic> {
+        self.pending_explanation
     }
 
     /// Returns the scenario from which the current one was derived. That is the lesson during a goal, and otherwise
     /// the scenario as it was opened.
     #[must_use]
     pub fn origin(&self) -> &Rc<Scenario> {
-        self.task.as_ref().map_or(&self.opened, |task| &task.scenario)
+        self.active_goal.as_ref().map_or(&self.opened_scenario, |task| &task.scenario)
     }
 
     /// Returns the story step index of the goal that the reader is attempting.
     #[must_use]
     pub fn goal(&self) -> Option<usize> {
-        self.reader_task().map(|task| task.beat)
+        self.reader_goal().map(|task| task.step_index)
     }
 
     /// Returns the active goal, unless an author is recording its solution.
-    fn reader_task(&self) -> Option<&Lesson> {
-        self.task.as_ref().filter(|task| task.aside.is_none())
+    fn reader_goal(&self) -> Option<&ActiveGoal> {
+        self.active_goal.as_ref().filter(|task| task.stashed_history.is_none())
     }
 
     /// Restricts later edits to these fields of the scenario.
     pub fn allow(&mut self, fields: Vec<&'static str>) {
-        self.allowed = Some(fields);
+        self.editable_fields = Some(fields);
     }
 
     /// Whether any field that affects the run may be changed.
     #[must_use]
     pub fn may_change(&self) -> bool {
-        !self.plays_recording() && self.allowed.as_ref().is_none_or(|fields| !fields.is_empty())
+        !self.plays_recording() && self.editable_fields.as_ref().is_none_or(|fields| !fields.is_empty())
     }
 
     /// Returns whether the open scenario is a recording of a real cluster, which cannot be edited.
@@ -365,20 +374,20 @@ impl Session {
 
     /// Returns and clears the name of the field that the last edit was not allowed to change, because the goal or
     /// the session locks it.
-    pub fn take_fixed(&mut self) -> Option<&'static str> {
-        self.fixed.take()
+    pub fn take_rejected_field(&mut self) -> Option<&'static str> {
+        self.rejected_field.take()
     }
 
     /// Returns whether the author's last edit removed story steps that referred to something that no longer exists,
     /// and clears the flag.
-    pub const fn take_cut(&mut self) -> bool {
-        std::mem::replace(&mut self.is_cut, false)
+    pub const fn take_story_steps_removed(&mut self) -> bool {
+        std::mem::replace(&mut self.did_remove_story_steps, false)
     }
 
     /// Returns and resets the number of manual actions that the last edit removed because their targets no longer
     /// exist.
-    pub const fn take_left_out(&mut self) -> usize {
-        std::mem::replace(&mut self.left_out, 0)
+    pub const fn take_removed_action_count(&mut self) -> usize {
+        std::mem::replace(&mut self.removed_action_count, 0)
     }
 
     /// Whether the run is playing, and how fast.
@@ -390,13 +399,13 @@ impl Session {
     /// Whether there is a change to undo, and one to redo.
     #[must_use]
     pub fn can_undo_redo(&self) -> (bool, bool) {
-        (self.undoable().is_some(), !self.redo.is_empty())
+        (self.next_undo_index().is_some(), !self.redo.is_empty())
     }
 
     /// Returns the progress of the computation from 0 to 1, or `None` if nothing is being computed.
     #[must_use]
     pub fn computing(&self) -> Option<f64> {
-        self.labs().filter_map(Lab::computing).min_by(f64::total_cmp)
+        self.displayed_runs().filter_map(DisplayedRun::progress_fraction).min_by(f64::total_cmp)
     }
 
     /// Returns whether the displayed run stopped early because it reached the size limit.
@@ -409,50 +418,57 @@ impl Session {
     /// is played and checked as usual, but features that scan the whole run after each edit are disabled.
     #[must_use]
     pub fn is_large(&self) -> bool {
-        self.labs().any(|lab| !is_short(lab.run()))
+        self.displayed_runs().any(|displayed| !is_short(displayed.run()))
     }
 
-    fn act(&mut self, action: Action) {
-        match self.steer(action) {
+    fn perform_action(&mut self, action: Action) {
+        match self.try_playback_action(action) {
             Some(Action::Edit(edit, gesture)) => self.edit(&edit, gesture),
             Some(Action::Open(scenario, at)) => self.open(*scenario, at),
             Some(Action::Ask(topic)) => {
-                (self.why, self.question, self.answer) = (None, Some(topic), Why::of);
-                self.explain();
+                (self.explanation, self.pending_explanation, self.explain_fn) =
+                    (None, Some(topic), TopicExplanation::of);
+                self.maybe_compute_explanation();
             }
             Some(Action::Write(begins)) => {
                 if begins {
-                    self.end_detour();
+                    self.return_to_lesson();
                 }
-                self.is_written = begins;
+                self.is_authoring = begins;
             }
-            Some(Action::Record(beat)) => self.record(beat),
-            Some(Action::RecordOn(beat)) => self.record_on(beat),
-            Some(Action::KeepSolution(true)) => self.keep_solution(),
+            Some(Action::Record(story_step)) => self.start_recording_solution(story_step),
+            Some(Action::RecordOn(story_step)) => self.resume_recording_solution(story_step),
+            Some(Action::KeepSolution(true)) => self.save_solution(),
             Some(Action::KeepSolution(false)) => drop(self.stop_recording()),
-            Some(Action::Retell) => self.tell_afresh(),
-            Some(Action::Undo) if self.detour.is_some() && self.undo.len() <= 1 => self.end_detour(),
-            Some(Action::Revert) if self.detour.is_some() => self.end_detour(),
-            Some(Action::Undo) => self.turn_back(true),
-            Some(Action::Redo) => self.turn_back(false),
-            Some(Action::Revert) if self.task.is_some() => self.forget_changes(),
-            Some(Action::Revert) if self.is_edited() => self.change(Rc::clone(&self.opened), None),
-            Some(Action::MadeFrom(original)) => self.made_from(*original),
-            Some(Action::Try(beat)) => self.try_goal(beat),
-            Some(Action::Solve) => self.solve(),
+            Some(Action::Retell) => self.restart_story(),
+            Some(Action::Undo) if self.interrupted_lesson.is_some() && self.undo.len() <= 1 => {
+                self.return_to_lesson()
+            }
+            Some(Action::Revert) if self.interrupted_lesson.is_some() => self.return_to_lesson(),
+            Some(Action::Undo) => self.undo_or_redo(true),
+            Some(Action::Redo) => self.undo_or_redo(false),
+            Some(Action::Revert) if self.active_goal.is_some() => self.revert_goal_edits(),
+            Some(Action::Revert) if self.is_edited() => {
+                self.commit_change(Rc::clone(&self.opened_scenario), None)
+            }
+            Some(Action::MadeFrom(original)) => self.set_original(*original),
+            Some(Action::Try(story_step)) => self.resume_goal(story_step),
+            Some(Action::Solve) => self.apply_goal_solution(),
             Some(_) | None => {}
         }
     }
 
     /// Performs `action` if it is needed for watching a run. Any other action is returned unhandled, because the
     /// page loads its code later.
-    pub fn steer(&mut self, action: Action) -> Option<Action> {
+    pub fn try_playback_action(&mut self, action: Action) -> Option<Action> {
         if !self.leave_state_editor_for(&action) {
             return None;
         }
         // Moving the playhead cancels the replay that demonstrates a reached goal.
-        if matches!(action, Action::Seek(_) | Action::SeekPast(_) | Action::Tell(..0)) && self.is_proving() {
-            (self.playback.playing, self.playback.proof) = (false, None);
+        if matches!(action, Action::Seek(_) | Action::SeekPast(_) | Action::Tell(..0))
+            && self.is_playing_to_goal()
+        {
+            (self.playback.playing, self.playback.play_to_goal) = (false, None);
         }
         if matches!(action, Action::Toggle | Action::Play | Action::Tell(_) | Action::Seek(_)) {
             self.comparisons.is_narrated = self.playback.playing || !matches!(action, Action::Seek(_));
@@ -467,50 +483,52 @@ impl Session {
             Action::Tell(by) if self.is_live() => self.step(by),
             Action::Step(by) => {
                 self.step(by);
-                self.land();
+                self.finish_user_seek();
             }
             Action::Jump(by) => {
-                self.jump(by);
-                self.land();
+                self.jump_to_notable_event(by);
+                self.finish_user_seek();
             }
             Action::Seek(at) => {
-                self.seek(if self.is_live() { at.min(self.end()) } else { at });
-                self.land();
+                self.seek(if self.is_live() { at.min(self.seekable_end()) } else { at });
+                self.finish_user_seek();
             }
             Action::SeekPast(at) => {
-                self.grow_past(self.within(at));
+                self.extend_runs_past(self.clamp_to_run(at));
                 self.seek(at);
-                self.arrive();
+                self.sync_narrator();
             }
             Action::SeekRecord(record) => {
                 self.playback.playing = false;
-                self.go(Moment::Event(self.run().trace().event_of(record)));
-                self.land();
+                self.move_playhead(RunPosition::Event(self.run().trace().event_of(record)));
+                self.finish_user_seek();
             }
-            Action::Tell(by) => self.turn(by),
+            Action::Tell(by) => self.navigate_narration(by),
             Action::Replay => {
-                self.seek(self.parting());
-                self.land();
-                let (narrator, lab) = self.narration();
-                narrator.hold(&lab.scenario, &*lab.run);
+                self.seek(self.time_before_divergence());
+                self.finish_user_seek();
+                let (narrator, displayed) = self.narrator_and_run_mut();
+                narrator.restart_caption_timer(&displayed.scenario, &*displayed.run);
                 self.play();
             }
-            Action::LeaveGoal if self.task.is_some() => {
+            Action::LeaveGoal if self.active_goal.is_some() => {
                 self.playback.playing = false;
                 self.leave_goal();
                 self.when_computed(|session| {
-                    let (narrator, lab) = session.narration();
-                    if let Some(to) = narrator.go(0, lab) {
-                        narrator.left_ms = 0.0;
-                        session.go(to);
+                    let (narrator, displayed) = session.narrator_and_run_mut();
+                    if let Some(to) = narrator.move_by(0, displayed) {
+                        narrator.caption_remaining_ms = 0.0;
+                        session.move_playhead(to);
                     }
                 });
             }
             Action::LeaveGoal => {}
             Action::Answer(choice) => {
-                let (narrator, lab) = self.narration();
+                let (narrator, displayed) = self.narrator_and_run_mut();
                 // At the end, playing would start over before the explanation is read.
-                if narrator.answer(&lab.scenario, Answer::Given(choice)) && !self.is_at_end() {
+                if narrator.record_answer(&displayed.scenario, QuestionResponse::Given(choice))
+                    && !self.is_at_end()
+                {
                     self.play();
                 }
             }
@@ -518,7 +536,7 @@ impl Session {
                 let other = self.narrator.reader.answers != reader.answers;
                 self.narrator.reader = reader;
                 if other {
-                    self.tell_anew();
+                    self.rebuild_narration();
                     self.playback.playing &= !self.is_asked();
                 }
             }
@@ -537,30 +555,30 @@ impl Session {
             | Action::MadeFrom(_)
             | Action::Try(_)
             | Action::Solve => return Some(action),
-            Action::Check => self.check(),
+            Action::Check => self.rerun_with_checks(),
             Action::Select(selection) => self.select(selection),
-            Action::Look(side) => self.look(side),
+            Action::Look(side) => self.set_focus(side),
         }
         None
     }
 
     /// Advances the session by `wall_ms` of wall-clock time. It computes while `in_time` returns true, and then
     /// advances playback. Returns everything that has changed since the last tick.
-    pub fn tick(&mut self, wall_ms: f64, mut in_time: impl FnMut() -> bool) -> Changed {
+    pub fn tick(&mut self, wall_ms: f64, mut in_time: impl FnMut() -> bool) -> DirtyFlags {
         // A tick only has time for one seek.
-        let replays = self.heading.is_some();
+        let replays = self.pending_seek.is_some();
         // An action that changed the run has already used its time budget, and a drag runs in the same browser task
         // as this tick.
         let has_computed = self.changed.run;
         self.compute(&mut || !has_computed && in_time());
-        if self.playback.playing && !replays && !self.is_awaited() {
-            match (self.playback.proof, self.playback.speed) {
+        if self.playback.playing && !replays && !self.is_seek_pending() {
+            match (self.playback.play_to_goal, self.playback.speed) {
                 _ if self.is_live() => self.play_live(wall_ms),
-                (Some(proof), _) => self.prove(wall_ms, proof),
-                (None, Speed::Auto) => self.tell_on(wall_ms),
+                (Some(proof), _) => self.advance_to_goal(wall_ms, proof),
+                (None, Speed::Auto) => self.tick_narration(wall_ms),
                 (None, Speed::Ratio(ratio)) => {
                     let at = self.playback.advance(wall_ms, ratio);
-                    self.go(Moment::Time(at.min(self.limit())));
+                    self.move_playhead(RunPosition::Time(at.min(self.computed_until())));
                     self.playback.playing &= !self.is_at_end();
                 }
             }
@@ -580,36 +598,90 @@ impl Session {
     }
 
     fn select(&mut self, selection: Selection) {
-        let there = match selection {
+        let exists = match selection {
             Selection::Nothing | Selection::Message(_) => true,
             Selection::Node(node) => node.index() < self.scenario.instances(),
-            Selection::Fault(place) => place < fork::faults(&self.scenario, self.focus).len(),
-            Selection::Violation(place) => place < self.run().violations().len(),
-            Selection::Stuck(place) => place < self.run().stuck().len(),
+            Selection::Fault(index) => index < fork::faults_on_side(&self.scenario, self.focused_side).len(),
+            Selection::Violation(index) => index < self.run().violations().len(),
+            Selection::Stuck(index) => index < self.run().stuck().len(),
         };
-        self.selection = if there { selection } else { Selection::Nothing };
+        self.selection = if exists { selection } else { Selection::Nothing };
     }
 
     /// Computes the requested explanation once the run is complete. It must wait because a vote is only looked up
     /// if it is close to a checkpoint, and checkpoints are thinned out during the computation.
-    fn explain(&mut self) {
-        let is_ready = self.computing().is_none() && self.heading.is_none();
-        if let Some(topic) = self.question.take_if(|_| is_ready) {
-            let (answer, (_, lab)) = (self.answer, self.narration());
-            self.why = answer(&mut *lab.run, topic);
+    fn maybe_compute_explanation(&mut self) {
+        let is_ready = self.computing().is_none() && self.pending_seek.is_none();
+        if let Some(topic) = self.pending_explanation.take_if(|_| is_ready) {
+            let (answer, (_, displayed)) = (self.explain_fn, self.narrator_and_run_mut());
+            self.explanation = answer(&mut *displayed.run, topic);
             self.changed.moment = true;
         }
     }
 }
 
 /// Splits a scenario into one scenario for each displayed run.
-fn parts(scenario: &Rc<Scenario>) -> (Rc<Scenario>, Option<Rc<Scenario>>) {
+fn split_sides(scenario: &Rc<Scenario>) -> (Rc<Scenario>, Option<Rc<Scenario>>) {
     match scenario.swapped() {
         None => (Rc::clone(scenario), None),
         // The story and the sweep are only about the first protocol.
         Some(other) => {
-            let second = Scenario { story: Vec::new(), stagings: Vec::new(), sweep: None, ..other.alone() };
-            (Rc::new(scenario.alone()), Some(Rc::new(second)))
+            let second = Scenario {
+                story: Vec::new(),
+                stagings: Vec::new(),
+                sweep: None,
+                ..other.without_second_run()
+            };
+            (Rc::new(scenario.without_second_run()), Some(Rc::new(second)))
+        }
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Session {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `is_authoring`"]
+        pub const fn is_written(&self) -> bool {
+            self.is_authoring()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `playhead_target`"]
+        pub const fn wanted(&self) -> Time {
+            self.playhead_target()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `narration_step_index`"]
+        pub const fn stop(&self) -> usize {
+            self.narration_step_index()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `take_rejected_field`"]
+        pub fn take_fixed(&mut self) -> Option<&'static str> {
+            self.take_rejected_field()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `take_story_steps_removed`"]
+        pub const fn take_cut(&mut self) -> bool {
+            self.take_story_steps_removed()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `take_removed_action_count`"]
+        pub const fn take_left_out(&mut self) -> usize {
+            self.take_removed_action_count()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `try_playback_action`"]
+        pub fn steer(&mut self, action: Action) -> Option<Action> {
+            self.try_playback_action(action)
         }
     }
 }

@@ -1,53 +1,53 @@
 //! Narrates a run during playback. It tracks the current step, the remaining display time of its caption, and the
 //! reader's answers and goal.
 
-use super::author::Ways;
-use super::lab::Lab;
-use super::playback::passed;
+use super::author::UndoRedoStacks;
+use super::displayed_run::DisplayedRun;
+use super::playback::clamp_tick_ms;
 use crate::model::{Lang, NodeSet, Text, Time};
-use crate::scenario::{Census, Goal, Question, Scenario, Task, Words, fingerprint};
-use crate::sim::{Cluster, Moment, Record};
-use crate::tell::{Reader, Said, Stop, Tale, reading_ms};
+use crate::scenario::{Goal, LocalizedText, OccurrenceIndex, Question, ReaderTask, Scenario, fingerprint};
+use crate::sim::{Record, RunPosition, SimulatedRun};
+use crate::tell::{Narration, NarrationStep, NarrationSubject, Reader, reading_ms};
 use crate::view::{Caption, TallyRing};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The approximate playback time between two narration steps, in ms.
-const BETWEEN_MS: f64 = 1_500.0;
+const AVERAGE_STEP_GAP_MS: f64 = 1_500.0;
 /// The approximate time needed to read an automatically generated plain-language caption, in ms.
-const PLAIN_MS: f64 = 2_500.0;
+const PLAIN_CAPTION_READING_MS: f64 = 2_500.0;
 
-const REACHED: Text = text!("You have reached the goal.");
-const NOT_REACHED: Text = text!("You have not reached the goal yet.");
-const RULED_OUT: Text = text!("To reach the goal, you must prevent this.");
+const GOAL_REACHED: Text = text!("You have reached the goal.");
+const GOAL_NOT_REACHED: Text = text!("You have not reached the goal yet.");
+const GOAL_FORBIDS_EVENT: Text = text!("To reach the goal, you must prevent this.");
 
 /// The narration of the focused run, and the current position in it.
 #[derive(Default)]
 pub(super) struct Narrator {
     pub(super) reader: Reader,
-    tale: Tale,
+    narration: Narration,
     /// The index of the current narration step.
-    pub(super) place: usize,
+    pub(super) step_index: usize,
     /// The remaining display time of the current caption, in ms.
-    pub(super) left_ms: f64,
+    pub(super) caption_remaining_ms: f64,
     /// The quorum that the current step's event completed, if any.
-    won: Option<TallyRing>,
+    completed_quorum: Option<TallyRing>,
     /// The progress towards the reader's goal.
-    pub(super) outcome: Option<Standing>,
+    pub(super) goal_status: Option<GoalStatus>,
     /// The answers to the story's questions, by story step index.
-    answers: BTreeMap<usize, Answer>,
+    answers: BTreeMap<usize, QuestionResponse>,
 }
 
 /// The result of checking a run against a goal.
-pub(super) struct Standing {
+pub(super) struct GoalStatus {
     is_reached: bool,
     /// The events that happened although the goal forbids them.
-    against: Vec<u32>,
+    forbidden_events: Vec<u32>,
 }
 
 /// How a story's question was answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum QuestionResponse {
     /// The reader chose the answer at this index.
     Given(usize),
     /// The narrator revealed the answer, because the reader skipped the question.
@@ -58,92 +58,108 @@ impl Narrator {
     /// Rebuilds the narration for a new or extended run, from the story if `use_story` is set, and otherwise
     /// automatically. The current step is kept if it still exists. Manual actions that are not in `origin` are
     /// attributed to the reader.
-    pub(super) fn take(&mut self, lab: &mut Lab, is_told: bool, origin: &Scenario) {
-        let (last, scenario, run) = (self.stop().copied(), &*lab.scenario, &mut *lab.run);
-        let tale = if is_told {
-            Tale::of(scenario, &scenario.story, self.reader.answers, run)
+    pub(super) fn rebuild(&mut self, displayed: &mut DisplayedRun, use_story: bool, origin: &Scenario) {
+        let (last, scenario, run) = (self.current_step().copied(), &*displayed.scenario, &mut *displayed.run);
+        let narration = if use_story {
+            Narration::of(scenario, &scenario.story, self.reader.answers, run)
         } else {
-            Tale::plain(scenario, run)
+            Narration::plain(scenario, run)
         };
         let mut own = scenario.interventions.clone();
         own.retain(|act| !origin.interventions.contains(act));
-        self.tale = tale.with_acts(&own, run);
+        self.narration = narration.with_manual_actions(&own, run);
         let event = run.moment().1;
-        match self.tale.stops().iter().position(|stop| Some(*stop) == last) {
-            Some(place) if event == self.tale.stops()[place].event => {
-                self.place = place;
-                self.won = lab.won(event);
+        match self.narration.steps().iter().position(|stop| Some(*stop) == last) {
+            Some(index) if event == self.narration.steps()[index].event => {
+                self.step_index = index;
+                self.completed_quorum = displayed.quorum_completed_by(event);
             }
-            Some(_) | None => self.land(lab),
+            Some(_) | None => self.sync_to_playhead(displayed),
         }
     }
 
     /// Returns whether the run has been computed well beyond the end of the narration.
-    pub(super) fn is_behind(&self, run: &dyn Cluster) -> bool {
-        let (known, computed) = (self.tale.until(), run.computed());
+    pub(super) fn lags_behind_run(&self, run: &dyn SimulatedRun) -> bool {
+        let (known, computed) = (self.narration.until(), run.computed());
         computed > known && (computed >= run.end() || computed.0 / 2 > known.0)
     }
 
     /// Updates the current step after the playhead has moved.
-    pub(super) fn land(&mut self, lab: &mut Lab) {
-        let ((now, event), stops) = (lab.run.moment(), self.tale.stops());
+    pub(super) fn sync_to_playhead(&mut self, displayed: &mut DisplayedRun) {
+        let ((now, event), stops) = (displayed.run.moment(), self.narration.steps());
         // If nothing happens after the last step, the end of the run has the same event number.
-        let end =
-            stops.iter().position(|stop| stop.said == Said::End && stop.at <= now && stop.event <= event);
-        self.place = end.or(self.tale.at_moment((now, event))).unwrap_or(0);
-        self.left_ms = 0.0;
-        self.won = self.stop().filter(|stop| stop.event == event).and_then(|_| lab.won(event));
+        let end = stops
+            .iter()
+            .position(|stop| stop.said == NarrationSubject::End && stop.at <= now && stop.event <= event);
+        self.step_index = end.or(self.narration.step_index_at((now, event))).unwrap_or(0);
+        self.caption_remaining_ms = 0.0;
+        self.completed_quorum = self
+            .current_step()
+            .filter(|stop| stop.event == event)
+            .and_then(|_| displayed.quorum_completed_by(event));
     }
 
-    pub(super) fn stop(&self) -> Option<&Stop> {
-        self.tale.stops().get(self.place)
+    pub(super) fn current_step(&self) -> Option<&NarrationStep> {
+        self.narration.steps().get(self.step_index)
     }
 
     /// Returns the next step at or after `now`, and its offset from the current step. Steps that the user has
     /// already passed are skipped.
-    pub(super) fn next(&self, now: Time) -> Option<(i32, Stop)> {
-        let later = (1..).zip(self.tale.stops().iter().skip(self.place + 1));
+    pub(super) fn upcoming_step(&self, now: Time) -> Option<(i32, NarrationStep)> {
+        let later = (1..).zip(self.narration.steps().iter().skip(self.step_index + 1));
         later.map(|(by, stop)| (by, *stop)).find(|(_, stop)| stop.at >= now)
     }
 
     /// Subtracts `wall_ms` from the caption's remaining display time, and returns whether it had any left.
-    pub(super) fn stands(&mut self, wall_ms: f64) -> bool {
-        let stood = self.left_ms > 0.0;
-        self.left_ms -= passed(wall_ms);
-        stood
+    pub(super) fn tick_caption(&mut self, wall_ms: f64) -> bool {
+        let had_time_left = self.caption_remaining_ms > 0.0;
+        self.caption_remaining_ms -= clamp_tick_ms(wall_ms);
+        had_time_left
     }
 
     /// Makes the given story step the current narration step.
-    pub(super) fn return_to(&mut self, beat: usize) {
-        let found = self.tale.stops().iter().position(|stop| stop.said == Said::Beat(beat));
-        self.place = found.unwrap_or(self.place);
+    pub(super) fn return_to_story_step(&mut self, story_step: usize) {
+        let found =
+            self.narration.steps().iter().position(|stop| stop.said == NarrationSubject::Beat(story_step));
+        self.step_index = found.unwrap_or(self.step_index);
     }
 
     /// Moves `by` steps forward, or back if negative. Returns the position to display, or `None` if there is no
     /// such step.
-    pub(super) fn go(&mut self, by: i32, lab: &mut Lab) -> Option<Moment> {
-        let place = self.place.checked_add_signed(by as isize)?;
-        let stop = *self.tale.stops().get(place)?;
-        self.place = place;
-        self.won = lab.won(stop.event);
-        self.left_ms = self.reading(&self.caption(&stop, &lab.scenario, lab.run(), self.reader.lang));
-        Some(stop.moment(lab.run()))
+    pub(super) fn move_by(&mut self, by: i32, displayed: &mut DisplayedRun) -> Option<RunPosition> {
+        let index = self.step_index.checked_add_signed(by as isize)?;
+        let stop = *self.narration.steps().get(index)?;
+        self.step_index = index;
+        self.completed_quorum = displayed.quorum_completed_by(stop.event);
+        self.caption_remaining_ms = self.reading_time_ms(&self.caption(
+            &stop,
+            &displayed.scenario,
+            displayed.run(),
+            self.reader.lang,
+        ));
+        Some(stop.moment(displayed.run()))
     }
 
     /// Keeps the current caption displayed for as long as it takes to read.
-    pub(super) fn hold(&mut self, scenario: &Scenario, run: &dyn Cluster) {
-        let caption = self.stop().map(|stop| self.caption(stop, scenario, run, self.reader.lang));
-        self.left_ms = caption.map_or(0.0, |caption| self.reading(&caption));
+    pub(super) fn restart_caption_timer(&mut self, scenario: &Scenario, run: &dyn SimulatedRun) {
+        let caption = self.current_step().map(|stop| self.caption(stop, scenario, run, self.reader.lang));
+        self.caption_remaining_ms = caption.map_or(0.0, |caption| self.reading_time_ms(&caption));
     }
 
     /// Returns a step's caption, with a note on what the step means for the reader's goal.
-    fn caption(&self, stop: &Stop, scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Caption {
+    fn caption(
+        &self,
+        stop: &NarrationStep,
+        scenario: &Scenario,
+        run: &dyn SimulatedRun,
+        lang: Lang,
+    ) -> Caption {
         let mut caption = stop.caption(scenario, run, lang);
-        let Some(outcome) = &self.outcome else { return caption };
+        let Some(outcome) = &self.goal_status else { return caption };
         let verdict = match (stop.said, outcome.is_reached) {
-            (Said::End, true) => REACHED,
-            (Said::End, false) => NOT_REACHED,
-            _ if outcome.against.contains(&stop.event) => RULED_OUT,
+            (NarrationSubject::End, true) => GOAL_REACHED,
+            (NarrationSubject::End, false) => GOAL_NOT_REACHED,
+            _ if outcome.forbidden_events.contains(&stop.event) => GOAL_FORBIDS_EVENT,
             _ => return caption,
         };
         if lang == Lang::En && !caption.small.is_empty() {
@@ -153,88 +169,108 @@ impl Narrator {
         caption
     }
 
-    fn reading(&self, caption: &Caption) -> f64 {
+    fn reading_time_ms(&self, caption: &Caption) -> f64 {
         reading_ms(&format!("{} {}", caption.text, caption.small)) * self.reader.pace
     }
 
     /// Estimates the time to watch the narration without its goals, rounded to 10 seconds.
-    pub(super) fn seconds(&self, scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> u32 {
-        let is_goal = |stop: &&Stop| {
-            let beat = stop.said.beat().and_then(|beat| scenario.story.get(beat));
-            beat.is_some_and(|beat| matches!(beat.task, Task::Reach(_)))
+    pub(super) fn estimated_seconds(&self, scenario: &Scenario, run: &dyn SimulatedRun, lang: Lang) -> u32 {
+        let is_goal = |stop: &&NarrationStep| {
+            let story_step =
+                stop.said.story_step_index().and_then(|story_step| scenario.story.get(story_step));
+            story_step.is_some_and(|story_step| matches!(story_step.task, ReaderTask::Reach(_)))
         };
         // Use an average, because automatic narration may have hundreds of captions of similar length.
-        let reading = |stop: &Stop| {
-            if matches!(stop.said, Said::Plain(_)) {
-                PLAIN_MS * self.reader.pace
+        let reading = |stop: &NarrationStep| {
+            if matches!(stop.said, NarrationSubject::Plain(_)) {
+                PLAIN_CAPTION_READING_MS * self.reader.pace
             } else {
-                self.reading(&stop.caption(scenario, run, lang))
+                self.reading_time_ms(&stop.caption(scenario, run, lang))
             }
         };
-        let told =
-            self.tale.stops().iter().filter(|stop| !is_goal(stop)).map(|stop| reading(stop) + BETWEEN_MS);
+        let told = self
+            .narration
+            .steps()
+            .iter()
+            .filter(|stop| !is_goal(stop))
+            .map(|stop| reading(stop) + AVERAGE_STEP_GAP_MS);
         ((told.sum::<f64>() / 1e4).round() as u32 * 10).max(10)
     }
 
     /// Returns the current step's unanswered question, with its story step index.
-    pub(super) fn question<'a>(&self, scenario: &'a Scenario) -> Option<(usize, &'a Question)> {
-        let beat = self.stop()?.said.beat()?;
-        match &scenario.story.get(beat)?.task {
-            Task::Answer(question) if !self.answers.contains_key(&beat) => Some((beat, question)),
-            Task::Answer(_) | Task::Listen | Task::Reach(_) => None,
+    pub(super) fn pending_question<'a>(&self, scenario: &'a Scenario) -> Option<(usize, &'a Question)> {
+        let story_step = self.current_step()?.said.story_step_index()?;
+        match &scenario.story.get(story_step)?.task {
+            ReaderTask::Answer(question) if !self.answers.contains_key(&story_step) => {
+                Some((story_step, question))
+            }
+            ReaderTask::Answer(_) | ReaderTask::Listen | ReaderTask::Reach(_) => None,
         }
     }
 
     /// Returns the story step index of the current step, if that step is a goal.
-    pub(super) fn goal(&self, scenario: &Scenario) -> Option<usize> {
-        let beat = self.stop()?.said.beat()?;
-        matches!(scenario.story.get(beat)?.task, Task::Reach(_)).then_some(beat)
+    pub(super) fn current_goal_index(&self, scenario: &Scenario) -> Option<usize> {
+        let story_step = self.current_step()?.said.story_step_index()?;
+        matches!(scenario.story.get(story_step)?.task, ReaderTask::Reach(_)).then_some(story_step)
     }
 
     /// Records the answer to the question at which the run waits, and leaves time to read the explanation.
     /// Returns false if there is no such question or answer.
-    pub(super) fn answer(&mut self, scenario: &Scenario, answer: Answer) -> bool {
-        let Some((beat, question)) = self.question(scenario) else { return false };
-        if matches!(answer, Answer::Given(place) if place >= question.answers.len()) {
+    pub(super) fn record_answer(&mut self, scenario: &Scenario, answer: QuestionResponse) -> bool {
+        let Some((story_step, question)) = self.pending_question(scenario) else { return false };
+        if matches!(answer, QuestionResponse::Given(index) if index >= question.answers.len()) {
             return false;
         }
         let lang = self.reader.lang;
         let said = format!("{} {}", question.right().get(lang), question.then.get(lang));
-        self.left_ms = reading_ms(&said) * self.reader.pace;
-        self.answers.insert(beat, answer);
+        self.caption_remaining_ms = reading_ms(&said) * self.reader.pace;
+        self.answers.insert(story_step, answer);
         true
     }
 
     /// Clears the reading delay if the reader pauses on an answer's explanation, because they read it during the pause.
     pub(super) fn pause(&mut self) {
-        if self.stop().and_then(|stop| stop.said.beat()).is_some_and(|beat| self.answers.contains_key(&beat))
+        if self
+            .current_step()
+            .and_then(|stop| stop.said.story_step_index())
+            .is_some_and(|story_step| self.answers.contains_key(&story_step))
         {
-            self.left_ms = 0.0;
+            self.caption_remaining_ms = 0.0;
         }
     }
 
     /// Returns the position of the first unanswered question between the current step and the playhead. The reader
     /// must not see past it.
-    pub(super) fn barrier(&self, scenario: &Scenario, run: &dyn Cluster) -> Option<Moment> {
+    pub(super) fn skipped_question_position(
+        &self,
+        scenario: &Scenario,
+        run: &dyn SimulatedRun,
+    ) -> Option<RunPosition> {
         self.next_question(scenario)
-            .filter(|stop| self.tale.is_past(stop, run.moment()))
+            .filter(|stop| self.narration.is_past(stop, run.moment()))
             .map(|stop| stop.moment(run))
     }
 
     /// Returns the first unanswered question at or after the current step.
-    pub(super) fn next_question(&self, scenario: &Scenario) -> Option<&Stop> {
-        let asks =
-            |beat: usize| scenario.story.get(beat).is_some_and(|beat| matches!(beat.task, Task::Answer(_)));
-        let is_open = |stop: &&Stop| {
-            stop.said.beat().is_some_and(|beat| asks(beat) && !self.answers.contains_key(&beat))
+    pub(super) fn next_question(&self, scenario: &Scenario) -> Option<&NarrationStep> {
+        let asks = |story_step: usize| {
+            scenario
+                .story
+                .get(story_step)
+                .is_some_and(|story_step| matches!(story_step.task, ReaderTask::Answer(_)))
+        };
+        let is_open = |stop: &&NarrationStep| {
+            stop.said
+                .story_step_index()
+                .is_some_and(|story_step| asks(story_step) && !self.answers.contains_key(&story_step))
         };
         // Ignore earlier questions, because the reader has already passed them.
-        self.tale.stops().iter().skip(self.place).find(is_open)
+        self.narration.steps().iter().skip(self.step_index).find(is_open)
     }
 
     /// Returns whether `event` belongs to the current step and completed a quorum.
-    pub(super) fn has_won(&self, event: u32) -> bool {
-        self.won.is_some() && self.stop().is_some_and(|stop| stop.event == event)
+    pub(super) fn shows_completed_quorum(&self, event: u32) -> bool {
+        self.completed_quorum.is_some() && self.current_step().is_some_and(|stop| stop.event == event)
     }
 
     /// Drops the narration, which a live run does not have.
@@ -242,44 +278,51 @@ impl Narrator {
         *self = Self { reader: self.reader, ..Self::default() };
     }
 
-    pub(super) fn forget(&mut self) {
+    pub(super) fn clear_answers(&mut self) {
         self.answers.clear();
     }
 
     /// Returns everything that is displayed for the current step.
-    pub(super) fn telling(&self, scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Option<Telling> {
-        let stop = *self.stop()?;
+    pub(super) fn current_view(
+        &self,
+        scenario: &Scenario,
+        run: &dyn SimulatedRun,
+        lang: Lang,
+    ) -> Option<NarrationView> {
+        let stop = *self.current_step()?;
         let mut caption = self.caption(&stop, scenario, run, lang);
         let (mut answer, mut ask) = (None, None);
-        let beat = stop.said.beat();
-        if let Some(beat) = beat
-            && let Some(Task::Answer(question)) = scenario.story.get(beat).map(|beat| &beat.task)
+        let story_step = stop.said.story_step_index();
+        if let Some(story_step) = story_step
+            && let Some(ReaderTask::Answer(question)) =
+                scenario.story.get(story_step).map(|story_step| &story_step.task)
         {
-            answer = self.answers.get(&beat).copied();
+            answer = self.answers.get(&story_step).copied();
             ask = Some(question.clone());
             if answer.is_some() && !question.then.get(lang).is_empty() {
-                caption.text = scenario.quoted(question.then.get(lang));
+                caption.text = scenario.mark_as_authored(question.then.get(lang));
                 caption.small.clear();
             }
         }
-        let show = stop.highlighted(scenario, run);
-        let stops = self.tale.stops().len();
-        let (place, won, is_goal) = (self.place, self.won.clone(), self.goal(scenario).is_some());
-        Some(Telling { stop, caption, ask, answer, show, won, place, stops, is_goal })
+        let show = stop.highlighted_nodes(scenario, run);
+        let stops = self.narration.steps().len();
+        let (place, won, is_goal) =
+            (self.step_index, self.completed_quorum.clone(), self.current_goal_index(scenario).is_some());
+        Some(NarrationView { stop, caption, ask, answer, show, won, place, stops, is_goal })
     }
 }
 
 /// The caption of the current narration step, with everything that is displayed alongside it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Telling {
+pub struct NarrationView {
     /// The current narration step.
-    pub stop: Stop,
+    pub stop: NarrationStep,
     /// The narration step's caption, with its main sentence and the smaller text below it.
     pub caption: Caption,
     /// The question, if the step asks one.
     pub ask: Option<Question>,
     /// The response to this narration step's question, if it has been answered.
-    pub answer: Option<Answer>,
+    pub answer: Option<QuestionResponse>,
     /// The nodes to highlight, because the caption is about them.
     pub show: NodeSet,
     /// The quorum that the event completed, with all its votes.
@@ -293,65 +336,72 @@ pub struct Telling {
 }
 
 /// A goal that is being attempted or recorded, and the scenario whose story defines it.
-pub(super) struct Lesson {
+pub(super) struct ActiveGoal {
     pub(super) scenario: Rc<Scenario>,
     /// The index of the goal's story step.
-    pub(super) beat: usize,
+    pub(super) step_index: usize,
     /// The solution, if the reader was shown it.
-    pub(super) shown: Option<Rc<Scenario>>,
+    pub(super) revealed_solution: Option<Rc<Scenario>>,
     /// The lesson's undo and redo stacks, which are stashed while the author records a solution.
-    pub(super) aside: Option<Ways>,
+    pub(super) stashed_history: Option<UndoRedoStacks>,
     /// The trace of the unedited lesson. It is empty until that run has been displayed.
-    pub(super) records: Vec<Record>,
+    pub(super) original_records: Vec<Record>,
     /// Whether the last edit was made at the playhead (for example, by a swipe), so that the reader has not seen
     /// its effect yet.
-    pub(super) is_unseen: bool,
+    pub(super) has_unseen_edit: bool,
 }
 
-impl Lesson {
-    pub(super) const fn new(scenario: Rc<Scenario>, beat: usize) -> Self {
-        Self { scenario, beat, shown: None, aside: None, records: Vec::new(), is_unseen: false }
+impl ActiveGoal {
+    pub(super) const fn new(scenario: Rc<Scenario>, step_index: usize) -> Self {
+        Self {
+            scenario,
+            step_index,
+            revealed_solution: None,
+            stashed_history: None,
+            original_records: Vec::new(),
+            has_unseen_edit: false,
+        }
     }
 
     pub(super) fn goal(&self) -> Option<&Goal> {
-        self.scenario.goals().find(|(beat, _)| *beat == self.beat).map(|(_, goal)| goal)
+        self.scenario.goals().find(|(story_step, _)| *story_step == self.step_index).map(|(_, goal)| goal)
     }
 
     /// Returns the first locked field in which `scenario` differs from the lesson. A reader may change the fields
     /// that the goal allows. The author may change any field that a solution can contain.
-    pub(super) fn fixed(&self, scenario: &Scenario) -> Option<&'static str> {
-        if self.aside.is_some() {
+    pub(super) fn changed_locked_field(&self, scenario: &Scenario) -> Option<&'static str> {
+        if self.stashed_history.is_some() {
             return self.scenario.fixed_for_all(scenario);
         }
-        self.scenario.fixed(self.goal()?, scenario)
+        self.scenario.first_forbidden_change(self.goal()?, scenario)
     }
 
     /// Returns the goal with the role codes in its claims translated to those of `run`, whose script may number
     /// roles differently.
-    pub(super) fn goal_for(&self, run: &dyn Cluster) -> Option<Goal> {
-        Some(self.goal()?.recoded(&self.scenario, run))
+    pub(super) fn goal_for(&self, run: &dyn SimulatedRun) -> Option<Goal> {
+        Some(self.goal()?.remap_role_codes(&self.scenario, run))
     }
 
     /// Returns the index of the first story step after the goal that is not a draft.
-    pub(super) fn next(&self) -> Option<usize> {
-        let mut later = self.scenario.story.iter().enumerate().skip(self.beat + 1);
-        later.find(|(_, beat)| !beat.is_draft()).map(|(place, _)| place)
+    pub(super) fn next_step_index(&self) -> Option<usize> {
+        let mut later = self.scenario.story.iter().enumerate().skip(self.step_index + 1);
+        later.find(|(_, story_step)| !story_step.is_draft()).map(|(index, _)| index)
     }
 }
 
 /// The reader's progress towards a goal of the story.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Trial {
+pub struct GoalProgress {
     /// The lesson's key, under which reached goals are stored.
     pub id: String,
     /// The sentence of the goal, and the smaller text below it.
-    pub say: (Words, Words),
+    pub say: (LocalizedText, LocalizedText),
     /// The index of the goal's story step.
     pub beat: usize,
     /// For each claim of the goal, whether it is true.
     pub claims: Vec<bool>,
     /// Why the first unmet claim is false, if there is a simple explanation.
-    pub obstacle: Option<Words>,
+    pub obstacle: Option<LocalizedText>,
     /// Whether the scenario is the solution that the reader was shown.
     pub is_shown: bool,
     /// Whether the story ends with this goal.
@@ -361,44 +411,51 @@ pub struct Trial {
 }
 
 /// Returns the lesson's gallery ID or, if it has none, an FNV-1a hash of its story's text.
-fn known_as(lesson: &Scenario) -> String {
+fn lesson_storage_key(lesson: &Scenario) -> String {
     if !lesson.id.is_empty() {
         return lesson.id.clone();
     }
-    let words =
-        lesson.story.iter().flat_map(|beat| Lang::ALL.iter().map(|lang| beat.say.own(*lang).as_str()));
+    let words = lesson
+        .story
+        .iter()
+        .flat_map(|story_step| Lang::ALL.iter().map(|lang| story_step.say.own(*lang).as_str()));
     format!("{:x}", fingerprint(&words.collect::<String>()))
 }
 
-impl Standing {
-    pub(super) fn of(lesson: &Lesson, trial: &Trial, census: &Census, run: &dyn Cluster) -> Option<Self> {
-        let against =
+impl GoalStatus {
+    pub(super) fn evaluate(
+        lesson: &ActiveGoal,
+        trial: &GoalProgress,
+        census: &OccurrenceIndex,
+        run: &dyn SimulatedRun,
+    ) -> Option<Self> {
+        let forbidden_events =
             lesson.goal_for(run)?.claims.iter().filter_map(|claim| claim.exceeded(census, run)).collect();
-        Some(Self { is_reached: trial.is_reached(), against })
+        Some(Self { is_reached: trial.is_reached(), forbidden_events })
     }
 }
 
-impl Trial {
+impl GoalProgress {
     /// Checks a scenario's run against a goal.
-    pub(super) fn of(
-        lesson: &Lesson,
+    pub(super) fn evaluate(
+        lesson: &ActiveGoal,
         scenario: &Rc<Scenario>,
-        census: &Census,
-        run: &dyn Cluster,
+        census: &OccurrenceIndex,
+        run: &dyn SimulatedRun,
     ) -> Option<Self> {
-        let (story, beat) = (&lesson.scenario.story, lesson.beat);
+        let (story, beat) = (&lesson.scenario.story, lesson.step_index);
         let claims = &lesson.goal_for(run)?.claims;
-        let kept: Vec<bool> = claims.iter().map(|claim| claim.is_true(census, run)).collect();
-        let missed = claims.iter().zip(&kept).find(|(_, ok)| !**ok);
+        let claim_results: Vec<bool> = claims.iter().map(|claim| claim.is_true(census, run)).collect();
+        let missed = claims.iter().zip(&claim_results).find(|(_, ok)| !**ok);
         let (said, goals) = (story.get(beat)?, || lesson.scenario.goals());
         Some(Self {
-            id: known_as(&lesson.scenario),
+            id: lesson_storage_key(&lesson.scenario),
             say: (said.say.clone(), said.more.clone()),
             beat,
-            obstacle: missed.and_then(|(claim, _)| claim.obstacle(census, run)),
-            claims: kept,
-            is_shown: lesson.shown.as_ref().is_some_and(|shown| Rc::ptr_eq(shown, scenario)),
-            is_last: lesson.next().is_none(),
+            obstacle: missed.and_then(|(claim, _)| claim.explain_failure(census, run)),
+            claims: claim_results,
+            is_shown: lesson.revealed_solution.as_ref().is_some_and(|shown| Rc::ptr_eq(shown, scenario)),
+            is_last: lesson.next_step_index().is_none(),
             number: (goals().take_while(|(other, _)| *other < beat).count(), goals().count()),
         })
     }

@@ -7,17 +7,19 @@
 //! When a link is opened, the original run is computed in the background. The cause of a difference is computed in
 //! later frames than the comparison, so that it does not slow down a drag.
 
-use super::changes::Scope;
-use super::edit::Now;
-use super::fitting::changed;
-use super::{Action, Edit, Lab, SLICE, Selection, Session, Side};
+use super::changes::EditScope;
+use super::edit::PlayheadContext;
+use super::reconcile::apply_and_reconcile;
+use super::{Action, DisplayedRun, Edit, Selection, Session, Side, WORK_PER_SLICE};
 use crate::cause::{self, Cause};
 use crate::explain::{Comparison, Luck};
-use crate::model::sliced::Sliced;
+use crate::model::sliced::SlicedComputation;
 use crate::model::{Lang, Time};
-use crate::scenario::{Deviation, Parameter, Refusal, Scenario, View, Words, from_json, is_short, to_json};
-use crate::sim::{Cluster, Progress};
-use crate::verdict::{RunSummary, Service};
+use crate::scenario::{
+    InputError, LocalizedText, Parameter, Scenario, ScenarioDifference, View, from_json, is_short, to_json,
+};
+use crate::sim::{Progress, SimulatedRun};
+use crate::verdict::{RunSummary, ServiceStatus};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -30,50 +32,50 @@ pub struct WhatChanged {
     /// The edited scenario.
     pub edited: Rc<Scenario>,
     /// The differences between the edited and the original scenario. There is at least one.
-    pub edits: Vec<Deviation>,
+    pub edits: Vec<ScenarioDifference>,
     /// The comparison of the two runs.
     pub comparison: Comparison,
     /// A one-line summary of the comparison.
-    pub headline: Words,
+    pub headline: LocalizedText,
     /// Whether the edited run fails or has unsafe quorum rules. It is stored here because the initial wasm download
     /// lacks the code to compute it.
-    pub is_alarming: bool,
+    pub is_failing_or_unsafe: bool,
     /// The kind of diagram that best shows the main effect of the edits.
     pub view: View,
     /// The explanation of why the edits had their main effect. While a new explanation is being computed, this is
     /// still the previous one.
     pub cause: Rc<Cause>,
     /// Whether the explanation of the edits' main effect is still being computed.
-    pub is_pending: bool,
+    pub is_cause_pending: bool,
 }
 
 impl WhatChanged {
     /// Replaces the comparison, and updates the headline and view to match.
-    fn with(self, comparison: Comparison) -> Self {
+    fn with_comparison(self, comparison: Comparison) -> Self {
         let view = if comparison.is_about_overlap() { View::Quorums } else { View::Scene };
-        Self { headline: Words::each(|lang| comparison.headline(lang)), view, comparison, ..self }
+        Self { headline: LocalizedText::each(|lang| comparison.headline(lang)), view, comparison, ..self }
     }
 }
 
 /// The unedited run with which a displayed run is compared.
-struct Original {
+struct BaselineRun {
     /// The session's baseline scenario, from which `scenario` was derived.
-    origin: Rc<Scenario>,
+    source_scenario: Rc<Scenario>,
     scenario: Rc<Scenario>,
     /// The run, while it is still being computed.
-    run: Option<Box<dyn Cluster>>,
+    run: Option<Box<dyn SimulatedRun>>,
     summary: Option<Arc<RunSummary>>,
     /// Whether the unedited run is short enough to be rerun when searching for the cause of an edit's effect.
     is_short: bool,
     /// The incremental search for why the edited run differs from the unedited run, and for which differences are
     /// due to chance.
-    inquiry: Option<Sliced<(Luck, Cause)>>,
+    cause_search: Option<SlicedComputation<(Luck, Cause)>>,
 }
 
-impl Original {
-    fn finish(&mut self, run: &dyn Cluster) {
+impl BaselineRun {
+    fn finish(&mut self, run: &dyn SimulatedRun) {
         // Editing replaces message numbers with names. Do the same here, so that it does not count as a difference.
-        if self.scenario.has_numbers() {
+        if self.scenario.has_numbered_messages() {
             self.scenario = Rc::new(self.scenario.with_names(run.trace()));
         }
         (self.summary, self.is_short) = (Some(RunSummary::of(run)), is_short(run));
@@ -81,20 +83,23 @@ impl Original {
 
     /// Continues searching for the cause of an edit's effect while `in_time` returns true. Returns `known`, updated
     /// with the cause if the search has finished.
-    fn continue_inquiry(
+    fn continue_cause_search(
         &mut self,
-        inquiry: Option<Sliced<(Luck, Cause)>>,
+        cause_search: Option<SlicedComputation<(Luck, Cause)>>,
         known: &Rc<WhatChanged>,
         in_time: &mut dyn FnMut() -> bool,
     ) -> Rc<WhatChanged> {
-        self.inquiry = inquiry;
-        while let Some(inquiry) = &mut self.inquiry {
-            if let Some((luck, cause)) = inquiry.advance() {
-                self.inquiry = None;
+        self.cause_search = cause_search;
+        while let Some(cause_search) = &mut self.cause_search {
+            if let Some((luck, cause)) = cause_search.run_slice() {
+                self.cause_search = None;
                 let Comparison { original, edited, .. } = known.comparison.clone();
-                let explained =
-                    WhatChanged { cause: Rc::new(cause), is_pending: false, ..WhatChanged::clone(known) };
-                return Rc::new(explained.with(Comparison::with_luck(original, edited, &luck)));
+                let explained = WhatChanged {
+                    cause: Rc::new(cause),
+                    is_cause_pending: false,
+                    ..WhatChanged::clone(known)
+                };
+                return Rc::new(explained.with_comparison(Comparison::with_luck(original, edited, &luck)));
             } else if !in_time() {
                 break;
             }
@@ -104,14 +109,14 @@ impl Original {
 }
 
 /// A function that updates the comparisons. It simulates the original runs while its callback returns true.
-type Update = fn(&mut Session, &mut dyn FnMut() -> bool);
+type UpdateComparisonsFn = fn(&mut Session, &mut dyn FnMut() -> bool);
 
 /// The unedited run and the comparison result for each of the two side-by-side runs.
 #[derive(Default)]
 pub(super) struct Comparisons {
     /// The update function. It is set by the first edit, so that the initial wasm download does not include it.
-    update: Option<Update>,
-    originals: [Option<Original>; 2],
+    update: Option<UpdateComparisonsFn>,
+    baseline_runs: [Option<BaselineRun>; 2],
     results: [Option<Rc<WhatChanged>>; 2],
     /// Whether to move the playhead to the edit's main effect once the comparison with the original run is ready.
     pub(super) moves_playhead: bool,
@@ -123,16 +128,17 @@ pub(super) struct Comparisons {
 impl Comparisons {
     /// Returns whether an unedited run, or the cause of an edit's effect, is still being computed.
     pub(super) fn has_work(&self) -> bool {
-        self.awaits_original() || self.originals.iter().flatten().any(|original| original.inquiry.is_some())
+        self.is_computing_original()
+            || self.baseline_runs.iter().flatten().any(|original| original.cause_search.is_some())
     }
 
-    fn awaits_original(&self) -> bool {
-        self.originals.iter().flatten().any(|original| original.run.is_some())
+    fn is_computing_original(&self) -> bool {
+        self.baseline_runs.iter().flatten().any(|original| original.run.is_some())
     }
 
     /// Discards the unedited runs and the results of comparing them with the edited runs.
     pub(super) fn clear(&mut self) {
-        (self.originals, self.results) = Default::default();
+        (self.baseline_runs, self.results) = Default::default();
     }
 }
 
@@ -150,16 +156,18 @@ impl Session {
     #[must_use]
     pub fn what_changed(&self) -> Option<&Rc<WhatChanged>> {
         // An author's edits build a lesson, so they are not compared with the original.
-        self.comparisons.results[self.focus as usize].as_ref().filter(|_| self.scenario.story.is_empty())
+        self.comparisons.results[self.focused_side as usize]
+            .as_ref()
+            .filter(|_| self.scenario.story.is_empty())
     }
 
     /// Like `what_changed`, but returns `None` unless the headline is displayed instead of the narrator's caption.
     #[doc(hidden)]
     #[must_use]
-    pub fn headlined(&self) -> Option<&Rc<WhatChanged>> {
+    pub fn what_changed_for_headline(&self) -> Option<&Rc<WhatChanged>> {
         let is_narrated =
             self.playback.playing || self.comparisons.is_narrated && !self.is_at_end() && !self.is_live();
-        self.what_changed().filter(|_| !is_narrated && self.task.is_none())
+        self.what_changed().filter(|_| !is_narrated && self.active_goal.is_none())
     }
 
     /// Returns the unedited scenario with which the open scenario is compared. A live session has one only after an
@@ -167,7 +175,7 @@ impl Session {
     fn baseline(&self) -> Option<&Rc<Scenario>> {
         self.live
             .as_ref()
-            .map_or(Some(self.origin()), |live| live.baseline.as_ref())
+            .map_or(Some(self.origin()), |live| live.scenario_before_edit.as_ref())
             .filter(|own| own.is_runnable())
     }
 
@@ -177,27 +185,28 @@ impl Session {
 
     /// Prepares the comparison before an edit. If the displayed runs are the originals, their summaries are saved
     /// to avoid recomputing them.
-    pub(super) fn expect_edit(&mut self, moves_playhead: bool) {
+    pub(super) fn prepare_comparison(&mut self, moves_playhead: bool) {
         let moves_playhead = moves_playhead && !self.is_live();
         let state = &mut self.comparisons;
         (state.update, state.moves_playhead, state.is_narrated) =
-            (Some(update as Update), moves_playhead, self.playback.playing);
+            (Some(update_comparisons as UpdateComparisonsFn), moves_playhead, self.playback.playing);
         if !self.is_unchanged() {
             return;
         }
         for side in [Side::First, Side::Second] {
             let mut original = self.take_original(side);
-            if let Some((original, lab)) =
-                original.as_mut().zip(self.lab(side).filter(|lab| lab.computing().is_none()))
+            if let Some((original, displayed)) = original
+                .as_mut()
+                .zip(self.lab(side).filter(|displayed| displayed.progress_fraction().is_none()))
             {
-                original.finish(lab.run());
+                original.finish(displayed.run());
             }
-            self.comparisons.originals[side as usize] = original;
+            self.comparisons.baseline_runs[side as usize] = original;
         }
     }
 
     /// Updates the comparisons, if anything was ever edited.
-    pub(super) fn compare(&mut self, in_time: &mut dyn FnMut() -> bool) {
+    pub(super) fn refresh_comparisons(&mut self, in_time: &mut dyn FnMut() -> bool) {
         if let Some(update) = self.comparisons.update {
             update(self, in_time);
         }
@@ -205,56 +214,59 @@ impl Session {
 
     /// Takes the cached original for `side`, or derives a new one. Returns `None` if the run uses a different
     /// protocol or script from the baseline.
-    fn take_original(&mut self, side: Side) -> Option<Original> {
-        let known = self.comparisons.originals[side as usize].take();
+    fn take_original(&mut self, side: Side) -> Option<BaselineRun> {
+        let known = self.comparisons.baseline_runs[side as usize].take();
         let (origin, own) = (self.baseline()?, &self.lab(side)?.scenario);
         let has_own_code = |other: &Scenario| other.entry == own.entry && other.script() == own.script();
         if origin.entry != self.scenario.entry || origin.recording.is_some() {
             return None;
         }
-        known.filter(|known| Rc::ptr_eq(&known.origin, origin) && has_own_code(&known.scenario)).or_else(
-            || {
+        known
+            .filter(|known| Rc::ptr_eq(&known.source_scenario, origin) && has_own_code(&known.scenario))
+            .or_else(|| {
                 let scenario =
                     match origin.swapped().filter(|second| side == Side::Second && second.entry == own.entry)
                     {
-                        Some(second) => second.alone(),
-                        None if side == Side::First || self.scenario.fork().is_some() => origin.alone(),
-                        None => origin.with_beside(own.entry).swapped()?.alone(),
+                        Some(second) => second.without_second_run(),
+                        None if side == Side::First || self.scenario.fork().is_some() => {
+                            origin.without_second_run()
+                        }
+                        None => origin.with_beside(own.entry).swapped()?.without_second_run(),
                     };
-                has_own_code(&scenario).then(|| Original {
-                    origin: Rc::clone(origin),
+                has_own_code(&scenario).then(|| BaselineRun {
+                    source_scenario: Rc::clone(origin),
                     scenario: Rc::new(scenario),
                     run: None,
                     summary: None,
                     is_short: false,
-                    inquiry: None,
+                    cause_search: None,
                 })
-            },
-        )
+            })
     }
 
-    fn compare_lab(
+    fn compare_with_original(
         &self,
         side: Side,
-        original: &mut Original,
+        original: &mut BaselineRun,
         in_time: &mut dyn FnMut() -> bool,
     ) -> Option<Rc<WhatChanged>> {
-        let (run, inquiry) = (original.run.take(), original.inquiry.take());
-        let lab: &Lab = self.lab(side)?;
+        let (run, cause_search) = (original.run.take(), original.cause_search.take());
+        let displayed: &DisplayedRun = self.lab(side)?;
         let known = self.comparisons.results[side as usize].clone();
         let known = known.filter(|known| {
             original.summary.as_ref().is_some_and(|own| Arc::ptr_eq(own, &known.comparison.original))
         });
         if self.is_unchanged() {
             return None;
-        } else if lab.computing().is_some() {
+        } else if displayed.progress_fraction().is_some() {
             original.run = run;
-            return known.filter(|_| lab.coming.is_some());
+            return known.filter(|_| displayed.pending_run.is_some());
         }
         if original.summary.is_none() {
-            let mut run = run
-                .or_else(|| self.edits(&original.scenario, &lab.scenario).map(|_| original.scenario.run()))?;
-            while Service::advance_with(&mut *run, SLICE) == Progress::Running {
+            let mut run = run.or_else(|| {
+                self.diff_scenarios(&original.scenario, &displayed.scenario).map(|_| original.scenario.run())
+            })?;
+            while ServiceStatus::advance_run_and_check(&mut *run, WORK_PER_SLICE) == Progress::Running {
                 if !in_time() {
                     original.run = Some(run);
                     return None;
@@ -262,76 +274,92 @@ impl Session {
             }
             original.finish(&*run);
         }
-        let (resized, edits) = self.edits(&original.scenario, &lab.scenario)?;
+        let (resized, edits) = self.diff_scenarios(&original.scenario, &displayed.scenario)?;
         let is_current =
-            |known: &&Rc<WhatChanged>| Rc::ptr_eq(&known.edited, &lab.scenario) && known.edits == edits;
-        if let Some(known) =
-            known.as_ref().filter(is_current).filter(|known| !known.is_pending || inquiry.is_some())
+            |known: &&Rc<WhatChanged>| Rc::ptr_eq(&known.edited, &displayed.scenario) && known.edits == edits;
+        if let Some(known) = known
+            .as_ref()
+            .filter(is_current)
+            .filter(|known| !known.is_cause_pending || cause_search.is_some())
         {
-            return Some(original.continue_inquiry(inquiry, known, in_time));
+            return Some(original.continue_cause_search(cause_search, known, in_time));
         }
         // Reuse the previous finding of which effects are due to chance, so that the headline does not flicker
         // during a drag.
         let (luck, cause) =
             known.map(|known| (known.comparison.luck.clone(), Rc::clone(&known.cause))).unwrap_or_default();
-        let is_pending = original.is_short && is_short(lab.run()) && !lab.scenario.has_script();
-        let luck = if is_pending { luck } else { Luck::default() };
-        let comparison = Comparison::with_luck(original.summary.clone()?, RunSummary::of(lab.run()), &luck);
-        let edited = Rc::clone(&lab.scenario);
-        let cause =
-            if is_pending { cause } else { Rc::new(Cause::of_edited(&comparison, &edited, lab.run())) };
-        original.inquiry = is_pending.then(|| {
-            let (original, edited) = (Rc::new(self.with_pins(&original.scenario)), Rc::clone(&edited));
-            cause::inquire(cause::Edit { original, edited, comparison: comparison.clone() })
+        let is_cause_pending =
+            original.is_short && is_short(displayed.run()) && !displayed.scenario.has_script();
+        let luck = if is_cause_pending { luck } else { Luck::default() };
+        let comparison =
+            Comparison::with_luck(original.summary.clone()?, RunSummary::of(displayed.run()), &luck);
+        let edited = Rc::clone(&displayed.scenario);
+        let cause = if is_cause_pending {
+            cause
+        } else {
+            Rc::new(Cause::from_edited_run(&comparison, &edited, displayed.run()))
+        };
+        original.cause_search = is_cause_pending.then(|| {
+            let (original, edited) =
+                (Rc::new(self.with_pinned_thresholds(&original.scenario)), Rc::clone(&edited));
+            cause::analyse_edit(cause::ComparedScenarios { original, edited, comparison: comparison.clone() })
         });
-        let (original, headline, view) = (Rc::new(resized), Words::default(), View::Scene);
+        let (original, headline, view) = (Rc::new(resized), LocalizedText::default(), View::Scene);
         let changed = WhatChanged {
             original,
             edited,
             edits,
             comparison: comparison.clone(),
             headline,
-            is_alarming: comparison.is_alarming(),
+            is_failing_or_unsafe: comparison.is_alarming(),
             view,
             cause,
-            is_pending,
+            is_cause_pending,
         };
-        Some(Rc::new(changed.with(comparison)))
+        Some(Rc::new(changed.with_comparison(comparison)))
     }
 
     /// Returns the resized original and the edits relative to it, or `None` if there are no edits. Everything that
     /// follows from a different node count is treated as one edit.
-    fn edits(&self, original: &Scenario, edited: &Scenario) -> Option<(Scenario, Vec<Deviation>)> {
-        let original = self.with_pins(original);
-        let resized = Edit::Nodes(edited.weights.len()).made(
+    fn diff_scenarios(
+        &self,
+        original: &Scenario,
+        edited: &Scenario,
+    ) -> Option<(Scenario, Vec<ScenarioDifference>)> {
+        let original = self.with_pinned_thresholds(original);
+        let resized = Edit::Nodes(edited.weights.len()).applied_to(
             &original,
             Side::First,
-            &Now { at: Time(0), flights: &[] },
+            &PlayheadContext { at: Time(0), messages_in_flight: &[] },
         );
-        let mut edits = Vec::from_iter(resized.is_some().then_some(Deviation::Nodes));
+        let mut edits = Vec::from_iter(resized.is_some().then_some(ScenarioDifference::Nodes));
         let original = resized.unwrap_or(original);
-        edits.extend(Deviation::all(&original, edited));
+        edits.extend(ScenarioDifference::find_all(&original, edited));
         (!edits.is_empty()).then_some((original, edits))
     }
 
     /// Returns the time of the edits' main effect, if the headline that describes it is displayed.
     pub(super) fn headline_moment(&self) -> Option<Time> {
-        self.headlined().map(|changed| changed.comparison.moment())
+        self.what_changed_for_headline().map(|changed| changed.comparison.moment())
     }
 
     /// Reverts one edit to the focused run, if that edit is still present.
-    pub(super) fn revert(&mut self, edit: Deviation) -> Result<(), Refusal> {
-        let known = self.comparisons.originals[self.focus as usize].as_ref();
-        let found = known.and_then(|known| self.edits(&known.scenario, &self.focused().scenario));
+    pub(super) fn revert(&mut self, edit: ScenarioDifference) -> Result<(), InputError> {
+        let known = self.comparisons.baseline_runs[self.focused_side as usize].as_ref();
+        let found = known.and_then(|known| self.diff_scenarios(&known.scenario, &self.focused().scenario));
         let Some((original, edits)) = found.filter(|(_, edits)| edits.contains(&edit)) else { return Ok(()) };
-        let (focus, mut reverted) = (self.focus, self.focused().scenario.unsaid());
-        if edits == [Deviation::Nodes] && self.second.is_none() && self.allowed.is_none() && !self.is_live() {
+        let (focus, mut reverted) = (self.focused_side, self.focused().scenario.without_annotations());
+        if edits == [ScenarioDifference::Nodes]
+            && self.second_run.is_none()
+            && self.editable_fields.is_none()
+            && !self.is_live()
+        {
             // This also brings back the faults and weights of nodes that were removed.
-            self.act(Action::Revert);
-        } else if edit == Deviation::Nodes {
+            self.perform_action(Action::Revert);
+        } else if edit == ScenarioDifference::Nodes {
             self.edit(&Edit::Nodes(self.baseline().unwrap_or(self.origin()).weights.len()), None);
-        } else if let Deviation::Weight(node) = edit {
-            self.set(
+        } else if let ScenarioDifference::Weight(node) = edit {
+            self.set_parameter(
                 Parameter::Weight(node),
                 original.weights.get(node.index()).map_or(1, |weight| (*weight).into()),
                 None,
@@ -339,8 +367,8 @@ impl Session {
         } else {
             edit.revert(&original, &mut reverted);
             from_json(&to_json(&reverted))?;
-            self.edit_by(Scope::Parameter, None, |before, _| {
-                changed(before, Some(focus), false, |scenario| {
+            self.try_edit_with(EditScope::Parameter, None, |before, _| {
+                apply_and_reconcile(before, Some(focus), false, |scenario| {
                     edit.revert(&original, scenario);
                     true
                 })
@@ -350,15 +378,16 @@ impl Session {
     }
 }
 
-fn update(session: &mut Session, in_time: &mut dyn FnMut() -> bool) {
+fn update_comparisons(session: &mut Session, in_time: &mut dyn FnMut() -> bool) {
     for side in [Side::First, Side::Second] {
         let mut original = session.take_original(side);
-        let result = original.as_mut().and_then(|original| session.compare_lab(side, original, in_time));
-        (session.comparisons.originals[side as usize], session.comparisons.results[side as usize]) =
+        let result =
+            original.as_mut().and_then(|original| session.compare_with_original(side, original, in_time));
+        (session.comparisons.baseline_runs[side as usize], session.comparisons.results[side as usize]) =
             (original, result);
     }
     session.changed.progress = true;
-    if session.computing().is_some() || session.comparisons.awaits_original() {
+    if session.computing().is_some() || session.comparisons.is_computing_original() {
         return;
     }
     // Do not move the playhead in the Details view, or while a node's menu is open.
@@ -366,10 +395,10 @@ fn update(session: &mut Session, in_time: &mut dyn FnMut() -> bool) {
         && session.narrator.reader.answers
         && !matches!(session.selection, Selection::Node(_));
     if let Some(at) = session.headline_moment().filter(|_| may_move) {
-        session.left_at.get_or_insert(session.playback.wanted);
+        session.playhead_before_edit.get_or_insert(session.playback.target_time);
         session.when_computed(move |session| {
             session.seek(at);
-            session.arrive();
+            session.sync_narrator();
         });
     }
 }

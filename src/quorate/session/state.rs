@@ -1,33 +1,33 @@
 //! The editor for the nodes' starting state. While it is open, the run is paused at time zero.
 
-use super::changes::Scope;
-use super::fitting::changed;
-use super::nodes::set_nodes;
+use super::changes::EditScope;
+use super::nodes::set_node_count;
+use super::reconcile::apply_and_reconcile;
 use super::{Action, Selection, Session};
 use crate::model::{ArgKind, Ballot, Index, NodeId, Term, Time};
-use crate::scenario::state::{HOLE, NodeState, Typed};
-use crate::scenario::{LOG_MAX, Scenario, TERM_MAX, keep_nodes};
+use crate::scenario::state::{LOG_HOLE, NodeState, StateShorthand};
+use crate::scenario::{LOG_MAX, Scenario, TERM_MAX, trim_per_node_values};
 
 /// The maximum number of log entries that the editor copies from a run. Longer logs would not fit on the screen.
-const CAPTURED_MAX: u32 = 12;
+const COPIED_ENTRIES_MAX: u32 = 12;
 
 /// A user action in the starting state editor.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
-pub enum StateIntent {
+pub enum StateEditorAction {
     /// Opens the editor, and removes the faults and manual actions. A scenario without a starting state gets the
     /// logs at the playhead.
     Open,
     /// Closes the starting state editor and shows the diagram again, paused at time zero.
     Close,
     /// Shows or hides the analysis of the starting state (such as who can win an election) in Present mode.
-    Reveal(bool),
+    RevealAnswers(bool),
     /// Sets the entry at a position of a node's log.
-    Entry(NodeId, usize, Term),
+    SetLogEntry(NodeId, usize, Term),
     /// Sets a node's state other than its log.
-    Node(NodeId, NodeState),
+    SetNodeState(NodeId, NodeState),
     /// Replaces all logs or proposals. Two or more rows also set the number of nodes.
-    Rows(Typed),
+    ReplaceRows(StateShorthand),
     /// Removes the initial logs and all other starting state from every node.
     Clear,
 }
@@ -37,39 +37,39 @@ pub enum StateIntent {
 pub(super) struct StateEditor {
     pub(super) is_open: bool,
     /// Whether the state violates an invariant.
-    is_blocked: bool,
-    is_revealed: bool,
+    is_state_invalid: bool,
+    is_analysis_revealed: bool,
 }
 
 impl Session {
     /// Returns whether the starting state editor is displayed instead of the diagram.
     #[doc(hidden)]
     #[must_use]
-    pub const fn is_setting_state(&self) -> bool {
-        self.state_editor.is_open || self.state_editor.is_blocked
+    pub const fn is_state_editor_shown(&self) -> bool {
+        self.state_editor.is_open || self.state_editor.is_state_invalid
     }
 
     /// Whether the starting state violates an invariant, so that the run must be neither played nor shown.
     #[doc(hidden)]
     #[must_use]
-    pub const fn is_blocked(&self) -> bool {
-        self.state_editor.is_blocked
+    pub const fn has_invalid_starting_state(&self) -> bool {
+        self.state_editor.is_state_invalid
     }
 
     /// Returns whether the analysis of the starting state (such as who can win an election) is hidden because the
     /// presenter has not revealed it yet.
     #[doc(hidden)]
     #[must_use]
-    pub const fn hides_answers(&self) -> bool {
-        self.is_presented && !self.state_editor.is_revealed
+    pub const fn hides_state_analysis(&self) -> bool {
+        self.is_in_present_mode && !self.state_editor.is_analysis_revealed
     }
 
     /// Opens the editor if the scenario is live and has a starting state but no faults or manual actions, because
     /// such a scenario is an exercise about that state.
-    pub(super) fn open_state_editor_if_question(&mut self) {
+    pub(super) fn maybe_open_state_editor(&mut self) {
         let scenario = &self.scenario;
         self.state_editor.is_open = self.is_live()
-            && scenario.has_state()
+            && scenario.has_starting_state()
             && scenario.faults.is_empty()
             && scenario.interventions.is_empty();
         self.update_state_editor();
@@ -78,13 +78,13 @@ impl Session {
 
     /// Revalidates the starting state after the scenario has changed, and hides its analysis from the audience again.
     pub(super) fn update_state_editor(&mut self) {
-        let fits = self.playback.wanted == Time(0) && self.scenario.entry.state.is_some();
+        let fits = self.playback.target_time == Time(0) && self.scenario.entry.starting_state_kind.is_some();
         self.state_editor = StateEditor {
             is_open: self.state_editor.is_open && fits,
-            is_blocked: !self.scenario.is_runnable(),
-            is_revealed: false,
+            is_state_invalid: !self.scenario.is_runnable(),
+            is_analysis_revealed: false,
         };
-        self.playback.playing &= !self.is_setting_state();
+        self.playback.playing &= !self.is_state_editor_shown();
     }
 
     /// Closes the editor if an action moves the playhead. Returns whether the action may be carried out.
@@ -103,31 +103,35 @@ impl Session {
                 | SeekPast(_)
                 | SeekRecord(_)
         );
-        self.state_editor.is_open &= !moves || self.is_blocked();
-        !(moves && self.is_blocked())
+        self.state_editor.is_open &= !moves || self.has_invalid_starting_state();
+        !(moves && self.has_invalid_starting_state())
     }
 
-    pub(super) fn perform_state(&mut self, intent: StateIntent) {
+    pub(super) fn perform_state(&mut self, intent: StateEditorAction) {
         match intent {
-            StateIntent::Open if self.is_live() && self.scenario.entry.state.is_some() => {
+            StateEditorAction::Open
+                if self.is_live() && self.scenario.entry.starting_state_kind.is_some() =>
+            {
                 self.open_state_editor()
             }
-            StateIntent::Open => {}
-            StateIntent::Close => self.state_editor.is_open &= self.is_blocked(),
-            StateIntent::Reveal(is_revealed) => self.state_editor.is_revealed = is_revealed,
-            StateIntent::Entry(node, position, term) => self.edit_state(|scenario| {
+            StateEditorAction::Open => {}
+            StateEditorAction::Close => self.state_editor.is_open &= self.has_invalid_starting_state(),
+            StateEditorAction::RevealAnswers(is_revealed) => {
+                self.state_editor.is_analysis_revealed = is_revealed
+            }
+            StateEditorAction::SetLogEntry(node, position, term) => self.edit_state(|scenario| {
                 if let Some(log) = scenario.logs.get_mut(node.index()).filter(|_| position < LOG_MAX) {
-                    log.resize(log.len().max(position + 1), HOLE);
+                    log.resize(log.len().max(position + 1), LOG_HOLE);
                     log[position] = term;
                 }
             }),
-            StateIntent::Node(node, state) => self.edit_state(|scenario| {
+            StateEditorAction::SetNodeState(node, state) => self.edit_state(|scenario| {
                 if let Some(own) = scenario.state.get_mut(node.index()) {
                     *own = state;
                 }
             }),
-            StateIntent::Rows(rows) => self.edit_state(|scenario| replace_rows(scenario, rows)),
-            StateIntent::Clear => {
+            StateEditorAction::ReplaceRows(rows) => self.edit_state(|scenario| replace_rows(scenario, rows)),
+            StateEditorAction::Clear => {
                 self.edit_state(|scenario| (scenario.logs, scenario.state) = Default::default())
             }
         }
@@ -135,7 +139,7 @@ impl Session {
     }
 
     fn open_state_editor(&mut self) {
-        let captured = (!self.scenario.has_state()).then(|| self.logs_on_show());
+        let captured = (!self.scenario.has_starting_state()).then(|| self.logs_at_playhead());
         let (may_heal, may_drop) = (self.may_edit("faults"), self.may_edit("by_hand"));
         self.edit_state(|scenario| {
             scenario.remove_actions(may_heal, may_drop);
@@ -146,13 +150,14 @@ impl Session {
     }
 
     /// Returns the first entries of each node's log at the playhead. A log that starts with a snapshot counts as empty.
-    fn logs_on_show(&self) -> Vec<Vec<Term>> {
-        let run = self.first.run();
+    fn logs_at_playhead(&self) -> Vec<Vec<Term>> {
+        let run = self.first_run.run();
         let has_ballots = run.spec().epoch.kind == ArgKind::Ballot;
         let round = |term: Term| if has_ballots { Ballot::from_bits(term.0).round() } else { term.0 };
         let log = |node| {
             let seen = run.inspect(node);
-            let rounds = (1..=CAPTURED_MAX).map_while(|index| Some(round(seen.held(Index(index))?.term)));
+            let rounds =
+                (1..=COPIED_ENTRIES_MAX).map_while(|index| Some(round(seen.held(Index(index))?.term)));
             rounds.take_while(|round| (1..=TERM_MAX).contains(round)).map(Term).collect()
         };
         self.scenario.nodes().map(log).collect()
@@ -162,19 +167,19 @@ impl Session {
     /// every node.
     fn edit_state(&mut self, apply: impl FnOnce(&mut Scenario)) {
         self.state_editor.is_open = true;
-        self.edit_by(Scope::Run, None, |before, _| {
-            changed(before, None, false, |scenario| {
+        self.try_edit_with(EditScope::WholeRun, None, |before, _| {
+            apply_and_reconcile(before, None, false, |scenario| {
                 scenario.logs.resize(before.weights.len(), Vec::new());
                 scenario.state.resize(before.weights.len(), NodeState::default());
                 apply(scenario);
-                scenario.logs.iter_mut().for_each(|log| keep_nodes(log, LOG_MAX));
-                keep_nodes(&mut scenario.logs, scenario.weights.len());
-                keep_nodes(&mut scenario.state, scenario.weights.len());
+                scenario.logs.iter_mut().for_each(|log| trim_per_node_values(log, LOG_MAX));
+                trim_per_node_values(&mut scenario.logs, scenario.weights.len());
+                trim_per_node_values(&mut scenario.state, scenario.weights.len());
                 scenario != before
             })
         });
         // The playhead moves after the edit, so that undoing it returns to the same moment.
-        if self.wanted() > Time(0) || self.is_live() && self.end() > Time(0) {
+        if self.playhead_target() > Time(0) || self.is_live() && self.seekable_end() > Time(0) {
             self.state_editor.is_open = true;
             self.rewind();
         }
@@ -185,10 +190,10 @@ impl Session {
 
 /// Replaces the logs or proposals. A change to one row is treated as a correction. A change to several rows starts
 /// a new exercise, and so resets the leader, terms and promises.
-fn replace_rows(scenario: &mut Scenario, rows: Typed) {
-    let before = Typed::rows(scenario);
+fn replace_rows(scenario: &mut Scenario, rows: StateShorthand) {
+    let before = StateShorthand::format_rows(scenario);
     set_rows(scenario, rows);
-    let after = Typed::rows(scenario);
+    let after = StateShorthand::format_rows(scenario);
     if before.iter().zip(&after).filter(|(old, new)| old.is_some() && old != new).count() > 1 {
         for node in &mut scenario.state {
             *node = NodeState { accepted: node.accepted.take(), ..NodeState::default() };
@@ -196,19 +201,19 @@ fn replace_rows(scenario: &mut Scenario, rows: Typed) {
     }
 }
 
-fn set_rows(scenario: &mut Scenario, rows: Typed) {
+fn set_rows(scenario: &mut Scenario, rows: StateShorthand) {
     let count = match &rows {
-        Typed::Logs(logs) => logs.len(),
-        Typed::Proposals(proposals) => proposals.len(),
+        StateShorthand::Logs(logs) => logs.len(),
+        StateShorthand::Proposals(proposals) => proposals.len(),
     };
     // A single row describes one node, and does not shrink the cluster to that node.
     if count > 1 {
-        set_nodes(scenario, scenario.weights.len() - scenario.stateful_nodes().len() + count);
-        scenario.fit_topology();
+        set_node_count(scenario, scenario.weights.len() - scenario.stateful_nodes().len() + count);
+        scenario.normalize_topology();
     }
     match rows {
-        Typed::Logs(logs) => scenario.logs = logs,
-        Typed::Proposals(proposals) => {
+        StateShorthand::Logs(logs) => scenario.logs = logs,
+        StateShorthand::Proposals(proposals) => {
             scenario.state.resize(scenario.weights.len(), NodeState::default());
             let mut proposals = proposals.into_iter();
             for node in scenario.stateful_nodes() {

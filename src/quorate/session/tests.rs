@@ -5,13 +5,16 @@ mod moments;
 mod rows;
 
 use super::changes::UNDO_MAX;
-use super::edit::sent_last;
+use super::edit::last_sent_messages;
 use super::*;
 use crate::catalogue::{self, PROTOCOLS};
 use crate::model::{COPIES, Key, NodeId, NodeSet, SettingValue, Span, Value};
-use crate::quorum::System;
-use crate::scenario::{Quorums, Scenario, Words, from_json, to_json};
-use crate::sim::{Detail, Fault, FaultKind, Flight, Health, Intervention, Kind, Loss, MessageName, Record};
+use crate::quorum::WellKnownSystem;
+use crate::scenario::{LocalizedText, Quorums, Scenario, from_json, to_json};
+use crate::sim::{
+    Fault, FaultKind, Health, InFlightMessage, LossReason, ManualAction, MessageName, Record, RecordDetail,
+    RecordKind,
+};
 
 /// A run too long to be computed at once.
 fn long() -> Scenario {
@@ -25,9 +28,9 @@ fn short() -> Scenario {
 /// For each intervention, when it takes effect.
 fn hits(session: &Session) -> Vec<Option<Time>> {
     let (scenario, trace) = (session.scenario(), session.run().trace());
-    let mut journeys = scenario.journeys(trace);
+    let mut journeys = scenario.start_message_search(trace);
     journeys.follow(trace, scenario.spec(), usize::MAX);
-    scenario.hits_of(trace, &journeys)
+    scenario.manual_action_times(trace, &journeys)
 }
 
 fn loss(from: u64) -> Fault {
@@ -52,7 +55,7 @@ pub(super) fn digest(session: &Session) -> u64 {
 /// A session with completely computed runs, on a machine so slow that 10 ms pass whenever its clock is read.
 pub(super) fn slowly(scenario: Scenario, at: Option<Time>) -> Session {
     thread_local!(static NOW: std::cell::Cell<f64> = const { std::cell::Cell::new(0.0) });
-    let mut session = Starting::new(scenario, at, || NOW.replace(NOW.get() + 10.0)).finish();
+    let mut session = SessionLoader::new(scenario, at, || NOW.replace(NOW.get() + 10.0)).finish();
     while session.is_busy() {
         session.tick(16.0, || false);
     }
@@ -62,7 +65,7 @@ pub(super) fn slowly(scenario: Scenario, at: Option<Time>) -> Session {
 /// A session with a completely computed run, at the given time in ms.
 fn settled(scenario: Scenario, at: u64) -> Session {
     let mut session = Session::new(scenario, Some(Time::ms(at)));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.frame().at, Time::ms(at));
     session
 }
@@ -145,7 +148,7 @@ fn a_message_of_the_old_run_is_not_selected_in_the_new_one() {
     let mut session = settled(long(), 1_000);
     edit(&mut session, Edit::Seed(7));
     session.apply(Action::Select(Selection::Message(first_message(&session))));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.selection(), Selection::Nothing);
 }
 
@@ -156,11 +159,11 @@ fn another_scenario_is_not_shown_with_the_run_before() {
     session.apply(Action::Open(Box::new(Scenario { seed: 7, ..long() }), Some(Time::ms(40_000))));
     assert_ne!(digest(&session), before);
     assert!(session.frame().at < Time::ms(40_000) && !session.is_edited());
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.frame().at, Time::ms(40_000));
     session.apply(Action::Undo);
     assert!(digest(&session) != before && !session.is_edited(), "the way back computes it again");
-    session.settle();
+    session.compute_to_completion();
     assert_eq!((digest(&session), session.frame().at), (before, Time::ms(40_000)));
 }
 
@@ -171,14 +174,14 @@ fn a_value_proposed_by_hand_is_new() {
         let hands = session.scenario().interventions.iter();
         hands
             .filter_map(|hand| match hand {
-                Intervention::Propose { op, .. } => op.value().map(|value| value.to_string()),
-                Intervention::Drop { .. }
-                | Intervention::Deliver { .. }
-                | Intervention::Hold { .. }
-                | Intervention::Delay { .. }
-                | Intervention::Duplicate { .. }
-                | Intervention::Timeout { .. }
-                | Intervention::PutOff { .. } => None,
+                ManualAction::Propose { op, .. } => op.value().map(|value| value.to_string()),
+                ManualAction::Drop { .. }
+                | ManualAction::Deliver { .. }
+                | ManualAction::Hold { .. }
+                | ManualAction::Delay { .. }
+                | ManualAction::Duplicate { .. }
+                | ManualAction::Timeout { .. }
+                | ManualAction::PutOff { .. } => None,
             })
             .collect()
     };
@@ -219,8 +222,8 @@ fn a_changed_copy_says_nothing_of_its_original_until_it_is_it_again() {
     assert!(session.is_edited() && session.scenario().title.en.is_empty());
     edit(&mut session, Edit::Weight(NodeId(4), original.weights[4]));
     assert_eq!((&**session.scenario(), session.is_edited()), (original, false), "turned back by hand");
-    session.settle();
-    edit(&mut session, Edit::Title(Words::new("Mine", "")));
+    session.compute_to_completion();
+    edit(&mut session, Edit::Title(LocalizedText::new("Mine", "")));
     assert!(session.computing().is_none() && digest(&session) == trace, "words change no run");
     edit(&mut session, Edit::Seed(9));
     assert_eq!(session.scenario().title.en, "Mine");
@@ -233,14 +236,15 @@ fn a_message_that_a_document_has_as_a_number_is_touched_by_its_name_from_the_fir
     let mut session = settled(from_json(document).expect("a document"), 0);
     let dropped = |session: &Session| {
         let trace = session.run().trace();
-        let is_it = |record: &&Record| matches!(record.detail(), Detail::Vanish { why: Loss::Hand, .. });
+        let is_it =
+            |record: &&Record| matches!(record.detail(), RecordDetail::Vanish { why: LossReason::Hand, .. });
         let lost = trace.records().iter().find(is_it);
         lost.and_then(|lost| trace.message(lost, session.run().spec())).expect("a dropped message")
     };
     let before = dropped(&session);
     // Without the duplicate, the ninth message is another one.
     edit(&mut session, Edit::RemoveIntervention(1));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(dropped(&session), before);
     assert_eq!(session.scenario().interventions[1].message(), Some(before.into()));
     session.apply(Action::Undo);
@@ -253,13 +257,13 @@ fn only_what_is_allowed_is_changed() {
     session.allow(vec!["weights"]);
     let before = digest(&session);
     edit(&mut session, Edit::Seed(7));
-    assert_eq!((session.take_fixed(), digest(&session)), (Some("seed"), before));
+    assert_eq!((session.take_rejected_field(), digest(&session)), (Some("seed"), before));
     edit(&mut session, Edit::Weight(NodeId(0), 9));
-    assert_eq!((session.take_fixed(), session.scenario().weights[0]), (None, 9));
+    assert_eq!((session.take_rejected_field(), session.scenario().weights[0]), (None, 9));
     assert!(session.may_change());
     session.allow(Vec::new());
     edit(&mut session, Edit::Weight(NodeId(0), 1));
-    assert_eq!((session.take_fixed(), session.scenario().weights[0]), (Some("weights"), 9));
+    assert_eq!((session.take_rejected_field(), session.scenario().weights[0]), (Some("weights"), 9));
     assert!(!session.may_change());
 }
 
@@ -268,7 +272,7 @@ fn only_what_is_allowed_is_changed() {
 fn an_edit_never_leaves_quorums_that_cannot_decide() {
     let entry = catalogue::find("version-store").expect("a protocol");
     let mut session = Session::new(Scenario::plain(entry, 6), None);
-    let wheel = Quorums::System(System::Wheel { n: 6 });
+    let wheel = Quorums::System(WellKnownSystem::Wheel { n: 6 });
     session.apply(Action::Edit(Edit::Quorums(Some(wheel.clone())), None));
     assert_eq!(session.scenario().quorums, Some(wheel), "with a copy on every node");
     session.apply(Action::Edit(Edit::Setting(COPIES, SettingValue::Number(5)), None));
@@ -306,7 +310,9 @@ fn votes_come_back_with_their_number_of_copies() {
     let mut session = Session::new(brief("version-store", 6), None);
     edit(&mut session, Edit::Setting(COPIES, SettingValue::Number(4)));
     let before = Rc::clone(session.scenario());
-    for system in [Some(System::Wheel { n: 6 }), Some(System::Grid { rows: 2, columns: 3 }), None] {
+    for system in
+        [Some(WellKnownSystem::Wheel { n: 6 }), Some(WellKnownSystem::Grid { rows: 2, columns: 3 }), None]
+    {
         edit(&mut session, Edit::Quorums(system.map(Quorums::System)));
     }
     assert_eq!(*session.scenario(), before);
@@ -314,10 +320,11 @@ fn votes_come_back_with_their_number_of_copies() {
 
 #[test]
 fn the_link_of_a_changed_copy_names_its_original() {
-    let original = Scenario { title: crate::scenario::Words::new("Mine", "我的"), ..brief("raft", 3) };
+    let original =
+        Scenario { title: crate::scenario::LocalizedText::new("Mine", "我的"), ..brief("raft", 3) };
     let mut session = Session::new(original.clone(), None);
     edit(&mut session, Edit::Seed(77));
-    let linked = titled(session.scenario(), &original);
+    let linked = with_variant_title(session.scenario(), &original);
     assert_eq!([&linked.title.en, &linked.title.zh], ["Mine (variant)", "我的（变体）"]);
     let mut reloaded = Session::new(linked, None);
     reloaded.apply(Action::MadeFrom(Box::new(original)));

@@ -3,12 +3,12 @@
 
 use super::Session;
 use crate::model::said;
-use crate::scenario::{Scenario, TITLE_MAX, Words};
+use crate::scenario::{LocalizedText, Scenario, TITLE_MAX};
 use std::rc::Rc;
 
 /// Returns the original's title with the suffix “(variant)”.
-fn title(original: &Scenario) -> Words {
-    Words::each(|lang| {
+fn variant_title(original: &Scenario) -> LocalizedText {
+    LocalizedText::each(|lang| {
         let (title, end) = (original.title.own(lang), said!(lang, "{title} (variant)", title = ""));
         if title.is_empty() || title.ends_with(&end) {
             return title.clone();
@@ -19,27 +19,27 @@ fn title(original: &Scenario) -> Words {
 
 /// Whether a scenario runs the protocol of its original under other conditions.
 fn is_variant(scenario: &Scenario, original: &Scenario) -> bool {
-    scenario.entry == original.entry && scenario.unsaid() != original.unsaid()
+    scenario.entry == original.entry && scenario.without_annotations() != original.without_annotations()
 }
 
 /// Prepares a scenario for a share link. An edited scenario without a title is named after its original.
 #[must_use]
-pub fn titled(scenario: &Scenario, original: &Scenario) -> Scenario {
+pub fn with_variant_title(scenario: &Scenario, original: &Scenario) -> Scenario {
     let mut titled = scenario.clone();
-    if scenario.title == Words::default() && is_variant(scenario, original) {
-        titled.title = title(original);
+    if scenario.title == LocalizedText::default() && is_variant(scenario, original) {
+        titled.title = variant_title(original);
     }
     titled
 }
 
 impl Session {
     /// Sets the original of the open scenario, and removes the title that was generated for its link.
-    pub(super) fn made_from(&mut self, original: Scenario) {
-        if self.scenario.title == title(&original) && is_variant(&self.scenario, &original) {
-            Rc::make_mut(&mut self.scenario).title = Words::default();
+    pub(super) fn set_original(&mut self, original: Scenario) {
+        if self.scenario.title == variant_title(&original) && is_variant(&self.scenario, &original) {
+            Rc::make_mut(&mut self.scenario).title = LocalizedText::default();
         }
-        self.opened = Rc::new(original);
-        self.expect_edit(false);
-        self.compare(&mut super::compute::at_once(self.clock));
+        self.opened_scenario = Rc::new(original);
+        self.prepare_comparison(false);
+        self.refresh_comparisons(&mut super::compute::start_time_budget(self.clock));
     }
 }

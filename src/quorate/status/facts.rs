@@ -1,85 +1,88 @@
 //! Derives the facts about the cluster at the playhead from the run summary, the node roles and the rounds.
 
-use super::{Facts, Now, Sides, State};
+use super::{PartitionSides, ServiceState, StatusContext, StatusFacts};
 use crate::catalogue::Problem;
 use crate::model::{NodeId, NodeSet, OutageCause, Span, Time};
-use crate::sim::{Health, Kind, NodeFrame, Sieve, Timeout};
-use crate::verdict::{Connectivity, Impairment, OutagePhase, RequestOutcome, RunResult, Tenure};
+use crate::sim::{Health, NodeFrame, RecordFilter, RecordKind, TimedOutAttempt};
+use crate::verdict::{Connectivity, Impairment, OutagePhase, RequestStatus, RolePeriod, RunResult};
 
 /// A successful request that is older than this no longer shows that the cluster is serving.
-const EVIDENCE_MAX: Span = Span::ms(1_000);
+const SUCCESS_AGE_MAX: Span = Span::ms(1_000);
 /// The maximum number of recent requests to examine.
-const REQUESTS_MAX: usize = 64;
+const EXAMINED_REQUESTS_MAX: usize = 64;
 /// The number of consecutive failures after which requests count as failing. A single failure may only mean that
 /// the client asked the wrong node.
-const FAILURES_LEAST: usize = 2;
+const CONSECUTIVE_FAILURES_MIN: usize = 2;
 /// The number 0.01 in the fixed-point format of averaging nodes.
 const HUNDREDTH: f64 = (crate::model::Mass::UNIT / 100) as f64;
 
-impl Now<'_> {
-    pub(super) fn facts(&self) -> Facts {
+impl StatusContext<'_> {
+    pub(super) fn collect_facts(&self) -> StatusFacts {
         let (at, roles) = (self.frame.at, self.run.spec().roles);
         let has_office =
-            |node: &NodeFrame| roles.get(usize::from(node.role)).is_some_and(|role| role.is_office());
-        let claimants = self.running(|node| node.leads && has_office(node));
-        let has_led = self.window.has_led
+            |node: &NodeFrame| roles.get(usize::from(node.role)).is_some_and(|role| role.is_stable_leader());
+        let claimants = self.running_nodes(|node| node.leads && has_office(node));
+        let has_led = self.window.had_earlier_leader
             || self.summary.leaders.first().is_some_and(|first| first.from.1 <= self.frame.event);
         // Every script declares a leader role, even if it never uses it.
         let needs_leader =
-            roles.iter().any(|role| role.is_office()) && (has_led || !self.scenario.has_script());
-        let connectivity = Connectivity::within(self.run, self.window, needs_leader, at);
-        let outage = self.outage().filter(|(_, phase)| needs_leader || phase.cause != OutageCause::NoLeader);
-        let (shard, outage) = outage.or_else(|| self.unrefuted_lack(&connectivity)).unzip();
-        let writers: NodeSet = connectivity.writers().iter().map(|(node, _)| *node).collect();
-        let state =
-            self.result().unwrap_or_else(|| match outage.map(|phase| phase.cause.without_elections()) {
-                Some(OutageCause::Other) => State::Failing,
-                Some(cause) => State::Outage(cause),
-                None if needs_leader && !has_led => State::Starting,
-                None => self.evidence(),
-            });
-        let lacks_quorum = matches!(state, State::Outage(OutageCause::NoQuorum(_)));
+            roles.iter().any(|role| role.is_stable_leader()) && (has_led || !self.scenario.has_script());
+        let connectivity = Connectivity::at_time_in_window(self.run, self.window, needs_leader, at);
+        let outage =
+            self.current_outage().filter(|(_, phase)| needs_leader || phase.cause != OutageCause::NoLeader);
+        let (shard, outage) = outage.or_else(|| self.outage_from_connectivity(&connectivity)).unzip();
+        let writers: NodeSet = connectivity.writable_nodes().iter().map(|(node, _)| *node).collect();
+        let state = self.state_from_protocol_result().unwrap_or_else(|| {
+            match outage.map(|phase| phase.cause.electing_as_no_leader()) {
+                Some(OutageCause::Other) => ServiceState::Failing,
+                Some(cause) => ServiceState::Outage(cause),
+                None if needs_leader && !has_led => ServiceState::Starting,
+                None => self.state_from_recent_writes(),
+            }
+        });
+        let lacks_quorum = matches!(state, ServiceState::Outage(OutageCause::NoQuorum(_)));
         let is_stale = |node: &NodeFrame| {
             let own =
                 self.summary.shards.iter().copied().find(|shard| shard.contains(node.id)).unwrap_or_default();
             let is_leaderless =
-                shard == Some(own) && (lacks_quorum || state == State::Outage(OutageCause::NoLeader));
-            let successors = writers.or(claimants.and(self.running(|other| other.epoch > node.epoch)));
+                shard == Some(own) && (lacks_quorum || state == ServiceState::Outage(OutageCause::NoLeader));
+            let successors = writers.or(claimants.and(self.running_nodes(|other| other.epoch > node.epoch)));
             !writers.contains(node.id) && (is_leaderless || !successors.and(own).is_empty())
         };
-        let stale_leaders = claimants.and(self.running(is_stale));
-        let is_available = matches!(state, State::Unconfirmed | State::Serving | State::Failing);
-        let sides = self.sides(&connectivity).filter(|_| is_available);
-        let useful = self.running(|node| sides.is_none_or(|sides| !sides.excluded.contains(node.id)));
-        let is_blocked = |own: &&Tenure| {
+        let stale_leaders = claimants.and(self.running_nodes(is_stale));
+        let is_available =
+            matches!(state, ServiceState::Unconfirmed | ServiceState::Serving | ServiceState::Failing);
+        let sides = self.partition_sides(&connectivity).filter(|_| is_available);
+        let useful = self.running_nodes(|node| sides.is_none_or(|sides| !sides.excluded.contains(node.id)));
+        let is_blocked = |own: &&RolePeriod| {
             own.from.1 <= self.frame.event && own.until.is_none_or(|(_, event)| event > self.frame.event)
         };
         let in_doubt: NodeSet = self.summary.in_doubt.iter().filter(is_blocked).map(|own| own.node).collect();
-        Facts {
+        StatusFacts {
             state,
             leaders: claimants.minus(stale_leaders),
             stale_leaders,
             shard: shard.filter(|_| self.summary.shards.len() > 1),
-            lack: self
+            new_round_blocker: self
                 .summary
                 .shards
                 .iter()
-                .filter(|_| matches!(state, State::Chosen(_)))
-                .find_map(|shard| connectivity.outage(*shard)),
-            is_misdirected: state == State::Failing
-                && self.last_unanswering().is_some_and(|node| !useful.contains(node)),
+                .filter(|_| matches!(state, ServiceState::Chosen(_)))
+                .find_map(|shard| connectivity.outage_cause(*shard)),
+            is_client_misdirected: state == ServiceState::Failing
+                && self.last_timed_out_node().is_some_and(|node| !useful.contains(node)),
             faults: self
                 .past_faults()
                 .filter(|fault| fault.overlaps(at, at))
                 .map(|fault| fault.kind)
                 .collect(),
             sides,
-            in_doubt: in_doubt.and(self.running(|_| outage.is_some())),
+            in_doubt: in_doubt.and(self.running_nodes(|_| outage.is_some())),
             failed_round: outage.filter(|_| lacks_quorum).and_then(|phase| {
                 crate::cause::closest_failed_round(
                     self.scenario,
                     self.run,
-                    (phase.from.0.max(self.last_change()), at),
+                    (phase.from.0.max(self.last_disruption_time()), at),
                 )
             }),
             violation: self.run.violations().iter().position(|violation| violation.event <= self.frame.event),
@@ -88,30 +91,33 @@ impl Now<'_> {
 
     /// Returns the sides of the current partition. Returns `None` if the run has twins, because a Byzantine node
     /// can be on both sides.
-    fn sides(&self, connectivity: &Connectivity<'_>) -> Option<Sides> {
-        let [available, others] =
-            connectivity.sides(&self.summary.shards).filter(|_| self.scenario.twins.is_empty())?;
-        let excluded = Some(others.and(self.running(|_| true))).filter(|nodes| !nodes.is_empty())?;
-        let margin = connectivity.margin().filter(|_| self.summary.shards.len() == 1);
-        Some(Sides { available, excluded, votes: margin.map(|(votes, _, total)| (votes, total)) })
+    fn partition_sides(&self, connectivity: &Connectivity<'_>) -> Option<PartitionSides> {
+        let [available, others] = connectivity
+            .split_by_availability(&self.summary.shards)
+            .filter(|_| self.scenario.twins.is_empty())?;
+        let excluded = Some(others.and(self.running_nodes(|_| true))).filter(|nodes| !nodes.is_empty())?;
+        let margin = connectivity.vote_margin().filter(|_| self.summary.shards.len() == 1);
+        Some(PartitionSides { available, excluded, votes: margin.map(|(votes, _, total)| (votes, total)) })
     }
 
     /// Returns the client timeouts up to the playhead.
-    fn timeouts(&self) -> &[Timeout] {
+    fn timeouts(&self) -> &[TimedOutAttempt] {
         let all = self.run.history().timeouts();
         &all[..all.partition_point(|timeout| timeout.at <= self.frame.at)]
     }
 
     /// Returns the node that was sent the last request before the latest client timeout.
-    fn last_unanswering(&self) -> Option<NodeId> {
+    fn last_timed_out_node(&self) -> Option<NodeId> {
         let (trace, at) = (self.run.trace(), self.timeouts().last()?.at);
         let call =
-            trace.last(0..trace.after(at), &Sieve::of(&[Kind::Call]), &mut |_, call| call.at() < at)?;
+            trace.last(0..trace.after(at), &RecordFilter::of(&[RecordKind::Call]), &mut |_, call| {
+                call.at() < at
+            })?;
         Some(trace.records()[call].node)
     }
 
     /// Returns the running nodes that satisfy `is_wanted`.
-    pub(super) fn running(&self, is_wanted: impl Fn(&NodeFrame) -> bool) -> NodeSet {
+    pub(super) fn running_nodes(&self, is_wanted: impl Fn(&NodeFrame) -> bool) -> NodeSet {
         let nodes = self.frame.nodes.iter();
         nodes.filter(|node| node.health == Health::Up && is_wanted(node)).map(|node| node.id).collect()
     }
@@ -122,7 +128,7 @@ impl Now<'_> {
     }
 
     /// Returns the shard and phase of the outage at the playhead, if there is one.
-    fn outage(&self) -> Option<(NodeSet, OutagePhase)> {
+    fn current_outage(&self) -> Option<(NodeSet, OutagePhase)> {
         let outage = self.summary.outages.iter().rfind(|outage| outage.covers(self.frame.at))?;
         outage.phases.iter().rfind(|phase| phase.from.0 <= self.frame.at).map(|phase| (outage.shard, *phase))
     }
@@ -130,42 +136,46 @@ impl Now<'_> {
     /// Returns an outage that follows from the connectivity but is missing from the summary. The summary dismisses
     /// an outage if any write succeeds, but a write that collected votes before the last fault does not show that a
     /// new write can succeed.
-    fn unrefuted_lack(&self, connectivity: &Connectivity<'_>) -> Option<(NodeSet, OutagePhase)> {
+    fn outage_from_connectivity(&self, connectivity: &Connectivity<'_>) -> Option<(NodeSet, OutagePhase)> {
         let since = self.past_faults().map(|fault| fault.from).max()?;
-        let (shard, cause) =
-            self.summary.shards.iter().find_map(|shard| Some((*shard, connectivity.outage(*shard)?)))?;
+        let (shard, cause) = self
+            .summary
+            .shards
+            .iter()
+            .find_map(|shard| Some((*shard, connectivity.outage_cause(*shard)?)))?;
         let mut later = self.summary.requests.iter().rev().take_while(|one| one.operation.called >= since);
         let is_refuted =
-            later.any(|one| one.is_write() && one.succeeded().is_some_and(|at| at <= self.frame.at));
+            later.any(|one| one.is_write() && one.succeeded_at().is_some_and(|at| at <= self.frame.at));
         (!is_refuted)
             .then(|| (shard, OutagePhase { from: (since, self.run.trace().events_until(since)), cause }))
     }
 
     /// Returns the cluster's service state if a violation, an averaging protocol's result or a chosen value
     /// determines it, regardless of client requests.
-    fn result(&self) -> Option<State> {
+    fn state_from_protocol_result(&self) -> Option<ServiceState> {
         let (at, event) = (self.frame.at, self.frame.event);
         if let Some(index) = self.run.violations().iter().position(|own| own.at == at && own.event <= event) {
-            return Some(State::Violated(index));
+            return Some(ServiceState::Violated(index));
         }
         if self.layout.has_numbers {
-            let levels =
-                Vec::from_iter(self.running(|_| true).iter().filter_map(|node| self.run.inspect(node).level));
+            let levels = Vec::from_iter(
+                self.running_nodes(|_| true).iter().filter_map(|node| self.run.inspect(node).level),
+            );
             let hundredths =
                 |level: Option<&i64>| level.map(|level| (*level as f64 / HUNDREDTH).round() as i64);
             let least = hundredths(levels.iter().min());
-            let state = State::Averaging(least.filter(|_| least == hundredths(levels.iter().max())));
-            return Some(if levels.is_empty() { State::Outage(OutageCause::NoServer) } else { state });
+            let state = ServiceState::Averaging(least.filter(|_| least == hundredths(levels.iter().max())));
+            return Some(if levels.is_empty() { ServiceState::Outage(OutageCause::NoServer) } else { state });
         }
         let Some((RunResult::Chosen(value), chosen)) = self.summary.result else { return None };
         // The first entry of a script's log looks like a single decision.
         let is_last =
             !self.scenario.has_script() || self.scenario.clients.iter().all(|client| client.limit == Some(1));
-        (is_last && chosen <= at).then_some(State::Chosen(value))
+        (is_last && chosen <= at).then_some(ServiceState::Chosen(value))
     }
 
     /// The time of the last fault, change of leader or end of an outage.
-    fn last_change(&self) -> Time {
+    fn last_disruption_time(&self) -> Time {
         let is_past = |at: &Time| *at <= self.frame.at;
         let leader = self.summary.leaders.iter().map(|tenure| tenure.from.0).rfind(is_past);
         let outage = self.summary.outages.iter().map(|outage| outage.until).filter(is_past);
@@ -173,28 +183,30 @@ impl Now<'_> {
     }
 
     /// Infers from the outcomes of recent writes whether the cluster is serving requests or failing.
-    fn evidence(&self) -> State {
+    fn state_from_recent_writes(&self) -> ServiceState {
         let (now, all) = (self.frame.at, &self.summary.requests);
-        let changed = self.last_change();
+        let changed = self.last_disruption_time();
         let sent = &all[..all.partition_point(|one| one.operation.called <= now)];
-        let latest = sent.iter().rev().take(REQUESTS_MAX).filter(|one| one.is_write());
+        let latest = sent.iter().rev().take(EXAMINED_REQUESTS_MAX).filter(|one| one.is_write());
         // A rejected motion still counts as decided.
         let may_vote_no = self.scenario.entry.about.solves == [Problem::Vote];
         let (mut success, mut failures) = (None, Vec::new());
-        for (request, at) in latest.filter_map(|one| Some((one, one.ended().filter(|at| *at <= now)?))) {
-            if request.succeeded().is_none() && !(may_vote_no && request.outcome == RequestOutcome::Refused) {
+        for (request, at) in latest.filter_map(|one| Some((one, one.ended_at().filter(|at| *at <= now)?))) {
+            if request.succeeded_at().is_none() && !(may_vote_no && request.outcome == RequestStatus::Refused)
+            {
                 failures.push(at);
             } else if request.operation.called >= changed || at > changed + self.run.plan().round_trip() {
                 // An earlier reply may have been decided before the change.
                 success = success.max(Some(at));
             }
         }
-        failures.extend(self.timeouts().iter().rev().take(FAILURES_LEAST).map(|timeout| timeout.at));
+        failures
+            .extend(self.timeouts().iter().rev().take(CONSECUTIVE_FAILURES_MIN).map(|timeout| timeout.at));
         failures.retain(|at| *at > success.unwrap_or(changed));
         match failures.len() {
-            0 if success.is_some_and(|at| now - at < EVIDENCE_MAX) => State::Serving,
-            FAILURES_LEAST.. => State::Failing,
-            _ => State::Unconfirmed,
+            0 if success.is_some_and(|at| now - at < SUCCESS_AGE_MAX) => ServiceState::Serving,
+            CONSECUTIVE_FAILURES_MIN.. => ServiceState::Failing,
+            _ => ServiceState::Unconfirmed,
         }
     }
 }

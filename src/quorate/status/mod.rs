@@ -4,7 +4,7 @@
 //! future. Requests are only reported as succeeding if one has succeeded since the last fault, outage or leader
 //! change.
 //!
-//! Only the last few seconds are summarised (`verdict::Recent`), so the cost does not grow with the run. A status must
+//! Only the last few seconds are summarised (`verdict::RecentSummary`), so the cost does not grow with the run. A status must
 //! be both true and readable, so playback waits if the status would otherwise change within 1.5 seconds.
 
 crate::model::translations!(crate::status);
@@ -17,19 +17,19 @@ mod wording;
 
 pub use steps::LiveStep;
 pub use suggestion::Suggestion;
-pub(crate) use tracker::Tracker;
+pub(crate) use tracker::StatusTracker;
 pub use tracker::fill;
 pub use wording::introduction;
 
 use crate::model::picture::Layout;
 use crate::model::{NodeSet, OutageCause, Value};
-use crate::scenario::{Scenario, Words};
-use crate::sim::{Cluster, Frame};
-use crate::verdict::{ImpairmentKind, RunSummary, Window};
+use crate::scenario::{LocalizedText, Scenario};
+use crate::sim::{Frame, SimulatedRun};
+use crate::verdict::{ImpairmentKind, RunSummary, SummaryWindow};
 
 /// The overall state of the cluster at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+pub enum ServiceState {
     /// No node has been the leader yet.
     Starting,
     /// There is no known outage, but no request has confirmed that the cluster works.
@@ -51,7 +51,7 @@ pub enum State {
 /// The two sides of a partition, only one of which can serve requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Sides {
+pub struct PartitionSides {
     /// The servers on the side that stays available.
     pub available: NodeSet,
     /// The running servers on the side of the partition that cannot serve requests.
@@ -63,9 +63,9 @@ pub struct Sides {
 /// The facts about the cluster at the playhead. They are coarse, so that they rarely change.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Facts {
+pub struct StatusFacts {
     /// The overall state of the cluster.
-    pub state: State,
+    pub state: ServiceState,
     /// The running leaders, other than the stale ones.
     pub leaders: NodeSet,
     /// The running nodes that believe that they lead, but have been replaced or reach no quorum.
@@ -73,18 +73,18 @@ pub struct Facts {
     /// The faults that are in effect.
     pub faults: Vec<ImpairmentKind>,
     /// The sides of a partition.
-    pub sides: Option<Sides>,
+    pub sides: Option<PartitionSides>,
     /// The running transaction participants that cannot learn whether to commit or abort because of an outage.
     pub in_doubt: NodeSet,
     /// The shard that has an outage, if the cluster has several shards.
     pub shard: Option<NodeSet>,
     /// Why a new proposal round could not succeed under the current faults. It is only set after a value has been
     /// chosen.
-    pub lack: Option<OutageCause>,
+    pub new_round_blocker: Option<OutageCause>,
     /// Whether requests are failing, and the last one to time out was sent to a node that is stopped or excluded.
-    pub is_misdirected: bool,
+    pub is_client_misdirected: bool,
     /// A clause that describes a round that failed to reach a quorum under the current faults.
-    pub failed_round: Option<Words>,
+    pub failed_round: Option<LocalizedText>,
     /// The index of the first violation, if it has happened by now.
     pub violation: Option<usize>,
 }
@@ -92,23 +92,23 @@ pub struct Facts {
 /// The facts about a live run at the playhead, and the text that the page displays for them.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Status {
+pub struct LiveStatus {
     /// The facts from which the text is generated.
-    pub facts: Facts,
+    pub facts: StatusFacts,
     /// The main sentence. Like `detail`, it refers to nodes by ID.
-    pub headline: Words,
+    pub headline: LocalizedText,
     /// The sentences below the headline.
-    pub detail: Words,
+    pub detail: LocalizedText,
     /// The action that the sandbox suggests to the user next, such as crashing the leader.
     pub suggestion: Suggestion,
 }
 
 /// The inputs from which the status at the playhead is computed.
-struct Now<'a> {
+struct StatusContext<'a> {
     scenario: &'a Scenario,
     layout: &'a Layout,
-    run: &'a dyn Cluster,
+    run: &'a dyn SimulatedRun,
     frame: &'a Frame,
     summary: &'a RunSummary,
-    window: &'a Window,
+    window: &'a SummaryWindow,
 }

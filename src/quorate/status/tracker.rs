@@ -1,51 +1,53 @@
 //! Caches the summary and status of a live run, and recomputes them only when they may have changed.
 
-use super::{LiveStep, Now, Status};
-use crate::model::late::{Functions, Late};
+use super::{LiveStatus, LiveStep, StatusContext};
+use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::picture::Layout;
 use crate::scenario::Scenario;
-use crate::sim::{Cluster, Frame};
-use crate::verdict::{Recent, RunSummary};
+use crate::sim::{Frame, SimulatedRun};
+use crate::verdict::{RecentSummary, RunSummary};
 
 /// Lazily loaded functions that are not in the initial wasm download.
-struct Later {
-    follow: fn(&mut Tracker, &Scenario, &Layout, &dyn Cluster, &Frame) -> Option<Status>,
-    describe: fn(&Layout, &dyn Cluster, &Frame) -> Option<LiveStep>,
+struct StatusFunctions {
+    update_status:
+        fn(&mut StatusTracker, &Scenario, &Layout, &dyn SimulatedRun, &Frame) -> Option<LiveStatus>,
+    describe_step: fn(&Layout, &dyn SimulatedRun, &Frame) -> Option<LiveStep>,
 }
 
-impl Functions for Later {
-    const TABLE: &'static Self = &Self { follow: Tracker::follow, describe: super::steps::describe };
+impl FunctionTable for StatusFunctions {
+    const TABLE: &'static Self =
+        &Self { update_status: StatusTracker::recompute_status, describe_step: super::steps::describe };
 }
 
-static LATER: Late<Later> = Late::empty();
+static STATUS_FUNCTIONS: LazyTable<StatusFunctions> = LazyTable::empty();
 
 /// Registers the status functions in a build whose wasm is split into parts.
 pub fn fill() {
-    LATER.fill();
+    STATUS_FUNCTIONS.register();
 }
 
 #[derive(Default)]
-pub(crate) struct Tracker {
-    recent: Option<Recent>,
-    status: Option<Status>,
+pub(crate) struct StatusTracker {
+    recent_summary: Option<RecentSummary>,
+    status: Option<LiveStatus>,
     /// The event for which the status was computed, and whether a violation happens at that time. It is `None`
     /// after the run is replaced.
-    key: Option<(u32, bool)>,
+    cache_key: Option<(u32, bool)>,
 }
 
-impl Tracker {
-    pub(crate) const fn status(&self) -> Option<&Status> {
+impl StatusTracker {
+    pub(crate) const fn status(&self) -> Option<&LiveStatus> {
         self.status.as_ref()
     }
 
     pub(crate) fn summary(&self) -> Option<&RunSummary> {
-        Some(&self.recent.as_ref()?.summary)
+        Some(&self.recent_summary.as_ref()?.summary)
     }
 
     /// Marks the status as outdated because the run is being replaced. The old status is kept until the new run is
     /// ready.
     pub(crate) const fn invalidate(&mut self) {
-        self.key = None;
+        self.cache_key = None;
     }
 
     /// Updates the status for `frame`, and returns the previous status if its text has changed.
@@ -53,43 +55,44 @@ impl Tracker {
         &mut self,
         scenario: &Scenario,
         layout: &Layout,
-        run: &dyn Cluster,
+        run: &dyn SimulatedRun,
         frame: &Frame,
-    ) -> Option<Status> {
-        (LATER.get()?.follow)(self, scenario, layout, run, frame)
+    ) -> Option<LiveStatus> {
+        (STATUS_FUNCTIONS.get()?.update_status)(self, scenario, layout, run, frame)
     }
 
     /// Describes the presentation step at `frame`, if there is one.
-    pub(crate) fn step(layout: &Layout, run: &dyn Cluster, frame: &Frame) -> Option<LiveStep> {
-        (LATER.get()?.describe)(layout, run, frame)
+    pub(crate) fn describe_step(layout: &Layout, run: &dyn SimulatedRun, frame: &Frame) -> Option<LiveStep> {
+        (STATUS_FUNCTIONS.get()?.describe_step)(layout, run, frame)
     }
 
     /// Restores the status that was displayed before the run was extended.
-    pub(crate) fn restore(&mut self, status: Status) {
+    pub(crate) fn restore(&mut self, status: LiveStatus) {
         self.status = Some(status);
     }
 
-    fn follow(
+    fn recompute_status(
         &mut self,
         scenario: &Scenario,
         layout: &Layout,
-        run: &dyn Cluster,
+        run: &dyn SimulatedRun,
         frame: &Frame,
-    ) -> Option<Status> {
-        self.recent.take_if(|_| self.key.is_none());
-        let recent = self.recent.get_or_insert_default();
+    ) -> Option<LiveStatus> {
+        self.recent_summary.take_if(|_| self.cache_key.is_none());
+        let recent = self.recent_summary.get_or_insert_default();
         let key = Some((frame.event, run.violations().iter().any(|violation| violation.at == frame.at)));
-        if !recent.follow(run, frame.at) && self.key == key {
+        if !recent.update(run, frame.at) && self.cache_key == key {
             return None;
         }
-        let now = Now { scenario, layout, run, frame, summary: &recent.summary, window: &recent.window };
-        let facts = now.facts();
-        let [headline, detail] = now.wording(&facts);
+        let now =
+            StatusContext { scenario, layout, run, frame, summary: &recent.summary, window: &recent.window };
+        let facts = now.collect_facts();
+        let [headline, detail] = now.headline_and_detail(&facts);
         let is_same =
             self.status.as_ref().is_some_and(|old| old.headline == headline && old.detail == detail);
-        self.key = key;
+        self.cache_key = key;
         self.status
-            .replace(Status { headline, detail, suggestion: now.suggestion(&facts), facts })
+            .replace(LiveStatus { headline, detail, suggestion: now.choose_suggestion(&facts), facts })
             .filter(|_| !is_same)
     }
 }

@@ -1,10 +1,10 @@
 //! Generates the status text from the facts.
 
-use super::{Facts, Now, Sides, State};
+use super::{PartitionSides, ServiceState, StatusContext, StatusFacts};
 use crate::catalogue::Problem;
 use crate::explain::{self, Fact, listed_with_and, ms, sentence};
 use crate::model::{Lang, NodeSet, Span, Text, said};
-use crate::scenario::{Scenario, Words};
+use crate::scenario::{LocalizedText, Scenario};
 use crate::verdict::{ImpairmentKind, RunResult};
 use crate::view;
 
@@ -20,12 +20,12 @@ pub fn introduction(scenario: &Scenario, lang: Lang) -> Option<String> {
 }
 
 /// Fills in the singular or plural form of a clause about `{nodes}`, or returns `None` if `nodes` is empty.
-fn about(nodes: NodeSet, [one, many]: [Text; 2], lang: Lang) -> Option<String> {
+fn clause_about_nodes(nodes: NodeSet, [one, many]: [Text; 2], lang: Lang) -> Option<String> {
     let text = if nodes.len() == 1 { one } else { many };
     (!nodes.is_empty()).then(|| text.with(lang, &[("nodes", &listed_with_and(nodes, lang))]))
 }
 
-fn sides(Sides { available, excluded, votes }: Sides, lang: Lang) -> String {
+fn describe_partition(PartitionSides { available, excluded, votes }: PartitionSides, lang: Lang) -> String {
     let text = match available.len() {
         1 => text!("{nodes} alone carries on against the other {others}"),
         _ => text!("{count} nodes ({nodes}) carry on against the other {others}"),
@@ -40,7 +40,7 @@ fn sides(Sides { available, excluded, votes }: Sides, lang: Lang) -> String {
 }
 
 /// Describes the active faults, except those that the description of the partition already covers.
-fn faults(facts: &Facts, lang: Lang) -> Vec<String> {
+fn describe_faults(facts: &StatusFacts, lang: Lang) -> Vec<String> {
     let (mut down, mut paused, mut clauses) = (NodeSet::EMPTY, NodeSet::EMPTY, Vec::new());
     for fault in &facts.faults {
         if let ImpairmentKind::Down(node) = fault {
@@ -55,23 +55,27 @@ fn faults(facts: &Facts, lang: Lang) -> Vec<String> {
         let count = clauses.drain(FAULTS_MAX - 1..).count();
         clauses.push(said!(lang, "{count} more faults are in effect", count));
     }
-    about(down, [text!("{nodes} is down"), text!("{nodes} are down")], lang)
+    clause_about_nodes(down, [text!("{nodes} is down"), text!("{nodes} are down")], lang)
         .into_iter()
-        .chain(about(paused.minus(down), [text!("{nodes} is paused"), text!("{nodes} are paused")], lang))
+        .chain(clause_about_nodes(
+            paused.minus(down),
+            [text!("{nodes} is paused"), text!("{nodes} are paused")],
+            lang,
+        ))
         .chain(clauses)
         .collect()
 }
 
-impl Now<'_> {
+impl StatusContext<'_> {
     /// Returns the status headline and detail text.
-    pub(super) fn wording(&self, facts: &Facts) -> [Words; 2] {
-        let is_calm = self.past_faults().next().is_none()
+    pub(super) fn headline_and_detail(&self, facts: &StatusFacts) -> [LocalizedText; 2] {
+        let is_fault_free = self.past_faults().next().is_none()
             && facts.violation.is_none()
-            && !matches!(facts.state, State::Outage(_) | State::Failing);
+            && !matches!(facts.state, ServiceState::Outage(_) | ServiceState::Failing);
         // An earlier violation matters more than anything that works now.
         let violated = facts
             .violation
-            .filter(|_| !matches!(facts.state, State::Violated(_)))
+            .filter(|_| !matches!(facts.state, ServiceState::Violated(_)))
             .map(|index| &self.run.violations()[index]);
         let lead = |lang| match violated {
             Some(own) => Some(said!(
@@ -80,14 +84,14 @@ impl Now<'_> {
                 name = own.property.name,
                 ms = ms(Span(own.at.0))
             )),
-            None => introduction(self.scenario, lang).filter(|_| is_calm),
+            None => introduction(self.scenario, lang).filter(|_| is_fault_free),
         };
-        let headline = Words::each(|lang| lead(lang).unwrap_or_else(|| self.headline(facts, lang)));
-        let detail = Words::each(|lang| {
-            let mut sentences = self.details(facts, lang);
+        let headline = LocalizedText::each(|lang| lead(lang).unwrap_or_else(|| self.headline(facts, lang)));
+        let detail = LocalizedText::each(|lang| {
+            let mut sentences = self.detail_sentences(facts, lang);
             if lead(lang).is_some() {
                 sentences.insert(0, self.headline(facts, lang));
-            } else if is_calm && sentences.is_empty() {
+            } else if is_fault_free && sentences.is_empty() {
                 let (name, summary) = (self.run.spec().name.get(lang), self.run.spec().summary.get(lang));
                 sentences.push([name, lang.marks().colon, crate::tell::first_sentence(summary)].concat());
             }
@@ -97,7 +101,7 @@ impl Now<'_> {
     }
 
     /// Returns the protocol's clauses for three cases: requests succeed, cannot succeed, or are unconfirmed.
-    fn requests(&self) -> [Text; 3] {
+    fn request_clauses(&self) -> [Text; 3] {
         match self.scenario.entry.about.solves {
             [Problem::Commit, ..] => [
                 text!("transactions commit"),
@@ -127,18 +131,20 @@ impl Now<'_> {
         }
     }
 
-    fn headline(&self, facts: &Facts, lang: Lang) -> String {
-        let [succeed, blocked, waiting] = self.requests().map(|text| text.get(lang).to_owned());
-        let leads = about(facts.leaders, [text!("{nodes} leads"), text!("{nodes} lead")], lang);
+    fn headline(&self, facts: &StatusFacts, lang: Lang) -> String {
+        let [succeed, blocked, waiting] = self.request_clauses().map(|text| text.get(lang).to_owned());
+        let leads = clause_about_nodes(facts.leaders, [text!("{nodes} leads"), text!("{nodes} lead")], lang);
         let after_leader = |text: Text, clause: String| match &leads {
             Some(leads) => text.with(lang, &[("leads", leads), ("clause", &clause)]),
             None => clause,
         };
         let but = text!("{leads}, but {clause}");
         let clause = match facts.state {
-            State::Violated(index) => return view::of_violation(&self.run.violations()[index], lang).text,
-            State::Starting => said!(lang, "there is no leader yet"),
-            State::Unconfirmed | State::Serving
+            ServiceState::Violated(index) => {
+                return view::violation_caption(&self.run.violations()[index], lang).text;
+            }
+            ServiceState::Starting => said!(lang, "there is no leader yet"),
+            ServiceState::Unconfirmed | ServiceState::Serving
                 if facts.leaders.len() > 1 && self.scenario.entry.about.solves.contains(&Problem::Backup) =>
             {
                 said!(
@@ -147,15 +153,15 @@ impl Now<'_> {
                     nodes = listed_with_and(facts.leaders, lang)
                 )
             }
-            State::Unconfirmed => leads.clone().unwrap_or(waiting),
-            State::Serving => after_leader(text!("{leads}, and {clause}"), succeed),
-            State::Failing if facts.is_misdirected => {
+            ServiceState::Unconfirmed => leads.clone().unwrap_or(waiting),
+            ServiceState::Serving => after_leader(text!("{leads}, and {clause}"), succeed),
+            ServiceState::Failing if facts.is_client_misdirected => {
                 after_leader(but, said!(lang, "the client has been asking nodes that are stopped or cut off"))
             }
-            State::Failing => {
+            ServiceState::Failing => {
                 after_leader(but, said!(lang, "the latest requests timed out or were rejected"))
             }
-            State::Outage(cause) => {
+            ServiceState::Outage(cause) => {
                 let clause =
                     said!(lang, "{blocked}, because {cause}", blocked, cause = explain::cause(cause, lang));
                 match facts.shard {
@@ -168,9 +174,9 @@ impl Now<'_> {
                     None => after_leader(but, clause),
                 }
             }
-            State::Chosen(value) => Fact::Result(Some(RunResult::Chosen(value))).clause(lang),
-            State::Averaging(None) => said!(lang, "the nodes still have different values"),
-            State::Averaging(Some(hundredths)) => said!(
+            ServiceState::Chosen(value) => Fact::Result(Some(RunResult::Chosen(value))).clause(lang),
+            ServiceState::Averaging(None) => said!(lang, "the nodes still have different values"),
+            ServiceState::Averaging(Some(hundredths)) => said!(
                 lang,
                 "all running nodes have the value {value}",
                 value = format!("{:.2}", hundredths as f64 / 100.0)
@@ -179,29 +185,29 @@ impl Now<'_> {
         sentence(clause, lang)
     }
 
-    fn details(&self, facts: &Facts, lang: Lang) -> Vec<String> {
-        if let State::Violated(index) = facts.state {
+    fn detail_sentences(&self, facts: &StatusFacts, lang: Lang) -> Vec<String> {
+        if let ServiceState::Violated(index) = facts.state {
             let violation = &self.run.violations()[index];
             let violated = sentence(Fact::Violation(Some(violation.property)).clause(lang), lang);
-            return vec![violated, sentence(view::of_violation(violation, lang).small, lang)];
+            return vec![violated, sentence(view::violation_caption(violation, lang).small, lang)];
         }
-        let mut clauses = Vec::from_iter(facts.sides.map(|own| sides(own, lang)));
-        clauses.extend(faults(facts, lang));
+        let mut clauses = Vec::from_iter(facts.sides.map(|own| describe_partition(own, lang)));
+        clauses.extend(describe_faults(facts, lang));
         let stale = [
             text!("{nodes} still believes that it leads, but cannot complete a new request"),
             text!("{nodes} still believe that they lead, but cannot complete a new request"),
         ];
-        clauses.extend(about(facts.stale_leaders, stale, lang));
+        clauses.extend(clause_about_nodes(facts.stale_leaders, stale, lang));
         clauses.extend((!facts.in_doubt.is_empty()).then(|| Fact::InDoubt(facts.in_doubt).clause(lang)));
         clauses.extend(facts.failed_round.as_ref().map(|round| round.get(lang).to_owned()));
-        clauses.extend(self.outvoted(facts, lang).filter(|_| facts.violation.is_none()));
-        clauses.extend(facts.lack.map(|lack| explain::cause(lack, lang)));
+        clauses.extend(self.describe_losing_proposal(facts, lang).filter(|_| facts.violation.is_none()));
+        clauses.extend(facts.new_round_blocker.map(|lack| explain::cause(lack, lang)));
         clauses.into_iter().map(|clause| sentence(clause, lang)).collect()
     }
 
     /// Describes the outcome of the last proposal, if a different value was chosen.
-    fn outvoted(&self, facts: &Facts, lang: Lang) -> Option<String> {
-        let State::Chosen(chosen) = facts.state else { return None };
+    fn describe_losing_proposal(&self, facts: &StatusFacts, lang: Lang) -> Option<String> {
+        let ServiceState::Chosen(chosen) = facts.state else { return None };
         let last = self.summary.requests.iter().rfind(|one| one.operation.called <= self.frame.at)?.operation;
         let value = last.command.op.value().filter(|value| *value != chosen)?;
         match last.returned.filter(|(at, ..)| *at <= self.frame.at) {

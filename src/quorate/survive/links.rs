@@ -3,25 +3,25 @@
 
 use super::import::{import, is_cluster};
 use super::model::Cluster;
-use super::ready::READY;
-use super::runs::best_moment;
+use super::presets::CLUSTER_PRESETS;
+use super::runs::initial_playhead_time;
 use crate::model::Time;
-use crate::scenario::{self, Refusal, Scenario};
+use crate::scenario::{self, InputError, Scenario};
 
 /// The prefix of the built-in clusters' names, as in `cluster/two-sites`.
-pub(crate) const FAMILY: &str = "cluster/";
+pub(crate) const PRESET_NAME_PREFIX: &str = "cluster/";
 
 /// The result of parsing a link: a scenario, and the playhead time if the link has one.
-type Opened = Result<Option<(Scenario, Option<Time>)>, Refusal>;
+type ParsedLink = Result<Option<(Scenario, Option<Time>)>, InputError>;
 
 /// Like [`scenario::from_json`], but also accepts every format that [`import`] does.
 ///
 /// # Errors
 /// If the text is neither a valid scenario nor a valid cluster.
-pub fn from_json(text: &str) -> Result<Scenario, Refusal> {
-    scenario::from_json(text).or_else(|refusal| match is_cluster(text) {
-        true => Ok(import(text)?.cluster.opening(None)),
-        false => Err(refusal),
+pub fn from_json(text: &str) -> Result<Scenario, InputError> {
+    scenario::from_json(text).or_else(|error| match is_cluster(text) {
+        true => Ok(import(text)?.cluster.initial_scenario(None)),
+        false => Err(error),
     })
 }
 
@@ -30,26 +30,31 @@ pub fn from_json(text: &str) -> Result<Scenario, Refusal> {
 ///
 /// # Errors
 /// If the fragment asks for something that is neither a valid scenario nor a valid cluster.
-pub fn from_address(fragment: &str) -> Opened {
-    scenario::from_address(fragment).or_else(|refusal| linked(fragment, refusal)).map(at_answer)
+pub fn from_address(fragment: &str) -> ParsedLink {
+    scenario::from_address(fragment)
+        .or_else(|error| parse_cluster_link(fragment, error))
+        .map(with_default_start_time)
 }
 
 /// Like [`scenario::from_link`], but also accepts clusters.
-pub(crate) fn from_link(fragment: &str) -> Opened {
-    scenario::from_link(fragment).or_else(|refusal| linked(fragment, refusal)).map(at_answer)
+pub(crate) fn from_link(fragment: &str) -> ParsedLink {
+    scenario::from_link(fragment)
+        .or_else(|error| parse_cluster_link(fragment, error))
+        .map(with_default_start_time)
 }
 
 /// Returns the scenario for the built-in cluster with this name.
-pub(crate) fn named(name: &str) -> Option<Scenario> {
-    let ready = READY.iter().find(|ready| name.strip_prefix(FAMILY) == Some(ready.id))?;
-    Some(Cluster::from_json(ready.document).ok()?.opening(None))
+pub(crate) fn preset_scenario(name: &str) -> Option<Scenario> {
+    let ready =
+        CLUSTER_PRESETS.iter().find(|ready| name.strip_prefix(PRESET_NAME_PREFIX) == Some(ready.id))?;
+    Some(Cluster::from_json(ready.document).ok()?.initial_scenario(None))
 }
 
-fn linked(fragment: &str, refusal: Refusal) -> Opened {
+fn parse_cluster_link(fragment: &str, error: InputError) -> ParsedLink {
     let field = |name| scenario::link_field(fragment, name);
     let run = match field("json").filter(|text| is_cluster(text)) {
-        Some(text) => Cluster::from_json(&text)?.opening(None),
-        None => field("scenario").and_then(|name| named(&name)).ok_or(refusal)?,
+        Some(text) => Cluster::from_json(&text)?.initial_scenario(None),
+        None => field("scenario").and_then(|name| preset_scenario(&name)).ok_or(error)?,
     };
     let at = field("t").map(|text| scenario::link_moment(&text, &run)).transpose()?;
     Ok(Some((run, at)))
@@ -57,8 +62,9 @@ fn linked(fragment: &str, refusal: Refusal) -> Opened {
 
 /// Sets a cluster scenario's start time to the point that shows its result, unless the link gives a time or the
 /// scenario has a story.
-fn at_answer(opened: Option<(Scenario, Option<Time>)>) -> Option<(Scenario, Option<Time>)> {
+fn with_default_start_time(opened: Option<(Scenario, Option<Time>)>) -> Option<(Scenario, Option<Time>)> {
     let (run, at) = opened?;
-    let at = at.or_else(|| (run.cluster.is_some() && run.story.is_empty()).then(|| best_moment(&run)));
+    let at =
+        at.or_else(|| (run.cluster.is_some() && run.story.is_empty()).then(|| initial_playhead_time(&run)));
     Some((run, at))
 }

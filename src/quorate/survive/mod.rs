@@ -15,7 +15,7 @@
 //! | `table` | Rows, weaknesses and advice. Each piece of advice is checked against the recomputed table |
 //! | `import`, `runs` | Format recognition; the scenario for a row |
 //!
-//! Addresses stay in `Imported`, outside the cluster, so that no link or saved file contains them.
+//! Addresses stay in `ImportedCluster`, outside the cluster, so that no link or saved file contains them.
 //!
 //! An importer marks each line that it understands, and common code reports the others. Whatever the importer has to
 //! assume is stored in the cluster as a `Fact`. `model::analysis` puts each question to the other clusters that the
@@ -23,13 +23,13 @@
 //! the verdict for the assumed cluster, with one footnote.
 //!
 //! ```
-//! use quorate::survive::{Answer, Cluster, Step};
+//! use quorate::survive::{Answer, Cluster, FailureStep};
 //!
 //! let cluster = Cluster::from_json(r#"{"system": "galera", "nodes": [{"name": "db-1"}, {"name": "db-2"}]}"#)?;
 //! let second = vec![cluster.loss("db-2")?];
-//! assert_eq!(cluster.after(&[Step::lose(second.clone())]).writes, Answer::No);
-//! assert_eq!(cluster.after(&[Step::stop(second)]).writes, Answer::Yes);
-//! # Ok::<(), quorate::scenario::Refusal>(())
+//! assert_eq!(cluster.after(&[FailureStep::lose(second.clone())]).writes, Answer::No);
+//! assert_eq!(cluster.after(&[FailureStep::stop(second)]).writes, Answer::Yes);
+//! # Ok::<(), quorate::scenario::InputError>(())
 //! ```
 
 // These have their own translations, so they are declared before the `text!` of this module.
@@ -45,27 +45,37 @@ crate::model::translations!(crate::survive);
 
 mod answer;
 mod links;
-mod ready;
+mod presets;
 #[cfg(test)]
 mod tests;
 
 pub use answer::answer;
 #[cfg(feature = "cli")]
-pub(crate) use answer::{assumptions, with_notes};
+pub(crate) use answer::{unconfirmed_assumptions, with_notes};
 #[doc(hidden)]
 pub use import::import_files;
-pub use import::{Imported, import, is_cluster};
-pub(crate) use links::FAMILY;
+pub use import::{ImportedCluster, import, is_cluster};
+pub(crate) use links::PRESET_NAME_PREFIX;
 pub(crate) use links::from_link;
 #[cfg(feature = "cli")]
-pub(crate) use links::named;
+pub(crate) use links::preset_scenario;
 pub use links::{from_address, from_json};
 pub use model::analysis::Assumption;
 pub use model::{
-    Answer, Attribute, Cluster, Latency, Loss, Member, NAME_MAX, NODES_MAX, OptionKind, OptionWord, Outcome,
-    RACKS_MAX, SITES_MAX, STEPS_MAX, Step, System,
+    Answer, Attribute, Cluster, ClusterCapabilities, FailedComponent, FailureStep, InterSiteLatency, Member,
+    NAME_MAX, NODES_MAX, OptionKind, OptionSpec, RACKS_MAX, SITES_MAX, STEPS_MAX, System,
 };
-pub use ready::{READY, Ready};
-pub(crate) use runs::lacks_run;
-pub use runs::{best_moment, compare_settings, figures, settled};
-pub use table::{Advice, Group, Row, Survey};
+pub use presets::{CLUSTER_PRESETS, ClusterPreset};
+pub(crate) use runs::reason_not_simulated;
+pub use runs::{compare_settings, describe_client_impact, initial_playhead_time, steady_state_time};
+pub use table::{Advice, FailureCategory, FailureTableRow, FaultToleranceReport};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    CLUSTER_PRESETS as READY, ClusterCapabilities as Outcome, ClusterPreset as Ready,
+    FailedComponent as Loss, FailureCategory as Group, FailureStep as Step, FailureTableRow as Row,
+    FaultToleranceReport as Survey, ImportedCluster as Imported, InterSiteLatency as Latency,
+    OptionSpec as OptionWord, describe_client_impact as figures, initial_playhead_time as best_moment,
+    steady_state_time as settled,
+};

@@ -3,9 +3,10 @@
 
 use crate::model::NODES_MAX;
 use crate::scenario::{
-    Found, NODES_USUAL, Refusal, VALUES_MAX, Words, as_ms, clipped, from_json, parse_ms, words,
+    DEFAULT_NODE_COUNT, FoundInput, InputError, LocalizedText, VALUES_MAX, as_ms, excerpt_for_error,
+    from_json, parse_ms, words,
 };
-use crate::sim::{Force, Stream};
+use crate::sim::{RandomSource, RandomStream};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
@@ -13,15 +14,15 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
     pub(crate) path: String,
-    pub(super) steps: Vec<Step>,
+    pub(super) segments: Vec<FieldPathSegment>,
     pub(crate) values: Vec<Value>,
 }
 
 /// One segment of a field path, which is either an object key or an array index.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum Step {
+pub(super) enum FieldPathSegment {
     Field(String),
-    Item(usize),
+    Index(usize),
 }
 
 impl Axis {
@@ -30,15 +31,15 @@ impl Axis {
     ///
     /// # Errors
     /// Returns a message that describes the expected syntax.
-    pub fn parse(text: &str) -> Result<Self, Words> {
+    pub fn parse(text: &str) -> Result<Self, LocalizedText> {
         let (path, values) = text.split_once('=').unwrap_or((text, ""));
         let path = path.trim();
-        let steps = steps(path)
+        let segments = parse_path(path)
             .ok_or_else(|| words!("`{path}` must be a field path, such as `faults[0].from`.", path))?;
-        let values = counted(path, values)?;
+        let values = add_default_range_count(path, values)?;
         let values = values.as_str();
-        check_count(path, values).map_err(|refusal| Words::each(|lang| refusal.sentence(lang)))?;
-        let values = spaced(values).or_else(|| listed(values)).ok_or_else(|| {
+        check_value_count(path, values).map_err(|error| LocalizedText::each(|lang| error.sentence(lang)))?;
+        let values = expand_range(values).or_else(|| parse_value_list(values)).ok_or_else(|| {
             words!(
                 "Invalid values `{values}` for `{path}`. Use a list such as 1,2,3 or a range such as \
                  0..100/11.",
@@ -46,66 +47,67 @@ impl Axis {
                 values
             )
         })?;
-        Ok(Self { path: path.to_owned(), steps, values })
+        Ok(Self { path: path.to_owned(), segments, values })
     }
 
     /// Reads an axis from a JSON document. The values are either a list, or a string in the format of [`Axis::parse`].
-    pub(super) fn written(name: &str, path: &str, values: &Value) -> Result<Self, Refusal> {
-        let refused = || unwritten(name, path);
+    pub(super) fn from_json(name: &str, path: &str, values: &Value) -> Result<Self, InputError> {
+        let refused = || invalid_axis_error(name, path);
         if let Value::Array(values) = values {
-            let steps = steps(path).ok_or_else(refused)?;
-            return Ok(Self { path: path.to_owned(), steps, values: values.clone() });
+            let segments = parse_path(path).ok_or_else(refused)?;
+            return Ok(Self { path: path.to_owned(), segments, values: values.clone() });
         }
         let text = values.as_str().ok_or_else(refused)?;
-        check_count(path, text)?;
+        check_value_count(path, text)?;
         Self::parse(&format!("{path}={text}")).map_err(|_| refused())
     }
 
     /// Creates an axis that varies several fields together. Each value is an object that maps field paths to values.
-    pub(super) fn joint(cases: &[Map<String, Value>]) -> Option<Self> {
+    pub(super) fn from_cases(cases: &[Map<String, Value>]) -> Option<Self> {
         let values = cases.iter().cloned().map(Value::Object).collect();
-        (!cases.is_empty()).then(|| Self { path: String::new(), steps: Vec::new(), values })
+        (!cases.is_empty()).then(|| Self { path: String::new(), segments: Vec::new(), values })
     }
 
     /// Rejects duplicate values, because their runs would be identical and would be counted twice.
-    pub(crate) fn check_distinct(&self) -> Result<(), Refusal> {
+    pub(crate) fn check_distinct(&self) -> Result<(), InputError> {
         let mut seen = BTreeSet::new();
         let text = |value: &Value| {
             as_ms(value)
                 .filter(|_| value.is_string())
-                .map_or_else(|| value.to_string(), |ms| number(ms).to_string())
+                .map_or_else(|| value.to_string(), |ms| json_number(ms).to_string())
         };
         let Some(value) = self.values.iter().map(text).find(|value| !seen.insert(value.clone())) else {
             return Ok(());
         };
-        Err(Refusal {
+        Err(InputError {
             path: if self.path.is_empty() { "sweep.cases".to_owned() } else { self.path.clone() },
             expected: words!("a list of distinct values"),
-            found: Found::Value(words!("a duplicate ({value})", value = clipped(&value))),
+            found: FoundInput::Value(words!("a duplicate ({value})", value = excerpt_for_error(&value))),
         })
     }
 
     /// Sets the field in a scenario's JSON. Assigning a time to an object with `from` and `until`, such as a fault,
     /// moves it to start at that time.
-    pub(crate) fn set(&self, document: &mut Value, value: &Value) -> Result<(), Refusal> {
-        if let (true, Value::Object(fields)) = (self.steps.is_empty(), value) {
+    pub(crate) fn set_field(&self, document: &mut Value, value: &Value) -> Result<(), InputError> {
+        if let (true, Value::Object(fields)) = (self.segments.is_empty(), value) {
             return fields.iter().try_for_each(|(path, value)| {
-                let steps = steps(path).ok_or_else(|| unwritten("cases", path))?;
-                Self { path: path.clone(), steps, values: Vec::new() }.set(document, value)
+                let segments = parse_path(path).ok_or_else(|| invalid_axis_error("cases", path))?;
+                Self { path: path.clone(), segments, values: Vec::new() }.set_field(document, value)
             });
         }
         if self.path.starts_with("weights[")
             && let Some(fields) = document.as_object_mut().filter(|fields| !fields.contains_key("weights"))
         {
             // The JSON omits `weights` if all nodes have one vote.
-            let nodes = fields.remove("nodes").and_then(|nodes| nodes.as_u64()).unwrap_or(NODES_USUAL as u64);
+            let nodes =
+                fields.remove("nodes").and_then(|nodes| nodes.as_u64()).unwrap_or(DEFAULT_NODE_COUNT as u64);
             fields.insert("weights".to_owned(), json!(vec![1; nodes as usize]));
         }
         if let Some(fields) = document.as_object_mut().filter(|_| self.path == "weights") {
             fields.remove("nodes");
         }
         if let (Some(nodes), "nodes") = (value.as_u64(), self.path.as_str()) {
-            resize(document, nodes);
+            set_node_count(document, nodes);
             return Ok(());
         }
         if self.path == "thresholds" && value.is_number() {
@@ -117,9 +119,9 @@ impl Axis {
         }
         let names = document["names"].clone();
         let mut at = document;
-        for step in &self.steps {
+        for step in &self.segments {
             at = match step {
-                Step::Field(name) => {
+                FieldPathSegment::Field(name) => {
                     if at.is_null() {
                         *at = json!({});
                     }
@@ -130,12 +132,12 @@ impl Axis {
                     let name = named.filter(|name| !name.is_empty() && !is_name).unwrap_or(name);
                     at.as_object_mut().map(|map| map.entry(name).or_insert(Value::Null))
                 }
-                Step::Item(item) => at.as_array_mut().and_then(|list| list.get_mut(*item)),
+                FieldPathSegment::Index(item) => at.as_array_mut().and_then(|list| list.get_mut(*item)),
             }
-            .ok_or_else(|| Refusal {
+            .ok_or_else(|| InputError {
                 path: self.path.clone(),
                 expected: words!("a field in the scenario"),
-                found: Found::Nothing,
+                found: FoundInput::Nothing,
             })?;
         }
         let (old, new) = (at.get("from").and_then(as_ms), as_ms(value));
@@ -144,15 +146,15 @@ impl Axis {
             return Ok(());
         };
         if let Some(until) = at.get("until").and_then(as_ms) {
-            at["until"] = number(until - old + new);
+            at["until"] = json_number(until - old + new);
         }
-        at["from"] = number(new);
+        at["from"] = json_number(new);
         Ok(())
     }
 }
 
 /// Sets the number of nodes in a scenario's JSON. New nodes get one vote, and the names of removed nodes are dropped.
-fn resize(document: &mut Value, nodes: u64) {
+fn set_node_count(document: &mut Value, nodes: u64) {
     let size = usize::try_from(nodes).ok().filter(|size| (1..=NODES_MAX).contains(size));
     if let Some((Value::Array(names), size)) = document.get_mut("names").zip(size) {
         names.truncate(size);
@@ -166,63 +168,63 @@ fn resize(document: &mut Value, nodes: u64) {
 }
 
 /// Returns the error for an entry in a scenario's `sweep` that is not a valid field path with values.
-pub(super) fn unwritten(name: &str, path: &str) -> Refusal {
-    Refusal {
+pub(super) fn invalid_axis_error(name: &str, path: &str) -> InputError {
+    InputError {
         path: format!("sweep.{name}"),
         expected: words!("a map from field paths (such as \"faults[0].from\") to values"),
-        found: Found::Value(words!("`{path}`", path)),
+        found: FoundInput::Value(words!("`{path}`", path)),
     }
 }
 
 /// A field whose value is sampled at random for each run of a sweep.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Drawn {
+pub struct RandomizedField {
     /// The scenario field to randomise, with either the values to choose from or the two bounds of the range to sample.
     pub(super) axis: Axis,
     /// The step to which values from a range are rounded, or `None` if the value is chosen from a list.
-    pub(super) unit: Option<f64>,
+    pub(super) resolution: Option<f64>,
 }
 
-impl Drawn {
+impl RandomizedField {
     /// Parses a field that is sampled uniformly from a range (`faults[0]=1000..1075`) or from a list
     /// (`clients[0].target=S1,S2`).
     ///
     /// # Errors
     /// Returns a message that describes the expected syntax.
-    pub fn parse(text: &str) -> Result<Self, Words> {
-        let is_range = text.split_once('=').is_some_and(|(_, values)| ends(values).is_some());
+    pub fn parse(text: &str) -> Result<Self, LocalizedText> {
+        let is_range = text.split_once('=').is_some_and(|(_, values)| parse_range_bounds(values).is_some());
         Ok(match is_range {
-            true => Self { axis: Axis::parse(&format!("{text}/2"))?, unit: Some(1e-3) },
-            false => Self { axis: Axis::parse(text)?, unit: None },
+            true => Self { axis: Axis::parse(&format!("{text}/2"))?, resolution: Some(1e-3) },
+            false => Self { axis: Axis::parse(text)?, resolution: None },
         })
     }
 
     /// Returns the field's random value for run `number`. `index` is this field's position among the randomised
     /// fields, and selects its random stream.
-    pub(super) fn in_run(&self, number: u64, place: u32) -> Value {
-        self.at(Stream::of(number, Force::Sweep, place, 0).unit())
+    pub(super) fn value_for_run(&self, number: u64, index: u32) -> Value {
+        self.value_at_fraction(RandomStream::of(number, RandomSource::Sweep, index, 0).unit())
     }
 
     /// Maps a random number between 0 and 1 to a value of the field.
-    pub(super) fn at(&self, share: f64) -> Value {
+    pub(super) fn value_at_fraction(&self, fraction: f64) -> Value {
         let values = &self.axis.values;
-        let Some(unit) = self.unit else {
-            let place = (share * values.len() as f64) as usize;
-            return values[place.min(values.len() - 1)].clone();
+        let Some(unit) = self.resolution else {
+            let index = (fraction * values.len() as f64) as usize;
+            return values[index.min(values.len() - 1)].clone();
         };
         let [from, to] =
             [values.first(), values.last()].map(|end| end.and_then(Value::as_f64).unwrap_or(0.0));
-        number(((from + share * (to - from)) / unit).round() * unit)
+        json_number(((from + fraction * (to - from)) / unit).round() * unit)
     }
 }
 
 /// Converts a number to JSON, removing floating-point noise and using an integer if possible.
-fn number(value: f64) -> Value {
+fn json_number(value: f64) -> Value {
     let value = (value * 1e9).round() / 1e9;
     if value.fract() == 0.0 { json!(value as i64) } else { json!(value) }
 }
 
-fn steps(path: &str) -> Option<Vec<Step>> {
+fn parse_path(path: &str) -> Option<Vec<FieldPathSegment>> {
     let mut steps = Vec::new();
     // Settings are not nested, and their names may contain dots, as in `settings.min.insync.replicas`.
     for part in path.splitn(if path.starts_with("settings.") { 2 } else { usize::MAX }, '.') {
@@ -230,33 +232,33 @@ fn steps(path: &str) -> Option<Vec<Step>> {
         if name.is_empty() {
             return None;
         }
-        steps.push(Step::Field(name.to_owned()));
+        steps.push(FieldPathSegment::Field(name.to_owned()));
         for item in items.split_terminator(']') {
-            steps.push(Step::Item(item.strip_prefix('[')?.parse().ok()?));
+            steps.push(FieldPathSegment::Index(item.strip_prefix('[')?.parse().ok()?));
         }
     }
     Some(steps)
 }
 
 /// Rejects a range or list that has no values or too many.
-pub(super) fn check_count(path: &str, values: &str) -> Result<(), Refusal> {
-    let count = match range(values) {
+pub(super) fn check_value_count(path: &str, values: &str) -> Result<(), InputError> {
+    let count = match parse_counted_range(values) {
         Some((.., count)) => count.to_owned(),
-        None => listed(values).map_or(1, |values| values.len()).to_string(),
+        None => parse_value_list(values).map_or(1, |values| values.len()).to_string(),
     };
     if count.parse().is_ok_and(|count| (1..=VALUES_MAX).contains(&count)) {
         return Ok(());
     }
-    Err(Refusal {
+    Err(InputError {
         path: path.to_owned(),
         expected: words!("a list or range of 1 to {VALUES_MAX} values", VALUES_MAX),
-        found: Found::Value(Words::each(|_| clipped(&count))),
+        found: FoundInput::Value(LocalizedText::each(|_| excerpt_for_error(&count))),
     })
 }
 
 /// Appends the number of integers to a range that has no count, so that `1..7` becomes `1..7/7`.
-fn counted(path: &str, values: &str) -> Result<String, Words> {
-    match ends(values) {
+fn add_default_range_count(path: &str, values: &str) -> Result<String, LocalizedText> {
+    match parse_range_bounds(values) {
         None => Ok(values.to_owned()),
         Some((from, to)) if from <= to && from.fract() == 0.0 && to.fract() == 0.0 => {
             Ok(format!("{values}/{}", to - from + 1.0))
@@ -270,29 +272,31 @@ fn counted(path: &str, values: &str) -> Result<String, Words> {
 }
 
 /// Parses the bounds of a range without a count, such as `0..100` or `1s..2s`.
-fn ends(text: &str) -> Option<(f64, f64)> {
+fn parse_range_bounds(text: &str) -> Option<(f64, f64)> {
     let (from, to) = text.split_once("..")?;
     let [from, to] = [from, to].map(|end| parse_ms(end.trim()).filter(|end| end.is_finite()));
     from.zip(to)
 }
 
 /// Parses a range such as `0..100/11` into its bounds and the text of its count.
-fn range(text: &str) -> Option<(f64, f64, &str)> {
+fn parse_counted_range(text: &str) -> Option<(f64, f64, &str)> {
     let (range, count) = text.split_once('/')?;
-    let (from, to) = ends(range)?;
+    let (from, to) = parse_range_bounds(range)?;
     Some((from, to, count.trim())).filter(|_| !count.trim().is_empty())
 }
 
 /// Expands a range into evenly spaced numbers, including both bounds.
-fn spaced(text: &str) -> Option<Vec<Value>> {
-    let (from, to, count) = range(text)?;
+fn expand_range(text: &str) -> Option<Vec<Value>> {
+    let (from, to, count) = parse_counted_range(text)?;
     let count = count.parse::<usize>().ok()?;
     let step = (to - from) / (count.max(2) - 1) as f64;
-    (1..=VALUES_MAX).contains(&count).then(|| (0..count).map(|n| number(from + step * n as f64)).collect())
+    (1..=VALUES_MAX)
+        .contains(&count)
+        .then(|| (0..count).map(|n| json_number(from + step * n as f64)).collect())
 }
 
 /// Parses comma-separated JSON values. Simple strings need no quotes.
-fn listed(text: &str) -> Option<Vec<Value>> {
+fn parse_value_list(text: &str) -> Option<Vec<Value>> {
     let plain = || {
         let words = text.split(',').map(str::trim);
         let is_word = |word: &str| !word.is_empty() && !word.contains(['[', ']', '{', '}', '"']);

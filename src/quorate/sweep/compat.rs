@@ -2,8 +2,8 @@
 
 #![allow(deprecated, missing_docs, reason = "these items use each other, and only forward")]
 
-use super::{Outcome, OutcomeRange, RangeSearch};
-use crate::scenario::Words;
+use super::{OutcomeRange, RangeSearch, RunOutcome};
+use crate::scenario::LocalizedText;
 use std::ops::RangeInclusive;
 
 /// This no longer limits the number of ranges.
@@ -13,9 +13,9 @@ pub const STRETCHES_MAX: usize = 6;
 #[non_exhaustive]
 pub struct Stretch {
     pub values: RangeInclusive<u64>,
-    pub outcome: Outcome,
-    pub say: Words,
-    pub more: Words,
+    pub outcome: RunOutcome,
+    pub say: LocalizedText,
+    pub more: LocalizedText,
     pub tone: &'static str,
     pub is_mixed: bool,
 }
@@ -25,14 +25,10 @@ pub type Stretching = RangeSearch;
 impl RangeSearch {
     #[must_use]
     pub fn stretches(&self) -> Vec<Stretch> {
-        let stretch = |OutcomeRange { values, outcome, label, description, tone, is_examined, .. }| Stretch {
-            values,
-            outcome,
-            say: label,
-            more: description,
-            tone,
-            is_mixed: !is_examined,
-        };
+        let stretch =
+            |OutcomeRange { values, outcome, label, description, color_class: tone, is_examined, .. }| {
+                Stretch { values, outcome, say: label, more: description, tone, is_mixed: !is_examined }
+            };
         self.ranges().into_iter().map(stretch).collect()
     }
 }

@@ -1,19 +1,19 @@
 //! Aggregates the runs of a sweep that have the same parameter values.
 
-use super::{Figure, Outcome, Sample, interval};
-use crate::scenario::Measure;
+use super::{RunOutcome, Sample, SweepMetric, confidence};
+use crate::scenario::SweepStatistic;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
 /// Statistics over all runs that have the same values for the varied fields.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Group {
+pub struct SweepGroup {
     /// The parameter values that the group's runs share, keyed by the path of the varied scenario field.
     pub vary: Map<String, Value>,
     /// The number of runs.
     pub runs: u64,
-    /// The number of runs with each outcome, in the order of [`Outcome::ALL`].
-    pub outcomes: [u64; Outcome::ALL.len()],
+    /// The number of runs with each outcome, in the order of [`RunOutcome::ALL`].
+    pub outcomes: [u64; RunOutcome::ALL.len()],
     /// The number of runs in which a claim (an assertion) failed, or `None` if no claims were checked.
     pub broken: Option<u64>,
     /// The total number of client requests in these runs.
@@ -33,58 +33,64 @@ pub struct Group {
     /// The number of disk writes between the sweep's start and end events, summed over the group's runs.
     pub written: u64,
     /// For each [`SweepMetric`], the sum of its values and the number of runs in which it is defined.
-    sums: [(f64, u64); Figure::ALL.len()],
-    first: u64,
+    metric_sums: [(f64, u64); SweepMetric::ALL.len()],
+    first_run_index: u64,
 }
 
-impl Group {
+impl SweepGroup {
     /// Returns a percentile of the measured durations in ms, or `None` if it falls among the runs without a
     /// measurement.
     #[must_use]
     pub fn percentile(&self, percent: u64) -> Option<f64> {
-        let place = (self.runs * percent).div_ceil(100).max(1) - 1;
-        self.ms.get(place as usize).copied()
+        let index = (self.runs * percent).div_ceil(100).max(1) - 1;
+        self.ms.get(index as usize).copied()
     }
 
     /// Computes a statistic over these runs, or returns `None` if too many runs lack the measurement that it needs.
     #[must_use]
-    pub fn measured(&self, measure: Measure) -> Option<f64> {
+    pub fn measured(&self, measure: SweepStatistic) -> Option<f64> {
         let share = |count: u64| (self.runs > 0).then(|| count as f64 / self.runs as f64);
         let each = |count: u64| (!self.ms.is_empty()).then(|| count as f64 / self.ms.len() as f64);
         match measure {
-            Measure::Shortest => self.ms.first().copied(),
-            Measure::Mean => self.mean(),
-            Measure::Longest => self.ms.last().copied().filter(|_| self.ms.len() as u64 == self.runs),
-            Measure::Within(ppm) => at_share(&self.ms, self.runs, ppm),
-            Measure::Read(ppm) => at_share(&self.reads, self.runs, ppm),
-            Measure::Write(ppm) => at_share(&self.writes, self.runs, ppm),
-            Measure::By(us) => share(self.ms.partition_point(|ms| *ms <= f64::from(us) / 1e3) as u64),
-            Measure::Fresh => share(self.fresh),
-            Measure::Messages => each(self.sent),
-            Measure::Disk => each(self.written),
+            SweepStatistic::Shortest => self.ms.first().copied(),
+            SweepStatistic::Mean => self.mean(),
+            SweepStatistic::Longest => self.ms.last().copied().filter(|_| self.ms.len() as u64 == self.runs),
+            SweepStatistic::Within(ppm) => quantile_at_ppm(&self.ms, self.runs, ppm),
+            SweepStatistic::Read(ppm) => quantile_at_ppm(&self.reads, self.runs, ppm),
+            SweepStatistic::Write(ppm) => quantile_at_ppm(&self.writes, self.runs, ppm),
+            SweepStatistic::By(us) => share(self.ms.partition_point(|ms| *ms <= f64::from(us) / 1e3) as u64),
+            SweepStatistic::Fresh => share(self.fresh),
+            SweepStatistic::Messages => each(self.sent),
+            SweepStatistic::Disk => each(self.written),
         }
     }
 
     /// Returns the 95% confidence interval of a statistic. A bound is infinite if there are too few runs to
     /// determine it. Returns `None` for extremes and counts, or if there are fewer than 30 runs.
     #[must_use]
-    pub fn interval(&self, measure: Measure) -> Option<[f64; 2]> {
-        let ours = self.measured(measure).filter(|_| self.runs >= interval::RUNS_LEAST)?;
-        let quantile = |sorted, ppm| Some(interval::of_quantile(sorted, self.runs, f64::from(ppm) / 1e6));
+    pub fn interval(&self, measure: SweepStatistic) -> Option<[f64; 2]> {
+        let estimate = self.measured(measure).filter(|_| self.runs >= confidence::RUNS_MIN)?;
+        let quantile =
+            |sorted, ppm| Some(confidence::quantile_interval(sorted, self.runs, f64::from(ppm) / 1e6));
         match measure {
-            Measure::Mean => Some(interval::of_mean(&self.ms, ours)),
-            Measure::Within(ppm) => quantile(&self.ms, ppm),
-            Measure::Read(ppm) => quantile(&self.reads, ppm),
-            Measure::Write(ppm) => quantile(&self.writes, ppm),
-            Measure::By(_) | Measure::Fresh => Some(interval::of_share(ours, self.runs)),
-            Measure::Shortest | Measure::Longest | Measure::Messages | Measure::Disk => None,
+            SweepStatistic::Mean => Some(confidence::mean_interval(&self.ms, estimate)),
+            SweepStatistic::Within(ppm) => quantile(&self.ms, ppm),
+            SweepStatistic::Read(ppm) => quantile(&self.reads, ppm),
+            SweepStatistic::Write(ppm) => quantile(&self.writes, ppm),
+            SweepStatistic::By(_) | SweepStatistic::Fresh => {
+                Some(confidence::proportion_interval(estimate, self.runs))
+            }
+            SweepStatistic::Shortest
+            | SweepStatistic::Longest
+            | SweepStatistic::Messages
+            | SweepStatistic::Disk => None,
         }
     }
 
     /// Returns the mean of a metric over the runs in which it is defined, or `None` if there are no such runs.
     #[must_use]
-    pub fn figure(&self, figure: Figure) -> Option<f64> {
-        let (sum, runs) = self.sums[figure as usize];
+    pub fn metric_mean(&self, figure: SweepMetric) -> Option<f64> {
+        let (sum, runs) = self.metric_sums[figure as usize];
         (runs > 0).then(|| sum / runs as f64)
     }
 
@@ -98,43 +104,46 @@ impl Group {
 
 /// Returns the quantile at `ppm` parts per million of `runs` runs, or `None` if it falls among the runs that have
 /// no value in `sorted`.
-fn at_share(sorted: &[f64], runs: u64, ppm: u32) -> Option<f64> {
-    let place = (runs * u64::from(ppm)).div_ceil(1_000_000).max(1) - 1;
-    sorted.get(place as usize).copied()
+fn quantile_at_ppm(sorted: &[f64], runs: u64, ppm: u32) -> Option<f64> {
+    let index = (runs * u64::from(ppm)).div_ceil(1_000_000).max(1) - 1;
+    sorted.get(index as usize).copied()
 }
 
 /// Groups runs by the values of the varied fields, in sweep order. The runs may come from several shards in any
 /// order. Duplicate runs are counted once.
 #[must_use]
-pub fn grouped(samples: impl IntoIterator<Item = Sample>) -> Vec<Group> {
-    let known = |sample: Sample| ((sample.point, key(&sample.vary)), sample);
+pub fn group_samples(samples: impl IntoIterator<Item = Sample>) -> Vec<SweepGroup> {
+    let known = |sample: Sample| ((sample.point, group_key(&sample.vary)), sample);
     let samples: BTreeMap<_, _> = samples.into_iter().map(known).collect();
-    let mut groups = Groups::default();
+    let mut groups = GroupAccumulator::default();
     samples.into_values().for_each(|sample| groups.add(sample));
     groups.finish()
 }
 
 /// Returns a string that identifies a combination of values for the varied fields.
-pub(crate) fn key(vary: &Map<String, Value>) -> String {
+pub(crate) fn group_key(vary: &Map<String, Value>) -> String {
     Value::Object(vary.clone()).to_string()
 }
 
 /// Accumulates runs into groups, indexed by [`group_key`].
 #[derive(Default)]
-pub(crate) struct Groups(BTreeMap<String, Group>);
+pub(crate) struct GroupAccumulator(BTreeMap<String, SweepGroup>);
 
-impl Groups {
+impl GroupAccumulator {
     /// Adds a run to its group. Runs must be added in sweep order.
     pub(crate) fn add(&mut self, sample: Sample) {
         let Sample { point, vary, outcome, broken, ms, sent, written, read_us, figures, .. } = sample;
-        let group =
-            self.0.entry(key(&vary)).or_insert_with(|| Group { vary, first: point, ..Group::default() });
+        let group = self.0.entry(group_key(&vary)).or_insert_with(|| SweepGroup {
+            vary,
+            first_run_index: point,
+            ..SweepGroup::default()
+        });
         group.runs += 1;
         group.outcomes[outcome as usize] += 1;
         if let Some(broken) = broken {
             *group.broken.get_or_insert(0) += u64::from(broken);
         }
-        for (figure, (sum, runs)) in Figure::ALL.into_iter().zip(&mut group.sums) {
+        for (figure, (sum, runs)) in SweepMetric::ALL.into_iter().zip(&mut group.metric_sums) {
             if let Some(value) = figure.of(&figures) {
                 *sum += value;
                 *runs += 1;
@@ -151,12 +160,25 @@ impl Groups {
     }
 
     /// The groups in the order of the sweep.
-    pub(crate) fn finish(self) -> Vec<Group> {
-        let mut groups: Vec<Group> = self.0.into_values().collect();
-        groups.sort_by_key(|group| group.first);
-        for Group { ms, reads, writes, .. } in &mut groups {
+    pub(crate) fn finish(self) -> Vec<SweepGroup> {
+        let mut groups: Vec<SweepGroup> = self.0.into_values().collect();
+        groups.sort_by_key(|group| group.first_run_index);
+        for SweepGroup { ms, reads, writes, .. } in &mut groups {
             [ms, reads, writes].into_iter().for_each(|list| list.sort_by(f64::total_cmp));
         }
         groups
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl SweepGroup {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `metric_mean`"]
+        pub fn figure(&self, figure: SweepMetric) -> Option<f64> {
+            self.metric_mean(figure)
+        }
     }
 }

@@ -19,49 +19,58 @@ crate::model::translations!(crate::sweep);
 mod axis;
 #[cfg_attr(not(test), deprecated = "use `sweep::Sweep`")]
 mod compat;
-mod figure;
+mod confidence;
 mod group;
-mod interval;
+mod metric;
 mod ranges;
 
-pub use crate::verdict::Outcome;
-pub use axis::{Axis, Drawn};
+pub use crate::verdict::RunOutcome;
+pub use axis::{Axis, RandomizedField};
 #[doc(hidden)]
 #[allow(deprecated, reason = "they keep their paths")]
 pub use compat::{STRETCHES_MAX, Stretch, Stretching};
-pub use figure::Figure;
-pub use group::{Group, grouped};
-pub(crate) use group::{Groups, key};
+pub(crate) use group::{GroupAccumulator, group_key};
+pub use group::{SweepGroup, group_samples};
+pub use metric::SweepMetric;
 #[doc(hidden)]
 pub use ranges::{OutcomeRange, RangeSearch};
 
-use axis::unwritten;
+use axis::invalid_axis_error;
 
-use crate::compare::{Availability, Figures};
+use crate::compare::{Availability, RunMetrics};
 use crate::model::{Op, Time};
-use crate::scenario::{Claim, Found, Refusal, Scenario, Series, Words, from_json, to_json, words};
+use crate::scenario::{
+    Claim, FoundInput, InputError, LocalizedText, Scenario, SweepSpec, from_json, to_json, words,
+};
 use crate::search::Shard;
-use crate::sim::{Cluster, Kind, Progress, Record};
-use crate::verdict::{RunSummary, Verdict};
+use crate::sim::{Progress, Record, RecordKind, SimulatedRun};
+use crate::verdict::{RunSummary, RunVerdict};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use std::sync::Mutex;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    RandomizedField as Drawn, RunOutcome as Outcome, SweepGroup as Group, SweepMetric as Figure,
+    TimedInterval as Clock, group_samples as grouped,
+};
 
 /// The maximum number of runs in a sweep.
 pub const POINTS_MAX: u64 = 100_000_000;
 
 /// An interval to time in each run, from a start event to the next end event.
 #[derive(Clone, Copy, Debug)]
-pub struct Clock {
+pub struct TimedInterval {
     /// The event that starts the interval, or `None` for the start of the run.
     pub from: Option<Claim>,
     /// The event that ends the interval.
     pub to: Claim,
 }
 
-impl Clock {
+impl TimedInterval {
     /// Returns the times of the start and end events, or `None` if either does not occur.
-    fn read(&self, run: &dyn Cluster) -> Option<(Time, Time)> {
+    fn find_bounds(&self, run: &dyn SimulatedRun) -> Option<(Time, Time)> {
         let (from, event) = match &self.from {
             Some(from) => from.true_from(run, 0)?,
             None => (Time(0), 0),
@@ -82,7 +91,7 @@ pub struct Sample {
     /// The run's random seed.
     pub seed: u64,
     /// The run's outcome.
-    pub outcome: Outcome,
+    pub outcome: RunOutcome,
     /// Whether any of the sweep's claims (assertions) failed, or `None` if the sweep has no claims.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub broken: Option<bool>,
@@ -96,31 +105,31 @@ pub struct Sample {
     pub read_us: Option<u64>,
     /// The run's metrics, which are the same as those in a protocol comparison.
     #[serde(flatten)]
-    pub figures: Figures,
+    pub figures: RunMetrics,
 }
 
 /// Everything that a sweep reports about one run.
-pub(crate) type Measured = (Sample, Verdict, Availability);
+pub(crate) type MeasuredRun = (Sample, RunVerdict, Availability);
 
 /// A scenario, the fields that are varied, and the number of seeds for each combination of their values.
 pub struct Sweep {
-    document: Value,
+    scenario_json: Value,
     site_order: Vec<String>,
     axes: Vec<Axis>,
-    drawn: Vec<Drawn>,
-    seeds: u64,
-    clock: Option<Clock>,
+    randomized_fields: Vec<RandomizedField>,
+    seeds_per_combination: u64,
+    timed_interval: Option<TimedInterval>,
     /// The claims (assertions about a run) that are checked in each run of the sweep.
     claims: Vec<Claim>,
     /// The names of the message types that are excluded from message counts.
-    uncounted: Vec<&'static str>,
+    uncounted_messages: Vec<&'static str>,
     /// The most recently parsed combination of values, with its index. It is cached because consecutive runs
     /// usually differ only in their seeds.
-    last: Mutex<Option<(u64, Combination)>>,
+    cached_combination: Mutex<Option<(u64, ValueCombination)>>,
 }
 
 /// The values of the varied fields, and the scenario with those values applied.
-type Combination = (Map<String, Value>, Scenario);
+type ValueCombination = (Map<String, Value>, Scenario);
 
 impl Sweep {
     /// Creates the sweep that is defined in a scenario file.
@@ -128,41 +137,46 @@ impl Sweep {
     /// # Errors
     /// Fails in the same cases as [`Sweep::new`] and [`Sweep::with_randomized_fields`], or if there are more
     /// published results than combinations of values.
-    pub fn of(scenario: &Scenario, series: &Series) -> Result<Self, Refusal> {
-        Self::of_runs(scenario, series, None)
+    pub fn of(scenario: &Scenario, series: &SweepSpec) -> Result<Self, InputError> {
+        Self::from_definition(scenario, series, None)
     }
 
     /// Creates the sweep that is defined in a scenario file. If `only` is a run number, each list of random values
     /// is reduced to the value that this run samples.
-    pub(crate) fn of_runs(scenario: &Scenario, series: &Series, only: Option<u64>) -> Result<Self, Refusal> {
-        let axis = |name| move |(path, values): (&String, &Value)| Axis::written(name, path, values);
+    pub(crate) fn from_definition(
+        scenario: &Scenario,
+        series: &SweepSpec,
+        only: Option<u64>,
+    ) -> Result<Self, InputError> {
+        let axis = |name| move |(path, values): (&String, &Value)| Axis::from_json(name, path, values);
         let mut axes: Vec<Axis> = series.vary.iter().map(axis("vary")).collect::<Result<_, _>>()?;
-        axes.extend(Axis::joint(&series.cases));
+        axes.extend(Axis::from_cases(&series.cases));
         let drawn = series.draw.iter().map(|(path, values)| match values.as_str() {
             Some(text) => {
-                axis::check_count(path, text)?;
-                Drawn::parse(&format!("{path}={text}")).map_err(|_| unwritten("draw", path))
+                axis::check_value_count(path, text)?;
+                RandomizedField::parse(&format!("{path}={text}"))
+                    .map_err(|_| invalid_axis_error("draw", path))
             }
-            None => Ok(Drawn { axis: Axis::written("draw", path, values)?, unit: None }),
+            None => Ok(RandomizedField { axis: Axis::from_json("draw", path, values)?, resolution: None }),
         });
-        let mut drawn: Vec<Drawn> = drawn.collect::<Result<_, _>>()?;
-        for (place, field) in (0..).zip(&mut drawn).filter(|(_, field)| field.unit.is_none()) {
+        let mut drawn: Vec<RandomizedField> = drawn.collect::<Result<_, _>>()?;
+        for (index, field) in (0..).zip(&mut drawn).filter(|(_, field)| field.resolution.is_none()) {
             if let Some(number) = only {
-                field.axis.values = vec![field.in_run(number, place)];
+                field.axis.values = vec![field.value_for_run(number, index)];
             }
         }
-        let clock = series.to.map(|to| Clock { from: series.from, to });
-        let sweep = Self::new(scenario, axes, series.seeds, clock)?.drawing(drawn)?;
-        let sweep = Self { uncounted: series.uncounted.clone(), ..sweep };
-        let (rows, groups) = (series.published.len(), sweep.combinations());
+        let clock = series.to.map(|to| TimedInterval { from: series.from, to });
+        let sweep = Self::new(scenario, axes, series.seeds, clock)?.with_randomized_fields(drawn)?;
+        let sweep = Self { uncounted_messages: series.uncounted.clone(), ..sweep };
+        let (rows, groups) = (series.published.len(), sweep.combination_count());
         if rows as u64 > groups {
-            return Err(Refusal {
+            return Err(InputError {
                 path: "sweep.published".to_owned(),
                 expected: words!(
                     "a list of at most {groups} entries (one per combination of values)",
                     groups
                 ),
-                found: Found::Value(words!("a list of {rows} entries", rows)),
+                found: FoundInput::Value(words!("a list of {rows} entries", rows)),
             });
         }
         Ok(sweep)
@@ -175,40 +189,51 @@ impl Sweep {
     pub fn new(
         scenario: &Scenario,
         mut axes: Vec<Axis>,
-        seeds: u64,
-        clock: Option<Clock>,
-    ) -> Result<Self, Refusal> {
+        seeds_per_combination: u64,
+        timed_interval: Option<TimedInterval>,
+    ) -> Result<Self, InputError> {
         // Sort the axes into the order in which a run's varied fields are listed.
         axes.sort_by(|one, other| one.path.cmp(&other.path));
-        let document = serde_json::from_str(&to_json(&scenario.alone().unsaid())).unwrap_or_default();
-        let (seeds, last) = (seeds.max(1), Mutex::default());
-        let (drawn, uncounted) = (Vec::new(), Vec::new());
+        let scenario_json =
+            serde_json::from_str(&to_json(&scenario.without_second_run().without_annotations()))
+                .unwrap_or_default();
+        let (seeds_per_combination, cached_combination) = (seeds_per_combination.max(1), Mutex::default());
+        let (randomized_fields, uncounted_messages) = (Vec::new(), Vec::new());
         let site_order = scenario.site_names();
-        let sweep =
-            Self { document, site_order, axes, drawn, seeds, clock, claims: Vec::new(), uncounted, last };
-        if sweep.points() > POINTS_MAX {
-            return Err(Refusal {
+        let sweep = Self {
+            scenario_json,
+            site_order,
+            axes,
+            randomized_fields,
+            seeds_per_combination,
+            timed_interval,
+            claims: Vec::new(),
+            uncounted_messages,
+            cached_combination,
+        };
+        if sweep.run_count() > POINTS_MAX {
+            return Err(InputError {
                 path: "sweep".to_owned(),
                 expected: words!("at most {POINTS_MAX} runs", POINTS_MAX),
-                found: Found::Value(Words::each(|_| sweep.points().to_string())),
+                found: FoundInput::Value(LocalizedText::each(|_| sweep.run_count().to_string())),
             });
         }
-        if let Some(twice) = sweep.axes.windows(2).find(|pair| pair[0].path == pair[1].path) {
-            return Err(Refusal {
-                path: twice[0].path.clone(),
+        if let Some(duplicates) = sweep.axes.windows(2).find(|pair| pair[0].path == pair[1].path) {
+            return Err(InputError {
+                path: duplicates[0].path.clone(),
                 expected: words!("varied only once"),
-                found: Found::Value(words!("two lists of values")),
+                found: FoundInput::Value(words!("two lists of values")),
             });
         }
-        if sweep.clock.is_some() {
+        if sweep.timed_interval.is_some() {
             sweep.check_one_protocol()?;
         }
         for axis in &sweep.axes {
             axis.check_distinct()?;
             for value in &axis.values {
-                let mut document = sweep.document.clone();
-                axis.set(&mut document, value)?;
-                from_json(&document.to_string())?;
+                let mut scenario_json = sweep.scenario_json.clone();
+                axis.set_field(&mut scenario_json, value)?;
+                from_json(&scenario_json.to_string())?;
             }
         }
         Ok(sweep)
@@ -218,21 +243,22 @@ impl Sweep {
     ///
     /// # Errors
     /// Fails if a value or a bound of a range is invalid for its field.
-    pub fn drawing(self, drawn: Vec<Drawn>) -> Result<Self, Refusal> {
-        let fits = |field: &Drawn, value: &Value| {
-            let mut document = self.document.clone();
-            field.axis.set(&mut document, value)?;
+    pub fn with_randomized_fields(self, randomized_fields: Vec<RandomizedField>) -> Result<Self, InputError> {
+        let fits = |field: &RandomizedField, value: &Value| {
+            let mut document = self.scenario_json.clone();
+            field.axis.set_field(&mut document, value)?;
             from_json(&document.to_string())
         };
-        let checked = drawn.into_iter().map(|field| {
+        let checked = randomized_fields.into_iter().map(|field| {
             field.axis.values.iter().try_for_each(|value| fits(&field, value).map(|_| ()))?;
             // Some fields take whole numbers only.
-            let is_whole = field.unit.is_some() && fits(&field, &field.at(0.499)).is_err();
-            Ok(if is_whole { Drawn { unit: Some(1.0), ..field } } else { field })
+            let is_whole =
+                field.resolution.is_some() && fits(&field, &field.value_at_fraction(0.499)).is_err();
+            Ok(if is_whole { RandomizedField { resolution: Some(1.0), ..field } } else { field })
         });
-        let drawn = checked.collect::<Result<_, _>>()?;
-        let sweep = Self { drawn, ..self };
-        if sweep.clock.is_some() || !sweep.claims.is_empty() {
+        let randomized_fields = checked.collect::<Result<_, _>>()?;
+        let sweep = Self { randomized_fields, ..self };
+        if sweep.timed_interval.is_some() || !sweep.claims.is_empty() {
             sweep.check_one_protocol()?;
         }
         Ok(sweep)
@@ -243,46 +269,46 @@ impl Sweep {
     /// # Errors
     /// Fails if the sweep varies the protocol, because a claim refers to the roles, rules and properties of one
     /// protocol.
-    pub fn claiming(self, claims: Vec<Claim>) -> Result<Self, Refusal> {
+    pub fn with_claims(self, claims: Vec<Claim>) -> Result<Self, InputError> {
         if !claims.is_empty() {
             self.check_one_protocol()?;
         }
         Ok(Self { claims, ..self })
     }
 
-    fn check_one_protocol(&self) -> Result<(), Refusal> {
+    fn check_one_protocol(&self) -> Result<(), InputError> {
         let varies = |axis: &Axis| {
             axis.path == "protocol" || axis.values.iter().any(|case| case.get("protocol").is_some())
         };
-        if !self.axes.iter().chain(self.drawn.iter().map(|drawn| &drawn.axis)).any(varies) {
+        if !self.axes.iter().chain(self.randomized_fields.iter().map(|drawn| &drawn.axis)).any(varies) {
             return Ok(());
         }
-        Err(Refusal {
+        Err(InputError {
             path: "protocol".to_owned(),
             expected: words!("fixed when a sweep uses claims"),
-            found: Found::Value(words!("a list of values")),
+            found: FoundInput::Value(words!("a list of values")),
         })
     }
 
     /// The number of runs.
     #[must_use]
-    pub fn points(&self) -> u64 {
+    pub fn run_count(&self) -> u64 {
         let values = self.axes.iter().map(|axis| axis.values.len() as u64);
-        values.fold(self.seeds, u64::saturating_mul)
+        values.fold(self.seeds_per_combination, u64::saturating_mul)
     }
 
     /// The number of runs in shard I of N, which has the runs I, I + N, I + 2N and so on.
-    pub(crate) fn points_in(&self, shard: Shard) -> u64 {
-        self.points().saturating_sub(shard.index).div_ceil(shard.of)
+    pub(crate) fn run_count_in_shard(&self, shard: Shard) -> u64 {
+        self.run_count().saturating_sub(shard.index).div_ceil(shard.count)
     }
 
     /// The number of combinations of values.
-    pub(crate) fn combinations(&self) -> u64 {
-        self.points() / self.seeds
+    pub(crate) fn combination_count(&self) -> u64 {
+        self.run_count() / self.seeds_per_combination
     }
 
     /// Returns the maximum size in bytes of a run's varied values as JSON.
-    pub(crate) fn varied_bytes(&self) -> usize {
+    pub(crate) fn varied_json_bytes_max(&self) -> usize {
         let longest = |axis: &Axis| axis.values.iter().map(|value| value.to_string().len()).max();
         self.axes.iter().filter_map(longest).sum()
     }
@@ -291,15 +317,20 @@ impl Sweep {
     ///
     /// # Errors
     /// Fails if values that are valid separately are invalid in combination.
-    pub fn scenario(&self, point: u64) -> Result<(Map<String, Value>, Scenario), Refusal> {
-        let (group, number) = (point / self.seeds, point % self.seeds);
-        let known =
-            self.last.lock().ok().and_then(|last| last.as_ref().filter(|(of, _)| *of == group).cloned());
+    pub fn scenario(&self, point: u64) -> Result<(Map<String, Value>, Scenario), InputError> {
+        let (group, number) = (point / self.seeds_per_combination, point % self.seeds_per_combination);
+        let known = self
+            .cached_combination
+            .lock()
+            .ok()
+            .and_then(|last| last.as_ref().filter(|(of, _)| *of == group).cloned());
         let (vary, mut scenario) = match known {
             Some((_, known)) => known,
             None => {
-                let read = self.read(group, number)?;
-                if let (true, Ok(mut last)) = (self.drawn.is_empty(), self.last.lock()) {
+                let read = self.build_combination(group, number)?;
+                if let (true, Ok(mut last)) =
+                    (self.randomized_fields.is_empty(), self.cached_combination.lock())
+                {
                     *last = Some((group, read.clone()));
                 }
                 read
@@ -310,8 +341,8 @@ impl Sweep {
     }
 
     /// Builds the scenario for the combination with index `group`, using the random values for run `number`.
-    fn read(&self, group: u64, number: u64) -> Result<Combination, Refusal> {
-        let (mut document, mut vary) = (self.document.clone(), Map::new());
+    fn build_combination(&self, group: u64, number: u64) -> Result<ValueCombination, InputError> {
+        let (mut document, mut vary) = (self.scenario_json.clone(), Map::new());
         let mut rest = group;
         let mut values = Vec::new();
         for axis in self.axes.iter().rev() {
@@ -321,15 +352,15 @@ impl Sweep {
         }
         // Set each field after the field that contains it.
         for (axis, value) in values.into_iter().rev() {
-            axis.set(&mut document, value)?;
-            if let (true, Value::Object(fields)) = (axis.steps.is_empty(), value) {
+            axis.set_field(&mut document, value)?;
+            if let (true, Value::Object(fields)) = (axis.segments.is_empty(), value) {
                 vary.extend(fields.clone());
             } else {
                 vary.insert(axis.path.clone(), value.clone());
             }
         }
-        for (place, field) in (0..).zip(&self.drawn) {
-            field.axis.set(&mut document, &field.in_run(number, place))?;
+        for (index, field) in (0..).zip(&self.randomized_fields) {
+            field.axis.set_field(&mut document, &field.value_for_run(number, index))?;
         }
         Ok((vary, from_json(&document.to_string())?.with_site_order(&self.site_order)))
     }
@@ -338,12 +369,12 @@ impl Sweep {
     ///
     /// # Errors
     /// Fails in the same cases as [`Sweep::scenario`].
-    pub fn run(&self, point: u64) -> Result<Sample, Refusal> {
+    pub fn run(&self, point: u64) -> Result<Sample, InputError> {
         self.run_with_verdict(point).map(|(sample, ..)| sample)
     }
 
     /// Simulates and measures a run, and also returns its verdict and availability.
-    pub(crate) fn run_with_verdict(&self, point: u64) -> Result<Measured, Refusal> {
+    pub(crate) fn run_with_verdict(&self, point: u64) -> Result<MeasuredRun, InputError> {
         let (vary, scenario) = self.scenario(point)?;
         let mut run = scenario.run();
         while run.advance(10_000) == Progress::Running {}
@@ -356,18 +387,19 @@ impl Sweep {
         point: u64,
         vary: Map<String, Value>,
         seed: u64,
-        run: &dyn Cluster,
-    ) -> Measured {
-        let (figures, summary) = (Figures::of(run), RunSummary::of(run));
+        run: &dyn SimulatedRun,
+    ) -> MeasuredRun {
+        let (figures, summary) = (RunMetrics::of(run), RunSummary::of(run));
         let mut verdict = summary.verdict.clone();
-        let time = self.clock.and_then(|clock| clock.read(run));
-        let count = |kind: Kind| {
+        let time = self.timed_interval.and_then(|clock| clock.find_bounds(run));
+        let count = |kind: RecordKind| {
             let (from, to) = time?;
             let records = run.trace().records().iter().filter(|record| (from..to).contains(&record.at()));
             let counts = |record: &&Record| {
                 record.sends().is_none_or(|message| {
                     let word = run.spec().messages.get(usize::from(message.code));
-                    record.peer != record.node && !self.uncounted.contains(&word.map_or("", |word| word.name))
+                    record.peer != record.node
+                        && !self.uncounted_messages.contains(&word.map_or("", |word| word.name))
                 })
             };
             Some(records.filter(|record| record.kind == kind).filter(counts).count() as u32)
@@ -384,12 +416,37 @@ impl Sweep {
             broken: (!self.claims.is_empty())
                 .then(|| run.computed() < run.end() || self.claims.iter().any(|claim| !claim.check(run).ok)),
             ms: time.map(|(from, to)| (to - from).as_ms()),
-            sent: count(Kind::Send),
-            written: count(Kind::Written),
+            sent: count(RecordKind::Send),
+            written: count(RecordKind::Written),
             read_us: reads.get(reads.len().saturating_sub(1) / 2).copied(),
             figures,
         };
-        verdict.behind = verdict.behind.or(crate::check::cut_off_at_end(run));
-        (sample, verdict, Availability::of(&summary))
+        verdict.lagging_nodes = verdict.lagging_nodes.or(crate::check::cut_off_at_end(run));
+        (sample, verdict, Availability::from_summary(&summary))
+    }
+}
+
+/// Method names from earlier releases.
+mod compat_methods {
+    use super::*;
+
+    impl Sweep {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `with_randomized_fields`"]
+        pub fn drawing(self, randomized_fields: Vec<RandomizedField>) -> Result<Self, InputError> {
+            self.with_randomized_fields(randomized_fields)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `with_claims`"]
+        pub fn claiming(self, claims: Vec<Claim>) -> Result<Self, InputError> {
+            self.with_claims(claims)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `run_count`"]
+        pub fn points(&self) -> u64 {
+            self.run_count()
+        }
     }
 }

@@ -1,17 +1,20 @@
 //! The background task that checks whether a history is linearizable, which means that some order of its operations
 //! explains every response.
 
-use super::{Report, Work};
-use crate::check::linear::{Checking, Datum, Failure, Names, Verdict, deed};
+use super::{TaskReport, TimeSlicedComputation};
+use crate::check::linear::{
+    Datum, HistoryNames, LinearizabilityCheck, LinearizabilityVerdict, LinearizabilityViolation,
+    describe_call,
+};
 use crate::history::{self, Findings, Format, History, Options};
 use crate::model::Lang;
-use crate::scenario::{Words, clipped};
+use crate::scenario::{LocalizedText, excerpt_for_error};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// A request to check a history for linearizability.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct CheckOrder {
+pub struct CheckRequest {
     /// The text of the history's file.
     pub text: String,
     /// The name of the file format, or `None` to detect it from the text.
@@ -22,18 +25,20 @@ pub struct CheckOrder {
 }
 
 /// Separates the model's name, which may be empty, from the initial value.
-const FROM: &str = " from ";
+const INITIAL_VALUE_SEPARATOR: &str = " from ";
 
-impl CheckOrder {
+impl CheckRequest {
     /// Sets the object's initial value. See [`Options::with_initial`].
     #[must_use]
     pub fn with_initial(self, initial: &str) -> Self {
-        Self { model: Some([self.model_and_initial().0, FROM, initial].concat()), ..self }
+        Self { model: Some([self.model_and_initial().0, INITIAL_VALUE_SEPARATOR, initial].concat()), ..self }
     }
 
     fn model_and_initial(&self) -> (&str, Option<&str>) {
         let model = self.model.as_deref().unwrap_or_default();
-        model.split_once(FROM).map_or((model, None), |(model, initial)| (model, Some(initial)))
+        model
+            .split_once(INITIAL_VALUE_SEPARATOR)
+            .map_or((model, None), |(model, initial)| (model, Some(initial)))
     }
 
     fn options(&self) -> Options {
@@ -46,7 +51,7 @@ impl CheckOrder {
 
 /// The result of a linearizability check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Answer {
+pub enum HistoryCheckStatus {
     /// The check is not finished.
     #[default]
     Pending,
@@ -62,11 +67,11 @@ pub enum Answer {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct CheckReport {
     /// Whether the history is linearizable, or whether the check is unfinished or inconclusive.
-    pub answer: Answer,
+    pub answer: HistoryCheckStatus,
     /// The name of the format that was used to parse the text.
     pub format: String,
     /// The display name of the object model, such as a register, against which the history is checked.
-    pub model: Words,
+    pub model: LocalizedText,
     /// Number of operations.
     pub operations: u32,
     /// The number of keys or objects, each of which is checked separately.
@@ -74,10 +79,10 @@ pub struct CheckReport {
     /// The number of search states (partial orderings of the operations) that the linearizability checker examined.
     pub configurations: u64,
     /// An explanation of why the history is not linearizable or the result is unknown, and of any assumptions.
-    pub sentence: Words,
+    pub sentence: LocalizedText,
     /// The operations to draw on a timeline. For a violation, these are only the operations around the point where
     /// linearization fails.
-    pub bars: Vec<Bar>,
+    pub bars: Vec<HistoryOperationBar>,
     /// Number of operations that are not drawn.
     pub hidden: u32,
 }
@@ -88,28 +93,28 @@ impl CheckReport {
     #[doc(hidden)]
     #[must_use]
     pub fn is_vacuous(&self) -> bool {
-        self.sentence.get(Lang::En).starts_with(history::NOTHING_SUCCEEDED.get(Lang::En))
+        self.sentence.get(Lang::En).starts_with(history::NO_SUCCESS_WARNING_PREFIX.get(Lang::En))
     }
 
     /// Returns whether the history is linearizable or the check is still running.
     #[must_use]
     pub const fn is_good(&self) -> bool {
         match self.answer {
-            Answer::Orderable | Answer::Pending => true,
-            Answer::NotOrderable | Answer::Unknown => false,
+            HistoryCheckStatus::Orderable | HistoryCheckStatus::Pending => true,
+            HistoryCheckStatus::NotOrderable | HistoryCheckStatus::Unknown => false,
         }
     }
 }
 
 /// An operation, drawn as a bar from its invocation to its response.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Bar {
+pub struct HistoryOperationBar {
     /// The process that invoked the operation.
     pub process: String,
     /// The row within the lane of its process. Operations in the same row do not overlap.
     pub row: u16,
     /// A description of the operation and its response.
-    pub label: Words,
+    pub label: LocalizedText,
     /// The x position of the invocation on the timeline, as its rank among the times of all drawn invocations and
     /// responses.
     pub from: u32,
@@ -124,7 +129,7 @@ pub struct Bar {
 }
 
 /// The number of bytes that are read to guess the format of a file.
-const HEAD: usize = 4_096;
+const FORMAT_SNIFF_BYTES: usize = 4_096;
 
 /// Whether a text that is not a scenario is probably meant as a history.
 ///
@@ -137,13 +142,13 @@ const HEAD: usize = 4_096;
 /// ```
 #[must_use]
 pub fn is_history(text: &str) -> bool {
-    let text = &*crate::history::unfenced(text).0;
+    let text = &*crate::history::strip_fence(text).0;
     let is_json = || serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok();
     match Format::sniff(text) {
         None => false,
         Some(Format::Etcd) => true,
         Some(Format::Knossos) => {
-            let head = text.get(..HEAD).unwrap_or(text);
+            let head = text.get(..FORMAT_SNIFF_BYTES).unwrap_or(text);
             [":process", ":type"].iter().any(|word| head.contains(word)) && !is_json()
         }
         Some(Format::Jsonl) => {
@@ -164,128 +169,132 @@ pub fn is_history(text: &str) -> bool {
 /// The maximum number of operations that are drawn.
 const BARS_MAX: usize = 160;
 /// The number of operations drawn after the operation that cannot be linearized.
-const AFTER: usize = 12;
+const BARS_AFTER_VIOLATION: usize = 12;
 
 /// The number of search states that the linearizability checker examines in one time slice, which takes a few ms.
-const LOOKS: u64 = 50_000;
+const SEARCH_STATES_PER_TIME_SLICE: u64 = 50_000;
 
 /// The state of an incremental linearizability check.
-enum Judging {
+enum HistoryCheckTask {
     /// The history has not been parsed yet.
-    Unread(CheckOrder),
+    Unparsed(CheckRequest),
     /// The history has been parsed and is being checked.
-    Read(Box<(History, Checking)>),
+    Running(Box<(History, LinearizabilityCheck)>),
     /// The check has finished with this report.
-    Over(Box<Report>),
+    Finished(Box<TaskReport>),
 }
 
 /// Creates the task that checks a history.
-pub(super) fn begin(order: &CheckOrder) -> Box<dyn Work> {
-    Box::new(Judging::Unread(order.clone()))
+pub(super) fn start_task(order: &CheckRequest) -> Box<dyn TimeSlicedComputation> {
+    Box::new(HistoryCheckTask::Unparsed(order.clone()))
 }
 
-impl Work for Judging {
+impl TimeSlicedComputation for HistoryCheckTask {
     fn advance(&mut self) -> bool {
         *self = match self {
-            Self::Unread(order) => match history::read_with(order.text.as_bytes(), &order.options()) {
+            Self::Unparsed(order) => match history::read_with(order.text.as_bytes(), &order.options()) {
                 Ok(history) => {
-                    let checking = history.checking(history.budget());
-                    Self::Read(Box::new((history, checking)))
+                    let checking = history.start_check(history.budget());
+                    Self::Running(Box::new((history, checking)))
                 }
                 Err(why) => {
-                    let words = Words::each(|lang| why.sentence(lang));
-                    Self::Over(Box::new(Report::Refused(words)))
+                    let words = LocalizedText::each(|lang| why.sentence(lang));
+                    Self::Finished(Box::new(TaskReport::Refused(words)))
                 }
             },
-            Self::Read(judging) => {
-                let (history, checking) = &mut **judging;
-                let Some(checked) = checking.advance(LOOKS) else { return true };
+            Self::Running(state) => {
+                let (history, checking) = &mut **state;
+                let Some(checked) = checking.advance(SEARCH_STATES_PER_TIME_SLICE) else { return true };
                 let findings = history.findings(checked, checking, history.budget());
-                Self::Over(Box::new(Report::Check(judged(history, &findings))))
+                Self::Finished(Box::new(TaskReport::Check(final_report(history, &findings))))
             }
-            Self::Over(_) => return false,
+            Self::Finished(_) => return false,
         };
-        matches!(self, Self::Read(_))
+        matches!(self, Self::Running(_))
     }
 
-    fn report(&self) -> Report {
+    fn report(&self) -> TaskReport {
         match self {
-            Self::Unread(_) => Report::Check(CheckReport::default()),
-            Self::Read(judging) => Report::Check(of(&judging.0)),
-            Self::Over(report) => Report::clone(report),
+            Self::Unparsed(_) => TaskReport::Check(CheckReport::default()),
+            Self::Running(state) => TaskReport::Check(pending_report(&state.0)),
+            Self::Finished(report) => TaskReport::clone(report),
         }
     }
 }
 
 /// Returns the report for a parsed history whose check has not finished.
-fn of(history: &History) -> CheckReport {
+fn pending_report(history: &History) -> CheckReport {
     let model = history.model_names().1;
     CheckReport {
         format: history.format_name().to_owned(),
-        model: Words::from(model),
+        model: LocalizedText::from(model),
         operations: history.calls.len() as u32,
         ..CheckReport::default()
     }
 }
 
 /// The maximum length in bytes of a name or value that is shown without truncation.
-const WHOLE_MAX: usize = 200;
+const UNTRUNCATED_BYTES_MAX: usize = 200;
 
 /// Provides a history's process names, keys and values, with long texts truncated for display.
-struct Short<'a>(&'a History);
+struct TruncatedNames<'a>(&'a History);
 
 /// Truncates a long text and appends `number`, because other texts may have the same prefix.
-fn short(text: String, number: u32) -> String {
-    if text.len() > WHOLE_MAX { format!("{} #{number}", clipped(&text)) } else { text }
+fn truncate_with_id(text: String, number: u32) -> String {
+    if text.len() > UNTRUNCATED_BYTES_MAX { format!("{} #{number}", excerpt_for_error(&text)) } else { text }
 }
 
-impl Names for Short<'_> {
+impl HistoryNames for TruncatedNames<'_> {
     fn process(&self, process: u32) -> String {
-        short(self.0.process(process), process)
+        truncate_with_id(self.0.process(process), process)
     }
 
     fn key(&self, key: u32) -> Option<String> {
-        self.0.key(key).map(|name| short(name, key))
+        self.0.key(key).map(|name| truncate_with_id(name, key))
     }
 
     fn value(&self, value: Datum) -> String {
-        short(self.0.value(value), value.0)
+        truncate_with_id(self.0.value(value), value.0)
     }
 
-    fn span(&self, place: u32, lang: Lang) -> String {
-        self.0.span(place, lang)
+    fn span(&self, index: u32, lang: Lang) -> String {
+        self.0.span(index, lang)
     }
 }
 
-fn judged(history: &History, findings: &Findings) -> CheckReport {
+fn final_report(history: &History, findings: &Findings) -> CheckReport {
     let checked = &findings.checked;
     let sentence = |lang: Lang| {
         let sentences = [
-            history.warning(findings, lang),
-            history.explanation(findings, &Short(history), lang),
-            history.assumed(findings, lang),
+            history.no_success_warning(findings, lang),
+            history.explanation(findings, &TruncatedNames(history), lang),
+            history.describe_assumptions(findings, lang),
         ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(lang.marks().space)
     };
     let (answer, bars) = match &checked.verdict {
-        Verdict::Linearizable { order, .. } => (Answer::Orderable, bars(history, order, None)),
-        Verdict::Not(failure) => (Answer::NotOrderable, bars(history, &failure.prefix, Some(failure))),
-        Verdict::Undecided => (Answer::Unknown, bars(history, &[], None)),
+        LinearizabilityVerdict::Linearizable { order, .. } => {
+            (HistoryCheckStatus::Orderable, layout_bars(history, order, None))
+        }
+        LinearizabilityVerdict::Not(failure) => {
+            (HistoryCheckStatus::NotOrderable, layout_bars(history, &failure.prefix, Some(failure)))
+        }
+        LinearizabilityVerdict::Undecided => (HistoryCheckStatus::Unknown, layout_bars(history, &[], None)),
     };
     CheckReport {
         answer,
         keys: checked.keys,
         configurations: checked.configurations,
-        sentence: Words::each(sentence),
+        sentence: LocalizedText::each(sentence),
         hidden: (history.calls.len() - bars.len()) as u32,
         bars,
-        ..of(history)
+        ..pending_report(history)
     }
 }
 
 /// Returns the operations to highlight as conflicting. If there are too many to be useful, returns only the
 /// operation with the wrong response.
-fn marked(failure: &Failure) -> &[u32] {
+fn highlighted_operations(failure: &LinearizabilityViolation) -> &[u32] {
     if failure.unordered.len() <= BARS_MAX / 4 {
         &failure.unordered
     } else {
@@ -295,65 +304,70 @@ fn marked(failure: &Failure) -> &[u32] {
 
 /// Returns the operations to draw. For a violation, these are the operations on its key, up to shortly after the
 /// violation.
-fn shown(history: &History, failure: Option<&Failure>) -> Vec<u32> {
+fn operations_to_draw(history: &History, failure: Option<&LinearizabilityViolation>) -> Vec<u32> {
     let Some(failure) = failure else { return (0..history.calls.len().min(BARS_MAX) as u32).collect() };
-    let call = |place: &u32| &history.calls[*place as usize];
+    let call = |index: &u32| &history.calls[*index as usize];
     let end = call(&failure.stuck).returned.map_or(u64::MAX, |(at, _)| at);
     let places = 0..history.calls.len() as u32;
-    let mut own: Vec<u32> = places.filter(|place| call(place).key == failure.key).collect();
-    own.sort_by_key(|place| call(place).called);
-    let until = (own.partition_point(|place| call(place).called <= end) + AFTER).min(own.len());
+    let mut own: Vec<u32> = places.filter(|index| call(index).key == failure.key).collect();
+    own.sort_by_key(|index| call(index).called);
+    let until =
+        (own.partition_point(|index| call(index).called <= end) + BARS_AFTER_VIOLATION).min(own.len());
     // Operations that cannot be ordered may have been called long before the others.
-    let unordered = marked(failure);
+    let unordered = highlighted_operations(failure);
     let room = BARS_MAX.saturating_sub(unordered.len());
     let from = until.saturating_sub(room);
-    let early = own[..from].iter().filter(|place| unordered.contains(place)).copied();
+    let early = own[..from].iter().filter(|index| unordered.contains(index)).copied();
     let mut list: Vec<u32> = early.chain(own[from..until].iter().copied()).collect();
     list.truncate(BARS_MAX);
     list
 }
 
 /// Lays out the operations as bars, on an axis that counts the drawn invocations and responses.
-fn bars(history: &History, order: &[u32], failure: Option<&Failure>) -> Vec<Bar> {
-    let shown = shown(history, failure);
-    let call = |place: u32| &history.calls[place as usize];
+fn layout_bars(
+    history: &History,
+    order: &[u32],
+    failure: Option<&LinearizabilityViolation>,
+) -> Vec<HistoryOperationBar> {
+    let shown = operations_to_draw(history, failure);
+    let call = |index: u32| &history.calls[index as usize];
     let mut times: Vec<u64> = Vec::with_capacity(2 * shown.len());
-    for place in &shown {
-        times.push(call(*place).called);
-        times.extend(call(*place).returned.map(|(at, _)| at));
+    for index in &shown {
+        times.push(call(*index).called);
+        times.extend(call(*index).returned.map(|(at, _)| at));
     }
     times.sort_unstable();
     times.dedup();
     let axis = |at: u64| times.partition_point(|time| *time < at) as u32;
-    let points = points(history, order);
-    let marked = failure.map(marked).unwrap_or_default();
+    let points = linearization_points(history, order);
+    let marked = failure.map(highlighted_operations).unwrap_or_default();
     let end = times.len() as u32;
     let mut rows: Vec<(u32, Vec<u32>)> = Vec::new();
-    let bar = |place: &u32| {
-        let operation = call(*place);
+    let bar = |index: &u32| {
+        let operation = call(*index);
         let (from, until) = (axis(operation.called), operation.returned.map(|(at, _)| axis(at)));
-        let deed = |lang| deed(operation, history.object.model(), &Short(history), lang);
-        Bar {
-            process: Short(history).process(operation.process),
-            row: row(&mut rows, operation.process, from, until.unwrap_or(end)),
-            label: Words::each(deed),
+        let deed = |lang| describe_call(operation, history.object.model(), &TruncatedNames(history), lang);
+        HistoryOperationBar {
+            process: TruncatedNames(history).process(operation.process),
+            row: allocate_row(&mut rows, operation.process, from, until.unwrap_or(end)),
+            label: LocalizedText::each(deed),
             from,
             until,
-            point: points.get(place).map(|(at, part)| axis(*at) * 1_000 + part),
-            stuck: marked.contains(place),
+            point: points.get(index).map(|(at, part)| axis(*at) * 1_000 + part),
+            stuck: marked.contains(index),
         }
     };
     shown.iter().map(bar).collect()
 }
 
 /// Reserves and returns the first row in the process's lane that is free at position `from`.
-fn row(rows: &mut Vec<(u32, Vec<u32>)>, process: u32, from: u32, until: u32) -> u16 {
+fn allocate_row(rows: &mut Vec<(u32, Vec<u32>)>, process: u32, from: u32, until: u32) -> u16 {
     let known = rows.iter().position(|(known, _)| *known == process);
-    let place = known.unwrap_or_else(|| {
+    let index = known.unwrap_or_else(|| {
         rows.push((process, Vec::new()));
         rows.len() - 1
     });
-    let free = &mut rows[place].1;
+    let free = &mut rows[index].1;
     let row = free.iter().position(|end| *end <= from).unwrap_or(free.len());
     match free.get_mut(row) {
         Some(end) => *end = until,
@@ -365,15 +379,15 @@ fn row(rows: &mut Vec<(u32, Vec<u32>)>, process: u32, from: u32, until: u32) -> 
 /// Maps the index of each operation in `order` to its earliest possible linearization point, as a time in the
 /// history and a drawing offset. The offset, in thousandths of an axis unit, separates operations that have the
 /// same time.
-fn points(history: &History, order: &[u32]) -> BTreeMap<u32, (u64, u32)> {
+fn linearization_points(history: &History, order: &[u32]) -> BTreeMap<u32, (u64, u32)> {
     let mut points = BTreeMap::new();
     let (mut now, mut nth) = (0, 0);
-    for place in order {
-        let called = history.calls[*place as usize].called;
+    for index in order {
+        let called = history.calls[*index as usize].called;
         nth = if called > now { 1 } else { nth + 1 };
         now = now.max(called);
         // The first point is halfway to the next position, and later points move closer to it.
-        points.insert(*place, (now, 1_000 - 1_000 / (nth + 1)));
+        points.insert(*index, (now, 1_000 - 1_000 / (nth + 1)));
     }
     points
 }
@@ -381,13 +395,13 @@ fn points(history: &History, order: &[u32]) -> BTreeMap<u32, (u64, u32)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::task::{Order, Said, Task, crossed};
+    use crate::task::{Task, TaskRequest, TaskUpdate, crossed};
 
-    fn checked(text: &str) -> Report {
-        let order = Order::Check(CheckOrder { text: text.into(), format: None, model: None });
+    fn checked(text: &str) -> TaskReport {
+        let order = TaskRequest::Check(CheckRequest { text: text.into(), format: None, model: None });
         let mut task = Task::new(&crossed(&order));
         while task.advance() {}
-        let said = Said { report: task.report(), goes_on: false, ms: 0 };
+        let said = TaskUpdate { report: task.report(), goes_on: false, ms: 0 };
         assert_eq!(crossed(&said), said, "reports cross as values");
         said.report
     }
@@ -407,7 +421,7 @@ mod tests {
             line(2, "invoke", "read", "null"),
             line(2, "ok", "read", &one),
         ];
-        let Report::Check(report) = checked(&text.concat()) else { panic!("a result") };
+        let TaskReport::Check(report) = checked(&text.concat()) else { panic!("a result") };
         assert!((1..1_000).contains(&report.sentence.en.len()), "{}", report.sentence.en);
         assert!(report.bars.iter().all(|bar| bar.label.en.len() < 100));
         assert_ne!(report.bars[0].label, report.bars[1].label);
@@ -422,8 +436,8 @@ mod tests {
             line(2, "invoke", "write", "2"),
             line(1, "ok", "read", "null"),
         ];
-        let Report::Check(report) = checked(&text.concat()) else { panic!("a verdict") };
-        assert_eq!((report.answer, report.operations, report.keys), (Answer::NotOrderable, 3, 1));
+        let TaskReport::Check(report) = checked(&text.concat()) else { panic!("a verdict") };
+        assert_eq!((report.answer, report.operations, report.keys), (HistoryCheckStatus::NotOrderable, 3, 1));
         assert!(!report.sentence.en.is_empty() && !report.sentence.zh.is_empty());
         let read = &report.bars[1];
         assert!(read.stuck && read.until == Some(4) && read.from == 2, "{read:?}");
@@ -441,8 +455,8 @@ mod tests {
             line(0, "ok", "write", "1"),
             line(1, "ok", "write", "2"),
         ];
-        let Report::Check(report) = checked(&text.concat()) else { panic!("a verdict") };
-        assert_eq!((report.answer, report.hidden), (Answer::Orderable, 0));
+        let TaskReport::Check(report) = checked(&text.concat()) else { panic!("a verdict") };
+        assert_eq!((report.answer, report.hidden), (HistoryCheckStatus::Orderable, 0));
         for bar in &report.bars {
             let point = bar.point.expect("each has its place");
             assert!(
@@ -454,7 +468,7 @@ mod tests {
 
     #[test]
     fn what_is_none_is_refused_in_a_sentence() {
-        let Report::Refused(why) = checked("hello") else { panic!("a refusal") };
+        let TaskReport::Refused(why) = checked("hello") else { panic!("a refusal") };
         assert!(why.en.starts_with("Line 1"), "{}", why.en);
         assert!(why.zh.contains("第 1 行"), "{}", why.zh);
     }
@@ -462,9 +476,9 @@ mod tests {
     #[test]
     fn operations_of_a_process_that_never_returned_get_rows_of_their_own() {
         let mut rows = Vec::new();
-        assert_eq!(row(&mut rows, 7, 0, 9), 0);
-        assert_eq!(row(&mut rows, 7, 1, 3), 1);
-        assert_eq!(row(&mut rows, 7, 3, 4), 1);
-        assert_eq!(row(&mut rows, 8, 3, 4), 0);
+        assert_eq!(allocate_row(&mut rows, 7, 0, 9), 0);
+        assert_eq!(allocate_row(&mut rows, 7, 1, 3), 1);
+        assert_eq!(allocate_row(&mut rows, 7, 3, 4), 1);
+        assert_eq!(allocate_row(&mut rows, 8, 3, 4), 0);
     }
 }

@@ -1,18 +1,20 @@
 //! The background task that model-checks a specification, or a protocol within bounds, by exploring all reachable
 //! states.
 
-use super::{Report, Work};
-use crate::explore::{self, Bounds, Constants, Expect, Explorer, Limits, Progress, Refusal, Step, System};
+use super::{TaskReport, TimeSlicedComputation};
+use crate::explore::{
+    self, Bounds, Constants, Expect, ExplorationStatus, ExploreError, ExploredStep, Explorer, Limits, System,
+};
 use crate::model::{Lang, Text};
-use crate::scenario::{Scenario, Words, from_json, to_json};
+use crate::scenario::{LocalizedText, Scenario, from_json, to_json};
 use crate::search;
 use serde::{Deserialize, Serialize};
 
 /// A request to explore a state space.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ExploreOrder {
+pub struct ExploreRequest {
     /// The system to explore.
-    pub what: What,
+    pub what: ExploreTarget,
     /// Whether states that only differ by a permutation of nodes count as one.
     pub symmetry: bool,
     /// Whether to continue after a violation.
@@ -23,7 +25,7 @@ pub struct ExploreOrder {
 
 /// A system to explore.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum What {
+pub enum ExploreTarget {
     /// One of the model checker's built-in specifications.
     Model {
         /// The name of the specification.
@@ -55,19 +57,19 @@ pub const BOUNDS: [(Text, u8); 7] = [
 
 /// Returns the default bounds, in the order of [`BOUNDS`].
 #[must_use]
-pub fn usual_bounds() -> [u8; 7] {
+pub fn default_bounds() -> [u8; 7] {
     let Bounds { losses, duplicates, crashes, timeouts, requests, reads, in_flight } = Bounds::default();
     [requests, reads, timeouts, losses, duplicates, crashes, in_flight]
 }
 
-fn bounds_of(numbers: [u8; 7]) -> Bounds {
+fn bounds_from_array(numbers: [u8; 7]) -> Bounds {
     let [requests, reads, timeouts, losses, duplicates, crashes, in_flight] = numbers;
     Bounds { losses, duplicates, crashes, timeouts, requests, reads, in_flight }
 }
 
 /// Whether an exploration is still running, or why it ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Reached {
+pub enum ExploreStatus {
     /// There are states left to visit.
     Going,
     /// Every state was visited.
@@ -84,9 +86,9 @@ pub enum Reached {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ExploreReport {
     /// Whether the exploration is still running, or why it ended.
-    pub reached: Reached,
+    pub reached: ExploreStatus,
     /// A sentence that explains the status.
-    pub sentence: Words,
+    pub sentence: LocalizedText,
     /// The number of distinct states found.
     pub distinct: u64,
     /// The number of states generated, including duplicates.
@@ -103,22 +105,22 @@ pub struct ExploreReport {
     /// Memory limit, in bytes.
     pub bytes_max: u64,
     /// The properties that are checked, with their status.
-    pub properties: Vec<Judged>,
+    pub properties: Vec<ExploredProperty>,
     /// A shortest path to a violation; empty if there is none.
-    pub path: Vec<Line>,
+    pub path: Vec<CounterexampleStep>,
     /// The path to the violation as a scenario document, or `None` if the playground cannot replay it.
     pub document: Option<String>,
     /// The reason why the playground cannot replay the counterexample, if it cannot.
-    pub note: Option<Words>,
+    pub note: Option<LocalizedText>,
 }
 
 /// A property that the exploration checks, with its result so far.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Judged {
+pub struct ExploredProperty {
     /// The name of the property.
-    pub name: Words,
+    pub name: LocalizedText,
     /// The property as a sentence.
-    pub statement: Words,
+    pub statement: LocalizedText,
     /// Whether the property only has to hold in at least one state, rather than in all states.
     pub sometimes: bool,
     /// Whether a state that violates the property was found. If `sometimes` is set, whether a state that satisfies
@@ -128,11 +130,11 @@ pub struct Judged {
 
 /// One step on the path to a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Line {
+pub struct CounterexampleStep {
     /// A description of the state transition in this step of the counterexample. It is empty for the initial state.
-    pub action: Words,
+    pub action: LocalizedText,
     /// The state after the action.
-    pub state: Words,
+    pub state: LocalizedText,
 }
 
 impl ExploreReport {
@@ -144,158 +146,172 @@ impl ExploreReport {
 }
 
 /// The number of successor states computed in each time slice.
-const SLICE: u64 = 20_000;
+const SUCCESSORS_PER_SLICE: u64 = 20_000;
 
 /// An exploration in progress.
-struct Exploring {
+struct ExploreTask {
     explorer: Explorer,
     /// The scenario whose protocol is explored; `None` for a specification.
     scenario: Option<Scenario>,
-    bytes_max: u64,
-    path: Vec<Line>,
+    memory_bytes_max: u64,
+    counterexample: Vec<CounterexampleStep>,
     /// The counterexample as a scenario document, or the reason why it cannot be converted.
-    made: Option<Result<String, Words>>,
+    counterexample_json: Option<Result<String, LocalizedText>>,
 }
 
 /// Creates the task that explores the state space.
 ///
 /// # Errors
 /// Fails if the specification is unknown, its constants are invalid, or the document is not a valid scenario.
-pub(super) fn begin(order: &ExploreOrder) -> Result<Box<dyn Work>, Words> {
-    let memory = usize::try_from(u64::from(order.memory_mb) << 20).unwrap_or(usize::MAX);
-    let limits = Limits { memory, symmetry: order.symmetry, go_on: order.go_on };
-    let (explorer, scenario) = match &order.what {
-        What::Model { model, constants, quorums } => {
-            let explorer = specification(model, constants, quorums)
+pub(super) fn start_task(request: &ExploreRequest) -> Result<Box<dyn TimeSlicedComputation>, LocalizedText> {
+    let memory = usize::try_from(u64::from(request.memory_mb) << 20).unwrap_or(usize::MAX);
+    let limits = Limits { memory, symmetry: request.symmetry, go_on: request.go_on };
+    let (explorer, scenario) = match &request.what {
+        ExploreTarget::Model { model, constants, quorums } => {
+            let explorer = build_specification(model, constants, quorums)
                 .and_then(|system| Explorer::begin(system, limits))
-                .map_err(|why| Words::each(|lang| why.sentence(lang)))?;
+                .map_err(|why| LocalizedText::each(|lang| why.sentence(lang)))?;
             (explorer, None)
         }
-        What::Scenario { document, bounds } => {
-            let scenario = from_json(document).map_err(super::said)?;
-            (search::explorer(&scenario, bounds_of(*bounds), limits), Some(scenario))
+        ExploreTarget::Scenario { document, bounds } => {
+            let scenario = from_json(document).map_err(super::localize_error)?;
+            (search::explorer(&scenario, bounds_from_array(*bounds), limits), Some(scenario))
         }
     };
-    let (path, made) = (Vec::new(), None);
-    Ok(Box::new(Exploring { explorer, scenario, bytes_max: memory as u64, path, made }))
+    let (counterexample, counterexample_json) = (Vec::new(), None);
+    Ok(Box::new(ExploreTask {
+        explorer,
+        scenario,
+        memory_bytes_max: memory as u64,
+        counterexample,
+        counterexample_json,
+    }))
 }
 
-fn specification(name: &str, constants: &str, quorums: &[String]) -> Result<Box<dyn System>, Refusal> {
-    let model = explore::model(name).ok_or_else(|| Refusal::Model { name: name.into() })?;
+fn build_specification(
+    name: &str,
+    constants: &str,
+    quorums: &[String],
+) -> Result<Box<dyn System>, ExploreError> {
+    let model = explore::model(name).ok_or_else(|| ExploreError::Model { name: name.into() })?;
     let quorums: Vec<&str> = quorums.iter().map(String::as_str).collect();
     model.build(&Constants::read(model, constants, &quorums)?)
 }
 
-impl Exploring {
+impl ExploreTask {
     /// Describes each step of the shortest path to a violation.
-    fn shortest(&mut self) -> Vec<Line> {
+    fn describe_counterexample(&mut self) -> Vec<CounterexampleStep> {
         let Some(found) = self.explorer.violation() else { return Vec::new() };
         let path = self.explorer.path(found.state);
-        let both = |text: &dyn Fn(Lang) -> String| Words::each(text);
-        let line = |step: &Step| Line {
-            action: step
-                .action
-                .map_or_else(Words::default, |action| both(&|lang| self.explorer.action(action, lang))),
-            state: both(&|lang| self.explorer.show(&step.state, lang)),
+        let in_each_language = |text: &dyn Fn(Lang) -> String| LocalizedText::each(text);
+        let line = |step: &ExploredStep| CounterexampleStep {
+            action: step.action.map_or_else(LocalizedText::default, |action| {
+                in_each_language(&|lang| self.explorer.action(action, lang))
+            }),
+            state: in_each_language(&|lang| self.explorer.show(&step.state, lang)),
         };
         path.iter().map(line).collect()
     }
 }
 
-impl Exploring {
+impl ExploreTask {
     /// Converts the shortest path to a violation into a scenario document.
-    fn made(&mut self) -> Option<Result<String, Words>> {
-        let made = search::shortest(&mut self.explorer, self.scenario.as_ref()?)?;
+    fn export_counterexample(&mut self) -> Option<Result<String, LocalizedText>> {
+        let made = search::shortest_counterexample(&mut self.explorer, self.scenario.as_ref()?)?;
         Some(match made {
             Ok(scenario) => Ok(to_json(&scenario)),
-            Err(odd) => Err(Words::each(|lang| odd.sentence(lang))),
+            Err(error) => Err(LocalizedText::each(|lang| error.sentence(lang))),
         })
     }
 }
 
-impl Work for Exploring {
+impl TimeSlicedComputation for ExploreTask {
     fn advance(&mut self) -> bool {
-        let progress = self.explorer.advance(SLICE);
-        if self.path.is_empty() && self.explorer.violation().is_some() {
-            self.path = self.shortest();
-            self.made = self.made();
+        let progress = self.explorer.advance(SUCCESSORS_PER_SLICE);
+        if self.counterexample.is_empty() && self.explorer.violation().is_some() {
+            self.counterexample = self.describe_counterexample();
+            self.counterexample_json = self.export_counterexample();
         }
-        progress == Progress::Running
+        progress == ExplorationStatus::Running
     }
 
-    fn report(&self) -> Report {
+    fn report(&self) -> TaskReport {
         let (explorer, counts) = (&self.explorer, self.explorer.counts());
-        let seen = |place| explorer.found().iter().any(|found| found.property == place);
-        let properties = explorer.properties().iter().enumerate().map(|(place, property)| Judged {
-            name: words(property.word.name),
-            statement: words(property.word.statement),
+        let seen = |index| explorer.found().iter().any(|found| found.property == index);
+        let properties = explorer.properties().iter().enumerate().map(|(index, property)| ExploredProperty {
+            name: localize(property.word.name),
+            statement: localize(property.word.statement),
             sometimes: property.expect == Expect::Sometimes,
-            seen: seen(place),
+            seen: seen(index),
         });
         let reached = match explorer.progress() {
-            Progress::Running => Reached::Going,
-            Progress::Complete => Reached::Complete,
-            Progress::Bounded => Reached::Bounded,
-            Progress::Violated => Reached::Violated,
-            Progress::OutOfMemory => Reached::OutOfMemory,
+            ExplorationStatus::Running => ExploreStatus::Going,
+            ExplorationStatus::Complete => ExploreStatus::Complete,
+            ExplorationStatus::Bounded => ExploreStatus::Bounded,
+            ExplorationStatus::Violated => ExploreStatus::Violated,
+            ExplorationStatus::OutOfMemory => ExploreStatus::OutOfMemory,
         };
-        Report::Explore(ExploreReport {
+        TaskReport::Explore(ExploreReport {
             reached,
-            sentence: Words::each(|lang| search::explored(explorer, self.scenario.as_ref(), lang)),
+            sentence: LocalizedText::each(|lang| {
+                search::describe_exploration(explorer, self.scenario.as_ref(), lang)
+            }),
             distinct: counts.distinct,
             generated: counts.generated,
             depth: counts.depth,
             waiting: counts.waiting,
             outside: counts.outside,
             bytes: explorer.bytes() as u64,
-            bytes_max: self.bytes_max,
+            bytes_max: self.memory_bytes_max,
             properties: properties.collect(),
-            path: self.path.clone(),
-            document: self.made.as_ref().and_then(|made| made.as_ref().ok().cloned()),
-            note: self.made.as_ref().and_then(|made| made.as_ref().err().cloned()),
+            path: self.counterexample.clone(),
+            document: self.counterexample_json.as_ref().and_then(|made| made.as_ref().ok().cloned()),
+            note: self.counterexample_json.as_ref().and_then(|made| made.as_ref().err().cloned()),
         })
     }
 }
 
-fn words(text: Text) -> Words {
-    Words::from(text)
+fn localize(text: Text) -> LocalizedText {
+    LocalizedText::from(text)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::scenario;
-    use crate::task::{Order, Said, Task, crossed};
+    use crate::task::{Task, TaskRequest, TaskUpdate, crossed};
 
-    fn run(what: What, memory_mb: u32) -> Report {
-        let order = ExploreOrder { what, symmetry: false, go_on: false, memory_mb };
-        let mut task = Task::new(&Order::Explore(order));
+    fn run(what: ExploreTarget, memory_mb: u32) -> TaskReport {
+        let request = ExploreRequest { what, symmetry: false, go_on: false, memory_mb };
+        let mut task = Task::new(&TaskRequest::Explore(request));
         while task.advance() {}
-        let said = Said { report: task.report(), goes_on: false, ms: 1 };
+        let said = TaskUpdate { report: task.report(), goes_on: false, ms: 1 };
         assert_eq!(crossed(&said), said, "reports cross as values");
         said.report
     }
 
-    fn model(model: &str, constants: &str, quorums: &[&str]) -> What {
+    fn model(model: &str, constants: &str, quorums: &[&str]) -> ExploreTarget {
         let quorums = quorums.iter().map(|text| (*text).to_owned()).collect();
-        What::Model { model: model.into(), constants: constants.into(), quorums }
+        ExploreTarget::Model { model: model.into(), constants: constants.into(), quorums }
     }
 
     #[test]
     fn a_specification_is_counted_to_its_end() {
-        let Report::Explore(report) = run(model("two-phase", "rms=3", &[]), 64) else { panic!("a result") };
-        assert_eq!((report.reached, report.distinct, report.depth), (Reached::Complete, 288, 11));
+        let TaskReport::Explore(report) = run(model("two-phase", "rms=3", &[]), 64) else {
+            panic!("a result")
+        };
+        assert_eq!((report.reached, report.distinct, report.depth), (ExploreStatus::Complete, 288, 11));
         assert_eq!((report.is_bad(), report.waiting, report.path.len()), (false, 0, 0));
     }
 
     #[test]
     fn quorums_that_do_not_meet_give_a_path_in_words() {
         let what = model("fpaxos", "acceptors=2,ballots=3", &["q1={{a1},{a2}}", "q2={{a1,a2}}"]);
-        let Report::Explore(safe) = run(what, 64) else { panic!("a result") };
-        assert_eq!(safe.reached, Reached::Complete, "each of the first meets the second");
+        let TaskReport::Explore(safe) = run(what, 64) else { panic!("a result") };
+        assert_eq!(safe.reached, ExploreStatus::Complete, "each of the first meets the second");
         let what = model("fpaxos", "acceptors=2,ballots=3", &["q1={{a1},{a2}}", "q2={{a1},{a2}}"]);
-        let Report::Explore(report) = run(what, 64) else { panic!("a result") };
-        assert_eq!(report.reached, Reached::Violated);
+        let TaskReport::Explore(report) = run(what, 64) else { panic!("a result") };
+        assert_eq!(report.reached, ExploreStatus::Violated);
         assert!(report.is_bad() && report.document.is_none());
         assert!(report.path.len() > 2 && report.path[0].action.en.is_empty());
         assert!(report.path[1..].iter().all(|line| !line.action.zh.is_empty() && !line.state.en.is_empty()));
@@ -304,8 +320,8 @@ mod tests {
     #[test]
     fn memory_that_is_used_up_ends_it_in_a_sentence() {
         let what = model("paxos-commit", "", &[]);
-        let Report::Explore(report) = run(what, 1) else { panic!("a result") };
-        assert_eq!(report.reached, Reached::OutOfMemory);
+        let TaskReport::Explore(report) = run(what, 1) else { panic!("a result") };
+        assert_eq!(report.reached, ExploreStatus::OutOfMemory);
         assert!(report.bytes <= report.bytes_max && report.distinct > 1_000);
         assert!(report.sentence.en.contains("memory limit"));
     }
@@ -316,9 +332,9 @@ mod tests {
         let mut small = Scenario::plain(unsafe_one.entry, 3);
         small.thresholds = vec![2, 1];
         let document = to_json(&small);
-        let what = What::Scenario { document, bounds: usual_bounds() };
-        let Report::Explore(report) = run(what, 256) else { panic!("a result") };
-        assert_eq!((report.reached, &report.note), (Reached::Violated, &None));
+        let what = ExploreTarget::Scenario { document, bounds: default_bounds() };
+        let TaskReport::Explore(report) = run(what, 256) else { panic!("a result") };
+        assert_eq!((report.reached, &report.note), (ExploreStatus::Violated, &None));
         let scenario = from_json(&report.document.expect("a document")).expect("a scenario");
         assert!(scenario::replay(&scenario).iter().all(|kept| kept.ok) && !scenario.claims.is_empty());
     }
@@ -327,18 +343,20 @@ mod tests {
     fn what_bounds_leave_out_is_told() {
         let plain = Scenario::plain(crate::catalogue::find("raft").expect("a protocol"), 3);
         // A candidate asks two other nodes, but only one message may be in flight.
-        let what = What::Scenario { document: to_json(&plain), bounds: [0, 0, 1, 0, 0, 0, 1] };
-        let Report::Explore(report) = run(what, 64) else { panic!("a result") };
-        assert_eq!((report.reached, report.distinct, report.outside), (Reached::Bounded, 1, 3));
+        let what = ExploreTarget::Scenario { document: to_json(&plain), bounds: [0, 0, 1, 0, 0, 0, 1] };
+        let TaskReport::Explore(report) = run(what, 64) else { panic!("a result") };
+        assert_eq!((report.reached, report.distinct, report.outside), (ExploreStatus::Bounded, 1, 3));
         assert!(report.sentence.en.contains("the bounds (3 in total)"), "{}", report.sentence.en);
         assert!(report.sentence.zh.contains("3 个"), "{}", report.sentence.zh);
     }
 
     #[test]
     fn what_is_not_known_is_refused() {
-        let Report::Refused(why) = run(model("two-phase", "rms=many", &[]), 1) else { panic!("a refusal") };
+        let TaskReport::Refused(why) = run(model("two-phase", "rms=many", &[]), 1) else {
+            panic!("a refusal")
+        };
         assert!(why.en.contains("rms") && why.zh.contains("rms"));
-        let Report::Refused(why) = run(model("nothing", "", &[]), 1) else { panic!("a refusal") };
+        let TaskReport::Refused(why) = run(model("nothing", "", &[]), 1) else { panic!("a refusal") };
         assert!(why.en.contains("nothing"));
     }
 }

@@ -1,17 +1,17 @@
 //! The background task that searches for a counterexample. It tries random fault schedules for a scenario until one
 //! violates a property, and then shrinks that schedule.
 
-use super::{Report, Work};
+use super::{TaskReport, TimeSlicedComputation};
 use crate::check::WRITES_KEPT;
 use crate::model::NodeSet;
-use crate::scenario::{Scenario, Words, from_json, to_json};
-use crate::search::{Finder, Options, Search, Shrinker, interesting};
-use crate::sim::{Cluster, Kind, Progress};
+use crate::scenario::{LocalizedText, Scenario, from_json, to_json};
+use crate::search::{Finder, FinderStatus, Options, Shrinker, count_notable_events};
+use crate::sim::{Progress, RecordKind, SimulatedRun};
 use serde::{Deserialize, Serialize};
 
 /// A request to search for a counterexample.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct FindOrder {
+pub struct FindRequest {
     /// The scenario as a JSON document.
     pub document: String,
     /// The seed from which all fault schedules are generated.
@@ -22,7 +22,7 @@ pub struct FindOrder {
 
 /// The phase of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Stage {
+pub enum FindPhase {
     /// No violation has been found yet.
     Searching,
     /// A violation was found and is being simplified.
@@ -35,7 +35,7 @@ pub enum Stage {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct FindReport {
     /// The current phase of the search.
-    pub stage: Stage,
+    pub stage: FindPhase,
     /// The number of random fault schedules tried so far.
     pub tried: u64,
     /// The number of schedules that had no violation, but in which a property check was inconclusive.
@@ -49,20 +49,20 @@ pub struct FindReport {
     /// The number of smaller scenarios tried so far while shrinking the counterexample.
     pub tries: u64,
     /// The smallest counterexample so far, if one has been found.
-    pub found: Option<Found>,
+    pub found: Option<FoundCounterexample>,
 }
 
 /// A scenario that violates a property.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Found {
+pub struct FoundCounterexample {
     /// The scenario as a JSON document.
     pub document: String,
     /// The ID of the violated property, as used in claims.
     pub property: String,
     /// The display name of the violated property.
-    pub name: Words,
+    pub name: LocalizedText,
     /// The violation and its reason, with the values involved.
-    pub sentence: Words,
+    pub sentence: LocalizedText,
     /// Two disjoint quorums, if they caused the violation.
     pub quorums: Option<[String; 2]>,
     /// The time of the violation, in µs.
@@ -70,14 +70,14 @@ pub struct Found {
     /// The number of the schedule in which the violation was found.
     pub schedule: u64,
     /// The size of the counterexample before shrinking.
-    pub first: Size,
+    pub first: CounterexampleSize,
     /// The size of the counterexample after shrinking.
-    pub size: Size,
+    pub size: CounterexampleSize,
 }
 
 /// Measures of how large a counterexample is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Size {
+pub struct CounterexampleSize {
     /// The number of notable events, such as elections and crashes, up to and including the violation.
     pub events: u32,
     /// Number of nodes.
@@ -90,100 +90,104 @@ pub struct Size {
     pub length_us: u64,
 }
 
-/// The simulation work per time slice, in the units of [`Cluster::advance`].
-const SLICE: u32 = 4_000;
+/// The simulation work per time slice, in the units of [`SimulatedRun::advance`].
+const WORK_PER_SLICE: u32 = 4_000;
 /// The properties that are violated if two leaders are elected in one term.
-const TWO_LEADERS: [&str; 2] = ["election-safety", "leadership"];
-const AIMED_MAX: u64 = 500;
+const SINGLE_LEADER_PROPERTIES: [&str; 2] = ["election-safety", "leadership"];
+const TARGETED_SCHEDULES_MAX: u64 = 500;
 
 /// A counterexample search in progress, including the shrinking of its result.
-struct Finding {
+struct FindTask {
     finder: Finder,
     /// The search for any violation, which runs if the search for a specific property finds nothing.
-    next: Option<Finder>,
+    fallback_finder: Option<Finder>,
     shrinker: Option<Shrinker>,
     /// The size of the schedule in which the violation was found.
-    first: Size,
-    limit: u64,
-    stage: Stage,
+    size_before_shrinking: CounterexampleSize,
+    schedules_max: u64,
+    phase: FindPhase,
 }
 
 /// Creates the task that searches for a counterexample.
 ///
 /// # Errors
 /// Fails if the document is not a valid scenario.
-pub(super) fn begin(order: &FindOrder) -> Result<Box<dyn Work>, Words> {
-    let scenario = from_json(&order.document).map_err(super::said)?;
+pub(super) fn start_task(request: &FindRequest) -> Result<Box<dyn TimeSlicedComputation>, LocalizedText> {
+    let scenario = from_json(&request.document).map_err(super::localize_error)?;
     // If two disjoint quorums can each elect a leader, the playground has warned about that, so search for that
     // violation first.
-    let has_rivals =
-        scenario.gap().is_some_and(|gap| gap.is_of_one_phase) && scenario.settings.flaws().next().is_none();
-    let ids = scenario.entry.words().into_iter().map(|(_, word)| word.id);
+    let has_rivals = scenario.find_disjoint_quorums().is_some_and(|gap| gap.is_same_phase)
+        && scenario.settings.flaws().next().is_none();
+    let ids = scenario.entry.property_specs().into_iter().map(|(_, word)| word.id);
     // Likewise, search for a lost write first if the protocol does not guarantee durability.
-    let is_named =
-        |id: &&str| has_rivals && TWO_LEADERS.contains(id) || *id == WRITES_KEPT && !scenario.promises(id);
-    let property = ids.filter(is_named).min();
+    let is_targeted = |id: &&str| {
+        has_rivals && SINGLE_LEADER_PROPERTIES.contains(id) || *id == WRITES_KEPT && !scenario.promises(id)
+    };
+    let property = ids.filter(is_targeted).min();
     let finder = |property, schedules| {
         let options =
-            Options { seed: order.seed, schedules: Some(schedules), property, ..Options::default() };
+            Options { seed: request.seed, schedules: Some(schedules), property, ..Options::default() };
         Finder::new(&scenario, options)
     };
-    let any = finder(None, order.schedules);
-    let (finder, next) = match property {
-        Some(_) => (finder(property, order.schedules.min(AIMED_MAX)), Some(any)),
+    let any = finder(None, request.schedules);
+    let (finder, fallback_finder) = match property {
+        Some(_) => (finder(property, request.schedules.min(TARGETED_SCHEDULES_MAX)), Some(any)),
         None => (any, None),
     };
-    Ok(Box::new(Finding {
+    Ok(Box::new(FindTask {
         finder,
-        next,
+        fallback_finder,
         shrinker: None,
-        first: Size::default(),
-        limit: order.schedules,
-        stage: Stage::Searching,
+        size_before_shrinking: CounterexampleSize::default(),
+        schedules_max: request.schedules,
+        phase: FindPhase::Searching,
     }))
 }
 
-impl Finding {
-    fn found(&self) -> Option<Found> {
+impl FindTask {
+    fn current_counterexample(&self) -> Option<FoundCounterexample> {
         let shrunk = self.shrinker.as_ref()?.shrunk()?;
         let schedule = self.finder.found()?.schedule;
         let (scenario, violation) = (&shrunk.scenario, &shrunk.violation);
         let word = violation.property;
-        Some(Found {
+        Some(FoundCounterexample {
             document: to_json(scenario),
             property: word.id.to_owned(),
-            name: Words::from(word.name),
-            sentence: Words::each(|lang| violation.witness.sentence(lang)),
-            quorums: violation.witness.quorums.map(|(one, other)| [named(one), named(other)]),
+            name: LocalizedText::from(word.name),
+            sentence: LocalizedText::each(|lang| violation.witness.sentence(lang)),
+            quorums: violation
+                .witness
+                .quorums
+                .map(|(one, other)| [format_node_set(one), format_node_set(other)]),
             at_us: violation.at.0,
             schedule,
-            first: self.first,
-            size: Size::of(scenario, word.id),
+            first: self.size_before_shrinking,
+            size: CounterexampleSize::measure(scenario, word.id),
         })
     }
 }
 
 /// Formats a set of nodes as `{S1, S2}`.
-fn named(nodes: NodeSet) -> String {
+fn format_node_set(nodes: NodeSet) -> String {
     let names: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
     format!("{{{}}}", names.join(", "))
 }
 
-impl Size {
+impl CounterexampleSize {
     /// Runs the scenario and measures its size up to the violation of `property`.
-    fn of(scenario: &Scenario, property: &str) -> Self {
+    fn measure(scenario: &Scenario, property: &str) -> Self {
         let mut run = scenario.run();
-        let broken = |run: &dyn Cluster| {
+        let broken = |run: &dyn SimulatedRun| {
             let broken = run.violations().iter().find(|violation| violation.property.id == property);
             broken.map(|violation| violation.event)
         };
-        while broken(&*run).is_none() && run.advance(SLICE) == Progress::Running {}
+        while broken(&*run).is_none() && run.advance(WORK_PER_SLICE) == Progress::Running {}
         let end = broken(&*run).unwrap_or(run.trace().events());
         let calls =
-            |event| run.trace().event(event).iter().filter(|record| record.kind == Kind::Call).count();
+            |event| run.trace().event(event).iter().filter(|record| record.kind == RecordKind::Call).count();
         let faults = scenario.faults.iter().filter(|planned| planned.enabled).count();
         Self {
-            events: interesting(&*run, end),
+            events: count_notable_events(&*run, end),
             nodes: scenario.weights.len() as u16,
             faults: (faults + scenario.interventions.len() + scenario.lies.len()) as u16,
             commands: (0..=end).map(calls).sum::<usize>() as u32,
@@ -192,44 +196,45 @@ impl Size {
     }
 }
 
-impl Work for Finding {
+impl TimeSlicedComputation for FindTask {
     fn advance(&mut self) -> bool {
-        match (self.stage, &mut self.shrinker) {
-            (Stage::Searching, _) => match self.finder.advance(SLICE) {
-                Search::Running => {}
-                Search::Exhausted => match self.next.take() {
+        match (self.phase, &mut self.shrinker) {
+            (FindPhase::Searching, _) => match self.finder.advance(WORK_PER_SLICE) {
+                FinderStatus::Running => {}
+                FinderStatus::Exhausted => match self.fallback_finder.take() {
                     Some(next) => self.finder = next,
-                    None => self.stage = Stage::Over,
+                    None => self.phase = FindPhase::Over,
                 },
-                Search::Found => {
+                FinderStatus::Found => {
                     if let Some(found) = self.finder.found() {
-                        self.first = Size::of(&found.scenario, found.violation.property.id);
+                        self.size_before_shrinking =
+                            CounterexampleSize::measure(&found.scenario, found.violation.property.id);
                         self.shrinker = Some(Shrinker::new(found));
                     }
-                    self.stage = Stage::Shrinking;
+                    self.phase = FindPhase::Shrinking;
                 }
             },
-            (Stage::Shrinking, Some(shrinker)) => {
-                if shrinker.advance(SLICE) {
-                    self.stage = Stage::Over;
+            (FindPhase::Shrinking, Some(shrinker)) => {
+                if shrinker.advance(WORK_PER_SLICE) {
+                    self.phase = FindPhase::Over;
                 }
             }
-            (Stage::Shrinking, None) | (Stage::Over, _) => self.stage = Stage::Over,
+            (FindPhase::Shrinking, None) | (FindPhase::Over, _) => self.phase = FindPhase::Over,
         }
-        self.stage != Stage::Over
+        self.phase != FindPhase::Over
     }
 
-    fn report(&self) -> Report {
+    fn report(&self) -> TaskReport {
         let coverage = self.finder.coverage();
-        Report::Find(FindReport {
-            stage: self.stage,
+        TaskReport::Find(FindReport {
+            stage: self.phase,
             tried: self.finder.tried(),
             undecided: self.finder.undecided(),
-            limit: self.limit,
+            limit: self.schedules_max,
             rules: coverage.rules() as u32,
-            never: coverage.never().map(|rule| [rule.name, rule.cite].map(str::to_owned)).collect(),
+            never: coverage.unfired_rules().map(|rule| [rule.name, rule.cite].map(str::to_owned)).collect(),
             tries: self.shrinker.as_ref().map_or(0, Shrinker::tries).into(),
-            found: self.found(),
+            found: self.current_counterexample(),
         })
     }
 }
@@ -238,16 +243,16 @@ impl Work for Finding {
 mod tests {
     use super::*;
     use crate::scenario::{self, replay};
-    use crate::task::{Order, Said, Task, crossed};
+    use crate::task::{Task, TaskRequest, TaskUpdate, crossed};
 
-    fn run(order: FindOrder) -> FindReport {
-        let mut task = Task::new(&Order::Find(order));
+    fn run(request: FindRequest) -> FindReport {
+        let mut task = Task::new(&TaskRequest::Find(request));
         let mut stages = vec![];
         loop {
             let goes_on = task.advance();
-            let said = Said { report: task.report(), goes_on, ms: 0 };
+            let said = TaskUpdate { report: task.report(), goes_on, ms: 0 };
             assert_eq!(crossed(&said), said, "reports cross as values");
-            let Report::Find(report) = said.report else { panic!("a report of a search") };
+            let TaskReport::Find(report) = said.report else { panic!("a report of a search") };
             stages.push(report.stage);
             if !goes_on {
                 assert!(stages.is_sorted_by_key(|stage| *stage as u8), "{stages:?}");
@@ -261,7 +266,7 @@ mod tests {
         for (weights, needed) in [([3, 1, 1, 1, 1], 3), ([1; 5], 2), ([1; 5], 1), ([4, 1, 1, 1, 1], 4)] {
             let story = scenario::find("raft/in-both").expect("a scenario").untold();
             let lowered = Scenario { weights: weights.to_vec(), thresholds: vec![needed; 2], ..story };
-            let report = run(FindOrder { document: to_json(&lowered), seed: 0, schedules: 1_000 });
+            let report = run(FindRequest { document: to_json(&lowered), seed: 0, schedules: 1_000 });
             assert_eq!(report.found.expect("a failure").property, "election-safety", "{weights:?}");
         }
     }
@@ -270,7 +275,7 @@ mod tests {
     fn another_failure_is_found_where_two_leaders_turn_out_to_be_impossible() {
         let document = r#"{"version": 1, "protocol": "raft", "weights": [1, 1, 1, 1], "thresholds": {"elect": 2, "commit": 1},
             "changes": [{"at": 0, "by": "hand", "weights": [1, 1, 1, 0], "thresholds": {"elect": 2, "commit": 1}}]}"#;
-        let report = run(FindOrder { document: document.to_owned(), seed: 0, schedules: 50 });
+        let report = run(FindRequest { document: document.to_owned(), seed: 0, schedules: 50 });
         assert_ne!(report.found.expect("a failure").property, "election-safety");
     }
 
@@ -285,7 +290,7 @@ mod tests {
     #[test]
     fn a_flaw_is_found_and_made_small() {
         let document = document("paxos/two-proposers", Some("ignores-accepted"));
-        let report = run(FindOrder { document, seed: 0, schedules: 20_000 });
+        let report = run(FindRequest { document, seed: 0, schedules: 20_000 });
         let found = report.found.expect("a failure");
         assert!(found.size.events <= found.first.events && found.size.nodes <= found.first.nodes);
         assert!(found.size.faults <= found.first.faults, "{found:?}");
@@ -297,18 +302,18 @@ mod tests {
     #[test]
     fn a_safe_scenario_stays_whole_and_says_how_hard_it_was_tried() {
         let report =
-            run(FindOrder { document: document("vote/weights-decide", None), seed: 0, schedules: 40 });
-        assert_eq!((report.stage, report.tried, report.limit), (Stage::Over, 40, 40));
+            run(FindRequest { document: document("vote/weights-decide", None), seed: 0, schedules: 40 });
+        assert_eq!((report.stage, report.tried, report.limit), (FindPhase::Over, 40, 40));
         assert_eq!(report.found, None);
         assert!(!report.never.is_empty() && (report.never.len() as u32) < report.rules);
     }
 
     #[test]
     fn what_is_no_scenario_is_refused() {
-        let order = FindOrder { document: "{\"version\": 1}".into(), seed: 0, schedules: 1 };
-        let mut task = Task::new(&Order::Find(order));
+        let request = FindRequest { document: "{\"version\": 1}".into(), seed: 0, schedules: 1 };
+        let mut task = Task::new(&TaskRequest::Find(request));
         assert!(!task.advance());
-        let Report::Refused(why) = task.report() else { panic!("a refusal") };
+        let TaskReport::Refused(why) = task.report() else { panic!("a refusal") };
         assert!(why.en.contains("`protocol`") && why.zh.contains("`protocol`"));
     }
 }

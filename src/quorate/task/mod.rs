@@ -6,12 +6,12 @@
 //! caller decides when to yield. The web worker, the tests and the tools all use this code.
 //!
 //! ```
-//! use quorate::task::{CheckOrder, Order, Report, Task};
+//! use quorate::task::{CheckRequest, TaskRequest, TaskReport, Task};
 //! let text = r#"{"process":0,"type":"invoke","f":"write","value":1}"#;
-//! let order = Order::Check(CheckOrder { text: text.into(), format: None, model: None });
+//! let order = TaskRequest::Check(CheckRequest { text: text.into(), format: None, model: None });
 //! let mut task = Task::new(&order);
 //! while task.advance() {}
-//! assert!(matches!(task.report(), Report::Check(_) | Report::Refused(_)));
+//! assert!(matches!(task.report(), TaskReport::Check(_) | TaskReport::Refused(_)));
 //! ```
 
 crate::model::translations!(crate::task);
@@ -26,44 +26,61 @@ mod strategy;
 mod sweep;
 mod systems;
 
-pub use check::{Answer, Bar, CheckOrder, CheckReport, is_history};
-pub use compare::{CompareOrder, CompareReport};
+pub use check::{CheckReport, CheckRequest, HistoryCheckStatus, HistoryOperationBar, is_history};
+pub use compare::{CompareReport, CompareRequest};
 #[allow(deprecated, reason = "they keep their paths")]
 pub use compat::{Fate, Tone, Varied, WhatIfOrder, WhatIfReport, stretches, tones, worst};
-pub use explore::{BOUNDS, ExploreOrder, ExploreReport, Judged, Line, Reached, What, usual_bounds};
-pub use find::{FindOrder, FindReport, Found, Size, Stage};
-pub use strategy::{Best, StrategyOrder, Turns, asked_phases};
-pub use sweep::{Repeated, SweepOrder, SweepReport, SweepRow, opened};
-pub use systems::{Cost, SystemsOrder, SystemsReport, systems};
+pub use explore::{
+    BOUNDS, CounterexampleStep, ExploreReport, ExploreRequest, ExploreStatus, ExploreTarget,
+    ExploredProperty, default_bounds,
+};
+pub use find::{CounterexampleSize, FindPhase, FindReport, FindRequest, FoundCounterexample};
+pub use strategy::{OptimalStrategy, OptimalStrategyRequest, QuorumUsage, workload_phases};
+pub use sweep::{ReproducedResult, SweepReport, SweepRequest, SweepRow, scenario_for_run};
+pub use systems::{QuorumSystemCost, QuorumSystemsRequest, SystemsReport, comparable_quorum_systems};
 
-use crate::scenario::{Refusal, Words};
+use crate::scenario::{InputError, LocalizedText};
 use serde::{Deserialize, Serialize};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    CheckRequest as CheckOrder, CompareRequest as CompareOrder, CounterexampleSize as Size,
+    CounterexampleStep as Line, ExploreRequest as ExploreOrder, ExploreStatus as Reached,
+    ExploreTarget as What, ExploredProperty as Judged, FindPhase as Stage, FindRequest as FindOrder,
+    FoundCounterexample as Found, HistoryCheckStatus as Answer, HistoryOperationBar as Bar,
+    OptimalStrategy as Best, OptimalStrategyRequest as StrategyOrder, QuorumSystemCost as Cost,
+    QuorumSystemsRequest as SystemsOrder, QuorumUsage as Turns, ReproducedResult as Repeated,
+    SweepRequest as SweepOrder, TaskReport as Report, TaskRequest as Order, TaskUpdate as Said,
+    comparable_quorum_systems as systems, default_bounds as usual_bounds, scenario_for_run as opened,
+    workload_phases as asked_phases,
+};
 
 /// A request for a long-running computation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Order {
+pub enum TaskRequest {
     /// Search variations of a scenario for a counterexample, and shrink it.
-    Find(FindOrder),
+    Find(FindRequest),
     /// Explore all reachable states.
-    Explore(ExploreOrder),
+    Explore(ExploreRequest),
     /// Check a history that was recorded elsewhere.
-    Check(CheckOrder),
+    Check(CheckRequest),
     /// Compare several protocols.
-    Compare(CompareOrder),
+    Compare(CompareRequest),
     /// Run the parameter sweep that a scenario file defines.
-    Sweep(SweepOrder),
+    Sweep(SweepRequest),
     /// Try other values for one parameter of a scenario.
     #[allow(deprecated, reason = "the variant was released")]
     WhatIf(WhatIfOrder),
     /// Compare quorum systems.
-    Systems(SystemsOrder),
+    Systems(QuorumSystemsRequest),
     /// Find the load-optimal strategy for choosing among a scenario's quorums.
-    Strategy(StrategyOrder),
+    Strategy(OptimalStrategyRequest),
 }
 
 /// The progress or result of a task. Each report is self-contained, so it is safe to skip reports.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Report {
+pub enum TaskReport {
     /// The report of a counterexample search.
     Find(FindReport),
     /// The report of a state space exploration.
@@ -80,16 +97,16 @@ pub enum Report {
     /// The costs of quorum systems.
     Systems(SystemsReport),
     /// The load-optimal quorum strategy.
-    Strategy(Best),
+    Strategy(OptimalStrategy),
     /// The request cannot be executed, for the given reason.
-    Refused(Words),
+    Refused(LocalizedText),
 }
 
 /// A progress update from a task, which contains a report and says whether more updates will follow.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Said {
+pub struct TaskUpdate {
     /// The progress or the result.
-    pub report: Report,
+    pub report: TaskReport,
     /// Whether the task continues.
     pub goes_on: bool,
     /// Wall time since the start of the task, in ms.
@@ -97,11 +114,11 @@ pub struct Said {
 }
 
 /// A computation that runs in short time slices.
-trait Work {
+trait TimeSlicedComputation {
     /// Works for at most a few milliseconds, and returns whether any work remains.
     fn advance(&mut self) -> bool;
     /// The progress or the result so far.
-    fn report(&self) -> Report;
+    fn report(&self) -> TaskReport;
     /// Returns the downtimes measured so far, if this task is a protocol comparison.
     fn downtimes(&self) -> &[crate::compare::Downtime] {
         &[]
@@ -109,24 +126,24 @@ trait Work {
 }
 
 /// A computation in progress, which executes a request in short time slices.
-pub struct Task(Box<dyn Work>);
+pub struct Task(Box<dyn TimeSlicedComputation>);
 
 impl Task {
     /// Starts a task. If the request is invalid, the task only reports the error.
     #[must_use]
-    pub fn new(order: &Order) -> Self {
-        let work = match order {
-            Order::Find(order) => find::begin(order),
-            Order::Explore(order) => explore::begin(order),
-            Order::Check(order) => Ok(check::begin(order)),
-            Order::Compare(order) => compare::begin(order),
-            Order::Sweep(order) => sweep::begin(order),
+    pub fn new(request: &TaskRequest) -> Self {
+        let work = match request {
+            TaskRequest::Find(request) => find::start_task(request),
+            TaskRequest::Explore(request) => explore::start_task(request),
+            TaskRequest::Check(request) => Ok(check::start_task(request)),
+            TaskRequest::Compare(request) => compare::start_task(request),
+            TaskRequest::Sweep(request) => sweep::start_task(request),
             #[allow(deprecated, reason = "the variant was released")]
-            Order::WhatIf(order) => compat::begin(order),
-            Order::Systems(order) => systems::begin(order),
-            Order::Strategy(order) => strategy::begin(order),
+            TaskRequest::WhatIf(request) => compat::begin(request),
+            TaskRequest::Systems(request) => systems::start_task(request),
+            TaskRequest::Strategy(request) => strategy::start_task(request),
         };
-        Self(work.unwrap_or_else(|why| Box::new(Refused(why))))
+        Self(work.unwrap_or_else(|why| Box::new(RejectedTask(why))))
     }
 
     /// Works for at most a few milliseconds, and returns whether any work remains.
@@ -136,7 +153,7 @@ impl Task {
 
     /// The progress or the result so far.
     #[must_use]
-    pub fn report(&self) -> Report {
+    pub fn report(&self) -> TaskReport {
         self.0.report()
     }
 
@@ -150,20 +167,20 @@ impl Task {
 }
 
 /// Formats an input error in every supported language.
-fn said(why: Refusal) -> Words {
-    Words::each(|lang| why.sentence(lang))
+fn localize_error(why: InputError) -> LocalizedText {
+    LocalizedText::each(|lang| why.sentence(lang))
 }
 
 /// A task that only reports why its request was invalid.
-struct Refused(Words);
+struct RejectedTask(LocalizedText);
 
-impl Work for Refused {
+impl TimeSlicedComputation for RejectedTask {
     fn advance(&mut self) -> bool {
         false
     }
 
-    fn report(&self) -> Report {
-        Report::Refused(self.0.clone())
+    fn report(&self) -> TaskReport {
+        TaskReport::Refused(self.0.clone())
     }
 }
 

@@ -1,15 +1,17 @@
 //! The background task that runs the parameter sweep defined in a scenario file.
 
-use super::{Report, Work, said};
-use crate::scenario::{DOCUMENT_MAX, Measure, PATHS_MAX, Scenario, Series, Words, from_json, words};
-use crate::sweep::{Figure, Outcome, Sample, Sweep, grouped};
+use super::{TaskReport, TimeSlicedComputation, localize_error};
+use crate::scenario::{
+    DOCUMENT_MAX, LocalizedText, PATHS_MAX, Scenario, SweepSpec, SweepStatistic, from_json, words,
+};
+use crate::sweep::{RunOutcome, Sample, Sweep, SweepMetric, group_samples};
 use serde::{Deserialize, Serialize};
 use serde_json::Map;
 use std::collections::BTreeSet;
 
 /// A request to run a parameter sweep.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct SweepOrder {
+pub struct SweepRequest {
     /// A scenario with a `sweep`, as a JSON document.
     pub document: String,
 }
@@ -33,8 +35,8 @@ pub struct SweepRow {
     /// The number of runs so far.
     pub runs: u64,
     /// The outcomes that occurred, from worst to best. Each has its number of runs and the index of its first run.
-    pub outcomes: Vec<(Outcome, u64, u64)>,
-    /// For each metric in [`Figure::ALL`], the mean and the index of the run closest to it, or `None` if no run has
+    pub outcomes: Vec<(RunOutcome, u64, u64)>,
+    /// For each metric in [`SweepMetric::ALL`], the mean and the index of the run closest to it, or `None` if no run has
     /// a value.
     pub figures: Vec<Option<(f64, u64)>>,
     /// The measured durations in ms, in ascending order, each with the index of its run. Long lists are downsampled.
@@ -42,20 +44,20 @@ pub struct SweepRow {
     /// The number of runs that have a measured duration.
     pub timed: u64,
     /// Results from a publication, each paired with the simulated result.
-    pub published: Vec<Repeated>,
+    pub published: Vec<ReproducedResult>,
 }
 
 impl SweepRow {
     /// Returns the worst outcome and the index of the first run with that outcome.
     #[must_use]
-    pub fn worst(&self) -> (Outcome, u64) {
-        self.outcomes.first().map_or((Outcome::Fine, 0), |(outcome, _, run)| (*outcome, *run))
+    pub fn worst(&self) -> (RunOutcome, u64) {
+        self.outcomes.first().map_or((RunOutcome::Fine, 0), |(outcome, _, run)| (*outcome, *run))
     }
 }
 
 /// A result from a publication, together with the value that the simulation measures.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Repeated {
+pub struct ReproducedResult {
     /// The name of the statistic, as written in scenario files.
     pub measure: String,
     /// The simulated value, based on the runs so far.
@@ -72,31 +74,31 @@ const RUNS_MAX: u64 = 20_000;
 /// The maximum number of value combinations for a sweep in the browser.
 const ROWS_MAX: u64 = 400;
 /// The maximum number of table cells (parameter values and published results) for a sweep in the browser.
-const CELLS_MAX: usize = 4_000;
+const TABLE_CELLS_MAX: usize = 4_000;
 /// The maximum size of one combination of parameter values as JSON, in bytes, for a sweep in the browser.
-const VARIED_MAX: usize = 4_000;
+const COMBINATION_JSON_BYTES_MAX: usize = 4_000;
 /// The maximum number of measured durations in one row of a report.
-const TIMES_MAX: usize = 200;
+const DURATIONS_PER_ROW_MAX: usize = 200;
 
-struct Running {
+struct SweepTask {
     sweep: Sweep,
-    series: Series,
-    done: u64,
+    definition: SweepSpec,
+    finished_runs: u64,
     /// The runs of each combination of values.
-    samples: Vec<Vec<Sample>>,
+    samples_by_combination: Vec<Vec<Sample>>,
     /// The error that prevented the last run. Values that are valid separately may be invalid in combination.
-    refused: Option<Words>,
+    error: Option<LocalizedText>,
 }
 
 /// Creates the task that runs the sweep.
 ///
 /// # Errors
 /// Fails if the document is not a valid scenario, or if its sweep has invalid fields or too many runs.
-pub(super) fn begin(order: &SweepOrder) -> Result<Box<dyn Work>, Words> {
-    let scenario = from_json(&order.document).map_err(said)?;
-    let series = scenario.sweep.as_deref().cloned().unwrap_or_default();
-    let sweep = Sweep::of(&scenario, &series).map_err(said)?;
-    let (runs, combinations) = (sweep.points(), sweep.points() / series.seeds.max(1));
+pub(super) fn start_task(request: &SweepRequest) -> Result<Box<dyn TimeSlicedComputation>, LocalizedText> {
+    let scenario = from_json(&request.document).map_err(localize_error)?;
+    let definition = scenario.sweep.as_deref().cloned().unwrap_or_default();
+    let sweep = Sweep::of(&scenario, &definition).map_err(localize_error)?;
+    let (runs, combinations) = (sweep.run_count(), sweep.run_count() / definition.seeds.max(1));
     if runs > RUNS_MAX || combinations > ROWS_MAX {
         return Err(words!(
             "This sweep is too large for the browser (runs: {runs}, combinations of values: \
@@ -108,55 +110,70 @@ pub(super) fn begin(order: &SweepOrder) -> Result<Box<dyn Work>, Words> {
             ROWS_MAX
         ));
     }
-    let cases = series.cases.iter().flat_map(Map::keys);
-    let fields = series.vary.keys().chain(cases).collect::<BTreeSet<_>>().len();
-    let figures: usize = series.published.iter().map(Vec::len).sum();
-    let is_wide = fields > PATHS_MAX || combinations as usize * fields + figures > CELLS_MAX;
-    if is_wide || sweep.varied_bytes() > VARIED_MAX || read_to_open(order, &series) > DOCUMENT_MAX {
+    let cases = definition.cases.iter().flat_map(Map::keys);
+    let fields = definition.vary.keys().chain(cases).collect::<BTreeSet<_>>().len();
+    let figures: usize = definition.published.iter().map(Vec::len).sum();
+    let is_wide = fields > PATHS_MAX || combinations as usize * fields + figures > TABLE_CELLS_MAX;
+    if is_wide
+        || sweep.varied_json_bytes_max() > COMBINATION_JSON_BYTES_MAX
+        || estimate_json_bytes_to_build_run(request, &definition) > DOCUMENT_MAX
+    {
         return Err(words!(
             "This sweep cannot run in the browser because the scenario is too large or too many values are \
              varied. Use `quorate sweep` instead."
         ));
     }
-    let samples = vec![Vec::new(); combinations as usize];
-    Ok(Box::new(Running { sweep, series, done: 0, samples, refused: None }))
+    let samples_by_combination = vec![Vec::new(); combinations as usize];
+    Ok(Box::new(SweepTask { sweep, definition, finished_runs: 0, samples_by_combination, error: None }))
 }
 
 /// Estimates how many bytes [`scenario_for_run`] reads and writes, which is four copies of the document plus three
 /// for each randomised field.
-fn read_to_open(order: &SweepOrder, series: &Series) -> usize {
-    order.document.len() * (4 + 3 * series.draw.len())
+fn estimate_json_bytes_to_build_run(request: &SweepRequest, series: &SweepSpec) -> usize {
+    request.document.len() * (4 + 3 * series.draw.len())
 }
 
-impl Running {
+impl SweepTask {
     /// Summarises the runs for one combination of values, or returns `None` if it has no runs yet.
-    fn row(&self, samples: &[Sample], published: Option<&Vec<(Measure, f64)>>) -> Option<SweepRow> {
-        let group = grouped(samples.iter().cloned()).into_iter().next()?;
+    fn build_row(
+        &self,
+        samples: &[Sample],
+        published: Option<&Vec<(SweepStatistic, f64)>>,
+    ) -> Option<SweepRow> {
+        let group = group_samples(samples.iter().cloned()).into_iter().next()?;
         let mut times: Vec<(f64, u64)> =
             samples.iter().filter_map(|sample| Some((sample.ms?, sample.point))).collect();
         times.sort_by(|one, other| one.0.total_cmp(&other.0));
         let timed = times.len();
-        let step = timed.div_ceil(TIMES_MAX).max(1);
-        let thinned = times.iter().enumerate().filter(|(place, _)| place % step == 0 || place + 1 == timed);
-        let repeated = |(measure, theirs): &(Measure, f64)| Repeated {
+        let step = timed.div_ceil(DURATIONS_PER_ROW_MAX).max(1);
+        let thinned = times.iter().enumerate().filter(|(index, _)| index % step == 0 || index + 1 == timed);
+        let repeated = |(measure, theirs): &(SweepStatistic, f64)| ReproducedResult {
             measure: measure.to_string(),
             ours: group.measured(*measure),
             interval: group.interval(*measure).map(|[from, to]| (from, to.is_finite().then_some(to))),
             theirs: *theirs,
         };
-        let outcome = |(outcome, runs): (Outcome, u64)| {
+        let outcome = |(outcome, runs): (RunOutcome, u64)| {
             Some((outcome, runs, samples.iter().find(|sample| sample.outcome == outcome)?.point))
         };
-        let typical = |figure: Figure| {
-            let mean = group.figure(figure)?;
-            let off = |sample: &Sample| Some(((figure.of(&sample.figures)? - mean).abs(), sample.point));
-            Some((mean, samples.iter().filter_map(off).min_by(|one, other| one.0.total_cmp(&other.0))?.1))
+        let typical = |figure: SweepMetric| {
+            let mean = group.metric_mean(figure)?;
+            let distance_from_mean =
+                |sample: &Sample| Some(((figure.of(&sample.figures)? - mean).abs(), sample.point));
+            Some((
+                mean,
+                samples
+                    .iter()
+                    .filter_map(distance_from_mean)
+                    .min_by(|one, other| one.0.total_cmp(&other.0))?
+                    .1,
+            ))
         };
         Some(SweepRow {
             vary: group.vary.iter().map(|(path, value)| (path.clone(), value.to_string())).collect(),
             runs: group.runs,
-            outcomes: Outcome::ALL.into_iter().zip(group.outcomes).filter_map(outcome).collect(),
-            figures: Figure::ALL.map(typical).to_vec(),
+            outcomes: RunOutcome::ALL.into_iter().zip(group.outcomes).filter_map(outcome).collect(),
+            figures: SweepMetric::ALL.map(typical).to_vec(),
             times: thinned.map(|(_, time)| *time).collect(),
             timed: timed as u64,
             published: published.into_iter().flatten().map(repeated).collect(),
@@ -164,36 +181,41 @@ impl Running {
     }
 }
 
-impl Work for Running {
+impl TimeSlicedComputation for SweepTask {
     fn advance(&mut self) -> bool {
         // Run the combinations round-robin, so that early reports cover all of them.
-        let combinations = self.samples.len() as u64;
-        let (place, number) = (self.done % combinations, self.done / combinations);
-        match self.sweep.run(place * self.series.seeds.max(1) + number) {
-            Ok(sample) => self.samples[place as usize].push(sample),
-            Err(refusal) => self.refused = Some(said(refusal)),
+        let combinations = self.samples_by_combination.len() as u64;
+        let (index, number) = (self.finished_runs % combinations, self.finished_runs / combinations);
+        match self.sweep.run(index * self.definition.seeds.max(1) + number) {
+            Ok(sample) => self.samples_by_combination[index as usize].push(sample),
+            Err(error) => self.error = Some(localize_error(error)),
         }
-        self.done += 1;
-        self.refused.is_none() && self.done < self.sweep.points()
+        self.finished_runs += 1;
+        self.error.is_none() && self.finished_runs < self.sweep.run_count()
     }
 
-    fn report(&self) -> Report {
-        if let Some(why) = &self.refused {
-            return Report::Refused(why.clone());
+    fn report(&self) -> TaskReport {
+        if let Some(why) = &self.error {
+            return TaskReport::Refused(why.clone());
         }
-        let rows = self.samples.iter().enumerate();
-        let rows = rows.filter_map(|(place, samples)| self.row(samples, self.series.published.get(place)));
-        Report::Sweep(SweepReport { done: self.done, of: self.sweep.points(), rows: rows.collect() })
+        let rows = self.samples_by_combination.iter().enumerate();
+        let rows =
+            rows.filter_map(|(index, samples)| self.build_row(samples, self.definition.published.get(index)));
+        TaskReport::Sweep(SweepReport {
+            done: self.finished_runs,
+            of: self.sweep.run_count(),
+            rows: rows.collect(),
+        })
     }
 }
 
 /// Returns a standalone scenario that reproduces one run of a sweep.
 #[must_use]
-pub fn opened(order: &SweepOrder, row: &SweepRow, run: u64) -> Option<Scenario> {
-    let scenario = from_json(&order.document).ok()?;
+pub fn scenario_for_run(request: &SweepRequest, row: &SweepRow, run: u64) -> Option<Scenario> {
+    let scenario = from_json(&request.document).ok()?;
     let series = scenario.sweep.as_deref()?;
     let one = |(path, value): &(String, String)| Some((path.clone(), serde_json::from_str(value).ok()?));
-    let series = Series {
+    let series = SweepSpec {
         vary: Map::new(),
         // Set all values at once, because they may be valid only in combination.
         cases: vec![row.vary.iter().map(one).collect::<Option<_>>()?],
@@ -201,7 +223,7 @@ pub fn opened(order: &SweepOrder, row: &SweepRow, run: u64) -> Option<Scenario> 
         ..series.clone()
     };
     let number = run % series.seeds.max(1);
-    let (_, opened) = Sweep::of_runs(&scenario, &series, Some(number)).ok()?.scenario(number).ok()?;
+    let (_, opened) = Sweep::from_definition(&scenario, &series, Some(number)).ok()?.scenario(number).ok()?;
     Some(opened)
 }
 
@@ -210,33 +232,35 @@ mod tests {
     use super::*;
     use crate::scenario::{find, to_json};
     use crate::sim::Progress;
-    use crate::task::{Order, Task, crossed};
+    use crate::task::{Task, TaskRequest, crossed};
 
-    fn order(sweep: &str) -> SweepOrder {
-        let scenario = find("raft/leader-crash").expect("a scenario").unsaid();
+    fn order(sweep: &str) -> SweepRequest {
+        let scenario = find("raft/leader-crash").expect("a scenario").without_annotations();
         let mut document: serde_json::Value = serde_json::from_str(&to_json(&scenario)).expect("JSON");
         document["sweep"] = serde_json::from_str(sweep).expect("JSON");
-        SweepOrder { document: document.to_string() }
+        SweepRequest { document: document.to_string() }
     }
 
-    fn whole(order: &SweepOrder) -> Report {
-        let mut task = Task::new(&crossed(&Order::Sweep(order.clone())));
+    fn whole(request: &SweepRequest) -> TaskReport {
+        let mut task = Task::new(&crossed(&TaskRequest::Sweep(request.clone())));
         while task.advance() {}
         crossed(&task.report())
     }
 
     #[test]
     fn each_result_opens_the_run_that_it_comes_from() {
-        let order = order(
+        let request = order(
             r#"{"vary": {"faults[0]": "400..1200/3"}, "seeds": 5, "from": {"fault": 1}, "to": {"role": "leader"}}"#,
         );
-        let Report::Sweep(SweepReport { done: 15, of: 15, rows }) = whole(&order) else { panic!("a sweep") };
+        let TaskReport::Sweep(SweepReport { done: 15, of: 15, rows }) = whole(&request) else {
+            panic!("a sweep")
+        };
         assert_eq!(rows.len(), 3);
         for row in &rows {
             // A run in which another server leads has no takeover.
             assert!(row.runs == 5 && row.timed as usize == row.times.len() && row.timed > 0);
             for (ms, run) in &row.times {
-                let scenario = opened(&order, row, *run).expect("a run");
+                let scenario = scenario_for_run(&request, row, *run).expect("a run");
                 let mut run = scenario.run();
                 while run.advance(10_000) == Progress::Running {}
                 let [from, to] = [r#"{"fault": 1}"#, r#"{"role": "leader"}"#]
@@ -250,16 +274,16 @@ mod tests {
 
     #[test]
     fn a_case_opens_whose_values_only_fit_together() {
-        let order = order(r#"{"cases": [{"weights": [3, 2, 1, 1, 1, 1], "faults[0].crash": "S6"}]}"#);
-        let Report::Sweep(SweepReport { rows, .. }) = whole(&order) else { panic!("a sweep") };
-        assert_eq!(opened(&order, &rows[0], 0).expect("a run").weights.len(), 6);
+        let request = order(r#"{"cases": [{"weights": [3, 2, 1, 1, 1, 1], "faults[0].crash": "S6"}]}"#);
+        let TaskReport::Sweep(SweepReport { rows, .. }) = whole(&request) else { panic!("a sweep") };
+        assert_eq!(scenario_for_run(&request, &rows[0], 0).expect("a run").weights.len(), 6);
     }
 
     #[test]
     fn values_can_be_a_list_or_a_text() {
         for values in ["[[150, 155], [150, 300]]", "\"[150,155],[150,300]\""] {
-            let order = order(&format!("{{\"vary\": {{\"settings.election\": {values}}}}}"));
-            let Report::Sweep(SweepReport { rows, .. }) = whole(&order) else { panic!("a sweep") };
+            let request = order(&format!("{{\"vary\": {{\"settings.election\": {values}}}}}"));
+            let TaskReport::Sweep(SweepReport { rows, .. }) = whole(&request) else { panic!("a sweep") };
             let varied: Vec<&str> = rows.iter().map(|row| row.vary[0].1.as_str()).collect();
             assert_eq!(varied, ["[150,155]", "[150,300]"]);
         }
@@ -268,7 +292,7 @@ mod tests {
     #[test]
     fn a_bad_sweep_is_refused_before_anything_is_run() {
         let refused = |sweep: &str, why: &str| {
-            let Report::Refused(words) = whole(&order(sweep)) else { panic!("a refusal") };
+            let TaskReport::Refused(words) = whole(&order(sweep)) else { panic!("a refusal") };
             assert!(words.en.contains(why), "{words:?}");
         };
         refused(r#"{"vary": {"faults[7]": "0..9/3"}}"#, "faults[7]");
@@ -279,7 +303,10 @@ mod tests {
             r#"{"vary": {"disk": [1, 2, 1]}}"#,
             "`disk` must be a list of distinct values, but got a duplicate (1)",
         );
-        refused(&format!(r#"{{"vary": {{"next": ["{}"]}}}}"#, "x".repeat(VARIED_MAX)), "too large");
+        refused(
+            &format!(r#"{{"vary": {{"next": ["{}"]}}}}"#, "x".repeat(COMBINATION_JSON_BYTES_MAX)),
+            "too large",
+        );
         refused(&format!(r#"{{"draw": {{"seed": {:?}}}}}"#, Vec::from_iter(0..10_000)), "too large");
         // Each value fits alone.
         refused(r#"{"vary": {"faults[0].from": [100, 1000], "faults[0].until": [500, 1900]}}"#, "faults[0]");
@@ -287,22 +314,25 @@ mod tests {
 
     #[test]
     fn the_page_carries_out_the_published_sweeps() {
-        for document in crate::scenario::PUBLISHED {
+        for document in crate::scenario::PUBLISHED_EXPERIMENTS {
             let mut document: serde_json::Value = serde_json::from_str(document).expect("JSON");
             document["sweep"]["seeds"] = 1.into();
-            assert_eq!(begin(&SweepOrder { document: document.to_string() }).err(), None);
+            assert_eq!(start_task(&SweepRequest { document: document.to_string() }).err(), None);
         }
     }
 
     #[test]
     fn an_opened_run_has_the_value_that_it_drew_from_a_list() {
-        let order =
+        let request =
             order(r#"{"seeds": 5, "draw": {"duration": "2000..2099/100", "network.loss": [0, 0.01, 0.02]}}"#);
-        let Report::Sweep(report) = whole(&order) else { panic!("refused") };
-        let scenario = from_json(&order.document).expect("a scenario");
+        let TaskReport::Sweep(report) = whole(&request) else { panic!("refused") };
+        let scenario = from_json(&request.document).expect("a scenario");
         let sweep = Sweep::of(&scenario, scenario.sweep.as_deref().expect("a series")).expect("a sweep");
         for run in 0..5 {
-            assert_eq!(opened(&order, &report.rows[0], run), sweep.scenario(run).ok().map(|(_, it)| it));
+            assert_eq!(
+                scenario_for_run(&request, &report.rows[0], run),
+                sweep.scenario(run).ok().map(|(_, it)| it)
+            );
         }
     }
 }

@@ -5,36 +5,43 @@
 //! the step that started it, and from a timeout to the leader's crash.
 
 use super::role_before;
-use crate::model::{Lang, Notice, said};
-use crate::sim::{Cluster, Detail, Kind, Record, Sieve, Trace};
+use crate::model::{Lang, NoticeLevel, said};
+use crate::sim::{Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun, Trace};
 use crate::view::{self, names};
 
 /// The maximum number of events in a causal chain.
-const EVENTS_MAX: usize = 64;
+const CHAIN_LENGTH_MAX: usize = 64;
 /// The kinds of fault records that can have a caption.
-const FAULTS: [Kind; 6] = [Kind::Boot, Kind::Crash, Kind::Pause, Kind::Resume, Kind::Fault, Kind::Change];
+const FAULT_RECORD_KINDS: [RecordKind; 6] = [
+    RecordKind::Boot,
+    RecordKind::Crash,
+    RecordKind::Pause,
+    RecordKind::Resume,
+    RecordKind::Fault,
+    RecordKind::Change,
+];
 
 /// A step in a causal chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Cause {
-    /// The index of the trace record that describes the step. [`view::of_record`] returns its caption.
+pub struct CausalStep {
+    /// The index of the trace record that describes the step. [`view::record_caption`] returns its caption.
     pub record: usize,
 }
 
-impl Cause {
+impl CausalStep {
     /// Describes the input that triggered the step, such as `on RequestVote from S3`. Returns `None` unless the
     /// input is a timer or a message from another node.
     #[must_use]
-    pub fn input(self, run: &dyn Cluster, lang: Lang) -> Option<String> {
+    pub fn input(self, run: &dyn SimulatedRun, lang: Lang) -> Option<String> {
         let (trace, spec) = (run.trace(), run.spec());
         let first = trace.event(trace.event_of(self.record)).first()?;
-        if let Detail::Timer { timer } | Detail::Hand { timer, .. } = first.detail() {
+        if let RecordDetail::Timer { timer } | RecordDetail::Hand { timer, .. } = first.detail() {
             let timer = spec.timers.get(usize::from(timer))?.label.get(lang);
             return Some(said!(lang, "timer: {timer}", timer));
         }
         let sent = trace.records().get(first.sent()?).filter(|sent| sent.node != first.node)?;
-        let (message, peer) = (names::message_word(spec, &sent.sends()?), sent.node);
+        let (message, peer) = (names::message_type_name(spec, &sent.sends()?), sent.node);
         Some(said!(lang, "on {message} from {peer}", message, peer))
     }
 }
@@ -42,78 +49,86 @@ impl Cause {
 /// Returns the last non-routine step up to `event`, followed by its causes from latest to earliest. The list is
 /// empty if there is no such step yet.
 #[must_use]
-pub fn causes(run: &dyn Cluster, event: u32) -> Vec<Cause> {
+pub fn causes(run: &dyn SimulatedRun, event: u32) -> Vec<CausalStep> {
     let trace = run.trace();
-    let sieve = Sieve::of(&FAULTS).and_rules(run.spec(), Notice::Step);
+    let filter = RecordFilter::of(&FAULT_RECORD_KINDS).and_rules(run.spec(), NoticeLevel::Step);
     let last =
-        trace.last(0..trace.records_until(event), &sieve, &mut |_, record| view::has_sentence(record, run));
-    let events = std::iter::successors(last.map(|last| trace.event_of(last)), |event| cause(run, *event));
-    let events = events.take(EVENTS_MAX).filter(|event| !counts_itself(trace.event(*event)));
-    events.filter_map(|event| described(run, event)).collect()
+        trace.last(0..trace.records_until(event), &filter, &mut |_, record| view::has_caption(record, run));
+    let events =
+        std::iter::successors(last.map(|last| trace.event_of(last)), |event| causing_event(run, *event));
+    let events = events.take(CHAIN_LENGTH_MAX).filter(|event| !is_self_vote(trace.event(*event)));
+    events.filter_map(|event| step_for_event(run, event)).collect()
 }
 
 /// Returns whether the event only consists of a node counting its own vote, which adds nothing to the explanation.
-fn counts_itself(event: &[Record]) -> bool {
+fn is_self_vote(event: &[Record]) -> bool {
     event.split_first().is_some_and(|(first, rest)| {
-        first.kind == Kind::Arrive
+        first.kind == RecordKind::Arrive
             && first.peer == first.node
-            && rest.iter().all(|it| it.kind == Kind::Because)
+            && rest.iter().all(|it| it.kind == RecordKind::Because)
     })
 }
 
 /// Returns the causal chain's entry for `event`, which is the event's most notable trace record that has a caption.
 /// The last record wins a tie.
-fn described(run: &dyn Cluster, event: u32) -> Option<Cause> {
+fn step_for_event(run: &dyn SimulatedRun, event: u32) -> Option<CausalStep> {
     let trace = run.trace();
     let records = trace.event(event).iter().zip(trace.records_until(event.checked_sub(1)?)..);
-    let told = records.filter(|(record, _)| view::has_sentence(record, run));
-    told.max_by_key(|(record, _)| trace.notice(record, run.spec())).map(|(_, record)| Cause { record })
+    let captioned = records.filter(|(record, _)| view::has_caption(record, run));
+    captioned
+        .max_by_key(|(record, _)| trace.notice(record, run.spec()))
+        .map(|(_, record)| CausalStep { record })
 }
 
 /// Returns the earlier event that caused `event`, or `None` if the cause lies outside the protocol.
-fn cause(run: &dyn Cluster, event: u32) -> Option<u32> {
+fn causing_event(run: &dyn SimulatedRun, event: u32) -> Option<u32> {
     let trace = run.trace();
     let (records, start) = (trace.event(event), trace.records_until(event.checked_sub(1)?));
     let first = records.first()?;
-    let changes_role = records.iter().any(|record| record.kind == Kind::Role);
-    let place = if first.kind == Kind::Written {
-        writer(trace, records, start)
-    } else if first.kind == Kind::Timer && changes_role && is_orphaned(trace, start) {
+    let changes_role = records.iter().any(|record| record.kind == RecordKind::Role);
+    let index = if first.kind == RecordKind::Written {
+        find_disk_write_origin(trace, records, start)
+    } else if first.kind == RecordKind::Timer && changes_role && is_leaderless_after_crash(trace, start) {
         let group = run.inspect(first.node).group;
-        trace.last(0..start, &Sieve::of(&[Kind::Crash]), &mut |place, crash| {
-            loses_leader(trace, place) && (group.is_empty() || group.contains(crash.node))
+        trace.last(0..start, &RecordFilter::of(&[RecordKind::Crash]), &mut |index, crash| {
+            is_leader_crash(trace, index) && (group.is_empty() || group.contains(crash.node))
         })
     } else {
         first.sent()
     };
-    place.map(|place| trace.event_of(place))
+    index.map(|index| trace.event_of(index))
 }
 
 /// Finds the record of the step that started a disk write. `records`, which begin at index `start`, form the event
 /// that completes the write. If the write releases a reply to a request received since the previous write, returns
 /// that request. Otherwise, returns the last rule that the node applied.
-fn writer(trace: &Trace, records: &[Record], start: usize) -> Option<usize> {
+fn find_disk_write_origin(trace: &Trace, records: &[Record], start: usize) -> Option<usize> {
     let node = records.first()?.node;
-    let last = |from: usize, kind: Kind, is_it: &dyn Fn(&Record) -> bool| {
-        trace.last(from..start, &Sieve::of(&[kind]).at(node), &mut |_, record| is_it(record))
+    let last = |from: usize, kind: RecordKind, is_match: &dyn Fn(&Record) -> bool| {
+        trace.last(from..start, &RecordFilter::of(&[kind]).at(node), &mut |_, record| is_match(record))
     };
-    let since = last(0, Kind::Written, &|_| true).unwrap_or(0);
-    let answer = records.iter().find(|record| record.kind == Kind::Send && record.peer != node);
-    let asked = answer.and_then(|answer| last(since, Kind::Arrive, &|arrival| arrival.peer == answer.peer));
-    asked.or_else(|| last(0, Kind::Because, &|_| true))
+    let since = last(0, RecordKind::Written, &|_| true).unwrap_or(0);
+    let answer = records.iter().find(|record| record.kind == RecordKind::Send && record.peer != node);
+    let request =
+        answer.and_then(|answer| last(since, RecordKind::Arrive, &|arrival| arrival.peer == answer.peer));
+    request.or_else(|| last(0, RecordKind::Because, &|_| true))
 }
 
 /// Returns whether the trace record at the given index is the crash of a leader.
-fn loses_leader(trace: &Trace, place: usize) -> bool {
-    let record = &trace.records()[place];
-    record.kind == Kind::Crash && role_before(trace, record.node, place).is_some_and(Record::leads)
+fn is_leader_crash(trace: &Trace, index: usize) -> bool {
+    let record = &trace.records()[index];
+    record.kind == RecordKind::Crash && role_before(trace, record.node, index).is_some_and(Record::leads)
 }
 
 /// Returns whether a leader crashed before the given trace index, and no node has become leader since.
-fn is_orphaned(trace: &Trace, place: usize) -> bool {
-    let crash = trace.last(0..place, &Sieve::of(&[Kind::Crash]), &mut |place, _| loses_leader(trace, place));
+fn is_leaderless_after_crash(trace: &Trace, index: usize) -> bool {
+    let crash = trace.last(0..index, &RecordFilter::of(&[RecordKind::Crash]), &mut |index, _| {
+        is_leader_crash(trace, index)
+    });
     crash.is_some_and(|crash| {
-        trace.first(crash..place, &Sieve::of(&[Kind::Role]), &mut |_, record| record.leads()).is_none()
+        trace
+            .first(crash..index, &RecordFilter::of(&[RecordKind::Role]), &mut |_, record| record.leads())
+            .is_none()
     })
 }
 
@@ -123,7 +138,7 @@ mod tests {
     use crate::scenario::{Scenario, from_json, gallery};
     use crate::sim::Progress;
 
-    fn whole(scenario: &Scenario) -> Box<dyn Cluster> {
+    fn whole(scenario: &Scenario) -> Box<dyn SimulatedRun> {
         let mut run = scenario.run();
         while run.advance(10_000) == Progress::Running {}
         run
@@ -134,7 +149,7 @@ mod tests {
         let run = whole(&from_json(document).expect("a scenario"));
         let (trace, spec) = (run.trace(), run.spec());
         let elected = trace.records().iter().rposition(Record::leads).expect("a leader");
-        let name = |cause: &Cause| {
+        let name = |cause: &CausalStep| {
             let record = &trace.records()[cause.record];
             record.rule().map_or(record.kind.name(), |rule| spec.rules[usize::from(rule.code)].name)
         };
@@ -161,7 +176,7 @@ mod tests {
                 for cause in chain {
                     assert!(run.trace().event_of(cause.record) <= event, "{id}");
                     let record = &run.trace().records()[cause.record];
-                    assert_ne!(view::of_record(record, &*run, Lang::En).text, "", "{id}");
+                    assert_ne!(view::record_caption(record, &*run, Lang::En).text, "", "{id}");
                 }
             }
         }

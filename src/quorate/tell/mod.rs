@@ -8,111 +8,122 @@
 
 crate::model::translations!(crate::tell);
 
-mod acts;
 mod causes;
+mod completed_quorum;
 mod consequences;
 mod failure;
+mod manual_actions;
 mod pace;
 mod plain;
 mod poster;
 mod row;
 mod steps;
 mod why;
-mod won;
 
-pub use causes::{Cause, causes};
-pub use failure::{fill_failures, wrong_event, wrong_line};
-pub use pace::{Reader, approach, hurry, reading_ms};
+pub use causes::{CausalStep, causes};
+pub use completed_quorum::{current_position, quorum_completed_by, replayed_events_max};
+pub use failure::{faulty_event, faulty_event_and_line, register_script_failure_narrator};
+pub use pace::{Reader, fast_forward_speed, reading_ms, slowdown_start};
 pub use poster::poster;
-pub use why::{Topic, Why};
-pub use won::{here, replayed_max, won};
+pub use why::{ExplanationTopic, TopicExplanation};
 
-use crate::model::late::{Functions, Late};
-use crate::model::{Lang, NodeId, NodeSet, Notice, Spec, Stuck, Text, Time};
-use crate::scenario::{Beat, Scenario, TOLD_MAX, Task, is_short, told};
+use crate::model::late::{FunctionTable, LazyTable};
+use crate::model::{Lang, MissedDeadline, NodeId, NodeSet, NoticeLevel, Spec, Text, Time};
+use crate::scenario::{ReaderTask, Scenario, StoryStep, TOLD_MAX, is_short, locate_story_steps};
 use crate::sim::{
-    Cluster, Detail, FaultSpec, FaultType, Frame, Intervention, Kind, MessageName, Moment, Record, Sieve,
-    Trace,
+    FaultSpec, FaultType, Frame, ManualAction, MessageName, Record, RecordDetail, RecordFilter, RecordKind,
+    RunPosition, SimulatedRun, Trace,
 };
 use crate::view::{self, Caption};
-use failure::FAILURES;
+use failure::SCRIPT_FAILURE_NARRATOR;
 use std::collections::BTreeMap;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    CausalStep as Cause, ExplanationTopic as Topic, Narration as Tale, NarrationStep as Stop,
+    NarrationSubject as Said, TopicExplanation as Why, current_position as here, fast_forward_speed as hurry,
+    quorum_completed_by as won, replayed_events_max as replayed_max, slowdown_start as approach,
+};
 
 /// The maximum number of times that the narrator captions each kind of protocol event before it skips further
 /// occurrences.
-const TELLINGS: u32 = 2;
+const NARRATIONS_PER_EVENT_KIND: u32 = 2;
 /// The maximum number of times that each kind of fault is narrated. Permanent faults are always narrated.
 const FAULTS_MAX: u32 = 16;
 /// If a run has fewer notable narration steps than this, each kind of ordinary protocol step is also narrated once.
-const STOPS_LEAST: usize = 4;
+const NOTABLE_STEPS_MIN: usize = 4;
 
-const CHANGED: Text = text!("Replaying the run with your changes.");
-const END: Text = text!("The run ends here.");
+const REPLAY_CAPTION: Text = text!("Replaying the run with your changes.");
+const END_CAPTION: Text = text!("The run ends here.");
 
 /// The narrator functions that are loaded lazily. The initial download does not need them, because it cannot load
 /// real clusters or scripts, edit runs or check deadlines.
-struct Later {
-    steps: fn(&Scenario, &dyn Cluster, u32) -> Option<Vec<Stop>>,
-    plain: fn(usize, &Scenario, &dyn Cluster, Lang) -> Option<Caption>,
-    plain_outages: fn(&dyn Cluster, &[Stop]) -> Vec<Stop>,
-    record: fn(&mut Caption, usize, &Scenario, &dyn Cluster, Lang),
-    consequences: fn(&Scenario, &dyn Cluster, &[Stop]) -> Vec<Stop>,
-    ending: fn(&mut Caption, &Scenario, &dyn Cluster, Lang),
-    acts: fn(&[Intervention], &dyn Cluster) -> Vec<Stop>,
-    missed: fn(&Stuck, &dyn Cluster, Lang) -> Caption,
+struct LazyNarratorFunctions {
+    table_row_or_script_test_steps: fn(&Scenario, &dyn SimulatedRun, u32) -> Option<Vec<NarrationStep>>,
+    plain_caption: fn(usize, &Scenario, &dyn SimulatedRun, Lang) -> Option<Caption>,
+    plain_outage_steps: fn(&dyn SimulatedRun, &[NarrationStep]) -> Vec<NarrationStep>,
+    extend_record_caption: fn(&mut Caption, usize, &Scenario, &dyn SimulatedRun, Lang),
+    consequence_steps: fn(&Scenario, &dyn SimulatedRun, &[NarrationStep]) -> Vec<NarrationStep>,
+    extend_final_caption: fn(&mut Caption, &Scenario, &dyn SimulatedRun, Lang),
+    manual_action_steps: fn(&[ManualAction], &dyn SimulatedRun) -> Vec<NarrationStep>,
+    missed_deadline_caption: fn(&MissedDeadline, &dyn SimulatedRun, Lang) -> Caption,
 }
 
-impl Functions for Later {
+impl FunctionTable for LazyNarratorFunctions {
     const TABLE: &'static Self = &Self {
-        steps: |scenario, run, first| {
-            row::stops(scenario, run, first).or_else(|| steps::steps(scenario, run, first))
+        table_row_or_script_test_steps: |scenario, run, first| {
+            row::table_row_steps(scenario, run, first)
+                .or_else(|| steps::script_test_steps(scenario, run, first))
         },
-        plain: |place, scenario, run, lang| {
+        plain_caption: |place, scenario, run, lang| {
             let record = run.trace().records().get(place)?;
-            let text = acts::sentence(record, run, lang)
-                .or_else(|| plain::of_named_client(record, scenario, run, lang))
-                .unwrap_or_else(|| plain::sentence(record, run, lang));
+            let text = manual_actions::describe_action(record, run, lang)
+                .or_else(|| plain::describe_named_client_record(record, scenario, run, lang))
+                .unwrap_or_else(|| plain::describe_record(record, run, lang));
             let plain = |text| Caption { text, ..Caption::default() };
             Some(match scenario.script() {
-                Some(_) => steps::caption(record, run, lang).unwrap_or_else(|| plain(text)),
-                None => plain(consequences::with_plain_outages(text, place, run, lang)),
+                Some(_) => steps::script_step_caption(record, run, lang).unwrap_or_else(|| plain(text)),
+                None => plain(consequences::append_plain_outage_notes(text, place, run, lang)),
             })
         },
-        plain_outages: consequences::plain_stops,
-        record: |caption, index, scenario, run, lang| match row::is_row(scenario) {
-            true => row::count_crashes(caption, &run.trace().records()[index], run, lang),
-            false => consequences::add_to(caption, index, scenario, run, lang),
+        plain_outage_steps: consequences::plain_outage_steps,
+        extend_record_caption: |caption, index, scenario, run, lang| match row::is_table_row_scenario(
+            scenario,
+        ) {
+            true => row::describe_simultaneous_crashes(caption, &run.trace().records()[index], run, lang),
+            false => consequences::extend_caption(caption, index, scenario, run, lang),
         },
-        consequences: consequences::stops,
-        ending: consequences::add_ending,
-        acts: acts::stops,
-        missed: view::of_missed,
+        consequence_steps: consequences::narration_steps,
+        extend_final_caption: consequences::extend_final_caption,
+        manual_action_steps: manual_actions::narration_steps,
+        missed_deadline_caption: view::missed_deadline_caption,
     };
 }
 
-static LATER: Late<Later> = Late::empty();
+static LAZY_NARRATOR: LazyTable<LazyNarratorFunctions> = LazyTable::empty();
 
 /// Registers the narrator's lazily loaded functions. This is needed when the wasm is split into parts.
-pub(crate) fn fill() {
-    LATER.fill();
-    view::commands::fill();
-    crate::verdict::RunSummary::fill();
+pub(crate) fn register_lazy_functions() {
+    LAZY_NARRATOR.register();
+    view::commands::register_command_lookup();
+    crate::verdict::RunSummary::register_lazy_fn();
 }
 
 /// A point at which playback pauses to show a caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stop {
+pub struct NarrationStep {
     /// The simulated time of the step.
     pub at: Time,
     /// The index of the last event that is displayed at this step.
     pub event: u32,
     /// The subject of the caption.
-    pub said: Said,
+    pub said: NarrationSubject,
 }
 
 /// The subject of a narration step's caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Said {
+pub enum NarrationSubject {
     /// The scenario's title, which is shown before anything happens.
     Title,
     /// The caption is the author's text for the step with this index in the scenario's story.
@@ -131,191 +142,219 @@ pub enum Said {
     End,
 }
 
-impl Said {
+impl NarrationSubject {
     /// Returns the index of the story step, or `None` for any other subject.
     #[must_use]
-    pub const fn beat(self) -> Option<usize> {
+    pub const fn story_step_index(self) -> Option<usize> {
         if let Self::Beat(place) = self { Some(place) } else { None }
     }
 }
 
 /// The narration of a run, as an ordered list of steps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Tale {
-    stops: Vec<Stop>,
-    until: Time,
+pub struct Narration {
+    steps: Vec<NarrationStep>,
+    computed_until: Time,
     /// Whether the story places steps between events, so that the event index alone does not identify a narration step.
-    is_timed: bool,
+    has_timed_steps: bool,
 }
 
-impl Tale {
+impl Narration {
     /// Builds the narration for the part of a run that has been simulated. All captions are generated if there is
     /// no story, or if the run is too long for a story. Questions and goals are included only if `answers` is set.
     #[must_use]
-    pub fn of(scenario: &Scenario, story: &[Beat], answers: bool, run: &dyn Cluster) -> Self {
+    pub fn of(scenario: &Scenario, story: &[StoryStep], answers: bool, run: &dyn SimulatedRun) -> Self {
         let at = scenario.start;
         let first = run.trace().events_until(at);
         let story = if is_short(run) { story } else { &[] };
-        let is_told = |beat: &Beat| beat.task == Task::Listen || (answers && !beat.is_draft());
-        let mut stops = beats(story, at, run);
-        stops.retain(|stop| stop.said.beat().is_none_or(|beat| story.get(beat).is_some_and(is_told)));
+        let is_narrated = |story_step: &StoryStep| {
+            story_step.task == ReaderTask::Listen || (answers && !story_step.is_draft())
+        };
+        let mut stops = steps_from_story(story, at, run);
+        stops.retain(|step| {
+            step.said
+                .story_step_index()
+                .is_none_or(|story_step| story.get(story_step).is_some_and(is_narrated))
+        });
         if story.is_empty() {
-            stops.push(Stop { at, event: first, said: Said::Title });
-            if let Some(steps) = LATER.get().and_then(|later| (later.steps)(scenario, run, first)) {
+            stops.push(NarrationStep { at, event: first, said: NarrationSubject::Title });
+            if let Some(steps) = LAZY_NARRATOR
+                .get()
+                .and_then(|lazy| (lazy.table_row_or_script_test_steps)(scenario, run, first))
+            {
                 stops.extend(steps);
-                FAILURES.get().inspect(|late| (late.add_stops)(&mut stops, scenario, run));
-                return Self::in_order(stops, run);
+                SCRIPT_FAILURE_NARRATOR
+                    .get()
+                    .inspect(|late| (late.add_failure_steps)(&mut stops, scenario, run));
+                return Self::from_unsorted_steps(stops, run);
             }
         }
         // Events before the scenario's start time are not narrated, except for faults that are active from time zero.
         let is_start = at == Time(0) && story.is_empty();
-        let mut own: Vec<Stop> =
-            at_zero(run).filter(|_| is_start).map(|said| Stop { at, event: first, said }).collect();
-        own.extend(events(run, first, Notice::Notable, TELLINGS));
-        if own.len() < STOPS_LEAST {
-            let notable = own.clone();
-            own.extend(
-                events(run, first, Notice::Step, 1).into_iter().filter(|stop| !notable.contains(stop)),
+        let mut generated: Vec<NarrationStep> = initial_faults(run)
+            .filter(|_| is_start)
+            .map(|said| NarrationStep { at, event: first, said })
+            .collect();
+        generated.extend(steps_for_events(run, first, NoticeLevel::Notable, NARRATIONS_PER_EVENT_KIND));
+        if generated.len() < NOTABLE_STEPS_MIN {
+            let notable = generated.clone();
+            generated.extend(
+                steps_for_events(run, first, NoticeLevel::Step, 1)
+                    .into_iter()
+                    .filter(|step| !notable.contains(step)),
             );
         }
-        let consequences =
-            LATER.get().map(|later| (later.consequences)(scenario, run, &own)).unwrap_or_default();
+        let consequences = LAZY_NARRATOR
+            .get()
+            .map(|lazy| (lazy.consequence_steps)(scenario, run, &generated))
+            .unwrap_or_default();
         let (ending, consequences): (Vec<_>, _) =
-            consequences.into_iter().partition(|stop| stop.said == Said::End);
-        for stop in consequences.into_iter().filter(|stop| stop.event > first || is_start) {
-            if own.iter().all(|known| known.said != stop.said) {
-                own.push(Stop { event: stop.event.max(first), ..stop });
+            consequences.into_iter().partition(|step| step.said == NarrationSubject::End);
+        for step in consequences.into_iter().filter(|step| step.event > first || is_start) {
+            if generated.iter().all(|known| known.said != step.said) {
+                generated.push(NarrationStep { event: step.event.max(first), ..step });
             }
         }
-        own.extend(breaks(run).filter(|stop| stop.event > first).chain(ending));
-        own.retain(|stop| is_wanted(story, &stops, stop));
+        generated.extend(violation_steps(run).filter(|step| step.event > first).chain(ending));
+        generated.retain(|step| needs_generated_step(story, &stops, step));
         // A manual action is narrated before the other steps of the same event.
-        let acts = LATER
+        let actions = LAZY_NARRATOR
             .get()
             .filter(|_| story.is_empty())
-            .map(|later| (later.acts)(&run.plan().interventions, run));
-        let mut acts = acts.unwrap_or_default();
-        acts.retain(|stop| stop.event >= first);
-        stops.extend(acts);
+            .map(|lazy| (lazy.manual_action_steps)(&run.plan().interventions, run));
+        let mut actions = actions.unwrap_or_default();
+        actions.retain(|step| step.event >= first);
+        stops.extend(actions);
         // Story steps come before generated steps of the same event.
-        stops.extend(own);
-        FAILURES.get().inspect(|late| (late.add_stops)(&mut stops, scenario, run));
-        Self { is_timed: story.iter().any(Beat::is_anchored), ..Self::in_order(stops, run) }
+        stops.extend(generated);
+        SCRIPT_FAILURE_NARRATOR.get().inspect(|late| (late.add_failure_steps)(&mut stops, scenario, run));
+        Self {
+            has_timed_steps: story.iter().any(StoryStep::is_anchored),
+            ..Self::from_unsorted_steps(stops, run)
+        }
     }
 
     /// Builds a plain-language narration for a run that the user has changed to reach a goal. The story is omitted
     /// because it does not describe the changed run.
     #[must_use]
-    pub fn plain(scenario: &Scenario, run: &dyn Cluster) -> Self {
+    pub fn plain(scenario: &Scenario, run: &dyn SimulatedRun) -> Self {
         let at = scenario.start;
         let event = run.trace().events_until(at);
-        let mut stops = vec![Stop { at, event, said: Said::Changed }];
-        stops.extend(plain::plain(run, event));
-        if let Some(later) = LATER.get().filter(|_| scenario.script().is_none()) {
-            let outages = (later.plain_outages)(run, &stops);
-            stops.splice(1..1, outages.into_iter().filter(|stop| stop.event > event));
+        let mut stops = vec![NarrationStep { at, event, said: NarrationSubject::Changed }];
+        stops.extend(plain::plain_language_steps(run, event));
+        if let Some(lazy) = LAZY_NARRATOR.get().filter(|_| scenario.script().is_none()) {
+            let outages = (lazy.plain_outage_steps)(run, &stops);
+            stops.splice(1..1, outages.into_iter().filter(|step| step.event > event));
         }
-        stops.extend(breaks(run).filter(|stop| stop.event > event));
-        Self::in_order(stops, run)
+        stops.extend(violation_steps(run).filter(|step| step.event > event));
+        Self::from_unsorted_steps(stops, run)
     }
 
     /// Adds a narration step for each of the user's manual actions.
-    pub(crate) fn with_acts(mut self, acts: &[Intervention], run: &dyn Cluster) -> Self {
-        for stop in LATER.get().map(|later| (later.acts)(acts, run)).unwrap_or_default() {
+    pub(crate) fn with_manual_actions(mut self, actions: &[ManualAction], run: &dyn SimulatedRun) -> Self {
+        for step in
+            LAZY_NARRATOR.get().map(|lazy| (lazy.manual_action_steps)(actions, run)).unwrap_or_default()
+        {
             // A manual action is narrated before the other steps of the same event.
-            let place = self.stops.partition_point(|other| other.event < stop.event);
-            if !self.stops.contains(&stop) {
-                self.stops.insert(place, stop);
+            let place = self.steps.partition_point(|other| other.event < step.event);
+            if !self.steps.contains(&step) {
+                self.steps.insert(place, step);
             }
         }
         self
     }
 
     /// Creates a narration by sorting the steps by event. The sort is stable.
-    fn in_order(mut stops: Vec<Stop>, run: &dyn Cluster) -> Self {
-        stops.sort_by_cached_key(|stop| u64::from(stop.event));
-        Self { stops, until: run.computed(), is_timed: false }
+    fn from_unsorted_steps(mut steps: Vec<NarrationStep>, run: &dyn SimulatedRun) -> Self {
+        steps.sort_by_cached_key(|step| u64::from(step.event));
+        Self { steps, computed_until: run.computed(), has_timed_steps: false }
     }
 
     /// Returns all narration steps in order.
     #[must_use]
-    pub fn stops(&self) -> &[Stop] {
-        &self.stops
+    pub fn steps(&self) -> &[NarrationStep] {
+        &self.steps
     }
 
     /// Returns the time up to which the run had been simulated when the narration was built.
     #[must_use]
     pub const fn until(&self) -> Time {
-        self.until
+        self.computed_until
     }
 
     /// Returns the index of the latest narration step at or before `event`. If several steps share an event,
     /// returns the first of them.
     #[must_use]
     pub fn at(&self, event: u32) -> Option<usize> {
-        self.at_moment((Time(u64::MAX), event))
+        self.step_index_at((Time(u64::MAX), event))
     }
 
     /// Returns the index of the latest narration step at or before the playback position `now`, which is a time and
     /// an event number.
-    pub(crate) fn at_moment(&self, now: (Time, u32)) -> Option<usize> {
-        let order = |stop: &Stop| self.order((stop.at, stop.event));
-        let last = self.stops.iter().map(order).rfind(|stop| *stop <= self.order(now))?;
-        self.stops.iter().position(|stop| order(stop) == last)
+    pub(crate) fn step_index_at(&self, now: (Time, u32)) -> Option<usize> {
+        let order = |step: &NarrationStep| self.sort_key((step.at, step.event));
+        let last = self.steps.iter().map(order).rfind(|step| *step <= self.sort_key(now))?;
+        self.steps.iter().position(|step| order(step) == last)
     }
 
     /// Returns whether playback has moved past the narration step.
-    pub(crate) fn is_past(&self, stop: &Stop, now: (Time, u32)) -> bool {
-        self.order((stop.at, stop.event)) < self.order(now)
+    pub(crate) fn is_past(&self, step: &NarrationStep, now: (Time, u32)) -> bool {
+        self.sort_key((step.at, step.event)) < self.sort_key(now)
     }
 
-    const fn order(&self, (at, event): (Time, u32)) -> (u32, Time) {
-        (event, if self.is_timed { at } else { Time(0) })
+    const fn sort_key(&self, (at, event): (Time, u32)) -> (u32, Time) {
+        (event, if self.has_timed_steps { at } else { Time(0) })
     }
 }
 
-impl Stop {
+impl NarrationStep {
     /// Returns the position in the run to display for this step. This is usually the step's time. If other events
     /// follow at the same time, it is the step's event, so that they are not shown yet.
     #[must_use]
-    pub fn moment(&self, run: &dyn Cluster) -> Moment {
+    pub fn moment(&self, run: &dyn SimulatedRun) -> RunPosition {
         let is_last = run.trace().events_until(self.at) == self.event;
-        if is_last { Moment::Time(self.at) } else { Moment::Event(self.event) }
+        if is_last { RunPosition::Time(self.at) } else { RunPosition::Event(self.event) }
     }
 
     /// Returns the nodes that the author highlights in this story step. The set is empty for generated steps.
     #[must_use]
-    pub fn show(&self, scenario: &Scenario) -> NodeSet {
-        let beat = self.said.beat().and_then(|beat| scenario.story.get(beat));
-        beat.map(|beat| beat.show).unwrap_or_default()
+    pub fn story_highlights(&self, scenario: &Scenario) -> NodeSet {
+        let story_step = self.said.story_step_index().and_then(|story_step| scenario.story.get(story_step));
+        story_step.map(|story_step| story_step.show).unwrap_or_default()
     }
 
     /// Like [`Self::story_highlights`], but returns the faulty node if this step reports a bug in a script.
-    pub(crate) fn highlighted(&self, scenario: &Scenario, run: &dyn Cluster) -> NodeSet {
-        FAILURES.get().and_then(|late| (late.nodes)(self, scenario, run)).unwrap_or(self.show(scenario))
+    pub(crate) fn highlighted_nodes(&self, scenario: &Scenario, run: &dyn SimulatedRun) -> NodeSet {
+        SCRIPT_FAILURE_NARRATOR
+            .get()
+            .and_then(|late| (late.blamed_nodes)(self, scenario, run))
+            .unwrap_or(self.story_highlights(scenario))
     }
 
     /// Returns whether the nodes are highlighted because they took a faulty step, which is the only reason for
     /// highlighting outside a story.
     #[doc(hidden)]
     #[must_use]
-    pub fn blames(&self, highlighted: NodeSet) -> bool {
-        self.said.beat().is_none() && highlighted != NodeSet::EMPTY
+    pub fn blames_highlighted_nodes(&self, highlighted: NodeSet) -> bool {
+        self.said.story_step_index().is_none() && highlighted != NodeSet::EMPTY
     }
 
     /// Returns the message to which the author has anchored this step. The diagram must show it even if it is a
     /// heartbeat.
     #[doc(hidden)]
     #[must_use]
-    pub fn message(&self, scenario: &Scenario, frame: &Frame) -> Option<MessageName> {
-        let beats = scenario.story.get(..=self.said.beat()?).filter(|_| frame.at == self.at)?;
-        beats.iter().rfind(|beat| beat.cue.is_some())?.message(frame)
+    pub fn anchor_message(&self, scenario: &Scenario, frame: &Frame) -> Option<MessageName> {
+        let story_steps =
+            scenario.story.get(..=self.said.story_step_index()?).filter(|_| frame.at == self.at)?;
+        story_steps.iter().rfind(|story_step| story_step.cue.is_some())?.anchored_message(frame)
     }
 
     /// Returns this step's caption, which has a main sentence and smaller text below it.
     #[must_use]
-    pub fn caption(&self, scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Caption {
-        if let Some(caption) = FAILURES.get().and_then(|late| (late.caption)(self, scenario, run, lang)) {
+    pub fn caption(&self, scenario: &Scenario, run: &dyn SimulatedRun, lang: Lang) -> Caption {
+        if let Some(caption) =
+            SCRIPT_FAILURE_NARRATOR.get().and_then(|late| (late.caption)(self, scenario, run, lang))
+        {
             return caption;
         }
         let plain = |text: &str, small: &str| Caption {
@@ -323,27 +362,31 @@ impl Stop {
             small: small.to_owned(),
             ..Caption::default()
         };
-        let authored = |text, small| plain(&scenario.quoted(text), &scenario.quoted(small));
+        let authored =
+            |text, small| plain(&scenario.mark_as_authored(text), &scenario.mark_as_authored(small));
         match self.said {
-            Said::Title => {
+            NarrationSubject::Title => {
                 let title = scenario.title.get(lang);
                 let name = if title.is_empty() { run.spec().name.get(lang) } else { title };
                 authored(name, first_sentence(scenario.text.get(lang)))
             }
-            Said::Beat(place) => scenario
+            NarrationSubject::Beat(place) => scenario
                 .story
                 .get(place)
-                .map(|beat| authored(beat.say.get(lang), beat.more.get(lang)))
+                .map(|story_step| authored(story_step.say.get(lang), story_step.more.get(lang)))
                 .unwrap_or_default(),
-            Said::Record(place) => {
+            NarrationSubject::Record(place) => {
                 let Some(record) = run.trace().records().get(place) else { return Caption::default() };
-                let mut caption = view::of_record(record, run, lang);
-                LATER.get().inspect(|later| (later.record)(&mut caption, place, scenario, run, lang));
+                let mut caption = view::record_caption(record, run, lang);
+                LAZY_NARRATOR
+                    .get()
+                    .inspect(|lazy| (lazy.extend_record_caption)(&mut caption, place, scenario, run, lang));
                 caption
             }
-            Said::Broken(place) => {
+            NarrationSubject::Broken(place) => {
                 let broken = run.violations().get(place);
-                let mut caption = broken.map(|broken| view::of_violation(broken, lang)).unwrap_or_default();
+                let mut caption =
+                    broken.map(|broken| view::violation_caption(broken, lang)).unwrap_or_default();
                 // Next to a real cluster's results table, the property's statement would be mistaken for another
                 // result.
                 if scenario.cluster.is_some() {
@@ -351,17 +394,22 @@ impl Stop {
                 }
                 caption
             }
-            Said::Stuck(place) => {
-                let missed = run.stuck().get(place).zip(LATER.get());
-                missed.map(|(missed, later)| (later.missed)(missed, run, lang)).unwrap_or_default()
+            NarrationSubject::Stuck(place) => {
+                let missed = run.stuck().get(place).zip(LAZY_NARRATOR.get());
+                missed
+                    .map(|(missed, lazy)| (lazy.missed_deadline_caption)(missed, run, lang))
+                    .unwrap_or_default()
             }
-            Said::Changed => plain(CHANGED.get(lang), ""),
-            Said::Plain(place) => {
-                LATER.get().and_then(|later| (later.plain)(place, scenario, run, lang)).unwrap_or_default()
-            }
-            Said::End => {
-                let mut caption = plain(END.get(lang), "");
-                LATER.get().inspect(|later| (later.ending)(&mut caption, scenario, run, lang));
+            NarrationSubject::Changed => plain(REPLAY_CAPTION.get(lang), ""),
+            NarrationSubject::Plain(place) => LAZY_NARRATOR
+                .get()
+                .and_then(|lazy| (lazy.plain_caption)(place, scenario, run, lang))
+                .unwrap_or_default(),
+            NarrationSubject::End => {
+                let mut caption = plain(END_CAPTION.get(lang), "");
+                LAZY_NARRATOR
+                    .get()
+                    .inspect(|lazy| (lazy.extend_final_caption)(&mut caption, scenario, run, lang));
                 caption
             }
         }
@@ -377,147 +425,217 @@ pub fn first_sentence(text: &str) -> &str {
     text.get(..end).unwrap_or(text)
 }
 
-fn beats(story: &[Beat], start: Time, run: &dyn Cluster) -> Vec<Stop> {
-    let places = told(story, start, run).into_iter().enumerate();
-    let stop = |(beat, place): (usize, Option<crate::scenario::Told>)| {
-        place.map(|place| Stop { at: place.at, event: place.event, said: Said::Beat(beat) })
+fn steps_from_story(story: &[StoryStep], start: Time, run: &dyn SimulatedRun) -> Vec<NarrationStep> {
+    let places = locate_story_steps(story, start, run).into_iter().enumerate();
+    let step = |(story_step, place): (usize, Option<crate::scenario::StoryPosition>)| {
+        place.map(|place| NarrationStep {
+            at: place.at,
+            event: place.event,
+            said: NarrationSubject::Beat(story_step),
+        })
     };
-    places.filter_map(stop).collect()
+    places.filter_map(step).collect()
 }
 
 /// Returns whether an automatically generated caption should be kept. If the author wrote a story, generated
 /// captions only replace story steps whose events did not occur in the run. Draft story steps do not count as
 /// missing.
-fn is_wanted(story: &[Beat], told: &[Stop], own: &Stop) -> bool {
+fn needs_generated_step(story: &[StoryStep], told: &[NarrationStep], generated: &NarrationStep) -> bool {
     if story.is_empty() {
         return true;
     }
-    if told.iter().any(|stop| stop.event == own.event) {
+    if told.iter().any(|step| step.event == generated.event) {
         return false;
     }
-    let place = |stop: &Stop| stop.said.beat().unwrap_or(0);
-    let before = told.iter().rfind(|stop| stop.event <= own.event).map_or(0, |stop| place(stop) + 1);
-    let after = told.iter().find(|stop| stop.event > own.event).map_or(story.len(), place);
-    story.get(before..after).is_some_and(|missing| !missing.iter().all(Beat::is_draft))
+    let place = |step: &NarrationStep| step.said.story_step_index().unwrap_or(0);
+    let before = told.iter().rfind(|step| step.event <= generated.event).map_or(0, |step| place(step) + 1);
+    let after = told.iter().find(|step| step.event > generated.event).map_or(story.len(), place);
+    story.get(before..after).is_some_and(|missing| !missing.iter().all(StoryStep::is_draft))
 }
 
 /// Returns caption subjects for the faults that begin at time zero.
-fn at_zero(run: &dyn Cluster) -> impl Iterator<Item = Said> {
+fn initial_faults(run: &dyn SimulatedRun) -> impl Iterator<Item = NarrationSubject> {
     let records = run.trace().records().iter().take_while(|record| record.at() == Time(0));
     let is_fault = |(_, record): &(usize, &Record)| {
-        matches!(record.kind, Kind::Crash | Kind::Pause | Kind::Fault) && view::has_sentence(record, run)
+        matches!(record.kind, RecordKind::Crash | RecordKind::Pause | RecordKind::Fault)
+            && view::has_caption(record, run)
     };
-    records.enumerate().filter(is_fault).take(FAULTS_MAX as usize).map(|(place, _)| Said::Record(place))
+    records
+        .enumerate()
+        .filter(is_fault)
+        .take(FAULTS_MAX as usize)
+        .map(|(place, _)| NarrationSubject::Record(place))
 }
 
 /// Returns narration steps for safety violations and missed deadlines.
-fn breaks(run: &dyn Cluster) -> impl Iterator<Item = Stop> {
+fn violation_steps(run: &dyn SimulatedRun) -> impl Iterator<Item = NarrationStep> {
     let broken = run.violations().iter().enumerate();
-    let broken =
-        broken.map(|(place, broken)| Stop { at: broken.at, event: broken.event, said: Said::Broken(place) });
+    let broken = broken.map(|(place, broken)| NarrationStep {
+        at: broken.at,
+        event: broken.event,
+        said: NarrationSubject::Broken(place),
+    });
     let stuck = run.stuck().iter().enumerate();
-    broken.chain(stuck.map(|(place, stuck)| Stop {
+    broken.chain(stuck.map(|(place, stuck)| NarrationStep {
         at: stuck.at,
         event: run.trace().events_until(stuck.at),
-        said: Said::Stuck(place),
+        said: NarrationSubject::Stuck(place),
     }))
 }
 
 /// Returns narration steps for the events after `first` whose importance is at least `notice_min`. Each kind of
 /// event is narrated up to `narrations_per_kind` times. Ordinary protocol steps are narrated only shortly after
 /// `first`.
-fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<Stop> {
+fn steps_for_events(
+    run: &dyn SimulatedRun,
+    first: u32,
+    notice_min: NoticeLevel,
+    narrations_per_kind: u32,
+) -> Vec<NarrationStep> {
     let (trace, spec) = (run.trace(), run.spec());
-    let mut often: BTreeMap<(u8, u8), u32> = BTreeMap::new();
+    let mut counts_by_kind: BTreeMap<(u8, u8), u32> = BTreeMap::new();
     let is_start = first == trace.events_until(Time(0));
     let mut begun: Vec<bool> = run.faults().iter().map(|fault| is_start && fault.from == Time(0)).collect();
-    let mut stops: Vec<Stop> = Vec::new();
+    let mut stops: Vec<NarrationStep> = Vec::new();
     // Track which rules still need narration, because a long run repeats the others millions of times.
-    let all_wanted = || spec.rules.iter().map(|rule| rule.notice >= least).collect::<Vec<bool>>();
-    let (mut wanted, mut splits) = (all_wanted(), 0);
+    let all_wanted = || spec.rules.iter().map(|rule| rule.notice >= notice_min).collect::<Vec<bool>>();
+    let (mut wanted, mut partitions) = (all_wanted(), 0);
     let mut from = trace.records_until(first);
     let soon = from + TOLD_MAX;
     loop {
-        let kinds = [Kind::Boot, Kind::Crash, Kind::Pause, Kind::Resume, Kind::Fault, Kind::Change];
+        let kinds = [
+            RecordKind::Boot,
+            RecordKind::Crash,
+            RecordKind::Pause,
+            RecordKind::Resume,
+            RecordKind::Fault,
+            RecordKind::Change,
+        ];
         let rules = wanted.iter().zip(0..=u8::MAX).filter(|(is_wanted, _)| **is_wanted);
-        let sieve = rules.fold(Sieve::of(&kinds), |sieve, (_, code)| sieve.and(Kind::Because, code));
-        let Some(place) = trace.first(from..usize::MAX, &sieve, &mut |_, record| view::speaks(record)) else {
+        let filter =
+            rules.fold(RecordFilter::of(&kinds), |filter, (_, code)| filter.and(RecordKind::Because, code));
+        let Some(place) =
+            trace.first(from..usize::MAX, &filter, &mut |_, record| view::is_describable(record))
+        else {
             return stops;
         };
         let record = &trace.records()[place];
         from = place + 1;
-        if let Detail::Fault { which, opens } = record.detail() {
+        if let RecordDetail::Fault { which, opens } = record.detail() {
             // Do not narrate the end of a fault that began before the displayed part of the run.
             let is_known =
                 begun.get_mut(which).is_some_and(|is_open| std::mem::replace(is_open, opens) != opens);
-            if !is_known || (0..begun.len()).any(|open| begun[open] && hides(run, open, which)) {
+            if !is_known || (0..begun.len()).any(|open| begun[open] && partition_masks_cut(run, open, which))
+            {
                 continue;
             }
             // Events after a partition are worth narrating, even if the same kinds were narrated before.
             let kind = run.faults().get(which).map(|fault| &fault.kind);
-            if opens && splits < TELLINGS && matches!(kind, Some(FaultType::Partition { .. })) {
-                splits += 1;
-                often.clear();
+            if opens
+                && partitions < NARRATIONS_PER_EVENT_KIND
+                && matches!(kind, Some(FaultType::Partition { .. }))
+            {
+                partitions += 1;
+                counts_by_kind.clear();
                 wanted = all_wanted();
             }
         }
-        let told = often.entry(record.sort()).or_default();
+        let told = counts_by_kind.entry(record.sort()).or_default();
         *told += 1;
-        let is_notable = trace.notice(record, spec) == Notice::Notable;
-        if let Some(rule) = record.rule().filter(|_| *told > tellings || place >= soon && !is_notable) {
+        let is_notable = trace.notice(record, spec) == NoticeLevel::Notable;
+        if let Some(rule) =
+            record.rule().filter(|_| *told > narrations_per_kind || place >= soon && !is_notable)
+        {
             wanted[usize::from(rule.code)] = false;
             continue;
         }
         let (at, event) = (record.at(), trace.event_of(place));
         // Narrate every notable protocol step of an event, but at most one ordinary step.
-        let is_new = is_notable || stops.last().is_none_or(|stop| stop.event != event);
-        if is_new && (*told <= FAULTS_MAX || lasts(run, record)) && view::has_sentence(record, run) {
-            stops.push(Stop { at, event, said: Said::Record(place) });
+        let is_new = is_notable || stops.last().is_none_or(|step| step.event != event);
+        if is_new
+            && (*told <= FAULTS_MAX || starts_permanent_fault(run, record))
+            && view::has_caption(record, run)
+        {
+            stops.push(NarrationStep { at, event, said: NarrationSubject::Record(place) });
         }
     }
 }
 
 /// Whether a record is the beginning of a fault that never ends.
-fn lasts(run: &dyn Cluster, record: &Record) -> bool {
+fn starts_permanent_fault(run: &dyn SimulatedRun, record: &Record) -> bool {
     let faults = run.faults();
-    if let Detail::Fault { which, .. } = record.detail() {
+    if let RecordDetail::Fault { which, .. } = record.detail() {
         return faults.get(which).is_some_and(|fault| fault.until.is_none());
     }
     let is_own =
         |fault: &FaultSpec| matches!(fault.kind, FaultType::Crash { node, .. } if node == record.node);
-    record.kind == Kind::Crash
+    record.kind == RecordKind::Crash
         && faults.iter().any(|fault| is_own(fault) && (fault.from, fault.until) == (record.at(), None))
 }
 
 /// Returns whether the fault at index `open` is a partition that already severs all links that the fault at index
 /// `which` cuts. In that case, the start and end of the cut have no effect.
-fn hides(run: &dyn Cluster, open: usize, which: usize) -> bool {
+fn partition_masks_cut(run: &dyn SimulatedRun, open: usize, which: usize) -> bool {
     let kind = |place: usize| run.faults().get(place).map(|fault| &fault.kind);
     let (Some(FaultType::Partition { groups }), Some(FaultType::Cut { from, to })) =
         (kind(open), kind(which))
     else {
         return false;
     };
-    view::sides(groups, run.rule().nodes()).all(|side| side.and(*from).is_empty() || side.and(*to).is_empty())
+    view::partition_sides(groups, run.rule().nodes())
+        .all(|side| side.and(*from).is_empty() || side.and(*to).is_empty())
 }
 
 /// Returns the record of the node's last role change before the given trace index, or `None` if the node is down.
 fn role_before(trace: &Trace, node: NodeId, place: usize) -> Option<&Record> {
-    let last = trace.last(0..place, &Sieve::of(&[Kind::Role, Kind::Crash]).at(node), &mut |_, _| true)?;
-    Some(&trace.records()[last]).filter(|record| record.kind == Kind::Role)
+    let last = trace.last(
+        0..place,
+        &RecordFilter::of(&[RecordKind::Role, RecordKind::Crash]).at(node),
+        &mut |_, _| true,
+    )?;
+    Some(&trace.records()[last]).filter(|record| record.kind == RecordKind::Role)
 }
 
 /// Returns the prominence of the role that a node takes in `record` (higher for leaders), or 0 if the record is not
 /// a role change.
-fn rank(spec: &Spec, record: &Record) -> u8 {
+fn role_rank(spec: &Spec, record: &Record) -> u8 {
     record.role().and_then(|role| spec.roles.get(usize::from(role))).map_or(0, |role| role.rank)
 }
 
 /// Returns the arrival and send records of the message that triggered `event`, or `None` if no message triggered it.
-fn arrival(trace: &Trace, event: u32) -> Option<(Record, Record)> {
-    let record = *trace.event(event).iter().find(|record| record.kind == Kind::Arrive)?;
+fn arrival_and_send_records(trace: &Trace, event: u32) -> Option<(Record, Record)> {
+    let record = *trace.event(event).iter().find(|record| record.kind == RecordKind::Arrive)?;
     Some((record, *trace.sending(&record)?))
 }
 
 #[cfg(test)]
 mod tests;
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl NarrationSubject {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `story_step_index`"]
+        pub const fn beat(self) -> Option<usize> {
+            self.story_step_index()
+        }
+    }
+
+    impl Narration {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `steps`"]
+        pub fn stops(&self) -> &[NarrationStep] {
+            self.steps()
+        }
+    }
+
+    impl NarrationStep {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `story_highlights`"]
+        pub fn show(&self, scenario: &Scenario) -> NodeSet {
+            self.story_highlights(scenario)
+        }
+    }
+}

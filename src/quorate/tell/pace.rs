@@ -1,17 +1,17 @@
 //! Narration pacing: how long each caption is displayed, and how fast virtual time advances between captions.
 
-use super::{Stop, arrival};
-use crate::model::{Lang, Time, Tone};
-use crate::sim::{Cluster, Detail};
+use super::{NarrationStep, arrival_and_send_records};
+use crate::model::{Lang, MessageTone, Time};
+use crate::sim::{RecordDetail, SimulatedRun};
 
 /// Time to notice a sentence and begin to read, in ms.
-const BEGIN_MS: f64 = 1_200.0;
+const READING_START_MS: f64 = 1_200.0;
 /// Time to read a word, in ms.
-const WORD_MS: f64 = 250.0;
+const READING_MS_PER_WORD: f64 = 250.0;
 /// Time to read a Chinese character, in ms.
-const CHARACTER_MS: f64 = 120.0;
+const READING_MS_PER_CHARACTER: f64 = 120.0;
 /// The maximum number of earlier trace records to search for in-flight messages.
-const BACK_MAX: usize = 400;
+const LOOKBACK_RECORDS_MAX: usize = 400;
 
 /// The reader's language, reading speed and ability to interact with a story.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -44,36 +44,41 @@ pub fn reading_ms(text: &str) -> f64 {
     let wide = text.chars().filter(is_wide).count() as f64;
     let words = text.split(|c: char| c.is_whitespace() || is_wide(&c));
     let words = words.filter(|word| word.chars().any(char::is_alphanumeric)).count() as f64;
-    if wide + words == 0.0 { 0.0 } else { BEGIN_MS + wide * CHARACTER_MS + words * WORD_MS }
+    if wide + words == 0.0 {
+        0.0
+    } else {
+        READING_START_MS + wide * READING_MS_PER_CHARACTER + words * READING_MS_PER_WORD
+    }
 }
 
 /// Returns the time at which playback slows down before a narration step. This is the send time of the message that
 /// arrives at the step, or that is in flight at that time.
 #[must_use]
-pub fn approach(run: &dyn Cluster, stop: &Stop) -> Time {
+pub fn slowdown_start(run: &dyn SimulatedRun, stop: &NarrationStep) -> Time {
     let (trace, spec) = (run.trace(), run.spec());
     // A step that is placed at a time may come long after the last arrival.
-    if let Some((arrived, sent)) = arrival(trace, stop.event)
+    if let Some((arrived, sent)) = arrival_and_send_records(trace, stop.event)
         && stop.at <= arrived.at() + (arrived.at() - sent.at())
     {
         return sent.at();
     }
     let until = trace.after(stop.at);
-    let of_note =
-        |code: u8| spec.messages.get(usize::from(code)).is_some_and(|word| word.tone != Tone::Routine);
-    let in_the_air = trace.records()[until.saturating_sub(BACK_MAX)..until].iter().find(|record| {
-        matches!(record.detail(), Detail::Send { message, takes }
-            if record.node != record.peer && record.at() + takes >= stop.at && of_note(message.code))
-    });
-    in_the_air.map_or(stop.at, |record| record.at())
+    let is_notable =
+        |code: u8| spec.messages.get(usize::from(code)).is_some_and(|word| word.tone != MessageTone::Routine);
+    let in_flight =
+        trace.records()[until.saturating_sub(LOOKBACK_RECORDS_MAX)..until].iter().find(|record| {
+            matches!(record.detail(), RecordDetail::Send { message, takes }
+            if record.node != record.peer && record.at() + takes >= stop.at && is_notable(message.code))
+        });
+    in_flight.map_or(stop.at, |record| record.at())
 }
 
 /// The maximum wall-clock time spent playing an uneventful period, in seconds.
-const HURRY_S: f64 = 2.2;
+const FAST_FORWARD_SECONDS: f64 = 2.2;
 
 /// Returns the playback speed (virtual time per unit of wall-clock time) that plays an uneventful period in
 /// `FAST_FORWARD_SECONDS`.
 #[must_use]
-pub fn hurry(from: Time, until: Time) -> f64 {
-    until.0.saturating_sub(from.0) as f64 / (HURRY_S * 1e6)
+pub fn fast_forward_speed(from: Time, until: Time) -> f64 {
+    until.0.saturating_sub(from.0) as f64 / (FAST_FORWARD_SECONDS * 1e6)
 }

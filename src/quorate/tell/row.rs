@@ -1,10 +1,10 @@
 //! Narrates a run that illustrates one row of a real cluster's fault-tolerance table. The title already gives the
 //! result, so playback pauses only for the last failure.
 
-use super::{Said, Stop, breaks};
-use crate::model::{FOLLOW, Lang, PROMOTE, said};
+use super::{NarrationStep, NarrationSubject, violation_steps};
+use crate::model::{FOLLOW_TIMER_NAME, Lang, PROMOTE_TIMER_NAME, said};
 use crate::scenario::Scenario;
-use crate::sim::{Cluster, Intervention, Kind, Record, Sieve};
+use crate::sim::{ManualAction, Record, RecordFilter, RecordKind, SimulatedRun};
 use crate::view::{self, Caption};
 
 /// The opening words of a row's answer, which is the text of its run. Stored links have no other record of being a
@@ -13,14 +13,14 @@ const ANSWER_OPENINGS: [&str; 3] = ["Without ", "After a clean shutdown of ", "A
 
 /// Returns whether a scenario simulates a row of its cluster's failure table. The table itself is not consulted,
 /// because embeds do not load the code that computes it.
-pub(super) fn is_row(scenario: &Scenario) -> bool {
+pub(super) fn is_table_row_scenario(scenario: &Scenario) -> bool {
     // Editing a row's faults clears its text. The run without losses has no answer, even if faults are added to it.
     let has_answer = ANSWER_OPENINGS.iter().any(|opening| scenario.text.en.starts_with(opening));
     // The text of a lesson is its author's.
     let is_answered = has_answer && scenario.cluster.is_some() && scenario.story.is_empty();
     // MySQL failover is driven by operator commands.
-    let commands = [PROMOTE, FOLLOW].map(|name| scenario.spec().timer(name));
-    let is_command = |hand: &Intervention| matches!(hand, Intervention::Timeout { timer, .. } if commands.contains(&Some(*timer)));
+    let commands = [PROMOTE_TIMER_NAME, FOLLOW_TIMER_NAME].map(|name| scenario.spec().timer_code(name));
+    let is_command = |action: &ManualAction| matches!(action, ManualAction::Timeout { timer, .. } if commands.contains(&Some(*timer)));
     is_answered && scenario.interventions.iter().all(is_command)
 }
 
@@ -29,38 +29,49 @@ pub(super) fn is_row(scenario: &Scenario) -> bool {
 ///
 /// The first violation is narrated at the end, unless the run ends with two leaders, in which case the row's result
 /// is the split brain. If a failover loses a write, only that loss is narrated.
-pub(super) fn stops(scenario: &Scenario, run: &dyn Cluster, first: u32) -> Option<Vec<Stop>> {
-    if !is_row(scenario) {
+pub(super) fn table_row_steps(
+    scenario: &Scenario,
+    run: &dyn SimulatedRun,
+    first: u32,
+) -> Option<Vec<NarrationStep>> {
+    if !is_table_row_scenario(scenario) {
         return None;
     }
     let trace = run.trace();
     let shown = trace.records_until(first)..trace.records().len();
-    let last = |kind| trace.last(shown.clone(), &Sieve::of(&[kind]), &mut |_, record| view::speaks(record));
-    let place = last(Kind::Crash).or_else(|| last(Kind::Fault))?;
-    let mut stops = vec![Stop {
+    let last = |kind| {
+        trace.last(shown.clone(), &RecordFilter::of(&[kind]), &mut |_, record| view::is_describable(record))
+    };
+    let place = last(RecordKind::Crash).or_else(|| last(RecordKind::Fault))?;
+    let mut stops = vec![NarrationStep {
         at: trace.records()[place].at(),
         event: trace.event_of(place),
-        said: Said::Record(place),
+        said: NarrationSubject::Record(place),
     }];
     let (at, event) = (run.end(), trace.events_until(run.end()));
     if let Some(place) = run.violations().iter().position(|broken| broken.property.id == "writes-kept") {
-        return Some(vec![Stop { at, event, said: Said::Broken(place) }]);
+        return Some(vec![NarrationStep { at, event, said: NarrationSubject::Broken(place) }]);
     }
     let leaders = scenario.nodes().filter(|node| run.inspect_last(*node).is_some_and(|seen| seen.leads));
     if leaders.count() < 2 {
-        let broken = breaks(run).find(|stop| matches!(stop.said, Said::Broken(_)));
-        stops.extend(broken.map(|Stop { said, .. }| Stop { at, event, said }));
+        let broken = violation_steps(run).find(|stop| matches!(stop.said, NarrationSubject::Broken(_)));
+        stops.extend(broken.map(|NarrationStep { said, .. }| NarrationStep { at, event, said }));
     }
     Some(stops)
 }
 
 /// Replaces the caption of a crash with the number of crashed nodes if several crash at the same time.
-pub(super) fn count_crashes(caption: &mut Caption, record: &Record, run: &dyn Cluster, lang: Lang) {
+pub(super) fn describe_simultaneous_crashes(
+    caption: &mut Caption,
+    record: &Record,
+    run: &dyn SimulatedRun,
+    lang: Lang,
+) {
     let records = run.trace().records();
     let since = &records[records.partition_point(|other| other.at() < record.at())..];
     let at_once = since.iter().take_while(|other| other.at() == record.at());
-    let count = at_once.filter(|other| other.kind == Kind::Crash).count();
-    if record.kind == Kind::Crash && count > 1 {
+    let count = at_once.filter(|other| other.kind == RecordKind::Crash).count();
+    if record.kind == RecordKind::Crash && count > 1 {
         caption.text = said!(lang, "{count} nodes go down at the same time.", count);
     }
 }
@@ -68,21 +79,21 @@ pub(super) fn count_crashes(caption: &mut Caption, record: &Record, run: &dyn Cl
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::Words;
-    use crate::survive::{Cluster, Loss, READY, Step};
+    use crate::scenario::LocalizedText;
+    use crate::survive::{CLUSTER_PRESETS, Cluster, FailedComponent, FailureStep};
 
     #[test]
     fn only_a_run_with_the_answer_of_a_row_is_a_row() {
-        for ready in READY.iter() {
+        for ready in CLUSTER_PRESETS.iter() {
             let cluster = Cluster::from_json(ready.document).expect("a cluster");
-            let row = cluster.opening(None);
-            assert!(is_row(&row), "{}", row.text.en);
+            let row = cluster.initial_scenario(None);
+            assert!(is_table_row_scenario(&row), "{}", row.text.en);
             let mut without_losses = cluster.run(&[], None).expect("a run");
-            assert!(!is_row(&without_losses));
+            assert!(!is_table_row_scenario(&without_losses));
             without_losses.set_faults(row.fault_specs());
-            assert!(!is_row(&without_losses));
-            assert!(!is_row(&Scenario { text: Words::default(), ..row.clone() }));
-            assert!(!is_row(&Scenario { cluster: None, ..row }));
+            assert!(!is_table_row_scenario(&without_losses));
+            assert!(!is_table_row_scenario(&Scenario { text: LocalizedText::default(), ..row.clone() }));
+            assert!(!is_table_row_scenario(&Scenario { cluster: None, ..row }));
         }
     }
 
@@ -90,10 +101,11 @@ mod tests {
     fn a_clean_shutdown_is_a_row_in_its_current_and_earlier_wording() {
         let document = r#"{"system": "etcd", "nodes": [{"name": "a"}, {"name": "b"}, {"name": "c"}]}"#;
         let cluster = Cluster::from_json(document).expect("a cluster");
-        let mut run =
-            cluster.run(&[Step { clean: true, ..Step::lose(vec![Loss::Node(0)]) }], None).expect("a run");
-        assert!(is_row(&run));
+        let mut run = cluster
+            .run(&[FailureStep { clean: true, ..FailureStep::lose(vec![FailedComponent::Node(0)]) }], None)
+            .expect("a run");
+        assert!(is_table_row_scenario(&run));
         run.text.en = run.text.en.replace("shutdown", "stop");
-        assert!(is_row(&run));
+        assert!(is_table_row_scenario(&run));
     }
 }

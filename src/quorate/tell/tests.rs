@@ -2,9 +2,9 @@ use super::*;
 use crate::catalogue::PROTOCOLS;
 use crate::model::Index;
 use crate::scenario::{Planned, find, gallery};
-use crate::sim::{Detail, Fault, FaultKind, Frame, Moment, Progress};
+use crate::sim::{Fault, FaultKind, Frame, Progress, RecordDetail, RunPosition};
 
-fn whole(scenario: &Scenario) -> Box<dyn Cluster> {
+fn whole(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
     run
@@ -15,21 +15,21 @@ fn each_kind_of_event_is_told_twice_at_the_most() {
     for entry in PROTOCOLS {
         let scenario = Scenario::plain(entry, 5);
         let run = whole(&scenario);
-        let tale = Tale::of(&scenario, &scenario.story, true, &*run);
-        let said = tale.stops().iter().filter_map(|stop| match stop.said {
-            Said::Record(place) => Some(run.trace().records()[place]),
-            Said::Title
-            | Said::Beat(_)
-            | Said::Broken(_)
-            | Said::Stuck(_)
-            | Said::Changed
-            | Said::Plain(_)
-            | Said::End => None,
+        let narration = Narration::of(&scenario, &scenario.story, true, &*run);
+        let said = narration.steps().iter().filter_map(|stop| match stop.said {
+            NarrationSubject::Record(place) => Some(run.trace().records()[place]),
+            NarrationSubject::Title
+            | NarrationSubject::Beat(_)
+            | NarrationSubject::Broken(_)
+            | NarrationSubject::Stuck(_)
+            | NarrationSubject::Changed
+            | NarrationSubject::Plain(_)
+            | NarrationSubject::End => None,
         });
         let mut often = BTreeMap::new();
         said.for_each(|record| *often.entry(record.sort()).or_insert(0) += 1);
         assert!(!often.is_empty() && often.values().all(|count| *count <= 2), "{}", entry.spec.id);
-        assert!(tale.stops().is_sorted_by_key(|stop| stop.event));
+        assert!(narration.steps().is_sorted_by_key(|stop| stop.event));
     }
 }
 
@@ -37,7 +37,7 @@ fn each_kind_of_event_is_told_twice_at_the_most() {
 fn every_stop_of_the_gallery_has_a_sentence_that_can_be_read() {
     for (id, scenario) in gallery() {
         let run = whole(scenario);
-        for stop in Tale::of(scenario, &scenario.story, true, &*run).stops() {
+        for stop in Narration::of(scenario, &scenario.story, true, &*run).steps() {
             for lang in [Lang::En, Lang::Zh] {
                 let caption = stop.caption(scenario, &*run, lang);
                 assert!(reading_ms(&caption.text) > 1_400.0, "{id}: {stop:?}: {caption:?}");
@@ -56,7 +56,7 @@ fn the_winning_vote_is_seen_whole() {
     });
     let event = trace.event_of(wins.expect("a leader"));
     let moment = run.moment();
-    let ring = won(&mut *run, event).expect("a quorum");
+    let ring = quorum_completed_by(&mut *run, event).expect("a quorum");
     assert_eq!((ring.weight, ring.threshold, ring.yes.len()), (5, 5, 2));
     assert_eq!(run.moment(), moment);
 }
@@ -71,7 +71,7 @@ fn who_leads_is_told_each_time_that_a_leader_is_lost() {
         let mut run = scenario.run();
         while run.advance(10_000) == Progress::Running {}
         let at = Time::ms(round * 1_300);
-        run.seek(Moment::Time(at));
+        run.seek(RunPosition::Time(at));
         let mut frame = Frame::default();
         run.frame(&mut frame);
         let node = frame.nodes.iter().find(|node| node.leads).expect("a leader").id;
@@ -81,10 +81,10 @@ fn who_leads_is_told_each_time_that_a_leader_is_lost() {
         lost.push(at);
     }
     let run = whole(&scenario);
-    let tale = Tale::of(&scenario, &[], true, &*run);
+    let narration = Narration::of(&scenario, &[], true, &*run);
     for at in lost {
-        let mut after = tale.stops().iter().filter(|stop| stop.at >= at).map(|stop| stop.event);
-        assert_eq!(tale.stops().iter().filter(|stop| stop.at == at).count(), 1, "the crash at {at}");
+        let mut after = narration.steps().iter().filter(|stop| stop.at >= at).map(|stop| stop.event);
+        assert_eq!(narration.steps().iter().filter(|stop| stop.at == at).count(), 1, "the crash at {at}");
         assert!(
             after.any(|event| run.trace().event(event).iter().any(Record::leads)),
             "who follows after {at}"
@@ -94,7 +94,7 @@ fn who_leads_is_told_each_time_that_a_leader_is_lost() {
 
 /// The technical terms in a text that a newcomer may not know.
 fn terms(text: &str, lang: Lang) -> Vec<String> {
-    let pieces = view::explained(text, lang).into_iter();
+    let pieces = view::annotate_terms(text, lang).into_iter();
     pieces.filter(|(_, means)| means.is_some()).map(|(piece, _)| piece.to_lowercase()).collect()
 }
 
@@ -106,10 +106,16 @@ fn what_came_of_a_change_for_a_goal_is_told_in_words_that_were_introduced() {
     for (id, lesson) in gallery() {
         for (beat, goal) in lesson.goals() {
             let run = whole(&lesson.solved(goal).expect("a scenario"));
-            let tale = Tale::plain(lesson, &*run);
-            events += tale.stops().iter().filter(|stop| matches!(stop.said, Said::Plain(_))).count();
-            for stop in
-                tale.stops().iter().filter(|stop| !matches!(stop.said, Said::Broken(_) | Said::Stuck(_)))
+            let narration = Narration::plain(lesson, &*run);
+            events += narration
+                .steps()
+                .iter()
+                .filter(|stop| matches!(stop.said, NarrationSubject::Plain(_)))
+                .count();
+            for stop in narration
+                .steps()
+                .iter()
+                .filter(|stop| !matches!(stop.said, NarrationSubject::Broken(_) | NarrationSubject::Stuck(_)))
             {
                 for lang in [Lang::En, Lang::Zh] {
                     let Caption { text, small, .. } = stop.caption(lesson, &*run, lang);
@@ -124,18 +130,19 @@ fn what_came_of_a_change_for_a_goal_is_told_in_words_that_were_introduced() {
 }
 
 /// The reason for something right after an event, in both languages.
-fn why(run: &mut dyn Cluster, event: u32, topic: Topic) -> [String; 2] {
-    run.seek(Moment::Event(event));
-    let why = Why::of(run, topic).unwrap_or_else(|| panic!("no reason for {topic:?} at {event}"));
+fn why(run: &mut dyn SimulatedRun, event: u32, topic: ExplanationTopic) -> [String; 2] {
+    run.seek(RunPosition::Event(event));
+    let why =
+        TopicExplanation::of(run, topic).unwrap_or_else(|| panic!("no reason for {topic:?} at {event}"));
     assert_eq!(run.moment().1, event, "the run stands where it stood");
     let mut frame = Frame::default();
     run.frame(&mut frame);
-    assert!(why.holds(&frame), "{why:?}");
+    assert!(why.is_valid_in_frame(&frame), "{why:?}");
     [Lang::En, Lang::Zh].map(|lang| why.text(run.spec(), lang))
 }
 
 /// The event in which a node takes a role.
-fn becomes(run: &dyn Cluster, node: u8, role: &str) -> u32 {
+fn becomes(run: &dyn SimulatedRun, node: u8, role: &str) -> u32 {
     let is_it = |record: &Record| {
         record.node == crate::model::NodeId(node - 1)
             && record.role().is_some_and(|taken| run.spec().roles[usize::from(taken)].id == role)
@@ -176,7 +183,7 @@ fn who_made_a_node_what_it_is_is_told_whole() {
     ] {
         let mut run = whole(find(id).expect("a scenario"));
         let event = becomes(&*run, node, role);
-        let told = why(&mut *run, event, Topic::Node(crate::model::NodeId(node - 1)));
+        let told = why(&mut *run, event, ExplanationTopic::Node(crate::model::NodeId(node - 1)));
         assert!(told[0].contains(says) && told[1].contains(zh), "{id}, S{node}: {told:?}");
     }
 }
@@ -200,9 +207,9 @@ fn what_a_node_did_last_is_explained_with_what_it_is() {
         ),
     ] {
         let mut run = whole(find(id).expect("a scenario"));
-        run.seek(Moment::Time(Time::ms(at)));
+        run.seek(RunPosition::Time(Time::ms(at)));
         let event = run.moment().1;
-        let told = why(&mut *run, event, Topic::Node(crate::model::NodeId(node - 1)));
+        let told = why(&mut *run, event, ExplanationTopic::Node(crate::model::NodeId(node - 1)));
         assert!(told[0].contains(says), "{id}: {told:?}");
     }
 }
@@ -212,11 +219,11 @@ fn a_slot_is_decided_by_a_quorum_of_whoever_decided_it_first() {
     for id in ["raft/leader-crash", "multi-paxos/new-leader", "zab/primary-order", "lock-service/fencing"] {
         let mut run = whole(find(id).expect("a scenario"));
         let records = run.trace().records().to_vec();
-        let is_it = |record: &Record| matches!(record.detail(), Detail::Decide { slot: Index(1), .. });
+        let is_it = |record: &Record| matches!(record.detail(), RecordDetail::Decide { slot: Index(1), .. });
         let decided = records.iter().enumerate().filter(|(_, record)| is_it(record));
         for (place, record) in decided.take(3) {
             let event = run.trace().event_of(place);
-            let told = why(&mut *run, event, Topic::Slot(record.node, 1));
+            let told = why(&mut *run, event, ExplanationTopic::Slot(record.node, 1));
             assert!(
                 told[0].contains(" voted yes (") && told[1].contains("赞成"),
                 "{id}, {}: {told:?}",
@@ -237,7 +244,7 @@ fn a_refusal_says_why() {
     let place = refused.expect("a refusal");
     let name = trace.message(&trace.records()[place], run.spec()).expect("a message");
     let event = trace.event_of(place);
-    let told = why(&mut *run, event, Topic::Message(name));
+    let told = why(&mut *run, event, ExplanationTopic::Message(name));
     let (from, to) = (name.from, name.to);
     let reason = format!(" ms: {from} rejects {to}'s vote request because it has already voted for ");
     assert!(told[0].split_once(&reason).is_some_and(|(_, rest)| rest.contains(" in term 1.")), "{told:?}");
@@ -248,12 +255,12 @@ fn every_protocol_says_why_its_nodes_stand_out() {
     for (id, scenario) in gallery() {
         let mut run = whole(scenario);
         let records = run.trace().records().to_vec();
-        let stands_out = |record: &Record| record.at() > Time(0) && rank(run.spec(), record) > 0;
+        let stands_out = |record: &Record| record.at() > Time(0) && role_rank(run.spec(), record) > 0;
         let found: Vec<usize> =
             (0..records.len()).filter(|place| stands_out(&records[*place])).take(8).collect();
         for place in found {
             let event = run.trace().event_of(place);
-            let told = why(&mut *run, event, Topic::Node(records[place].node));
+            let told = why(&mut *run, event, ExplanationTopic::Node(records[place].node));
             assert!(told.iter().all(|text| !text.is_empty() && !text.contains('{')), "{id}: {told:?}");
         }
     }
@@ -265,11 +272,10 @@ fn a_plain_tale_tells_only_the_first_of_many_leaders() {
         "settings": {"heartbeat": 50, "election": [10, 30]}, "clients": []}"#;
     let scenario = crate::scenario::from_json(document).expect("a scenario");
     let run = whole(&scenario);
-    let tale = Tale::plain(&scenario, &*run);
-    let told = tale
-        .stops()
-        .iter()
-        .filter(|stop| matches!(stop.said, Said::Plain(index) if run.trace().records()[index].leads()));
-    assert_eq!(told.count(), plain::ROLES_MAX);
-    assert!(tale.stops().iter().any(|stop| stop.said == Said::End));
+    let narration = Narration::plain(&scenario, &*run);
+    let told = narration.steps().iter().filter(
+        |stop| matches!(stop.said, NarrationSubject::Plain(index) if run.trace().records()[index].leads()),
+    );
+    assert_eq!(told.count(), plain::ROLE_CHANGES_MAX);
+    assert!(narration.steps().iter().any(|stop| stop.said == NarrationSubject::End));
 }

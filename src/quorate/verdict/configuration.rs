@@ -1,63 +1,66 @@
 //! Analyses the guarantees that a cluster's quorum rules provide in every possible run.
 
 use crate::model::{COPIES, NodeId, NodeSet, Rule, Spec, Text};
-use crate::quorum::{Survival, apart, fork_sides, survival};
-use crate::sim::Cluster;
+use crate::quorum::{QuorumCrashTolerance, find_disjoint_quorums, fork_sides, survival};
+use crate::sim::SimulatedRun;
 
 /// Two quorums that are required to overlap but are disjoint.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
-pub struct Gap {
+pub struct MissingQuorumOverlap {
     /// The two quorums.
     pub quorums: [NodeSet; 2],
     /// A description of what can go wrong because the two quorums are disjoint.
-    pub why: Text,
+    pub consequence: Text,
     /// Whether both are quorums of the same phase.
-    pub is_of_one_phase: bool,
+    pub is_same_phase: bool,
 }
 
 /// The quorum rules of a cluster. They are analysed on demand because the analysis can be slow.
 #[derive(Clone, Debug, Default)]
-pub struct Configuration {
+pub struct QuorumConfiguration {
     spec: Option<&'static Spec>,
     /// The quorum rule of each group of nodes that decides separately, such as a shard.
     rules: Vec<Rule>,
     /// Whether the protocol acknowledges a write only after a quorum, as defined by `rules`, has accepted it.
-    needs_quorums: bool,
+    writes_need_quorums: bool,
 }
 
-impl PartialEq for Configuration {
+impl PartialEq for QuorumConfiguration {
     fn eq(&self, other: &Self) -> bool {
-        let key = |this: &Self| (this.spec.map(|spec| spec.id), this.needs_quorums);
+        let key = |this: &Self| (this.spec.map(|spec| spec.id), this.writes_need_quorums);
         key(self) == key(other) && self.rules == other.rules
     }
 }
 
-impl Eq for Configuration {}
+impl Eq for QuorumConfiguration {}
 
-impl Configuration {
+impl QuorumConfiguration {
     pub(crate) const fn new(spec: &'static Spec, rules: Vec<Rule>) -> Self {
-        Self { spec: Some(spec), rules, needs_quorums: false }
+        Self { spec: Some(spec), rules, writes_need_quorums: false }
     }
 
-    pub(super) fn of(run: &dyn Cluster) -> Self {
+    pub(super) fn from_run(run: &dyn SimulatedRun) -> Self {
         // Each node reports its write path when it starts.
         let first = || run.write_paths().iter().take(run.rule().nodes());
         let mut rules: Vec<Rule> = first().map(|change| change.rule.clone()).collect();
         rules.dedup();
         let has_copies = run.spec().settings.iter().any(|setting| setting.id == COPIES);
-        let needs_quorums = first().any(|change| change.path.phases != 0) && !has_copies;
-        Self { needs_quorums: needs_quorums && !run.spec().phases.is_empty(), ..Self::new(run.spec(), rules) }
+        let needs_quorums = first().any(|change| change.path.quorum_phase_mask != 0) && !has_copies;
+        Self {
+            writes_need_quorums: needs_quorums && !run.spec().phases.is_empty(),
+            ..Self::new(run.spec(), rules)
+        }
     }
 
     /// Returns the first pair of quorums that are required to overlap but are disjoint.
     #[must_use]
-    pub fn gap(&self) -> Option<Gap> {
+    pub fn disjoint_quorums(&self) -> Option<MissingQuorumOverlap> {
         self.rules.iter().find_map(|rule| {
             let rule = rule.with_twins(&[]);
             self.spec?.must_meet.iter().find_map(|pair| {
-                let quorums = apart(&rule, pair.a, &rule, pair.b)?.into();
-                Some(Gap { quorums, why: pair.why, is_of_one_phase: pair.a == pair.b })
+                let quorums = find_disjoint_quorums(&rule, pair.a, &rule, pair.b)?.into();
+                Some(MissingQuorumOverlap { quorums, consequence: pair.why, is_same_phase: pair.a == pair.b })
             })
         })
     }
@@ -65,7 +68,7 @@ impl Configuration {
     /// Returns the node with the highest weight if the protocol is Byzantine fault tolerant and that node alone
     /// could fork the log.
     #[must_use]
-    pub fn lone_forker(&self) -> Option<NodeId> {
+    pub fn node_able_to_fork_alone(&self) -> Option<NodeId> {
         let (spec, rule) = (self.spec.filter(|spec| spec.byzantine.is_some())?, self.rules.first()?);
         let phases: Vec<_> = spec.must_meet.iter().map(|pair| (pair.a, pair.b)).collect();
         let heaviest = NodeId::all(rule.originals()).rev().max_by_key(|node| rule.weight_of(*node))?;
@@ -77,17 +80,17 @@ impl Configuration {
     #[must_use]
     pub fn byzantine_weight_tolerated(&self) -> Option<u32> {
         let spec = self.spec.filter(|spec| spec.byzantine.is_some())?;
-        let rule = self.rules.first().filter(|rule| rule.others().is_empty())?;
+        let rule = self.rules.first().filter(|rule| rule.phase_exprs().is_empty())?;
         let both = spec.must_meet.iter().map(|pair| rule.threshold(pair.a).0 + rule.threshold(pair.b).0);
         Some(both.min()?.saturating_sub(rule.total().0 + 1))
     }
 
     /// Returns the smallest set of nodes that reaches the highest threshold, and that threshold. The nodes are
     /// paired with their weights and sorted by descending weight.
-    pub(crate) fn heaviest_quorum(&self) -> Option<(Vec<(NodeId, u32)>, u32)> {
+    pub(crate) fn smallest_weighted_quorum(&self) -> Option<(Vec<(NodeId, u32)>, u32)> {
         let [rule] = &self.rules[..] else { return None };
-        let rule =
-            Some(rule.with_twins(&[])).filter(|rule| self.needs_quorums && rule.others().is_empty())?;
+        let rule = Some(rule.with_twins(&[]))
+            .filter(|rule| self.writes_need_quorums && rule.phase_exprs().is_empty())?;
         let (needed, mut left, mut found) = (rule.thresholds().into_iter().max()?, rule.voters(), Vec::new());
         while rule.weight(rule.voters().minus(left)).0 < needed {
             let node = left.iter().min_by_key(|node| u32::MAX - rule.weight_of(*node).0)?;
@@ -105,20 +108,20 @@ impl Configuration {
     }
 
     /// Returns the quorum threshold and the total votes, or `None` unless all phases and nodes use the same threshold.
-    pub(crate) fn threshold(&self) -> Option<(u32, u32)> {
+    pub(crate) fn threshold_and_total(&self) -> Option<(u32, u32)> {
         let [rule] = &self.rules[..] else { return None };
         let mut thresholds = rule.thresholds();
         thresholds.dedup();
-        (self.needs_quorums && rule.others().is_empty() && thresholds.len() == 1)
+        (self.writes_need_quorums && rule.phase_exprs().is_empty() && thresholds.len() == 1)
             .then(|| (thresholds[0], rule.total().0))
     }
 
     /// Returns the smallest set of nodes whose crash leaves no quorum, the remaining votes and the required votes.
     /// Returns `None` unless quorums are defined by vote thresholds.
     #[must_use]
-    pub fn fatal_crashes(&self) -> Option<(NodeSet, u32, u32)> {
+    pub fn smallest_fatal_crash_set(&self) -> Option<(NodeSet, u32, u32)> {
         let of_rule = |rule: &Rule| {
-            let rule = Some(rule.with_twins(&[])).filter(|rule| rule.others().is_empty())?;
+            let rule = Some(rule.with_twins(&[])).filter(|rule| rule.phase_exprs().is_empty())?;
             let (needed, mut left) = (rule.thresholds().into_iter().max()?, rule.voters());
             while rule.weight(left).0 >= needed {
                 left = left
@@ -128,7 +131,7 @@ impl Configuration {
         };
         self.rules
             .iter()
-            .filter(|_| self.needs_quorums)
+            .filter(|_| self.writes_need_quorums)
             .filter_map(of_rule)
             .min_by_key(|(nodes, ..)| nodes.len())
     }
@@ -136,14 +139,14 @@ impl Configuration {
     /// Returns the number of arbitrary crashes that the cluster tolerates, and the size of the smallest set that is
     /// a quorum in every phase. Returns `None` if writes do not depend on quorums or no quorum exists.
     #[must_use]
-    pub fn crashes_and_smallest_quorum(&self) -> Option<(u32, u32)> {
+    pub fn crash_tolerance_and_min_quorum_size(&self) -> Option<(u32, u32)> {
         let of_rule = |rule: &Rule| {
-            let Survival { available, any, largest, .. } =
+            let QuorumCrashTolerance { available, any, largest, .. } =
                 survival(&rule.with_twins(&[]), &Vec::from_iter(0..rule.phases()));
             available.then_some((any, (rule.originals() - largest.len()) as u32))
         };
         let each: Vec<_> =
-            self.rules.iter().filter(|_| self.needs_quorums).map(of_rule).collect::<Option<_>>()?;
+            self.rules.iter().filter(|_| self.writes_need_quorums).map(of_rule).collect::<Option<_>>()?;
         each.into_iter().reduce(|one, other| (one.0.min(other.0), one.1.min(other.1)))
     }
 }

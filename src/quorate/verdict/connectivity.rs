@@ -1,75 +1,93 @@
 //! Tracks the roles and links in a run to determine whether a shard could acknowledge a write at a given time.
 
-use super::Window;
+use super::SummaryWindow;
 use crate::model::{NodeId, NodeSet, OutageCause, Rule, Span, Time, WritePath};
-use crate::sim::{Cluster, Detail, Kind, PathChange, Reach, Record, Weather};
+use crate::sim::{
+    ActiveFaults, Reachability, Record, RecordDetail, RecordKind, SimulatedRun, WritePathChange,
+};
 
 /// The minimum message loss rate that can explain repeated write timeouts, in parts per million.
-const LOSSY: u32 = 100_000;
+const LOSSY_LINK_PPM_MIN: u32 = 100_000;
 
 /// The state that determines whether a node can acknowledge a write: its role, the nodes that it depends on, and
 /// the peers that it can reach.
 #[derive(Clone)]
-struct Node<'a> {
+struct NodeWriteStatus<'a> {
     id: NodeId,
     path: WritePath,
     rule: &'a Rule,
     epoch: u32,
-    leads: bool,
+    is_leader: bool,
     is_candidate: bool,
     /// The nodes that this node can exchange messages with, including itself. Empty if it is down or paused.
-    reach: NodeSet,
+    reachable: NodeSet,
 }
 
-impl Node<'_> {
+impl NodeWriteStatus<'_> {
     fn lacks_controllers(&self) -> bool {
-        let (controllers, needed) = self.path.controllers;
-        self.reach.and(controllers).len() < needed.into()
+        let (controllers, needed) = self.path.required_controllers;
+        self.reachable.and(controllers).len() < needed.into()
     }
 }
 
 /// The roles and reachability of all nodes at one point in a run.
 #[derive(Clone)]
 pub(crate) struct Connectivity<'a> {
-    run: &'a dyn Cluster,
+    run: &'a dyn SimulatedRun,
     needs_leader: bool,
-    nodes: Vec<Node<'a>>,
-    faults: Weather,
+    nodes: Vec<NodeWriteStatus<'a>>,
+    faults: ActiveFaults,
     /// The nodes that have acted as servers, rather than only as controllers or other helpers, at any time so far.
     servers: NodeSet,
 }
 
 impl<'a> Connectivity<'a> {
-    pub(super) fn new(run: &'a dyn Cluster, needs_leader: bool) -> Self {
+    pub(super) fn new(run: &'a dyn SimulatedRun, needs_leader: bool) -> Self {
         let (rule, count) = (run.rule(), run.rule().nodes());
-        let ((epoch, leads, is_candidate), reach) = (Default::default(), NodeSet::full(count));
-        let node = |id| Node { id, path: WritePath::NONE, rule, epoch, leads, is_candidate, reach };
+        let ((epoch, is_leader, is_candidate), reachable) = (Default::default(), NodeSet::full(count));
+        let node = |id| NodeWriteStatus {
+            id,
+            path: WritePath::NON_SERVER,
+            rule,
+            epoch,
+            is_leader,
+            is_candidate,
+            reachable,
+        };
         Self {
             run,
             needs_leader,
             nodes: NodeId::all(count).map(node).collect(),
-            faults: Weather::new(count),
+            faults: ActiveFaults::new(count),
             servers: NodeSet::EMPTY,
         }
     }
 
     /// Computes the connectivity at the time `at`.
-    pub(crate) fn at(run: &'a dyn Cluster, needs_leader: bool, at: Time) -> Self {
-        Self::within(run, &Window::default(), needs_leader, at)
+    pub(crate) fn at_time(run: &'a dyn SimulatedRun, needs_leader: bool, at: Time) -> Self {
+        Self::at_time_in_window(run, &SummaryWindow::default(), needs_leader, at)
     }
 
     /// Computes the connectivity at the time `at`, which must be in `window`.
-    pub(crate) fn within(run: &'a dyn Cluster, window: &Window, needs_leader: bool, at: Time) -> Self {
+    pub(crate) fn at_time_in_window(
+        run: &'a dyn SimulatedRun,
+        window: &SummaryWindow,
+        needs_leader: bool,
+        at: Time,
+    ) -> Self {
         let (trace, mut state) = (run.trace(), Self::new(run, needs_leader));
-        for index in window.records(run, &[Kind::Fault, Kind::Role], trace.after(at)) {
+        for index in window.record_indices(run, &[RecordKind::Fault, RecordKind::Role], trace.after(at)) {
             state.apply(&trace.records()[index]);
         }
-        window.paths(run).take_while(|change| change.at <= at).for_each(|change| state.set_path(change));
+        window
+            .write_paths(run)
+            .take_while(|change| change.at <= at)
+            .for_each(|change| state.set_write_path(change));
         state
     }
 
     /// Deactivates the fault with the given index in the plan.
-    pub(crate) fn without(mut self, fault: usize) -> Self {
+    pub(crate) fn without_fault(mut self, fault: usize) -> Self {
         self.faults.set_active(self.run.faults(), fault as u16, false);
         self.update_reach();
         self
@@ -79,17 +97,17 @@ impl<'a> Connectivity<'a> {
     pub(super) fn apply(&mut self, record: &Record) {
         let node = &mut self.nodes[record.node.index()];
         let detail = record.detail();
-        if let Detail::Role { role, epoch, leads } = detail {
+        if let RecordDetail::Role { role, epoch, leads } = detail {
             let role = self.run.spec().roles.get(usize::from(role));
-            node.leads = leads && role.is_some_and(|role| role.is_office());
+            node.is_leader = leads && role.is_some_and(|role| role.is_stable_leader());
             (node.epoch, node.is_candidate) = (epoch, role.is_some_and(|role| role.rank == 1));
-        } else if let Detail::Fault { which, opens } = detail {
+        } else if let RecordDetail::Fault { which, opens } = detail {
             self.faults.set_active(self.run.faults(), which as u16, opens);
             self.update_reach();
         }
     }
 
-    pub(super) fn set_path(&mut self, change: &'a PathChange) {
+    pub(super) fn set_write_path(&mut self, change: &'a WritePathChange) {
         let node = &mut self.nodes[change.node.index()];
         (node.path, node.rule) = (change.path, &change.rule);
         if change.path.is_server {
@@ -98,45 +116,49 @@ impl<'a> Connectivity<'a> {
     }
 
     fn update_reach(&mut self) {
-        let reach = Reach::new(self.run.plan(), &self.faults);
+        let reach = Reachability::new(self.run.plan(), &self.faults);
         NodeId::all(self.nodes.len())
             .zip(&mut self.nodes)
-            .for_each(|(id, node)| node.reach = reach.peers(id));
+            .for_each(|(id, node)| node.reachable = reach.connected_peers(id));
     }
 
     /// Returns why no node in a shard could acknowledge a write, or `None` if some node could.
-    pub(crate) fn outage(&self, shard: NodeSet) -> Option<OutageCause> {
+    pub(crate) fn outage_cause(&self, shard: NodeSet) -> Option<OutageCause> {
         let nodes = shard.iter().map(|id| &self.nodes[id.index()]);
-        let servers = nodes.filter(|node| node.path.is_server && !node.reach.is_empty());
+        let servers = nodes.filter(|node| node.path.is_server && !node.reachable.is_empty());
         if servers.clone().next().is_none() {
             return Some(OutageCause::NoServer);
         }
         if !self.needs_leader {
             let preempted =
-                servers.clone().filter(|node| node.path.obstacle == Some(OutageCause::CompetingProposers));
-            let is_duel = preempted.filter(|node| self.lack(node, node.reach, u8::MAX).is_none()).count() > 1;
-            let lack = least(servers.map(|node| self.lack(node, node.reach, u8::MAX)));
-            return lack.or(is_duel.then_some(OutageCause::CompetingProposers));
+                servers.clone().filter(|node| node.path.blocked_by == Some(OutageCause::CompetingProposers));
+            let is_duel =
+                preempted.filter(|node| self.write_blocker(node, node.reachable, u8::MAX).is_none()).count()
+                    > 1;
+            let blocker =
+                least_severe_blocker(servers.map(|node| self.write_blocker(node, node.reachable, u8::MAX)));
+            return blocker.or(is_duel.then_some(OutageCause::CompetingProposers));
         }
-        let leaders = servers.clone().filter(|node| node.leads).map(|leader| self.leader_lack(leader));
+        let leaders =
+            servers.clone().filter(|node| node.is_leader).map(|leader| self.leader_write_blocker(leader));
         if let cause @ (None
         | Some(
             OutageCause::WaitingForReplica(_)
             | OutageCause::TooFewInSync { .. }
             | OutageCause::ClientsCutOff(_)
             | OutageCause::DiskStalled(_),
-        )) = least(leaders.chain([Some(OutageCause::NoLeader)]))
+        )) = least_severe_blocker(leaders.chain([Some(OutageCause::NoLeader)]))
         {
             return cause;
         }
-        let as_successor = |node: &Node<'_>| {
-            self.lack(node, node.reach, u8::MAX)
+        let as_successor = |node: &NodeWriteStatus<'_>| {
+            self.write_blocker(node, node.reachable, u8::MAX)
                 .or(node.lacks_controllers().then_some(OutageCause::ControllerUnreachable))
         };
         // A node that only asks for pre-votes has not left the epoch of a leader that is still running.
-        let led = servers.clone().filter(|node| node.leads).map(|leader| leader.epoch).max();
-        let is_electing = servers.clone().any(|node| node.is_candidate && Some(node.epoch) > led);
-        least(servers.map(as_successor)).or(Some(if is_electing {
+        let leader_epoch = servers.clone().filter(|node| node.is_leader).map(|leader| leader.epoch).max();
+        let is_electing = servers.clone().any(|node| node.is_candidate && Some(node.epoch) > leader_epoch);
+        least_severe_blocker(servers.map(as_successor)).or(Some(if is_electing {
             OutageCause::Electing
         } else {
             OutageCause::NoLeader
@@ -144,20 +166,20 @@ impl<'a> Connectivity<'a> {
     }
 
     /// Returns the nodes that could acknowledge a write, each with the servers that it can reach.
-    pub(crate) fn writers(&self) -> Vec<(NodeId, NodeSet)> {
-        let can_write = |node: &Node<'_>| match self.needs_leader {
-            true => node.leads && self.leader_lack(node).is_none(),
-            false => self.lack(node, node.reach, u8::MAX).is_none(),
+    pub(crate) fn writable_nodes(&self) -> Vec<(NodeId, NodeSet)> {
+        let can_write = |node: &NodeWriteStatus<'_>| match self.needs_leader {
+            true => node.is_leader && self.leader_write_blocker(node).is_none(),
+            false => self.write_blocker(node, node.reachable, u8::MAX).is_none(),
         };
         let nodes = NodeId::all(self.nodes.len()).zip(&self.nodes);
-        let up = nodes.filter(|(_, node)| node.path.is_server && !node.reach.is_empty());
+        let up = nodes.filter(|(_, node)| node.path.is_server && !node.reachable.is_empty());
         let servers: NodeSet = up.clone().map(|(id, _)| id).collect();
-        up.filter(|(_, node)| can_write(node)).map(|(id, node)| (id, node.reach.and(servers))).collect()
+        up.filter(|(_, node)| can_write(node)).map(|(id, node)| (id, node.reachable.and(servers))).collect()
     }
 
     /// Returns the servers that can reach a writable node in every shard.
-    pub(crate) fn served(&self, shards: &[NodeSet]) -> NodeSet {
-        let writers = self.writers();
+    pub(crate) fn available_servers(&self, shards: &[NodeSet]) -> NodeSet {
+        let writers = self.writable_nodes();
         let of_shard = |shard: &NodeSet| {
             let own = writers.iter().filter(|(node, _)| shard.contains(*node));
             own.fold(NodeSet::EMPTY, |all, (_, reach)| all.or(*reach))
@@ -167,20 +189,20 @@ impl<'a> Connectivity<'a> {
 
     /// Splits the servers into available and unavailable servers. Returns `None` if either set is empty or a split
     /// brain makes the division ambiguous.
-    pub(crate) fn sides(&self, shards: &[NodeSet]) -> Option<[NodeSet; 2]> {
-        let served = self.served(shards);
-        let is_split = self.writers().iter().all(|(_, reach)| !served.minus(*reach).is_empty());
+    pub(crate) fn split_by_availability(&self, shards: &[NodeSet]) -> Option<[NodeSet; 2]> {
+        let served = self.available_servers(shards);
+        let is_split = self.writable_nodes().iter().all(|(_, reach)| !served.minus(*reach).is_empty());
         Some([served, self.servers.minus(served)])
             .filter(|sides| !is_split && !sides.contains(&NodeSet::EMPTY))
     }
 
     /// Returns the reachable, required and total votes for the writable node that reaches the fewest votes. Returns
     /// `None` unless quorums are defined by vote thresholds.
-    pub(crate) fn margin(&self) -> Option<(u32, u32, u32)> {
+    pub(crate) fn vote_margin(&self) -> Option<(u32, u32, u32)> {
         let of_writer = |(id, _): (NodeId, NodeSet)| {
-            let Node { path, rule, reach, .. } = &self.nodes[id.index()];
-            let mut phases =
-                (0..rule.phases().min(8)).filter(|phase| path.phases >> phase & 1 == 1 && !path.may_vote_no);
+            let NodeWriteStatus { path, rule, reachable, .. } = &self.nodes[id.index()];
+            let mut phases = (0..rule.phases().min(8))
+                .filter(|phase| path.quorum_phase_mask >> phase & 1 == 1 && !path.may_vote_no);
             // A leader only needs the last phase.
             let phase = if self.needs_leader {
                 phases.next_back()
@@ -188,23 +210,23 @@ impl<'a> Connectivity<'a> {
                 phases.max_by_key(|phase| rule.threshold(*phase))
             }?;
             let (votes, needed) =
-                rule.other(phase).is_none().then(|| rule.count(phase, reach.and(path.voters)))?;
+                rule.phase_expr(phase).is_none().then(|| rule.count(phase, reachable.and(path.voters)))?;
             Some((votes.0, needed.0, rule.weight(path.voters.and(rule.voters())).0))
         };
-        self.writers().into_iter().filter_map(of_writer).min()
+        self.writable_nodes().into_iter().filter_map(of_writer).min()
     }
 
     /// Returns a reason why writes may fail even though every shard has a writable node.
-    pub(crate) fn hindrance(&self, shards: &[NodeSet]) -> Option<OutageCause> {
-        let (reach, writers) = (Reach::new(self.run.plan(), &self.faults), self.writers());
+    pub(crate) fn degradation_cause(&self, shards: &[NodeSet]) -> Option<OutageCause> {
+        let (reach, writers) = (Reachability::new(self.run.plan(), &self.faults), self.writable_nodes());
         let is_orphaned = |(node, _): &(NodeId, NodeSet)| self.nodes[node.index()].lacks_controllers();
-        if shards.len() > 1 && !writers.is_empty() && self.served(shards).is_empty() {
-            Some(OutageCause::ShardsApart)
+        if shards.len() > 1 && !writers.is_empty() && self.available_servers(shards).is_empty() {
+            Some(OutageCause::ShardsDisconnected)
         } else if !writers.is_empty() && writers.iter().all(is_orphaned) {
             Some(OutageCause::ControllerUnreachable)
-        } else if let Some(round_trip) = self.slowest_needed(shards) {
+        } else if let Some(round_trip) = self.slowest_required_round_trip(shards) {
             Some(OutageCause::SlowLinks(round_trip))
-        } else if reach.loss_ppm() >= LOSSY {
+        } else if reach.loss_ppm() >= LOSSY_LINK_PPM_MIN {
             Some(OutageCause::LossyLinks(reach.loss_ppm()))
         } else {
             // Some protocols make the node that handles a write wait for its own disk, even if a quorum has the write.
@@ -215,13 +237,13 @@ impl<'a> Connectivity<'a> {
 
     /// Returns the round-trip time of the slowest delayed link that a shard needs for writes. A link is needed if
     /// dropping all links that are at least as slow would cause an outage or change its cause.
-    fn slowest_needed(&self, shards: &[NodeSet]) -> Option<Span> {
-        let reach = Reach::new(self.run.plan(), &self.faults);
+    fn slowest_required_round_trip(&self, shards: &[NodeSet]) -> Option<Span> {
+        let reach = Reachability::new(self.run.plan(), &self.faults);
         let is_needed = |time: &Span| {
             let mut faster = self.clone();
             let nodes = NodeId::all(self.nodes.len()).zip(&mut faster.nodes);
-            nodes.for_each(|(id, node)| node.reach = reach.peers_within(id, *time));
-            shards.iter().any(|shard| faster.outage(*shard) != self.outage(*shard))
+            nodes.for_each(|(id, node)| node.reachable = reach.peers_within_round_trip(id, *time));
+            shards.iter().any(|shard| faster.outage_cause(*shard) != self.outage_cause(*shard))
         };
         let slow = reach.slow_round_trips();
         slow[..slow.partition_point(is_needed)].last().copied()
@@ -236,60 +258,69 @@ impl<'a> Connectivity<'a> {
 
     /// Returns what prevents a leader from acknowledging a write. A leader only needs the last phase, in which
     /// nodes with later epochs do not participate.
-    fn leader_lack(&self, leader: &Node<'_>) -> Option<OutageCause> {
-        let followers = leader.reach.iter().filter(|id| self.nodes[id.index()].epoch <= leader.epoch);
-        self.lack(leader, followers.collect(), 1 << leader.rule.phases().saturating_sub(1).min(7))
+    fn leader_write_blocker(&self, leader: &NodeWriteStatus<'_>) -> Option<OutageCause> {
+        let followers = leader.reachable.iter().filter(|id| self.nodes[id.index()].epoch <= leader.epoch);
+        self.write_blocker(leader, followers.collect(), 1 << leader.rule.phases().saturating_sub(1).min(7))
     }
 
     /// Returns what prevents a node from acknowledging a write, considering only `voters` and the phases in the bit
     /// mask `phases`.
-    fn lack(&self, node: &Node<'_>, voters: NodeSet, phases: u8) -> Option<OutageCause> {
-        let WritePath { coordinator, participants, replicas: (replicas, copies), clients, obstacle, .. } =
-            node.path;
+    fn write_blocker(&self, node: &NodeWriteStatus<'_>, voters: NodeSet, phases: u8) -> Option<OutageCause> {
+        let WritePath {
+            coordinator,
+            participants,
+            required_replicas: (replicas, copies),
+            client_nodes,
+            blocked_by,
+            ..
+        } = node.path;
         let (rule, voters) = (node.rule, voters.and(node.path.voters));
-        let phases = (0..rule.phases().min(8)).filter(|phase| (phases & node.path.phases) >> phase & 1 == 1);
+        let phases = (0..rule.phases().min(8))
+            .filter(|phase| (phases & node.path.quorum_phase_mask) >> phase & 1 == 1);
         if let Some(phase) = phases.clone().find(|phase| !rule.is_quorum(*phase, voters)) {
             return Some(OutageCause::NoQuorum(
-                rule.other(phase).is_none().then(|| rule.count(phase, voters)),
+                rule.phase_expr(phase).is_none().then(|| rule.count(phase, voters)),
             ));
         }
         let reach = match coordinator {
-            Some(coordinator) if !rule.identities(node.reach).contains(coordinator) => {
+            Some(coordinator) if !rule.identities(node.reachable).contains(coordinator) => {
                 return Some(OutageCause::BlockedOnCoordinator(coordinator));
             }
-            Some(coordinator) if node.reach.contains(coordinator) => self.nodes[coordinator.index()].reach,
-            Some(_) | None => node.reach,
+            Some(coordinator) if node.reachable.contains(coordinator) => {
+                self.nodes[coordinator.index()].reachable
+            }
+            Some(_) | None => node.reachable,
         };
         let reach = self.run.rule().identities(reach);
         let missing =
             if replicas.and(reach).len() < copies.into() { participants.or(replicas) } else { participants };
         let missing = Some(missing.minus(reach)).filter(|missing| !missing.is_empty());
         // A single preempted proposer does not block writes.
-        obstacle
+        blocked_by
             .filter(|cause| *cause != OutageCause::CompetingProposers)
             .or(missing.map(OutageCause::WaitingForReplica))
-            .or((!clients.is_empty() && clients.and(reach).is_empty())
-                .then_some(OutageCause::ClientsCutOff(clients)))
+            .or((!client_nodes.is_empty() && client_nodes.and(reach).is_empty())
+                .then_some(OutageCause::ClientsCutOff(client_nodes)))
             .or_else(|| self.blocking_disks(node, voters, phases))
     }
 
     /// Returns the stalled disks that keep `node` from acknowledging a write, given that it reaches all the nodes it needs.
     fn blocking_disks(
         &self,
-        node: &Node<'_>,
+        node: &NodeWriteStatus<'_>,
         voters: NodeSet,
         mut phases: impl Iterator<Item = usize>,
     ) -> Option<OutageCause> {
         let stalled =
-            Some(self.faults.stalled_disks().and(node.reach)).filter(|stalled| !stalled.is_empty())?;
-        let WritePath { coordinator, participants, replicas: (replicas, copies), .. } = node.path;
+            Some(self.faults.stalled_disks().and(node.reachable)).filter(|stalled| !stalled.is_empty())?;
+        let WritePath { coordinator, participants, required_replicas: (replicas, copies), .. } = node.path;
         // Without a quorum, a primary relies on its own disk.
-        let primary = (self.needs_leader && node.path.phases == 0).then_some(node.id);
+        let primary = (self.needs_leader && node.path.quorum_phase_mask == 0).then_some(node.id);
         let mut needed = participants.or(coordinator.into_iter().chain(primary).collect());
         if phases.any(|phase| !node.rule.is_quorum(phase, voters.minus(stalled))) {
             needed = needed.or(voters.and(node.rule.voters()));
         }
-        if replicas.and(node.reach).minus(stalled).len() < copies.into() {
+        if replicas.and(node.reachable).minus(stalled).len() < copies.into() {
             needed = needed.or(replicas);
         }
         Some(needed.and(stalled)).filter(|blocking| !blocking.is_empty()).map(OutageCause::DiskStalled)
@@ -297,7 +328,7 @@ impl<'a> Connectivity<'a> {
 }
 
 /// Returns the blocker of the node that is closest to acknowledging a write, or `None` if any node is unblocked.
-fn least(lacks: impl Iterator<Item = Option<OutageCause>>) -> Option<OutageCause> {
+fn least_severe_blocker(blockers: impl Iterator<Item = Option<OutageCause>>) -> Option<OutageCause> {
     let distance = |cause: &OutageCause| match cause {
         OutageCause::WaitingForReplica(missing) => (0, missing.len() as u32),
         OutageCause::TooFewInSync { .. } | OutageCause::ClientsCutOff(_) | OutageCause::DiskStalled(_) => {
@@ -312,10 +343,10 @@ fn least(lacks: impl Iterator<Item = Option<OutageCause>>) -> Option<OutageCause
         | OutageCause::CompetingProposers
         | OutageCause::BlockedOnCoordinator(_)
         | OutageCause::ControllerUnreachable
-        | OutageCause::ShardsApart
+        | OutageCause::ShardsDisconnected
         | OutageCause::SlowLinks(_)
         | OutageCause::LossyLinks(_)
         | OutageCause::Other => (2, 0),
     };
-    lacks.collect::<Option<Vec<_>>>()?.into_iter().min_by_key(distance)
+    blockers.collect::<Option<Vec<_>>>()?.into_iter().min_by_key(distance)
 }

@@ -1,7 +1,7 @@
 //! Describes how and when each fault in a run affects the cluster.
 
 use crate::model::{NodeId, NodeSet, Time};
-use crate::sim::{Cluster, FaultSpec, FaultType, Shutdown};
+use crate::sim::{FaultSpec, FaultType, Shutdown, SimulatedRun};
 
 /// The effect of an active fault on nodes or links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +45,7 @@ pub struct Impairment {
 impl Impairment {
     /// Returns what a fault does to a cluster of this many nodes.
     #[must_use]
-    pub fn of(fault: &FaultSpec, nodes: usize) -> Self {
+    pub fn from_fault(fault: &FaultSpec, nodes: usize) -> Self {
         let kind = match fault.kind {
             FaultType::Crash { node, shutdown: Shutdown::PowerLoss, .. } => ImpairmentKind::Unpowered(node),
             FaultType::Crash { node, .. } => ImpairmentKind::Down(node),
@@ -75,9 +75,9 @@ impl Impairment {
     }
 
     /// Returns the impairments for all faults that start in the computed part of a run.
-    pub(super) fn all(run: &dyn Cluster) -> Vec<Self> {
+    pub(super) fn all_in_run(run: &dyn SimulatedRun) -> Vec<Self> {
         let faults = run.faults().iter().filter(|fault| fault.from <= run.computed());
-        faults.map(|fault| Self::of(fault, run.rule().nodes())).collect()
+        faults.map(|fault| Self::from_fault(fault, run.rule().nodes())).collect()
     }
 
     /// Returns whether the fault is active at any time in `from..=until`.
@@ -87,13 +87,13 @@ impl Impairment {
     }
 
     /// Returns whether the fault stops `node` or puts it on the smaller side of a partition.
-    pub(crate) fn silences(&self, node: NodeId) -> bool {
-        self.stops(node) || matches!(self.kind, ImpairmentKind::CutOff(nodes) if nodes.contains(node))
+    pub(crate) fn stops_or_isolates(&self, node: NodeId) -> bool {
+        self.stops_node(node) || matches!(self.kind, ImpairmentKind::CutOff(nodes) if nodes.contains(node))
     }
 
     /// Returns whether the fault crashes, powers off or pauses `node`.
     #[must_use]
-    pub fn stops(&self, node: NodeId) -> bool {
+    pub fn stops_node(&self, node: NodeId) -> bool {
         [ImpairmentKind::Down(node), ImpairmentKind::Unpowered(node), ImpairmentKind::Paused(node)]
             .contains(&self.kind)
     }

@@ -9,7 +9,7 @@
 //! | Outages and their causes | Roles, faults and each node's `Protocol::write_path`. A suspected outage is ruled out if a write is sent and acknowledged during it. Repeated timeouts and long gaps count as an outage too, with slow or lossy links as the cause if there are any |
 //! | Leaders, lock holders and the protocol's result | The trace and the state of the nodes |
 //! | Quorum overlap and the number of crashes tolerated | The initial quorum rules |
-//! | Whether the cluster is stuck | `check::Service` |
+//! | Whether the cluster is stuck | `check::ServiceStatus` |
 
 crate::model::translations!(crate::verdict);
 
@@ -18,34 +18,38 @@ mod connectivity;
 mod impairments;
 mod lost;
 mod outages;
-mod peak;
 mod recent;
 mod requests;
+mod role_periods;
 mod summary;
-mod tenures;
 mod window;
+mod worst_moment;
 
-pub use crate::check::Service;
-pub use configuration::{Configuration, Gap};
+pub use crate::check::ServiceStatus;
+pub use configuration::{MissingQuorumOverlap, QuorumConfiguration};
 pub(crate) use connectivity::Connectivity;
 pub use impairments::{Impairment, ImpairmentKind};
 pub use outages::{Outage, OutagePhase};
-pub(crate) use peak::Peak;
-pub(crate) use recent::Recent;
-pub use requests::{Request, RequestOutcome};
+pub(crate) use recent::RecentSummary;
+pub use requests::{RequestStatus, RequestSummary};
+pub use role_periods::RolePeriod;
 pub use summary::{RunResult, RunSummary};
-pub use tenures::Tenure;
-pub(crate) use window::Window;
+pub(crate) use window::SummaryWindow;
+pub(crate) use worst_moment::WorstMoment;
 
-use crate::check::{all_left_behind, is_stuck};
-use crate::model::{Lang, NodeSet, PropertyWord, Standing, Text, Time, Undecided};
-use crate::sim::Cluster;
+use crate::check::{all_lagging_nodes, is_stuck};
+use crate::model::{InconclusivePeriod, Lang, NodeSet, PropertyResult, PropertySpec, Text, Time};
+use crate::sim::SimulatedRun;
 use serde::{Deserialize, Serialize};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::RunOutcome as Outcome;
 
 /// Returns whether the reply to `operation` caused `violation`.
 #[doc(hidden)]
 #[must_use]
-pub fn is_wrong_answer(operation: &crate::sim::Operation, violation: &crate::model::Violation) -> bool {
+pub fn is_violating_reply(operation: &crate::sim::Operation, violation: &crate::model::Violation) -> bool {
     let is_own = |arg| matches!(arg, crate::model::Arg::Deed(deed) if deed.command == operation.command);
     operation.returned.is_some_and(|(at, ..)| at == violation.at)
         && violation.witness.args.iter().any(|(_, arg)| is_own(*arg))
@@ -54,7 +58,7 @@ pub fn is_wrong_answer(operation: &crate::sim::Operation, violation: &crate::mod
 /// The overall outcome of a run. Variants are ordered from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Outcome {
+pub enum RunOutcome {
     /// An acknowledged write is on no disk, or the cluster continued without it. Usually a property is violated too.
     Lost,
     /// A safety property was violated.
@@ -67,13 +71,13 @@ pub enum Outcome {
     Fine,
 }
 
-impl Outcome {
+impl RunOutcome {
     /// All outcomes, from worst to best.
     pub const ALL: [Self; 5] = [Self::Lost, Self::Unsafe, Self::Stuck, Self::Undecided, Self::Fine];
 
     /// The outcome of a finished run.
     #[must_use]
-    pub fn of(run: &dyn Cluster) -> Self {
+    pub fn of(run: &dyn SimulatedRun) -> Self {
         RunSummary::of(run).verdict.outcome()
     }
 }
@@ -84,10 +88,10 @@ pub enum Finding {
     /// An acknowledged write is lost.
     LostWrite,
     /// A safety property was violated at this time.
-    Broken(&'static PropertyWord, Time),
+    Violated(&'static PropertySpec, Time),
     /// A liveness property missed its deadline at this time and is still overdue at the end, for a reason other
     /// than lagging nodes.
-    Missed(&'static PropertyWord, Time),
+    MissedDeadline(&'static PropertySpec, Time),
     /// The cluster cannot serve clients at the end of the run and does not recover, although no liveness deadline
     /// has passed yet.
     NoService,
@@ -96,28 +100,28 @@ pub enum Finding {
     /// The run reached a size limit at this time.
     CutShort(Time),
     /// A property check became inconclusive at this time.
-    Undecided(&'static PropertyWord, Time),
+    Undecided(&'static PropertySpec, Time),
 }
 
 impl Finding {
     /// Returns the outcome of a run in which this is the worst finding.
     #[must_use]
-    pub const fn outcome(self) -> Outcome {
+    pub const fn outcome(self) -> RunOutcome {
         match self {
-            Self::LostWrite => Outcome::Lost,
-            Self::Broken(..) => Outcome::Unsafe,
-            Self::Missed(..) | Self::NoService => Outcome::Stuck,
-            Self::CutShort(_) | Self::Undecided(..) | Self::ServiceUndecided => Outcome::Undecided,
+            Self::LostWrite => RunOutcome::Lost,
+            Self::Violated(..) => RunOutcome::Unsafe,
+            Self::MissedDeadline(..) | Self::NoService => RunOutcome::Stuck,
+            Self::CutShort(_) | Self::Undecided(..) | Self::ServiceUndecided => RunOutcome::Undecided,
         }
     }
 
     /// Returns the affected property, or `None` if the finding concerns the end of the run.
     #[must_use]
-    pub const fn property(self) -> Option<&'static PropertyWord> {
+    pub const fn property(self) -> Option<&'static PropertySpec> {
         match self {
-            Self::Broken(property, _) | Self::Missed(property, _) | Self::Undecided(property, _) => {
-                Some(property)
-            }
+            Self::Violated(property, _)
+            | Self::MissedDeadline(property, _)
+            | Self::Undecided(property, _) => Some(property),
             Self::LostWrite | Self::NoService | Self::ServiceUndecided | Self::CutShort(_) => None,
         }
     }
@@ -126,15 +130,16 @@ impl Finding {
     #[must_use]
     pub const fn at(self) -> Option<Time> {
         match self {
-            Self::Broken(_, at) | Self::Missed(_, at) | Self::CutShort(at) | Self::Undecided(_, at) => {
-                Some(at)
-            }
+            Self::Violated(_, at)
+            | Self::MissedDeadline(_, at)
+            | Self::CutShort(at)
+            | Self::Undecided(_, at) => Some(at),
             Self::LostWrite | Self::NoService | Self::ServiceUndecided => None,
         }
     }
 
     /// Returns the sort key that breaks ties between equally severe findings. The first finding is the one reported.
-    pub(crate) fn rank(self, standings: &[Standing]) -> Option<usize> {
+    pub(crate) fn tie_break_rank(self, standings: &[PropertyResult]) -> Option<usize> {
         standings.iter().position(|of| Some(of.word) == self.property())
     }
 }
@@ -142,64 +147,69 @@ impl Finding {
 /// The combined results of all checks on a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Verdict {
+pub struct RunVerdict {
     /// The findings, most severe first. Findings of the same kind are in chronological order.
     pub findings: Vec<Finding>,
     /// The nodes that missed a liveness deadline while the rest of the cluster was working. This does not count as
     /// a failure.
-    pub behind: NodeSet,
+    pub lagging_nodes: NodeSet,
     /// The checks that do not apply to this run, each with the reason. They produce no findings.
-    pub unchecked: Vec<Undecided>,
+    pub skipped_checks: Vec<InconclusivePeriod>,
 }
 
-impl Verdict {
+impl RunVerdict {
     /// Computes a verdict from the property checks alone, without the final state. Use it for a run that is still
     /// being computed, or for a recording, which does not expose the full state of its nodes.
     #[must_use]
-    pub fn of_properties(run: &dyn Cluster) -> Self {
-        let broken = run.violations().iter().map(|broken| Finding::Broken(broken.property, broken.at));
+    pub fn from_property_checks(run: &dyn SimulatedRun) -> Self {
+        let broken = run.violations().iter().map(|broken| Finding::Violated(broken.property, broken.at));
         let missed = run.stuck().iter().filter(|missed| is_stuck(run, missed));
-        let missed = missed.map(|missed| Finding::Missed(missed.property, missed.at));
+        let missed = missed.map(|missed| Finding::MissedDeadline(missed.property, missed.at));
         let mut findings: Vec<Finding> = broken.chain(missed).collect();
-        for doubt in run.undecided().iter().filter(|doubt| !doubt.is_skipped()) {
-            if findings.iter().all(|known| known.property() != Some(doubt.property)) {
-                findings.push(Finding::Undecided(doubt.property, doubt.from.0));
+        for undecided in run.undecided().iter().filter(|undecided| !undecided.is_skipped()) {
+            if findings.iter().all(|known| known.property() != Some(undecided.property)) {
+                findings.push(Finding::Undecided(undecided.property, undecided.from.0));
             }
         }
-        Self { findings, behind: all_left_behind(run), unchecked: unchecked(run) }
+        Self { findings, lagging_nodes: all_lagging_nodes(run), skipped_checks: skipped_checks(run) }
     }
 
     /// The outcome of the worst finding.
     #[must_use]
-    pub fn outcome(&self) -> Outcome {
-        self.findings.first().map_or(Outcome::Fine, |finding| finding.outcome())
+    pub fn outcome(&self) -> RunOutcome {
+        self.findings.first().map_or(RunOutcome::Fine, |finding| finding.outcome())
     }
 
     /// The worst finding, if it shows that the run has failed.
     #[must_use]
     pub fn failure(&self) -> Option<Finding> {
-        self.findings.first().copied().filter(|finding| finding.outcome() < Outcome::Undecided)
+        self.findings.first().copied().filter(|finding| finding.outcome() < RunOutcome::Undecided)
     }
 }
 
 /// Returns the checks that do not apply to a run, either because it has a Byzantine node or because a deadline was
 /// missed while timers only fire manually.
 #[must_use]
-pub(crate) fn unchecked(run: &dyn Cluster) -> Vec<Undecided> {
+pub(crate) fn skipped_checks(run: &dyn SimulatedRun) -> Vec<InconclusivePeriod> {
     let missed =
         run.stuck().iter().filter(|missed| run.plan().timers_by_hand && !crate::check::is_stuck(run, missed));
-    let skipped = run.undecided().iter().copied().filter(Undecided::is_skipped);
-    skipped.chain(missed.map(|missed| Undecided::without_timers(missed.property))).collect()
+    let skipped = run.undecided().iter().copied().filter(InconclusivePeriod::is_skipped);
+    skipped
+        .chain(missed.map(|missed| InconclusivePeriod::skipped_for_manual_timers(missed.property)))
+        .collect()
 }
 
 /// Describes which properties were not checked and why, or returns `None` if `checks` is empty. Each item is a
 /// property name and the reason in English.
 #[doc(hidden)]
 #[must_use]
-pub fn not_checked<'a>(checks: impl IntoIterator<Item = (&'a str, &'a str)>, lang: Lang) -> Option<String> {
+pub fn describe_skipped_checks<'a>(
+    checks: impl IntoIterator<Item = (&'a str, &'a str)>,
+    lang: Lang,
+) -> Option<String> {
     let checks = std::collections::BTreeSet::from_iter(checks);
     let (manual, byzantine): (Vec<_>, Vec<_>) =
-        checks.into_iter().partition(|(_, why)| *why == Undecided::NO_TIMERS.en);
+        checks.into_iter().partition(|(_, why)| *why == InconclusivePeriod::MANUAL_TIMERS_REASON.en);
     let sentence = |(checks, text): (Vec<(&str, &str)>, Text)| {
         let names =
             Vec::from_iter(checks.iter().map(|(name, _)| format!("“{name}”"))).join(lang.marks().list);

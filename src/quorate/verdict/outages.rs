@@ -5,21 +5,21 @@
 //! failing writes reveal outages that connectivity does not explain.
 
 use super::connectivity::Connectivity;
-use super::{Request, RequestOutcome, Window};
-use crate::check::{Service, shards, writes_end};
+use super::{RequestStatus, RequestSummary, SummaryWindow};
+use crate::check::{ServiceStatus, shards, writes_end_time};
 use crate::model::{NodeSet, OutageCause, Span, Time};
-use crate::sim::{ClientPlan, Cluster, FaultType, Kind, Operation, Record, Sieve};
+use crate::sim::{ClientPlan, FaultType, Operation, Record, RecordFilter, RecordKind, SimulatedRun};
 use std::collections::BTreeSet;
 
 /// The time allowed for start-up, in addition to five round trips, if the first leader is appointed rather than
 /// elected.
-const START_UP: Span = Span::ms(100);
+const STARTUP_GRACE_PERIOD: Span = Span::ms(100);
 /// The longest time without an acknowledged write before slow or lossy links count as an outage.
-const GAP_MAX: Span = Span::ms(1_000);
+const WRITE_GAP_MAX: Span = Span::ms(1_000);
 
 /// The length of the placeholder outage that is appended to a run that ends stuck but in which no ongoing outage
 /// was detected.
-const IMMINENT: Span = Span(1);
+const PLACEHOLDER_OUTAGE_LENGTH: Span = Span(1);
 
 /// A part of an outage that has one cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,24 +48,24 @@ pub struct Outage {
 impl Outage {
     /// Returns the time at which the outage starts.
     #[must_use]
-    pub fn from(&self) -> Time {
+    pub fn start_time(&self) -> Time {
         self.phases[0].from.0
     }
 
     /// Returns the duration of the outage.
     #[must_use]
     pub fn length(&self) -> Span {
-        self.until - self.from()
+        self.until - self.start_time()
     }
 
     /// Returns whether this outage is only a marker at the very end of a run that turned out to be stuck.
-    pub(crate) fn is_imminent(&self) -> bool {
-        self.end_event.is_none() && self.length() <= IMMINENT
+    pub(crate) fn is_placeholder(&self) -> bool {
+        self.end_event.is_none() && self.length() <= PLACEHOLDER_OUTAGE_LENGTH
     }
 
     /// Returns whether the outage is ongoing at the time `at`.
     pub(crate) fn covers(&self, at: Time) -> bool {
-        self.from() <= at && (at < self.until || self.end_event.is_none())
+        self.start_time() <= at && (at < self.until || self.end_event.is_none())
     }
 
     /// The start, the end and the cause of each phase.
@@ -76,12 +76,12 @@ impl Outage {
 
     /// Returns the start, end and cause of each phase, merging each election with the adjacent leaderless phases.
     #[must_use]
-    pub fn joined_periods(&self) -> Vec<(Time, Time, OutageCause)> {
+    pub fn merged_periods(&self) -> Vec<(Time, Time, OutageCause)> {
         let mut periods: Vec<_> = self.periods().collect();
         periods.dedup_by(|next, last| {
-            let joins = last.2.without_elections() == next.2.without_elections();
+            let joins = last.2.electing_as_no_leader() == next.2.electing_as_no_leader();
             if joins {
-                *last = (last.0, next.1, last.2.without_elections());
+                *last = (last.0, next.1, last.2.electing_as_no_leader());
             }
             joins
         });
@@ -94,7 +94,7 @@ impl Outage {
         let mut totals: Vec<(OutageCause, u64)> = Vec::new();
         let mut electing = 0;
         for (from, until, own) in self.periods() {
-            let (cause, length) = (own.without_elections(), (until - from).0);
+            let (cause, length) = (own.electing_as_no_leader(), (until - from).0);
             electing += if own == OutageCause::Electing { length } else { 0 };
             match totals.iter_mut().find(|(known, _)| known.id() == cause.id()) {
                 Some((_, total)) => *total += length,
@@ -108,15 +108,20 @@ impl Outage {
     }
 
     /// Creates an outage that was detected from client requests rather than from connectivity.
-    fn observed(shard: NodeSet, (from, until): (Time, Time), cause: OutageCause, run: &dyn Cluster) -> Self {
+    fn from_failed_requests(
+        shard: NodeSet,
+        (from, until): (Time, Time),
+        cause: OutageCause,
+        run: &dyn SimulatedRun,
+    ) -> Self {
         let event = |at: Time| run.trace().events_until(at);
         let phases = vec![OutagePhase { from: (from, event(from)), cause }];
         Self { shard, phases, until, end_event: (until < run.computed()).then(|| event(until)) }
     }
 
     /// Appends `next` if it starts exactly when this outage ends. Returns whether it was appended.
-    fn absorb(&mut self, next: &Self) -> bool {
-        let is_adjacent = self.until == next.from();
+    fn merge_if_adjacent(&mut self, next: &Self) -> bool {
+        let is_adjacent = self.until == next.start_time();
         if is_adjacent {
             self.phases.extend(&next.phases);
             (self.until, self.end_event) = (next.until, next.end_event);
@@ -125,8 +130,8 @@ impl Outage {
     }
 
     /// Clips the outage to a time range, or returns `None` if the result is empty.
-    fn within(&self, from: Time, until: Time, run: &dyn Cluster) -> Option<Self> {
-        let (from, until) = (from.max(self.from()), until.min(self.until));
+    fn clipped_to(&self, from: Time, until: Time, run: &dyn SimulatedRun) -> Option<Self> {
+        let (from, until) = (from.max(self.start_time()), until.min(self.until));
         let first = self.phases.partition_point(|phase| phase.from.0 <= from) - 1;
         let mut phases: Vec<_> =
             self.phases[first..].iter().copied().take_while(|phase| phase.from.0 < until).collect();
@@ -142,116 +147,142 @@ impl Outage {
 
 /// Returns the outages in a window of a run, sorted by start time. If `ends_stuck` is set, one of them lasts until
 /// the end of the run.
-pub(super) fn find(
-    run: &dyn Cluster,
-    window: &Window,
-    requests: &[Request],
-    has_led: bool,
-    service: Service,
+pub(super) fn find_outages(
+    run: &dyn SimulatedRun,
+    window: &SummaryWindow,
+    requests: &[RequestSummary],
+    has_had_leader: bool,
+    service: ServiceStatus,
     ends_stuck: bool,
 ) -> Vec<Outage> {
-    let (shards, end) = (shards(run), writes_end(run).unwrap_or(run.computed()));
+    let (shards, end) = (shards(run), writes_end_time(run).unwrap_or(run.computed()));
     if run.write_paths().is_empty() || end == Time(0) {
         return Vec::new();
     }
     // Every script declares a leader role, even if it never uses that role.
-    let needs_leader = run.spec().roles.iter().any(|role| role.is_office())
-        && (has_led || end == run.computed() && requests.iter().all(|one| one.succeeded().is_none()));
+    let needs_leader = run.spec().roles.iter().any(|role| role.is_stable_leader())
+        && (has_had_leader
+            || end == run.computed() && requests.iter().all(|one| one.succeeded_at().is_none()));
     let mut outages: Vec<Outage> = Vec::new();
-    let state = |at: Time| Connectivity::within(run, window, needs_leader, at);
+    let state = |at: Time| Connectivity::at_time_in_window(run, window, needs_leader, at);
     // Finds the first time in a gap at which something impedes writes, and the cause.
-    let hindrance = |(from, until): (Time, Time)| {
+    let first_degradation = |(from, until): (Time, Time)| {
         let starts = run.faults().iter().map(|fault| fault.from).filter(|at| (from..until).contains(at));
-        let hindered = |at| Some((at, state(at).hindrance(&shards)?));
+        let hindered = |at| Some((at, state(at).degradation_cause(&shards)?));
         [from].into_iter().chain(starts).filter_map(hindered).min_by_key(|(at, _)| *at)
     };
     // Start-up also ends when slow or lossy links keep the first election from finishing.
     let slow_start = |outage: &Outage| {
         let election = outage.phases.iter().find(|phase| phase.cause == OutageCause::Electing)?.from.0;
-        let (from, _) =
-            (election + GAP_MAX < outage.until).then(|| hindrance((election, outage.until)))??;
-        state(from + Span(GAP_MAX.0 / 2)).hindrance(&shards).and(outage.within(from, outage.until, run))
+        let (from, _) = (election + WRITE_GAP_MAX < outage.until)
+            .then(|| first_degradation((election, outage.until)))??;
+        state(from + Span(WRITE_GAP_MAX.0 / 2)).degradation_cause(&shards).and(outage.clipped_to(
+            from,
+            outage.until,
+            run,
+        ))
     };
-    let of_shards = infer(run, window, &shards, needs_leader);
-    for (index, inferred) in of_shards.iter().enumerate() {
-        let is_own = |one: &&Request| {
+    let outages_by_shard = infer_from_connectivity(run, window, &shards, needs_leader);
+    for (index, inferred) in outages_by_shard.iter().enumerate() {
+        let is_own = |one: &&RequestSummary| {
             let mut keys = one.operation.command.op.writes().into_iter().flatten();
             one.is_write()
                 && (shards.len() == 1 || keys.any(|key| usize::from(key.0) % shards.len() == index))
         };
-        let writes: Vec<&Request> = requests.iter().filter(is_own).collect();
-        let is_stuck = service == Service::Stuck;
+        let writes: Vec<&RequestSummary> = requests.iter().filter(is_own).collect();
+        let is_stuck = service == ServiceStatus::Stuck;
         let known = inferred
             .iter()
-            .filter_map(|outage| after_start_up(outage, run, is_stuck).or_else(|| slow_start(outage)));
+            .filter_map(|outage| without_startup(outage, run, is_stuck).or_else(|| slow_start(outage)));
         let mut own: Vec<Outage> =
-            known.flat_map(|outage| unrefuted(outage, &writes, is_stuck, run)).collect();
-        own.retain(|outage| !(service == Service::Serving && is_unnoticed_takeover(outage, &writes, run)));
+            known.flat_map(|outage| split_at_successful_writes(outage, &writes, is_stuck, run)).collect();
+        own.retain(|outage| {
+            !(service == ServiceStatus::Serving && is_unnoticed_coordinator_crash(outage, &writes, run))
+        });
         // A transaction fails if any of its shards has an outage.
-        let others = of_shards.iter().flatten().filter(|outage| outage.shard != shards[index]);
+        let others = outages_by_shard.iter().flatten().filter(|outage| outage.shard != shards[index]);
         let start_up = inferred
             .first()
-            .filter(|first| first.from() == Time(0) && (first.end_event.is_some() || !is_stuck));
+            .filter(|first| first.start_time() == Time(0) && (first.end_event.is_some() || !is_stuck));
         let elsewhere = Vec::from_iter(others.chain(start_up));
         let explained = |own: &[Outage]| {
             Vec::from_iter(
-                own.iter().chain(elsewhere.iter().copied()).map(|outage| (outage.from(), outage.until)),
+                own.iter().chain(elsewhere.iter().copied()).map(|outage| (outage.start_time(), outage.until)),
             )
         };
-        let observed = |gap, cause| Outage::observed(shards[index], gap, cause, run);
-        for gap in unexplained(explained(&own), &writes, is_stuck, run, window) {
-            own.push(observed(gap, hindrance(gap).map_or(OutageCause::Other, |(_, cause)| cause)));
+        let observed = |gap, cause| Outage::from_failed_requests(shards[index], gap, cause, run);
+        for gap in unexplained_failure_intervals(explained(&own), &writes, is_stuck, run, window) {
+            own.push(observed(gap, first_degradation(gap).map_or(OutageCause::Other, |(_, cause)| cause)));
         }
-        for (called, gap) in long_gaps(explained(&own), &writes, run, window) {
+        for (called, gap) in long_write_gaps(explained(&own), &writes, run, window) {
             // A client that only contacts unavailable nodes provides no evidence about the links.
-            let is_received = &mut |_, call: &Record| state(call.at()).served(&shards).contains(call.node);
-            let calls = [called, Time(gap.1.0 - GAP_MAX.0 / 2)]
+            let is_received =
+                &mut |_, call: &Record| state(call.at()).available_servers(&shards).contains(call.node);
+            let calls = [called, Time(gap.1.0 - WRITE_GAP_MAX.0 / 2)]
                 .map(|at| run.trace().records().partition_point(|record| record.at() < at));
             if let Some((from, cause @ (OutageCause::SlowLinks(_) | OutageCause::LossyLinks(_)))) =
-                hindrance(gap)
-                && run.trace().first(calls[0]..calls[1], &Sieve::of(&[Kind::Call]), is_received).is_some()
+                first_degradation(gap)
+                && run
+                    .trace()
+                    .first(calls[0]..calls[1], &RecordFilter::of(&[RecordKind::Call]), is_received)
+                    .is_some()
             {
                 own.push(observed((from, gap.1), cause));
             }
         }
-        own.sort_by_cached_key(|outage| outage.from().0);
-        own.dedup_by(|next, last| last.absorb(next));
-        outages.extend(own.iter().filter_map(|outage| outage.within(window.from, end, run)));
+        own.sort_by_cached_key(|outage| outage.start_time().0);
+        own.dedup_by(|next, last| last.merge_if_adjacent(next));
+        outages.extend(own.iter().filter_map(|outage| outage.clipped_to(window.from, end, run)));
     }
     if ends_stuck && end == run.computed() && outages.iter().all(|outage| outage.end_event.is_some()) {
         let state = state(end);
-        let lacking = shards.iter().find_map(|shard| Some((*shard, state.outage(*shard)?)));
-        let hindered = || (shards[0], state.hindrance(&shards).unwrap_or(OutageCause::Other));
+        let lacking = shards.iter().find_map(|shard| Some((*shard, state.outage_cause(*shard)?)));
+        let hindered = || (shards[0], state.degradation_cause(&shards).unwrap_or(OutageCause::Other));
         let (shard, cause) = lacking.unwrap_or_else(hindered);
-        outages.push(Outage::observed(shard, (Time(end.0 - IMMINENT.0), end), cause, run));
+        outages.push(Outage::from_failed_requests(
+            shard,
+            (Time(end.0 - PLACEHOLDER_OUTAGE_LENGTH.0), end),
+            cause,
+            run,
+        ));
     }
-    outages.sort_by_cached_key(|outage| outage.from().0);
+    outages.sort_by_cached_key(|outage| outage.start_time().0);
     outages
 }
 
 /// Returns whether the outage is a permanent coordinator crash that no write has encountered yet. If the cluster is
 /// still available, the next write makes another node take over, so the time until then is not an outage.
-fn is_unnoticed_takeover(outage: &Outage, writes: &[&Request], run: &dyn Cluster) -> bool {
+fn is_unnoticed_coordinator_crash(
+    outage: &Outage,
+    writes: &[&RequestSummary],
+    run: &dyn SimulatedRun,
+) -> bool {
     let [OutagePhase { cause: OutageCause::BlockedOnCoordinator(coordinator), .. }] = outage.phases[..]
     else {
         return false;
     };
     let mut permanent =
-        run.faults().iter().filter(|fault| fault.until.is_none() && fault.from <= outage.from());
+        run.faults().iter().filter(|fault| fault.until.is_none() && fault.from <= outage.start_time());
     permanent.any(|fault| matches!(fault.kind, FaultType::Crash { node, .. } if node == coordinator))
-        && writes
-            .iter()
-            .all(|write| write.ended().is_some_and(|at| at <= outage.from() + run.plan().round_trip()))
+        && writes.iter().all(|write| {
+            write.ended_at().is_some_and(|at| at <= outage.start_time() + run.plan().round_trip())
+        })
 }
 
 /// Returns, for each shard, the intervals in which every node's write path is blocked, including start-up.
-fn infer(run: &dyn Cluster, window: &Window, shards: &[NodeSet], needs_leader: bool) -> Vec<Vec<Outage>> {
+fn infer_from_connectivity(
+    run: &dyn SimulatedRun,
+    window: &SummaryWindow,
+    shards: &[NodeSet],
+    needs_leader: bool,
+) -> Vec<Vec<Outage>> {
     let (trace, end) = (run.trace(), run.computed());
-    let kinds: &[Kind] = if needs_leader { &[Kind::Fault, Kind::Role] } else { &[Kind::Fault] };
-    let indices = window.records(run, kinds, usize::MAX);
+    let kinds: &[RecordKind] =
+        if needs_leader { &[RecordKind::Fault, RecordKind::Role] } else { &[RecordKind::Fault] };
+    let indices = window.record_indices(run, kinds, usize::MAX);
     let mut records =
         indices.into_iter().map(|index| (trace.event_of(index), &trace.records()[index])).peekable();
-    let mut paths = window.paths(run).peekable();
+    let mut paths = window.write_paths(run).peekable();
     let mut state = Connectivity::new(run, needs_leader);
     let mut found: Vec<Vec<Outage>> = vec![Vec::new(); shards.len()];
     loop {
@@ -262,16 +293,28 @@ fn infer(run: &dyn Cluster, window: &Window, shards: &[NodeSet], needs_leader: b
             state.apply(record);
         }
         while let Some(change) = paths.next_if(|change| change.event == event) {
-            state.set_path(change);
+            state.set_write_path(change);
         }
         for (shard, outages) in shards.iter().zip(&mut found) {
-            note(outages, *shard, state.outage(*shard), (at.max(window.from), event), end);
+            record_shard_state(
+                outages,
+                *shard,
+                state.outage_cause(*shard),
+                (at.max(window.from), event),
+                end,
+            );
         }
     }
 }
 
 /// Updates `outages` with a shard's state after an event. States of zero duration are discarded.
-fn note(outages: &mut Vec<Outage>, shard: NodeSet, cause: Option<OutageCause>, now: (Time, u32), end: Time) {
+fn record_shard_state(
+    outages: &mut Vec<Outage>,
+    shard: NodeSet,
+    cause: Option<OutageCause>,
+    now: (Time, u32),
+    end: Time,
+) {
     let last = outages.last_mut().filter(|last| last.end_event.is_none() || last.until == now.0);
     match (last, cause) {
         (None, None) => {}
@@ -283,7 +326,7 @@ fn note(outages: &mut Vec<Outage>, shard: NodeSet, cause: Option<OutageCause>, n
                 end_event: None,
             });
         }
-        (Some(last), None) if last.from() == now.0 => _ = outages.pop(),
+        (Some(last), None) if last.start_time() == now.0 => _ = outages.pop(),
         (Some(last), None) => (last.until, last.end_event) = (now.0, last.end_event.or(Some(now.1))),
         (Some(last), Some(cause)) => {
             (last.until, last.end_event) = (end, None);
@@ -297,89 +340,95 @@ fn note(outages: &mut Vec<Outage>, shard: NodeSet, cause: Option<OutageCause>, n
 
 /// Removes start-up from an outage that begins with the run. Start-up ends with a fault that does more than delay the first
 /// election. A cluster that is stuck without ever starting has an outage from the beginning.
-fn after_start_up(outage: &Outage, run: &dyn Cluster, is_stuck: bool) -> Option<Outage> {
-    if outage.from() > Time(0) {
+fn without_startup(outage: &Outage, run: &dyn SimulatedRun, is_stuck: bool) -> Option<Outage> {
+    if outage.start_time() > Time(0) {
         return Some(outage.clone());
     }
     let plan = run.plan();
     let is_by_fault = |phase: &&OutagePhase| {
-        phase.cause.without_elections() != OutageCause::NoLeader
+        phase.cause.electing_as_no_leader() != OutageCause::NoLeader
             && run.faults().iter().any(|fault| fault.lasts_at(phase.from.0))
             || phase.cause == OutageCause::WaitingForReplica(NodeSet::EMPTY)
     };
     let has_candidates = run.spec().roles.iter().any(|role| role.rank == 1);
-    let due = Time(START_UP.0 + 5 * plan.round_trip().0);
+    let due = Time(STARTUP_GRACE_PERIOD.0 + 5 * plan.round_trip().0);
     let early = run.faults().iter().map(|fault| fault.from).filter(|from| *from < due).min();
     let delayed = early.filter(|_| !has_candidates && due < outage.until);
     let never_starts = (is_stuck && outage.end_event.is_none()).then_some(Time(0));
     let from =
         delayed.or(outage.phases.iter().find(is_by_fault).map(|phase| phase.from.0)).or(never_starts)?;
-    outage.within(from, outage.until, run)
+    outage.clipped_to(from, outage.until, run)
 }
 
 /// Returns the whole outage unless writes were sent and acknowledged during it. Otherwise, splits it around those
 /// writes and keeps only the parts that contain a failed write or end a stuck run.
-fn unrefuted(outage: Outage, writes: &[&Request], is_stuck: bool, run: &dyn Cluster) -> Vec<Outage> {
+fn split_at_successful_writes(
+    outage: Outage,
+    writes: &[&RequestSummary],
+    is_stuck: bool,
+    run: &dyn SimulatedRun,
+) -> Vec<Outage> {
     let sent = |from: Time, until: Time| {
         let later = &writes[writes.partition_point(|one| one.operation.called < from)..];
         later.iter().take_while(move |one| one.operation.called < until)
     };
-    let served =
-        sent(outage.from(), outage.until).filter_map(|one| Some((one.operation.called, one.succeeded()?)));
-    let (mut parts, mut from) = (Vec::new(), outage.from());
+    let served = sent(outage.start_time(), outage.until)
+        .filter_map(|one| Some((one.operation.called, one.succeeded_at()?)));
+    let (mut parts, mut from) = (Vec::new(), outage.start_time());
     for (called, acknowledged) in served.filter(|(_, acknowledged)| *acknowledged <= outage.until) {
-        parts.extend(outage.within(from, called, run));
+        parts.extend(outage.clipped_to(from, called, run));
         from = from.max(acknowledged);
     }
-    if from == outage.from() {
+    if from == outage.start_time() {
         return vec![outage];
     }
-    parts.extend(outage.within(from, outage.until, run));
+    parts.extend(outage.clipped_to(from, outage.until, run));
     parts.retain(|part| {
-        is_stuck && part.end_event.is_none() || sent(part.from(), part.until).any(|one| one.is_disturbed())
+        is_stuck && part.end_event.is_none()
+            || sent(part.start_time(), part.until).any(|one| one.is_rejected_or_timed_out())
     });
     parts
 }
 
 /// Returns the completed writes with their completion times. If nodes may vote no, a rejected write also counts as
 /// completed.
-fn served<'a>(
-    writes: &[&'a Request],
-    run: &dyn Cluster,
-    window: &Window,
-) -> impl Iterator<Item = (&'a Request, Time)> {
-    let may_vote_no = window.paths(run).any(|change| change.path.may_vote_no);
+fn completed_writes<'a>(
+    writes: &[&'a RequestSummary],
+    run: &dyn SimulatedRun,
+    window: &SummaryWindow,
+) -> impl Iterator<Item = (&'a RequestSummary, Time)> {
+    let may_vote_no = window.write_paths(run).any(|change| change.path.may_vote_no);
     writes.iter().filter_map(move |one| {
-        let is_rejected = may_vote_no && one.outcome == RequestOutcome::Refused;
-        Some((*one, one.succeeded().or(one.ended().filter(|_| is_rejected))?))
+        let is_rejected = may_vote_no && one.outcome == RequestStatus::Refused;
+        Some((*one, one.succeeded_at().or(one.ended_at().filter(|_| is_rejected))?))
     })
 }
 
 /// Returns the intervals outside `explained` in which writes fail and none succeeds. Some client must have timed
 /// out often enough to try every node twice. At the end of a stuck run, one failure is enough.
-fn unexplained(
+fn unexplained_failure_intervals(
     mut explained: Vec<(Time, Time)>,
-    writes: &[&Request],
+    writes: &[&RequestSummary],
     is_stuck: bool,
-    run: &dyn Cluster,
-    window: &Window,
+    run: &dyn SimulatedRun,
+    window: &SummaryWindow,
 ) -> Vec<(Time, Time)> {
     let (plan, history, end) = (run.plan(), run.history(), run.computed());
     // A client that waits for a lock times out too.
-    let has_locks = window.paths(run).any(|change| change.lock.is_some());
+    let has_locks = window.write_paths(run).any(|change| change.lock_token_and_expiry.is_some());
     if !is_stuck && (has_locks || window.timeouts(run).len() < 2 * run.rule().nodes()) {
         return Vec::new();
     }
     // The time spent waiting for a completed write is not an outage, unless it exceeded the protocol's deadline.
-    explained.extend(served(writes, run, window).map(|(one, at)| {
+    explained.extend(completed_writes(writes, run, window).map(|(one, at)| {
         let is_late = run.patience() > Span(0) && at - one.operation.called > run.patience();
         (if is_late { Time(at.0 - 1) } else { one.operation.called }, at)
     }));
     explained.sort_by_cached_key(|(from, _)| from.0);
     let own: BTreeSet<_> = writes.iter().map(|one| one.operation.command.request).collect();
     let timeouts =
-        window.timeouts(run).iter().map(|one| (one.at, &history.operations()[one.operation as usize]));
-    let refused = writes.iter().filter(|one| is_stuck && one.succeeded().is_none());
+        window.timeouts(run).iter().map(|one| (one.at, &history.operations()[one.operation_index as usize]));
+    let refused = writes.iter().filter(|one| is_stuck && one.succeeded_at().is_none());
     let mut failures: Vec<_> = timeouts.filter(|(_, write)| own.contains(&write.command.request)).collect();
     let is_persistent = |failures: &[(Time, &Operation)]| {
         let mut attempts = vec![(0, Time(0)); plan.clients.len()];
@@ -396,8 +445,9 @@ fn unexplained(
         })
     };
     let last = explained.iter().map(|(_, until)| *until).max();
-    failures
-        .extend(refused.filter_map(|one| Some((one.ended().filter(|at| Some(*at) > last)?, &one.operation))));
+    failures.extend(
+        refused.filter_map(|one| Some((one.ended_at().filter(|at| Some(*at) > last)?, &one.operation))),
+    );
     failures.sort_by_cached_key(|(at, _)| at.0);
     let (mut found, mut since) = (Vec::new(), Time(0));
     for (until, next) in explained.into_iter().chain([(end, end)]) {
@@ -421,25 +471,26 @@ fn unexplained(
 
 /// Finds long intervals outside `explained` in which a write is pending but none is acknowledged. Returns the
 /// pending write's send time and the interval for each.
-fn long_gaps(
+fn long_write_gaps(
     mut explained: Vec<(Time, Time)>,
-    writes: &[&Request],
-    run: &dyn Cluster,
-    window: &Window,
+    writes: &[&RequestSummary],
+    run: &dyn SimulatedRun,
+    window: &SummaryWindow,
 ) -> Vec<(Time, (Time, Time))> {
     let end = run.computed();
-    explained.extend(served(writes, run, window).map(|(_, at)| (at, at)));
+    explained.extend(completed_writes(writes, run, window).map(|(_, at)| (at, at)));
     explained.sort_by_cached_key(|(from, _)| from.0);
     let (mut found, mut since) = (Vec::new(), Time(0));
     for (until, next) in explained.into_iter().chain([(end, end)]) {
-        if until > since + GAP_MAX {
-            let is_slow = |one: &&&Request| {
-                let ended = one.ended().unwrap_or(end);
-                ended > since && (one.timed_out.is_some() || ended - one.operation.called > GAP_MAX)
+        if until > since + WRITE_GAP_MAX {
+            let is_slow = |one: &&&RequestSummary| {
+                let ended = one.ended_at().unwrap_or(end);
+                ended > since
+                    && (one.first_timeout_at.is_some() || ended - one.operation.called > WRITE_GAP_MAX)
             };
             let called = writes.iter().find(is_slow).map(|one| one.operation.called);
             let gap = called.map(|called| (called, (called.max(since), until)));
-            found.extend(gap.filter(|(_, (from, _))| *from + Span(GAP_MAX.0 / 2) < until));
+            found.extend(gap.filter(|(_, (from, _))| *from + Span(WRITE_GAP_MAX.0 / 2) < until));
         }
         since = since.max(next);
     }

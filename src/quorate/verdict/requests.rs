@@ -1,13 +1,13 @@
 //! The outcome of each request of a run.
 
-use super::Window;
+use super::SummaryWindow;
 use crate::check::guarantees::Staleness;
 use crate::model::{NodeSet, Op, Outcome, Time, TreeOp};
-use crate::sim::{Cluster, Detail, Kind, Operation};
+use crate::sim::{Operation, RecordDetail, RecordKind, SimulatedRun};
 
 /// The final status of a client request. Following a redirect does not count as a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RequestOutcome {
+pub enum RequestStatus {
     /// The request received a reply without any timeout.
     Succeeded,
     /// The request received a reply after an earlier attempt timed out.
@@ -23,13 +23,13 @@ pub enum RequestOutcome {
 /// A request with its outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Request {
+pub struct RequestSummary {
     /// The request, with the times at which it was sent and ended.
     pub operation: Operation,
     /// The final status of the request.
-    pub outcome: RequestOutcome,
+    pub outcome: RequestStatus,
     /// The time at which an attempt first timed out.
-    pub timed_out: Option<Time>,
+    pub first_timeout_at: Option<Time>,
     /// Whether the request failed to reach a server before its first timeout, because the node was down, cut off,
     /// or only a controller.
     pub is_undelivered: bool,
@@ -39,7 +39,7 @@ pub struct Request {
     pub is_stale: bool,
 }
 
-impl Request {
+impl RequestSummary {
     /// Returns whether the request can modify state.
     #[must_use]
     pub const fn is_write(&self) -> bool {
@@ -48,71 +48,79 @@ impl Request {
 
     /// Returns the time of the reply if the request succeeded.
     #[must_use]
-    pub fn succeeded(&self) -> Option<Time> {
+    pub fn succeeded_at(&self) -> Option<Time> {
         let has_succeeded =
-            matches!(self.outcome, RequestOutcome::Succeeded | RequestOutcome::SucceededAfterRetry);
-        self.ended().filter(|_| has_succeeded)
+            matches!(self.outcome, RequestStatus::Succeeded | RequestStatus::SucceededAfterRetry);
+        self.ended_at().filter(|_| has_succeeded)
     }
 
     /// Returns the time at which the request ended, or `None` if it is still pending.
     #[must_use]
-    pub fn ended(&self) -> Option<Time> {
+    pub fn ended_at(&self) -> Option<Time> {
         self.operation.returned.map(|(at, ..)| at)
     }
 
     /// Returns whether the request was rejected or any attempt timed out.
     #[must_use]
-    pub fn is_disturbed(&self) -> bool {
-        self.outcome == RequestOutcome::Refused || self.timed_out.is_some()
+    pub fn is_rejected_or_timed_out(&self) -> bool {
+        self.outcome == RequestStatus::Refused || self.first_timeout_at.is_some()
     }
 }
 
 /// Returns the outcome of each client request in a time window of a run. `lost` contains the history indices of the
 /// lost writes.
-pub(super) fn find(run: &dyn Cluster, window: &Window, lost: &[u32]) -> Vec<Request> {
+pub(super) fn summarise_requests(
+    run: &dyn SimulatedRun,
+    window: &SummaryWindow,
+    lost: &[u32],
+) -> Vec<RequestSummary> {
     let (history, first) = (run.history(), window.first_request(run));
-    let (operations, own) =
+    let (operations, window_index) =
         (&history.operations()[first..], |index: u32| (index as usize).checked_sub(first));
     let mut timeouts = vec![None; operations.len()];
     for timeout in window.timeouts(run) {
-        own(timeout.operation).into_iter().for_each(|index| _ = timeouts[index].get_or_insert(timeout.at));
+        window_index(timeout.operation_index)
+            .into_iter()
+            .for_each(|index| _ = timeouts[index].get_or_insert(timeout.at));
     }
-    let mut requests: Vec<Request> = operations.iter().zip(timeouts).map(request).collect();
-    let controllers = window.paths(run).fold(NodeSet::EMPTY, |all, change| all.or(change.path.controllers.0));
-    for request in requests.iter_mut().filter(|request| request.outcome == RequestOutcome::TimedOut) {
+    let mut requests: Vec<RequestSummary> = operations.iter().zip(timeouts).map(summarise_request).collect();
+    let controllers = window
+        .write_paths(run)
+        .fold(NodeSet::EMPTY, |all, change| all.or(change.path.required_controllers.0));
+    for request in requests.iter_mut().filter(|request| request.outcome == RequestStatus::TimedOut) {
         request.is_undelivered =
             request.operation.returned.is_some_and(|(_, node, _)| controllers.contains(node));
     }
-    for index in window.records(run, &[Kind::Unheard], usize::MAX) {
+    for index in window.record_indices(run, &[RecordKind::Unheard], usize::MAX) {
         let record = &run.trace().records()[index];
-        if let Detail::LostRequest { command, .. } = record.detail()
-            && let Some(index) = history.place(command.request).and_then(own)
+        if let RecordDetail::LostRequest { command, .. } = record.detail()
+            && let Some(index) = history.operation_index(command.request).and_then(window_index)
         {
             let request = &mut requests[index];
-            request.is_undelivered |= request.timed_out.is_some_and(|at| record.at() < at);
+            request.is_undelivered |= request.first_timeout_at.is_some_and(|at| record.at() < at);
         }
     }
-    if !requests.iter().all(Request::is_write) {
+    if !requests.iter().all(RequestSummary::is_write) {
         let reads = Staleness::of(operations, run.computed());
         reads.iter().for_each(|read| requests[read.read as usize].is_stale = read.versions > 0);
     }
-    lost.iter().filter_map(|index| own(*index)).for_each(|index| requests[index].is_lost = true);
+    lost.iter().filter_map(|index| window_index(*index)).for_each(|index| requests[index].is_lost = true);
     requests
 }
 
-fn request((operation, timed_out): (&Operation, Option<Time>)) -> Request {
-    let (outcome, timed_out) = match (operation.command.op, operation.returned) {
-        (_, None) => (RequestOutcome::Open, timed_out),
-        (_, Some((at, _, Outcome::Unknown))) => (RequestOutcome::TimedOut, timed_out.or(Some(at))),
+fn summarise_request((operation, first_timeout_at): (&Operation, Option<Time>)) -> RequestSummary {
+    let (outcome, first_timeout_at) = match (operation.command.op, operation.returned) {
+        (_, None) => (RequestStatus::Open, first_timeout_at),
+        (_, Some((at, _, Outcome::Unknown))) => (RequestStatus::TimedOut, first_timeout_at.or(Some(at))),
         (_, Some((.., Outcome::Refused | Outcome::Redirect(_))))
-        | (Op::Write { .. }, Some((.., Outcome::Value(_)))) => (RequestOutcome::Refused, timed_out),
-        _ if timed_out.is_some() => (RequestOutcome::SucceededAfterRetry, timed_out),
-        _ => (RequestOutcome::Succeeded, None),
+        | (Op::Write { .. }, Some((.., Outcome::Value(_)))) => (RequestStatus::Refused, first_timeout_at),
+        _ if first_timeout_at.is_some() => (RequestStatus::SucceededAfterRetry, first_timeout_at),
+        _ => (RequestStatus::Succeeded, None),
     };
-    Request {
+    RequestSummary {
         operation: *operation,
         outcome,
-        timed_out,
+        first_timeout_at,
         is_undelivered: false,
         is_lost: false,
         is_stale: false,

@@ -1,13 +1,13 @@
 //! The facts about a run, which are computed once and shared by everything that reports on it.
 
 use super::outages::{self, Outage};
-use super::requests::{self, Request};
-use super::tenures::{self, Tenure};
-use super::{Configuration, Connectivity, Finding, Impairment, Verdict, Window, lost};
-use crate::check::{Point, Service, Sometimes, shards, writes_end};
-use crate::model::late::{Functions, Late};
-use crate::model::{Fate, NodeId, NodeSet, PropertyKind, PropertyWord, Span, Time, Value, Witness};
-use crate::sim::{Cluster, Detail, FaultType, Kind};
+use super::requests::{self, RequestSummary};
+use super::role_periods::{self, RolePeriod};
+use super::{Connectivity, Finding, Impairment, QuorumConfiguration, RunVerdict, SummaryWindow, lost};
+use crate::check::{CoveragePoint, ServiceStatus, Sometimes, shards, writes_end_time};
+use crate::model::late::{FunctionTable, LazyTable};
+use crate::model::{NodeId, NodeSet, PropertyKind, PropertySpec, PropertyStatus, Span, Time, Value, Witness};
+use crate::sim::{FaultType, RecordDetail, RecordKind, SimulatedRun};
 use std::sync::Arc;
 
 /// The analysis of a run, including its verdict, requests, outages and leaders.
@@ -15,7 +15,7 @@ use std::sync::Arc;
 #[non_exhaustive]
 pub struct RunSummary {
     /// The violations, lost writes and skipped checks.
-    pub verdict: Verdict,
+    pub verdict: RunVerdict,
     /// The evidence for the first violation.
     pub witness: Option<Witness>,
     /// The faults that begin within the run.
@@ -23,32 +23,32 @@ pub struct RunSummary {
     /// The nodes of each shard.
     pub shards: Vec<NodeSet>,
     /// Whether the cluster is serving or stuck at the end.
-    pub service: Service,
+    pub service: ServiceStatus,
     /// If an outage lasts until the end of the run, the additional time until a write succeeds again.
     pub recovery_time: Option<Span>,
     /// The servers that are available at the end of the run, and those excluded by a fault that is still active.
     /// `None` unless both sets are non-empty.
-    pub survivors: Option<[NodeSet; 2]>,
+    pub available_and_excluded_servers: Option<[NodeSet; 2]>,
     /// All requests, in the order of the history.
-    pub requests: Vec<Request>,
+    pub requests: Vec<RequestSummary>,
     /// Whether lost writes can be detected, which requires the protocol to expose where it stores writes.
-    pub detects_loss: bool,
+    pub can_detect_lost_writes: bool,
     /// The outages of all shards, sorted by start time.
     pub outages: Vec<Outage>,
     /// The periods in which a node leads its shard, sorted by start time.
-    pub leaders: Vec<Tenure>,
+    pub leaders: Vec<RolePeriod>,
     /// The periods in which a node holds a lock whose lease has not expired on its own clock, sorted by start time.
-    pub lock_holders: Vec<Tenure>,
+    pub lock_holders: Vec<RolePeriod>,
     /// The periods in which a participant is in doubt until it reaches a coordinator again, sorted by start time.
-    pub in_doubt: Vec<Tenure>,
+    pub in_doubt: Vec<RolePeriod>,
     /// The protocol's result and the time at which it was reached. `None` for log and register protocols, or if
     /// nothing was decided.
     pub result: Option<(RunResult, Time)>,
     /// The protocol-specific situations whose occurrence is tracked, such as a conflict between two writes, each
     /// with the time at which it occurred, if it did.
-    pub points: Vec<(&'static PropertyWord, Option<Time>)>,
+    pub coverage_points: Vec<(&'static PropertySpec, Option<Time>)>,
     /// The quorum rules with which the run starts.
-    pub configuration: Configuration,
+    pub configuration: QuorumConfiguration,
     /// The time up to which the run is computed.
     pub end: Time,
 }
@@ -69,79 +69,88 @@ pub enum RunResult {
     /// Some transactions are decided, but one that has timed out still has no reply at the end.
     Unanswered,
     /// The successive holders of a lock.
-    Holders(Vec<NodeId>),
+    LockHolders(Vec<NodeId>),
     /// The minimum and maximum of the nodes' final values in an averaging protocol, in hundredths.
     Mean(i64, i64),
 }
 
-struct Later(fn(&dyn Cluster) -> Arc<RunSummary>);
+struct LazySummaryFn(fn(&dyn SimulatedRun) -> Arc<RunSummary>);
 
-impl Functions for Later {
+impl FunctionTable for LazySummaryFn {
     const TABLE: &'static Self = &Self(RunSummary::of);
 }
 
-static LATER: Late<Later> = Late::empty();
+static LAZY_SUMMARY_FN: LazyTable<LazySummaryFn> = LazyTable::empty();
 
 impl RunSummary {
     /// Returns the summary of a run. The result is cached once the run has finished.
     #[must_use]
-    pub fn of(run: &dyn Cluster) -> Arc<Self> {
-        let whole = || Arc::new(Self::new(run, Service::of(run), lost::find(run)));
-        run.memo().map_or_else(whole, |memo| Arc::clone(&*memo.get_or(whole)))
+    pub fn of(run: &dyn SimulatedRun) -> Arc<Self> {
+        let whole = || Arc::new(Self::new(run, ServiceStatus::of(run), lost::find_lost_writes(run)));
+        run.memo().map_or_else(whole, |memo| Arc::clone(&*memo.get_or_insert_with(whole)))
     }
 
     /// Returns the summary of a finished simulation. Returns `None` for any other run, or if the playground has not
     /// loaded the summary code yet.
     #[must_use]
-    pub fn finished(run: &dyn Cluster) -> Option<Arc<Self>> {
-        run.memo().and(LATER.get()).filter(|_| !Service::is_pending(run)).map(|later| later.0(run))
+    pub fn if_finished(run: &dyn SimulatedRun) -> Option<Arc<Self>> {
+        run.memo()
+            .and(LAZY_SUMMARY_FN.get())
+            .filter(|_| !ServiceStatus::is_pending(run))
+            .map(|later| later.0(run))
     }
 
     /// Summarises a run without executing any more node code, which skips the recovery check and the search for
     /// lost writes.
     #[must_use]
-    pub fn observed(run: &dyn Cluster) -> Self {
-        Self::new(run, Service::Untested, None)
+    pub fn without_recovery_check(run: &dyn SimulatedRun) -> Self {
+        Self::new(run, ServiceStatus::Untested, None)
     }
 
     /// Registers the summary code for [`Self::if_finished`] when its wasm part is loaded.
-    pub(crate) fn fill() {
-        LATER.fill();
+    pub(crate) fn register_lazy_fn() {
+        LAZY_SUMMARY_FN.register();
     }
 
-    fn new(run: &dyn Cluster, service: Service, lost: Option<Vec<u32>>) -> Self {
-        let (standings, window) = (run.standings(), &Window::default());
-        let points = standings.iter().filter(|standing| standing.kind == PropertyKind::Sometimes);
-        let mut points: Vec<_> = points
-            .map(|point| (point.word, if let Fate::True { at, .. } = point.fate { Some(at) } else { None }))
+    fn new(run: &dyn SimulatedRun, service: ServiceStatus, lost: Option<Vec<u32>>) -> Self {
+        let (standings, window) = (run.standings(), &SummaryWindow::default());
+        let coverage_points = standings.iter().filter(|standing| standing.kind == PropertyKind::Sometimes);
+        let mut coverage_points: Vec<_> = coverage_points
+            .map(|point| {
+                (point.word, if let PropertyStatus::True { at, .. } = point.fate { Some(at) } else { None })
+            })
             .collect();
-        let lock_holders = tenures::lock_holders(run, window);
-        let requests = requests::find(run, window, lost.as_deref().unwrap_or_default());
-        let result = result(run, &points, &lock_holders, &requests);
-        points.retain(|(point, _)| !Point::is_common(point));
-        let leaders = tenures::leaders(run, window);
-        let verdict = verdict(run, service, lost.as_ref().is_some_and(|lost| !lost.is_empty()));
-        let is_stuck = verdict.findings.iter().any(|finding| finding.outcome() == super::Outcome::Stuck);
-        let outages = outages::find(run, window, &requests, !leaders.is_empty(), service, is_stuck);
-        let is_serving = service == Service::Serving && !is_stuck;
-        let is_out = outages.iter().any(|outage| outage.end_event.is_none());
+        let lock_holders = role_periods::lock_holder_periods(run, window);
+        let requests = requests::summarise_requests(run, window, lost.as_deref().unwrap_or_default());
+        let result = protocol_result(run, &coverage_points, &lock_holders, &requests);
+        coverage_points.retain(|(point, _)| !CoveragePoint::is_common(point));
+        let leaders = role_periods::leader_periods(run, window);
+        let verdict = compute_verdict(run, service, lost.as_ref().is_some_and(|lost| !lost.is_empty()));
+        let is_stuck = verdict.findings.iter().any(|finding| finding.outcome() == super::RunOutcome::Stuck);
+        let outages = outages::find_outages(run, window, &requests, !leaders.is_empty(), service, is_stuck);
+        let is_serving = service == ServiceStatus::Serving && !is_stuck;
+        let ends_in_outage = outages.iter().any(|outage| outage.end_event.is_none());
         Self {
-            recovery_time: (is_serving && is_out).then(|| Service::recovery_time(run)).flatten(),
-            survivors: (is_serving && !is_out).then(|| survivors(run, !leaders.is_empty())).flatten(),
-            in_doubt: tenures::in_doubt(run, window, &outages),
+            recovery_time: (is_serving && ends_in_outage)
+                .then(|| ServiceStatus::recovery_time(run))
+                .flatten(),
+            available_and_excluded_servers: (is_serving && !ends_in_outage)
+                .then(|| final_availability(run, !leaders.is_empty()))
+                .flatten(),
+            in_doubt: role_periods::in_doubt_periods(run, window, &outages),
             witness: run.violations().first().map(|violation| violation.witness.clone()),
-            impairments: Impairment::all(run),
+            impairments: Impairment::all_in_run(run),
             shards: shards(run),
             verdict,
             service,
             outages,
             requests,
-            detects_loss: lost.is_some(),
+            can_detect_lost_writes: lost.is_some(),
             leaders,
             lock_holders,
             result,
-            points,
-            configuration: Configuration::of(run),
+            coverage_points,
+            configuration: QuorumConfiguration::from_run(run),
             end: run.computed(),
         }
     }
@@ -159,7 +168,7 @@ impl RunSummary {
     /// Whether the verdict has a finding that the cluster is stuck.
     #[must_use]
     pub fn is_stuck(&self) -> bool {
-        self.verdict.findings.iter().any(|finding| finding.outcome() == super::Outcome::Stuck)
+        self.verdict.findings.iter().any(|finding| finding.outcome() == super::RunOutcome::Stuck)
     }
 
     /// Whether an outage lasts to the end of the run.
@@ -173,7 +182,7 @@ impl RunSummary {
     pub fn downtime(&self) -> Span {
         let add = |(total, counted): (u64, Time), outage: &Outage| {
             let until = outage.until.max(counted);
-            (total + (until - outage.from().max(counted)).0, until)
+            (total + (until - outage.start_time().max(counted)).0, until)
         };
         Span(self.outages.iter().fold((0, Time(0)), add).0)
     }
@@ -191,71 +200,74 @@ impl RunSummary {
 
 /// Splits the servers into those that are available at the end of a run and those that are not. Returns `None` if
 /// there is nothing left to write, or if slow links or a split brain make the division ambiguous.
-fn survivors(run: &dyn Cluster, has_leader: bool) -> Option<[NodeSet; 2]> {
+fn final_availability(run: &dyn SimulatedRun, has_leader: bool) -> Option<[NodeSet; 2]> {
     let mut lasting = run.faults().iter().filter(|fault| fault.lasts_at(run.computed())).peekable();
-    lasting.peek().filter(|_| writes_end(run).is_none())?;
+    lasting.peek().filter(|_| writes_end_time(run).is_none())?;
     let is_slow = lasting.any(|fault| matches!(fault.kind, FaultType::Slow { .. }));
-    Connectivity::at(run, has_leader, run.computed()).sides(&shards(run)).filter(|_| !is_slow)
+    Connectivity::at_time(run, has_leader, run.computed())
+        .split_by_availability(&shards(run))
+        .filter(|_| !is_slow)
 }
 
 /// Combines the results of the property checks with the findings about the run's final state.
-fn verdict(run: &dyn Cluster, service: Service, has_loss: bool) -> Verdict {
-    let mut verdict = Verdict::of_properties(run);
-    let has_missed = verdict.findings.iter().any(|finding| matches!(finding, Finding::Missed(..)));
-    let of_end = [
+fn compute_verdict(run: &dyn SimulatedRun, service: ServiceStatus, has_loss: bool) -> RunVerdict {
+    let mut verdict = RunVerdict::from_property_checks(run);
+    let has_missed = verdict.findings.iter().any(|finding| matches!(finding, Finding::MissedDeadline(..)));
+    let final_findings = [
         has_loss.then_some(Finding::LostWrite),
-        (service == Service::Stuck && !has_missed).then_some(Finding::NoService),
+        (service == ServiceStatus::Stuck && !has_missed).then_some(Finding::NoService),
         (run.computed() < run.end()).then(|| Finding::CutShort(run.computed())),
-        (service == Service::Undecided && !has_missed).then_some(Finding::ServiceUndecided),
+        (service == ServiceStatus::Undecided && !has_missed).then_some(Finding::ServiceUndecided),
     ];
-    verdict.findings.splice(..0, of_end.into_iter().flatten());
+    verdict.findings.splice(..0, final_findings.into_iter().flatten());
     verdict.findings.sort_by_key(|finding| finding.outcome());
     verdict
 }
 
-fn result(
-    run: &dyn Cluster,
-    points: &[(&'static PropertyWord, Option<Time>)],
-    lock_holders: &[Tenure],
-    requests: &[Request],
+fn protocol_result(
+    run: &dyn SimulatedRun,
+    points: &[(&'static PropertySpec, Option<Time>)],
+    lock_holders: &[RolePeriod],
+    requests: &[RequestSummary],
 ) -> Option<(RunResult, Time)> {
     let levels = NodeId::all(run.rule().nodes()).filter_map(|node| run.inspect_last(node)?.level);
     let hundredths = levels.map(|level| (level as f64 / 1e7).round() as i64);
-    if let Some((least, most)) = hundredths.clone().min().zip(hundredths.max()) {
-        return Some((RunResult::Mean(least, most), converged(run, least, most)));
+    if let Some((min, max)) = hundredths.clone().min().zip(hundredths.max()) {
+        return Some((RunResult::Mean(min, max), convergence_time(run, min, max)));
     }
     if let Some(last) = lock_holders.last() {
         let mut holders: Vec<NodeId> = lock_holders.iter().map(|tenure| tenure.node).collect();
         holders.dedup();
-        return Some((RunResult::Holders(holders), last.from.0));
+        return Some((RunResult::LockHolders(holders), last.from.0));
     }
-    let reached = |point: Point| points.iter().find(|(word, _)| *word == point.word())?.1;
+    let reached = |point: CoveragePoint| points.iter().find(|(word, _)| *word == point.word())?.1;
     let last_reply = run.history().operations().iter().filter_map(|one| Some(one.returned?.0)).max();
-    let is_blocked =
-        requests.iter().any(|one| one.is_write() && one.ended().is_none() && one.timed_out.is_some());
-    match (reached(Point::transaction_committed()), reached(Point::transaction_aborted())) {
+    let is_blocked = requests
+        .iter()
+        .any(|one| one.is_write() && one.ended_at().is_none() && one.first_timeout_at.is_some());
+    match (reached(CoveragePoint::transaction_committed()), reached(CoveragePoint::transaction_aborted())) {
         (Some(_), _) | (_, Some(_)) if is_blocked => Some((RunResult::Unanswered, run.computed())),
         (Some(_), Some(at)) => Some((RunResult::CommittedAndAborted, at)),
         (Some(at), None) => Some((RunResult::Committed, last_reply.unwrap_or(at))),
         (None, Some(at)) => Some((RunResult::Aborted, last_reply.unwrap_or(at))),
-        (None, None) => chosen(run),
+        (None, None) => first_chosen_value(run),
     }
 }
 
 /// Returns the first chosen value if the protocol makes a single decision.
-pub(super) fn chosen(run: &dyn Cluster) -> Option<(RunResult, Time)> {
-    let at = writes_end(run)?;
-    let (_, command) = run.trace().of_kind(Kind::Decide).next()?.1.decides()?;
+pub(super) fn first_chosen_value(run: &dyn SimulatedRun) -> Option<(RunResult, Time)> {
+    let at = writes_end_time(run)?;
+    let (_, command) = run.trace().of_kind(RecordKind::Decide).next()?.1.decides()?;
     Some((RunResult::Chosen(command.op.value()?), at))
 }
 
 /// Returns the time after which all nodes' values stay within a hundredth of their common final value, or the end
 /// of the run if they do not converge.
-fn converged(run: &dyn Cluster, least: i64, most: i64) -> Time {
+fn convergence_time(run: &dyn SimulatedRun, min: i64, max: i64) -> Time {
     let (mut is_near, mut since) = (vec![false; run.rule().nodes()], run.computed());
-    for (_, record) in run.trace().of_kind(Kind::Level).filter(|_| most - least <= 1) {
-        let Detail::Level { level } = record.detail() else { continue };
-        let is_now = (level as f64 / 1e7 - least as f64).abs() <= 1.5;
+    for (_, record) in run.trace().of_kind(RecordKind::Level).filter(|_| max - min <= 1) {
+        let RecordDetail::Level { level } = record.detail() else { continue };
+        let is_now = (level as f64 / 1e7 - min as f64).abs() <= 1.5;
         if std::mem::replace(&mut is_near[record.node.index()], is_now) != is_now {
             since = record.at();
         }

@@ -2,18 +2,18 @@
 //! apart. If there is no room for the other messages either, a histogram below each lane shows how many its node
 //! sends.
 
-use super::{Ink, Lanes, ink};
+use super::{Lanes, MessageColour, message_colour};
 use crate::model::{NodeId, Span, Spec, Time};
-use crate::sim::{Kind, Record};
+use crate::sim::{Record, RecordKind};
 
 /// The maximum number of arrows to draw.
 pub const ARROWS_MAX: usize = 2_400;
 /// The maximum number of records to scan for one drawing. A window with more records is too long for arrows anyway.
-const LOOKED_AT_MAX: usize = 160_000;
+const SCANNED_RECORDS_MAX: usize = 160_000;
 /// The minimum width per heartbeat or heartbeat reply, in pixels. Denser heartbeats would hide the important messages.
-const HEARTBEAT_WIDTH: f64 = 12.0;
+const HEARTBEAT_SPACING_PX: f64 = 12.0;
 /// How far past the visible window to search for the ends of arrows.
-const BEHIND: Span = Span::ms(400);
+const ARRIVAL_LOOKAHEAD: Span = Span::ms(400);
 
 /// A message drawn as an arrow between two timeline lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub struct Arrow {
     /// The message type, as an index into [`Spec::messages`].
     pub code: u8,
     /// The colour of the arrow.
-    pub ink: Ink,
+    pub ink: MessageColour,
 }
 
 /// Fills `out` with the messages in the visible window of a trace. Heartbeats are omitted if there are too many
@@ -39,34 +39,34 @@ pub struct Arrow {
 pub fn arrows(records: &[Record], spec: &Spec, lanes: &Lanes, out: &mut Vec<Arrow>) {
     out.clear();
     let first = records.partition_point(|record| record.at() < lanes.begin());
-    let last = lanes.end() + BEHIND;
+    let last = lanes.end() + ARRIVAL_LOOKAHEAD;
     let after = records.partition_point(|record| record.at() <= last);
     let Some(window) = records.get(first..after) else { return };
-    if window.len() > LOOKED_AT_MAX {
+    if window.len() > SCANNED_RECORDS_MAX {
         return;
     }
     for record in window {
         let lost = match record.kind {
-            Kind::Arrive if record.node != record.peer => false,
-            Kind::Vanish => true,
-            Kind::Arrive
-            | Kind::Send
-            | Kind::Timer
-            | Kind::Because
-            | Kind::Role
-            | Kind::Decide
-            | Kind::Written
-            | Kind::Boot
-            | Kind::Crash
-            | Kind::Pause
-            | Kind::Resume
-            | Kind::Level
-            | Kind::Fault
-            | Kind::Call
-            | Kind::Return
-            | Kind::Unheard
-            | Kind::Hand
-            | Kind::Change => continue,
+            RecordKind::Arrive if record.node != record.peer => false,
+            RecordKind::Vanish => true,
+            RecordKind::Arrive
+            | RecordKind::Send
+            | RecordKind::Timer
+            | RecordKind::Because
+            | RecordKind::Role
+            | RecordKind::Decide
+            | RecordKind::Written
+            | RecordKind::Boot
+            | RecordKind::Crash
+            | RecordKind::Pause
+            | RecordKind::Resume
+            | RecordKind::Level
+            | RecordKind::Fault
+            | RecordKind::Call
+            | RecordKind::Return
+            | RecordKind::Unheard
+            | RecordKind::Hand
+            | RecordKind::Change => continue,
         };
         let Some(sent) = record.sent().and_then(|sent| records.get(sent)) else { continue };
         let Some(message) = sent.sends() else { continue };
@@ -80,17 +80,18 @@ pub fn arrows(records: &[Record], spec: &Spec, lanes: &Lanes, out: &mut Vec<Arro
             ended: record.at(),
             lost,
             code: message.code,
-            ink: ink(spec, &message),
+            ink: message_colour(spec, &message),
         });
     }
     // Limit the count by the width, because several arrows per pixel are unreadable. The limit is lower with many
     // lanes, because each arrow crosses more of them.
-    let room = ARROWS_MAX.min((lanes.span() * 1.6 * (12.0 / lanes.nodes.max(1) as f64).min(1.0)) as usize);
-    let heartbeats = out.iter().filter(|arrow| arrow.ink == Ink::Grey).count();
-    if out.len() > room || heartbeats as f64 * HEARTBEAT_WIDTH > lanes.span() {
-        out.retain(|arrow| arrow.ink != Ink::Grey);
+    let capacity =
+        ARROWS_MAX.min((lanes.span() * 1.6 * (12.0 / lanes.nodes.max(1) as f64).min(1.0)) as usize);
+    let heartbeats = out.iter().filter(|arrow| arrow.ink == MessageColour::Grey).count();
+    if out.len() > capacity || heartbeats as f64 * HEARTBEAT_SPACING_PX > lanes.span() {
+        out.retain(|arrow| arrow.ink != MessageColour::Grey);
     }
-    if out.len() > room {
+    if out.len() > capacity {
         out.clear();
     }
 }
@@ -107,48 +108,50 @@ pub struct Traffic {
 }
 
 /// The width of a traffic histogram bucket, in pixels.
-pub const PART: f64 = 4.0;
+pub const TRAFFIC_BUCKET_PX: f64 = 4.0;
 
 /// The maximum number of records sampled per bucket. The count is extrapolated from this sample.
-const PART_RECORDS: usize = 200;
+const BUCKET_SAMPLES_MAX: usize = 200;
 
 /// Returns a histogram of the messages that each node sends in the visible window.
 #[must_use]
 pub fn traffic(records: &[Record], lanes: &Lanes) -> Vec<Traffic> {
-    let parts = (lanes.span() / PART).ceil().max(1.0) as usize;
-    let begin = |part: usize| {
-        let at = lanes.time(lanes.left + part as f64 * PART);
+    let buckets = (lanes.span() / TRAFFIC_BUCKET_PX).ceil().max(1.0) as usize;
+    let begin = |bucket: usize| {
+        let at = lanes.time(lanes.left + bucket as f64 * TRAFFIC_BUCKET_PX);
         records.partition_point(|record| record.at() < at)
     };
-    let mut counts = vec![0.0; parts * lanes.nodes];
+    let mut counts = vec![0.0; buckets * lanes.nodes];
     let mut from = begin(0);
-    for part in 0..parts {
-        let until = begin(part + 1).max(from);
+    for bucket in 0..buckets {
+        let until = begin(bucket + 1).max(from);
         // Sample consecutive records instead of every nth, because messages come in periodic rounds.
-        let seen = &records[from..until.min(from + PART_RECORDS)];
-        let each = (until - from) as f64 / seen.len().max(1) as f64;
-        for record in seen.iter().filter(|record| record.kind == Kind::Send && record.node != record.peer) {
-            if let Some(count) = counts.get_mut(record.node.index() * parts + part) {
-                *count += each;
+        let sample = &records[from..until.min(from + BUCKET_SAMPLES_MAX)];
+        let scale = (until - from) as f64 / sample.len().max(1) as f64;
+        for record in
+            sample.iter().filter(|record| record.kind == RecordKind::Send && record.node != record.peer)
+        {
+            if let Some(count) = counts.get_mut(record.node.index() * buckets + bucket) {
+                *count += scale;
             }
         }
         from = until;
     }
     let most = counts.iter().copied().fold(1.0, f64::max);
     let sent = counts.iter().enumerate().filter(|(_, count)| **count > 0.0);
-    let part = |(place, count): (usize, &f64)| Traffic {
-        node: NodeId::at(place / parts),
-        x: lanes.left + ((place % parts) as f64 + 0.5) * PART,
+    let bucket = |(place, count): (usize, &f64)| Traffic {
+        node: NodeId::at(place / buckets),
+        x: lanes.left + ((place % buckets) as f64 + 0.5) * TRAFFIC_BUCKET_PX,
         share: *count / most,
     };
-    sent.map(part).collect()
+    sent.map(bucket).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::model::Fact;
-    use crate::sim::{Detail, Loss, MessageName};
+    use crate::sim::{LossReason, MessageName, RecordDetail};
     use crate::view::testing::SPEC;
 
     /// Messages from S1 to S2 that take 10 ms, one every `every` µs. Every third is a heartbeat, every fourth
@@ -162,9 +165,12 @@ mod tests {
             let name = MessageName { from, to, kind: code, nth: message, copy: false };
             let (sent, takes) = (out.len(), Span::ms(10));
             let is_lost = message % 4 == 3;
-            let end =
-                if is_lost { Detail::Vanish { sent, why: Loss::Chance } } else { Detail::Arrive { sent } };
-            let send = Detail::Send { message: Fact::of(code, &[2]), takes };
+            let end = if is_lost {
+                RecordDetail::Vanish { sent, why: LossReason::Chance }
+            } else {
+                RecordDetail::Arrive { sent }
+            };
+            let send = RecordDetail::Send { message: Fact::of(code, &[2]), takes };
             out.push(Record::new(at, from, send).about(name));
             out.push(Record::new(at + takes, to, end).about(name));
         }
@@ -185,7 +191,7 @@ mod tests {
         let all = found(&records, (0.0, 1e6), 1440.0);
         assert_eq!(all.len(), 50);
         assert_eq!(all.iter().filter(|arrow| arrow.lost).count(), 12);
-        assert_eq!(all.iter().filter(|arrow| arrow.ink == Ink::Grey).count(), 16);
+        assert_eq!(all.iter().filter(|arrow| arrow.ink == MessageColour::Grey).count(), 16);
         let some = found(&records, (105_000.0, 205_000.0), 1440.0);
         let sent: Vec<u64> = some.iter().map(|arrow| arrow.sent.0 / 1_000).collect();
         assert_eq!(
@@ -210,14 +216,14 @@ mod tests {
             }));
             records.sort_by_key(|record| record.at());
             let found = traffic(&records, &lanes);
-            assert!(found.iter().all(|part| part.node == NodeId(0)));
+            assert!(found.iter().all(|bucket| bucket.node == NodeId(0)));
             let mean = |from: f64, until: f64| {
-                let parts = found.iter().filter(|part| part.x > from && part.x < until);
-                let shares: Vec<f64> = parts.map(|part| part.share).collect();
+                let buckets = found.iter().filter(|bucket| bucket.x > from && bucket.x < until);
+                let shares: Vec<f64> = buckets.map(|bucket| bucket.share).collect();
                 shares.iter().sum::<f64>() / shares.len() as f64
             };
             let middle = lanes.x(Time(6_000_000));
-            let ratio = mean(0.0, middle - PART) / mean(middle + PART, 460.0);
+            let ratio = mean(0.0, middle - TRAFFIC_BUCKET_PX) / mean(middle + TRAFFIC_BUCKET_PX, 460.0);
             assert!((1.8..2.2).contains(&ratio), "{every}: {ratio}");
         }
     }
@@ -227,15 +233,16 @@ mod tests {
         let records = records(900, 20_000);
         let few = found(&records, (0.0, 18e6), 560.0);
         assert_eq!(few.len(), 600);
-        assert!(few.iter().all(|arrow| arrow.ink != Ink::Grey));
+        assert!(few.iter().all(|arrow| arrow.ink != MessageColour::Grey));
         assert!(found(&records, (0.0, 18e6), 360.0).is_empty());
     }
 
     #[test]
     fn heartbeats_appear_when_the_window_is_short_enough() {
         let records = records(900, 20_000);
-        let has_heartbeats =
-            |until| found(&records, (0.0, until), 1440.0).iter().any(|arrow| arrow.ink == Ink::Grey);
+        let has_heartbeats = |until| {
+            found(&records, (0.0, until), 1440.0).iter().any(|arrow| arrow.ink == MessageColour::Grey)
+        };
         assert_eq!([18e6, 3e6].map(has_heartbeats), [false, true]);
     }
 }

@@ -1,14 +1,18 @@
 //! Describes the current state of a run in one sentence, for the caption above the diagram and for screen readers.
 
 use super::{TallyRing, names};
-use crate::model::{Arg, Lang, NodeId, NodeSet, Notice, Packed as _, Spec, Stuck, Violation, said};
+use crate::model::{
+    Arg, Lang, MissedDeadline, NodeId, NodeSet, NoticeLevel, Packed as _, Spec, Violation, said,
+};
 use crate::quorum::Rule;
-use crate::sim::{Cluster, Detail, FaultSpec, FaultType, Frame, Kind, Record, Shutdown, Trace};
+use crate::sim::{
+    FaultSpec, FaultType, Frame, Record, RecordDetail, RecordKind, Shutdown, SimulatedRun, Trace,
+};
 use crate::verdict::RunSummary;
 
 /// The kind of a caption, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub enum Mood {
+pub enum CaptionKind {
     /// An ordinary caption that describes an event.
     #[default]
     Telling,
@@ -28,12 +32,12 @@ pub struct Caption {
     /// An alert about a violated property, if the sentence does not mention it.
     pub alert: Option<String>,
     /// Whether the caption describes an ordinary event, an incomplete quorum or a violation. This determines its style.
-    pub mood: Mood,
+    pub mood: CaptionKind,
 }
 
 /// The playback mode, which determines how detailed the captions are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Told {
+pub enum CaptionMode {
     /// The run is playing, so short-lived events are not mentioned.
     Watching,
     /// The user is stepping through a paused run, so the current event is described.
@@ -41,11 +45,11 @@ pub enum Told {
 }
 
 /// The maximum number of earlier records to search for a notable event.
-const RECORDS_BACK_MAX: usize = 6_000;
+const LOOKBACK_RECORDS_MAX: usize = 6_000;
 
 /// Returns the caption for `frame`, which is empty if nothing has happened yet. `run` must be positioned at that frame.
 #[must_use]
-pub fn caption(frame: &Frame, run: &dyn Cluster, told: Told, lang: Lang) -> Caption {
+pub fn caption(frame: &Frame, run: &dyn SimulatedRun, told: CaptionMode, lang: Lang) -> Caption {
     let (trace, spec, rule) = (run.trace(), run.spec(), run.rule());
     let broken = run.violations().iter().rfind(|violation| violation.event <= frame.event);
     let notable = last_notable(trace, spec, frame);
@@ -53,62 +57,62 @@ pub fn caption(frame: &Frame, run: &dyn Cluster, told: Told, lang: Lang) -> Capt
     if let Some(violation) = broken
         && notable.is_none_or(|(_, event)| event <= violation.event)
     {
-        return of_violation(violation, lang);
+        return violation_caption(violation, lang);
     }
     let stuck = run.stuck().iter().rfind(|stuck| stuck.at <= frame.at);
     if let Some(stuck) = stuck
         && notable.is_none_or(|(record, _)| record.at() <= stuck.at)
     {
-        let mut caption = of_missed(stuck, run, lang);
+        let mut caption = missed_deadline_caption(stuck, run, lang);
         if let Some(violation) = broken {
-            caption.alert = Some(alert(violation, lang));
+            caption.alert = Some(format_violation_alert(violation, lang));
         }
         return caption;
     }
-    let gathering = gathering(frame, spec, rule);
+    let gathering = main_pending_quorum(frame, spec, rule);
     let step = match told {
-        Told::Stepping => told_here(trace, spec, frame),
-        Told::Watching => None,
+        CaptionMode::Stepping => current_event_record(trace, spec, frame),
+        CaptionMode::Watching => None,
     };
     let mut caption = match (step, &gathering) {
-        (Some(record), _) => of_record(record, run, lang),
-        (None, Some(ring)) => of_gathering(ring, frame, spec, rule, lang),
-        (None, None) => notable.map(|(record, _)| of_record(record, run, lang)).unwrap_or_default(),
+        (Some(record), _) => record_caption(record, run, lang),
+        (None, Some(ring)) => pending_quorum_caption(ring, frame, spec, rule, lang),
+        (None, None) => notable.map(|(record, _)| record_caption(record, run, lang)).unwrap_or_default(),
     };
     if let (Some(_), Some(ring)) = (step, &gathering) {
         if !caption.small.is_empty() {
             caption.small.push_str(" · ");
         }
-        caption.small.push_str(&short(ring, spec, lang));
+        caption.small.push_str(&format_quorum_progress(ring, spec, lang));
     }
-    caption.alert = broken.map(|violation| alert(violation, lang));
+    caption.alert = broken.map(|violation| format_violation_alert(violation, lang));
     caption.alert = caption.alert.or_else(|| {
         let mut missed = run.stuck().iter().rev().filter(|missed| missed.at <= frame.at);
-        missed.find_map(|missed| of_missed(missed, run, lang).alert)
+        missed.find_map(|missed| missed_deadline_caption(missed, run, lang).alert)
     });
     caption
 }
 
 /// Labels a property's statement as a requirement, so that it is not mistaken for a fact about the run.
-fn promised(property: &crate::model::PropertyWord, lang: Lang) -> String {
+fn format_requirement(property: &crate::model::PropertySpec, lang: Lang) -> String {
     said!(lang, "Requirement: {statement}", statement = property.statement)
 }
 
 /// Returns a caption that describes the evidence for a violation.
 #[must_use]
-pub fn of_violation(violation: &Violation, lang: Lang) -> Caption {
+pub fn violation_caption(violation: &Violation, lang: Lang) -> Caption {
     Caption {
         text: violation.witness.sentence(lang),
-        small: promised(violation.property, lang),
-        alert: Some(alert(violation, lang)),
-        mood: Mood::Broken,
+        small: format_requirement(violation.property, lang),
+        alert: Some(format_violation_alert(violation, lang)),
+        mood: CaptionKind::Broken,
     }
 }
 
 /// Returns a caption that explains why a liveness property missed its deadline.
 #[must_use]
-pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
-    if let Some((behind, others)) = cut_off(stuck) {
+pub fn stuck_caption(stuck: &MissedDeadline, lang: Lang) -> Caption {
+    if let Some((behind, others)) = cut_off_nodes(stuck) {
         let [nodes, others] = [behind, others].map(|set| names::nodes(set.iter(), lang));
         let text = match behind.len() {
             1 => said!(lang, "{nodes} is cut off from {others} and falls behind.", nodes, others),
@@ -118,15 +122,19 @@ pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
     }
     Caption {
         text: stuck.witness.sentence(lang),
-        small: promised(stuck.property, lang),
-        alert: Some(stuck_since(stuck, lang)),
-        mood: Mood::Broken,
+        small: format_requirement(stuck.property, lang),
+        alert: Some(format_stuck_alert(stuck, lang)),
+        mood: CaptionKind::Broken,
     }
 }
 
 /// Like `stuck_caption`, but omits the alert if the cluster is working and is merely slow or has lagging nodes.
-pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Caption {
-    let mut caption = of_stuck(missed, lang);
+pub(crate) fn missed_deadline_caption(
+    missed: &MissedDeadline,
+    run: &dyn SimulatedRun,
+    lang: Lang,
+) -> Caption {
+    let mut caption = stuck_caption(missed, lang);
     if let Some((client, node)) = crate::check::stranded_client(run, missed) {
         caption.text = said!(
             lang,
@@ -146,9 +154,10 @@ pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Captio
         );
         return Caption { text, ..Caption::default() };
     }
-    let goes_on =
-        || RunSummary::finished(run).is_some_and(|summary| !summary.is_stuck() && !summary.ends_in_outage());
-    let is_late = crate::check::left_behind(run, missed).is_none() && goes_on();
+    let stays_available = || {
+        RunSummary::if_finished(run).is_some_and(|summary| !summary.is_stuck() && !summary.ends_in_outage())
+    };
+    let is_late = crate::check::lagging_nodes(run, missed).is_none() && stays_available();
     let small =
         if is_late { said!(lang, "However, the cluster can still make progress.") } else { String::new() };
     Caption { text: caption.text, small, ..Caption::default() }
@@ -156,25 +165,25 @@ pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Captio
 
 /// If a deadline was missed only because some nodes are cut off from a working quorum, returns those nodes and the
 /// nodes that they cannot reach. This case is not a failure.
-fn cut_off(stuck: &Stuck) -> Option<(NodeSet, NodeSet)> {
-    let (witness, behind) = (&stuck.witness, stuck.witness.lagging());
+fn cut_off_nodes(stuck: &MissedDeadline) -> Option<(NodeSet, NodeSet)> {
+    let (witness, behind) = (&stuck.witness, stuck.witness.lagging_nodes());
     let Some(Arg::Nodes(others)) = witness.arg("out") else { return None };
     (!behind.is_empty() && !witness.is_about_clients()).then(|| (behind.minus(others), others))
 }
 
-fn stuck_since(stuck: &Stuck, lang: Lang) -> String {
+fn format_stuck_alert(stuck: &MissedDeadline, lang: Lang) -> String {
     let (name, at) = (stuck.property.name.get(lang), stuck.at.as_ms());
     said!(lang, "“{name}”: stuck since {at} ms", name, at = format_args!("{at:.0}"))
 }
 
-fn alert(violation: &Violation, lang: Lang) -> String {
+fn format_violation_alert(violation: &Violation, lang: Lang) -> String {
     let (name, at) = (violation.property.name.get(lang), violation.at.as_ms());
     said!(lang, "“{name}” was violated at {at} ms", name, at = format_args!("{at:.0}"))
 }
 
 /// Returns the most important incomplete quorum. Elections take priority over a leader's routine quorums, and later
 /// epochs over earlier epochs.
-fn gathering(frame: &Frame, spec: &Spec, rule: &Rule) -> Option<TallyRing> {
+fn main_pending_quorum(frame: &Frame, spec: &Spec, rule: &Rule) -> Option<TallyRing> {
     let rank = |role: u8| spec.roles.get(usize::from(role)).map_or(0, |word| word.rank);
     let open = frame.nodes.iter().zip(TallyRing::each(frame, rule, spec)).filter_map(|(node, ring)| {
         let ring = ring.filter(|ring| !ring.is_won())?;
@@ -183,12 +192,12 @@ fn gathering(frame: &Frame, spec: &Spec, rule: &Rule) -> Option<TallyRing> {
     open.max_by_key(|(key, _)| *key).map(|(_, ring)| ring)
 }
 
-fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang: Lang) -> Caption {
+fn pending_quorum_caption(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang: Lang) -> Caption {
     let rule = frame.nodes.get(ring.gatherer.index()).and_then(|node| node.rule.as_ref()).unwrap_or(rule);
     let TallyRing { gatherer, weight, threshold, .. } = ring;
     let epoch = names::epoch(spec, ring.epoch, lang);
     let phase = spec.phases.get(ring.phase).map_or("", |phase| phase.name.get(lang));
-    let phase = names::within(phase);
+    let phase = names::mid_sentence_case(phase);
     let mut text = said!(
         lang,
         "{gatherer} has {weight} of the {threshold} votes needed to {phase} ({epoch}).",
@@ -206,8 +215,8 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
             "It can never reach a quorum because the cluster has only {total} votes in total.",
             total
         ));
-    } else if let voters @ [_, ..] = ring.tipping(rule) {
-        let (from, is_one) = (names::few(voters, lang), voters.len() == 1);
+    } else if let voters @ [_, ..] = ring.deciding_voters(rule) {
+        let (from, is_one) = (names::nodes_or_count(voters, lang), voters.len() == 1);
         text.push_str(lang.marks().space);
         text.push_str(&if is_one {
             said!(lang, "The vote in flight from {from} will complete the quorum.", from)
@@ -223,7 +232,7 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
             possible
         ));
     } else if !ring.coming.is_empty() {
-        let coming = names::few(&ring.coming, lang);
+        let coming = names::nodes_or_count(&ring.coming, lang);
         text.push_str(lang.marks().space);
         text.push_str(&said!(
             lang,
@@ -241,14 +250,17 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
             parts.push(format!("{}{}{}", what.get(lang), lang.marks().colon, list(set)));
         }
     }
-    Caption { text, small: parts.join(" · "), alert: None, mood: Mood::Gathering }
+    Caption { text, small: parts.join(" · "), alert: None, mood: CaptionKind::Gathering }
 }
 
 /// Progress of a quorum in brief: `S3 has 4 of 5 votes needed to commit`.
-fn short(ring: &TallyRing, spec: &Spec, lang: Lang) -> String {
+fn format_quorum_progress(ring: &TallyRing, spec: &Spec, lang: Lang) -> String {
     let TallyRing { gatherer, weight, threshold, .. } = ring;
-    let phase =
-        spec.phases.get(ring.phase).map(|phase| names::within(phase.name.get(lang))).unwrap_or_default();
+    let phase = spec
+        .phases
+        .get(ring.phase)
+        .map(|phase| names::mid_sentence_case(phase.name.get(lang)))
+        .unwrap_or_default();
     said!(
         lang,
         "{gatherer} has {weight} of {threshold} votes needed to {phase}",
@@ -261,29 +273,29 @@ fn short(ring: &TallyRing, spec: &Spec, lang: Lang) -> String {
 
 /// Returns whether a record is of a kind that captions describe.
 #[must_use]
-pub fn speaks(record: &Record) -> bool {
+pub fn is_describable(record: &Record) -> bool {
     match record.kind {
-        Kind::Because | Kind::Crash | Kind::Pause | Kind::Resume => true,
-        Kind::Boot => record.at().0 > 0,
-        Kind::Fault | Kind::Change => true,
-        Kind::Send
-        | Kind::Arrive
-        | Kind::Vanish
-        | Kind::Timer
-        | Kind::Role
-        | Kind::Decide
-        | Kind::Written
-        | Kind::Call
-        | Kind::Return
-        | Kind::Unheard
-        | Kind::Hand
-        | Kind::Level => false,
+        RecordKind::Because | RecordKind::Crash | RecordKind::Pause | RecordKind::Resume => true,
+        RecordKind::Boot => record.at().0 > 0,
+        RecordKind::Fault | RecordKind::Change => true,
+        RecordKind::Send
+        | RecordKind::Arrive
+        | RecordKind::Vanish
+        | RecordKind::Timer
+        | RecordKind::Role
+        | RecordKind::Decide
+        | RecordKind::Written
+        | RecordKind::Call
+        | RecordKind::Return
+        | RecordKind::Unheard
+        | RecordKind::Hand
+        | RecordKind::Level => false,
     }
 }
 
 /// Returns whether [`record_caption`] produces any text for a record.
-pub(crate) fn has_sentence(record: &Record, run: &dyn Cluster) -> bool {
-    let Detail::Fault { which, .. } = record.detail() else { return speaks(record) };
+pub(crate) fn has_caption(record: &Record, run: &dyn SimulatedRun) -> bool {
+    let RecordDetail::Fault { which, .. } = record.detail() else { return is_describable(record) };
     run.faults().get(which).is_some_and(|fault| {
         if let FaultType::Cut { from, to } | FaultType::Slow { from, to, .. } = fault.kind {
             // A node always reaches itself.
@@ -298,11 +310,11 @@ pub(crate) fn has_sentence(record: &Record, run: &dyn Cluster) -> bool {
 fn last_notable<'a>(trace: &'a Trace, spec: &Spec, frame: &Frame) -> Option<(&'a Record, u32)> {
     let records = trace.records();
     let mut place = trace.after(frame.at);
-    let floor = place.saturating_sub(RECORDS_BACK_MAX);
+    let floor = place.saturating_sub(LOOKBACK_RECORDS_MAX);
     while place > floor {
         place -= 1;
         let record = &records[place];
-        if speaks(record) && trace.notice(record, spec) == Notice::Notable {
+        if is_describable(record) && trace.notice(record, spec) == NoticeLevel::Notable {
             let event = trace.event_of(place);
             if event <= frame.event {
                 return Some((record, event));
@@ -314,11 +326,11 @@ fn last_notable<'a>(trace: &'a Trace, spec: &Spec, frame: &Frame) -> Option<(&'a
 
 /// Returns the record that best describes the current event. If a node only counted its own vote in that event,
 /// returns the node's previous step at the same time instead.
-fn told_here<'a>(trace: &'a Trace, spec: &Spec, frame: &Frame) -> Option<&'a Record> {
+fn current_event_record<'a>(trace: &'a Trace, spec: &Spec, frame: &Frame) -> Option<&'a Record> {
     let last = most_notable(trace.event(frame.event), trace, spec)?;
     let counts_itself = |record: &Record| {
         let Some(rule) = record.rule() else { return false };
-        let word = spec.rules.get(usize::from(rule.code)).filter(|word| word.notice == Notice::Step);
+        let word = spec.rules.get(usize::from(rule.code)).filter(|word| word.notice == NoticeLevel::Step);
         let first = word.and_then(|word| word.args.iter().position(|(_, kind)| *kind == NodeId::KIND));
         first.is_some_and(|place| rule.args[place] == last.node.pack())
     };
@@ -333,21 +345,24 @@ fn told_here<'a>(trace: &'a Trace, spec: &Spec, frame: &Frame) -> Option<&'a Rec
 
 /// The most notable record of an event; `None` if all are routine.
 fn most_notable<'a>(event: &'a [Record], trace: &Trace, spec: &Spec) -> Option<&'a Record> {
-    let spoken = event.iter().filter(|record| speaks(record));
+    let spoken = event.iter().filter(|record| is_describable(record));
     let graded = spoken.map(|record| (trace.notice(record, spec), record));
-    graded.filter(|(notice, _)| *notice > Notice::Routine).max_by_key(|(notice, _)| *notice).map(|(_, r)| r)
+    graded
+        .filter(|(notice, _)| *notice > NoticeLevel::Routine)
+        .max_by_key(|(notice, _)| *notice)
+        .map(|(_, r)| r)
 }
 
 /// Returns the caption for a trace record, which is empty if the record has no description.
 #[must_use]
-pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
+pub fn record_caption(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> Caption {
     let (spec, me) = (run.spec(), record.node);
     let text = match record.detail() {
-        Detail::Because { rule } => {
+        RecordDetail::Because { rule } => {
             let Some(word) = spec.rules.get(usize::from(rule.code)) else { return Caption::default() };
-            let text = super::commands::rule_sentence(record, run, lang).unwrap_or_default();
+            let text = super::commands::describe_rule(record, run, lang).unwrap_or_default();
             let counts = word.args.iter().any(|(name, _)| ["threshold", "needed"].contains(name));
-            let small = match counts && !run.plan().rule.others().is_empty() {
+            let small = match counts && !run.plan().rule.phase_exprs().is_empty() {
                 true => said!(
                     lang,
                     "{cite}. With a custom quorum rule, specific nodes are required, and each node counts \
@@ -358,17 +373,17 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
             };
             return Caption { text, small, ..Caption::default() };
         }
-        Detail::Crash { amnesia: true } => {
+        RecordDetail::Crash { amnesia: true } => {
             said!(lang, "{me} crashes and loses all data on its disk.", me)
         }
-        Detail::Crash { .. } if goes_down_by(Shutdown::Clean, record, run) => {
+        RecordDetail::Crash { .. } if goes_down_by(Shutdown::Clean, record, run) => {
             said!(lang, "{me} shuts down cleanly.", me)
         }
-        Detail::Crash { .. } if goes_down_by(Shutdown::PowerLoss, record, run) => {
+        RecordDetail::Crash { .. } if goes_down_by(Shutdown::PowerLoss, record, run) => {
             said!(lang, "{me} loses power.", me)
         }
-        Detail::Crash { .. } => said!(lang, "{me} crashes.", me),
-        Detail::Boot
+        RecordDetail::Crash { .. } => said!(lang, "{me} crashes.", me),
+        RecordDetail::Boot
             if run.faults().iter().any(|fault| {
                 matches!(fault.kind, FaultType::Crash { node, amnesia: true, .. } if node == me)
                     && fault.until == Some(record.at())
@@ -376,11 +391,11 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
         {
             said!(lang, "{me} restarts with an empty disk.", me)
         }
-        Detail::Boot => said!(lang, "{me} restarts from the state on its disk.", me),
-        Detail::Pause => said!(lang, "{me} pauses. Its incoming messages are queued.", me),
-        Detail::Resume => said!(lang, "{me} resumes, unaware that it was paused.", me),
-        Detail::Fault { which, opens } => {
-            let fault = run.faults().get(which).filter(|_| has_sentence(record, run));
+        RecordDetail::Boot => said!(lang, "{me} restarts from the state on its disk.", me),
+        RecordDetail::Pause => said!(lang, "{me} pauses. Its incoming messages are queued.", me),
+        RecordDetail::Resume => said!(lang, "{me} resumes, unaware that it was paused.", me),
+        RecordDetail::Fault { which, opens } => {
+            let fault = run.faults().get(which).filter(|_| has_caption(record, run));
             let Some(fault) = fault else { return Caption::default() };
             let is_partitioning = |other: &FaultSpec| {
                 matches!(other.kind, FaultType::Partition { .. })
@@ -404,10 +419,10 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
                 {
                     said!(lang, "One fault ends, but the disk on {node} is still stalled.", node)
                 }
-                (kind, ..) => weather(kind, opens, run.rule().nodes(), lang),
+                (kind, ..) => describe_fault(kind, opens, run.rule().nodes(), lang),
             }
         }
-        Detail::Change { which, by_log } => {
+        RecordDetail::Change { which, by_log } => {
             let Some(change) = run.plan().changes.get(which) else { return Caption::default() };
             let weights = names::weights(&change.rule);
             if by_log {
@@ -421,38 +436,38 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
                 said!(lang, "An operator sets the weights to {weights} in every configuration file.", weights)
             }
         }
-        Detail::Send { .. }
-        | Detail::Arrive { .. }
-        | Detail::Vanish { .. }
-        | Detail::Timer { .. }
-        | Detail::Role { .. }
-        | Detail::Decide { .. }
-        | Detail::Written
-        | Detail::Call { .. }
-        | Detail::Return { .. }
-        | Detail::LostRequest { .. }
-        | Detail::LostAnswer { .. }
-        | Detail::Hand { .. }
-        | Detail::Level { .. } => return Caption::default(),
+        RecordDetail::Send { .. }
+        | RecordDetail::Arrive { .. }
+        | RecordDetail::Vanish { .. }
+        | RecordDetail::Timer { .. }
+        | RecordDetail::Role { .. }
+        | RecordDetail::Decide { .. }
+        | RecordDetail::Written
+        | RecordDetail::Call { .. }
+        | RecordDetail::Return { .. }
+        | RecordDetail::LostRequest { .. }
+        | RecordDetail::LostAnswer { .. }
+        | RecordDetail::Hand { .. }
+        | RecordDetail::Level { .. } => return Caption::default(),
     };
     Caption { text, ..Caption::default() }
 }
 
 /// The sides of a partition: its groups, and all other nodes.
-pub(crate) fn sides(groups: &[NodeSet], nodes: usize) -> impl Iterator<Item = NodeSet> {
+pub(crate) fn partition_sides(groups: &[NodeSet], nodes: usize) -> impl Iterator<Item = NodeSet> {
     let rest = groups.iter().fold(NodeSet::full(nodes), |rest, group| rest.minus(*group));
     groups.iter().copied().chain([rest]).filter(|side| !side.is_empty())
 }
 
 /// Returns whether the node of a crash record is shut down in this way at the time of the record.
-fn goes_down_by(shutdown: Shutdown, record: &Record, run: &dyn Cluster) -> bool {
+fn goes_down_by(shutdown: Shutdown, record: &Record, run: &dyn SimulatedRun) -> bool {
     let mut starting = run.faults().iter().filter(|fault| fault.from == record.at());
     starting.any(|fault| fault.kind.node() == Some(record.node) && fault.kind.shutdown() == Some(shutdown))
 }
 
 /// Describes the start or end of a fault. Returns an empty string for crashes and pauses, which the node's own
 /// records report.
-fn weather(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> String {
+fn describe_fault(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> String {
     match kind {
         FaultType::Crash { .. } | FaultType::Pause { .. } => String::new(),
         FaultType::DiskStall { node } if opens => {
@@ -464,7 +479,8 @@ fn weather(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> String {
         }
         FaultType::AgentPause { node } => said!(lang, "The agent on {node} resumes.", node),
         FaultType::Partition { groups } => {
-            let sides = sides(groups, nodes).map(|side| names::ends(side, NodeSet::EMPTY, lang).0);
+            let sides = partition_sides(groups, nodes)
+                .map(|side| names::senders_and_receivers(side, NodeSet::EMPTY, lang).0);
             let sides = sides.collect::<Vec<_>>().join(" | ");
             if opens {
                 said!(lang, "The network is partitioned: {sides}.", sides)
@@ -473,7 +489,7 @@ fn weather(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> String {
             }
         }
         FaultType::Cut { from, to } => {
-            let (from, to) = names::ends(*from, *to, lang);
+            let (from, to) = names::senders_and_receivers(*from, *to, lang);
             if opens {
                 said!(lang, "Messages from {from} no longer reach {to}.", from, to)
             } else {
@@ -481,8 +497,10 @@ fn weather(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> String {
             }
         }
         FaultType::Slow { from, to, extra } => {
-            let ((from, to), ms) =
-                (names::ends(*from, *to, lang), extra.seldom_exceeded(false).as_ms().round());
+            let ((from, to), ms) = (
+                names::senders_and_receivers(*from, *to, lang),
+                extra.seldom_exceeded(false).as_ms().round(),
+            );
             if opens && extra.bounds().0 == extra.bounds().1 {
                 said!(lang, "Messages from {from} to {to} are now delayed by {ms} ms.", from, to, ms)
             } else if opens {
@@ -505,12 +523,12 @@ fn weather(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> String {
                 said!(lang, "The period of {percent}% message loss ends.", percent)
             }
         }
-        FaultType::Jump { nodes, by_ms } => jump(*nodes, *by_ms, opens, lang),
+        FaultType::Jump { nodes, by_ms } => describe_clock_jump(*nodes, *by_ms, opens, lang),
     }
 }
 
 /// Describes a clock jump and its effect on leases and timers.
-fn jump(nodes: NodeSet, by_ms: i32, opens: bool, lang: Lang) -> String {
+fn describe_clock_jump(nodes: NodeSet, by_ms: i32, opens: bool, lang: Lang) -> String {
     let (who, by) = (names::nodes(nodes.iter(), lang), by_ms.unsigned_abs());
     match (opens, by_ms < 0) {
         (true, false) => {
@@ -537,22 +555,22 @@ fn jump(nodes: NodeSet, by_ms: i32, opens: bool, lang: Lang) -> String {
 mod tests {
     use super::*;
     use crate::sim::Health;
-    use crate::view::testing::{SPEC, flight, frame, gathers};
+    use crate::view::testing::{SPEC, frame, in_flight_message, make_candidate};
 
     fn said(weights: &[u8], threshold: u32, change: impl Fn(&mut Frame), lang: Lang) -> Caption {
         let rule = Rule::new(weights, &[threshold]);
         let mut frame = frame(weights);
         change(&mut frame);
-        let ring = gathering(&frame, &SPEC, &rule).unwrap();
-        of_gathering(&ring, &frame, &SPEC, &rule, lang)
+        let ring = main_pending_quorum(&frame, &SPEC, &rule).unwrap();
+        pending_quorum_caption(&ring, &frame, &SPEC, &rule, lang)
     }
 
     #[test]
     fn the_moment_of_the_mock_in_words() {
         let mock = |frame: &mut Frame| {
-            gathers(frame, 2, &[1, 2, 4], &[]);
+            make_candidate(frame, 2, &[1, 2, 4], &[]);
             frame.nodes[0].health = Health::Crashed;
-            frame.flights = vec![flight(1, 3, 2)];
+            frame.flights = vec![in_flight_message(1, 3, 2)];
         };
         let caption = said(&[3, 2, 1, 1, 1], 5, mock, Lang::En);
         assert_eq!(
@@ -575,12 +593,12 @@ mod tests {
         let at = run.stuck()[0].at;
         let mut frame = Frame::default();
         let mut told = |at| {
-            run.seek(crate::sim::Moment::Time(at));
+            run.seek(crate::sim::RunPosition::Time(at));
             run.frame(&mut frame);
-            caption(&frame, &*run, Told::Watching, Lang::En)
+            caption(&frame, &*run, CaptionMode::Watching, Lang::En)
         };
         let before = told(crate::model::Time(at.0 - 1));
-        assert_eq!((before.mood, before.alert), (Mood::Telling, None));
+        assert_eq!((before.mood, before.alert), (CaptionKind::Telling, None));
         let then = told(at);
         assert!(then.text.ends_with("does not know the outcome: S1 is down."), "{}", then.text);
         assert_eq!(then.alert.as_deref(), Some("“Voters learn the outcome”: stuck since 955 ms"));
@@ -592,10 +610,10 @@ mod tests {
         while run.advance(10_000) == crate::sim::Progress::Running {}
         let leads = run.trace().records().iter().find(|record| record.leads());
         let at = leads.expect("a leader").at();
-        run.seek(crate::sim::Moment::Time(at));
+        run.seek(crate::sim::RunPosition::Time(at));
         let mut frame = Frame::default();
         run.frame(&mut frame);
-        let text = caption(&frame, &*run, Told::Stepping, Lang::En).text;
+        let text = caption(&frame, &*run, CaptionMode::Stepping, Lang::En).text;
         assert_eq!(text, "S4 becomes the leader of term 1 with 3 votes (3 needed).");
     }
 
@@ -604,9 +622,9 @@ mod tests {
         let mut run = crate::scenario::find("majority-lock/clock-jump").expect("it is in the gallery").run();
         while run.advance(10_000) == crate::sim::Progress::Running {}
         let mut frame = Frame::default();
-        run.seek(crate::sim::Moment::Time(crate::model::Time::ms(150)));
+        run.seek(crate::sim::RunPosition::Time(crate::model::Time::ms(150)));
         run.frame(&mut frame);
-        let told = |lang| caption(&frame, &*run, Told::Watching, lang).text;
+        let told = |lang| caption(&frame, &*run, CaptionMode::Watching, lang).text;
         assert_eq!(
             told(Lang::En),
             "The clock on S3 jumps forward by 500 ms, so leases and timers expire early."
@@ -614,10 +632,10 @@ mod tests {
         assert_eq!(told(Lang::Zh), "S3 的时钟向前跳了 500 ms，因此租约与定时器提前到期。");
         let one = NodeSet::only(NodeId(1));
         assert_eq!(
-            jump(one, -7, true, Lang::En),
+            describe_clock_jump(one, -7, true, Lang::En),
             "The clock on S2 jumps back by 7 ms, so leases and timers last longer."
         );
-        assert_eq!(jump(one, -7, false, Lang::Zh), "S2 的时钟恢复原状。");
+        assert_eq!(describe_clock_jump(one, -7, false, Lang::Zh), "S2 的时钟恢复原状。");
     }
 
     /// In two-phase commit over groups, a node that gathers votes counts only its own group, and every epoch
@@ -629,7 +647,7 @@ mod tests {
         while run.advance(10_000) == crate::sim::Progress::Running {}
         let (spec, mut frame, mut gathered) = (run.spec(), Frame::default(), 0);
         for ms in 0..run.end().as_ms() as u64 {
-            run.seek(crate::sim::Moment::Time(crate::model::Time::ms(ms)));
+            run.seek(crate::sim::RunPosition::Time(crate::model::Time::ms(ms)));
             run.frame(&mut frame);
             let highest = frame.nodes.iter().map(|node| node.epoch).max().unwrap_or(0);
             assert!(
@@ -643,7 +661,7 @@ mod tests {
                 assert_eq!((ring.threshold, ring.total, named), (2, 3, group), "{ms} ms, {}", node.id);
                 gathered += 1;
             }
-            let text = caption(&frame, &*run, Told::Watching, Lang::En).text;
+            let text = caption(&frame, &*run, CaptionMode::Watching, Lang::En).text;
             assert!(!text.contains("of the 4 votes"), "{ms} ms: {text}");
         }
         assert!(gathered > 10, "{gathered}");
@@ -652,7 +670,7 @@ mod tests {
     #[test]
     fn what_cannot_be_is_said() {
         let alone = |frame: &mut Frame| {
-            gathers(frame, 0, &[0], &[1]);
+            make_candidate(frame, 0, &[0], &[1]);
             frame.nodes[2].health = Health::Crashed;
         };
         let caption = said(&[1, 1, 1], 2, alone, Lang::En);
@@ -673,11 +691,15 @@ mod tests {
     fn who_seeks_comes_before_who_leads() {
         let rule = Rule::majority(5, 1);
         let mut frame = frame(&[1; 5]);
-        gathers(&mut frame, 0, &[0], &[]);
+        make_candidate(&mut frame, 0, &[0], &[]);
         frame.nodes[0].role = 2;
-        gathers(&mut frame, 3, &[3], &[]);
-        assert_eq!(gathering(&frame, &SPEC, &rule).unwrap().gatherer, NodeId(3));
-        gathers(&mut frame, 3, &[1, 2, 3], &[]);
-        assert_eq!(gathering(&frame, &SPEC, &rule).unwrap().gatherer, NodeId(0), "what is won is not open");
+        make_candidate(&mut frame, 3, &[3], &[]);
+        assert_eq!(main_pending_quorum(&frame, &SPEC, &rule).unwrap().gatherer, NodeId(3));
+        make_candidate(&mut frame, 3, &[1, 2, 3], &[]);
+        assert_eq!(
+            main_pending_quorum(&frame, &SPEC, &rule).unwrap().gatherer,
+            NodeId(0),
+            "what is won is not open"
+        );
     }
 }

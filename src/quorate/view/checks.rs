@@ -1,11 +1,11 @@
 //! The status of each property at the playhead, such as holding, violated, or violated later in the run.
 
-use crate::model::{Fate, PropertyKind, Standing, Text, Time, Witness};
-use crate::sim::{Cluster, Frame};
+use crate::model::{PropertyKind, PropertyResult, PropertyStatus, Text, Time, Witness};
+use crate::sim::{Frame, SimulatedRun};
 
 /// The status of a property at a moment of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Check {
+pub enum CheckStatus {
     /// The property holds throughout the computed part of the run.
     Holds,
     /// The property holds now but is violated at this later time.
@@ -34,7 +34,7 @@ pub enum Check {
 
 /// The visual style of a property's status. Variants are ordered from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Face {
+pub enum StatusStyle {
     /// The property holds or has been satisfied.
     Good,
     /// There is no result yet.
@@ -47,19 +47,20 @@ pub enum Face {
     Bad,
 }
 
-impl Check {
+impl CheckStatus {
     /// The status of a property at the moment of `frame`, a frame of `run`.
     #[must_use]
-    pub fn of(standing: &Standing, run: &dyn Cluster, frame: &Frame) -> Self {
+    pub fn of(standing: &PropertyResult, run: &dyn SimulatedRun, frame: &Frame) -> Self {
         let violation = |place: usize| run.violations().get(place);
         let stuck = |place: usize| run.stuck().get(place);
         let is_known = run.computed() >= run.end();
-        let doubts = run.undecided().iter().filter(|doubt| doubt.property == standing.word);
-        let now = doubts.clone().find(|doubt| doubt.covers(frame.event));
-        let undecided = now.map(|doubt| Self::Undecided(doubt.from.0));
-        let undecided = undecided.or(doubts.clone().next().map(|doubt| Self::Partly(doubt.from.0)));
+        let undecided_periods = run.undecided().iter().filter(|period| period.property == standing.word);
+        let now = undecided_periods.clone().find(|period| period.covers(frame.event));
+        let undecided = now.map(|period| Self::Undecided(period.from.0));
+        let undecided =
+            undecided.or(undecided_periods.clone().next().map(|period| Self::Partly(period.from.0)));
         match (standing.fate, standing.kind) {
-            (Fate::Broken(place), _) => match violation(place) {
+            (PropertyStatus::Broken(place), _) => match violation(place) {
                 Some(broken) if broken.event <= frame.event => Self::Broken(broken.at),
                 Some(broken) => match undecided {
                     Some(now @ Self::Undecided(_)) => now,
@@ -67,33 +68,35 @@ impl Check {
                 },
                 None => Self::Holds,
             },
-            (Fate::Stuck(place), _) => match stuck(place) {
+            (PropertyStatus::Stuck(place), _) => match stuck(place) {
                 Some(stuck) if stuck.at <= frame.at => Self::Stuck(stuck.at),
                 Some(stuck) => Self::WillBeStuck(stuck.at),
                 None => Self::Waits(None),
             },
-            (Fate::True { at, event, .. }, _) if event <= frame.event && at <= frame.at => Self::Came(at),
-            (Fate::True { at, .. }, _) => Self::Comes(at),
-            (Fate::Open, PropertyKind::Always) => undecided.unwrap_or(Self::Holds),
-            (Fate::Open, PropertyKind::Eventually) => match standing.due {
+            (PropertyStatus::True { at, event, .. }, _) if event <= frame.event && at <= frame.at => {
+                Self::Came(at)
+            }
+            (PropertyStatus::True { at, .. }, _) => Self::Comes(at),
+            (PropertyStatus::Open, PropertyKind::Always) => undecided.unwrap_or(Self::Holds),
+            (PropertyStatus::Open, PropertyKind::Eventually) => match standing.due {
                 Some(due) if is_known => Self::NotJudged(due),
                 None if is_known => Self::Never,
                 due => Self::Waits(due),
             },
-            (Fate::Open, PropertyKind::Sometimes) if is_known => Self::Never,
-            (Fate::Open, PropertyKind::Sometimes) => Self::Waits(None),
+            (PropertyStatus::Open, PropertyKind::Sometimes) if is_known => Self::Never,
+            (PropertyStatus::Open, PropertyKind::Sometimes) => Self::Waits(None),
         }
     }
 
     /// Returns the visual style for this status.
     #[must_use]
-    pub const fn face(self) -> Face {
+    pub const fn style(self) -> StatusStyle {
         match self {
-            Self::Holds | Self::Came(_) => Face::Good,
-            Self::Broken(_) | Self::Stuck(_) => Face::Bad,
-            Self::Breaks(_) | Self::WillBeStuck(_) => Face::Later,
-            Self::Comes(_) | Self::Waits(_) | Self::NotJudged(_) | Self::Never => Face::Open,
-            Self::Undecided(_) | Self::Partly(_) => Face::Unknown,
+            Self::Holds | Self::Came(_) => StatusStyle::Good,
+            Self::Broken(_) | Self::Stuck(_) => StatusStyle::Bad,
+            Self::Breaks(_) | Self::WillBeStuck(_) => StatusStyle::Later,
+            Self::Comes(_) | Self::Waits(_) | Self::NotJudged(_) | Self::Never => StatusStyle::Open,
+            Self::Undecided(_) | Self::Partly(_) => StatusStyle::Unknown,
         }
     }
 
@@ -128,22 +131,40 @@ impl Check {
 
 /// Returns the lagging nodes if they are the only reason why a property missed its deadline.
 #[must_use]
-pub fn behind(standing: &Standing, run: &dyn Cluster) -> Option<crate::model::NodeSet> {
-    let Fate::Stuck(place) = standing.fate else { return None };
-    crate::check::left_behind(run, run.stuck().get(place)?)
+pub fn lagging_nodes(standing: &PropertyResult, run: &dyn SimulatedRun) -> Option<crate::model::NodeSet> {
+    let PropertyStatus::Stuck(place) = standing.fate else { return None };
+    crate::check::lagging_nodes(run, run.stuck().get(place)?)
 }
 
 /// Returns the time at which a property's result is determined, so that the user can jump to it, and the witness if
 /// there is one.
 #[must_use]
-pub fn turning_point<'a>(standing: &Standing, run: &'a dyn Cluster) -> Option<(Time, Option<&'a Witness>)> {
+pub fn property_result_time<'a>(
+    standing: &PropertyResult,
+    run: &'a dyn SimulatedRun,
+) -> Option<(Time, Option<&'a Witness>)> {
     match standing.fate {
-        Fate::Broken(place) => run.violations().get(place).map(|broken| (broken.at, Some(&broken.witness))),
-        Fate::Stuck(place) => run.stuck().get(place).map(|stuck| (stuck.at, Some(&stuck.witness))),
-        Fate::True { at, .. } => Some((at, None)),
-        Fate::Open => {
-            let first = run.undecided().iter().find(|doubt| doubt.property == standing.word);
-            first.map(|doubt| (doubt.from.0, None))
+        PropertyStatus::Broken(place) => {
+            run.violations().get(place).map(|broken| (broken.at, Some(&broken.witness)))
+        }
+        PropertyStatus::Stuck(place) => run.stuck().get(place).map(|stuck| (stuck.at, Some(&stuck.witness))),
+        PropertyStatus::True { at, .. } => Some((at, None)),
+        PropertyStatus::Open => {
+            let first = run.undecided().iter().find(|period| period.property == standing.word);
+            first.map(|period| (period.from.0, None))
+        }
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl CheckStatus {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `style`"]
+        pub const fn face(self) -> StatusStyle {
+            self.style()
         }
     }
 }
@@ -154,19 +175,19 @@ mod tests {
     use crate::catalogue;
     use crate::model::Lang;
     use crate::scenario::find;
-    use crate::sim::{Moment, Progress};
+    use crate::sim::{Progress, RunPosition};
 
     /// The status of a property in a gallery scenario at some times, in ms.
-    fn checks(id: &str, property: &str, at: &[u64]) -> Vec<Check> {
+    fn checks(id: &str, property: &str, at: &[u64]) -> Vec<CheckStatus> {
         let mut run = find(id).expect("a scenario of the gallery").run();
         while run.advance(10_000) == Progress::Running {}
         let mut frame = Frame::default();
         let seen = at.iter().map(|at| {
-            run.seek(Moment::Time(Time::ms(*at)));
+            run.seek(RunPosition::Time(Time::ms(*at)));
             run.frame(&mut frame);
             let standings = run.standings();
             let standing = standings.iter().find(|standing| standing.word.id == property);
-            Check::of(standing.expect("a property of the protocol"), &*run, &frame)
+            CheckStatus::of(standing.expect("a property of the protocol"), &*run, &frame)
         });
         seen.collect()
     }
@@ -174,26 +195,28 @@ mod tests {
     #[test]
     fn what_breaks_holds_before_and_not_after() {
         let seen = checks("raft/two-leaders", "election-safety", &[100, 1_000]);
-        let [Check::Breaks(before), Check::Broken(after)] = seen[..] else { panic!("{seen:?}") };
+        let [CheckStatus::Breaks(before), CheckStatus::Broken(after)] = seen[..] else { panic!("{seen:?}") };
         assert!(before == after && before > Time::ms(100));
-        assert_eq!(checks("raft/leader-crash", "election-safety", &[0, 2_000]), [Check::Holds; 2]);
+        assert_eq!(checks("raft/leader-crash", "election-safety", &[0, 2_000]), [CheckStatus::Holds; 2]);
     }
 
     #[test]
     fn what_is_reached_was_not_before() {
         let seen = checks("raft/leader-crash", "leader-replaced", &[900, 2_000]);
-        let [Check::Comes(before), Check::Came(after)] = seen[..] else { panic!("{seen:?}") };
+        let [CheckStatus::Comes(before), CheckStatus::Came(after)] = seen[..] else { panic!("{seen:?}") };
         assert_eq!(before, after);
-        assert_eq!(checks("raft/first-election", "leader-replaced", &[900]), [Check::Never]);
+        assert_eq!(checks("raft/first-election", "leader-replaced", &[900]), [CheckStatus::Never]);
     }
 
     #[test]
     fn what_is_stuck_waits_until_its_time_is_up() {
         let seen = checks("vote/blocked", "outcome-in-time", &[100, 1_990]);
-        let [Check::WillBeStuck(before), Check::Stuck(after)] = seen[..] else { panic!("{seen:?}") };
+        let [CheckStatus::WillBeStuck(before), CheckStatus::Stuck(after)] = seen[..] else {
+            panic!("{seen:?}")
+        };
         assert!(before == after && after < Time::ms(1_990));
         let seen = checks("vote/blocked", "served-in-time", &[1_990]);
-        assert!(matches!(seen[..], [Check::NotJudged(due)] if due > Time::ms(2_000)), "{seen:?}");
+        assert!(matches!(seen[..], [CheckStatus::NotJudged(due)] if due > Time::ms(2_000)), "{seen:?}");
     }
 
     #[test]
@@ -201,19 +224,19 @@ mod tests {
         let at = Time::ms(9);
         for kind in [PropertyKind::Always, PropertyKind::Eventually, PropertyKind::Sometimes] {
             for check in [
-                Check::Holds,
-                Check::Breaks(at),
-                Check::Broken(at),
-                Check::Undecided(at),
-                Check::Partly(at),
-                Check::Came(at),
-                Check::Comes(at),
-                Check::Waits(None),
-                Check::Waits(Some(at)),
-                Check::WillBeStuck(at),
-                Check::Stuck(at),
-                Check::NotJudged(at),
-                Check::Never,
+                CheckStatus::Holds,
+                CheckStatus::Breaks(at),
+                CheckStatus::Broken(at),
+                CheckStatus::Undecided(at),
+                CheckStatus::Partly(at),
+                CheckStatus::Came(at),
+                CheckStatus::Comes(at),
+                CheckStatus::Waits(None),
+                CheckStatus::Waits(Some(at)),
+                CheckStatus::WillBeStuck(at),
+                CheckStatus::Stuck(at),
+                CheckStatus::NotJudged(at),
+                CheckStatus::Never,
             ] {
                 let (text, time) = check.text(kind);
                 for lang in [Lang::En, Lang::Zh] {
@@ -229,7 +252,7 @@ mod tests {
             let run = crate::scenario::Scenario::plain(entry, 3).run();
             let listed: Vec<_> =
                 run.standings().iter().map(|standing| (standing.kind, standing.word)).collect();
-            assert_eq!(listed, entry.words(), "{}", entry.spec.id);
+            assert_eq!(listed, entry.property_specs(), "{}", entry.spec.id);
         }
     }
 }

@@ -1,12 +1,12 @@
 //! Protocol-independent colours and paths for in-flight messages.
 
 use super::hue;
-use crate::model::{ArgKind, Fact, Lang, Outcome, Spec, Time, Tone, Value, said};
-use crate::sim::Flight;
+use crate::model::{ArgKind, Fact, Lang, MessageTone, Outcome, Spec, Time, Value, said};
+use crate::sim::InFlightMessage;
 
 /// The colour of a message in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ink {
+pub enum MessageColour {
     /// The colour of an epoch, from 1 to [`super::HUES`], or 0 before the first epoch.
     Hue(u8),
     /// Routine messages such as heartbeats.
@@ -15,7 +15,7 @@ pub enum Ink {
     Red,
 }
 
-impl Ink {
+impl MessageColour {
     /// The number of colours.
     pub const COUNT: usize = 9;
 
@@ -38,11 +38,11 @@ impl Ink {
 
 /// Returns the colour of a message: grey for a heartbeat, red for a rejection, and otherwise the colour of its epoch.
 #[must_use]
-pub fn ink(spec: &Spec, brief: &Fact) -> Ink {
+pub fn message_colour(spec: &Spec, brief: &Fact) -> MessageColour {
     match spec.messages.get(usize::from(brief.code)).map(|word| word.tone) {
-        Some(Tone::Plain | Tone::Yes) => Ink::Hue(message_hue(spec, brief)),
-        Some(Tone::No) => Ink::Red,
-        Some(Tone::Routine) | None => Ink::Grey,
+        Some(MessageTone::Plain | MessageTone::Yes) => MessageColour::Hue(message_hue(spec, brief)),
+        Some(MessageTone::No) => MessageColour::Red,
+        Some(MessageTone::Routine) | None => MessageColour::Grey,
     }
 }
 
@@ -85,13 +85,13 @@ impl Curve {
 }
 
 /// The wall-clock time that a typical message takes to arrive at the default playback speed, in seconds.
-pub const FLIGHT_S: f64 = 0.9;
+pub const DEFAULT_FLIGHT_SECONDS: f64 = 0.9;
 
 /// Returns the fraction of its path that a message has travelled. With reduced motion, the message stays at a fixed
 /// position.
 #[must_use]
-pub fn share(flight: &Flight, at: Time, still: bool) -> f64 {
-    match (still, flight.lost.is_some()) {
+pub fn flight_progress(flight: &InFlightMessage, at: Time, reduced_motion: bool) -> f64 {
+    match (reduced_motion, flight.lost.is_some()) {
         (false, _) => f64::from(flight.progress(at)),
         (true, true) => 0.42,
         (true, false) => 0.5,
@@ -100,7 +100,7 @@ pub fn share(flight: &Flight, at: Time, still: bool) -> f64 {
 
 /// Returns a short label for the reply that a client receives.
 #[must_use]
-pub fn answer(outcome: Outcome, lang: Lang) -> String {
+pub fn reply_label(outcome: Outcome, lang: Lang) -> String {
     match outcome {
         Outcome::Done => said!(lang, "done"),
         Outcome::Refused => said!(lang, "rejected"),
@@ -123,9 +123,15 @@ mod tests {
 
     #[test]
     fn tone_and_epoch_give_the_colour() {
-        let of = |code| ink(&SPEC, &Fact { code, args: [3, 0, 0, 0] });
-        assert_eq!([of(0), of(1), of(2), of(3)], [Ink::Hue(3), Ink::Hue(3), Ink::Red, Ink::Grey]);
-        assert_eq!(of(200), Ink::Grey, "an unknown code is drawn, not a panic");
-        assert_eq!((Ink::Grey.class(), Ink::Red.class(), Ink::Hue(3).class()), ("grey", "red", "hue-3"));
+        let of = |code| message_colour(&SPEC, &Fact { code, args: [3, 0, 0, 0] });
+        assert_eq!(
+            [of(0), of(1), of(2), of(3)],
+            [MessageColour::Hue(3), MessageColour::Hue(3), MessageColour::Red, MessageColour::Grey]
+        );
+        assert_eq!(of(200), MessageColour::Grey, "an unknown code is drawn, not a panic");
+        assert_eq!(
+            (MessageColour::Grey.class(), MessageColour::Red.class(), MessageColour::Hue(3).class()),
+            ("grey", "red", "hue-3")
+        );
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::explain::{BEFORE_AND_NOW, SAME_OUTCOME, describe_as, diff};
 use crate::model::Lang;
-use crate::sim::Cluster;
+use crate::sim::SimulatedRun;
 use crate::verdict::RunSummary;
 use std::sync::Arc;
 
@@ -11,28 +11,47 @@ const RECORDS_MAX: usize = 200_000;
 
 /// A run's summary, for comparison with another run.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub struct Gist(Arc<RunSummary>);
+pub struct ComparableSummary(Arc<RunSummary>);
 
-impl Gist {
+impl ComparableSummary {
     /// The summary of a completely computed run; `None` if it has more than `RECORDS_MAX` records.
     #[must_use]
-    pub fn of(run: &dyn Cluster) -> Option<Self> {
+    pub fn of(run: &dyn SimulatedRun) -> Option<Self> {
         (run.trace().records().len() <= RECORDS_MAX).then(|| Self(RunSummary::of(run)))
     }
 
     /// Describes the most important difference from `before` in one sentence. Lost writes and violations take
     /// priority, followed by whether the cluster is stuck, the result, failed requests, outages and leaders.
     #[must_use]
-    pub fn since(&self, before: &Self, lang: Lang) -> String {
-        self.told(before, BEFORE_AND_NOW.map(|name| name.get(lang)), lang)
+    pub fn describe_change(&self, before: &Self, lang: Lang) -> String {
+        self.describe_change_with_names(before, BEFORE_AND_NOW.map(|name| name.get(lang)), lang)
     }
 
     /// Like `describe_change`, but calls the two runs by `names` instead of *before* and *now*.
     #[must_use]
-    pub fn told(&self, before: &Self, names: [&str; 2], lang: Lang) -> String {
+    pub fn describe_change_with_names(&self, before: &Self, names: [&str; 2], lang: Lang) -> String {
         let differences = diff(&before.0, &self.0);
         differences
             .first()
             .map_or_else(|| SAME_OUTCOME.get(lang).to_owned(), |first| describe_as(first, names, lang))
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl ComparableSummary {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `describe_change`"]
+        pub fn since(&self, before: &Self, lang: Lang) -> String {
+            self.describe_change(before, lang)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `describe_change_with_names`"]
+        pub fn told(&self, before: &Self, names: [&str; 2], lang: Lang) -> String {
+            self.describe_change_with_names(before, names, lang)
+        }
     }
 }

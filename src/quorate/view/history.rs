@@ -2,11 +2,11 @@
 //! bars and markers.
 
 use crate::model::{Index, NodeId, Spec, Time};
-use crate::sim::{Cluster, Detail, Kind, Record};
+use crate::sim::{Record, RecordDetail, RecordKind, SimulatedRun};
 
 /// The state of a node, as shown in its timeline lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Doing {
+pub enum LaneState {
     /// The node is running, with a role in an epoch.
     Role {
         /// The role, as an index in the protocol's list.
@@ -24,18 +24,18 @@ pub enum Doing {
 
 /// A segment of a timeline lane during which the node's state does not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stretch {
+pub struct LaneSegment {
     /// The start time.
     pub from: Time,
     /// The end time.
     pub until: Time,
     /// The state of the node.
-    pub doing: Doing,
+    pub doing: LaneState,
 }
 
 /// A timeline marker for the first decision of a slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Mark {
+pub struct DecisionMarker {
     /// The time of the decision.
     pub at: Time,
     /// The node that decided the slot.
@@ -46,26 +46,33 @@ pub struct Mark {
 
 /// The contents of a run's timeline lanes. They can be extended while the run is still being computed.
 #[derive(Clone, Debug, Default)]
-pub struct History {
-    lanes: Vec<Vec<Stretch>>,
+pub struct LaneHistory {
+    lanes: Vec<Vec<LaneSegment>>,
     /// The state to which each node returns after a pause or a restart.
-    before: Vec<Doing>,
-    decided: Vec<Mark>,
+    resume_states: Vec<LaneState>,
+    decisions: Vec<DecisionMarker>,
     next_slot: Index,
     until: Time,
-    read: usize,
-    last: Option<Record>,
+    records_read: usize,
+    last_record: Option<Record>,
 }
 
 /// The kinds of records that change a lane.
-const KINDS: [Kind; 6] = [Kind::Role, Kind::Boot, Kind::Resume, Kind::Crash, Kind::Pause, Kind::Decide];
+const LANE_RECORD_KINDS: [RecordKind; 6] = [
+    RecordKind::Role,
+    RecordKind::Boot,
+    RecordKind::Resume,
+    RecordKind::Crash,
+    RecordKind::Pause,
+    RecordKind::Decide,
+];
 
-const RESTING: Doing = Doing::Role { role: 0, epoch: 0, leads: false };
+const INITIAL_STATE: LaneState = LaneState::Role { role: 0, epoch: 0, leads: false };
 
-impl History {
+impl LaneHistory {
     /// Reads the records added since the last call. Starts from scratch if `run` is a different run.
-    pub fn follow(&mut self, run: &dyn Cluster) {
-        self.follow_some(run, usize::MAX);
+    pub fn follow(&mut self, run: &dyn SimulatedRun) {
+        self.read_new_records_up_to(run, usize::MAX);
     }
 
     /// The number of records that can be read within one animation frame.
@@ -73,21 +80,26 @@ impl History {
 
     /// Reads at most `records_max` new trace records into the lanes, like [`follow`](Self::follow). Returns whether
     /// all records have been read.
-    pub fn follow_some(&mut self, run: &dyn Cluster, most: usize) -> bool {
+    pub fn read_new_records_up_to(&mut self, run: &dyn SimulatedRun, records_max: usize) -> bool {
         let (trace, nodes, computed) = (run.trace(), run.rule().nodes(), run.computed());
         let records = trace.records();
         let same = self.lanes.len() == nodes
-            && self.read <= records.len()
-            && self.read.checked_sub(1).and_then(|place| records.get(place)).copied() == self.last;
+            && self.records_read <= records.len()
+            && self.records_read.checked_sub(1).and_then(|place| records.get(place)).copied()
+                == self.last_record;
         if !same {
-            *self = Self { lanes: vec![Vec::new(); nodes], before: vec![RESTING; nodes], ..Self::default() };
+            *self = Self {
+                lanes: vec![Vec::new(); nodes],
+                resume_states: vec![INITIAL_STATE; nodes],
+                ..Self::default()
+            };
         }
-        let until = self.read.saturating_add(most).min(records.len());
-        for place in trace.select(self.read..until, &KINDS, &[]) {
-            self.add(&records[place]);
+        let until = self.records_read.saturating_add(records_max).min(records.len());
+        for place in trace.select(self.records_read..until, &LANE_RECORD_KINDS, &[]) {
+            self.apply_record(&records[place]);
         }
-        self.read = until;
-        self.last = records[..until].last().copied();
+        self.records_read = until;
+        self.last_record = records[..until].last().copied();
         self.until = computed;
         for lane in &mut self.lanes {
             if let Some(last) = lane.last_mut() {
@@ -97,44 +109,46 @@ impl History {
         until == records.len()
     }
 
-    fn add(&mut self, record: &Record) {
+    fn apply_record(&mut self, record: &Record) {
         let node = record.node.index();
         if node >= self.lanes.len() {
             return;
         }
         match record.detail() {
-            Detail::Role { role, epoch, leads } => {
-                let doing = Doing::Role { role, epoch, leads };
-                self.before[node] = doing;
-                self.turn(node, record.at(), doing);
+            RecordDetail::Role { role, epoch, leads } => {
+                let state = LaneState::Role { role, epoch, leads };
+                self.resume_states[node] = state;
+                self.set_state(node, record.at(), state);
             }
-            Detail::Boot | Detail::Resume => self.turn(node, record.at(), self.before[node]),
-            Detail::Crash { .. } => self.turn(node, record.at(), Doing::Crashed),
-            Detail::Pause => self.turn(node, record.at(), Doing::Paused),
-            Detail::Decide { slot, .. } => {
+            RecordDetail::Boot | RecordDetail::Resume => {
+                self.set_state(node, record.at(), self.resume_states[node])
+            }
+            RecordDetail::Crash { .. } => self.set_state(node, record.at(), LaneState::Crashed),
+            RecordDetail::Pause => self.set_state(node, record.at(), LaneState::Paused),
+            RecordDetail::Decide { slot, .. } => {
                 if slot >= self.next_slot {
                     self.next_slot = slot + 1;
-                    self.decided.push(Mark { at: record.at(), node: record.node, which: slot.0 });
+                    self.decisions.push(DecisionMarker { at: record.at(), node: record.node, which: slot.0 });
                 }
             }
-            Detail::Send { .. }
-            | Detail::Arrive { .. }
-            | Detail::Vanish { .. }
-            | Detail::Timer { .. }
-            | Detail::Because { .. }
-            | Detail::Written
-            | Detail::Fault { .. }
-            | Detail::Call { .. }
-            | Detail::Return { .. }
-            | Detail::LostRequest { .. }
-            | Detail::LostAnswer { .. }
-            | Detail::Hand { .. }
-            | Detail::Level { .. }
-            | Detail::Change { .. } => {}
+            RecordDetail::Send { .. }
+            | RecordDetail::Arrive { .. }
+            | RecordDetail::Vanish { .. }
+            | RecordDetail::Timer { .. }
+            | RecordDetail::Because { .. }
+            | RecordDetail::Written
+            | RecordDetail::Fault { .. }
+            | RecordDetail::Call { .. }
+            | RecordDetail::Return { .. }
+            | RecordDetail::LostRequest { .. }
+            | RecordDetail::LostAnswer { .. }
+            | RecordDetail::Hand { .. }
+            | RecordDetail::Level { .. }
+            | RecordDetail::Change { .. } => {}
         }
     }
 
-    fn turn(&mut self, node: usize, at: Time, doing: Doing) {
+    fn set_state(&mut self, node: usize, at: Time, doing: LaneState) {
         let lane = &mut self.lanes[node];
         if let Some(last) = lane.last_mut() {
             if last.doing == doing {
@@ -149,7 +163,7 @@ impl History {
         if lane.last().is_some_and(|last| last.doing == doing) {
             return;
         }
-        lane.push(Stretch { from: at, until: at, doing });
+        lane.push(LaneSegment { from: at, until: at, doing });
     }
 
     /// The number of lanes.
@@ -166,23 +180,23 @@ impl History {
 
     /// Returns a node's segments that overlap a time range, in chronological order.
     #[must_use]
-    pub fn lane(&self, node: NodeId, from: Time, until: Time) -> &[Stretch] {
+    pub fn lane(&self, node: NodeId, from: Time, until: Time) -> &[LaneSegment] {
         let Some(lane) = self.lanes.get(node.index()) else { return &[] };
-        let first = lane.partition_point(|stretch| stretch.until < from);
-        let after = lane.partition_point(|stretch| stretch.from <= until);
+        let first = lane.partition_point(|segment| segment.until < from);
+        let after = lane.partition_point(|segment| segment.from <= until);
         &lane[first.min(after)..after]
     }
 
     /// The first decision of each slot that was decided within a window.
     #[must_use]
-    pub fn decided(&self, from: Time, until: Time) -> &[Mark] {
-        let first = self.decided.partition_point(|mark| mark.at < from);
-        let after = self.decided.partition_point(|mark| mark.at <= until);
-        &self.decided[first..after]
+    pub fn decided(&self, from: Time, until: Time) -> &[DecisionMarker] {
+        let first = self.decisions.partition_point(|mark| mark.at < from);
+        let after = self.decisions.partition_point(|mark| mark.at <= until);
+        &self.decisions[first..after]
     }
 }
 
-impl Doing {
+impl LaneState {
     /// The prominence of the state: the rank of the role, or 0 for a paused or crashed node.
     #[must_use]
     pub fn rank(self, spec: &Spec) -> u8 {
@@ -193,27 +207,40 @@ impl Doing {
     }
 }
 
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl LaneHistory {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `read_new_records_up_to`"]
+        pub fn follow_some(&mut self, run: &dyn SimulatedRun, records_max: usize) -> bool {
+            self.read_new_records_up_to(run, records_max)
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::model::Command;
 
-    fn add(history: &mut History, list: &[(u64, Detail)]) {
+    fn add(history: &mut LaneHistory, list: &[(u64, RecordDetail)]) {
         for (at, detail) in list {
-            history.add(&Record::new(Time::ms(*at), NodeId(0), *detail));
+            history.apply_record(&Record::new(Time::ms(*at), NodeId(0), *detail));
         }
     }
 
-    const fn role(role: u8, epoch: u32) -> Detail {
-        Detail::Role { role, epoch, leads: role == 2 }
+    const fn role(role: u8, epoch: u32) -> RecordDetail {
+        RecordDetail::Role { role, epoch, leads: role == 2 }
     }
 
-    const fn decide(slot: u32) -> Detail {
-        Detail::Decide { slot: Index(slot), command: Command::NOOP }
+    const fn decide(slot: u32) -> RecordDetail {
+        RecordDetail::Decide { slot: Index(slot), command: Command::NOOP }
     }
 
-    fn one_lane() -> History {
-        History { lanes: vec![Vec::new()], before: vec![RESTING], ..History::default() }
+    fn one_lane() -> LaneHistory {
+        LaneHistory { lanes: vec![Vec::new()], resume_states: vec![INITIAL_STATE], ..LaneHistory::default() }
     }
 
     #[test]
@@ -222,24 +249,24 @@ mod tests {
         add(
             &mut history,
             &[
-                (0, Detail::Boot),
+                (0, RecordDetail::Boot),
                 (0, role(0, 0)),
                 (150, role(1, 1)),
                 (160, role(2, 1)),
-                (300, Detail::Pause),
-                (400, Detail::Resume),
-                (500, Detail::Crash { amnesia: false }),
-                (600, Detail::Boot),
+                (300, RecordDetail::Pause),
+                (400, RecordDetail::Resume),
+                (500, RecordDetail::Crash { amnesia: false }),
+                (600, RecordDetail::Boot),
                 (600, role(0, 1)),
             ],
         );
         let lane = history.lane(NodeId(0), Time(0), Time::ms(1_000));
-        let froms: Vec<u64> = lane.iter().map(|stretch| stretch.from.0 / 1_000).collect();
+        let froms: Vec<u64> = lane.iter().map(|segment| segment.from.0 / 1_000).collect();
         assert_eq!(froms, [0, 150, 160, 300, 400, 500, 600]);
         assert!(lane.windows(2).all(|two| two[0].until == two[1].from));
-        let leading = Doing::Role { role: 2, epoch: 1, leads: true };
-        assert_eq!((lane[2].doing, lane[3].doing, lane[4].doing), (leading, Doing::Paused, leading));
-        assert_eq!(lane[6].doing, Doing::Role { role: 0, epoch: 1, leads: false });
+        let leading = LaneState::Role { role: 2, epoch: 1, leads: true };
+        assert_eq!((lane[2].doing, lane[3].doing, lane[4].doing), (leading, LaneState::Paused, leading));
+        assert_eq!(lane[6].doing, LaneState::Role { role: 0, epoch: 1, leads: false });
         let some = history.lane(NodeId(0), Time::ms(155), Time::ms(170));
         assert_eq!(some.len(), 2);
         assert!(history.lane(NodeId(7), Time(0), Time(9)).is_empty());

@@ -7,7 +7,7 @@ pub const HUES: u8 = 6;
 
 /// The colour of each node's first ballot. Most runs begin with a ballot from S1, and this order gives the next
 /// ballot a different colour whichever node starts it.
-const BEGINS: [u32; HUES as usize] = [0, 2, 3, 4, 1, 5];
+const FIRST_BALLOT_HUES: [u32; HUES as usize] = [0, 2, 3, 4, 1, 5];
 
 /// The colour of an epoch, from 1 to [`HUES`]; 0 stands for no colour, before the first epoch. Consecutive
 /// epochs have different colours, as have ballots of the same round and consecutive ballots of the same node.
@@ -24,16 +24,16 @@ pub const fn hue(kind: ArgKind, epoch: u32) -> u8 {
     if epoch == 0 {
         return 0;
     }
-    let turn = match kind {
+    let hue_index = match kind {
         ArgKind::Ballot => {
             let ballot = Ballot::from_bits(epoch);
-            BEGINS[ballot.node().0 as usize % HUES as usize] + ballot.round().saturating_sub(1)
+            FIRST_BALLOT_HUES[ballot.node().0 as usize % HUES as usize] + ballot.round().saturating_sub(1)
         }
         ArgKind::Node | ArgKind::Number | ArgKind::Value | ArgKind::Key | ArgKind::Flag | ArgKind::Milli => {
             epoch - 1
         }
     };
-    (turn % HUES as u32) as u8 + 1
+    (hue_index % HUES as u32) as u8 + 1
 }
 
 #[cfg(test)]

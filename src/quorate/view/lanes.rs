@@ -28,7 +28,7 @@ pub struct Lanes {
 }
 
 /// The shortest time range to which the timeline can be zoomed, in µs.
-const WINDOW_LEAST: f64 = 1_000.0;
+const WINDOW_US_MIN: f64 = 1_000.0;
 
 /// A labelled tick on the time axis.
 #[derive(Clone, Debug, PartialEq)]
@@ -79,20 +79,20 @@ impl Lanes {
 
     /// Pixels per µs.
     #[must_use]
-    pub fn pixels(&self) -> f64 {
+    pub fn pixels_per_us(&self) -> f64 {
         self.span() / (self.until - self.from)
     }
 
     /// The horizontal position of a time.
     #[must_use]
     pub fn x(&self, at: Time) -> f64 {
-        self.left + (at.0 as f64 - self.from) * self.pixels()
+        self.left + (at.0 as f64 - self.from) * self.pixels_per_us()
     }
 
     /// Returns the time at a horizontal position, clamped to the start of the run.
     #[must_use]
     pub fn time(&self, x: f64) -> Time {
-        Time(((x - self.left) / self.pixels() + self.from).round().max(0.0) as u64)
+        Time(((x - self.left) / self.pixels_per_us() + self.from).round().max(0.0) as u64)
     }
 
     /// Returns the start of the window, clamped to the start of the run.
@@ -124,12 +124,12 @@ impl Lanes {
     #[must_use]
     pub fn ticks(&self) -> Vec<Tick> {
         let room = if self.width < 560.0 { 64.0 } else { 90.0 * self.scale };
-        let step = nice(room / self.pixels());
+        let step = round_up_tick_step(room / self.pixels_per_us());
         let mut out = Vec::new();
         let mut at = (self.from / step).ceil() * step;
         while at <= self.until && out.len() < 200 {
-            let x = self.left + (at - self.from) * self.pixels();
-            out.push(Tick { x, label: label(at, step) });
+            let x = self.left + (at - self.from) * self.pixels_per_us();
+            out.push(Tick { x, label: format_tick_label(at, step) });
             at += step;
         }
         out
@@ -138,16 +138,16 @@ impl Lanes {
     /// Returns a window of the same length that starts at `from`, shifted if necessary to fit in a run of length
     /// `run_length`.
     #[must_use]
-    pub fn begun(&self, from: f64, whole: f64) -> (f64, f64) {
-        let length = (self.until - self.from).min(whole);
-        let from = from.clamp(0.0, whole - length);
+    pub fn panned_to(&self, from: f64, run_length: f64) -> (f64, f64) {
+        let length = (self.until - self.from).min(run_length);
+        let from = from.clamp(0.0, run_length - length);
         (from, from + length)
     }
 
     /// Returns the time that stays fixed when a zoom button is pressed. This is the playhead if it is visible, and
     /// otherwise the middle of the window.
     #[must_use]
-    pub fn held(&self, playhead: f64) -> f64 {
+    pub fn zoom_anchor(&self, playhead: f64) -> f64 {
         if self.shows(playhead) { playhead } else { f64::midpoint(self.from, self.until) }
     }
 
@@ -164,32 +164,32 @@ impl Lanes {
         &self,
         (one, other): (f64, f64),
         (at_one, at_other): (f64, f64),
-        whole: f64,
+        run_length: f64,
     ) -> (f64, f64) {
-        let apart = |a: f64, b: f64, least: f64| if (b - a).abs() < least { least } else { (b - a).abs() };
+        let apart = |a: f64, b: f64, min: f64| if (b - a).abs() < min { min } else { (b - a).abs() };
         let pixels = apart(at_one, at_other, 12.0) / apart(one, other, 1.0);
-        let length = (self.span() / pixels).clamp(WINDOW_LEAST.min(whole), whole);
+        let length = (self.span() / pixels).clamp(WINDOW_US_MIN.min(run_length), run_length);
         let from = one - (at_one - self.left) * length / self.span();
-        Self { from: 0.0, until: length, ..*self }.begun(from, whole)
+        Self { from: 0.0, until: length, ..*self }.panned_to(from, run_length)
     }
 
     /// Returns the window scaled by `factor` around the time `anchor` and clamped to the run.
     #[must_use]
-    pub fn zoomed(&self, factor: f64, held: f64, whole: f64) -> (f64, f64) {
-        let length = ((self.until - self.from) * factor).clamp(WINDOW_LEAST.min(whole), whole);
-        let part = ((held - self.from) / (self.until - self.from)).clamp(0.0, 1.0);
-        let from = (held - part * length).clamp(0.0, whole - length);
+    pub fn zoomed(&self, factor: f64, anchor: f64, run_length: f64) -> (f64, f64) {
+        let length = ((self.until - self.from) * factor).clamp(WINDOW_US_MIN.min(run_length), run_length);
+        let part = ((anchor - self.from) / (self.until - self.from)).clamp(0.0, 1.0);
+        let from = (anchor - part * length).clamp(0.0, run_length - length);
         (from, from + length)
     }
 }
 
 /// Rounds a length in µs up to 1, 2 or 5 times a power of ten.
-fn nice(least: f64) -> f64 {
+fn round_up_tick_step(min: f64) -> f64 {
     let powers = std::iter::successors(Some(1.0), |power| Some(power * 10.0)).take(20);
-    powers.flat_map(|power| [power, 2.0 * power, 5.0 * power]).find(|step| *step >= least).unwrap_or(least)
+    powers.flat_map(|power| [power, 2.0 * power, 5.0 * power]).find(|step| *step >= min).unwrap_or(min)
 }
 
-fn label(at: f64, step: f64) -> String {
+fn format_tick_label(at: f64, step: f64) -> String {
     if at >= 10e6 && step >= 1e6 {
         return format!("{} s", at / 1e6);
     }
@@ -202,6 +202,31 @@ fn label(at: f64, step: f64) -> String {
         3
     };
     format!("{ms:.digits$} ms")
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Lanes {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `pixels_per_us`"]
+        pub fn pixels(&self) -> f64 {
+            self.pixels_per_us()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `panned_to`"]
+        pub fn begun(&self, from: f64, run_length: f64) -> (f64, f64) {
+            self.panned_to(from, run_length)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `zoom_anchor`"]
+        pub fn held(&self, playhead: f64) -> f64 {
+            self.zoom_anchor(playhead)
+        }
+    }
 }
 
 #[cfg(test)]
@@ -252,9 +277,12 @@ mod tests {
     #[test]
     fn a_window_goes_anywhere_and_no_further() {
         let lanes = Lanes { from: 1e6, until: 1.5e6, ..lanes() };
-        assert_eq!(lanes.begun(58e6, 60e6), (58e6, 58.5e6));
-        assert_eq!((lanes.begun(-3.0, 60e6), lanes.begun(61e6, 60e6)), ((0.0, 0.5e6), (59.5e6, 60e6)));
-        assert_eq!((lanes.held(1.2e6), lanes.held(7e6)), (1.2e6, 1.25e6));
+        assert_eq!(lanes.panned_to(58e6, 60e6), (58e6, 58.5e6));
+        assert_eq!(
+            (lanes.panned_to(-3.0, 60e6), lanes.panned_to(61e6, 60e6)),
+            ((0.0, 0.5e6), (59.5e6, 60e6))
+        );
+        assert_eq!((lanes.zoom_anchor(1.2e6), lanes.zoom_anchor(7e6)), (1.2e6, 1.25e6));
     }
 
     #[test]

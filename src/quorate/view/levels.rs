@@ -2,7 +2,7 @@
 //! averaging.
 
 use crate::model::{NodeId, Time};
-use crate::sim::{Detail, Kind, Sieve, Trace};
+use crate::sim::{RecordDetail, RecordFilter, RecordKind, Trace};
 use std::ops::Range;
 
 /// The maximum number of points per line. More would not be visible.
@@ -21,7 +21,7 @@ pub struct LevelLine {
 
 /// A line chart of all nodes' numeric values over time.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Levels {
+pub struct LevelChart {
     /// A line for each node that has a numeric value.
     pub lines: Vec<LevelLine>,
     /// The minimum value on any line.
@@ -30,7 +30,7 @@ pub struct Levels {
     pub most: i64,
 }
 
-impl Levels {
+impl LevelChart {
     /// Builds the chart for the computed part of a run.
     #[must_use]
     pub fn of(trace: &Trace, nodes: usize) -> Self {
@@ -50,8 +50,8 @@ impl Levels {
 
     /// Adds the values from the next range of trace records.
     pub fn read(&mut self, trace: &Trace, records: Range<usize>) {
-        trace.first(records, &Sieve::of(&[Kind::Level]), &mut |_, record| {
-            if let Detail::Level { level } = record.detail()
+        trace.first(records, &RecordFilter::of(&[RecordKind::Level]), &mut |_, record| {
+            if let RecordDetail::Level { level } = record.detail()
                 && let Some(line) = self.lines.get_mut(record.node.index())
             {
                 line.points.push((record.at(), level));
@@ -104,7 +104,7 @@ mod tests {
     #[test]
     fn a_line_keeps_its_level_until_it_changes() {
         let line = LevelLine { node: NodeId(1), points: vec![(Time(0), 0), (Time(50), 10)] };
-        let levels = Levels { lines: vec![line.clone()], least: 0, most: 10 };
+        let levels = LevelChart { lines: vec![line.clone()], least: 0, most: 10 };
         assert_eq!(levels.path(&line, Time(100), 200.0, 50.0), "M0.0 50.0H100.0V0.0H200.0");
     }
 
@@ -113,11 +113,11 @@ mod tests {
         let scenario = crate::scenario::from_json(r#"{"version": 1, "protocol": "average", "nodes": 5}"#);
         let mut run = scenario.expect("a scenario").run();
         while run.advance(10_000) == crate::sim::Progress::Running {}
-        let mut levels = Levels::new(5);
+        let mut levels = LevelChart::new(5);
         for from in (0..run.trace().records().len()).step_by(100) {
             levels.read(run.trace(), from..from + 100);
         }
         levels.finish();
-        assert_eq!((levels.lines.len(), &levels), (5, &Levels::of(run.trace(), 5)));
+        assert_eq!((levels.lines.len(), &levels), (5, &LevelChart::of(run.trace(), 5)));
     }
 }

@@ -1,11 +1,11 @@
 //! Shows each replicated register as a single shared-memory cell that would have given clients the same replies.
 
-use super::operations::{brief_of, name_of};
-use crate::model::{Key, Lang, Literals, Op, Outcome, RequestId, Time, Value};
+use super::operations::{describe_pending_operation, pending_operation_label};
+use crate::model::{Key, KeyValueLiterals, Lang, Op, Outcome, RequestId, Time, Value};
 use crate::sim::Operation;
 
 /// The maximum number of pending operations shown for one cell.
-const AROUND_MAX: usize = 6;
+const PENDING_OPS_MAX: usize = 6;
 
 /// The state of a register at one point in time, shown as a memory cell.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,7 +39,7 @@ pub struct MemoryOp {
 
 /// A borrowed linearization, which is an order of the operations that is consistent with their replies.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Explained<'a> {
+pub struct LinearizationRef<'a> {
     /// The operations, by index in the history, in the order in which they take effect.
     pub order: &'a [u32],
     /// The linearization point of each operation in µs, or `None` if the operation does not take effect.
@@ -50,73 +50,80 @@ pub struct Explained<'a> {
 
 /// A cell for every register that was used by the time `now`, sorted by name.
 #[must_use]
-pub fn memory(operations: &[Operation], known: Explained<'_>, now: Time, lang: Lang) -> Vec<MemoryCell> {
-    memory_with(Literals::NONE, operations, known, now, lang)
+pub fn memory_cells(
+    operations: &[Operation],
+    linearization: LinearizationRef<'_>,
+    now: Time,
+    lang: Lang,
+) -> Vec<MemoryCell> {
+    memory_cells_with_literals(KeyValueLiterals::NONE, operations, linearization, now, lang)
 }
 
 /// Like `memory_cells`, but displays the original keys and values from a real system.
 #[doc(hidden)]
 #[must_use]
-pub fn memory_with(
-    literals: &Literals,
+pub fn memory_cells_with_literals(
+    literals: &KeyValueLiterals,
     operations: &[Operation],
-    known: Explained<'_>,
+    linearization: LinearizationRef<'_>,
     now: Time,
     lang: Lang,
 ) -> Vec<MemoryCell> {
     let mut cells: Vec<MemoryCell> = Vec::new();
-    let asked = &operations[..operations.partition_point(|asked| asked.called <= now)];
-    for key in asked.iter().filter_map(|asked| register(asked.command.op)) {
+    let invoked = &operations[..operations.partition_point(|invoked| invoked.called <= now)];
+    for key in invoked.iter().filter_map(|invoked| register_key(invoked.command.op)) {
         if let Err(place) = cells.binary_search_by_key(&key, |cell| cell.key) {
             let (around, left_out, broken) = (Vec::new(), 0, false);
             cells.insert(place, MemoryCell { key, value: None, since: None, around, left_out, broken });
         }
     }
-    let point = |place: u32| known.points.get(place as usize).copied().flatten().map(Time);
-    for place in known.order {
-        let (Some(asked), Some(at)) = (operations.get(*place as usize), point(*place)) else { continue };
-        let Some(cell) = of(&mut cells, asked.command.op).filter(|_| at <= now) else { continue };
-        if let Some(value) = writes(asked, cell.value) {
-            (cell.value, cell.since) = (Some(value), Some((asked.command.request, at)));
+    let point = |place: u32| linearization.points.get(place as usize).copied().flatten().map(Time);
+    for place in linearization.order {
+        let (Some(invoked), Some(at)) = (operations.get(*place as usize), point(*place)) else { continue };
+        let Some(cell) = cell_for_op(&mut cells, invoked.command.op).filter(|_| at <= now) else { continue };
+        if let Some(value) = written_value(invoked, cell.value) {
+            (cell.value, cell.since) = (Some(value), Some((invoked.command.request, at)));
         }
     }
     // Only the latest operations are shown.
-    for (place, asked) in asked.iter().enumerate().rev() {
+    for (place, invoked) in invoked.iter().enumerate().rev() {
         let place = place as u32;
-        let is_over = asked.returned.is_some_and(|(at, _, outcome)| at <= now && outcome != Outcome::Unknown);
-        let Some(cell) = of(&mut cells, asked.command.op).filter(|_| !is_over) else { continue };
-        if cell.around.len() == AROUND_MAX {
+        let is_over =
+            invoked.returned.is_some_and(|(at, _, outcome)| at <= now && outcome != Outcome::Unknown);
+        let Some(cell) = cell_for_op(&mut cells, invoked.command.op).filter(|_| !is_over) else { continue };
+        if cell.around.len() == PENDING_OPS_MAX {
             cell.left_out += 1;
             continue;
         }
-        let (label, name) = (brief_of(literals, asked), name_of(literals, asked, lang));
+        let (label, name) =
+            (pending_operation_label(literals, invoked), describe_pending_operation(literals, invoked, lang));
         cell.around.insert(0, MemoryOp { place, label, name, took: point(place).filter(|at| *at <= now) });
     }
-    if let Some((place, at)) = known.stuck
-        && let Some(asked) = operations.get(place as usize).filter(|_| at <= now)
-        && let Some(cell) = of(&mut cells, asked.command.op)
+    if let Some((place, at)) = linearization.stuck
+        && let Some(invoked) = operations.get(place as usize).filter(|_| at <= now)
+        && let Some(cell) = cell_for_op(&mut cells, invoked.command.op)
     {
         cell.broken = true;
     }
     cells
 }
 
-fn register(op: Op) -> Option<Key> {
+fn register_key(op: Op) -> Option<Key> {
     if let Op::Read { key } | Op::Write { key, .. } | Op::Cas { key, .. } = op { Some(key) } else { None }
 }
 
-fn of(cells: &mut [MemoryCell], op: Op) -> Option<&mut MemoryCell> {
-    let key = register(op)?;
+fn cell_for_op(cells: &mut [MemoryCell], op: Op) -> Option<&mut MemoryCell> {
+    let key = register_key(op)?;
     let place = cells.binary_search_by_key(&key, |cell| cell.key).ok()?;
     cells.get_mut(place)
 }
 
 /// Returns the value that an operation writes to a cell containing `current`, or `None` if it changes nothing.
-fn writes(asked: &Operation, holds: Option<Value>) -> Option<Value> {
-    if let Op::Write { value, .. } = asked.command.op {
+fn written_value(invoked: &Operation, current: Option<Value>) -> Option<Value> {
+    if let Op::Write { value, .. } = invoked.command.op {
         Some(value)
-    } else if let Op::Cas { expect, value, .. } = asked.command.op {
-        (holds == Some(expect)).then_some(value)
+    } else if let Op::Cas { expect, value, .. } = invoked.command.op {
+        (current == Some(expect)).then_some(value)
     } else {
         None
     }
@@ -145,8 +152,8 @@ mod tests {
             asked(2, cas, 35, None),
         ];
         let points = [Some(20_000), Some(25_000), Some(50_000)];
-        let known = Explained { order: &[0, 1, 2], points: &points, stuck: None };
-        let at = |now| memory(&all, known, Time::ms(now), Lang::En);
+        let linearization = LinearizationRef { order: &[0, 1, 2], points: &points, stuck: None };
+        let at = |now| memory_cells(&all, linearization, Time::ms(now), Lang::En);
         assert_eq!(at(5), []);
         let [cell] = &at(16)[..] else { panic!("one register") };
         assert_eq!((cell.value, cell.since, cell.around.len()), (None, None, 2));
@@ -156,16 +163,16 @@ mod tests {
         assert_eq!((cell.value, cell.around[1].took), (Some(Value(1)), Some(Time::ms(25))));
         let [cell] = &at(60)[..] else { panic!("one register") };
         assert_eq!((cell.value, cell.around.len(), cell.broken), (Some(Value(2)), 1, false));
-        let known = Explained { stuck: Some((1, Time::ms(40))), ..known };
-        assert!(memory(&all, known, Time::ms(40), Lang::En)[0].broken);
-        assert!(!memory(&all, known, Time::ms(39), Lang::En)[0].broken);
+        let linearization = LinearizationRef { stuck: Some((1, Time::ms(40))), ..linearization };
+        assert!(memory_cells(&all, linearization, Time::ms(40), Lang::En)[0].broken);
+        assert!(!memory_cells(&all, linearization, Time::ms(39), Lang::En)[0].broken);
     }
 
     #[test]
     fn of_many_that_are_under_way_the_last_are_shown() {
         let all: Vec<Operation> = (0..9).map(|client| asked(client, Op::Read { key: X }, 1, None)).collect();
-        let cells = memory(&all, Explained::default(), Time::ms(2), Lang::Zh);
-        assert_eq!((cells[0].around.len(), cells[0].left_out), (AROUND_MAX, 3));
+        let cells = memory_cells(&all, LinearizationRef::default(), Time::ms(2), Lang::Zh);
+        assert_eq!((cells[0].around.len(), cells[0].left_out), (PENDING_OPS_MAX, 3));
         assert_eq!(cells[0].around.last().map(|under_way| under_way.place), Some(8));
     }
 }

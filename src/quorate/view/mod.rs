@@ -5,24 +5,24 @@
 //! |---|---|
 //! | colour of a term or ballot | [`hue`] |
 //! | progress of a quorum | [`TallyRing`] |
-//! | nodes, logs, quorums and messages at a moment | `scene`, which [`crate::draw::Stage`] draws |
+//! | nodes, logs, quorums and messages at a moment | `scene`, which [`crate::draw::ClusterDiagram`] draws |
 //! | rounds and messages in order | `sequence`, which it also draws |
-//! | role and health of each node over time | [`History`] |
-//! | effect of a change on the run | [`Gist`] |
-//! | leaders over time, on one line | [`reigns`] |
+//! | role and health of each node over time | [`LaneHistory`] |
+//! | effect of a change on the run | [`ComparableSummary`] |
+//! | leaders over time, on one line | [`leader_bars`] |
 //! | positions of times and lanes on the timeline | [`Lanes`] |
 //! | messages drawn between lanes | [`arrows`] |
-//! | windows of faults | [`windows`] |
+//! | windows of faults | [`fault_bars`] |
 //! | what is happening, in a sentence | [`caption`] |
-//! | status of the properties | [`Check`] |
-//! | the verdict on the run, as seen from a moment | `Badge` |
+//! | status of the properties | [`CheckStatus`] |
+//! | the verdict on the run, as seen from a moment | `VerdictBadge` |
 //! | operations of the clients over time | [`operation_lanes`] |
-//! | an order in which the operations took effect | [`Ordering`] |
+//! | an order in which the operations took effect | [`LinearizationFinder`] |
 //! | what nodes hold apart from their logs | [`held`] |
-//! | numbers of the nodes over time | [`Levels`] |
-//! | events that a person looks for | [`Sought`] |
+//! | numbers of the nodes over time | [`LevelChart`] |
+//! | events that a person looks for | [`TraceQuery`] |
 //! | names of things | [`names`] |
-//! | explanations of technical terms | [`explained`] |
+//! | explanations of technical terms | [`annotate_terms`] |
 
 crate::model::translations!(crate::view);
 
@@ -33,54 +33,76 @@ mod checks;
 pub(crate) mod commands;
 #[cfg_attr(not(test), deprecated = "use `draw::Stage`")]
 mod compat;
+mod fault_bars;
 mod flights;
 mod gist;
-mod held;
 mod history;
 mod hue;
-mod known;
 mod lanes;
+mod leader_bars;
 mod levels;
+mod linearization;
 mod memory;
 pub mod names;
 mod operations;
-mod reigns;
 pub(crate) mod scene;
 #[doc(hidden)]
 pub mod sequence;
-mod sought;
+mod stored_data;
 mod tally;
 mod terms;
 #[cfg(test)]
 mod testing;
-mod windows;
+mod trace_query;
 
-pub use arrows::{ARROWS_MAX, Arrow, PART, Traffic, arrows, traffic};
+pub use arrows::{ARROWS_MAX, Arrow, TRAFFIC_BUCKET_PX, Traffic, arrows, traffic};
 #[doc(hidden)]
-pub use badge::Badge;
-pub use caption::{Caption, Mood, Told, caption, of_record, of_stuck, of_violation, speaks};
-pub(crate) use caption::{has_sentence, of_missed, sides};
-pub use checks::{Check, Face, behind, turning_point};
+pub use badge::VerdictBadge;
+pub use caption::{
+    Caption, CaptionKind, CaptionMode, caption, is_describable, record_caption, stuck_caption,
+    violation_caption,
+};
+pub(crate) use caption::{has_caption, missed_deadline_caption, partition_sides};
+pub use checks::{CheckStatus, StatusStyle, lagging_nodes, property_result_time};
 #[allow(deprecated, reason = "they keep their paths")]
 pub use compat::*;
+pub use fault_bars::{FaultBarRect, TimelineFaultBar, fault_bars, fault_windows};
 pub(crate) use flights::message_hue;
-pub use flights::{Curve, FLIGHT_S, Ink, answer, ink, share};
-pub use gist::Gist;
-pub use held::{Held, HeldCell, HeldGroup, HeldRow, held};
-pub use history::{Doing, History, Mark, Stretch};
-pub use hue::{HUES, hue};
-pub use known::{Known, Ordering};
-pub use lanes::{Lanes, Tick};
-pub use levels::{LevelLine, Levels};
-pub use memory::{Explained, MemoryCell, MemoryOp, memory, memory_with};
-pub use operations::{
-    BARS_MAX, ClientLane, OperationBar, OperationLanes, OperationState, Order, operation_lanes,
-    operation_lanes_with, operations_window,
+pub use flights::{
+    Curve, DEFAULT_FLIGHT_SECONDS, MessageColour, flight_progress, message_colour, reply_label,
 };
-pub use reigns::{Reign, drawn_reigns, reigns};
+pub use gist::ComparableSummary;
+pub use history::{DecisionMarker, LaneHistory, LaneSegment, LaneState};
+pub use hue::{HUES, hue};
+pub use lanes::{Lanes, Tick};
+pub use leader_bars::{LeaderBar, leader_bars, visible_leader_bars};
+pub use levels::{LevelChart, LevelLine};
+pub use linearization::{LinearizationFinder, PartialLinearization};
+pub use memory::{LinearizationRef, MemoryCell, MemoryOp, memory_cells, memory_cells_with_literals};
+pub use operations::{
+    BARS_MAX, ClientLane, LinearizationPoints, OperationBar, OperationLanes, OperationState, operation_lanes,
+    operation_lanes_with_literals, operations_window,
+};
 #[doc(hidden)]
-pub use scene::count::{Count, weights_matter};
-pub use sought::Sought;
-pub use tally::{Answer, Share, TallyRing};
-pub use terms::explained;
-pub use windows::{Pane, WindowMark, fault_windows, windows};
+pub use scene::count::{VotesBarState, weights_matter};
+pub use stored_data::{StoredItem, StoredItemGroup, StoredItemRow, StoredVersion, stored_data_table};
+pub use tally::{TallyRing, TallyVoteState, VoterArc};
+pub use terms::annotate_terms;
+pub use trace_query::TraceQuery;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    CaptionKind as Mood, CaptionMode as Told, CheckStatus as Check, ComparableSummary as Gist,
+    DEFAULT_FLIGHT_SECONDS as FLIGHT_S, DecisionMarker as Mark, FaultBarRect as Pane, LaneHistory as History,
+    LaneSegment as Stretch, LaneState as Doing, LeaderBar as Reign, LevelChart as Levels,
+    LinearizationFinder as Ordering, LinearizationPoints as Order, LinearizationRef as Explained,
+    MessageColour as Ink, PartialLinearization as Known, StatusStyle as Face, StoredItem as Held,
+    StoredItemGroup as HeldGroup, StoredItemRow as HeldRow, StoredVersion as HeldCell,
+    TRAFFIC_BUCKET_PX as PART, TallyVoteState as Answer, TimelineFaultBar as WindowMark,
+    TraceQuery as Sought, VoterArc as Share, annotate_terms as explained, fault_bars as windows,
+    flight_progress as share, is_describable as speaks, lagging_nodes as behind, leader_bars as reigns,
+    memory_cells as memory, message_colour as ink, property_result_time as turning_point,
+    record_caption as of_record, reply_label as answer, stored_data_table as held, stuck_caption as of_stuck,
+    violation_caption as of_violation, visible_leader_bars as drawn_reigns,
+};

@@ -1,9 +1,18 @@
 //! Localised names of nodes, messages, quorums and faults, for labels, tooltips and screen readers.
 
-use super::tally::{Answer, Share, TallyRing};
-use crate::model::{Arg, Fact, Lang, NodeId, NodeSet, Spec, Text, Time, listed_with_and, said, shown};
+use super::tally::{TallyRing, TallyVoteState, VoterArc};
+use crate::model::{Arg, Fact, Lang, NodeId, NodeSet, Spec, Text, Time, join_with_and, said, write_arg};
 use crate::quorum::Rule;
-use crate::sim::{Fault, FaultKind, FaultSpec, FaultType, Flight, Health, MessageName, NodeFrame, Which};
+use crate::sim::{
+    Fault, FaultKind, FaultSpec, FaultType, Health, InFlightMessage, MessageName, MessageSelector, NodeFrame,
+};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    fault_accessible_name as window, message_id as touched, message_type_name as message_word,
+    mid_sentence_case as within, senders_and_receivers as ends,
+};
 
 /// The label for a crashed node.
 pub const CRASHED: Text = text!("crashed");
@@ -26,7 +35,7 @@ pub(crate) const LISTED_MAX: usize = 8;
 pub fn epoch(spec: &Spec, epoch: u32, lang: Lang) -> String {
     let mut out = spec.epoch.name.get(lang).to_owned();
     out.push(' ');
-    shown(&mut out, Arg::Packed(spec.epoch.kind, epoch), lang);
+    write_arg(&mut out, Arg::Packed(spec.epoch.kind, epoch), lang);
     out
 }
 
@@ -58,17 +67,17 @@ pub fn node(spec: &Spec, node: &NodeFrame, lang: Lang) -> String {
 
 /// Returns the name that the protocol's paper uses for a message type.
 #[must_use]
-pub fn message_word(spec: &Spec, brief: &Fact) -> &'static str {
+pub fn message_type_name(spec: &Spec, brief: &Fact) -> &'static str {
     spec.messages.get(usize::from(brief.code)).map_or("?", |word| word.name)
 }
 
 /// Formats a message identifier as in the trace, such as `S3 → S1 RequestVote #2`, or `m17` if only its number is
 /// known.
 #[must_use]
-pub fn touched(spec: &Spec, message: Which, lang: Lang) -> String {
+pub fn message_id(spec: &Spec, message: MessageSelector, lang: Lang) -> String {
     let MessageName { from, to, kind, nth, copy } = match message {
-        Which::Named(name) => name,
-        Which::Numbered(number) => return format!("m{number}"),
+        MessageSelector::Named(name) => name,
+        MessageSelector::Numbered(number) => return format!("m{number}"),
     };
     let word = spec.messages.get(usize::from(kind)).map_or("?", |word| word.name);
     let copy = if copy { text!("copy", " (copy)").get(lang) } else { "" };
@@ -77,20 +86,20 @@ pub fn touched(spec: &Spec, message: Which, lang: Lang) -> String {
 
 /// A message in flight: `RequestVote from S3 to S1, term 3`.
 #[must_use]
-pub fn message(spec: &Spec, flight: &Flight, lang: Lang) -> String {
-    let (word, epoch) = (message_word(spec, &flight.brief), epoch(spec, flight.brief.args[0], lang));
-    let Flight { from, to, .. } = flight;
+pub fn message(spec: &Spec, flight: &InFlightMessage, lang: Lang) -> String {
+    let (word, epoch) = (message_type_name(spec, &flight.brief), epoch(spec, flight.brief.args[0], lang));
+    let InFlightMessage { from, to, .. } = flight;
     said!(lang, "{word} from {from} to {to}, {epoch}", word, from, to, epoch)
 }
 
 /// A list of nodes: `S1, S4 and S5`.
 #[must_use]
 pub fn nodes(set: impl IntoIterator<Item = NodeId>, lang: Lang) -> String {
-    listed_with_and(&set.into_iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
+    join_with_and(&set.into_iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
 }
 
 /// Formats a list of nodes, or only their count if the list is too long.
-pub(crate) fn few(list: &[NodeId], lang: Lang) -> String {
+pub(crate) fn nodes_or_count(list: &[NodeId], lang: Lang) -> String {
     match list.len() {
         0..=LISTED_MAX => nodes(list.iter().copied(), lang),
         count => said!(lang, "{count} nodes", count),
@@ -100,20 +109,21 @@ pub(crate) fn few(list: &[NodeId], lang: Lang) -> String {
 /// Describes which nodes formed a quorum and, unless `is_count_stated`, how many votes were needed. If any weight
 /// differs from 1, each node is followed by its weight.
 #[must_use]
-pub fn quorum(ring: &TallyRing, is_told: bool, lang: Lang) -> String {
-    let yes: Vec<&Share> = ring.shares.iter().filter(|share| share.answer == Answer::Yes).collect();
+pub fn quorum(ring: &TallyRing, is_count_stated: bool, lang: Lang) -> String {
+    let yes: Vec<&VoterArc> =
+        ring.shares.iter().filter(|share| share.answer == TallyVoteState::Yes).collect();
     let is_equal = ring.shares.iter().all(|share| ring.weight_of(share) == 1);
-    let name = |share: &&Share| match is_equal {
+    let name = |share: &&VoterArc| match is_equal {
         true => share.node.to_string(),
         false => said!(lang, "{node} ({share})", node = share.node, share = ring.weight_of(share)),
     };
     let who = match yes.len() {
-        0..=LISTED_MAX => listed_with_and(&yes.iter().map(name).collect::<Vec<_>>(), lang),
+        0..=LISTED_MAX => join_with_and(&yes.iter().map(name).collect::<Vec<_>>(), lang),
         count => said!(lang, "{count} nodes", count),
     };
     let TallyRing { weight, total, threshold, .. } = ring;
     let is_all = threshold == total && *total > 1;
-    let text = match (is_told, is_all) {
+    let text = match (is_count_stated, is_all) {
         (true, _) => said!(lang, "{who} voted yes.", who),
         (false, true) => said!(lang, "{who} voted yes (all {total} votes are needed).", who, total),
         (false, false) => said!(
@@ -137,7 +147,7 @@ pub fn quorum(ring: &TallyRing, is_told: bool, lang: Lang) -> String {
 }
 
 /// A set of nodes: `{S4, S5}`, or only their number if there are more than six.
-fn group(set: NodeSet, lang: Lang) -> String {
+fn node_set_or_count(set: NodeSet, lang: Lang) -> String {
     match set.len() {
         0..=6 => set.to_string(),
         count => said!(lang, "{count} nodes", count),
@@ -152,7 +162,7 @@ pub fn weights(rule: &Rule) -> String {
 
 /// Lowercases a name for use in the middle of a sentence. `Prepare` becomes `prepare`, but `PreVote` is unchanged.
 #[must_use]
-pub fn within(name: &str) -> String {
+pub fn mid_sentence_case(name: &str) -> String {
     let word = name.split(' ').next().unwrap_or_default();
     if word.chars().skip(1).any(|letter| letter.is_ascii_uppercase()) {
         return name.to_owned();
@@ -162,16 +172,18 @@ pub fn within(name: &str) -> String {
 }
 
 /// Returns the receivers affected by a link fault. A sole sender is excluded, because a node can always reach itself.
-fn others(from: NodeSet, to: NodeSet) -> NodeSet {
+fn affected_receivers(from: NodeSet, to: NodeSet) -> NodeSet {
     if from.len() == 1 { to.minus(from) } else { to }
 }
 
 /// Formats senders and receivers for use in a sentence, such as `S1` and `S3, S4 and S5`. A set of more than six
 /// nodes is shown as a count.
 #[must_use]
-pub fn ends(from: NodeSet, to: NodeSet, lang: Lang) -> (String, String) {
-    let who = |set: NodeSet| if set.len() <= 6 { self::nodes(set.iter(), lang) } else { group(set, lang) };
-    (who(from), who(others(from, to)))
+pub fn senders_and_receivers(from: NodeSet, to: NodeSet, lang: Lang) -> (String, String) {
+    let who = |set: NodeSet| {
+        if set.len() <= 6 { self::nodes(set.iter(), lang) } else { node_set_or_count(set, lang) }
+    };
+    (who(from), who(affected_receivers(from, to)))
 }
 
 /// Returns the label for a fault's timeline bar in a cluster of `nodes` nodes, such as `crash` or
@@ -192,18 +204,20 @@ pub fn fault_label(kind: &FaultType, nodes: usize, lang: Lang) -> String {
         FaultType::Pause { .. } | FaultType::AgentPause { .. } => pick(text!("pause")),
         FaultType::DiskStall { node } => said!(lang, "stalled disk on {node}", node),
         FaultType::Partition { groups } => {
-            let mut names: Vec<String> = groups.iter().map(|set| group(*set, lang)).collect();
+            let mut names: Vec<String> = groups.iter().map(|set| node_set_or_count(*set, lang)).collect();
             if groups.iter().map(|set| set.len()).sum::<usize>() < nodes {
                 names.push(pick(text!("rest")));
             }
             format!("{} {}", pick(text!("partition")), names.join(" | "))
         }
         FaultType::Cut { from, to } => {
-            let (from, to) = (group(*from, lang), group(others(*from, *to), lang));
+            let (from, to) =
+                (node_set_or_count(*from, lang), node_set_or_count(affected_receivers(*from, *to), lang));
             said!(lang, "cut {from} → {to}", from, to)
         }
         FaultType::Slow { from, to, .. } => {
-            let (from, to) = (group(*from, lang), group(others(*from, *to), lang));
+            let (from, to) =
+                (node_set_or_count(*from, lang), node_set_or_count(affected_receivers(*from, *to), lang));
             said!(lang, "slow {from} → {to}", from, to)
         }
         FaultType::Loss { ppm } => {
@@ -212,7 +226,7 @@ pub fn fault_label(kind: &FaultType, nodes: usize, lang: Lang) -> String {
         }
         FaultType::Jump { nodes, by_ms } => {
             let (whose, sign, by) =
-                (group(*nodes, lang), if *by_ms < 0 { '−' } else { '+' }, by_ms.unsigned_abs());
+                (node_set_or_count(*nodes, lang), if *by_ms < 0 { '−' } else { '+' }, by_ms.unsigned_abs());
             said!(lang, "clock {whose} {sign}{by} ms", whose, sign, by)
         }
     }
@@ -227,7 +241,11 @@ pub fn fault_title(kind: &FaultType, nodes: usize, lang: Lang) -> String {
         FaultType::Pause { node } | FaultType::AgentPause { node } => said!(lang, "Pause of {node}", node),
         FaultType::DiskStall { node } => said!(lang, "Disk stall on {node}", node),
         FaultType::Partition { groups } if groups.len() == 1 && groups[0].len() < nodes => {
-            said!(lang, "Partition isolating {side}", side = ends(groups[0], NodeSet::EMPTY, lang).0)
+            said!(
+                lang,
+                "Partition isolating {side}",
+                side = senders_and_receivers(groups[0], NodeSet::EMPTY, lang).0
+            )
         }
         FaultType::Partition { .. }
         | FaultType::Cut { .. }
@@ -245,7 +263,7 @@ pub fn fault_title(kind: &FaultType, nodes: usize, lang: Lang) -> String {
 
 /// Returns the description of a fault for screen readers, such as "Crash of S1 from 1010 to 1600 ms".
 #[must_use]
-pub fn window(what: &Fault, nodes: usize, enabled: bool, lang: Lang) -> String {
+pub fn fault_accessible_name(what: &Fault, nodes: usize, enabled: bool, lang: Lang) -> String {
     fault_with_times(&what.into(), nodes, enabled, lang)
 }
 
@@ -270,7 +288,7 @@ pub fn fault_with_times(what: &FaultSpec, nodes: usize, enabled: bool, lang: Lan
 mod tests {
     use super::*;
     use crate::model::Time;
-    use crate::view::testing::{SPEC, flight, frame};
+    use crate::view::testing::{SPEC, frame, in_flight_message};
 
     #[test]
     fn nodes_and_messages_have_names_in_both_languages() {
@@ -278,8 +296,8 @@ mod tests {
         assert_eq!(node(&SPEC, &frame.nodes[1], Lang::En), "S2, follower, term 3, 3 votes");
         frame.nodes[1].health = Health::Crashed;
         assert_eq!(node(&SPEC, &frame.nodes[1], Lang::Zh), "S2，已崩溃，任期 3，3 票");
-        assert_eq!(message(&SPEC, &flight(0, 2, 0), Lang::En), "Ask from S3 to S1, term 3");
-        assert_eq!(message(&SPEC, &flight(0, 2, 0), Lang::Zh), "Ask，S3 发往 S1，任期 3");
+        assert_eq!(message(&SPEC, &in_flight_message(0, 2, 0), Lang::En), "Ask from S3 to S1, term 3");
+        assert_eq!(message(&SPEC, &in_flight_message(0, 2, 0), Lang::Zh), "Ask，S3 发往 S1，任期 3");
         let some = [NodeId(0), NodeId(3), NodeId(4)];
         assert_eq!(nodes(some, Lang::En), "S1, S4 and S5");
         assert_eq!(nodes(some, Lang::Zh), "S1、S4 和 S5");
@@ -289,14 +307,17 @@ mod tests {
     fn windows_say_what_and_when() {
         let crash = FaultKind::Crash { node: NodeId(0), amnesia: false };
         let what = Fault { kind: crash, from: Time::ms(1010), until: Some(Time::ms(1600)) };
-        assert_eq!(window(&what, 5, true, Lang::En), "Crash of S1 from 1010 to 1600 ms");
-        assert_eq!(window(&what, 5, false, Lang::Zh), "S1 崩溃，1010 至 1600 ms，已停用");
+        assert_eq!(fault_accessible_name(&what, 5, true, Lang::En), "Crash of S1 from 1010 to 1600 ms");
+        assert_eq!(fault_accessible_name(&what, 5, false, Lang::Zh), "S1 崩溃，1010 至 1600 ms，已停用");
         let groups = vec![[NodeId(3), NodeId(4)].into_iter().collect()];
         let what = Fault { kind: FaultKind::Partition { groups }, from: Time(0), until: None };
-        assert_eq!(window(&what, 5, true, Lang::En), "Partition isolating S4 and S5 from 0 ms onwards");
+        assert_eq!(
+            fault_accessible_name(&what, 5, true, Lang::En),
+            "Partition isolating S4 and S5 from 0 ms onwards"
+        );
         let back = FaultKind::Jump { nodes: NodeSet::only(NodeId(2)), by_ms: -250 };
         let what = Fault { kind: back, from: Time::ms(40), until: Some(Time::ms(90)) };
-        assert_eq!(window(&what, 5, true, Lang::En), "Clock {S3} −250 ms from 40 to 90 ms");
-        assert_eq!(window(&what, 5, true, Lang::Zh), "时钟跳变 {S3} −250 ms，40 至 90 ms");
+        assert_eq!(fault_accessible_name(&what, 5, true, Lang::En), "Clock {S3} −250 ms from 40 to 90 ms");
+        assert_eq!(fault_accessible_name(&what, 5, true, Lang::Zh), "时钟跳变 {S3} −250 ms，40 至 90 ms");
     }
 }

@@ -1,6 +1,6 @@
 //! Lays out client operations over time, with a lane for each client and a bar from each call to its reply.
 
-use crate::model::{ClientId, Lang, Literals, Outcome, Time, said};
+use crate::model::{ClientId, KeyValueLiterals, Lang, Outcome, Time, said};
 use crate::sim::Operation;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -8,12 +8,12 @@ use std::collections::BinaryHeap;
 /// The maximum number of operation bars to draw.
 pub const BARS_MAX: usize = 240;
 /// The number of bars of the busiest client that fit into the initial window.
-const BARS_SHOWN: u64 = 7;
+const BARS_PER_WINDOW: u64 = 7;
 /// The preferred position of the playhead, as a fraction of the window's width. It differs near the start and end
 /// of the run.
-const NOW_AT: f64 = 0.7;
+const PLAYHEAD_FRACTION: f64 = 0.7;
 /// The shortest time range that the chart of client operations can show, in µs.
-const SHORTEST_US: u64 = 2_000;
+const WINDOW_US_MIN: u64 = 2_000;
 
 /// The state of an operation at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,7 +71,7 @@ pub struct ClientLane {
 
 /// The known linearization points of the operations.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Order<'a> {
+pub struct LinearizationPoints<'a> {
     /// The linearization point of each operation in µs, by history index, or `None` if the operation does not take
     /// effect.
     pub points: &'a [Option<u64>],
@@ -115,36 +115,36 @@ pub fn operations_window(operations: &[Operation], at: Time, end: Time, zoom: f6
     }
     let busiest = calls.iter().max().copied().unwrap_or(0).max(1);
     let first = operations.first().map_or(0, |operation| operation.called.0);
-    let usual = (end.0.saturating_sub(first) / busiest).saturating_mul(BARS_SHOWN);
-    let length = ((usual as f64 * zoom) as u64).clamp(SHORTEST_US, end.0.max(SHORTEST_US));
-    let before = (length as f64 * NOW_AT) as u64;
+    let usual = (end.0.saturating_sub(first) / busiest).saturating_mul(BARS_PER_WINDOW);
+    let length = ((usual as f64 * zoom) as u64).clamp(WINDOW_US_MIN, end.0.max(WINDOW_US_MIN));
+    let before = (length as f64 * PLAYHEAD_FRACTION) as u64;
     let from = at.0.saturating_sub(before).min(end.0.saturating_sub(length));
     (Time(from), Time(from + length))
 }
 
 /// Assigns a client's operations to rows so that they do not overlap. Operations must be added in call order.
 #[derive(Clone, Default)]
-struct Rows {
+struct RowAllocator {
     /// The occupied rows, each with the time at which its operation ends.
-    busy: BinaryHeap<Reverse<(Time, usize)>>,
-    free: BinaryHeap<Reverse<usize>>,
+    occupied_rows: BinaryHeap<Reverse<(Time, usize)>>,
+    free_rows: BinaryHeap<Reverse<usize>>,
 }
 
-impl Rows {
+impl RowAllocator {
     fn count(&self) -> usize {
-        self.busy.len() + self.free.len()
+        self.occupied_rows.len() + self.free_rows.len()
     }
 
     /// Assigns an operation to the first row that is free when it is called, adding a row if necessary.
-    fn take(&mut self, operation: &Operation) -> usize {
-        while let Some(&Reverse((end, row))) = self.busy.peek()
+    fn allocate(&mut self, operation: &Operation) -> usize {
+        while let Some(&Reverse((end, row))) = self.occupied_rows.peek()
             && end <= operation.called
         {
-            self.busy.pop();
-            self.free.push(Reverse(row));
+            self.occupied_rows.pop();
+            self.free_rows.push(Reverse(row));
         }
-        let row = self.free.pop().map_or(self.busy.len(), |Reverse(row)| row);
-        self.busy.push(Reverse((operation.returned.map_or(Time(u64::MAX), |(at, _, _)| at), row)));
+        let row = self.free_rows.pop().map_or(self.occupied_rows.len(), |Reverse(row)| row);
+        self.occupied_rows.push(Reverse((operation.returned.map_or(Time(u64::MAX), |(at, _, _)| at), row)));
         row
     }
 }
@@ -155,34 +155,34 @@ pub fn operation_lanes(
     operations: &[Operation],
     window: (Time, Time),
     now: Time,
-    order: Order<'_>,
+    order: LinearizationPoints<'_>,
     lang: Lang,
 ) -> OperationLanes {
-    operation_lanes_with(Literals::NONE, operations, window, now, order, lang)
+    operation_lanes_with_literals(KeyValueLiterals::NONE, operations, window, now, order, lang)
 }
 
 /// Like `operation_lanes`, but displays the original keys and values from a real system.
 #[doc(hidden)]
 #[must_use]
-pub fn operation_lanes_with(
-    literals: &Literals,
+pub fn operation_lanes_with_literals(
+    literals: &KeyValueLiterals,
     operations: &[Operation],
     (from, until): (Time, Time),
     now: Time,
-    order: Order<'_>,
+    order: LinearizationPoints<'_>,
     lang: Lang,
 ) -> OperationLanes {
     let whole = until.0.saturating_sub(from.0).max(1) as f64;
-    let share = |at: u64| (at as f64 - from.0 as f64) / whole;
+    let fraction = |at: u64| (at as f64 - from.0 as f64) / whole;
     // Rows are assigned over the whole history, so that a bar keeps its row while time passes.
-    let mut clients: Vec<Rows> = Vec::new();
+    let mut clients: Vec<RowAllocator> = Vec::new();
     let mut rows = Vec::with_capacity(operations.len());
     for operation in operations {
         let client = usize::from(operation.command.request.client.0);
         if clients.len() <= client {
-            clients.resize(client + 1, Rows::default());
+            clients.resize(client + 1, RowAllocator::default());
         }
-        rows.push(clients[client].take(operation) as u16);
+        rows.push(clients[client].allocate(operation) as u16);
     }
     let mut lanes = Vec::new();
     let mut first = 0;
@@ -202,20 +202,26 @@ pub fn operation_lanes_with(
         let operation = operations.get(place)?;
         let client = operation.command.request.client;
         let lane = lanes.iter().find(|lane| lane.client == client)?;
-        let state = state(operation, now);
+        let state = operation_state_at(operation, now);
         Some(OperationBar {
             place: place as u32,
             client,
             row: lane.first + rows.get(place)?,
-            from: share(operation.called.0),
-            until: operation.returned.map_or(1.0, |(at, _, _)| share(at.0)),
+            from: fraction(operation.called.0),
+            until: operation.returned.map_or(1.0, |(at, _, _)| fraction(at.0)),
             room: 1.0,
             open: operation.returned.is_none(),
-            point: order.points.get(place).copied().flatten().map(share),
+            point: order.points.get(place).copied().flatten().map(fraction),
             unordered: order.unordered.contains(&(place as u32)),
             state,
-            label: label(literals, operation, state),
-            name: name(literals, operation, state, order.points.get(place).copied().flatten(), lang),
+            label: operation_label(literals, operation, state),
+            name: describe_operation(
+                literals,
+                operation,
+                state,
+                order.points.get(place).copied().flatten(),
+                lang,
+            ),
         })
     };
     // If there are too many bars, only the latest are drawn.
@@ -227,10 +233,10 @@ pub fn operation_lanes_with(
             *next = bar.from;
         }
     }
-    OperationLanes { from, until, now: share(now.0), lanes, bars, left_out }
+    OperationLanes { from, until, now: fraction(now.0), lanes, bars, left_out }
 }
 
-fn state(operation: &Operation, now: Time) -> OperationState {
+fn operation_state_at(operation: &Operation, now: Time) -> OperationState {
     match operation.returned {
         _ if operation.called > now => OperationState::Coming,
         Some((at, _, outcome)) if at <= now => {
@@ -245,38 +251,44 @@ fn state(operation: &Operation, now: Time) -> OperationState {
 }
 
 /// Returns a short label for a pending operation, such as `c1 x=b`.
-pub(super) fn brief_of(literals: &Literals, operation: &Operation) -> String {
-    format!("c{} {}", operation.command.request.client.0 + 1, literals.op(operation.command.op))
+pub(super) fn pending_operation_label(literals: &KeyValueLiterals, operation: &Operation) -> String {
+    format!("c{} {}", operation.command.request.client.0 + 1, literals.format_op(operation.command.op))
 }
 
-pub(super) fn name_of(literals: &Literals, operation: &Operation, lang: Lang) -> String {
-    name(literals, operation, OperationState::Waiting, None, lang)
+pub(super) fn describe_pending_operation(
+    literals: &KeyValueLiterals,
+    operation: &Operation,
+    lang: Lang,
+) -> String {
+    describe_operation(literals, operation, OperationState::Waiting, None, lang)
 }
 
-fn label(literals: &Literals, operation: &Operation, state: OperationState) -> String {
-    let op = literals.op(operation.command.op);
+fn operation_label(literals: &KeyValueLiterals, operation: &Operation, state: OperationState) -> String {
+    let op = literals.format_op(operation.command.op);
     match (state, operation.returned) {
         (OperationState::Done | OperationState::Not, Some((_, _, outcome))) if outcome != Outcome::Done => {
-            format!("{op} → {}", literals.found(outcome).unwrap_or_else(|| outcome.to_string()))
+            format!("{op} → {}", literals.format_read_value(outcome).unwrap_or_else(|| outcome.to_string()))
         }
         (_, _) => op,
     }
 }
 
-fn name(
-    literals: &Literals,
+fn describe_operation(
+    literals: &KeyValueLiterals,
     operation: &Operation,
     state: OperationState,
     point: Option<u64>,
     lang: Lang,
 ) -> String {
     let Operation { command, called, returned, .. } = operation;
-    let mut parts =
-        vec![format!("{} {}", command.request, literals.op(command.op)), format!("{:.1} ms", called.as_ms())];
+    let mut parts = vec![
+        format!("{} {}", command.request, literals.format_op(command.op)),
+        format!("{:.1} ms", called.as_ms()),
+    ];
     match (state, returned) {
         (OperationState::Done | OperationState::Not, Some((at, node, outcome))) => {
             let at = format!("{:.1}", at.as_ms());
-            let outcome = literals.found(*outcome).unwrap_or_else(|| outcome.to_string());
+            let outcome = literals.format_read_value(*outcome).unwrap_or_else(|| outcome.to_string());
             parts.push(said!(lang, "{node} replied “{outcome}” at {at} ms", outcome, at, node));
             if let Some(point) = point {
                 let at = format!("{:.1}", Time(point).as_ms());
@@ -317,7 +329,7 @@ mod tests {
 
     fn lanes(from: u64, until: u64, now: u64) -> OperationLanes {
         let points = [Some(15_000), None, None, Some(40_000)];
-        let order = Order { points: &points, unordered: &[1, 4] };
+        let order = LinearizationPoints { points: &points, unordered: &[1, 4] };
         operation_lanes(&some(), (Time::ms(from), Time::ms(until)), Time::ms(now), order, Lang::En)
     }
 
@@ -365,13 +377,19 @@ mod tests {
         assert_eq!(operations_window(&all, end, end, 1.0), (Time::ms(930), end));
         assert_eq!(operations_window(&all, Time::ms(500), end, 1e9), (Time(0), end));
         let (from, until) = operations_window(&all, Time::ms(500), end, 0.0);
-        assert_eq!(until.0 - from.0, SHORTEST_US);
+        assert_eq!(until.0 - from.0, WINDOW_US_MIN);
     }
 
     #[test]
     fn of_too_many_the_latest_are_drawn() {
         let all: Vec<Operation> = (0..1_000).map(|i| operation(i as u16 % 7, i + 1, 5, None)).collect();
-        let seen = operation_lanes(&all, (Time(0), Time::ms(9)), Time::ms(9), Order::default(), Lang::Zh);
+        let seen = operation_lanes(
+            &all,
+            (Time(0), Time::ms(9)),
+            Time::ms(9),
+            LinearizationPoints::default(),
+            Lang::Zh,
+        );
         assert_eq!((seen.bars.len(), seen.left_out), (BARS_MAX, 1_000 - BARS_MAX));
         assert_eq!(seen.bars.last().map(|bar| bar.place), Some(999));
     }

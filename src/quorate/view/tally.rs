@@ -2,13 +2,13 @@
 //! weight, and a notch at the quorum threshold.
 
 use super::hue;
-use crate::model::{NodeId, NodeSet, Spec, Tone, Weight};
+use crate::model::{MessageTone, NodeId, NodeSet, Spec, Weight};
 use crate::quorum::{Phase, Rule};
-use crate::sim::{Flight, Frame, Health, NodeFrame};
+use crate::sim::{Frame, Health, InFlightMessage, NodeFrame};
 
 /// The state of a voter's vote. Arcs are drawn in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Answer {
+pub enum TallyVoteState {
     /// A yes vote that has arrived.
     Yes,
     /// A yes vote that is in flight and will arrive.
@@ -24,7 +24,7 @@ pub enum Answer {
     No,
 }
 
-impl Answer {
+impl TallyVoteState {
     /// The CSS class.
     #[must_use]
     pub const fn class(self) -> &'static str {
@@ -41,11 +41,11 @@ impl Answer {
 
 /// One voter's arc in a tally ring. Positions are fractions of the full circle, from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Share {
+pub struct VoterArc {
     /// The voter.
     pub node: NodeId,
     /// The state of the node's vote.
-    pub answer: Answer,
+    pub answer: TallyVoteState,
     /// Start of the arc.
     pub from: f64,
     /// End of the arc.
@@ -64,7 +64,7 @@ pub struct TallyRing {
     /// The colour of the epoch.
     pub hue: u8,
     /// The arcs of all voters with non-zero weight, with yes votes first and no votes last.
-    pub shares: Vec<Share>,
+    pub shares: Vec<VoterArc>,
     /// The nodes that have agreed.
     pub yes: NodeSet,
     /// The nodes whose yes is in flight, in the order of arrival.
@@ -89,45 +89,59 @@ pub struct TallyRing {
 impl TallyRing {
     /// Formats the yes voters with their weights, such as `S1 3 + S2 2`.
     #[must_use]
-    pub fn sum(&self) -> String {
-        let yes = self.shares.iter().filter(|share| share.answer == Answer::Yes);
-        let one = |share: &Share| format!("{} {}", share.node, self.weight_of(share));
+    pub fn format_yes_votes(&self) -> String {
+        let yes = self.shares.iter().filter(|share| share.answer == TallyVoteState::Yes);
+        let one = |share: &VoterArc| format!("{} {}", share.node, self.weight_of(share));
         yes.map(one).collect::<Vec<_>>().join(" + ")
     }
 
     /// The weight of a voter, from the length of its arc.
     #[must_use]
-    pub fn weight_of(&self, share: &Share) -> u32 {
+    pub fn weight_of(&self, share: &VoterArc) -> u32 {
         ((share.until - share.from) * f64::from(self.total)).round() as u32
     }
 
     /// Returns a node's tally in a frame, or `None` if it is not collecting votes.
     #[must_use]
     pub fn of(frame: &Frame, node: &NodeFrame, rule: &Rule, spec: &Spec) -> Option<Self> {
-        let answers: Vec<&Flight> = answers(frame).filter(|flight| flight.to == node.id).collect();
-        Self::with(&answers, frame, node, rule, spec)
+        let answers: Vec<&InFlightMessage> =
+            in_flight_votes(frame).filter(|flight| flight.to == node.id).collect();
+        Self::from_in_flight_votes(&answers, frame, node, rule, spec)
     }
 
     /// Returns the tally of every node, scanning the in-flight messages only once.
     #[must_use]
     pub fn each(frame: &Frame, rule: &Rule, spec: &Spec) -> Vec<Option<Self>> {
         let mut by_node = vec![Vec::new(); frame.nodes.len()];
-        for flight in answers(frame) {
+        for flight in in_flight_votes(frame) {
             by_node[flight.to.index()].push(flight);
         }
         let nodes = frame.nodes.iter().zip(by_node);
-        nodes.map(|(node, answers)| Self::with(&answers, frame, node, rule, spec)).collect()
+        nodes.map(|(node, answers)| Self::from_in_flight_votes(&answers, frame, node, rule, spec)).collect()
     }
 
-    fn with(answers: &[&Flight], frame: &Frame, node: &NodeFrame, rule: &Rule, spec: &Spec) -> Option<Self> {
+    fn from_in_flight_votes(
+        answers: &[&InFlightMessage],
+        frame: &Frame,
+        node: &NodeFrame,
+        rule: &Rule,
+        spec: &Spec,
+    ) -> Option<Self> {
         // A node uses the quorum rule that it knows, which may be out of date.
         let rule = node.rule.as_ref().unwrap_or(rule);
-        let mut ring = Self::by(answers, frame, node, rule, spec)?;
-        ring.next = rule.next().and_then(|next| Self::by(answers, frame, node, next, spec)).map(Box::new);
+        let mut ring = Self::for_rule(answers, frame, node, rule, spec)?;
+        ring.next =
+            rule.next().and_then(|next| Self::for_rule(answers, frame, node, next, spec)).map(Box::new);
         Some(ring)
     }
 
-    fn by(answers: &[&Flight], frame: &Frame, node: &NodeFrame, rule: &Rule, spec: &Spec) -> Option<Self> {
+    fn for_rule(
+        answers: &[&InFlightMessage],
+        frame: &Frame,
+        node: &NodeFrame,
+        rule: &Rule,
+        spec: &Spec,
+    ) -> Option<Self> {
         let gathering = node.gathering?;
         let (mut yes_coming, mut no_coming) = (NodeSet::EMPTY, NodeSet::EMPTY);
         let mut coming = Vec::new();
@@ -143,15 +157,15 @@ impl TallyRing {
                 continue;
             }
             match spec.messages.get(usize::from(flight.brief.code)).map(|word| word.tone) {
-                Some(Tone::Yes) => {
+                Some(MessageTone::Yes) => {
                     if yes_coming.insert(from) {
                         coming.push((flight.arrives, from));
                     }
                 }
-                Some(Tone::No) => {
+                Some(MessageTone::No) => {
                     no_coming.insert(from);
                 }
-                Some(Tone::Plain | Tone::Routine) | None => {}
+                Some(MessageTone::Plain | MessageTone::Routine) | None => {}
             }
         }
         coming.sort_by_cached_key(|(arrives, _)| arrives.0);
@@ -166,7 +180,7 @@ impl TallyRing {
         let in_reach = open.and(rule.identities(NodeId::all(rule.nodes()).filter(reached).collect()));
         let (weight, threshold) = rule.own_count(phase, gathering.yes);
         let reachable = gathering.yes.or(yes_coming).or(in_reach);
-        let possible = match rule.other(phase) {
+        let possible = match rule.phase_expr(phase) {
             Some(other) if other.is_quorum(reachable) => votes.weight(reachable).max(threshold),
             Some(_) => votes.weight(reachable).min(threshold.beyond(Weight(1))),
             None => votes.weight(reachable),
@@ -187,18 +201,18 @@ impl TallyRing {
             possible: possible.0,
             next: None,
         };
-        let counting = rule.other(phase).map_or(voters, |other| other.nearest(gathering.yes));
+        let counting = rule.phase_expr(phase).map_or(voters, |other| other.nearest(gathering.yes));
         let answer = |voter: NodeId| {
             if gathering.yes.contains(voter) {
-                if counting.contains(voter) { Answer::Yes } else { Answer::Spare }
+                if counting.contains(voter) { TallyVoteState::Yes } else { TallyVoteState::Spare }
             } else if yes_coming.contains(voter) {
-                Answer::ComingYes
+                TallyVoteState::ComingYes
             } else if gathering.no.contains(voter) {
-                Answer::No
+                TallyVoteState::No
             } else if no_coming.contains(voter) {
-                Answer::ComingNo
+                TallyVoteState::ComingNo
             } else {
-                Answer::Open
+                TallyVoteState::Open
             }
         };
         let mut answers: Vec<_> = voters.iter().map(|voter| (answer(voter), voter)).collect();
@@ -208,7 +222,7 @@ impl TallyRing {
         for (answer, node) in answers {
             let Weight(weight) = votes.weight_of(node);
             let (from, until) = (f64::from(sum) / total, f64::from(sum + weight) / total);
-            ring.shares.push(Share { node, answer, from, until });
+            ring.shares.push(VoterArc { node, answer, from, until });
             sum += weight;
         }
         Some(ring)
@@ -217,7 +231,7 @@ impl TallyRing {
     /// Returns the position of the threshold notch as a fraction of the circle, or 1 if the threshold exceeds the
     /// total weight.
     #[must_use]
-    pub fn notch(&self) -> f64 {
+    pub fn threshold_fraction(&self) -> f64 {
         (f64::from(self.threshold) / f64::from(self.total.max(1))).min(1.0)
     }
 
@@ -230,7 +244,7 @@ impl TallyRing {
     /// The voters whose yes votes in flight will complete the quorum, in the order of arrival; empty if they
     /// are too few.
     #[must_use]
-    pub fn tipping(&self, rule: &Rule) -> &[NodeId] {
+    pub fn deciding_voters(&self, rule: &Rule) -> &[NodeId] {
         // The deciding vote is hard to single out while two rules apply at once.
         if self.next.is_some() {
             return &[];
@@ -246,11 +260,11 @@ impl TallyRing {
 
     /// The arcs to draw. If there are more than 24 voters, neighbours with the same answer are joined.
     #[must_use]
-    pub fn arcs(&self) -> Vec<Share> {
+    pub fn arcs(&self) -> Vec<VoterArc> {
         if self.shares.len() <= 24 {
             return self.shares.clone();
         }
-        let mut arcs: Vec<Share> = Vec::new();
+        let mut arcs: Vec<VoterArc> = Vec::new();
         for share in &self.shares {
             match arcs.last_mut() {
                 Some(last) if last.answer == share.answer => last.until = share.until,
@@ -262,15 +276,40 @@ impl TallyRing {
 }
 
 /// The messages in flight that will arrive and count towards a quorum.
-fn answers(frame: &Frame) -> impl Iterator<Item = &Flight> {
+fn in_flight_votes(frame: &Frame) -> impl Iterator<Item = &InFlightMessage> {
     frame.flights.iter().filter(|flight| flight.counts && flight.lost.is_none())
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl TallyRing {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `format_yes_votes`"]
+        pub fn sum(&self) -> String {
+            self.format_yes_votes()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `threshold_fraction`"]
+        pub fn notch(&self) -> f64 {
+            self.threshold_fraction()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `deciding_voters`"]
+        pub fn tipping(&self, rule: &Rule) -> &[NodeId] {
+            self.deciding_voters(rule)
+        }
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::Loss;
-    use crate::view::testing::{SPEC, flight, frame, gathers};
+    use crate::sim::LossReason;
+    use crate::view::testing::{SPEC, frame, in_flight_message, make_candidate};
 
     fn set(list: &[u8]) -> NodeSet {
         list.iter().map(|node| NodeId(*node)).collect()
@@ -282,18 +321,18 @@ mod tests {
         // S1 is down.
         let rule = Rule::new(&[3, 2, 1, 1, 1], &[5]);
         let mut frame = frame(&[3, 2, 1, 1, 1]);
-        gathers(&mut frame, 2, &[1, 2, 4], &[]);
+        make_candidate(&mut frame, 2, &[1, 2, 4], &[]);
         frame.nodes[0].health = Health::Crashed;
-        frame.flights = vec![flight(0, 2, 0), flight(1, 3, 2)];
+        frame.flights = vec![in_flight_message(0, 2, 0), in_flight_message(1, 3, 2)];
         let ring = TallyRing::of(&frame, &frame.nodes[2], &rule, &SPEC).unwrap();
         assert_eq!((ring.weight, ring.threshold, ring.total, ring.possible), (4, 5, 8, 5));
         assert_eq!(ring.coming, [NodeId(3)]);
-        assert_eq!(ring.tipping(&rule), [NodeId(3)]);
+        assert_eq!(ring.deciding_voters(&rule), [NodeId(3)]);
         assert_eq!(ring.open, set(&[0]));
         let answers: Vec<_> = ring.shares.iter().map(|share| (share.node.0, share.answer.class())).collect();
         assert_eq!(answers, [(1, "yes"), (2, "yes"), (4, "yes"), (3, "coming-yes"), (0, "open")]);
         assert_eq!(ring.shares[2].until, 0.5);
-        assert_eq!(ring.notch(), 5.0 / 8.0);
+        assert_eq!(ring.threshold_fraction(), 5.0 / 8.0);
         assert!(!ring.is_won());
     }
 
@@ -301,14 +340,14 @@ mod tests {
     fn a_lost_yes_and_one_that_does_not_count_are_not_on_their_way() {
         let rule = Rule::majority(3, 1);
         let mut frame = frame(&[1; 3]);
-        gathers(&mut frame, 0, &[0], &[]);
+        make_candidate(&mut frame, 0, &[0], &[]);
         frame.flights = vec![
-            crate::sim::Flight { lost: Some(Loss::Chance), ..flight(1, 1, 0) },
-            crate::sim::Flight { counts: false, ..flight(1, 2, 0) },
+            crate::sim::InFlightMessage { lost: Some(LossReason::Chance), ..in_flight_message(1, 1, 0) },
+            crate::sim::InFlightMessage { counts: false, ..in_flight_message(1, 2, 0) },
         ];
         let ring = TallyRing::of(&frame, &frame.nodes[0], &rule, &SPEC).unwrap();
         assert!(ring.coming.is_empty());
-        assert!(ring.tipping(&rule).is_empty());
+        assert!(ring.deciding_voters(&rule).is_empty());
         assert_eq!(ring.open.len(), 2);
     }
 
@@ -316,35 +355,35 @@ mod tests {
     fn refusals_and_cuts_leave_less_to_hope_for() {
         let rule = Rule::majority(5, 1);
         let mut frame = frame(&[1; 5]);
-        gathers(&mut frame, 0, &[0], &[1]);
-        frame.flights = vec![flight(2, 2, 0)];
+        make_candidate(&mut frame, 0, &[0], &[1]);
+        frame.flights = vec![in_flight_message(2, 2, 0)];
         frame.nodes[0].unreachable = set(&[3]);
         let ring = TallyRing::of(&frame, &frame.nodes[0], &rule, &SPEC).unwrap();
         assert_eq!((ring.no, ring.possible), (set(&[1, 2]), 2));
         let last: Vec<_> = ring.shares[3..].iter().map(|share| share.answer).collect();
-        assert_eq!(last, [Answer::ComingNo, Answer::No]);
+        assert_eq!(last, [TallyVoteState::ComingNo, TallyVoteState::No]);
     }
 
     #[test]
     fn a_yes_outside_the_nearest_quorum_does_not_raise_what_is_needed() {
-        let [rows, _] = crate::quorum::System::Grid { rows: 3, columns: 3 }.rules();
+        let [rows, _] = crate::quorum::WellKnownSystem::Grid { rows: 3, columns: 3 }.rules();
         let rule = Rule::majority(9, 1).with(vec![Some(rows)]);
         let order = [0, 3, 6, 4, 5];
         let rings = [1, 2, 3, 4, 5].map(|arrived| {
             let mut frame = frame(&[1; 9]);
-            gathers(&mut frame, 0, &order[..arrived], &[]);
+            make_candidate(&mut frame, 0, &order[..arrived], &[]);
             TallyRing::of(&frame, &frame.nodes[0], &rule, &SPEC).unwrap()
         });
         let counts = rings.each_ref().map(|ring| (ring.weight, ring.threshold));
         assert_eq!(counts, [(1, 3), (1, 3), (1, 3), (2, 3), (3, 3)]);
-        assert_eq!(rings[4].sum(), "S4 1 + S5 1 + S6 1");
+        assert_eq!(rings[4].format_yes_votes(), "S4 1 + S5 1 + S6 1");
     }
 
     #[test]
     fn many_voters_make_few_arcs() {
         let rule = Rule::majority(101, 1);
         let mut frame = frame(&[1; 101]);
-        gathers(&mut frame, 0, &[0, 7, 50], &[3]);
+        make_candidate(&mut frame, 0, &[0, 7, 50], &[3]);
         let ring = TallyRing::of(&frame, &frame.nodes[0], &rule, &SPEC).unwrap();
         assert_eq!(ring.arcs().len(), 3);
         assert_eq!(ring.arcs()[0].until, ring.shares[2].until);

@@ -3,20 +3,20 @@
 use crate::model::{Lang, Text};
 
 /// A term with its explanation.
-struct Term {
+struct GlossaryTerm {
     /// The term's spellings, as a comma-separated list of whole lowercase words.
-    forms: Text,
-    means: Text,
+    spellings: Text,
+    definition: Text,
 }
 
 macro_rules! terms {
     ($($forms:literal $means:literal;)*) => {
-        &[$(Term { forms: text!($forms), means: text!($means) }),*]
+        &[$(GlossaryTerm { spellings: text!($forms), definition: text!($means) }),*]
     };
 }
 
 /// All terms. An explanation must be true for every protocol that uses the term.
-const TERMS: &[Term] = terms! {
+const GLOSSARY_TERMS: &[GlossaryTerm] = terms! {
     "acceptor, acceptors" "A node that votes on proposals.";
     "ballot, ballots" "A numbered attempt to choose a value. Higher ballots take precedence.";
     "candidate, candidates" "A node that is requesting votes to become leader.";
@@ -70,34 +70,34 @@ const TERMS: &[Term] = terms! {
 /// Splits text into segments so that the first occurrence of each glossary term is a separate segment, paired with
 /// its definition.
 #[must_use]
-pub fn explained(text: &str, lang: Lang) -> Vec<(&str, Option<&'static str>)> {
+pub fn annotate_terms(text: &str, lang: Lang) -> Vec<(&str, Option<&'static str>)> {
     let mut found: Vec<(usize, usize, usize)> = Vec::new();
-    let small = text.to_ascii_lowercase();
-    for (place, term) in TERMS.iter().enumerate() {
-        for form in term.forms.get(lang).split(", ") {
-            let ends = |from: &usize| stands_alone(&small, *from, from + form.len(), lang);
-            let places = small.match_indices(form).map(|(from, _)| from).filter(ends);
+    let lowercase = text.to_ascii_lowercase();
+    for (place, term) in GLOSSARY_TERMS.iter().enumerate() {
+        for form in term.spellings.get(lang).split(", ") {
+            let ends = |from: &usize| is_whole_word(&lowercase, *from, from + form.len(), lang);
+            let places = lowercase.match_indices(form).map(|(from, _)| from).filter(ends);
             found.extend(places.map(|from| (from, from + form.len(), place)));
         }
     }
     // If two terms start at the same position, prefer the longer term.
     found.sort_by_cached_key(|(_, until, _)| !(*until as u64));
     found.sort_by_cached_key(|(from, ..)| *from as u64);
-    let (mut pieces, mut at, mut told) = (Vec::new(), 0, Vec::new());
+    let (mut pieces, mut at, mut annotated) = (Vec::new(), 0, Vec::new());
     let mut taken = 0;
     for (from, until, place) in found {
         if from < taken {
             continue;
         }
         taken = until;
-        if told.contains(&place) {
+        if annotated.contains(&place) {
             continue;
         }
-        told.push(place);
+        annotated.push(place);
         if at < from {
             pieces.push((&text[at..from], None));
         }
-        pieces.push((&text[from..until], TERMS.get(place).map(|term| term.means.get(lang))));
+        pieces.push((&text[from..until], GLOSSARY_TERMS.get(place).map(|term| term.definition.get(lang))));
         at = until;
     }
     if at < text.len() {
@@ -107,7 +107,7 @@ pub fn explained(text: &str, lang: Lang) -> Vec<(&str, Option<&'static str>)> {
 }
 
 /// Whether a match is a whole word. Chinese has no spaces, so there every match counts.
-fn stands_alone(text: &str, from: usize, until: usize, lang: Lang) -> bool {
+fn is_whole_word(text: &str, from: usize, until: usize, lang: Lang) -> bool {
     let part = |letter: Option<char>| letter.is_some_and(|letter| letter.is_alphanumeric() || letter == '-');
     lang == Lang::Zh || !(part(text[..from].chars().next_back()) || part(text[until..].chars().next()))
 }
@@ -118,7 +118,7 @@ mod tests {
     use crate::catalogue::PROTOCOLS;
 
     fn terms(text: &str, lang: Lang) -> Vec<&str> {
-        let pieces = explained(text, lang);
+        let pieces = annotate_terms(text, lang);
         assert_eq!(pieces.iter().map(|(piece, _)| *piece).collect::<String>(), text, "nothing is lost");
         pieces.into_iter().filter(|(_, means)| means.is_some()).map(|(piece, _)| piece).collect()
     }

@@ -1,17 +1,17 @@
 //! Test fixtures for the view code: a minimal protocol and builders for frames.
 
 use crate::model::{
-    ArgKind, Epoch, Fact, Gathering, MessageWord, NodeId, NodeSet, Notice, PhaseWord, RoleWord, RuleWord,
-    Spec, Text, Time, Tone,
+    ArgKind, EpochSpec, Fact, MessageSpec, MessageTone, NodeId, NodeSet, NoticeLevel, PhaseSpec,
+    QuorumProgress, RoleSpec, RuleSpec, Spec, Text, Time,
 };
-use crate::sim::{Flight, Frame, Health, NodeFrame};
+use crate::sim::{Frame, Health, InFlightMessage, NodeFrame};
 
-const fn message(name: &'static str, tone: Tone) -> MessageWord {
-    MessageWord { name, label: Text::new(name, name), tone, args: &[("term", ArgKind::Number)] }
+const fn message(name: &'static str, tone: MessageTone) -> MessageSpec {
+    MessageSpec { name, label: Text::new(name, name), tone, args: &[("term", ArgKind::Number)] }
 }
 
-const fn role(id: &'static str, name: Text, rank: u8) -> RoleWord {
-    RoleWord { id, name, rank }
+const fn role(id: &'static str, name: Text, rank: u8) -> RoleSpec {
+    RoleSpec { id, name, rank }
 }
 
 /// A small protocol: a candidate asks for votes, gets a yes or no, and leads.
@@ -20,8 +20,8 @@ pub(super) const SPEC: Spec = Spec {
     name: Text::new("Test", "测试"),
     summary: Text::new("", ""),
     sources: &[],
-    epoch: Epoch { name: Text::new("term", "任期"), kind: ArgKind::Number },
-    phases: &[PhaseWord { id: "elect", name: Text::new("elect a leader", "选举领导者") }],
+    epoch: EpochSpec { name: Text::new("term", "任期"), kind: ArgKind::Number },
+    phases: &[PhaseSpec { id: "elect", name: Text::new("elect a leader", "选举领导者") }],
     must_meet: &[],
     roles: &[
         role("follower", Text::new("follower", "跟随者"), 0),
@@ -29,15 +29,15 @@ pub(super) const SPEC: Spec = Spec {
         role("leader", Text::new("leader", "领导者"), 2),
     ],
     messages: &[
-        message("Ask", Tone::Plain),
-        message("Yes", Tone::Yes),
-        message("No", Tone::No),
-        message("Beat", Tone::Routine),
+        message("Ask", MessageTone::Plain),
+        message("Yes", MessageTone::Yes),
+        message("No", MessageTone::No),
+        message("Beat", MessageTone::Routine),
     ],
-    rules: &[RuleWord {
+    rules: &[RuleSpec {
         name: "Lead",
         cite: "Test §1",
-        notice: Notice::Notable,
+        notice: NoticeLevel::Notable,
         args: &[("term", ArgKind::Number)],
         text: Text::new("{me} leads term {term}.", "{me} 领导任期 {term}。"),
     }],
@@ -73,16 +73,16 @@ pub(super) fn frame(weights: &[u8]) -> Frame {
 }
 
 /// Makes a node a candidate that has received the given votes in term 3.
-pub(super) fn gathers(frame: &mut Frame, node: u8, yes: &[u8], no: &[u8]) {
+pub(super) fn make_candidate(frame: &mut Frame, node: u8, yes: &[u8], no: &[u8]) {
     let set = |list: &[u8]| list.iter().map(|node| NodeId(*node)).collect();
     let node = &mut frame.nodes[usize::from(node)];
     node.role = 1;
-    node.gathering = Some(Gathering { phase: 0, epoch: 3, yes: set(yes), no: set(no) });
+    node.gathering = Some(QuorumProgress { phase: 0, epoch: 3, yes: set(yes), no: set(no) });
 }
 
 /// A message of term 3, half-way to its receiver at 100 ms.
-pub(super) fn flight(code: u8, from: u8, to: u8) -> Flight {
-    Flight {
+pub(super) fn in_flight_message(code: u8, from: u8, to: u8) -> InFlightMessage {
+    InFlightMessage {
         from: NodeId(from),
         to: NodeId(to),
         kind: code,

@@ -4,8 +4,8 @@ mod oracle;
 
 use quorate::model::{NodeId, NodeSet};
 use quorate::scenario::{Scenario, from_json, replay};
-use quorate::search::{Finder, Found, Options, Schedules, Search, Shrinker};
-use quorate::sim::{Cluster, Progress};
+use quorate::search::{FailingSchedule, Finder, FinderStatus, Options, Schedules, Shrinker};
+use quorate::sim::{Progress, SimulatedRun};
 use serde_json::{Value, json};
 
 const BOTH: [&str; 2] = ["tendermint", "pbft"];
@@ -15,16 +15,16 @@ fn read(protocol: &str, mut document: Value) -> Scenario {
     from_json(&document.to_string()).unwrap_or_else(|refusal| panic!("{document}: {refusal}"))
 }
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
     run
 }
 
-fn found(around: &Scenario, schedules: u64, property: Option<&'static str>) -> Option<Found> {
+fn found(around: &Scenario, schedules: u64, property: Option<&'static str>) -> Option<FailingSchedule> {
     let mut finder =
         Finder::new(around, Options { schedules: Some(schedules), property, ..Options::default() });
-    while finder.advance(100_000) == Search::Running {}
+    while finder.advance(100_000) == FinderStatus::Running {}
     finder.found().cloned()
 }
 

@@ -6,7 +6,7 @@ use quorate::model::{NodeId, Protocol, Setup};
 use quorate::protocols::tendermint::Tendermint;
 use quorate::scenario::Scenario;
 use quorate::search::Schedules;
-use quorate::sim::Cluster;
+use quorate::sim::SimulatedRun;
 use serde_json::{Value, json};
 
 #[test]
@@ -55,7 +55,7 @@ fn numbers(value: &Value) -> Vec<u32> {
     value.as_array().map_or_else(|| vec![number(value)], |all| all.iter().map(number).collect())
 }
 
-fn deciders(run: &dyn Cluster) -> Vec<NodeId> {
+fn deciders(run: &dyn SimulatedRun) -> Vec<NodeId> {
     run.trace()
         .records()
         .iter()
@@ -64,7 +64,7 @@ fn deciders(run: &dyn Cluster) -> Vec<NodeId> {
         .collect()
 }
 
-fn lines(run: &dyn Cluster) -> Vec<String> {
+fn lines(run: &dyn SimulatedRun) -> Vec<String> {
     run.trace().records().iter().map(|record| run.trace().line(record, run.spec())).collect()
 }
 
@@ -125,7 +125,7 @@ fn messages(protocol: &str, given: &Value) -> Value {
             json!({"nodes": nodes, "clients": clients, "network": {"delay": 10}, "duration": 100}),
         ))
     };
-    let sent = |run: &dyn Cluster, names: &[&str]| {
+    let sent = |run: &dyn SimulatedRun, names: &[&str]| {
         let facts = run.trace().records().iter().filter_map(|record| record.sends());
         facts.filter(|fact| names.contains(&run.spec().messages[usize::from(fact.code)].name)).count()
     };
@@ -249,12 +249,12 @@ fn bounds(given: &Value) -> Value {
         clusters.map(|weights| read("tendermint", json!({"weights": weights}))).collect();
     let halting = |scenario: &Scenario| {
         let (rule, needed) = (scenario.rule(), scenario.thresholds[0]);
-        assert!(rule.weight(scenario.thirds().halt).0 > rule.total().0 - needed);
+        assert!(rule.weight(scenario.halting_and_forking_nodes().halt).0 > rule.total().0 - needed);
         rule.total().0 - needed + 1
     };
     json!({
         "threshold": clusters.iter().map(|scenario| scenario.thresholds[0]).collect::<Value>(),
-        "liar_weight_needed_at_least": clusters.iter().map(|scenario| scenario.thirds().shared.0).collect::<Value>(),
+        "liar_weight_needed_at_least": clusters.iter().map(|scenario| scenario.halting_and_forking_nodes().shared.0).collect::<Value>(),
         "absent_weight_that_halts": clusters.iter().map(halting).collect::<Value>(),
     })
 }

@@ -35,13 +35,14 @@ fn a_set_up_that_cannot_work_gets_one_sentence() {
         ("kafka", set(1, json!({})), "needs at least two nodes"),
         ("kafka", set(3, json!({"min.insync.replicas": 3})), "at most 2, so Kafka uses that limit"),
     ] {
-        let objection = read(system, fields).objection().unwrap_or_else(|| panic!("nothing says: {said}"));
+        let objection =
+            read(system, fields).settings_warning().unwrap_or_else(|| panic!("nothing says: {said}"));
         let [en, zh] = [Lang::En, Lang::Zh].map(|lang| objection.sentence(lang));
         assert!(en.contains(said) && zh != en && !zh.contains('{'), "{en} {zh}");
     }
-    assert!(read("mysql-semisync", set(3, semisync(false))).objection().is_none());
+    assert!(read("mysql-semisync", set(3, semisync(false))).settings_warning().is_none());
     for system in super::trial::SYSTEMS {
-        assert!(read(system, json!({"nodes": 6})).objection().is_none(), "{system}");
+        assert!(read(system, json!({"nodes": 6})).settings_warning().is_none(), "{system}");
     }
 }
 

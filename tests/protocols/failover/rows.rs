@@ -3,7 +3,7 @@
 use super::trial::{SYSTEMS, Trial, primaries};
 use quorate::model::{Arg, Key, Manner, NodeId, NodeSet, Op, Outcome, Span, Time, Value};
 use quorate::scenario::{DURATION_MAX, PRIORITY_MAX, from_json, to_json};
-use quorate::sim::{Cluster, Delay, Fault, FaultKind, Kind, Moment, Progress};
+use quorate::sim::{Delay, Fault, FaultKind, Progress, RecordKind, RunPosition, SimulatedRun};
 use serde_json::{Value as Json, json};
 
 /// The time between two events that follow "at once": enough for a few messages, and less than any time-out.
@@ -227,7 +227,7 @@ impl<'a> Play<'a> {
             "follow" => {
                 assert_eq!(self.node(event["of"].as_str().expect("a node")), self.node("primary"));
                 // Where there is a controller, it tells the node so by itself.
-                if self.trial.scenario.spec().timer("Follow").is_some() {
+                if self.trial.scenario.spec().timer_code("Follow").is_some() {
                     self.trial.fire(node, "Follow", now);
                 }
             }
@@ -265,7 +265,7 @@ impl<'a> Play<'a> {
             .count()
     }
 
-    fn fate(&self, run: &dyn Cluster, place: usize) -> &'static str {
+    fn fate(&self, run: &dyn SimulatedRun, place: usize) -> &'static str {
         let Write { node, at, event } = self.writes[place];
         let gives_up = |record: &quorate::sim::Record| {
             let fact = record.rule().filter(|fact| run.spec().rules[usize::from(fact.code)].name == "GiveUp");
@@ -296,13 +296,13 @@ impl<'a> Play<'a> {
     }
 
     /// What the run has for a field of the outcome. Where several values are right, it is `expected` if it has one of them.
-    fn observed(&self, run: &dyn Cluster, field: &str, expected: &Json) -> Json {
+    fn observed(&self, run: &dyn SimulatedRun, field: &str, expected: &Json) -> Json {
         let holds = |node: NodeId, place: usize| {
             run.log(node).is_some_and(|log| {
                 log.iter_from(log.first_index()).any(|entry| entry.command.op == write_of(place))
             })
         };
-        let leading = run.trace().of_kind(Kind::Role).filter(|(_, record)| record.leads());
+        let leading = run.trace().of_kind(RecordKind::Role).filter(|(_, record)| record.leads());
         let leading: Vec<(NodeId, Time)> = leading.map(|(_, record)| (record.node, record.at())).collect();
         let successor = leading.iter().rev().map(|(node, _)| *node).find(|node| *node != NodeId(0));
         let primary = last_primary(run);
@@ -376,7 +376,7 @@ impl<'a> Play<'a> {
                 let lacks = |one, other| {
                     (0..self.writes.len()).any(|place| holds(other, place) && !holds(one, place))
                 };
-                let has_errant = nodes().any(|node| run.inspect(node).errant > 0);
+                let has_errant = nodes().any(|node| run.inspect(node).errant_entry_count > 0);
                 json!(has_errant || nodes().any(|node| lacks(node, primary) && lacks(primary, node)))
             }
             "isr" | "eligible" => {
@@ -408,8 +408,8 @@ impl<'a> Play<'a> {
 }
 
 /// The latest primary, or the last node that was one.
-fn last_primary(run: &dyn Cluster) -> NodeId {
-    let leading = run.trace().of_kind(Kind::Role).filter(|(_, record)| record.leads());
+fn last_primary(run: &dyn SimulatedRun) -> NodeId {
+    let leading = run.trace().of_kind(RecordKind::Role).filter(|(_, record)| record.leads());
     primaries(run).first().copied().or(leading.last().map(|(_, record)| record.node)).expect("a primary")
 }
 
@@ -430,7 +430,7 @@ fn ask_like(trial: &mut Trial, event: &Json, place: usize, node: NodeId, at: Tim
 }
 
 /// The answer that the client of a write has got.
-fn answer(run: &dyn Cluster, place: usize) -> Option<(Time, Outcome)> {
+fn answer(run: &dyn SimulatedRun, place: usize) -> Option<(Time, Outcome)> {
     let operation = run.history().operations().iter().find(|one| one.command.op == write_of(place))?;
     operation
         .returned
@@ -454,7 +454,7 @@ pub fn differences(row: &Json) -> Vec<String> {
             row["id"]
         );
     }
-    run.seek(Moment::Time(play.now));
+    run.seek(RunPosition::Time(play.now));
     let outcome = row["outcome"].as_object().expect("an outcome");
     let mut wrong = Vec::new();
     for (field, expected) in outcome {

@@ -1,22 +1,22 @@
 //! The search around set-ups of the four systems: it finds the losses that are there, and no others.
 
 use super::documents::read;
-use quorate::model::{Lang, Manner, NodeId, PROMOTE};
+use quorate::model::{Lang, Manner, NodeId, PROMOTE_TIMER_NAME};
 use quorate::scenario::{Scenario, find, from_json, replay, to_json};
-use quorate::search::{Finder, Found, Options, Schedules, Search, Shrinker};
-use quorate::sim::{ClientPlan, Fault, FaultKind, Intervention};
+use quorate::search::{FailingSchedule, Finder, FinderStatus, Options, Schedules, Shrinker};
+use quorate::sim::{ClientPlan, Fault, FaultKind, ManualAction};
 use serde_json::{Value, json};
 
 const WRITES_KEPT: &str = "writes-kept";
 
-fn search(around: &Scenario, options: Options) -> Option<Found> {
+fn search(around: &Scenario, options: Options) -> Option<FailingSchedule> {
     let mut finder = Finder::new(around, options);
-    while finder.advance(100_000) == Search::Running {}
+    while finder.advance(100_000) == FinderStatus::Running {}
     assert_eq!(finder.cut_short(), 0, "{}", to_json(around));
     finder.found().cloned()
 }
 
-fn shrunk(found: &Found) -> Scenario {
+fn shrunk(found: &FailingSchedule) -> Scenario {
     let mut shrinker = Shrinker::new(found);
     while !shrinker.advance(100_000) {}
     let small = shrinker.shrunk().expect("what was found breaks again").scenario;
@@ -25,7 +25,7 @@ fn shrunk(found: &Found) -> Scenario {
     small
 }
 
-fn loss(around: &Scenario) -> Found {
+fn loss(around: &Scenario) -> FailingSchedule {
     let options = Options { schedules: Some(3_000), property: Some(WRITES_KEPT), ..Options::default() };
     let found = search(around, options).unwrap_or_else(|| panic!("no loss around {}", to_json(around)));
     println!("{} {}: schedule {}", around.entry.id, around.id, found.schedule);
@@ -33,11 +33,11 @@ fn loss(around: &Scenario) -> Found {
 }
 
 fn promotes(scenario: &Scenario) -> bool {
-    let promote = scenario.spec().timer(PROMOTE);
+    let promote = scenario.spec().timer_code(PROMOTE_TIMER_NAME);
     scenario
         .interventions
         .iter()
-        .any(|hand| matches!(hand, Intervention::Timeout { timer, .. } if Some(*timer) == promote))
+        .any(|hand| matches!(hand, ManualAction::Timeout { timer, .. } if Some(*timer) == promote))
 }
 
 fn manners(scenario: &Scenario) -> Vec<Manner> {
@@ -89,7 +89,7 @@ fn a_loss_is_found_with_the_real_time_outs() {
     {
         let small = shrunk(&loss(&read(system, json!({"nodes": nodes}))));
         assert_eq!(promotes(&small), system == "mysql-semisync", "{}", to_json(&small));
-        assert!(small.objection().is_none() && small.faults.len() <= 3, "{}", to_json(&small));
+        assert!(small.settings_warning().is_none() && small.faults.len() <= 3, "{}", to_json(&small));
     }
     // There are two primaries only when a schedule has waited for the sentinels.
     let durable = read("redis-sentinel", json!({"nodes": 6, "settings": {"appendonly": true}}));
@@ -111,7 +111,7 @@ fn shrinking_keeps_the_manners_that_are_needed_and_no_others() {
     let faults = json!([{"crash": "S1", "from": 400, "until": 500, "power_cut": true}]);
     let scenario = read("redis-sentinel", json!({"nodes": 6, "faults": faults}));
     let violation = quorate::ask::Run::of(&scenario).cluster.violations().first().cloned().expect("a loss");
-    assert_eq!(manners(&shrunk(&Found { schedule: 0, scenario, violation })), []);
+    assert_eq!(manners(&shrunk(&FailingSchedule { schedule: 0, scenario, violation })), []);
 }
 
 /// A system with the time-outs of the storms, and further settings.

@@ -211,7 +211,7 @@ fn a_choice_may_be_written_as_its_system_writes_it() {
 fn patroni_starts_on_the_first_timeline() {
     let story = quorate::scenario::find("postgresql-patroni/fence").expect("a story");
     let mut run = quorate::ask::Run::of(story).cluster;
-    run.seek(quorate::sim::Moment::Time(quorate::model::Time::ms(200)));
+    run.seek(quorate::sim::RunPosition::Time(quorate::model::Time::ms(200)));
     let first = quorate::model::NodeId(0);
     let seen = run.inspect(first);
     assert_eq!((seen.leads, seen.epoch), (true, quorate::model::Ballot::new(1, first).bits()));
@@ -237,5 +237,5 @@ fn kafka_says_why_it_elects_nobody_while_it_has_a_leader() {
 fn a_write_that_a_failover_loses_is_lost_although_a_node_is_down() {
     let story = quorate::scenario::find("mysql-semisync/timeout").expect("a story");
     let run = quorate::ask::Run::of(story).cluster;
-    assert_eq!(quorate::sweep::Outcome::of(&*run), quorate::sweep::Outcome::Lost);
+    assert_eq!(quorate::sweep::RunOutcome::of(&*run), quorate::sweep::RunOutcome::Lost);
 }

@@ -3,7 +3,9 @@
 use super::trial::{Trial, primaries};
 use crate::support::systems::short_time_outs;
 use quorate::model::{Lang, Manner, NodeId, Outcome, Span, SpanRange, Time};
-use quorate::sim::{ClientPlan, Cluster, Delay, FaultKind, Force, Kind, Pace, Stream, storm};
+use quorate::sim::{
+    ClientPlan, Delay, FaultKind, Pace, RandomSource, RandomStream, RecordKind, SimulatedRun, random_faults,
+};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -28,8 +30,9 @@ pub fn scaled(system: &str) -> (usize, Value) {
 
 /// A storm with clean stops and pauses of agents, over links and disks of several kinds. `more` has settings, flaws, and
 /// whether there are `power_cuts` and `promotions` by hand.
-fn stormy(system: &str, more: &Value, seed: u64) -> Box<dyn Cluster> {
-    let ((nodes, times), mut random) = (scaled(system), Stream::of(seed, Force::Storm, 1 << 20, 0));
+fn stormy(system: &str, more: &Value, seed: u64) -> Box<dyn SimulatedRun> {
+    let ((nodes, times), mut random) =
+        (scaled(system), RandomStream::of(seed, RandomSource::Storm, 1 << 20, 0));
     let mut trial = Trial::new(system, nodes);
     for (id, value) in [&times, more].into_iter().flat_map(|all| all.as_object().expect("settings")) {
         match id.as_str() {
@@ -47,7 +50,7 @@ fn stormy(system: &str, more: &Value, seed: u64) -> Box<dyn Cluster> {
             _ => trial.set(id, value),
         }
     }
-    for fault in storm(seed, nodes, 4 + random.below(14) as usize, Time::ms(100), CALM) {
+    for fault in random_faults(seed, nodes, 4 + random.below(14) as usize, Time::ms(100), CALM) {
         let is_crash = matches!(fault.kind, FaultKind::Crash { .. });
         let manner = match random.below(3) {
             0 if is_crash => Manner::Clean,
@@ -106,7 +109,7 @@ fn unsafe_() -> Vec<(&'static str, Value, &'static str)> {
 }
 
 /// What is wrong long after a storm, if anything: the cluster has one primary again, which acknowledges, and is copied.
-fn lasting_harm(run: &dyn Cluster) -> Option<&'static str> {
+fn lasting_harm(run: &dyn SimulatedRun) -> Option<&'static str> {
     let [primary] = primaries(run)[..] else { return Some("there is not one primary") };
     let is_late_write =
         |one: &&quorate::sim::Operation| one.called > Time::ms(5_000) && one.command.op.value().is_some();
@@ -153,8 +156,9 @@ fn safe_settings_lose_nothing_in_20_000_storms() {
 fn other_settings_lose_writes_and_recover_all_the_same() {
     let mut wrong = Vec::new();
     for (system, more, property) in unsafe_() {
-        let breaks =
-            |run: &dyn Cluster| run.violations().iter().any(|violation| violation.property.id == property);
+        let breaks = |run: &dyn SimulatedRun| {
+            run.violations().iter().any(|violation| violation.property.id == property)
+        };
         if !(0..400).any(|seed| breaks(&*stormy(system, &more, seed))) {
             wrong.push(format!("{system} {more}: `{property}` never breaks"));
         }
@@ -170,8 +174,9 @@ fn every_step_has_a_reason_that_can_be_said() {
         let run = stormy(system, &more, 3);
         let (trace, mut rules) = (run.trace(), BTreeSet::new());
         for records in (1..=trace.events()).map(|event| trace.event(event)) {
-            let is_step =
-                records.iter().any(|record| matches!(record.kind, Kind::Arrive | Kind::Timer | Kind::Boot));
+            let is_step = records.iter().any(|record| {
+                matches!(record.kind, RecordKind::Arrive | RecordKind::Timer | RecordKind::Boot)
+            });
             let reasons = records.iter().filter_map(|record| record.rule());
             assert!(
                 !is_step || reasons.clone().count() > 0,

@@ -3,7 +3,7 @@
 use quorate::catalogue;
 use quorate::model::{Manner, Manners, NodeId, Op, SettingKind, SettingValue, Span, Time, Value};
 use quorate::scenario::{Planned, Scenario};
-use quorate::sim::{Cluster, Fault, FaultKind, Intervention, Progress};
+use quorate::sim::{Fault, FaultKind, ManualAction, Progress, SimulatedRun};
 
 pub const SYSTEMS: [&str; 4] = ["redis-sentinel", "mysql-semisync", "postgresql-patroni", "kafka"];
 
@@ -47,13 +47,18 @@ impl Trial {
     /// Gives one write a setting of its own.
     pub fn set_for(&mut self, write: Value, id: &str, value: &serde_json::Value) {
         let (id, value) = self.setting(id, value);
-        self.scenario.settings.set_for(write, id, value);
+        self.scenario.settings.set_write_override(write, id, value);
     }
 
     pub fn add(&mut self, fault: Fault, manner: Manner) {
         match (&fault.kind, manner) {
-(FaultKind::Crash { node, .. }, Manner::Clean) => self.manners.clean.push((*node, fault.from)),
-(FaultKind::Crash { node, .. }, Manner::PowerCut) | (FaultKind::Pause { node }, Manner::Agent) => self.manners.others.push((*node, fault.from, manner)), _ => {} }
+            (FaultKind::Crash { node, .. }, Manner::Clean) => self.manners.clean.push((*node, fault.from)),
+            (FaultKind::Crash { node, .. }, Manner::PowerCut)
+            | (FaultKind::Pause { node }, Manner::Agent) => {
+                self.manners.others.push((*node, fault.from, manner))
+            }
+            _ => {}
+        }
         self.scenario.faults.push(Planned { fault, enabled: true });
     }
 
@@ -65,13 +70,14 @@ impl Trial {
     }
 
     pub fn ask(&mut self, node: NodeId, op: Op, at: Time) {
-        self.scenario.interventions.push(Intervention::Propose { node, op, at });
+        self.scenario.interventions.push(ManualAction::Propose { node, op, at });
     }
 
     /// Lets a timer run out by hand.
     pub fn fire(&mut self, node: NodeId, name: &str, at: Time) {
-        let timer = self.scenario.spec().timer(name).unwrap_or_else(|| panic!("no timer is named `{name}`"));
-        self.scenario.interventions.push(Intervention::Timeout { node, timer, at });
+        let timer =
+            self.scenario.spec().timer_code(name).unwrap_or_else(|| panic!("no timer is named `{name}`"));
+        self.scenario.interventions.push(ManualAction::Timeout { node, timer, at });
     }
 
     /// The scenario that ends at a time.
@@ -85,7 +91,7 @@ impl Trial {
         }
     }
 
-    pub fn run(&self, end: Time) -> Box<dyn Cluster> {
+    pub fn run(&self, end: Time) -> Box<dyn SimulatedRun> {
         let mut run = self.until(end).run();
         while run.advance(100_000) == Progress::Running {}
         assert_eq!(run.computed(), end, "the run is too long");
@@ -94,7 +100,7 @@ impl Trial {
 }
 
 /// The nodes that are up and take writes at the end of a run, the latest epoch first.
-pub fn primaries(run: &dyn Cluster) -> Vec<NodeId> {
+pub fn primaries(run: &dyn SimulatedRun) -> Vec<NodeId> {
     let epoch = |node: &NodeId| run.inspect_last(*node).filter(|seen| seen.leads).map(|seen| seen.epoch);
     let mut all: Vec<NodeId> = NodeId::all(run.rule().nodes()).filter(|node| epoch(node).is_some()).collect();
     all.sort_by_key(|node| std::cmp::Reverse(epoch(node)));

@@ -1,7 +1,7 @@
 //! A question from the audience is answered live, step by step, and the lesson then continues where it was left.
 
 use super::*;
-use quorate::session::{Selection, Touch};
+use quorate::session::{MessageAction, Selection};
 
 fn presented(id: &str, steps: usize) -> Session {
     let mut session = Session::new(read(id).expect("a lesson"), None);
@@ -58,8 +58,8 @@ fn a_leader_that_is_cut_off_steps_down_only_after_the_network_heals() {
     let mut session = lecture();
     cut_off(&mut session, NodeSet::only(LEADER));
     assert_eq!(count(&captions_until(&mut session, "becomes the leader"), "steps down"), 0);
-    let healing = session.healing();
-    perform(&mut session, LiveIntent::Act(healing));
+    let healing = session.edits_to_heal_partition();
+    perform(&mut session, LiveIntent::ApplyEdits(healing));
     assert!(caption(&session).starts_with("The network heals"), "{}", caption(&session));
     captions_until(&mut session, "S4 steps down");
 }
@@ -67,7 +67,7 @@ fn a_leader_that_is_cut_off_steps_down_only_after_the_network_heals() {
 #[test]
 fn a_follower_that_is_timed_out_deposes_the_leader_in_a_later_step() {
     let mut session = lecture();
-    let timer = session.run().spec().timer("Election").expect("a timer");
+    let timer = session.run().spec().timer_code("Election").expect("a timer");
     act(&mut session, Edit::Timeout(NodeId(0), timer));
     assert!(caption(&session).starts_with("S1 times out") && session.frame().nodes[LEADER.index()].leads);
     captions_until(&mut session, "S4 steps down");
@@ -76,7 +76,7 @@ fn a_follower_that_is_timed_out_deposes_the_leader_in_a_later_step() {
 #[test]
 fn the_loser_of_a_contested_election_is_seen_to_give_up() {
     let mut session = lecture();
-    let timer = session.run().spec().timer("Election").expect("a timer");
+    let timer = session.run().spec().timer_code("Election").expect("a timer");
     (0..2).for_each(|node| act(&mut session, Edit::Timeout(NodeId(node), timer)));
     let election = captions_until(&mut session, "S1 recognises S2 as the leader");
     assert_eq!([count(&election, "has not voted yet"), count(&election, "rejects")], [3, 5], "{election:#?}");
@@ -104,7 +104,7 @@ fn a_vote_that_has_not_been_shown_can_be_prevented_in_the_same_instant() {
         let (selection, edit, text) = match drops {
             true => (
                 Selection::Message(request),
-                Edit::Touch(request, Touch::Drop),
+                Edit::Touch(request, MessageAction::Drop),
                 "RequestVote from S4 to S5 is dropped.",
             ),
             false => (Selection::Node(VOTER), Edit::Crash(VOTER), "S5 crashes."),
@@ -124,7 +124,12 @@ fn a_vote_that_has_not_been_shown_can_be_prevented_in_the_same_instant() {
 #[test]
 fn every_way_back_finds_the_lesson_as_it_was_left() {
     let place = |session: &Session| {
-        (session.stop(), session.run().moment(), session.run().trace().digest(), session.can_undo_redo())
+        (
+            session.narration_step_index(),
+            session.run().moment(),
+            session.run().trace().digest(),
+            session.can_undo_redo(),
+        )
     };
     for id in ["raft/split-vote", "raft/partitioned-leader", "raft/figure-8"] {
         let mut session = presented(id, 0);
@@ -180,7 +185,12 @@ fn every_sandbox_has_the_same_steps_in_both_directions() {
 fn a_leaders_card_has_the_indices_of_each_follower() {
     let indices = |session: &Session, node| {
         Vec::from_iter(
-            session.run().card(node).progress.iter().map(|(to, next, matched)| (to.0, next.0, matched.0)),
+            session
+                .run()
+                .card(node)
+                .follower_progress
+                .iter()
+                .map(|(to, next, matched)| (to.0, next.0, matched.0)),
         )
     };
     let elected = presented("raft/first-election", 8);

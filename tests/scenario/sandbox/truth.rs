@@ -5,8 +5,8 @@ use crate::support::fuzz::{Random, fuzz};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Key, NodeId, NodeSet, Outcome, Span, Time};
 use quorate::session::{Action, Edit, LiveIntent, Session};
-use quorate::sim::{Detail, Health, Kind};
-use quorate::status::State;
+use quorate::sim::{Health, RecordDetail, RecordKind};
+use quorate::status::ServiceState;
 use quorate::verdict::ImpairmentKind;
 
 fn random_action(session: &Session, random: &mut Random) -> Vec<Edit> {
@@ -18,8 +18,8 @@ fn random_action(session: &Session, random: &mut Random) -> Vec<Edit> {
         0 => vec![Edit::Crash(leader)],
         1 => vec![Edit::Crash(any)],
         2 => vec![Edit::Pause(leader)],
-        3 | 4 => session.splitting([leader, any].into_iter().collect()),
-        5 => session.repairing_network(),
+        3 | 4 => session.edits_to_partition([leader, any].into_iter().collect()),
+        5 => session.edits_to_repair_network(),
         6 => Vec::from_iter(stopped.map(|node| Edit::Recover(node.id))),
         7 => Vec::from_iter(nodes[any.index()].timer.map(|(code, _)| Edit::Timeout(any, code))),
         _ => vec![Edit::Write(any, Key(0), None)],
@@ -33,14 +33,14 @@ fn down_and_leading(session: &Session) -> (NodeSet, NodeSet) {
     for record in &trace.records()[..trace.records_until(session.frame().event)] {
         let only = NodeSet::only(record.node);
         let put = |set: &mut NodeSet, is_in: bool| *set = if is_in { set.or(only) } else { set.minus(only) };
-        if let Detail::Role { role, leads, .. } = record.detail() {
-            put(&mut leading, leads && roles[usize::from(role)].is_office());
-        } else if matches!(record.kind, Kind::Crash | Kind::Boot) {
-            put(&mut down, record.kind == Kind::Crash);
+        if let RecordDetail::Role { role, leads, .. } = record.detail() {
+            put(&mut leading, leads && roles[usize::from(role)].is_stable_leader());
+        } else if matches!(record.kind, RecordKind::Crash | RecordKind::Boot) {
+            put(&mut down, record.kind == RecordKind::Crash);
             put(&mut leading, false);
             put(&mut paused, false);
-        } else if matches!(record.kind, Kind::Pause | Kind::Resume) {
-            put(&mut paused, record.kind == Kind::Pause);
+        } else if matches!(record.kind, RecordKind::Pause | RecordKind::Resume) {
+            put(&mut paused, record.kind == RecordKind::Pause);
         }
     }
     (down, leading.minus(paused))
@@ -87,15 +87,18 @@ fn check(session: &Session, since: Time) -> Result<(), &'static str> {
     };
     require(facts.in_doubt.iter().all(is_in_doubt), "a node is not in doubt")?;
     match facts.state {
-        State::Serving => {
+        ServiceState::Serving => {
             let last_fault = run.plan().faults.iter().map(|fault| fault.from).max();
             let is_recent = |at: Time| Some(at) > last_fault && now - at < Span::ms(1_050);
             require(served.iter().any(|(_, (at, ..))| is_recent(*at)), "no request has succeeded lately")
         }
-        State::Outage(_) | State::Failing => require(fresh.next().is_none(), "a request has succeeded"),
-        State::Starting => require(leading.is_empty() && served.is_empty(), "the cluster has started"),
-        State::Chosen(value) => {
-            let mut decided = run.trace().of_kind(Kind::Decide).filter(|(_, record)| record.at() <= now);
+        ServiceState::Outage(_) | ServiceState::Failing => {
+            require(fresh.next().is_none(), "a request has succeeded")
+        }
+        ServiceState::Starting => require(leading.is_empty() && served.is_empty(), "the cluster has started"),
+        ServiceState::Chosen(value) => {
+            let mut decided =
+                run.trace().of_kind(RecordKind::Decide).filter(|(_, record)| record.at() <= now);
             require(
                 decided.any(|(_, record)| {
                     record.decides().and_then(|(_, command)| command.op.value()) == Some(value)
@@ -103,7 +106,7 @@ fn check(session: &Session, since: Time) -> Result<(), &'static str> {
                 "it is not chosen",
             )
         }
-        State::Averaging(common) => {
+        ServiceState::Averaging(common) => {
             let running = session.frame().nodes.iter().filter(|node| node.health == Health::Up);
             let mut levels = Vec::from_iter(
                 running.filter_map(|node| Some((run.inspect(node.id).level? + 5_000_000) / 10_000_000)),
@@ -111,10 +114,10 @@ fn check(session: &Session, since: Time) -> Result<(), &'static str> {
             levels.dedup();
             require(common == (levels.len() == 1).then(|| levels[0]), "the values are different ones")
         }
-        State::Violated(index) => {
+        ServiceState::Violated(index) => {
             require(run.violations()[index].at == now && !session.playback().playing, "it has not stopped")
         }
-        State::Unconfirmed => require(fresh.next().is_none(), "a success is not reported"),
+        ServiceState::Unconfirmed => require(fresh.next().is_none(), "a success is not reported"),
     }
 }
 
@@ -158,7 +161,7 @@ fn five_random_actions_leave_the_status_of_every_protocol_true_and_readable() {
                         .find(|edits| !edits.is_empty());
                     result = result.and_then(|()| {
                         log += &format!("{action:?}\n");
-                        perform(&mut session, LiveIntent::Act(action.expect("an action")));
+                        perform(&mut session, LiveIntent::ApplyEdits(action.expect("an action")));
                         watch(&mut session, 20 + random.below(1_400) as u64, &mut log)
                     });
                 }

@@ -3,39 +3,40 @@
 use super::said;
 use quorate::catalogue::find;
 use quorate::model::{Index, NodeId, Span, Term, Time};
-use quorate::scenario::state::{Cell, NodeState, State};
+use quorate::scenario::state::{NodeState, StartingState, StartingStateCell};
 use quorate::scenario::{Planned, Scenario, from_json, to_json};
 use quorate::session::Session;
-use quorate::sim::{Cluster, Force, Moment, Progress, Stream, storm};
+use quorate::sim::{Progress, RandomSource, RandomStream, RunPosition, SimulatedRun, random_faults};
 use serde_json::{Value, json};
 
-pub(super) fn log(run: &dyn Cluster, node: NodeId) -> Vec<Term> {
+pub(super) fn log(run: &dyn SimulatedRun, node: NodeId) -> Vec<Term> {
     let seen = run.inspect(node);
     (1..).map_while(|index| Some(seen.held(Index(index))?.term)).collect()
 }
 
-pub(super) fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+pub(super) fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
-    run.seek(Moment::Time(run.end()));
+    run.seek(RunPosition::Time(run.end()));
     run
 }
 
 fn with_faults(mut scenario: Scenario) -> Scenario {
-    let faults = storm(scenario.seed, scenario.weights.len(), 10, Time(0), Time::ms(2_000)).into_iter();
+    let faults =
+        random_faults(scenario.seed, scenario.weights.len(), 10, Time(0), Time::ms(2_000)).into_iter();
     scenario.faults = faults.map(|fault| Planned { fault, enabled: true }).collect();
     scenario
 }
 
 /// A weighted cluster in a random state, which often violates an invariant.
 fn drawn(protocol: &str, seed: u64) -> Scenario {
-    let mut stream = Stream::of(seed, Force::Storm, 0, 0);
+    let mut stream = RandomStream::of(seed, RandomSource::Storm, 0, 0);
     let mut below = |limit: usize| stream.below(limit as u64) as usize;
     let mut scenario =
         Scenario { seed, ..Scenario::plain(find(protocol).expect("a protocol"), 3 + below(3)) };
     let count = scenario.weights.len();
     scenario.weights[0] += below(2) as u8;
-    scenario.thresholds = scenario.spec().usual(&scenario.weights);
+    scenario.thresholds = scenario.spec().default_thresholds(&scenario.weights);
     let mut leaders = vec![Vec::new()];
     for term in 1..=4 {
         let earlier: &Vec<Term> = &leaders[below(leaders.len())];
@@ -85,10 +86,10 @@ fn runs_from_a_valid_state_are_safe_and_make_progress() {
 fn any_state_can_be_shown() {
     for scenario in (0..300).flat_map(|seed| ["raft", "paxos"].map(|protocol| drawn(protocol, seed))) {
         let scenario = Scenario { duration: Span::ms(500), ..scenario };
-        let is_violated = State::of(&scenario).answers().is_err();
+        let is_violated = StartingState::from_scenario(&scenario).analyse().is_err();
         let mut session = Session::new(scenario, None);
-        session.settle();
-        assert_eq!(session.is_blocked(), is_violated);
+        session.compute_to_completion();
+        assert_eq!(session.has_invalid_starting_state(), is_violated);
     }
 }
 
@@ -96,7 +97,7 @@ fn any_state_can_be_shown() {
 fn the_predicted_candidates_win_and_keep_the_safe_entries() {
     let mut safe_entries = 0;
     for scenario in runnable("raft") {
-        let answers = State::of(&scenario).answers().expect("a valid state");
+        let answers = StartingState::from_scenario(&scenario).analyse().expect("a valid state");
         for election in &answers.elections {
             let node = election.candidate;
             if scenario.state_of(node).leader {
@@ -111,8 +112,8 @@ fn the_predicted_candidates_win_and_keep_the_safe_entries() {
             assert_eq!(finished(&staged).inspect(node).leads, election.is_won, "{}", to_json(&staged));
         }
         let run = finished(&with_faults(scenario.clone()));
-        for (node, cell) in answers.settled {
-            let Cell::Entry(position) = cell else { panic!("only entries are safe") };
+        for (node, cell) in answers.safe_cells {
+            let StartingStateCell::Entry(position) = cell else { panic!("only entries are safe") };
             assert_eq!(log(&*run, node).get(position), scenario.logs[node.index()].get(position));
             safe_entries += 1;
         }
@@ -139,7 +140,7 @@ fn no_state_of_a_real_raft_run_is_rejected() {
         let plain = Scenario { seed, ..Scenario::sandbox(find("raft").expect("a protocol")) };
         let mut run = finished(&with_faults(plain.clone()));
         for ms in (0..2_500).step_by(25) {
-            run.seek(Moment::Time(Time::ms(ms)));
+            run.seek(RunPosition::Time(Time::ms(ms)));
             let state = |node| {
                 let (seen, mut own) = (run.inspect(node), NodeState::default());
                 (own.term, own.leader, own.commit) = (Some(seen.epoch), seen.leads, seen.commit.0);

@@ -4,11 +4,11 @@ mod against_runs;
 
 use quorate::catalogue::find;
 use quorate::model::{Lang, NodeId, Term, Time};
-use quorate::scenario::state::{Cell, State, Typed};
+use quorate::scenario::state::{StartingState, StartingStateCell, StateShorthand};
 use quorate::scenario::{
     Parameter, Scenario, from_json, from_json_with_any_state, from_link, from_link_with_any_state, to_link,
 };
-use quorate::session::{Action, Edit, Intent, LiveIntent, Session, Starting, StateIntent};
+use quorate::session::{Action, Edit, Intent, LiveIntent, Session, SessionLoader, StateEditorAction};
 use quorate::sweep::RangeSearch;
 use serde_json::{Value, json};
 
@@ -17,27 +17,27 @@ const FIGURE_7: &str = "1 1 1 4 4 5 5 6 6 6\n(a) 1 1 1 4 4 5 5 6 6\n(b) 1 1 1 4\
 
 fn perform(session: &mut Session, intent: Intent) {
     session.perform(intent).expect("a valid intent");
-    session.settle();
+    session.compute_to_completion();
 }
 
 /// A sandbox that has been played for a while.
 fn sandbox(protocol: &str) -> Session {
     let scenario = Scenario::sandbox(find(protocol).expect("a protocol"));
-    let mut session = Starting::live(scenario, Some(Time::ms(500)), || 0.0).finish();
-    session.settle();
+    let mut session = SessionLoader::live(scenario, Some(Time::ms(500)), || 0.0).finish();
+    session.compute_to_completion();
     session
 }
 
 fn typed(protocol: &str, text: &str) -> Session {
     let mut session = sandbox(protocol);
-    perform(&mut session, Intent::State(StateIntent::Open));
-    let rows = Typed::parse(text, session.scenario()).expect(text);
-    perform(&mut session, Intent::State(StateIntent::Rows(rows)));
+    perform(&mut session, Intent::EditStartingState(StateEditorAction::Open));
+    let rows = StateShorthand::parse(text, session.scenario()).expect(text);
+    perform(&mut session, Intent::EditStartingState(StateEditorAction::ReplaceRows(rows)));
     session
 }
 
 fn said(scenario: &Scenario) -> String {
-    let text = match State::of(scenario).answers() {
+    let text = match StartingState::from_scenario(scenario).analyse() {
         Ok(answers) => answers.details.iter().fold(answers.headline.en, |all, one| all + " " + &one.en),
         Err(violation) => format!("{} {}", violation.invariant.en, violation.detail.en),
     };
@@ -68,25 +68,30 @@ fn the_winners_of_figure_7_follow_the_weights() {
         &session,
         "Only S1, S2, S4, S5 and S6 can win an election. Every possible leader has entries 1 to 5",
     );
-    assert!(session.is_setting_state() && session.what_changed().is_none());
+    assert!(session.is_state_editor_shown() && session.what_changed().is_none());
 }
 
 #[test]
 fn only_multi_paxos_runs_from_decreasing_ballots() {
     let mut session = typed("raft", "1 1 3 2 2");
-    let violation = State::of(session.scenario()).answers().expect_err("terms decrease");
-    assert_eq!(violation.cells, [2, 3].map(|position| (NodeId(0), Cell::Entry(position))));
+    let violation = StartingState::from_scenario(session.scenario()).analyse().expect_err("terms decrease");
+    assert_eq!(violation.cells, [2, 3].map(|position| (NodeId(0), StartingStateCell::Entry(position))));
     session.apply(Action::Play);
-    assert!(session.is_blocked() && !session.playback().playing);
-    let link = to_link(session.revision(), None);
+    assert!(session.has_invalid_starting_state() && !session.playback().playing);
+    let link = to_link(session.scenario_at_last_edit(), None);
     assert!(from_link(&link).is_err());
-    assert_eq!(from_link_with_any_state(&link), Ok(Some((Scenario::clone(session.revision()), None))));
+    assert_eq!(
+        from_link_with_any_state(&link),
+        Ok(Some((Scenario::clone(session.scenario_at_last_edit()), None)))
+    );
 
-    perform(&mut session, Intent::Live(LiveIntent::Protocol(find("multi-paxos").expect("a protocol"))));
-    assert_eq!(Typed::write(session.scenario()), "1 1 3 2 2 / - / - / - / -");
-    assert!(session.is_setting_state() && from_link(&to_link(session.revision(), None)).is_ok());
+    perform(&mut session, Intent::Live(LiveIntent::SwitchProtocol(find("multi-paxos").expect("a protocol"))));
+    assert_eq!(StateShorthand::write(session.scenario()), "1 1 3 2 2 / - / - / - / -");
+    assert!(
+        session.is_state_editor_shown() && from_link(&to_link(session.scenario_at_last_edit(), None)).is_ok()
+    );
     session.apply(Action::Play);
-    assert!(session.playback().playing && !session.is_setting_state());
+    assert!(session.playback().playing && !session.is_state_editor_shown());
 }
 
 #[test]
@@ -94,16 +99,16 @@ fn an_old_entry_on_a_majority_is_overwritten_as_predicted() {
     let mut session = typed("raft", "1 2 / 1 2 / 1 2 / 1 / 1 3");
     let mut leader = session.scenario().state_of(NodeId(0));
     (leader.leader, leader.term, leader.commit) = (true, Some(4), 1);
-    perform(&mut session, Intent::State(StateIntent::Node(NodeId(0), leader)));
+    perform(&mut session, Intent::EditStartingState(StateEditorAction::SetNodeState(NodeId(0), leader)));
     assert_says(
         &session,
         "Entry 2 from term 2 is on a quorum, but is not safe: S5 can win and overwrite it.",
     );
-    perform(&mut session, Intent::State(StateIntent::Close));
+    perform(&mut session, Intent::EditStartingState(StateEditorAction::Close));
     let seen = session.run().inspect(NodeId(0));
     assert_eq!((seen.leads, seen.epoch, seen.commit.0, seen.last_held().0), (true, 4, 1, 2));
     let edits = vec![Edit::Crash(NodeId(0)), Edit::Timeout(NodeId(4), 0)];
-    perform(&mut session, Intent::Live(LiveIntent::Act(edits)));
+    perform(&mut session, Intent::Live(LiveIntent::ApplyEdits(edits)));
     perform(&mut session, Intent::Act(Action::SeekPast(Time::ms(400))));
     assert_eq!(against_runs::log(session.run(), NodeId(1))[..3], [Term(1), Term(3), Term(5)]);
 }
@@ -148,7 +153,9 @@ fn each_invariant_is_named_and_refuses_the_document() {
         let text =
             json!({"version": 1, "protocol": "raft", "nodes": 3, "logs": logs, "state": state}).to_string();
         assert!(from_json(&text).expect_err(&text).to_string().contains(invariant), "{text}");
-        assert!(Session::new(from_json_with_any_state(&text).expect(&text), None).is_blocked());
+        assert!(
+            Session::new(from_json_with_any_state(&text).expect(&text), None).has_invalid_starting_state()
+        );
     }
     for protocol in ["paxos", "multi-paxos", "zab"] {
         let text = json!({"version": 1, "protocol": protocol, "state": {"S1": {"term": 1}}}).to_string();
@@ -158,8 +165,9 @@ fn each_invariant_is_named_and_refuses_the_document() {
 
 #[test]
 fn a_state_is_read_as_people_write_it() {
-    let read =
-        |protocol, text: &str| Typed::parse(text, &Scenario::sandbox(find(protocol).expect("a protocol")));
+    let read = |protocol, text: &str| {
+        StateShorthand::parse(text, &Scenario::sandbox(find(protocol).expect("a protocol")))
+    };
     for text in
         ["\u{feff}S1: 5,6\r\nS2: 5\r\n\r\n", "[[5, 6], [5]]", "5\t6\n5\t", "５，6；5；", "S1\t5\t6\nS2\t5"]
     {
@@ -178,14 +186,17 @@ fn a_state_is_read_as_people_write_it() {
 #[test]
 fn the_editor_takes_over_the_logs_and_undo_brings_the_run_back() {
     let mut session = sandbox("raft");
-    perform(&mut session, Intent::Live(LiveIntent::Act(vec![Edit::Crash(NodeId(0))])));
-    let (before, at) = (session.revision().clone(), session.wanted());
+    perform(&mut session, Intent::Live(LiveIntent::ApplyEdits(vec![Edit::Crash(NodeId(0))])));
+    let (before, at) = (session.scenario_at_last_edit().clone(), session.playhead_target());
     let shown = against_runs::log(session.run(), NodeId(1));
-    perform(&mut session, Intent::State(StateIntent::Open));
-    assert_eq!((&session.scenario().logs[1], session.wanted()), (&shown, Time(0)));
-    assert!(session.is_setting_state() && session.scenario().faults.is_empty());
+    perform(&mut session, Intent::EditStartingState(StateEditorAction::Open));
+    assert_eq!((&session.scenario().logs[1], session.playhead_target()), (&shown, Time(0)));
+    assert!(session.is_state_editor_shown() && session.scenario().faults.is_empty());
     perform(&mut session, Intent::Act(Action::Undo));
-    assert_eq!((session.revision(), session.wanted(), session.is_setting_state()), (&before, at, false));
+    assert_eq!(
+        (session.scenario_at_last_edit(), session.playhead_target(), session.is_state_editor_shown()),
+        (&before, at, false)
+    );
 }
 
 #[test]
@@ -198,13 +209,13 @@ fn a_leader_gets_a_possible_term_and_belongs_to_its_question() {
     let mut session = typed("raft", FIGURE_7);
     let mut leader = session.scenario().state_of(NodeId(0));
     leader.leader = true;
-    perform(&mut session, Intent::State(StateIntent::Node(NodeId(0), leader)));
-    assert_eq!((session.is_blocked(), session.run().inspect(NodeId(0)).epoch), (false, 8));
+    perform(&mut session, Intent::EditStartingState(StateEditorAction::SetNodeState(NodeId(0), leader)));
+    assert_eq!((session.has_invalid_starting_state(), session.run().inspect(NodeId(0)).epoch), (false, 8));
     for (text, leads) in
         [(FIGURE_7.replace("(b) 1 1 1 4", "1"), true), ("5 6 7 / 5 8 / 5 8".to_owned(), false)]
     {
-        let rows = Typed::parse(&text, session.scenario()).expect("logs");
-        perform(&mut session, Intent::State(StateIntent::Rows(rows)));
+        let rows = StateShorthand::parse(&text, session.scenario()).expect("logs");
+        perform(&mut session, Intent::EditStartingState(StateEditorAction::ReplaceRows(rows)));
         assert_eq!(session.scenario().state_of(NodeId(0)).leader, leads);
     }
 }

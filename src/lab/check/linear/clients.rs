@@ -15,12 +15,15 @@
 //!
 //! A redirect does not count as a reply, because the client retries. Times are in simulated µs.
 
-use super::moments::{Event, in_order};
-use super::{Answer, Budget, Call, Datum, Doing, Failure, Lineariser, Model, Object, SoFar, Verdict};
-use crate::model::{Arg, Command, Deed, NodeSet, Op, Outcome, Time, Value, Witness};
+use super::moments::{Event, ordered_events};
+use super::{
+    Budget, Call, Datum, Lineariser, LinearizabilityVerdict, LinearizabilityViolation, Model, Object,
+    ObjectOperation, ObjectResponse, OnlineVerdict,
+};
+use crate::model::{Arg, ClientOperation, Command, NodeSet, Op, Outcome, Time, Value, Witness};
 use crate::sim::{History, Operation};
 
-const fn datum(value: Option<Value>) -> Datum {
+const fn to_datum(value: Option<Value>) -> Datum {
     match value {
         Some(value) => Datum(value.0),
         None => Datum::NIL,
@@ -28,14 +31,14 @@ const fn datum(value: Option<Value>) -> Datum {
 }
 
 /// Converts a client operation to a key and a checker operation, or returns `None` if `model` does not support it.
-fn doing(op: Op, model: Model) -> Option<(u32, Doing)> {
-    let (key, doing) = done(op)?;
+fn convert_op_for_model(op: Op, model: Model) -> Option<(u32, ObjectOperation)> {
+    let (key, object_op) = convert_op(op)?;
     // This model has only one register.
     let key = if model == Model::Once { 0 } else { key };
-    model.takes(doing).then_some((key, doing))
+    model.takes(object_op).then_some((key, object_op))
 }
 
-const fn done(op: Op) -> Option<(u32, Doing)> {
+const fn convert_op(op: Op) -> Option<(u32, ObjectOperation)> {
     match op {
         Op::Noop
         | Op::ReadAt { .. }
@@ -43,28 +46,28 @@ const fn done(op: Op) -> Option<(u32, Doing)> {
         | Op::Reweigh { .. }
         | Op::Clock { .. }
         | Op::End { .. } => None,
-        Op::Acquire { key } => Some((key.0 as u32, Doing::Acquire)),
-        Op::Release { key, token } => Some((key.0 as u32, Doing::Return(token))),
+        Op::Acquire { key } => Some((key.0 as u32, ObjectOperation::Acquire)),
+        Op::Release { key, token } => Some((key.0 as u32, ObjectOperation::Return(token))),
         Op::Pair { a, b, value } => {
-            Some((a.0 as u32, Doing::Both { other: b.0 as u32, value: Datum(value.0) }))
+            Some((a.0 as u32, ObjectOperation::Both { other: b.0 as u32, value: Datum(value.0) }))
         }
-        Op::Tree(op) => Some((0, Doing::Tree(op))),
-        Op::Read { key } => Some((key.0 as u32, Doing::Read)),
-        Op::Write { key, value } => Some((key.0 as u32, Doing::Write(Datum(value.0)))),
+        Op::Tree(op) => Some((0, ObjectOperation::Tree(op))),
+        Op::Read { key } => Some((key.0 as u32, ObjectOperation::Read)),
+        Op::Write { key, value } => Some((key.0 as u32, ObjectOperation::Write(Datum(value.0)))),
         Op::Cas { key, expect, value } => {
-            Some((key.0 as u32, Doing::Cas { expect: Datum(expect.0), value: Datum(value.0) }))
+            Some((key.0 as u32, ObjectOperation::Cas { expect: Datum(expect.0), value: Datum(value.0) }))
         }
     }
 }
 
 /// Converts a request's outcome to a checker response, or returns `None` if the outcome gives no result to check.
-const fn told(outcome: Outcome) -> Option<Answer> {
+const fn outcome_to_response(outcome: Outcome) -> Option<ObjectResponse> {
     match outcome {
-        Outcome::Done => Some(Answer::Done),
-        Outcome::Value(value) => Some(Answer::Value(datum(value))),
-        Outcome::Differs | Outcome::Held => Some(Answer::Differs),
-        Outcome::Granted(token) => Some(Answer::Value(Datum(token))),
-        Outcome::Names(names) => Some(Answer::Names(names)),
+        Outcome::Done => Some(ObjectResponse::Done),
+        Outcome::Value(value) => Some(ObjectResponse::Value(to_datum(value))),
+        Outcome::Differs | Outcome::Held => Some(ObjectResponse::Differs),
+        Outcome::Granted(token) => Some(ObjectResponse::Value(Datum(token))),
+        Outcome::Names(names) => Some(ObjectResponse::Names(names)),
         Outcome::Refused
         | Outcome::Redirect(_)
         | Outcome::Siblings { .. }
@@ -75,9 +78,17 @@ const fn told(outcome: Outcome) -> Option<Answer> {
 
 /// Marks a rejected lock operation as late if the client has since sent another request, which may have been
 /// handled first.
-const fn told_late(doing: Doing, answer: Answer, has_asked_since: bool) -> Answer {
-    match (doing, answer) {
-        (Doing::Acquire | Doing::Return(_), Answer::Differs) if has_asked_since => Answer::Late,
+const fn mark_if_late(
+    object_op: ObjectOperation,
+    answer: ObjectResponse,
+    has_asked_since: bool,
+) -> ObjectResponse {
+    match (object_op, answer) {
+        (ObjectOperation::Acquire | ObjectOperation::Return(_), ObjectResponse::Differs)
+            if has_asked_since =>
+        {
+            ObjectResponse::Late
+        }
         _ => answer,
     }
 }
@@ -88,23 +99,24 @@ const fn told_late(doing: Doing, answer: Answer, has_asked_since: bool) -> Answe
 ///
 /// For [`Model::Once`], all keys are the same register.
 #[must_use]
-pub fn of_history(history: &History, model: Model) -> (Vec<Call>, Vec<u32>) {
+pub fn calls_from_history(history: &History, model: Model) -> (Vec<Call>, Vec<u32>) {
     let operations = history.operations();
-    let has_asked_since = |place: u32, until: Time| {
-        let client = operations[place as usize].command.request.client;
-        let since = operations[place as usize + 1..].iter().take_while(|later| later.called < until);
+    let has_asked_since = |op_index: u32, until: Time| {
+        let client = operations[op_index as usize].command.request.client;
+        let since = operations[op_index as usize + 1..].iter().take_while(|later| later.called < until);
         since.into_iter().any(|later| later.command.request.client == client)
     };
-    let call = |(place, operation): (u32, &Operation)| {
-        let (key, doing) = doing(operation.command.op, model)?;
+    let call = |(op_index, operation): (u32, &Operation)| {
+        let (key, doing) = convert_op_for_model(operation.command.op, model)?;
         let returned = match operation.returned {
             None | Some((_, _, Outcome::Unknown)) => None,
-            Some((at, _, outcome)) => {
-                Some((at.0, told_late(doing, told(outcome)?, has_asked_since(place, at))))
-            }
+            Some((at, _, outcome)) => Some((
+                at.0,
+                mark_if_late(doing, outcome_to_response(outcome)?, has_asked_since(op_index, at)),
+            )),
         };
         let process = u32::from(operation.command.request.client.0);
-        Some((Call { process, key, doing, called: operation.called.0, returned }, place))
+        Some((Call { process, key, doing, called: operation.called.0, returned }, op_index))
     };
     (0..).zip(operations).filter_map(call).unzip()
 }
@@ -115,21 +127,21 @@ pub fn events(operations: &[Operation]) -> Vec<Event> {
         let returned = operation.returned.map(|(at, ..)| at.0);
         (u32::from(operation.command.request.client.0), operation.called.0, returned)
     };
-    in_order(&operations.iter().map(times).collect::<Vec<_>>())
+    ordered_events(&operations.iter().map(times).collect::<Vec<_>>())
 }
 
 /// Checks client operations for linearizability while a run is in progress. An operation's number equals its index
 /// in the history, provided that every request is recorded.
 ///
 /// ```
-/// use quorate_lab::check::linear::{Clients, Model, SoFar};
+/// use quorate_lab::check::linear::{ClientHistoryChecker, Model, OnlineVerdict};
 /// use quorate_lab::model::{ClientId, Command, Key, Op, Outcome, RequestId, Time, Value};
-/// let (x, mut clients) = (Key(0), Clients::new(Model::Kv));
+/// let (x, mut clients) = (Key(0), ClientHistoryChecker::new(Model::Kv));
 /// let command = |client, op| Command { request: RequestId { client: ClientId(client), seq: 1 }, op };
 /// let write = clients.called(Time::ms(1), &command(0, Op::Write { key: x, value: Value(0) }));
 /// clients.returned(Time::ms(2), write, Outcome::Done);
 /// let read = clients.called(Time::ms(3), &command(1, Op::Read { key: x }));
-/// assert_eq!(clients.returned(Time::ms(4), read, Outcome::Value(None)), SoFar::Not);
+/// assert_eq!(clients.returned(Time::ms(4), read, Outcome::Value(None)), OnlineVerdict::Not);
 /// let (_, witness) = clients.witness().unwrap();
 /// assert_eq!(
 ///     witness.sentence(quorate_lab::model::Lang::En),
@@ -138,99 +150,109 @@ pub fn events(operations: &[Operation]) -> Vec<Event> {
 /// );
 /// ```
 #[derive(Clone, Debug)]
-pub struct Clients {
-    run: Lineariser,
-    deeds: Vec<Deed>,
+pub struct ClientHistoryChecker {
+    checker: Lineariser,
+    operations: Vec<ClientOperation>,
 }
 
-impl Clients {
+impl ClientHistoryChecker {
     /// Creates a checker with an empty history.
     #[must_use]
     pub fn new(model: Model) -> Self {
-        Self { run: Lineariser::new(Object::new(model)), deeds: Vec::with_capacity(super::DEEDS) }
+        Self {
+            checker: Lineariser::new(Object::new(model)),
+            operations: Vec::with_capacity(super::INITIAL_OPERATIONS_CAPACITY),
+        }
     }
 
     /// Creates a checker with no work limit, however many operations overlap. Use this only for short histories.
     #[must_use]
     pub fn thorough(model: Model) -> Self {
-        Self { run: Lineariser::with(Object::new(model), u64::MAX), deeds: Vec::with_capacity(super::DEEDS) }
+        Self {
+            checker: Lineariser::with(Object::new(model), u64::MAX),
+            operations: Vec::with_capacity(super::INITIAL_OPERATIONS_CAPACITY),
+        }
     }
 
     /// Checks a history up to time `until`, in chronological order. Within the same µs, invocations come before
     /// returns, except for a request that a client sends after receiving a reply.
     #[must_use]
     pub fn of(model: Model, history: &History, until: Time) -> Self {
-        let mut following = Following::new(model, history, until);
-        following.advance(history, usize::MAX);
-        following.clients
+        let mut check = IncrementalHistoryCheck::new(model, history, until);
+        check.advance(history, usize::MAX);
+        check.checker
     }
 
     /// Records a client request, and returns the new operation's index in the history.
     pub fn called(&mut self, at: Time, command: &Command) -> u32 {
         let process = u32::from(command.request.client.0);
-        self.deeds.push(Deed { command: *command, called: at, returned: None });
-        let Some((key, doing)) = doing(command.op, self.run.object().model()) else {
+        self.operations.push(ClientOperation { command: *command, called: at, returned: None });
+        let Some((key, object_op)) = convert_op_for_model(command.op, self.checker.object().model()) else {
             // The operation has no visible effect on the object.
-            let place = self.run.called(at.0, process, 0, Doing::Read);
-            self.run.refused(place);
-            return place;
+            let op_index = self.checker.called(at.0, process, 0, ObjectOperation::Read);
+            self.checker.refused(op_index);
+            return op_index;
         };
-        self.run.called(at.0, process, key, doing)
+        self.checker.called(at.0, process, key, object_op)
     }
 
     /// Records the outcome of an operation. Does nothing if `op_index` does not refer to a pending operation.
-    pub fn returned(&mut self, at: Time, place: u32, outcome: Outcome) -> SoFar {
-        if let Some(deed) = self.deeds.get_mut(place as usize) {
-            deed.returned = deed.returned.or(Some((at, outcome)));
+    pub fn returned(&mut self, at: Time, op_index: u32, outcome: Outcome) -> OnlineVerdict {
+        if let Some(operation) = self.operations.get_mut(op_index as usize) {
+            operation.returned = operation.returned.or(Some((at, outcome)));
         }
-        match (outcome, told(outcome)) {
-            (Outcome::Redirect(_) | Outcome::Unknown, _) => self.run.so_far(),
+        match (outcome, outcome_to_response(outcome)) {
+            (Outcome::Redirect(_) | Outcome::Unknown, _) => self.checker.so_far(),
             (_, Some(answer)) => {
-                let answer = self.as_heard(place, answer);
-                self.run.returned(at.0, place, answer)
+                let answer = self.adjust_late_response(op_index, answer);
+                self.checker.returned(at.0, op_index, answer)
             }
-            (_, None) => self.run.refused(place),
+            (_, None) => self.checker.refused(op_index),
         }
     }
 
     /// Returns the response, marked as late if it rejects a lock operation and the client has since sent another
     /// request.
-    fn as_heard(&self, place: u32, answer: Answer) -> Answer {
-        let (Some(call), Some(deed)) = (self.run.calls().get(place as usize), self.deeds.get(place as usize))
+    fn adjust_late_response(&self, op_index: u32, answer: ObjectResponse) -> ObjectResponse {
+        let (Some(call), Some(operation)) =
+            (self.checker.calls().get(op_index as usize), self.operations.get(op_index as usize))
         else {
             return answer;
         };
-        let client = deed.command.request.client;
-        let since = &self.deeds[place as usize + 1..];
+        let client = operation.command.request.client;
+        let since = &self.operations[op_index as usize + 1..];
         let has_asked_since = || since.iter().any(|later| later.command.request.client == client);
-        let is_no = answer == Answer::Differs;
-        told_late(call.doing, answer, is_no && has_asked_since())
+        let is_rejected = answer == ObjectResponse::Differs;
+        mark_if_late(call.doing, answer, is_rejected && has_asked_since())
     }
 
     /// Returns the underlying checker, which provides the verdict so far and the linearization points.
     #[must_use]
     pub const fn run(&self) -> &Lineariser {
-        &self.run
+        &self.checker
     }
 
     /// Returns the violation and its explanation, if there is one. This runs another search, so it is slower than
     /// reading the verdict.
     #[must_use]
-    pub fn witness(&self) -> Option<(Failure, Witness)> {
-        self.told(self.run.failure()?)
+    pub fn witness(&self) -> Option<(LinearizabilityViolation, Witness)> {
+        self.describe_failure(self.checker.failure()?)
     }
 
     /// Builds the witness that explains a violation.
-    fn told(&self, failure: Failure) -> Option<(Failure, Witness)> {
-        const NAMES: [&str; 4] = ["a", "b", "c", "d"];
-        let deed = |place: &u32| self.deeds.get(*place as usize).copied().map(Arg::Deed);
-        let mut args = vec![("answer", deed(&failure.stuck)?)];
+    fn describe_failure(
+        &self,
+        failure: LinearizabilityViolation,
+    ) -> Option<(LinearizabilityViolation, Witness)> {
+        const PLACEHOLDER_NAMES: [&str; 4] = ["a", "b", "c", "d"];
+        let operation = |op_index: &u32| self.operations.get(*op_index as usize).copied().map(Arg::Deed);
+        let mut args = vec![("answer", operation(&failure.stuck)?)];
         let others: Vec<u32> =
-            failure.unordered.iter().copied().filter(|place| *place != failure.stuck).collect();
+            failure.unordered.iter().copied().filter(|op_index| *op_index != failure.stuck).collect();
         // If there are too many operations, list the last ones, because they are closest in time.
-        let more = others.len().saturating_sub(NAMES.len());
-        for (name, place) in NAMES.iter().zip(&others[more..]) {
-            args.push((name, deed(place)?));
+        let more = others.len().saturating_sub(PLACEHOLDER_NAMES.len());
+        for (name, op_index) in PLACEHOLDER_NAMES.iter().zip(&others[more..]) {
+            args.push((name, operation(op_index)?));
         }
         args.push(("more", Arg::Wide(more as u64)));
         let earlier = match (others.len(), more) {
@@ -259,17 +281,17 @@ impl Clients {
 }
 
 /// A consistency check that the monitor applies to client requests and replies during a run.
-pub trait Fits {
+pub trait ConsistencyChecker {
     /// Records that a client makes a request.
-    fn called(&mut self, at: Time, command: &Command) -> SoFar;
+    fn called(&mut self, at: Time, command: &Command) -> OnlineVerdict;
 
     /// Records the outcome of an operation.
-    fn returned(&mut self, at: Time, place: u32, outcome: Outcome) -> SoFar;
+    fn returned(&mut self, at: Time, place: u32, outcome: Outcome) -> OnlineVerdict;
 
     /// Returns a copy of the checker and its state. If this returns `None`, the runs of a parameter sweep cannot
     /// start from a checkpoint.
     #[doc(hidden)]
-    fn duplicate(&self) -> Option<Box<dyn Fits>> {
+    fn duplicate(&self) -> Option<Box<dyn ConsistencyChecker>> {
         None
     }
 
@@ -286,18 +308,18 @@ pub trait Fits {
     fn settle(&self) -> Option<Result<(), (u32, Time, Witness)>>;
 }
 
-impl Fits for Clients {
-    fn called(&mut self, at: Time, command: &Command) -> SoFar {
+impl ConsistencyChecker for ClientHistoryChecker {
+    fn called(&mut self, at: Time, command: &Command) -> OnlineVerdict {
         Self::called(self, at, command);
-        self.run.so_far()
+        self.checker.so_far()
     }
 
-    fn returned(&mut self, at: Time, place: u32, outcome: Outcome) -> SoFar {
-        Self::returned(self, at, place, outcome)
+    fn returned(&mut self, at: Time, op_index: u32, outcome: Outcome) -> OnlineVerdict {
+        Self::returned(self, at, op_index, outcome)
     }
 
     fn copied(&self) -> u64 {
-        self.run.copied()
+        self.checker.copied()
     }
 
     fn witness(&self) -> Option<Witness> {
@@ -306,56 +328,56 @@ impl Fits for Clients {
 
     fn settle(&self) -> Option<Result<(), (u32, Time, Witness)>> {
         const SETTLE: Budget = Budget { looks: 100_001, words: 1 << 20 };
-        if self.deeds.len() > 5_000 {
+        if self.operations.len() > 5_000 {
             return None;
         }
-        match self.run.settle(SETTLE) {
-            Verdict::Linearizable { .. } => Some(Ok(())),
-            Verdict::Not(failure) => {
-                let (failure, witness) = self.told(failure)?;
-                let returned = self.run.calls()[failure.stuck as usize].returned;
+        match self.checker.settle(SETTLE) {
+            LinearizabilityVerdict::Linearizable { .. } => Some(Ok(())),
+            LinearizabilityVerdict::Not(failure) => {
+                let (failure, witness) = self.describe_failure(failure)?;
+                let returned = self.checker.calls()[failure.stuck as usize].returned;
                 Some(Err((failure.stuck, Time(returned.map_or(0, |(at, _)| at)), witness)))
             }
-            Verdict::Undecided => None,
+            LinearizabilityVerdict::Undecided => None,
         }
     }
 
-    fn duplicate(&self) -> Option<Box<dyn Fits>> {
+    fn duplicate(&self) -> Option<Box<dyn ConsistencyChecker>> {
         Some(Box::new(self.clone()))
     }
 }
 
 /// Feeds a complete client history to a linearizability checker in batches.
 #[derive(Clone, Debug)]
-pub struct Following {
-    clients: Clients,
-    events: std::vec::IntoIter<Event>,
+pub struct IncrementalHistoryCheck {
+    checker: ClientHistoryChecker,
+    remaining_events: std::vec::IntoIter<Event>,
 }
 
-impl Following {
+impl IncrementalHistoryCheck {
     /// Starts checking a history up to time `until`.
     #[must_use]
     pub fn new(model: Model, history: &History, until: Time) -> Self {
         let mut events = events(history.operations());
         events.truncate(events.partition_point(|event| event.at <= until.0));
-        Self { clients: Clients::new(model), events: events.into_iter() }
+        Self { checker: ClientHistoryChecker::new(model), remaining_events: events.into_iter() }
     }
 
     /// Processes up to `count` more invocations and returns. Returns whether the check is finished.
     pub fn advance(&mut self, history: &History, count: usize) -> bool {
-        for Event { place, is_return, .. } in self.events.by_ref().take(count) {
+        for Event { place, is_return, .. } in self.remaining_events.by_ref().take(count) {
             let Some(operation) = history.operations().get(place as usize) else { continue };
             match operation.returned {
-                Some((at, _, outcome)) if is_return => _ = self.clients.returned(at, place, outcome),
-                Some(_) | None => _ = self.clients.called(operation.called, &operation.command),
+                Some((at, _, outcome)) if is_return => _ = self.checker.returned(at, place, outcome),
+                Some(_) | None => _ = self.checker.called(operation.called, &operation.command),
             }
         }
-        self.events.len() == 0
+        self.remaining_events.len() == 0
     }
 
     /// Returns the checker, which reflects the events processed so far.
     #[must_use]
-    pub const fn clients(&self) -> &Clients {
-        &self.clients
+    pub const fn clients(&self) -> &ClientHistoryChecker {
+        &self.checker
     }
 }

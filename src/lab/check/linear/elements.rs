@@ -17,118 +17,137 @@
 //! The algorithm therefore never backtracks. If a change is needed and no operation can make it, the history is not
 //! linearizable.
 
-use super::why::Why;
-use super::{Answer, Call, Doing};
+use super::violation_hint::ViolationHint;
+use super::{Call, ObjectOperation, ObjectResponse};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 /// How an operation affects or observes a set element.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Role {
+enum MembershipEffect {
     /// The operation adds an absent element (true) or removes a present one (false).
-    Makes(bool),
+    ChangesTo(bool),
     /// The operation observes that the element is present (true) or absent (false).
-    Finds(bool),
+    Observes(bool),
     /// The operation never returned and changes nothing.
-    Nothing,
+    NoEffect,
 }
 
-impl Role {
+impl MembershipEffect {
     /// Classifies a call, or returns `None` if its response is impossible for a set.
-    const fn of(call: &Call) -> Option<Self> {
-        let told = match call.returned {
+    const fn from_call(call: &Call) -> Option<Self> {
+        let succeeded = match call.returned {
             None => None,
-            Some((_, Answer::Done)) => Some(true),
-            Some((_, Answer::Differs)) => Some(false),
+            Some((_, ObjectResponse::Done)) => Some(true),
+            Some((_, ObjectResponse::Differs)) => Some(false),
             Some(_) => return None,
         };
-        Some(match (call.doing, told) {
-            (Doing::Add(_), Some(false)) | (Doing::Has(_), Some(true)) => Self::Finds(true),
-            (Doing::Remove(_) | Doing::Has(_), Some(false)) => Self::Finds(false),
-            (Doing::Add(_), _) => Self::Makes(true),
-            (Doing::Remove(_), _) => Self::Makes(false),
-            _ => Self::Nothing,
+        Some(match (call.doing, succeeded) {
+            (ObjectOperation::Add(_), Some(false)) | (ObjectOperation::Has(_), Some(true)) => {
+                Self::Observes(true)
+            }
+            (ObjectOperation::Remove(_) | ObjectOperation::Has(_), Some(false)) => Self::Observes(false),
+            (ObjectOperation::Add(_), _) => Self::ChangesTo(true),
+            (ObjectOperation::Remove(_), _) => Self::ChangesTo(false),
+            _ => Self::NoEffect,
         })
     }
 }
 
 /// The current state of one set element. In each array, index 0 is for absence and index 1 is for presence.
-struct Element {
-    is_there: bool,
+struct SetElementState {
+    is_present: bool,
     /// The time at which the element was last added or removed.
-    since: u64,
+    last_change_at: u64,
     /// The pending removes (index 0) and adds (index 1) of the element, as (return time, operation index), earliest
     /// return first.
-    makers: [BinaryHeap<Reverse<(u64, u32)>>; 2],
+    pending_updates: [BinaryHeap<Reverse<(u64, u32)>>; 2],
     /// The indices of the operations that are waiting to observe the element as absent (index 0) or present (index 1).
-    finders: [Vec<u32>; 2],
-    order: Vec<u32>,
+    pending_observers: [Vec<u32>; 2],
+    linearization: Vec<u32>,
 }
 
-impl Element {
-    fn called(&mut self, place: u32, role: Role, returns: u64) {
-        match role {
-            Role::Makes(there) => self.makers[usize::from(there)].push(Reverse((returns, place))),
-            Role::Finds(there) if there == self.is_there => self.order.push(place),
-            Role::Finds(there) => self.finders[usize::from(there)].push(place),
-            Role::Nothing => {}
+impl SetElementState {
+    fn on_invoke(&mut self, op_index: u32, effect: MembershipEffect, returns: u64) {
+        match effect {
+            MembershipEffect::ChangesTo(present) => {
+                self.pending_updates[usize::from(present)].push(Reverse((returns, op_index)))
+            }
+            MembershipEffect::Observes(present) if present == self.is_present => {
+                self.linearization.push(op_index)
+            }
+            MembershipEffect::Observes(present) => {
+                self.pending_observers[usize::from(present)].push(op_index)
+            }
+            MembershipEffect::NoEffect => {}
         }
     }
 
     /// Adds the element if it is absent, and removes it otherwise. Returns `None` if no pending operation can do so.
-    fn turn(&mut self, now: u64) -> Option<()> {
-        let there = !self.is_there;
-        let Reverse((_, place)) = self.makers[usize::from(there)].pop()?;
-        (self.is_there, self.since) = (there, now);
-        self.order.push(place);
-        self.order.append(&mut self.finders[usize::from(there)]);
+    fn toggle_presence(&mut self, now: u64) -> Option<()> {
+        let present = !self.is_present;
+        let Reverse((_, op_index)) = self.pending_updates[usize::from(present)].pop()?;
+        (self.is_present, self.last_change_at) = (present, now);
+        self.linearization.push(op_index);
+        self.linearization.append(&mut self.pending_observers[usize::from(present)]);
         Some(())
     }
 
     /// Handles the return of an operation, which takes effect now at the latest.
-    fn returned(&mut self, place: u32, role: Role, called: u64, now: u64) -> Option<()> {
-        match role {
-            Role::Makes(there) => {
+    fn on_return(&mut self, op_index: u32, effect: MembershipEffect, called: u64, now: u64) -> Option<()> {
+        match effect {
+            MembershipEffect::ChangesTo(present) => {
                 // The waiting operations are sorted by their returns. If this one is not the first of them,
                 // it has taken effect already.
-                let next = self.makers[usize::from(there)].peek();
-                if next.is_none_or(|Reverse((_, next))| *next != place) {
+                let next = self.pending_updates[usize::from(present)].peek();
+                if next.is_none_or(|Reverse((_, next))| *next != op_index) {
                     return Some(());
                 }
-                if there == self.is_there {
-                    self.turn(now)?;
+                if present == self.is_present {
+                    self.toggle_presence(now)?;
                 }
-                self.turn(now)
+                self.toggle_presence(now)
             }
-            Role::Finds(there) if there != self.is_there && self.since <= called => self.turn(now),
-            Role::Finds(_) | Role::Nothing => Some(()),
+            MembershipEffect::Observes(present)
+                if present != self.is_present && self.last_change_at <= called =>
+            {
+                self.toggle_presence(now)
+            }
+            MembershipEffect::Observes(_) | MembershipEffect::NoEffect => Some(()),
         }
     }
 }
 
 /// Returns a linearization of the operations on one set element, or the reason why none exists. All of their events
 /// must have distinct times.
-pub(super) fn order(calls: &[Call], places: &[u32]) -> Result<Vec<u32>, Why> {
-    let mut events = Vec::with_capacity(2 * places.len());
-    for place in places {
-        let call = &calls[*place as usize];
-        let role = Role::of(call).ok_or_else(|| Why::clash(*place, None))?;
-        events.push((call.called, false, *place, role));
-        events.extend(call.returned.map(|(at, _)| (at, true, *place, role)));
+pub(super) fn linearize(calls: &[Call], op_indices: &[u32]) -> Result<Vec<u32>, ViolationHint> {
+    let mut events = Vec::with_capacity(2 * op_indices.len());
+    for op_index in op_indices {
+        let call = &calls[*op_index as usize];
+        let effect =
+            MembershipEffect::from_call(call).ok_or_else(|| ViolationHint::from_conflict(*op_index, None))?;
+        events.push((call.called, false, *op_index, effect));
+        events.extend(call.returned.map(|(at, _)| (at, true, *op_index, effect)));
     }
     events.sort_unstable_by_key(|(at, ..)| *at);
-    let (makers, finders) = Default::default();
-    let mut element = Element { is_there: false, since: 0, makers, finders, order: Vec::new() };
+    let (pending_updates, pending_observers) = Default::default();
+    let mut element = SetElementState {
+        is_present: false,
+        last_change_at: 0,
+        pending_updates,
+        pending_observers,
+        linearization: Vec::new(),
+    };
     let mut returned = 0;
-    for (now, is_return, place, role) in events {
-        let call = &calls[place as usize];
+    for (now, is_return, op_index, effect) in events {
+        let call = &calls[op_index as usize];
         if !is_return {
-            element.called(place, role, call.returned.map_or(u64::MAX, |(at, _)| at));
+            element.on_invoke(op_index, effect, call.returned.map_or(u64::MAX, |(at, _)| at));
         } else {
-            let happens = element.returned(place, role, call.called, now);
-            happens.ok_or(Why { deepest: returned, ..Why::default() })?;
+            let happens = element.on_return(op_index, effect, call.called, now);
+            happens.ok_or(ViolationHint { valid_prefix_len: returned, ..ViolationHint::default() })?;
             returned += 1;
         }
     }
-    Ok(element.order)
+    Ok(element.linearization)
 }

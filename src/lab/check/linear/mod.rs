@@ -14,60 +14,72 @@
 //! a run.
 //!
 //! Invariants: an order in a verdict explains all responses, and a negative verdict means that no such order
-//! exists. If neither can be established within the budget, the verdict is [`Verdict::Undecided`].
+//! exists. If neither can be established within the budget, the verdict is [`LinearizabilityVerdict::Undecided`].
 //!
 //! References: Herlihy, Wing, *Linearizability* (1990); Wing, Gong, *Testing and Verifying Concurrent
 //! Objects* (1993); Lowe, *Testing for Linearizability* (2017); Horn, Kroening, *Faster
 //! Linearizability Checking via P-Compositionality* (2015); and those of the modules named above.
 
+mod append_pruning;
 mod appends;
 mod clients;
 mod configurations;
+mod describe;
 mod elements;
-mod explained;
-mod growth;
-mod guide;
+mod explain;
 mod items;
+mod key_search;
 mod leases;
-mod lines;
+mod map_states;
 pub mod moments;
-mod nested;
 mod object;
+mod online;
 mod pairs;
-mod part;
 mod paths;
+mod precheck;
+mod queue_order;
 mod queues;
-mod rows;
-mod running;
-mod shapes;
+mod segment_trees;
+mod segments;
+mod stack_order;
 mod stacks;
-mod stretches;
 mod texts;
 mod tree;
 mod verdict;
+mod violation_hint;
 mod whole;
-mod why;
-mod words;
 mod zones;
 
-pub use clients::{Clients, Fits, Following, events, of_history};
-#[doc(hidden)]
-pub use guide::fill;
+pub use clients::{
+    ClientHistoryChecker, ConsistencyChecker, IncrementalHistoryCheck, calls_from_history, events,
+};
+pub use describe::{HistoryNames, describe_call};
 pub use object::{Model, Object, State};
-pub use running::{EFFORT_MAX, Lineariser, SoFar};
-pub use stretches::Doubt;
+pub use online::{EFFORT_MAX, Lineariser, OnlineVerdict};
+#[doc(hidden)]
+pub use precheck::register_collection_checkers;
+pub use segments::InconclusiveRange;
 pub use texts::Texts;
-pub use verdict::{Budget, Failure, Limit, Verdict};
-pub use whole::{Checked, Checking, check};
-pub use words::{Names, deed};
+pub use verdict::{Budget, Limit, LinearizabilityVerdict, LinearizabilityViolation};
+pub use whole::{LinearizabilityCheck, LinearizabilityReport, check};
 
 use crate::model::TreeOp;
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ClientHistoryChecker as Clients, ConsistencyChecker as Fits, HistoryNames as Names,
+    InconclusiveRange as Doubt, IncrementalHistoryCheck as Following, LinearizabilityCheck as Checking,
+    LinearizabilityReport as Checked, LinearizabilityVerdict as Verdict, LinearizabilityViolation as Failure,
+    ObjectOperation as Doing, ObjectResponse as Answer, OnlineVerdict as SoFar,
+    calls_from_history as of_history, describe_call as deed,
+};
+
 // The initial capacities of the vectors that grow with every operation. They differ so that the vectors of a long
 // run are not all reallocated in the same event, which would freeze the page.
-const DEEDS: usize = 5;
-const CALLS: usize = 6;
-const CLUSTERS: usize = 7;
+const INITIAL_OPERATIONS_CAPACITY: usize = 5;
+const INITIAL_CALLS_CAPACITY: usize = 6;
+const INITIAL_CLUSTERS_CAPACITY: usize = 7;
 
 /// A value in a history. It is either a plain number or the ID of a string in an object's [`Texts`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -80,7 +92,7 @@ impl Datum {
 
 /// The kind of an operation, with its arguments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Doing {
+pub enum ObjectOperation {
     /// Reads a register.
     Read,
     /// Writes a register. For [`Model::Once`]: proposes the value.
@@ -123,8 +135,8 @@ pub enum Doing {
 
 /// The response to an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Answer {
-    /// The operation succeeded. For [`Doing::Has`], the set has the value; for a read or a
+pub enum ObjectResponse {
+    /// The operation succeeded. For [`ObjectOperation::Has`], the set has the value; for a read or a
     /// take, the value is unknown.
     Done,
     /// The value that was read, taken or decided.
@@ -147,12 +159,12 @@ pub struct Call {
     /// The key that the operation accesses, or the first key if it accesses two registers.
     pub key: u32,
     /// The kind of operation that was invoked, with its arguments.
-    pub doing: Doing,
+    pub doing: ObjectOperation,
     /// The time of the call, in any unit.
     pub called: u64,
     /// The return time and the response, or `None` if the operation never returned, in which case it may take
     /// effect at any time after its invocation or not at all. An operation precedes another if it returned before
     /// the other was invoked. If the two times are equal, the operations overlap, unless both belong to the same
     /// process and that process has no other pending operation.
-    pub returned: Option<(u64, Answer)>,
+    pub returned: Option<(u64, ObjectResponse)>,
 }

@@ -5,6 +5,10 @@
 
 use std::collections::BTreeMap;
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::ordered_events as in_order;
+
 /// The invocation or the return of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
@@ -18,7 +22,7 @@ pub struct Event {
 
 /// Returns the events of `operations` in chronological order. Each operation is given as its process, invocation
 /// time and return time. Simultaneous invocations keep their input order.
-pub fn in_order(operations: &[(u32, u64, Option<u64>)]) -> Vec<Event> {
+pub fn ordered_events(operations: &[(u32, u64, Option<u64>)]) -> Vec<Event> {
     let mut calls: Vec<u32> = (0..operations.len() as u32).collect();
     calls.sort_by_cached_key(|place| operations[*place as usize].1);
     let end = |place: u32| {
@@ -66,7 +70,7 @@ mod tests {
 
     fn shown(operations: &[(u32, u64, Option<u64>)]) -> String {
         let shown = |event: &Event| format!("{}{}", if event.is_return { ')' } else { '(' }, event.place);
-        in_order(operations).iter().map(shown).collect::<Vec<_>>().join(" ")
+        ordered_events(operations).iter().map(shown).collect::<Vec<_>>().join(" ")
     }
 
     #[test]

@@ -1,11 +1,11 @@
 //! The sequential specification of an object: its behaviour when a single process uses it. A concurrent
 //! history is checked against it.
 
-use super::leases::Lease;
-use super::queues::Queues;
-use super::shapes::{Shapes, held, hold};
-use super::stacks::Stacks;
-use super::{Answer, Datum, Doing, Texts, tree};
+use super::leases::LeasedLockState;
+use super::map_states::{MapStateInterner, map_get, map_insert};
+use super::queues::QueueInterner;
+use super::stacks::StackInterner;
+use super::{Datum, ObjectOperation, ObjectResponse, Texts, tree};
 use crate::model::{Text, TreeOp};
 
 /// The kind of shared object that a history is checked against. If a model has several keys, each key is a separate
@@ -105,26 +105,30 @@ impl Model {
 
     /// Whether the object supports an operation.
     #[must_use]
-    pub const fn takes(self, doing: Doing) -> bool {
-        match doing {
-            Doing::Read | Doing::Write(_) => {
+    pub const fn takes(self, operation: ObjectOperation) -> bool {
+        match operation {
+            ObjectOperation::Read | ObjectOperation::Write(_) => {
                 matches!(self, Self::Register | Self::CasRegister | Self::Kv | Self::Once | Self::Store)
             }
-            Doing::Cas { .. } => matches!(self, Self::CasRegister | Self::Kv | Self::Store),
-            Doing::Append(_) => matches!(self, Self::Kv),
-            Doing::Put(_) | Doing::Take => matches!(self, Self::Queue | Self::Stack),
-            Doing::Add(_) | Doing::Remove(_) | Doing::Has(_) => matches!(self, Self::Set),
-            Doing::Acquire => matches!(self, Self::Lock | Self::Mutex | Self::Leased | Self::Fenced),
-            Doing::Release => matches!(self, Self::Lock | Self::Mutex),
-            Doing::Return(_) => matches!(self, Self::Leased | Self::Fenced),
-            Doing::Both { .. } => matches!(self, Self::Store),
-            Doing::Tree(_) => matches!(self, Self::Tree),
+            ObjectOperation::Cas { .. } => matches!(self, Self::CasRegister | Self::Kv | Self::Store),
+            ObjectOperation::Append(_) => matches!(self, Self::Kv),
+            ObjectOperation::Put(_) | ObjectOperation::Take => matches!(self, Self::Queue | Self::Stack),
+            ObjectOperation::Add(_) | ObjectOperation::Remove(_) | ObjectOperation::Has(_) => {
+                matches!(self, Self::Set)
+            }
+            ObjectOperation::Acquire => {
+                matches!(self, Self::Lock | Self::Mutex | Self::Leased | Self::Fenced)
+            }
+            ObjectOperation::Release => matches!(self, Self::Lock | Self::Mutex),
+            ObjectOperation::Return(_) => matches!(self, Self::Leased | Self::Fenced),
+            ObjectOperation::Both { .. } => matches!(self, Self::Store),
+            ObjectOperation::Tree(_) => matches!(self, Self::Tree),
         }
     }
 
     /// Whether the result of an operation depends on the process that calls it.
     #[must_use]
-    pub(super) const fn is_owned(self) -> bool {
+    pub(super) const fn depends_on_caller(self) -> bool {
         matches!(self, Self::Lock | Self::Leased | Self::Fenced)
     }
 
@@ -136,8 +140,8 @@ impl Model {
 
     /// Returns whether an operation overwrites the whole state, regardless of the previous state.
     #[must_use]
-    pub(super) const fn is_blind(self, doing: Doing) -> bool {
-        matches!(doing, Doing::Write(_)) && !matches!(self, Self::Once | Self::Store)
+    pub(super) const fn is_blind_write(self, operation: ObjectOperation) -> bool {
+        matches!(operation, ObjectOperation::Write(_)) && !matches!(self, Self::Once | Self::Store)
     }
 }
 
@@ -145,27 +149,27 @@ impl Model {
 /// the strings for any non-numeric values.
 ///
 /// ```
-/// use quorate_lab::check::linear::{Answer, Datum, Doing, Model, Object};
+/// use quorate_lab::check::linear::{ObjectResponse, Datum, ObjectOperation, Model, Object};
 /// let mut object = Object::new(Model::CasRegister);
-/// let (state, answer) = object.apply(object.first(), 0, 0, Doing::Write(Datum(4)));
-/// assert_eq!(answer, Answer::Done);
-/// assert_eq!(object.apply(state, 0, 0, Doing::Read), (state, Answer::Value(Datum(4))));
+/// let (state, answer) = object.apply(object.first(), 0, 0, ObjectOperation::Write(Datum(4)));
+/// assert_eq!(answer, ObjectResponse::Done);
+/// assert_eq!(object.apply(state, 0, 0, ObjectOperation::Read), (state, ObjectResponse::Value(Datum(4))));
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Object {
     model: Model,
-    initial: Datum,
-    texts: Texts,
+    initial_value: Datum,
+    value_strings: Texts,
     /// The strings that were produced by appends.
-    longer: Texts,
+    appended_strings: Texts,
     /// The queue states produced so far.
-    queues: Queues,
+    queues: QueueInterner,
     /// The stack states produced so far.
-    stacks: Stacks,
+    stacks: StackInterner,
     /// The set, store, tree and lease states produced so far.
-    shapes: Shapes,
+    map_states: MapStateInterner,
     /// The memory used by all states produced so far, in 8-byte words.
-    words: u64,
+    memory_words: u64,
 }
 
 /// The state of an object, for one key or for several that form one object. Depending on the model,
@@ -175,17 +179,17 @@ pub struct Object {
 pub struct State(pub u32);
 
 /// The first ID for strings produced by appends. The values in the history have lower IDs.
-const LONGER: u32 = 1 << 31;
+const FIRST_APPENDED_ID: u32 = 1 << 31;
 /// The approximate memory overhead of one interned string or state, in 8-byte words.
-const WORDS: u64 = 16;
+const STATE_OVERHEAD_WORDS: u64 = 16;
 /// The state of a lock or mutex that is not held.
-const FREE: State = State(u32::MAX);
+const LOCK_FREE_STATE: State = State(u32::MAX);
 /// The state of a mutex that is held by any process.
-const HELD: State = State(0);
+const MUTEX_HELD_STATE: State = State(0);
 /// A placeholder for a store value that is not known.
-const UNKNOWN: Datum = Datum(u32::MAX - 1);
+const UNKNOWN_VALUE: Datum = Datum(u32::MAX - 1);
 /// A special key whose value applies to all keys that a store's state does not list.
-const OTHERS: u32 = u32::MAX;
+const WILDCARD_KEY: u32 = u32::MAX;
 
 impl Object {
     /// Creates an initially empty object with numeric values.
@@ -197,23 +201,33 @@ impl Object {
     /// Creates an object whose registers start with `initial_value`, and whose values are IDs of strings in
     /// `value_strings`.
     #[must_use]
-    pub fn with(model: Model, initial: Datum, texts: Texts) -> Self {
-        let (longer, queues, stacks) = (Texts::default(), Queues::default(), Stacks::default());
-        Self { model, initial, texts, longer, queues, stacks, shapes: Shapes::default(), words: 0 }
+    pub fn with(model: Model, initial_value: Datum, value_strings: Texts) -> Self {
+        let (appended_strings, queues, stacks) =
+            (Texts::default(), QueueInterner::default(), StackInterner::default());
+        Self {
+            model,
+            initial_value,
+            value_strings,
+            appended_strings,
+            queues,
+            stacks,
+            map_states: MapStateInterner::default(),
+            memory_words: 0,
+        }
     }
 
     /// Frees all interned object states. Their IDs must not be used afterwards.
-    pub(super) fn forget(&mut self) {
-        self.longer = Texts::default();
-        self.queues = Queues::default();
-        self.stacks = Stacks::default();
-        self.shapes = Shapes::default();
-        self.words = 0;
+    pub(super) fn clear_states(&mut self) {
+        self.appended_strings = Texts::default();
+        self.queues = QueueInterner::default();
+        self.stacks = StackInterner::default();
+        self.map_states = MapStateInterner::default();
+        self.memory_words = 0;
     }
 
     /// Returns the memory used by the states produced so far, in 8-byte words.
-    pub(super) const fn words(&self) -> u64 {
-        self.words
+    pub(super) const fn memory_words(&self) -> u64 {
+        self.memory_words
     }
 
     /// Returns the kind of the object, such as a register or a queue.
@@ -225,183 +239,232 @@ impl Object {
     /// Returns the strings that the object's values refer to.
     #[must_use]
     pub const fn texts(&self) -> &Texts {
-        &self.texts
+        &self.value_strings
     }
 
     /// The initial value of a register.
     #[must_use]
     pub const fn initial(&self) -> Datum {
-        self.initial
+        self.initial_value
     }
 
     /// The state of a key before any operation.
     #[must_use]
-    pub const fn first(&self) -> State {
+    pub const fn initial_state(&self) -> State {
         match self.model {
-            Model::Register | Model::CasRegister | Model::Kv | Model::Once => State(self.initial.0),
+            Model::Register | Model::CasRegister | Model::Kv | Model::Once => State(self.initial_value.0),
             Model::Queue | Model::Stack | Model::Set | Model::Store => State(0),
             Model::Tree | Model::Leased | Model::Fenced => State(0),
-            Model::Lock | Model::Mutex => FREE,
+            Model::Lock | Model::Mutex => LOCK_FREE_STATE,
         }
     }
 
     /// Applies an operation by `process` to `key`, and returns the new state and the response. An unsupported
-    /// operation changes nothing and returns [`Answer::Differs`]. Any lease that could have expired is assumed to
+    /// operation changes nothing and returns [`ObjectResponse::Differs`]. Any lease that could have expired is assumed to
     /// have expired.
-    pub fn apply(&mut self, state: State, process: u32, key: u32, doing: Doing) -> (State, Answer) {
-        let holds = Datum(state.0);
-        match doing {
-            _ if !self.model.takes(doing) => (state, Answer::Differs),
-            _ if self.model == Model::Store => self.stored(state, key, doing),
-            Doing::Read => (state, Answer::Value(holds)),
-            Doing::Write(_) if self.model == Model::Once && holds != self.initial => {
-                (state, Answer::Value(holds))
+    pub fn apply(
+        &mut self,
+        state: State,
+        process: u32,
+        key: u32,
+        operation: ObjectOperation,
+    ) -> (State, ObjectResponse) {
+        let current = Datum(state.0);
+        match operation {
+            _ if !self.model.takes(operation) => (state, ObjectResponse::Differs),
+            _ if self.model == Model::Store => self.apply_to_store(state, key, operation),
+            ObjectOperation::Read => (state, ObjectResponse::Value(current)),
+            ObjectOperation::Write(_) if self.model == Model::Once && current != self.initial_value => {
+                (state, ObjectResponse::Value(current))
             }
-            Doing::Write(value) => (State(value.0), Answer::Done),
-            Doing::Cas { expect, value } if holds == expect => (State(value.0), Answer::Done),
-            Doing::Append(value) => (self.appended(holds, value), Answer::Done),
-            Doing::Put(value) => (self.put(state, value), Answer::Done),
-            Doing::Take => self.taken(state),
-            Doing::Add(value) | Doing::Remove(value) | Doing::Has(value) => {
-                self.searched(state, doing, value)
+            ObjectOperation::Write(value) => (State(value.0), ObjectResponse::Done),
+            ObjectOperation::Cas { expect, value } if current == expect => {
+                (State(value.0), ObjectResponse::Done)
             }
-            Doing::Tree(op) => {
-                let (after, answer) = tree::apply(self.shapes.get(state.0), op);
-                (after.map_or(state, |after| self.shaped(&after)), answer)
+            ObjectOperation::Append(value) => (self.apply_append(current, value), ObjectResponse::Done),
+            ObjectOperation::Put(value) => (self.apply_put(state, value), ObjectResponse::Done),
+            ObjectOperation::Take => self.apply_take(state),
+            ObjectOperation::Add(value) | ObjectOperation::Remove(value) | ObjectOperation::Has(value) => {
+                self.apply_to_set(state, operation, value)
             }
-            Doing::Acquire | Doing::Return(_) if self.model.has_tokens() => {
-                let lease = Lease::of(self.shapes.get(state.0));
-                let (after, answer) = lease.apply(process, doing, self.model == Model::Leased);
-                (if after == lease { state } else { self.shaped(&after.shape()) }, answer)
+            ObjectOperation::Tree(op) => {
+                let (after, answer) = tree::apply(self.map_states.get(state.0), op);
+                (after.map_or(state, |after| self.intern_map_state(&after)), answer)
             }
-            Doing::Acquire if state == FREE => {
-                (if self.model == Model::Lock { State(process) } else { HELD }, Answer::Done)
+            ObjectOperation::Acquire | ObjectOperation::Return(_) if self.model.has_tokens() => {
+                let lease = LeasedLockState::decode(self.map_states.get(state.0));
+                let (after, answer) = lease.apply(process, operation, self.model == Model::Leased);
+                (if after == lease { state } else { self.intern_map_state(&after.encode()) }, answer)
             }
-            Doing::Release if state != FREE && (self.model == Model::Mutex || state.0 == process) => {
-                (FREE, Answer::Done)
+            ObjectOperation::Acquire if state == LOCK_FREE_STATE => (
+                if self.model == Model::Lock { State(process) } else { MUTEX_HELD_STATE },
+                ObjectResponse::Done,
+            ),
+            ObjectOperation::Release
+                if state != LOCK_FREE_STATE && (self.model == Model::Mutex || state.0 == process) =>
+            {
+                (LOCK_FREE_STATE, ObjectResponse::Done)
             }
-            Doing::Cas { .. } | Doing::Acquire | Doing::Release => (state, Answer::Differs),
+            ObjectOperation::Cas { .. } | ObjectOperation::Acquire | ObjectOperation::Release => {
+                (state, ObjectResponse::Differs)
+            }
             // The models with these operations are handled above.
-            Doing::Return(_) | Doing::Both { .. } => (state, Answer::Differs),
+            ObjectOperation::Return(_) | ObjectOperation::Both { .. } => (state, ObjectResponse::Differs),
         }
     }
 
     /// Returns the responses that an operation could receive in `state` without changing that state.
-    pub fn seen(&mut self, state: State, process: u32, key: u32, doing: Doing) -> [Option<Answer>; 2] {
-        if self.model.has_tokens() && self.model.takes(doing) {
-            return Lease::of(self.shapes.get(state.0)).seen(process, doing);
+    pub fn read_only_responses(
+        &mut self,
+        state: State,
+        process: u32,
+        key: u32,
+        operation: ObjectOperation,
+    ) -> [Option<ObjectResponse>; 2] {
+        if self.model.has_tokens() && self.model.takes(operation) {
+            return LeasedLockState::decode(self.map_states.get(state.0))
+                .read_only_responses(process, operation);
         }
-        if let (Model::Store, Doing::Cas { expect, value }) = (self.model, doing)
-            && self.in_store(state, key) == UNKNOWN
+        if let (Model::Store, ObjectOperation::Cas { expect, value }) = (self.model, operation)
+            && self.store_value(state, key) == UNKNOWN_VALUE
         {
-            return [Some(Answer::Differs), (expect == value).then_some(Answer::Done)];
+            return [Some(ObjectResponse::Differs), (expect == value).then_some(ObjectResponse::Done)];
         }
-        let (after, answer) = self.apply(state, process, key, doing);
+        let (after, answer) = self.apply(state, process, key, operation);
         [(after == state).then_some(answer), None]
     }
 
     /// Returns the state after an operation that received the given response, or `None` if that response is
     /// impossible in `state`.
-    pub fn explain(
+    pub fn state_after_response(
         &mut self,
         state: State,
         process: u32,
         key: u32,
-        doing: Doing,
-        told: Answer,
+        operation: ObjectOperation,
+        response: ObjectResponse,
     ) -> Option<State> {
         if self.model.has_tokens() {
-            let seen = self.seen(state, process, key, doing);
-            if seen.into_iter().flatten().any(|answer| self.agrees(doing, told, answer)) {
+            let seen = self.read_only_responses(state, process, key, operation);
+            if seen.into_iter().flatten().any(|answer| self.agrees(operation, response, answer)) {
                 return Some(state);
             }
         }
-        let (after, answer) = self.apply(state, process, key, doing);
-        self.agrees(doing, told, answer).then_some(after)
+        let (after, answer) = self.apply(state, process, key, operation);
+        self.agrees(operation, response, answer).then_some(after)
     }
 
     /// Returns whether there is any state in which the operation could receive this response.
-    pub(super) const fn says(&self, doing: Doing, told: Answer) -> bool {
-        match doing {
-            _ if !self.model.takes(doing) => matches!(told, Answer::Differs),
-            Doing::Read | Doing::Take => matches!(told, Answer::Value(_) | Answer::Done),
-            Doing::Write(_) if matches!(self.model, Model::Once) => {
-                matches!(told, Answer::Value(_) | Answer::Done)
+    pub(super) const fn is_possible_response(
+        &self,
+        operation: ObjectOperation,
+        response: ObjectResponse,
+    ) -> bool {
+        match operation {
+            _ if !self.model.takes(operation) => matches!(response, ObjectResponse::Differs),
+            ObjectOperation::Read | ObjectOperation::Take => {
+                matches!(response, ObjectResponse::Value(_) | ObjectResponse::Done)
             }
-            Doing::Write(_) | Doing::Append(_) | Doing::Put(_) | Doing::Both { .. } => {
-                matches!(told, Answer::Done)
+            ObjectOperation::Write(_) if matches!(self.model, Model::Once) => {
+                matches!(response, ObjectResponse::Value(_) | ObjectResponse::Done)
             }
-            Doing::Cas { .. } | Doing::Release | Doing::Add(_) | Doing::Remove(_) | Doing::Has(_) => {
-                matches!(told, Answer::Done | Answer::Differs)
+            ObjectOperation::Write(_)
+            | ObjectOperation::Append(_)
+            | ObjectOperation::Put(_)
+            | ObjectOperation::Both { .. } => {
+                matches!(response, ObjectResponse::Done)
             }
-            Doing::Acquire if self.model.has_tokens() => {
-                matches!(told, Answer::Value(_) | Answer::Differs | Answer::Late)
+            ObjectOperation::Cas { .. }
+            | ObjectOperation::Release
+            | ObjectOperation::Add(_)
+            | ObjectOperation::Remove(_)
+            | ObjectOperation::Has(_) => {
+                matches!(response, ObjectResponse::Done | ObjectResponse::Differs)
             }
-            Doing::Acquire => matches!(told, Answer::Done | Answer::Differs),
-            Doing::Return(_) => matches!(told, Answer::Done | Answer::Differs | Answer::Late),
-            Doing::Tree(_) => true,
+            ObjectOperation::Acquire if self.model.has_tokens() => {
+                matches!(response, ObjectResponse::Value(_) | ObjectResponse::Differs | ObjectResponse::Late)
+            }
+            ObjectOperation::Acquire => matches!(response, ObjectResponse::Done | ObjectResponse::Differs),
+            ObjectOperation::Return(_) => {
+                matches!(response, ObjectResponse::Done | ObjectResponse::Differs | ObjectResponse::Late)
+            }
+            ObjectOperation::Tree(_) => true,
         }
     }
 
     /// Returns the state that must follow an operation with this response, regardless of the previous state, or
     /// `None` if the response does not determine it. For a store, `key` must be the object's only key.
-    pub(super) fn reveals(&mut self, process: u32, key: u32, doing: Doing, told: Answer) -> Option<State> {
+    pub(super) fn implied_state(
+        &mut self,
+        process: u32,
+        key: u32,
+        operation: ObjectOperation,
+        response: ObjectResponse,
+    ) -> Option<State> {
         let is_register =
             matches!(self.model, Model::Register | Model::CasRegister | Model::Kv | Model::Once);
-        let holds = match (doing, told) {
-            _ if !self.says(doing, told) => return None,
-            (Doing::Read, Answer::Value(value)) => value,
-            (Doing::Write(_), Answer::Value(value)) if self.model == Model::Once => value,
-            (Doing::Write(value) | Doing::Cas { value, .. }, Answer::Done) => value,
-            (Doing::Acquire, Answer::Value(Datum(token))) if self.model.has_tokens() => {
-                return Some(self.shaped(&Lease::granted(token, process).shape()));
+        let current = match (operation, response) {
+            _ if !self.is_possible_response(operation, response) => return None,
+            (ObjectOperation::Read, ObjectResponse::Value(value)) => value,
+            (ObjectOperation::Write(_), ObjectResponse::Value(value)) if self.model == Model::Once => value,
+            (ObjectOperation::Write(value) | ObjectOperation::Cas { value, .. }, ObjectResponse::Done) => {
+                value
             }
-            (Doing::Acquire, Answer::Done) => {
-                return Some(if self.model == Model::Lock { State(process) } else { HELD });
+            (ObjectOperation::Acquire, ObjectResponse::Value(Datum(token))) if self.model.has_tokens() => {
+                return Some(self.intern_map_state(&LeasedLockState::granted(token, process).encode()));
             }
-            (Doing::Release, Answer::Done) => return Some(FREE),
-            (Doing::Take, Answer::Value(Datum::NIL)) => return Some(self.first()),
+            (ObjectOperation::Acquire, ObjectResponse::Done) => {
+                return Some(if self.model == Model::Lock { State(process) } else { MUTEX_HELD_STATE });
+            }
+            (ObjectOperation::Release, ObjectResponse::Done) => return Some(LOCK_FREE_STATE),
+            (ObjectOperation::Take, ObjectResponse::Value(Datum::NIL)) => return Some(self.initial_state()),
             _ => return None,
         };
         if self.model == Model::Store {
-            return Some(self.shaped(&[(key, holds.0.into())]));
+            return Some(self.intern_map_state(&[(key, current.0.into())]));
         }
-        is_register.then_some(State(holds.0))
+        is_register.then_some(State(current.0))
     }
 
     /// Returns a store state in which every key's value is unknown, or `None` for other models, whose state is
     /// always fully known.
-    pub(super) fn unknown(&mut self) -> Option<State> {
-        (self.model == Model::Store).then(|| self.shaped(&[(OTHERS, UNKNOWN.0.into())]))
+    pub(super) fn unknown_state(&mut self) -> Option<State> {
+        (self.model == Model::Store).then(|| self.intern_map_state(&[(WILDCARD_KEY, UNKNOWN_VALUE.0.into())]))
     }
 
     /// Returns the value that a response reveals, if the key's value was unknown when the operation read it.
-    pub(super) fn tells(seen: Answer, told: Answer) -> Option<Datum> {
-        if let (Answer::Value(UNKNOWN), Answer::Value(value)) = (seen, told) { Some(value) } else { None }
+    pub(super) fn revealed_value(seen: ObjectResponse, response: ObjectResponse) -> Option<Datum> {
+        if let (ObjectResponse::Value(UNKNOWN_VALUE), ObjectResponse::Value(value)) = (seen, response) {
+            Some(value)
+        } else {
+            None
+        }
     }
 
     /// Returns `state` with `key` set to `value`, unless that key's value is already known.
-    pub(super) fn learned(&mut self, state: State, key: u32, value: Datum) -> State {
-        if self.in_store(state, key) != UNKNOWN {
+    pub(super) fn resolve_unknown_key(&mut self, state: State, key: u32, value: Datum) -> State {
+        if self.store_value(state, key) != UNKNOWN_VALUE {
             return state;
         }
-        let mut store = self.shapes.get(state.0).to_vec();
-        hold(&mut store, key, value.0.into());
-        self.shaped(&store)
+        let mut store = self.map_states.get(state.0).to_vec();
+        map_insert(&mut store, key, value.0.into());
+        self.intern_map_state(&store)
     }
 
     /// Returns the work that the search is charged for applying an operation to `state`. The cost is 1, except for
     /// appended strings, where it grows with the length.
-    pub(super) fn weight(&self, state: State) -> u64 {
-        let longer = state.0.checked_sub(LONGER).filter(|_| self.model == Model::Kv);
-        longer.and_then(|longer| self.longer.get(longer)).map_or(1, |text| 4 + text.len() as u64 / 4)
+    pub(super) fn transition_cost(&self, state: State) -> u64 {
+        let appended = state.0.checked_sub(FIRST_APPENDED_ID).filter(|_| self.model == Model::Kv);
+        appended
+            .and_then(|appended| self.appended_strings.get(appended))
+            .map_or(1, |text| 4 + text.len() as u64 / 4)
     }
 
     /// The value of a register, if the state contains it.
-    pub(super) fn holds(&self, key: u32, state: State) -> Option<Datum> {
+    pub(super) fn register_value(&self, key: u32, state: State) -> Option<Datum> {
         match self.model {
             Model::Register | Model::CasRegister | Model::Kv | Model::Once => Some(Datum(state.0)),
-            Model::Store => held(self.shapes.get(state.0), key).map(|value| Datum(value as u32)),
+            Model::Store => map_get(self.map_states.get(state.0), key).map(|value| Datum(value as u32)),
             Model::Queue | Model::Stack | Model::Set | Model::Tree => None,
             Model::Lock | Model::Mutex | Model::Leased | Model::Fenced => None,
         }
@@ -409,27 +472,28 @@ impl Object {
 
     /// Returns whether an operation with this response is read-only, wherever it is linearized.
     #[must_use]
-    pub fn observes(&self, doing: Doing, told: Answer) -> bool {
-        match (doing, told) {
-            (Doing::Read | Doing::Has(_), _) | (_, Answer::Differs | Answer::Late | Answer::Names(_)) => true,
-            (Doing::Tree(TreeOp::List(_)), _) => true,
-            (Doing::Take, Answer::Value(value)) => value == Datum::NIL,
-            (Doing::Cas { expect, value }, _) => expect == value,
+    pub fn is_read_only(&self, operation: ObjectOperation, response: ObjectResponse) -> bool {
+        match (operation, response) {
+            (ObjectOperation::Read | ObjectOperation::Has(_), _)
+            | (_, ObjectResponse::Differs | ObjectResponse::Late | ObjectResponse::Names(_)) => true,
+            (ObjectOperation::Tree(TreeOp::List(_)), _) => true,
+            (ObjectOperation::Take, ObjectResponse::Value(value)) => value == Datum::NIL,
+            (ObjectOperation::Cas { expect, value }, _) => expect == value,
             // Another proposal was chosen instead.
-            (Doing::Write(own), Answer::Value(value)) => own != value,
+            (ObjectOperation::Write(own), ObjectResponse::Value(value)) => own != value,
             (
-                Doing::Write(_)
-                | Doing::Append(_)
-                | Doing::Put(_)
-                | Doing::Take
-                | Doing::Add(_)
-                | Doing::Remove(_)
-                | Doing::Acquire
-                | Doing::Release
-                | Doing::Return(_)
-                | Doing::Both { .. }
-                | Doing::Tree(_),
-                Answer::Done | Answer::Value(_),
+                ObjectOperation::Write(_)
+                | ObjectOperation::Append(_)
+                | ObjectOperation::Put(_)
+                | ObjectOperation::Take
+                | ObjectOperation::Add(_)
+                | ObjectOperation::Remove(_)
+                | ObjectOperation::Acquire
+                | ObjectOperation::Release
+                | ObjectOperation::Return(_)
+                | ObjectOperation::Both { .. }
+                | ObjectOperation::Tree(_),
+                ObjectResponse::Done | ObjectResponse::Value(_),
             ) => false,
         }
     }
@@ -437,37 +501,60 @@ impl Object {
     /// Returns whether the response that a process received is consistent with `answer`, the response that the
     /// model gives.
     #[must_use]
-    pub fn agrees(&self, doing: Doing, told: Answer, answer: Answer) -> bool {
-        told == answer
-            || match (doing, told, answer) {
+    pub fn agrees(
+        &self,
+        operation: ObjectOperation,
+        response: ObjectResponse,
+        answer: ObjectResponse,
+    ) -> bool {
+        response == answer
+            || match (operation, response, answer) {
                 // The operation succeeded, but its value is not known.
-                (Doing::Read, Answer::Done, Answer::Value(_)) => true,
-                (Doing::Read, Answer::Value(_), Answer::Value(UNKNOWN)) => true,
-                (Doing::Take, Answer::Done, Answer::Value(value)) => value != Datum::NIL,
+                (ObjectOperation::Read, ObjectResponse::Done, ObjectResponse::Value(_)) => true,
+                (ObjectOperation::Read, ObjectResponse::Value(_), ObjectResponse::Value(UNKNOWN_VALUE)) => {
+                    true
+                }
+                (ObjectOperation::Take, ObjectResponse::Done, ObjectResponse::Value(value)) => {
+                    value != Datum::NIL
+                }
                 // A process that proposed the decided value may receive either response.
-                (Doing::Write(own), Answer::Done, Answer::Value(value)) => own == value,
-                (Doing::Write(own), Answer::Value(value), Answer::Done) => {
+                (ObjectOperation::Write(own), ObjectResponse::Done, ObjectResponse::Value(value)) => {
+                    own == value
+                }
+                (ObjectOperation::Write(own), ObjectResponse::Value(value), ObjectResponse::Done) => {
                     self.model == Model::Once && own == value
                 }
                 // A rejection that is marked as late also matches an ordinary rejection.
-                (Doing::Acquire | Doing::Return(_), Answer::Late, Answer::Differs) => true,
                 (
-                    Doing::Read
-                    | Doing::Write(_)
-                    | Doing::Cas { .. }
-                    | Doing::Append(_)
-                    | Doing::Put(_)
-                    | Doing::Take
-                    | Doing::Add(_)
-                    | Doing::Remove(_)
-                    | Doing::Has(_)
-                    | Doing::Acquire
-                    | Doing::Release
-                    | Doing::Return(_)
-                    | Doing::Both { .. }
-                    | Doing::Tree(_),
-                    Answer::Done | Answer::Value(_) | Answer::Differs | Answer::Late | Answer::Names(_),
-                    Answer::Done | Answer::Value(_) | Answer::Differs | Answer::Late | Answer::Names(_),
+                    ObjectOperation::Acquire | ObjectOperation::Return(_),
+                    ObjectResponse::Late,
+                    ObjectResponse::Differs,
+                ) => true,
+                (
+                    ObjectOperation::Read
+                    | ObjectOperation::Write(_)
+                    | ObjectOperation::Cas { .. }
+                    | ObjectOperation::Append(_)
+                    | ObjectOperation::Put(_)
+                    | ObjectOperation::Take
+                    | ObjectOperation::Add(_)
+                    | ObjectOperation::Remove(_)
+                    | ObjectOperation::Has(_)
+                    | ObjectOperation::Acquire
+                    | ObjectOperation::Release
+                    | ObjectOperation::Return(_)
+                    | ObjectOperation::Both { .. }
+                    | ObjectOperation::Tree(_),
+                    ObjectResponse::Done
+                    | ObjectResponse::Value(_)
+                    | ObjectResponse::Differs
+                    | ObjectResponse::Late
+                    | ObjectResponse::Names(_),
+                    ObjectResponse::Done
+                    | ObjectResponse::Value(_)
+                    | ObjectResponse::Differs
+                    | ObjectResponse::Late
+                    | ObjectResponse::Names(_),
                 ) => false,
             }
     }
@@ -475,7 +562,10 @@ impl Object {
     /// Formats a value as its string, as a number if it has no string, or as `nil` if it is absent.
     #[must_use]
     pub fn text(&self, value: Datum) -> String {
-        let known = self.texts.get(value.0).or_else(|| self.longer.get(value.0.checked_sub(LONGER)?));
+        let known = self
+            .value_strings
+            .get(value.0)
+            .or_else(|| self.appended_strings.get(value.0.checked_sub(FIRST_APPENDED_ID)?));
         match known {
             _ if value == Datum::NIL => "nil".to_owned(),
             Some(text) => text.to_owned(),
@@ -484,102 +574,159 @@ impl Object {
     }
 
     /// The value of a key in a store.
-    fn in_store(&self, state: State, key: u32) -> Datum {
-        let store = self.shapes.get(state.0);
-        let holds = held(store, key).or_else(|| held(store, OTHERS));
-        holds.map_or(self.initial, |value| Datum(value as u32))
+    fn store_value(&self, state: State, key: u32) -> Datum {
+        let store = self.map_states.get(state.0);
+        let current = map_get(store, key).or_else(|| map_get(store, WILDCARD_KEY));
+        current.map_or(self.initial_value, |value| Datum(value as u32))
     }
 
     /// Executes an operation on a store.
-    fn stored(&mut self, state: State, key: u32, doing: Doing) -> (State, Answer) {
-        let holds = self.in_store(state, key);
-        let (keys, value) = match doing {
-            Doing::Read => return (state, Answer::Value(holds)),
-            Doing::Cas { expect, .. } if ![expect, UNKNOWN].contains(&holds) => {
-                return (state, Answer::Differs);
+    fn apply_to_store(
+        &mut self,
+        state: State,
+        key: u32,
+        operation: ObjectOperation,
+    ) -> (State, ObjectResponse) {
+        let current = self.store_value(state, key);
+        let (keys, value) = match operation {
+            ObjectOperation::Read => return (state, ObjectResponse::Value(current)),
+            ObjectOperation::Cas { expect, .. } if ![expect, UNKNOWN_VALUE].contains(&current) => {
+                return (state, ObjectResponse::Differs);
             }
-            Doing::Write(value) | Doing::Cas { value, .. } => ([key, key], value),
-            Doing::Both { other, value } => ([key, other], value),
-            Doing::Append(_)
-            | Doing::Put(_)
-            | Doing::Take
-            | Doing::Add(_)
-            | Doing::Remove(_)
-            | Doing::Has(_)
-            | Doing::Acquire
-            | Doing::Release
-            | Doing::Return(_)
-            | Doing::Tree(_) => return (state, Answer::Differs),
+            ObjectOperation::Write(value) | ObjectOperation::Cas { value, .. } => ([key, key], value),
+            ObjectOperation::Both { other, value } => ([key, other], value),
+            ObjectOperation::Append(_)
+            | ObjectOperation::Put(_)
+            | ObjectOperation::Take
+            | ObjectOperation::Add(_)
+            | ObjectOperation::Remove(_)
+            | ObjectOperation::Has(_)
+            | ObjectOperation::Acquire
+            | ObjectOperation::Release
+            | ObjectOperation::Return(_)
+            | ObjectOperation::Tree(_) => return (state, ObjectResponse::Differs),
         };
-        let mut after = self.shapes.get(state.0).to_vec();
-        keys.into_iter().for_each(|key| hold(&mut after, key, value.0.into()));
-        (self.shaped(&after), Answer::Done)
+        let mut after = self.map_states.get(state.0).to_vec();
+        keys.into_iter().for_each(|key| map_insert(&mut after, key, value.0.into()));
+        (self.intern_map_state(&after), ObjectResponse::Done)
     }
 
-    fn shaped(&mut self, shape: &[(u32, u64)]) -> State {
-        let before = self.shapes.len();
-        let number = self.shapes.number(shape);
-        self.words += (self.shapes.len() - before) as u64 * (WORDS + 4 * shape.len() as u64);
+    fn intern_map_state(&mut self, shape: &[(u32, u64)]) -> State {
+        let before = self.map_states.len();
+        let number = self.map_states.intern(shape);
+        self.memory_words +=
+            (self.map_states.len() - before) as u64 * (STATE_OVERHEAD_WORDS + 4 * shape.len() as u64);
         State(number)
     }
 
-    fn appended(&mut self, holds: Datum, value: Datum) -> State {
-        let mut text = if holds == Datum::NIL { String::new() } else { self.text(holds) };
+    fn apply_append(&mut self, current: Datum, value: Datum) -> State {
+        let mut text = if current == Datum::NIL { String::new() } else { self.text(current) };
         text.push_str(&self.text(value));
-        if let Some(number) = self.texts.find(&text) {
+        if let Some(number) = self.value_strings.find(&text) {
             return State(number);
         }
-        let before = self.longer.len();
-        let number = self.longer.number(&text);
-        if self.longer.len() > before {
-            self.words += WORDS + text.len() as u64 / 4;
+        let before = self.appended_strings.len();
+        let number = self.appended_strings.number(&text);
+        if self.appended_strings.len() > before {
+            self.memory_words += STATE_OVERHEAD_WORDS + text.len() as u64 / 4;
         }
-        State(LONGER + number)
+        State(FIRST_APPENDED_ID + number)
     }
 
     /// The state of a queue or a stack after a value is added.
-    fn put(&mut self, state: State, value: Datum) -> State {
-        let before = self.contents();
+    fn apply_put(&mut self, state: State, value: Datum) -> State {
+        let before = self.collection_state_count();
         let after = if self.model == Model::Stack {
-            self.stacks.with(state.0, value)
+            self.stacks.push(state.0, value)
         } else {
-            self.queues.with(state.0, value)
+            self.queues.enqueue(state.0, value)
         };
-        self.words += WORDS * (self.contents() - before) as u64;
+        self.memory_words += STATE_OVERHEAD_WORDS * (self.collection_state_count() - before) as u64;
         State(after)
     }
 
     /// Takes a value from a queue or stack, and returns the new state and the response.
-    fn taken(&mut self, state: State) -> (State, Answer) {
-        let before = self.contents();
+    fn apply_take(&mut self, state: State) -> (State, ObjectResponse) {
+        let before = self.collection_state_count();
         let taken =
-            if self.model == Model::Stack { self.stacks.taken(state.0) } else { self.queues.taken(state.0) };
-        self.words += WORDS * (self.contents() - before) as u64;
-        taken.map_or((state, Answer::Value(Datum::NIL)), |(value, rest)| (State(rest), Answer::Value(value)))
+            if self.model == Model::Stack { self.stacks.pop(state.0) } else { self.queues.dequeue(state.0) };
+        self.memory_words += STATE_OVERHEAD_WORDS * (self.collection_state_count() - before) as u64;
+        taken.map_or((state, ObjectResponse::Value(Datum::NIL)), |(value, rest)| {
+            (State(rest), ObjectResponse::Value(value))
+        })
     }
 
     /// Returns the number of distinct queue and stack states produced so far.
-    fn contents(&self) -> usize {
+    fn collection_state_count(&self) -> usize {
         self.queues.len() + self.stacks.len()
     }
 
     /// Applies an operation to a set. The response says whether it succeeded.
-    fn searched(&mut self, state: State, doing: Doing, value: Datum) -> (State, Answer) {
-        let set = self.shapes.get(state.0);
-        let is_there = held(set, value.0).is_some();
-        let adds = matches!(doing, Doing::Add(_));
-        if is_there == adds {
-            return (state, Answer::Differs);
+    fn apply_to_set(
+        &mut self,
+        state: State,
+        operation: ObjectOperation,
+        value: Datum,
+    ) -> (State, ObjectResponse) {
+        let set = self.map_states.get(state.0);
+        let is_present = map_get(set, value.0).is_some();
+        let adds = matches!(operation, ObjectOperation::Add(_));
+        if is_present == adds {
+            return (state, ObjectResponse::Differs);
         }
-        if matches!(doing, Doing::Has(_)) {
-            return (state, Answer::Done);
+        if matches!(operation, ObjectOperation::Has(_)) {
+            return (state, ObjectResponse::Done);
         }
         let mut after = set.to_vec();
         if adds {
-            hold(&mut after, value.0, 0);
+            map_insert(&mut after, value.0, 0);
         } else {
             after.retain(|(other, _)| *other != value.0);
         }
-        (self.shaped(&after), Answer::Done)
+        (self.intern_map_state(&after), ObjectResponse::Done)
+    }
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Object {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `initial_state`"]
+        pub const fn first(&self) -> State {
+            self.initial_state()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `read_only_responses`"]
+        pub fn seen(
+            &mut self,
+            state: State,
+            process: u32,
+            key: u32,
+            operation: ObjectOperation,
+        ) -> [Option<ObjectResponse>; 2] {
+            self.read_only_responses(state, process, key, operation)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `state_after_response`"]
+        pub fn explain(
+            &mut self,
+            state: State,
+            process: u32,
+            key: u32,
+            operation: ObjectOperation,
+            response: ObjectResponse,
+        ) -> Option<State> {
+            self.state_after_response(state, process, key, operation, response)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `is_read_only`"]
+        pub fn observes(&self, operation: ObjectOperation, response: ObjectResponse) -> bool {
+            self.is_read_only(operation, response)
+        }
     }
 }

@@ -24,179 +24,195 @@
 //! only once.
 
 use super::items::NEVER;
-use super::part::{Found, Happened, Hashes, Links, Spent};
-use super::{Answer, Call, Datum, Doing, State};
+use super::key_search::{BudgetUsage, IndexLinkedList, KeySearchResult, LinearizedSet, StableBuildHasher};
+use super::{Call, Datum, ObjectOperation, ObjectResponse, State};
 use std::collections::{BTreeMap, HashSet};
 
 /// An enqueue (put) or dequeue (take) operation in a queue's history.
 #[derive(Clone, Copy, Debug)]
-struct Deed {
+struct QueueOperation {
     /// The index of the operation's value, or [`EMPTY_VALUE_INDEX`] for a take that found the queue empty.
-    value: usize,
-    called: u64,
-    returned: u64,
-    place: u32,
+    value_index: usize,
+    invoked_at: u64,
+    returned_at: u64,
+    op_index: u32,
 }
 
-const EMPTY: usize = 0;
+const EMPTY_VALUE_INDEX: usize = 0;
 
 /// Either all puts or all takes, numbered from 1 in order of return, with linked lists of those that are still
 /// unpaired.
-struct Side {
-    deeds: Vec<Deed>,
-    by_return: Links,
-    by_call: Links,
+struct QueueOperationLists {
+    operations: Vec<QueueOperation>,
+    by_return_time: IndexLinkedList,
+    by_invoke_time: IndexLinkedList,
     /// The operations grouped by value, and sorted by return time within each group. Each group starts with a
     /// sentinel entry. `by_value_then_invoke` is the same, but sorted by invocation time.
-    alike: Links,
-    called_alike: Links,
+    by_value_then_return: IndexLinkedList,
+    by_value_then_invoke: IndexLinkedList,
     /// For each value, the operation that returns first among those that could go next. This is set by
     /// `update_candidates`.
-    first: Vec<u32>,
+    candidate_per_value: Vec<u32>,
 }
 
 /// The operation number that means "no operation". In the take position of a put and take pair, it stands for a
 /// take that never returned.
-const NOBODY: u32 = 0;
+const NO_OPERATION: u32 = 0;
 
-impl Side {
-    fn new(mut deeds: Vec<Deed>, values: usize) -> Self {
-        deeds.sort_unstable_by_key(|deed| (deed.returned, deed.called));
-        let count = deeds.len() as u32;
+impl QueueOperationLists {
+    fn new(mut operations: Vec<QueueOperation>, values: usize) -> Self {
+        operations.sort_unstable_by_key(|operation| (operation.returned_at, operation.invoked_at));
+        let count = operations.len() as u32;
         let mut calls: Vec<u32> = (1..=count).collect();
-        calls.sort_unstable_by_key(|number| deeds[*number as usize - 1].called);
+        calls.sort_unstable_by_key(|number| operations[*number as usize - 1].invoked_at);
         let alike = |order: &mut dyn Iterator<Item = u32>| {
             let mut lists: Vec<Vec<u32>> = (1..).take(values).map(|head| vec![count + head]).collect();
-            order.for_each(|number| lists[deeds[number as usize - 1].value].push(number));
-            Links::new(lists.into_iter().flatten(), deeds.len() + values)
+            order.for_each(|number| lists[operations[number as usize - 1].value_index].push(number));
+            IndexLinkedList::new(lists.into_iter().flatten(), operations.len() + values)
         };
         Self {
-            alike: alike(&mut (1..=count)),
-            called_alike: alike(&mut calls.iter().copied()),
-            by_return: Links::new(1..=count, deeds.len()),
-            by_call: Links::new(calls, deeds.len()),
-            first: vec![NOBODY; values],
-            deeds,
+            by_value_then_return: alike(&mut (1..=count)),
+            by_value_then_invoke: alike(&mut calls.iter().copied()),
+            by_return_time: IndexLinkedList::new(1..=count, operations.len()),
+            by_invoke_time: IndexLinkedList::new(calls, operations.len()),
+            candidate_per_value: vec![NO_OPERATION; values],
+            operations,
         }
     }
 
-    fn get(&self, number: u32) -> Deed {
-        self.deeds[number as usize - 1]
+    fn get(&self, number: u32) -> QueueOperation {
+        self.operations[number as usize - 1]
     }
 
-    fn next(&self) -> Option<Deed> {
-        let next = self.by_return.next(NOBODY);
-        (next != NOBODY).then(|| self.get(next))
+    fn next_to_return(&self) -> Option<QueueOperation> {
+        let next = self.by_return_time.next(NO_OPERATION);
+        (next != NO_OPERATION).then(|| self.get(next))
     }
 
     /// The time at which the next remaining operation returns.
-    fn limit(&self) -> u64 {
-        self.next().map_or(NEVER, |next| next.returned)
+    fn next_return_time(&self) -> u64 {
+        self.next_to_return().map_or(NEVER, |next| next.returned_at)
     }
 
     /// Returns the remaining operations that were invoked before `limit`.
-    fn open(&self, limit: u64) -> impl Iterator<Item = (u32, Deed)> + '_ {
-        let next = |number| Some(self.by_call.next(number)).filter(|next| *next != NOBODY);
-        let left = std::iter::successors(next(NOBODY), move |number| next(*number));
-        left.map(|number| (number, self.get(number))).take_while(move |(_, deed)| deed.called < limit)
+    fn invoked_before(&self, limit: u64) -> impl Iterator<Item = (u32, QueueOperation)> + '_ {
+        let next = |number| Some(self.by_invoke_time.next(number)).filter(|next| *next != NO_OPERATION);
+        let left = std::iter::successors(next(NO_OPERATION), move |number| next(*number));
+        left.map(|number| (number, self.get(number)))
+            .take_while(move |(_, operation)| operation.invoked_at < limit)
     }
 
     /// For each value, finds the operation that returns first among those invoked before `limit`. Returns the
     /// number of operations examined.
-    fn look(&mut self, limit: u64) -> u64 {
-        let (mut first, mut count) = (std::mem::take(&mut self.first), 0);
+    fn update_candidates(&mut self, limit: u64) -> u64 {
+        let (mut first, mut count) = (std::mem::take(&mut self.candidate_per_value), 0);
         first.fill(u32::MAX);
-        for (number, deed) in self.open(limit) {
-            first[deed.value] = first[deed.value].min(number);
+        for (number, operation) in self.invoked_before(limit) {
+            first[operation.value_index] = first[operation.value_index].min(number);
             count += 1;
         }
-        self.first = first;
+        self.candidate_per_value = first;
         count
     }
 
     /// Returns the numbers of the unpaired operations on the value with index `value`, in the order of `links`.
-    fn of<'a>(&'a self, value: usize, links: &'a Links) -> impl Iterator<Item = u32> + 'a {
-        let count = self.deeds.len() as u32;
+    fn remaining_with_value<'a>(
+        &'a self,
+        value: usize,
+        links: &'a IndexLinkedList,
+    ) -> impl Iterator<Item = u32> + 'a {
+        let count = self.operations.len() as u32;
         let head = count + 1 + value as u32;
         let left = std::iter::successors(Some(links.next(head)), |number| Some(links.next(*number)));
         left.take_while(move |number| (1..=count).contains(number))
     }
 
     /// Whether the operation returns before all other remaining ones with the same value.
-    fn is_first(&self, number: u32) -> bool {
-        self.of(self.get(number).value, &self.alike).next() == Some(number)
+    fn returns_first_for_value(&self, number: u32) -> bool {
+        self.remaining_with_value(self.get(number).value_index, &self.by_value_then_return).next()
+            == Some(number)
     }
 
-    fn links(&mut self) -> [&mut Links; 4] {
-        [&mut self.by_return, &mut self.by_call, &mut self.alike, &mut self.called_alike]
+    fn all_lists_mut(&mut self) -> [&mut IndexLinkedList; 4] {
+        [
+            &mut self.by_return_time,
+            &mut self.by_invoke_time,
+            &mut self.by_value_then_return,
+            &mut self.by_value_then_invoke,
+        ]
     }
 
-    fn take(&mut self, number: u32) {
-        self.links().into_iter().for_each(|links| links.take(number));
+    fn unlink(&mut self, number: u32) {
+        self.all_lists_mut().into_iter().for_each(|links| links.unlink(number));
     }
 
-    fn put_back(&mut self, number: u32) {
-        self.links().into_iter().for_each(|links| links.put_back(number));
+    fn relink(&mut self, number: u32) {
+        self.all_lists_mut().into_iter().for_each(|links| links.relink(number));
     }
 }
 
 /// The 1-based numbers of the operations that enqueue (put) and dequeue (take) one value. A take that finds the
 /// queue empty has no put.
-type Pair = (u32, u32);
+type PutTakePair = (u32, u32);
 
-struct Step {
-    pair: Pair,
+struct PairSearchStep {
+    pair: PutTakePair,
     /// The index in `pending_takes` of the take that removed the value, if that take never returned.
-    taker: Option<usize>,
+    pending_take_index: Option<usize>,
     /// The earliest times at which the put and the take can take effect.
-    at: (u64, u64),
+    effect_times: (u64, u64),
     /// The other put and take pairs that the search can try at this step when it backtracks.
-    others: Vec<Pair>,
+    alternatives: Vec<PutTakePair>,
 }
 
 /// A backtracking search for a valid order of put and take pairs.
-pub(super) struct Pairs {
-    puts: Side,
-    takes: Side,
+pub(super) struct PutTakePairSearch {
+    puts: QueueOperationLists,
+    takes: QueueOperationLists,
     /// The invocation time and index of each take operation that never returned, in invocation order.
-    takers: Vec<(u64, u32)>,
-    used: usize,
-    steps: Vec<Step>,
+    pending_takes: Vec<(u64, u32)>,
+    pending_takes_used: usize,
+    steps: Vec<PairSearchStep>,
     /// The set of operations that have been paired. Takes are numbered before puts.
-    happened: Happened,
+    paired_operations: LinearizedSet,
     /// The search states that have been visited. Only states with more than one choice are stored.
-    tried: HashSet<Box<[u64]>, Hashes>,
+    visited_states: HashSet<Box<[u64]>, StableBuildHasher>,
 }
 
-impl Pairs {
+impl PutTakePairSearch {
     /// Creates a search over the operations at the given indices, or returns `None` if the result of a completed
     /// take is unknown.
-    pub(super) fn new(calls: &[Call], places: &[u32]) -> Option<Self> {
-        let (mut puts, mut takes, mut takers) = (Vec::new(), Vec::new(), Vec::new());
-        let mut values = BTreeMap::from([(Datum::NIL, EMPTY)]);
-        for place in places {
-            let Call { doing, called, returned, .. } = calls[*place as usize];
+    pub(super) fn new(calls: &[Call], op_indices: &[u32]) -> Option<Self> {
+        let (mut puts, mut takes, mut pending_takes) = (Vec::new(), Vec::new(), Vec::new());
+        let mut values = BTreeMap::from([(Datum::NIL, EMPTY_VALUE_INDEX)]);
+        for op_index in op_indices {
+            let Call { doing, called, returned, .. } = calls[*op_index as usize];
             let end = returned.map_or(NEVER, |(at, _)| at);
-            let mut deed = |value| {
+            let mut operation = |value_index| {
                 let next = values.len();
-                let value = *values.entry(value).or_insert(next);
-                Deed { value, called, returned: end, place: *place }
+                let value_index = *values.entry(value_index).or_insert(next);
+                QueueOperation { value_index, invoked_at: called, returned_at: end, op_index: *op_index }
             };
             match (doing, returned) {
-                (Doing::Put(value), None | Some((_, Answer::Done))) => puts.push(deed(value)),
-                (Doing::Take, Some((_, Answer::Value(value)))) => takes.push(deed(value)),
-                (Doing::Take, None) => takers.push((called, *place)),
+                (ObjectOperation::Put(value_index), None | Some((_, ObjectResponse::Done))) => {
+                    puts.push(operation(value_index))
+                }
+                (ObjectOperation::Take, Some((_, ObjectResponse::Value(value_index)))) => {
+                    takes.push(operation(value_index))
+                }
+                (ObjectOperation::Take, None) => pending_takes.push((called, *op_index)),
                 _ => return None,
             }
         }
-        takers.sort_unstable();
-        let (puts, takes) = (Side::new(puts, values.len()), Side::new(takes, values.len()));
+        pending_takes.sort_unstable();
+        let (puts, takes) =
+            (QueueOperationLists::new(puts, values.len()), QueueOperationLists::new(takes, values.len()));
         Some(Self {
-            happened: Happened::new(takes.deeds.len() + puts.deeds.len()),
-            tried: HashSet::with_hasher(Hashes),
+            paired_operations: LinearizedSet::new(takes.operations.len() + puts.operations.len()),
+            visited_states: HashSet::with_hasher(StableBuildHasher),
             steps: Vec::new(),
-            used: 0,
-            takers,
+            pending_takes_used: 0,
+            pending_takes,
             takes,
             puts,
         })
@@ -204,195 +220,221 @@ impl Pairs {
 
     /// Returns whether, after removing the pair, every remaining take of `value` still has a put that was invoked
     /// before the take returns. Takes that return after the pair's take are not affected.
-    fn is_enough(&self, value: usize, (put, take): Pair) -> bool {
-        let mut puts = self.puts.of(value, &self.puts.called_alike).filter(|other| *other != put);
-        let mut takes = self.takes.of(value, &self.takes.alike).take_while(|other| *other != take);
+    fn has_enough_puts(&self, value: usize, (put, take): PutTakePair) -> bool {
+        let mut puts = self
+            .puts
+            .remaining_with_value(value, &self.puts.by_value_then_invoke)
+            .filter(|other| *other != put);
+        let mut takes = self
+            .takes
+            .remaining_with_value(value, &self.takes.by_value_then_return)
+            .take_while(|other| *other != take);
         takes.all(|take| {
-            let returned = self.takes.get(take).returned;
-            puts.next().is_some_and(|put| self.puts.get(put).called < returned)
+            let returned = self.takes.get(take).returned_at;
+            puts.next().is_some_and(|put| self.puts.get(put).invoked_at < returned)
         })
     }
 
     /// Runs the search, or continues it after a pause. The work and memory are added to `spent`.
-    pub(super) fn search(&mut self, spent: &mut Spent) -> Found {
-        let mut values = EMPTY + 1..self.puts.first.len();
-        if self.steps.is_empty() && !values.all(|value| self.is_enough(value, (NOBODY, NOBODY))) {
-            return Found::Nothing;
+    pub(super) fn search(&mut self, spent: &mut BudgetUsage) -> KeySearchResult {
+        let mut values = EMPTY_VALUE_INDEX + 1..self.puts.candidate_per_value.len();
+        if self.steps.is_empty()
+            && !values.all(|value| self.has_enough_puts(value, (NO_OPERATION, NO_OPERATION)))
+        {
+            return KeySearchResult::NotLinearizable;
         }
         loop {
-            if spent.looks >= spent.pause {
-                return Found::Paused;
+            if spent.ops_examined >= spent.pause_threshold {
+                return KeySearchResult::Paused;
             }
-            spent.looks += 1;
-            if self.takes.next().is_none() {
-                return Found::Order(self.order());
+            spent.ops_examined += 1;
+            if self.takes.next_to_return().is_none() {
+                return KeySearchResult::Linearizable(self.linearization());
             }
-            let mut choices = self.choices(spent);
-            if choices.len() > 1 && !self.is_new(spent) {
+            let mut choices = self.candidate_pairs(spent);
+            if choices.len() > 1 && !self.mark_visited(spent) {
                 choices.clear();
             }
-            if spent.is_too_much(0) {
-                return Found::Exhausted;
+            if spent.is_over_budget(0) {
+                return KeySearchResult::BudgetExhausted;
             }
             let next = loop {
                 match choices.pop() {
-                    Some(next) if next.0 == NOBODY => break next,
-                    Some(next) if self.is_enough(self.puts.get(next.0).value, next) => break next,
+                    Some(next) if next.0 == NO_OPERATION => break next,
+                    Some(next) if self.has_enough_puts(self.puts.get(next.0).value_index, next) => {
+                        break next;
+                    }
                     Some(_) => {}
-                    None => match self.back() {
+                    None => match self.backtrack() {
                         Some(others) => choices = others,
-                        None => return Found::Nothing,
+                        None => return KeySearchResult::NotLinearizable,
                     },
                 }
             };
-            self.take(next, choices);
+            self.push_pair(next, choices);
         }
     }
 
     /// Returns the times at which the last put and the last take took effect.
-    fn now(&self) -> (u64, u64) {
-        self.steps.last().map_or((0, 0), |step| step.at)
+    fn last_effect_times(&self) -> (u64, u64) {
+        self.steps.last().map_or((0, 0), |step| step.effect_times)
     }
 
     /// Returns whether a take that finds the queue empty may have to take effect before `take` is invoked.
-    fn waits(&self, take: u32) -> bool {
-        let empty = self.takes.of(EMPTY, &self.takes.called_alike).next();
-        empty.is_some_and(|empty| self.takes.get(empty).called < self.takes.get(take).called)
+    fn may_follow_empty_take(&self, take: u32) -> bool {
+        let empty =
+            self.takes.remaining_with_value(EMPTY_VALUE_INDEX, &self.takes.by_value_then_invoke).next();
+        empty.is_some_and(|empty| self.takes.get(empty).invoked_at < self.takes.get(take).invoked_at)
     }
 
     /// Returns the unpaired takes that could replace `take` in a pair, because they remove the same value and were
     /// invoked earlier.
-    fn rivals(&self, take: u32, taker: Option<&(u64, u32)>) -> Vec<u32> {
-        let Deed { value, mut called, .. } = self.takes.get(take);
-        let mut rivals = Vec::new();
-        for other in self.takes.of(value, &self.takes.alike) {
-            if self.takes.get(other).called < called {
-                called = self.takes.get(other).called;
-                rivals.push(other);
+    fn alternative_takes(&self, take: u32, pending_take: Option<&(u64, u32)>) -> Vec<u32> {
+        let QueueOperation { value_index, mut invoked_at, .. } = self.takes.get(take);
+        let mut alternatives = Vec::new();
+        for other in self.takes.remaining_with_value(value_index, &self.takes.by_value_then_return) {
+            if self.takes.get(other).invoked_at < invoked_at {
+                invoked_at = self.takes.get(other).invoked_at;
+                alternatives.push(other);
             }
         }
-        if taker.is_some_and(|(taker, _)| *taker < called) {
-            rivals.push(NOBODY);
+        if pending_take.is_some_and(|(pending_take, _)| *pending_take < invoked_at) {
+            alternatives.push(NO_OPERATION);
         }
-        rivals
+        alternatives
     }
 
     /// Returns the put and take pairs that could be linearized next, with the most likely one last. If one pair is
     /// known to be safe, only that pair is returned.
-    fn choices(&mut self, spent: &mut Spent) -> Vec<Pair> {
-        let Some(urgent) = self.takes.next() else { return Vec::new() };
-        let limit = self.puts.limit().min(urgent.returned);
-        let is_empty = |(_, deed): &(u32, Deed)| deed.value == EMPTY;
-        if self.now().1 < limit
-            && let Some((empty, _)) = self.takes.open(limit).find(is_empty)
+    fn candidate_pairs(&mut self, spent: &mut BudgetUsage) -> Vec<PutTakePair> {
+        let Some(urgent) = self.takes.next_to_return() else { return Vec::new() };
+        let limit = self.puts.next_return_time().min(urgent.returned_at);
+        let is_empty = |(_, operation): &(u32, QueueOperation)| operation.value_index == EMPTY_VALUE_INDEX;
+        if self.last_effect_times().1 < limit
+            && let Some((empty, _)) = self.takes.invoked_before(limit).find(is_empty)
         {
-            return vec![(NOBODY, empty)];
+            return vec![(NO_OPERATION, empty)];
         }
-        let looks = self.takes.look(urgent.returned) + self.puts.look(limit);
+        let looks = self.takes.update_candidates(urgent.returned_at) + self.puts.update_candidates(limit);
         // Scanning an operation is cheap compared with the fixed cost of this function.
-        spent.looks += 8 + looks / 16;
-        let taker = self.takers.get(self.used).filter(|(called, _)| *called < urgent.returned);
+        spent.ops_examined += 8 + looks / 16;
+        let pending_take = self
+            .pending_takes
+            .get(self.pending_takes_used)
+            .filter(|(called, _)| *called < urgent.returned_at);
         let mut choices = Vec::new();
-        for (put, Deed { value, .. }) in self.puts.open(limit) {
-            let take = self.takes.first[value];
-            if self.puts.first[value] != put {
+        for (put, QueueOperation { value_index, .. }) in self.puts.invoked_before(limit) {
+            let take = self.takes.candidate_per_value[value_index];
+            if self.puts.candidate_per_value[value_index] != put {
                 continue;
             }
             if take == u32::MAX {
-                if taker.is_some() {
-                    choices.push((put, NOBODY));
+                if pending_take.is_some() {
+                    choices.push((put, NO_OPERATION));
                 }
                 continue;
             }
             choices.push((put, take));
-            if self.waits(take) {
-                choices.extend(self.rivals(take, taker).into_iter().map(|rival| (put, rival)));
-            } else if self.puts.is_first(put) && self.takes.is_first(take) {
+            if self.may_follow_empty_take(take) {
+                choices
+                    .extend(self.alternative_takes(take, pending_take).into_iter().map(|rival| (put, rival)));
+            } else if self.puts.returns_first_for_value(put) && self.takes.returns_first_for_value(take) {
                 return vec![(put, take)];
             }
         }
         // A take that never returned is the last resort. Among several values, prefer the one whose put returns first.
-        choices.sort_unstable_by_key(|(put, take)| std::cmp::Reverse((*take == NOBODY, *put)));
+        choices.sort_unstable_by_key(|(put, take)| std::cmp::Reverse((*take == NO_OPERATION, *put)));
         choices
     }
 
-    fn take(&mut self, pair: Pair, others: Vec<Pair>) {
+    fn push_pair(&mut self, pair: PutTakePair, alternatives: Vec<PutTakePair>) {
         let (put, take) = pair;
-        let (mut at, mut taker) = (self.now(), None);
-        if put != NOBODY {
-            at.0 = at.0.max(self.puts.get(put).called);
-            self.puts.take(put);
-            self.happened.add((self.takes.deeds.len() as u32) + put - 1);
+        let (mut effect_times, mut pending_take_index) = (self.last_effect_times(), None);
+        if put != NO_OPERATION {
+            effect_times.0 = effect_times.0.max(self.puts.get(put).invoked_at);
+            self.puts.unlink(put);
+            self.paired_operations.insert((self.takes.operations.len() as u32) + put - 1);
         }
-        let called = if take == NOBODY {
-            taker = Some(self.used);
-            self.used += 1;
-            self.takers[self.used - 1].0
+        let called = if take == NO_OPERATION {
+            pending_take_index = Some(self.pending_takes_used);
+            self.pending_takes_used += 1;
+            self.pending_takes[self.pending_takes_used - 1].0
         } else {
-            self.takes.take(take);
-            self.happened.add(take - 1);
-            self.takes.get(take).called
+            self.takes.unlink(take);
+            self.paired_operations.insert(take - 1);
+            self.takes.get(take).invoked_at
         };
-        at.1 = at.1.max(at.0).max(called);
-        if put == NOBODY {
+        effect_times.1 = effect_times.1.max(effect_times.0).max(called);
+        if put == NO_OPERATION {
             // Later puts take effect after this time.
-            at.0 = at.1;
+            effect_times.0 = effect_times.1;
         }
-        self.steps.push(Step { pair, taker, at, others });
+        self.steps.push(PairSearchStep { pair, pending_take_index, effect_times, alternatives });
     }
 
     /// Undoes the last choice of a put and take pair, and returns the untried alternatives to that pair.
-    fn back(&mut self) -> Option<Vec<Pair>> {
-        let Step { pair: (put, take), others, .. } = self.steps.pop()?;
-        if take == NOBODY {
-            self.used -= 1;
+    fn backtrack(&mut self) -> Option<Vec<PutTakePair>> {
+        let PairSearchStep { pair: (put, take), alternatives, .. } = self.steps.pop()?;
+        if take == NO_OPERATION {
+            self.pending_takes_used -= 1;
         } else {
-            self.happened.remove(take - 1);
-            self.takes.put_back(take);
+            self.paired_operations.remove(take - 1);
+            self.takes.relink(take);
         }
-        if put != NOBODY {
-            self.happened.remove((self.takes.deeds.len() as u32) + put - 1);
-            self.puts.put_back(put);
+        if put != NO_OPERATION {
+            self.paired_operations.remove((self.takes.operations.len() as u32) + put - 1);
+            self.puts.relink(put);
         }
-        Some(others)
+        Some(alternatives)
     }
 
     /// Marks the current search state as visited, and returns whether it is new.
-    fn is_new(&mut self, spent: &mut Spent) -> bool {
+    fn mark_visited(&mut self, spent: &mut BudgetUsage) -> bool {
         let mut key = Vec::new();
-        self.happened.key(State(0), &mut key);
+        self.paired_operations.write_cache_key(State(0), &mut key);
         let words = key.len();
-        let is_new = self.tried.insert(key.into());
+        let is_new = self.visited_states.insert(key.into());
         if is_new {
-            spent.remember(words);
+            spent.charge_visited_state(words);
         }
         is_new
     }
 
     /// Returns all operations in the order in which they take effect. In a tie, operations from before an empty
     /// take come first, and puts come before takes.
-    fn order(&self) -> Vec<u32> {
-        let (mut order, mut stretch) = (Vec::new(), 0);
-        for (turn, Step { pair: (put, take), taker, at, .. }) in self.steps.iter().enumerate() {
-            let place = taker.map_or_else(|| self.takes.get(*take).place, |taker| self.takers[taker].1);
-            if *put == NOBODY {
-                order.push((at.1, stretch + 1, false, turn, place));
-                stretch += 2;
+    fn linearization(&self) -> Vec<u32> {
+        let (mut order, mut segment) = (Vec::new(), 0);
+        for (position, PairSearchStep { pair: (put, take), pending_take_index, effect_times, .. }) in
+            self.steps.iter().enumerate()
+        {
+            let op_index = pending_take_index.map_or_else(
+                || self.takes.get(*take).op_index,
+                |pending_take_index| self.pending_takes[pending_take_index].1,
+            );
+            if *put == NO_OPERATION {
+                order.push((effect_times.1, segment + 1, false, position, op_index));
+                segment += 2;
             } else {
-                order.push((at.0, stretch, false, turn, self.puts.get(*put).place));
-                order.push((at.1, stretch, true, turn, place));
+                order.push((effect_times.0, segment, false, position, self.puts.get(*put).op_index));
+                order.push((effect_times.1, segment, true, position, op_index));
             }
         }
         // Add the values that remain in the queue. A put that never returned need not have happened.
-        let mut left = self.puts.by_call.next(NOBODY);
-        while left != NOBODY {
-            let Deed { called, returned, place, .. } = self.puts.get(left);
-            if returned != NEVER {
-                order.push((called.max(self.now().0), stretch, false, self.steps.len(), place));
+        let mut left = self.puts.by_invoke_time.next(NO_OPERATION);
+        while left != NO_OPERATION {
+            let QueueOperation { invoked_at, returned_at, op_index, .. } = self.puts.get(left);
+            if returned_at != NEVER {
+                order.push((
+                    invoked_at.max(self.last_effect_times().0),
+                    segment,
+                    false,
+                    self.steps.len(),
+                    op_index,
+                ));
             }
-            left = self.puts.by_call.next(left);
+            left = self.puts.by_invoke_time.next(left);
         }
         order.sort_unstable();
-        order.into_iter().map(|(.., place)| place).collect()
+        order.into_iter().map(|(.., op_index)| op_index).collect()
     }
 }

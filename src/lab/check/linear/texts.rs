@@ -3,41 +3,41 @@
 //! A history may contain a million strings, and each check clones them, so they share one buffer instead of being
 //! allocated separately.
 
-use super::part::Hashes;
+use super::key_search::StableBuildHasher;
 use hashbrown::HashTable;
 use std::hash::BuildHasher;
 
 /// Marks an unused entry in [`Texts::id_by_integer`].
-const ABSENT: u32 = u32::MAX;
+const NO_ID: u32 = u32::MAX;
 
 /// A string interner that assigns IDs in insertion order. It holds an object's non-numeric values.
 #[derive(Clone, Debug, Default)]
 pub struct Texts {
-    list: List,
+    strings: PackedStrings,
     /// The IDs of strings that are small integers, indexed by their value. Most histories number their processes,
     /// keys and values sequentially, and a hash table would cause a CPU cache miss for each new value.
-    integers: Vec<u32>,
+    id_by_integer: Vec<u32>,
     /// The IDs of all other strings, keyed by the string's hash.
-    numbers: HashTable<u32>,
+    id_by_hash: HashTable<u32>,
 }
 
 /// A list of strings stored in a single buffer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct List {
-    joined: String,
-    ends: Vec<usize>,
+struct PackedStrings {
+    buffer: String,
+    end_offsets: Vec<usize>,
 }
 
-impl List {
-    fn get(&self, number: u32) -> Option<&str> {
-        let end = *self.ends.get(number as usize)?;
-        let start = number.checked_sub(1).map_or(0, |before| self.ends[before as usize]);
-        self.joined.get(start..end)
+impl PackedStrings {
+    fn get(&self, id: u32) -> Option<&str> {
+        let end = *self.end_offsets.get(id as usize)?;
+        let start = id.checked_sub(1).map_or(0, |before| self.end_offsets[before as usize]);
+        self.buffer.get(start..end)
     }
 }
 
 /// Parses a string of up to seven digits with no leading zeros.
-fn integer(text: &str) -> Option<usize> {
+fn parse_small_integer(text: &str) -> Option<usize> {
     if text.is_empty() || text.len() > 7 || text.len() > 1 && text.starts_with('0') {
         return None;
     }
@@ -47,64 +47,66 @@ fn integer(text: &str) -> Option<usize> {
 impl Texts {
     /// Returns the ID of a string, adding the string if it is new.
     pub fn number(&mut self, text: &str) -> u32 {
-        let integer = integer(text);
-        self.listed(integer).or_else(|| self.hashed(text)).unwrap_or_else(|| self.add(text, integer))
+        let integer = parse_small_integer(text);
+        self.find_by_integer(integer)
+            .or_else(|| self.find_by_hash(text))
+            .unwrap_or_else(|| self.add(text, integer))
     }
 
     fn add(&mut self, text: &str, integer: Option<usize>) -> u32 {
-        let number = self.len() as u32;
-        self.list.joined.push_str(text);
-        self.list.ends.push(self.list.joined.len());
+        let id = self.len() as u32;
+        self.strings.buffer.push_str(text);
+        self.strings.end_offsets.push(self.strings.buffer.len());
         // This limit keeps the table's size proportional to the number of strings.
         if let Some(integer) = integer.filter(|integer| *integer < 1_024 + 8 * self.len()) {
-            self.integers.resize(self.integers.len().max(integer + 1), ABSENT);
-            self.integers[integer] = number;
-            return number;
+            self.id_by_integer.resize(self.id_by_integer.len().max(integer + 1), NO_ID);
+            self.id_by_integer[integer] = id;
+            return id;
         }
-        let hash = |number: &u32| Hashes.hash_one(self.list.get(*number).unwrap_or_default());
-        self.numbers.insert_unique(hash(&number), number, hash);
-        number
+        let hash = |id: &u32| StableBuildHasher.hash_one(self.strings.get(*id).unwrap_or_default());
+        self.id_by_hash.insert_unique(hash(&id), id, hash);
+        id
     }
 
     /// Returns the ID of a string, or `None` if it has not been added.
     #[must_use]
     pub fn find(&self, text: &str) -> Option<u32> {
-        self.listed(integer(text)).or_else(|| self.hashed(text))
+        self.find_by_integer(parse_small_integer(text)).or_else(|| self.find_by_hash(text))
     }
 
-    fn listed(&self, integer: Option<usize>) -> Option<u32> {
-        self.integers.get(integer?).copied().filter(|number| *number != ABSENT)
+    fn find_by_integer(&self, integer: Option<usize>) -> Option<u32> {
+        self.id_by_integer.get(integer?).copied().filter(|id| *id != NO_ID)
     }
 
-    fn hashed(&self, text: &str) -> Option<u32> {
-        if self.numbers.is_empty() {
+    fn find_by_hash(&self, text: &str) -> Option<u32> {
+        if self.id_by_hash.is_empty() {
             return None;
         }
-        self.numbers.find(Hashes.hash_one(text), |number| self.get(*number) == Some(text)).copied()
+        self.id_by_hash.find(StableBuildHasher.hash_one(text), |id| self.get(*id) == Some(text)).copied()
     }
 
     /// Returns the string with the given ID, if there is one.
     #[must_use]
-    pub fn get(&self, number: u32) -> Option<&str> {
-        self.list.get(number)
+    pub fn get(&self, id: u32) -> Option<&str> {
+        self.strings.get(id)
     }
 
     /// Returns the number of strings.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.list.ends.len()
+        self.strings.end_offsets.len()
     }
 
     /// Returns whether no strings have been added.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.list.ends.is_empty()
+        self.strings.end_offsets.is_empty()
     }
 }
 
 impl PartialEq for Texts {
     fn eq(&self, other: &Self) -> bool {
-        self.list == other.list
+        self.strings == other.strings
     }
 }
 
@@ -121,12 +123,12 @@ mod tests {
         let counted = (0..1_000).flat_map(|n| [(7 * n).to_string(), format!("x{n}")]);
         let all: Vec<String> = odd.into_iter().chain(counted).collect();
         let mut texts = Texts::default();
-        for (number, text) in (0..).zip(&all) {
-            assert_eq!((texts.find(text), texts.get(number)), (None, None));
-            assert_eq!(texts.number(text), number);
+        for (id, text) in (0..).zip(&all) {
+            assert_eq!((texts.find(text), texts.get(id)), (None, None));
+            assert_eq!(texts.number(text), id);
         }
-        for (number, text) in (0..).zip(&all) {
-            assert_eq!((texts.number(text), texts.get(number)), (number, Some(text.as_str())));
+        for (id, text) in (0..).zip(&all) {
+            assert_eq!((texts.number(text), texts.get(id)), (id, Some(text.as_str())));
         }
         assert_eq!((texts.len(), texts.get(u32::MAX)), (all.len(), None));
     }

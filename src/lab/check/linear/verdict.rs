@@ -27,7 +27,7 @@ pub enum Limit {
 
 /// Whether a history is linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum LinearizabilityVerdict {
     /// Some order of the operations explains every response.
     Linearizable {
         /// The indices of the operations, in linearization order. Operations that never returned and need not have
@@ -37,14 +37,14 @@ pub enum Verdict {
         points: Vec<Option<u64>>,
     },
     /// The history is not linearizable.
-    Not(Failure),
+    Not(LinearizabilityViolation),
     /// The budget was used up before a decision was reached.
     Undecided,
 }
 
 /// The reason why a history is not linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Failure {
+pub struct LinearizabilityViolation {
     /// The key whose history is not linearizable.
     pub key: u32,
     /// The index of the first operation whose response cannot be explained. The key's history is linearizable until
@@ -55,11 +55,11 @@ pub struct Failure {
     pub prefix: Vec<u32>,
     /// Operations that contradict each other, in invocation order. No order explains their responses, no matter
     /// when or how often the other operations took effect. The set is the smallest that was found, and includes
-    /// [`Failure::stuck`]. If the violation follows an inconclusive range, operations that ended before the check
+    /// [`LinearizabilityViolation::stuck`]. If the violation follows an inconclusive range, operations that ended before the check
     /// restarted are not considered.
     pub unordered: Vec<u32>,
     /// Whether the violation was located exactly. If this is false, the budget ran out first. In that case,
-    /// [`Failure::stuck`] is the furthest point that the search reached, and [`Failure::unordered`] lists the
+    /// [`LinearizabilityViolation::stuck`] is the furthest point that the search reached, and [`LinearizabilityViolation::unordered`] lists the
     /// operations that overlap it.
     pub is_exact: bool,
 }

@@ -4,9 +4,9 @@
 //! work, no node or check may depend on a fault's time before the fault begins. Scripts, and fault variants such as a
 //! clean shutdown, always run from time zero. A resumed run still records a trace, because the summary reads it.
 
-use super::{Awaited, Monitor, Watched, first_due};
-use crate::model::{Standing, Time};
-use crate::sim::Cluster;
+use super::{ActiveCheck, LivenessCheck, Monitor, earliest_deadline};
+use crate::model::{PropertyResult, Time};
+use crate::sim::SimulatedRun;
 use std::cell::Cell;
 
 /// Fast-forwards a new `run` to the last event of the unfinished run `checkpoint`, as if it had been simulated up
@@ -14,59 +14,68 @@ use std::cell::Cell;
 ///
 /// Returns false and changes nothing if the different fault times have already affected the run, or if a check
 /// cannot be copied.
-pub fn resume(run: &mut dyn Cluster, checkpoint: &mut dyn Cluster) -> bool {
+pub fn resume(run: &mut dyn SimulatedRun, checkpoint: &mut dyn SimulatedRun) -> bool {
     let (Some(mut head), Some(mut other)) = (run.head(), checkpoint.head()) else { return false };
     let now = other.now();
     let monitors = head.observer::<Monitor>().zip(other.observer::<Monitor>());
-    let Some(monitor) = monitors.and_then(|(own, other)| own.resumed(other, now)) else { return false };
-    head.copy(&mut other) && head.observer().map(|own| *own = monitor).is_some()
+    let Some(monitor) = monitors.and_then(|(own, other)| own.with_observations_of(other, now)) else {
+        return false;
+    };
+    head.try_copy_from(&mut other) && head.observer().map(|own| *own = monitor).is_some()
 }
 
 impl Monitor {
     /// Returns a monitor with the guarantees and deadlines of this one, and the observations that `other` has made until `now`.
-    fn resumed(&self, other: &Self, now: Time) -> Option<Self> {
+    fn with_observations_of(&self, other: &Self, now: Time) -> Option<Self> {
         // Deadlines only start in the recovery phase, so its start time has no effect until it is reached.
-        if now >= self.calm.from.min(other.calm.from) {
+        if now >= self.recovery_phase.from.min(other.recovery_phase.from) {
             return None;
         }
-        let (mut eventually, mut sometimes) = (Vec::new(), Vec::new());
-        for theirs in &other.eventually {
-            let patience = self.eventually.iter().find(|own| own.place == theirs.place)?.patience;
-            let mut awaited = Awaited { goal: theirs.goal.duplicate()?, patience, ..*theirs };
-            awaited.due = theirs.due.and_then(|_| awaited.due_of(awaited.goal.wait(), self.calm));
-            eventually.push(awaited);
+        let (mut liveness_checks, mut coverage_checks) = (Vec::new(), Vec::new());
+        for theirs in &other.liveness_checks {
+            let time_limit =
+                self.liveness_checks.iter().find(|own| own.result_index == theirs.result_index)?.time_limit;
+            let mut liveness = LivenessCheck { goal: theirs.goal.duplicate()?, time_limit, ..*theirs };
+            liveness.deadline = theirs
+                .deadline
+                .and_then(|_| liveness.deadline_for(liveness.goal.wait(), self.recovery_phase));
+            liveness_checks.push(liveness);
         }
-        for Watched { place, property } in &other.sometimes {
-            sometimes.push(Watched { place: *place, property: property.duplicate()? });
+        for ActiveCheck { result_index, property } in &other.coverage_checks {
+            coverage_checks
+                .push(ActiveCheck { result_index: *result_index, property: property.duplicate()? });
         }
-        let clients = match &other.clients {
-            Some(Watched { place, property }) => {
-                Some(Watched { place: *place, property: property.duplicate()? })
+        let linearizability_check = match &other.linearizability_check {
+            Some(ActiveCheck { result_index, property }) => {
+                Some(ActiveCheck { result_index: *result_index, property: property.duplicate()? })
             }
             None => None,
         };
-        let standings = self.standings.iter().zip(&other.standings);
-        let always = other.always.iter();
+        let standings = self.results.iter().zip(&other.results);
+        let always = other.safety_checks.iter();
         Some(Self {
-            standings: standings.map(|(own, theirs)| Standing { fate: theirs.fate, ..*own }).collect(),
-            always: always
-                .map(|theirs| Watched { place: theirs.place, property: theirs.property.boxed() })
+            results: standings.map(|(own, theirs)| PropertyResult { fate: theirs.fate, ..*own }).collect(),
+            safety_checks: always
+                .map(|theirs| ActiveCheck {
+                    result_index: theirs.result_index,
+                    property: theirs.property.boxed(),
+                })
                 .collect(),
-            clients,
-            next_due: first_due(&eventually),
-            eventually,
-            open_goals: Cell::default(),
-            sometimes,
+            linearizability_check,
+            next_deadline: earliest_deadline(&liveness_checks),
+            liveness_checks,
+            unfinished_liveness_checks: Cell::default(),
+            coverage_checks,
             violations: other.violations.clone(),
-            evidence: other.evidence.clone(),
-            stuck: Vec::new(),
-            overdue: Vec::new(),
-            undecided: other.undecided.clone(),
-            skipped: other.skipped,
-            answered: other.answered.clone(),
-            calm: self.calm,
-            patience: self.patience,
-            ended: false,
+            fork_evidence: other.fork_evidence.clone(),
+            missed_deadlines: Vec::new(),
+            overdue_at_end: Vec::new(),
+            inconclusive_periods: other.inconclusive_periods.clone(),
+            skipped_property_count: other.skipped_property_count,
+            reply_events: other.reply_events.clone(),
+            recovery_phase: self.recovery_phase,
+            longest_time_limit: self.longest_time_limit,
+            has_ended: false,
         })
     }
 }

@@ -28,13 +28,13 @@ impl Bounds {
         Self { losses: 0, duplicates: 0, crashes: 0, timeouts: 2, requests: 2, reads: 0, in_flight: u8::MAX };
 
     /// Returns the total number of updates and reads.
-    pub(super) fn asked(&self) -> u8 {
+    pub(super) fn total_requests(&self) -> u8 {
         self.requests.saturating_add(self.reads)
     }
 
     /// Returns the command for the request with the zero-based index `count`. The first requests use the protocol's
     /// update operation (`change`), and the rest are reads.
-    pub(super) fn command(&self, count: u8, change: Op) -> Command {
+    pub(super) fn nth_command(&self, count: u8, change: Op) -> Command {
         let op = if count < self.requests { change } else { Op::Read { key: Key(0) } };
         Command { request: RequestId { client: ClientId(0), seq: u32::from(count) + 1 }, op }
     }

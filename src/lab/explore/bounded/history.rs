@@ -1,6 +1,6 @@
 //! The client history that is stored in each explored state.
 
-use crate::check::linear::{Clients, Model, SoFar};
+use crate::check::linear::{ClientHistoryChecker, Model, OnlineVerdict};
 use crate::model::{Command, Outcome, RequestId, Time};
 
 /// All client requests so far, in the order in which they were sent.
@@ -9,48 +9,50 @@ use crate::model::{Command, Outcome, RequestId, Time};
 /// request, or vice versa. Two runs therefore reach the same state even if their replies arrived in a different
 /// order, provided that no request was sent in between.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct History {
+pub(super) struct LogicalHistory {
     /// The current logical time. Requests have even times, and replies have odd times.
-    turn: u16,
-    asked: Vec<Asked>,
+    logical_time: u16,
+    requests: Vec<RecordedRequest>,
 }
 
 #[derive(Clone, Debug, Hash)]
-struct Asked {
-    turn: u16,
-    told: Option<(u16, Outcome)>,
+struct RecordedRequest {
+    sent_at: u16,
+    reply: Option<(u16, Outcome)>,
 }
 
-impl History {
+impl LogicalHistory {
     /// Records that a client makes the next request.
-    pub(super) fn called(&mut self) {
-        self.turn += self.turn % 2;
-        self.asked.push(Asked { turn: self.turn, told: None });
+    pub(super) fn record_request(&mut self) {
+        self.logical_time += self.logical_time % 2;
+        self.requests.push(RecordedRequest { sent_at: self.logical_time, reply: None });
     }
 
     /// Records a reply. Only the first definitive reply to a request counts.
-    pub(super) fn told(&mut self, request: RequestId, outcome: Outcome) {
+    pub(super) fn record_reply(&mut self, request: RequestId, outcome: Outcome) {
         if matches!(outcome, Outcome::Redirect(_) | Outcome::Unknown) {
             return;
         }
-        let place = request.seq.checked_sub(1).map_or(usize::MAX, |place| place as usize);
-        let Some(asked) = self.asked.get_mut(place).filter(|asked| asked.told.is_none()) else { return };
-        self.turn |= 1;
-        asked.told = Some((self.turn, outcome));
+        let index = request.seq.checked_sub(1).map_or(usize::MAX, |index| index as usize);
+        let Some(recorded) = self.requests.get_mut(index).filter(|recorded| recorded.reply.is_none()) else {
+            return;
+        };
+        self.logical_time |= 1;
+        recorded.reply = Some((self.logical_time, outcome));
     }
 
     /// Returns whether the history is linearizable with respect to `model`.
-    pub(super) fn fits(&self, requested: &[Command], model: Model) -> bool {
-        let mut clients = Clients::thorough(model);
-        (0..=self.turn).all(|turn| {
-            let at = Time(turn.into());
-            (0..).zip(self.asked.iter().zip(requested)).all(|(place, (asked, command))| {
-                if asked.turn == turn {
+    pub(super) fn is_linearizable(&self, requested: &[Command], model: Model) -> bool {
+        let mut clients = ClientHistoryChecker::thorough(model);
+        (0..=self.logical_time).all(|tick| {
+            let at = Time(tick.into());
+            (0..).zip(self.requests.iter().zip(requested)).all(|(index, (recorded, command))| {
+                if recorded.sent_at == tick {
                     clients.called(at, command);
                 }
-                match asked.told {
-                    Some((then, outcome)) if then == turn => {
-                        clients.returned(at, place, outcome) != SoFar::Not
+                match recorded.reply {
+                    Some((then, outcome)) if then == tick => {
+                        clients.returned(at, index, outcome) != OnlineVerdict::Not
                     }
                     Some(_) | None => true,
                 }
@@ -59,7 +61,7 @@ impl History {
     }
 
     /// Returns the approximate heap size in bytes.
-    pub(super) fn weight(&self) -> usize {
-        self.asked.len() * size_of::<Asked>()
+    pub(super) fn approx_heap_bytes(&self) -> usize {
+        self.requests.len() * size_of::<RecordedRequest>()
     }
 }

@@ -23,76 +23,76 @@
 
 mod action;
 mod bounds;
+mod checker_state;
+mod describe;
 mod history;
-mod memory;
 mod pool;
+mod replay;
 mod replicas;
 mod view;
-mod walk;
-mod words;
 
 pub use bounds::Bounds;
 
-use super::choice::Choice;
-use super::system::{Action, Next, PROPERTIES_MAX, Property, System};
+use super::choice::ExploredEvent;
+use super::system::{Action, PROPERTIES_MAX, StateProperty, SuccessorBuffer, System};
 use crate::check::linear::Model;
 use crate::check::{LINEARIZABLE, Property as Check};
 use crate::model::{Command, Lang, NodeId, Protocol, Settings, Setup, Spec, Time};
 use crate::quorum::Rule;
-use crate::sim::Step as Seen;
-use action::{Kind, READS, pack};
-use history::History;
-use memory::Memory;
-use pool::{Book, Pool};
-use replicas::{Of, Outcome, Replicas, Step, Stimulus};
+use crate::sim::ObservedStep as Seen;
+use action::{ExploredEventKind, READ_REQUEST_MARKER, pack_action};
+use checker_state::CheckerState;
+use history::LogicalHistory;
+use pool::{InternPool, ResultCache};
+use replicas::{ErasedProtocol, InternedProtocol, NodeReaction, NodeStimulus, ReactionStep};
 use std::rc::Rc;
-use view::View;
+use view::ExploredNodesView;
 
 /// An explored state, unpacked into its components.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Now {
+struct UnpackedState {
     /// The number of message losses, duplicates, crashes, timeouts and client requests so far, in that order.
-    used: [u8; 5],
+    event_counts: [u8; 5],
     /// A bit mask of the violated properties.
-    broken: u32,
-    memory: u32,
-    flying: u32,
-    machines: Vec<u32>,
+    violated_mask: u32,
+    checker_state_id: u32,
+    in_flight_set_id: u32,
+    node_state_ids: Vec<u32>,
 }
 
 /// The index of the number of lost messages in [`UnpackedState::event_counts`]. The following constants index the
 /// other counts.
-const LOSSES: usize = 0;
-const DUPLICATES: usize = 1;
-const CRASHES: usize = 2;
-const TIMEOUTS: usize = 3;
-const REQUESTS: usize = 4;
+const LOSS_COUNT_INDEX: usize = 0;
+const DUPLICATE_COUNT_INDEX: usize = 1;
+const CRASH_COUNT_INDEX: usize = 2;
+const TIMEOUT_COUNT_INDEX: usize = 3;
+const REQUEST_COUNT_INDEX: usize = 4;
 
 /// A transition system that runs a protocol with a bounded number of faults, timeouts and requests.
-pub struct Bounded {
+pub struct BoundedSystem {
     bounds: Bounds,
     rule: Rule,
-    replicas: Box<dyn Replicas>,
-    properties: Vec<Property>,
+    protocol: Box<dyn ErasedProtocol>,
+    properties: Vec<StateProperty>,
     /// The sequential model for checking that client operations are linearizable, or `None` if they are not checked.
-    model: Option<Model>,
-    memories: Pool<Memory>,
-    flights: Pool<Vec<u32>>,
+    linearizability_model: Option<Model>,
+    checker_states: InternPool<CheckerState>,
+    in_flight_sets: InternPool<Vec<u32>>,
     /// Caches the result of checking a node's step, as (checker state ID, mask of violated properties), because the
     /// same node states recur with different messages in flight.
-    observed: Book<(u32, u32)>,
+    check_cache: ResultCache<(u32, u32)>,
     /// Caches the ID of the messages in flight after an event, or `None` if there are too many.
-    flown: Book<Option<u32>>,
+    in_flight_cache: ResultCache<Option<u32>>,
     /// The empty reaction for events that involve no node, such as a lost message.
-    nothing: Rc<Outcome>,
-    requested: Vec<Command>,
-    key: Vec<u64>,
+    empty_reaction: Rc<NodeReaction>,
+    client_commands: Vec<Command>,
+    key_buffer: Vec<u64>,
     /// The heap memory owned by the values in `checker_states` and `in_flight_sets`, in bytes.
-    weight: usize,
+    heap_bytes: usize,
 }
 
-impl Bounded {
-    /// Creates a system that runs protocol `P` and checks `properties`. If the bounds allow reads and a `model` is
+impl BoundedSystem {
+    /// Creates a system that runs protocol `P` and checks `properties`. If the bounds allow reads and a `linearizability_model` is
     /// given, client operations are also checked for linearizability.
     ///
     /// # Panics
@@ -102,311 +102,383 @@ impl Bounded {
         rule: &Rule,
         settings: &Settings,
         properties: Vec<Box<dyn Check>>,
-        model: Option<Model>,
+        linearizability_model: Option<Model>,
         bounds: Bounds,
     ) -> Self {
         let setup = Setup::new(rule, settings);
-        let model = model.filter(|_| bounds.reads > 0 && P::linearizable(&setup));
+        let linearizability_model =
+            linearizability_model.filter(|_| bounds.reads > 0 && P::linearizable(&setup));
         let config = P::configure(&setup);
-        let mut memories = Pool::new();
-        let always = properties.iter().map(|property| property.word()).chain(model.map(|_| &LINEARIZABLE));
-        let always: Vec<Property> = always.map(Property::always).collect();
+        let mut checker_states = InternPool::new();
+        let always = properties
+            .iter()
+            .map(|property| property.word())
+            .chain(linearizability_model.map(|_| &LINEARIZABLE));
+        let always: Vec<StateProperty> = always.map(StateProperty::always).collect();
         assert!(always.len() <= PROPERTIES_MAX, "each property has a bit");
-        memories.put(Memory::new(properties, model.map(|_| History::default())));
+        checker_states
+            .intern(CheckerState::new(properties, linearizability_model.map(|_| LogicalHistory::default())));
         Self {
             bounds,
             rule: rule.clone(),
-            replicas: Box::new(Of::<P>::new(config, rule.nodes())),
+            protocol: Box::new(InternedProtocol::<P>::new(config, rule.nodes())),
             properties: always,
-            model,
-            memories,
-            flights: Pool::new(),
-            observed: Book::new(2 + rule.nodes().div_ceil(2)),
-            flown: Book::new(2),
-            nothing: Rc::new(Outcome { id: u32::MAX, steps: Vec::new(), sent: Vec::new() }),
-            key: Vec::new(),
-            requested: (0..bounds.asked()).map(|count| bounds.command(count, P::asks(count))).collect(),
-            weight: 0,
+            linearizability_model,
+            checker_states,
+            in_flight_sets: InternPool::new(),
+            check_cache: ResultCache::new(2 + rule.nodes().div_ceil(2)),
+            in_flight_cache: ResultCache::new(2),
+            empty_reaction: Rc::new(NodeReaction {
+                id: u32::MAX,
+                steps: Vec::new(),
+                sent_message_ids: Vec::new(),
+            }),
+            key_buffer: Vec::new(),
+            client_commands: (0..bounds.total_requests())
+                .map(|count| bounds.nth_command(count, P::asks(count)))
+                .collect(),
+            heap_bytes: 0,
         }
     }
 
     /// The description of the protocol.
     #[must_use]
     pub fn spec(&self) -> &'static Spec {
-        self.replicas.spec()
+        self.protocol.spec()
     }
 
-    fn nodes(&self) -> usize {
+    fn node_count(&self) -> usize {
         self.rule.nodes()
     }
 
-    fn unpack(&self, state: &[u64]) -> Now {
+    fn unpack(&self, state: &[u64]) -> UnpackedState {
         let half = |place: usize| (state[place / 2 + 1] >> (32 * (place % 2))) as u32;
-        let used = std::array::from_fn(|budget| (state[0] >> (8 * budget)) as u8);
-        let machines = (0..self.nodes()).map(|node| half(node + 3)).collect();
-        Now { used, broken: half(0), memory: half(1), flying: half(2), machines }
+        let event_counts = std::array::from_fn(|budget| (state[0] >> (8 * budget)) as u8);
+        let node_state_ids = (0..self.node_count()).map(|node| half(node + 3)).collect();
+        UnpackedState {
+            event_counts,
+            violated_mask: half(0),
+            checker_state_id: half(1),
+            in_flight_set_id: half(2),
+            node_state_ids,
+        }
     }
 
-    fn pack(&self, now: &Now, state: &mut [u64]) {
+    fn pack(&self, current: &UnpackedState, state: &mut [u64]) {
         state.fill(0);
-        for (budget, used) in now.used.iter().enumerate() {
+        for (budget, used) in current.event_counts.iter().enumerate() {
             state[0] |= u64::from(*used) << (8 * budget);
         }
-        let halves = [now.broken, now.memory, now.flying].into_iter().chain(now.machines.iter().copied());
+        let halves = [current.violated_mask, current.checker_state_id, current.in_flight_set_id]
+            .into_iter()
+            .chain(current.node_state_ids.iter().copied());
         for (place, half) in halves.enumerate() {
             state[place / 2 + 1] |= u64::from(half) << (32 * (place % 2));
         }
     }
 
-    fn keep_flight(&mut self, messages: Vec<u32>) -> u32 {
-        let (before, length) = (self.flights.len(), messages.len());
-        let number = self.flights.put(messages);
-        if self.flights.len() > before {
-            self.weight += length * size_of::<u32>();
+    fn intern_in_flight(&mut self, messages: Vec<u32>) -> u32 {
+        let (before, length) = (self.in_flight_sets.len(), messages.len());
+        let number = self.in_flight_sets.intern(messages);
+        if self.in_flight_sets.len() > before {
+            self.heap_bytes += length * size_of::<u32>();
         }
         number
     }
 
     /// Applies the state changes with which a node responds to an event, starting at index `first` of
     /// `outcome.steps`, and checks the properties after each change.
-    fn happen(&mut self, now: &mut Now, node: usize, outcome: &Outcome, first: usize) {
+    fn apply_steps(
+        &mut self,
+        current: &mut UnpackedState,
+        node: usize,
+        outcome: &NodeReaction,
+        first: usize,
+    ) {
         for step in &outcome.steps[first.min(outcome.steps.len())..] {
-            now.machines[node] = step.machine;
-            self.observe(now, node, step);
+            current.node_state_ids[node] = step.node_state_id;
+            self.check_step_cached(current, node, step);
         }
     }
 
     /// Returns the ID of the messages in flight after an event and the node's reaction, or `None` if there are too
     /// many.
-    fn fly(&mut self, flying: u32, kind: Kind, which: u32, outcome: &Outcome) -> Option<u32> {
-        let about = matches!(kind, Kind::Deliver | Kind::Lose | Kind::Duplicate);
-        if !about && outcome.sent.is_empty() {
-            return Some(flying);
+    fn in_flight_after(
+        &mut self,
+        in_flight: u32,
+        kind: ExploredEventKind,
+        payload: u32,
+        outcome: &NodeReaction,
+    ) -> Option<u32> {
+        let affects_message = matches!(
+            kind,
+            ExploredEventKind::Deliver | ExploredEventKind::Lose | ExploredEventKind::Duplicate
+        );
+        if !affects_message && outcome.sent_message_ids.is_empty() {
+            return Some(in_flight);
         }
         let key = [
-            u64::from(flying) << 32 | u64::from(outcome.id),
-            if about { u64::from(which) << 8 | kind as u64 } else { u64::MAX },
+            u64::from(in_flight) << 32 | u64::from(outcome.id),
+            if affects_message { u64::from(payload) << 8 | kind as u64 } else { u64::MAX },
         ];
-        if let Some(known) = self.flown.get(&key) {
+        if let Some(known) = self.in_flight_cache.get(&key) {
             return known;
         }
-        let mut messages = self.flights.get(flying).clone();
-        if about {
-            let place = messages.binary_search(&which).ok()?;
-            if kind == Kind::Duplicate {
-                messages.insert(place, which);
+        let mut messages = self.in_flight_sets.get(in_flight).clone();
+        if affects_message {
+            let place = messages.binary_search(&payload).ok()?;
+            if kind == ExploredEventKind::Duplicate {
+                messages.insert(place, payload);
             } else {
                 messages.remove(place);
             }
         }
-        messages.extend(&outcome.sent);
+        messages.extend(&outcome.sent_message_ids);
         messages.sort_unstable();
         let most = usize::from(self.bounds.in_flight);
-        let after = (messages.len() <= most).then(|| self.keep_flight(messages));
-        self.flown.note(&key, after);
+        let after = (messages.len() <= most).then(|| self.intern_in_flight(messages));
+        self.in_flight_cache.insert(&key, after);
         after
     }
 
     /// Checks the properties after a step, using the cached result if there is one.
-    fn observe(&mut self, now: &mut Now, node: usize, step: &Step) {
-        let mut key = std::mem::take(&mut self.key);
+    fn check_step_cached(&mut self, current: &mut UnpackedState, node: usize, step: &ReactionStep) {
+        let mut key = std::mem::take(&mut self.key_buffer);
         key.clear();
-        key.push(u64::from(now.memory) << 32 | u64::from(step.id));
-        key.push(u64::from(now.broken) << 8 | u64::from(now.used[REQUESTS]));
+        key.push(u64::from(current.checker_state_id) << 32 | u64::from(step.id));
+        key.push(
+            u64::from(current.violated_mask) << 8 | u64::from(current.event_counts[REQUEST_COUNT_INDEX]),
+        );
         key.extend(
-            now.machines
+            current
+                .node_state_ids
                 .chunks(2)
                 .map(|pair| pair.iter().fold(0, |word, machine| word << 32 | u64::from(*machine))),
         );
-        (now.memory, now.broken) = match self.observed.get(&key) {
+        (current.checker_state_id, current.violated_mask) = match self.check_cache.get(&key) {
             Some(known) => known,
             None => {
-                let seen = self.look(now, node, step);
-                self.observed.note(&key, seen);
+                let seen = self.check_step(current, node, step);
+                self.check_cache.insert(&key, seen);
                 seen
             }
         };
-        self.key = key;
+        self.key_buffer = key;
     }
 
     /// Checks the properties after a step. Returns the ID of the new checker state and the mask of violated properties.
-    fn look(&mut self, now: &Now, node: usize, step: &Step) -> (u32, u32) {
-        let memory = self.memories.get(now.memory);
-        let (mut properties, mut history) = (memory.copies(), memory.history.clone());
-        let requested = &self.requested[..usize::from(now.used[REQUESTS]).min(self.requested.len())];
-        let Step { booted, ref decided, .. } = *step;
+    fn check_step(&mut self, current: &UnpackedState, node: usize, step: &ReactionStep) -> (u32, u32) {
+        let checker_state = self.checker_states.get(current.checker_state_id);
+        let (mut properties, mut history) = (checker_state.clone_properties(), checker_state.history.clone());
+        let requested = &self.client_commands
+            [..usize::from(current.event_counts[REQUEST_COUNT_INDEX]).min(self.client_commands.len())];
+        let ReactionStep { booted, ref decided, .. } = *step;
         let seen = Seen { at: Time(0), event: 0, node: NodeId::at(node), decided, requested, booted };
-        let cluster = View { replicas: self.replicas.as_ref(), machines: &now.machines, rule: &self.rule };
-        let mut broken = now.broken;
+        let cluster = ExploredNodesView {
+            protocol: self.protocol.as_ref(),
+            node_state_ids: &current.node_state_ids,
+            rule: &self.rule,
+        };
+        let mut violated = current.violated_mask;
         for (place, property) in properties.iter_mut().enumerate() {
             // A violated property is no longer checked.
-            if broken >> place & 1 == 0 && property.observe(&cluster, &seen).is_some() {
-                broken |= 1 << place;
+            if violated >> place & 1 == 0 && property.observe(&cluster, &seen).is_some() {
+                violated |= 1 << place;
             }
         }
-        if let (Some(history), Some(model)) = (&mut history, self.model)
-            && !step.told.is_empty()
+        if let (Some(history), Some(model)) = (&mut history, self.linearizability_model)
+            && !step.replies.is_empty()
         {
-            step.told.iter().for_each(|(request, outcome)| history.told(*request, *outcome));
-            broken |= u32::from(!history.fits(&self.requested, model)) << properties.len();
+            step.replies.iter().for_each(|(request, outcome)| history.record_reply(*request, *outcome));
+            violated |= u32::from(!history.is_linearizable(&self.client_commands, model)) << properties.len();
         }
-        (self.keep_memory(Memory::new(properties, history)), broken)
+        (self.intern_checker_state(CheckerState::new(properties, history)), violated)
     }
 
-    fn keep_memory(&mut self, memory: Memory) -> u32 {
-        let (before, weight) = (self.memories.len(), memory.weight());
-        let number = self.memories.put(memory);
-        if self.memories.len() > before {
-            self.weight += weight;
+    fn intern_checker_state(&mut self, checker_state: CheckerState) -> u32 {
+        let (before, bytes) = (self.checker_states.len(), checker_state.approx_heap_bytes());
+        let number = self.checker_states.intern(checker_state);
+        if self.checker_states.len() > before {
+            self.heap_bytes += bytes;
         }
         number
     }
 
     /// Adds a client request to a checker state's history, and returns the ID of the new checker state.
-    fn called(&mut self, memory: u32) -> u32 {
-        let known = self.memories.get(memory);
-        let Some(mut history) = known.history.clone() else { return memory };
-        let properties = known.copies();
-        history.called();
-        self.keep_memory(Memory::new(properties, Some(history)))
+    fn record_request(&mut self, checker_state: u32) -> u32 {
+        let known = self.checker_states.get(checker_state);
+        let Some(mut history) = known.history.clone() else { return checker_state };
+        let properties = known.clone_properties();
+        history.record_request();
+        self.intern_checker_state(CheckerState::new(properties, Some(history)))
     }
 
     /// Boots every node, and returns the initial state and the messages sent. Returns `None` if there are too many
     /// messages in flight.
-    fn begin(&mut self) -> Option<(Now, Vec<u32>)> {
-        let machines: Vec<u32> =
-            (0..self.nodes()).map(|node| self.replicas.blank(NodeId::at(node))).collect();
-        let nothing = self.keep_flight(Vec::new());
-        let outcomes: Vec<Rc<Outcome>> =
-            machines.iter().map(|machine| self.replicas.react(*machine, Stimulus::Boot)).collect();
-        let mut now = Now { used: [0; 5], broken: 0, memory: 0, flying: nothing, machines };
+    fn initial_state(&mut self) -> Option<(UnpackedState, Vec<u32>)> {
+        let node_state_ids: Vec<u32> =
+            (0..self.node_count()).map(|node| self.protocol.blank(NodeId::at(node))).collect();
+        let nothing = self.intern_in_flight(Vec::new());
+        let outcomes: Vec<Rc<NodeReaction>> =
+            node_state_ids.iter().map(|machine| self.protocol.react(*machine, NodeStimulus::Boot)).collect();
+        let mut current = UnpackedState {
+            event_counts: [0; 5],
+            violated_mask: 0,
+            checker_state_id: 0,
+            in_flight_set_id: nothing,
+            node_state_ids,
+        };
         // All nodes must exist before the properties check the first one.
         for (node, outcome) in outcomes.iter().enumerate() {
-            now.machines[node] = outcome.steps.first().map_or(now.machines[node], |step| step.machine);
+            current.node_state_ids[node] =
+                outcome.steps.first().map_or(current.node_state_ids[node], |step| step.node_state_id);
         }
         for (node, outcome) in outcomes.iter().enumerate() {
             if let Some(step) = outcome.steps.first() {
-                self.observe(&mut now, node, step);
+                self.check_step_cached(&mut current, node, step);
             }
         }
         let mut sent = Vec::new();
         for (node, outcome) in outcomes.iter().enumerate() {
-            self.happen(&mut now, node, outcome, 1);
-            now.flying = self.fly(now.flying, Kind::Restart, 0, outcome)?;
-            sent.extend(&outcome.sent);
+            self.apply_steps(&mut current, node, outcome, 1);
+            current.in_flight_set_id =
+                self.in_flight_after(current.in_flight_set_id, ExploredEventKind::Restart, 0, outcome)?;
+            sent.extend(&outcome.sent_message_ids);
         }
-        Some((now, sent))
+        Some((current, sent))
     }
 
     /// Applies an event, and returns the new state and the node's reaction, or `None` if the new state is outside
     /// the bounds.
-    fn take(&mut self, now: &Now, kind: Kind, node: usize, which: u32) -> Option<(Now, Rc<Outcome>)> {
-        let mut next = now.clone();
+    fn apply_event(
+        &mut self,
+        current: &UnpackedState,
+        kind: ExploredEventKind,
+        node: usize,
+        payload: u32,
+    ) -> Option<(UnpackedState, Rc<NodeReaction>)> {
+        let mut next = current.clone();
         let stimulus = match kind {
-            Kind::Lose | Kind::Duplicate => {
-                next.used[if kind == Kind::Lose { LOSSES } else { DUPLICATES }] += 1;
+            ExploredEventKind::Lose | ExploredEventKind::Duplicate => {
+                next.event_counts[if kind == ExploredEventKind::Lose {
+                    LOSS_COUNT_INDEX
+                } else {
+                    DUPLICATE_COUNT_INDEX
+                }] += 1;
                 None
             }
-            Kind::Deliver => Some(Stimulus::Message(which)),
-            Kind::Timeout => {
-                next.used[TIMEOUTS] += 1;
-                Some(Stimulus::Timer(which as u8))
+            ExploredEventKind::Deliver => Some(NodeStimulus::Message(payload)),
+            ExploredEventKind::Timeout => {
+                next.event_counts[TIMEOUT_COUNT_INDEX] += 1;
+                Some(NodeStimulus::Timer(payload as u8))
             }
-            Kind::Crash => {
-                next.used[CRASHES] += 1;
-                Some(Stimulus::Crash)
+            ExploredEventKind::Crash => {
+                next.event_counts[CRASH_COUNT_INDEX] += 1;
+                Some(NodeStimulus::Crash)
             }
-            Kind::Restart => Some(Stimulus::Boot),
-            Kind::Request => {
-                let count = next.used[REQUESTS];
-                next.used[REQUESTS] += 1;
-                next.memory = self.called(next.memory);
-                self.requested.get(usize::from(count)).map(|command| Stimulus::Request(*command))
+            ExploredEventKind::Restart => Some(NodeStimulus::Boot),
+            ExploredEventKind::Request => {
+                let count = next.event_counts[REQUEST_COUNT_INDEX];
+                next.event_counts[REQUEST_COUNT_INDEX] += 1;
+                next.checker_state_id = self.record_request(next.checker_state_id);
+                self.client_commands.get(usize::from(count)).map(|command| NodeStimulus::Request(*command))
             }
         };
         let outcome = match stimulus {
-            Some(stimulus) => self.replicas.react(now.machines[node], stimulus),
-            None => Rc::clone(&self.nothing),
+            Some(stimulus) => self.protocol.react(current.node_state_ids[node], stimulus),
+            None => Rc::clone(&self.empty_reaction),
         };
-        next.flying = self.fly(now.flying, kind, which, &outcome)?;
-        if kind == Kind::Crash {
+        next.in_flight_set_id = self.in_flight_after(current.in_flight_set_id, kind, payload, &outcome)?;
+        if kind == ExploredEventKind::Crash {
             // The node does not take a step, so there is nothing to check.
-            next.machines[node] = outcome.steps.last().map_or(now.machines[node], |step| step.machine);
+            next.node_state_ids[node] =
+                outcome.steps.last().map_or(current.node_state_ids[node], |step| step.node_state_id);
         } else {
-            self.happen(&mut next, node, &outcome, 0);
+            self.apply_steps(&mut next, node, &outcome, 0);
         }
         Some((next, outcome))
     }
 
     /// Returns all events that can happen in a state, each as its kind, its node, and its message or timer.
-    fn choices(&self, now: &Now) -> Vec<(Kind, usize, u32)> {
+    fn enabled_events(&self, current: &UnpackedState) -> Vec<(ExploredEventKind, usize, u32)> {
         let Bounds { losses, duplicates, crashes, timeouts, requests, .. } = self.bounds;
-        let reads = if now.used[REQUESTS] < requests { 0 } else { READS };
-        let within = |budget: usize, most: u8| now.used[budget] < most;
-        let up = |node: usize| self.replicas.is_up(now.machines[node]);
-        let flying = self.flights.get(now.flying);
+        let reads =
+            if current.event_counts[REQUEST_COUNT_INDEX] < requests { 0 } else { READ_REQUEST_MARKER };
+        let within = |budget: usize, most: u8| current.event_counts[budget] < most;
+        let up = |node: usize| self.protocol.is_up(current.node_state_ids[node]);
+        let in_flight = self.in_flight_sets.get(current.in_flight_set_id);
         // Equal messages to the same node lead to equal states, so only one of them is listed.
         let different = || {
-            let before = [None].into_iter().chain(flying.iter().map(Some));
-            flying.iter().zip(before).filter(|(message, before)| Some(*message) != *before).map(|(m, _)| *m)
+            let before = [None].into_iter().chain(in_flight.iter().map(Some));
+            in_flight
+                .iter()
+                .zip(before)
+                .filter(|(message, before)| Some(*message) != *before)
+                .map(|(m, _)| *m)
         };
-        let to = |message: u32| self.replicas.envelope(message).1.index();
+        let to = |message: u32| self.protocol.envelope(message).1.index();
         let mut list = Vec::new();
-        list.extend(different().filter(|m| up(to(*m))).map(|m| (Kind::Deliver, to(m), m)));
-        if within(TIMEOUTS, timeouts) {
-            for node in (0..self.nodes()).filter(|node| up(*node)) {
-                let armed = self.replicas.armed(now.machines[node]);
-                list.extend((0..32).filter(|code| armed >> code & 1 == 1).map(|c| (Kind::Timeout, node, c)));
+        list.extend(different().filter(|m| up(to(*m))).map(|m| (ExploredEventKind::Deliver, to(m), m)));
+        if within(TIMEOUT_COUNT_INDEX, timeouts) {
+            for node in (0..self.node_count()).filter(|node| up(*node)) {
+                let armed = self.protocol.armed(current.node_state_ids[node]);
+                list.extend(
+                    (0..32)
+                        .filter(|code| armed >> code & 1 == 1)
+                        .map(|c| (ExploredEventKind::Timeout, node, c)),
+                );
             }
         }
-        let nodes = || 0..self.nodes();
-        if within(REQUESTS, self.bounds.asked()) {
-            list.extend(nodes().filter(|node| up(*node)).map(|node| (Kind::Request, node, reads)));
+        let nodes = || 0..self.node_count();
+        if within(REQUEST_COUNT_INDEX, self.bounds.total_requests()) {
+            list.extend(
+                nodes().filter(|node| up(*node)).map(|node| (ExploredEventKind::Request, node, reads)),
+            );
         }
-        if within(CRASHES, crashes) {
-            list.extend(nodes().filter(|node| up(*node)).map(|node| (Kind::Crash, node, 0)));
+        if within(CRASH_COUNT_INDEX, crashes) {
+            list.extend(nodes().filter(|node| up(*node)).map(|node| (ExploredEventKind::Crash, node, 0)));
         }
-        list.extend(nodes().filter(|node| !up(*node)).map(|node| (Kind::Restart, node, 0)));
-        if within(LOSSES, losses) {
-            list.extend(different().map(|message| (Kind::Lose, to(message), message)));
+        list.extend(nodes().filter(|node| !up(*node)).map(|node| (ExploredEventKind::Restart, node, 0)));
+        if within(LOSS_COUNT_INDEX, losses) {
+            list.extend(different().map(|message| (ExploredEventKind::Lose, to(message), message)));
         }
-        if within(DUPLICATES, duplicates) {
-            list.extend(different().map(|message| (Kind::Duplicate, to(message), message)));
+        if within(DUPLICATE_COUNT_INDEX, duplicates) {
+            list.extend(different().map(|message| (ExploredEventKind::Duplicate, to(message), message)));
         }
         list
     }
 }
 
-impl System for Bounded {
+impl System for BoundedSystem {
     fn width(&self) -> usize {
-        1 + (3 + self.nodes()).div_ceil(2)
+        1 + (3 + self.node_count()).div_ceil(2)
     }
 
-    fn initial(&mut self, out: &mut Next) {
-        let Some((now, _)) = self.begin() else {
+    fn initial(&mut self, out: &mut SuccessorBuffer) {
+        let Some((current, _)) = self.initial_state() else {
             out.outside();
             return;
         };
         let mut state = vec![0; self.width()];
-        self.pack(&now, &mut state);
+        self.pack(&current, &mut state);
         out.step(0, &state);
     }
 
-    fn successors(&mut self, state: &[u64], out: &mut Next) {
-        let now = self.unpack(state);
+    fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer) {
+        let current = self.unpack(state);
         let mut packed = vec![0; self.width()];
-        for (kind, node, which) in self.choices(&now) {
-            match self.take(&now, kind, node, which) {
+        for (kind, node, payload) in self.enabled_events(&current) {
+            match self.apply_event(&current, kind, node, payload) {
                 Some((next, _)) => {
                     self.pack(&next, &mut packed);
-                    out.step(pack(kind, node, which), &packed);
+                    out.step(pack_action(kind, node, payload), &packed);
                 }
                 None => out.outside(),
             }
         }
     }
 
-    fn properties(&self) -> &[Property] {
+    fn properties(&self) -> &[StateProperty] {
         &self.properties
     }
 
@@ -415,20 +487,29 @@ impl System for Bounded {
     }
 
     fn action(&self, action: Action, lang: Lang) -> String {
-        words::action(self.replicas.as_ref(), action, lang)
+        describe::describe_action(self.protocol.as_ref(), action, lang)
     }
 
     fn show(&self, state: &[u64], lang: Lang) -> String {
-        let now = self.unpack(state);
-        words::state(self.replicas.as_ref(), &now.machines, self.flights.get(now.flying).len(), lang)
+        let current = self.unpack(state);
+        describe::describe_state(
+            self.protocol.as_ref(),
+            &current.node_state_ids,
+            self.in_flight_sets.get(current.in_flight_set_id).len(),
+            lang,
+        )
     }
 
-    fn walk(&mut self, actions: &[Action]) -> Option<Vec<Choice>> {
-        self.choose(actions)
+    fn walk(&mut self, actions: &[Action]) -> Option<Vec<ExploredEvent>> {
+        self.path_to_events(actions)
     }
 
     fn bytes(&self) -> usize {
-        let books = self.observed.bytes() + self.flown.bytes();
-        self.replicas.bytes() + self.memories.bytes() + self.flights.bytes() + books + self.weight
+        let cache_bytes = self.check_cache.approx_bytes() + self.in_flight_cache.approx_bytes();
+        self.protocol.bytes()
+            + self.checker_states.approx_bytes()
+            + self.in_flight_sets.approx_bytes()
+            + cache_bytes
+            + self.heap_bytes
     }
 }

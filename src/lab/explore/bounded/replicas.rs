@@ -4,10 +4,11 @@
 //! A node with its disk and timers is stored once, however many states contain it, and its reaction to an
 //! input is computed once.
 
-use super::pool::{Book, Pool};
+use super::pool::{InternPool, ResultCache};
 use crate::model::{
-    Ballot, Command, Context, Durable, Effects, Entry, Fact, Held, Index, Input, Inspection, LocalTime,
-    Message, NodeId, Outcome as Answer, Protocol, RequestId, SpanRange, Spec, TimerKind, Turn,
+    Ballot, CausalContext, Command, Durable, Effects, Entry, Fact, Index, Input, Inspection, LocalTime,
+    Message, NodeId, Outcome as Answer, Protocol, RegisterVersion, RequestId, SpanRange, Spec, StepContext,
+    TimerKind,
 };
 use crate::sim::{Executor, carry_out};
 use std::collections::VecDeque;
@@ -16,7 +17,7 @@ use std::sync::Arc;
 
 /// An event at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Stimulus {
+pub(super) enum NodeStimulus {
     /// The node starts or restarts.
     Boot,
     /// The node crashes.
@@ -29,8 +30,8 @@ pub(super) enum Stimulus {
     Request(Command),
 }
 
-impl Stimulus {
-    fn packed(self) -> u64 {
+impl NodeStimulus {
+    fn cache_key(self) -> u64 {
         let (kind, which): (u64, u64) = match self {
             Self::Boot => (0, 0),
             Self::Crash => (1, 0),
@@ -43,52 +44,52 @@ impl Stimulus {
 }
 
 /// The entries decided, with their slots.
-type Decided = Vec<(Index, Entry)>;
+type DecidedEntries = Vec<(Index, Entry)>;
 /// The replies sent to clients, with their request IDs.
-type Told = Vec<(RequestId, Answer)>;
+type ClientReplies = Vec<(RequestId, Answer)>;
 
 /// The result of a node handling one input. A stimulus can cause several steps, because the node's messages to
 /// itself are handled immediately.
 #[derive(Debug)]
-pub(super) struct Step {
+pub(super) struct ReactionStep {
     /// A unique ID for this node step, used as a cache key for property checks.
     pub(super) id: u32,
     /// The ID of the node's new state.
-    pub(super) machine: u32,
+    pub(super) node_state_id: u32,
     /// Whether the node has just started.
     pub(super) booted: bool,
     /// The slots that the step decided.
-    pub(super) decided: Decided,
+    pub(super) decided: DecidedEntries,
     /// The replies that the step sent to clients.
-    pub(super) told: Told,
+    pub(super) replies: ClientReplies,
 }
 
 /// The steps that a node takes and the messages that it sends in response to a stimulus.
 #[derive(Debug)]
-pub(super) struct Outcome {
+pub(super) struct NodeReaction {
     /// A unique ID for this response of a node to an event, used as a cache key.
     pub(super) id: u32,
     /// The node's result for each input that it handled, in order. The last one has the final state of the node.
-    pub(super) steps: Vec<Step>,
+    pub(super) steps: Vec<ReactionStep>,
     /// The pool IDs of the messages sent to other nodes, in order. The node's messages to itself are handled in
     /// `steps`.
-    pub(super) sent: Vec<u32>,
+    pub(super) sent_message_ids: Vec<u32>,
 }
 
 /// A type-erased protocol, whose node states and messages are identified by numeric IDs.
-pub(super) trait Replicas {
+pub(super) trait ErasedProtocol {
     /// The description of the protocol.
     fn spec(&self) -> &'static Spec;
     /// Returns the ID of a node's state before its first boot.
     fn blank(&mut self, node: NodeId) -> u32;
     /// Applies an event to the node state with ID `machine`, and returns the resulting states and sent messages.
-    fn react(&mut self, machine: u32, stimulus: Stimulus) -> Rc<Outcome>;
+    fn react(&mut self, machine: u32, stimulus: NodeStimulus) -> Rc<NodeReaction>;
     /// Returns a protocol-independent view of the node state with ID `machine`.
     fn inspect(&self, machine: u32) -> Inspection<'_>;
     /// The command that a node accepted last, as stored on its disk.
     fn accepted(&self, machine: u32) -> Option<(Ballot, Command)>;
     /// The register that was written last to the node's disk.
-    fn held(&self, machine: u32) -> Option<Held>;
+    fn held(&self, machine: u32) -> Option<RegisterVersion>;
     /// Returns a bit mask of the node's armed timers.
     fn armed(&self, machine: u32) -> u32;
     /// Whether a node is up.
@@ -100,14 +101,14 @@ pub(super) trait Replicas {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Machine<P: Protocol> {
+struct ExploredNode<P: Protocol> {
     me: NodeId,
     /// The protocol's state; `None` before the first start. For a node that is down, it is the
     /// state before the crash.
     state: Option<P>,
     disk: P::Durable,
-    armed: u32,
-    up: bool,
+    armed_timer_mask: u32,
+    is_up: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -119,41 +120,41 @@ struct Envelope<M> {
 
 /// Executes a node's effects during a step. Timers have no duration, writes reach the disk immediately, and clients
 /// do not react to replies.
-struct Around<'a, P: Protocol> {
-    machine: &'a mut Machine<P>,
-    nodes: usize,
-    messages: &'a mut Pool<Envelope<P::Message>>,
-    sent: &'a mut Vec<u32>,
+struct InstantExecutor<'a, P: Protocol> {
+    node: &'a mut ExploredNode<P>,
+    node_count: usize,
+    messages: &'a mut InternPool<Envelope<P::Message>>,
+    sent_message_ids: &'a mut Vec<u32>,
     /// The messages that the node sent to itself.
-    own: &'a mut VecDeque<P::Message>,
-    decided: Decided,
-    told: Told,
+    self_messages: &'a mut VecDeque<P::Message>,
+    decided: DecidedEntries,
+    replies: ClientReplies,
 }
 
-impl<P: Protocol> Executor<P> for Around<'_, P> {
+impl<P: Protocol> Executor<P> for InstantExecutor<'_, P> {
     fn send(&mut self, to: NodeId, message: P::Message) {
-        let from = self.machine.me;
+        let from = self.node.me;
         if to == from {
-            self.own.push_back(message);
-        } else if to.index() < self.nodes {
-            self.sent.push(self.messages.put(Envelope { from, to, message }));
+            self.self_messages.push_back(message);
+        } else if to.index() < self.node_count {
+            self.sent_message_ids.push(self.messages.intern(Envelope { from, to, message }));
         }
     }
 
     fn set_timer(&mut self, timer: P::Timer, _range: SpanRange) {
-        self.machine.armed |= 1 << (timer.code() & 31);
+        self.node.armed_timer_mask |= 1 << (timer.code() & 31);
     }
 
     fn cancel_timer(&mut self, timer: P::Timer) {
-        self.machine.armed &= !(1 << (timer.code() & 31));
+        self.node.armed_timer_mask &= !(1 << (timer.code() & 31));
     }
 
     fn disk(&mut self) -> &mut P::Durable {
-        &mut self.machine.disk
+        &mut self.node.disk
     }
 
-    fn reply(&mut self, request: RequestId, outcome: Answer, _context: Option<Arc<Context>>) {
-        self.told.push((request, outcome));
+    fn reply(&mut self, request: RequestId, outcome: Answer, _context: Option<Arc<CausalContext>>) {
+        self.replies.push((request, outcome));
     }
 
     fn decide(&mut self, slot: Index, entry: Entry) {
@@ -162,39 +163,49 @@ impl<P: Protocol> Executor<P> for Around<'_, P> {
 }
 
 /// The interned node states and messages of protocol `P`, with a cache of the nodes' reactions.
-pub(super) struct Of<P: Protocol> {
+pub(super) struct InternedProtocol<P: Protocol> {
     config: P::Config,
-    nodes: usize,
-    machines: Pool<Machine<P>>,
-    messages: Pool<Envelope<P::Message>>,
-    known: Book<Rc<Outcome>>,
-    steps: u32,
-    outcomes: u32,
+    node_count: usize,
+    node_states: InternPool<ExploredNode<P>>,
+    messages: InternPool<Envelope<P::Message>>,
+    reaction_cache: ResultCache<Rc<NodeReaction>>,
+    step_count: u32,
+    reaction_count: u32,
     /// The heap memory owned by the node states and reactions, in bytes.
-    weight: usize,
-    out: Effects<P>,
+    heap_bytes: usize,
+    effect_buffer: Effects<P>,
 }
 
 /// The maximum number of inputs that a node handles in response to one event. After that, its messages to itself
 /// are dropped, to prevent an infinite loop.
-const OWN_MAX: usize = 1_000;
+const STEPS_PER_STIMULUS_MAX: usize = 1_000;
 
 /// The time on every node's clock. It must not advance, or no state would ever repeat.
-const NOW: LocalTime = LocalTime(0);
+const FROZEN_TIME: LocalTime = LocalTime(0);
 
-impl<P: Protocol> Of<P> {
-    pub(super) fn new(config: P::Config, nodes: usize) -> Self {
-        let (machines, messages) = (Pool::new(), Pool::new());
-        let (known, out) = (Book::new(2), Effects::default());
-        Self { config, nodes, machines, messages, known, steps: 0, outcomes: 0, weight: 0, out }
+impl<P: Protocol> InternedProtocol<P> {
+    pub(super) fn new(config: P::Config, node_count: usize) -> Self {
+        let (node_states, messages) = (InternPool::new(), InternPool::new());
+        let (reaction_cache, effect_buffer) = (ResultCache::new(2), Effects::default());
+        Self {
+            config,
+            node_count,
+            node_states,
+            messages,
+            reaction_cache,
+            step_count: 0,
+            reaction_count: 0,
+            heap_bytes: 0,
+            effect_buffer,
+        }
     }
 
-    fn keep(&mut self, machine: Machine<P>) -> u32 {
-        let (before, weight) = (self.machines.len(), machine.disk.weight());
-        let number = self.machines.put(machine);
-        if self.machines.len() > before {
+    fn intern_node(&mut self, machine: ExploredNode<P>) -> u32 {
+        let (before, bytes) = (self.node_states.len(), machine.disk.weight());
+        let number = self.node_states.intern(machine);
+        if self.node_states.len() > before {
             // The node's own state is about as large as its copy on disk.
-            self.weight += 2 * weight;
+            self.heap_bytes += 2 * bytes;
         }
         number
     }
@@ -202,133 +213,153 @@ impl<P: Protocol> Of<P> {
     /// Handles one input and applies its effects. The node's messages to itself are added to `self_messages`.
     fn step(
         &mut self,
-        machine: &mut Machine<P>,
+        machine: &mut ExploredNode<P>,
         input: Option<Input<P>>,
-        outcome: &mut Outcome,
-        own: &mut VecDeque<P::Message>,
+        outcome: &mut NodeReaction,
+        self_messages: &mut VecDeque<P::Message>,
     ) {
         let booted = input.is_none();
-        let turn = &mut Turn { me: machine.me, config: &self.config, now: NOW, out: &mut self.out };
+        let ctx = &mut StepContext {
+            me: machine.me,
+            config: &self.config,
+            now: FROZEN_TIME,
+            out: &mut self.effect_buffer,
+        };
         match (input, &mut machine.state) {
-            (Some(input), Some(state)) => state.step(input, turn),
-            (_, state) => *state = Some(P::boot(machine.disk.clone(), turn)),
+            (Some(input), Some(state)) => state.step(input, ctx),
+            (_, state) => *state = Some(P::boot(machine.disk.clone(), ctx)),
         }
-        let results = self.carry_out(machine, outcome, own);
-        self.stepped(machine, booted, results, outcome);
+        let results = self.apply_effects(machine, outcome, self_messages);
+        self.record_step(machine, booted, results, outcome);
     }
 
     /// Applies the effects of a node's step, and returns its decisions and replies.
-    fn carry_out(
+    fn apply_effects(
         &mut self,
-        machine: &mut Machine<P>,
-        outcome: &mut Outcome,
-        own: &mut VecDeque<P::Message>,
-    ) -> (Decided, Told) {
-        let mut around = Around {
-            machine,
-            nodes: self.nodes,
+        node: &mut ExploredNode<P>,
+        outcome: &mut NodeReaction,
+        self_messages: &mut VecDeque<P::Message>,
+    ) -> (DecidedEntries, ClientReplies) {
+        let mut executor = InstantExecutor {
+            node,
+            node_count: self.node_count,
             messages: &mut self.messages,
-            sent: &mut outcome.sent,
-            own,
+            sent_message_ids: &mut outcome.sent_message_ids,
+            self_messages,
             decided: Vec::new(),
-            told: Vec::new(),
+            replies: Vec::new(),
         };
-        carry_out(&mut around, &mut self.out);
-        (around.decided, around.told)
+        carry_out(&mut executor, &mut self.effect_buffer);
+        (executor.decided, executor.replies)
     }
 
-    fn stepped(
+    fn record_step(
         &mut self,
-        machine: &Machine<P>,
+        node_state_id: &ExploredNode<P>,
         booted: bool,
-        (decided, told): (Decided, Told),
-        outcome: &mut Outcome,
+        (decided, replies): (DecidedEntries, ClientReplies),
+        outcome: &mut NodeReaction,
     ) {
-        let machine = self.keep(machine.clone());
-        outcome.steps.push(Step { id: self.steps, machine, booted, decided, told });
-        self.steps += 1;
+        let node_state_id = self.intern_node(node_state_id.clone());
+        outcome.steps.push(ReactionStep { id: self.step_count, node_state_id, booted, decided, replies });
+        self.step_count += 1;
     }
 }
 
-impl<P: Protocol> Replicas for Of<P> {
+impl<P: Protocol> ErasedProtocol for InternedProtocol<P> {
     fn spec(&self) -> &'static Spec {
         P::spec_in(&self.config)
     }
 
     fn blank(&mut self, node: NodeId) -> u32 {
-        self.keep(Machine { me: node, state: None, disk: P::Durable::default(), armed: 0, up: false })
+        self.intern_node(ExploredNode {
+            me: node,
+            state: None,
+            disk: P::Durable::default(),
+            armed_timer_mask: 0,
+            is_up: false,
+        })
     }
 
-    fn react(&mut self, machine: u32, stimulus: Stimulus) -> Rc<Outcome> {
-        let key = [machine.into(), stimulus.packed()];
-        if let Some(known) = self.known.get(&key) {
+    fn react(&mut self, machine: u32, stimulus: NodeStimulus) -> Rc<NodeReaction> {
+        let key = [machine.into(), stimulus.cache_key()];
+        if let Some(known) = self.reaction_cache.get(&key) {
             return known;
         }
-        let mut now = self.machines.get(machine).clone();
+        let mut now = self.node_states.get(machine).clone();
         // Use a separate counter for IDs, because `reaction_cache` may be full and not store this reaction.
-        self.outcomes += 1;
-        let mut outcome = Outcome { id: self.outcomes, steps: Vec::new(), sent: Vec::new() };
-        let mut own = VecDeque::new();
+        self.reaction_count += 1;
+        let mut outcome =
+            NodeReaction { id: self.reaction_count, steps: Vec::new(), sent_message_ids: Vec::new() };
+        let mut self_messages = VecDeque::new();
         let input = match stimulus {
-            Stimulus::Crash => {
+            NodeStimulus::Crash => {
                 if let Some((resets, state)) = P::RESETS.zip(now.state.as_mut()) {
                     resets(
                         state,
-                        &mut Turn { me: now.me, config: &self.config, now: NOW, out: &mut self.out },
+                        &mut StepContext {
+                            me: now.me,
+                            config: &self.config,
+                            now: FROZEN_TIME,
+                            out: &mut self.effect_buffer,
+                        },
                     );
-                    self.carry_out(&mut now, &mut outcome, &mut VecDeque::new());
+                    self.apply_effects(&mut now, &mut outcome, &mut VecDeque::new());
                 }
-                (now.up, now.armed) = (false, 0);
-                self.stepped(&now, false, Default::default(), &mut outcome);
+                (now.is_up, now.armed_timer_mask) = (false, 0);
+                self.record_step(&now, false, Default::default(), &mut outcome);
                 None
             }
-            Stimulus::Boot => {
-                (now.up, now.state) = (true, None);
-                self.step(&mut now, None, &mut outcome, &mut own);
+            NodeStimulus::Boot => {
+                (now.is_up, now.state) = (true, None);
+                self.step(&mut now, None, &mut outcome, &mut self_messages);
                 None
             }
-            Stimulus::Message(message) => {
+            NodeStimulus::Message(message) => {
                 let Envelope { from, message, .. } = self.messages.get(message).clone();
                 Some(Input::Message { from, message })
             }
-            Stimulus::Timer(code) => {
-                now.armed &= !(1 << (code & 31));
+            NodeStimulus::Timer(code) => {
+                now.armed_timer_mask &= !(1 << (code & 31));
                 P::Timer::from_code(code).map(Input::Timer)
             }
-            Stimulus::Request(Command { request: id, op }) => Some(Input::Request { id, op }),
+            NodeStimulus::Request(Command { request: id, op }) => Some(Input::Request { id, op }),
         };
         if let Some(input) = input {
-            self.step(&mut now, Some(input), &mut outcome, &mut own);
+            self.step(&mut now, Some(input), &mut outcome, &mut self_messages);
         }
         // Deliver the node's messages to itself immediately.
-        while let Some(message) = own.pop_front().filter(|_| outcome.steps.len() < OWN_MAX) {
+        while let Some(message) =
+            self_messages.pop_front().filter(|_| outcome.steps.len() < STEPS_PER_STIMULUS_MAX)
+        {
             let input = Input::Message { from: now.me, message };
-            self.step(&mut now, Some(input), &mut outcome, &mut own);
+            self.step(&mut now, Some(input), &mut outcome, &mut self_messages);
         }
         let outcome = Rc::new(outcome);
-        self.weight += 128 + outcome.steps.len() * size_of::<Step>() + outcome.sent.len() * 4;
-        self.known.note(&key, Rc::clone(&outcome));
+        self.heap_bytes +=
+            128 + outcome.steps.len() * size_of::<ReactionStep>() + outcome.sent_message_ids.len() * 4;
+        self.reaction_cache.insert(&key, Rc::clone(&outcome));
         outcome
     }
 
     fn inspect(&self, machine: u32) -> Inspection<'_> {
-        self.machines.get(machine).state.as_ref().map_or_else(Inspection::default, Protocol::inspect)
+        self.node_states.get(machine).state.as_ref().map_or_else(Inspection::default, Protocol::inspect)
     }
 
     fn accepted(&self, machine: u32) -> Option<(Ballot, Command)> {
-        self.machines.get(machine).disk.accepted()
+        self.node_states.get(machine).disk.accepted()
     }
 
-    fn held(&self, machine: u32) -> Option<Held> {
-        self.machines.get(machine).disk.held()
+    fn held(&self, machine: u32) -> Option<RegisterVersion> {
+        self.node_states.get(machine).disk.held()
     }
 
     fn armed(&self, machine: u32) -> u32 {
-        self.machines.get(machine).armed
+        self.node_states.get(machine).armed_timer_mask
     }
 
     fn is_up(&self, machine: u32) -> bool {
-        self.machines.get(machine).up
+        self.node_states.get(machine).is_up
     }
 
     fn envelope(&self, message: u32) -> (NodeId, NodeId, Fact) {
@@ -337,6 +368,9 @@ impl<P: Protocol> Replicas for Of<P> {
     }
 
     fn bytes(&self) -> usize {
-        self.machines.bytes() + self.messages.bytes() + self.known.bytes() + self.weight
+        self.node_states.approx_bytes()
+            + self.messages.approx_bytes()
+            + self.reaction_cache.approx_bytes()
+            + self.heap_bytes
     }
 }

@@ -13,13 +13,13 @@ mod two_phase;
 mod voting;
 
 use super::constants::{ACCEPTORS, Constant, Constants};
-use super::refusal::Refusal;
+use super::error::ExploreError;
 use super::system::System;
-use crate::model::{PropertyWord, Text};
+use crate::model::{PropertySpec, Text};
 
 /// A formal model that the model checker can explore, such as a transcribed TLA+ specification, with its parameters.
 #[derive(Debug)]
-pub struct Model {
+pub struct Specification {
     /// The specification's ID, such as `two-phase`.
     pub id: &'static str,
     /// The display name.
@@ -34,24 +34,24 @@ pub struct Model {
     pub quorums: &'static [&'static str],
     /// Describes what is interchangeable under symmetry reduction, such as "acceptors and values", if anything is.
     pub symmetry: Option<Text>,
-    start: fn(&Constants) -> Box<dyn System>,
+    build_system: fn(&Constants) -> Box<dyn System>,
 }
 
-impl Model {
+impl Specification {
     /// Builds the transition system for the given constants.
     ///
     /// # Errors
     /// If the constants belong to another model.
-    pub fn build(&self, constants: &Constants) -> Result<Box<dyn System>, Refusal> {
+    pub fn build(&self, constants: &Constants) -> Result<Box<dyn System>, ExploreError> {
         if constants.model() != self.id {
-            return Err(Refusal::Other { theirs: constants.model(), own: self.id });
+            return Err(ExploreError::Other { theirs: constants.model(), own: self.id });
         }
-        Ok((self.start)(constants))
+        Ok((self.build_system)(constants))
     }
 }
 
 /// All specifications, in the order in which menus list them.
-pub static MODELS: &[Model] = &[
+pub static MODELS: &[Specification] = &[
     two_phase::MODEL,
     tcommit::MODEL,
     paxos_commit::MODEL,
@@ -67,39 +67,39 @@ pub static MODELS: &[Model] = &[
 
 /// Looks up a specification by its ID, ignoring case.
 #[must_use]
-pub fn model(id: &str) -> Option<&'static Model> {
+pub fn model(id: &str) -> Option<&'static Specification> {
     MODELS.iter().find(|model| model.id.eq_ignore_ascii_case(id))
 }
 
 /// Transaction commit: no resource manager commits if another one aborts.
-static TC_CONSISTENT: PropertyWord = PropertyWord {
+static TC_CONSISTENT: PropertySpec = PropertySpec {
     id: "tc-consistent",
     name: text!("Consistency"),
     statement: text!("no resource manager commits if another one aborts"),
 };
 
 /// Transaction commit: some run commits.
-static CAN_COMMIT: PropertyWord = PropertyWord {
+static CAN_COMMIT: PropertySpec = PropertySpec {
     id: "can-commit",
     name: text!("Can commit"),
     statement: text!("all resource managers commit in some run"),
 };
 
 /// Consensus: at most one value is chosen.
-static ONE_VALUE: PropertyWord = PropertyWord {
+static AT_MOST_ONE_CHOSEN: PropertySpec = PropertySpec {
     id: "one-value",
     name: text!("At most one value is chosen"),
     statement: text!("two different values are never both chosen"),
 };
 
 /// Consensus: some run chooses a value.
-static SOME_VALUE: PropertyWord = PropertyWord {
+static CAN_CHOOSE_VALUE: PropertySpec = PropertySpec {
     id: "some-value",
     name: text!("A value can be chosen"),
     statement: text!("a value is chosen in some run"),
 };
 
-const RMS: Constant = Constant {
+const RESOURCE_MANAGER_COUNT: Constant = Constant {
     id: "rms",
     help: text!("count.resource-managers", "resource managers"),
     least: 1,
@@ -107,27 +107,27 @@ const RMS: Constant = Constant {
     default: 3,
 };
 
-const ACCEPTOR: Constant =
+const ACCEPTOR_COUNT: Constant =
     Constant { id: ACCEPTORS, help: text!("acceptors"), least: 1, most: 7, default: 3 };
 
-const VALUE: Constant =
+const VALUE_COUNT: Constant =
     Constant { id: "values", help: text!("values that may be chosen"), least: 1, most: 6, default: 2 };
 
-const BALLOT: Constant =
+const BALLOT_COUNT: Constant =
     Constant { id: "ballots", help: text!("ballots, numbered from 0"), least: 1, most: 6, default: 2 };
 
 /// Formats a zero-based index as a name in the style of the specifications, such as `a1` or `r3`.
-fn named(letter: char, place: usize) -> String {
-    format!("{letter}{}", place + 1)
+fn indexed_name(letter: char, index: usize) -> String {
+    format!("{letter}{}", index + 1)
 }
 
 /// Formats the values for the indices 0 to `count` − 1 as a tuple in angle brackets.
-fn row(count: usize, show: impl Fn(usize) -> String) -> String {
+fn format_tuple(count: usize, show: impl Fn(usize) -> String) -> String {
     let list: Vec<String> = (0..count).map(show).collect();
     format!("<{}>", list.join(", "))
 }
 
 /// Formats items as a set in braces.
-fn sent(messages: Vec<String>) -> String {
-    format!("{{{}}}", messages.join(", "))
+fn format_set(items: Vec<String>) -> String {
+    format!("{{{}}}", items.join(", "))
 }

@@ -1,22 +1,22 @@
 //! Transaction commit, an abstract specification that all commit protocols implement. It has no messages.
 
-use super::two_phase::{consistency, state_name};
-use super::{CAN_COMMIT, Model, RMS, TC_CONSISTENT, named, row};
+use super::two_phase::{commit_property_bits, state_name};
+use super::{CAN_COMMIT, RESOURCE_MANAGER_COUNT, Specification, TC_CONSISTENT, format_tuple, indexed_name};
 use crate::explore::constants::Constants;
-use crate::explore::layout::{Field, Layout};
-use crate::explore::rename::sorted;
-use crate::explore::system::{Action, Next, Property, Symmetry, System};
+use crate::explore::layout::{BitField, BitLayout};
+use crate::explore::symmetry::canonicalize_by_sorting;
+use crate::explore::system::{Action, StateProperty, SuccessorBuffer, Symmetry, System};
 use crate::model::Lang;
 
-pub(super) const MODEL: Model = Model {
+pub(super) const MODEL: Specification = Specification {
     id: "tcommit",
     name: text!("Transaction commit"),
     summary: text!("Resource managers prepare, and then all commit or all abort."),
     source: "J. Gray and L. Lamport, Consensus on Transaction Commit: TCommit.tla",
-    constants: &[RMS],
+    constants: &[RESOURCE_MANAGER_COUNT],
     quorums: &[],
     symmetry: Some(text!("resource managers")),
-    start: |constants| Box::new(TCommit::new(constants)),
+    build_system: |constants| Box::new(TCommit::new(constants)),
 };
 
 const WORKING: u64 = 0;
@@ -25,53 +25,54 @@ const COMMITTED: u64 = 2;
 const ABORTED: u64 = 3;
 
 struct TCommit {
-    rms: usize,
-    layout: Layout,
-    rm_state: Vec<Field>,
+    rm_count: usize,
+    layout: BitLayout,
+    rm_state: Vec<BitField>,
 }
 
 impl TCommit {
     fn new(constants: &Constants) -> Self {
-        let rms = constants.get("rms") as usize;
-        let mut layout = Layout::default();
-        let rm_state = layout.fields(rms, 3);
-        Self { rms, rm_state, layout }
+        let rm_count = constants.get("rms") as usize;
+        let mut layout = BitLayout::default();
+        let rm_state = layout.add_fields(rm_count, 3);
+        Self { rm_count, rm_state, layout }
     }
 }
 
 impl System for TCommit {
     fn width(&self) -> usize {
-        self.layout.words()
+        self.layout.word_count()
     }
 
-    fn initial(&mut self, out: &mut Next) {
+    fn initial(&mut self, out: &mut SuccessorBuffer) {
         out.step(0, &vec![0; self.width()]);
     }
 
-    fn successors(&mut self, state: &[u64], out: &mut Next) {
-        let of = |rm: usize| self.rm_state[rm].get(state);
-        let can_commit = (0..self.rms).all(|rm| of(rm) == PREPARED || of(rm) == COMMITTED);
-        let not_committed = (0..self.rms).all(|rm| of(rm) != COMMITTED);
-        for rm in 0..self.rms {
-            let mut goes = |to: u64| self.rm_state[rm].set(out.step(to | (rm as u64) << 8, state), to);
-            if of(rm) == WORKING {
-                goes(PREPARED);
+    fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer) {
+        let state_of = |rm: usize| self.rm_state[rm].get(state);
+        let can_commit = (0..self.rm_count).all(|rm| state_of(rm) == PREPARED || state_of(rm) == COMMITTED);
+        let not_committed = (0..self.rm_count).all(|rm| state_of(rm) != COMMITTED);
+        for rm in 0..self.rm_count {
+            let mut transition_to =
+                |to: u64| self.rm_state[rm].set(out.step(to | (rm as u64) << 8, state), to);
+            if state_of(rm) == WORKING {
+                transition_to(PREPARED);
             }
-            if of(rm) == PREPARED && can_commit {
-                goes(COMMITTED);
+            if state_of(rm) == PREPARED && can_commit {
+                transition_to(COMMITTED);
             }
-            if (of(rm) == WORKING || of(rm) == PREPARED) && not_committed {
-                goes(ABORTED);
+            if (state_of(rm) == WORKING || state_of(rm) == PREPARED) && not_committed {
+                transition_to(ABORTED);
             }
         }
     }
 
-    fn properties(&self) -> &[Property] {
-        const { &[Property::always(&TC_CONSISTENT), Property::sometimes(&CAN_COMMIT)] }
+    fn properties(&self) -> &[StateProperty] {
+        const { &[StateProperty::always(&TC_CONSISTENT), StateProperty::sometimes(&CAN_COMMIT)] }
     }
 
     fn noted(&mut self, state: &[u64]) -> u32 {
-        consistency(&self.rm_state, state)
+        commit_property_bits(&self.rm_state, state)
     }
 
     fn symmetry(&self) -> Symmetry {
@@ -79,11 +80,11 @@ impl System for TCommit {
     }
 
     fn sorted(&self, state: &[u64], out: &mut [u64]) {
-        sorted([&self.rm_state], state, out);
+        canonicalize_by_sorting([&self.rm_state], state, out);
     }
 
     fn action(&self, action: Action, _lang: Lang) -> String {
-        let rm = named('r', (action >> 8) as usize);
+        let rm = indexed_name('r', (action >> 8) as usize);
         match action & 0xff {
             PREPARED => format!("Prepare({rm})"),
             to => format!("Decide({rm}): {}", state_name(to)),
@@ -91,7 +92,7 @@ impl System for TCommit {
     }
 
     fn show(&self, state: &[u64], _lang: Lang) -> String {
-        let rm_state = row(self.rms, |rm| state_name(self.rm_state[rm].get(state)).into());
+        let rm_state = format_tuple(self.rm_count, |rm| state_name(self.rm_state[rm].get(state)).into());
         format!("rmState = {rm_state}")
     }
 }

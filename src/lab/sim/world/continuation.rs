@@ -1,13 +1,13 @@
 //! A copy of a finished run that continues past its end.
 
 use super::World;
-use crate::model::{Cell, NodeId, Op, Protocol, Time};
-use crate::sim::core::Event;
+use crate::model::{NodeId, Op, Protocol, StateCell, Time};
+use crate::sim::core::SimEvent;
 use crate::sim::{Nodes, Recorder};
 
 /// A copy of a cluster at the end of its run. Active faults still end as scheduled, but no new fault begins and no
 /// manual action is applied. Clients only retry the requests that they have already made.
-pub trait Continuation {
+pub trait RunContinuation {
     /// Processes the next event at or before `until`. Returns its relative CPU cost, where a typical event costs 1,
     /// or 0 if there is no event left.
     fn step(&mut self, until: Time, recorder: &mut Recorder) -> u32;
@@ -27,21 +27,23 @@ pub trait Continuation {
     /// Returns the nodes. A crashed node shows its state at the time of the crash.
     fn nodes(&self) -> &dyn Nodes;
     /// Appends a node's state, other than its log, to `out`.
-    fn cells(&self, node: NodeId, out: &mut Vec<Cell>);
+    fn cells(&self, node: NodeId, out: &mut Vec<StateCell>);
 }
 
 /// A copy of a `World`, and the end time of the run that it was copied from.
-pub(in crate::sim) struct Continued<P: Protocol>(pub World<P>, pub Time);
+pub(in crate::sim) struct ContinuedWorld<P: Protocol>(pub World<P>, pub Time);
 
-impl<P: Protocol> Continuation for Continued<P> {
+impl<P: Protocol> RunContinuation for ContinuedWorld<P> {
     fn step(&mut self, until: Time, recorder: &mut Recorder) -> u32 {
         let Self(world, end) = self;
         let Some(event) = world.next_event(until) else { return 0 };
-        let is_new = matches!(event, Event::Issue { .. } | Event::Hand { .. } | Event::Change { .. })
-            || matches!(event, Event::Fault { which, .. } if world.faults()[usize::from(which)].from > *end);
+        let is_new = matches!(
+            event,
+            SimEvent::IssueRequest { .. } | SimEvent::ManualAction { .. } | SimEvent::Reconfigure { .. }
+        ) || matches!(event, SimEvent::Fault { index, .. } if world.faults()[usize::from(index)].from > *end);
         if !is_new {
-            world.core.events += 1;
-            world.happen(event, Some(recorder));
+            world.core.event_count += 1;
+            world.handle_event(event, Some(recorder));
         }
         P::STEP_COST
     }
@@ -56,10 +58,10 @@ impl<P: Protocol> Continuation for Continued<P> {
     ) {
         let core = &mut self.0.core;
         core.now = at;
-        let Some(op) = op else { return core.issue(client, Some(recorder)) };
-        let asker = &mut core.clients[usize::from(client)];
-        let pending = asker.ask(op, node.unwrap_or(asker.next_node()), at);
-        core.ask(client, pending, Some(recorder));
+        let Some(op) = op else { return core.issue_request(client, Some(recorder)) };
+        let requester = &mut core.clients[usize::from(client)];
+        let pending = requester.start_request(op, node.unwrap_or(requester.next_node()), at);
+        core.send_request(client, pending, Some(recorder));
     }
 
     fn recover(&mut self, node: NodeId) {
@@ -70,7 +72,7 @@ impl<P: Protocol> Continuation for Continued<P> {
         &self.0
     }
 
-    fn cells(&self, node: NodeId, out: &mut Vec<Cell>) {
+    fn cells(&self, node: NodeId, out: &mut Vec<StateCell>) {
         self.0.node(node).cells(self.0.config(), out);
     }
 }

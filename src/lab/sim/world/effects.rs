@@ -3,21 +3,22 @@
 
 use super::World;
 use crate::model::{
-    Context, Entry, Fact, Index, Message, NodeId, NodeSet, Outcome, Protocol, RequestId, SpanRange, TimerKind,
+    CausalContext, Entry, Fact, Index, Message, NodeId, NodeSet, Outcome, Protocol, RequestId, SpanRange,
+    TimerKind,
 };
-use crate::sim::core::Core;
-use crate::sim::{Detail, Executor, Record, Recorder, Writes, carry_out, finish_write};
+use crate::sim::core::SimCore;
+use crate::sim::{Executor, Record, RecordDetail, Recorder, Writes, carry_out, finish_write};
 use std::sync::Arc;
 
 /// Applies the effects of one node's latest step to the simulation.
-struct Around<'a, P: Protocol> {
+struct NodeExecutor<'a, P: Protocol> {
     world: &'a mut World<P>,
     node: NodeId,
     recorder: Option<&'a mut Recorder>,
-    slow_disk: bool,
+    has_disk_latency: bool,
 }
 
-impl<P: Protocol> Executor<P> for Around<'_, P> {
+impl<P: Protocol> Executor<P> for NodeExecutor<'_, P> {
     #[inline]
     fn send(&mut self, to: NodeId, message: P::Message) {
         let recorder = self.recorder.as_deref_mut();
@@ -40,67 +41,71 @@ impl<P: Protocol> Executor<P> for Around<'_, P> {
         &mut self.world.replicas[self.node.index()].disk
     }
 
-    fn reply(&mut self, request: RequestId, outcome: Outcome, context: Option<Arc<Context>>) {
+    fn reply(&mut self, request: RequestId, outcome: Outcome, context: Option<Arc<CausalContext>>) {
         let mut outcome = outcome;
         if let Outcome::Redirect(Some(to)) = &mut outcome {
-            *to = self.world.instances(NodeSet::only(*to), self.node).iter().next().unwrap_or(*to);
+            *to = self.world.instances_seen_by(NodeSet::only(*to), self.node).iter().next().unwrap_or(*to);
         }
         self.world.lie_to_client(self.node, &mut outcome, self.recorder.as_deref_mut());
-        self.world.core.reply(self.node, request, outcome, context);
+        self.world.core.send_response(self.node, request, outcome, context);
     }
 
     fn decide(&mut self, slot: Index, entry: Entry) {
         if let Some(recorder) = &mut self.recorder {
-            recorder.decide(self.world.core.now, self.node, slot, &entry);
+            recorder.record_decision(self.world.core.now, self.node, slot, &entry);
         }
     }
 
     fn because(&mut self, rule: Fact) {
         if let Some(recorder) = &mut self.recorder {
-            recorder.because(self.world.core.now, self.node, &rule);
+            recorder.record_protocol_rule(self.world.core.now, self.node, &rule);
         }
     }
 
     fn writes(&mut self) -> Option<&mut Writes<P>> {
-        self.slow_disk.then(|| &mut self.world.replicas[self.node.index()].writes)
+        self.has_disk_latency.then(|| &mut self.world.replicas[self.node.index()].pending_writes)
     }
 
     fn write_begun(&mut self) {
-        self.world.core.begin_write(self.node);
+        self.world.core.begin_disk_write(self.node);
     }
 
     fn between_writes(&mut self) {
-        self.world.stepped(self.node, false, self.recorder.as_deref_mut());
+        self.world.after_step(self.node, false, self.recorder.as_deref_mut());
     }
 }
 
 impl<P: Protocol> World<P> {
     /// Applies the effects of the step that a node has just taken.
-    pub(super) fn carry_out(&mut self, node: NodeId, recorder: Option<&mut Recorder>) {
-        let mut effects = std::mem::take(&mut self.out);
-        carry_out(&mut self.around(node, recorder), &mut effects);
-        self.out = effects;
+    pub(super) fn apply_effects(&mut self, node: NodeId, recorder: Option<&mut Recorder>) {
+        let mut effects = std::mem::take(&mut self.effects);
+        carry_out(&mut self.executor_for(node, recorder), &mut effects);
+        self.effects = effects;
     }
 
     /// Completes a node's in-progress disk write.
-    pub(super) fn written(&mut self, node: NodeId, mut recorder: Option<&mut Recorder>) {
+    pub(super) fn complete_disk_write(&mut self, node: NodeId, mut recorder: Option<&mut Recorder>) {
         if let Some(recorder) = recorder.as_deref_mut() {
-            recorder.push(Record::new(self.core.now, node, Detail::Written));
+            recorder.push(Record::new(self.core.now, node, RecordDetail::Written));
         }
         if self.core.plan.disk.is_none() {
             // A disk without latency clears the whole backlog of a stall at once.
-            self.replicas[node.index()].writes.sync();
+            self.replicas[node.index()].pending_writes.sync();
         }
-        finish_write(&mut self.around(node, recorder.as_deref_mut()));
-        self.stepped(node, false, recorder);
+        finish_write(&mut self.executor_for(node, recorder.as_deref_mut()));
+        self.after_step(node, false, recorder);
     }
 
-    fn around<'a>(&'a mut self, node: NodeId, recorder: Option<&'a mut Recorder>) -> Around<'a, P> {
+    fn executor_for<'a>(
+        &'a mut self,
+        node: NodeId,
+        recorder: Option<&'a mut Recorder>,
+    ) -> NodeExecutor<'a, P> {
         // Just after a stall, new writes must not overtake those that are still queued.
-        let slow_disk = !self.core.plan.disk.is_none()
-            || self.core.weather.stalled_disks().contains(node)
-            || self.replicas[node.index()].writes.is_writing();
-        Around { slow_disk, world: self, node, recorder }
+        let has_disk_latency = !self.core.plan.disk.is_none()
+            || self.core.active_faults.stalled_disks().contains(node)
+            || self.replicas[node.index()].pending_writes.is_writing();
+        NodeExecutor { has_disk_latency, world: self, node, recorder }
     }
 
     /// Sends a message in a cluster with twins. A message from a node to itself stays within the sending instance.
@@ -136,28 +141,34 @@ impl<P: Protocol> World<P> {
             return;
         }
         if !self.core.plan.rule.topology().lies.is_empty() {
-            self.lie_in((from, to), &mut message, recorder.as_deref_mut());
+            self.apply_forgeries((from, to), &mut message, recorder.as_deref_mut());
         }
-        let Core { plan, hands, weather, network, now, .. } = &mut self.core;
+        let SimCore { plan, message_actions, active_faults, network, now, .. } = &mut self.core;
         let numbering =
             P::numbering(&self.config, plan.rule.identity(from), plan.rule.identity(to), &message);
-        let (slot, copy) =
-            network.send(plan, weather, hands, (from, to), *now, (&message.brief(), numbering));
+        let (slot, copy) = network.send(
+            plan,
+            active_faults,
+            message_actions,
+            (from, to),
+            *now,
+            (&message.brief(), numbering),
+        );
         let bulk = message.bulk();
-        self.core.launch(slot, bulk, recorder.as_deref_mut());
+        self.core.schedule_delivery(slot, bulk, recorder.as_deref_mut());
         if let Some(copy) = copy {
-            self.core.launch(copy, bulk, recorder);
-            *self.message_at(copy) = Some(message.clone());
+            self.core.schedule_delivery(copy, bulk, recorder);
+            *self.message_slot_mut(copy) = Some(message.clone());
         }
-        *self.message_at(slot) = Some(message);
+        *self.message_slot_mut(slot) = Some(message);
     }
 
     /// Returns the storage for the message whose envelope is in the given network slot.
-    fn message_at(&mut self, slot: u32) -> &mut Option<P::Message> {
+    fn message_slot_mut(&mut self, slot: u32) -> &mut Option<P::Message> {
         let slot = slot as usize;
-        if slot >= self.messages.len() {
-            self.messages.resize_with(slot + 1, || None);
+        if slot >= self.in_flight_messages.len() {
+            self.in_flight_messages.resize_with(slot + 1, || None);
         }
-        &mut self.messages[slot]
+        &mut self.in_flight_messages[slot]
     }
 }

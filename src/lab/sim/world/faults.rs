@@ -2,28 +2,34 @@
 
 use super::{Replica, World};
 use crate::model::{Durable, NodeId, Protocol, TimerKind};
-use crate::sim::change::Way;
-use crate::sim::core::Event;
+use crate::sim::change::ReconfigurationMethod;
+use crate::sim::core::SimEvent;
 use crate::sim::host::Health;
 use crate::sim::observe::Nodes;
-use crate::sim::record::{Detail, Loss, Record};
+use crate::sim::record::{LossReason, Record, RecordDetail};
 use crate::sim::recorder::Recorder;
 use crate::sim::writes::Writes;
 use crate::sim::{FaultType, Shutdown};
 use std::sync::Arc;
 
 impl<P: Protocol> World<P> {
-    pub(super) fn turn(&mut self, which: u16, opens: bool, mut recorder: Option<&mut Recorder>) {
-        self.core.weather.set_active(&self.core.faults, which, opens);
+    pub(super) fn start_or_end_fault(
+        &mut self,
+        which: u16,
+        opens: bool,
+        mut recorder: Option<&mut Recorder>,
+    ) {
+        self.core.active_faults.set_active(&self.core.faults, which, opens);
         if let Some(recorder) = recorder.as_deref_mut() {
-            let fault = Detail::Fault { which: which.into(), opens };
+            let fault = RecordDetail::Fault { which: which.into(), opens };
             recorder.push(Record::new(self.core.now, NodeId(0), fault));
         }
         match self.core.faults[usize::from(which)].kind {
             FaultType::AgentPause { node } => {
                 let host = &mut self.core.hosts[node.index()];
-                host.agent_pauses = if opens { host.agent_pauses + 1 } else { host.agent_pauses - 1 };
-                if host.agent_pauses == 0 && host.health == Health::Up {
+                host.active_agent_pauses =
+                    if opens { host.active_agent_pauses + 1 } else { host.active_agent_pauses - 1 };
+                if host.active_agent_pauses == 0 && host.health == Health::Up {
                     self.replay_backlog(node);
                 }
             }
@@ -31,14 +37,14 @@ impl<P: Protocol> World<P> {
                 self.crash(node, amnesia, shutdown, recorder)
             }
             FaultType::Crash { node, .. } => {
-                if !self.core.weather.is_crashed(node) {
+                if !self.core.active_faults.is_crashed(node) {
                     self.restart(node, recorder);
                 }
             }
             FaultType::Pause { node } if opens => {
                 if self.health(node) == Health::Up {
                     self.core.hosts[node.index()].health = Health::Paused;
-                    self.note(node, Detail::Pause, recorder);
+                    self.record_event(node, RecordDetail::Pause, recorder);
                 }
             }
             FaultType::Pause { node } => self.resume(node, recorder),
@@ -48,52 +54,59 @@ impl<P: Protocol> World<P> {
             | FaultType::Slow { .. }
             | FaultType::Loss { .. } => {}
             FaultType::Jump { nodes, by_ms } => {
-                self.core.jump(nodes, if opens { by_ms.into() } else { -i64::from(by_ms) });
+                self.core.jump_clocks(nodes, if opens { by_ms.into() } else { -i64::from(by_ms) });
             }
         }
     }
 
     /// Applies a planned change of the quorum rule. A manual change takes effect on all nodes at once. Otherwise, a
     /// client sends the change to the leader, or to the first running node if there is no leader.
-    pub(super) fn change(&mut self, which: u8, recorder: Option<&mut Recorder>) {
+    pub(super) fn apply_rule_change(&mut self, which: u8, recorder: Option<&mut Recorder>) {
         let Some(change) = self.core.plan.changes.get(usize::from(which)) else { return };
         match change.by {
-            Way::Hand => {
-                self.core.file = which + 1;
-                if let Some(config) = self.later.get(usize::from(which)) {
+            ReconfigurationMethod::Hand => {
+                self.core.configured_rule_index = which + 1;
+                if let Some(config) = self.planned_configs.get(usize::from(which)) {
                     self.config = Arc::clone(config);
                 }
-                self.heed_file();
+                self.record_config_file_rule();
                 if let Some(recorder) = recorder {
                     let by_log = self.replicas.iter().any(|replica| replica.state.in_force().now > 0);
-                    let change = Detail::Change { which: which.into(), by_log };
+                    let change = RecordDetail::Change { which: which.into(), by_log };
                     recorder.push(Record::new(self.core.now, NodeId(0), change));
                     NodeId::all(self.count())
-                        .for_each(|node| self.note_path(node, &self.inspect(node), recorder));
+                        .for_each(|node| self.maybe_record_write_path(node, &self.inspect(node), recorder));
                 }
             }
-            Way::Log => {
+            ReconfigurationMethod::Log => {
                 let up = NodeId::all(self.count()).filter(|node| self.health(*node) == Health::Up);
                 let best = up.max_by_key(|node| {
-                    let seen = self.inspect(*node);
-                    (seen.leads, if seen.leads { seen.epoch } else { 0 }, std::cmp::Reverse(*node))
+                    let inspection = self.inspect(*node);
+                    (
+                        inspection.leads,
+                        if inspection.leads { inspection.epoch } else { 0 },
+                        std::cmp::Reverse(*node),
+                    )
                 });
-                self.core.ask_for_change(which, best.unwrap_or(NodeId(0)), recorder);
+                self.core.request_reconfiguration(which, best.unwrap_or(NodeId(0)), recorder);
             }
         }
     }
 
     /// Records the quorum rule from the configuration files if any node uses it. A node may use a newer rule from
     /// its log instead.
-    fn heed_file(&mut self) {
-        let file = self.core.file;
-        let heeds = |replica: &Replica<P>| replica.state.in_force().now == 0;
-        if file > 0 && !self.core.files.contains(&file) && self.replicas.iter().any(heeds) {
-            self.core.files.push(file);
+    fn record_config_file_rule(&mut self) {
+        let file = self.core.configured_rule_index;
+        let uses_file_rule = |replica: &Replica<P>| replica.state.in_force().now == 0;
+        if file > 0
+            && !self.core.used_rule_indices.contains(&file)
+            && self.replicas.iter().any(uses_file_rule)
+        {
+            self.core.used_rule_indices.push(file);
         }
     }
 
-    fn note(&self, node: NodeId, detail: Detail, recorder: Option<&mut Recorder>) {
+    fn record_event(&self, node: NodeId, detail: RecordDetail, recorder: Option<&mut Recorder>) {
         if let Some(recorder) = recorder {
             recorder.push(Record::new(self.core.now, node, detail));
         }
@@ -108,14 +121,14 @@ impl<P: Protocol> World<P> {
     ) {
         let is_clean = shutdown == Shutdown::Clean && self.health(node) == Health::Up;
         if is_clean {
-            self.prompt(node, P::leave, recorder.as_deref_mut());
-            while self.replicas[node.index()].writes.sync() {
-                self.written(node, recorder.as_deref_mut());
+            self.step_without_input(node, P::leave, recorder.as_deref_mut());
+            while self.replicas[node.index()].pending_writes.sync() {
+                self.complete_disk_write(node, recorder.as_deref_mut());
             }
         }
         let was_running = self.health(node) != Health::Crashed;
         let replica = &mut self.replicas[node.index()];
-        replica.writes = Writes::default();
+        replica.pending_writes = Writes::default();
         self.core.overdue_writes.remove(node);
         if shutdown == Shutdown::PowerLoss {
             replica.disk.cut_power();
@@ -123,90 +136,93 @@ impl<P: Protocol> World<P> {
         if amnesia {
             replica.disk = P::Durable::default();
             if let Some(recorder) = recorder.as_deref_mut() {
-                replica.state.cells(&self.config, &mut recorder.erased_cells);
+                replica.state.cells(&self.config, &mut recorder.state_lost_with_disks);
             }
         }
         // Input that was queued for a paused node is lost in the crash.
-        let backlog = std::mem::take(&mut self.core.hosts[node.index()].backlog);
+        let backlog = std::mem::take(&mut self.core.hosts[node.index()].paused_inputs);
         for event in backlog {
-            if let Event::Arrive { slot } = event {
-                self.vanish(slot, Loss::Down, recorder.as_deref_mut());
+            if let SimEvent::MessageArrives { slot } = event {
+                self.drop_message(slot, LossReason::Down, recorder.as_deref_mut());
             }
         }
         // A connection that is closed gracefully still delivers the messages already sent on it.
         if !(is_clean && P::DRAINS) {
-            self.core.network.break_all(node);
+            self.core.network.reset_node_connections(node);
         }
         if let Some(resets) = P::RESETS.filter(|_| was_running && shutdown != Shutdown::PowerLoss) {
-            self.prompt(node, resets, recorder.as_deref_mut());
+            self.step_without_input(node, resets, recorder.as_deref_mut());
         }
-        self.core.hosts[node.index()].lives += 1;
+        self.core.hosts[node.index()].incarnation += 1;
         self.core.hosts[node.index()].crash();
-        self.note(node, Detail::Crash { amnesia }, recorder);
+        self.record_event(node, RecordDetail::Crash { amnesia }, recorder);
     }
 
     pub(super) fn restart(&mut self, node: NodeId, mut recorder: Option<&mut Recorder>) {
         if self.health(node) != Health::Crashed {
             return;
         }
-        let paused = self.core.weather.is_paused(node);
+        let paused = self.core.active_faults.is_paused(node);
         let host = &mut self.core.hosts[node.index()];
         host.health = if paused { Health::Paused } else { Health::Up };
-        host.lives += 1;
-        self.core.network.break_all(node);
-        self.note(node, Detail::Boot, recorder.as_deref_mut());
-        let (replica, mut turn) = self.turn_of(node);
+        host.incarnation += 1;
+        self.core.network.reset_node_connections(node);
+        self.record_event(node, RecordDetail::Boot, recorder.as_deref_mut());
+        let (replica, mut turn) = self.replica_and_context(node);
         replica.state = P::boot(replica.disk.clone(), &mut turn);
-        self.heed_file();
-        self.carry_out(node, recorder.as_deref_mut());
-        self.stepped(node, true, recorder.as_deref_mut());
-        self.tell_twin(node, recorder);
+        self.record_config_file_rule();
+        self.apply_effects(node, recorder.as_deref_mut());
+        self.after_step(node, true, recorder.as_deref_mut());
+        self.notify_if_twin(node, recorder);
     }
 
     /// Completes the writes that a stall has held back, unless the disk is still stalled.
     fn maybe_resume_disk(&mut self, node: NodeId) {
-        let (core, writes) = (&mut self.core, &mut self.replicas[node.index()].writes);
-        if core.weather.stalled_disks().contains(node) {
+        let (core, writes) = (&mut self.core, &mut self.replicas[node.index()].pending_writes);
+        if core.active_faults.stalled_disks().contains(node) {
             return;
         }
         // A disk without latency also writes the data that no message is waiting for.
         let starts_write = core.plan.disk.is_none() && !writes.is_writing() && writes.sync();
         if core.overdue_writes.remove(node) || starts_write {
-            core.queue.push(core.now, Event::Written { node, life: core.hosts[node.index()].lives });
+            core.queue.push(
+                core.now,
+                SimEvent::DiskWriteDone { node, incarnation: core.hosts[node.index()].incarnation },
+            );
         }
     }
 
     fn resume(&mut self, node: NodeId, recorder: Option<&mut Recorder>) {
-        if self.health(node) != Health::Paused || self.core.weather.is_paused(node) {
+        if self.health(node) != Health::Paused || self.core.active_faults.is_paused(node) {
             return;
         }
-        self.note(node, Detail::Resume, recorder);
+        self.record_event(node, RecordDetail::Resume, recorder);
         self.core.hosts[node.index()].health = Health::Up;
         self.replay_backlog(node);
     }
 
     /// Returns whether an event must wait because it is for a node's failover agent, which is paused while the rest
     /// of the node runs.
-    pub(super) fn waits_for_agent(&self, node: NodeId, event: Event) -> bool {
+    pub(super) fn is_for_paused_failover_agent(&self, node: NodeId, event: SimEvent) -> bool {
         let Some(agent) = P::AGENT else { return false };
-        if self.core.hosts[node.index()].agent_pauses == 0 || self.health(node) != Health::Up {
+        if self.core.hosts[node.index()].active_agent_pauses == 0 || self.health(node) != Health::Up {
             false
-        } else if let Event::Arrive { slot } = event {
-            self.messages[slot as usize].as_ref().is_some_and(agent.receives)
+        } else if let SimEvent::MessageArrives { slot } = event {
+            self.in_flight_messages[slot as usize].as_ref().is_some_and(agent.handles_message)
         } else {
-            matches!(event, Event::Timer { code, .. } if P::Timer::from_code(code).is_some_and(agent.times))
+            matches!(event, SimEvent::Timer { code, .. } if P::Timer::from_code(code).is_some_and(agent.handles_timer))
         }
     }
 
     /// Requeues the events that were deferred during a pause.
     fn replay_backlog(&mut self, node: NodeId) {
         let now = self.core.now;
-        for event in std::mem::take(&mut self.core.hosts[node.index()].backlog) {
+        for event in std::mem::take(&mut self.core.hosts[node.index()].paused_inputs) {
             // A timer that was restarted before the pause must not fire twice.
-            if let Event::Timer { code, .. } = event {
+            if let SimEvent::Timer { code, .. } = event {
                 let timer = &mut self.core.hosts[node.index()].timers[usize::from(code)];
                 timer.fires_at = now;
-                timer.queued = Some(now);
+                timer.queued_event_at = Some(now);
             }
             // This event has waited longer than the events that are due right now, so it goes first.
             self.core.queue.push_ahead(now, event);

@@ -2,26 +2,26 @@
 
 use super::World;
 use crate::model::{Protocol, Time};
-use crate::sim::core::{Core, Event};
+use crate::sim::core::{SimCore, SimEvent};
 use crate::sim::{FaultSpec, Recorder};
 use std::any::Any;
 use std::sync::Arc;
 
 /// A [`World`] of any protocol.
 trait AnyWorld: Any {
-    fn core(&mut self) -> &mut Core;
+    fn core(&mut self) -> &mut SimCore;
     fn bytes(&self) -> usize;
     /// Overwrites `self` with a copy of `other`. Returns `false` if `other` is not a `World` of the same protocol.
     fn copy(&mut self, other: &dyn Any) -> bool;
 }
 
 impl<P: Protocol> AnyWorld for World<P> {
-    fn core(&mut self) -> &mut Core {
+    fn core(&mut self) -> &mut SimCore {
         &mut self.core
     }
 
     fn bytes(&self) -> usize {
-        self.weight()
+        self.approx_bytes()
     }
 
     fn copy(&mut self, other: &dyn Any) -> bool {
@@ -30,12 +30,12 @@ impl<P: Protocol> AnyWorld for World<P> {
 }
 
 /// The state of a run after the most recently simulated event.
-pub struct Head<'a> {
+pub struct LatestRunState<'a> {
     world: &'a mut dyn AnyWorld,
     recorder: &'a mut Recorder,
 }
 
-impl<'a> Head<'a> {
+impl<'a> LatestRunState<'a> {
     pub(in crate::sim) fn new<P: Protocol>(world: &'a mut World<P>, recorder: &'a mut Recorder) -> Self {
         Self { world, recorder }
     }
@@ -43,7 +43,7 @@ impl<'a> Head<'a> {
     /// Estimates the size in bytes of a copy of this run. A run holds three `World`s, and its history and checks
     /// are assumed to be as large as its trace.
     #[must_use]
-    pub fn bytes(&self) -> usize {
+    pub fn approx_bytes(&self) -> usize {
         3 * self.world.bytes()
             + 2 * self.recorder.trace.as_ref().map_or(0, |trace| size_of_val(trace.records()))
     }
@@ -61,7 +61,7 @@ impl<'a> Head<'a> {
     /// Copies everything from `other` except its plan and its observer. Returns `false` and changes nothing if the
     /// two plans differ in a fault that has already begun, or in their quorum rules. The rules matter because they
     /// store the times of fault variants, such as a power failure.
-    pub(crate) fn copy(&mut self, other: &mut Head<'_>) -> bool {
+    pub(crate) fn try_copy_from(&mut self, other: &mut LatestRunState<'_>) -> bool {
         let (plan, theirs) = (Arc::clone(&self.world.core().plan), Arc::clone(&other.world.core().plan));
         let now = other.now();
         let (faults, their_faults) =
@@ -79,20 +79,28 @@ impl<'a> Head<'a> {
         let core = self.world.core();
         (core.plan, core.faults) = (plan, Arc::clone(&faults));
         for (_, index) in moved() {
-            core.queue.cancel_ranked(|event| matches!(event, Event::Fault { which, .. } if *which == index));
+            core.queue.cancel_ranked(|current_event| matches!(current_event, SimEvent::Fault { index: which, .. } if *which == index));
             core.schedule_fault(index);
         }
-        let Recorder { trace, history, observer: _, decided, event, erased_cells, paths, paths_now } =
-            &*other.recorder;
+        let Recorder {
+            trace,
+            history,
+            observer: _,
+            decided_in_step,
+            current_event,
+            state_lost_with_disks,
+            write_path_changes,
+            current_write_paths,
+        } = &*other.recorder;
         *self.recorder = Recorder {
             trace: trace.clone(),
             history: history.clone(),
             observer: self.recorder.observer.take(),
-            decided: decided.clone(),
-            event: *event,
-            erased_cells: erased_cells.clone(),
-            paths: paths.clone(),
-            paths_now: paths_now.clone(),
+            decided_in_step: decided_in_step.clone(),
+            current_event: *current_event,
+            state_lost_with_disks: state_lost_with_disks.clone(),
+            write_path_changes: write_path_changes.clone(),
+            current_write_paths: current_write_paths.clone(),
         };
         true
     }

@@ -2,10 +2,11 @@
 
 use super::World;
 use crate::model::{
-    Ballot, Command, Durable, Held, Index, Inspection, LocalTime, NodeId, NodeSet, Protocol, SignedVote,
+    Ballot, Command, Durable, Index, Inspection, LocalTime, NodeId, NodeSet, Protocol, RegisterVersion,
+    SignedVote,
 };
 use crate::quorum::Rule;
-use crate::sim::Reach;
+use crate::sim::Reachability;
 use crate::sim::host::Health;
 use crate::sim::observe::Nodes;
 
@@ -18,8 +19,8 @@ impl<P: Protocol> Nodes for World<P> {
         self.node(node).inspect()
     }
 
-    fn quorums(&self) -> Option<Vec<crate::sim::Gathered>> {
-        Some(self.gathered())
+    fn quorums(&self) -> Option<Vec<crate::sim::CompletedQuorum>> {
+        Some(self.gathered_quorums())
     }
 
     fn signed(&self, slot: Index) -> Vec<(SignedVote, NodeSet)> {
@@ -30,7 +31,7 @@ impl<P: Protocol> Nodes for World<P> {
         self.replicas[node.index()].disk.accepted()
     }
 
-    fn held(&self, node: NodeId) -> Option<Held> {
+    fn held(&self, node: NodeId) -> Option<RegisterVersion> {
         self.replicas[node.index()].disk.held()
     }
 
@@ -47,23 +48,23 @@ impl<P: Protocol> Nodes for World<P> {
     }
 
     fn rule(&self) -> &Rule {
-        self.core.plan.rule_at(self.core.file)
+        self.core.plan.rule_at(self.core.configured_rule_index)
     }
 
     fn rule_of(&self, node: NodeId) -> Rule {
-        match P::counts_by(&self.config, self.identity(node)) {
+        match P::counts_by(&self.config, self.original_node_id(node)) {
             Some(rule) => rule.with_twins(&self.rule().twins().map(|(node, _)| node).collect::<Vec<_>>()),
-            None => self.core.rule_of(self.node(node).in_force()),
+            None => self.core.effective_rule(self.node(node).in_force()),
         }
     }
 
     fn rules(&self) -> Vec<Rule> {
         let plan = &self.core.plan;
-        let files = self.core.files.iter().map(|file| plan.rule_at(*file));
+        let files = self.core.used_rule_indices.iter().map(|file| plan.rule_at(*file));
         let mut rules: Vec<Rule> = [&plan.rule].into_iter().chain(files).cloned().collect();
         let known = self.replicas.iter().map(|replica| replica.state.in_force());
         for in_force in known.filter(|in_force| in_force.now > 0 && in_force.next.is_none()) {
-            let rule = self.core.rule_of(in_force);
+            let rule = self.core.effective_rule(in_force);
             if !rules.contains(&rule) {
                 rules.push(rule);
             }
@@ -72,44 +73,49 @@ impl<P: Protocol> Nodes for World<P> {
     }
 
     fn in_touch(&self, node: NodeId) -> NodeSet {
-        let is_held = |other: NodeId| self.is_held(node, other) || self.is_held(other, node);
-        self.reach().peers(node).iter().filter(|other| !is_held(*other)).collect()
+        let is_held = |other: NodeId| self.is_link_blocked(node, other) || self.is_link_blocked(other, node);
+        self.reachability().connected_peers(node).iter().filter(|other| !is_held(*other)).collect()
     }
 
     fn stalled_disks(&self) -> NodeSet {
-        self.core.weather.stalled_disks().and(self.up())
+        self.core.active_faults.stalled_disks().and(self.up())
     }
 
     fn loses_all(&self) -> bool {
-        self.reach().loses_all()
+        self.reachability().loses_all_messages()
     }
 
     fn slow_round_trip(&self) -> Option<crate::model::Span> {
-        self.reach().slow_round_trips().pop()
+        self.reachability().slow_round_trips().pop()
     }
 
     fn are_together(&self) -> bool {
-        let is_heard = |node: NodeId| self.health(node) == Health::Up && self.unreachable(node).is_empty();
+        let is_reachable =
+            |node: NodeId| self.health(node) == Health::Up && self.unreachable(node).is_empty();
         // Only a manually held message can block a link, so most runs can skip checking each link.
         let is_open = |node: NodeId| self.reached_by(node).len() == self.count();
         let all = || NodeId::all(self.count());
         !self.loses_all()
-            && all().all(is_heard)
+            && all().all(is_reachable)
             && (self.core.network.held_until <= self.now() || all().all(is_open))
     }
 
     fn reached_by(&self, node: NodeId) -> NodeSet {
-        self.reach().receivers(node).iter().filter(|other| !self.is_held(node, *other)).collect()
+        self.reachability()
+            .receivers(node)
+            .iter()
+            .filter(|other| !self.is_link_blocked(node, *other))
+            .collect()
     }
 }
 
 impl<P: Protocol> World<P> {
-    fn reach(&self) -> Reach<'_> {
-        Reach::new(&self.core.plan, &self.core.weather)
+    fn reachability(&self) -> Reachability<'_> {
+        Reachability::new(&self.core.plan, &self.core.active_faults)
     }
 
     /// Returns whether a message on this link would wait behind a manually held message.
-    fn is_held(&self, from: NodeId, to: NodeId) -> bool {
-        self.core.network.is_blocked(from, to, self.now())
+    fn is_link_blocked(&self, from: NodeId, to: NodeId) -> bool {
+        self.core.network.is_link_held(from, to, self.now())
     }
 }

@@ -2,103 +2,107 @@
 //! quorum as soon as it is complete, and recording quorums would slow down the original run.
 
 use super::World;
-use crate::model::{Gathering, Index, NodeId, NodeSet, Protocol, Rule, Time, Tone};
-use crate::sim::core::Event;
-use crate::sim::{Gathered, Nodes as _};
+use crate::model::{Index, MessageTone, NodeId, NodeSet, Protocol, QuorumProgress, Rule, Time};
+use crate::sim::core::SimEvent;
+use crate::sim::{CompletedQuorum, Nodes as _};
 use std::sync::Arc;
 
 /// The maximum number of events that are replayed to explain a violation.
-const REPLAYED_MAX: u32 = 200_000;
+const REPLAY_EVENTS_MAX: u32 = 200_000;
 
 impl<P: Protocol> World<P> {
     /// Replays the run until its event count reaches `events`, and appends each completed quorum to `found`.
-    pub(in crate::sim) fn gather(&mut self, events: u32, found: &mut Vec<Gathered>) {
+    pub(in crate::sim) fn collect_quorums_until(&mut self, events: u32, found: &mut Vec<CompletedQuorum>) {
         while self.events() < events {
             let Some(event) = self.next_event(Time(u64::MAX)) else { return };
-            self.core.events += 1;
-            let answer = self.answer(event);
-            self.happen(event, None);
-            found.extend(answer.and_then(|answer| self.completed(&answer)));
+            self.core.event_count += 1;
+            let reply = self.quorum_reply_in(event);
+            self.handle_event(event, None);
+            found.extend(reply.and_then(|reply| self.completed_quorum(&reply)));
         }
     }
 
     /// Returns all quorums gathered so far. The result is empty if the run is too long to replay.
-    pub(super) fn gathered(&self) -> Vec<Gathered> {
+    pub(super) fn gathered_quorums(&self) -> Vec<CompletedQuorum> {
         let mut found = Vec::new();
-        if let Some(mut replay) = self.replayed() {
-            replay.gather(self.events(), &mut found);
+        if let Some(mut replay) = self.start_replay() {
+            replay.collect_quorums_until(self.events(), &mut found);
         }
         found
     }
 
     /// Returns a copy of this run in its initial state, or `None` if the run is too long to replay.
-    pub(super) fn replayed(&self) -> Option<Self> {
-        let start = || Self::new(Arc::clone(self.plan()), Arc::clone(&self.first), None);
-        (self.events() <= REPLAYED_MAX).then(|| start().with_changes(Arc::clone(&self.later)))
+    pub(super) fn start_replay(&self) -> Option<Self> {
+        let start = || Self::new(Arc::clone(self.plan()), Arc::clone(&self.initial_config), None);
+        (self.events() <= REPLAY_EVENTS_MAX).then(|| start().with_changes(Arc::clone(&self.planned_configs)))
     }
 
     /// Describes the message that an event delivers, if that message may complete a quorum for its receiver.
-    fn answer(&self, event: Event) -> Option<Answer> {
-        let Event::Arrive { slot } = event else { return None };
+    fn quorum_reply_in(&self, event: SimEvent) -> Option<QuorumReply> {
+        let SimEvent::MessageArrives { slot } = event else { return None };
         let envelope = self.core.network.get(slot)?;
         let (from, to) = (envelope.from, envelope.to);
         let tone = P::spec_in(&self.config).messages.get(usize::from(envelope.brief.code))?.tone;
-        let gathering = self.node(to).gathering(&self.config)?;
-        let (seen, rule) = (self.inspect(to), self.rule_of(to));
-        let (phase, members) =
-            (usize::from(gathering.phase), gathering.yes.or(NodeSet::only(self.identity(from))));
+        let pending_quorum = self.node(to).gathering(&self.config)?;
+        let (inspection, rule) = (self.inspect(to), self.rule_of(to));
+        let (phase, members) = (
+            usize::from(pending_quorum.phase),
+            pending_quorum.yes.or(NodeSet::only(self.original_node_id(from))),
+        );
         let is_last = phase + 1 == P::SPEC.phases.len();
-        (matches!(tone, Tone::Yes | Tone::Routine) && !seen.is_polling && rule.is_quorum(phase, members))
-            .then(|| Answer {
-                to,
-                gathering,
-                members,
-                votes: rule.votes(phase),
-                is_decisive: tone == Tone::Yes && !rule.is_quorum(phase, gathering.yes),
-                commit: seen.log.filter(|_| seen.leads && is_last).map(|_| seen.commit),
-            })
+        (matches!(tone, MessageTone::Yes | MessageTone::Routine)
+            && !inspection.is_polling
+            && rule.is_quorum(phase, members))
+        .then(|| QuorumReply {
+            to,
+            pending_quorum,
+            members,
+            weights_before: rule.votes(phase),
+            completes_quorum: tone == MessageTone::Yes && !rule.is_quorum(phase, pending_quorum.yes),
+            commit_index: inspection.log.filter(|_| inspection.leads && is_last).map(|_| inspection.commit),
+        })
     }
 
     /// Returns the quorum that a reply completed, if any. Call this after the receiver has handled the reply.
-    fn completed(&self, answer: &Answer) -> Option<Gathered> {
-        let Answer { to, gathering, mut members, is_decisive, commit, .. } = *answer;
-        let (seen, phase) = (self.inspect(to), usize::from(gathering.phase));
+    fn completed_quorum(&self, reply: &QuorumReply) -> Option<CompletedQuorum> {
+        let QuorumReply { to, pending_quorum, mut members, completes_quorum, commit_index, .. } = *reply;
+        let (inspection, phase) = (self.inspect(to), usize::from(pending_quorum.phase));
         // A heartbeat reply can also commit entries.
-        let commits = seen.leads && commit.is_some_and(|before| seen.commit > before);
-        let is_counted = is_decisive && self.node(to).gathering(&self.config) != Some(gathering);
+        let commits = inspection.leads && commit_index.is_some_and(|before| inspection.commit > before);
+        let is_counted = completes_quorum && self.node(to).gathering(&self.config) != Some(pending_quorum);
         if !commits && !is_counted {
             return None;
         }
-        members = self.instances(members, to);
-        let slots = commit.map(|before| (before + 1, seen.commit.max(before + 1)));
+        members = self.instances_seen_by(members, to);
+        let slots = commit_index.map(|before| (before + 1, inspection.commit.max(before + 1)));
         if let Some((_, last)) = slots.filter(|_| commits) {
-            let holds = |node: &NodeId| self.inspect(*node).held(last) == seen.held(last);
+            let holds = |node: &NodeId| self.inspect(*node).held(last) == inspection.held(last);
             let holders = members.iter().filter(holds).collect();
             if self.rule_of(to).is_quorum(phase, holders) {
                 members = holders;
             }
         }
         let entries = slots.into_iter().flat_map(|(first, last)| first.through(last).rev());
-        let mut commands = entries.filter_map(|index| Some(seen.held(index)?.command));
-        let proposed = seen.proposed.map(|(_, command)| command).or(seen.decided);
+        let mut commands = entries.filter_map(|index| Some(inspection.held(index)?.command));
+        let proposed = inspection.proposed.map(|(_, command)| command).or(inspection.decided);
         let value =
             commands.find_map(|command| command.op.value()).or(proposed.and_then(|own| own.op.value()));
-        let (at, event, epoch) = (self.now(), self.events(), gathering.epoch);
-        let votes = (answer.votes.weight(members), answer.votes.total());
-        Some(Gathered { by: to, phase, epoch, members, votes, at, event, slots, value })
+        let (at, event, epoch) = (self.now(), self.events(), pending_quorum.epoch);
+        let votes = (reply.weights_before.weight(members), reply.weights_before.total());
+        Some(CompletedQuorum { by: to, phase, epoch, members, votes, at, event, slots, value })
     }
 }
 
 /// A reply to a node that is gathering a quorum, captured before the node handles it.
-struct Answer {
+struct QuorumReply {
     to: NodeId,
-    gathering: Gathering,
+    pending_quorum: QuorumProgress,
     /// The nodes that have voted yes, including the sender.
     members: NodeSet,
     /// The weights of all nodes before the reply is handled, because the reply may commit a change of weights.
-    votes: Rule,
+    weights_before: Rule,
     /// Whether this reply is the yes vote that completes the quorum.
-    is_decisive: bool,
+    completes_quorum: bool,
     /// The receiver's commit index, if the quorum is for the next log entry.
-    commit: Option<Index>,
+    commit_index: Option<Index>,
 }

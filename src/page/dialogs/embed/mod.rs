@@ -4,65 +4,87 @@ mod poster;
 mod snippet;
 
 use super::share::ShareProps;
-use crate::controls::{CopyBox, Dialog, Segments, input_value, with_code};
-use crate::host::asked::{Controls, View};
-use crate::host::mode::Mode;
+use crate::controls::{CopyBox, Dialog, SegmentedControl, input_value, render_inline_code};
+use crate::host::mode::PageMode;
+use crate::host::url_options::{EmbedControls, EmbedView};
 use crate::host::{ByAddress, Host, links, storage};
 use crate::timeline::strip;
 use crate::{canvas, words};
 use poster::use_poster;
-use quorate::draw::Show;
-use quorate::figure::{Figure, vary_of};
+use quorate::draw::PictureContent;
+use quorate::figure::{Figure, suggest_vary_attribute};
 use quorate::model::{Lang, Text};
-use quorate::scenario::{self, Deviation, Scenario, to_json};
+use quorate::scenario::{self, Scenario, ScenarioDifference, to_json};
 use quorate::session::Session;
-use snippet::Snippet;
+use snippet::EmbedSnippet;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// A view that an embed can open in.
 #[derive(Clone, Copy, PartialEq)]
-struct Opening {
+struct EmbedViewOption {
     /// The view's name in the `open` attribute of the embed's HTML element.
     name: &'static str,
-    text: Text,
+    label: Text,
     /// The player's height in px if its iframe cannot resize itself.
-    height: u32,
+    height_px: u32,
     /// The parts of the run that the poster image shows.
-    show: Show,
+    poster_content: PictureContent,
     view: Option<scenario::View>,
 }
 
-const STORY: Opening =
-    Opening { name: Mode::Watch.name(), text: words::VIEW_STORY, height: 680, show: Show::Watch, view: None };
-const DIAGRAM: Opening =
-    Opening { name: View::Stage.name(), text: words::VIEW_STAGE, height: 520, show: Show::Stage, view: None };
-const SEQUENCE: Opening = Opening {
-    name: View::Sequence.name(),
-    text: canvas::words::VIEW_SEQUENCE,
+const STORY_VIEW: EmbedViewOption = EmbedViewOption {
+    name: PageMode::Watch.name(),
+    label: words::VIEW_STORY,
+    height_px: 680,
+    poster_content: PictureContent::Watch,
+    view: None,
+};
+const DIAGRAM_VIEW: EmbedViewOption = EmbedViewOption {
+    name: EmbedView::Diagram.name(),
+    label: words::VIEW_STAGE,
+    height_px: 520,
+    poster_content: PictureContent::Stage,
+    view: None,
+};
+const SEQUENCE_VIEW: EmbedViewOption = EmbedViewOption {
+    name: EmbedView::Sequence.name(),
+    label: canvas::words::VIEW_SEQUENCE,
     view: Some(scenario::View::Sequence),
-    ..DIAGRAM
+    ..DIAGRAM_VIEW
 };
-const QUORUMS: Opening = Opening {
-    name: View::Quorums.name(),
-    text: canvas::words::VIEW_QUORUMS,
+const QUORUMS_VIEW: EmbedViewOption = EmbedViewOption {
+    name: EmbedView::Quorums.name(),
+    label: canvas::words::VIEW_QUORUMS,
     view: Some(scenario::View::Quorums),
-    ..DIAGRAM
+    ..DIAGRAM_VIEW
 };
-const PLAYER_VIEWS: &[Opening] = &[
-    STORY,
-    Opening { name: View::Split.name(), text: words::VIEW_SPLIT, show: Show::Both, ..STORY },
-    DIAGRAM,
-    Opening { name: View::Lanes.name(), text: words::VIEW_LANES, height: 320, show: Show::Lanes, view: None },
-    SEQUENCE,
-    QUORUMS,
+const PLAYER_VIEWS: &[EmbedViewOption] = &[
+    STORY_VIEW,
+    EmbedViewOption {
+        name: EmbedView::DiagramAndTimeline.name(),
+        label: words::VIEW_SPLIT,
+        poster_content: PictureContent::Both,
+        ..STORY_VIEW
+    },
+    DIAGRAM_VIEW,
+    EmbedViewOption {
+        name: EmbedView::Timeline.name(),
+        label: words::VIEW_LANES,
+        height_px: 320,
+        poster_content: PictureContent::Lanes,
+        view: None,
+    },
+    SEQUENCE_VIEW,
+    QUORUMS_VIEW,
 ];
-const FIGURE_VIEWS: &[Opening] = &[Opening { text: words::VIEW_STAGE, ..STORY }, SEQUENCE, QUORUMS];
+const FIGURE_VIEWS: &[EmbedViewOption] =
+    &[EmbedViewOption { label: words::VIEW_STAGE, ..STORY_VIEW }, SEQUENCE_VIEW, QUORUMS_VIEW];
 
 /// Returns the default `vary` attribute, which names the parameter that readers of an embedded figure can change.
 /// It prefers the most recently edited parameter to the outcome bar's, because the latter changes with the focus
 /// and the selection.
-fn last_used(host: &Host, session: &Session) -> String {
+fn default_vary_attribute(host: &Host, session: &Session) -> String {
     let scenario = session.scenario();
     let of_edit = |(before, after): (&Scenario, &Scenario)| {
         let nodes = scenario.weights.len();
@@ -73,28 +95,29 @@ fn last_used(host: &Host, session: &Session) -> String {
                 starts.flat_map(|least| [nodes + 2, nodes].map(|most| format!("nodes={least}..{most}")));
             return ranges.find(|vary| Figure::new(scenario, vary, scenario::View::Scene).is_ok());
         }
-        let parameters =
-            Deviation::all(before, after).into_iter().filter_map(|edit| edit.parameter(before, after));
+        let parameters = ScenarioDifference::find_all(before, after)
+            .into_iter()
+            .filter_map(|edit| edit.parameter(before, after));
         // After a later edit, the index may refer to a different fault.
         parameters
             .filter(|parameter| {
                 parameter.fault().is_none_or(|index| scenario.faults.get(index) == after.faults.get(index))
             })
-            .find_map(|parameter| vary_of(scenario, parameter))
+            .find_map(|parameter| suggest_vary_attribute(scenario, parameter))
     };
     let mut edits = session.recent_edits().take_while(|(before, _)| before.entry.id == scenario.entry.id);
-    let of_bar = || vary_of(scenario, strip::parameter(host, session)?);
+    let of_bar = || suggest_vary_attribute(scenario, strip::parameter_to_show(host, session)?);
     edits.find_map(of_edit).or_else(of_bar).unwrap_or_else(|| "none".to_owned())
 }
 
 /// Renders a labelled segmented control that stores the selected index in `state`.
-fn choice(label: Text, options: &[Text], state: &UseStateHandle<usize>, lang: Lang) -> Html {
+fn render_option_row(label: Text, options: &[Text], state: &UseStateHandle<usize>, lang: Lang) -> Html {
     let options: Vec<AttrValue> = options.iter().map(|text| text.get(lang).into()).collect();
     let setter = state.setter();
     html! {
         <div class="row wrap">
             <span class="row-label">{ label.get(lang) }</span>
-            <Segments label={label.get(lang)} {options} chosen={Some(**state)} on_pick={move |index| setter.set(index)} />
+            <SegmentedControl label={label.get(lang)} {options} chosen={Some(**state)} on_pick={move |index| setter.set(index)} />
         </div>
     }
 }
@@ -105,36 +128,37 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
     let (kind, format, controls) =
         (use_state(usize::default), use_state(usize::default), use_state(|| 1usize));
     let (player_view, figure_view) = (use_state(usize::default), use_state(usize::default));
-    let typed = use_state(|| host.read(|session| last_used(host, session)));
+    let typed = use_state(|| host.read(|session| default_vary_attribute(host, session)));
     let (vary, is_markdown) = ((*kind == 1).then(|| (*typed).clone()), *format == 1);
     let (views, view) =
         if vary.is_some() { (FIGURE_VIEWS, figure_view) } else { (PLAYER_VIEWS, player_view) };
-    let opening = views[*view];
+    let initial_view = views[*view];
 
     let (scenario, is_large) = host.read(|session| (Rc::clone(session.scenario()), session.is_large()));
     let document = use_memo(ByAddress(Rc::clone(&scenario)), |ByAddress(scenario)| to_json(scenario));
-    let figure = use_memo((ByAddress(Rc::clone(&scenario)), vary.clone(), opening), |_| {
-        vary.as_ref().map(|vary| Figure::new(&scenario, vary, opening.view.unwrap_or_default()))
+    let figure = use_memo((ByAddress(Rc::clone(&scenario)), vary.clone(), initial_view), |_| {
+        vary.as_ref().map(|vary| Figure::new(&scenario, vary, initial_view.view.unwrap_or_default()))
     });
-    let live_at = host.read(|session| (session.is_live() && vary.is_none()).then(|| session.frame().at));
-    let poster = use_poster(&scenario, &figure, opening, live_at, lang, is_large);
-    let snippet = Snippet {
+    let live_start_time =
+        host.read(|session| (session.is_live() && vary.is_none()).then(|| session.frame().at));
+    let poster = use_poster(&scenario, &figure, initial_view, live_start_time, lang, is_large);
+    let snippet = EmbedSnippet {
         link: &links::link_to(host, &scenario, &scenario),
-        document: &document,
-        opening,
-        controls: Controls::ALL[*controls].name(),
-        vary: vary.as_deref(),
-        live_at,
+        scenario_json: &document,
+        initial_view,
+        controls: EmbedControls::ALL[*controls].name(),
+        vary_attribute: vary.as_deref(),
+        live_start_time,
         lang,
     };
-    let preview = snippet.address(&format!("&theme={}", storage::theme_name(host.theme())));
-    let refusal = Option::as_ref(&figure).and_then(|figure| figure.as_ref().err());
+    let preview = snippet.iframe_url(&format!("&theme={}", storage::theme_name(host.theme())));
+    let error = Option::as_ref(&figure).and_then(|figure| figure.as_ref().err());
     let (code, hint) = match poster.as_deref() {
-        _ if is_markdown => (snippet.markdown(), words::EMBED_MARKDOWN_HELP),
-        Some(Some(poster)) => (snippet.html(Some(poster)), words::EMBED_POSTER),
-        Some(None) if !scenario.is_runnable() => (snippet.html(None), crate::state::NO_POSTER),
-        Some(None) => (snippet.html(None), words::EMBED_NO_POSTER),
-        None => (snippet.html(None), words::EMBED_POSTER_PENDING),
+        _ if is_markdown => (snippet.to_markdown(), words::EMBED_MARKDOWN_HELP),
+        Some(Some(poster)) => (snippet.to_html(Some(poster)), words::EMBED_POSTER),
+        Some(None) if !scenario.is_runnable() => (snippet.to_html(None), crate::state::NO_POSTER_MESSAGE),
+        Some(None) => (snippet.to_html(None), words::EMBED_NO_POSTER),
+        None => (snippet.to_html(None), words::EMBED_POSTER_PENDING),
     };
     let oninput = Callback::from(move |event: InputEvent| typed.set(input_value(&event)));
     html! {
@@ -142,30 +166,30 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
             <div class="share embedding">
                 <div>
                     <p class="lead">{ words::EMBED_LEAD.get(lang) }</p>
-                    { choice(words::EMBED_KIND, &[words::EMBED_PLAYER, words::EMBED_FIGURE], &kind, lang) }
-                    { choice(words::VIEW, &views.iter().map(|view| view.text).collect::<Vec<_>>(), &view, lang) }
+                    { render_option_row(words::EMBED_KIND, &[words::EMBED_PLAYER, words::EMBED_FIGURE], &kind, lang) }
+                    { render_option_row(words::VIEW, &views.iter().map(|view| view.label).collect::<Vec<_>>(), &view, lang) }
                     if let Some(vary) = &vary {
                         <label class="row">
                             <span class="row-label">{ words::EMBED_VARY.get(lang) }</span>
                             <input class="text-field" value={vary.clone()} {oninput} spellcheck="false" autocapitalize="off" />
                         </label>
                     } else {
-                        { choice(words::CONTROLS, &[words::CONTROLS_FULL, words::CONTROLS_PLAY, words::CONTROLS_NONE], &controls, lang) }
+                        { render_option_row(words::CONTROLS, &[words::CONTROLS_FULL, words::CONTROLS_PLAY, words::CONTROLS_NONE], &controls, lang) }
                     }
-                    { choice(words::EMBED_FORMAT, &[words::EMBED_HTML, words::EMBED_MARKDOWN], &format, lang) }
-                    if let Some(why) = refusal {
-                        <p role="alert">{ with_code(why.get(lang)) }</p>
+                    { render_option_row(words::EMBED_FORMAT, &[words::EMBED_HTML, words::EMBED_MARKDOWN], &format, lang) }
+                    if let Some(why) = error {
+                        <p role="alert">{ render_inline_code(why.get(lang)) }</p>
                     } else {
                         <CopyBox label={words::ELEMENT} text={code} {lang} lines=5 />
                         <p class="hint">{ hint.get(lang) }</p>
                         if !is_markdown {
-                            <CopyBox label={words::IFRAME} text={snippet.iframe()} {lang} lines=2 />
+                            <CopyBox label={words::IFRAME} text={snippet.to_iframe()} {lang} lines=2 />
                         }
                     }
                 </div>
                 <div class="preview">
                     // Create a new iframe for each URL, because navigating an iframe would add to the browser history.
-                    if refusal.is_none() {
+                    if error.is_none() {
                         <iframe key={preview.clone()} src={preview.clone()} title={words::PREVIEW.get(lang)} height={snippet.height().to_string()} />
                     }
                 </div>

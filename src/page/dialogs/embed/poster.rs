@@ -1,22 +1,22 @@
 //! Draws an embed's poster, the still image that is shown until the embed loads. It uses a separate run in the
 //! background.
 
-use super::Opening;
+use super::EmbedViewOption;
 use crate::host::ByAddress;
-use crate::host::sliced::in_slices;
+use crate::host::sliced::run_time_sliced;
 use crate::platform::parts::{self, later};
 use quorate::draw::{Picture, Theme};
 use quorate::figure::Figure;
 use quorate::model::{Lang, Time};
-use quorate::scenario::{Scenario, Words};
-use quorate::sim::{Cluster, Progress};
+use quorate::scenario::{LocalizedText, Scenario};
+use quorate::sim::{Progress, SimulatedRun};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-pub(super) const WIDTH: f64 = 700.0;
+pub(super) const POSTER_WIDTH_PX: f64 = 700.0;
 /// The number of events to simulate between checks of the time budget.
-const EVENTS: u32 = 100;
+const EVENTS_PER_BATCH: u32 = 100;
 
 /// An image as a data URL, with its alternative text.
 pub(super) struct Poster {
@@ -24,31 +24,39 @@ pub(super) struct Poster {
     pub(super) url: String,
 }
 
-type Draw = fn(&Scenario, Option<&Figure>, &mut dyn Cluster, Opening, Option<Time>, Lang) -> Poster;
+type DrawPosterFn =
+    fn(&Scenario, Option<&Figure>, &mut dyn SimulatedRun, EmbedViewOption, Option<Time>, Lang) -> Poster;
 
 later! {
-    picture: fn poster_drawer() -> Draw {
-        draw
+    picture: fn load_poster_renderer() -> DrawPosterFn {
+        draw_poster
     }
 }
 
-fn draw(
+fn draw_poster(
     scenario: &Scenario,
     figure: Option<&Figure>,
-    run: &mut dyn Cluster,
-    opening: Opening,
+    run: &mut dyn SimulatedRun,
+    opening: EmbedViewOption,
     at: Option<Time>,
     lang: Lang,
 ) -> Poster {
     // The poster has its own background, so that it is legible on any page.
-    let picture = Picture { show: opening.show, theme: Theme::Auto, lang, width: WIDTH, has_ground: true };
-    let statement = figure.map(|figure| figure.captioned(figure.initial(), figure.statement(scenario, run)));
+    let picture = Picture {
+        show: opening.poster_content,
+        theme: Theme::Auto,
+        lang,
+        width: POSTER_WIDTH_PX,
+        has_ground: true,
+    };
+    let statement = figure
+        .map(|figure| figure.apply_caption(figure.initial_index(), figure.describe_outcome(scenario, run)));
     let sentence = statement.as_ref().map_or(&scenario.title, |statement| &statement.sentence).get(lang);
     let svg = match figure.zip(statement.as_ref()) {
         Some((figure, statement)) => {
-            picture.figure(scenario, run, (statement.at, None, Default::default()), figure, sentence)
+            picture.draw_figure(scenario, run, (statement.at, None, Default::default()), figure, sentence)
         }
-        None => picture.poster(scenario, run, at, opening.view, Default::default()),
+        None => picture.draw_poster(scenario, run, at, opening.view, Default::default()),
     };
     let alt = if sentence.is_empty() { scenario.spec().name.get(lang) } else { sentence };
     Poster { alt: alt.to_owned(), url: format!("data:image/svg+xml,{}", js_sys::encode_uri_component(&svg)) }
@@ -60,8 +68,8 @@ fn draw(
 #[hook]
 pub(super) fn use_poster(
     scenario: &Rc<Scenario>,
-    figure: &Rc<Option<Result<Figure, Words>>>,
-    opening: Opening,
+    figure: &Rc<Option<Result<Figure, LocalizedText>>>,
+    opening: EmbedViewOption,
     at: Option<Time>,
     lang: Lang,
     is_large: bool,
@@ -75,12 +83,14 @@ pub(super) fn use_poster(
         spawn_local(async move {
             let poster = async {
                 let figure = figure.transpose().ok().filter(|_| !is_large && scenario.is_runnable())?;
-                let draw = parts::fetch(poster_drawer).await.ok()?;
-                let scenario =
-                    figure.as_ref().map_or(scenario, |figure| Rc::new(figure.scenario(figure.initial())));
+                let draw = parts::load_with_retries(load_poster_renderer).await.ok()?;
+                let scenario = figure
+                    .as_ref()
+                    .map_or(scenario, |figure| Rc::new(figure.scenario(figure.initial_index())));
                 let mut run = scenario.run();
-                in_slices(|| {
-                    (wanted.strong_count() == 0 || run.advance(EVENTS) != Progress::Running).then_some(())
+                run_time_sliced(|| {
+                    (wanted.strong_count() == 0 || run.advance(EVENTS_PER_BATCH) != Progress::Running)
+                        .then_some(())
                 })
                 .await;
                 wanted.upgrade().map(|_| draw(&scenario, figure.as_ref(), &mut *run, opening, at, lang))

@@ -3,26 +3,26 @@
 
 mod about;
 mod sandbox;
-mod shelves;
-mod thumb;
+mod sections;
+mod thumbnail;
 
 use crate::controls::{Dialog, book};
-use crate::host::{PanelProps, Shown, storage};
-use crate::words::in_a_minute;
-use crate::words::{self, say};
-use quorate::lookup::{self, Item, Kind};
+use crate::host::{DialogKind, PanelProps, storage};
+use crate::words::intro_story_title;
+use crate::words::{self, localize};
+use quorate::lookup::{self, SearchItem, SearchItemKind};
 use quorate::model::Lang;
-use quorate::scenario::{Path, Scenario, gallery};
+use quorate::scenario::{GalleryTour, Scenario, gallery};
 use quorate::session::Action;
 use quorate::survive::System;
 use quorate::tell::first_sentence;
-use shelves::{shelf, shelves};
-use thumb::Thumb;
+use sections::{render_protocol_sections, render_section};
+use thumbnail::Thumbnail;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
 /// The number of introductory scenarios at the top of the gallery.
-const STARTERS: usize = 3;
+const STARTER_CARD_COUNT: usize = 3;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct GalleryProps {
@@ -54,10 +54,10 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
     let found =
         use_memo(((*search).clone(), lang, gallery().len()), |(query, lang, _)| lookup::search(query, *lang));
     let shown = if search.trim().is_empty() {
-        let course = crate::script::cards(&props.panel.host, &props.on_close, lang);
-        html! { <div key="shelves">{ sandbox::shelf(props, "") }{ start(props) }{ shelves(props) }{ course }{ cluster(props) }</div> }
+        let course = crate::script::render_gallery_cards(&props.panel.host, &props.on_close, lang);
+        html! { <div key="shelves">{ sandbox::render_section(props, "") }{ render_starter_sections(props) }{ render_protocol_sections(props) }{ course }{ render_real_cluster_section(props) }</div> }
     } else {
-        results(props, &search, &found)
+        render_search_results(props, &search, &found)
     };
     html! {
         <Dialog title={words::GALLERY_TITLE.get(lang)} {lang} wide=true on_close={props.on_close.clone()}>
@@ -65,7 +65,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
                 <input
                     type="search"
                     // Do not autofocus on a touch screen, where the keyboard would cover the gallery.
-                    data-autofocus={crate::platform::dom::media("(pointer: fine)").then_some("")}
+                    data-autofocus={crate::platform::dom::matches_media_query("(pointer: fine)").then_some("")}
                     class="text-field"
                     aria-label={words::GALLERY_SEARCH.get(lang)}
                     placeholder={words::GALLERY_SEARCH.get(lang)}
@@ -81,84 +81,97 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
 
 /// Renders the search results. Exercises and real clusters appear as whole sections, which come first if they are
 /// the best match.
-fn results(props: &GalleryProps, query: &str, found: &[Item]) -> Html {
+fn render_search_results(props: &GalleryProps, query: &str, found: &[SearchItem]) -> Html {
     let (lang, query) = (props.panel.lang, query.trim().to_lowercase());
-    let scenario = |item: &Item| if let Kind::Scenario(it) = item.kind { Some(it) } else { None };
+    let scenario =
+        |item: &SearchItem| if let SearchItemKind::Scenario(it) = item.kind { Some(it) } else { None };
     let scenarios: Vec<&Scenario> = found.iter().filter_map(scenario).collect();
     let is_meant = |word: &str| query.contains(word) || query.len() > 4 && word.starts_with(&query);
     let cluster_rank = if System::ALL.iter().any(|system| system.id().split('-').any(is_meant)) {
         Some(0)
     } else {
-        found.iter().position(|item| matches!(item.kind, Kind::Cluster(_)))
+        found.iter().position(|item| matches!(item.kind, SearchItemKind::Cluster(_)))
     };
-    let course_rank = found.iter().position(|item| matches!(item.kind, Kind::Exercise));
+    let course_rank = found.iter().position(|item| matches!(item.kind, SearchItemKind::Exercise));
     let shelves = |is_first: bool| {
         let is_here = |rank: &usize| (*rank == 0) == is_first;
         let course = course_rank
             .filter(is_here)
-            .map(|_| crate::script::cards(&props.panel.host, &props.on_close, lang));
-        cluster_rank.filter(is_here).map(|_| cluster(props)).into_iter().chain(course).collect::<Html>()
+            .map(|_| crate::script::render_gallery_cards(&props.panel.host, &props.on_close, lang));
+        cluster_rank
+            .filter(is_here)
+            .map(|_| render_real_cluster_section(props))
+            .into_iter()
+            .chain(course)
+            .collect::<Html>()
     };
     let count = match scenarios.len() {
         0 => words::GALLERY_NONE.get(lang).to_owned(),
-        n => say(words::GALLERY_FOUND_N, lang, &[("n", &n.to_string())]),
+        n => localize(words::GALLERY_FOUND_N, lang, &[("n", &n.to_string())]),
     };
-    let sandbox = sandbox::shelf(props, &query);
+    let sandbox = sandbox::render_section(props, &query);
     let has_shelf = sandbox.is_some() || cluster_rank.or(course_rank).is_some();
-    let nearest = scenarios
-        .first()
-        .and_then(|story| Some(nearest_to(lookup::named_system(&query, story)?, story, lang)));
+    let nearest = scenarios.first().and_then(|story| {
+        Some(render_closest_match_hint(lookup::system_named_in_query(&query, story)?, story, lang))
+    });
     html! {
         <section key="found" class="gallery-group" aria-label={words::GALLERY_FOUND.get(lang)}>
-            <div class="gallery-notes" aria-live="polite">{ for lookup::notes(&query, lang).into_iter().map(|note| html! { <p>{ note }</p> }) }</div>
+            <div class="gallery-notes" aria-live="polite">{ for lookup::search_notes(&query, lang).into_iter().map(|note| html! { <p>{ note }</p> }) }</div>
             <div>{ sandbox }</div>
             <div>{ shelves(true) }</div>
             <p role="status" hidden={has_shelf && scenarios.is_empty()}>{ count }</p>
             <div>{ nearest }</div>
-            <ul class="gallery-cards">{ for scenarios.iter().map(|it| card(props, it.title.get(lang), it, it)) }</ul>
+            <ul class="gallery-cards">{ for scenarios.iter().map(|it| render_scenario_card(props, it.title.get(lang), it, it)) }</ul>
             <div>{ shelves(false) }</div>
         </section>
     }
 }
 
 /// Renders the introductory stories, followed by the stories in which the user has reached a goal.
-fn start(props: &GalleryProps) -> Html {
+fn render_starter_sections(props: &GalleryProps) -> Html {
     let lang = props.panel.lang;
     let cards = |scenarios: &[&Scenario]| {
         let named = |scenario: &&Scenario| {
-            let title = in_a_minute(scenario, lang);
-            card(props, title.as_deref().unwrap_or(scenario.title.get(lang)), scenario, scenario)
+            let title = intro_story_title(scenario, lang);
+            render_scenario_card(
+                props,
+                title.as_deref().unwrap_or(scenario.title.get(lang)),
+                scenario,
+                scenario,
+            )
         };
         html! { <ul class="gallery-cards">{ for scenarios.iter().map(named) }</ul> }
     };
-    let all = Path::Start.scenarios();
+    let all = GalleryTour::Start.scenarios();
     let led = std::iter::successors(all.first().copied(), |last| quorate::scenario::find(&last.next));
     let mut first: Vec<&Scenario> = Vec::new();
-    for scenario in led.take(STARTERS).chain(all.iter().copied()) {
-        first.extend(Some(scenario).filter(|it| first.len() < STARTERS && !first.contains(it)));
+    for scenario in led.take(STARTER_CARD_COUNT).chain(all.iter().copied()) {
+        first.extend(Some(scenario).filter(|it| first.len() < STARTER_CARD_COUNT && !first.contains(it)));
     }
-    let is_begun = |it: &&Scenario| storage::goals_reached(&it.id) > 0 && !first.contains(it);
+    let is_begun = |it: &&Scenario| storage::reached_goal_count(&it.id) > 0 && !first.contains(it);
     let begun: Vec<&Scenario> = gallery().iter().map(|(_, scenario)| scenario).filter(is_begun).collect();
-    let begun = (!begun.is_empty()).then(|| shelf(words::PATH_BEGUN.get(lang), cards(&begun)));
-    let essay = book::essay("", lang)
+    let begun = (!begun.is_empty()).then(|| render_section(words::PATH_BEGUN.get(lang), cards(&begun)));
+    let essay = book::render_essay_link("", lang)
         .map(|link| html! { <p class="hint">{ words::ESSAY_LEAD.get(lang) }{ " " }{ link }</p> });
-    std::iter::once(shelf(words::PATH_START.get(lang), html! { <>{ essay }{ cards(&first) }</> }))
+    std::iter::once(render_section(words::PATH_START.get(lang), html! { <>{ essay }{ cards(&first) }</> }))
         .chain(begun)
         .collect()
 }
 
 /// Renders a hint that a story is the closest match for a real system, with a link to the differences.
-fn nearest_to(system: &str, story: &Scenario, lang: Lang) -> Html {
-    let text = say(words::GALLERY_NEAREST, lang, &[("system", system), ("title", story.title.get(lang))]);
-    let link = book::address(lang).map(|book| {
+fn render_closest_match_hint(system: &str, story: &Scenario, lang: Lang) -> Html {
+    let text =
+        localize(words::GALLERY_NEAREST, lang, &[("system", system), ("title", story.title.get(lang))]);
+    let link = book::base_url(lang).map(|book| {
         html! { <a href={format!("{book}systems.html")} target="_blank">{ words::GALLERY_DIFFERS.get(lang) }</a> }
     });
     html! { <p class="hint">{ text }{ " " }{ for link }</p> }
 }
 
 /// Renders the section that opens the fault-tolerance table of a real cluster.
-fn cluster(props: &GalleryProps) -> Html {
-    let (lang, onclick) = (props.panel.lang, props.panel.host.shows(Shown::Survive));
+fn render_real_cluster_section(props: &GalleryProps) -> Html {
+    let (lang, onclick) =
+        (props.panel.lang, props.panel.host.show_dialog_on_click(DialogKind::FaultTolerance));
     let systems: Vec<&str> = System::ALL.iter().map(|system| system.name()).collect();
     let card = html! {
         <button class="gallery-card" type="button" {onclick}>
@@ -166,39 +179,39 @@ fn cluster(props: &GalleryProps) -> Html {
             <span class="gallery-text">{ systems.join(lang.marks().list) }</span>
         </button>
     };
-    shelf(words::SHELF_CLUSTER.get(lang), card)
+    render_section(words::SHELF_CLUSTER.get(lang), card)
 }
 
 /// Returns a click handler that opens a scenario and closes the gallery.
-fn open(props: &GalleryProps, scenario: &Scenario) -> Callback<MouseEvent> {
+fn open_scenario_on_click(props: &GalleryProps, scenario: &Scenario) -> Callback<MouseEvent> {
     let (host, on_close, scenario) = (props.panel.host.clone(), props.on_close.clone(), scenario.clone());
     Callback::from(move |_| {
-        host.act(Action::Open(Box::new(scenario.clone()), None));
+        host.dispatch(Action::Open(Box::new(scenario.clone()), None));
         on_close.emit(());
     })
 }
 
 /// Renders a card that opens the scenario `opened` and takes its description from `shown`.
-fn card(props: &GalleryProps, title: &str, shown: &Scenario, opened: &Scenario) -> Html {
+fn render_scenario_card(props: &GalleryProps, title: &str, shown: &Scenario, opened: &Scenario) -> Html {
     let lang: Lang = props.panel.lang;
     let current =
         props.panel.host.read(|session| !opened.id.is_empty() && session.scenario().id == opened.id);
     let name = shown.spec().name.get(lang);
     // A story's first caption introduces its problem, so it serves as the description.
     let line = match shown.story.first() {
-        Some(beat) => beat.say.get(lang),
+        Some(story_step) => story_step.say.get(lang),
         None => first_sentence(shown.text.get(lang)),
     };
-    let (all, reached) = (shown.goals().count(), storage::goals_reached(&shown.id));
+    let (all, reached) = (shown.goals().count(), storage::reached_goal_count(&shown.id));
     let goals = (reached > 0 && all > 0).then(|| {
         let (n, all) = (reached.min(all).to_string(), all.to_string());
-        html! { <b class="goals-reached">{ say(words::GOALS_REACHED, lang, &[("n", &n), ("all", &all)]) }</b> }
+        html! { <b class="goals-reached">{ localize(words::GOALS_REACHED, lang, &[("n", &n), ("all", &all)]) }</b> }
     });
     let badge = current.then(|| html! { <span class="pill">{ words::OPEN_NOW.get(lang) }</span> });
     html! {
         <li key={format!("{}{title}", shown.id)}>
-            <button type="button" class={classes!("gallery-card", current.then_some("current"))} onclick={open(props, opened)}>
-                <Thumb scenario={opened.clone()} {lang} />
+            <button type="button" class={classes!("gallery-card", current.then_some("current"))} onclick={open_scenario_on_click(props, opened)}>
+                <Thumbnail scenario={opened.clone()} {lang} />
                 <span class="gallery-title"><b>{ title.to_owned() }</b><span>{ badge }</span></span>
                 <span class="gallery-text">{ line.to_owned() }</span>
                 <small>{ name }{ for goals }</small>

@@ -1,18 +1,18 @@
 //! The gallery cards that open a protocol's sandbox.
 
 use super::GalleryProps;
-use crate::words::{self, say};
+use crate::words::{self, localize};
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::Lang;
 use yew::prelude::*;
 
 /// Renders the card that opens a protocol's sandbox.
-pub(super) fn card(props: &GalleryProps, entry: &'static Entry) -> Html {
+pub(super) fn render_card(props: &GalleryProps, entry: &'static Entry) -> Html {
     let (host, lang) = (props.panel.host.clone(), props.panel.lang);
     html! {
         <li key="sandbox">
             <button class="gallery-card" type="button" onclick={move |_| crate::sandbox::open(&host, entry)}>
-                <span class="gallery-title"><b>{ say(words::SANDBOX_OF, lang, &[("protocol", entry.name.get(lang))]) }</b></span>
+                <span class="gallery-title"><b>{ localize(words::SANDBOX_OF, lang, &[("protocol", entry.name.get(lang))]) }</b></span>
                 <span class="gallery-text">{ words::SANDBOX_TEXT.get(lang) }</span>
             </button>
         </li>
@@ -20,7 +20,7 @@ pub(super) fn card(props: &GalleryProps, entry: &'static Entry) -> Html {
 }
 
 /// Renders the sandbox section if the query is empty, or consists of a sandbox keyword and an optional protocol name.
-pub(super) fn shelf(props: &GalleryProps, query: &str) -> Option<Html> {
+pub(super) fn render_section(props: &GalleryProps, query: &str) -> Option<Html> {
     let is_keyword = |word: &&str| {
         let mut keywords = Lang::ALL.iter().flat_map(|lang| words::SANDBOX_KEYWORDS.get(*lang).split(' '));
         keywords.any(|keyword| keyword == *word || word.len() > 3 && keyword.starts_with(word))
@@ -38,8 +38,8 @@ pub(super) fn shelf(props: &GalleryProps, query: &str) -> Option<Html> {
             entry.id == name.replace(' ', "-") || entry.name.get(props.panel.lang).to_lowercase() == name
         }),
     };
-    Some(super::shelf(
+    Some(super::render_section(
         words::SANDBOX.get(props.panel.lang),
-        html! { <ul class="gallery-cards">{ card(props, entry?) }</ul> },
+        html! { <ul class="gallery-cards">{ render_card(props, entry?) }</ul> },
     ))
 }

@@ -5,21 +5,24 @@ mod bars;
 mod curves;
 mod tables;
 
-use self::bars::Bars;
-use self::curves::curves;
-use self::tables::{grid, sides, table};
-use super::search::{SearchProps, button, cancel_button, count, heard, subject, trouble, unchecked};
+use self::bars::SweepBars;
+use self::curves::render_cdf_chart;
+use self::tables::{grid_axes, render_grid, render_table};
+use super::search::{
+    SearchProps, cancel_button, error_message, format_count, render_icon_button, render_search_title,
+    render_skipped_checks, screen_reader_status,
+};
 use crate::controls::icons::Icon;
-use crate::controls::progress::bar;
+use crate::controls::progress::render_progress_bar;
 use crate::controls::{NumberBox, Picker, input_value};
 use crate::host::Host;
-use crate::host::searches::{Kind, Search, Stands, use_searches};
+use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_searches};
 use crate::platform::dom;
-use crate::words::{self, say, sweep as texts};
+use crate::words::{self, localize, sweep as texts};
 use quorate::model::{Lang, SettingKind, SettingValue, Text};
-use quorate::scenario::{PUBLISHED, Scenario, Words, from_json, to_json};
+use quorate::scenario::{LocalizedText, PUBLISHED_EXPERIMENTS, Scenario, from_json, to_json};
 use quorate::session::Action;
-use quorate::task::{Order, Report, SweepOrder, SweepReport, SweepRow, opened};
+use quorate::task::{SweepReport, SweepRequest, SweepRow, TaskReport, TaskRequest, scenario_for_run};
 use quorate::view::names;
 use serde_json::{Map, Value, json};
 use std::rc::Rc;
@@ -27,41 +30,42 @@ use yew::prelude::*;
 
 /// The values entered in the sweep form.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Form {
+struct SweepForm {
     /// Up to two scenario fields to vary, each with its values, in command-line syntax such as `faults[0]=0..2000/41`.
-    vary: [String; 2],
-    seeds: u32,
+    varied_fields: [String; 2],
+    seed_count: u32,
     /// The condition on the run, as JSON, at which the measured duration starts. `end_claim` ends it.
-    from: String,
-    to: String,
+    start_claim: String,
+    end_claim: String,
 }
 
 /// Returns the path part of a `path=values` string.
-fn path(text: &str) -> &str {
+fn field_path(text: &str) -> &str {
     text.split('=').next().unwrap_or_default().trim()
 }
 
-impl Form {
+impl SweepForm {
     /// Returns whether the form names the same scenario field twice, which a scenario file cannot express.
-    fn is_twice(&self) -> bool {
-        let [one, other] = self.vary.each_ref().map(|text| path(text));
+    fn has_duplicate_field(&self) -> bool {
+        let [one, other] = self.varied_fields.each_ref().map(|text| field_path(text));
         !one.is_empty() && one == other
     }
 
     /// Returns the scenario as JSON, with the sweep that the form describes.
-    fn document(&self, scenario: &Scenario) -> String {
+    fn to_scenario_json(&self, scenario: &Scenario) -> String {
         let mut document: Value =
-            serde_json::from_str(&to_json(&scenario.alone().unsaid())).unwrap_or_default();
+            serde_json::from_str(&to_json(&scenario.without_second_run().without_annotations()))
+                .unwrap_or_default();
         let claim = |text: &String| serde_json::from_str(text).unwrap_or_else(|_| json!(text.trim()));
         let mut sweep = Map::new();
-        let vary = self.vary.iter().filter(|text| !text.trim().is_empty());
+        let vary = self.varied_fields.iter().filter(|text| !text.trim().is_empty());
         let field = |text: &String| {
             let (path, values) = text.split_once('=').unwrap_or((text, ""));
             (path.trim().to_owned(), json!(values.trim()))
         };
         sweep.insert("vary".to_owned(), Value::Object(vary.map(field).collect()));
-        sweep.insert("seeds".to_owned(), json!(self.seeds));
-        for (name, text) in [("from", &self.from), ("to", &self.to)] {
+        sweep.insert("seeds".to_owned(), json!(self.seed_count));
+        for (name, text) in [("from", &self.start_claim), ("to", &self.end_claim)] {
             if !text.trim().is_empty() {
                 sweep.insert(name.to_owned(), claim(text));
             }
@@ -72,10 +76,10 @@ impl Form {
 }
 
 /// A suggested form value: its label, and the value that it fills in.
-type Offer<T> = (String, T);
+type FormPreset<T> = (String, T);
 
 /// Returns the fields that are worth varying, each with default values.
-fn fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
+fn suggested_fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<FormPreset<String>> {
     let (spec, nodes) = (scenario.spec(), scenario.weights.len());
     let end = scenario.duration.as_ms();
     let mut list = vec![(texts::ONLY_SEEDS.get(lang).to_owned(), String::new())];
@@ -84,10 +88,10 @@ fn fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
         .fault_specs()
         .into_iter()
         .enumerate()
-        .filter(|(own, _)| scenario.together(*own).start == *own);
+        .filter(|(own, _)| scenario.fault_group_range(*own).start == *own);
     for (place, (_, fault)) in written.enumerate() {
         let name = names::fault_label(&fault.kind, nodes, lang);
-        list.push((say(texts::WHEN, lang, &[("what", &name)]), format!("faults[{place}]=0..{end}/41")));
+        list.push((localize(texts::WHEN, lang, &[("what", &name)]), format!("faults[{place}]=0..{end}/41")));
     }
     for setting in spec.settings {
         let value = match (setting.kind, scenario.settings.get(setting.id)) {
@@ -106,11 +110,11 @@ fn fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
     }
     for (phase, threshold) in spec.phases.iter().zip(&scenario.thresholds) {
         let most = (*threshold + 1).max(scenario.weights.iter().map(|weight| u32::from(*weight)).sum());
-        let name = say(words::NEEDS, lang, &[("phase", phase.name.get(lang))]);
-        list.push((words::capital(&name), format!("thresholds.{}=1..{most}/{most}", phase.id)));
+        let name = localize(words::NEEDS, lang, &[("phase", phase.name.get(lang))]);
+        list.push((words::capitalize(&name), format!("thresholds.{}=1..{most}/{most}", phase.id)));
     }
     for node in scenario.nodes().take(9) {
-        let name = say(words::WEIGHT_OF, lang, &[("node", &host.name(node))]);
+        let name = localize(words::WEIGHT_OF, lang, &[("node", &host.node_name(node))]);
         list.push((name, format!("weights[{}]=0..5/6", node.index())));
     }
     list.push((words::DELAY.get(lang).to_owned(), "network.delay=1,5,10,20,50".to_owned()));
@@ -119,11 +123,11 @@ fn fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
 }
 
 /// Returns the durations that a sweep could usefully measure, each as the JSON conditions that start and end it.
-fn measures(scenario: &Scenario, lang: Lang) -> Vec<Offer<[String; 2]>> {
+fn suggested_measurements(scenario: &Scenario, lang: Lang) -> Vec<FormPreset<[String; 2]>> {
     let from = if scenario.faults.is_empty() { String::new() } else { r#"{"fault": 1}"#.to_owned() };
     let mut list = vec![(texts::ONLY_OUTCOME.get(lang).to_owned(), [String::new(), String::new()])];
-    if let Some(role) = scenario.spec().roles.iter().find(|role| role.is_office()) {
-        let name = say(texts::UNTIL_ROLE, lang, &[("role", role.name.get(lang))]);
+    if let Some(role) = scenario.spec().roles.iter().find(|role| role.is_stable_leader()) {
+        let name = localize(texts::UNTIL_ROLE, lang, &[("role", role.name.get(lang))]);
         list.push((name, [from.clone(), format!(r#"{{"role": "{}"}}"#, role.id)]));
     }
     list.push((
@@ -135,24 +139,28 @@ fn measures(scenario: &Scenario, lang: Lang) -> Vec<Offer<[String; 2]>> {
 }
 
 #[component]
-pub(crate) fn Sweep(props: &SearchProps) -> Html {
+pub(crate) fn SweepTab(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let scenario = host.read(|session| Rc::clone(session.focused().scenario()));
-    let form = use_state(|| Form { seeds: 200, ..Form::default() });
+    let form = use_state(|| SweepForm { seed_count: 200, ..SweepForm::default() });
     let is_own = use_state(|| scenario.sweep.is_some());
-    let search = props.searches.look(Kind::Sweep);
-    let going = search.as_ref().is_some_and(|search| search.stands == Stands::Going);
+    let search = props.searches.get(SearchKind::Sweep);
+    let is_running = search.as_ref().is_some_and(|search| search.status == SearchStatus::Running);
     let start = {
         let (searches, host, form, is_own) = (props.searches.clone(), host.clone(), (*form).clone(), *is_own);
         Callback::from(move |_: MouseEvent| {
             let (document, subject) = host.read(|session| {
-                let title = |lang| words::title(session, lang);
+                let title = |lang| words::scenario_title(session, lang);
                 let scenario = session.focused().scenario();
-                let document = if is_own { to_json(&fewer(scenario)) } else { form.document(scenario) };
-                (document, Words::each(title))
+                let document = if is_own {
+                    to_json(&with_capped_seeds(scenario))
+                } else {
+                    form.to_scenario_json(scenario)
+                };
+                (document, LocalizedText::each(title))
             });
-            searches.start(Kind::Sweep, Order::Sweep(SweepOrder { document }), subject);
+            searches.start(SearchKind::Sweep, TaskRequest::Sweep(SweepRequest { document }), subject);
         })
     };
     let other = {
@@ -167,20 +175,20 @@ pub(crate) fn Sweep(props: &SearchProps) -> Html {
                 <p>{ scenario.text.get(lang).to_owned() }</p>
                 <p class="hint">{ texts::OWN.get(lang) }{ " " }<button class="text-button" type="button" onclick={other}>{ texts::OTHER.get(lang) }</button></p>
             } else {
-                { fill_in(&props.panel.host, &form, &scenario, lang) }
+                { render_form(&props.panel.host, &form, &scenario, lang) }
             }
             <div class="search-line">
                 // The button stays the same element, so that it keeps the focus when its meaning changes.
-                { if going { cancel_button(props, Kind::Sweep) } else if !*is_own && form.is_twice() { html! { <p class="trouble" role="alert">{ texts::SAME_FIELD.get(lang) }</p> } } else { button(lang, name, Icon::Play, search.is_none(), start) } }
+                { if is_running { cancel_button(props, SearchKind::Sweep) } else if !*is_own && form.has_duplicate_field() { html! { <p class="trouble" role="alert">{ texts::SAME_FIELD.get(lang) }</p> } } else { render_icon_button(lang, name, Icon::Play, search.is_none(), start) } }
             </div>
-            <div>{ search.map(|search| state(props, &search)) }</div>
-            <Published host={host.clone()} {lang} on_open={is_own.setter()} />
+            <div>{ search.map(|search| render_status(props, &search)) }</div>
+            <PublishedExperiments host={host.clone()} {lang} on_open={is_own.setter()} />
         </div>
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct PublishedProps {
+struct PublishedExperimentsProps {
     host: Host,
     lang: Lang,
     /// Set to `true` when an experiment is opened, because its scenario defines its own sweep.
@@ -189,12 +197,12 @@ struct PublishedProps {
 
 /// A list of published experiments. Clicking one opens its scenario, whose sweep can then be started.
 #[component]
-fn Published(props: &PublishedProps) -> Html {
-    let PublishedProps { host, lang, on_open } = props.clone();
+fn PublishedExperiments(props: &PublishedExperimentsProps) -> Html {
+    let PublishedExperimentsProps { host, lang, on_open } = props.clone();
     // The scenarios are parsed only when the list is expanded.
     let is_open = use_state_eq(|| false);
     let list = use_memo(*is_open, |is_open| {
-        let read = PUBLISHED.iter().filter(|_| *is_open).filter_map(|text| from_json(text).ok());
+        let read = PUBLISHED_EXPERIMENTS.iter().filter(|_| *is_open).filter_map(|text| from_json(text).ok());
         read.map(Rc::new).collect::<Vec<_>>()
     });
     let show = {
@@ -205,7 +213,7 @@ fn Published(props: &PublishedProps) -> Html {
         let (host, on_open, scenario) = (host.clone(), on_open.clone(), Rc::clone(scenario));
         let title = scenario.title.get(lang).to_owned();
         let click = Callback::from(move |_: MouseEvent| {
-            host.act(Action::Open(Box::new((*scenario).clone()), None));
+            host.dispatch(Action::Open(Box::new((*scenario).clone()), None));
             on_open.set(true);
         });
         html! { <li key={title.clone()}><button class="text-button" type="button" onclick={click}>{ title }</button></li> }
@@ -220,19 +228,19 @@ fn Published(props: &PublishedProps) -> Html {
 }
 
 /// The maximum number of runs per combination of values when a scenario defines its own sweep.
-const OWN_RUNS: u64 = 1_000;
+const PREDEFINED_SWEEP_SEEDS_MAX: u64 = 1_000;
 
 /// Returns a copy of the scenario whose sweep is limited to `PREDEFINED_SWEEP_SEEDS_MAX` seeds.
-fn fewer(scenario: &Scenario) -> Scenario {
-    let mut fewer = scenario.untold();
-    if let Some(series) = &mut fewer.sweep {
-        series.seeds = series.seeds.min(OWN_RUNS);
+fn with_capped_seeds(scenario: &Scenario) -> Scenario {
+    let mut capped = scenario.untold();
+    if let Some(series) = &mut capped.sweep {
+        series.seeds = series.seeds.min(PREDEFINED_SWEEP_SEEDS_MAX);
     }
-    fewer
+    capped
 }
 
-fn fill_in(host: &Host, form: &UseStateHandle<Form>, scenario: &Scenario, lang: Lang) -> Html {
-    let set = |change: fn(&mut Form, String)| {
+fn render_form(host: &Host, form: &UseStateHandle<SweepForm>, scenario: &Scenario, lang: Lang) -> Html {
+    let set = |change: fn(&mut SweepForm, String)| {
         let form = form.clone();
         Callback::from(move |text: String| {
             let mut next = (*form).clone();
@@ -240,123 +248,124 @@ fn fill_in(host: &Host, form: &UseStateHandle<Form>, scenario: &Scenario, lang: 
             form.set(next);
         })
     };
-    let text = |label: Text, value: &String, put: &Callback<String>| {
-        let oninput = put.reform(|event: InputEvent| input_value(&event));
+    let text = |label: Text, value: &String, on_input: &Callback<String>| {
+        let oninput = on_input.reform(|event: InputEvent| input_value(&event));
         html! { <input type="text" class="text-box" aria-label={label.get(lang)} spellcheck="false" autocomplete="off" autocapitalize="off" value={value.clone()} {oninput} /> }
     };
-    let fields = fields(host, scenario, lang);
-    let names = |offers: &[Offer<String>]| {
+    let fields = suggested_fields(host, scenario, lang);
+    let names = |offers: &[FormPreset<String>]| {
         offers.iter().map(|(name, _)| name.clone().into()).collect::<Vec<AttrValue>>()
     };
-    let row = |label: Text, value: &String, put: Callback<String>| {
-        let chosen = fields.iter().position(|(_, offer)| path(offer) == path(value)).unwrap_or(0);
+    let row = |label: Text, value: &String, on_input: Callback<String>| {
+        let chosen = fields.iter().position(|(_, offer)| field_path(offer) == field_path(value)).unwrap_or(0);
         let pick = {
-            let (fields, put) = (fields.clone(), put.clone());
+            let (fields, on_input) = (fields.clone(), on_input.clone());
             Callback::from(move |place: usize| {
-                put.emit(fields.get(place).map(|(_, offer)| offer.clone()).unwrap_or_default())
+                on_input.emit(fields.get(place).map(|(_, offer)| offer.clone()).unwrap_or_default())
             })
         };
         html! {
             <div class="row sweep-row">
                 <span class="row-label">{ label.get(lang) }</span>
                 <Picker label={label.get(lang)} options={names(&fields)} {chosen} on_pick={pick} />
-                { text(texts::VALUES, value, &put) }
+                { text(texts::VALUES, value, &on_input) }
             </div>
         }
     };
-    let measures = measures(scenario, lang);
-    let chosen = measures.iter().position(|(_, [_, to])| *to == form.to).unwrap_or(0);
+    let measures = suggested_measurements(scenario, lang);
+    let chosen = measures.iter().position(|(_, [_, to])| *to == form.end_claim).unwrap_or(0);
     let pick = {
         let (form, measures) = (form.clone(), measures.clone());
         Callback::from(move |place: usize| {
             if let Some((_, [from, to])) = measures.get(place) {
-                form.set(Form { from: from.clone(), to: to.clone(), ..(*form).clone() });
+                form.set(SweepForm { start_claim: from.clone(), end_claim: to.clone(), ..(*form).clone() });
             }
         })
     };
     let seeds = {
         let form = form.clone();
         Callback::from(move |seeds: Option<f64>| {
-            form.set(Form { seeds: seeds.map_or(1, |seeds| seeds as u32), ..(*form).clone() })
+            form.set(SweepForm { seed_count: seeds.map_or(1, |seeds| seeds as u32), ..(*form).clone() })
         })
     };
     html! {
         <div class="sweep-form">
-            { row(texts::VARY, &form.vary[0], set(|form, text| form.vary[0] = text)) }
-            if form.vary.iter().any(|text| !text.is_empty()) {
-                { row(texts::AND, &form.vary[1], set(|form, text| form.vary[1] = text)) }
+            { row(texts::VARY, &form.varied_fields[0], set(|form, text| form.varied_fields[0] = text)) }
+            if form.varied_fields.iter().any(|text| !text.is_empty()) {
+                { row(texts::AND, &form.varied_fields[1], set(|form, text| form.varied_fields[1] = text)) }
             }
             <div class="row sweep-row">
                 <span class="row-label">{ texts::SEEDS.get(lang) }</span>
-                <NumberBox label={texts::SEEDS.get(lang)} value={Some(f64::from(form.seeds))} min={1.0} max={20_000.0} on_change={seeds} />
+                <NumberBox label={texts::SEEDS.get(lang)} value={Some(f64::from(form.seed_count))} min={1.0} max={20_000.0} on_change={seeds} />
             </div>
             <div class="row sweep-row">
                 <span class="row-label">{ texts::MEASURE.get(lang) }</span>
                 <Picker label={texts::MEASURE.get(lang)} options={measures.iter().map(|(name, _)| name.clone().into()).collect::<Vec<AttrValue>>()} {chosen} on_pick={pick} />
-                if !form.to.is_empty() {
-                    { text(texts::FROM, &form.from, &set(|form, text| form.from = text)) }
-                    { text(texts::TO, &form.to, &set(|form, text| form.to = text)) }
+                if !form.end_claim.is_empty() {
+                    { text(texts::FROM, &form.start_claim, &set(|form, text| form.start_claim = text)) }
+                    { text(texts::TO, &form.end_claim, &set(|form, text| form.end_claim = text)) }
                 }
             </div>
         </div>
     }
 }
 
-fn state(props: &SearchProps, search: &Search) -> Html {
+fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
     let lang = props.panel.lang;
-    if let Some(why) = trouble(search, lang) {
+    if let Some(why) = error_message(search, lang) {
         return html! { <p class="trouble" role="alert">{ why }</p> };
     }
-    let Some(Report::Sweep(report)) = search.report.as_deref() else { return html! { <div /> } };
-    let going = search.stands == Stands::Going;
+    let Some(TaskReport::Sweep(report)) = search.report.as_deref() else { return html! { <div /> } };
+    let is_running = search.status == SearchStatus::Running;
     let SweepReport { done, of, rows } = report;
     let left = search.elapsed_ms / 1e3 / (*done).max(1) as f64 * (of - done) as f64;
-    let said = if going {
-        say(texts::GOING, lang, &[("n", &words::number(left, 0))])
+    let status = if is_running {
+        localize(texts::GOING, lang, &[("n", &words::format_number(left, 0))])
     } else {
-        say(texts::DONE, lang, &[("n", &count(*done))])
+        localize(texts::DONE, lang, &[("n", &format_count(*done))])
     };
     let open = {
         let (host, on_close, order) =
-            (props.panel.host.clone(), props.on_close.clone(), Rc::clone(&search.order));
-        let (rows, subject) = (rows.clone(), Rc::clone(&search.subject));
+            (props.panel.host.clone(), props.on_close.clone(), Rc::clone(&search.request));
+        let (rows, subject) = (rows.clone(), Rc::clone(&search.title));
         Callback::from(move |(row, run): (usize, u64)| {
-            let Order::Sweep(order) = &*order else { return };
-            if let Some(mut scenario) = rows.get(row).and_then(|row| opened(order, row, run)) {
+            let TaskRequest::Sweep(order) = &*order else { return };
+            if let Some(mut scenario) = rows.get(row).and_then(|row| scenario_for_run(order, row, run)) {
                 let named = |title: &str| {
                     if title.is_empty() { String::new() } else { format!("{title} · {}", scenario.seed) }
                 };
-                scenario.title = Words::new(named(&subject.en), named(&subject.zh));
-                host.act(Action::Open(Box::new(scenario), None));
+                scenario.title = LocalizedText::new(named(&subject.en), named(&subject.zh));
+                host.dispatch(Action::Open(Box::new(scenario), None));
                 on_close.emit(());
             }
         })
     };
     let save = {
-        let order = Rc::clone(&search.order);
+        let order = Rc::clone(&search.request);
         Callback::from(move |_: MouseEvent| {
-            if let Order::Sweep(order) = &*order {
+            if let TaskRequest::Sweep(order) = &*order {
                 let _ = dom::save_file("sweep.json", "application/json", &order.document);
             }
         })
     };
-    let document = if let Order::Sweep(order) = &*search.order { order.document.as_str() } else { "" };
+    let document =
+        if let TaskRequest::Sweep(order) = &*search.request { order.document.as_str() } else { "" };
     let document = AttrValue::from(document.to_owned());
     html! {
         <div class="search-state">
-            { heard(if going { texts::RUNNING.get(lang) } else { &said }) }
-            { subject(search, lang) }
-            <p class="search-said" aria-hidden="true">{ said.clone() }</p>
-            <div class="search-line">{ going.then(|| bar(lang, texts::SWEEP, Some(*done as f64 / (*of).max(1) as f64))) }</div>
-            <Results host={props.panel.host.clone()} rows={rows.clone()} {document} {open} {lang} />
-            <div>{ unchecked(props) }</div>
+            { screen_reader_status(if is_running { texts::RUNNING.get(lang) } else { &status }) }
+            { render_search_title(search, lang) }
+            <p class="search-said" aria-hidden="true">{ status.clone() }</p>
+            <div class="search-line">{ is_running.then(|| render_progress_bar(lang, texts::SWEEP, Some(*done as f64 / (*of).max(1) as f64))) }</div>
+            <SweepResults host={props.panel.host.clone()} rows={rows.clone()} {document} {open} {lang} />
+            <div>{ render_skipped_checks(props) }</div>
             <p class="hint">{ texts::ELSEWHERE.get(lang) }{ " " }<button class="text-button" type="button" onclick={save}>{ texts::SAVE.get(lang) }</button></p>
         </div>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct ResultsProps {
+struct SweepResultsProps {
     host: Host,
     rows: Vec<SweepRow>,
     /// The scenario and its sweep, as JSON.
@@ -368,26 +377,26 @@ struct ResultsProps {
 
 /// Shows a sweep's results so far, either as a grid or as curves, bars and a table.
 #[component]
-fn Results(props: &ResultsProps) -> Html {
-    let &ResultsProps { ref host, ref rows, ref document, ref open, lang } = props;
+fn SweepResults(props: &SweepResultsProps) -> Html {
+    let &SweepResultsProps { ref host, ref rows, ref document, ref open, lang } = props;
     let known = use_memo((document.clone(), lang), |(document, lang)| {
-        from_json(document).map_or_else(|_| Vec::new(), |of| fields(host, &of, *lang))
+        from_json(document).map_or_else(|_| Vec::new(), |of| suggested_fields(host, &of, *lang))
     });
     // Suggested fields use their label from the form. Other fields are shown by their path.
     let named = |path: &str| {
         let offer = known.iter().find(|(_, offer)| offer.split('=').next() == Some(path));
         offer.map_or_else(|| path.to_owned(), |(name, _)| name.clone())
     };
-    if let Some([down, across]) = &sides(rows) {
-        return grid(rows, [down, across], open, &named, lang);
+    if let Some([down, across]) = &grid_axes(rows) {
+        return render_grid(rows, [down, across], open, &named, lang);
     }
     html! {
         <>
-            if rows.iter().any(|row| row.timed > 0) { { curves(rows, open, lang) } }
+            if rows.iter().any(|row| row.timed > 0) { { render_cdf_chart(rows, open, lang) } }
             if rows.iter().all(|row| row.published.is_empty()) {
-                <Bars rows={rows.clone()}  {open} {lang} />
+                <SweepBars rows={rows.clone()}  {open} {lang} />
             }
-            { table(rows, open, &named, lang) }
+            { render_table(rows, open, &named, lang) }
         </>
     }
 }

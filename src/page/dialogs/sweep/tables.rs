@@ -1,47 +1,51 @@
 //! The results of a sweep as a table, or as a grid of two varied fields.
 
-use super::curves::CURVES;
-use crate::dialogs::search::count;
-use crate::words::{self, say, sweep as texts};
+use super::curves::CURVES_MAX;
+use crate::dialogs::search::format_count;
+use crate::words::{self, localize, sweep as texts};
 use quorate::model::Lang;
-use quorate::sweep::Outcome;
-use quorate::task::{Repeated, SweepRow};
+use quorate::sweep::RunOutcome;
+use quorate::task::{ReproducedResult, SweepRow};
 use yew::prelude::*;
 
 /// The maximum number of characters that the sweep table shows for a varied field's value.
-const VALUE_MAX: usize = 120;
+const VALUE_CHARS_MAX: usize = 120;
 
 /// Summarises the outcomes of a row's runs, as in `198 fine, 2 stuck`.
-fn outcomes(row: &SweepRow, lang: Lang) -> String {
-    let each = row.outcomes.iter().rev().map(|(outcome, runs, _)| counted(*outcome, *runs, lang));
+fn describe_outcomes(row: &SweepRow, lang: Lang) -> String {
+    let each =
+        row.outcomes.iter().rev().map(|(outcome, runs, _)| format_outcome_count(*outcome, *runs, lang));
     each.collect::<Vec<_>>().join(lang.marks().comma)
 }
 
 /// Formats the number of runs with an outcome, as in `2 stuck`.
-pub(super) fn counted(outcome: Outcome, runs: u64, lang: Lang) -> String {
-    format!("{} {}", count(runs), outcome_name(outcome).get(lang))
+pub(super) fn format_outcome_count(outcome: RunOutcome, runs: u64, lang: Lang) -> String {
+    format!("{} {}", format_count(runs), outcome_name(outcome).get(lang))
 }
 
 /// Returns the number of a row's runs whose outcome is `Fine`.
-fn fine(row: &SweepRow) -> u64 {
-    row.outcomes.iter().find(|(outcome, ..)| *outcome == Outcome::Fine).map_or(0, |(_, runs, _)| *runs)
+fn successful_run_count(row: &SweepRow) -> u64 {
+    row.outcomes.iter().find(|(outcome, ..)| *outcome == RunOutcome::Fine).map_or(0, |(_, runs, _)| *runs)
 }
 
 /// Returns the CSS class that colours a row by its worst outcome.
-fn tone(row: &SweepRow) -> &'static str {
+fn row_css_class(row: &SweepRow) -> &'static str {
     match row.worst().0 {
-        Outcome::Fine => "",
-        Outcome::Stuck | Outcome::Undecided => "later",
-        Outcome::Lost | Outcome::Unsafe => "bad",
+        RunOutcome::Fine => "",
+        RunOutcome::Stuck | RunOutcome::Undecided => "later",
+        RunOutcome::Lost | RunOutcome::Unsafe => "bad",
     }
 }
 
 /// Renders the measured value, the published value and the confidence interval of the measurement.
-fn repeated(Repeated { measure, ours, interval, theirs }: &Repeated, lang: Lang) -> Html {
-    let number = |value: f64| words::number(value, if value < 100.0 { 3 } else { 1 });
+fn render_published_comparison(
+    ReproducedResult { measure, ours, interval, theirs }: &ReproducedResult,
+    lang: Lang,
+) -> Html {
+    let number = |value: f64| words::format_number(value, if value < 100.0 { 3 } else { 1 });
     let ours = ours.map_or_else(|| "–".to_owned(), number);
     let interval = interval.map(|(from, to)| {
-        say(
+        localize(
             texts::INTERVAL,
             lang,
             &[("from", &number(from)), ("to", &to.map_or_else(|| "∞".to_owned(), number))],
@@ -53,13 +57,13 @@ fn repeated(Repeated { measure, ours, interval, theirs }: &Repeated, lang: Lang)
 /// Returns the given percentile of a row's durations in ms, and the run that produced it. Returns `None` if too few
 /// runs have a duration.
 fn quantile(row: &SweepRow, percent: u64) -> Option<(f64, u64)> {
-    let place = (row.runs * percent).div_ceil(100).max(1) - 1;
-    (place < row.timed)
-        .then(|| row.times.get((place as usize * row.times.len()) / row.timed.max(1) as usize).copied())?
+    let index = (row.runs * percent).div_ceil(100).max(1) - 1;
+    (index < row.timed)
+        .then(|| row.times.get((index as usize * row.times.len()) / row.timed.max(1) as usize).copied())?
 }
 
 /// Returns the paths of all varied fields. Different rows may vary different fields.
-fn varied(rows: &[SweepRow]) -> Vec<&str> {
+fn varied_field_paths(rows: &[SweepRow]) -> Vec<&str> {
     let mut fields: Vec<&str> =
         rows.iter().flat_map(|row| &row.vary).map(|(path, _)| path.as_str()).collect();
     fields.sort_unstable();
@@ -67,36 +71,36 @@ fn varied(rows: &[SweepRow]) -> Vec<&str> {
     fields
 }
 
-pub(super) fn table(
+pub(super) fn render_table(
     rows: &[SweepRow],
     open: &Callback<(usize, u64)>,
-    named: &dyn Fn(&str) -> String,
+    field_label: &dyn Fn(&str) -> String,
     lang: Lang,
 ) -> Html {
-    let fields = varied(rows);
+    let fields = varied_field_paths(rows);
     let is_timed = rows.iter().any(|row| row.timed > 0);
     let is_published = rows.iter().any(|row| !row.published.is_empty());
     let opens = |place: usize, run: u64, text: String, class: &'static str| {
         let open = open.clone();
-        let label = say(texts::OPEN_RUN, lang, &[("what", &text)]);
+        let label = localize(texts::OPEN_RUN, lang, &[("what", &text)]);
         html! { <button class={classes!("text-button", class)} type="button" title={label.clone()} aria-label={label} onclick={Callback::from(move |_: MouseEvent| open.emit((place, run)))}>{ text }</button> }
     };
     let row = |(place, row): (usize, &SweepRow)| {
-        let step = rows.len().div_ceil(CURVES).max(1);
-        let hue =
-            (is_timed && place % step == 0).then(|| format!("sweep-key hue-{}", 1 + place / step % CURVES));
+        let step = rows.len().div_ceil(CURVES_MAX).max(1);
+        let hue = (is_timed && place % step == 0)
+            .then(|| format!("sweep-key hue-{}", 1 + place / step % CURVES_MAX));
         let time = |percent: u64| match quantile(row, percent) {
-            Some((ms, run)) => opens(place, run, format!("{} ms", words::number(ms, 1)), ""),
+            Some((ms, run)) => opens(place, run, format!("{} ms", words::format_number(ms, 1)), ""),
             // Too few runs have a measured duration for this percentile.
             None => {
-                html! { { say(texts::ONLY, lang, &[("n", &count(row.timed)), ("m", &count(row.runs))]) } }
+                html! { { localize(texts::ONLY, lang, &[("n", &format_count(row.timed)), ("m", &format_count(row.runs))]) } }
             }
         };
-        let published = row.published.iter().map(|figure| repeated(figure, lang));
+        let published = row.published.iter().map(|figure| render_published_comparison(figure, lang));
         html! {
             <tr key={place}>
-                { for fields.iter().map(|field| html! { <th key={(*field).to_owned()} scope="row"><i class={hue.clone()} />{ value(row, field) }</th> }) }
-                <td>{ opens(place, row.worst().1, outcomes(row, lang), tone(row)) }</td>
+                { for fields.iter().map(|field| html! { <th key={(*field).to_owned()} scope="row"><i class={hue.clone()} />{ format_field_value(row, field) }</th> }) }
+                <td>{ opens(place, row.worst().1, describe_outcomes(row, lang), row_css_class(row)) }</td>
                 if is_timed { <td>{ time(50) }</td><td>{ time(90) }</td> }
                 if is_published { <td class="sweep-theirs">{ for published }</td> }
             </tr>
@@ -106,7 +110,7 @@ pub(super) fn table(
         <div class="compare-scroll" tabindex="0" role="group" aria-label={texts::SWEEP.get(lang)}>
             <table class="compare sweep-table">
                 <thead><tr>
-                    { for fields.iter().map(|field| html! { <th key={(*field).to_owned()} scope="col">{ named(field) }</th> }) }
+                    { for fields.iter().map(|field| html! { <th key={(*field).to_owned()} scope="col">{ field_label(field) }</th> }) }
                     <th scope="col">{ texts::COL_OUTCOME.get(lang) }</th>
                     if is_timed { <th scope="col">{ texts::COL_MEDIAN.get(lang) }</th><th scope="col">{ texts::COL_NINETY.get(lang) }</th> }
                     if is_published { <th scope="col">{ texts::COL_THEIRS.get(lang) }</th> }
@@ -118,24 +122,26 @@ pub(super) fn table(
 }
 
 /// Formats a field's value in a row, or returns an empty string if the row does not vary that field.
-fn value(row: &SweepRow, field: &str) -> String {
+fn format_field_value(row: &SweepRow, field: &str) -> String {
     let known = row.vary.iter().find(|(path, _)| path == field);
-    known.map(|(_, value)| rounded(value)).unwrap_or_default()
+    known.map(|(_, value)| format_value_label(value)).unwrap_or_default()
 }
 
 /// Formats a varied value as a label. A fraction keeps three decimals, or three significant digits if it is small.
-pub(super) fn rounded(value: &str) -> String {
+pub(super) fn format_value_label(value: &str) -> String {
     match value.parse::<f64>() {
         Ok(number) if number.fract() != 0.0 => {
-            words::number(number, (2.0 - number.abs().log10().floor()).max(3.0) as usize)
+            words::format_number(number, (2.0 - number.abs().log10().floor()).max(3.0) as usize)
         }
-        Ok(_) | Err(_) => words::cut(value, VALUE_MAX).unwrap_or_else(|| value.to_owned()),
+        Ok(_) | Err(_) => {
+            words::truncate_with_ellipsis(value, VALUE_CHARS_MAX).unwrap_or_else(|| value.to_owned())
+        }
     }
 }
 
 /// Returns the row and column values for a grid. Returns `None` unless exactly two fields vary, every combination
 /// has a result, and there are no published values to show.
-pub(super) fn sides(rows: &[SweepRow]) -> Option<[Vec<&str>; 2]> {
+pub(super) fn grid_axes(rows: &[SweepRow]) -> Option<[Vec<&str>; 2]> {
     if rows.len() <= 2 || rows.iter().any(|row| row.vary.len() != 2 || !row.published.is_empty()) {
         return None;
     }
@@ -153,7 +159,7 @@ pub(super) fn sides(rows: &[SweepRow]) -> Option<[Vec<&str>; 2]> {
 }
 
 /// Renders two varied fields as a grid. Each cell is one combination of values, and opens its worst run.
-pub(super) fn grid(
+pub(super) fn render_grid(
     rows: &[SweepRow],
     [down, across]: [&[&str]; 2],
     open: &Callback<(usize, u64)>,
@@ -168,14 +174,14 @@ pub(super) fn grid(
             return html! { <td key={other.to_owned()} /> };
         };
         let text = match quantile(row, 50) {
-            Some((ms, _)) => format!("{} ms", words::number(ms, 0)),
+            Some((ms, _)) => format!("{} ms", words::format_number(ms, 0)),
             None if is_timed => "–".to_owned(),
-            None => format!("{} %", fine(row) * 100 / row.runs.max(1)),
+            None => format!("{} %", successful_run_count(row) * 100 / row.runs.max(1)),
         };
-        let (open, run, title) = (open.clone(), row.worst().1, outcomes(row, lang));
+        let (open, run, title) = (open.clone(), row.worst().1, describe_outcomes(row, lang));
         html! {
-            <td key={other.to_owned()} class={tone(row)}>
-                <button class={classes!("text-button", tone(row))} type="button" title={title.clone()} aria-label={format!("{text}: {title}")} onclick={Callback::from(move |_: MouseEvent| open.emit((place, run)))}>{ text }</button>
+            <td key={other.to_owned()} class={row_css_class(row)}>
+                <button class={classes!("text-button", row_css_class(row))} type="button" title={title.clone()} aria-label={format!("{text}: {title}")} onclick={Callback::from(move |_: MouseEvent| open.emit((place, run)))}>{ text }</button>
             </td>
         }
     };
@@ -184,21 +190,21 @@ pub(super) fn grid(
     html! {
         <div class="compare-scroll" tabindex="0" role="group" aria-label={texts::SWEEP.get(lang)}>
             <table class="compare sweep-grid">
-                <caption>{ say(if is_timed { texts::GRID_TIME } else { texts::GRID }, lang, &[("down", &first), ("across", &second)]) }</caption>
-                <thead><tr><td />{ for across.iter().map(|value| html! { <th key={(*value).to_owned()} scope="col">{ rounded(value) }</th> }) }</tr></thead>
-                <tbody>{ for down.iter().map(|one| html! { <tr key={(*one).to_owned()}><th scope="row">{ rounded(one) }</th>{ for across.iter().map(|other| cell(one, other)) }</tr> }) }</tbody>
+                <caption>{ localize(if is_timed { texts::GRID_TIME } else { texts::GRID }, lang, &[("down", &first), ("across", &second)]) }</caption>
+                <thead><tr><td />{ for across.iter().map(|value| html! { <th key={(*value).to_owned()} scope="col">{ format_value_label(value) }</th> }) }</tr></thead>
+                <tbody>{ for down.iter().map(|one| html! { <tr key={(*one).to_owned()}><th scope="row">{ format_value_label(one) }</th>{ for across.iter().map(|other| cell(one, other)) }</tr> }) }</tbody>
             </table>
         </div>
     }
 }
 
 /// Returns an outcome's name in the form that follows a count, as in `2 stuck`.
-const fn outcome_name(outcome: Outcome) -> quorate::model::Text {
+const fn outcome_name(outcome: RunOutcome) -> quorate::model::Text {
     match outcome {
-        Outcome::Fine => words::OUTCOME_FINE,
-        Outcome::Stuck => words::OUTCOME_STUCK,
-        Outcome::Undecided => words::OUTCOME_UNDECIDED,
-        Outcome::Lost => words::OUTCOME_LOST,
-        Outcome::Unsafe => words::OUTCOME_UNSAFE,
+        RunOutcome::Fine => words::OUTCOME_FINE,
+        RunOutcome::Stuck => words::OUTCOME_STUCK,
+        RunOutcome::Undecided => words::OUTCOME_UNDECIDED,
+        RunOutcome::Lost => words::OUTCOME_LOST,
+        RunOutcome::Unsafe => words::OUTCOME_UNSAFE,
     }
 }

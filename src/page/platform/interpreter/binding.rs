@@ -23,18 +23,18 @@ extern "C" {
 
 /// Registers the object returned by `loadInterpreter` as the script sandbox's interpreter.
 pub(super) fn install(interpreter: JsValue) {
-    sandbox::install(Binding(interpreter.unchecked_into()));
+    sandbox::install(InterpreterBinding(interpreter.unchecked_into()));
 }
 
-struct Binding(Realms);
+struct InterpreterBinding(Realms);
 
-impl Interpreter for Binding {
+impl Interpreter for InterpreterBinding {
     fn open(&self, prelude: &str, driver: &str, source: &str, limits: &[u32]) -> Result<u32, String> {
-        self.0.open(prelude, driver, source, limits).map_err(report)
+        self.0.open(prelude, driver, source, limits).map_err(exception_to_string)
     }
 
     fn call(&self, realm: u32, input: &str) -> Result<String, String> {
-        self.0.call(realm, input).map_err(report)
+        self.0.call(realm, input).map_err(exception_to_string)
     }
 
     fn bytes(&self, realm: u32) -> usize {
@@ -52,6 +52,6 @@ impl Interpreter for Binding {
 
 /// Converts a thrown value to an error string. Any value other than a string means that the browser ran out of
 /// memory for an interpreter instance or its memory image.
-fn report(thrown: JsValue) -> String {
+fn exception_to_string(thrown: JsValue) -> String {
     thrown.as_string().unwrap_or_else(|| "memory".to_owned())
 }

@@ -1,70 +1,71 @@
 //! The lazily loaded wasm part for editing a story's run: menus, goals, the outcome bar and the table of changes.
 //! Figures do not need it.
 
-use super::rest::rest;
+use super::rest::full_page_functions;
 use crate::canvas::words::NAME_UNFIT;
-use crate::host::{Host, Rest as Hosted};
+use crate::host::{Host, LazyFunctions as Hosted};
 use crate::platform::parts::{self, Missing, later};
-use crate::setup::deciding;
-use crate::stage::popover::answer;
-use crate::watch::{fields_words, goal, tools};
-use crate::words::{self, say};
-use quorate::model::late::{Functions, Late};
+use crate::setup::render_deciding_settings;
+use crate::stage::popover::render_menu;
+use crate::watch::{describe_editable_fields, render_goal_card, render_goal_tools};
+use crate::words::{self, localize};
+use quorate::model::late::{FunctionTable, LazyTable};
 use quorate::scenario::{Parameter, Scenario};
 use quorate::session::{Action, Intent, LiveIntent, Session};
 use std::rc::Rc;
 
-impl Functions for Hosted {
+impl FunctionTable for Hosted {
     const TABLE: &'static Self = &Self {
-        change,
-        part: crate::stage::choices::part,
-        answer,
-        sequence: crate::stage::sequence::sequence,
-        pins: crate::timeline::pins::pins,
-        outcomes: crate::timeline::outcomes::outcomes,
-        changes: crate::changes::table,
-        presenter: crate::sandbox::presenter,
-        reason: crate::changes::reason,
-        strip: crate::timeline::strip::strip,
-        lone_forker: Scenario::lone_forker,
-        caption: quorate::view::caption,
-        deciding,
-        goal,
-        tools,
-        earlier_answer: crate::watch::earlier_answer,
-        fields: fields_words,
+        apply_edit: perform_intent,
+        apply_topology_gesture: crate::stage::menu_actions::change_partition,
+        render_context_menu: render_menu,
+        render_sequence_view: crate::stage::sequence::render_sequence_view,
+        render_action_markers: crate::timeline::markers::render_action_markers,
+        render_timeline_outcomes: crate::timeline::outcomes::render_outcome_rows,
+        render_changes_table: crate::changes::render_table,
+        render_presenter_controls: crate::sandbox::render_presenter_controls,
+        describe_change_cause: crate::changes::describe_cause,
+        render_outcome_bar: crate::timeline::strip::render_outcome_bar,
+        node_that_can_fork_alone: Scenario::node_that_can_fork_alone,
+        caption_for_frame: quorate::view::caption,
+        render_deciding_setting: render_deciding_settings,
+        render_goal: render_goal_card,
+        render_goal_controls: render_goal_tools,
+        render_earlier_answer: crate::watch::render_earlier_answer,
+        describe_editable_fields,
     };
 }
 
-pub(super) static EDITING: Late<Hosted> = Late::empty();
+pub(super) static EDITING_FUNCTIONS: LazyTable<Hosted> = LazyTable::empty();
 
 /// Downloads the wasm for editing scenarios, unless it is already loaded. Returns [`Session::apply`], which the
 /// separately loaded player code must not reference directly.
 pub(super) async fn fetch() -> Result<fn(&mut Session, Action), Missing> {
-    parts::fetch(open).await
+    parts::load_with_retries(open).await
 }
 
 later! {
     editing: fn open() -> fn(&mut Session, Action) {
-        fill();
+        register_functions();
         Session::apply
     }
 }
 
 /// Registers the entry points of the editing code and of the story player. Only lazily loaded code may call this.
-pub(super) fn fill() {
-    super::player::fill();
+pub(super) fn register_functions() {
+    super::player::register_functions();
     quorate::status::fill();
-    EDITING.fill();
+    EDITING_FUNCTIONS.register();
 }
 
 /// Performs an intent, or shows an error that explains why it was rejected.
-fn change(host: &Host, session: &mut Session, mut intent: Intent) {
+fn perform_intent(host: &Host, session: &mut Session, mut intent: Intent) {
     if let Intent::Set { parameter: Parameter::Weight(node), value, .. } = &mut intent {
-        let asked = std::mem::replace(value, session.keeping_roles(Parameter::Weight(*node), *value));
-        if asked != *value {
-            let text = if asked == 0 { words::KEEPS_A_VOTE } else { words::GETS_NO_VOTE };
-            host.notify(say(text, host.lang(), &[("node", &host.name(*node))]));
+        let requested =
+            std::mem::replace(value, session.clamp_to_preserve_roles(Parameter::Weight(*node), *value));
+        if requested != *value {
+            let text = if requested == 0 { words::KEEPS_A_VOTE } else { words::GETS_NO_VOTE };
+            host.notify(localize(text, host.lang(), &[("node", &host.node_name(*node))]));
         }
     }
     let is_naming = matches!(intent, Intent::Rename(..) | Intent::Arrange(_));
@@ -73,21 +74,21 @@ fn change(host: &Host, session: &mut Session, mut intent: Intent) {
         intent,
         Intent::Set { .. } | Intent::Unpin | Intent::Act(Action::Undo | Action::Redo | Action::Ask(_))
     ) {
-        host.handled().parameter.take();
+        host.active_parameter().parameter.take();
     }
     let opened = matches!(intent, Intent::Live(_)).then(|| Rc::clone(session.opened()));
     let restarts = matches!(intent, Intent::Live(LiveIntent::StartAgain));
-    let performed = match rest() {
+    let performed = match full_page_functions() {
         Some(rest) => (rest.perform)(host, session, intent),
         None => session.perform_built_in(intent),
     };
     if restarts || opened.is_some_and(|opened| !Rc::ptr_eq(&opened, session.opened())) {
         crate::shell::opening::play_if_live(session);
     }
-    let Err(refusal) = performed else { return };
+    let Err(error) = performed else { return };
     let lang = host.lang();
-    host.complain(match is_naming {
-        true => say(NAME_UNFIT, lang, &[("what", refusal.expected.get(lang))]),
-        false => refusal.sentence(lang),
+    host.show_error(match is_naming {
+        true => localize(NAME_UNFIT, lang, &[("what", error.expected.get(lang))]),
+        false => error.sentence(lang),
     });
 }

@@ -13,51 +13,55 @@ const SLICE_MS: f64 = 8.0;
 /// are undone.
 pub(super) async fn step(host: &Host, by: i32) -> bool {
     let has_story = host.read(|session| !session.origin().story.is_empty());
-    if !has_story && host.page().asked().is_figure {
-        return by > 0 && start(host);
+    if !has_story && host.page().url_options().is_figure {
+        return by > 0 && play_figure(host);
     }
-    host.act(Action::Pause);
+    host.dispatch(Action::Pause);
     // The selection belongs to the previous sentence.
-    host.act(Action::Select(Selection::Nothing));
-    catch_up(host).await;
+    host.dispatch(Action::Select(Selection::Nothing));
+    compute_until_displayed(host).await;
     if by > 0 && host.read(|session| session.trial().is_some_and(|(_, trial)| trial.is_last)) {
         return false;
     }
-    host.act(Action::LeaveGoal);
-    catch_up(host).await;
+    host.dispatch(Action::LeaveGoal);
+    compute_until_displayed(host).await;
     // A changed run has lost its story.
     if has_story && host.read(Session::is_edited) {
-        host.act(Action::Revert);
-        catch_up(host).await;
+        host.dispatch(Action::Revert);
+        compute_until_displayed(host).await;
     }
     let has_step = host.read(|session| {
         let stops = session.telling(host.lang()).map_or(0, |telling| telling.stops);
-        if by > 0 { session.is_asked() || session.stop() + 1 < stops } else { session.stop() > 0 }
+        if by > 0 {
+            session.is_asked() || session.narration_step_index() + 1 < stops
+        } else {
+            session.narration_step_index() > 0
+        }
     });
     if has_step {
-        host.act(Action::Tell(by));
-        catch_up(host).await;
+        host.dispatch(Action::Tell(by));
+        compute_until_displayed(host).await;
     }
     has_step
 }
 
 /// Plays a figure, which has no captions to step through. Returns whether it was paused before its end.
-fn start(host: &Host) -> bool {
+fn play_figure(host: &Host) -> bool {
     let waits = host.read(|session| !session.playback().playing && session.frame().at < session.run().end());
     if waits {
-        host.act(Action::Play);
+        host.dispatch(Action::Play);
     }
     waits
 }
 
 /// Computes until the requested run and time are displayed. This is needed because a hidden iframe gets no
 /// animation frames.
-async fn catch_up(host: &Host) {
-    let is_behind = |session: &Session| session.computing().is_some() || session.is_awaited();
+async fn compute_until_displayed(host: &Host) {
+    let is_behind = |session: &Session| session.computing().is_some() || session.is_seek_pending();
     while host.read(is_behind) {
         dom::sleep(0).await;
-        let begun = dom::now_ms();
-        host.tick(0.0, || dom::now_ms() - begun < SLICE_MS);
+        let started_ms = dom::now_ms();
+        host.tick(0.0, || dom::now_ms() - started_ms < SLICE_MS);
         host.refresh();
     }
 }

@@ -3,11 +3,11 @@
 mod cluster;
 mod requests;
 
-use super::glance::row_label;
-use crate::canvas::shapes::element;
-use crate::host::sliced::run_key;
+use super::compact::row_label;
+use crate::canvas::shapes::render_shape;
+use crate::host::sliced::run_cache_key;
 use crate::host::{ByAddress, Host, OutcomesProps};
-use quorate::draw::{Shape, label_room};
+use quorate::draw::{Shape, fault_label_width};
 use quorate::model::{Lang, Time};
 use quorate::verdict::RunSummary;
 use quorate::view::Lanes;
@@ -16,39 +16,41 @@ use std::sync::Arc;
 use yew::prelude::*;
 
 /// The maximum number of items in a row's description for screen readers.
-const SPOKEN_MAX: usize = 12;
+const SCREEN_READER_ITEMS_MAX: usize = 12;
 
 /// Draws the timeline rows that summarise a run's client requests, leaders and outages.
-struct Canvas<'a> {
+struct OutcomeRowPainter<'a> {
     host: &'a Host,
     lanes: Lanes,
     lang: Lang,
     /// The time of the story's next unanswered quiz question. Later outcomes are hidden so that they do not give
     /// away the answer.
-    question: Option<Time>,
+    next_question_at: Option<Time>,
 }
 
-impl Canvas<'_> {
+impl OutcomeRowPainter<'_> {
     /// Returns the x coordinate of a time, clamped to the axis.
-    fn x(&self, at: Time) -> f64 {
+    fn time_to_x(&self, at: Time) -> f64 {
         self.lanes.x(at).clamp(self.lanes.left, self.lanes.width - self.lanes.right)
     }
 
     /// Returns a label with the first of `texts` that fits between two x coordinates.
-    fn label(&self, class: &str, (left, right): (f64, f64), y: f64, texts: &[&str]) -> Option<Shape> {
-        let text = texts.iter().find(|text| label_room(text, self.lanes.scale) - 8.0 <= right - left)?;
+    fn fit_label(&self, class: &str, (left, right): (f64, f64), y: f64, texts: &[&str]) -> Option<Shape> {
+        let text =
+            texts.iter().find(|text| fault_label_width(text, self.lanes.scale) - 8.0 <= right - left)?;
         Some(Shape::words(class, (left + 5.0, y), *text))
     }
 
     /// Groups a row's shapes into an image whose accessible name lists the first items.
-    fn row(
+    fn accessible_row(
         &self,
         class: &str,
         title: &str,
         mut items: impl Iterator<Item = String>,
         shapes: Vec<Shape>,
     ) -> Shape {
-        let (marks, mut spoken) = (self.lang.marks(), Vec::from_iter(items.by_ref().take(SPOKEN_MAX)));
+        let (marks, mut spoken) =
+            (self.lang.marks(), Vec::from_iter(items.by_ref().take(SCREEN_READER_ITEMS_MAX)));
         spoken.extend(items.next().map(|_| "…".to_owned()));
         let name = [title, marks.colon, &spoken.join(marks.semicolon)].concat();
         Shape::group(class, shapes).with("role", "img").with("aria-label", name)
@@ -56,50 +58,50 @@ impl Canvas<'_> {
 }
 
 /// Groups shapes and gives them a tooltip.
-fn titled(class: impl Into<String>, text: String, mut shapes: Vec<Shape>) -> Shape {
+fn group_with_tooltip(class: impl Into<String>, text: String, mut shapes: Vec<Shape>) -> Shape {
     shapes.insert(0, Shape { text, ..Shape::new("title", "") });
     Shape::group(class, shapes)
 }
 
-pub(crate) fn outcomes(props: OutcomesProps) -> Html {
-    html! { <Outcomes ..props /> }
+pub(crate) fn render_outcome_rows(props: OutcomesProps) -> Html {
+    html! { <OutcomeRows ..props /> }
 }
 
 #[component]
-fn Outcomes(OutcomesProps { panel, lanes, height }: &OutcomesProps) -> Html {
+fn OutcomeRows(OutcomesProps { panel, lanes, height }: &OutcomesProps) -> Html {
     let (host, lang, lanes, height) = (&panel.host, panel.lang, *lanes, *height);
     let (key, original, question) = host.read(|session| {
         let original = session.what_changed().map(|changed| Arc::clone(&changed.comparison.original));
         let key = (
-            run_key(session, session.run()),
-            super::recent::known_until(session),
+            run_cache_key(session, session.run()),
+            super::recent::revealed_until(session),
             session.status().is_some(),
             ByAddress(Rc::clone(session.focused().scenario())),
         );
-        (key, original, session.next_question())
+        (key, original, session.next_question_time())
     });
     let rows = use_memo((key, original.as_ref().map(Arc::as_ptr), question, lanes, height, lang), |_| {
         let (run, epochs) = host.read(|session| {
             let (run, is_computed) = (session.run(), session.computing().is_none());
             let recent = session.summary_since(lanes.begin()).filter(|_| original.is_none()).map(Arc::new);
             let summary = recent
-                .or_else(|| RunSummary::finished(run))
-                .or_else(|| is_computed.then(|| Arc::new(RunSummary::observed(run))));
+                .or_else(|| RunSummary::if_finished(run))
+                .or_else(|| is_computed.then(|| Arc::new(RunSummary::without_recovery_check(run))));
             Some((summary?, run.spec().epoch.kind))
         })?;
-        let canvas = Canvas { host, lanes, lang, question };
+        let canvas = OutcomeRowPainter { host, lanes, lang, next_question_at: question };
         let (own, y) = if original.is_some() { (text!("Yours"), 0.43) } else { (text!("Requests"), 0.32) };
         let mut shapes = vec![
             row_label(own.get(lang), y * height, &lanes),
-            canvas.requests(&run, false, y * height),
+            canvas.draw_requests_row(&run, false, y * height),
             row_label(text!("Cluster").get(lang), 0.8 * height, &lanes),
-            canvas.cluster(&run, epochs, (0.61 * height, 0.38 * height)),
+            canvas.draw_cluster_row(&run, epochs, (0.61 * height, 0.38 * height)),
         ];
         if let Some(original) = &original {
             shapes.push(row_label(text!("Original").get(lang), 0.14 * height, &lanes));
-            shapes.push(canvas.requests(original, true, 0.14 * height));
+            shapes.push(canvas.draw_requests_row(original, true, 0.14 * height));
         }
-        Some(element(Shape::group("", shapes)))
+        Some(render_shape(Shape::group("", shapes)))
     });
     html! { <g class="outcomes">{ (*rows).clone() }</g> }
 }

@@ -8,15 +8,15 @@ mod search;
 pub(crate) mod shapes;
 mod wording;
 
-pub(crate) use wording::{name, nearest_change};
+pub(crate) use wording::{parameter_label, suggest_different_outcome};
 
-use super::glance::row_label;
-use crate::canvas::shapes::{element, elements};
-use crate::controls::arrow;
-use crate::controls::handle::capture;
-use crate::host::asked::Controls;
-use crate::host::{Host, StripProps};
-use crate::words::{self, number, say};
+use super::compact::row_label;
+use crate::canvas::shapes::{render_shape, render_shapes};
+use crate::controls::arrow_key_increases;
+use crate::controls::handle::capture_pointer;
+use crate::host::url_options::EmbedControls;
+use crate::host::{Host, OutcomeBarProps};
+use crate::words::{self, format_number, localize};
 use quorate::draw::{Shape, round};
 use quorate::explain::severity;
 use quorate::model::{Lang, Time, said};
@@ -25,7 +25,7 @@ use quorate::session::Session;
 use quorate::sim::{FaultSpec, FaultType};
 use quorate::sweep::OutcomeRange;
 use quorate::view::Lanes;
-use shapes::{BAND, fits, frame_shape, range_shape};
+use shapes::{OUTCOME_BAR_HEIGHT_PX, current_range_outline, label_fits, range_shape};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -33,40 +33,44 @@ use yew::prelude::*;
 
 /// For runs with more trace records than this, the outcome bar is computed only for a parameter that the user has
 /// selected.
-const UNASKED_RECORDS_MAX: usize = 20_000;
+const AUTO_SEARCH_RECORDS_MAX: usize = 20_000;
 /// The distance within which the pointer snaps to a narrow segment of the outcome bar, as (for a mouse, for touch).
-const SNAP: (f64, f64) = (4.0, 10.0);
+const SNAP_DISTANCES_PX: (f64, f64) = (4.0, 10.0);
 /// The horizontal margin of the outcome bar when its parameter is not a fault time, so that it is not aligned with
 /// the time axis.
-const INSET: f64 = 6.0;
+const BAR_INSET_PX: f64 = 6.0;
 
 /// Returns the scenario parameter that the outcome bar varies: the selected one, or else the last edited one. A
 /// story defaults to the start of its last crash or, failing that, its last fault.
-pub(crate) fn parameter(host: &Host, session: &Session) -> Option<Parameter> {
+pub(crate) fn parameter_to_show(host: &Host, session: &Session) -> Option<Parameter> {
     let scenario = session.focused().scenario();
-    let chosen =
-        host.handled().parameter.get().into_iter().chain(session.selection().fault().map(Parameter::Fault));
+    let chosen = host
+        .active_parameter()
+        .parameter
+        .get()
+        .into_iter()
+        .chain(session.selection().fault().map(Parameter::Fault));
     let edited = session.what_changed().into_iter().flat_map(|changed| {
         changed.edits.iter().rev().filter_map(|edit| edit.parameter(&changed.original, &changed.edited))
     });
     let is_crash = |fault: &FaultSpec| fault.enabled && matches!(fault.kind, FaultType::Crash { .. });
     let faults = scenario.fault_specs();
     let fault = faults.iter().rposition(is_crash).or(faults.iter().rposition(|fault| fault.enabled));
-    let unasked = edited.chain(fault.map(Parameter::Start)).filter(|_| {
-        host.is_told()
+    let defaults = edited.chain(fault.map(Parameter::Start)).filter(|_| {
+        host.is_narrated()
             && !scenario.has_script()
             && session.goal().is_none()
-            && session.run().trace().records().len() <= UNASKED_RECORDS_MAX
+            && session.run().trace().records().len() <= AUTO_SEARCH_RECORDS_MAX
     });
-    chosen.chain(unasked).find(|parameter| {
-        session.may_edit(parameter.field())
+    chosen.chain(defaults).find(|parameter| {
+        session.may_edit(parameter.json_field())
             && parameter.value(scenario).is_some()
             && parameter.fault().is_none_or(|place| scenario.faults[place].enabled)
     })
 }
 
 /// Returns whether the user has selected or edited a parameter, or a link or embed requests the outcome bar.
-fn is_wanted(host: &Host, session: &Session) -> bool {
+fn is_bar_requested(host: &Host, session: &Session) -> bool {
     if session.is_live() {
         return session.what_changed().is_some();
     }
@@ -75,21 +79,22 @@ fn is_wanted(host: &Host, session: &Session) -> bool {
             || changed.edits.iter().any(|edit| edit.parameter(&changed.original, &changed.edited).is_some())
     });
     is_edited
-        || host.handled().parameter.get().is_some()
+        || host.active_parameter().parameter.get().is_some()
         || session.selection().fault().is_some()
-        || host.is_embedded() && host.page().asked().controls == Controls::Full
+        || host.is_embedded() && host.page().url_options().controls == EmbedControls::Full
 }
 
 /// Renders the outcome bar if it is requested and there is a parameter to show.
-pub(crate) fn strip(props: StripProps) -> Option<Html> {
+pub(crate) fn render_outcome_bar(props: OutcomeBarProps) -> Option<Html> {
     let host = &props.panel.host;
-    let parameter = host.read(|session| parameter(host, session).filter(|_| is_wanted(host, session)))?;
-    Some(html! { <Strip key={format!("{parameter:?}")} {parameter} {props} /> })
+    let parameter =
+        host.read(|session| parameter_to_show(host, session).filter(|_| is_bar_requested(host, session)))?;
+    Some(html! { <TimelineOutcomeBar key={format!("{parameter:?}")} {parameter} {props} /> })
 }
 
 /// The layout of the outcome bar, which divides one scenario parameter's values into ranges whose runs have the
 /// same outcome.
-struct Band {
+struct OutcomeBarLayout {
     host: Host,
     lang: Lang,
     scenario: Rc<Scenario>,
@@ -98,11 +103,11 @@ struct Band {
     lanes: Lanes,
     /// The index in `ranges` of the range that contains the parameter's current value, if its outcome is hidden so
     /// as not to give away a quiz answer.
-    withheld: Option<usize>,
+    hidden_range_index: Option<usize>,
 }
 
-impl Band {
-    fn extent(&self, index: usize) -> (f64, f64) {
+impl OutcomeBarLayout {
+    fn x_extent(&self, index: usize) -> (f64, f64) {
         let (lanes, values) = (&self.lanes, &self.ranges[index].values);
         if self.parameter.fault().is_some() {
             return [values.start(), values.end()]
@@ -110,11 +115,13 @@ impl Band {
                 .into();
         }
         [index, index + 1]
-            .map(|index| INSET + (lanes.width - 2.0 * INSET) * index as f64 / self.ranges.len() as f64)
+            .map(|index| {
+                BAR_INSET_PX + (lanes.width - 2.0 * BAR_INSET_PX) * index as f64 / self.ranges.len() as f64
+            })
             .into()
     }
 
-    fn is_shown(&self, index: usize) -> bool {
+    fn is_range_visible(&self, index: usize) -> bool {
         let values = &self.ranges[index].values;
         self.parameter.fault().is_none()
             || *values.end() >= self.lanes.begin().0 && *values.start() <= self.lanes.end().0 + 1
@@ -122,14 +129,15 @@ impl Band {
 
     /// Returns the index of the outcome range at `x` and the parameter value there. Snaps to a narrow range within
     /// `reach` px.
-    fn at(&self, x: f64, reach: f64) -> Option<(usize, u64)> {
+    fn hit_test(&self, x: f64, reach: f64) -> Option<(usize, u64)> {
         let distance = |index: &usize| {
-            let (left, right) = self.extent(*index);
+            let (left, right) = self.x_extent(*index);
             let distance = (x - x.clamp(left, right)).abs();
             (10.0 * if right - left < 2.0 * reach { distance } else { distance + reach }) as u64
         };
-        let index = (0..self.ranges.len()).filter(|index| self.is_shown(*index)).min_by_key(distance)?;
-        let ((left, right), values) = (self.extent(index), &self.ranges[index].values);
+        let index =
+            (0..self.ranges.len()).filter(|index| self.is_range_visible(*index)).min_by_key(distance)?;
+        let ((left, right), values) = (self.x_extent(index), &self.ranges[index].values);
         let value = match self.parameter.fault() {
             Some(_) => self.lanes.time(x).0,
             None => {
@@ -137,22 +145,24 @@ impl Band {
                     + ((values.end() - values.start() + 1) as f64 * (x - left) / (right - left)) as u64
             }
         };
-        Some((index, self.within(index, value)))
+        Some((index, self.clamp_to_range(index, value)))
     }
 
     /// Clamps a parameter value to the outcome range at `index`. A time is rounded to a whole millisecond if the
     /// range contains one.
-    fn within(&self, index: usize, value: u64) -> u64 {
+    fn clamp_to_range(&self, index: usize, value: u64) -> u64 {
         let (from, until) = self.ranges[index].values.clone().into_inner();
         let unit = if until >= 1_000 && from.div_ceil(1_000) <= until / 1_000 { 1_000 } else { 1 };
         ((value + unit / 2) / unit).clamp(from.div_ceil(unit), until / unit) * unit
     }
 
     /// Sets the scenario parameter to a value in the next outcome range if `is_up`, or else in the previous one.
-    fn step(&self, is_up: bool) {
-        let here = index_of(&self.ranges, self.host.value(self.parameter).unwrap_or(0));
-        let Some(index) =
-            here.checked_add_signed(if is_up { 1 } else { -1 }).filter(|index| *index < self.ranges.len())
+    fn step_to_adjacent_range(&self, is_up: bool) {
+        let current_index =
+            range_index_of(&self.ranges, self.host.parameter_value(self.parameter).unwrap_or(0));
+        let Some(index) = current_index
+            .checked_add_signed(if is_up { 1 } else { -1 })
+            .filter(|index| *index < self.ranges.len())
         else {
             return;
         };
@@ -164,35 +174,41 @@ impl Band {
         } else {
             until
         };
-        self.host.handle(self.parameter, false);
-        self.host.set(self.parameter, self.within(index, value), None);
+        self.host.set_active_parameter(self.parameter, false);
+        self.host.set_parameter(self.parameter, self.clamp_to_range(index, value), None);
     }
 
-    fn values(&self, index: usize) -> String {
-        wording::values(&self.host, self.parameter, &self.ranges[index].values, &self.scenario, self.lang)
+    fn format_values(&self, index: usize) -> String {
+        wording::format_value_range(
+            &self.host,
+            self.parameter,
+            &self.ranges[index].values,
+            &self.scenario,
+            self.lang,
+        )
     }
 
     /// Returns the CSS colour class, label and description of the outcome range at `index`.
-    fn outcome(&self, index: usize) -> [&str; 3] {
+    fn outcome_texts(&self, index: usize) -> [&str; 3] {
         let range = &self.ranges[index];
-        if self.withheld.is_some_and(|withheld| self.ranges[withheld].label == range.label) {
+        if self.hidden_range_index.is_some_and(|withheld| self.ranges[withheld].label == range.label) {
             return ["tone-unknown", "", ""];
         }
-        [range.tone, range.label.get(self.lang), range.description.get(self.lang)]
+        [range.color_class, range.label.get(self.lang), range.description.get(self.lang)]
     }
 
-    fn text(&self, index: usize) -> String {
-        match self.outcome(index)[1] {
-            "" => self.values(index),
-            label => [&self.values(index), self.lang.marks().colon, label].concat(),
+    fn describe_range(&self, index: usize) -> String {
+        match self.outcome_texts(index)[1] {
+            "" => self.format_values(index),
+            label => [&self.format_values(index), self.lang.marks().colon, label].concat(),
         }
     }
 
     /// Returns the possible labels for the outcome range at `index`, most informative first. The first that fits is
     /// drawn.
-    fn labels(&self, index: usize) -> Vec<String> {
-        let (lang, values) = (self.lang, self.values(index));
-        let [long, short] = match self.outcome(index)[1] {
+    fn label_candidates(&self, index: usize) -> Vec<String> {
+        let (lang, values) = (self.lang, self.format_values(index));
+        let [long, short] = match self.outcome_texts(index)[1] {
             "" => ["?", "?"].map(str::to_owned),
             label => [label.to_owned(), self.ranges[index].short_label(lang)],
         };
@@ -200,32 +216,42 @@ impl Band {
         let shortest = join(&values, &short);
         let values = match () {
             () if self.parameter.fault().is_some() => return vec![long, short],
-            () if matches!(self.parameter, Parameter::Setting(_)) || self.host.has_numbers() => values,
+            () if matches!(self.parameter, Parameter::Setting(_))
+                || self.host.weights_are_initial_values() =>
+            {
+                values
+            }
             () => said!(lang, "{values} votes", values),
         };
         vec![join(&values, &long), join(&values, &short), shortest, short, values]
     }
 
-    fn shapes(&self) -> Vec<Shape> {
-        let (scale, mut order) =
-            (self.lanes.scale, Vec::from_iter((0..self.ranges.len()).filter(|index| self.is_shown(*index))));
-        order.sort_by_cached_key(|index| severity(self.outcome(*index)[0]));
+    fn draw_ranges(&self) -> Vec<Shape> {
+        let (scale, mut order) = (
+            self.lanes.scale,
+            Vec::from_iter((0..self.ranges.len()).filter(|index| self.is_range_visible(*index))),
+        );
+        order.sort_by_cached_key(|index| severity(self.outcome_texts(*index)[0]));
         let shape = |index: usize| {
-            let [tone, _, description] = self.outcome(index);
-            range_shape(self.extent(index), tone, self.labels(index), description, scale)
+            let [tone, _, description] = self.outcome_texts(index);
+            range_shape(self.x_extent(index), tone, self.label_candidates(index), description, scale)
         };
         order.into_iter().map(shape).collect()
     }
 
     /// Renders a legend for the outcomes whose ranges are all too narrow for a label.
-    fn key(&self) -> Html {
+    fn render_legend(&self) -> Html {
         let shown = || {
-            (0..self.ranges.len()).filter(|index| self.is_shown(*index) && self.parameter.fault().is_some())
+            (0..self.ranges.len())
+                .filter(|index| self.is_range_visible(*index) && self.parameter.fault().is_some())
         };
-        let entry = |index: usize| (self.outcome(index)[0], self.labels(index).swap_remove(0));
+        let entry =
+            |index: usize| (self.outcome_texts(index)[0], self.label_candidates(index).swap_remove(0));
         let mut missing = BTreeSet::from_iter(shown().map(entry));
         for index in shown().filter(|index| {
-            self.labels(*index).iter().any(|label| fits(label, self.extent(*index), self.lanes.scale))
+            self.label_candidates(*index)
+                .iter()
+                .any(|label| label_fits(label, self.x_extent(*index), self.lanes.scale))
         }) {
             missing.remove(&entry(index));
         }
@@ -235,82 +261,83 @@ impl Band {
     }
 
     /// Draws the outline around the range that contains the current value.
-    fn frame(&self, index: usize) -> Shape {
-        frame_shape(self.is_shown(index).then(|| self.extent(index)), self.lanes.scale)
+    fn draw_current_outline(&self, index: usize) -> Shape {
+        current_range_outline(self.is_range_visible(index).then(|| self.x_extent(index)), self.lanes.scale)
     }
 }
 
-fn index_of(ranges: &[OutcomeRange], value: u64) -> usize {
+fn range_index_of(ranges: &[OutcomeRange], value: u64) -> usize {
     ranges.partition_point(|range| *range.values.end() < value).min(ranges.len().saturating_sub(1))
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct Props {
+struct TimelineOutcomeBarProps {
     parameter: Parameter,
-    props: StripProps,
+    props: OutcomeBarProps,
 }
 
 #[component]
-fn Strip(Props { parameter, props }: &Props) -> Html {
-    let (host, lang, parameter, lanes) = (&props.panel.host, props.panel.lang, *parameter, props.lanes);
+fn TimelineOutcomeBar(TimelineOutcomeBarProps { parameter, props }: &TimelineOutcomeBarProps) -> Html {
+    let (host, lang, parameter, lanes) =
+        (&props.panel.host, props.panel.lang, *parameter, props.timeline_layout);
     let (found, svg, gesture) =
-        (search::use_ranges(host, parameter), use_node_ref(), use_mut_ref(|| None::<u32>));
+        (search::use_outcome_ranges(host, parameter), use_node_ref(), use_mut_ref(|| None::<u32>));
     let hovered = use_state_eq(|| None::<usize>);
     let (scenario, is_large, is_asked) = host.read(|session| {
-        (Rc::clone(session.focused().scenario()), session.is_large(), session.next_question().is_some())
+        (Rc::clone(session.focused().scenario()), session.is_large(), session.next_question_time().is_some())
     });
     let ranges = found.clone().unwrap_or_default();
-    let here = index_of(&ranges, parameter.value(&scenario).unwrap_or(0));
-    let band = Rc::new(Band {
+    let here = range_index_of(&ranges, parameter.value(&scenario).unwrap_or(0));
+    let band = Rc::new(OutcomeBarLayout {
         host: host.clone(),
         lang,
         scenario,
         parameter,
         ranges,
         lanes,
-        withheld: is_asked.then_some(here),
+        hidden_range_index: is_asked.then_some(here),
     });
-    let shapes = use_memo((Rc::clone(&band.ranges), lanes, lang, band.withheld), |_| {
-        (elements(band.shapes()), band.key())
+    let shapes = use_memo((Rc::clone(&band.ranges), lanes, lang, band.hidden_range_index), |_| {
+        (render_shapes(band.draw_ranges()), band.render_legend())
     });
     let (class, title) =
         (classes!("strip", parameter.fault().map_or("boxed", |_| "timed")), words::STRIP_TITLE.get(lang));
     if found.is_err() || parameter.value(&band.scenario).is_none() {
         let text = if is_large { words::STRIP_LARGE } else { words::STRIP_TRIES };
-        let text = say(text, lang, &[("n", &number(found.err().unwrap_or(0.0) * 100.0, 0))]);
+        let text = localize(text, lang, &[("n", &format_number(found.err().unwrap_or(0.0) * 100.0, 0))]);
         return html! { <div {class} role="group" aria-label={title} aria-busy={(!is_large).to_string()}><p>{ text }</p></div> };
     }
     let [onpointerdown, follow, release] = pointer_handlers(&band, &svg, gesture, hovered.setter());
     let onkeydown = {
         let band = Rc::clone(&band);
         move |event: KeyboardEvent| {
-            if let Some(is_up) = arrow(&event) {
+            if let Some(is_up) = arrow_key_increases(&event) {
                 event.prevent_default();
                 event.stop_propagation();
-                band.step(is_up);
+                band.step_to_adjacent_range(is_up);
             }
         }
     };
     let button = |is_up: bool, name: String, sign: &'static str| {
         let (band, is_last) = (Rc::clone(&band), here == if is_up { band.ranges.len() - 1 } else { 0 });
-        html! { <button class="btn" type="button" tabindex="-1" aria-label={name.clone()} title={name} aria-disabled={is_last.then_some("true")} onclick={move |_| band.step(is_up)}>{ sign }</button> }
+        html! { <button class="btn" type="button" tabindex="-1" aria-label={name.clone()} title={name} aria-disabled={is_last.then_some("true")} onclick={move |_| band.step_to_adjacent_range(is_up)}>{ sign }</button> }
     };
-    let name = wording::name(host, parameter, &band.scenario, lang);
+    let name = wording::parameter_label(host, parameter, &band.scenario, lang);
     let described = hovered.filter(|index| *index < band.ranges.len()).unwrap_or(here);
-    let legend = format!("{name} {}", band.text(described));
+    let legend = format!("{name} {}", band.describe_range(described));
     html! {
         <div {class} role="group" aria-label={title}>
             <svg
                 ref={svg}
                 width="100%"
-                height={round(BAND * lanes.scale)}
+                height={round(OUTCOME_BAR_HEIGHT_PX * lanes.scale)}
                 role="slider"
                 tabindex="0"
                 aria-label={title}
                 aria-valuemin="1"
                 aria-valuemax={band.ranges.len().to_string()}
                 aria-valuenow={(here + 1).to_string()}
-                aria-valuetext={format!("{name} {}", band.text(here))}
+                aria-valuetext={format!("{name} {}", band.describe_range(here))}
                 {onkeydown}
                 {onpointerdown}
                 onpointermove={follow}
@@ -318,9 +345,9 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
                 onpointercancel={release}
                 onpointerleave={move |_| hovered.set(None)}
             >
-                { element(row_label(if parameter.fault().is_some() { title } else { "" }, BAND * lanes.scale / 2.0, &lanes)) }
+                { render_shape(row_label(if parameter.fault().is_some() { title } else { "" }, OUTCOME_BAR_HEIGHT_PX * lanes.scale / 2.0, &lanes)) }
                 <g>{ shapes.0.clone() }</g>
-                { element(band.frame(here)) }
+                { render_shape(band.draw_current_outline(here)) }
             </svg>
             <div class="strip-legend">
                 { button(false, said!(lang, "Previous outcome"), "‹") }
@@ -335,22 +362,24 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
 /// Returns the pointer-down, pointer-move and pointer-up handlers. Dragging sets the parameter, and hovering selects
 /// the range that the legend describes.
 fn pointer_handlers(
-    band: &Rc<Band>,
+    bar: &Rc<OutcomeBarLayout>,
     svg: &NodeRef,
     gesture: Rc<RefCell<Option<u32>>>,
     hovered: UseStateSetter<Option<usize>>,
 ) -> [Callback<PointerEvent>; 3] {
-    let (host, parameter) = (&band.host, band.parameter);
+    let (host, parameter) = (&bar.host, bar.parameter);
     let follow = {
-        let (band, svg, gesture) = (Rc::clone(band), svg.clone(), gesture.clone());
+        let (bar, svg, gesture) = (Rc::clone(bar), svg.clone(), gesture.clone());
         move |event: PointerEvent| {
             let left =
                 svg.cast::<web_sys::Element>().map_or(0.0, |svg| svg.get_bounding_client_rect().left());
-            let reach = if event.pointer_type() == "touch" { SNAP.1 } else { SNAP.0 };
-            let (found, gesture) = (band.at(f64::from(event.client_x()) - left, reach), *gesture.borrow());
+            let reach =
+                if event.pointer_type() == "touch" { SNAP_DISTANCES_PX.1 } else { SNAP_DISTANCES_PX.0 };
+            let (found, gesture) =
+                (bar.hit_test(f64::from(event.client_x()) - left, reach), *gesture.borrow());
             hovered.set(found.filter(|_| gesture.is_none()).map(|(index, _)| index));
             if let Some((_, value)) = found.filter(|_| gesture.is_some()) {
-                band.host.set(parameter, value, gesture);
+                bar.host.set_parameter(parameter, value, gesture);
             }
         }
     };
@@ -358,9 +387,9 @@ fn pointer_handlers(
         let (host, gesture, follow) = (host.clone(), gesture.clone(), follow.clone());
         move |event: PointerEvent| {
             if event.button() == 0 {
-                capture(&event);
-                gesture.replace(Some(host.gesture()));
-                host.handle(parameter, true);
+                capture_pointer(&event);
+                gesture.replace(Some(host.new_gesture_id()));
+                host.set_active_parameter(parameter, true);
                 // A finger may be about to scroll the page.
                 if event.pointer_type() != "touch" {
                     follow(event);
@@ -375,7 +404,7 @@ fn pointer_handlers(
                 follow(event);
             }
             if gesture.take().is_some() {
-                host.handle(parameter, false);
+                host.set_active_parameter(parameter, false);
             }
         })
     };

@@ -1,40 +1,41 @@
 //! Formats parameter names and values for the outcome bar.
 
 use crate::host::Host;
-use crate::words::{self, number, say};
+use crate::words::{self, format_number, localize};
 use quorate::model::{Lang, SettingValue, said};
 use quorate::scenario::{Parameter, Scenario};
 use quorate::sim::FaultType;
 use quorate::sweep::OutcomeRange;
-use quorate::verdict::Outcome;
+use quorate::verdict::RunOutcome;
 use quorate::view::names;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// Returns a parameter's name, phrased so that a value can follow it.
-pub(crate) fn name(host: &Host, parameter: Parameter, scenario: &Scenario, lang: Lang) -> String {
+pub(crate) fn parameter_label(host: &Host, parameter: Parameter, scenario: &Scenario, lang: Lang) -> String {
     let fault = parameter.fault().and_then(|place| scenario.fault_spec(place));
-    let what =
-        fault.as_ref().map(|fault| host.named(&names::fault_title(&fault.kind, scenario.instances(), lang)));
+    let what = fault
+        .as_ref()
+        .map(|fault| host.apply_names(&names::fault_title(&fault.kind, scenario.instances(), lang)));
     let phase = |phase: usize| scenario.spec().phases.get(phase).map_or("", |word| word.name.get(lang));
     let is_crash = fault.is_some_and(|fault| matches!(fault.kind, FaultType::Crash { .. }));
     match (parameter, what) {
         (Parameter::End(_), Some(what)) => said!(lang, "{what}, ending at", what),
         (_, Some(what)) if is_crash => said!(lang, "{what} at", what),
         (_, Some(what)) => said!(lang, "{what}, starting at", what),
-        (Parameter::Weight(node), _) => format!("{} =", host.weight_names(node, lang)[0]),
+        (Parameter::Weight(node), _) => format!("{} =", host.weight_control_labels(node, lang)[0]),
         (Parameter::Setting(index), _) => {
             format!("{} =", host.setting_name(&scenario.spec().settings[index], lang))
         }
         (Parameter::Threshold(Some(place)), _) => {
-            say(words::QUORUM_OF, lang, &[("phase", phase(place))]) + " ="
+            localize(words::QUORUM_OF, lang, &[("phase", phase(place))]) + " ="
         }
         _ => format!("{} =", words::QUORUM.get(lang)),
     }
 }
 
 /// Formats a range of a parameter's values.
-pub(super) fn values(
+pub(super) fn format_value_range(
     host: &Host,
     parameter: Parameter,
     values: &RangeInclusive<u64>,
@@ -43,8 +44,8 @@ pub(super) fn values(
 ) -> String {
     let is_time = parameter.fault().is_some();
     let one = |value: u64| match parameter.setting(scenario, value) {
-        Some((setting, value)) => host.setting_value(setting, value, lang),
-        None if is_time => number(value as f64 / 1e3, 1),
+        Some((setting, value)) => host.format_setting_value(setting, value, lang),
+        None if is_time => format_number(value as f64 / 1e3, 1),
         None => value.to_string(),
     };
     let (from, until, unit) = (one(*values.start()), one(*values.end()), if is_time { " ms" } else { "" });
@@ -63,8 +64,8 @@ pub(super) fn values(
 
 /// Returns a sentence that suggests the nearest values with a different kind of outcome, or `None` until the
 /// outcome bar is computed.
-pub(crate) fn nearest_change(host: &Host, lang: Lang) -> Option<String> {
-    let (parameter, ranges) = host.handled().ranges.borrow().clone()?;
+pub(crate) fn suggest_different_outcome(host: &Host, lang: Lang) -> Option<String> {
+    let (parameter, ranges) = host.active_parameter().outcome_ranges.borrow().clone()?;
     let scenario = host.read(|session| Rc::clone(session.focused().scenario()));
     let value = parameter.value(&scenario)?;
     let own = ranges.iter().find(|range| range.values.contains(&value))?;
@@ -74,9 +75,11 @@ pub(crate) fn nearest_change(host: &Host, lang: Lang) -> Option<String> {
         return (ranges.len() == 1)
             .then(|| said!(lang, "All other values tested give the same kind of outcome."));
     };
-    let (what, values) =
-        (name(host, parameter, &scenario, lang), values(host, parameter, &nearest.values, &scenario, lang));
-    if nearest.outcome == Outcome::Fine && own.outcome <= Outcome::Unsafe {
+    let (what, values) = (
+        parameter_label(host, parameter, &scenario, lang),
+        format_value_range(host, parameter, &nearest.values, &scenario, lang),
+    );
+    if nearest.outcome == RunOutcome::Fine && own.outcome <= RunOutcome::Unsafe {
         return Some(said!(
             lang,
             "Try “{what} {values}”. No lost writes or violations were found in that range.",

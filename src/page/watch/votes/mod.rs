@@ -2,33 +2,35 @@
 //! it the guarantees that hold in every run.
 
 mod bar;
-mod outlook;
+mod guarantees;
 mod steppers;
 
 use crate::canvas::surface::use_size;
-use crate::host::mode::has_table;
+use crate::host::mode::models_real_cluster;
 use crate::host::{ByAddress, Host, PanelProps};
-use crate::words::{self, say};
-use bar::Bar;
+use crate::words::{self, localize};
+use bar::VotesBarView;
 use quorate::model::{NodeId, NodeSet, Text};
 use quorate::scenario::{Parameter, View};
 use quorate::session::Session;
-use quorate::view::Count;
+use quorate::view::VotesBarState;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Returns whether the votes panel is shown. A goal about votes shows it even if other controls are hidden.
-pub(super) fn are_shown(host: &Host, session: &Session) -> bool {
+pub(super) fn should_show_votes(host: &Host, session: &Session) -> bool {
     let may = session.may_edit("weights") || session.may_edit("thresholds");
     let is_wanted = super::has_controls(host) && (may || !host.is_embedded());
-    !has_table(session) && !session.plays_recording() && (is_wanted || session.goal().is_some() && may)
+    !models_real_cluster(session)
+        && !session.plays_recording()
+        && (is_wanted || session.goal().is_some() && may)
 }
 
 /// Returns the heading of the votes panel, which depends on the controls that it contains.
 pub(super) fn title(session: &Session) -> Text {
     let (scenario, layout) = (session.focused().scenario(), session.focused().layout());
     match (scenario.quorums.is_none(), scenario.thresholds.is_empty()) {
-        _ if layout.promotes || layout.ignores_votes => words::SETTINGS_TITLE,
+        _ if layout.has_external_promotion || layout.ignores_votes => words::SETTINGS_TITLE,
         (false, _) => words::QUORUMS,
         (true, true) if layout.has_numbers => words::NUMBERS,
         (true, true) => words::WEIGHTS_ONLY,
@@ -37,25 +39,30 @@ pub(super) fn title(session: &Session) -> Text {
 }
 
 #[component]
-pub(crate) fn Votes(props: &PanelProps) -> Html {
+pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
     let field = use_node_ref();
     let width = use_size(&field).width;
     let (scenario, origin, count, has_goal, has_weights) = host.read(|session| {
         let lab = session.focused();
-        let view = session.headlined().map(|changed| changed.view).or(host.view()).unwrap_or_default();
-        let mut count = Count::of(lab.layout(), lab.run(), lab.frame(), view == View::Quorums);
-        if let Some((voters, hue)) = host.state::<crate::stage::ChosenRound>().0.get() {
+        let view = session
+            .what_changed_for_headline()
+            .map(|changed| changed.view)
+            .or(host.selected_view())
+            .unwrap_or_default();
+        let mut count =
+            VotesBarState::from_frame(lab.layout(), lab.run(), lab.frame(), view == View::Quorums);
+        if let Some((voters, hue)) = host.shared_state::<crate::stage::SelectedRoundVoters>().0.get() {
             // Hide crashes and partitions, because they refer to the playhead rather than to the selected round.
-            count = Count::default();
+            count = VotesBarState::default();
             count.quorums.push((lab.run().rule().identities(voters), hue));
         }
         let has_goal = session.goal().is_some() && session.may_edit("thresholds");
-        let has_weights = crate::stage::has_weights(lab);
+        let has_weights = crate::stage::uses_weights(lab);
         (Rc::clone(lab.scenario()), Rc::clone(session.origin()), count, has_goal, has_weights)
     });
     let known = use_memo((ByAddress(Rc::clone(&scenario)), lang), |_| {
-        (scenario.rules(), outlook::of(host, &scenario, lang))
+        (scenario.rules(), guarantees::describe_guarantees(host, &scenario, lang))
     });
     // Once the threshold markers are separate, they stay separate even if their values become equal.
     let is_split = use_memo(ByAddress(Rc::clone(&origin)), |_| std::cell::Cell::new(false));
@@ -68,7 +75,7 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
         false => host.read(Session::is_edited),
     };
     // Show a hint instead of the button until the user has tried a control.
-    let is_untried = host.is_told() && host.handled().parameter.get().is_none() && !is_edited;
+    let is_untried = host.is_narrated() && host.active_parameter().parameter.get().is_none() && !is_edited;
     let is_asked = host.read(|session| session.goal().is_some());
     let may_split =
         has_bar && !is_untried && !is_asked && known.0.len() == 1 && scenario.thresholds.len() > 1;
@@ -86,43 +93,43 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
     let had = |node: &NodeId| origin.weights.get(node.index()).is_some_and(|weight| *weight > 0);
     let idle: NodeSet =
         scenario.nodes().filter(had).filter(|node| scenario.weights[node.index()] == 0).collect();
-    let handled = match host.handled().parameter.get() {
+    let focused_node = match host.active_parameter().parameter.get() {
         Some(Parameter::Weight(node)) => Some(node),
         Some(_) | None => None,
     };
     let rules = known.0.iter().filter(|_| has_bar);
-    let bars: Vec<Bar> = rules
+    let bars: Vec<VotesBarView> = rules
         .zip(0..)
-        .map(|(rule, place)| Bar {
+        .map(|(quorum_rule, place)| VotesBarView {
             host,
             lang,
-            rule,
-            nodes: if place == 0 { rule.voters().or(idle) } else { rule.voters() },
+            quorum_rule,
+            nodes: if place == 0 { quorum_rule.voters().or(idle) } else { quorum_rule.voters() },
             phases: scenario.spec().phases,
-            count: &count,
+            tally: &count,
             width: if known.0.len() == 2 { width / 2.0 - 6.0 } else { width },
-            is_split: is_split.get() || has_goal,
-            is_whole: known.0.len() == 1,
-            handled,
+            has_per_phase_thresholds: is_split.get() || has_goal,
+            covers_whole_cluster: known.0.len() == 1,
+            focused_node,
         })
         .collect();
     let nodes = bars.iter().fold(NodeSet::EMPTY, |nodes, bar| nodes.or(bar.nodes));
-    let chosen = handled.filter(|node| nodes.contains(*node)).or(nodes.iter().next());
+    let chosen = focused_node.filter(|node| nodes.contains(*node)).or(nodes.iter().next());
     let hint = chosen.filter(|_| is_untried && !is_asked && !is_live).map(|node| {
-        html! { <span>{ say(words::VOTES_HINT, lang, &[("node", &host.name(node))]) }</span> }
+        html! { <span>{ localize(words::VOTES_HINT, lang, &[("node", &host.node_name(node))]) }</span> }
     });
     let is_asked = has_goal || is_asked && host.read(|session| session.may_edit("weights"));
     let title = host.read(title);
-    let deciding = host.deciding(props);
+    let deciding = host.render_deciding_setting(props);
     // The element stays even if it has no control, because the layout of the page depends on it.
-    let hidden = !has_bar && scenario.quorums.is_none() && scenario.deciding_settings().next().is_none();
+    let hidden = !has_bar && scenario.quorums.is_none() && scenario.key_setting_ids().next().is_none();
     // Show the summary regardless of the weights, because the buttons would move if it appeared and disappeared.
     let has_outlook =
         deciding.is_none() || known.1.has_verdict() || has_bar && !scenario.thresholds.is_empty();
     html! {
         <section {hidden} class={classes!("votes", is_asked.then_some("asked"))} aria-label={title.get(lang)}>
-            <div class="votes-head"><b aria-hidden="true">{ title.get(lang) }</b>{ for known.1.mend(host, lang).or(split).or(hint) }</div>
-            <div class="votes-bars" ref={field}>{ for bars.iter().map(Bar::view) }</div>
+            <div class="votes-head"><b aria-hidden="true">{ title.get(lang) }</b>{ for known.1.render_reset_button(host, lang).or(split).or(hint) }</div>
+            <div class="votes-bars" ref={field}>{ for bars.iter().map(VotesBarView::view) }</div>
             <div class="votes-setting">{ deciding.clone() }</div>
             if has_outlook { { known.1.view(host, lang) } }
         </section>

@@ -1,40 +1,45 @@
 //! The plus and minus buttons for each node's weight. They are evenly spaced in node order so that they stay under
 //! the pointer as the bar's segments change. Keyboard users adjust the segments directly.
 
-use super::bar::Bar;
-use crate::controls::stepper::steps;
+use super::bar::VotesBarView;
+use crate::controls::stepper::render_step_buttons;
 use quorate::model::NodeId;
 use quorate::quorum::WEIGHT_MAX;
 use quorate::scenario::Parameter;
 use yew::prelude::*;
 
 /// The width of the pair of minus and plus buttons that change one node's weight.
-const WIDTH: f64 = 52.0;
+const STEPPER_WIDTH_PX: f64 = 52.0;
 
-impl Bar<'_> {
+impl VotesBarView<'_> {
     /// Renders the buttons for all nodes, or for one node if there is too little room. Node names are shown unless
     /// every pair of buttons is below its segment. `extent` returns a segment's start and width as percentages of
     /// the bar.
-    pub(super) fn steppers(&self, extent: impl Fn(NodeId) -> (f64, f64)) -> Html {
+    pub(super) fn render_steppers(&self, extent: impl Fn(NodeId) -> (f64, f64)) -> Html {
         let count = self.nodes.len() as f64;
-        let has_room = count * WIDTH <= self.width;
+        let has_room = count * STEPPER_WIDTH_PX <= self.width;
         let is_below = |(slot, node): (usize, NodeId)| {
             let (start, width) = extent(node);
             (100.0 * (slot as f64 + 0.5) / count - start - width / 2.0).abs() <= width / 4.0
         };
         let has_names = !has_room || !self.nodes.iter().enumerate().all(is_below);
-        let chosen = self.handled.filter(|node| self.nodes.contains(*node)).or(self.nodes.iter().next());
+        let chosen = self.focused_node.filter(|node| self.nodes.contains(*node)).or(self.nodes.iter().next());
         let stepper = |node: NodeId| {
-            let (host, weight) = (self.host.clone(), self.rule.weight_of(node).0);
+            let (host, weight) = (self.host.clone(), self.quorum_rule.weight_of(node).0);
             let ([_, fewer, more], name) =
-                (host.weight_names(node, self.lang), has_names.then(|| host.name(node)));
+                (host.weight_control_labels(node, self.lang), has_names.then(|| host.node_name(node)));
             let on_step = Callback::from(move |to: u32| {
-                host.handle(Parameter::Weight(node), false);
+                host.set_active_parameter(Parameter::Weight(node), false);
                 // Read the current value, because an earlier click may not have been rendered yet.
-                let now = host.value(Parameter::Weight(node)).unwrap_or(0);
-                host.set(Parameter::Weight(node), (now + u64::from(to)).saturating_sub(weight.into()), None);
+                let now = host.parameter_value(Parameter::Weight(node)).unwrap_or(0);
+                host.set_parameter(
+                    Parameter::Weight(node),
+                    (now + u64::from(to)).saturating_sub(weight.into()),
+                    None,
+                );
             });
-            let [fewer, more] = steps(weight, 0..=WEIGHT_MAX.into(), [fewer, more], false, &on_step);
+            let [fewer, more] =
+                render_step_buttons(weight, 0..=WEIGHT_MAX.into(), [fewer, more], false, &on_step);
             html! { <div key={node.index()}>{ fewer }{ more }<span aria-hidden="true">{ name }</span></div> }
         };
         let shown = self.nodes.iter().filter(|node| has_room || Some(*node) == chosen);

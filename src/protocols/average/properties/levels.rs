@@ -2,42 +2,49 @@
 
 use crate::model::{Ballot, Command, Inspection, Mass, NodeId, NodeSet, Time};
 use crate::quorum::Rule;
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 
 /// A mock cluster whose node values are set by the test.
-pub(super) struct Levels {
+pub(super) struct MockAverageNodes {
     rule: Rule,
     pub(super) epochs: Vec<u32>,
     /// The value of each node, in billionths.
-    pub(super) levels: Vec<i64>,
+    pub(super) node_values: Vec<i64>,
     pub(super) masses: Vec<Mass>,
     pub(super) up: NodeSet,
 }
 
-impl Levels {
+impl MockAverageNodes {
     pub(super) fn new(nodes: usize) -> Self {
         Self {
             rule: Rule::majority(nodes, 0),
             epochs: vec![1; nodes],
-            levels: vec![0; nodes],
+            node_values: vec![0; nodes],
             masses: vec![Mass { held: 0, weight: 0, missed: 0 }; nodes],
             up: NodeSet::full(nodes),
         }
     }
 
-    pub(super) fn step(&self, node: u8, at: u64) -> Step<'static> {
-        Step { at: Time::ms(at), event: 0, node: NodeId(node), decided: &[], requested: &[], booted: false }
+    pub(super) fn step(&self, node: u8, at: u64) -> ObservedStep<'static> {
+        ObservedStep {
+            at: Time::ms(at),
+            event: 0,
+            node: NodeId(node),
+            decided: &[],
+            requested: &[],
+            booted: false,
+        }
     }
 }
 
-impl Nodes for Levels {
+impl Nodes for MockAverageNodes {
     fn count(&self) -> usize {
-        self.levels.len()
+        self.node_values.len()
     }
     fn inspect(&self, node: NodeId) -> Inspection<'_> {
         Inspection {
             epoch: self.epochs[node.index()],
-            level: Some(self.levels[node.index()]),
+            level: Some(self.node_values[node.index()]),
             mass: Some(self.masses[node.index()]),
             ..Inspection::default()
         }

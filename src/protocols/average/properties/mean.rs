@@ -1,8 +1,8 @@
 //! Checks that the mean of all values is preserved, because whatever one node gains, other nodes lose.
 
 use crate::check::{Property, Sometimes};
-use crate::model::{Arg, Inspection, Mass, NodeSet, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, Inspection, Mass, NodeSet, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 
 /// The sum of all nodes' [masses](crate::model::Inspection::mass), and the sum of their weights, is the same
 /// whenever all nodes are in the same round, unless a message was lost or a node restarted in between.
@@ -12,35 +12,35 @@ use crate::sim::{Nodes, Step};
 pub struct MeanPreserved {
     /// For each node, its latest round number and its contribution to the cluster-wide sum and weight that
     /// averaging conserves.
-    now: Vec<Option<(u32, Mass)>>,
+    node_masses: Vec<Option<(u32, Mass)>>,
     /// The cluster-wide sum and weight at the last time when all nodes were in the same round.
-    before: Option<Whole>,
+    previous_totals: Option<RoundTotals>,
 }
 
 /// The sums and weights of all nodes, added up in one averaging round.
 #[derive(Clone, Copy, Debug, Hash, PartialEq, Eq)]
-struct Whole {
+struct RoundTotals {
     round: u32,
     sum: i64,
     weight: i64,
     /// The total number of messages that the nodes had missed up to this round.
-    missed: u64,
+    missed_messages: u64,
 }
 
-impl Whole {
+impl RoundTotals {
     /// Adds up the sums and weights in `nodes`, which has each node's round number and contribution. Returns `None`
     /// unless all nodes are in `round`.
-    fn of(nodes: &[Option<(u32, Mass)>], round: u32) -> Option<Self> {
-        let mut whole = Self { round, sum: 0, weight: 0, missed: 0 };
+    fn from_masses(nodes: &[Option<(u32, Mass)>], round: u32) -> Option<Self> {
+        let mut totals = Self { round, sum: 0, weight: 0, missed_messages: 0 };
         for node in nodes {
             let (epoch, Mass { held, weight, missed }) = (*node)?;
             if epoch != round {
                 return None;
             }
-            (whole.sum, whole.weight) = (whole.sum + held, whole.weight + weight);
-            whole.missed += u64::from(missed);
+            (totals.sum, totals.weight) = (totals.sum + held, totals.weight + weight);
+            totals.missed_messages += u64::from(missed);
         }
-        Some(whole)
+        Some(totals)
     }
 
     fn mean(self) -> i64 {
@@ -48,7 +48,7 @@ impl Whole {
     }
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "mean-preserved",
     name: text!("Mean preserved"),
     statement: text!(
@@ -66,28 +66,30 @@ impl MeanPreserved {
 }
 
 impl Property for MeanPreserved {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         let inspection = nodes.inspect(step.node);
         let mass = inspection.mass?;
-        self.now.resize(nodes.count(), None);
+        self.node_masses.resize(nodes.count(), None);
         if step.booted {
             // The node's messages are lost, and perhaps its disk.
-            self.before = None;
+            self.previous_totals = None;
         }
         let now = Some((inspection.epoch, mass));
-        let place = self.now.get_mut(step.node.index())?;
+        let place = self.node_masses.get_mut(step.node.index())?;
         if *place == now {
             return None;
         }
         *place = now;
         let round = inspection.epoch;
-        let whole = Whole::of(&self.now, round)?;
-        let before = self.before.replace(whole)?;
-        if (before.sum, before.weight) == (whole.sum, whole.weight) || before.missed != whole.missed {
+        let totals = RoundTotals::from_masses(&self.node_masses, round)?;
+        let before = self.previous_totals.replace(totals)?;
+        if (before.sum, before.weight) == (totals.sum, totals.weight)
+            || before.missed_messages != totals.missed_messages
+        {
             return None;
         }
         let witness = Witness::plain(text!(
@@ -99,7 +101,7 @@ impl Property for MeanPreserved {
                 ("first", Arg::Wide(before.round.into())),
                 ("was", Arg::Nano(before.mean())),
                 ("round", Arg::Wide(round.into())),
-                ("sum", Arg::Nano(whole.mean())),
+                ("sum", Arg::Nano(totals.mean())),
             ],
             nodes: NodeSet::full(nodes.count()),
             ..witness
@@ -111,13 +113,13 @@ impl Property for MeanPreserved {
 #[derive(Clone, Debug)]
 pub struct MeanMoved {
     /// The initial mean, in billionths.
-    mean: i64,
+    initial_mean: i64,
     /// The largest difference that is ignored, in billionths.
-    within: i64,
-    now: Vec<Option<(u32, Mass)>>,
+    tolerance: i64,
+    node_masses: Vec<Option<(u32, Mass)>>,
 }
 
-static MOVED: PropertyWord = PropertyWord {
+static MEAN_MOVED_DESCRIPTION: PropertySpec = PropertySpec {
     id: "mean-moved",
     name: text!("The mean has changed"),
     statement: text!(
@@ -128,25 +130,26 @@ static MOVED: PropertyWord = PropertyWord {
 impl MeanMoved {
     /// Creates the check from the tolerance and the initial mean, both in billionths.
     #[must_use]
-    pub const fn new(within: i64, mean: i64) -> Self {
-        Self { mean, within, now: Vec::new() }
+    pub const fn new(tolerance: i64, initial_mean: i64) -> Self {
+        Self { initial_mean, tolerance, node_masses: Vec::new() }
     }
 }
 
 impl Sometimes for MeanMoved {
-    fn word(&self) -> &'static PropertyWord {
-        &MOVED
+    fn word(&self) -> &'static PropertySpec {
+        &MEAN_MOVED_DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &Step<'_>) -> bool {
-        self.now.resize(nodes.count(), None);
-        let Some(place) = self.now.get_mut(step.node.index()) else { return false };
+    fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &ObservedStep<'_>) -> bool {
+        self.node_masses.resize(nodes.count(), None);
+        let Some(place) = self.node_masses.get_mut(step.node.index()) else { return false };
         let mass = now.mass.map(|mass| (now.epoch, mass));
         if *place == mass {
             return false;
         }
         *place = mass;
-        Whole::of(&self.now, now.epoch).is_some_and(|whole| (whole.mean() - self.mean).abs() > self.within)
+        RoundTotals::from_masses(&self.node_masses, now.epoch)
+            .is_some_and(|totals| (totals.mean() - self.initial_mean).abs() > self.tolerance)
     }
 
     fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
@@ -157,12 +160,12 @@ impl Sometimes for MeanMoved {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::average::properties::levels::Levels;
+    use crate::average::properties::levels::MockAverageNodes;
     use crate::model::Lang;
 
     /// Shows the property two nodes in this round with these contributions: sum and weight.
     fn look(property: &mut MeanPreserved, round: u32, masses: [(i64, i64); 2]) -> Option<Witness> {
-        let mut nodes = Levels::new(2);
+        let mut nodes = MockAverageNodes::new(2);
         let mut said = None;
         for (node, (held, weight)) in masses.into_iter().enumerate() {
             nodes.epochs[node] = round;
@@ -174,7 +177,7 @@ mod tests {
 
     #[test]
     fn a_mean_that_is_another_is_seen_when_all_are_in_one_round() {
-        let mut nodes = Levels::new(2);
+        let mut nodes = MockAverageNodes::new(2);
         let mut point = MeanMoved::new(1, 20);
         for (node, round, held, moved) in
             [(0, 1, 10, false), (1, 1, 30, false), (0, 2, 20, false), (1, 2, 30, true)]

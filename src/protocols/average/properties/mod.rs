@@ -1,9 +1,13 @@
 //! The properties specific to this protocol. Shared properties are in [`crate::check`].
 
-mod close;
+mod convergence;
 #[cfg(test)]
 mod levels;
 mod mean;
 
-pub use close::{Close, MeanAtRisk};
+pub use convergence::{MeanAtRisk, ValuesConverge};
 pub use mean::{MeanMoved, MeanPreserved};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::ValuesConverge as Close;

@@ -2,20 +2,20 @@
 //! have computed and published, and with the numbers in the texts of the gallery.
 
 use quorate::catalogue;
-use quorate::model::{Arg, Figure, NodeId, SettingValue, Span, link_bit};
+use quorate::model::{Arg, NodeId, PredictedMetric, SettingValue, Span, link_bit};
 use quorate::scenario::{Planned, Scenario, find};
-use quorate::sim::{Cluster, Delay, Fault, FaultKind, Moment, Network, Progress};
+use quorate::sim::{Delay, Fault, FaultKind, Network, Progress, RunPosition, SimulatedRun};
 use std::f64::consts::FRAC_1_SQRT_2;
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
-    run.seek(Moment::Time(run.end()));
+    run.seek(RunPosition::Time(run.end()));
     run
 }
 
 /// The predicted and the measured value of a figure.
-fn numbers(figure: &Figure) -> [Option<f64>; 2] {
+fn numbers(figure: &PredictedMetric) -> [Option<f64>; 2] {
     let number = |arg: &Option<Arg>| match arg {
         Some(Arg::Nano(nano)) => Some(*nano as f64 / 1e9),
         None => None,
@@ -32,7 +32,7 @@ fn of(scenario: &Scenario) -> [[Option<f64>; 2]; 2] {
     [0, 1].map(|place: usize| numbers(&figures[place]))
 }
 
-fn levels(run: &dyn Cluster, nodes: usize) -> Vec<i64> {
+fn levels(run: &dyn SimulatedRun, nodes: usize) -> Vec<i64> {
     NodeId::all(nodes).filter_map(|node| run.inspect(node).level).collect()
 }
 
@@ -138,7 +138,7 @@ fn push_sum_holds_the_mean_beside_the_silent() {
         assert_eq!(run.violations(), []);
         assert!(run.stuck().is_empty(), "{kind:?}");
         for at in [3_000, 6_000, 8_900, 12_000] {
-            run.seek(Moment::Time(quorate::model::Time::ms(at)));
+            run.seek(RunPosition::Time(quorate::model::Time::ms(at)));
             for level in levels(&*run, 5) {
                 assert!((level - 4_400_000_000).abs() < 100_000, "{kind:?}: {level} at {at} ms");
             }

@@ -4,11 +4,12 @@
 //! registers.
 
 use quorate::catalogue;
-use quorate::check::linear::{Clients, Model, SoFar};
+use quorate::check::linear::{ClientHistoryChecker, Model, OnlineVerdict};
 use quorate::model::{Arg, NodeId, SettingValue, Span, SpanRange, Time};
 use quorate::scenario::{Planned, Scenario};
 use quorate::sim::{
-    Asks, ClientPlan, Delay, Fault, FaultKind, Force, Moment, Network, Pace, Progress, Record, Stream, storm,
+    ClientPlan, Delay, Fault, FaultKind, Network, Pace, Progress, RandomSource, RandomStream, Record,
+    RunPosition, WorkloadKind, random_faults,
 };
 
 const APART: u8 = 0;
@@ -38,7 +39,7 @@ fn measured(protocol: &str, weights: Vec<u8>, first: u8, layout: u8, faster: boo
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
     assert_eq!(run.violations(), []);
-    run.seek(Moment::Time(run.end()));
+    run.seek(RunPosition::Time(run.end()));
     let figures = scenario.figures(&*run);
     let number = |arg: Option<Arg>| match arg {
         Some(Arg::Packed(_, number)) => number,
@@ -142,7 +143,7 @@ fn three_phases_agree_where_crashes_are_for_good_and_messages_come_in_time() {
     let (mut stood_in, mut pre_committed) = (0, 0);
     for seed in 0..250 {
         let mut scenario = busy("three-phase-commit", seed);
-        let mut chance = Stream::of(seed, Force::Storm, 0, 0);
+        let mut chance = RandomStream::of(seed, RandomSource::Storm, 0, 0);
         // The first to crash is often the coordinator. At most two of five nodes crash.
         for first in [true, false] {
             let node = NodeId(if first && chance.below(3) > 0 { 0 } else { chance.below(5) as u8 });
@@ -172,14 +173,14 @@ fn clients_of_single_registers_see_one_copy() {
     for protocol in ["two-phase-commit", "paxos-commit"] {
         for seed in 0..60 {
             let mut scenario = busy(protocol, seed);
-            scenario.faults = storm(seed, 5, 8, Time(0), Time::ms(2_500))
+            scenario.faults = random_faults(seed, 5, 8, Time(0), Time::ms(2_500))
                 .into_iter()
                 .map(|fault| Planned { fault, enabled: true })
                 .collect();
             let mut run = scenario.run();
             while run.advance(10_000) == Progress::Running {}
-            let clients = Clients::of(Model::Kv, run.history(), run.end());
-            assert_eq!(clients.run().so_far(), SoFar::Linearizable, "{protocol} seed {seed}");
+            let clients = ClientHistoryChecker::of(Model::Kv, run.history(), run.end());
+            assert_eq!(clients.run().so_far(), OnlineVerdict::Linearizable, "{protocol} seed {seed}");
         }
     }
 }
@@ -194,9 +195,9 @@ fn transactions_of_two_registers_leave_both_the_same() {
             let mut scenario = busy(protocol, seed);
             scenario.duration = Span::ms(8_000);
             for client in &mut scenario.clients {
-                (client.asks, client.limit) = (Asks::Pairs, Some(40));
+                (client.asks, client.limit) = (WorkloadKind::Pairs, Some(40));
             }
-            scenario.faults = storm(seed, 5, 8, Time(0), Time::ms(2_500))
+            scenario.faults = random_faults(seed, 5, 8, Time(0), Time::ms(2_500))
                 .into_iter()
                 .map(|fault| Planned { fault, enabled: true })
                 .collect();
@@ -204,7 +205,7 @@ fn transactions_of_two_registers_leave_both_the_same() {
             let mut run = scenario.run();
             while run.advance(10_000) == Progress::Running {}
             assert_eq!(run.violations(), [], "{protocol} seed {seed}");
-            run.seek(Moment::Time(run.end()));
+            run.seek(RunPosition::Time(run.end()));
             let fired = |name: &str| {
                 let place = run.spec().rules.iter().position(|rule| rule.name == name).expect("a rule");
                 let records = run.trace().records().iter();

@@ -4,4 +4,4 @@ mod primary_chain;
 mod progress;
 
 pub(super) use primary_chain::PrimaryChain;
-pub(super) use progress::{PrimaryAnswers, PrimaryForms};
+pub(super) use progress::{PrimaryEventuallyForms, PrimaryTimelyReplies};

@@ -1,8 +1,8 @@
 //! Checks that there is at most one primary component at a time.
 
 use crate::check::Property;
-use crate::model::{Arg, Ballot, Inspection, NodeSet, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, Ballot, Inspection, NodeSet, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// Checks that each primary component shares a member with its predecessor in epoch order. The predecessor needs
@@ -10,10 +10,10 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Hash, Default)]
 pub struct PrimaryChain {
     /// The members of every component that was formed.
-    formed: BTreeMap<u32, NodeSet>,
+    members_by_epoch: BTreeMap<u32, NodeSet>,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: "primary-chain",
     name: text!("One primary component at a time"),
     statement: text!(
@@ -23,17 +23,18 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl Property for PrimaryChain {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         let Inspection { epoch, component: own, leads, .. } = nodes.inspect(step.node);
         // The leader is the first to form a component.
-        if !leads || self.formed.contains_key(&epoch) {
+        if !leads || self.members_by_epoch.contains_key(&epoch) {
             return None;
         }
-        let neighbours = [self.formed.range(..epoch).next_back(), self.formed.range(epoch..).next()];
+        let neighbours =
+            [self.members_by_epoch.range(..epoch).next_back(), self.members_by_epoch.range(epoch..).next()];
         let rival = neighbours.into_iter().flatten().find(|(_, members)| members.and(own).is_empty());
         let witness = rival.map(|(other, members)| Witness {
             text: text!(
@@ -50,7 +51,7 @@ impl Property for PrimaryChain {
             cells: Vec::new(),
             quorums: None,
         });
-        self.formed.insert(epoch, own);
+        self.members_by_epoch.insert(epoch, own);
         witness
     }
 }

@@ -1,12 +1,12 @@
 //! Whole runs of dynamic voting against Galera's rule, and the reasons that they give for a standstill.
 
-use quorate::check::{left_behind, really_stuck};
+use quorate::check::{first_stuck_deadline, lagging_nodes};
 use quorate::model::{Lang, NodeId, NodeSet, Outcome, Time};
 use quorate::scenario::from_json;
-use quorate::sim::{Cluster, Force, Progress, Stream};
+use quorate::sim::{Progress, RandomSource, RandomStream, SimulatedRun};
 use serde_json::{Value, json};
 
-fn finished(mut document: Value) -> Box<dyn Cluster> {
+fn finished(mut document: Value) -> Box<dyn SimulatedRun> {
     (document["version"], document["protocol"]) = (json!(1), json!("dynamic-voting"));
     let scenario = from_json(&document.to_string()).unwrap_or_else(|refusal| panic!("{document}: {refusal}"));
     let mut run = scenario.run();
@@ -16,7 +16,7 @@ fn finished(mut document: Value) -> Box<dyn Cluster> {
 }
 
 /// Whether a write was acknowledged between two times, in ms.
-fn writes(run: &dyn Cluster, from: u64, until: u64) -> bool {
+fn writes(run: &dyn SimulatedRun, from: u64, until: u64) -> bool {
     let mut answers = run.history().operations().iter().filter_map(|one| one.returned);
     answers
         .any(|(at, _, outcome)| outcome == Outcome::Done && (Time::ms(from)..Time::ms(until)).contains(&at))
@@ -26,15 +26,15 @@ fn names(nodes: NodeSet) -> Vec<String> {
     nodes.iter().map(|node| node.to_string()).collect()
 }
 
-fn reason(run: &dyn Cluster) -> String {
-    really_stuck(run).expect("a standstill").witness.sentence(Lang::En)
+fn reason(run: &dyn SimulatedRun) -> String {
+    first_stuck_deadline(run).expect("a standstill").witness.sentence(Lang::En)
 }
 
 #[test]
 fn crashes_and_clean_stops_in_turn_end_as_galeras_rule_says() {
     let mut outcomes = [0; 2];
     for seed in 0..150 {
-        let mut stream = Stream::of(seed, Force::Storm, 0, 0);
+        let mut stream = RandomStream::of(seed, RandomSource::Storm, 0, 0);
         let all = NodeSet::full(1 + stream.below(6) as usize);
         let mut weights: Vec<u32> =
             all.iter().map(|_| [0, 1, 1, 1, 2, 255][stream.below(6) as usize]).collect();
@@ -85,7 +85,7 @@ fn with_one_link_cut_the_best_connected_node_with_data_leads_for_good() {
             "duration": 4_000, "network": {"delay": 20},
         }));
         let seen = [1_600, 4_000].map(|at| {
-            run.seek(quorate::sim::Moment::Time(Time::ms(at)));
+            run.seek(quorate::sim::RunPosition::Time(Time::ms(at)));
             let now = run.inspect(NodeId(leader));
             (now.leads, now.component.bits(), now.epoch)
         });
@@ -143,6 +143,6 @@ fn a_client_outside_the_primary_component_is_left_behind_and_the_cluster_is_not_
         "nodes": 3, "duration": 5_000, "faults": [{"partition": [["S3"]], "from": 500}],
         "clients": [{"target": "S1", "local": true}, {"target": "S3", "local": true}],
     }));
-    assert_eq!(left_behind(&*run, &run.stuck()[0]), Some(NodeSet::only(NodeId(2))));
-    assert!(really_stuck(&*run).is_none());
+    assert_eq!(lagging_nodes(&*run, &run.stuck()[0]), Some(NodeSet::only(NodeId(2))));
+    assert!(first_stuck_deadline(&*run).is_none());
 }

@@ -2,14 +2,17 @@
 
 use super::spec::Acks;
 use super::{Kafka, SPEC, Set};
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
-use crate::failover::entry::{LOGS_AGREE, details, forced, goals, too_few, too_many, weights};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
+use crate::failover::entry::{
+    LOGS_AGREE_ID, base_details, external_write_loss_cause, ignored_weights_warning, liveness_goals,
+    setting_too_large_warning, too_few_nodes_warning,
+};
 use crate::model::{Protocol, SettingValue, Settings, Setup, Span, Text};
 use crate::sim::{FaultSpec, FaultType, Plan, Shutdown};
 
 impl Listed for Kafka {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!("about.problem", "a replicated log that survives the loss of all but one replica"),
             solves: &[Problem::Backup],
             guarantees: text!(
@@ -30,26 +33,33 @@ impl Listed for Kafka {
         },
         goals: |setup| {
             let set = Set::of(setup.settings);
-            goals(&SPEC, 2 * (set.session.0 + set.lag.0))
+            liveness_goals(&SPEC, 2 * (set.session.0 + set.lag.0))
         },
-        conditions: Some(conditions),
-        failover: Some(|settings| {
+        conditions: Some(unmet_condition),
+        failover_duration: Some(|settings| {
             let set = Set::of(settings);
             set.lag.clamp(set.session, Span(4 * set.session.0))
         }),
-        objection: Some(|setup| {
+        setup_warning: Some(|setup| {
             let (asked, brokers) = (Set::of(setup.settings).min_isr, setup.rule.nodes() - 1);
-            too_few(setup)
-                .or_else(|| too_many("min.insync.replicas", asked, brokers, text!("Kafka uses that limit")))
-                .or_else(|| weights(setup))
+            too_few_nodes_warning(setup)
+                .or_else(|| {
+                    setting_too_large_warning(
+                        "min.insync.replicas",
+                        asked,
+                        brokers,
+                        text!("Kafka uses that limit"),
+                    )
+                })
+                .or_else(|| ignored_weights_warning(setup))
         }),
-        per_write: &["acks", "delivery.timeout.ms"],
+        per_write_settings: &["acks", "delivery.timeout.ms"],
         scenarios: scenarios!["kafka/" in "../scenarios/kafka/": "last-replica", "watermark"],
         keywords: "Kafka ISR in-sync replicas high watermark acks unclean election power cut lost write \
                    高水位 同步副本 故障转移 丢数据 丢消息",
         deciding: Some("acks"),
-        also_deciding: &["min.insync.replicas", "eligible.leader.replicas"],
-        sandbox: Sandbox::asymmetric(&[1; 4], 3).with(
+        other_key_settings: &["min.insync.replicas", "eligible.leader.replicas"],
+        sandbox: SandboxDefaults::asymmetric(&[1; 4], 3).with_settings(
             const {
                 &[
                     ("min.insync.replicas", SettingValue::Number(2)),
@@ -58,11 +68,11 @@ impl Listed for Kafka {
                 ]
             },
         ),
-        ..details::<Self>()
+        ..base_details::<Self>()
     };
 }
 
-fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
+fn unmet_condition(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
     let config = Kafka::configure(&Setup::new(&plan.rule, settings));
     let is_of_broker = |fault: &&FaultSpec| matches!(fault.kind, FaultType::Crash { node, .. } if config.servers.contains(node));
     let faults = plan.fault_specs();
@@ -70,17 +80,17 @@ fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> 
     let has_power_cut = stops.clone().any(|shutdown| shutdown == Shutdown::PowerLoss);
     // The controller cannot tell a killed process from a power cut. If it trusts no broker, it elects the last leader.
     let unclean_stops = stops.filter(|shutdown| *shutdown != Shutdown::Clean).count();
-    if property == LOGS_AGREE {
+    if property == LOGS_AGREE_ID {
         None
-    } else if config.sets().any(|set| set.acks == Acks::Leader) {
+    } else if config.all_settings().any(|set| set.acks == Acks::Leader) {
         Some(text!("with acks=1, the leader acknowledges writes without waiting for followers"))
-    } else if config.set.unclean {
+    } else if config.settings.unclean {
         Some(text!("an unclean election may choose a broker that lacks the write"))
-    } else if has_power_cut && !config.set.eligible {
+    } else if has_power_cut && !config.settings.eligible {
         Some(text!("a broker can lose unflushed writes in a power failure and still become the leader"))
     } else if has_power_cut && unclean_stops >= config.min_isr() {
         Some(text!("a combination of power failures and crashes can destroy every copy of a write"))
     } else {
-        forced(&SPEC, plan)
+        external_write_loss_cause(&SPEC, plan)
     }
 }

@@ -24,10 +24,10 @@ mod picture;
 mod rounds;
 mod spec;
 
-use super::System;
-use super::config::{Config, Divergence, Shipping};
+use super::FailoverSystem;
+use super::config::{Config, DivergencePolicy, LogShippingConfig};
 use super::disk::Disk;
-use super::replica::turn_away;
+use super::replica::redirect_or_reject;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
     self, Ballot, Command, Input, Inspection, Key, LocalTime, NodeId, NodeSet, Protocol, Setup, Span, Spec,
@@ -37,22 +37,22 @@ use broker::Broker;
 use controller::Controller;
 use spec::{Flaws, Message, Office, SPEC, Set, Timer};
 
-type Turn<'a> = model::Turn<'a, Kafka>;
+type StepContext<'a> = model::StepContext<'a, Kafka>;
 
 /// The Kafka-specific durable state of a broker or the controller.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Record {
+pub struct KafkaDiskRecord {
     /// A number that differs with each of a broker's starts, even if it has lost its disk.
-    life: u64,
+    incarnation: u64,
     /// Whether a broker has stopped cleanly, and not started since.
-    is_clean: bool,
+    had_clean_shutdown: bool,
     /// The partition metadata, stored only by the controller.
-    partition: Partition,
+    partition: PartitionMetadata,
 }
 
 /// The controller's metadata for the partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Partition {
+pub struct PartitionMetadata {
     /// The metadata version, which increases with every change.
     version: u32,
     /// The leader epoch and the ID of the most recent leader.
@@ -62,30 +62,30 @@ pub struct Partition {
     isr: NodeSet,
     /// The replicas that left the ISR after the high watermark stopped advancing, and therefore have all committed
     /// entries.
-    eligible: NodeSet,
+    eligible_leaders: NodeSet,
     /// The brokers whose sessions have ended.
     fenced: NodeSet,
     /// The incarnation with which each broker last registered, or 0 if it never has.
-    lives: Vec<u64>,
+    broker_incarnations: Vec<u64>,
 }
 
-impl Partition {
+impl PartitionMetadata {
     fn leader(&self) -> Option<NodeId> {
         self.has_leader.then(|| self.epoch.node())
     }
 
     /// Panics if the leader and the sets of brokers contradict each other.
-    fn invariants(&self, config: &Config<Set>) {
-        let Self { isr, eligible, fenced, .. } = *self;
-        assert!(isr.and(eligible).is_empty(), "a member of the ISR is also eligible");
+    fn assert_invariants(&self, config: &Config<Set>) {
+        let Self { isr, eligible_leaders, fenced, .. } = *self;
+        assert!(isr.and(eligible_leaders).is_empty(), "a member of the ISR is also eligible");
         assert!(
             self.leader().is_none_or(|leader| isr.minus(fenced).contains(leader)),
             "the leader is fenced or not in the ISR"
         );
         assert!(isr.and(fenced).is_empty() || isr.len() == 1, "a fenced broker is still in the ISR");
-        assert!(config.set.eligible || !isr.is_empty(), "the ISR has lost its last member");
+        assert!(config.settings.eligible || !isr.is_empty(), "the ISR has lost its last member");
         assert!(
-            eligible.is_empty() || isr.len() < config.min_isr(),
+            eligible_leaders.is_empty() || isr.len() < config.min_isr(),
             "a broker is eligible while the high watermark can advance without it"
         );
     }
@@ -94,11 +94,11 @@ impl Partition {
 impl Config<Set> {
     /// Returns the ISR size below which the high watermark stops advancing.
     fn min_isr(&self) -> usize {
-        self.servers.len().min(self.set.min_isr as usize)
+        self.servers.len().min(self.settings.min_isr as usize)
     }
 
-    fn heartbeat(&self) -> Span {
-        Span(self.set.session.0 * 2 / 9)
+    fn heartbeat_interval(&self) -> Span {
+        Span(self.settings.session.0 * 2 / 9)
     }
 }
 
@@ -112,14 +112,14 @@ enum Node {
     Controller(Box<Controller>),
 }
 
-impl System for Kafka {
-    type Record = Record;
+impl FailoverSystem for Kafka {
+    type Record = KafkaDiskRecord;
     type Set = Set;
 
     fn invariants(&self, me: NodeId, config: &Config<Set>) {
         match &self.0 {
-            Node::Broker(broker) => broker.invariants(me, config),
-            Node::Controller(controller) => controller.partition().invariants(config),
+            Node::Broker(broker) => broker.assert_invariants(me, config),
+            Node::Controller(controller) => controller.partition().assert_invariants(config),
         }
     }
 }
@@ -127,48 +127,54 @@ impl System for Kafka {
 impl Protocol for Kafka {
     type Message = Message;
     type Timer = Timer;
-    type Durable = Disk<Record>;
+    type Durable = Disk<KafkaDiskRecord>;
     type Config = Config<Set>;
 
     const SPEC: &'static Spec = &SPEC;
     const RETRIES: bool = false;
 
     fn configure(setup: &Setup<'_>) -> Config<Set> {
-        let fetch = Span::ms(500).min(Span(Set::of(setup.settings).lag.0 / 6));
+        let fetch_interval = Span::ms(500).min(Span(Set::of(setup.settings).lag.0 / 6));
         let is_old = Flaws::of(setup.settings).truncates_to_watermark;
-        let divergence = if is_old { Divergence::Overlook } else { Divergence::Truncate };
+        let divergence = if is_old { DivergencePolicy::Undetected } else { DivergencePolicy::Truncate };
         Config::new(
             setup,
             Set::of,
             1,
-            Shipping { fetch, ping: Span(0), flushes: false, divergence, checks_epoch: true },
+            LogShippingConfig {
+                fetch_interval,
+                ping_interval: Span(0),
+                flushes_every_entry: false,
+                divergence,
+                checks_epoch: true,
+            },
         )
     }
 
-    fn boot(disk: Disk<Record>, turn: &mut Turn<'_>) -> Self {
-        Self(match turn.config.servers.contains(turn.me) {
-            true => Node::Broker(Box::new(Broker::boot(disk, turn))),
-            false => Node::Controller(Box::new(Controller::boot(disk, turn))),
+    fn boot(disk: Disk<KafkaDiskRecord>, ctx: &mut StepContext<'_>) -> Self {
+        Self(match ctx.config.servers.contains(ctx.me) {
+            true => Node::Broker(Box::new(Broker::boot(disk, ctx))),
+            false => Node::Controller(Box::new(Controller::boot(disk, ctx))),
         })
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match (&mut self.0, input) {
-            (Node::Broker(broker), input) => broker.step(turn, input),
+            (Node::Broker(broker), input) => broker.step(ctx, input),
             (Node::Controller(controller), Input::Message { from, message }) => {
-                controller.on_message(turn, from, message)
+                controller.on_message(ctx, from, message)
             }
-            (Node::Controller(controller), Input::Timer(timer)) => controller.on_timer(turn, timer),
+            (Node::Controller(controller), Input::Timer(timer)) => controller.on_timer(ctx, timer),
             (Node::Controller(controller), Input::Request { id, op }) => {
-                turn_away(turn, Command { request: id, op }, controller.partition().leader());
+                redirect_or_reject(ctx, Command { request: id, op }, controller.partition().leader());
             }
         }
-        self.debug_check(turn);
+        self.debug_check(ctx);
     }
 
-    fn leave(&mut self, turn: &mut Turn<'_>) {
+    fn leave(&mut self, ctx: &mut StepContext<'_>) {
         if let Node::Broker(broker) = &mut self.0 {
-            broker.leave(turn);
+            broker.shut_down(ctx);
         }
     }
 
@@ -177,20 +183,20 @@ impl Protocol for Kafka {
     }
 
     fn card(&self, config: &Config<Set>, _now: LocalTime, card: &mut Card) {
-        picture::card(self, config, card);
+        picture::fill_card(self, config, card);
     }
 
     fn write_path(&self, config: &Config<Set>, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
         match &self.0 {
             Node::Broker(broker) => broker.write_path(config),
-            Node::Controller(_) => WritePath::NONE,
+            Node::Controller(_) => WritePath::NON_SERVER,
         }
     }
 
     fn inspect(&self) -> Inspection<'_> {
         match &self.0 {
             Node::Broker(broker) => Inspection {
-                commit: broker.replica.disk.watermark,
+                commit: broker.replica.disk.high_watermark,
                 ..broker.replica.inspect(Office::Leader as u8, Office::Follower as u8)
             },
             Node::Controller(controller) => Inspection {
@@ -201,12 +207,12 @@ impl Protocol for Kafka {
         }
     }
 
-    fn fields(&self, _config: &Config<Set>, out: &mut Vec<model::Field>) {
+    fn fields(&self, _config: &Config<Set>, out: &mut Vec<model::InspectorField>) {
         if let Node::Controller(controller) = &self.0 {
-            let Partition { isr, eligible, .. } = *controller.partition();
+            let PartitionMetadata { isr, eligible_leaders, .. } = *controller.partition();
             model::declare::fields! { out;
                 Disk "ISR" = model::Arg::Nodes(isr),
-                Disk "eligible" = model::Arg::Nodes(eligible),
+                Disk "eligible" = model::Arg::Nodes(eligible_leaders),
             }
         }
     }

@@ -4,7 +4,7 @@ use crate::model::rounds::RoundTable;
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[],
-    notes: &[
+    rule_notes: &[
         (&["Fence"], text!("fences {broker}")),
         (&["Elect", "ElectUnclean"], text!("elects {leader}")),
         (&["Shrink"], text!("{follower} lags")),

@@ -1,14 +1,14 @@
 //! Declares Kafka's roles, settings, flaws, messages, timers and rules.
 
-use super::Partition;
+use super::PartitionMetadata;
 use crate::failover::config::REDIRECT;
 use crate::failover::shipping::Shared;
 use crate::failover::words::with_shipping;
-use crate::inside::shifted;
+use crate::inside::with_code_offset;
 use crate::model::declare::{
     choices, flaws, messages, number, reasons, roles, settings, span, switch, timers, variants,
 };
-use crate::model::{ArgKind, Ballot, Epoch, Index, Message as _, NodeId, NodeSet, Source, Span, Spec};
+use crate::model::{ArgKind, Ballot, Citation, EpochSpec, Index, Message as _, NodeId, NodeSet, Span, Spec};
 
 pub(super) const SPEC: Spec = Spec {
     summary: text!(
@@ -18,19 +18,19 @@ pub(super) const SPEC: Spec = Spec {
          failure."
     ),
     sources: &[
-        Source {
+        Citation {
             by: "Apache Kafka",
             title: "KIP-101: Alter Replication Protocol to use Leader Epoch rather than High Watermark for Truncation",
             year: 2017,
         },
-        Source {
+        Citation {
             by: "Apache Kafka",
             title: "KIP-903: Replicas with stale broker epoch should not be allowed to join the ISR",
             year: 2023,
         },
-        Source { by: "Apache Kafka", title: "KIP-966: Eligible Leader Replicas", year: 2023 },
+        Citation { by: "Apache Kafka", title: "KIP-966: Eligible Leader Replicas", year: 2023 },
     ],
-    epoch: Epoch { name: text!("epoch", "leader epoch"), kind: ArgKind::Ballot },
+    epoch: EpochSpec { name: text!("epoch", "leader epoch"), kind: ArgKind::Ballot },
     roles: Office::WORDS,
     messages: MESSAGES,
     rules: RULES,
@@ -105,7 +105,7 @@ variants! {
         /// The controller's partition metadata.
         Metadata {
             /// The record.
-            partition: Partition,
+            partition: PartitionMetadata,
         },
         /// The leader proposes an ISR.
         AlterIsr {
@@ -141,7 +141,7 @@ messages! {
         Self::ShutDown(ShutDown { epoch }) => ShutDown "leaving" Plain { epoch },
         Self::ForceElection(ForceElection { epoch }) => ForceElection "elect me" Plain { epoch },
     }
-    else Self::Shipping(message) => shifted(message.brief(), Self::WORDS.len() as u8);
+    else Self::Shipping(message) => with_code_offset(message.brief(), Self::WORDS.len() as u8);
 }
 
 timers! {

@@ -1,13 +1,16 @@
 //! MySQL's catalogue entry: its guarantees and the scenarios that demonstrate them.
 
 use super::{MySql, SPEC, Set};
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
-use crate::failover::entry::{details, forced, goals, too_many, weights};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
+use crate::failover::entry::{
+    base_details, external_write_loss_cause, ignored_weights_warning, liveness_goals,
+    setting_too_large_warning,
+};
 use crate::model::{SettingValue, Span};
 
 impl Listed for MySql {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!("about.problem", "a database that copies each commit to a second machine"),
             solves: &[Problem::Backup],
             guarantees: text!(
@@ -27,25 +30,25 @@ impl Listed for MySql {
                  being replicated, and clients are not notified."
             )],
         },
-        goals: |setup| goals(&SPEC, 2 * Set::of(setup.settings).timeout.0),
-        conditions: Some(|_, plan, _| forced(&SPEC, plan)),
-        failover: Some(|settings| Set::of(settings).timeout),
-        objection: Some(|setup| {
+        goals: |setup| liveness_goals(&SPEC, 2 * Set::of(setup.settings).timeout.0),
+        conditions: Some(|_, plan, _| external_write_loss_cause(&SPEC, plan)),
+        failover_duration: Some(|settings| Set::of(settings).timeout),
+        setup_warning: Some(|setup| {
             let (set, replicas) = (Set::of(setup.settings), setup.rule.nodes() - 1);
             let asked = if set.enabled { set.replicas } else { 0 };
-            too_many(
+            setting_too_large_warning(
                 "rpl_semi_sync_source_wait_for_replica_count",
                 asked,
                 replicas,
                 text!("waiting for replicas always times out"),
             )
-            .or_else(|| weights(setup))
+            .or_else(|| ignored_weights_warning(setup))
         }),
         scenarios: scenarios!["mysql-semisync/" in "../scenarios/mysql-semisync/": "timeout"],
         keywords: "MySQL MariaDB semi-sync semisync binlog GTID errant failover lost write 半同步 主从 故障转移 丢数据",
         deciding: Some("rpl_semi_sync_source_enabled"),
-        also_deciding: &["rpl_semi_sync_source_timeout"],
-        sandbox: Sandbox::asymmetric(&[1; 3], 2).with(
+        other_key_settings: &["rpl_semi_sync_source_timeout"],
+        sandbox: SandboxDefaults::asymmetric(&[1; 3], 2).with_settings(
             const {
                 &[
                     ("rpl_semi_sync_source_enabled", SettingValue::Switch(true)),
@@ -53,6 +56,6 @@ impl Listed for MySql {
                 ]
             },
         ),
-        ..details::<Self>()
+        ..base_details::<Self>()
     };
 }

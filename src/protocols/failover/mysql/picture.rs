@@ -11,14 +11,14 @@ pub(super) fn layout(config: &Config<Set>) -> Layout {
     shared::layout(config).epoch(Text::same(""))
 }
 
-pub(super) fn card(node: &MySql, config: &Config<Set>, card: &mut Card) {
-    let errant = node.replica.disk.errant.len() as u32;
+pub(super) fn fill_card(node: &MySql, config: &Config<Set>, card: &mut Card) {
+    let errant = node.replica.disk.errant_entries.len() as u32;
     let chip = match node.replica.primary() {
         None => (errant > 0).then(|| Chip::of(errant).worded(text!("{0} errant")).refused()),
-        Some(_) if node.waits(&config.set) => {
-            Some(Chip::of(config.set.replicas).worded(text!("waits for {0}")))
+        Some(_) if node.is_semi_sync_active(&config.settings) => {
+            Some(Chip::of(config.settings.replicas).worded(text!("waits for {0}")))
         }
         Some(_) => Some(Chip::of(0_u32).worded(text!("does not wait")).pending()),
     };
-    shared::state(card, &node.replica, chip);
+    shared::fill_server_card(card, &node.replica, chip);
 }

@@ -4,7 +4,7 @@ use crate::model::rounds::RoundTable;
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[],
-    notes: &[
+    rule_notes: &[
         (&["FallBack"], text!("falls back to asynchronous")),
         (&["SwitchOn"], text!("semi-synchronous again")),
     ],

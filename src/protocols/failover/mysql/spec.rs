@@ -3,11 +3,11 @@
 use crate::failover::config::REDIRECT;
 use crate::failover::shipping::Shared;
 use crate::failover::words::with_shipping;
-use crate::inside::shifted;
+use crate::inside::with_code_offset;
 use crate::model::declare::{
     choices, messages, number, reasons, roles, settings, span, switch, timers, variants,
 };
-use crate::model::{ArgKind, Ballot, Epoch, Message as _, NodeId, Source, Span, Spec};
+use crate::model::{ArgKind, Ballot, Citation, EpochSpec, Message as _, NodeId, Span, Spec};
 
 pub(super) const SPEC: Spec = Spec {
     summary: text!(
@@ -15,12 +15,12 @@ pub(super) const SPEC: Spec = Spec {
         "The source waits until a replica has received each transaction. After a timeout, it continues \
          without replicas. Failover is manual, with no check that the promoted replica has every write."
     ),
-    sources: &[Source {
+    sources: &[Citation {
         by: "Oracle",
         title: "MySQL Reference Manual, Semisynchronous Replication",
         year: 2026,
     }],
-    epoch: Epoch { name: text!("epoch", "epoch"), kind: ArgKind::Ballot },
+    epoch: EpochSpec { name: text!("epoch", "epoch"), kind: ArgKind::Ballot },
     roles: Office::WORDS,
     messages: MESSAGES,
     rules: RULES,
@@ -86,7 +86,7 @@ messages! {
         Self::WhoLeads(WhoLeads { epoch }) => WhoLeads "source?" Plain { epoch },
         Self::Leads(Leads { epoch }) => Leads "here" Yes { epoch },
     }
-    else Self::Shipping(message) => shifted(message.brief(), Self::WORDS.len() as u8);
+    else Self::Shipping(message) => with_code_offset(message.brief(), Self::WORDS.len() as u8);
 }
 
 timers! {

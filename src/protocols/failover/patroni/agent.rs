@@ -1,14 +1,14 @@
 //! A Patroni member: a database, and the agent that renews the lease, follows the leader or demotes the database.
 
-use super::race::Race;
+use super::race::LeaderRace;
 use super::spec::{
     Acquire, Failover, Failsafe, FailsafeSeen, Message, Poll, Release, Renew, Set, Timer, View, Why,
 };
-use super::synchronous::Synchronous;
-use super::{Keys, Patroni, Turn};
+use super::synchronous::SyncReplication;
+use super::{EtcdKeys, Patroni, StepContext};
 use crate::failover::config::Config;
 use crate::failover::disk::{Disk, Write};
-use crate::failover::primary::Concern;
+use crate::failover::primary::WriteConcern;
 use crate::failover::replica::Replica;
 use crate::failover::shipping::{self, Shared};
 use crate::model::{Command, Index, Input, LocalTime, NodeId, NodeSet, Outcome, Span};
@@ -16,73 +16,77 @@ use crate::model::{Command, Index, Input, LocalTime, NodeId, NodeSet, Outcome, S
 /// A PostgreSQL database and its Patroni agent.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Member {
-    pub replica: Replica<Keys>,
-    pub synchronous: Synchronous,
-    pub race: Option<Race>,
+    pub replica: Replica<EtcdKeys>,
+    pub sync_replication: SyncReplication,
+    pub leader_race: Option<LeaderRace>,
     /// When the member sent its last successful lease renewal.
-    renewed: LocalTime,
+    lease_renewed_at: LocalTime,
     /// When a primary that cannot renew its lease asked all members to keep following it (failsafe mode), and the
     /// members that have not replied.
-    check: Option<(LocalTime, NodeSet)>,
+    failsafe_check: Option<(LocalTime, NodeSet)>,
     /// The time until which the member accepts a primary without a lease as the leader.
     failsafe_until: LocalTime,
     /// The etcd revision at which this member requested the leader lease in the current iteration of Patroni's main
     /// loop, if it did.
-    requested: Option<u32>,
+    lease_request_revision: Option<u32>,
 }
 
 impl Member {
-    pub fn boot(disk: Disk<Keys>, turn: &mut Turn<'_>) -> Self {
-        let (replica, synchronous) = (Replica::boot(disk, turn), Synchronous::default());
+    pub fn boot(disk: Disk<EtcdKeys>, ctx: &mut StepContext<'_>) -> Self {
+        let (replica, sync_replication) = (Replica::boot(disk, ctx), SyncReplication::default());
         let mut member = Self {
             replica,
-            synchronous,
-            race: None,
-            renewed: LocalTime(0),
-            check: None,
+            sync_replication,
+            leader_race: None,
+            lease_renewed_at: LocalTime(0),
+            failsafe_check: None,
             failsafe_until: LocalTime(0),
-            requested: None,
+            lease_request_revision: None,
         };
-        member.cycle(turn);
+        member.run_ha_cycle(ctx);
         member
     }
 
-    pub fn step(&mut self, turn: &mut Turn<'_>, input: Input<Patroni>) {
+    pub fn step(&mut self, ctx: &mut StepContext<'_>, input: Input<Patroni>) {
         match input {
-            Input::Message { from, message } => self.on_message(turn, from, message),
-            Input::Timer(timer) => self.on_timer(turn, timer),
-            Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
+            Input::Message { from, message } => self.on_message(ctx, from, message),
+            Input::Timer(timer) => self.on_timer(ctx, timer),
+            Input::Request { id, op } => self.on_request(ctx, Command { request: id, op }),
         }
-        let (among, waits) = self.synchronous.acknowledgers(turn.config);
-        self.replica.answer(turn, Outcome::Done, |primary, write| !waits || primary.is_held(write, among));
+        let (among, waits) = self.sync_replication.standbys_to_wait_for(ctx.config);
+        self.replica.reply_to_writes(ctx, Outcome::Done, |primary, write| {
+            !waits || primary.has_enough_copies(write, among)
+        });
     }
 
     /// Panics if the member's state contradicts the keys that it has read from the store.
-    pub fn invariants(&self, me: NodeId, config: &Config<Set>) {
-        self.replica.invariants(me, config);
-        self.keys().invariants(config);
-        assert!(self.is_sync_key_true(), "the database waits for a standby that the store does not name");
+    pub fn assert_invariants(&self, me: NodeId, config: &Config<Set>) {
+        self.replica.assert_invariants(me, config);
+        self.cached_etcd_keys().assert_invariants(config);
+        assert!(self.is_sync_key_accurate(), "the database waits for a standby that the store does not name");
         assert!(
-            self.requested <= Some(self.keys().revision),
+            self.lease_request_revision <= Some(self.cached_etcd_keys().revision),
             "has requested the lease at an unknown revision"
         );
         assert!(
-            self.replica.primary().is_none() || me == config.first || config.promotable().contains(me),
+            self.replica.primary().is_none()
+                || me == config.initial_primary
+                || config.promotable().contains(me),
             "was promoted despite `nofailover`"
         );
     }
 
-    pub const fn keys(&self) -> Keys {
+    pub const fn cached_etcd_keys(&self) -> EtcdKeys {
         self.replica.disk.record
     }
 
     /// Returns the length of the member's log in bytes.
-    pub fn position(&self, config: &Config<Set>) -> u64 {
-        if config.sets().all(|set| set.bytes == config.set.bytes) {
-            return u64::from(self.replica.last().0) * u64::from(config.set.bytes);
+    pub fn wal_position(&self, config: &Config<Set>) -> u64 {
+        if config.all_settings().all(|set| set.bytes == config.settings.bytes) {
+            return u64::from(self.replica.last_index().0) * u64::from(config.settings.bytes);
         }
         let entries = self.replica.disk.log.iter_from(Index(1));
-        entries.map(|entry| u64::from(config.set_for(entry.command.op).bytes)).sum()
+        entries.map(|entry| u64::from(config.settings_for(entry.command.op).bytes)).sum()
     }
 
     /// Returns whether a primary without a lease has recently asked this member to keep following it.
@@ -90,177 +94,180 @@ impl Member {
         now < self.failsafe_until
     }
 
-    fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {
+    fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
         match message {
-            Message::Shipping(message) => self.replica.on_message(turn, from, message),
-            Message::View(view) if view.keys.revision >= self.keys().revision => self.on_view(turn, &view),
-            Message::Probe(probe) => self.on_probe(turn, from, &probe),
-            Message::Status(status) => self.on_status(turn, from, status),
-            Message::Failsafe(ping)
-                if self.replica.primary().is_none() && ping.epoch == self.keys().epoch =>
-            {
-                turn.because(Why::StayWith { primary: from });
-                (self.failsafe_until, self.race) = (turn.now + turn.config.set.ttl, None);
-                turn.send(from, FailsafeSeen { epoch: ping.epoch, sent: ping.sent });
+            Message::Shipping(message) => self.replica.on_message(ctx, from, message),
+            Message::View(view) if view.keys.revision >= self.cached_etcd_keys().revision => {
+                self.on_etcd_keys_received(ctx, &view)
             }
-            Message::FailsafeSeen(answer) => self.on_failsafe_seen(turn, from, answer.sent),
+            Message::Probe(probe) => self.on_probe(ctx, from, &probe),
+            Message::Status(status) => self.on_status(ctx, from, status),
+            Message::Failsafe(ping)
+                if self.replica.primary().is_none() && ping.epoch == self.cached_etcd_keys().epoch =>
+            {
+                ctx.because(Why::StayWith { primary: from });
+                (self.failsafe_until, self.leader_race) = (ctx.now + ctx.config.settings.ttl, None);
+                ctx.send(from, FailsafeSeen { epoch: ping.epoch, sent: ping.sent });
+            }
+            Message::FailsafeSeen(answer) => self.on_failsafe_ack(ctx, from, answer.sent),
             Message::View(_)
             | Message::Failsafe(_)
             | Message::Poll(_)
             | Message::Renew(_)
             | Message::Acquire(_)
             | Message::Release(_)
-            | Message::Failover(_) => turn.because(Shared::Late { from }),
+            | Message::Failover(_) => ctx.because(Shared::Late { from }),
         }
     }
 
-    fn on_timer(&mut self, turn: &mut Turn<'_>, timer: Timer) {
+    fn on_timer(&mut self, ctx: &mut StepContext<'_>, timer: Timer) {
         match timer {
-            Timer::Loop => self.cycle(turn),
-            Timer::Lease if self.replica.primary().is_some() => self.on_unrenewed(turn),
-            Timer::Race if self.race.is_some() => self.finish_race(turn),
-            Timer::Promote if !turn.config.promotable().contains(turn.me) => turn.because(Why::NoFailover {}),
+            Timer::Loop => self.run_ha_cycle(ctx),
+            Timer::Lease if self.replica.primary().is_some() => self.on_renewal_timeout(ctx),
+            Timer::Race if self.leader_race.is_some() => self.finish_race(ctx),
+            Timer::Promote if !ctx.config.promotable().contains(ctx.me) => ctx.because(Why::NoFailover {}),
             Timer::Promote => {
-                turn.because(Why::AskForFailover {});
-                turn.tell(turn.config.controllers, Failover { epoch: self.keys().epoch });
+                ctx.because(Why::AskForFailover {});
+                ctx.broadcast(ctx.config.controllers, Failover { epoch: self.cached_etcd_keys().epoch });
             }
-            Timer::Shipping(shipping::Timer::Fetch) => self.replica.on_fetch_timer(turn),
+            Timer::Shipping(shipping::Timer::Fetch) => self.replica.on_fetch_timer(ctx),
             // A commit whose wait is cancelled succeeds, with a warning.
-            Timer::Shipping(shipping::Timer::Expire) => _ = self.replica.on_expire(turn, Outcome::Done),
-            Timer::Lease | Timer::Race => turn.because(Shared::IgnoredTimer {}),
+            Timer::Shipping(shipping::Timer::Expire) => _ = self.replica.on_write_timeout(ctx, Outcome::Done),
+            Timer::Lease | Timer::Race => ctx.because(Shared::IgnoredTimer {}),
         }
     }
 
-    fn on_request(&mut self, turn: &mut Turn<'_>, command: Command) {
-        if self.replica.admits(turn, command, Some(self.replica.last())) {
-            let set = turn.config.set_for(command.op);
-            let copies = usize::from(set.waits_for_standby());
+    fn on_request(&mut self, ctx: &mut StepContext<'_>, command: Command) {
+        if self.replica.admit_write_or_reply(ctx, command, Some(self.replica.last_index())) {
+            let set = ctx.config.settings_for(command.op);
+            let required_copies = usize::from(set.waits_for_standby());
             self.replica.append(
-                turn,
+                ctx,
                 command,
-                Concern { copies, is_hidden: true, patience: set.cancel_after },
+                WriteConcern { required_copies, is_hidden_until_acked: true, timeout: set.cancel_after },
             );
         }
     }
 
     /// Runs one iteration of the agent's high-availability loop.
-    fn cycle(&mut self, turn: &mut Turn<'_>) {
-        turn.because(Why::Cycle {});
-        self.requested = None;
-        turn.set_timer(Timer::Loop, turn.config.set.loop_wait);
+    fn run_ha_cycle(&mut self, ctx: &mut StepContext<'_>) {
+        ctx.because(Why::Cycle {});
+        self.lease_request_revision = None;
+        ctx.set_timer(Timer::Loop, ctx.config.settings.loop_wait);
         match self.replica.primary() {
-            Some(_) => self.renew(turn),
-            None => turn.tell(turn.config.controllers, Poll { epoch: self.keys().epoch }),
+            Some(_) => self.renew_lease(ctx),
+            None => ctx.broadcast(ctx.config.controllers, Poll { epoch: self.cached_etcd_keys().epoch }),
         }
     }
 
-    pub fn renew(&self, turn: &mut Turn<'_>) {
-        let (Keys { epoch, revision, .. }, standbys) = (self.keys(), self.synchronous.proposed);
-        turn.tell(
-            turn.config.controllers,
-            Renew { epoch, revision, sent: turn.now, position: self.position(turn.config), standbys },
+    pub fn renew_lease(&self, ctx: &mut StepContext<'_>) {
+        let (EtcdKeys { epoch, revision, .. }, standbys) =
+            (self.cached_etcd_keys(), self.sync_replication.proposed_sync_key);
+        ctx.broadcast(
+            ctx.config.controllers,
+            Renew { epoch, revision, sent: ctx.now, position: self.wal_position(ctx.config), standbys },
         );
     }
 
     /// Asks etcd for the leader lease, at most once per revision and iteration of Patroni's main loop. Each reply
     /// can trigger another request, so without this limit duplicated messages would multiply indefinitely.
-    pub fn acquire(&mut self, turn: &mut Turn<'_>) {
-        let Keys { epoch, revision, .. } = self.keys();
-        if self.requested.replace(revision) == Some(revision) {
-            return turn.because(Why::AwaitLease {});
+    pub fn request_lease(&mut self, ctx: &mut StepContext<'_>) {
+        let EtcdKeys { epoch, revision, .. } = self.cached_etcd_keys();
+        if self.lease_request_revision.replace(revision) == Some(revision) {
+            return ctx.because(Why::AwaitLease {});
         }
-        turn.because(Why::AskForLease {});
-        turn.tell(
-            turn.config.controllers,
-            Acquire { epoch, revision, sent: turn.now, position: self.position(turn.config) },
+        ctx.because(Why::AskForLease {});
+        ctx.broadcast(
+            ctx.config.controllers,
+            Acquire { epoch, revision, sent: ctx.now, position: self.wal_position(ctx.config) },
         );
     }
 
-    pub fn release(&mut self, turn: &mut Turn<'_>) {
-        self.replica.detach(turn);
-        turn.tell(
-            turn.config.controllers,
-            Release { epoch: self.keys().epoch, position: self.position(turn.config) },
+    pub fn release_lease(&mut self, ctx: &mut StepContext<'_>) {
+        self.replica.detach(ctx);
+        ctx.broadcast(
+            ctx.config.controllers,
+            Release { epoch: self.cached_etcd_keys().epoch, position: self.wal_position(ctx.config) },
         );
     }
 
     /// Replaces the member's cached copy of the cluster state in etcd. `keys` must not be older than the cached copy.
-    pub fn adopt(&mut self, turn: &mut Turn<'_>, keys: Keys) {
-        if keys.revision > self.keys().revision {
-            (self.synchronous.proposed, self.race) = (None, None);
+    pub fn adopt_keys(&mut self, ctx: &mut StepContext<'_>, keys: EtcdKeys) {
+        if keys.revision > self.cached_etcd_keys().revision {
+            (self.sync_replication.proposed_sync_key, self.leader_race) = (None, None);
         }
-        if keys != self.keys() {
-            turn.persist(&mut self.replica.disk, Write::Record(keys));
+        if keys != self.cached_etcd_keys() {
+            ctx.persist(&mut self.replica.disk, Write::Record(keys));
         }
     }
 
-    fn on_view(&mut self, turn: &mut Turn<'_>, view: &View) {
-        let (keys, me) = (view.keys, turn.me);
+    fn on_etcd_keys_received(&mut self, ctx: &mut StepContext<'_>, view: &View) {
+        let (keys, me) = (view.keys, ctx.me);
         // A grant that was seen before may belong to an earlier incarnation, whose proposals are still in flight.
-        let is_granted = view.is_granted && keys.revision > self.keys().revision;
+        let is_granted = view.is_granted && keys.revision > self.cached_etcd_keys().revision;
         // The first grant begins no new timeline, but a fetch that came before it has gone unanswered.
-        let is_first = self.keys().revision <= 1 && keys.revision > 1;
-        turn.because(Why::ReadKeys { leader: keys.leader() });
-        self.adopt(turn, keys);
+        let is_first = self.cached_etcd_keys().revision <= 1 && keys.revision > 1;
+        ctx.because(Why::ReadKeys { leader: keys.leader() });
+        self.adopt_keys(ctx, keys);
         let leads = self.replica.primary().is_some() && self.replica.epoch() == keys.epoch;
         match keys.leader() {
             Some(leader) if leader != me => {
                 if self.replica.upstream() != Some(leader) || self.replica.epoch() < keys.epoch || is_first {
-                    self.replica.become_follower(turn, leader, keys.epoch);
+                    self.replica.become_follower(ctx, leader, keys.epoch);
                 }
             }
-            Some(_) if keys.candidate.is_some() && !leads => self.release(turn),
+            Some(_) if keys.failover_candidate.is_some() && !leads => self.release_lease(ctx),
             Some(_) if is_granted || leads => {
-                let is_in_time = view.renewed.is_some_and(|sent| self.extend(turn, sent));
+                let is_in_time = view.renewed.is_some_and(|sent| self.extend_demotion_deadline(ctx, sent));
                 if is_granted && is_in_time {
-                    self.replica.become_primary(turn, keys.epoch);
-                    self.synchronous = Synchronous::default();
+                    self.replica.become_primary(ctx, keys.epoch);
+                    self.sync_replication = SyncReplication::default();
                 } else if leads {
-                    self.adjust_standbys(turn);
-                    self.probe(turn, keys.candidate.into_iter().collect());
+                    self.adjust_standbys(ctx);
+                    self.probe_positions(ctx, keys.failover_candidate.into_iter().collect());
                 }
             }
-            Some(_) => self.acquire(turn),
-            None if leads => self.acquire(turn),
-            None if self.is_in_failsafe(turn.now) => {}
-            None => self.begin_race(turn),
+            Some(_) => self.request_lease(ctx),
+            None if leads => self.request_lease(ctx),
+            None if self.is_in_failsafe(ctx.now) => {}
+            None => self.begin_race(ctx),
         }
     }
 
     /// Extends the primary's demotion deadline, counting from a successful request sent at `sent`. Returns whether
     /// the deadline is still in the future.
-    fn extend(&mut self, turn: &mut Turn<'_>, sent: LocalTime) -> bool {
-        self.renewed = self.renewed.max(sent).min(turn.now);
-        let until = self.renewed + turn.config.set.loop_wait + turn.config.set.retry_timeout;
-        if until > turn.now {
-            self.check = None;
-            turn.set_timer(Timer::Lease, until - turn.now);
+    fn extend_demotion_deadline(&mut self, ctx: &mut StepContext<'_>, sent: LocalTime) -> bool {
+        self.lease_renewed_at = self.lease_renewed_at.max(sent).min(ctx.now);
+        let until = self.lease_renewed_at + ctx.config.settings.loop_wait + ctx.config.settings.retry_timeout;
+        if until > ctx.now {
+            self.failsafe_check = None;
+            ctx.set_timer(Timer::Lease, until - ctx.now);
         }
-        until > turn.now
+        until > ctx.now
     }
 
-    fn on_unrenewed(&mut self, turn: &mut Turn<'_>) {
-        if !turn.config.set.failsafe || self.check.take().is_some() {
-            turn.because(Why::GiveUpLease {});
-            return self.replica.detach(turn);
+    fn on_renewal_timeout(&mut self, ctx: &mut StepContext<'_>) {
+        if !ctx.config.settings.failsafe || self.failsafe_check.take().is_some() {
+            ctx.because(Why::GiveUpLease {});
+            return self.replica.detach(ctx);
         }
-        let (others, now) = (self.keys().members.minus(NodeSet::only(turn.me)), turn.now);
-        turn.because(Why::CheckFailsafe {});
-        turn.tell(others, Failsafe { epoch: self.replica.epoch(), sent: now });
-        turn.set_timer(Timer::Lease, Span(turn.config.set.retry_timeout.0 / 2));
-        self.check = Some((now, others));
+        let (others, now) = (self.cached_etcd_keys().members.minus(NodeSet::only(ctx.me)), ctx.now);
+        ctx.because(Why::CheckFailsafe {});
+        ctx.broadcast(others, Failsafe { epoch: self.replica.epoch(), sent: now });
+        ctx.set_timer(Timer::Lease, Span(ctx.config.settings.retry_timeout.0 / 2));
+        self.failsafe_check = Some((now, others));
         if others.is_empty() {
-            self.extend(turn, now);
+            self.extend_demotion_deadline(ctx, now);
         }
     }
 
-    fn on_failsafe_seen(&mut self, turn: &mut Turn<'_>, from: NodeId, sent: LocalTime) {
-        let Some((_, silent)) = self.check.as_mut().filter(|(began, _)| *began == sent) else {
-            return turn.because(Shared::Late { from });
+    fn on_failsafe_ack(&mut self, ctx: &mut StepContext<'_>, from: NodeId, sent: LocalTime) {
+        let Some((_, silent)) = self.failsafe_check.as_mut().filter(|(began, _)| *began == sent) else {
+            return ctx.because(Shared::Late { from });
         };
-        turn.because(Why::CountMember { from });
+        ctx.because(Why::CountMember { from });
         if silent.remove(from) && silent.is_empty() {
-            self.extend(turn, sent);
+            self.extend_demotion_deadline(ctx, sent);
         }
     }
 }

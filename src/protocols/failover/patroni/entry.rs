@@ -2,16 +2,17 @@
 
 use super::spec::{Commit, Mode};
 use super::{Patroni, SPEC, Set};
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
 use crate::failover::entry::{
-    LOGS_AGREE, ONE_ACKNOWLEDGES, details, forced, goals, mistaken_unit, too_few, weights,
+    LOGS_AGREE_ID, ONE_PRIMARY_ACKNOWLEDGES_ID, base_details, external_write_loss_cause,
+    ignored_weights_warning, liveness_goals, too_few_nodes_warning, wrong_unit_warning,
 };
-use crate::model::{Arg, Heeds, Protocol, SettingValue, Settings, Setup, Span, Text, Witness};
-use crate::sim::{FaultType, Intervention, Plan};
+use crate::model::{Arg, Protocol, SettingValue, Settings, Setup, Span, Text, TopologySupport, Witness};
+use crate::sim::{FaultType, ManualAction, Plan};
 
 impl Listed for Patroni {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!("about.problem", "automatic database failover without ever having two primaries"),
             solves: &[Problem::Backup],
             guarantees: text!(
@@ -34,23 +35,23 @@ impl Listed for Patroni {
             )],
         },
         goals: |setup| {
-            let set = Set::in_force(setup.settings);
-            goals(&SPEC, 2 * set.ttl.0 + set.wal_sender_timeout.0 + 6 * set.loop_wait.0)
+            let set = Set::effective(setup.settings);
+            liveness_goals(&SPEC, 2 * set.ttl.0 + set.wal_sender_timeout.0 + 6 * set.loop_wait.0)
         },
-        conditions: Some(conditions),
-        failover: Some(|settings| {
-            let set = Set::in_force(settings);
+        conditions: Some(unmet_condition),
+        failover_duration: Some(|settings| {
+            let set = Set::effective(settings);
             Span(set.ttl.0 + set.loop_wait.0)
         }),
-        objection: Some(objection),
-        per_write: &["synchronous_commit", "bytes", "cancel-after"],
-        heeds: Heeds::NONE.with_leader().with_priorities(),
+        setup_warning: Some(setup_warning),
+        per_write_settings: &["synchronous_commit", "bytes", "cancel-after"],
+        heeds: TopologySupport::NONE.with_leader().with_priorities(),
         scenarios: scenarios!["postgresql-patroni/" in "../scenarios/postgresql-patroni/": "alone", "fence"],
         keywords: "PostgreSQL Postgres Patroni standby WAL synchronous_commit lease fencing failover lost write split brain \
                    备库 同步复制 故障转移 丢数据 脑裂",
         deciding: Some("synchronous_mode"),
-        also_deciding: &["synchronous_mode_strict"],
-        sandbox: Sandbox::asymmetric(&[1; 4], 3).with(
+        other_key_settings: &["synchronous_mode_strict"],
+        sandbox: SandboxDefaults::asymmetric(&[1; 4], 3).with_settings(
             const {
                 &[
                     ("ttl", SettingValue::Span(Span::ms(300))),
@@ -59,34 +60,35 @@ impl Listed for Patroni {
                 ]
             },
         ),
-        ..details::<Self>()
+        ..base_details::<Self>()
     };
 }
 
-fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
-    if property == LOGS_AGREE {
+fn unmet_condition(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
+    if property == LOGS_AGREE_ID {
         return None;
     }
     let config = Patroni::configure(&Setup::new(&plan.rule, settings));
-    let unsynchronised = if config.set.mode == Mode::Off {
+    let unsynchronised = if config.settings.mode == Mode::Off {
         Some(text!("commits do not wait for a standby"))
-    } else if config.sets().any(|set| matches!(set.commit, Commit::Local | Commit::Off)) {
+    } else if config.all_settings().any(|set| matches!(set.commit, Commit::Local | Commit::Off)) {
         Some(text!("with this `synchronous_commit` setting, commits do not wait for a standby"))
     } else {
-        let is_cancelled = config.sets().any(|set| set.cancel_after > Span(0));
+        let is_cancelled = config.all_settings().any(|set| set.cancel_after > Span(0));
         is_cancelled
             .then_some(text!("if a client cancels a waiting commit, it succeeds without being replicated"))
     };
     // If commits do not wait for a standby, only the lease fences the old primary.
-    let unfenced = unsynchronised.and_then(|_| unfenced(plan, &config.set));
-    if property == ONE_ACKNOWLEDGES { unfenced } else { unsynchronised }.or_else(|| forced(&SPEC, plan))
+    let unfenced = unsynchronised.and_then(|_| fencing_failure_reason(plan, &config.settings));
+    if property == ONE_PRIMARY_ACKNOWLEDGES_ID { unfenced } else { unsynchronised }
+        .or_else(|| external_write_loss_cause(&SPEC, plan))
 }
 
 /// Returns the reason why a primary may outlive its lease in this run, if there is one.
-fn unfenced(plan: &Plan, set: &Set) -> Option<Text> {
+fn fencing_failure_reason(plan: &Plan, set: &Set) -> Option<Text> {
     let has = |is_it: fn(&FaultType) -> bool| plan.fault_specs().iter().any(|fault| is_it(&fault.kind));
     let is_timed =
-        |hand: &Intervention| matches!(hand, Intervention::Timeout { .. } | Intervention::PutOff { .. });
+        |action: &ManualAction| matches!(action, ManualAction::Timeout { .. } | ManualAction::PutOff { .. });
     if has(FaultType::is_pause) {
         Some(text!("a paused agent cannot demote its database in time"))
     } else if has(|kind| matches!(kind, FaultType::Jump { .. }))
@@ -100,8 +102,8 @@ fn unfenced(plan: &Plan, set: &Set) -> Option<Text> {
     }
 }
 
-fn objection(setup: &Setup<'_>) -> Option<Witness> {
-    let (written, set) = (Set::of(setup.settings), Set::in_force(setup.settings));
+fn setup_warning(setup: &Setup<'_>) -> Option<Witness> {
+    let (written, set) = (Set::of(setup.settings), Set::effective(setup.settings));
     let ms = |span: Span| Arg::Wide(span.0 / 1_000);
     let is_shortened = (written.loop_wait, written.retry_timeout) != (set.loop_wait, set.retry_timeout);
     let shortened = || Witness {
@@ -112,8 +114,8 @@ fn objection(setup: &Setup<'_>) -> Option<Witness> {
              {retry} ms."
         ))
     };
-    too_few(setup)
-        .or_else(|| mistaken_unit(&SPEC, setup, &["ttl", "loop_wait", "retry_timeout"]))
+    too_few_nodes_warning(setup)
+        .or_else(|| wrong_unit_warning(&SPEC, setup, &["ttl", "loop_wait", "retry_timeout"]))
         .or_else(|| is_shortened.then(shortened))
-        .or_else(|| weights(setup))
+        .or_else(|| ignored_weights_warning(setup))
 }

@@ -26,24 +26,24 @@ mod spec;
 mod store;
 mod synchronous;
 
-use super::System;
-use super::config::{Config, Divergence, Shipping};
+use super::FailoverSystem;
+use super::config::{Config, DivergencePolicy, LogShippingConfig};
 use super::disk::Disk;
-use super::replica::turn_away;
+use super::replica::redirect_or_reject;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Agent, Ballot, Command, Input, Inspection, Key, LocalTime, NodeId, NodeSet, Protocol, Settings,
-    Setup, Span, Spec, WritePath,
+    self, Ballot, Command, FailoverAgentInputFilter, Input, Inspection, Key, LocalTime, NodeId, NodeSet,
+    Protocol, Settings, Setup, Span, Spec, WritePath,
 };
 use agent::Member;
 use spec::{Commit, Message, Mode, Office, SPEC, Set, Timer};
-use store::Store;
+use store::EtcdStore;
 
-type Turn<'a> = model::Turn<'a, Patroni>;
+type StepContext<'a> = model::StepContext<'a, Patroni>;
 
 /// The cluster state that Patroni keeps in etcd. Each member caches the latest version that it has seen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Keys {
+pub struct EtcdKeys {
     /// The etcd revision, which increases whenever the leader lease, the list of synchronous standbys or the
     /// failover candidate changes.
     revision: u32,
@@ -53,27 +53,27 @@ pub struct Keys {
     is_leased: bool,
     /// The synchronous standbys listed in etcd's sync key. Together they hold every acknowledged write, unless the
     /// list is empty.
-    standbys: NodeSet,
+    sync_standbys: NodeSet,
     /// The leader's last published WAL position, in bytes.
-    position: u64,
+    leader_wal_position: u64,
     /// The members that were alive when the leader last renewed its lease.
     members: NodeSet,
     /// The member that an operator wants promoted.
-    candidate: Option<NodeId>,
+    failover_candidate: Option<NodeId>,
 }
 
-impl Keys {
+impl EtcdKeys {
     /// The keys of a cluster that was just set up.
-    fn first(config: &Config<Set>) -> Self {
-        let epoch = Ballot::new(1, config.first);
+    fn initial(config: &Config<Set>) -> Self {
+        let epoch = Ballot::new(1, config.initial_primary);
         Self { revision: 1, epoch, is_leased: true, members: config.servers, ..Self::default() }
     }
 
     /// Returns the members that may compete for the lease. The synchronous modes allow only the last leader and the
     /// standbys in the sync key.
-    fn rivals(&self, config: &Config<Set>) -> NodeSet {
-        let in_sync_key = self.standbys.or(NodeSet::only(self.epoch.node()));
-        if config.set.mode == Mode::Off { config.servers } else { in_sync_key }
+    fn lease_contenders(&self, config: &Config<Set>) -> NodeSet {
+        let in_sync_key = self.sync_standbys.or(NodeSet::only(self.epoch.node()));
+        if config.settings.mode == Mode::Off { config.servers } else { in_sync_key }
     }
 
     fn leader(&self) -> Option<NodeId> {
@@ -81,17 +81,17 @@ impl Keys {
     }
 
     /// Panics if the keys contradict each other or the settings.
-    fn invariants(&self, config: &Config<Set>) {
+    fn assert_invariants(&self, config: &Config<Set>) {
         assert!(
-            self.standbys.minus(config.others(self.epoch.node())).is_empty(),
+            self.sync_standbys.minus(config.other_servers(self.epoch.node())).is_empty(),
             "the sync key lists a node that is not a standby"
         );
         assert!(
-            config.set.mode != Mode::Off || self.standbys.is_empty(),
+            config.settings.mode != Mode::Off || self.sync_standbys.is_empty(),
             "has a sync key in asynchronous mode"
         );
         assert!(
-            self.candidate.is_none() || self.candidate != self.leader(),
+            self.failover_candidate.is_none() || self.failover_candidate != self.leader(),
             "the leader is the failover candidate"
         );
     }
@@ -100,7 +100,7 @@ impl Keys {
 impl Set {
     /// Returns the settings as Patroni applies them. It reduces `loop_wait`, and then `retry_timeout`, until they
     /// fit within `ttl`.
-    fn in_force(settings: &Settings) -> Self {
+    fn effective(settings: &Settings) -> Self {
         let set = Self::of(settings);
         let least = set.loop_wait.0.min(set.ttl.0 / 20).min(Span::ms(1_000).0);
         let retry = set.retry_timeout.0.min((set.ttl.0 - least) / 2);
@@ -123,17 +123,17 @@ pub struct Patroni(Node);
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Node {
     Member(Box<Member>),
-    Store(Box<Store>),
+    Store(Box<EtcdStore>),
 }
 
-impl System for Patroni {
-    type Record = Keys;
+impl FailoverSystem for Patroni {
+    type Record = EtcdKeys;
     type Set = Set;
 
     fn invariants(&self, me: NodeId, config: &Config<Set>) {
         match &self.0 {
-            Node::Member(member) => member.invariants(me, config),
-            Node::Store(store) => store.keys().invariants(config),
+            Node::Member(member) => member.assert_invariants(me, config),
+            Node::Store(store) => store.keys().assert_invariants(config),
         }
     }
 }
@@ -141,62 +141,62 @@ impl System for Patroni {
 impl Protocol for Patroni {
     type Message = Message;
     type Timer = Timer;
-    type Durable = Disk<Keys>;
+    type Durable = Disk<EtcdKeys>;
     type Config = Config<Set>;
 
     const SPEC: &'static Spec = &SPEC;
     const RETRIES: bool = false;
-    const RESETS: Option<fn(&mut Self, &mut Turn<'_>)> = Some(|node, turn| {
+    const RESETS: Option<fn(&mut Self, &mut StepContext<'_>)> = Some(|node, turn| {
         if let Node::Member(member) = &node.0 {
-            member.replica.reset(turn);
+            member.replica.reset_connections(turn);
         }
     });
-    const AGENT: Option<Agent<Self>> = Some(Agent {
-        receives: |message| !matches!(message, Message::Shipping(_)),
-        times: |timer| !matches!(timer, Timer::Shipping(_)),
+    const AGENT: Option<FailoverAgentInputFilter<Self>> = Some(FailoverAgentInputFilter {
+        handles_message: |message| !matches!(message, Message::Shipping(_)),
+        handles_timer: |timer| !matches!(timer, Timer::Shipping(_)),
     });
 
     fn configure(setup: &Setup<'_>) -> Config<Set> {
-        let fetch = Span(Set::in_force(setup.settings).loop_wait.0 / 2);
+        let fetch_interval = Span(Set::effective(setup.settings).loop_wait.0 / 2);
         Config::new(
             setup,
-            Set::in_force,
+            Set::effective,
             1,
-            Shipping {
-                fetch,
-                ping: fetch,
-                flushes: true,
-                divergence: Divergence::Truncate,
+            LogShippingConfig {
+                fetch_interval,
+                ping_interval: fetch_interval,
+                flushes_every_entry: true,
+                divergence: DivergencePolicy::Truncate,
                 checks_epoch: true,
             },
         )
     }
 
-    fn boot(disk: Disk<Keys>, turn: &mut Turn<'_>) -> Self {
-        Self(match turn.config.servers.contains(turn.me) {
-            true => Node::Member(Box::new(Member::boot(disk, turn))),
-            false => Node::Store(Box::new(Store::boot(disk, turn))),
+    fn boot(disk: Disk<EtcdKeys>, ctx: &mut StepContext<'_>) -> Self {
+        Self(match ctx.config.servers.contains(ctx.me) {
+            true => Node::Member(Box::new(Member::boot(disk, ctx))),
+            false => Node::Store(Box::new(EtcdStore::boot(disk, ctx))),
         })
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match (&mut self.0, input) {
-            (Node::Member(member), input) => member.step(turn, input),
-            (Node::Store(store), Input::Message { from, message }) => store.on_message(turn, from, message),
-            (Node::Store(store), Input::Timer(timer)) => store.on_timer(turn, timer),
+            (Node::Member(member), input) => member.step(ctx, input),
+            (Node::Store(store), Input::Message { from, message }) => store.on_message(ctx, from, message),
+            (Node::Store(store), Input::Timer(timer)) => store.on_timer(ctx, timer),
             (Node::Store(store), Input::Request { id, op }) => {
-                turn_away(turn, Command { request: id, op }, store.keys().leader());
+                redirect_or_reject(ctx, Command { request: id, op }, store.keys().leader());
             }
         }
-        self.debug_check(turn);
+        self.debug_check(ctx);
     }
 
-    fn leave(&mut self, turn: &mut Turn<'_>) {
+    fn leave(&mut self, ctx: &mut StepContext<'_>) {
         if let Node::Member(member) = &mut self.0
             && member.replica.primary().is_some()
         {
-            member.replica.reset(turn);
-            member.release(turn);
+            member.replica.reset_connections(ctx);
+            member.release_lease(ctx);
         }
     }
 
@@ -205,15 +205,15 @@ impl Protocol for Patroni {
     }
 
     fn card(&self, config: &Config<Set>, _now: LocalTime, card: &mut Card) {
-        picture::card(self, config, card);
+        picture::fill_card(self, config, card);
     }
 
     fn write_path(&self, config: &Config<Set>, me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
-        let Node::Member(member) = &self.0 else { return WritePath::NONE };
-        let (among, waits) = member.synchronous.acknowledgers(config);
-        let copies = usize::from(waits && config.set.waits_for_standby());
-        let path = member.replica.write_path(among.and(config.others(me)), copies);
-        WritePath { controllers: (config.controllers, 1), ..path }
+        let Node::Member(member) = &self.0 else { return WritePath::NON_SERVER };
+        let (among, waits) = member.sync_replication.standbys_to_wait_for(config);
+        let copies = usize::from(waits && config.settings.waits_for_standby());
+        let path = member.replica.write_path(among.and(config.other_servers(me)), copies);
+        WritePath { required_controllers: (config.controllers, 1), ..path }
     }
 
     fn inspect(&self) -> Inspection<'_> {

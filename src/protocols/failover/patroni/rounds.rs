@@ -4,7 +4,7 @@ use crate::model::rounds::RoundTable;
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[],
-    notes: &[
+    rule_notes: &[
         (&["EndLease"], text!("the lease of {leader} ends")),
         (&["GiveUpLease"], text!("cannot renew its lease")),
         (&["Yield"], text!("yields to {to}")),

@@ -1,14 +1,16 @@
 //! Declares the roles, settings, messages, timers and rules of PostgreSQL with Patroni.
 
-use super::Keys;
+use super::EtcdKeys;
 use crate::failover::config::REDIRECT;
 use crate::failover::shipping::Shared;
 use crate::failover::words::with_shipping;
-use crate::inside::shifted;
+use crate::inside::with_code_offset;
 use crate::model::declare::{
     choices, messages, number, reasons, roles, settings, span, switch, timers, variants,
 };
-use crate::model::{ArgKind, Ballot, Epoch, LocalTime, Message as _, NodeId, NodeSet, Source, Span, Spec};
+use crate::model::{
+    ArgKind, Ballot, Citation, EpochSpec, LocalTime, Message as _, NodeId, NodeSet, Span, Spec,
+};
 
 pub(super) const SPEC: Spec = Spec {
     summary: text!(
@@ -17,12 +19,12 @@ pub(super) const SPEC: Spec = Spec {
          standbys then compete for the lease. In synchronous mode, only a standby listed in etcd can \
          acquire it."
     ),
-    sources: &[Source {
+    sources: &[Citation {
         by: "The Patroni developers",
         title: "Patroni documentation, Replication modes",
         year: 2026,
     }],
-    epoch: Epoch { name: text!("epoch", "WAL timeline"), kind: ArgKind::Ballot },
+    epoch: EpochSpec { name: text!("epoch", "WAL timeline"), kind: ArgKind::Ballot },
     roles: Office::WORDS,
     messages: MESSAGES,
     rules: RULES,
@@ -142,7 +144,7 @@ variants! {
         /// The cluster state stored in etcd.
         View {
             /// The keys.
-            keys: Keys,
+            keys: EtcdKeys,
             /// The time of the request by which the receiver has taken or renewed the lease.
             renewed: Option<LocalTime>,
             /// Whether it has taken it.
@@ -151,7 +153,7 @@ variants! {
         /// A standby asks for the receiver's position.
         Probe {
             /// The keys, which name no leader.
-            keys: Keys,
+            keys: EtcdKeys,
         },
         /// A member's position.
         Status {
@@ -198,7 +200,7 @@ messages! {
         Self::Failsafe(Failsafe { epoch, .. }) => Failsafe "stay?" Plain { epoch },
         Self::FailsafeSeen(FailsafeSeen { epoch, .. }) => FailsafeSeen "staying" Yes { epoch },
     }
-    else Self::Shipping(message) => shifted(message.brief(), Self::WORDS.len() as u8);
+    else Self::Shipping(message) => with_code_offset(message.brief(), Self::WORDS.len() as u8);
 }
 
 timers! {

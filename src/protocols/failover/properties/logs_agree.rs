@@ -1,27 +1,27 @@
 //! Checks that a follower's log is consistent with its primary's.
 
 use crate::check::Property;
-use crate::failover::entry::LOGS_AGREE;
-use crate::model::{Inspection, NodeId, NodeSet, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::failover::entry::LOGS_AGREE_ID;
+use crate::model::{Inspection, NodeId, NodeSet, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 
 /// Checks that two logs with the same write at the same index are identical up to that index, and that no node has
 /// errant entries. A silent divergence is therefore detected at the next write that both logs receive.
 #[derive(Clone, Copy, Debug, Hash, Default)]
 pub(super) struct LogsAgree;
 
-static WORD: PropertyWord = PropertyWord {
-    id: LOGS_AGREE,
+static DESCRIPTION: PropertySpec = PropertySpec {
+    id: LOGS_AGREE_ID,
     name: text!("Logs agree"),
     statement: text!("a replica that follows a primary does not keep writes that the primary lacks"),
 };
 
 impl Property for LogsAgree {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
     }
 
@@ -29,12 +29,12 @@ impl Property for LogsAgree {
         &mut self,
         nodes: &dyn Nodes,
         now: &Inspection<'_>,
-        step: &Step<'_>,
+        step: &ObservedStep<'_>,
     ) -> Option<Box<Witness>> {
         let node = step.node;
-        if now.errant > 0 {
+        if now.errant_entry_count > 0 {
             return Some(Box::new(Witness {
-                args: vec![("node", node.into()), ("count", now.errant.into())],
+                args: vec![("node", node.into()), ("count", now.errant_entry_count.into())],
                 nodes: NodeSet::only(node),
                 ..Witness::plain(text!(
                     "{node} continues to replicate but keeps {count} entries that its primary does not \

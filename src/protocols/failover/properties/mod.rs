@@ -9,8 +9,8 @@ use crate::check::Property;
 /// Creates all the safety properties for a run.
 pub(super) fn all() -> Vec<Box<dyn Property>> {
     vec![
-        Box::new(writes_kept::WritesKept::default()),
-        Box::new(one_acknowledges::OneAcknowledges::default()),
+        Box::new(writes_kept::AcknowledgedWritesSurvive::default()),
+        Box::new(one_acknowledges::OnePrimaryAcknowledges::default()),
         Box::new(logs_agree::LogsAgree),
     ]
 }

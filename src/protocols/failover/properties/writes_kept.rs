@@ -2,42 +2,48 @@
 
 use crate::check::Property;
 use crate::failover::entry::WRITES_KEPT;
-use crate::model::{Arg, Ballot, Entry, Index, Inspection, NodeId, NodeSet, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, Ballot, Entry, Index, Inspection, NodeId, NodeSet, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 
 /// Checks that the latest primary has every write acknowledged in its epoch or earlier, and that each acknowledged
 /// write is always on some node.
 #[derive(Clone, Debug, Hash, Default)]
-pub(super) struct WritesKept {
+pub(super) struct AcknowledgedWritesSurvive {
     /// The acknowledged writes of each epoch, in the order of the log. A log that has the last has them all.
-    epochs: Vec<Vec<(Index, Entry)>>,
+    writes_by_epoch: Vec<Vec<(Index, Entry)>>,
 }
 
-static WORD: PropertyWord = PropertyWord {
+static DESCRIPTION: PropertySpec = PropertySpec {
     id: WRITES_KEPT,
     name: text!("Acknowledged writes survive"),
     statement: text!("every acknowledged write is in the log of every later primary"),
 };
 
-fn holds(nodes: &dyn Nodes, node: NodeId, (index, entry): &(Index, Entry)) -> bool {
+fn node_has_write(nodes: &dyn Nodes, node: NodeId, (index, entry): &(Index, Entry)) -> bool {
     nodes.inspect(node).held(*index) == Some(*entry)
 }
 
-fn holders(nodes: &dyn Nodes, write: &(Index, Entry)) -> NodeSet {
-    NodeId::all(nodes.count()).filter(|node| holds(nodes, *node, write)).collect()
+fn nodes_with_write(nodes: &dyn Nodes, write: &(Index, Entry)) -> NodeSet {
+    NodeId::all(nodes.count()).filter(|node| node_has_write(nodes, *node, write)).collect()
 }
 
 /// Returns whether every primary that a running controller recognises is up and has the write. Controllers are
 /// identified by having no log.
-fn is_kept_elsewhere(nodes: &dyn Nodes, write: &(Index, Entry)) -> bool {
+fn recognised_primaries_have_write(nodes: &dyn Nodes, write: &(Index, Entry)) -> bool {
     let controllers = nodes.up().iter().map(|node| nodes.inspect(node)).filter(|seen| seen.log.is_none());
     let primaries: NodeSet = controllers.map(|seen| Ballot::from_bits(seen.epoch).node()).collect();
-    let keeps = |node| nodes.up().contains(node) && nodes.inspect(node).leads && holds(nodes, node, write);
+    let keeps =
+        |node| nodes.up().contains(node) && nodes.inspect(node).leads && node_has_write(nodes, node, write);
     !primaries.is_empty() && primaries.iter().all(keeps)
 }
 
-impl WritesKept {
-    fn lost_at(&self, nodes: &dyn Nodes, node: NodeId, seen: &Inspection<'_>) -> Option<Box<Witness>> {
+impl AcknowledgedWritesSurvive {
+    fn find_lost_write(
+        &self,
+        nodes: &dyn Nodes,
+        node: NodeId,
+        seen: &Inspection<'_>,
+    ) -> Option<Box<Witness>> {
         seen.log?;
         // A replaced primary that restarts empty has lost only its own copy.
         let is_replaced = || {
@@ -48,14 +54,16 @@ impl WritesKept {
             seen.leads
                 && seen.epoch >= write.1.term.0
                 && !is_replaced()
-                && !(seen.is_provisional && is_kept_elsewhere(nodes, write))
+                && !(seen.is_provisional_primary && recognised_primaries_have_write(nodes, write))
         };
         let is_lost = |write: &&(Index, Entry)| {
-            seen.held(write.0) != Some(write.1) && (must_hold(write) || holders(nodes, write).is_empty())
+            seen.held(write.0) != Some(write.1)
+                && (must_hold(write) || nodes_with_write(nodes, write).is_empty())
         };
-        let writes = self.epochs.iter().find(|writes| writes.last().is_some_and(|last| is_lost(&last)))?;
+        let writes =
+            self.writes_by_epoch.iter().find(|writes| writes.last().is_some_and(|last| is_lost(&last)))?;
         let write @ (index, entry) = writes.iter().find(is_lost)?;
-        let holders = holders(nodes, write);
+        let holders = nodes_with_write(nodes, write);
         let text = if holders.is_empty() {
             text!("The write “{value}” was acknowledged but is no longer in any log.")
         } else {
@@ -80,12 +88,12 @@ impl WritesKept {
     }
 }
 
-impl Property for WritesKept {
-    fn word(&self) -> &'static PropertyWord {
-        &WORD
+impl Property for AcknowledgedWritesSurvive {
+    fn word(&self) -> &'static PropertySpec {
+        &DESCRIPTION
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
     }
 
@@ -93,17 +101,17 @@ impl Property for WritesKept {
         &mut self,
         nodes: &dyn Nodes,
         now: &Inspection<'_>,
-        step: &Step<'_>,
+        step: &ObservedStep<'_>,
     ) -> Option<Box<Witness>> {
         for write @ (index, entry) in step.decided {
-            match self.epochs.iter_mut().find(|writes| writes[0].1.term == entry.term) {
+            match self.writes_by_epoch.iter_mut().find(|writes| writes[0].1.term == entry.term) {
                 Some(writes) => writes.insert(writes.partition_point(|(own, _)| own < index), *write),
-                None => self.epochs.push(vec![*write]),
+                None => self.writes_by_epoch.push(vec![*write]),
             }
         }
         if step.decided.is_empty() {
-            return self.lost_at(nodes, step.node, now);
+            return self.find_lost_write(nodes, step.node, now);
         }
-        nodes.up().iter().find_map(|node| self.lost_at(nodes, node, &nodes.inspect(node)))
+        nodes.up().iter().find_map(|node| self.find_lost_write(nodes, node, &nodes.inspect(node)))
     }
 }

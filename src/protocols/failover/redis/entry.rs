@@ -1,15 +1,18 @@
 //! The catalogue entry for Redis with Sentinel: its guarantees and the scenarios that demonstrate them.
 
 use super::{Redis, SPEC, Set};
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, Unpromised, scenarios};
-use crate::failover::entry::{
-    ONE_ACKNOWLEDGES, WRITES_KEPT, details, goals, mistaken_unit, too_many, weights,
+use crate::catalogue::{
+    Details, Listed, Problem, ProtocolSummary, SandboxDefaults, UnguaranteedProperty, scenarios,
 };
-use crate::model::{Heeds, Protocol, SettingValue, Setup, Span, Witness};
+use crate::failover::entry::{
+    ONE_PRIMARY_ACKNOWLEDGES_ID, WRITES_KEPT, base_details, ignored_weights_warning, liveness_goals,
+    setting_too_large_warning, wrong_unit_warning,
+};
+use crate::model::{Protocol, SettingValue, Setup, Span, TopologySupport, Witness};
 
 impl Listed for Redis {
     const DETAILS: Details = Details {
-        about: About {
+        about: ProtocolSummary {
             problem: text!("about.problem", "an in-memory store with automatic failover"),
             solves: &[Problem::Backup],
             guarantees: text!(
@@ -30,32 +33,35 @@ impl Listed for Redis {
         },
         goals: |setup| {
             let set = Set::of(setup.settings);
-            goals(&SPEC, set.down_after.0 + 3 * set.failover_timeout.0 + set.beats(20).0 + set.wait_timeout.0)
+            liveness_goals(
+                &SPEC,
+                set.down_after.0 + 3 * set.failover_timeout.0 + set.ticks_to_span(20).0 + set.wait_timeout.0,
+            )
         },
         unpromised: &[
-            Unpromised {
+            UnguaranteedProperty {
                 property: WRITES_KEPT,
                 why: text!("a promoted replica or a restarted primary may be missing the write"),
                 assumes: &[],
             },
-            Unpromised {
-                property: ONE_ACKNOWLEDGES,
+            UnguaranteedProperty {
+                property: ONE_PRIMARY_ACKNOWLEDGES_ID,
                 why: text!("an old primary that is cut off is not fenced"),
                 assumes: &[],
             },
         ],
-        failover: Some(|settings| {
+        failover_duration: Some(|settings| {
             let set = Set::of(settings);
-            Span(set.down_after.0 + set.beats(4).0)
+            Span(set.down_after.0 + set.ticks_to_span(4).0)
         }),
-        objection: Some(objection),
-        per_write: &["wait", "wait-timeout"],
-        heeds: Heeds::NONE.with_leader().with_priorities(),
+        setup_warning: Some(setup_warning),
+        per_write_settings: &["wait", "wait-timeout"],
+        heeds: TopologySupport::NONE.with_leader().with_priorities(),
         scenarios: scenarios!["redis-sentinel/" in "../scenarios/redis-sentinel/": "wait", "quick-restart"],
         keywords: "Redis Valkey Sentinel WAIT failover lost write asynchronous replication split brain 哨兵 主从 故障转移 丢数据 脑裂",
         deciding: Some("wait"),
-        also_deciding: &["min-replicas-to-write", "appendonly"],
-        sandbox: Sandbox::asymmetric(&[1; 6], 5).with(
+        other_key_settings: &["min-replicas-to-write", "appendonly"],
+        sandbox: SandboxDefaults::asymmetric(&[1; 6], 5).with_settings(
             const {
                 &[
                     ("down-after-milliseconds", SettingValue::Span(Span::ms(300))),
@@ -65,22 +71,38 @@ impl Listed for Redis {
                 ]
             },
         ),
-        ..details::<Self>()
+        ..base_details::<Self>()
     };
 }
 
-fn objection(setup: &Setup<'_>) -> Option<Witness> {
+fn setup_warning(setup: &Setup<'_>) -> Option<Witness> {
     let config = Redis::configure(setup);
-    let (set, sentinels, replicas) = (&config.set, config.controllers.len(), config.servers.len() - 1);
-    let wait = config.sets().map(|set| set.wait).max().unwrap_or(0);
-    too_many("sentinels", set.sentinels, sentinels, text!("the first node remains a Redis server"))
-        .or_else(|| too_many("quorum", set.quorum, sentinels, text!("a failover can never start")))
-        .or_else(|| {
-            too_many("min-replicas-to-write", set.min_replicas, replicas, text!("every write is rejected"))
-        })
-        .or_else(|| too_many("wait", wait, replicas, text!("WAIT never succeeds")))
-        .or_else(|| {
-            mistaken_unit(&SPEC, setup, &["min-replicas-max-lag", "repl-timeout", "repl-ping-replica-period"])
-        })
-        .or_else(|| weights(setup))
+    let (set, sentinels, replicas) = (&config.settings, config.controllers.len(), config.servers.len() - 1);
+    let wait = config.all_settings().map(|set| set.wait).max().unwrap_or(0);
+    setting_too_large_warning(
+        "sentinels",
+        set.sentinels,
+        sentinels,
+        text!("the first node remains a Redis server"),
+    )
+    .or_else(|| {
+        setting_too_large_warning("quorum", set.quorum, sentinels, text!("a failover can never start"))
+    })
+    .or_else(|| {
+        setting_too_large_warning(
+            "min-replicas-to-write",
+            set.min_replicas,
+            replicas,
+            text!("every write is rejected"),
+        )
+    })
+    .or_else(|| setting_too_large_warning("wait", wait, replicas, text!("WAIT never succeeds")))
+    .or_else(|| {
+        wrong_unit_warning(
+            &SPEC,
+            setup,
+            &["min-replicas-max-lag", "repl-timeout", "repl-ping-replica-period"],
+        )
+    })
+    .or_else(|| ignored_weights_warning(setup))
 }

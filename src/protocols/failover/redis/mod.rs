@@ -21,10 +21,10 @@ mod sentinel;
 mod server;
 mod spec;
 
-use super::System;
-use super::config::{Config, Divergence, Shipping};
+use super::FailoverSystem;
+use super::config::{Config, DivergencePolicy, LogShippingConfig};
 use super::disk::Disk;
-use super::replica::{Replica, turn_away};
+use super::replica::{Replica, redirect_or_reject};
 use crate::model::picture::{Card, Layout};
 use crate::model::{
     self, Ballot, Command, Input, Inspection, Key, LocalTime, NodeId, OutageCause, Protocol, Setup, Span,
@@ -33,19 +33,19 @@ use crate::model::{
 use sentinel::Sentinel;
 use spec::{Message, Office, SPEC, Set, Timer};
 
-type Turn<'a> = model::Turn<'a, Redis>;
+type StepContext<'a> = model::StepContext<'a, Redis>;
 
 /// The Redis-specific durable state. Servers use only `manual_promotion`, and sentinels use the other fields.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Record {
+pub struct RedisDiskRecord {
     /// The latest epoch that the sentinel has seen.
-    current: u32,
+    current_epoch: u32,
     /// The epoch and candidate of the sentinel's last vote.
     vote: Ballot,
     /// The server that this sentinel considers primary and the epoch of its promotion, packed into a ballot.
-    config: Ballot,
+    primary_and_epoch: Ballot,
     /// The epoch in which an operator last promoted this server.
-    manual_promotion: Ballot,
+    manual_promotion_epoch: Ballot,
 }
 
 /// A Redis node, which is either a server or a sentinel.
@@ -54,32 +54,32 @@ pub struct Redis(Node);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Node {
-    Server(Replica<Record>),
+    Server(Replica<RedisDiskRecord>),
     Sentinel(Sentinel),
 }
 
 impl Set {
     /// Returns the duration of `count` ticks. A tick is one second, or a third of `down-after-milliseconds` if that
     /// is shorter.
-    fn beats(&self, count: u64) -> Span {
+    fn ticks_to_span(&self, count: u64) -> Span {
         Span(count * Span::ms(1_000).0.min(self.down_after.0 / 3))
     }
 }
 
-impl System for Redis {
-    type Record = Record;
+impl FailoverSystem for Redis {
+    type Record = RedisDiskRecord;
     type Set = Set;
 
     fn invariants(&self, me: NodeId, config: &Config<Set>) {
         match &self.0 {
             Node::Server(server) => {
-                server.invariants(me, config);
+                server.assert_invariants(me, config);
                 assert!(
                     server.primary().is_some() || server.upstream().is_some(),
                     "is neither a primary nor a replica"
                 );
             }
-            Node::Sentinel(sentinel) => sentinel.invariants(me, config),
+            Node::Sentinel(sentinel) => sentinel.assert_invariants(me, config),
         }
     }
 }
@@ -87,53 +87,57 @@ impl System for Redis {
 impl Protocol for Redis {
     type Message = Message;
     type Timer = Timer;
-    type Durable = Disk<Record>;
+    type Durable = Disk<RedisDiskRecord>;
     type Config = Config<Set>;
 
     const SPEC: &'static Spec = &SPEC;
     const RETRIES: bool = false;
-    const RESETS: Option<fn(&mut Self, &mut Turn<'_>)> = Some(|node, turn| {
+    const RESETS: Option<fn(&mut Self, &mut StepContext<'_>)> = Some(|node, turn| {
         if let Node::Server(server) = &node.0 {
-            server.reset(turn);
+            server.reset_connections(turn);
         }
     });
 
     fn configure(setup: &Setup<'_>) -> Config<Set> {
         let set = Set::of(setup.settings);
-        let shipping = Shipping {
-            fetch: set.beats(1),
-            ping: set.ping,
-            flushes: false,
-            divergence: Divergence::Truncate,
+        let shipping = LogShippingConfig {
+            fetch_interval: set.ticks_to_span(1),
+            ping_interval: set.ping,
+            flushes_every_entry: false,
+            divergence: DivergencePolicy::Truncate,
             checks_epoch: false,
         };
         Config::new(setup, Set::of, set.sentinels as usize, shipping)
     }
 
-    fn boot(disk: Disk<Record>, turn: &mut Turn<'_>) -> Self {
-        Self(match turn.config.servers.contains(turn.me) {
-            true => Node::Server(server::boot(disk, turn)),
-            false => Node::Sentinel(Sentinel::boot(disk, turn)),
+    fn boot(disk: Disk<RedisDiskRecord>, ctx: &mut StepContext<'_>) -> Self {
+        Self(match ctx.config.servers.contains(ctx.me) {
+            true => Node::Server(server::boot(disk, ctx)),
+            false => Node::Sentinel(Sentinel::boot(disk, ctx)),
         })
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         match (&mut self.0, input) {
-            (Node::Server(server), input) => server::step(server, turn, input),
+            (Node::Server(server), input) => server::step(server, ctx, input),
             (Node::Sentinel(sentinel), Input::Message { from, message }) => {
-                sentinel.on_message(turn, from, message)
+                sentinel.on_message(ctx, from, message)
             }
-            (Node::Sentinel(sentinel), Input::Timer(timer)) => sentinel.on_timer(turn, timer),
+            (Node::Sentinel(sentinel), Input::Timer(timer)) => sentinel.on_timer(ctx, timer),
             (Node::Sentinel(sentinel), Input::Request { id, op }) => {
-                turn_away(turn, Command { request: id, op }, Some(sentinel.config().node()));
+                redirect_or_reject(
+                    ctx,
+                    Command { request: id, op },
+                    Some(sentinel.primary_and_epoch().node()),
+                );
             }
         }
-        self.debug_check(turn);
+        self.debug_check(ctx);
     }
 
-    fn leave(&mut self, turn: &mut Turn<'_>) {
+    fn leave(&mut self, ctx: &mut StepContext<'_>) {
         if let Node::Server(server) = &mut self.0 {
-            server.flush(turn);
+            server.flush(ctx);
         }
     }
 
@@ -142,29 +146,29 @@ impl Protocol for Redis {
     }
 
     fn card(&self, config: &Config<Set>, now: LocalTime, card: &mut Card) {
-        picture::card(self, config, now, card);
+        picture::fill_card(self, config, now, card);
     }
 
     fn write_path(&self, config: &Config<Set>, me: NodeId, _key: Key, now: LocalTime) -> WritePath {
-        let Node::Server(server) = &self.0 else { return WritePath::NONE };
-        let (set, sentinels) = (&config.set, config.controllers);
-        let path = server.write_path(config.others(me), set.wait as usize);
-        let too_few = server::too_few_replicas(server, set, now)
+        let Node::Server(server) = &self.0 else { return WritePath::NON_SERVER };
+        let (set, sentinels) = (&config.settings, config.controllers);
+        let path = server.write_path(config.other_servers(me), set.wait as usize);
+        let too_few = server::good_replicas_if_too_few(server, set, now)
             .map(|in_sync| OutageCause::TooFewInSync { in_sync, needed: set.min_replicas });
-        let controllers = (sentinels, (sentinels.len() as u8 / 2 + 1).max(set.quorum as u8));
+        let required_controllers = (sentinels, (sentinels.len() as u8 / 2 + 1).max(set.quorum as u8));
         let grace_period = server::lag_limit(set).unwrap_or_default();
-        WritePath { controllers, grace_period, obstacle: too_few.or(path.obstacle), ..path }
+        WritePath { required_controllers, grace_period, blocked_by: too_few.or(path.blocked_by), ..path }
     }
 
     fn inspect(&self) -> Inspection<'_> {
         match &self.0 {
             Node::Server(server) => Inspection {
-                is_provisional: server.disk.record.manual_promotion == server.epoch(),
+                is_provisional_primary: server.disk.record.manual_promotion_epoch == server.epoch(),
                 ..server.inspect(Office::Primary as u8, Office::Replica as u8)
             },
             Node::Sentinel(sentinel) => Inspection {
                 role: Office::Sentinel as u8,
-                epoch: sentinel.config().bits(),
+                epoch: sentinel.primary_and_epoch().bits(),
                 ..Inspection::default()
             },
         }

@@ -4,27 +4,36 @@ use super::{Node, Redis, Set};
 use crate::failover::config::Config;
 use crate::failover::picture as shared;
 use crate::model::LocalTime;
-use crate::model::picture::{Body, Card, Chip, Group, Layout};
+use crate::model::picture::{Card, Chip, Layout, NodeGroup, NodeShape};
 
 pub(super) fn layout(config: &Config<Set>) -> Layout {
-    shared::layout(config).group(Group::new(config.controllers, Body::Card).named(text!("Sentinel {n}")))
+    shared::layout(config)
+        .group(NodeGroup::new(config.controllers, NodeShape::Card).named(text!("Sentinel {n}")))
 }
 
-pub(super) fn card(node: &Redis, config: &Config<Set>, now: LocalTime, card: &mut Card) {
+pub(super) fn fill_card(node: &Redis, config: &Config<Set>, now: LocalTime, card: &mut Card) {
     match &node.0 {
-        Node::Server(server) => shared::state(
+        Node::Server(server) => shared::fill_server_card(
             card,
             server,
-            shared::unflushed(server).filter(|_| !config.set.appendonly && server.primary().is_some()),
+            shared::unflushed_chip(server)
+                .filter(|_| !config.settings.appendonly && server.primary().is_some()),
         ),
         Node::Sentinel(sentinel) => {
-            let primary = Chip::of(sentinel.config().node()).coloured(sentinel.config());
-            let chip =
-                if sentinel.suspects() { primary.worded(text!("{0} down")).refused() } else { primary };
+            let primary =
+                Chip::of(sentinel.primary_and_epoch().node()).coloured(sentinel.primary_and_epoch());
+            let chip = if sentinel.suspects_primary() {
+                primary.worded(text!("{0} down")).refused()
+            } else {
+                primary
+            };
             card.row(text!("role.primary", "primary"), [chip]);
-            card.quorum = config.set.quorum as usize;
-            card.barred =
-                config.servers.iter().filter(|server| sentinel.bars(*server, config, now)).collect();
+            card.promotion_quorum_size = config.settings.quorum as usize;
+            card.barred_from_promotion = config
+                .servers
+                .iter()
+                .filter(|server| sentinel.is_ineligible_for_promotion(*server, config, now))
+                .collect();
         }
     }
 }

@@ -4,7 +4,7 @@ use crate::model::rounds::RoundTable;
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[],
-    notes: &[
+    rule_notes: &[
         (&["SubjectivelyDown"], text!("suspects {primary}")),
         (&["Vote"], text!("votes for {candidate}")),
         (&["Select"], text!("promotes {replica}")),

@@ -3,9 +3,9 @@
 use crate::failover::config::REDIRECT;
 use crate::failover::shipping::Shared;
 use crate::failover::words::with_shipping;
-use crate::inside::shifted;
+use crate::inside::with_code_offset;
 use crate::model::declare::{messages, number, reasons, roles, settings, span, switch, timers, variants};
-use crate::model::{ArgKind, Ballot, Epoch, Index, Message as _, NodeId, Source, Span, Spec};
+use crate::model::{ArgKind, Ballot, Citation, EpochSpec, Index, Message as _, NodeId, Span, Spec};
 
 pub(super) const SPEC: Spec = Spec {
     summary: text!(
@@ -15,10 +15,10 @@ pub(super) const SPEC: Spec = Spec {
          old primary is not fenced."
     ),
     sources: &[
-        Source { by: "Redis", title: "High availability with Redis Sentinel", year: 2026 },
-        Source { by: "K. Kingsbury", title: "Jepsen: Redis", year: 2013 },
+        Citation { by: "Redis", title: "High availability with Redis Sentinel", year: 2026 },
+        Citation { by: "K. Kingsbury", title: "Jepsen: Redis", year: 2013 },
     ],
-    epoch: Epoch { name: text!("epoch", "epoch"), kind: ArgKind::Ballot },
+    epoch: EpochSpec { name: text!("epoch", "epoch"), kind: ArgKind::Ballot },
     roles: Office::WORDS,
     messages: MESSAGES,
     rules: RULES,
@@ -136,7 +136,7 @@ messages! {
         Self::Down(Down { config, is_down: false, vote }) => Up as "Down" "up" No { config, vote },
         Self::ReplicaOf(ReplicaOf { config }) => ReplicaOf "REPLICAOF" Plain { config },
     }
-    else Self::Shipping(message) => shifted(message.brief(), Self::WORDS.len() as u8);
+    else Self::Shipping(message) => with_code_offset(message.brief(), Self::WORDS.len() as u8);
 }
 
 timers! {

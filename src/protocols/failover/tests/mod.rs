@@ -1,16 +1,16 @@
 //! The invariants of the four systems: they detect damage, and hold with duplicates, restarts and lost disks.
 
 use super::replica::{Replica, Role};
-use super::{Kafka, MySql, Patroni, Redis, System};
+use super::{FailoverSystem, Kafka, MySql, Patroni, Redis};
 use crate::catalogue;
-use crate::model::{Index, NodeId, PROMOTE, SettingKind, SettingValue, Settings, Span, Time};
+use crate::model::{Index, NodeId, PROMOTE_TIMER_NAME, SettingKind, SettingValue, Settings, Span, Time};
 use crate::quorum::Rule;
-use crate::rig::invariants::complaint;
-use crate::rig::{Chance, Rig, registered, s};
-use crate::sim::{ClientPlan, Delay, FaultKind, Intervention, Plan, Progress, storm};
+use crate::rig::invariants::panic_message;
+use crate::rig::{Rig, TestRng, catalogue_entry, s};
+use crate::sim::{ClientPlan, Delay, FaultKind, ManualAction, Plan, Progress, random_faults};
 
 /// Timeouts that are 100 times shorter than the defaults, with random switches and choices.
-fn random_settings<P: System>(chance: &mut Chance) -> Settings {
+fn random_settings<P: FailoverSystem>(chance: &mut TestRng) -> Settings {
     let mut settings = Settings::defaults(P::SPEC.settings);
     for setting in P::SPEC.settings {
         let value = match setting.kind {
@@ -27,10 +27,10 @@ fn random_settings<P: System>(chance: &mut Chance) -> Settings {
 }
 
 /// Runs random fault schedules in which any node may lose its disk. The nodes check their invariants in every step.
-fn run_storms<P: System>(nodes: usize) {
+fn run_storms<P: FailoverSystem>(nodes: usize) {
     let (end, mut answered) = (Time::ms(3_000), 0);
     for seed in 0..100 {
-        let mut chance = Chance(seed);
+        let mut chance = TestRng(seed);
         let rule = Rule::new(&vec![1; nodes], &[]);
         let mut topology = rule.topology().clone();
         topology.priorities = vec![1, chance.below(3) as u16, chance.below(3) as u16];
@@ -38,19 +38,17 @@ fn run_storms<P: System>(nodes: usize) {
         (plan.network.fifo, plan.network.duplicate_ppm) = (false, 200_000);
         (plan.network.delay, plan.disk) = (Delay::Exponential { mean: 8_000.0 }, Delay::Constant(1_000));
         plan.clients = vec![ClientPlan::default()];
-        plan.faults = storm(seed, nodes, 12, Time::ms(100), end);
+        plan.faults = random_faults(seed, nodes, 12, Time::ms(100), end);
         for fault in &mut plan.faults {
             if let FaultKind::Crash { amnesia, .. } = &mut fault.kind {
                 *amnesia = chance.below(2) == 0;
             }
         }
         let (node, at) = (NodeId::at(chance.below(3)), Time::ms(chance.below(3_000) as u64));
-        plan.interventions.extend(P::SPEC.timer(PROMOTE).map(|timer| Intervention::Timeout {
-            node,
-            timer,
-            at,
-        }));
-        let mut run = catalogue::open(registered::<P>(), plan, &random_settings::<P>(&mut chance), end);
+        plan.interventions.extend(
+            P::SPEC.timer_code(PROMOTE_TIMER_NAME).map(|timer| ManualAction::Timeout { node, timer, at }),
+        );
+        let mut run = catalogue::open(catalogue_entry::<P>(), plan, &random_settings::<P>(&mut chance), end);
         while run.advance(10_000) == Progress::Running {}
         assert_eq!(run.computed(), end, "seed {seed} reaches the event limit");
         answered += run.history().operations().iter().filter(|one| one.returned.is_some()).count();
@@ -81,14 +79,14 @@ fn the_invariants_of_kafka_hold_in_storms() {
 #[test]
 fn the_invariants_of_a_server_detect_damage() {
     let rig = Rig::<MySql>::majority(2);
-    let check = |damage: fn(&mut Replica<<MySql as System>::Record>)| {
+    let check = |damage: fn(&mut Replica<<MySql as FailoverSystem>::Record>)| {
         let role = Role::Follower(super::follower::Follower::default());
         let mut server = Replica { disk: rig.disk(s(2)).clone(), role, incarnation: 0 };
         damage(&mut server);
-        complaint(|| server.invariants(s(2), rig.config())).unwrap_or_default()
+        panic_message(|| server.assert_invariants(s(2), rig.config())).unwrap_or_default()
     };
     assert_eq!(check(|_| {}), "");
-    assert_eq!(check(|server| server.disk.flushed = Index(1)), "has flushed beyond the end of its log");
+    assert_eq!(check(|server| server.disk.flushed_index = Index(1)), "has flushed beyond the end of its log");
     assert_eq!(check(|server| server.disk.link.primary = Some(s(2))), "follows no other server");
     assert_eq!(check(|server| server.incarnation = u64::MAX), "uses a connection of an earlier incarnation");
     assert_eq!(

@@ -1,16 +1,16 @@
 //! Checks that fencing tokens always increase.
 
 use crate::check::Property;
-use crate::model::{Arg, Key, Lease, NodeId, NodeSet, Packed, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, Key, Lease, NodeId, NodeSet, Packed, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 mod overtaken;
 
-pub(super) use overtaken::Overtaken;
+pub(super) use overtaken::StaleTokenHolder;
 
 /// The ID, name and statement of the [`TokensRise`] property.
-pub static TOKENS_RISE: PropertyWord = PropertyWord {
+pub static TOKENS_RISE: PropertySpec = PropertySpec {
     id: "tokens-rise",
     name: text!("Tokens always increase"),
     statement: text!("each time a lock is granted, its token is higher than all previous tokens"),
@@ -23,9 +23,9 @@ pub static TOKENS_RISE: PropertyWord = PropertyWord {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct TokensRise {
     /// The lock and token that each node holds.
-    held: BTreeMap<NodeId, (Key, u32)>,
+    held_locks: BTreeMap<NodeId, (Key, u32)>,
     /// The node that was granted each lock with each token.
-    granted: BTreeMap<(Key, u32), NodeId>,
+    grant_recipients: BTreeMap<(Key, u32), NodeId>,
 }
 
 impl TokensRise {
@@ -37,24 +37,24 @@ impl TokensRise {
 }
 
 impl Property for TokensRise {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &TOKENS_RISE
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         let Some(Lease { key, token, .. }) = nodes.inspect(step.node).lease else {
             // If the node holds a lock again, this is a new grant.
-            self.held.remove(&step.node);
+            self.held_locks.remove(&step.node);
             return None;
         };
-        if self.held.insert(step.node, (key, token)) == Some((key, token)) {
+        if self.held_locks.insert(step.node, (key, token)) == Some((key, token)) {
             return None;
         }
-        let from_here = self.granted.range((key, token)..=(key, u32::MAX));
+        let from_here = self.grant_recipients.range((key, token)..=(key, u32::MAX));
         let mut out_of_order =
             from_here.filter(|((_, other), holder)| *other == token || **holder == step.node);
         let before = out_of_order.next().map(|((_, highest), holder)| (*highest, *holder));
-        self.granted.entry((key, token)).or_insert(step.node);
+        self.grant_recipients.entry((key, token)).or_insert(step.node);
         before.map(|(highest, holder)| Witness {
             text: text!(
                 "{node} was granted lock {lock} with token {token}, although {other} had already received \
@@ -77,11 +77,11 @@ impl Property for TokensRise {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, lease};
+    use crate::check::stage::{FakeCluster, lease};
 
     #[test]
     fn a_token_that_is_given_twice_is_found_whoever_gets_it() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = TokensRise::new();
         for (node, held, fine) in
             [(0, lease(1), true), (0, None, true), (0, lease(2), true), (0, None, true), (0, lease(2), false)]
@@ -93,7 +93,7 @@ mod tests {
 
     #[test]
     fn a_token_that_goes_back_is_found() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = TokensRise::new();
         for (node, token, fine) in
             [(0, 33, true), (1, 34, true), (0, 33, true), (1, 34, true), (2, 33, false), (2, 34, false)]

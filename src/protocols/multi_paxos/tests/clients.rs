@@ -39,9 +39,9 @@ fn a_command_takes_phase_2_alone() {
     let mut rig = cluster(5, |_| {});
     settled(&mut rig, s(1));
     let id = rig.request(s(1), write(0));
-    assert_eq!(rig.pool().len(), 4);
+    assert_eq!(rig.in_flight().len(), 4);
     (2..=5).for_each(|node| rig.deliver(s(1), s(node)));
-    assert_eq!(rig.pool().len(), 4);
+    assert_eq!(rig.in_flight().len(), 4);
     (2..=3).for_each(|node| rig.deliver(s(node), s(1)));
     assert_eq!(rig.reply(id), Some(Outcome::Done));
     rig.deliver_all();
@@ -49,7 +49,7 @@ fn a_command_takes_phase_2_alone() {
     assert_eq!(chosen(&rig, s(5)), 0);
     rig.request(s(1), write(1));
     rig.deliver_all();
-    assert_eq!((chosen(&rig, s(5)), rig.fired(s(5), "HearChosen")), (1, 1));
+    assert_eq!((chosen(&rig, s(5)), rig.times_fired(s(5), "HearChosen")), (1, 1));
 }
 
 #[test]
@@ -60,10 +60,10 @@ fn a_retry_is_proposed_and_executed_once() {
     rig.request(s(1), write(1));
     let id = rig.request(s(1), cas);
     rig.request_as(s(1), id, cas);
-    assert_eq!(rig.fired(s(1), "AwaitRetry"), 1);
+    assert_eq!(rig.times_fired(s(1), "AwaitRetry"), 1);
     rig.deliver_all();
     rig.request_as(s(1), id, cas);
-    assert_eq!(rig.fired(s(1), "AnswerRetry"), 1);
+    assert_eq!(rig.times_fired(s(1), "AnswerRetry"), 1);
     assert_eq!(chosen(&rig, s(1)), 2);
     let answers: Vec<Outcome> = rig
         .replies()
@@ -99,7 +99,7 @@ fn a_retry_at_the_next_leader_takes_effect_once() {
     elect(&mut rig, s(2), &[s(1), s(3)]);
     rig.deliver_all();
     rig.request_as(s(2), id, cas);
-    assert_eq!((rig.reply(id), rig.fired(s(2), "AnswerRetry")), (Some(Outcome::Done), 1));
+    assert_eq!((rig.reply(id), rig.times_fired(s(2), "AnswerRetry")), (Some(Outcome::Done), 1));
 }
 
 /// A new leader does not propose a retry if it has taken the command over from an earlier leader, or if the
@@ -119,7 +119,7 @@ fn a_retry_is_not_proposed_beside_what_an_earlier_leader_has_proposed() {
         rig.request_as(s(2), id, op);
         assert_eq!(rig.reply(id), None);
     }
-    assert_eq!(rig.fired(s(2), "AwaitRetry"), 2);
+    assert_eq!(rig.times_fired(s(2), "AwaitRetry"), 2);
     rig.deliver_all();
     for _ in 0..2 {
         assert_eq!(
@@ -129,7 +129,7 @@ fn a_retry_is_not_proposed_beside_what_an_earlier_leader_has_proposed() {
         rig.request_as(s(2), first, read);
         rig.request_as(s(2), second, acquire);
     }
-    assert_eq!((chosen(&rig, s(2)), rig.fired(s(2), "Propose")), (2, 0));
+    assert_eq!((chosen(&rig, s(2)), rig.times_fired(s(2), "Propose")), (2, 0));
 }
 
 #[test]
@@ -137,8 +137,8 @@ fn the_window_bounds_what_is_under_way() {
     let mut rig = cluster(3, number("window", 2));
     settled(&mut rig, s(1));
     let ids: Vec<RequestId> = (0..5).map(|value| rig.request(s(1), write(value))).collect();
-    assert_eq!(rig.fired(s(1), "AwaitWindow"), 3);
-    assert_eq!(rig.pool().len(), 4);
+    assert_eq!(rig.times_fired(s(1), "AwaitWindow"), 3);
+    assert_eq!(rig.in_flight().len(), 4);
     rig.deliver_all();
     assert!(ids.iter().all(|id| rig.reply(*id) == Some(Outcome::Done)));
     assert_eq!(chosen(&rig, s(1)), 5);

@@ -29,11 +29,11 @@ fn a_read_under_a_lease_takes_no_message() {
     rig.deliver_all();
     beat(&mut rig, s(1));
     let read = rig.request(s(1), Op::Read { key: X });
-    assert_eq!((rig.reply(read), rig.pool().len()), (Some(Outcome::Value(Some(Value(7)))), 0));
+    assert_eq!((rig.reply(read), rig.in_flight().len()), (Some(Outcome::Value(Some(Value(7)))), 0));
     // A lease ends before the shortest election time-out is over.
     pass(&mut rig, 140);
     let late = rig.request(s(1), Op::Read { key: X });
-    assert_eq!((rig.reply(late), rig.fired(s(1), "ReadUnderLease")), (None, 1));
+    assert_eq!((rig.reply(late), rig.times_fired(s(1), "ReadUnderLease")), (None, 1));
 }
 
 #[test]
@@ -42,20 +42,20 @@ fn who_has_granted_a_lease_promises_nothing_to_others_and_does_not_stand() {
     settled(&mut rig, s(1));
     beat(&mut rig, s(1));
     rig.timeout(s(2), Timer::Election);
-    assert_eq!((rig.fired(s(2), "StayBound"), rig.pool().len()), (1, 0));
+    assert_eq!((rig.times_fired(s(2), "StayBound"), rig.in_flight().len()), (1, 0));
     // S3 has granted a lease, so it refuses the `Prepare` of another node, even of one that is not bound
     // itself.
     let ask = Prepare { ballot: ballot(2, s(2)), first: Index(1) };
     rig.inject(s(2), s(3), ask.clone());
-    assert_eq!(rig.fired(s(3), "RefuseBound"), 1);
+    assert_eq!(rig.times_fired(s(3), "RefuseBound"), 1);
     pass(&mut rig, 160);
     rig.inject(s(2), s(3), ask);
-    assert_eq!(rig.fired(s(3), "Promise"), 2);
+    assert_eq!(rig.times_fired(s(3), "Promise"), 2);
     // After a restart the node does not know whether it has granted a lease, so it waits.
     rig.crash(s(3));
     rig.restart(s(3));
     rig.inject(s(2), s(3), Prepare { ballot: ballot(3, s(2)), first: Index(1) });
-    assert_eq!(rig.fired(s(3), "RefuseBound"), 2);
+    assert_eq!(rig.times_fired(s(3), "RefuseBound"), 2);
 }
 
 /// A leader is bound for as long as the nodes that have granted its lease.
@@ -66,10 +66,10 @@ fn a_leader_promises_nothing_to_others_while_its_lease_runs() {
     let ask = Prepare { ballot: ballot(2, s(3)), first: Index(1) };
     beat(&mut rig, s(1));
     rig.inject(s(3), s(1), ask.clone());
-    assert_eq!((rig.fired(s(1), "RefuseBound"), rig.inspect(s(1)).leads), (1, true));
+    assert_eq!((rig.times_fired(s(1), "RefuseBound"), rig.inspect(s(1)).leads), (1, true));
     pass(&mut rig, 140);
     rig.inject(s(3), s(1), ask);
-    assert_eq!((rig.fired(s(1), "StepDown"), rig.inspect(s(1)).leads), (1, false));
+    assert_eq!((rig.times_fired(s(1), "StepDown"), rig.inspect(s(1)).leads), (1, false));
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn a_candidate_that_is_refused_for_a_lease_waits() {
     rig.deliver(s(2), s(3));
     rig.drop_to(s(1));
     rig.deliver(s(3), s(2));
-    assert_eq!((rig.fired(s(2), "CountBound"), rig.inspect(s(2)).role), (1, 1));
+    assert_eq!((rig.times_fired(s(2), "CountBound"), rig.inspect(s(2)).role), (1, 1));
 }
 
 /// If a lease is longer than the promises on which it depends, there may be a new leader while the old one
@@ -120,12 +120,12 @@ fn a_new_leader_executes_what_it_inherits_before_it_reads() {
     elect(&mut rig, s(2), &[s(3)]);
     rig.drop_all();
     rig.timeout(s(2), Timer::Heartbeat);
-    while rig.on_way(s(2), s(3)) != ["Heartbeat"] {
-        rig.take(s(2), s(3));
+    while rig.in_flight_names(s(2), s(3)) != ["Heartbeat"] {
+        rig.take_message(s(2), s(3));
     }
     rig.deliver(s(2), s(3));
     rig.deliver_where(|parcel| matches!(parcel.message, Message::Heard(_)));
-    assert!(rig.fired(s(2), "CountHeard") > 0);
+    assert!(rig.times_fired(s(2), "CountHeard") > 0);
     let read = rig.request(s(2), Op::Read { key: X });
     assert_eq!(rig.reply(read), None, "slot 1 is not chosen again yet");
 }

@@ -21,7 +21,7 @@ use crate::rig::{Rig, s, write};
 
 /// A cluster with equal weights in which all properties are checked.
 fn cluster(nodes: usize, tune: impl FnOnce(&mut Settings)) -> Rig<MultiPaxos> {
-    Rig::tuned(nodes, tune).watch_all().after_each(MultiPaxos::invariants)
+    Rig::with_settings(nodes, tune).watch_all().after_each(MultiPaxos::invariants)
 }
 
 fn number(id: &'static str, number: u32) -> impl FnOnce(&mut Settings) {
@@ -58,12 +58,12 @@ fn disk(ballot: Ballot, slots: impl IntoIterator<Item = u32>, chosen: u32) -> Du
 fn elect(rig: &mut Rig<MultiPaxos>, leader: NodeId, others: &[NodeId]) {
     rig.timeout(leader, Timer::Election);
     for other in others {
-        while rig.on_way(leader, *other).contains(&"Prepare") {
+        while rig.in_flight_names(leader, *other).contains(&"Prepare") {
             rig.deliver(leader, *other);
         }
         rig.try_deliver(*other, leader);
     }
-    assert!(rig.inspect(leader).leads, "{leader} was not elected: {:?}", rig.rules(leader));
+    assert!(rig.inspect(leader).leads, "{leader} was not elected: {:?}", rig.fired_rules(leader));
 }
 
 /// A leader that all have elected and heard, with no messages on their way.
@@ -80,5 +80,5 @@ fn beat(rig: &mut Rig<MultiPaxos>, leader: NodeId) {
 }
 
 fn chosen(rig: &Rig<MultiPaxos>, node: NodeId) -> u32 {
-    rig.node(node).node.chosen.0
+    rig.node(node).node.chosen_through.0
 }

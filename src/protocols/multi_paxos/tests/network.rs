@@ -13,7 +13,7 @@ fn a_deposed_leader_is_refused_and_steps_down() {
     rig.deliver(s(1), s(3));
     rig.deliver(s(3), s(1));
     assert!(!rig.inspect(s(1)).leads);
-    assert_eq!((rig.fired(s(3), "Refuse"), rig.fired(s(1), "StepDown")), (1, 1));
+    assert_eq!((rig.times_fired(s(3), "Refuse"), rig.times_fired(s(1), "StepDown")), (1, 1));
     rig.drop_all();
     beat(&mut rig, s(2));
     rig.request_as(s(1), id, write(0));
@@ -34,7 +34,7 @@ fn a_follower_asks_for_what_it_missed() {
     assert_eq!((chosen(&rig, s(3)), rig.node(s(3)).node.durable.beyond.len()), (0, 1));
     beat(&mut rig, s(1));
     // S3 needs two answers, as each contains at most 64 slots.
-    assert_eq!((rig.fired(s(3), "AskChosen"), rig.fired(s(3), "LearnChosen")), (2, 2));
+    assert_eq!((rig.times_fired(s(3), "AskChosen"), rig.times_fired(s(3), "LearnChosen")), (2, 2));
     assert_eq!((chosen(&rig, s(3)), rig.node(s(3)).node.durable.beyond.len()), (71, 0));
     assert_eq!(rig.node(s(3)).node.machine, rig.node(s(1)).node.machine);
 }
@@ -49,7 +49,7 @@ fn what_was_accepted_in_another_ballot_is_not_taken_for_chosen() {
     rig.drop_all();
     // S3 has S1's command in slot 1. With S1's help, another command of S2 is chosen there.
     rig.crash(s(1));
-    rig.reseed(s(1), Durable::default());
+    rig.restart_with_disk(s(1), Durable::default());
     elect(&mut rig, s(2), &[s(1)]);
     rig.drop_all();
     rig.request(s(2), write(1));
@@ -57,7 +57,7 @@ fn what_was_accepted_in_another_ballot_is_not_taken_for_chosen() {
     rig.deliver_all();
     assert_eq!(chosen(&rig, s(2)), 1);
     beat(&mut rig, s(2));
-    assert_eq!((rig.fired(s(3), "AskChosen"), chosen(&rig, s(3))), (1, 1));
+    assert_eq!((rig.times_fired(s(3), "AskChosen"), chosen(&rig, s(3))), (1, 1));
     assert_eq!(rig.node(s(3)).node.machine, rig.node(s(2)).node.machine);
 }
 
@@ -73,9 +73,9 @@ fn a_node_that_comes_back_knows_its_promise_its_slots_and_what_was_chosen() {
     // time.
     rig.crash(s(2));
     rig.restart(s(2));
-    assert_eq!((chosen(&rig, s(2)), rig.node(s(2)).node.last_held()), (2, Index(4)));
+    assert_eq!((chosen(&rig, s(2)), rig.node(s(2)).node.last_filled_slot()), (2, Index(4)));
     beat(&mut rig, s(1));
-    assert_eq!((chosen(&rig, s(2)), rig.fired(s(2), "AskChosen")), (4, 0));
+    assert_eq!((chosen(&rig, s(2)), rig.times_fired(s(2), "AskChosen")), (4, 0));
     // A node never uses a ballot twice.
     settled(&mut rig, s(3));
     rig.crash(s(3));
@@ -88,28 +88,28 @@ fn a_node_that_comes_back_knows_its_promise_its_slots_and_what_was_chosen() {
 fn doubled_and_late_messages_change_nothing() {
     let mut rig = cluster(3, |_| {});
     rig.timeout(s(1), Timer::Election);
-    rig.double(s(1), s(2));
+    rig.duplicate(s(1), s(2));
     rig.deliver(s(1), s(2));
     rig.deliver(s(1), s(2));
-    assert_eq!(rig.fired(s(2), "PromiseAgain"), 1);
+    assert_eq!(rig.times_fired(s(2), "PromiseAgain"), 1);
     rig.deliver_all();
     rig.request(s(1), write(0));
-    rig.double(s(1), s(2));
-    rig.double(s(1), s(2));
+    rig.duplicate(s(1), s(2));
+    rig.duplicate(s(1), s(2));
     rig.deliver_all();
-    assert_eq!((rig.fired(s(2), "AcceptAgain"), rig.fired(s(1), "Choose")), (2, 1));
+    assert_eq!((rig.times_fired(s(2), "AcceptAgain"), rig.times_fired(s(1), "Choose")), (2, 1));
     // A proposal of a node that does not own the ballot, an answer to an old ballot, and a timer that was
     // never set.
     let odd = Accept { ballot: ballot(9, s(3)), slot: Index(0), command: command(0), chosen: Index(7) };
     rig.inject(s(2), s(1), odd.clone());
-    assert_eq!(rig.fired(s(1), "IgnoreStranger"), 1);
+    assert_eq!(rig.times_fired(s(1), "IgnoreStranger"), 1);
     rig.inject(s(3), s(1), Accepted { ballot: ballot(1, s(2)), slot: Index(1) });
     rig.inject(s(3), s(1), Heard { ballot: ballot(1, s(1)), at: 5 });
     rig.inject(s(3), s(1), Chosen { ballot: ballot(1, s(1)), slots: held(ballot(1, s(1)), []) });
-    assert_eq!(rig.fired(s(1), "IgnoreLate"), 5, "the doubled promise and the third, too");
+    assert_eq!(rig.times_fired(s(1), "IgnoreLate"), 5, "the doubled promise and the third, too");
     rig.fire(s(2), Timer::Heartbeat);
     rig.fire(s(1), Timer::Election);
-    assert_eq!((rig.fired(s(2), "IgnoreTimer"), rig.fired(s(1), "IgnoreTimer")), (1, 1));
+    assert_eq!((rig.times_fired(s(2), "IgnoreTimer"), rig.times_fired(s(1), "IgnoreTimer")), (1, 1));
     // Slot 0, slots that are much too high, and an empty answer.
     rig.inject(s(3), s(1), odd);
     let far = Accept {
@@ -121,8 +121,8 @@ fn doubled_and_late_messages_change_nothing() {
     rig.inject(s(3), s(2), far);
     rig.inject(s(3), s(2), Learn { ballot: ballot(9, s(3)), first: Index(u32::MAX) });
     rig.inject(s(3), s(2), Chosen { ballot: ballot(9, s(3)), slots: held(ballot(9, s(3)), []) });
-    assert_eq!((rig.fired(s(2), "NothingToTell"), rig.fired(s(2), "KnewChosen")), (1, 1));
-    assert_eq!(rig.fired(s(2), "RefuseFar"), 1);
+    assert_eq!((rig.times_fired(s(2), "NothingToTell"), rig.times_fired(s(2), "KnewChosen")), (1, 1));
+    assert_eq!(rig.times_fired(s(2), "RefuseFar"), 1);
 }
 
 /// All nodes hear this leader, but it hears none of them. As long as it leads, no other node stands for
@@ -138,7 +138,7 @@ fn a_leader_that_gets_nothing_accepted_makes_room() {
         rig.deliver_where(|parcel| parcel.to != s(1));
         rig.drop_to(s(1));
     }
-    assert_eq!((rig.fired(s(1), "MakeRoom"), rig.inspect(s(1)).leads), (1, false));
+    assert_eq!((rig.times_fired(s(1), "MakeRoom"), rig.inspect(s(1)).leads), (1, false));
     assert!(rig.timer(s(1), Timer::Election).is_some() && rig.timer(s(1), Timer::Heartbeat).is_none());
     settled(&mut rig, s(2));
     beat(&mut rig, s(2));
@@ -177,10 +177,10 @@ fn a_candidate_asks_in_the_same_ballot_until_somebody_outbids_it() {
         rig.drop_to(s(3));
     }
     assert!(rig.inspect(s(1)).leads);
-    assert_eq!((rig.fired(s(3), "Prepare"), rig.fired(s(3), "PrepareAgain")), (1, 5));
+    assert_eq!((rig.times_fired(s(3), "Prepare"), rig.times_fired(s(3), "PrepareAgain")), (1, 5));
     // Once S3 can receive again, it hears of the higher ballot, and is elected if necessary.
     rig.timeout(s(3), Timer::Election);
     rig.deliver_all();
-    assert_eq!(rig.fired(s(3), "HearHigher"), 1);
+    assert_eq!(rig.times_fired(s(3), "HearHigher"), 1);
     settled(&mut rig, s(3));
 }

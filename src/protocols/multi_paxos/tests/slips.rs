@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::model::Key;
-use crate::rig::Play;
+use crate::rig::FaultInjectionTest;
 
 const X: Key = Key(0);
 const ASKS: &[Op] = &[
@@ -19,25 +19,25 @@ fn beat_all(rig: &mut Rig<MultiPaxos>) {
 
 #[test]
 fn no_slip_breaks_anything_and_everybody_is_answered() {
-    let play = Play {
+    let play = FaultInjectionTest {
         cluster: || cluster(3, number("snapshot", 2)),
-        asks: ASKS,
+        requests: ASKS,
         script: &[
             |rig| rig.fire(s(1), Timer::Election),
             Rig::deliver_all,
-            |rig| (0..3).for_each(|place| rig.ask(place, ASKS[place])),
+            |rig| (0..3).for_each(|place| rig.request_at_leader(place, ASKS[place])),
             |rig| rig.deliver_among(&[s(1), s(2)]),
             |rig| rig.fire(s(3), Timer::Election),
             |rig| rig.deliver_among(&[s(2), s(3)]),
-            |rig| rig.ask(3, ASKS[3]),
+            |rig| rig.request_at_leader(3, ASKS[3]),
             Rig::deliver_all,
             |rig| rig.fire(s(2), Timer::Election),
             Rig::deliver_all,
-            |rig| rig.ask(4, ASKS[4]),
+            |rig| rig.request_at_leader(4, ASKS[4]),
             beat_all,
             Rig::deliver_all,
         ],
-        calm: |rig| {
+        recovery_step: |rig| {
             rig.deliver_all();
             for node in rig.ids() {
                 if !rig.ids().any(|node| rig.inspect(node).leads) {
@@ -49,5 +49,5 @@ fn no_slip_breaks_anything_and_everybody_is_answered() {
             rig.deliver_all();
         },
     };
-    play.try_slips(500);
+    play.run_with_each_fault(500);
 }

@@ -28,7 +28,7 @@ fn a_follower_behind_the_compaction_gets_the_state() {
     let mut rig = compacted();
     beat(&mut rig, s(1));
     assert_eq!(
-        (rig.fired(s(1), "SendSnapshot"), rig.fired(s(3), "InstallSnapshot"), chosen(&rig, s(3))),
+        (rig.times_fired(s(1), "SendSnapshot"), rig.times_fired(s(3), "InstallSnapshot"), chosen(&rig, s(3))),
         (1, 1, 8)
     );
     beat(&mut rig, s(1));
@@ -59,18 +59,18 @@ fn a_candidate_behind_the_compaction_installs_it_first() {
     if !rig.inspect(s(3)).leads {
         rig.timeout(s(3), Timer::Election);
         rig.deliver(s(3), s(2));
-        assert_eq!(rig.on_way(s(2), s(3)), ["Snapshot", "Promise"]);
+        assert_eq!(rig.in_flight_names(s(2), s(3)), ["Snapshot", "Promise"]);
         // The promise arrives before the snapshot.
-        let snapshot = rig.take(s(2), s(3));
+        let snapshot = rig.take_message(s(2), s(3));
         rig.deliver(s(2), s(3));
-        assert_eq!((rig.fired(s(3), "AwaitSnapshot"), rig.inspect(s(3)).leads), (1, false));
+        assert_eq!((rig.times_fired(s(3), "AwaitSnapshot"), rig.inspect(s(3)).leads), (1, false));
         rig.inject(s(2), s(3), snapshot);
         rig.deliver_all();
     }
     assert!(rig.inspect(s(3)).leads);
     rig.request(s(3), write(50));
     rig.deliver_all();
-    assert_eq!((chosen(&rig, s(3)), rig.broken()), (11, vec![]));
+    assert_eq!((chosen(&rig, s(3)), rig.violated_properties()), (11, vec![]));
     beat(&mut rig, s(3));
     assert_eq!(rig.node(s(3)).node.machine, rig.node(s(2)).node.machine);
 }
@@ -80,8 +80,8 @@ fn a_leader_that_proposes_in_slots_that_are_gone_is_told_yes() {
     let mut rig = compacted();
     let new = ballot(9, s(3));
     rig.inject(s(3), s(2), Accept { ballot: new, slot: Index(3), command: command(3), chosen: Index(0) });
-    assert_eq!(rig.take(s(2), s(3)), Accepted { ballot: new, slot: Index(3) }.into());
-    assert_eq!((rig.node(s(2)).node.promised(), rig.fired(s(2), "AcceptAgain")), (new, 1));
+    assert_eq!(rig.take_message(s(2), s(3)), Accepted { ballot: new, slot: Index(3) }.into());
+    assert_eq!((rig.node(s(2)).node.promised(), rig.times_fired(s(2), "AcceptAgain")), (new, 1));
 }
 
 #[test]

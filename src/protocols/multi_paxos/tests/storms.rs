@@ -1,11 +1,11 @@
 //! Random deliveries, losses, repetitions, crashes and time-outs.
 
 use super::*;
-use crate::rig::{Chance, Storm};
+use crate::rig::{RandomEventMix, TestRng};
 
 /// Weights and thresholds with which prepare quorums intersect accept quorums; no other intersection is
 /// ensured.
-fn flexible(chance: &mut Chance) -> (Vec<u8>, [u32; 2]) {
+fn flexible(chance: &mut TestRng) -> (Vec<u8>, [u32; 2]) {
     let nodes = 1 + chance.below(5);
     let mut weights: Vec<u8> = (0..nodes).map(|_| chance.below(4) as u8).collect();
     weights[0] += 1;
@@ -14,8 +14,8 @@ fn flexible(chance: &mut Chance) -> (Vec<u8>, [u32; 2]) {
     (weights, [prepare as u32, (total - prepare + 1) as u32])
 }
 
-fn storm(seed: u64, steps: u32, flaw: Option<&'static str>, mix: Storm) -> Rig<MultiPaxos> {
-    let mut chance = Chance(seed);
+fn storm(seed: u64, steps: u32, flaw: Option<&'static str>, mix: RandomEventMix) -> Rig<MultiPaxos> {
+    let mut chance = TestRng(seed);
     let (weights, thresholds) = match flaw {
         None => flexible(&mut chance),
         Some(_) => (vec![1; 3], [2, 2]),
@@ -30,7 +30,7 @@ fn storm(seed: u64, steps: u32, flaw: Option<&'static str>, mix: Storm) -> Rig<M
     })
     .watch_all()
     .after_each(MultiPaxos::invariants);
-    rig.storm(seed, steps, mix);
+    rig.run_random_steps(seed, steps, mix);
     rig
 }
 
@@ -39,9 +39,9 @@ fn no_storm_breaks_anything() {
     let mut decided = 0;
     for seed in 0..300 {
         let mix = if seed % 2 == 0 {
-            Storm::default()
+            RandomEventMix::default()
         } else {
-            Storm { timeout: 20, request: 80, ..Storm::default() }
+            RandomEventMix { timeout: 20, request: 80, ..RandomEventMix::default() }
         };
         let rig = storm(seed, 2_000, None, mix);
         let found = rig.violations().first();
@@ -50,7 +50,7 @@ fn no_storm_breaks_anything() {
         for node in rig.ids() {
             assert_eq!(rig.disk(node), &rig.node(node).node.durable, "seed {seed}: {node}'s disk");
         }
-        decided += rig.decides().len();
+        decided += rig.decisions().len();
     }
     assert!(decided > 20_000, "storms in which little happens prove little: {decided}");
 }
@@ -61,14 +61,14 @@ fn flexible_quorums_are_safe_and_smaller_ones_are_not() {
     for (nodes, prepare, accept) in [(10, 8, 3), (4, 3, 2), (4, 2, 3)] {
         for seed in 0..20 {
             let mut rig = Rig::<MultiPaxos>::new(&vec![1; nodes], &[prepare, accept], |_| {}).watch_all();
-            rig.storm(seed, 1_500, Storm::default());
+            rig.run_random_steps(seed, 1_500, RandomEventMix::default());
             assert_eq!(rig.violations(), [], "seed {seed}: {nodes} {prepare} {accept}");
         }
     }
     let broken = (0..2_000).any(|seed| {
         let mut rig = Rig::<MultiPaxos>::new(&[1; 5], &[3, 2], |_| {}).watch_all();
-        rig.storm(seed, 1_500, Storm::default());
-        rig.broken().contains(&"state-machine-safety")
+        rig.run_random_steps(seed, 1_500, RandomEventMix::default());
+        rig.violated_properties().contains(&"state-machine-safety")
     });
     assert!(broken, "three to prepare and two to accept of five");
 }
@@ -76,7 +76,7 @@ fn flexible_quorums_are_safe_and_smaller_ones_are_not() {
 #[test]
 fn after_the_storm_everything_is_the_same_everywhere() {
     for seed in 0..60 {
-        let mut rig = storm(seed, 1_500, None, Storm::default());
+        let mut rig = storm(seed, 1_500, None, RandomEventMix::default());
         for node in rig.ids() {
             if !rig.is_up(node) {
                 rig.restart(node);
@@ -109,22 +109,24 @@ fn after_the_storm_everything_is_the_same_everywhere() {
             assert_eq!(rig.node(node).node.machine, rig.node(leader).node.machine, "seed {seed}: {node}");
             assert!(rig.node(node).node.durable.beyond.is_empty(), "seed {seed}: {node}");
         }
-        assert_eq!(rig.broken(), [] as [&str; 0]);
+        assert_eq!(rig.violated_properties(), [] as [&str; 0]);
     }
 }
 
 #[test]
 fn flaws_of_order_are_caught() {
     for (id, breaks) in [("skips-gaps", "no-gap"), ("fresh-first", "state-machine-safety")] {
-        let caught =
-            (0..2_000).any(|seed| storm(seed, 1_500, Some(id), Storm::default()).broken().contains(&breaks));
+        let caught = (0..2_000).any(|seed| {
+            storm(seed, 1_500, Some(id), RandomEventMix::default()).violated_properties().contains(&breaks)
+        });
         assert!(caught, "{id}");
     }
 }
 
 #[test]
 fn the_same_seed_gives_the_same_run() {
-    let (one, two) = (storm(7, 2_000, None, Storm::default()), storm(7, 2_000, None, Storm::default()));
-    assert_eq!(one.decides(), two.decides());
+    let (one, two) =
+        (storm(7, 2_000, None, RandomEventMix::default()), storm(7, 2_000, None, RandomEventMix::default()));
+    assert_eq!(one.decisions(), two.decisions());
     one.ids().for_each(|node| assert_eq!(one.node(node), two.node(node)));
 }

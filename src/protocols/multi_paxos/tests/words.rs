@@ -2,7 +2,7 @@
 
 use super::super::SPEC;
 use super::*;
-use crate::model::{Base, Fact, Index, Lang, Message as _, TimerKind};
+use crate::model::{Fact, Index, Lang, LogBase, Message as _, TimerKind};
 use std::sync::Arc;
 
 #[test]
@@ -20,7 +20,7 @@ fn every_sentence_finds_its_facts() {
 fn every_message_has_its_word() {
     let ballot = ballot(7, s(1));
     let promise = |slots| Promise { ballot, first: Index(3), chosen: Index(2), slots }.into();
-    let snapshot = Snapshot { ballot, base: Base::default(), machine: Arc::default() };
+    let snapshot = Snapshot { ballot, base: LogBase::default(), machine: Arc::default() };
     let messages: [(Message, &str); 11] = [
         (Prepare { ballot, first: Index(3) }.into(), "Prepare"),
         (promise(held(ballot, [])), "Promise"),

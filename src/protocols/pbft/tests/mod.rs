@@ -4,8 +4,8 @@ use super::messages::{PrePrepare, Signed};
 use super::store::Write;
 use super::*;
 use crate::model::{Durable as _, Key, Op, Phase, SettingValue, SignedVote, Value};
-use crate::rig::invariants::{assert_noticed, run_among_liars};
-use crate::rig::{Play, Rig, Storm, s, write};
+use crate::rig::invariants::{assert_corruptions_detected, run_with_byzantine_nodes};
+use crate::rig::{FaultInjectionTest, RandomEventMix, Rig, s, write};
 
 /// Four replicas, with a checkpoint after every second request.
 fn cluster() -> Rig<Pbft> {
@@ -42,8 +42,8 @@ fn a_replica_prepares_one_request_for_a_number_and_only_that_of_the_primary() {
     restart(&mut rig, 4);
     rig.inject(s(1), s(4), PrePrepare { vote: vote(1, PREPARE, 2) });
     rig.inject(s(1), s(4), PrePrepare { vote: vote(5, PREPARE, 3) });
-    assert_eq!(rig.disk(s(4)).signed, [vote(1, PREPARE, 1)], "number 5 is above the high water mark");
-    assert_eq!(rig.fired(s(4), "RefuseSecond"), 1);
+    assert_eq!(rig.disk(s(4)).signed_votes, [vote(1, PREPARE, 1)], "number 5 is above the high water mark");
+    assert_eq!(rig.times_fired(s(4), "RefuseSecond"), 1);
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn a_doubled_vote_counts_once() {
     for from in [1, 2, 2, 1] {
         rig.inject(s(from), s(4), Signed { vote: vote(1, COMMIT, 1) });
     }
-    assert!(rig.disk(s(4)).prepared.is_empty() && rig.decides().is_empty());
+    assert!(rig.disk(s(4)).prepared.is_empty() && rig.decisions().is_empty());
     rig.inject(s(3), s(4), Signed { vote: vote(1, COMMIT, 1) });
     assert_eq!(executed(&rig, 4), [Some(Value(1))]);
 }
@@ -68,7 +68,7 @@ fn a_replica_that_has_left_a_view_signs_nothing_in_it() {
     restart(&mut rig, 4);
     rig.inject(s(2), s(4), Signed { vote: vote(1, PREPARE, 1) });
     rig.inject(s(1), s(4), PrePrepare { vote: vote(2, PREPARE, 2) });
-    assert_eq!(rig.disk(s(4)).signed, [vote(1, PREPARE, 1)]);
+    assert_eq!(rig.disk(s(4)).signed_votes, [vote(1, PREPARE, 1)]);
 }
 
 #[test]
@@ -87,12 +87,12 @@ fn a_new_view_keeps_what_one_replica_has_prepared_and_fills_the_gap() {
 fn one_replica_cannot_change_the_view_but_more_than_a_third_can() {
     let mut rig = cluster();
     rig.fire(s(4), Timer::View);
-    rig.double(s(4), s(2));
+    rig.duplicate(s(4), s(2));
     rig.deliver_all();
     assert_eq!(rig.ids().map(|node| rig.disk(node).view).collect::<Vec<_>>(), [0, 0, 0, 1]);
     rig.fire(s(3), Timer::View);
     rig.deliver_all();
-    assert!(rig.ids().all(|node| rig.disk(node).view == 1 && !rig.disk(node).is_changing));
+    assert!(rig.ids().all(|node| rig.disk(node).view == 1 && !rig.disk(node).is_changing_view));
 }
 
 #[test]
@@ -101,8 +101,8 @@ fn a_stable_checkpoint_drops_the_votes_and_a_replica_behind_it_catches_up() {
     rig.crash(s(4));
     (1..=7).for_each(|value| _ = rig.request(s(1), write(value)));
     rig.deliver_all();
-    assert_eq!(rig.disk(s(2)).stable, Index(6));
-    assert!(rig.disk(s(2)).signed.iter().all(|vote| vote.slot == Index(7)));
+    assert_eq!(rig.disk(s(2)).stable_checkpoint, Index(6));
+    assert!(rig.disk(s(2)).signed_votes.iter().all(|vote| vote.slot == Index(7)));
     rig.restart(s(4));
     replace_primary(&mut rig);
     rig.timeout(s(4), Timer::Status);
@@ -129,14 +129,14 @@ fn no_slip_breaks_anything_and_everybody_is_answered() {
         Op::Cas { key: Key(0), expect: Value(1), value: Value(2) },
     ];
     let script: &[fn(&mut Rig<Pbft>)] = &[
-        |rig| rig.ask(0, ASKS[0]),
+        |rig| rig.request_at_leader(0, ASKS[0]),
         |rig| rig.deliver_where(|parcel| parcel.to != s(2) && (parcel.from == s(1) || parcel.to == s(4))),
         |rig| [2, 3].into_iter().for_each(|node| rig.fire(s(node), Timer::View)),
         |rig| rig.deliver_among(&[s(2), s(3), s(4)]),
-        |rig| rig.ask(1, ASKS[1]),
+        |rig| rig.request_at_leader(1, ASKS[1]),
         Rig::deliver_all,
     ];
-    Play { cluster, asks: ASKS, script, calm: tick }.try_slips(300);
+    FaultInjectionTest { cluster, requests: ASKS, script, recovery_step: tick }.run_with_each_fault(300);
 }
 
 #[test]
@@ -144,9 +144,13 @@ fn storms_break_nothing() {
     let mut decisions = 0;
     for seed in 0..40 {
         let mut rig = cluster();
-        rig.storm(seed, 3_000, Storm { request: 10, timeout: 15, ..Storm::over_slow_disks() });
-        assert_eq!(rig.broken(), [] as [&str; 0], "seed {seed}");
-        decisions += rig.decides().len();
+        rig.run_random_steps(
+            seed,
+            3_000,
+            RandomEventMix { request: 10, timeout: 15, ..RandomEventMix::over_slow_disks() },
+        );
+        assert_eq!(rig.violated_properties(), [] as [&str; 0], "seed {seed}");
+        decisions += rig.decisions().len();
     }
     assert!(decisions > 100, "{decisions}");
 }
@@ -161,30 +165,30 @@ fn each_invariant_can_fail() {
     rig.request(s(1), write(1));
     rig.deliver_all();
     replace_primary(&mut rig);
-    assert_noticed(
+    assert_corruptions_detected(
         rig.node(s(4)),
-        |node| node.invariants(s(4), rig.config()),
+        |node| node.assert_invariants(s(4), rig.config()),
         &[
-            ("signs twice in a step", |node| node.disk.signed.push(later(1, 1, PREPARE))),
-            ("signs in a view that it has left", |node| node.disk.signed.push(later(0, 2, PREPARE))),
-            ("signs in a view that has not begun", |node| node.disk.signed.push(later(2, 2, PREPARE))),
-            ("signs in a view that has not begun", |node| node.disk.is_changing = true),
-            ("signs outside the water marks", |node| node.disk.signed.push(later(1, 5, PREPARE))),
-            ("signs outside the water marks", |node| node.disk.stable = Index(2)),
+            ("signs twice in a step", |node| node.disk.signed_votes.push(later(1, 1, PREPARE))),
+            ("signs in a view that it has left", |node| node.disk.signed_votes.push(later(0, 2, PREPARE))),
+            ("signs in a view that has not begun", |node| node.disk.signed_votes.push(later(2, 2, PREPARE))),
+            ("signs in a view that has not begun", |node| node.disk.is_changing_view = true),
+            ("signs outside the water marks", |node| node.disk.signed_votes.push(later(1, 5, PREPARE))),
+            ("signs outside the water marks", |node| node.disk.stable_checkpoint = Index(2)),
             ("commits without a prepared certificate on disk", |node| node.disk.prepared.clear()),
             ("commits without a prepared certificate on disk", |node| {
-                node.disk.prepared.insert(Index(1), node.disk.signed[0]);
+                node.disk.prepared.insert(Index(1), node.disk.signed_votes[0]);
             }),
-            ("does not count its own vote", |node| node.book = Book::default()),
-            ("is prepared for what it has not signed", |node| node.disk.signed.clear()),
+            ("does not count its own vote", |node| node.votes = VoteStore::default()),
+            ("is prepared for what it has not signed", |node| node.disk.signed_votes.clear()),
             ("keeps votes from before the stable checkpoint", |node| {
                 node.disk.apply(&Write::Stable(Index(2)))
             }),
             ("is wrong about being the primary", |node| node.is_primary = true),
             ("does not count its own view change", |node| node.disk.apply(&Write::Leave(2))),
-            ("is in a view without its new-view message", |node| node.disk.start = None),
+            ("is in a view without its new-view message", |node| node.disk.new_view = None),
             ("has not prepared what the new view carries over", |node| {
-                (node.disk.signed, node.disk.prepared) = Default::default();
+                (node.disk.signed_votes, node.disk.prepared) = Default::default();
             }),
         ],
     );
@@ -192,5 +196,5 @@ fn each_invariant_can_fail() {
 
 #[test]
 fn the_invariants_hold_among_liars() {
-    run_among_liars::<Pbft>(3);
+    run_with_byzantine_nodes::<Pbft>(3);
 }

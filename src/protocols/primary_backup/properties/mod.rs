@@ -1,9 +1,13 @@
 //! Properties specific to this protocol. Shared properties are in [`crate::check`].
 
-mod answered_kept;
+mod acknowledged_writes;
 mod logs_converge;
 mod one_primary;
 
-pub use answered_kept::AnsweredKept;
+pub use acknowledged_writes::AcknowledgedWritesSurvive;
 pub use logs_converge::LogsConverge;
 pub use one_primary::OnePrimary;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::AcknowledgedWritesSurvive as AnsweredKept;

@@ -44,10 +44,10 @@ fn a_retry_is_appended_and_applied_once() {
     rig.request(s(1), write(1));
     let id = rig.request(s(1), cas);
     rig.request_as(s(1), id, cas);
-    assert_eq!(rig.fired(s(1), "AwaitRetry"), 1);
+    assert_eq!(rig.times_fired(s(1), "AwaitRetry"), 1);
     rig.deliver_all();
     rig.request_as(s(1), id, cas);
-    assert_eq!(rig.fired(s(1), "AnswerRetry"), 1);
+    assert_eq!(rig.times_fired(s(1), "AnswerRetry"), 1);
     rig.deliver_all();
     assert_eq!(terms(&rig, s(1)).len(), 3);
     let answers: Vec<Outcome> = rig
@@ -72,7 +72,7 @@ fn a_retry_at_the_next_leader_is_answered_and_not_appended_again() {
     rig.deliver(s(3), s(2));
     assert!(leads(&rig, s(2)));
     rig.request_as(s(2), id, write(1));
-    assert_eq!(rig.fired(s(2), "AwaitRetry"), 1);
+    assert_eq!(rig.times_fired(s(2), "AwaitRetry"), 1);
     rig.deliver_all();
     assert_eq!(rig.reply(id), Some(Outcome::Done));
     assert_eq!(terms(&rig, s(2)), [1, 1, 2]);
@@ -89,7 +89,7 @@ fn a_retry_at_the_next_leader_is_answered_and_not_appended_again() {
     rig.deliver_all();
     assert!(leads(&rig, s(2)));
     rig.request_as(s(2), id, write(1));
-    assert_eq!(rig.fired(s(2), "AnswerRetry"), 1);
+    assert_eq!(rig.times_fired(s(2), "AnswerRetry"), 1);
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn a_read_that_an_earlier_leader_applied_is_not_appended_again() {
     rig.deliver_all();
     let before = terms(&rig, s(2)).len();
     (0..5).for_each(|_| rig.request_as(s(2), id, read));
-    assert_eq!((rig.fired(s(2), "AnswerRetry"), terms(&rig, s(2)).len()), (5, before));
+    assert_eq!((rig.times_fired(s(2), "AnswerRetry"), terms(&rig, s(2)).len()), (5, before));
 }
 
 #[test]

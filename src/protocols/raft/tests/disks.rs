@@ -14,7 +14,7 @@ fn settle(rig: &mut Rig<Raft>, nodes: &[NodeId]) {
     // result.
     for _ in 0..6 {
         rig.deliver_among(nodes);
-        nodes.iter().for_each(|node| rig.written(*node));
+        nodes.iter().for_each(|node| rig.complete_write(*node));
     }
 }
 
@@ -34,18 +34,18 @@ fn led_by_s2() -> Rig<Raft> {
 fn a_candidate_asks_while_it_writes_and_leads_when_its_own_vote_is_on_disk() {
     let mut rig = slow();
     rig.timeout(s(1), Timer::Election);
-    assert_eq!(rig.on_way(s(1), s(2)), ["RequestVote"]);
+    assert_eq!(rig.in_flight_names(s(1), s(2)), ["RequestVote"]);
     for voter in [s(2), s(3), s(4)] {
         rig.deliver(s(1), voter);
-        assert!(rig.on_way(voter, s(1)).is_empty(), "a vote is a promise");
+        assert!(rig.in_flight_names(voter, s(1)).is_empty(), "a vote is a promise");
         // The new term and the vote are one write.
-        rig.written(voter);
+        rig.complete_write(voter);
         rig.deliver(voter, s(1));
     }
     assert!(!leads(&rig, s(1)), "it might lead the same term again after a crash");
-    rig.written(s(1));
+    rig.complete_write(s(1));
     assert!(leads(&rig, s(1)));
-    assert_eq!(rig.on_way(s(1), s(2)), ["AppendEntries"], "it sends while it writes");
+    assert_eq!(rig.in_flight_names(s(1), s(2)), ["AppendEntries"], "it sends while it writes");
 }
 
 #[test]
@@ -53,12 +53,12 @@ fn votes_for_a_log_that_a_crash_has_cut_short_are_not_counted() {
     let mut rig = led_by_s2();
     // S2, S3 and S4 have the next entry on disk, so it is committed. S1 has received it, but not written it.
     rig.request(s(2), write(7));
-    rig.written(s(2));
+    rig.complete_write(s(2));
     for follower in [s(1), s(3), s(4)] {
         rig.deliver(s(2), follower);
     }
-    rig.written(s(3));
-    rig.written(s(4));
+    rig.complete_write(s(3));
+    rig.complete_write(s(4));
     rig.deliver(s(3), s(2));
     rig.deliver(s(4), s(2));
     assert_eq!(rig.inspect(s(2)).commit, Index(2));
@@ -67,17 +67,17 @@ fn votes_for_a_log_that_a_crash_has_cut_short_are_not_counted() {
     rig.timeout(s(1), Timer::Election);
     for voter in [s(3), s(4), s(5)] {
         rig.deliver(s(1), voter);
-        rig.written(voter);
+        rig.complete_write(voter);
     }
     rig.crash(s(1));
     rig.restart(s(1));
     assert_eq!((rig.disk(s(1)).term, rig.node(s(1)).server.durable.log.last_index()), (Term(1), Index(1)));
     rig.timeout(s(1), Timer::Election);
-    rig.written(s(1));
+    rig.complete_write(s(1));
     for voter in [s(3), s(4), s(5)] {
         rig.deliver(voter, s(1));
     }
-    assert_eq!(rig.fired(s(1), "IgnoreLateVote"), 3);
+    assert_eq!(rig.times_fired(s(1), "IgnoreLateVote"), 3);
     assert!(!leads(&rig, s(1)), "its log lacks what is committed");
     settle(&mut rig, &[s(1), s(3), s(4), s(5)]);
     assert!(!leads(&rig, s(1)), "asked for this log, they refuse");
@@ -89,17 +89,17 @@ fn a_leader_counts_itself_when_the_entry_is_on_its_disk() {
     rig.request(s(2), write(7));
     for follower in [s(1), s(3)] {
         rig.deliver(s(2), follower);
-        rig.written(follower);
+        rig.complete_write(follower);
         rig.deliver(follower, s(2));
     }
     assert_eq!(rig.inspect(s(2)).commit, Index(1), "two of five hold it");
-    rig.written(s(2));
+    rig.complete_write(s(2));
     assert_eq!(rig.inspect(s(2)).commit, Index(2));
     settle(&mut rig, &[s(2), s(4)]);
     rig.request(s(2), write(8));
     for follower in [s(1), s(3), s(4)] {
         while rig.try_deliver(s(2), follower) {}
-        rig.written(follower);
+        rig.complete_write(follower);
         while rig.try_deliver(follower, s(2)) {}
     }
     assert_eq!(rig.inspect(s(2)).commit, Index(3), "three others are a quorum without it");

@@ -24,13 +24,13 @@ fn a_split_vote_elects_nobody_and_the_next_term_decides() {
     rig.deliver(s(2), s(4));
     rig.deliver_all();
     assert!(!leads(&rig, s(1)) && !leads(&rig, s(2)));
-    assert_eq!((rig.fired(s(1), "LoseElection"), rig.fired(s(2), "LoseElection")), (1, 1));
-    assert_eq!(rig.fired(s(3), "RefuseVoteTaken"), 1);
+    assert_eq!((rig.times_fired(s(1), "LoseElection"), rig.times_fired(s(2), "LoseElection")), (1, 1));
+    assert_eq!(rig.times_fired(s(3), "RefuseVoteTaken"), 1);
     rig.timeout(s(2), Timer::Election);
     rig.deliver_all();
     assert!(leads(&rig, s(2)));
     assert_eq!(term(&rig, s(1)), 2);
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 #[test]
@@ -65,7 +65,7 @@ fn a_vote_survives_a_crash() {
         rig.deliver_where(|parcel| parcel.from == s(3));
         assert_eq!((leads(&rig, s(1)), leads(&rig, s(2))), (true, flawed));
         let broken: &[&str] = if flawed { &["election-safety"] } else { &[] };
-        assert_eq!(rig.broken(), broken);
+        assert_eq!(rig.violated_properties(), broken);
     }
 }
 
@@ -78,11 +78,11 @@ fn quorums_that_do_not_meet_elect_two_leaders() {
     rig.deliver(s(3), s(4));
     rig.deliver(s(2), s(1));
     rig.deliver(s(4), s(3));
-    assert_eq!(rig.broken(), ["election-safety"]);
+    assert_eq!(rig.violated_properties(), ["election-safety"]);
     let (a, b) = rig.violations()[0].witness.quorums.expect("two quorums");
     assert!(a.and(b).is_empty());
     rig.deliver_all();
-    assert_eq!(rig.fired(s(1), "RefuseRival"), 1, "said, not a panic");
+    assert_eq!(rig.times_fired(s(1), "RefuseRival"), 1, "said, not a panic");
 }
 
 #[test]
@@ -99,8 +99,8 @@ fn voting_without_comparing_logs_loses_what_was_committed() {
         rig.deliver_all();
         assert_eq!(leads(&rig, s(3)), flawed);
         let broken: &[&str] = if flawed { &["leader-completeness", "state-machine-safety"] } else { &[] };
-        assert_eq!(rig.broken(), broken);
-        assert_eq!(rig.fired(s(2), "RefuseVoteShorter"), usize::from(!flawed));
+        assert_eq!(rig.violated_properties(), broken);
+        assert_eq!(rig.times_fired(s(2), "RefuseVoteShorter"), usize::from(!flawed));
     }
 }
 
@@ -124,7 +124,7 @@ fn without_prevote_a_server_that_was_cut_off_deposes_the_leader_once() {
     assert_eq!(term(&rig, s(3)), 9);
     beat(&mut rig, s(1));
     assert!(!leads(&rig, s(1)));
-    assert_eq!((rig.fired(s(1), "StepDown"), term(&rig, s(1))), (1, 9));
+    assert_eq!((rig.times_fired(s(1), "StepDown"), term(&rig, s(1))), (1, 9));
 }
 
 #[test]
@@ -133,10 +133,10 @@ fn with_prevote_its_term_has_not_grown_and_the_leader_stays() {
     assert_eq!(term(&rig, s(3)), 1);
     rig.timeout(s(3), Timer::Election);
     rig.deliver_all();
-    assert_eq!(rig.fired(s(2), "RefusePreVoteLed"), 1);
+    assert_eq!(rig.times_fired(s(2), "RefusePreVoteLed"), 1);
     beat(&mut rig, s(1));
     assert!(leads(&rig, s(1)));
-    assert_eq!(rig.fired(s(1), "StepDown"), 0);
+    assert_eq!(rig.times_fired(s(1), "StepDown"), 0);
     assert_eq!(rig.node(s(3)).leader(), Some(s(1)));
 }
 
@@ -151,7 +151,7 @@ fn with_prevote_a_leader_that_is_gone_is_replaced() {
     rig.deliver_all();
     assert!(leads(&rig, s(2)));
     assert_eq!(term(&rig, s(3)), 2);
-    assert_eq!(rig.fired(s(2), "WinPreVote"), 1);
+    assert_eq!(rig.times_fired(s(2), "WinPreVote"), 1);
 }
 
 #[test]
@@ -173,7 +173,7 @@ fn checkquorum_a_leader_that_is_heard_is_not_deposed() {
     settled(&mut rig, s(1));
     rig.timeout(s(3), Timer::Election);
     rig.deliver_all();
-    assert_eq!((rig.fired(s(2), "IgnoreDisruptive"), rig.fired(s(1), "KeepOffice")), (1, 1));
+    assert_eq!((rig.times_fired(s(2), "IgnoreDisruptive"), rig.times_fired(s(1), "KeepOffice")), (1, 1));
     assert!(leads(&rig, s(1)));
     assert_eq!(term(&rig, s(2)), 1);
 }
@@ -203,7 +203,7 @@ fn a_timer_of_a_switch_that_is_off_does_nothing() {
     rig.fire(s(1), Timer::Quorum);
     rig.fire(s(2), Timer::Contact);
     for node in [s(1), s(2)] {
-        assert_eq!(rig.fired(node, "IgnoreTimer"), 1);
+        assert_eq!(rig.times_fired(node, "IgnoreTimer"), 1);
         assert_eq!((rig.timer(node, Timer::Quorum), rig.timer(node, Timer::Contact)), (None, None));
     }
     rig.fire(s(1), Timer::Quorum);

@@ -19,9 +19,9 @@ fn figure_7() -> Rig<Raft> {
 }
 
 fn figure_7_with(tune: impl FnOnce(&mut Settings)) -> Rig<Raft> {
-    let mut rig = cluster(7, tune).watch_reseeded();
+    let mut rig = cluster(7, tune).watch_with_preloaded_disks();
     for (node, terms) in rig.ids().zip(LOGS) {
-        rig.reseed(node, disk(7, terms));
+        rig.restart_with_disk(node, disk(7, terms));
     }
     // (a), (b), (e) and (f) can vote for S1. Together with its own vote, this is enough.
     elect(&mut rig, s(1), &[s(2), s(3), s(6)]);
@@ -57,7 +57,7 @@ fn once_one_new_entry_is_everywhere_all_seven_logs_are_the_leaders() {
         assert_eq!(rig.disk(node), &rig.node(node).server.durable);
         assert_eq!(rig.inspect(node).commit, Index(11));
     }
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 #[test]
@@ -65,7 +65,7 @@ fn the_hint_backs_up_a_term_at_a_time() {
     let mut rig = figure_7();
     rig.deliver_all();
     for (node, refusals) in [(s(2), 1), (s(3), 1), (s(4), 0), (s(5), 0), (s(6), 1), (s(7), 1)] {
-        let fired = rig.fired(node, "RefuseGap") + rig.fired(node, "RefuseMismatch");
+        let fired = rig.times_fired(node, "RefuseGap") + rig.times_fired(node, "RefuseMismatch");
         assert_eq!(fired, refusals, "{node}");
     }
 }
@@ -75,7 +75,7 @@ fn without_the_hint_each_entry_costs_a_refusal() {
     let mut rig = figure_7_with(|settings| settings.set("back-up", SettingValue::Choice(1)));
     rig.deliver_all();
     for (node, refusals) in [(s(2), 1), (s(3), 6), (s(4), 0), (s(5), 0), (s(6), 5), (s(7), 7)] {
-        let fired = rig.fired(node, "RefuseGap") + rig.fired(node, "RefuseMismatch");
+        let fired = rig.times_fired(node, "RefuseGap") + rig.times_fired(node, "RefuseMismatch");
         assert_eq!(fired, refusals, "{node}");
         assert_eq!(terms(&rig, node), terms(&rig, s(1)));
     }

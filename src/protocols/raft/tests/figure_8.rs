@@ -15,7 +15,7 @@ fn up_to_c(tune: impl FnOnce(&mut Settings)) -> Rig<Raft> {
         tune(settings);
     });
     for node in rig.ids() {
-        rig.reseed(node, disk(1, &[1]));
+        rig.restart_with_disk(node, disk(1, &[1]));
     }
     // (a)
     elect(&mut rig, s(1), &[s(2), s(3), s(4), s(5)]);
@@ -31,10 +31,13 @@ fn up_to_c(tune: impl FnOnce(&mut Settings)) -> Rig<Raft> {
     // All no-ops are equal. They are replaced by clients' commands, so that the loss of one is visible. From
     // here on all properties are checked.
     for (node, terms) in [(s(1), &[1, 2][..]), (s(2), &[1, 2]), (s(5), &[1, 3])] {
-        rig.reseed(node, Durable { voted_for: rig.disk(node).voted_for, ..disk(term(&rig, node), terms) });
+        rig.restart_with_disk(
+            node,
+            Durable { voted_for: rig.disk(node).voted_for, ..disk(term(&rig, node), terms) },
+        );
     }
     rig.crash(s(5));
-    let mut rig = rig.watch_reseeded();
+    let mut rig = rig.watch_with_preloaded_disks();
     // (c)
     while term(&rig, s(1)) < 3 {
         rig.timeout(s(1), Timer::Election);
@@ -67,8 +70,8 @@ fn at_c_the_entry_is_on_a_majority_and_not_committed() {
     let holders = rig.ids().filter(|node| terms(&rig, *node).get(1) == Some(&2)).count();
     assert_eq!(holders, 3);
     assert_eq!(rig.inspect(s(1)).commit, Index(0), "nothing is committed by counting before index 3 is");
-    assert_eq!(rig.fired(s(1), "HoldBack"), 1);
-    assert!(rig.decides().is_empty());
+    assert_eq!(rig.times_fired(s(1), "HoldBack"), 1);
+    assert!(rig.decisions().is_empty());
 }
 
 /// (d) S1 crashes; S5 is elected by S2, S3, S4 and overwrites index 2 everywhere.
@@ -94,8 +97,8 @@ fn d(rig: &mut Rig<Raft>) {
 fn d_is_legal() {
     let mut rig = up_to_c(|_| {});
     d(&mut rig);
-    assert_eq!(rig.broken(), [] as [&str; 0]);
-    assert!(rig.fired(s(2), "Truncate") == 1 && rig.fired(s(3), "Truncate") == 1);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
+    assert!(rig.times_fired(s(2), "Truncate") == 1 && rig.times_fired(s(3), "Truncate") == 1);
 }
 
 #[test]
@@ -109,7 +112,7 @@ fn e_once_an_entry_of_term_4_is_on_a_majority_s5_cannot_win() {
     }
     assert_eq!((terms(&rig, s(2)), terms(&rig, s(3))), (vec![1, 2, 4], vec![1, 2, 4]));
     assert_eq!(rig.inspect(s(1)).commit, Index(3), "indexes 1 to 3 are committed");
-    assert_eq!(rig.fired(s(1), "CommitBefore"), 1);
+    assert_eq!(rig.times_fired(s(1), "CommitBefore"), 1);
     rig.crash(s(1));
     rig.drop_all();
     rig.restart(s(5));
@@ -118,17 +121,17 @@ fn e_once_an_entry_of_term_4_is_on_a_majority_s5_cannot_win() {
         rig.deliver_all();
         assert!(!leads(&rig, s(5)));
     }
-    assert!(rig.fired(s(2), "RefuseVoteOlder") > 0 && rig.fired(s(3), "RefuseVoteOlder") > 0);
-    assert_eq!(rig.broken(), [] as [&str; 0]);
+    assert!(rig.times_fired(s(2), "RefuseVoteOlder") > 0 && rig.times_fired(s(3), "RefuseVoteOlder") > 0);
+    assert_eq!(rig.violated_properties(), [] as [&str; 0]);
 }
 
 #[test]
 fn counting_an_earlier_terms_entry_loses_it() {
     let mut rig = up_to_c(flaw("counts-old-term"));
     assert_eq!(rig.inspect(s(1)).commit, Index(2));
-    assert_eq!(rig.fired(s(1), "CommitOldTerm"), 1);
+    assert_eq!(rig.times_fired(s(1), "CommitOldTerm"), 1);
     d(&mut rig);
-    assert_eq!(rig.broken(), ["leader-completeness", "state-machine-safety"]);
+    assert_eq!(rig.violated_properties(), ["leader-completeness", "state-machine-safety"]);
     let witness = &rig.violations()[0].witness;
     assert_eq!(witness.cells, [(s(5), Index(2)), (s(1), Index(2))]);
     let sentence = witness.sentence(crate::model::Lang::En);

@@ -25,7 +25,7 @@ use crate::rig::{Rig, s, write};
 
 /// A cluster with equal weights in which all properties are checked.
 fn cluster(nodes: usize, tune: impl FnOnce(&mut Settings)) -> Rig<Raft> {
-    Rig::tuned(nodes, tune).watch_all().after_each(Raft::invariants)
+    Rig::with_settings(nodes, tune).watch_all().after_each(Raft::assert_invariants)
 }
 
 fn flaw(id: &'static str) -> impl FnOnce(&mut Settings) {
@@ -71,13 +71,15 @@ fn elect(rig: &mut Rig<Raft>, leader: NodeId, voters: &[NodeId]) {
     rig.drop_all();
     rig.timeout(leader, Timer::Election);
     for voter in voters {
-        if rig.on_way(leader, *voter).contains(&"PreVote") {
+        if rig.in_flight_names(leader, *voter).contains(&"PreVote") {
             rig.deliver(leader, *voter);
             rig.deliver(*voter, leader);
         }
     }
     for voter in voters {
-        while rig.try_deliver(leader, *voter) && !rig.on_way(*voter, leader).contains(&"VoteGranted") {}
+        while rig.try_deliver(leader, *voter) && !rig.in_flight_names(*voter, leader).contains(&"VoteGranted")
+        {
+        }
         rig.try_deliver(*voter, leader);
     }
     let terms: Vec<u32> = rig.ids().map(|node| term(rig, node)).collect();

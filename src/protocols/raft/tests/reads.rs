@@ -33,7 +33,7 @@ fn deposed(tune: impl FnOnce(&mut Settings)) -> Rig<Raft> {
 fn a_leader_that_is_cut_off_does_not_answer_a_read_by_read_index() {
     let mut rig = deposed(choose(1));
     let id = rig.request(s(1), READ);
-    assert_eq!((rig.reply(id), rig.fired(s(1), "HoldRead")), (None, 1));
+    assert_eq!((rig.reply(id), rig.times_fired(s(1), "HoldRead")), (None, 1));
     rig.deliver_all();
     assert_eq!(rig.reply(id), None, "it has heard of the other");
     assert!(!leads(&rig, s(1)));
@@ -47,7 +47,7 @@ fn without_it_the_answer_is_stale() {
     let mut rig = deposed(flaw("local-reads"));
     let id = rig.request(s(1), READ);
     assert_eq!(rig.reply(id), Some(Outcome::Value(Some(Value(1)))));
-    assert_eq!(rig.fired(s(1), "ReadLocally"), 1);
+    assert_eq!(rig.times_fired(s(1), "ReadLocally"), 1);
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn a_round_that_began_before_the_read_proves_nothing_for_it() {
     assert_eq!(rig.reply(first), Some(Outcome::Value(None)));
     assert_eq!(rig.reply(second), None, "waits for a round of its own");
     rig.request_as(s(1), second, READ);
-    assert_eq!(rig.fired(s(1), "AwaitRound"), 1);
+    assert_eq!(rig.times_fired(s(1), "AwaitRound"), 1);
     rig.deliver_all();
     assert_eq!(rig.reply(second), Some(Outcome::Value(None)));
     assert_eq!(terms(&rig, s(1)).len(), 1, "nothing of it is in the log");
@@ -72,7 +72,7 @@ fn a_new_leader_reads_only_once_an_entry_of_its_term_is_committed() {
     let mut rig = cluster(3, choose(1));
     elect(&mut rig, s(1), &[s(2)]);
     let id = rig.request(s(1), READ);
-    assert_eq!((rig.reply(id), rig.fired(s(1), "HoldReadForTerm")), (None, 1));
+    assert_eq!((rig.reply(id), rig.times_fired(s(1), "HoldReadForTerm")), (None, 1));
     rig.deliver_all();
     assert_eq!(rig.reply(id), Some(Outcome::Value(None)));
 }
@@ -82,12 +82,12 @@ fn a_lease_answers_at_once_until_it_is_over() {
     let mut rig = cluster(3, choose(2));
     settled(&mut rig, s(1));
     let id = rig.request(s(1), READ);
-    assert_eq!((rig.reply(id), rig.fired(s(1), "ReadByLease")), (Some(Outcome::Value(None)), 1));
+    assert_eq!((rig.reply(id), rig.times_fired(s(1), "ReadByLease")), (Some(Outcome::Value(None)), 1));
     rig.drop_all();
     // A lease lasts for 150 ms less a fifth.
     lets_pass(&mut rig, 121);
     let id = rig.request(s(1), READ);
-    assert_eq!((rig.reply(id), rig.fired(s(1), "HoldRead")), (None, 1));
+    assert_eq!((rig.reply(id), rig.times_fired(s(1), "HoldRead")), (None, 1));
     let mut rig = deposed(choose(2));
     let id = rig.request(s(1), READ);
     assert_eq!(rig.reply(id), None);
@@ -99,13 +99,13 @@ fn servers_keep_to_a_leader_whose_lease_may_hold() {
     settled(&mut rig, s(1));
     // A user lets the election timer run out too early.
     rig.fire(s(2), Timer::Election);
-    assert_eq!((rig.fired(s(2), "KeepPromise"), term(&rig, s(2))), (1, 1));
+    assert_eq!((rig.times_fired(s(2), "KeepPromise"), term(&rig, s(2))), (1, 1));
     // A restarted server does not know whether it has heard the leader, so it waits.
     rig.crash(s(3));
     rig.restart(s(3));
-    assert_eq!(rig.fired(s(3), "HoldStill"), 1);
+    assert_eq!(rig.times_fired(s(3), "HoldStill"), 1);
     rig.inject(s(2), s(3), RequestVote { term: Term(2), last: entry(1, 9), told: false });
-    assert_eq!((rig.fired(s(3), "StayBound"), term(&rig, s(3))), (1, 1));
+    assert_eq!((rig.times_fired(s(3), "StayBound"), term(&rig, s(3))), (1, 1));
     lets_pass(&mut rig, 150);
     elect(&mut rig, s(2), &[s(3)]);
 }
@@ -124,7 +124,7 @@ fn no_timer_ends_a_promise_before_its_time() {
     }
     rig.inject(s(3), s(2), PreVote { term: Term(2), last: entry(1, 9) });
     rig.inject(s(3), s(2), RequestVote { term: Term(2), last: entry(1, 9), told: false });
-    assert_eq!((rig.fired(s(2), "KeepPromise"), rig.fired(s(3), "KeepPromise")), (1, 1));
+    assert_eq!((rig.times_fired(s(2), "KeepPromise"), rig.times_fired(s(3), "KeepPromise")), (1, 1));
     assert_eq!((rig.disk(s(2)).voted_for, term(&rig, s(2))), (Some(s(1)), 1));
 }
 
@@ -164,7 +164,7 @@ fn a_promise_to_a_leader_outlives_its_term() {
                 rig.inject(s(3), s(2), PreVote { term, last });
             }
             rig.fire(s(2), Timer::Election);
-            assert_eq!((rig.fired(s(2), "StayBound"), rig.fired(s(2), "KeepPromise")), (4, 1));
+            assert_eq!((rig.times_fired(s(2), "StayBound"), rig.times_fired(s(2), "KeepPromise")), (4, 1));
             assert_eq!((rig.disk(s(2)).voted_for, term(&rig, s(2))), (None, 2));
             lets_pass(&mut rig, 150);
             elect(&mut rig, s(3), &[s(2)]);
@@ -181,7 +181,7 @@ fn a_promise_forgotten_in_a_later_term_lets_the_old_leader_read_the_past() {
     rig.request(s(3), write(2));
     rig.deliver_among(&[s(2), s(3)]);
     let id = rig.request(s(1), READ);
-    assert_eq!((rig.reply(id), rig.fired(s(1), "ReadByLease")), (Some(Outcome::Value(None)), 1));
+    assert_eq!((rig.reply(id), rig.times_fired(s(1), "ReadByLease")), (Some(Outcome::Value(None)), 1));
 }
 
 /// The leader itself releases the servers that have promised it something. After that it has no lease.
@@ -207,5 +207,5 @@ fn by_a_lease_on_a_slow_clock_the_answer_is_stale() {
     rig.deliver_among(&[s(2), s(3)]);
     let id = rig.request(s(1), READ);
     assert_eq!(rig.reply(id), Some(Outcome::Value(None)));
-    assert_eq!(rig.fired(s(1), "ReadByBadLease"), 1);
+    assert_eq!(rig.times_fired(s(1), "ReadByBadLease"), 1);
 }

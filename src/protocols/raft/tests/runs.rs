@@ -5,7 +5,7 @@
 
 use quorate::model::NodeId;
 use quorate::scenario::{Scenario, from_json};
-use quorate::sim::{Kind, Progress, Record};
+use quorate::sim::{Progress, Record, RecordKind};
 use serde_json::{Value, json};
 
 /// The same number as in the paper.
@@ -85,7 +85,7 @@ fn without_a_leader(least: f64, most: f64, trial: u64) -> Option<f64> {
     let appends = |code: u8| scenario.spec().messages[usize::from(code)].name.starts_with("AppendEntries");
     let heard = first(&scenario, |record, records| {
         let sent = || record.sent().and_then(|sent| records[sent].sends());
-        record.kind == Kind::Arrive
+        record.kind == RecordKind::Arrive
             && record.at().0 as f64 > crash * 1_000.0
             && ![record.node, NodeId(0)].contains(&record.peer)
             && sent().is_some_and(|message| appends(message.code))

@@ -3,7 +3,7 @@
 use super::*;
 use crate::model::{Key, Op, Value};
 use crate::quorum::Rule;
-use crate::rig::Play;
+use crate::rig::FaultInjectionTest;
 
 const X: Key = Key(0);
 const ASKS: &[Op] = &[
@@ -19,7 +19,9 @@ const ASKS: &[Op] = &[
 fn four() -> Rig<Raft> {
     let later = [Rule::new(&[0, 1, 1, 1], &[2, 2])];
     let snapshots = |settings: &mut Settings| settings.set("snapshot-every", SettingValue::Number(3));
-    Rig::planned(&[1, 1, 1, 0], &[2, 2], &later, snapshots).watch_all().after_each(Raft::invariants)
+    Rig::with_planned_configs(&[1, 1, 1, 0], &[2, 2], &later, snapshots)
+        .watch_all()
+        .after_each(Raft::assert_invariants)
 }
 
 fn beat_all(rig: &mut Rig<Raft>) {
@@ -28,27 +30,27 @@ fn beat_all(rig: &mut Rig<Raft>) {
 
 #[test]
 fn no_slip_breaks_anything_and_everybody_is_answered() {
-    let play = Play {
+    let play = FaultInjectionTest {
         cluster: four,
-        asks: ASKS,
+        requests: ASKS,
         script: &[
             |rig| rig.fire(s(1), Timer::Election),
             Rig::deliver_all,
-            |rig| (0..2).for_each(|place| rig.ask(place, ASKS[place])),
+            |rig| (0..2).for_each(|place| rig.request_at_leader(place, ASKS[place])),
             |rig| rig.deliver_among(&[s(1), s(2)]),
             |rig| rig.fire(s(3), Timer::Election),
             |rig| rig.deliver_among(&[s(2), s(3)]),
             |rig| rig.fire(s(2), Timer::Election),
             Rig::deliver_all,
-            |rig| rig.ask(2, ASKS[2]),
+            |rig| rig.request_at_leader(2, ASKS[2]),
             |rig| rig.deliver_among(&[s(1), s(2), s(4)]),
             beat_all,
             Rig::deliver_all,
-            |rig| (3..5).for_each(|place| rig.ask(place, ASKS[place])),
+            |rig| (3..5).for_each(|place| rig.request_at_leader(place, ASKS[place])),
             |rig| rig.ids().for_each(|node| rig.fire(node, Timer::Transfer)),
             Rig::deliver_all,
         ],
-        calm: |rig| {
+        recovery_step: |rig| {
             rig.deliver_all();
             for node in rig.ids() {
                 if rig.timer(node, Timer::Transfer).is_some() {
@@ -66,5 +68,5 @@ fn no_slip_breaks_anything_and_everybody_is_answered() {
             rig.deliver_all();
         },
     };
-    play.try_slips(500);
+    play.run_with_each_fault(500);
 }

@@ -2,10 +2,10 @@
 
 use super::*;
 use crate::quorum::Rule;
-use crate::rig::{Chance, Storm};
+use crate::rig::{RandomEventMix, TestRng};
 
 /// Weights and thresholds that ensure the necessary intersections of quorums.
-fn safe_rule(chance: &mut Chance) -> (Vec<u8>, [u32; 2]) {
+fn safe_rule(chance: &mut TestRng) -> (Vec<u8>, [u32; 2]) {
     let nodes = 1 + chance.below(5);
     let mut weights: Vec<u8> = (0..nodes).map(|_| chance.below(4) as u8).collect();
     weights[0] += 1;
@@ -18,12 +18,16 @@ fn safe_rule(chance: &mut Chance) -> (Vec<u8>, [u32; 2]) {
 }
 
 fn storm(seed: u64, steps: u32, flaw: Option<&'static str>) -> Rig<Raft> {
-    let mix = if flaw == Some("acks-before-durable") { Storm::over_slow_disks() } else { Storm::default() };
+    let mix = if flaw == Some("acks-before-durable") {
+        RandomEventMix::over_slow_disks()
+    } else {
+        RandomEventMix::default()
+    };
     storm_of(mix, seed, steps, flaw)
 }
 
-fn storm_of(mix: Storm, seed: u64, steps: u32, flaw: Option<&'static str>) -> Rig<Raft> {
-    let mut chance = Chance(seed);
+fn storm_of(mix: RandomEventMix, seed: u64, steps: u32, flaw: Option<&'static str>) -> Rig<Raft> {
+    let mut chance = TestRng(seed);
     let (weights, thresholds) = match flaw {
         None => safe_rule(&mut chance),
         Some(_) => (vec![1; 3 + 2 * chance.below(2)], [0; 2]),
@@ -41,8 +45,8 @@ fn storm_of(mix: Storm, seed: u64, steps: u32, flaw: Option<&'static str>) -> Ri
             later.push(Rule::new(&weights, &thresholds));
         }
     }
-    let reweigh = if changes { 10 } else { 0 };
-    let mut rig = Rig::<Raft>::planned(&weights, &thresholds, &later, |settings| {
+    let change_config = if changes { 10 } else { 0 };
+    let mut rig = Rig::<Raft>::with_planned_configs(&weights, &thresholds, &later, |settings| {
         settings.set("back-up", SettingValue::Choice(u8::from(seed % 3 == 2)));
         settings.set("prevote", SettingValue::Switch(chance.below(3) == 0));
         settings.set("checkquorum", SettingValue::Switch(chance.below(3) == 0));
@@ -55,8 +59,8 @@ fn storm_of(mix: Storm, seed: u64, steps: u32, flaw: Option<&'static str>) -> Ri
         }
     })
     .watch_all()
-    .after_each(Raft::invariants);
-    rig.storm(seed, steps, Storm { reweigh, ..mix });
+    .after_each(Raft::assert_invariants);
+    rig.run_random_steps(seed, steps, RandomEventMix { change_config, ..mix });
     rig
 }
 
@@ -70,11 +74,11 @@ fn no_storm_breaks_anything() {
         assert_eq!(found, None, "seed {seed}");
         for node in rig.ids() {
             assert_eq!(rig.disk(node), &rig.node(node).server.durable, "seed {seed}: {node}'s disk");
-            assert_eq!(rig.fired(node, "FollowerLost"), 0, "seed {seed}: nobody lost a disk");
+            assert_eq!(rig.times_fired(node, "FollowerLost"), 0, "seed {seed}: nobody lost a disk");
         }
-        decided += rig.decides().len();
-        changed += rig.ids().map(|node| rig.fired(node, "FinishChange")).sum::<usize>();
-        restored += rig.ids().map(|node| rig.fired(node, "InstallSnapshot")).sum::<usize>();
+        decided += rig.decisions().len();
+        changed += rig.ids().map(|node| rig.times_fired(node, "FinishChange")).sum::<usize>();
+        restored += rig.ids().map(|node| rig.times_fired(node, "InstallSnapshot")).sum::<usize>();
     }
     assert!(changed > 200 && restored > 200, "{changed} changes of weights, {restored} snapshots sent");
     assert!(decided > 20_000, "storms in which little happens prove little: {decided}");
@@ -84,11 +88,11 @@ fn no_storm_breaks_anything() {
 fn no_crash_between_a_message_and_a_write_breaks_anything() {
     let mut decided = 0;
     for seed in 0..200 {
-        let rig = storm_of(Storm::over_slow_disks(), seed, 3_000, None);
+        let rig = storm_of(RandomEventMix::over_slow_disks(), seed, 3_000, None);
         let found = rig.violations().first();
         let found = found.map(|violation| violation.witness.sentence(crate::model::Lang::En));
         assert_eq!(found, None, "seed {seed}");
-        decided += rig.decides().len();
+        decided += rig.decisions().len();
     }
     assert!(decided > 10_000, "storms in which little happens prove little: {decided}");
 }
@@ -139,7 +143,7 @@ fn after_the_storm_everything_is_the_same_everywhere() {
             assert_eq!(end(node), end(leader), "seed {seed}");
             assert_eq!(rig.node(node).server.machine, rig.node(leader).server.machine, "seed {seed}");
         }
-        assert_eq!(rig.broken(), [] as [&str; 0]);
+        assert_eq!(rig.violated_properties(), [] as [&str; 0]);
     }
 }
 
@@ -150,7 +154,7 @@ fn every_flaw_is_caught() {
     for flaw in super::super::SPEC.flaws.iter().filter(watched) {
         let mut found = Vec::new();
         for seed in 0..3_000 {
-            found.extend(storm(seed, 2_000, Some(flaw.id)).broken());
+            found.extend(storm(seed, 2_000, Some(flaw.id)).violated_properties());
             if found.contains(&flaw.breaks) {
                 break;
             }
@@ -162,6 +166,6 @@ fn every_flaw_is_caught() {
 #[test]
 fn the_same_seed_gives_the_same_run() {
     let (one, two) = (storm(7, 2_000, None), storm(7, 2_000, None));
-    assert_eq!(one.decides(), two.decides());
+    assert_eq!(one.decisions(), two.decisions());
     one.ids().for_each(|node| assert_eq!(one.node(node), two.node(node)));
 }

@@ -24,34 +24,34 @@ mod spec;
 mod versions;
 mod wait;
 
-pub(super) use reads::Cut;
-pub(super) use spec::Options;
-pub(super) use versions::Versions;
+pub(super) use reads::SnapshotPosition;
+pub(super) use spec::MvccOptions;
+pub(super) use versions::VersionStore;
 
 use super::{Config, Durable, Ended, Inquire, Message, ReplicatedCommit, Vote};
-use crate::machines::Partition;
+use crate::machines::ShardPlacement;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Cell, Effect, Effects, Field, Gathering, Input, Inspection, LocalTime, NodeId, Numbering, Op,
-    Outcome, Protocol, Rule, Setup, Spec,
+    self, Effect, Effects, Input, Inspection, InspectorField, LegacyMessageNumbering, LocalTime, NodeId, Op,
+    Outcome, Protocol, QuorumProgress, Rule, Setup, Spec, StateCell,
 };
-use reads::Reads;
-use spec::{Envelope, Timer, Why};
-use wait::{CommitWait, Output};
+use reads::SnapshotReadState;
+use spec::{MvccMessage, Timer, Why};
+use wait::{CommitWaitQueue, DelayedOutput};
 
-type Turn<'a> = model::Turn<'a, Versioned>;
+type StepContext<'a> = model::StepContext<'a, MvccNode>;
 
 /// A two-phase-commit-over-Raft node with optional MVCC. The protocol catalogue runs this wrapper rather than the
 /// plain node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Versioned {
+pub struct MvccNode {
     inner: ReplicatedCommit,
-    reads: Reads,
-    wait: CommitWait,
+    reads: SnapshotReadState,
+    commit_wait_queue: CommitWaitQueue,
 }
 
-impl Protocol for Versioned {
-    type Message = Envelope;
+impl Protocol for MvccNode {
+    type Message = MvccMessage;
     type Timer = Timer;
     type Durable = Durable;
     type Config = Config;
@@ -61,7 +61,7 @@ impl Protocol for Versioned {
 
     fn configure(setup: &Setup<'_>) -> Config {
         let mut config = Config::new(setup);
-        config.mvcc = Options::of(setup.settings);
+        config.mvcc = MvccOptions::from_settings(setup.settings);
         config
     }
 
@@ -69,8 +69,8 @@ impl Protocol for Versioned {
         ReplicatedCommit::counts_by(config, node)
     }
 
-    fn numbering(config: &Config, from: NodeId, to: NodeId, message: &Envelope) -> Numbering {
-        let Envelope::Commit(message, _) = message else { return Numbering::Next };
+    fn numbering(config: &Config, from: NodeId, to: NodeId, message: &MvccMessage) -> LegacyMessageNumbering {
+        let MvccMessage::Commit(message, _) = message else { return LegacyMessageNumbering::NextNumber };
         ReplicatedCommit::numbering(config, from, to, message)
     }
 
@@ -78,116 +78,133 @@ impl Protocol for Versioned {
         ReplicatedCommit::asks(count)
     }
 
-    fn boot(durable: Durable, turn: &mut Turn<'_>) -> Self {
+    fn boot(durable: Durable, ctx: &mut StepContext<'_>) -> Self {
         let mut effects = Effects::default();
-        let inner = ReplicatedCommit::boot(durable, &mut turn.inner(turn.config, &mut effects));
-        let mut node = Self { inner, reads: Reads::default(), wait: CommitWait::default() };
-        node.pass_on(turn, effects);
+        let inner = ReplicatedCommit::boot(durable, &mut ctx.inner(ctx.config, &mut effects));
+        let mut node = Self {
+            inner,
+            reads: SnapshotReadState::default(),
+            commit_wait_queue: CommitWaitQueue::default(),
+        };
+        node.forward_effects(ctx, effects);
         node
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_>) {
         self.inner.server.versions.events.clear();
         match input {
-            Input::Message { from, message: Envelope::Commit(message, at) } => {
-                self.inner.server.versions.received = at;
-                self.run(turn, |inner, turn| inner.step(Input::Message { from, message }, turn));
-                self.inner.server.versions.received = 0;
+            Input::Message { from, message: MvccMessage::Commit(message, at) } => {
+                self.inner.server.versions.received_timestamp = at;
+                self.run_inner(ctx, |inner, ctx| inner.step(Input::Message { from, message }, ctx));
+                self.inner.server.versions.received_timestamp = 0;
             }
-            Input::Message { from, message: Envelope::Read(message) } => self.on_read(turn, from, message),
-            Input::Request { id, op: Op::Read { key } } if self.begins_reads(turn.config, key) => {
-                self.begin_read(turn, id, key);
+            Input::Message { from, message: MvccMessage::Read(message) } => self.on_read(ctx, from, message),
+            Input::Request { id, op: Op::Read { key } } if self.serves_snapshot_reads(ctx.config, key) => {
+                self.begin_read(ctx, id, key);
             }
             Input::Request { id, op } => {
-                self.run(turn, |inner, turn| inner.step(Input::Request { id, op }, turn))
+                self.run_inner(ctx, |inner, ctx| inner.step(Input::Request { id, op }, ctx))
             }
             Input::Timer(Timer::Commit(timer)) => {
-                self.run(turn, |inner, turn| inner.step(Input::Timer(timer), turn))
+                self.run_inner(ctx, |inner, ctx| inner.step(Input::Timer(timer), ctx))
             }
-            Input::Timer(Timer::CommitWait) => self.on_commit_wait(turn),
+            Input::Timer(Timer::CommitWait) => self.on_commit_wait(ctx),
         }
-        self.serve_reads(turn);
+        self.serve_reads(ctx);
     }
 
     fn inspect(&self) -> Inspection<'_> {
-        Inspection { mvcc: &self.inner.server.versions.events, ..self.inner.inspect() }
+        Inspection { mvcc_events: &self.inner.server.versions.events, ..self.inner.inspect() }
     }
 
     fn layout(config: &Config) -> Layout {
-        let mut layout = ReplicatedCommit::layout(config).labels(spec::LABELS);
-        layout.snapshot_rule = config.mvcc.map(|_| "Snapshot");
+        let mut layout = ReplicatedCommit::layout(config).labels(spec::MESSAGE_LABELS);
+        layout.snapshot_read_rule = config.mvcc.map(|_| "Snapshot");
         layout
     }
 
     fn card(&self, config: &Config, now: LocalTime, card: &mut Card) {
         self.inner.card(config, now, card);
         if let Some(options) = config.mvcc {
-            super::picture::versions(&self.inner.server, &self.reads.cuts, options.flaws.reads_latest, card);
+            super::picture::add_version_rows(
+                &self.inner.server,
+                &self.reads.last_snapshots,
+                options.flaws.reads_latest,
+                card,
+            );
         }
     }
 
-    fn gathering(&self, config: &Config) -> Option<Gathering> {
+    fn gathering(&self, config: &Config) -> Option<QuorumProgress> {
         self.inner.gathering(config)
     }
 
-    fn awaits(&self, message: &Envelope) -> Option<bool> {
-        let Envelope::Commit(message, _) = message else { return Some(false) };
+    fn awaits(&self, message: &MvccMessage) -> Option<bool> {
+        let MvccMessage::Commit(message, _) = message else { return Some(false) };
         self.inner.awaits(message)
     }
 
-    fn fields(&self, config: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, config: &Config, out: &mut Vec<InspectorField>) {
         self.inner.fields(config, out);
     }
 
-    fn cells(&self, config: &Config, out: &mut Vec<Cell>) {
+    fn cells(&self, config: &Config, out: &mut Vec<StateCell>) {
         self.inner.cells(config, out);
     }
 }
 
-impl Versioned {
+impl MvccNode {
     /// Runs `act` on the wrapped node and forwards its effects.
-    fn run(&mut self, turn: &mut Turn<'_>, act: impl FnOnce(&mut ReplicatedCommit, &mut super::Turn<'_>)) {
+    fn run_inner(
+        &mut self,
+        ctx: &mut StepContext<'_>,
+        act: impl FnOnce(&mut ReplicatedCommit, &mut super::StepContext<'_>),
+    ) {
         let mut effects = Effects::default();
-        act(&mut self.inner, &mut turn.inner(turn.config, &mut effects));
-        self.pass_on(turn, effects);
+        act(&mut self.inner, &mut ctx.inner(ctx.config, &mut effects));
+        self.forward_effects(ctx, effects);
     }
 
     /// Forwards the wrapped node's effects. Adds timestamps to votes and commits, and applies commit wait to
     /// outputs that reveal a commit.
-    fn pass_on(&mut self, turn: &mut Turn<'_>, mut effects: Effects<ReplicatedCommit>) {
+    fn forward_effects(&mut self, ctx: &mut StepContext<'_>, mut effects: Effects<ReplicatedCommit>) {
         for effect in effects.drain() {
             let versions = &self.inner.server.versions;
             match effect {
                 Effect::Send { to, message: message @ Message::Ended(Ended { tx, commit: true, .. }) } => {
-                    let at = versions.committed_at(Partition::request(tx));
-                    self.reveal(turn, at, Output::Send(to, Envelope::Commit(message, at)));
+                    let at = versions.committed_at(ShardPlacement::request(tx));
+                    self.send_after_commit_wait(
+                        ctx,
+                        at,
+                        DelayedOutput::Send(to, MvccMessage::Commit(message, at)),
+                    );
                 }
                 Effect::Send {
                     to,
                     message: message @ (Message::Vote(Vote { tx, .. }) | Message::Inquire(Inquire { tx, .. })),
-                } => turn.send(to, Envelope::Commit(message, versions.prepared_at(tx))),
-                Effect::Send { to, message } => turn.send(to, Envelope::Commit(message, 0)),
+                } => ctx.send(to, MvccMessage::Commit(message, versions.prepared_at(tx))),
+                Effect::Send { to, message } => ctx.send(to, MvccMessage::Commit(message, 0)),
                 Effect::Reply {
                     request,
                     outcome: outcome @ (Outcome::Redirect(_) | Outcome::Refused),
                     ..
                 } => {
-                    turn.reply(request, outcome);
+                    ctx.reply(request, outcome);
                 }
                 Effect::Reply { request, outcome, .. } => {
                     // A failed compare-and-set has no timestamp, but it reveals earlier commits.
                     let at = if outcome == Outcome::Done {
                         versions.committed_at(request)
                     } else {
-                        versions.decided
+                        versions.last_decided_timestamp
                     };
-                    self.reveal(turn, at, Output::Reply(request, outcome));
+                    self.send_after_commit_wait(ctx, at, DelayedOutput::Reply(request, outcome));
                 }
-                Effect::SetTimer { timer, range } => turn.set_timer(Timer::Commit(timer), range),
-                Effect::CancelTimer(timer) => turn.cancel_timer(Timer::Commit(timer)),
-                Effect::Persist(write) => turn.out.push(Effect::Persist(write)),
-                Effect::Because(fact) => turn.because(fact),
-                Effect::Decide { slot, entry } => turn.decide(slot, entry),
+                Effect::SetTimer { timer, range } => ctx.set_timer(Timer::Commit(timer), range),
+                Effect::CancelTimer(timer) => ctx.cancel_timer(Timer::Commit(timer)),
+                Effect::Persist(write) => ctx.out.push(Effect::Persist(write)),
+                Effect::Because(fact) => ctx.because(fact),
+                Effect::Decide { slot, entry } => ctx.decide(slot, entry),
             }
         }
     }

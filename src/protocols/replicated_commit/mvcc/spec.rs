@@ -1,27 +1,32 @@
 //! The settings, flaws, messages, timer and rules that MVCC adds. Their codes follow the codes of two-phase commit.
 
-use crate::inside::{joined_flaws, joined_messages, joined_rules, joined_settings, joined_timers, shifted};
+use crate::inside::{
+    joined_flaws, joined_messages, joined_rules, joined_settings, joined_timers, with_code_offset,
+};
 use crate::model::declare::{flaws, messages, number, reasons, settings, switch, variants};
-use crate::model::mvcc::Version;
-use crate::model::picture::Label;
+use crate::model::mvcc::CommittedVersion;
+use crate::model::picture::MessageLabelTemplate;
 use crate::model::{
-    self, Fact, Forgery, Key, LocalTime, NodeId, RequestId, RuleWord, Settings, Span, Spec, Term, TimerKind,
-    TimerWord, Value,
+    self, Fact, Forgery, Key, LocalTime, NodeId, RequestId, RuleSpec, Settings, Span, Spec, Term, TimerKind,
+    TimerSpec, Value,
 };
 use crate::replicated_commit::{self as base, SPEC as BASE};
 
 pub(super) const SPEC: Spec = Spec {
     messages: &joined_messages::<{ BASE.messages.len() + Read::WORDS.len() }>(BASE.messages, Read::WORDS),
     rules: &joined_rules::<{ BASE.rules.len() + Why::WORDS.len() }>(BASE.rules, Why::WORDS),
-    timers: &joined_timers::<{ BASE.timers.len() + 1 }>(BASE.timers, &[COMMIT_WAIT]),
-    settings: &joined_settings::<{ BASE.settings.len() + Set::SETTINGS.len() }>(BASE.settings, Set::SETTINGS),
+    timers: &joined_timers::<{ BASE.timers.len() + 1 }>(BASE.timers, &[COMMIT_WAIT_TIMER]),
+    settings: &joined_settings::<{ BASE.settings.len() + MvccSettings::SETTINGS.len() }>(
+        BASE.settings,
+        MvccSettings::SETTINGS,
+    ),
     flaws: &joined_flaws::<{ BASE.flaws.len() + Flaws::FLAWS.len() }>(BASE.flaws, Flaws::FLAWS),
     ..BASE
 };
 
 settings! {
     /// What can be set.
-    struct Set {
+    struct MvccSettings {
         /// Commits get timestamps, and shards keep every version. Each read becomes a lock-free, read-only
         /// transaction that reads x and y at the same timestamp and returns the requested register.
         versions: bool = ("versions", "Snapshot reads (MVCC)", Switch, switch(false)),
@@ -43,35 +48,35 @@ flaws! {
 
 /// The options for a run with MVCC enabled.
 #[derive(Clone, Copy, Debug)]
-pub struct Options {
+pub struct MvccOptions {
     /// The bound on the error of every clock: ε in the paper.
-    pub error: Span,
+    pub clock_error_bound: Span,
     pub flaws: Flaws,
 }
 
-impl Options {
+impl MvccOptions {
     /// Reads the options from the settings, or returns `None` if MVCC is disabled.
-    pub fn of(settings: &Settings) -> Option<Self> {
-        let (set, flaws) = (Set::of(settings), Flaws::of(settings));
+    pub fn from_settings(settings: &Settings) -> Option<Self> {
+        let (set, flaws) = (MvccSettings::of(settings), Flaws::of(settings));
         (set.versions || flaws != Flaws::default())
-            .then_some(Self { error: Span::ms(set.clock_error.into()), flaws })
+            .then_some(Self { clock_error_bound: Span::ms(set.clock_error.into()), flaws })
     }
 
     /// Returns `TT.now().latest`, an upper bound on true time, in ms.
-    pub fn latest(self, now: LocalTime) -> u32 {
-        u32::try_from((now + self.error).0.div_ceil(1_000)).unwrap_or(u32::MAX)
+    pub fn latest_true_time_ms(self, now: LocalTime) -> u32 {
+        u32::try_from((now + self.clock_error_bound).0.div_ceil(1_000)).unwrap_or(u32::MAX)
     }
 
     /// Returns the earliest local time at which the timestamp `at` (in ms) has certainly passed, which is
     /// TrueTime's `TT.after(at)`.
-    pub fn after(self, at: u32) -> LocalTime {
-        LocalTime(0) + Span::ms(u64::from(at) + 1) + self.error
+    pub fn commit_wait_end(self, at: u32) -> LocalTime {
+        LocalTime(0) + Span::ms(u64::from(at) + 1) + self.clock_error_bound
     }
 }
 
 /// The messages between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Envelope {
+pub enum MvccMessage {
     /// A two-phase commit or Raft message, with its transaction's prepare or commit timestamp (0 if there is
     /// none).
     Commit(base::Message, u32),
@@ -100,7 +105,7 @@ variants! {
             /// The question.
             ask: ReadAt,
             /// The version, if the register had one by then.
-            version: Option<Version>,
+            version: Option<CommittedVersion>,
         },
     }
 }
@@ -113,14 +118,16 @@ messages! {
     }
 }
 
-pub(super) const LABELS: &[Label] =
-    &[Label::new("ReadAt", text!("read {key} @{at}")), Label::new("Found", text!("{key} = {value}"))];
+pub(super) const MESSAGE_LABELS: &[MessageLabelTemplate] = &[
+    MessageLabelTemplate::new("ReadAt", text!("read {key} @{at}")),
+    MessageLabelTemplate::new("Found", text!("{key} = {value}")),
+];
 
-impl model::Message for Envelope {
+impl model::Message for MvccMessage {
     fn brief(&self) -> Fact {
         match self {
             Self::Commit(message, _) => message.brief(),
-            Self::Read(read) => shifted(read.fact(), BASE.messages.len() as u8),
+            Self::Read(read) => with_code_offset(read.fact(), BASE.messages.len() as u8),
         }
     }
 
@@ -146,8 +153,8 @@ pub enum Timer {
     CommitWait,
 }
 
-const COMMIT_WAIT: TimerWord =
-    TimerWord { name: "CommitWait", label: text!("timer.CommitWait", "commit wait"), shown: true };
+const COMMIT_WAIT_TIMER: TimerSpec =
+    TimerSpec { name: "CommitWait", label: text!("timer.CommitWait", "commit wait"), shown: true };
 
 impl TimerKind for Timer {
     fn code(self) -> u8 {
@@ -162,15 +169,15 @@ impl TimerKind for Timer {
 
 /// Stands for the protocol rules of two-phase commit and Raft, so that the numeric codes of the MVCC rules start
 /// after theirs.
-struct Earlier;
+struct BaseRules;
 
-impl Earlier {
-    const WORDS: &[RuleWord] = BASE.rules;
+impl BaseRules {
+    const WORDS: &[RuleSpec] = BASE.rules;
 }
 
 reasons! {
     /// Why a node that keeps versions acts.
-    pub enum Why after Earlier {
+    pub enum Why after BaseRules {
         /// {me} assigns timestamp {at}, later than any in its log. It must be at least the clock's upper
         /// bound and, for a commit, the prepare timestamp.
         Timestamp { at: u32 } Step "Corbett et al. §4.2.1",

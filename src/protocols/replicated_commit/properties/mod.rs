@@ -3,86 +3,100 @@
 pub(super) mod snapshots;
 
 use crate::check::Property;
-use crate::model::{Ballot, Command, Held, Inspection, LocalTime, NodeId, NodeSet, PropertyWord, Witness};
+use crate::model::{
+    Ballot, Command, Inspection, LocalTime, NodeId, NodeSet, PropertySpec, RegisterVersion, Witness,
+};
 use crate::quorum::Rule;
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 use std::hash::{Hash, Hasher};
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::PerGroupProperty as OfGroups;
+
 /// Checks a property for each group of nodes ([`Inspection::group`]) in isolation.
-pub struct OfGroups {
-    new: Box<dyn Property>,
-    groups: Vec<Group>,
+pub struct PerGroupProperty {
+    property_template: Box<dyn Property>,
+    groups: Vec<GroupCheck>,
     /// The cluster-wide quorum rule from which each group's quorum rule was derived, kept to detect changes.
-    whole: Option<Rule>,
+    cluster_rule: Option<Rule>,
 }
 
-struct Group {
+struct GroupCheck {
     nodes: NodeSet,
     rule: Rule,
     property: Box<dyn Property>,
 }
 
-impl OfGroups {
+impl PerGroupProperty {
     /// Creates a check that runs a separate copy of `property` for each replication group.
     #[must_use]
     pub fn new(property: impl Property + 'static) -> Self {
-        Self { new: Box::new(property), groups: Vec::new(), whole: None }
+        Self { property_template: Box::new(property), groups: Vec::new(), cluster_rule: None }
     }
 }
 
-impl Clone for OfGroups {
+impl Clone for PerGroupProperty {
     fn clone(&self) -> Self {
-        let group = |Group { nodes, rule, property }: &Group| Group {
+        let group = |GroupCheck { nodes, rule, property }: &GroupCheck| GroupCheck {
             nodes: *nodes,
             rule: rule.clone(),
             property: property.boxed(),
         };
         let groups = self.groups.iter().map(group).collect();
-        Self { new: self.new.boxed(), groups, whole: self.whole.clone() }
+        Self {
+            property_template: self.property_template.boxed(),
+            groups,
+            cluster_rule: self.cluster_rule.clone(),
+        }
     }
 }
 
-impl Hash for OfGroups {
+impl Hash for PerGroupProperty {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        for Group { nodes, property, .. } in &self.groups {
+        for GroupCheck { nodes, property, .. } in &self.groups {
             nodes.hash(state);
             property.remember(state);
         }
     }
 }
 
-impl Property for OfGroups {
-    fn word(&self) -> &'static PropertyWord {
-        self.new.word()
+impl Property for PerGroupProperty {
+    fn word(&self) -> &'static PropertySpec {
+        self.property_template.word()
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         let (own, whole) = (nodes.inspect(step.node).group, nodes.rule());
-        if self.whole.as_ref() != Some(whole) {
-            self.groups.iter_mut().for_each(|group| group.rule = whole.within(group.nodes));
-            self.whole = Some(whole.clone());
+        if self.cluster_rule.as_ref() != Some(whole) {
+            self.groups.iter_mut().for_each(|group| group.rule = whole.restricted_to(group.nodes));
+            self.cluster_rule = Some(whole.clone());
         }
         let place = self.groups.iter().position(|group| group.nodes == own).unwrap_or_else(|| {
-            self.groups.push(Group { nodes: own, rule: whole.within(own), property: self.new.boxed() });
+            self.groups.push(GroupCheck {
+                nodes: own,
+                rule: whole.restricted_to(own),
+                property: self.property_template.boxed(),
+            });
             self.groups.len() - 1
         });
-        let Group { rule, property, .. } = &mut self.groups[place];
-        property.observe(&Part { nodes, group: own, rule }, step)
+        let GroupCheck { rule, property, .. } = &mut self.groups[place];
+        property.observe(&SingleGroupNodes { nodes, group: own, rule }, step)
     }
 }
 
 /// A view of the cluster in which only the nodes of one group have any state.
-struct Part<'a> {
+struct SingleGroupNodes<'a> {
     nodes: &'a dyn Nodes,
     group: NodeSet,
     rule: &'a Rule,
 }
 
-impl Nodes for Part<'_> {
+impl Nodes for SingleGroupNodes<'_> {
     fn count(&self) -> usize {
         self.nodes.count()
     }
-    fn quorums(&self) -> Option<Vec<crate::sim::Gathered>> {
+    fn quorums(&self) -> Option<Vec<crate::sim::CompletedQuorum>> {
         let mut all = self.nodes.quorums()?;
         all.retain(|quorum| self.group.contains(quorum.by));
         Some(all)
@@ -94,7 +108,7 @@ impl Nodes for Part<'_> {
     fn accepted(&self, node: NodeId) -> Option<(Ballot, Command)> {
         self.nodes.accepted(node).filter(|_| self.group.contains(node))
     }
-    fn held(&self, node: NodeId) -> Option<Held> {
+    fn held(&self, node: NodeId) -> Option<RegisterVersion> {
         self.nodes.held(node).filter(|_| self.group.contains(node))
     }
     fn up(&self) -> NodeSet {
@@ -107,10 +121,10 @@ impl Nodes for Part<'_> {
         self.rule
     }
     fn rule_of(&self, node: NodeId) -> Rule {
-        self.nodes.rule_of(node).within(self.group)
+        self.nodes.rule_of(node).restricted_to(self.group)
     }
     fn rules(&self) -> Vec<Rule> {
-        self.nodes.rules().iter().map(|rule| rule.within(self.group)).collect()
+        self.nodes.rules().iter().map(|rule| rule.restricted_to(self.group)).collect()
     }
     fn in_touch(&self, node: NodeId) -> NodeSet {
         self.nodes.in_touch(node).and(self.group)
@@ -123,16 +137,16 @@ impl Nodes for Part<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::Stage;
-    use crate::check::{ElectionSafety, Memory};
+    use crate::check::stage::FakeCluster;
+    use crate::check::{ElectionSafety, PropertyState};
 
     #[test]
     fn two_groups_may_have_a_leader_of_one_term_and_one_group_may_not() {
-        let mut stage = Stage::new(&[1; 6], &[4, 4]);
+        let mut stage = FakeCluster::new(&[1; 6], &[4, 4]);
         for node in 0..6 {
             stage.group(node, if node < 3 { &[0, 1, 2] } else { &[3, 4, 5] });
         }
-        let mut property = OfGroups::new(ElectionSafety::new(0));
+        let mut property = PerGroupProperty::new(ElectionSafety::new(0));
         for node in [0, 3] {
             stage.leads(node, 1);
             assert_eq!(property.observe(&stage, &stage.step(node, &[])), None);

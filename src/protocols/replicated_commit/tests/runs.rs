@@ -3,26 +3,27 @@
 use quorate::model::{Key, Lang, NodeId, NodeSet, Op, Outcome, SettingValue, Span, SpanRange, Time, Value};
 use quorate::scenario::{Planned, Scenario, find};
 use quorate::sim::{
-    Asks, ClientPlan, Clock, Cluster, Delay, Fault, FaultKind, Force, Pace, Progress, Stream, storm,
+    ClientPlan, Clock, Delay, Fault, FaultKind, Pace, Progress, RandomSource, RandomStream, SimulatedRun,
+    WorkloadKind, random_faults,
 };
 use quorate::verdict::{self, RunSummary};
 
 fn story() -> Scenario {
-    find("replicated-commit/snapshot-read").expect("a scenario").unsaid()
+    find("replicated-commit/snapshot-read").expect("a scenario").without_annotations()
 }
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
     run
 }
 
-fn broken(run: &dyn Cluster) -> Vec<&'static str> {
+fn broken(run: &dyn SimulatedRun) -> Vec<&'static str> {
     run.violations().iter().map(|violation| violation.property.id).collect()
 }
 
 /// The answers to reads.
-fn found(run: &dyn Cluster) -> Vec<Outcome> {
+fn found(run: &dyn SimulatedRun) -> Vec<Outcome> {
     let reads = run.history().operations().iter().filter(|one| matches!(one.command.op, Op::Read { .. }));
     reads.filter_map(|read| Some(read.returned?.2)).collect()
 }
@@ -60,7 +61,7 @@ fn a_reader_delays_no_writer() {
 /// Writers and readers on both shards, under faults, late and doubled messages, and clocks that are off by up to
 /// `offset` ms where 40 are allowed.
 fn stormy(seed: u64, offset: u64) -> Scenario {
-    let (mut scenario, mut stream) = (story(), Stream::of(seed, Force::Storm, 1 << 20, 0));
+    let (mut scenario, mut stream) = (story(), RandomStream::of(seed, RandomSource::Storm, 1 << 20, 0));
     (scenario.seed, scenario.duration) = (seed, Span::ms(4_000));
     scenario.settings.set("shards", SettingValue::Number([2, 2, 2, 1, 3][stream.below(5) as usize]));
     scenario.network.delay = Delay::Pareto { least: 1_000.0, alpha: 1.3 };
@@ -72,11 +73,14 @@ fn stormy(seed: u64, offset: u64) -> Scenario {
         (0..6).map(|_| Clock { offset: stream.below(3) * offset * 500, drift_ppm: 0 }).collect();
     let pace = Pace::Closed { window: 1, think: SpanRange { least: Span(0), most: Span::ms(30) } };
     let client = |asks, reads, cas| ClientPlan { pace, asks, reads, cas, keys: 2, ..ClientPlan::default() };
-    let reader = client(Asks::Registers, 100, 0);
-    scenario.clients =
-        vec![client(Asks::Pairs, 0, 0), client(Asks::Pairs, 30, 30), client(Asks::Registers, 50, 0)];
+    let reader = client(WorkloadKind::Registers, 100, 0);
+    scenario.clients = vec![
+        client(WorkloadKind::Pairs, 0, 0),
+        client(WorkloadKind::Pairs, 30, 30),
+        client(WorkloadKind::Registers, 50, 0),
+    ];
     scenario.clients.extend([reader.clone(), reader]);
-    let faults = storm(seed, 6, 8, Time(0), Time::ms(3_000));
+    let faults = random_faults(seed, 6, 8, Time(0), Time::ms(3_000));
     scenario.faults = faults.into_iter().map(|fault| Planned { fault, enabled: true }).collect();
     scenario
 }
@@ -147,7 +151,7 @@ fn a_long_commit_wait_is_not_stuck_and_a_shard_without_a_quorum_is() {
         let run = finished(&Scenario { duration: Span::ms(ms), ..scenario.clone() });
         let findings = &RunSummary::of(&*run).verdict.findings;
         let waits = run.history().operations().iter().any(|one| one.returned.is_none());
-        (findings.iter().any(|finding| finding.outcome() == verdict::Outcome::Stuck), waits)
+        (findings.iter().any(|finding| finding.outcome() == verdict::RunOutcome::Stuck), waits)
     };
     let lasting = |kind| Planned { fault: Fault { kind, from: Time::ms(50), until: None }, enabled: true };
     let jump = |nodes, by_ms| lasting(FaultKind::Jump { nodes, by_ms });

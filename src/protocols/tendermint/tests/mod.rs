@@ -1,11 +1,11 @@
 //! Tendermint in the rig. S1 proposes first, then S2, and so on; a liar's votes are handed in by the test.
 
 use super::messages::Signed;
-use super::spec::PROPOSAL;
+use super::spec::PROPOSAL_PHASE;
 use super::*;
 use crate::model::{Key, Log, Op, Phase, Settings, Term, Value};
-use crate::rig::invariants::{assert_noticed, complaint, run_among_liars};
-use crate::rig::{Play, Rig, Storm, s, write};
+use crate::rig::invariants::{assert_corruptions_detected, panic_message, run_with_byzantine_nodes};
+use crate::rig::{FaultInjectionTest, RandomEventMix, Rig, s, write};
 
 fn cluster(tune: impl FnOnce(&mut Settings)) -> Rig<Tendermint> {
     Rig::new(&[1; 4], &[3, 3], tune).watch_all()
@@ -23,13 +23,13 @@ fn hand(rig: &mut Rig<Tendermint>, from: &[u8], round: u32, phase: Phase, block:
 
 /// Hands S4 a proposal for height 1.
 fn propose(rig: &mut Rig<Tendermint>, from: u8, round: u32, block: Option<Command>, valid: Option<u32>) {
-    let vote = SignedVote::new(Index(1), round, PROPOSAL, block).with(Lock::NoneAfter(valid));
+    let vote = SignedVote::new(Index(1), round, PROPOSAL_PHASE, block).with(VoteLock::NoneAfter(valid));
     rig.inject(s(from), s(4), Signed { vote });
 }
 
 /// The round, phase and block of the last vote of S4.
 fn last(rig: &Rig<Tendermint>) -> Option<(u32, Phase, Option<Command>)> {
-    rig.disk(s(4)).signed.last().map(|vote| (vote.round, vote.phase.into(), vote.command))
+    rig.disk(s(4)).signed_votes.last().map(|vote| (vote.round, vote.phase.into(), vote.command))
 }
 
 /// S4 is locked on block 1 since round 0, and has gone on to round 1.
@@ -49,8 +49,8 @@ fn locked_with(tune: impl FnOnce(&mut Settings)) -> Rig<Tendermint> {
 
 #[test]
 fn the_priorities_are_those_of_the_specification() {
-    let (rotation, mut priorities) = (Rotation::new(&[1, 3]), [0; 2]);
-    let turns = [(); 4].map(|()| (rotation.turn(&mut priorities), priorities));
+    let (rotation, mut priorities) = (ProposerRotation::new(&[1, 3]), [0; 2]);
+    let turns = [(); 4].map(|()| (rotation.next_proposer(&mut priorities), priorities));
     assert_eq!(turns, [(s(2), [1, -1]), (s(1), [-2, 2]), (s(2), [-1, 1]), (s(2), [0, 0])]);
 }
 
@@ -64,7 +64,7 @@ fn only_the_proposer_is_heard_and_only_once() {
     rig.crash(s(4));
     rig.restart(s(4));
     propose(&mut rig, 1, 0, block(3), None);
-    assert_eq!((last(&rig), rig.disk(s(4)).signed.len()), (Some((0, PREVOTE, block(1))), 1));
+    assert_eq!((last(&rig), rig.disk(s(4)).signed_votes.len()), (Some((0, PREVOTE, block(1))), 1));
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn a_doubled_vote_counts_once() {
     propose(&mut rig, 1, 0, block(1), None);
     hand(&mut rig, &[1, 1, 1], 0, PREVOTE, block(1));
     hand(&mut rig, &[1, 2, 2, 1], 0, PRECOMMIT, block(1));
-    assert_eq!((last(&rig), rig.decides()), (Some((0, PREVOTE, block(1))), [].as_slice()));
+    assert_eq!((last(&rig), rig.decisions()), (Some((0, PREVOTE, block(1))), [].as_slice()));
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn a_lock_outlasts_a_round_and_a_restart() {
     rig.restart(s(4));
     hand(&mut rig, &[1, 3], 1, PREVOTE, block(2));
     propose(&mut rig, 2, 1, block(2), None);
-    assert_eq!((last(&rig), rig.fired(s(4), "PrevoteNilLocked")), (Some((1, PREVOTE, None)), 1));
+    assert_eq!((last(&rig), rig.times_fired(s(4), "PrevoteNilLocked")), (Some((1, PREVOTE, None)), 1));
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn it_skips_ahead_on_more_than_a_third_and_waits_longer_there() {
 fn late_precommits_of_an_earlier_round_commit() {
     let mut rig = locked();
     hand(&mut rig, &[1, 2], 0, PRECOMMIT, block(1));
-    assert_eq!(rig.decides(), [(s(4), Index(1), block(1).expect("a block"))]);
+    assert_eq!(rig.decisions(), [(s(4), Index(1), block(1).expect("a block"))]);
 }
 
 /// The liar S1 shows its prevote only to S4, which locks, and then falls silent.
@@ -121,7 +121,7 @@ fn late_precommits_of_an_earlier_round_commit() {
 fn a_hidden_lock_is_passed_on() {
     let mut rig = cluster(|_| {});
     rig.crash(s(1));
-    let proposal = SignedVote::new(Index(1), 0, PROPOSAL, block(1)).with(Lock::NoneAfter(None));
+    let proposal = SignedVote::new(Index(1), 0, PROPOSAL_PHASE, block(1)).with(VoteLock::NoneAfter(None));
     [3, 4].into_iter().for_each(|to| rig.inject(s(1), s(to), Signed { vote: proposal }));
     hand(&mut rig, &[1], 0, PREVOTE, block(1));
     for timer in [Timer::Propose, Timer::Prevote, Timer::Precommit] {
@@ -129,15 +129,15 @@ fn a_hidden_lock_is_passed_on() {
         fire_all(&mut rig, timer);
     }
     rig.deliver_all();
-    assert_eq!((rig.fired(s(4), "PrevoteNilLocked"), rig.decides().len()), (1, 0));
+    assert_eq!((rig.times_fired(s(4), "PrevoteNilLocked"), rig.decisions().len()), (1, 0));
     fire_all(&mut rig, Timer::Gossip);
     for timer in [Timer::Prevote, Timer::Precommit] {
         rig.deliver_all();
         fire_all(&mut rig, timer);
     }
     rig.deliver_all();
-    assert_eq!(rig.fired(s(3), "ProposeAgain"), 1);
-    assert_eq!(rig.decides().iter().filter(|(.., command)| Some(*command) == block(1)).count(), 3);
+    assert_eq!(rig.times_fired(s(3), "ProposeAgain"), 1);
+    assert_eq!(rig.decisions().iter().filter(|(.., command)| Some(*command) == block(1)).count(), 3);
 }
 
 fn fire_all(rig: &mut Rig<Tendermint>, timer: Timer) {
@@ -162,14 +162,15 @@ fn no_slip_breaks_anything_and_everybody_is_answered() {
         Op::Cas { key: Key(0), expect: Value(1), value: Value(2) },
     ];
     let script: &[fn(&mut Rig<Tendermint>)] = &[
-        |rig| rig.ask(0, ASKS[0]),
+        |rig| rig.request_at_leader(0, ASKS[0]),
         |rig| rig.deliver_where(|parcel| parcel.to != s(3) && parcel.from != s(4) || parcel.to == s(1)),
-        |rig| rig.ask(1, ASKS[1]),
+        |rig| rig.request_at_leader(1, ASKS[1]),
         |rig| fire_all(rig, Timer::Propose),
         tick,
         Rig::deliver_all,
     ];
-    Play { cluster: || cluster(|_| {}), asks: ASKS, script, calm: tick }.try_slips(300);
+    FaultInjectionTest { cluster: || cluster(|_| {}), requests: ASKS, script, recovery_step: tick }
+        .run_with_each_fault(300);
 }
 
 #[test]
@@ -178,9 +179,13 @@ fn storms_break_nothing() {
     for seed in 0..40 {
         let mut rig = Rig::<Tendermint>::new(&[4, 3, 2, 1], &[7, 7], |_| {}).watch_all();
         rig.request(s(1), write(0));
-        rig.storm(seed, 3_000, Storm { request: 5, timeout: 30, ..Storm::over_slow_disks() });
-        assert_eq!(rig.broken(), [] as [&str; 0], "seed {seed}");
-        decisions += rig.decides().len();
+        rig.run_random_steps(
+            seed,
+            3_000,
+            RandomEventMix { request: 5, timeout: 30, ..RandomEventMix::over_slow_disks() },
+        );
+        assert_eq!(rig.violated_properties(), [] as [&str; 0], "seed {seed}");
+        decisions += rig.decisions().len();
     }
     assert!(decisions > 100, "{decisions}");
 }
@@ -191,28 +196,32 @@ fn each_invariant_can_fail() {
         SignedVote::new(Index(height), round, phase as u8, block(2))
     }
     fn sign(node: &mut Tendermint, vote: SignedVote) {
-        node.disk.signed.push(vote);
-        node.book.add(vote, s(4));
+        node.disk.signed_votes.push(vote);
+        node.votes.add(vote, s(4));
     }
-    assert_noticed(
+    assert_corruptions_detected(
         locked().node(s(4)),
-        |node| node.invariants(s(4), Flaws::default()),
+        |node| node.assert_invariants(s(4), Flaws::default()),
         &[
             ("has signed for a later height", |node| sign(node, vote(2, 0, PREVOTE))),
             ("keeps votes for a committed height", |node| node.disk.log = Log::of_terms([Term(1)])),
-            ("counts a vote twice", |node| node.doubles.push((vote(1, 0, PREVOTE), Weight(1)))),
+            ("counts a vote twice", |node| node.double_counted_votes.push((vote(1, 0, PREVOTE), Weight(1)))),
             ("is locked in a later round", |node| node.lock = Some(vote(1, 2, PRECOMMIT))),
-            ("has a lock that is not on disk", |node| _ = node.disk.signed.pop()),
-            ("is locked on a block whose proposal it lacks", |node| node.book = Book::default()),
+            ("has a lock that is not on disk", |node| _ = node.disk.signed_votes.pop()),
+            ("is locked on a block whose proposal it lacks", |node| node.votes = VoteStore::default()),
             ("signs twice in a step, or goes back", |node| sign(node, vote(1, 0, PRECOMMIT))),
-            ("signs twice in a step, or goes back", |node| sign(node, vote(1, 0, PROPOSAL.into()))),
+            ("signs twice in a step, or goes back", |node| sign(node, vote(1, 0, PROPOSAL_PHASE.into()))),
             ("has signed in a later round", |node| sign(node, vote(1, 2, PREVOTE))),
-            ("is in another step than its last signature says", |node| node.step = Step::Idle),
+            ("is in another step than its last signature says", |node| node.step = ValidatorStep::Idle),
             ("is in another step than its last signature says", |node| node.round = 0),
-            ("is in another step than its last signature says", |node| node.step = Step::Prevote),
-            ("is in another step than its last signature says", |node| node.step = Step::Precommit),
-            ("denies a lock", |node| sign(node, vote(1, 1, PROPOSAL.into()).with(Lock::NoneAfter(None)))),
-            ("does not count its own vote", |node| node.disk.signed.push(vote(1, 1, PROPOSAL.into()))),
+            ("is in another step than its last signature says", |node| node.step = ValidatorStep::Prevote),
+            ("is in another step than its last signature says", |node| node.step = ValidatorStep::Precommit),
+            ("denies a lock", |node| {
+                sign(node, vote(1, 1, PROPOSAL_PHASE.into()).with(VoteLock::NoneAfter(None)))
+            }),
+            ("does not count its own vote", |node| {
+                node.disk.signed_votes.push(vote(1, 1, PROPOSAL_PHASE.into()))
+            }),
             ("is not locked on its last precommit for a block", |node| node.lock = None),
         ],
     );
@@ -235,12 +244,12 @@ fn a_flaw_is_excused_from_an_invariant_that_it_breaks() {
             rig.restart(s(4));
             propose(&mut rig, 1, 0, block(3), None);
         }
-        let found = complaint(|| rig.node(s(4)).invariants(s(4), Flaws::default()));
+        let found = panic_message(|| rig.node(s(4)).assert_invariants(s(4), Flaws::default()));
         assert_eq!(found.as_deref(), Some(message), "{flaw}");
     }
 }
 
 #[test]
 fn the_invariants_hold_among_liars() {
-    run_among_liars::<Tendermint>(3);
+    run_with_byzantine_nodes::<Tendermint>(3);
 }

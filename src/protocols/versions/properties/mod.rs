@@ -1,14 +1,20 @@
 //! Properties specific to this protocol. Shared properties are in [`crate::check`].
 
+mod acknowledged_writes;
 mod changes;
 mod converges;
-mod kept;
-mod points;
 #[cfg(test)]
-mod shelves;
+mod mock_nodes;
+mod points;
 mod vectors_grow;
 
-pub use converges::{AGREE_AGAIN, AgreeAgain, Converges};
-pub use kept::{ACKNOWLEDGED_KEPT, Kept};
-pub use points::{STANDS_IN, WRITE_OVERRULED, WRITES_CONFLICT};
+pub use acknowledged_writes::{ACKNOWLEDGED_KEPT, NoAcknowledgedWriteLost};
+pub use converges::{AGREE_AGAIN, Converges, ReplicasReconverge};
+pub use points::{FALLBACK_STORES_HINT, WRITE_OVERRULED, WRITES_CONFLICT};
 pub use vectors_grow::{VECTORS_GROW, VectorsGrow};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    FALLBACK_STORES_HINT as STANDS_IN, NoAcknowledgedWriteLost as Kept, ReplicasReconverge as AgreeAgain,
+};

@@ -1,11 +1,11 @@
 //! Coverage points, which detect noteworthy states that a run may reach.
 
-use crate::check::Point;
-use crate::model::PropertyWord;
+use crate::check::CoveragePoint;
+use crate::model::PropertySpec;
 
 /// A node keeps two concurrent versions of a key.
-pub const WRITES_CONFLICT: Point = Point::new(
-    &PropertyWord {
+pub const WRITES_CONFLICT: CoveragePoint = CoveragePoint::new(
+    &PropertySpec {
         id: "writes-conflict",
         name: text!("A node holds conflicting writes"),
         statement: text!("a node stores two concurrent versions of a key"),
@@ -14,8 +14,8 @@ pub const WRITES_CONFLICT: Point = Point::new(
 );
 
 /// A node has dropped a version in favour of a concurrent one with a later clock time.
-pub const WRITE_OVERRULED: Point = Point::new(
-    &PropertyWord {
+pub const WRITE_OVERRULED: CoveragePoint = CoveragePoint::new(
+    &PropertySpec {
         id: "write-overruled",
         name: text!("The later timestamp wins"),
         statement: text!("a write is discarded in favour of a concurrent write with a later timestamp"),
@@ -24,8 +24,8 @@ pub const WRITE_OVERRULED: Point = Point::new(
 );
 
 /// A fallback node stores a hint for another replica.
-pub const STANDS_IN: Point = Point::new(
-    &PropertyWord {
+pub const FALLBACK_STORES_HINT: CoveragePoint = CoveragePoint::new(
+    &PropertySpec {
         id: "stands-in",
         name: text!("A fallback stores a hint"),
         statement: text!("a node stores a version on behalf of an unresponsive replica"),

@@ -3,10 +3,10 @@
 
 mod staleness;
 
-use quorate::check::lost;
+use quorate::check::find_lost_writes;
 use quorate::model::{Arg, Key, Op, Outcome, Time, Value};
 use quorate::scenario::{Scenario, find, from_json};
-use quorate::sim::{Cluster, Moment, Progress};
+use quorate::sim::{Progress, RunPosition, SimulatedRun};
 use serde_json::json;
 use std::collections::BTreeSet;
 
@@ -17,15 +17,15 @@ fn scenario(mut document: serde_json::Value) -> Scenario {
     from_json(&document.to_string()).unwrap_or_else(|refusal| panic!("{refusal}"))
 }
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
-    run.seek(Moment::Time(run.end()));
+    run.seek(RunPosition::Time(run.end()));
     run
 }
 
 /// All values that any node stores, or holds as hints for another.
-fn there(scenario: &Scenario, run: &dyn Cluster) -> BTreeSet<(Key, Value)> {
+fn there(scenario: &Scenario, run: &dyn SimulatedRun) -> BTreeSet<(Key, Value)> {
     let mut all = BTreeSet::new();
     for node in scenario.nodes() {
         let now = run.inspect(node);
@@ -39,7 +39,7 @@ fn nothing_is_lost(scenario: &Scenario) -> BTreeSet<(Key, Value)> {
     let run = finished(scenario);
     let there = there(scenario, &*run);
     let operations = run.history().operations();
-    let gone = lost(operations, Time(u64::MAX), &there);
+    let gone = find_lost_writes(operations, Time(u64::MAX), &there);
     assert_eq!(gone, [0; 0], "{:?} of {operations:?}; {there:?} is there", gone);
     there
 }

@@ -5,13 +5,13 @@
 //! drawn for each message by its type, including messages of a node to itself. Nothing is repaired.
 
 use quorate::model::{
-    ClientId, Context, Effects, Entry, Index, Input, Key, LocalTime, NodeId, Op, Outcome, Protocol,
-    RequestId, SettingValue, Settings, Setup, SpanRange, Turn, Value,
+    CausalContext, ClientId, Effects, Entry, Index, Input, Key, LocalTime, NodeId, Op, Outcome, Protocol,
+    RequestId, SettingValue, Settings, Setup, SpanRange, StepContext, Value,
 };
 use quorate::protocols::versions::{Config, Durable, Message, Timer, VersionStore};
 use quorate::quorum::Rule;
-use quorate::quorum::missed;
-use quorate::sim::{Executor, Force, Stream, carry_out};
+use quorate::quorum::stale_read_probability;
+use quorate::sim::{Executor, RandomSource, RandomStream, carry_out};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::sync::Arc;
@@ -27,7 +27,7 @@ enum Law {
 }
 
 impl Law {
-    fn draw(self, chance: &mut Stream) -> u64 {
+    fn draw(self, chance: &mut RandomStream) -> u64 {
         let ms = match self {
             Self::Exponential(rate) => -(1.0 - chance.unit()).ln() / rate,
             Self::Mixed { pareto, least, alpha, rate } => {
@@ -71,7 +71,7 @@ struct Bench {
     disks: [Durable; 3],
     queue: BinaryHeap<Parcel>,
     mail: Vec<(NodeId, NodeId, Message)>,
-    chance: Stream,
+    chance: RandomStream,
     reply: Option<Outcome>,
 }
 
@@ -98,7 +98,7 @@ impl Executor<VersionStore> for Around<'_> {
         &mut self.bench.disks[self.node.index()]
     }
 
-    fn reply(&mut self, _request: RequestId, outcome: Outcome, _context: Option<Arc<Context>>) {
+    fn reply(&mut self, _request: RequestId, outcome: Outcome, _context: Option<Arc<CausalContext>>) {
         self.bench.reply = Some(outcome);
     }
 
@@ -123,7 +123,7 @@ impl Bench {
             disks: Default::default(),
             queue: BinaryHeap::new(),
             mail: Vec::new(),
-            chance: Stream::of(seed, Force::Link, 0, 0),
+            chance: RandomStream::of(seed, RandomSource::Link, 0, 0),
             reply: None,
         };
         bench.clear(seed);
@@ -131,23 +131,23 @@ impl Bench {
     }
 
     fn clear(&mut self, seed: u64) {
-        self.chance = Stream::of(seed, Force::Link, 0, 0);
+        self.chance = RandomStream::of(seed, RandomSource::Link, 0, 0);
         self.queue.clear();
         self.mail.clear();
         self.disks = Default::default();
         let mut out = Effects::default();
         self.nodes = NodeId::all(3)
             .map(|me| {
-                let turn = &mut Turn { me, config: &self.config, now: LocalTime(0), out: &mut out };
-                VersionStore::boot(Default::default(), turn)
+                let ctx = &mut StepContext { me, config: &self.config, now: LocalTime(0), out: &mut out };
+                VersionStore::boot(Default::default(), ctx)
             })
             .collect();
     }
 
     fn step(&mut self, node: NodeId, now: u64, input: Input<VersionStore>) {
         let mut out = Effects::default();
-        let turn = &mut Turn { me: node, config: &self.config, now: LocalTime(now), out: &mut out };
-        self.nodes[node.index()].step(input, turn);
+        let ctx = &mut StepContext { me: node, config: &self.config, now: LocalTime(now), out: &mut out };
+        self.nodes[node.index()].step(input, ctx);
         carry_out(&mut Around { bench: self, node, now }, &mut out);
     }
 
@@ -291,7 +291,7 @@ fn k_staleness_is_that_of_the_paper() {
         (100, 30, 30, [0.999998116, 1.0, 1.0, 1.0, 1.0]),
     ] {
         for (k, expected) in [1, 2, 3, 5, 10].into_iter().zip(within) {
-            let found = 1.0 - missed(n, r, w).powi(k);
+            let found = 1.0 - stale_read_probability(n, r, w).powi(k);
             assert!((found - expected).abs() < 1e-6, "N = {n}, R = {r}, W = {w}, k = {k}: {found}");
         }
     }

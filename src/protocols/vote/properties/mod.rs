@@ -1,9 +1,13 @@
 //! Properties specific to this protocol. Shared properties are in [`crate::check`].
 
-mod backed;
 mod doubt;
+mod enough_votes;
 mod points;
 
-pub use backed::Backed;
-pub use doubt::Doubt;
+pub use doubt::VotersLearnOutcome;
+pub use enough_votes::DecisionsHaveEnoughVotes;
 pub use points::{CARRIED, REJECTED};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{DecisionsHaveEnoughVotes as Backed, VotersLearnOutcome as Doubt};

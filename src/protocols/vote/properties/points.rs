@@ -1,24 +1,24 @@
 //! Coverage points, which detect noteworthy states that a run may reach.
 
-use crate::check::Point;
-use crate::model::PropertyWord;
+use crate::check::CoveragePoint;
+use crate::model::PropertySpec;
 
 /// Reached when a motion passes.
-pub const CARRIED: Point = Point::new(
-    &PropertyWord {
+pub const CARRIED: CoveragePoint = CoveragePoint::new(
+    &PropertySpec {
         id: "motion-carried",
         name: text!("A motion passes"),
         statement: text!("a node learns that a motion has passed"),
     },
-    Point::decides_command,
+    CoveragePoint::decides_command,
 );
 
 /// Reached when a motion is rejected, which decides a no-op in its slot.
-pub const REJECTED: Point = Point::new(
-    &PropertyWord {
+pub const REJECTED: CoveragePoint = CoveragePoint::new(
+    &PropertySpec {
         id: "motion-rejected",
         name: text!("A motion is rejected"),
         statement: text!("a node learns that a motion has been rejected"),
     },
-    Point::decides_noop,
+    CoveragePoint::decides_noop,
 );

@@ -2,20 +2,20 @@
 //! properties of primary order.
 
 use crate::model::{Command, Fingerprint, Index, NodeId};
-use crate::sim::{Nodes, Step};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
 /// The fingerprint of a transaction: a command and the epoch in which it was broadcast. No request is
 /// broadcast twice in an epoch.
-pub(super) fn transaction(epoch: u32, command: &Command) -> u64 {
+pub(super) fn transaction_fingerprint(epoch: u32, command: &Command) -> u64 {
     let mut state = Fingerprint::after(u64::from(epoch));
     command.hash(&mut state);
     state.finish()
 }
 
 /// The fingerprint of a sequence of transactions after one more is appended.
-pub(super) fn longer(chain: u64, transaction: u64) -> u64 {
+pub(super) fn extend_fingerprint(chain: u64, transaction: u64) -> u64 {
     let mut state = Fingerprint::after(chain);
     transaction.hash(&mut state);
     state.finish()
@@ -23,7 +23,7 @@ pub(super) fn longer(chain: u64, transaction: u64) -> u64 {
 
 /// Returns the slot, epoch and command of each transaction delivered in a step. The no-ops of an initial log are
 /// skipped, because they were broadcast before the run.
-pub(super) fn delivered(step: &Step<'_>) -> impl Iterator<Item = (Index, u32, Command)> {
+pub(super) fn delivered_transactions(step: &ObservedStep<'_>) -> impl Iterator<Item = (Index, u32, Command)> {
     let of_run = step.decided.iter().filter(|(_, entry)| entry.command != Command::NOOP);
     of_run.map(|(slot, entry)| (*slot, entry.term.0, entry.command))
 }
@@ -32,17 +32,19 @@ pub(super) fn delivered(step: &Step<'_>) -> impl Iterator<Item = (Index, u32, Co
 /// to its log while it led.
 #[derive(Clone, Debug, Hash, Default)]
 pub(super) struct Broadcasts {
-    sent: BTreeMap<(u32, NodeId), Vec<u64>>,
+    fingerprints_by_primary: BTreeMap<(u32, NodeId), Vec<u64>>,
     /// For each node, the last epoch that it led and the last log index scanned in that epoch.
-    read: Vec<(u32, Index)>,
+    scan_positions: Vec<(u32, Index)>,
 }
 
 impl Broadcasts {
     /// Records the transactions that a primary appended to its log in one simulation step.
-    pub(super) fn read(&mut self, nodes: &dyn Nodes, step: &Step<'_>) {
-        self.read.resize(nodes.count(), (0, Index(0)));
+    pub(super) fn record_step(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) {
+        self.scan_positions.resize(nodes.count(), (0, Index(0)));
         let now = nodes.inspect(step.node);
-        let (Some(log), Some(read)) = (now.log, self.read.get_mut(step.node.index())) else { return };
+        let (Some(log), Some(read)) = (now.log, self.scan_positions.get_mut(step.node.index())) else {
+            return;
+        };
         if !now.leads {
             return;
         }
@@ -51,16 +53,16 @@ impl Broadcasts {
         *read = (now.epoch, last);
         let own = (from + 1).through(last).rev().map_while(|index| log.get(index));
         let own = own.take_while(|entry| entry.term.0 == now.epoch);
-        let mut new: Vec<u64> = own.map(|entry| transaction(now.epoch, &entry.command)).collect();
+        let mut new: Vec<u64> = own.map(|entry| transaction_fingerprint(now.epoch, &entry.command)).collect();
         if !new.is_empty() {
             new.reverse();
-            self.sent.entry((now.epoch, step.node)).or_default().append(&mut new);
+            self.fingerprints_by_primary.entry((now.epoch, step.node)).or_default().append(&mut new);
         }
     }
 
     /// Returns each primary of `epoch` with the fingerprints of the transactions that it has broadcast, in order.
-    pub(super) fn of(&self, epoch: u32) -> impl Iterator<Item = (NodeId, &[u64])> {
-        let all = self.sent.range((epoch, NodeId(0))..=(epoch, NodeId(u8::MAX)));
+    pub(super) fn in_epoch(&self, epoch: u32) -> impl Iterator<Item = (NodeId, &[u64])> {
+        let all = self.fingerprints_by_primary.range((epoch, NodeId(0))..=(epoch, NodeId(u8::MAX)));
         all.map(|((_, node), sent)| (*node, sent.as_slice()))
     }
 }

@@ -1,12 +1,12 @@
 //! Global primary order: transactions of an earlier epoch are delivered first.
 
-use super::broadcasts::delivered;
+use super::broadcasts::delivered_transactions;
 use crate::check::Property;
-use crate::model::{Arg, NodeSet, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, NodeSet, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 
 /// The ID, name and statement of this property (Zab, §III-A).
-pub static GLOBAL_PRIMARY_ORDER: PropertyWord = PropertyWord {
+pub static GLOBAL_PRIMARY_ORDER: PropertySpec = PropertySpec {
     id: "global-primary-order",
     name: text!("Global Primary Order"),
     statement: text!(
@@ -17,7 +17,7 @@ pub static GLOBAL_PRIMARY_ORDER: PropertyWord = PropertyWord {
 /// Every node delivers transactions in the order of their epochs.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct GlobalPrimaryOrder {
-    last: Vec<u32>,
+    last_delivered_epochs: Vec<u32>,
 }
 
 impl GlobalPrimaryOrder {
@@ -29,17 +29,17 @@ impl GlobalPrimaryOrder {
 }
 
 impl Property for GlobalPrimaryOrder {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &GLOBAL_PRIMARY_ORDER
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.last.resize(nodes.count(), 0);
-        let last = self.last.get_mut(step.node.index())?;
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        self.last_delivered_epochs.resize(nodes.count(), 0);
+        let last = self.last_delivered_epochs.get_mut(step.node.index())?;
         if step.booted {
             *last = 0;
         }
-        for (slot, epoch, command) in delivered(step) {
+        for (slot, epoch, command) in delivered_transactions(step) {
             if epoch < *last {
                 return Some(Witness {
                     text: text!(
@@ -67,19 +67,19 @@ impl Property for GlobalPrimaryOrder {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, entry};
+    use crate::check::stage::{FakeCluster, entry};
     use crate::model::Index;
 
     #[test]
     fn an_earlier_epoch_after_a_later_one_is_found() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = GlobalPrimaryOrder::new();
         stage.log(0, &[1, 3, 2]);
         let all = [(Index(1), entry(1, 1)), (Index(2), entry(3, 3)), (Index(3), entry(2, 2))];
         assert_eq!(property.observe(&stage, &stage.step(0, &all[..2])), None);
         assert!(property.clone().observe(&stage, &stage.step(0, &all[2..])).is_some());
         // After a restart, delivery begins again from the start.
-        let booted = Step { booted: true, ..stage.step(0, &all[..1]) };
+        let booted = ObservedStep { booted: true, ..stage.step(0, &all[..1]) };
         assert_eq!(property.observe(&stage, &booted), None);
     }
 }

@@ -1,12 +1,12 @@
 //! Integrity: only transactions that were broadcast are delivered.
 
-use super::broadcasts::{Broadcasts, delivered, transaction};
+use super::broadcasts::{Broadcasts, delivered_transactions, transaction_fingerprint};
 use crate::check::Property;
-use crate::model::{Arg, NodeSet, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, NodeSet, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 
 /// The ID, name and statement of this property (Zab, §III-A).
-pub static INTEGRITY: PropertyWord = PropertyWord {
+pub static INTEGRITY: PropertySpec = PropertySpec {
     id: "integrity",
     name: text!("Integrity"),
     statement: text!("a server delivers a transaction only if a primary broadcast it in that epoch"),
@@ -27,20 +27,20 @@ impl Integrity {
 }
 
 impl Property for Integrity {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &INTEGRITY
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.broadcasts.read(nodes, step);
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        self.broadcasts.record_step(nodes, step);
         // The broadcasts after the one that was found last. The next delivery is usually the first of them.
         let mut rest: &[u64] = &[];
-        let (slot, epoch, command) = delivered(step).find(|(_, epoch, command)| {
-            let it = transaction(*epoch, command);
-            if rest.first() != Some(&it) {
-                let mut primaries = self.broadcasts.of(*epoch);
-                let found =
-                    primaries.find_map(|(_, sent)| sent.get(sent.iter().rposition(|known| *known == it)?..));
+        let (slot, epoch, command) = delivered_transactions(step).find(|(_, epoch, command)| {
+            let fingerprint = transaction_fingerprint(*epoch, command);
+            if rest.first() != Some(&fingerprint) {
+                let mut primaries = self.broadcasts.in_epoch(*epoch);
+                let found = primaries
+                    .find_map(|(_, sent)| sent.get(sent.iter().rposition(|known| *known == fingerprint)?..));
                 let Some(found) = found else { return true };
                 rest = found;
             }
@@ -68,13 +68,13 @@ impl Property for Integrity {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, entry};
+    use crate::check::stage::{FakeCluster, entry};
     use crate::model::Index;
     use crate::model::NodeId;
 
     #[test]
     fn what_its_primary_has_broadcast_may_be_delivered_and_nothing_else() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = Integrity::new();
         stage.leads(0, 1);
         stage.log(0, &[1]);
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn broadcasts_are_found_in_any_order_within_a_step() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = Integrity::new();
         stage.leads(0, 1);
         stage.entries(0, &[(1, 1), (1, 2), (1, 3)]);

@@ -1,13 +1,13 @@
 //! Local primary order: the transactions of a primary are delivered in the order of its
 //! broadcasts, without gaps.
 
-use super::broadcasts::{Broadcasts, delivered, transaction};
+use super::broadcasts::{Broadcasts, delivered_transactions, transaction_fingerprint};
 use crate::check::Property;
-use crate::model::{Arg, Index, NodeSet, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, Index, NodeSet, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 
 /// The ID, name and statement of this property (Zab, §III-A).
-pub static LOCAL_PRIMARY_ORDER: PropertyWord = PropertyWord {
+pub static LOCAL_PRIMARY_ORDER: PropertySpec = PropertySpec {
     id: "local-primary-order",
     name: text!("Local Primary Order"),
     statement: text!(
@@ -22,7 +22,7 @@ pub struct LocalPrimaryOrder {
     broadcasts: Broadcasts,
     /// For each node, the last slot that it has delivered, the epoch of that transaction, and the number of
     /// transactions of this epoch delivered so far.
-    nodes: Vec<(Index, u32, u32)>,
+    delivery_positions: Vec<(Index, u32, u32)>,
 }
 
 impl LocalPrimaryOrder {
@@ -34,35 +34,38 @@ impl LocalPrimaryOrder {
 }
 
 impl Property for LocalPrimaryOrder {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &LOCAL_PRIMARY_ORDER
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.broadcasts.read(nodes, step);
-        self.nodes.resize(nodes.count(), (Index(0), 0, 0));
-        let mut at = *self.nodes.get(step.node.index())?;
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        self.broadcasts.record_step(nodes, step);
+        self.delivery_positions.resize(nodes.count(), (Index(0), 0, 0));
+        let mut at = *self.delivery_positions.get(step.node.index())?;
         if step.booted {
             at = (Index(0), 0, 0);
         }
         let mut broken = None;
         // The broadcasts of the primary whose transaction was delivered last.
         let mut followed: &[u64] = &[];
-        for (slot, epoch, command) in delivered(step) {
-            let it = transaction(epoch, &command);
-            let place = |sent: &[u64]| sent.iter().position(|known| *known == it);
+        for (slot, epoch, command) in delivered_transactions(step) {
+            let fingerprint = transaction_fingerprint(epoch, &command);
+            let place = |sent: &[u64]| sent.iter().position(|known| *known == fingerprint);
             let behind_snapshot = slot != at.0 + 1;
             let count = if at.1 == epoch && !behind_snapshot { at.2 } else { 0 };
-            let is_next = |sent: &[u64]| sent.get(count as usize) == Some(&it);
+            let is_next = |sent: &[u64]| sent.get(count as usize) == Some(&fingerprint);
             if !is_next(followed) {
-                followed =
-                    self.broadcasts.of(epoch).find(|(_, sent)| is_next(sent)).map_or(&[], |(_, sent)| sent);
+                followed = self
+                    .broadcasts
+                    .in_epoch(epoch)
+                    .find(|(_, sent)| is_next(sent))
+                    .map_or(&[], |(_, sent)| sent);
             }
             if is_next(followed) {
                 at = (slot, epoch, count + 1);
                 continue;
             }
-            match self.broadcasts.of(epoch).find_map(|(by, sent)| Some((by, place(sent)? as u32))) {
+            match self.broadcasts.in_epoch(epoch).find_map(|(by, sent)| Some((by, place(sent)? as u32))) {
                 Some((_, place)) if behind_snapshot => at = (slot, epoch, place + 1),
                 Some((by, place)) => {
                     broken = broken.or(Some((slot, epoch, command, by, place, count)));
@@ -72,7 +75,7 @@ impl Property for LocalPrimaryOrder {
                 None => at = (slot, epoch, count),
             }
         }
-        self.nodes[step.node.index()] = at;
+        self.delivery_positions[step.node.index()] = at;
         let (slot, epoch, command, by, place, count) = broken?;
         Some(Witness {
             text: text!(
@@ -98,12 +101,12 @@ impl Property for LocalPrimaryOrder {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, entry};
+    use crate::check::stage::{FakeCluster, entry};
     use crate::model::Entry;
 
     /// The primary broadcasts three transactions, and another node delivers these.
     fn deliver(values: &[u32]) -> Option<Witness> {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = LocalPrimaryOrder::new();
         stage.leads(0, 4);
         let entries = |values: &[u32]| values.iter().map(|value| (4, *value)).collect::<Vec<_>>();

@@ -1,10 +1,10 @@
 //! Zab's names for properties that other protocols have too.
 
-use crate::model::PropertyWord;
+use crate::model::PropertySpec;
 
 /// The ID, name and statement of [`Agreement`](crate::check::Agreement) for protocols that deliver a history
 /// (Agreement in Zab, §III-A, and PrefixConsistency in `Zab.tla`).
-pub static PREFIX_CONSISTENCY: PropertyWord = PropertyWord {
+pub static PREFIX_CONSISTENCY: PropertySpec = PropertySpec {
     id: "prefix-consistency",
     name: text!("Agreement"),
     statement: text!(
@@ -14,7 +14,7 @@ pub static PREFIX_CONSISTENCY: PropertyWord = PropertyWord {
 };
 
 /// The ID, name and statement of [`ElectionSafety`](crate::check::ElectionSafety) for Zab (Leadership1 in `Zab.tla`).
-pub static LEADERSHIP: PropertyWord = PropertyWord {
+pub static LEADERSHIP: PropertySpec = PropertySpec {
     id: "leadership",
     name: text!("Leadership"),
     statement: text!("each epoch has at most one leader"),

@@ -1,15 +1,15 @@
 //! Primary integrity: before a primary broadcasts, it has delivered the transactions of earlier epochs.
 
-use super::broadcasts::delivered;
+use super::broadcasts::delivered_transactions;
 use crate::check::Property;
-use crate::model::{Arg, Index, NodeId, NodeSet, Op, PropertyWord, Witness};
-use crate::quorum::{Phase, meeting};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, Index, NodeId, NodeSet, Op, PropertySpec, Witness};
+use crate::quorum::{Phase, check_intersection};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
 /// The ID, name and statement of this property (Zab, §III-A).
-pub static PRIMARY_INTEGRITY: PropertyWord = PropertyWord {
+pub static PRIMARY_INTEGRITY: PropertySpec = PropertySpec {
     id: "primary-integrity",
     name: text!("Primary Integrity"),
     statement: text!(
@@ -22,37 +22,51 @@ pub static PRIMARY_INTEGRITY: PropertyWord = PropertyWord {
 /// any node ever delivers.
 #[derive(Clone, Debug, Hash)]
 pub struct PrimaryIntegrity {
-    discover: Phase,
-    commit: Phase,
+    discovery_phase: Phase,
+    commit_phase: Phase,
     /// For each slot, the epoch of the transaction that was delivered there first, and the node that did so.
-    order: Vec<Option<(u32, NodeId)>>,
+    first_deliveries: Vec<Option<(u32, NodeId)>>,
     /// For each epoch and primary, the last slot that it had delivered when it first broadcast.
-    begun: BTreeMap<(u32, NodeId), Index>,
+    delivered_before_broadcast: BTreeMap<(u32, NodeId), Index>,
 }
 
 impl PrimaryIntegrity {
-    /// Creates the check for a protocol that learns about earlier epochs in phase `discover` and commits in phase
-    /// `commit`.
+    /// Creates the check for a protocol that learns about earlier epochs in phase `discovery_phase` and commits in phase
+    /// `commit_phase`.
     #[must_use]
-    pub const fn new(discover: Phase, commit: Phase) -> Self {
-        Self { discover, commit, order: Vec::new(), begun: BTreeMap::new() }
+    pub const fn new(discovery_phase: Phase, commit_phase: Phase) -> Self {
+        Self {
+            discovery_phase,
+            commit_phase,
+            first_deliveries: Vec::new(),
+            delivered_before_broadcast: BTreeMap::new(),
+        }
     }
 
-    fn broken(&self, nodes: &dyn Nodes, slot: Index, (epoch, primary): (u32, NodeId)) -> Option<Witness> {
-        let (of, by) = self.order.get(slot.0.checked_sub(1)? as usize).copied().flatten()?;
+    fn violation_witness(
+        &self,
+        nodes: &dyn Nodes,
+        slot: Index,
+        (epoch, primary): (u32, NodeId),
+    ) -> Option<Witness> {
+        let (of, by) = self.first_deliveries.get(slot.0.checked_sub(1)? as usize).copied().flatten()?;
         let held = nodes.inspect(by).log.and_then(|log| log.get(slot)).map_or(Op::Noop, |it| it.command.op);
-        let quorums = meeting(nodes.rule(), self.discover, self.commit).disjoint.and_then(|possible| {
-            let Some(all) = nodes.quorums() else { return Some(possible) };
-            let promised =
-                all.iter().rfind(|quorum| (quorum.phase, quorum.by) == (self.discover, primary))?;
-            let mut commits = all.iter().filter(|quorum| quorum.phase == self.commit && quorum.covers(slot));
-            let committed = commits.rfind(|quorum| quorum.by != primary)?;
-            promised
-                .members
-                .and(committed.members)
-                .is_empty()
-                .then_some((promised.members, committed.members))
-        });
+        let quorums = check_intersection(nodes.rule(), self.discovery_phase, self.commit_phase)
+            .disjoint
+            .and_then(|possible| {
+                let Some(all) = nodes.quorums() else { return Some(possible) };
+                let promised = all
+                    .iter()
+                    .rfind(|quorum| (quorum.phase, quorum.by) == (self.discovery_phase, primary))?;
+                let mut commits =
+                    all.iter().filter(|quorum| quorum.phase == self.commit_phase && quorum.covers(slot));
+                let committed = commits.rfind(|quorum| quorum.by != primary)?;
+                promised
+                    .members
+                    .and(committed.members)
+                    .is_empty()
+                    .then_some((promised.members, committed.members))
+            });
         let mut args = vec![
             ("primary", Arg::from(primary)),
             ("epoch", Arg::from(epoch)),
@@ -80,50 +94,50 @@ impl PrimaryIntegrity {
 }
 
 impl Property for PrimaryIntegrity {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &PRIMARY_INTEGRITY
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
         let now = nodes.inspect(step.node);
         // Transactions that are delivered in this very step do not count as delivered before.
-        let first = delivered(step).map(|(slot, _, _)| slot).next();
+        let first = delivered_transactions(step).map(|(slot, _, _)| slot).next();
         let reached = first.map_or(now.commit, |first| first - 1);
         if now.leads && now.log.is_some_and(|log| log.last_term().0 == now.epoch) {
             let primary = (now.epoch, step.node);
-            if let Entry::Vacant(begun) = self.begun.entry(primary) {
+            if let Entry::Vacant(begun) = self.delivered_before_broadcast.entry(primary) {
                 begun.insert(reached);
-                let later = self.order.iter().zip(Index(1).onward()).skip(reached.0 as usize);
+                let later = self.first_deliveries.iter().zip(Index(1).onward()).skip(reached.0 as usize);
                 let mut older = later.filter(|(it, _)| it.is_some_and(|(epoch, _)| epoch < now.epoch));
                 if let Some((_, slot)) = older.next() {
-                    return self.broken(nodes, slot, primary);
+                    return self.violation_witness(nodes, slot, primary);
                 }
             }
         }
         let mut broken = None;
         // An epoch, and the last slot that all later primaries had delivered when they began.
         let mut safe = (0, Index(0));
-        for (slot, epoch, _) in delivered(step) {
+        for (slot, epoch, _) in delivered_transactions(step) {
             let index = slot.before().0 as usize;
-            if index >= self.order.len() {
-                self.order.resize(index + 1, None);
+            if index >= self.first_deliveries.len() {
+                self.first_deliveries.resize(index + 1, None);
             }
-            self.order[index].get_or_insert((epoch, step.node));
+            self.first_deliveries[index].get_or_insert((epoch, step.node));
             if broken.is_none() && (epoch != safe.0 || slot > safe.1) {
-                let mut later = self.begun.range((epoch.saturating_add(1), NodeId(0))..);
+                let mut later = self.delivered_before_broadcast.range((epoch.saturating_add(1), NodeId(0))..);
                 safe = (epoch, later.clone().fold(Index::MAX, |least, (_, reached)| least.min(*reached)));
                 broken = later.find(|(_, reached)| **reached < slot).map(|(primary, _)| (slot, *primary));
             }
         }
         let (slot, primary) = broken?;
-        self.broken(nodes, slot, primary)
+        self.violation_witness(nodes, slot, primary)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, entry};
+    use crate::check::stage::{FakeCluster, entry};
 
     /// S1 broadcasts two transactions in epoch 1 and delivers the first `first` of them. S2 delivers the
     /// first `second` and then begins epoch 2.
@@ -131,8 +145,8 @@ mod tests {
         first: usize,
         second: usize,
         thresholds: &[u32],
-    ) -> (Stage, PrimaryIntegrity, Option<Witness>) {
-        let mut stage = Stage::new(&[1; 3], thresholds);
+    ) -> (FakeCluster, PrimaryIntegrity, Option<Witness>) {
+        let mut stage = FakeCluster::new(&[1; 3], thresholds);
         let mut property = PrimaryIntegrity::new(0, 1);
         let all = [(Index(1), entry(1, 1)), (Index(2), entry(1, 2))];
         stage.leads(0, 1);

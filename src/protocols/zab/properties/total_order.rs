@@ -1,13 +1,13 @@
 //! Total order: all nodes deliver the same transactions before each transaction.
 
-use super::broadcasts::{delivered, longer, transaction};
+use super::broadcasts::{delivered_transactions, extend_fingerprint, transaction_fingerprint};
 use crate::check::Property;
-use crate::model::{Arg, Index, NodeId, NodeSet, PropertyWord, Witness};
-use crate::sim::{Nodes, Step};
+use crate::model::{Arg, Index, NodeId, NodeSet, PropertySpec, Witness};
+use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// The ID, name and statement of this property (Zab, §III-A).
-pub static TOTAL_ORDER: PropertyWord = PropertyWord {
+pub static TOTAL_ORDER: PropertySpec = PropertySpec {
     id: "total-order",
     name: text!("Total Order"),
     statement: text!(
@@ -21,12 +21,12 @@ pub static TOTAL_ORDER: PropertyWord = PropertyWord {
 pub struct TotalOrder {
     /// The first delivery at each log index: the transaction's hash, the hash of all transactions delivered before
     /// it, and the delivering node.
-    order: Vec<Option<(u64, u64, NodeId)>>,
+    first_deliveries: Vec<Option<(u64, u64, NodeId)>>,
     /// The transactions delivered at an index that already held a different one. Maps each transaction's hash to
     /// the hash of all preceding transactions and the delivering node.
-    further: BTreeMap<u64, (u64, NodeId)>,
+    conflicting_deliveries: BTreeMap<u64, (u64, NodeId)>,
     /// For each node, the last log index delivered, and the hash of all transactions up to that index.
-    nodes: Vec<(Index, u64)>,
+    delivery_positions: Vec<(Index, u64)>,
 }
 
 impl TotalOrder {
@@ -36,58 +36,60 @@ impl TotalOrder {
         Self::default()
     }
 
-    fn known(&self, place: usize, it: u64) -> Option<(u64, NodeId)> {
-        match self.order.get(place).copied().flatten() {
-            Some((known, before, by)) if known == it => Some((before, by)),
-            Some(_) => self.further.get(&it).copied().or_else(|| {
-                let elsewhere = self.order.iter().flatten().find(|(known, _, _)| *known == it);
+    fn find_earlier_delivery(&self, place: usize, fingerprint: u64) -> Option<(u64, NodeId)> {
+        match self.first_deliveries.get(place).copied().flatten() {
+            Some((known, before, by)) if known == fingerprint => Some((before, by)),
+            Some(_) => self.conflicting_deliveries.get(&fingerprint).copied().or_else(|| {
+                let elsewhere =
+                    self.first_deliveries.iter().flatten().find(|(known, _, _)| *known == fingerprint);
                 elsewhere.map(|(_, before, by)| (*before, *by))
             }),
-            None => self.further.get(&it).copied(),
+            None => self.conflicting_deliveries.get(&fingerprint).copied(),
         }
     }
 }
 
 impl Property for TotalOrder {
-    fn word(&self) -> &'static PropertyWord {
+    fn word(&self) -> &'static PropertySpec {
         &TOTAL_ORDER
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.nodes.resize(nodes.count(), (Index(0), 0));
-        let (mut reached, mut chain) = *self.nodes.get(step.node.index())?;
+    fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        self.delivery_positions.resize(nodes.count(), (Index(0), 0));
+        let (mut reached, mut chain) = *self.delivery_positions.get(step.node.index())?;
         if step.booted {
             (reached, chain) = (Index(0), 0);
         }
         let mut broken = None;
-        for (slot, epoch, command) in delivered(step) {
-            let (place, it) = (slot.before().0 as usize, transaction(epoch, &command));
+        for (slot, epoch, command) in delivered_transactions(step) {
+            let (place, fingerprint) = (slot.before().0 as usize, transaction_fingerprint(epoch, &command));
             if slot != reached + 1 {
                 // The node is continuing after a snapshot, which is assumed to contain the sequence that other
                 // nodes delivered.
-                let before =
-                    place.checked_sub(1).and_then(|before| self.order.get(before).copied().flatten());
-                chain = before.map_or(0, |(it, before, _)| longer(before, it));
+                let before = place
+                    .checked_sub(1)
+                    .and_then(|before| self.first_deliveries.get(before).copied().flatten());
+                chain = before.map_or(0, |(fingerprint, before, _)| extend_fingerprint(before, fingerprint));
             }
-            match self.known(place, it) {
+            match self.find_earlier_delivery(place, fingerprint) {
                 Some((before, by)) if before != chain => {
                     broken = broken.or(Some((slot, epoch, command, by)));
                 }
                 Some(_) => {}
                 None => {
-                    if place >= self.order.len() {
-                        self.order.resize(place + 1, None);
+                    if place >= self.first_deliveries.len() {
+                        self.first_deliveries.resize(place + 1, None);
                     }
-                    if self.order[place].is_none() {
-                        self.order[place] = Some((it, chain, step.node));
+                    if self.first_deliveries[place].is_none() {
+                        self.first_deliveries[place] = Some((fingerprint, chain, step.node));
                     } else {
-                        self.further.insert(it, (chain, step.node));
+                        self.conflicting_deliveries.insert(fingerprint, (chain, step.node));
                     }
                 }
             }
-            (reached, chain) = (slot, longer(chain, it));
+            (reached, chain) = (slot, extend_fingerprint(chain, fingerprint));
         }
-        self.nodes[step.node.index()] = (reached, chain);
+        self.delivery_positions[step.node.index()] = (reached, chain);
         let (slot, epoch, command, by) = broken?;
         Some(Witness {
             text: text!(
@@ -111,11 +113,11 @@ impl Property for TotalOrder {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::stage::{Stage, entry};
+    use crate::check::stage::{FakeCluster, entry};
 
     #[test]
     fn the_same_before_each_is_fine_and_anything_else_is_not() {
-        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut stage = FakeCluster::new(&[1; 3], &[2, 2]);
         let mut property = TotalOrder::new();
         (0..3).for_each(|node| stage.log(node, &[1, 2, 3]));
         let all = [(Index(1), entry(1, 1)), (Index(2), entry(2, 2)), (Index(3), entry(3, 3))];
@@ -123,7 +125,7 @@ mod tests {
             assert_eq!(property.observe(&stage, &stage.step(node, some)), None);
         }
         // After a restart, everything is delivered again.
-        let booted = Step { booted: true, ..stage.step(1, &all) };
+        let booted = ObservedStep { booted: true, ..stage.step(1, &all) };
         assert_eq!(property.observe(&stage, &booted), None);
         // The node goes on after a snapshot.
         assert_eq!(property.clone().observe(&stage, &stage.step(2, &all[2..])), None);

@@ -15,7 +15,10 @@ fn a_quorum_commits_and_the_asked_server_answers() {
     let mut rig = led(3, |_| {});
     let id = rig.request(s(1), write(4));
     rig.deliver(s(1), s(3));
-    assert_eq!((rig.on_way(s(3), s(1)), rig.on_way(s(3), s(2))), (vec!["PROPOSE"], vec!["PROPOSE"]));
+    assert_eq!(
+        (rig.in_flight_names(s(3), s(1)), rig.in_flight_names(s(3), s(2))),
+        (vec!["PROPOSE"], vec!["PROPOSE"])
+    );
     rig.deliver(s(3), s(2));
     rig.deliver(s(2), s(3));
     assert_eq!(delivered(&rig, s(3)), [4], "its own and S2's are a quorum");
@@ -27,7 +30,7 @@ fn a_quorum_commits_and_the_asked_server_answers() {
     rig.deliver_all();
     rig.request_as(s(2), id, write(4));
     rig.request_as(s(3), id, write(4));
-    assert_eq!((rig.replies().len(), rig.pool().len()), (3, 0));
+    assert_eq!((rig.replies().len(), rig.in_flight().len()), (3, 0));
 }
 
 #[test]
@@ -39,7 +42,7 @@ fn what_the_machine_refuses_is_answered_by_whoever_is_asked_again() {
     assert_eq!(rig.reply(id), Some(Outcome::Refused));
     rig.request_as(s(2), id, acquire);
     rig.request_as(s(3), id, acquire);
-    assert_eq!((rig.replies().len(), rig.pool().len()), (3, 0));
+    assert_eq!((rig.replies().len(), rig.in_flight().len()), (3, 0));
 }
 
 #[test]
@@ -58,14 +61,14 @@ fn what_comes_early_is_held_and_what_comes_twice_is_dropped() {
     let mut rig = led(3, |_| {});
     rig.request(s(3), write(1));
     rig.request(s(3), write(2));
-    let (first, second) = (rig.take(s(3), s(1)), rig.take(s(3), s(1)));
+    let (first, second) = (rig.take_message(s(3), s(1)), rig.take_message(s(3), s(1)));
     rig.inject(s(3), s(1), second.clone());
-    assert_eq!((rig.fired(s(1), "HoldEarly"), history(&rig, s(1))), (1, vec![]));
+    assert_eq!((rig.times_fired(s(1), "HoldEarly"), history(&rig, s(1))), (1, vec![]));
     rig.inject(s(3), s(1), first.clone());
     assert_eq!(history(&rig, s(1)), [(1, 1), (1, 2)]);
     rig.inject(s(3), s(1), first);
     rig.inject(s(3), s(1), second);
-    assert_eq!((rig.fired(s(1), "DropDouble"), history(&rig, s(1)).len()), (2, 2));
+    assert_eq!((rig.times_fired(s(1), "DropDouble"), history(&rig, s(1)).len()), (2, 2));
     rig.deliver_all();
     assert_eq!(delivered(&rig, s(1)), [1, 2]);
 }
@@ -79,11 +82,11 @@ fn a_hole_is_found_by_silence_and_repaired_by_a_new_connection() {
     rig.timeout(s(3), Timer::Tick);
     rig.deliver_all();
     // No later message counts as a sign of life.
-    assert_eq!((history(&rig, s(1)), rig.fired(s(1), "HearPing")), (vec![], 0));
+    assert_eq!((history(&rig, s(1)), rig.times_fired(s(1), "HearPing")), (vec![], 0));
     rig.timeout(s(1), Timer::Contact);
     rig.deliver_all();
     assert_eq!((role(&rig, s(1)), delivered(&rig, s(1))), ("follower", vec![1, 2]));
-    assert!(rig.broken().is_empty());
+    assert!(rig.violated_properties().is_empty());
 }
 
 #[test]
@@ -94,9 +97,9 @@ fn a_leader_without_its_quorum_gives_up_and_one_with_it_goes_on() {
     rig.deliver(s(3), s(1));
     rig.deliver(s(1), s(3));
     rig.timeout(s(3), Timer::Contact);
-    assert_eq!((role(&rig, s(3)), rig.fired(s(3), "KeepLeading")), ("leader", 2));
+    assert_eq!((role(&rig, s(3)), rig.times_fired(s(3), "KeepLeading")), ("leader", 2));
     rig.timeout(s(3), Timer::Contact);
-    assert_eq!((role(&rig, s(3)), rig.fired(s(3), "GiveUp")), ("looking", 1));
+    assert_eq!((role(&rig, s(3)), rig.times_fired(s(3), "GiveUp")), ("looking", 1));
 }
 
 #[test]
@@ -147,16 +150,16 @@ fn odd_messages_change_nothing_and_are_said() {
                 rig.inject(from, s(1), message);
             }
         }
-        let said = rig.rules(s(1)).len();
+        let said = rig.fired_rules(s(1)).len();
         rig.inject(s(2), s(1), FollowerInfo { accepted: Epoch(u32::MAX) });
-        assert_eq!(rig.rules(s(1)).len(), said + 1);
+        assert_eq!(rig.fired_rules(s(1)).len(), said + 1);
     }
     assert_eq!(*rig.node(s(1)), before);
     for timer in [Timer::Notify, Timer::Settle, Timer::Tick] {
         rig.fire(s(1), timer);
     }
     assert_eq!(*rig.node(s(1)), before);
-    assert_eq!(rig.fired(s(1), "IgnoreTimer"), 3);
+    assert_eq!(rig.times_fired(s(1), "IgnoreTimer"), 3);
 }
 
 #[test]
@@ -174,7 +177,7 @@ fn any_machine_may_be_driven() {
     assert_eq!(rig.reply(other), Some(Outcome::Held));
     rig.request_as(s(3), first, acquire);
     assert_eq!(rig.reply(first), Some(Outcome::Granted(1)));
-    assert!(history(&rig, s(1)).len() >= 2 && rig.broken().is_empty());
+    assert!(history(&rig, s(1)).len() >= 2 && rig.violated_properties().is_empty());
     // A file system answers reads, too.
     let mut rig = led(3, machine(3));
     let path = crate::model::Path::default();
@@ -190,7 +193,7 @@ fn every_message_has_its_word() {
     use crate::model::Message as _;
     let entries: std::sync::Arc<[Entry]> = std::sync::Arc::new([]);
     let zxid = |epoch, counter| Zxid { epoch: Epoch(epoch), counter };
-    let summary = Summary { epoch: Epoch(1), last: zxid(1, 2) };
+    let summary = HistoryPosition { epoch: Epoch(1), last: zxid(1, 2) };
     let sync = |keep, from| {
         Body::Sync(super::super::Sync { from, snapshot: None, keep, entries: entries.clone() }.into())
     };

@@ -11,7 +11,7 @@ fn elected(disks: &[Durable]) -> Option<NodeId> {
     let all: Vec<NodeId> = rig.ids().collect();
     settle(&mut rig, &all);
     let leader = rig.ids().find(|node| role(&rig, *node) == "leader");
-    assert!(rig.broken().is_empty());
+    assert!(rig.violated_properties().is_empty());
     leader
 }
 
@@ -30,10 +30,10 @@ fn a_quorum_waits_for_a_better_vote_and_takes_it() {
     let mut rig = cluster(3, |_| {});
     rig.deliver_among(&[s(1), s(2)]);
     assert_eq!((role(&rig, s(1)), role(&rig, s(2))), ("looking", "looking"));
-    assert_eq!(rig.fired(s(1), "AwaitBetter"), 1);
+    assert_eq!(rig.times_fired(s(1), "AwaitBetter"), 1);
     rig.deliver_all();
     assert_eq!(role(&rig, s(3)), "leader");
-    assert_eq!(rig.fired(s(1), "ChangeVoteId"), 2);
+    assert_eq!(rig.times_fired(s(1), "ChangeVoteId"), 2);
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn without_the_third_two_elect_after_the_wait() {
     rig.timeout(s(3), Timer::Notify);
     rig.deliver_all();
     assert_eq!((role(&rig, s(2)), role(&rig, s(3))), ("leader", "follower"));
-    assert_eq!(rig.fired(s(3), "JoinEstablished"), 1);
+    assert_eq!(rig.times_fired(s(3), "JoinEstablished"), 1);
 }
 
 #[test]
@@ -55,13 +55,16 @@ fn a_later_round_is_entered_and_an_earlier_one_told() {
     rig.drop_all();
     let ahead = notification(&rig, s(3), 7);
     rig.inject(s(3), s(1), ahead);
-    assert_eq!((rig.node(s(1)).server.clock, rig.fired(s(1), "EnterRound")), (7, 1));
+    assert_eq!((rig.node(s(1)).server.election_round, rig.times_fired(s(1), "EnterRound")), (7, 1));
     rig.drop_all();
     let behind = notification(&rig, s(2), 3);
     rig.inject(s(2), s(1), behind);
-    assert_eq!((rig.fired(s(1), "TellRound"), rig.on_way(s(1), s(2))), (1, vec!["Notification"]));
+    assert_eq!(
+        (rig.times_fired(s(1), "TellRound"), rig.in_flight_names(s(1), s(2))),
+        (1, vec!["Notification"])
+    );
     rig.deliver_all();
-    assert_eq!(rig.node(s(2)).server.clock, 7);
+    assert_eq!(rig.node(s(2)).server.election_round, 7);
 }
 
 #[test]
@@ -73,7 +76,7 @@ fn who_says_that_it_follows_does_not_make_a_leader() {
     rig.restart(s(1));
     rig.deliver_among(&[s(1), s(2)]);
     assert_eq!(role(&rig, s(1)), "looking");
-    assert_eq!(rig.fired(s(1), "HearSettled"), 1);
+    assert_eq!(rig.times_fired(s(1), "HearSettled"), 1);
 }
 
 #[test]
@@ -90,7 +93,7 @@ fn observers_neither_vote_nor_lead_and_join_at_last() {
     rig.request(s(1), write(7));
     rig.deliver_all();
     assert_eq!((delivered(&rig, s(5)), history(&rig, s(5))), (vec![7], vec![(1, 1)]));
-    assert!(rig.broken().is_empty());
+    assert!(rig.violated_properties().is_empty());
 }
 
 #[test]
@@ -110,9 +113,9 @@ fn weights_elect_and_heads_do_not() {
 #[test]
 fn a_leader_that_loses_its_vote_leads_no_longer_and_learns() {
     let mut rig = led(4, |_| {});
-    rig.edit(&[1, 1, 1, 0], &[2, 2, 2]);
+    rig.set_weights(&[1, 1, 1, 0], &[2, 2, 2]);
     rig.timeout(s(4), Timer::Tick);
-    assert_eq!((role(&rig, s(4)), rig.fired(s(4), "LoseVote")), ("looking", 1));
+    assert_eq!((role(&rig, s(4)), rig.times_fired(s(4), "LoseVote")), ("looking", 1));
     // S1 has restarted meanwhile; the others notice that S4 is silent.
     rig.crash(s(1));
     rig.drop_all();
@@ -127,5 +130,5 @@ fn a_leader_that_loses_its_vote_leads_no_longer_and_learns() {
         rig.ids().map(|node| role(&rig, node)).collect::<Vec<_>>(),
         ["follower", "follower", "leader", "observer"]
     );
-    assert!(rig.broken().is_empty());
+    assert!(rig.violated_properties().is_empty());
 }

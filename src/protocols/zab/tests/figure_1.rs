@@ -35,7 +35,7 @@ fn a_change_is_never_delivered_without_the_one_it_rests_on() {
     rig.deliver_among(&[s(1), s(3)]);
     assert_eq!((delivered(&rig, s(1)), delivered(&rig, s(3))), (vec![c, d], vec![c, d]));
     assert_eq!(history(&rig, s(3)), [(2, 1), (3, 1)], "A and B are gone together");
-    assert!(rig.broken().is_empty());
+    assert!(rig.violated_properties().is_empty());
 }
 
 #[test]
@@ -52,5 +52,5 @@ fn or_both_are_delivered_in_order() {
     assert_eq!((role(&rig, s(1)), delivered(&rig, s(2))), ("leader", vec![1]));
     rig.restart(s(3));
     rig.deliver_all();
-    assert_eq!((history(&rig, s(3)), rig.fired(s(3), "Truncate")), (vec![(1, 1)], 1));
+    assert_eq!((history(&rig, s(3)), rig.times_fired(s(3), "Truncate")), (vec![(1, 1)], 1));
 }

@@ -8,19 +8,20 @@ mod slips;
 mod storms;
 
 use super::{
-    Durable, Epoch, FollowerInfo, Message, Notification, Packet, Stance, Summary, Timer, Vote, Zab, Zxid,
+    Durable, ElectionState, Epoch, FollowerInfo, HistoryPosition, Message, Notification, Packet, Timer, Vote,
+    Zab, Zxid,
 };
 use crate::model::{ClientId, Command, Entry, Index, NodeId, RequestId, Settings};
 use crate::rig::{Rig, s, write};
 
 /// A cluster in which all properties of Zab are checked.
 fn watched(rig: Rig<Zab>) -> Rig<Zab> {
-    rig.watch_all().after_each(Zab::invariants)
+    rig.watch_all().after_each(Zab::assert_invariants)
 }
 
 /// A checked cluster with equal weights.
 fn cluster(nodes: usize, tune: impl FnOnce(&mut Settings)) -> Rig<Zab> {
-    watched(Rig::tuned(nodes, tune))
+    watched(Rig::with_settings(nodes, tune))
 }
 
 /// Delivers messages among some nodes until none is left, including those of elections.
@@ -71,9 +72,9 @@ fn disk(epoch: u32, epochs: &[u32]) -> Durable {
 /// A cluster that starts with these disks, and without messages on their way.
 fn with_disks(disks: &[Durable]) -> Rig<Zab> {
     let mut rig = Rig::majority(disks.len());
-    (1..).zip(disks).for_each(|(node, disk)| rig.reseed(s(node), disk.clone()));
+    (1..).zip(disks).for_each(|(node, disk)| rig.restart_with_disk(s(node), disk.clone()));
     rig.drop_all();
-    rig.watch_reseeded().after_each(Zab::invariants)
+    rig.watch_with_preloaded_disks().after_each(Zab::assert_invariants)
 }
 
 /// The zxids of a server's history.
@@ -85,7 +86,7 @@ fn history(rig: &Rig<Zab>, node: NodeId) -> Vec<(u32, u32)> {
 
 /// The values that a server has delivered, in order.
 fn delivered(rig: &Rig<Zab>, node: NodeId) -> Vec<u32> {
-    let mine = rig.decides().iter().filter(|(at, _, _)| *at == node);
+    let mine = rig.decisions().iter().filter(|(at, _, _)| *at == node);
     mine.filter_map(|(_, _, command)| command.op.value().map(|value| value.0)).collect()
 }
 
@@ -110,7 +111,7 @@ fn zxids_count_within_their_epoch_and_behind_a_snapshot() {
 
 /// A notification that the given server could send.
 fn notification(rig: &Rig<Zab>, of: NodeId, round: u32) -> Message {
-    let Summary { epoch, last } = rig.node(of).server.durable.summary();
+    let HistoryPosition { epoch, last } = rig.node(of).server.durable.summary();
     let vote = Vote { epoch, zxid: last, leader: of };
-    Notification { round, vote, stance: Stance::Looking }.into()
+    Notification { round, vote, stance: ElectionState::Looking }.into()
 }

@@ -12,7 +12,7 @@ fn asked() -> Rig<Zab> {
         rig.deliver(node, s(3));
     }
     assert_eq!(role(&rig, s(3)), "prospective");
-    assert_eq!(rig.on_way(s(3), s(1)), ["NEWEPOCH"]);
+    assert_eq!(rig.in_flight_names(s(3), s(1)), ["NEWEPOCH"]);
     rig
 }
 
@@ -23,20 +23,20 @@ fn a_quorum_promises_then_takes_the_history_then_serves() {
     assert_eq!(rig.disk(s(1)).accepted_epoch, Epoch(1), "promised on disk");
     assert_eq!(rig.disk(s(1)).current_epoch, Epoch(0), "and not entered");
     rig.deliver(s(1), s(3));
-    assert_eq!(rig.on_way(s(3), s(1)), ["DIFF", "NEWLEADER"]);
+    assert_eq!(rig.in_flight_names(s(3), s(1)), ["DIFF", "NEWLEADER"]);
     rig.deliver(s(3), s(1));
     rig.deliver(s(3), s(1));
     assert_eq!(rig.disk(s(1)).current_epoch, Epoch(1));
     assert_eq!((role(&rig, s(3)), rig.inspect(s(3)).leads), ("prospective", true));
     rig.deliver(s(1), s(3));
     assert_eq!(role(&rig, s(3)), "leader");
-    assert_eq!(rig.on_way(s(3), s(1)), ["UPTODATE"]);
+    assert_eq!(rig.in_flight_names(s(3), s(1)), ["UPTODATE"]);
     // Before that no server answers requests.
     let early = rig.request(s(1), write(1));
     assert_eq!(rig.reply(early), Some(crate::model::Outcome::Redirect(None)));
     rig.deliver(s(3), s(1));
     rig.request(s(1), write(1));
-    assert_eq!(rig.on_way(s(1), s(3)), ["REQUEST"]);
+    assert_eq!(rig.in_flight_names(s(1), s(3)), ["REQUEST"]);
 }
 
 #[test]
@@ -48,8 +48,8 @@ fn a_promise_that_was_given_before_does_not_count_again() {
     rig.timeout(s(1), Timer::Contact);
     rig.deliver_where(|parcel| matches!(parcel.message, Message::Notification(_)));
     rig.deliver_among(&[s(1), s(3)]);
-    assert_eq!(rig.fired(s(1), "HavePromised"), 1);
-    assert_eq!(rig.fired(s(3), "NotAPromise"), 1);
+    assert_eq!(rig.times_fired(s(1), "HavePromised"), 1);
+    assert_eq!(rig.times_fired(s(3), "NotAPromise"), 1);
     assert_eq!(role(&rig, s(3)), "prospective");
     assert!(!rig.inspect(s(3)).leads, "S1's promise may have gone to another leader");
     rig.deliver_all();
@@ -64,16 +64,16 @@ fn an_epoch_below_the_promise_is_refused_and_the_leader_makes_room() {
     let mut disk = rig.disk(s(1)).clone();
     disk.accepted_epoch = Epoch(5);
     rig.drop_between(s(1), s(3));
-    rig.reseed(s(1), disk);
+    rig.restart_with_disk(s(1), disk);
     rig.deliver_among(&[s(2), s(3)]);
     assert_eq!(role(&rig, s(3)), "leader");
     rig.deliver_all();
-    assert_eq!(rig.fired(s(3), "Outranked"), 1);
+    assert_eq!(rig.times_fired(s(3), "Outranked"), 1);
     assert_eq!((role(&rig, s(1)), role(&rig, s(2))), ("looking", "looking"), "they leave with it");
     settle(&mut rig, &[s(1), s(2), s(3)]);
     let leader = rig.ids().find(|node| role(&rig, *node) == "leader").expect("a leader");
     assert_eq!(rig.node(leader).server.durable.current_epoch, Epoch(6));
-    assert!(rig.broken().is_empty());
+    assert!(rig.violated_properties().is_empty());
 }
 
 #[test]
@@ -81,11 +81,11 @@ fn a_follower_with_the_better_history_is_not_led_into_a_worse_one() {
     // S3 leads S1 and S2, and learns that S1's history is longer: S1 would lose a part of it.
     let mut rig = asked();
     rig.drop_between(s(1), s(3));
-    rig.reseed(s(1), disk(0, &[]));
-    let summary = Summary { epoch: Epoch(0), last: Zxid { epoch: Epoch(0), counter: 4 } };
+    rig.restart_with_disk(s(1), disk(0, &[]));
+    let summary = HistoryPosition { epoch: Epoch(0), last: Zxid { epoch: Epoch(0), counter: 4 } };
     let body = Body::AckEpoch { summary, counts: true };
     rig.inject(s(1), s(3), Packet { epoch: Epoch(1), session: 1, number: 0, body });
-    assert_eq!(rig.fired(s(3), "Ahead"), 1);
+    assert_eq!(rig.times_fired(s(3), "Ahead"), 1);
     assert_eq!(role(&rig, s(3)), "prospective");
     rig.deliver_among(&[s(2), s(3)]);
     assert_eq!(role(&rig, s(3)), "leader", "the others need not wait for it");
@@ -110,10 +110,10 @@ fn histories_are_made_equal_whatever_they_were() {
         assert_eq!(role(&rig, s(3)), "leader");
         rig.timeout(s(1), Timer::Notify);
         rig.deliver_all();
-        assert_eq!(rig.fired(s(3), rule), if rule == "SendDifference" { 2 } else { 1 }, "{others:?}");
+        assert_eq!(rig.times_fired(s(3), rule), if rule == "SendDifference" { 2 } else { 1 }, "{others:?}");
         assert_eq!(history(&rig, s(1)), [(1, 1), (1, 2), (2, 1), (2, 2)]);
         assert_eq!(rig.disk(s(1)).log, rig.disk(s(3)).log);
-        assert!(rig.broken().is_empty());
+        assert!(rig.violated_properties().is_empty());
     }
 }
 
@@ -133,7 +133,7 @@ fn what_is_compacted_away_comes_as_a_snapshot() {
     rig.deliver_all();
     rig.restart(s(1));
     rig.deliver_all();
-    assert_eq!((rig.fired(s(3), "SendSnapshot"), rig.fired(s(1), "TakeSnapshot")), (1, 1));
+    assert_eq!((rig.times_fired(s(3), "SendSnapshot"), rig.times_fired(s(1), "TakeSnapshot")), (1, 1));
     assert_eq!((rig.inspect(s(1)).commit, history(&rig, s(1))), (Index(5), vec![(1, 5)]));
     assert_eq!(rig.node(s(1)).server.machine, rig.node(s(3)).server.machine);
     // S1 restarts with the history that it was given.
@@ -144,7 +144,7 @@ fn what_is_compacted_away_comes_as_a_snapshot() {
     rig.request(s(1), write(6));
     rig.deliver_all();
     assert_eq!(delivered(&rig, s(1)).last(), Some(&6));
-    assert!(rig.broken().is_empty());
+    assert!(rig.violated_properties().is_empty());
 }
 
 /// (4) of §VI-B: the epoch begins with the leader's unchanged history, including uncommitted transactions,
@@ -174,7 +174,7 @@ fn between_promise_and_history_nothing_older_is_taken() {
     let mut rig = led(3, |_| {});
     rig.request(s(3), write(1));
     // A proposal is on its way to S1. Before it arrives, S1 has joined S2's epoch 2.
-    let late = rig.take(s(3), s(1));
+    let late = rig.take_message(s(3), s(1));
     rig.crash(s(3));
     rig.drop_all();
     [s(1), s(2)].into_iter().for_each(|node| rig.timeout(node, Timer::Contact));
@@ -188,7 +188,7 @@ fn between_promise_and_history_nothing_older_is_taken() {
     rig.deliver_all();
     rig.inject(s(3), s(1), late);
     assert_eq!((role(&rig, s(1)), history(&rig, s(1))), ("follower", vec![]));
-    assert_eq!(rig.fired(s(1), "IgnoreStray"), 2);
+    assert_eq!(rig.times_fired(s(1), "IgnoreStray"), 2);
 }
 
 fn settle_only_votes(rig: &mut Rig<Zab>) {
@@ -202,7 +202,7 @@ fn a_prospective_leader_without_a_quorum_gives_up() {
     let mut rig = asked();
     rig.drop_all();
     rig.timeout(s(3), Timer::Contact);
-    assert_eq!((role(&rig, s(3)), rig.fired(s(3), "GiveUpEarly")), ("looking", 1));
+    assert_eq!((role(&rig, s(3)), rig.times_fired(s(3), "GiveUpEarly")), ("looking", 1));
     assert_eq!(rig.disk(s(3)).accepted_epoch, Epoch(1), "and keeps its own promise");
 }
 
@@ -230,7 +230,7 @@ fn a_sync_quorum_that_misses_a_discover_quorum_loses_what_was_delivered() {
     settle(&mut rig, &[s(1), s(2)]);
     rig.request(s(2), write(2));
     rig.deliver_among(&[s(1), s(2)]);
-    assert!(rig.broken().contains(&"primary-integrity"), "{:?}", rig.broken());
+    assert!(rig.violated_properties().contains(&"primary-integrity"), "{:?}", rig.violated_properties());
     let witness = &rig.violations()[0].witness;
     assert!(witness.nodes.contains(s(3)));
 }

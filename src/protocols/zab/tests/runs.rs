@@ -3,7 +3,7 @@
 use quorate::catalogue;
 use quorate::model::{NodeId, Op, SettingValue, Span, SpanRange};
 use quorate::scenario::{Scenario, find};
-use quorate::sim::{Delay, Detail, Intervention, Kind, Network, Progress};
+use quorate::sim::{Delay, ManualAction, Network, Progress, RecordDetail, RecordKind};
 use std::collections::BTreeMap;
 
 /// The written values that each node delivers, in order.
@@ -13,7 +13,7 @@ fn delivered(scenario: &Scenario) -> BTreeMap<NodeId, Vec<u32>> {
     assert!(run.violations().is_empty(), "{:?}", run.violations());
     let mut all: BTreeMap<NodeId, Vec<u32>> = BTreeMap::new();
     for record in run.trace().records() {
-        if record.kind == Kind::Boot {
+        if record.kind == RecordKind::Boot {
             // A restarted node delivers everything again.
             all.remove(&record.node);
         } else if let Some((_, command)) = record.decides() {
@@ -43,7 +43,7 @@ fn is_proposed_in_order(scenario: &Scenario) -> bool {
     let mut proposed: BTreeMap<(NodeId, u32), Vec<u32>> = BTreeMap::new();
     let mut epochs: BTreeMap<NodeId, u32> = BTreeMap::new();
     for record in run.trace().records() {
-        if let Detail::Role { epoch, .. } = record.detail() {
+        if let RecordDetail::Role { epoch, .. } = record.detail() {
             epochs.insert(record.node, epoch);
         } else if let Some(rule) = record.rule().filter(|rule| [own, forwarded].contains(&rule.code)) {
             let seq = rule.args[if rule.code == own { 1 } else { 2 }];
@@ -63,7 +63,7 @@ fn multi_paxos_may_deliver_b_without_a_and_zab_does_not() {
     // The same failures and clients. Interventions on timers are left out, as they belong to the other
     // protocol.
     let zab = catalogue::find("zab").expect("a protocol");
-    let asked = |hand: &&Intervention| matches!(hand, Intervention::Propose { .. });
+    let asked = |hand: &&ManualAction| matches!(hand, ManualAction::Propose { .. });
     let mut same = Scenario {
         faults: paxos.faults.clone(),
         interventions: paxos.interventions.iter().filter(asked).copied().collect(),
@@ -98,7 +98,7 @@ fn multi_paxos_may_deliver_b_without_a_and_zab_does_not() {
 fn the_run_of_the_figure_ends_otherwise_under_zab() {
     let zab = find("zab/figure-1").expect("a scenario of the gallery");
     let writes = zab.interventions.iter().filter_map(|hand| {
-        let Intervention::Propose { op: Op::Write { value, .. }, .. } = hand else { return None };
+        let ManualAction::Propose { op: Op::Write { value, .. }, .. } = hand else { return None };
         Some(value.0)
     });
     assert!(writes.eq([0, 1, 2, 3]), "a, b, c and d");

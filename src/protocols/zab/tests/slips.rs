@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::model::{Key, Op, SettingValue, Value};
-use crate::rig::Play;
+use crate::rig::FaultInjectionTest;
 
 const X: Key = Key(0);
 const ASKS: &[Op] = &[
@@ -27,26 +27,26 @@ fn tick(rig: &mut Rig<Zab>) {
 
 #[test]
 fn no_slip_breaks_anything_and_everybody_is_answered() {
-    let play = Play {
+    let play = FaultInjectionTest {
         cluster: || cluster(3, |settings| settings.set("snapshot", SettingValue::Number(2))),
-        asks: ASKS,
+        requests: ASKS,
         script: &[
             Rig::deliver_all,
             tick,
-            |rig| (0..3).for_each(|place| rig.ask(place, ASKS[place])),
+            |rig| (0..3).for_each(|place| rig.request_at_leader(place, ASKS[place])),
             |rig| rig.deliver_among(&[s(2), s(3)]),
             |rig| rig.fire(s(3), Timer::Contact),
             |rig| rig.deliver_among(&[s(1), s(3)]),
             |rig| rig.fire(s(2), Timer::Contact),
             Rig::deliver_all,
             tick,
-            |rig| rig.ask(3, ASKS[3]),
+            |rig| rig.request_at_leader(3, ASKS[3]),
             tick,
-            |rig| rig.ask(4, ASKS[4]),
+            |rig| rig.request_at_leader(4, ASKS[4]),
             Rig::deliver_all,
         ],
-        calm: |rig| {
-            let heard = |rig: &Rig<Zab>, node| rig.fired(node, "HearPing");
+        recovery_step: |rig| {
+            let heard = |rig: &Rig<Zab>, node| rig.times_fired(node, "HearPing");
             let before: Vec<usize> = rig.ids().map(|node| heard(rig, node)).collect();
             tick(rig);
             tick(rig);
@@ -60,5 +60,5 @@ fn no_slip_breaks_anything_and_everybody_is_answered() {
             rig.deliver_all();
         },
     };
-    play.try_slips(500);
+    play.run_with_each_fault(500);
 }

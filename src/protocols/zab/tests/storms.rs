@@ -2,28 +2,28 @@
 
 use super::*;
 use crate::model::SettingValue;
-use crate::rig::Storm;
+use crate::rig::RandomEventMix;
 
 /// Mostly deliveries and few time-outs: an election needs some time without disturbance.
-const MIX: Storm = Storm {
+const MIX: RandomEventMix = RandomEventMix {
     deliver: 900,
     lose: 10,
-    double: 20,
+    duplicate: 20,
     timeout: 25,
     crash: 3,
     restart: 8,
     request: 30,
-    reweigh: 0,
-    pair: 0,
-    written: 0,
+    change_config: 0,
+    write_pair: 0,
+    complete_write: 0,
 };
 
 fn storm(rig: Rig<Zab>, seed: u64) -> usize {
     let mut rig = watched(rig);
-    rig.storm(seed, 3_000, MIX);
+    rig.run_random_steps(seed, 3_000, MIX);
     let broken = rig.violations();
     assert!(broken.is_empty(), "seed {seed}: {broken:?}");
-    rig.decides().len()
+    rig.decisions().len()
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn nothing_breaks_in_any_order() {
     let mut decided = 0;
     for seed in 0..40 {
         decided += storm(Rig::majority(3), seed);
-        decided += storm(Rig::tuned(3, snapshots), seed);
+        decided += storm(Rig::with_settings(3, snapshots), seed);
         decided += storm(Rig::majority(5), seed);
         // With observers, and with thresholds that ensure only the necessary intersections.
         decided += storm(Rig::new(&[1, 1, 1, 0], &[2, 2, 2], |_| {}), seed);
@@ -43,11 +43,11 @@ fn nothing_breaks_in_any_order() {
 }
 
 /// The first property that fails in each of some storms.
-fn breaks(rig: impl Fn() -> Rig<Zab>, seeds: u64, mix: Storm) -> Vec<&'static str> {
+fn breaks(rig: impl Fn() -> Rig<Zab>, seeds: u64, mix: RandomEventMix) -> Vec<&'static str> {
     let runs = (0..seeds).filter_map(|seed| {
         let mut rig = rig().watch_all();
-        rig.storm(seed, 3_000, mix);
-        rig.broken().first().copied()
+        rig.run_random_steps(seed, 3_000, mix);
+        rig.violated_properties().first().copied()
     });
     runs.collect()
 }
@@ -55,7 +55,7 @@ fn breaks(rig: impl Fn() -> Rig<Zab>, seeds: u64, mix: Storm) -> Vec<&'static st
 #[test]
 fn flaws_break_something() {
     for flaw in ["skips-sync", "unordered-channels"] {
-        let broken = breaks(|| Rig::tuned(3, |settings| settings.set_flaw(flaw, true)), 60, MIX);
+        let broken = breaks(|| Rig::with_settings(3, |settings| settings.set_flaw(flaw, true)), 60, MIX);
         assert!(!broken.is_empty(), "{flaw}");
     }
 }
@@ -78,7 +78,7 @@ fn a_leader_that_counts_on_from_its_own_epoch_is_the_second() {
         rig.timeout(s(1), Timer::Contact);
         settle(&mut rig, &[s(1), s(3)]);
         assert_eq!((role(&rig, s(3)), rig.inspect(s(3)).epoch), ("leader", if flawed { 1 } else { 2 }));
-        assert_eq!(rig.broken(), if flawed { vec!["leadership"] } else { vec![] });
+        assert_eq!(rig.violated_properties(), if flawed { vec!["leadership"] } else { vec![] });
     }
 }
 
@@ -95,7 +95,7 @@ fn a_history_that_was_acknowledged_too_early_is_lost() {
         [s(1), s(2)].into_iter().for_each(|node| rig.timeout(node, Timer::Contact));
         settle(&mut rig, &[s(1), s(2)]);
         assert_eq!((role(&rig, s(2)), delivered(&rig, s(2))), ("leader", vec![1]));
-        assert_eq!(rig.fired(s(1), "EnterEarly"), usize::from(flawed));
+        assert_eq!(rig.times_fired(s(1), "EnterEarly"), usize::from(flawed));
         [s(1), s(2)].into_iter().for_each(|node| rig.crash(node));
         rig.drop_all();
         [s(1), s(3)].into_iter().for_each(|node| rig.restart(node));
@@ -105,7 +105,12 @@ fn a_history_that_was_acknowledged_too_early_is_lost() {
         rig.deliver_among(&[s(1), s(3)]);
         let kept = if flawed { vec![(3, 1)] } else { vec![(1, 1), (3, 1)] };
         assert_eq!(history(&rig, leader), kept);
-        assert_eq!(rig.broken().contains(&"primary-integrity"), flawed, "{:?}", rig.broken());
+        assert_eq!(
+            rig.violated_properties().contains(&"primary-integrity"),
+            flawed,
+            "{:?}",
+            rig.violated_properties()
+        );
     }
 }
 

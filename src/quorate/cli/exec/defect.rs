@@ -5,40 +5,40 @@ use std::process::ExitStatus;
 use std::time::{Duration, Instant};
 
 /// The longest line on standard output, in bytes.
-pub(super) const LINE_MAX: usize = 4 << 20;
+pub(super) const LINE_BYTES_MAX: usize = 4 << 20;
 /// The limit in bytes on a node's unread input and, separately, on its in-flight messages.
-pub(super) const BACKLOG_MAX: usize = 16 << 20;
+pub(super) const BACKLOG_BYTES_MAX: usize = 16 << 20;
 /// The maximum number of characters to quote from a line of a node's output.
-const SHOWN_MAX: usize = 200;
+const QUOTED_CHARS_MAX: usize = 200;
 
-pub(super) enum Defect {
+pub(super) enum NodeMisbehaviour {
     /// The node printed an invalid line. Holds the line and the reason.
-    Nonsense(String, Text),
-    LongLine,
-    Floods,
-    FloodsLog,
-    NoInit(Duration),
-    Silent(Duration),
-    NotReading,
-    Died(ExitStatus),
+    InvalidLine(String, Text),
+    LineTooLong,
+    FloodsStdout,
+    FloodsStderr,
+    InitTimeout(Duration),
+    Unresponsive(Duration),
+    NotReadingStdin,
+    Exited(ExitStatus),
 }
 
-impl Defect {
-    pub fn sentence(&self, node: &str, lang: Lang) -> String {
+impl NodeMisbehaviour {
+    pub fn describe(&self, node: &str, lang: Lang) -> String {
         match self {
-            Self::Nonsense(line, why) => {
+            Self::InvalidLine(line, why) => {
                 said!(
                     lang,
                     "{node} printed an invalid line ({why}): {line}",
                     node,
                     why = *why,
-                    line = clipped(line)
+                    line = truncate_line(line)
                 )
             }
-            Self::LongLine => {
-                said!(lang, "{node} printed a line of more than {mib} MiB.", node, mib = LINE_MAX >> 20)
+            Self::LineTooLong => {
+                said!(lang, "{node} printed a line of more than {mib} MiB.", node, mib = LINE_BYTES_MAX >> 20)
             }
-            Self::Floods => {
+            Self::FloodsStdout => {
                 said!(
                     lang,
                     "{node} is flooding standard output. Check whether it sends messages in an infinite \
@@ -46,21 +46,21 @@ impl Defect {
                     node
                 )
             }
-            Self::FloodsLog => {
+            Self::FloodsStderr => {
                 said!(
                     lang,
                     "{node} is flooding standard error. Check whether it logs in an infinite loop.",
                     node
                 )
             }
-            Self::NoInit(time) => said!(
+            Self::InitTimeout(time) => said!(
                 lang,
                 "{node} did not send `init_ok` within {seconds} s. End each message with a newline and \
                  flush the output, or increase --timeout.",
                 node,
                 seconds = time.as_secs_f64()
             ),
-            Self::Silent(time) => {
+            Self::Unresponsive(time) => {
                 said!(
                     lang,
                     "{node} is not responding. It sent nothing for {seconds} s after receiving a request.",
@@ -68,20 +68,20 @@ impl Defect {
                     seconds = time.as_secs_f64()
                 )
             }
-            Self::NotReading => said!(
+            Self::NotReadingStdin => said!(
                 lang,
                 "{node} is not reading its standard input ({mib} MiB queued).",
                 node,
-                mib = BACKLOG_MAX >> 20
+                mib = BACKLOG_BYTES_MAX >> 20
             ),
-            Self::Died(status) => said!(lang, "{node} exited unexpectedly ({status}).", node, status),
+            Self::Exited(status) => said!(lang, "{node} exited unexpectedly ({status}).", node, status),
         }
     }
 }
 
-pub(super) fn clipped(line: &str) -> String {
+pub(super) fn truncate_line(line: &str) -> String {
     line.char_indices()
-        .nth(SHOWN_MAX)
+        .nth(QUOTED_CHARS_MAX)
         .map_or_else(|| line.to_owned(), |(end, _)| format!("{}…", &line[..end]))
 }
 
@@ -90,17 +90,17 @@ pub(super) struct TokenBucket {
     tokens: f64,
     burst: f64,
     per_second: f64,
-    filled: Instant,
+    last_refill: Instant,
 }
 
 impl TokenBucket {
     /// For the lines on standard output.
-    pub fn of_lines() -> Self {
+    pub fn for_stdout_lines() -> Self {
         Self::new(20_000, 2_000)
     }
 
     /// For the bytes on standard error.
-    pub fn of_log() -> Self {
+    pub fn for_stderr_bytes() -> Self {
         Self::new(16 << 20, 2 << 20)
     }
 
@@ -109,7 +109,7 @@ impl TokenBucket {
             tokens: burst.into(),
             burst: burst.into(),
             per_second: per_second.into(),
-            filled: Instant::now(),
+            last_refill: Instant::now(),
         }
     }
 
@@ -119,7 +119,7 @@ impl TokenBucket {
 
     /// Takes `count` tokens, and returns whether enough were available.
     pub fn take(&mut self, count: usize) -> bool {
-        let passed = std::mem::replace(&mut self.filled, Instant::now()).elapsed();
+        let passed = std::mem::replace(&mut self.last_refill, Instant::now()).elapsed();
         self.tokens = self.burst.min(self.tokens + passed.as_secs_f64() * self.per_second) - count as f64;
         self.tokens >= 0.0
     }

@@ -4,7 +4,7 @@
 //! network and the clients. Each pipe has a thread of its own, so that no node can block the router.
 
 mod clients;
-mod conditions;
+mod config;
 mod defect;
 mod disks;
 mod group;
@@ -22,12 +22,12 @@ mod traceback;
 mod wire;
 mod workload;
 
-use super::interrupt::Interrupt;
-use super::readable::Output;
-use super::{BAD_OUTPUT, Failure, complain, time};
+use super::interrupt::SignalGuard;
+use super::readable::OutputFormatArgs;
+use super::{CliError, EXIT_OUTPUT_ERROR, print_diagnostic, time};
 use crate::model::{Lang, NODES_MAX, said};
 use clap::{Args, ValueEnum, value_parser};
-use conditions::{Concurrency, Conditions};
+use config::{Concurrency, ExecConfig};
 use process::Launcher;
 use router::Router;
 use std::ffi::OsString;
@@ -52,7 +52,7 @@ Examples:
   quorate exec --node-count 5 --nemesis partition --time-limit 60 --rate 30 -- ./raft
   quorate exec faults.json --warm-up 5000 -o run.jsonl -- ./raft
   quorate serve run.jsonl --open")]
-pub(super) struct Options {
+pub(super) struct ExecArgs {
     /// A scenario file, the name of a gallery scenario, or a link. By default, three nodes run for ten
     /// seconds without faults, and clients access the same keys through all three nodes.
     scenario: Option<String>,
@@ -76,7 +76,7 @@ pub(super) struct Options {
     nemesis: Option<Nemesis>,
     /// The mean duration of a partition, and the mean time between partitions, in seconds. The default is 10
     /// seconds or a fifth of the run, whichever is shorter.
-    #[arg(long, value_name = "SECONDS", value_parser = time::seconds, allow_negative_numbers = true)]
+    #[arg(long, value_name = "SECONDS", value_parser = time::parse_seconds, allow_negative_numbers = true)]
     nemesis_interval: Option<f64>,
     /// Accepted for compatibility with Maelstrom command lines. Only lin-kv is supported.
     #[arg(short, long, hide = true, default_value = "lin-kv")]
@@ -90,23 +90,23 @@ pub(super) struct Options {
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
     rate: Option<f64>,
     /// Like --until, but in seconds.
-    #[arg(long, value_name = "SECONDS", value_parser = time::seconds, conflicts_with = "until", allow_negative_numbers = true)]
+    #[arg(long, value_name = "SECONDS", value_parser = time::parse_seconds, conflicts_with = "until", allow_negative_numbers = true)]
     time_limit: Option<f64>,
     /// End the run at this time, in ms, instead of at the scenario's end.
-    #[arg(long, value_name = "MS", value_parser = time::ms, allow_negative_numbers = true)]
+    #[arg(long, value_name = "MS", value_parser = time::parse_ms, allow_negative_numbers = true)]
     until: Option<f64>,
     /// Let the nodes run for this many ms before the scenario begins, so that they can elect a leader.
-    #[arg(long, value_name = "MS", value_parser = time::ms, default_value_t = 0.0, allow_negative_numbers = true)]
+    #[arg(long, value_name = "MS", value_parser = time::parse_ms, default_value_t = 0.0, allow_negative_numbers = true)]
     warm_up: f64,
     /// How long to wait, in ms, before treating a node as unresponsive. Within this time, a node must reply
     /// to `init`, and must send at least one message after receiving a request.
-    #[arg(long, value_name = "MS", value_parser = time::ms, default_value_t = 10_000.0, allow_negative_numbers = true)]
+    #[arg(long, value_name = "MS", value_parser = time::parse_ms, default_value_t = 10_000.0, allow_negative_numbers = true)]
     timeout: f64,
     /// Append each node's standard error to n1.log, n2.log, … in this folder.
     #[arg(long, value_name = "FOLDER")]
     logs: Option<PathBuf>,
     #[command(flatten)]
-    output: Output,
+    output: OutputFormatArgs,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -115,22 +115,22 @@ enum Nemesis {
 }
 
 /// Runs the nodes, writes the recording and prints the verdict.
-pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+pub(super) fn exec(options: &ExecArgs, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
     if options.workload != "lin-kv" {
         let why = said!(
             lang,
             "`exec` supports only Maelstrom's lin-kv workload, not {other}.",
             other = options.workload
         );
-        return Err(Failure::Input(why));
+        return Err(CliError::Input(why));
     }
-    let conditions = Conditions::read(options, lang)?;
-    output::check(options, conditions.roster, lang)?;
-    let interrupt = Interrupt::catch()?;
+    let conditions = ExecConfig::from_options(options, lang)?;
+    output::check_output_paths(options, conditions.roster, lang)?;
+    let interrupt = SignalGuard::catch()?;
     let run = {
         let (launcher, lines) = Launcher::new(options, conditions.roster, lang)?;
         let router = Router::start(&conditions, &launcher, lang)?;
-        complain(&said!(
+        print_diagnostic(&said!(
             lang,
             "running {nodes} nodes for {seconds} s in real time. Real-time runs are not exactly \
              reproducible.",
@@ -141,18 +141,23 @@ pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Resul
     };
     let interrupted = interrupt.exit_code();
     drop(interrupt);
-    let is_saved = run.recording.as_ref().is_none_or(|recording| output::save(&options.out, recording, lang));
+    let is_saved =
+        run.recording.as_ref().is_none_or(|recording| output::save_recording(&options.out, recording, lang));
     let code = if let Some(code) = interrupted {
-        complain(&said!(lang, "interrupted. All nodes have been stopped."));
+        print_diagnostic(&said!(lang, "interrupted. All nodes have been stopped."));
         code
     } else {
-        report::print(&run, &conditions, options, lang, out)?
+        report::print_verdict(&run, &conditions, options, lang, out)?
     };
     if !is_saved {
-        return Ok(interrupted.unwrap_or(BAD_OUTPUT));
+        return Ok(interrupted.unwrap_or(EXIT_OUTPUT_ERROR));
     }
-    if run.recording.is_some() && run.workload.mismatch(lang).is_none() {
-        complain(&said!(lang, "to play the recording: quorate serve {file}", file = options.out.display()));
+    if run.recording.is_some() && run.workload.mismatch_message(lang).is_none() {
+        print_diagnostic(&said!(
+            lang,
+            "to play the recording: quorate serve {file}",
+            file = options.out.display()
+        ));
     }
     Ok(code)
 }

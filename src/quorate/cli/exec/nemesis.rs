@@ -4,17 +4,17 @@
 //! half. Jepsen's ring of overlapping majorities is omitted, because a recording cannot represent it.
 
 use crate::model::{NodeId, Span, SpanRange, Time};
-use crate::sim::{FaultSpec, FaultType, Force, Stream};
+use crate::sim::{FaultSpec, FaultType, RandomSource, RandomStream};
 
 /// Generates random partitions. The first starts within the first third of the run, so that short runs get a
 /// partition too.
-pub(super) fn partitions(
+pub(super) fn random_partitions(
     nodes: usize,
     duration: Span,
     interval: Span,
     seed: u64,
 ) -> impl Iterator<Item = FaultSpec> {
-    let mut stream = Stream::of(seed, Force::Storm, 0, 0);
+    let mut stream = RandomStream::of(seed, RandomSource::Storm, 0, 0);
     let around = |mean: u64| SpanRange { least: Span(mean / 2), most: Span(mean + mean / 2) };
     let mut next = Time(0) + stream.span(around(interval.0.min(duration.0 / 5)));
     std::iter::from_fn(move || {
@@ -36,17 +36,17 @@ mod tests {
     fn partitions_cut_off_a_minority_and_take_turns_with_calm() {
         let mut sizes = std::collections::BTreeSet::new();
         for seed in 0..50 {
-            let faults = Vec::from_iter(partitions(7, Span::ms(60_000), Span::ms(2_000), seed));
+            let faults = Vec::from_iter(random_partitions(7, Span::ms(60_000), Span::ms(2_000), seed));
             assert!((10..=30).contains(&faults.len()));
             assert!(faults.windows(2).all(|two| two[0].until < Some(two[1].from)));
             for fault in faults {
                 let FaultType::Partition { groups } = fault.kind else { panic!("no partition") };
                 sizes.insert(groups[0].len());
             }
-            let first = partitions(2, Span::ms(300), Span::ms(10_000), seed).next();
+            let first = random_partitions(2, Span::ms(300), Span::ms(10_000), seed).next();
             assert!(first.is_some_and(|first| first.from < Time::ms(100)));
         }
         assert_eq!(Vec::from_iter(sizes), [1, 2, 3]);
-        assert_eq!(partitions(1, Span::ms(300), Span::ms(10), 0).count(), 0);
+        assert_eq!(random_partitions(1, Span::ms(300), Span::ms(10), 0).count(), 0);
     }
 }

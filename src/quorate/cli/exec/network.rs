@@ -1,61 +1,62 @@
 //! Decides whether and when each message arrives, based on the scenario's delays and the active faults.
 
 use crate::model::{NodeId, NodeSet, Span, Time};
-use crate::sim::{FaultSpec, FaultType, Force, Plan, Stream, Transit, Weather};
+use crate::sim::{ActiveFaults, FaultSpec, FaultType, Plan, RandomSource, RandomStream, TransitOutcome};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A directed network link, as a (sender, recipient) pair.
 pub(super) type Link = (NodeId, NodeId);
 
 #[derive(Clone, Copy)]
-pub(super) struct Fate {
+pub(super) struct DeliveryOutcome {
     /// The time at which the message arrives or is lost.
     pub at: Time,
     pub is_lost: bool,
 }
 
-pub(super) struct Network<'a> {
+pub(super) struct EmulatedNetwork<'a> {
     plan: &'a Plan,
-    nodes: usize,
+    node_count: usize,
     pub faults: Vec<FaultSpec>,
-    pub weather: Weather,
-    open: BTreeSet<u16>,
-    stream: Stream,
+    pub active_faults: ActiveFaults,
+    active_fault_indices: BTreeSet<u16>,
+    rng: RandomStream,
     last_arrivals: BTreeMap<Link, Time>,
 }
 
-impl<'a> Network<'a> {
-    pub fn new(plan: &'a Plan, nodes: usize) -> Self {
-        let (weather, stream) = (Weather::new(nodes), Stream::of(plan.seed, Force::Link, 0, 0));
+impl<'a> EmulatedNetwork<'a> {
+    pub fn new(plan: &'a Plan, node_count: usize) -> Self {
+        let (active_faults, rng) =
+            (ActiveFaults::new(node_count), RandomStream::of(plan.seed, RandomSource::Link, 0, 0));
         Self {
             plan,
-            nodes,
+            node_count,
             faults: plan.fault_specs(),
-            weather,
-            open: BTreeSet::new(),
-            stream,
+            active_faults,
+            active_fault_indices: BTreeSet::new(),
+            rng,
             last_arrivals: BTreeMap::new(),
         }
     }
 
     /// Opens or closes a fault.
-    pub fn turn(&mut self, fault: u16, opens: bool) {
-        self.weather.set_active(&self.faults, fault, opens);
-        if opens {
-            self.open.insert(fault);
+    pub fn set_fault_active(&mut self, fault: u16, is_active: bool) {
+        self.active_faults.set_active(&self.faults, fault, is_active);
+        if is_active {
+            self.active_fault_indices.insert(fault);
         } else {
-            self.open.remove(&fault);
+            self.active_fault_indices.remove(&fault);
         }
     }
 
-    pub fn is_calm(&self) -> bool {
-        self.open.is_empty()
+    pub fn is_fault_free(&self) -> bool {
+        self.active_fault_indices.is_empty()
     }
 
     /// Returns the groups into which the active partitions, combined, split the nodes.
-    pub fn sides(&self) -> Vec<NodeSet> {
-        let mut sides = vec![NodeSet::full(self.nodes)];
-        for fault in &self.open {
+    pub fn partition_groups(&self) -> Vec<NodeSet> {
+        let mut sides = vec![NodeSet::full(self.node_count)];
+        for fault in &self.active_fault_indices {
             let FaultType::Partition { groups } = &self.faults[usize::from(*fault)].kind else {
                 continue;
             };
@@ -69,23 +70,27 @@ impl<'a> Network<'a> {
 
     /// Samples the one-way delay between a client and a node.
     pub fn client_delay(&mut self) -> Span {
-        self.plan.network.clients.draw(&mut self.stream)
+        self.plan.network.clients.draw(&mut self.rng)
     }
 
     /// Returns the delivery outcome of a message, and of its duplicate if the network duplicates it.
-    pub fn send(&mut self, link @ (from, to): Link, now: Time) -> Vec<Fate> {
+    pub fn send(&mut self, link @ (from, to): Link, now: Time) -> Vec<DeliveryOutcome> {
         if from == to {
-            return vec![Fate { at: now, is_lost: false }];
+            return vec![DeliveryOutcome { at: now, is_lost: false }];
         }
-        let law = self.plan.link_delay(from, to);
-        let transit = Transit::draw(self.plan, &self.weather, link, &law, &mut self.stream);
-        let mut fate = Fate { at: now + transit.delay, is_lost: transit.lost.is_some() };
+        let delay_distribution = self.plan.link_delay(from, to);
+        let transit =
+            TransitOutcome::sample(self.plan, &self.active_faults, link, &delay_distribution, &mut self.rng);
+        let mut outcome = DeliveryOutcome { at: now + transit.delay, is_lost: transit.loss_reason.is_some() };
         if self.plan.network.fifo {
             let last = self.last_arrivals.entry(link).or_default();
-            *last = fate.at.max(*last);
-            fate.at = *last;
+            *last = outcome.at.max(*last);
+            outcome.at = *last;
         }
-        let duplicate = transit.duplicate.filter(|_| !fate.is_lost);
-        [fate].into_iter().chain(duplicate.map(|later| Fate { at: fate.at + later, ..fate })).collect()
+        let duplicate = transit.duplicate_delay.filter(|_| !outcome.is_lost);
+        [outcome]
+            .into_iter()
+            .chain(duplicate.map(|later| DeliveryOutcome { at: outcome.at + later, ..outcome }))
+            .collect()
     }
 }

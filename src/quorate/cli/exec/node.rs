@@ -1,81 +1,81 @@
 //! One incarnation of a node process: its `init` handshake, health checks and clean shutdown.
 
-use super::defect::{BACKLOG_MAX, Defect, TokenBucket};
-use super::pipes::Line;
+use super::defect::{BACKLOG_BYTES_MAX, NodeMisbehaviour, TokenBucket};
+use super::pipes::StdoutLine;
 use super::process::Process;
-use super::wire::{self, Roster};
+use super::wire::{self, NodeRoster};
 use crate::model::NodeId;
 use std::time::{Duration, Instant};
 
 /// The maximum number of bytes to queue for a node that is paused or starting. This is below the backlog limit, so
 /// that the node has room to catch up.
-const HELD_MAX: usize = BACKLOG_MAX / 2;
+const BUFFERED_INPUT_BYTES_MAX: usize = BACKLOG_BYTES_MAX / 2;
 
 /// How long a node has to exit after SIGTERM before it is killed.
-pub(super) const GRACE: Duration = Duration::from_secs(5);
+pub(super) const SHUTDOWN_GRACE_PERIOD: Duration = Duration::from_secs(5);
 
 /// A clean shutdown in progress.
 pub(super) struct Shutdown {
-    since: Instant,
+    started_at: Instant,
     /// Whether the node loses its disk afterwards.
-    pub amnesia: bool,
+    pub wipes_disk: bool,
 }
 
-pub(super) struct Node {
+pub(super) struct RunningNode {
     pub process: Process,
     pub is_paused: bool,
     pub shutdown: Option<Shutdown>,
     /// Whether the node's standard output has ended and been fully processed.
-    is_drained: bool,
+    is_stdout_drained: bool,
     /// The number of requests to this node that have timed out since the last reply.
-    pub unanswered: u32,
+    pub consecutive_timeouts: u32,
     /// The input lines queued until the node sends `init_ok`, or `None` once it has done so.
-    held: Option<String>,
+    pre_init_buffer: Option<String>,
     /// When the router began waiting for the node's `init_ok`, or for any output after a request.
     silent_since: Option<Instant>,
-    allowance: TokenBucket,
+    output_rate_limiter: TokenBucket,
     /// The number of lines that the node may print beyond its rate limit for each line that it receives.
-    fan_out: usize,
+    output_lines_per_input: usize,
 }
 
-impl Node {
+impl RunningNode {
     /// Wraps a newly started process and sends it the `init` message.
-    pub fn new(process: Process, id: NodeId, roster: Roster) -> Self {
-        process.send(&wire::init(id, roster));
+    pub fn new(process: Process, id: NodeId, roster: NodeRoster) -> Self {
+        process.send(&wire::init_message(id, roster));
         Self {
             process,
             is_paused: false,
             shutdown: None,
-            is_drained: false,
-            unanswered: 0,
-            held: Some(String::new()),
+            is_stdout_drained: false,
+            consecutive_timeouts: 0,
+            pre_init_buffer: Some(String::new()),
             silent_since: Some(Instant::now()),
-            allowance: TokenBucket::of_lines(),
-            fan_out: 2 * roster.size,
+            output_rate_limiter: TokenBucket::for_stdout_lines(),
+            output_lines_per_input: 2 * roster.size,
         }
     }
 
     pub fn is_ready(&self) -> bool {
-        self.held.is_none()
+        self.pre_init_buffer.is_none()
     }
 
     pub fn on_init_ok(&mut self) {
         self.silent_since = None;
-        self.held.take().unwrap_or_default().lines().for_each(|line| self.process.send(line));
+        self.pre_init_buffer.take().unwrap_or_default().lines().for_each(|line| self.process.send(line));
     }
 
-    pub fn on_line(&mut self, line: &Line) -> Result<(), Defect> {
-        self.is_drained = line.is_last;
+    pub fn on_line(&mut self, line: &StdoutLine) -> Result<(), NodeMisbehaviour> {
+        self.is_stdout_drained = line.is_last;
         if self.is_ready() && !line.text.is_empty() {
             self.silent_since = None;
         }
-        if self.allowance.take(1) { Ok(()) } else { Err(Defect::Floods) }
+        if self.output_rate_limiter.take(1) { Ok(()) } else { Err(NodeMisbehaviour::FloodsStdout) }
     }
 
     /// Sends a line to the node, or queues it until `init_ok`. Returns `false` if the queue is full.
     pub fn deliver(&mut self, line: &str) -> bool {
-        match &mut self.held {
-            Some(held) if held.len() < HELD_MAX => held.extend([line, "\n"]),
+        match &mut self.pre_init_buffer {
+            Some(held) if held.len() < BUFFERED_INPUT_BYTES_MAX => held.extend([line, "\n"]),
             Some(_) => return false,
             None => return self.deliver_at_once(line),
         }
@@ -84,9 +84,10 @@ impl Node {
 
     /// Like [`Self::deliver`], but does not wait for `init_ok`.
     pub fn deliver_at_once(&mut self, line: &str) -> bool {
-        let has_room = self.process.inbox.backlog() <= if self.is_paused { HELD_MAX } else { BACKLOG_MAX };
+        let has_room = self.process.stdin.backlog_bytes()
+            <= if self.is_paused { BUFFERED_INPUT_BYTES_MAX } else { BACKLOG_BYTES_MAX };
         if has_room {
-            self.allowance.add(self.fan_out);
+            self.output_rate_limiter.add(self.output_lines_per_input);
             self.process.send(line);
         }
         has_room
@@ -97,12 +98,12 @@ impl Node {
     }
 
     /// Sends SIGTERM, unless the node is shutting down already.
-    pub fn shut_down(&mut self, amnesia: bool) {
+    pub fn shut_down(&mut self, wipes_disk: bool) {
         let shutdown = self.shutdown.get_or_insert_with(|| {
             self.process.group.terminate();
-            Shutdown { since: Instant::now(), amnesia }
+            Shutdown { started_at: Instant::now(), wipes_disk }
         });
-        shutdown.amnesia |= amnesia;
+        shutdown.wipes_disk |= wipes_disk;
     }
 
     pub fn is_stopping(&self) -> bool {
@@ -111,36 +112,40 @@ impl Node {
 
     /// Returns whether the clean shutdown is complete, including any child processes that share the node's output.
     pub fn has_stopped(&mut self) -> bool {
-        self.is_stopping() && self.is_drained && self.process.has_exited()
+        self.is_stopping() && self.is_stdout_drained && self.process.has_exited()
     }
 
     /// Returns whether the shutdown has taken longer than [`SHUTDOWN_GRACE_PERIOD`].
-    pub fn is_overdue(&self) -> bool {
-        self.shutdown.as_ref().is_some_and(|shutdown| shutdown.since.elapsed() > GRACE)
+    pub fn is_shutdown_overdue(&self) -> bool {
+        self.shutdown.as_ref().is_some_and(|shutdown| shutdown.started_at.elapsed() > SHUTDOWN_GRACE_PERIOD)
     }
 
     /// Resets the unresponsiveness timer. Called when a fault starts or ends, because the fault may explain the
     /// silence.
-    pub fn excuse(&mut self) {
+    pub fn reset_silence_timer(&mut self) {
         self.silent_since = (!self.is_ready()).then(Instant::now);
     }
 
     /// Returns how long the router has been waiting for output from the node. Returns `None` for an initialised
     /// node during a fault, because a correct node may then stay silent.
-    pub fn silence(&self, is_calm: bool) -> Option<Duration> {
-        let is_due = !self.is_paused && (is_calm || !self.is_ready());
+    pub fn silence_duration(&self, is_fault_free: bool) -> Option<Duration> {
+        let is_due = !self.is_paused && (is_fault_free || !self.is_ready());
         self.silent_since.filter(|_| is_due).map(|since| since.elapsed())
     }
 
-    pub fn check(&mut self, timeout: Duration, is_calm: bool) -> Result<(), Defect> {
+    pub fn check_health(&mut self, timeout: Duration, is_fault_free: bool) -> Result<(), NodeMisbehaviour> {
         if self.is_stopping() {
             Ok(())
         } else if let Ok(Some(status)) = self.process.group.leader.try_wait() {
-            Err(Defect::Died(status))
-        } else if self.silence(is_calm) > Some(timeout) {
-            Err(if self.is_ready() { Defect::Silent(timeout) } else { Defect::NoInit(timeout) })
-        } else if !self.is_paused && self.process.inbox.backlog() > BACKLOG_MAX {
-            Err(Defect::NotReading)
+            Err(NodeMisbehaviour::Exited(status))
+        } else if self.silence_duration(is_fault_free) > Some(timeout) {
+            Err(if self.is_ready() {
+                NodeMisbehaviour::Unresponsive(timeout)
+            } else {
+                NodeMisbehaviour::InitTimeout(timeout)
+            })
+        } else if !self.is_paused && self.process.stdin.backlog_bytes() > BACKLOG_BYTES_MAX {
+            Err(NodeMisbehaviour::NotReadingStdin)
         } else {
             Ok(())
         }

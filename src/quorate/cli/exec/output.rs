@@ -1,9 +1,9 @@
 //! Validates and writes the output files of `quorate exec`: the recording of the run and the nodes' logs.
 
-use super::Options;
-use super::recorder::TITLE;
-use super::wire::Roster;
-use crate::cli::{Failure, complain, output};
+use super::ExecArgs;
+use super::recorder::RECORDING_TITLE;
+use super::wire::NodeRoster;
+use crate::cli::{CliError, output, print_diagnostic};
 use crate::model::{Lang, said};
 use serde_json::Value;
 use std::fs::{self, File};
@@ -11,11 +11,11 @@ use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 
 /// An upper bound on the length of the first line of a recording written by `quorate exec`.
-const HEAD_MAX: u64 = 4_096;
+const HEADER_BYTES_MAX: u64 = 4_096;
 
 /// Validates all output paths before the run. Every argument of the program is treated as a possible input file,
 /// which must not be overwritten.
-pub(super) fn check(options: &Options, roster: Roster, lang: Lang) -> Result<(), Failure> {
+pub(super) fn check_output_paths(options: &ExecArgs, roster: NodeRoster, lang: Lang) -> Result<(), CliError> {
     let values = options.program.iter().filter_map(|word| Some(word.to_str()?.split_once('=')?.1));
     let mut inputs = Vec::from_iter(options.program.iter().map(Path::new));
     inputs.extend(values.chain(options.scenario.as_deref()).map(Path::new));
@@ -26,8 +26,8 @@ pub(super) fn check(options: &Options, roster: Roster, lang: Lang) -> Result<(),
     }
     let mut outputs = vec![("--out", Some(options.out.as_path()))];
     outputs.extend(logs.iter().map(|log| ("--logs", Some(log.as_path()))));
-    output::check(&inputs, &outputs, lang)?;
-    refuse_foreign(&options.out, lang)
+    output::check_paths(&inputs, &outputs, lang)?;
+    check_safe_to_overwrite(&options.out, lang)
 }
 
 pub(super) fn log_path(folder: &Path, node: &str) -> PathBuf {
@@ -35,26 +35,30 @@ pub(super) fn log_path(folder: &Path, node: &str) -> PathBuf {
 }
 
 /// Writes the recording. On failure, reports the error and returns false.
-pub(super) fn save(path: &Path, recording: &str, lang: Lang) -> bool {
-    let written = refuse_foreign(path, lang).and_then(|()| output::write(path, recording));
-    written.inspect_err(|failure| complain(failure)).is_ok()
+pub(super) fn save_recording(path: &Path, recording: &str, lang: Lang) -> bool {
+    let written = check_safe_to_overwrite(path, lang).and_then(|()| output::write(path, recording));
+    written.inspect_err(|failure| print_diagnostic(failure)).is_ok()
 }
 
 /// Fails if writing to `path` would overwrite anything other than an earlier recording.
-fn refuse_foreign(path: &Path, lang: Lang) -> Result<(), Failure> {
-    if !output::replaces(path) || fs::metadata(path).is_ok_and(|known| known.len() == 0) || is_ours(path) {
+fn check_safe_to_overwrite(path: &Path, lang: Lang) -> Result<(), CliError> {
+    if !output::would_replace_file(path)
+        || fs::metadata(path).is_ok_and(|known| known.len() == 0)
+        || is_exec_recording(path)
+    {
         return Ok(());
     }
-    Err(Failure::Input(said!(
+    Err(CliError::Input(said!(
         lang,
         "{file} already exists and is not a `quorate exec` recording. Choose another file with --out.",
         file = path.display()
     )))
 }
 
-fn is_ours(path: &Path) -> bool {
-    let line =
-        File::open(path).ok().and_then(|file| BufReader::new(file.take(HEAD_MAX)).lines().next()?.ok());
+fn is_exec_recording(path: &Path) -> bool {
+    let line = File::open(path)
+        .ok()
+        .and_then(|file| BufReader::new(file.take(HEADER_BYTES_MAX)).lines().next()?.ok());
     let head = line.and_then(|line| serde_json::from_str::<Value>(&line).ok());
-    head.is_some_and(|head| head["recording"] == 1 && head["title"] == TITLE)
+    head.is_some_and(|head| head["recording"] == 1 && head["title"] == RECORDING_TITLE)
 }

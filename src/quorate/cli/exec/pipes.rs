@@ -1,9 +1,9 @@
 //! Handles the standard input, output and error of a node process, using bounded memory.
 
-use super::defect::{Defect, LINE_MAX, TokenBucket};
+use super::defect::{LINE_BYTES_MAX, NodeMisbehaviour, TokenBucket};
 use super::traceback::excerpt;
-use crate::cli::complain;
-use crate::cli::output::unwritable;
+use crate::cli::output::write_error;
+use crate::cli::print_diagnostic;
 use std::collections::VecDeque;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read, Write};
@@ -16,12 +16,12 @@ use std::thread;
 
 /// A ring buffer that holds the last bytes of an output stream.
 #[derive(Clone)]
-pub(super) struct Tail {
+pub(super) struct OutputTail {
     bytes: Arc<Mutex<VecDeque<u8>>>,
     capacity: usize,
 }
 
-impl Tail {
+impl OutputTail {
     pub fn new(capacity: usize) -> Self {
         Self { bytes: Arc::default(), capacity }
     }
@@ -34,11 +34,11 @@ impl Tail {
 }
 
 /// A reader that keeps the tail of what it reads.
-pub(super) struct Tee<R>(pub R, pub Tail);
+pub(super) struct TailCapturingReader<R>(pub R, pub OutputTail);
 
-impl<R: Read> Read for Tee<R> {
+impl<R: Read> Read for TailCapturingReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let Self(pipe, Tail { bytes, capacity }) = self;
+        let Self(pipe, OutputTail { bytes, capacity }) = self;
         let count = pipe.read(buffer)?;
         let mut tail = bytes.lock().unwrap_or_else(PoisonError::into_inner);
         tail.extend(&buffer[..count]);
@@ -49,7 +49,7 @@ impl<R: Read> Read for Tee<R> {
 }
 
 /// A line on standard output.
-pub(super) struct Line {
+pub(super) struct StdoutLine {
     pub text: String,
     /// Whether the line ended at the end of the stream rather than at a newline. If so, the text is empty or
     /// possibly truncated.
@@ -57,17 +57,20 @@ pub(super) struct Line {
 }
 
 /// Reads standard output until it ends, or `pass_on` returns false.
-pub(super) fn read_lines(pipe: &mut impl Read, pass_on: impl Fn(Line) -> bool) -> Result<(), Defect> {
+pub(super) fn read_lines(
+    pipe: &mut impl Read,
+    pass_on: impl Fn(StdoutLine) -> bool,
+) -> Result<(), NodeMisbehaviour> {
     let (mut pipe, mut line) = (BufReader::new(pipe), Vec::new());
     loop {
         // Treat a read error as the end of the stream.
-        let _ = pipe.by_ref().take(LINE_MAX as u64 + 1).read_until(b'\n', &mut line);
-        if line.len() > LINE_MAX {
-            return Err(Defect::LongLine);
+        let _ = pipe.by_ref().take(LINE_BYTES_MAX as u64 + 1).read_until(b'\n', &mut line);
+        if line.len() > LINE_BYTES_MAX {
+            return Err(NodeMisbehaviour::LineTooLong);
         }
         let text = String::from_utf8_lossy(&line).trim_start_matches('\u{feff}').trim().to_owned();
         let is_last = !line.ends_with(b"\n");
-        if !pass_on(Line { text, is_last }) || is_last {
+        if !pass_on(StdoutLine { text, is_last }) || is_last {
             return Ok(());
         }
         line.clear();
@@ -75,16 +78,19 @@ pub(super) fn read_lines(pipe: &mut impl Read, pass_on: impl Fn(Line) -> bool) -
 }
 
 /// Reads standard error until it ends.
-pub(super) fn read_log(pipe: &mut impl Read, mut copy: Option<(File, PathBuf)>) -> Result<(), Defect> {
-    let (mut allowance, mut buffer) = (TokenBucket::of_log(), vec![0; 64 << 10]);
+pub(super) fn read_stderr(
+    pipe: &mut impl Read,
+    mut copy: Option<(File, PathBuf)>,
+) -> Result<(), NodeMisbehaviour> {
+    let (mut rate_limiter, mut buffer) = (TokenBucket::for_stderr_bytes(), vec![0; 64 << 10]);
     while let Ok(count @ 1..) = pipe.read(&mut buffer) {
-        if !allowance.take(count) {
-            return Err(Defect::FloodsLog);
+        if !rate_limiter.take(count) {
+            return Err(NodeMisbehaviour::FloodsStderr);
         }
         if let Some((file, path)) = &mut copy
             && let Err(error) = file.write_all(&buffer[..count])
         {
-            complain(&unwritable(path, &error));
+            print_diagnostic(&write_error(path, &error));
             copy = None;
         }
     }
@@ -92,17 +98,17 @@ pub(super) fn read_log(pipe: &mut impl Read, mut copy: Option<(File, PathBuf)>) 
 }
 
 /// A non-blocking queue that feeds a process's standard input.
-pub(super) struct Inbox {
+pub(super) struct StdinQueue {
     lines: Sender<String>,
     /// The number of bytes not yet written to the pipe.
-    backlog: Arc<AtomicUsize>,
+    backlog_bytes: Arc<AtomicUsize>,
 }
 
-impl Inbox {
+impl StdinQueue {
     pub fn new(mut pipe: ChildStdin) -> io::Result<Self> {
         let (lines, waiting) = channel::<String>();
-        let inbox = Self { lines, backlog: Arc::default() };
-        let backlog = Arc::clone(&inbox.backlog);
+        let inbox = Self { lines, backlog_bytes: Arc::default() };
+        let backlog = Arc::clone(&inbox.backlog_bytes);
         thread::Builder::new().spawn(move || {
             for line in waiting.iter().take_while(|line| pipe.write_all(line.as_bytes()).is_ok()) {
                 backlog.fetch_sub(line.len(), Relaxed);
@@ -111,12 +117,12 @@ impl Inbox {
         Ok(inbox)
     }
 
-    pub fn backlog(&self) -> usize {
-        self.backlog.load(Relaxed)
+    pub fn backlog_bytes(&self) -> usize {
+        self.backlog_bytes.load(Relaxed)
     }
 
     pub fn push(&self, line: &str) {
-        self.backlog.fetch_add(line.len() + 1, Relaxed);
+        self.backlog_bytes.fetch_add(line.len() + 1, Relaxed);
         // Ignore errors. A node that closes its input is detected when it exits or stops responding.
         let _ = self.lines.send(format!("{line}\n"));
     }

@@ -1,13 +1,15 @@
 //! Checks the history of a `quorate exec` run and prints the verdict.
 
-use super::Options;
-use super::conditions::Conditions;
-use super::wire::{Call, Completion};
-use super::workload::Workload;
+use super::ExecArgs;
+use super::config::ExecConfig;
+use super::wire::{Completion, RegisterOperation};
+use super::workload::WorkloadDetector;
 use crate::ask;
-use crate::check::linear::Verdict;
-use crate::cli::progress::meanwhile;
-use crate::cli::{BAD_INPUT, BROKEN, Failure, complain, readable, unless_gone};
+use crate::check::linear::LinearizabilityVerdict;
+use crate::cli::progress::with_progress;
+use crate::cli::{
+    CliError, EXIT_BAD_INPUT, EXIT_CHECK_FAILED, ignore_broken_pipe, print_diagnostic, readable,
+};
 use crate::history;
 use crate::model::{Lang, NodeId, said};
 use serde_json::{Value, json};
@@ -15,40 +17,41 @@ use std::collections::BTreeMap;
 use std::io::Write;
 
 /// The results collected after the nodes have stopped.
-pub(super) struct Run {
+pub(super) struct ExecResult {
     /// The recording, or `None` if the nodes never finished initialising.
     pub recording: Option<String>,
-    pub tally: Tally,
-    pub workload: Workload,
+    pub operation_counts: OperationCounts,
+    pub workload: WorkloadDetector,
     /// The number of faults that have begun.
-    pub faults: usize,
+    pub faults_started: usize,
     /// The node whose misbehaviour aborted the run, the error message, and the node's last lines of output.
-    pub defect: Option<(NodeId, String, String)>,
+    pub misbehaviour: Option<(NodeId, String, String)>,
     pub warnings: Vec<String>,
 }
 
 /// The number of client operations with each outcome.
 #[derive(Default)]
-pub(super) struct Tally {
+pub(super) struct OperationCounts {
     pub succeeded: u64,
     failed: u64,
     unknown: u64,
     /// For each kind of operation that was tried, whether one succeeded.
-    kinds: BTreeMap<&'static str, bool>,
+    has_succeeded_by_kind: BTreeMap<&'static str, bool>,
 }
 
-impl Tally {
-    pub fn count(&mut self, call: Call, completion: &Completion) {
-        *self.kinds.entry(call.name()).or_default() |= matches!(completion, Completion::Ok(_));
+impl OperationCounts {
+    pub fn record(&mut self, call: RegisterOperation, completion: &Completion) {
+        *self.has_succeeded_by_kind.entry(call.name()).or_default() |=
+            matches!(completion, Completion::Ok(_));
         match completion {
             Completion::Ok(_) => self.succeeded += 1,
-            Completion::Differs | Completion::Fail => self.failed += 1,
-            Completion::Info => self.unknown += 1,
+            Completion::CasMismatch | Completion::Fail => self.failed += 1,
+            Completion::Unknown => self.unknown += 1,
         }
     }
 
     /// Returns a message if so few operations succeeded that a linearizable history would prove nothing.
-    fn vacuity(&self, lang: Lang) -> Option<String> {
+    fn inconclusive_reason(&self, lang: Lang) -> Option<String> {
         if self.succeeded == 0 {
             return Some(said!(
                 lang,
@@ -56,122 +59,127 @@ impl Tally {
                  leader, use --warm-up."
             ));
         }
-        let kind = ["read", "write"].into_iter().find(|kind| self.kinds.get(kind) == Some(&false))?;
+        let kind = ["read", "write"]
+            .into_iter()
+            .find(|kind| self.has_succeeded_by_kind.get(kind) == Some(&false))?;
         Some(said!(lang, "No `{kind}` operation succeeded, so the run is inconclusive.", kind))
     }
 }
 
 /// Explains why the run cannot count as a pass and lists likely causes, or returns `None` if it can.
-fn doubt(run: &Run, conditions: &Conditions, lang: Lang) -> Option<String> {
-    if let Some(mismatch) = run.workload.mismatch(lang) {
+fn explain_inconclusive_run(run: &ExecResult, conditions: &ExecConfig, lang: Lang) -> Option<String> {
+    if let Some(mismatch) = run.workload.mismatch_message(lang) {
         return Some(mismatch);
     }
     let mut sentences = Vec::new();
-    if let Some((_, sentence, _)) = &run.defect {
+    if let Some((_, sentence, _)) = &run.misbehaviour {
         sentences.push(sentence.clone());
     } else {
-        sentences.push(run.tally.vacuity(lang)?);
+        sentences.push(run.operation_counts.inconclusive_reason(lang)?);
     }
-    if !run.tally.kinds.is_empty() {
-        sentences.extend(run.workload.suspicion(lang));
+    if !run.operation_counts.has_succeeded_by_kind.is_empty() {
+        sentences.extend(run.workload.wrong_workload_hint(lang));
     }
     // A program that uses its node number as a zero-based index fails only on the last node.
-    let may_lack_n0 = match &run.defect {
-        Some((node, ..)) => node.index() + conditions.roster.first == conditions.roster.size,
-        None => run.tally.succeeded == 0 && !run.tally.kinds.is_empty(),
+    let may_lack_n0 = match &run.misbehaviour {
+        Some((node, ..)) => node.index() + conditions.roster.first_node_number == conditions.roster.size,
+        None => run.operation_counts.succeeded == 0 && !run.operation_counts.has_succeeded_by_kind.is_empty(),
     };
-    if may_lack_n0 && conditions.roster.first > 0 {
+    if may_lack_n0 && conditions.roster.first_node_number > 0 {
         sentences.push(said!(lang, "If the program expects a node named n0, use --node-count."));
     }
     Some(sentences.join("\n  "))
 }
 
 /// Prints the warnings and the verdict, and returns the exit code.
-pub(super) fn print(
-    run: &Run,
-    conditions: &Conditions,
-    options: &Options,
+pub(super) fn print_verdict(
+    run: &ExecResult,
+    conditions: &ExecConfig,
+    options: &ExecArgs,
     lang: Lang,
     out: &mut impl Write,
-) -> Result<u8, Failure> {
-    run.warnings.iter().for_each(|warning| complain(warning));
-    let (tally, name) = (&run.tally, options.out.display().to_string());
-    let doubt = doubt(run, conditions, lang);
+) -> Result<u8, CliError> {
+    run.warnings.iter().for_each(|warning| print_diagnostic(warning));
+    let (tally, name) = (&run.operation_counts, options.out.display().to_string());
+    let doubt = explain_inconclusive_run(run, conditions, lang);
     if let Some(doubt) = &doubt {
-        complain(&format!("{doubt}{}", run.defect.as_ref().map_or("", |(.., last_lines)| last_lines)));
+        print_diagnostic(&format!(
+            "{doubt}{}",
+            run.misbehaviour.as_ref().map_or("", |(.., last_lines)| last_lines)
+        ));
     }
-    let Some(recording) = run.recording.as_ref().filter(|_| !tally.kinds.is_empty()) else {
-        return Ok(BAD_INPUT);
+    let Some(recording) = run.recording.as_ref().filter(|_| !tally.has_succeeded_by_kind.is_empty()) else {
+        return Ok(EXIT_BAD_INPUT);
     };
-    if tally.kinds.len() == 1 && doubt.is_none() {
-        complain(&said!(
+    if tally.has_succeeded_by_kind.len() == 1 && doubt.is_none() {
+        print_diagnostic(&said!(
             lang,
             "warning: the clients did not send both reads and writes, so the check is unlikely to find \
              bugs. Adjust their `reads` setting."
         ));
     }
-    let (mut answer, mut code) = check(recording, &name, lang)?;
-    let mut void = vec!["assumed"];
+    let (mut answer, mut code) = check_recording(recording, &name, lang)?;
+    let mut removed_fields = vec!["assumed"];
     // If nothing was stored, `read` may belong to a different workload, so its result does not prove a violation.
-    if let Some(doubt) = doubt.filter(|_| code == 0 || !run.workload.has_stored) {
+    if let Some(doubt) = doubt.filter(|_| code == 0 || !run.workload.has_stored_value) {
         let doubt = doubt.replace("\n  ", lang.marks().space);
-        (answer["verdict"], answer["sentence"], code) = ("not decided".into(), doubt.into(), BAD_INPUT);
-        void.extend(["stuck", "unordered", "longest_prefix", "failures"]);
+        (answer["verdict"], answer["sentence"], code) = ("not decided".into(), doubt.into(), EXIT_BAD_INPUT);
+        removed_fields.extend(["stuck", "unordered", "longest_prefix", "failures"]);
     }
     // Always remove `assumed`, because all keys are known to start empty.
     if let Some(fields) = answer.as_object_mut() {
-        fields.retain(|name, _| !void.contains(&name.as_str()));
+        fields.retain(|name, _| !removed_fields.contains(&name.as_str()));
     }
     answer["file"] = name.into();
-    answer["faults"] = run.faults.into();
+    answer["faults"] = run.faults_started.into();
     answer["outcomes"] =
         json!({ "succeeded": tally.succeeded, "failed": tally.failed, "unknown": tally.unknown });
-    unless_gone(options.output.print(&answer, sentences, lang, out).and_then(|()| out.flush()))?;
-    if code == BROKEN && run.defect.is_none() {
-        run.workload.suspicion(lang).inspect(|suspicion| complain(suspicion));
+    ignore_broken_pipe(options.output.print(&answer, format_report, lang, out).and_then(|()| out.flush()))?;
+    if code == EXIT_CHECK_FAILED && run.misbehaviour.is_none() {
+        run.workload.wrong_workload_hint(lang).inspect(|suspicion| print_diagnostic(suspicion));
     }
     let network = &conditions.plan.network;
-    let was_calm = run.faults == 0 && network.loss_ppm == 0 && network.duplicate_ppm == 0;
-    if was_calm && code == 0 && conditions.roster.size > 1 {
-        complain(&said!(
+    let was_fault_free = run.faults_started == 0 && network.loss_ppm == 0 && network.duplicate_ppm == 0;
+    if was_fault_free && code == 0 && conditions.roster.size > 1 {
+        print_diagnostic(&said!(
             lang,
             "this run had no faults. Many bugs appear only when faults occur, so try --nemesis partition."
         ));
-    } else if was_calm && code != BAD_INPUT {
-        complain(&said!(lang, "this run had no faults."));
+    } else if was_fault_free && code != EXIT_BAD_INPUT {
+        print_diagnostic(&said!(lang, "this run had no faults."));
     }
     Ok(code)
 }
 
 /// Checks the recording for linearizability, and returns the same JSON and exit code as `quorate check`.
-fn check(recording: &str, name: &str, lang: Lang) -> Result<(Value, u8), Failure> {
+fn check_recording(recording: &str, name: &str, lang: Lang) -> Result<(Value, u8), CliError> {
     let history = history::read_with(recording.as_bytes(), &history::Options::default())
-        .map_err(|refusal| Failure::Input(format!("{name}: {}", refusal.sentence(lang))))?;
+        .map_err(|error| CliError::Input(format!("{name}: {}", error.sentence(lang))))?;
     let count = history.calls.len();
     let checking = |seconds| {
         said!(lang, "{name}: checking {count} operations ({seconds} s elapsed)", name, count, seconds)
     };
-    let findings = meanwhile(checking, || history.examine(history.budget()));
+    let findings = with_progress(checking, || history.examine(history.budget()));
     let code = match findings.checked.verdict {
-        Verdict::Linearizable { .. } => 0,
-        Verdict::Not(_) => BROKEN,
-        Verdict::Undecided => {
-            complain(&said!(
+        LinearizabilityVerdict::Linearizable { .. } => 0,
+        LinearizabilityVerdict::Not(_) => EXIT_CHECK_FAILED,
+        LinearizabilityVerdict::Undecided => {
+            print_diagnostic(&said!(
                 lang,
                 "{name}: the check reached its limit and is inconclusive. Run `quorate check` with higher \
                  limits.",
                 name
             ));
-            BAD_INPUT
+            EXIT_BAD_INPUT
         }
     };
     Ok((ask::findings(&history, &findings, lang), code))
 }
 
-fn sentences(answer: &Value, lang: Lang) -> Vec<String> {
+fn format_report(answer: &Value, lang: Lang) -> Vec<String> {
     let [succeeded, failed, unknown] =
         ["succeeded", "failed", "unknown"].map(|name| answer["outcomes"][name].to_string());
-    let mut lines = readable::history(answer, lang);
+    let mut lines = readable::format_check_result(answer, lang);
     lines.push(said!(
         lang,
         "Succeeded: {succeeded}; failed: {failed}; outcome unknown: {unknown}.",

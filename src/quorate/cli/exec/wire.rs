@@ -1,6 +1,6 @@
 //! Maelstrom's messages, as in `doc/protocol.md` and `doc/workloads.md` of jepsen-io/maelstrom.
 
-use super::defect::clipped;
+use super::defect::truncate_line;
 use super::services;
 use crate::model::{NodeId, Text};
 use serde_json::value::{RawValue, to_raw_value};
@@ -12,23 +12,23 @@ pub(super) const UNAVAILABLE: u64 = 11;
 pub(super) const NO_SUCH_KEY: u64 = 20;
 pub(super) const PRECONDITION_FAILED: u64 = 22;
 /// The error codes which guarantee that an operation had no effect.
-const DEFINITE: [u64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
+const DEFINITE_FAILURE_CODES: [u64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 
 /// The nodes of the cluster, and their names.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Roster {
+pub(super) struct NodeRoster {
     pub size: usize,
     /// The number from which node names count: 0 for `n0`, or 1 for `n1`.
-    pub first: usize,
+    pub first_node_number: usize,
 }
 
-impl Roster {
+impl NodeRoster {
     pub fn ids(self) -> impl Iterator<Item = NodeId> {
         NodeId::all(self.size)
     }
 
     pub fn name(self, node: NodeId) -> String {
-        format!("n{}", node.index() + self.first)
+        format!("n{}", node.index() + self.first_node_number)
     }
 }
 
@@ -36,7 +36,7 @@ pub(super) fn client_name(lane: usize) -> String {
     format!("c{}", lane + 1)
 }
 
-pub(super) fn line(src: &str, dest: &str, body: &Value) -> String {
+pub(super) fn encode_message(src: &str, dest: &str, body: &Value) -> String {
     json!({ "src": src, "dest": dest, "body": body }).to_string()
 }
 
@@ -48,32 +48,32 @@ pub(super) fn with_id(line: &str, id: u64) -> serde_json::Result<String> {
     serde_json::to_string(&fields)
 }
 
-pub(super) fn init(node: NodeId, roster: Roster) -> String {
+pub(super) fn init_message(node: NodeId, roster: NodeRoster) -> String {
     let (name, all) = (roster.name(node), Vec::from_iter(roster.ids().map(|id| roster.name(id))));
-    line("c0", &name, &json!({ "type": "init", "msg_id": 1, "node_id": name, "node_ids": all }))
+    encode_message("c0", &name, &json!({ "type": "init", "msg_id": 1, "node_id": name, "node_ids": all }))
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Address {
     Node(NodeId),
     /// The special Maelstrom client `c0`, which sends each node its `init` message.
-    Init,
+    InitClient,
     Client(usize),
     Service(&'static str),
 }
 
 impl Address {
-    pub fn parse(name: &str, roster: Roster) -> Option<Self> {
+    pub fn parse(name: &str, roster: NodeRoster) -> Option<Self> {
         let index = |prefix, first| name.strip_prefix(prefix)?.parse::<usize>().ok()?.checked_sub(first);
-        let node = index('n', roster.first)
+        let node = index('n', roster.first_node_number)
             .filter(|index| *index < roster.size)
             .map(|index| Self::Node(NodeId::at(index)));
-        let service = services::NAMES.into_iter().find(|known| *known == name).map(Self::Service);
-        node.or(service).or(index('c', 1).map(Self::Client)).or((name == "c0").then_some(Self::Init))
+        let service = services::SERVICE_NAMES.into_iter().find(|known| *known == name).map(Self::Service);
+        node.or(service).or(index('c', 1).map(Self::Client)).or((name == "c0").then_some(Self::InitClient))
     }
 }
 
-pub(super) struct Message {
+pub(super) struct MaelstromMessage {
     /// The sender's name. It is not always the node that printed the message, because a forwarded request may keep
     /// its client's name.
     pub src: String,
@@ -81,8 +81,8 @@ pub(super) struct Message {
     pub body: Value,
 }
 
-impl Message {
-    pub fn parse(line: &str, roster: Roster) -> Result<Self, Text> {
+impl MaelstromMessage {
+    pub fn parse(line: &str, roster: NodeRoster) -> Result<Self, Text> {
         let mut object = serde_json::from_str(line)
             .ok()
             .filter(Value::is_object)
@@ -102,7 +102,7 @@ impl Message {
 
 /// An operation on a register.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Call {
+pub(super) enum RegisterOperation {
     Read,
     Write(u32),
     Cas(u32, u32),
@@ -112,12 +112,12 @@ pub(super) enum Call {
 pub(super) enum Completion {
     /// The operation succeeded. Holds the value that a read returned, or null.
     Ok(Value),
-    Differs,
+    CasMismatch,
     Fail,
-    Info,
+    Unknown,
 }
 
-impl Call {
+impl RegisterOperation {
     pub fn name(self) -> &'static str {
         match self {
             Self::Read => "read",
@@ -126,7 +126,7 @@ impl Call {
         }
     }
 
-    pub fn body(self, key: u8, msg_id: u64) -> Value {
+    pub fn request_body(self, key: u8, msg_id: u64) -> Value {
         let mut body = json!({ "type": self.name(), "key": key, "msg_id": msg_id });
         match self {
             Self::Read => {}
@@ -137,30 +137,33 @@ impl Call {
     }
 
     /// Interprets the body of a reply to this operation.
-    pub fn completion(self, body: &Value) -> Result<Completion, Text> {
+    pub fn parse_reply(self, body: &Value) -> Result<Completion, Text> {
         match (self, body["type"].as_str().unwrap_or_default()) {
-            (Self::Read, "read_ok") => {
-                Ok(Completion::Ok(found(body.get("value").ok_or(text!("`read_ok` must include a `value`"))?)))
-            }
+            (Self::Read, "read_ok") => Ok(Completion::Ok(normalise_read_value(
+                body.get("value").ok_or(text!("`read_ok` must include a `value`"))?,
+            ))),
             (Self::Write(_), "write_ok") | (Self::Cas(..), "cas_ok") => Ok(Completion::Ok(Value::Null)),
             // Maelstrom's library for Go leaves out the code 0, a timeout.
-            (_, "error") => Ok(whole(&body["code"]).map_or(Completion::Info, |code| self.failed(code))),
+            (_, "error") => {
+                Ok(as_integer(&body["code"])
+                    .map_or(Completion::Unknown, |code| self.completion_for_error(code)))
+            }
             _ => Err(text!("`type` must be `error`, or the request's type followed by `_ok`")),
         }
     }
 
-    fn failed(self, code: u64) -> Completion {
+    fn completion_for_error(self, code: u64) -> Completion {
         match (self, code) {
             (Self::Read, NO_SUCH_KEY) => Completion::Ok(Value::Null),
-            (Self::Cas(..), NO_SUCH_KEY | PRECONDITION_FAILED) => Completion::Differs,
-            _ if DEFINITE.contains(&code) => Completion::Fail,
-            _ => Completion::Info,
+            (Self::Cas(..), NO_SUCH_KEY | PRECONDITION_FAILED) => Completion::CasMismatch,
+            _ if DEFINITE_FAILURE_CODES.contains(&code) => Completion::Fail,
+            _ => Completion::Unknown,
         }
     }
 }
 
 /// Reads a non-negative integer. Accepts `3.0`, because some languages print 3 that way.
-pub(super) fn whole(value: &Value) -> Option<u64> {
+pub(super) fn as_integer(value: &Value) -> Option<u64> {
     value
         .as_f64()
         .filter(|number| number.fract() == 0.0 && (0.0..1e15).contains(number))
@@ -169,10 +172,10 @@ pub(super) fn whole(value: &Value) -> Option<u64> {
 
 /// Normalises the result of a read. Clients write only integers, so any other non-null value becomes a string,
 /// which matches no write.
-fn found(value: &Value) -> Value {
-    match whole(value) {
+fn normalise_read_value(value: &Value) -> Value {
+    match as_integer(value) {
         Some(number) => number.into(),
         None if value.is_null() => Value::Null,
-        None => clipped(&value.to_string()).into(),
+        None => truncate_line(&value.to_string()).into(),
     }
 }

@@ -2,8 +2,8 @@
 //!
 //! The build uses a copy of the source, because Cargo's own checkout may be read-only and is eventually deleted.
 
-use super::{Effort, VARIABLE, build, is_in};
-use crate::cli::{Failure, complain};
+use super::{PageBuildProfile, VARIABLE, build, contains_built_page};
+use crate::cli::{CliError, print_diagnostic};
 use crate::model::{Lang, said};
 use etcetera::base_strategy::{BaseStrategy, choose_native_strategy};
 use fs4::{FileExt, TryLockError};
@@ -14,17 +14,21 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 /// The files and folders that the playground build reads. Other files in a clone do not invalidate the cache.
-const INPUTS: &str = ".cargo .gitignore .npmrc Cargo.lock Cargo.toml LICENSE-APACHE LICENSE-MIT Trunk.toml benches \
+const BUILD_INPUTS: &str = ".cargo .gitignore .npmrc Cargo.lock Cargo.toml LICENSE-APACHE LICENSE-MIT Trunk.toml benches \
                       examples index.html package-lock.json package.json src tests www xtask";
 /// The cache subfolder that holds the copy of the source.
-const COPY: &str = "source";
+const SOURCE_COPY_DIR: &str = "source";
 
 /// File contents, keyed by relative path.
 type Files = BTreeMap<PathBuf, Vec<u8>>;
 
 /// Returns the folder with a cached playground for `source`, building it if necessary. An optimised build also
 /// satisfies a request for a quick build.
-pub(super) fn page(source: &Path, effort: Effort, lang: Lang) -> Result<PathBuf, Failure> {
+pub(super) fn cached_page_dir(
+    source: &Path,
+    profile: PageBuildProfile,
+    lang: Lang,
+) -> Result<PathBuf, CliError> {
     let caches = choose_native_strategy().map_err(|_| {
         let sentence = said!(
             lang,
@@ -32,30 +36,30 @@ pub(super) fn page(source: &Path, effort: Effort, lang: Lang) -> Result<PathBuf,
              contains a built playground.",
             VARIABLE
         );
-        Failure::Input(sentence)
+        CliError::Input(sentence)
     })?;
     let mut name = DefaultHasher::new();
     source.hash(&mut name);
     let cache = caches.cache_dir().join("quorate").join(format!("{:016x}", name.finish()));
-    kept_or_built(source, &cache, effort, lang, |copy| {
-        build::run(copy, effort, &cache.join("build.log"), lang)
+    get_or_build(source, &cache, profile, lang, |copy| {
+        build::run(copy, profile, &cache.join("build.log"), lang)
     })
 }
 
-fn kept_or_built(
+fn get_or_build(
     source: &Path,
     cache: &Path,
-    effort: Effort,
+    profile: PageBuildProfile,
     lang: Lang,
-    build: impl FnOnce(&Path) -> Result<(), Failure>,
-) -> Result<PathBuf, Failure> {
+    build: impl FnOnce(&Path) -> Result<(), CliError>,
+) -> Result<PathBuf, CliError> {
     let unusable = |error: io::Error| {
         let (folder, error) = (cache.display(), error.to_string());
-        Failure::Input(said!(lang, "cannot build the playground in {folder}: {error}.", folder, error))
+        CliError::Input(said!(lang, "cannot build the playground in {folder}: {error}.", folder, error))
     };
-    let copy = cache.join(COPY);
+    let copy = cache.join(SOURCE_COPY_DIR);
     if !is_source(source) && !is_source(&copy) {
-        return Err(Failure::Input(said!(
+        return Err(CliError::Input(said!(
             lang,
             "this binary does not include the playground, and the source code is no longer in {folder}. \
              Run `cargo install` again with --force, or set {VARIABLE} to a folder that contains a built \
@@ -65,29 +69,36 @@ fn kept_or_built(
         )));
     }
 
-    let files = is_source(source).then(|| inputs(source)).transpose().map_err(unusable)?;
-    let is_current =
-        || files.as_ref().is_none_or(|files| inputs(&copy).is_ok_and(|own| shown(&own).eq(shown(files))));
-    let pages = [Effort::Optimised, effort].map(|effort| cache.join(effort.name()));
-    let kept = || pages.iter().find(|page| is_in(page) && is_current()).cloned();
-    if let Some(page) = kept() {
+    let files = is_source(source).then(|| read_build_inputs(source)).transpose().map_err(unusable)?;
+    let is_current = || {
+        files.as_ref().is_none_or(|files| {
+            read_build_inputs(&copy)
+                .is_ok_and(|own| files_affecting_page(&own).eq(files_affecting_page(files)))
+        })
+    };
+    let pages = [PageBuildProfile::Optimised, profile].map(|profile| cache.join(profile.name()));
+    let cached = || pages.iter().find(|page| contains_built_page(page) && is_current()).cloned();
+    if let Some(page) = cached() {
         return Ok(page);
     }
 
     let lock = fs::create_dir_all(cache).and_then(|()| File::create(cache.with_extension("lock")));
     let lock = lock.map_err(unusable)?;
     if let Err(TryLockError::WouldBlock) = FileExt::try_lock(&lock) {
-        complain(&said!(lang, "waiting for another quorate process to finish building the playground."));
+        print_diagnostic(&said!(
+            lang,
+            "waiting for another quorate process to finish building the playground."
+        ));
         FileExt::lock(&lock).map_err(unusable)?;
     }
-    if let Some(page) = kept() {
+    if let Some(page) = cached() {
         return Ok(page);
     }
     // Keep the copy if the source is unchanged, so that an interrupted build resumes.
     if let Some(files) = files.as_ref().filter(|_| !is_current()) {
-        renew(cache, files).map_err(unusable)?;
+        reset_cache(cache, files).map_err(unusable)?;
     }
-    let page = cache.join(effort.name());
+    let page = cache.join(profile.name());
     build(&copy)?;
     remove(&page).and_then(|()| fs::rename(copy.join("dist"), &page)).map_err(unusable)?;
     // These folders take gigabytes. Failing to delete them is harmless.
@@ -101,15 +112,15 @@ fn is_source(folder: &Path) -> bool {
 
 /// Returns the source files whose contents affect the built playground, and therefore invalidate its cache. The
 /// other build inputs only need to exist.
-fn shown(files: &Files) -> impl Iterator<Item = (&PathBuf, &Vec<u8>)> {
+fn files_affecting_page(files: &Files) -> impl Iterator<Item = (&PathBuf, &Vec<u8>)> {
     let is_beside =
         |name: &Path| ["benches", "examples", "tests"].iter().any(|folder| name.starts_with(folder));
     files.iter().filter(move |(name, _)| !is_beside(name) || name.starts_with("examples/published"))
 }
 
 /// Clears the cache, including earlier builds, and writes `files` as the new copy of the source.
-fn renew(cache: &Path, files: &Files) -> io::Result<()> {
-    let copy = cache.join(COPY);
+fn reset_cache(cache: &Path, files: &Files) -> io::Result<()> {
+    let copy = cache.join(SOURCE_COPY_DIR);
     remove(cache)?;
     // Rename the copy into place only once it is complete. Unlike `fs::copy`, `fs::write` leaves the files writable.
     let partial = copy.with_extension("partial");
@@ -122,11 +133,11 @@ fn renew(cache: &Path, files: &Files) -> io::Result<()> {
 }
 
 /// Reads the [`BUILD_INPUTS`] in `source`, skipping files that git ignores.
-fn inputs(source: &Path) -> io::Result<Files> {
+fn read_build_inputs(source: &Path) -> io::Result<Files> {
     let mut walk = ignore::WalkBuilder::new(source);
     walk.standard_filters(false).git_ignore(true).require_git(false);
     walk.filter_entry(|entry| match entry.depth() {
-        1 => INPUTS.split_whitespace().any(|name| entry.file_name() == name),
+        1 => BUILD_INPUTS.split_whitespace().any(|name| entry.file_name() == name),
         // Benchmarks and examples can be built separately, so they may have their own build folders.
         _ => entry.file_name() != "target" && entry.file_name() != "node_modules",
     });
@@ -159,13 +170,15 @@ mod tests {
         let folder = std::env::temp_dir().join(format!("quorate-cache-{}", std::process::id()));
         let (source, cache) = (folder.join("checkout"), folder.join("cache/1"));
         // Each page says by which request it was built.
-        let ask = |effort, request: &str| {
-            let page = kept_or_built(&source, &cache, effort, Lang::En, |copy| {
+        let ask = |profile, request: &str| {
+            let page = get_or_build(&source, &cache, profile, Lang::En, |copy| {
                 write(&copy.join("target/large"), "");
                 if request == "fails" {
-                    return Err(Failure::Input("no page".into()));
+                    return Err(CliError::Input("no page".into()));
                 }
-                super::super::SIGNS.iter().for_each(|name| write(&copy.join("dist").join(name), request));
+                super::super::PAGE_MARKER_FILES
+                    .iter()
+                    .for_each(|name| write(&copy.join("dist").join(name), request));
                 Ok(())
             });
             page.map_or_else(
@@ -173,23 +186,23 @@ mod tests {
                 |page| fs::read_to_string(page.join("embed.js")).expect("a page"),
             )
         };
-        assert!(ask(Effort::Quick, "none").contains("the source code is no longer in"));
+        assert!(ask(PageBuildProfile::Quick, "none").contains("the source code is no longer in"));
         write(&source.join("xtask/main.rs"), "1");
-        assert_eq!(ask(Effort::Quick, "fails"), "no page");
+        assert_eq!(ask(PageBuildProfile::Quick, "fails"), "no page");
         assert!(cache.join("source/target").exists(), "the next try goes on from here");
-        assert_eq!(ask(Effort::Quick, "first"), "first");
+        assert_eq!(ask(PageBuildProfile::Quick, "first"), "first");
         assert!(!cache.join("source/target").exists() && !source.join("dist").exists());
 
         write(&source.join("my.json"), "no input");
         write(&source.join("examples/mine.json"), "not in the page");
-        assert_eq!(ask(Effort::Quick, "second"), "first");
+        assert_eq!(ask(PageBuildProfile::Quick, "second"), "first");
         write(&source.join("xtask/main.rs"), "2");
-        assert_eq!(ask(Effort::Quick, "third"), "third");
+        assert_eq!(ask(PageBuildProfile::Quick, "third"), "third");
 
         remove(&source).expect("it goes");
-        assert_eq!(ask(Effort::Quick, "fourth"), "third");
-        assert_eq!(ask(Effort::Optimised, "fifth"), "fifth");
-        assert_eq!(ask(Effort::Quick, "sixth"), "fifth");
+        assert_eq!(ask(PageBuildProfile::Quick, "fourth"), "third");
+        assert_eq!(ask(PageBuildProfile::Optimised, "fifth"), "fifth");
+        assert_eq!(ask(PageBuildProfile::Quick, "sixth"), "fifth");
         remove(&folder).expect("it goes");
     }
 }

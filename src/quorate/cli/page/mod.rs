@@ -3,7 +3,7 @@
 mod build;
 mod cache;
 
-use super::Failure;
+use super::CliError;
 use crate::model::{Lang, said};
 use base64ct::{Base64, Encoding as _};
 use flate2::read::GzDecoder;
@@ -15,54 +15,60 @@ use std::{env, fs};
 /// The environment variable that points to a built playground. It overrides all other sources.
 pub(super) const VARIABLE: &str = "QUORATE_PAGE";
 /// The source folder from which this binary was built. It may have been deleted, or be on another machine.
-pub(super) const SOURCE: &str = env!("CARGO_MANIFEST_DIR");
+pub(super) const SOURCE_DIR: &str = env!("CARGO_MANIFEST_DIR");
 pub(super) const INDEX: &str = "index.html";
 /// The self-contained, single-file version of the playground.
-const ONE_FILE: &str = "quorate.html";
+const SINGLE_FILE_PAGE: &str = "quorate.html";
 /// The files whose presence shows that a folder contains a built playground.
-const SIGNS: [&str; 3] = [INDEX, "embed.js", "licences.txt"];
+const PAGE_MARKER_FILES: [&str; 3] = [INDEX, "embed.js", "licences.txt"];
 
 /// The name of the file that `cargo xtask build --quick` adds to its output to mark the playground build as
 /// unoptimised.
-const QUICK: &str = "quick.txt";
+const QUICK_BUILD_MARKER: &str = "quick.txt";
 
 /// The optimisation level to use if the playground has to be built.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Effort {
+pub(super) enum PageBuildProfile {
     /// Builds quickly, but the result is larger and slower. Suitable for local use.
     Quick,
     /// Builds slowly, but the result is small and fast. Suitable for publishing.
     Optimised,
 }
 
-impl Effort {
+impl PageBuildProfile {
     fn name(self) -> &'static str {
         if self == Self::Quick { "quick" } else { "optimised" }
     }
 
     /// How long the first build takes on two cores.
-    fn minutes(self) -> u32 {
+    fn estimated_minutes(self) -> u32 {
         if self == Self::Quick { 5 } else { 15 }
     }
 }
 
 /// The files of the playground, keyed by `/`-separated path. The book is not included.
-pub(super) struct Page(pub BTreeMap<String, Vec<u8>>);
+pub(super) struct PlaygroundFiles(pub BTreeMap<String, Vec<u8>>);
 
-pub(super) fn is_in(folder: &Path) -> bool {
-    SIGNS.iter().all(|name| folder.join(name).is_file())
+pub(super) fn contains_built_page(folder: &Path) -> bool {
+    PAGE_MARKER_FILES.iter().all(|name| folder.join(name).is_file())
 }
 
-impl Page {
+impl PlaygroundFiles {
     /// Loads the playground from the folder in [`VARIABLE`], from `embedded_page`, or from a cached build of the
     /// source, in that order of preference.
-    pub fn find(carried: Option<&[u8]>, effort: Effort, lang: Lang) -> Result<Self, Failure> {
+    pub fn load(
+        embedded_page: Option<&[u8]>,
+        profile: PageBuildProfile,
+        lang: Lang,
+    ) -> Result<Self, CliError> {
         let mut page = Self(BTreeMap::new());
-        let read = match (env::var_os(VARIABLE).filter(|folder| !folder.is_empty()), carried) {
-            (Some(folder), _) if is_in(Path::new(&folder)) => page.add_folder(Path::new(&folder), ""),
+        let read = match (env::var_os(VARIABLE).filter(|folder| !folder.is_empty()), embedded_page) {
+            (Some(folder), _) if contains_built_page(Path::new(&folder)) => {
+                page.add_folder(Path::new(&folder), "")
+            }
             (Some(folder), _) => {
                 let folder = Path::new(&folder).display();
-                return Err(Failure::Input(said!(
+                return Err(CliError::Input(said!(
                     lang,
                     "{VARIABLE}: {folder} does not contain a built playground.",
                     VARIABLE,
@@ -70,21 +76,21 @@ impl Page {
                 )));
             }
             (None, Some(archive)) => page.add_archive(archive),
-            (None, None) => page.add_folder(&built(Path::new(SOURCE), effort, lang)?, ""),
+            (None, None) => page.add_folder(&built_page_dir(Path::new(SOURCE_DIR), profile, lang)?, ""),
         };
         read.map_err(|error| {
-            Failure::Input(said!(
+            CliError::Input(said!(
                 lang,
                 "cannot read the playground's files: {error}.",
                 error = error.to_string()
             ))
         })?;
-        page.edit(" data-book", "");
+        page.replace_in_index(" data-book", "");
         Ok(page)
     }
 
     /// Replaces the first occurrence of `old` in `index.html`.
-    pub fn edit(&mut self, old: &str, new: &str) {
+    pub fn replace_in_index(&mut self, old: &str, new: &str) {
         if let Some(index) = self.0.get_mut(INDEX) {
             *index = String::from_utf8_lossy(index).replacen(old, new, 1).into_bytes();
         }
@@ -115,13 +121,13 @@ impl Page {
                 );
             }
         }
-        self.unpack_one_file()
+        self.unpack_single_file_page()
     }
 
     /// Extracts the files embedded in [`SINGLE_FILE_PAGE`], which the archive does not store separately.
     /// `xtask/publish.mjs` packs them.
-    fn unpack_one_file(&mut self) -> io::Result<()> {
-        let Some(page) = self.0.get(ONE_FILE) else { return Ok(()) };
+    fn unpack_single_file_page(&mut self) -> io::Result<()> {
+        let Some(page) = self.0.get(SINGLE_FILE_PAGE) else { return Ok(()) };
         let page = String::from_utf8_lossy(page);
         let list = page.lines().find_map(|line| line.split_once("const files = ")?.1.strip_suffix(';'));
         let files: BTreeMap<String, String> = serde_json::from_str(list.unwrap_or_default())?;
@@ -137,10 +143,11 @@ impl Page {
 
 /// Returns the folder with the playground built from `source`. This is its `dist/` if that is suitable, and
 /// otherwise the cache.
-fn built(source: &Path, effort: Effort, lang: Lang) -> Result<PathBuf, Failure> {
+fn built_page_dir(source: &Path, profile: PageBuildProfile, lang: Lang) -> Result<PathBuf, CliError> {
     let dist = source.join("dist");
-    let is_good = is_in(&dist) && (effort == Effort::Quick || !dist.join(QUICK).exists());
-    if is_good { Ok(dist) } else { cache::page(source, effort, lang) }
+    let is_good = contains_built_page(&dist)
+        && (profile == PageBuildProfile::Quick || !dist.join(QUICK_BUILD_MARKER).exists());
+    if is_good { Ok(dist) } else { cache::cached_page_dir(source, profile, lang) }
 }
 
 #[cfg(test)]
@@ -157,16 +164,18 @@ mod tests {
             archive.append_data(&mut header, name, text.as_bytes()).expect("a file");
         }
         let archive = archive.into_inner().and_then(GzEncoder::finish).expect("an archive");
-        let files = Vec::from_iter(Page::find(Some(&archive), Effort::Quick, Lang::En).expect("a page").0);
+        let files = Vec::from_iter(
+            PlaygroundFiles::load(Some(&archive), PageBuildProfile::Quick, Lang::En).expect("a page").0,
+        );
         assert_eq!(files, [(INDEX.into(), b"<body>".into()), ("snippets/a.wasm".into(), b"a".into())]);
     }
 
     #[test]
     fn wasm_and_scripts_are_taken_from_the_page_in_one_file() {
         let html = "<script>const files = {\"a/b.wasm\":\"H4sIAAAAAAACAytPLM4FAP7RqKkEAAAA\",\"c.js\":\"H4sIAAAAAAACA8sqBgBUsccXAgAAAA==\"};\n</script>";
-        let mut page = Page(BTreeMap::from([(ONE_FILE.into(), html.into())]));
-        page.unpack_one_file().expect("a list of files");
-        assert_eq!(Vec::from_iter(page.0.keys()), ["a/b.wasm", "c.js", ONE_FILE]);
+        let mut page = PlaygroundFiles(BTreeMap::from([(SINGLE_FILE_PAGE.into(), html.into())]));
+        page.unpack_single_file_page().expect("a list of files");
+        assert_eq!(Vec::from_iter(page.0.keys()), ["a/b.wasm", "c.js", SINGLE_FILE_PAGE]);
         assert_eq!(page.0["a/b.wasm"], b"wasm");
         assert_eq!(page.0["c.js"], b"js");
     }
@@ -174,7 +183,8 @@ mod tests {
     #[test]
     fn without_a_page_or_a_source_it_says_what_to_do() {
         let failure =
-            built(&Path::new(SOURCE).join("nowhere"), Effort::Quick, Lang::En).expect_err("no page");
+            built_page_dir(&Path::new(SOURCE_DIR).join("nowhere"), PageBuildProfile::Quick, Lang::En)
+                .expect_err("no page");
         assert!(failure.to_string().contains("set QUORATE_PAGE"), "{failure}");
     }
 }

@@ -1,6 +1,6 @@
 //! Finds embedded runs in the Markdown cells, HTML cells and cell outputs of a Jupyter notebook.
 
-use super::{Run, Text, html, markdown};
+use super::{EmbeddedRun, SourceMappedText, html, markdown};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
@@ -27,36 +27,36 @@ struct Output<'a> {
     data: BTreeMap<String, &'a RawValue>,
 }
 
-pub(super) fn runs(page: &str) -> serde_json::Result<Vec<Run>> {
+pub(super) fn find_runs(page: &str) -> serde_json::Result<Vec<EmbeddedRun>> {
     if page.trim().is_empty() {
         return Ok(Vec::new());
     }
     let notebook = serde_json::from_str::<Notebook>(page)?;
     let mut runs = Vec::new();
-    let mut read = |text: &Text, find: fn(&str) -> Vec<Run>| {
-        runs.extend(find(&text.text).into_iter().map(|run| run.within(text)));
+    let mut read = |text: &SourceMappedText, find: fn(&str) -> Vec<EmbeddedRun>| {
+        runs.extend(find(&text.text).into_iter().map(|run| run.remap_offsets(text)));
     };
     for cell in &notebook.cells {
-        let source = text(page, cell.source);
+        let source = decode_text(page, cell.source);
         if cell.cell_type == "markdown" {
-            read(&source, markdown::runs);
+            read(&source, markdown::find_runs);
         } else if source.text.starts_with("%%html") && cell.outputs.is_empty() {
-            read(&source, |text| html::runs(text, text));
+            read(&source, |text| html::find_runs(text, text));
         }
         for output in cell.outputs.iter().filter_map(|output| output.data.get("text/html")) {
-            read(&text(page, output), |text| html::runs(text, text));
+            read(&decode_text(page, output), |text| html::find_runs(text, text));
         }
         for output in cell.outputs.iter().filter_map(|output| output.data.get("text/markdown")) {
-            read(&text(page, output), markdown::runs);
+            read(&decode_text(page, output), markdown::find_runs);
         }
     }
     Ok(runs)
 }
 
 /// Decodes notebook text, which is stored either as one string or as an array of lines.
-fn text(page: &str, value: &RawValue) -> Text {
+fn decode_text(page: &str, value: &RawValue) -> SourceMappedText {
     let lines = serde_json::from_str::<Vec<&RawValue>>(value.get()).unwrap_or_else(|_| vec![value]);
-    let mut text = Text::default();
+    let mut text = SourceMappedText::default();
     for line in lines {
         let place = line.get().as_ptr().addr() - page.as_ptr().addr() + "\"".len();
         text.push(&serde_json::from_str::<String>(line.get()).unwrap_or_default(), place);

@@ -1,59 +1,59 @@
 //! Finds the scenarios embedded in a reStructuredText page, in `quorate` directives, code blocks, links and raw HTML.
 
-use super::{Attribute, Run, Source, Text, html, linked};
+use super::{Attribute, EmbeddedRun, EmbeddedScenarioSource, SourceMappedText, html, run_from_url};
 
 /// The kind of an indented block whose contents are not reStructuredText.
-enum Literal {
-    Run,
-    Directive,
+enum IndentedBlockKind {
+    QuorateCodeBlock,
+    QuorateDirective,
     Html,
     Other,
 }
 
-pub(super) fn runs(page: &str) -> Vec<Run> {
+pub(super) fn find_runs(page: &str) -> Vec<EmbeddedRun> {
     // The page with everything blanked out that is not HTML.
     let (mut runs, mut markup) = (Vec::new(), String::new());
-    let (mut place, mut end) = (0, 0);
+    let (mut offset, mut end) = (0, 0);
     for line in page.split_inclusive('\n') {
-        let start = place;
-        place += line.len();
+        let start = offset;
+        offset += line.len();
         if start < end {
             continue;
         }
         for (at, _) in line.match_indices("<http") {
             let address = line[at + 1..].split('>').next().unwrap_or_default();
-            runs.extend(linked(address, start + at));
+            runs.extend(run_from_url(address, start + at));
         }
-        let Some(literal) = Literal::below(line) else { continue };
-        let body = body(&page[place..], indent(line));
-        end = place + body.len();
+        let Some(literal) = IndentedBlockKind::introduced_by(line) else { continue };
+        let body = indented_block(&page[offset..], indent_width(line));
+        end = offset + body.len();
         match literal {
-            Literal::Run => {
+            IndentedBlockKind::QuorateCodeBlock => {
                 let is_option = |line: &&str| line.trim_start().starts_with(':');
                 let options: usize = body.split_inclusive('\n').take_while(is_option).map(str::len).sum();
-                let mut text = Text::default();
-                text.push(&body[options..], place + options);
-                runs.push(Run::new(start, Source::Written(text)));
+                let mut text = SourceMappedText::default();
+                text.push(&body[options..], offset + options);
+                runs.push(EmbeddedRun::new(start, EmbeddedScenarioSource::Inline(text)));
             }
-            Literal::Directive => {
+            IndentedBlockKind::QuorateDirective => {
                 let argument = start + line.find("::").map_or(line.len(), |at| at + 2);
-                runs.push(directive(start, &page[argument..end], argument));
+                runs.push(parse_directive(start, &page[argument..end], argument));
             }
-            Literal::Html => {
-                markup.push_str(&" ".repeat(place - markup.len()));
+            IndentedBlockKind::Html => {
+                markup.push_str(&" ".repeat(offset - markup.len()));
                 markup.push_str(body);
             }
-            Literal::Other => {}
+            IndentedBlockKind::Other => {}
         }
     }
-    runs.extend(html::runs(page, &markup));
+    runs.extend(html::find_runs(page, &markup));
     runs
 }
 
 /// Parses a `.. quorate::` directive. `rest` is the text after the marker, starting at `offset`. It holds a gallery
 /// name or a JSON scenario, and options.
-fn directive(start: usize, rest: &str, mut place: usize) -> Run {
-    let (mut text, mut file, mut attributes) = (Text::default(), None, Vec::new());
+fn parse_directive(start: usize, rest: &str, mut offset: usize) -> EmbeddedRun {
+    let (mut text, mut file, mut attributes) = (SourceMappedText::default(), None, Vec::new());
     for line in rest.split_inclusive('\n') {
         let option = line
             .trim()
@@ -62,17 +62,23 @@ fn directive(start: usize, rest: &str, mut place: usize) -> Run {
         match option.filter(|_| !text.text.contains('{')) {
             Some(("src", value)) => file = Some(value.trim().to_owned()),
             Some((name, value)) => {
-                attributes.push(Attribute { name: name.into(), value: value.trim().into(), place })
+                attributes.push(Attribute { name: name.into(), value: value.trim().into(), offset })
             }
-            None => text.push(line, place),
+            None => text.push(line, offset),
         }
-        place += line.len();
+        offset += line.len();
     }
-    Run { attributes, ..Run::new(start, file.map_or(Source::Written(text), Source::File)) }
+    EmbeddedRun {
+        attributes,
+        ..EmbeddedRun::new(
+            start,
+            file.map_or(EmbeddedScenarioSource::Inline(text), EmbeddedScenarioSource::File),
+        )
+    }
 }
 
-impl Literal {
-    fn below(line: &str) -> Option<Self> {
+impl IndentedBlockKind {
+    fn introduced_by(line: &str) -> Option<Self> {
         let text = line.trim();
         let explicit = text.strip_prefix("..").filter(|rest| rest.is_empty() || rest.starts_with(' '));
         let Some(explicit) = explicit.map(str::trim) else {
@@ -83,8 +89,8 @@ impl Literal {
             return (!explicit.starts_with(['_', '['])).then_some(Self::Other);
         };
         match (name, argument.trim()) {
-            ("code" | "code-block" | "sourcecode", "quorate") => Some(Self::Run),
-            ("quorate", _) => Some(Self::Directive),
+            ("code" | "code-block" | "sourcecode", "quorate") => Some(Self::QuorateCodeBlock),
+            ("quorate", _) => Some(Self::QuorateDirective),
             ("raw", "html") => Some(Self::Html),
             ("code" | "code-block" | "sourcecode" | "raw", _) => Some(Self::Other),
             _ => None,
@@ -93,22 +99,22 @@ impl Literal {
 }
 
 /// Returns the leading lines of `rest` that are indented by more than `outer` bytes.
-fn body(rest: &str, outer: usize) -> &str {
-    let mut place = 0;
+fn indented_block(rest: &str, outer: usize) -> &str {
+    let mut offset = 0;
     let mut end = 0;
     for line in rest.split_inclusive('\n') {
-        place += line.len();
+        offset += line.len();
         if line.trim().is_empty() {
             continue;
         }
-        if indent(line) <= outer {
+        if indent_width(line) <= outer {
             break;
         }
-        end = place;
+        end = offset;
     }
     &rest[..end]
 }
 
-fn indent(line: &str) -> usize {
+fn indent_width(line: &str) -> usize {
     line.len() - line.trim_start().len()
 }

@@ -1,9 +1,11 @@
 //! Draws the messages in flight and the remaining time of timers.
 
-use crate::draw::pen::{Colour, Label, Line, Pen};
-use crate::model::{Lang, Spec, Tone};
-use crate::sim::{Flight, Frame, Health, MessageName};
-use crate::view::{Curve, Ink, LINKED_MAX, Labels, NodeMark, Part, Ring, ink, share};
+use crate::draw::pen::{Colour, MessageLabel, Pen, StrokeStyle};
+use crate::model::{Lang, MessageTone, Spec};
+use crate::sim::{Frame, Health, InFlightMessage, MessageName};
+use crate::view::{
+    Curve, LINKED_MAX, Labels, MessageColour, NodeMark, Part, Ring, flight_progress, message_colour,
+};
 
 /// The most messages, without heartbeats, among which some get a label.
 const LABELS_MAX: usize = 120;
@@ -36,9 +38,9 @@ struct Dot {
     part: f64,
     x: f64,
     y: f64,
-    ink: Ink,
+    ink: MessageColour,
     /// Its label, if there is room for one, and how far it stands from the message.
-    label: Option<Label>,
+    label: Option<MessageLabel>,
     aside: (f64, f64),
     lost: bool,
     chosen: bool,
@@ -71,10 +73,10 @@ pub struct Flights {
 
 /// Whether a message is an answer that no longer matters: its receiver counts answers, but has moved on to another
 /// question, or does not need more.
-fn is_late(flight: &Flight, frame: &Frame, spec: &Spec) -> bool {
+fn is_late(flight: &InFlightMessage, frame: &Frame, spec: &Spec) -> bool {
     let tone = spec.messages.get(usize::from(flight.brief.code)).map(|word| word.tone);
     let receiver = frame.nodes.get(flight.to.index());
-    tone == Some(Tone::Yes) && !flight.counts && receiver.is_some_and(|node| node.gathering.is_some())
+    tone == Some(MessageTone::Yes) && !flight.counts && receiver.is_some_and(|node| node.gathering.is_some())
 }
 
 impl Flights {
@@ -97,7 +99,7 @@ impl Flights {
         self.heads(pen, |dot| (dot.label.is_none() || dot.aside != (0.0, 0.0)) && !dot.lost);
         // Heartbeats are drawn below the other messages.
         for grey in [true, false] {
-            for dot in self.dots.iter().filter(|dot| (dot.ink == Ink::Grey) == grey && !dot.lost) {
+            for dot in self.dots.iter().filter(|dot| (dot.ink == MessageColour::Grey) == grey && !dot.lost) {
                 if let Some(label) = &dot.label {
                     let at = (dot.x + dot.aside.0, dot.y + dot.aside.1);
                     let size = pen.label(label, at);
@@ -136,12 +138,12 @@ impl Flights {
                 continue;
             }
             let Some(curve) = ring.curve(flight.from, flight.to) else { continue };
-            let ink = ink(spec, &flight.brief);
-            if look.told && ink == Ink::Grey || look.holds_back && flight.sent == frame.at {
+            let ink = message_colour(spec, &flight.brief);
+            if look.told && ink == MessageColour::Grey || look.holds_back && flight.sent == frame.at {
                 continue;
             }
             let part = if look.told { Part::between_rings(&curve) } else { Part::WHOLE };
-            let part = part.at(share(flight, frame.at, look.still));
+            let part = part.at(flight_progress(flight, frame.at, look.still));
             let (x, y) = curve.at(part);
             self.dots.push(Dot {
                 place,
@@ -161,7 +163,7 @@ impl Flights {
 
     /// Gives labels to the messages for which there is room, to heartbeats last.
     fn label(&mut self, pen: &mut impl Pen, ring: &Ring, frame: &Frame, spec: &Spec, look: Look) {
-        let routine = self.dots.iter().filter(|dot| dot.ink == Ink::Grey).count();
+        let routine = self.dots.iter().filter(|dot| dot.ink == MessageColour::Grey).count();
         let noted = self.dots.len() - routine;
         let most = if ring.seats.len() > LINKED_MAX { LABELS_CLOSE_MAX } else { LABELS_MAX };
         let few = [noted <= most, routine <= ROUTINE_LABELS_MAX && noted <= LABELS_CLOSE_MAX];
@@ -173,7 +175,7 @@ impl Flights {
         {
             let dot = &self.dots[place];
             let kind = |dot: &Dot| (dot.name.from, dot.name.kind);
-            let is_meant = (dot.ink == Ink::Grey) == grey && (few[usize::from(grey)] || dot.chosen);
+            let is_meant = (dot.ink == MessageColour::Grey) == grey && (few[usize::from(grey)] || dot.chosen);
             if !is_meant || self.dots[..place].iter().any(|other| kind(other) == kind(dot)) != again {
                 continue;
             }
@@ -181,7 +183,7 @@ impl Flights {
             let flight = &frame.flights[dot.place];
             let word = spec.messages.get(usize::from(flight.brief.code));
             let text = word.map_or("?", |word| word.label.get(look.lang));
-            let label = Label { code: flight.brief.code, text, ink: dot.ink, scale: look.scale };
+            let label = MessageLabel { code: flight.brief.code, text, ink: dot.ink, scale: look.scale };
             let size = pen.label_size(&label);
             let mut part = self.labels.part(ring, flight, size, frame.at, look.still);
             if look.told && part.is_some() && is_late(flight, frame, spec) {
@@ -190,7 +192,7 @@ impl Flights {
             }
             if let Some(part) = part {
                 dot.aside = part.aside;
-                dot.part = part.at(share(flight, frame.at, look.still));
+                dot.part = part.at(flight_progress(flight, frame.at, look.still));
                 (dot.x, dot.y) = dot.curve.at(dot.part);
             }
             dot.label = Some(label).filter(|_| part.is_some() || dot.chosen);
@@ -199,7 +201,7 @@ impl Flights {
 
     /// Draws the tails of all messages, with one stroke per colour.
     fn tails(&self, pen: &mut impl Pen) {
-        for index in 0..Ink::COUNT {
+        for index in 0..MessageColour::COUNT {
             let mut last = None;
             for dot in self.dots.iter().filter(|dot| dot.ink.index() == index) {
                 if last.is_none() {
@@ -211,7 +213,12 @@ impl Flights {
                 pen.bend_to(tail.control, tail.end);
             }
             if let Some(ink) = last {
-                pen.stroke(Line(ink.into(), if ink == Ink::Grey { 2.0 } else { 3.0 }, 0.28, true));
+                pen.stroke(StrokeStyle(
+                    ink.into(),
+                    if ink == MessageColour::Grey { 2.0 } else { 3.0 },
+                    0.28,
+                    true,
+                ));
             }
         }
     }
@@ -220,8 +227,8 @@ impl Flights {
     fn heads(&self, pen: &mut impl Pen, plain: impl Fn(&Dot) -> bool) {
         let many = self.dots.len() > TAILS_MAX;
         // Heartbeats come first, so that they lie below the others, and are faint if there are many.
-        let grey = Ink::Grey.index();
-        let order = std::iter::once(grey).chain((0..Ink::COUNT).filter(|index| *index != grey));
+        let grey = MessageColour::Grey.index();
+        let order = std::iter::once(grey).chain((0..MessageColour::COUNT).filter(|index| *index != grey));
         for index in order {
             let mut last = None;
             for dot in self.dots.iter().filter(|dot| dot.ink.index() == index && plain(dot)) {
@@ -230,10 +237,10 @@ impl Flights {
                 }
                 last = Some(dot.ink);
                 let radius = match (many, dot.ink) {
-                    (true, Ink::Grey) => 1.5,
-                    (true, Ink::Hue(_) | Ink::Red) => 2.5,
-                    (false, Ink::Grey) => 3.2,
-                    (false, Ink::Hue(_) | Ink::Red) => 4.5,
+                    (true, MessageColour::Grey) => 1.5,
+                    (true, MessageColour::Hue(_) | MessageColour::Red) => 2.5,
+                    (false, MessageColour::Grey) => 3.2,
+                    (false, MessageColour::Hue(_) | MessageColour::Red) => 4.5,
                 };
                 if many {
                     pen.tile((dot.x - radius, dot.y - radius), (radius * 2.0, radius * 2.0), 0.0);
@@ -242,7 +249,7 @@ impl Flights {
                 }
             }
             if let Some(ink) = last {
-                pen.fill(ink.into(), if many && ink == Ink::Grey { 0.55 } else { 1.0 });
+                pen.fill(ink.into(), if many && ink == MessageColour::Grey { 0.55 } else { 1.0 });
             }
         }
     }
@@ -293,7 +300,7 @@ fn timers(pen: &mut impl Pen, ring: &Ring, frame: &Frame) {
         pen.arc((seat.x, seat.y), seat.r + if many { 2.5 } else { 6.0 }, left);
     }
     if any {
-        pen.stroke(Line(Colour::INK_3, if many { 1.5 } else { 3.0 }, 0.5, true));
+        pen.stroke(StrokeStyle(Colour::INK_3, if many { 1.5 } else { 3.0 }, 0.5, true));
     }
 }
 
@@ -303,23 +310,23 @@ fn cross(pen: &mut impl Pen, (x, y): (f64, f64), half: f64) {
     pen.line_to((x + half, y + half));
     pen.move_to((x + half, y - half));
     pen.line_to((x - half, y + half));
-    pen.stroke(Line(Colour::BAD, 2.0, 1.0, true));
+    pen.stroke(StrokeStyle(Colour::BAD, 2.0, 1.0, true));
 }
 
 fn halo(pen: &mut impl Pen, (x, y): (f64, f64), size: (f64, f64)) {
     let (width, height) = (size.0 + 7.0, size.1 + 7.0);
     pen.begin();
     pen.tile((x - width / 2.0, y - height / 2.0), (width, height), height / 2.0);
-    pen.stroke(Line(Colour::ACCENT, 2.0, 1.0, true));
+    pen.stroke(StrokeStyle(Colour::ACCENT, 2.0, 1.0, true));
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::svg::Strokes;
+    use crate::draw::svg::SvgPen;
     use crate::scenario::gallery;
-    use crate::sim::{Cluster, Progress};
-    use crate::tell::Tale;
+    use crate::sim::{Progress, SimulatedRun};
+    use crate::tell::Narration;
     use crate::view::{Inset, node_marks};
 
     /// The size of the stage on screens of 320, 390, 1024, 1280 and 1920 px, and that of its letters.
@@ -335,7 +342,7 @@ mod tests {
     /// the number of labels.
     fn written(
         flights: &mut Flights,
-        run: &dyn Cluster,
+        run: &dyn SimulatedRun,
         frame: &Frame,
         ring: &Ring,
     ) -> (Vec<(String, [f64; 4])>, usize) {
@@ -349,10 +356,10 @@ mod tests {
             holds_back: false,
         };
         flights.spare(&marks, ring, true);
-        flights.draw(&mut Strokes::default(), ring, frame, run.spec(), look);
+        flights.draw(&mut SvgPen::default(), ring, frame, run.spec(), look);
         let label = |dot: &Dot| {
             let label = dot.label?;
-            let (wide, high) = label.size(&mut Strokes::default());
+            let (wide, high) = label.size(&mut SvgPen::default());
             // A label may touch something for an instant.
             let (wide, high) = (wide / 2.0 - 1.5, high / 2.0 - 1.5);
             let (x, y) = (dot.x + dot.aside.0, dot.y + dot.aside.1);
@@ -372,12 +379,12 @@ mod tests {
         for (id, scenario) in gallery().iter().filter(|(_, scenario)| !scenario.story.is_empty()) {
             let mut run = scenario.run();
             while run.advance(10_000) == Progress::Running {}
-            let tale = Tale::of(scenario, &scenario.story, true, &*run);
+            let narration = Narration::of(scenario, &scenario.story, true, &*run);
             for (width, height, scale) in SIZES {
                 let inset = Inset { top: 40.0 * scale, side: 4.0, bottom: 4.0, scale };
                 let ring = Ring::new(width, height, &scenario.weights, inset);
                 let (mut flights, mut frame) = (Flights::default(), Frame::default());
-                for stop in tale.stops() {
+                for stop in narration.steps() {
                     run.seek(stop.moment(&*run));
                     run.frame(&mut frame);
                     let (boxes, count) = written(&mut flights, &*run, &frame, &ring);

@@ -1,9 +1,9 @@
 //! Draws the nodes of the stage with their labels, and the links between them.
 
 use crate::draw::shape::{Shape, round};
-use crate::draw::svg::arc;
+use crate::draw::svg::arc_path;
 use crate::model::{Lang, NodeId, NodeSet, Text};
-use crate::view::{FOCUS, LINKED_MAX, NodeMark, Ring, Share, TallyRing};
+use crate::view::{FOCUS, LINKED_MAX, NodeMark, Ring, TallyRing, VoterArc};
 use std::f64::consts::TAU;
 
 /// The greatest weight that is drawn as dots.
@@ -101,13 +101,13 @@ fn tally_ring(mark: &NodeMark, tally: &TallyRing, (off, wide): (f64, f64), lang:
     let radius = seat.r + off;
     let arcs = tally.arcs();
     let gap = if arcs.len() > 1 { (3.0 / (radius * TAU)).min(0.012) } else { 0.0 };
-    let angle = tally.notch() * TAU;
+    let angle = tally.threshold_fraction() * TAU;
     let ray = |r: f64| (seat.x + r * angle.sin(), seat.y - r * angle.cos());
     let (inner, outer) = (ray(radius - wide / 2.0 - 5.0), ray(radius + wide / 2.0 + 5.0));
     let notch = format!("M{} {}L{} {}", round(inner.0), round(inner.1), round(outer.0), round(outer.1));
-    let share = |share: &Share| {
+    let share = |share: &VoterArc| {
         let until = (share.until - gap).max(share.from + gap + 0.001);
-        Shape::path(share.answer.class(), arc((seat.x, seat.y), radius, share.from + gap, until))
+        Shape::path(share.answer.class(), arc_path((seat.x, seat.y), radius, share.from + gap, until))
     };
     let arcs = Shape::group("tally-arcs", arcs.iter().map(share).collect()).at([("stroke-width", wide)]);
     let mut inside = vec![arcs, Shape::path("tally-notch", notch)];

@@ -1,195 +1,227 @@
 //! Draws the side panel next to the nodes, which shows their logs, the chosen value or a chart of their values.
 
-use super::parts::{
-    chip, chip_class, chip_size, chips, chips_width, fitted, has_room, rect, squeezed, text, tie, way,
+use super::primitives::{
+    chip_class, chip_size, chips_width, draw_chip, draw_chips, fitted_text, fitting_font_size, polyline_path,
+    rect, text, text_fits, with_highlight_keys,
 };
-use super::room::Room;
-use super::{PAINTERS, Sheet};
+use super::room::LabelPlacer;
+use super::{DrawingBuilder, LAZY_PAINTERS};
 use crate::draw::Shape;
-use crate::model::picture::Logs;
+use crate::model::picture::LogDisplay;
 use crate::model::{NodeId, said};
 use crate::view::HUES;
-use crate::view::scene::aside::{Aside, LogRow, Slot, Table};
-use crate::view::scene::geometry::{LEGIBLE, Rect, shortened, width};
-use crate::view::scene::places::NAME_MAX;
-use crate::view::scene::wording::{CHANGES, Fill, Tag};
+use crate::view::scene::aside::{LogRow, SceneLogCell, SceneLogTable, SceneSidePanel};
+use crate::view::scene::geometry::{FONT_SIZE_MIN, Rect, ellipsize, estimate_text_width};
+use crate::view::scene::positions::NAME_MAX;
+use crate::view::scene::wording::{CAS_ARROW, ChipFill, FormattedChip};
 
-impl Sheet<'_> {
-    pub(super) fn aside(&mut self) -> Shape {
-        let Some(area) = self.places.aside else {
-            return Shape::group("", PAINTERS.get().map(|late| (late.tails)(self)).unwrap_or_default());
+impl DrawingBuilder<'_> {
+    pub(super) fn draw_side_panel(&mut self) -> Shape {
+        let Some(area) = self.positions.side_panel else {
+            return Shape::group(
+                "",
+                LAZY_PAINTERS.get().map(|late| (late.annotate_log_tails)(self)).unwrap_or_default(),
+            );
         };
-        self.room.take_label(Rect { w: area.w + 6.0, ..area });
+        self.label_placer.reserve_label(Rect { w: area.w + 6.0, ..area });
         Shape::group(
             "sc-aside",
-            match &self.scene.aside {
-                Aside::Nothing => Vec::new(),
-                Aside::Logs(table) => self.logs(table, &area),
-                Aside::Chosen(value) => self.chosen(value.as_ref(), &area),
-                Aside::Levels(lines, changes) => super::PAINTERS
+            match &self.scene.side_panel {
+                SceneSidePanel::Nothing => Vec::new(),
+                SceneSidePanel::Logs(table) => self.draw_logs(table, &area),
+                SceneSidePanel::ChosenValue(value) => self.draw_chosen_value(value.as_ref(), &area),
+                SceneSidePanel::ValueChart(lines, changes) => super::LAZY_PAINTERS
                     .get()
-                    .map(|late| (late.levels)(self, lines, *changes, &area))
+                    .map(|late| (late.draw_value_chart)(self, lines, *changes, &area))
                     .unwrap_or_default(),
-                Aside::Stakes(stakes) => {
-                    PAINTERS.get().map(|late| (late.stakes)(self, stakes, &area)).unwrap_or_default()
-                }
+                SceneSidePanel::SignedVotes(stakes) => LAZY_PAINTERS
+                    .get()
+                    .map(|late| (late.draw_stakes)(self, stakes, &area))
+                    .unwrap_or_default(),
             },
         )
     }
 
     /// Adds screen-reader text for the log entries shown next to each node. In an embedded figure, also returns the
     /// shapes of their legend if there is room.
-    pub(super) fn tails(&mut self) -> Vec<Shape> {
-        let (scene, (wide, high)) = (self.scene, self.places.size);
-        let has_chips = !self.places.is_plain && scene.tails.iter().any(|(_, tail)| !tail.is_empty());
-        let (Aside::Logs(table), true) = (&scene.aside, has_chips) else { return Vec::new() };
-        table.rows.iter().for_each(|row| self.speak_of(row, 0));
-        if !scene.is_figure || scene.sites.is_empty() || table.keys.is_empty() {
+    pub(super) fn annotate_log_tails(&mut self) -> Vec<Shape> {
+        let (scene, (wide, high)) = (self.scene, self.positions.size);
+        let has_chips =
+            !self.positions.uses_plain_circles && scene.log_tails.iter().any(|(_, tail)| !tail.is_empty());
+        let (SceneSidePanel::Logs(table), true) = (&scene.side_panel, has_chips) else { return Vec::new() };
+        table.rows.iter().for_each(|row| self.describe_log(row, 0));
+        if !scene.is_figure || scene.sites.is_empty() || table.legend_items.is_empty() {
             return Vec::new();
         }
         let mut table = table.clone();
-        table.keys.retain(|(_, sample)| sample.is_some());
-        let needed: f64 = table.keys.iter().map(|(words, _)| width(words, LEGIBLE) + 22.0).sum();
-        let area = Rect::at((wide / 2.0, high - 9.0), (needed, 14.0));
-        self.room.take_label(area);
-        self.legend(&table, &area)
+        table.legend_items.retain(|(_, sample)| sample.is_some());
+        let needed: f64 = table
+            .legend_items
+            .iter()
+            .map(|(words, _)| estimate_text_width(words, FONT_SIZE_MIN) + 22.0)
+            .sum();
+        let area = Rect::from_centre((wide / 2.0, high - 9.0), (needed, 14.0));
+        self.label_placer.reserve_label(area);
+        self.draw_legend(&table, &area)
     }
 
     /// Draws the logs as a table, with one column for each recent index.
-    fn logs(&mut self, table: &Table, area: &Rect) -> Vec<Shape> {
-        let (sizes, lang) = (self.places.sizes, self.words.lang);
+    fn draw_logs(&mut self, table: &SceneLogTable, area: &Rect) -> Vec<Shape> {
+        let (sizes, lang) = (self.positions.sizes, self.formatter.lang);
         let font = sizes.font;
-        let longest = table.rows.iter().map(|row| width(self.name(row.node), 1.0)).fold(0.0, f64::max);
-        let names =
-            (longest * (font + 1.0)).max(font * 2.1).min(96.0).max(longest.min(NAME_MAX) * LEGIBLE * 0.95);
+        let longest = table
+            .rows
+            .iter()
+            .map(|row| estimate_text_width(self.node_name(row.node), 1.0))
+            .fold(0.0, f64::max);
+        let names = (longest * (font + 1.0))
+            .max(font * 2.1)
+            .min(96.0)
+            .max(longest.min(NAME_MAX) * FONT_SIZE_MIN * 0.95);
         let left = area.left() + names + font * 0.9;
-        let slots = || table.rows.iter().flat_map(|row| row.slots.iter().zip(table.first..));
-        let has_changes =
-            slots().any(|(slot, _)| matches!(slot, Slot::Entry(tag, _) if tag.text.contains(CHANGES)));
-        let wide = sizes.slot.0 * if has_changes { 1.45 } else { 1.0 };
-        let weights = self.words.weights_entry();
+        let slots = || table.rows.iter().flat_map(|row| row.slots.iter().zip(table.first_index..));
+        let has_changes = slots()
+            .any(|(slot, _)| matches!(slot, SceneLogCell::Entry(tag, _) if tag.text.contains(CAS_ARROW)));
+        let wide = sizes.log_slot.0 * if has_changes { 1.45 } else { 1.0 };
+        let weights = self.formatter.weight_change_label();
         // Widen the columns so that values and weight changes are not truncated. An entry with a value has two
         // space-separated `ties`, for the value and the epoch.
         let wide = slots().fold(wide, |wide, (slot, _)| match slot {
-            Slot::Entry(tag, _) if tag.ties.contains(' ') || tag.text == weights => {
-                wide.max(width(&tag.text, 1.0).min(NAME_MAX) * LEGIBLE + 8.0)
+            SceneLogCell::Entry(tag, _) if tag.highlight_keys.contains(' ') || tag.text == weights => {
+                wide.max(estimate_text_width(&tag.text, 1.0).min(NAME_MAX) * FONT_SIZE_MIN + 8.0)
             }
-            Slot::Empty | Slot::Hole | Slot::Missing | Slot::Compacted | Slot::Entry(..) => wide,
+            SceneLogCell::Empty
+            | SceneLogCell::Hole
+            | SceneLogCell::LostWrite
+            | SceneLogCell::Compacted
+            | SceneLogCell::Entry(..) => wide,
         });
-        let columns = (((area.right() - left) / wide) as u32).clamp(1, table.last + 6 - table.first);
-        let columns = if table.is_given { columns.max(table.last) } else { columns };
-        let columns = columns.min(crate::view::scene::aside::COLUMNS_MAX);
+        let columns =
+            (((area.right() - left) / wide) as u32).clamp(1, table.last_index + 6 - table.first_index);
+        let columns = if table.has_initial_logs { columns.max(table.last_index) } else { columns };
+        let columns = columns.min(crate::view::scene::aside::LOG_COLUMNS_MAX);
         // Once the first entry no longer fits, reserve the last column for the next entry.
-        let end = table.last + u32::from(columns > 2 && !self.scene.is_figure);
-        let first = if table.last <= columns { 1 } else { end + 1 - columns }.max(table.first);
+        let end = table.last_index + u32::from(columns > 2 && !self.scene.is_figure);
+        let first = if table.last_index <= columns { 1 } else { end + 1 - columns }.max(table.first_index);
         let pitch = ((area.right() - left) / f64::from(columns)).min(wide * 1.25);
         let x = |index: u32| left + (f64::from(index - first) + 0.5) * pitch;
-        let [head, foot] = [font * if self.places.is_tight { 1.6 } else { 1.85 }; 2];
+        let [head, foot] = [font * if self.positions.is_compact { 1.6 } else { 1.85 }; 2];
         let high = (area.h - head - foot) / table.rows.len() as f64;
         let top = area.top() + head / 2.0 - 2.0;
         let mut shapes = vec![text("dim bold start", (area.left(), top), font, said!(lang, "log"))];
         shapes.extend(
             (first..first + columns)
-                .filter(|_| table.has_indices)
+                .filter(|_| table.is_aligned_by_index)
                 .map(|index| text("dim", (x(index), top), font - 2.5, index.to_string())),
         );
         for (row, place) in table.rows.iter().zip(0_u8..) {
             let y = area.top() + head + (f64::from(place) + 0.5) * high;
-            let name = squeezed("bold start", (area.left(), y), font + 1.0, names, self.name(row.node));
-            let mut inside = vec![tie(name, &row.node.to_string())];
+            let name =
+                fitted_text("bold start", (area.left(), y), font + 1.0, names, self.node_name(row.node));
+            let mut inside = vec![with_highlight_keys(name, &row.node.to_string())];
             for index in first..first + columns {
-                let cell =
-                    Rect::at((x(index), y), (pitch - 5.0 * sizes.scale, high - (high * 0.16).max(3.0)));
-                let slot = row.slots.get((index - table.first) as usize).unwrap_or(&Slot::Empty);
+                let cell = Rect::from_centre(
+                    (x(index), y),
+                    (pitch - 5.0 * sizes.scale, high - (high * 0.16).max(3.0)),
+                );
+                let slot =
+                    row.slots.get((index - table.first_index) as usize).unwrap_or(&SceneLogCell::Empty);
                 inside.push(match slot {
                     // If a log ends before the first visible column, show its last index.
-                    Slot::Empty if index == first && row.last + 1 < first => {
-                        text("dim", cell.centre(), font - 3.0, format!("‹ {}", row.last))
+                    SceneLogCell::Empty if index == first && row.last_index + 1 < first => {
+                        text("dim", cell.centre(), font - 3.0, format!("‹ {}", row.last_index))
                     }
-                    Slot::Empty | Slot::Hole | Slot::Missing | Slot::Compacted | Slot::Entry(..) => {
-                        self.slot(slot, &cell)
-                    }
+                    SceneLogCell::Empty
+                    | SceneLogCell::Hole
+                    | SceneLogCell::LostWrite
+                    | SceneLogCell::Compacted
+                    | SceneLogCell::Entry(..) => self.draw_log_slot(slot, &cell),
                 });
             }
             shapes.push(Shape::group(if row.is_down { "sc-log down" } else { "sc-log" }, inside));
-            self.speak_of(row, first - table.first);
+            self.describe_log(row, first - table.first_index);
         }
         let stored = self.scene.quorums.shown.iter().filter_map(|quorum| quorum.slot);
         // A hole blocks all later entries, so outline its column instead.
-        let hole =
-            slots().find(|(slot, index)| **slot == Slot::Hole && *index >= first).map(|(_, index)| index);
+        let hole = slots()
+            .find(|(slot, index)| **slot == SceneLogCell::Hole && *index >= first)
+            .map(|(_, index)| index);
         let framed = stored.filter(|_| hole.is_none()).chain(hole);
         for index in framed.filter(|index| (first..first + columns).contains(index)) {
-            let column =
-                Rect::at((x(index), area.y + (head - foot) / 2.0), (pitch + 1.0, area.h - head - foot + 3.0));
+            let column = Rect::from_centre(
+                (x(index), area.y + (head - foot) / 2.0),
+                (pitch + 1.0, area.h - head - foot + 3.0),
+            );
             shapes.push(rect("sc-column", &column, 10.0));
         }
-        if table.last > 0 {
-            shapes.extend(
-                self.legend(table, &Rect::at((area.x, area.bottom() - foot / 2.0 + 3.0), (area.w, foot))),
-            );
+        if table.last_index > 0 {
+            shapes.extend(self.draw_legend(
+                table,
+                &Rect::from_centre((area.x, area.bottom() - foot / 2.0 + 3.0), (area.w, foot)),
+            ));
         }
         shapes
     }
 
-    fn slot(&self, slot: &Slot, cell: &Rect) -> Shape {
-        let (font, corner) = (self.places.sizes.font, (cell.h * 0.22).min(9.0));
+    fn draw_log_slot(&self, slot: &SceneLogCell, cell: &Rect) -> Shape {
+        let (font, corner) = (self.positions.sizes.font, (cell.h * 0.22).min(9.0));
         let marked = |class: &str, mark: String| {
             Shape::group(
                 class,
                 vec![
                     rect("", cell, corner),
-                    text("", cell.centre(), fitted(&mark, font - 2.0, cell.w - 5.0), mark),
+                    text("", cell.centre(), fitting_font_size(&mark, font - 2.0, cell.w - 5.0), mark),
                 ],
             )
         };
         match slot {
-            Slot::Empty => rect("sc-track", cell, corner),
-            Slot::Hole => marked("sc-chip void", said!(self.words.lang, "hole")),
-            Slot::Missing => marked("sc-chip dashed failed", "✕".to_owned()),
-            Slot::Compacted => marked("sc-chip hollow hue-0", "…".to_owned()),
-            Slot::Entry(tag, stamp) => {
+            SceneLogCell::Empty => rect("sc-track", cell, corner),
+            SceneLogCell::Hole => marked("sc-chip void", said!(self.formatter.lang, "hole")),
+            SceneLogCell::LostWrite => marked("sc-chip dashed failed", "✕".to_owned()),
+            SceneLogCell::Compacted => marked("sc-chip hollow hue-0", "…".to_owned()),
+            SceneLogCell::Entry(tag, stamp) => {
                 let is_low = cell.h < 30.0 || stamp.is_empty();
-                let beside = if is_low { width(&tag.text, LEGIBLE) } else { 0.0 };
-                let stamp = if has_room(stamp, cell.w - 2.0 - beside) { stamp.as_str() } else { "" };
-                let taken = if is_low { width(stamp, LEGIBLE) + 1.0 } else { 0.0 };
+                let beside = if is_low { estimate_text_width(&tag.text, FONT_SIZE_MIN) } else { 0.0 };
+                let stamp = if text_fits(stamp, cell.w - 2.0 - beside) { stamp.as_str() } else { "" };
+                let taken = if is_low { estimate_text_width(stamp, FONT_SIZE_MIN) + 1.0 } else { 0.0 };
                 let room = cell.w - 3.0 - taken;
-                let size = fitted(&tag.text, font + 1.0, room);
+                let size = fitting_font_size(&tag.text, font + 1.0, room);
                 let (value, epoch) = match is_low {
                     true => (
                         (cell.x - taken / 2.0, cell.y - 1.0),
-                        (cell.x + (width(&tag.text, size) + 1.0) / 2.0, cell.y + cell.h * 0.16),
+                        (cell.x + (estimate_text_width(&tag.text, size) + 1.0) / 2.0, cell.y + cell.h * 0.16),
                     ),
                     false => ((cell.x, cell.y - cell.h * 0.18), (cell.x, cell.y + cell.h * 0.27)),
                 };
                 let inside = vec![
                     rect("", cell, corner),
-                    squeezed("", value, size, room.max(cell.w - 3.0), &tag.text),
+                    fitted_text("", value, size, room.max(cell.w - 3.0), &tag.text),
                     text(
                         "stamp",
                         epoch,
-                        if self.scene.has_voters && !is_low { font } else { LEGIBLE },
+                        if self.scene.shows_epochs_and_votes && !is_low { font } else { FONT_SIZE_MIN },
                         stamp,
                     ),
                 ];
-                tie(Shape::group(chip_class(tag), inside), &tag.ties)
+                with_highlight_keys(Shape::group(chip_class(tag), inside), &tag.highlight_keys)
             }
         }
     }
 
     /// Draws the legend that explains filled and dashed entries and their subscripts.
-    fn legend(&self, table: &Table, area: &Rect) -> Vec<Shape> {
-        let lang = self.words.lang;
-        let epoch = if self.words.layout.logs == Logs::Counters {
+    fn draw_legend(&self, table: &SceneLogTable, area: &Rect) -> Vec<Shape> {
+        let lang = self.formatter.lang;
+        let epoch = if self.formatter.layout.logs == LogDisplay::Counters {
             "zxid"
         } else {
-            self.words.spec.epoch.name.get(lang)
+            self.formatter.spec.epoch.name.get(lang)
         };
-        let number = match table.is_given {
+        let number = match table.has_initial_logs {
             true => said!(lang, "number: {epoch}", epoch),
             false => said!(lang, "subscript: {epoch}", epoch),
         };
-        let is_pale = |slot: &Slot| matches!(slot, Slot::Entry(tag, _) if tag.fill == Fill::Pale);
+        let is_pale =
+            |slot: &SceneLogCell| matches!(slot, SceneLogCell::Entry(tag, _) if tag.fill == ChipFill::Pale);
         let solid = (said!(lang, "committed"), Some("solid"));
         let dashed = (said!(lang, "uncommitted"), Some("dashed"));
         // Keys that do not fit are omitted. Pale entries are harder to guess than dashed ones, so they come first.
@@ -197,39 +229,39 @@ impl Sheet<'_> {
             true => vec![solid, (said!(lang, "committed elsewhere"), Some("pale")), dashed],
             false => vec![solid, dashed, (number, None)],
         };
-        let keys = if table.keys.is_empty() { usual } else { table.keys.clone() };
+        let keys = if table.legend_items.is_empty() { usual } else { table.legend_items.clone() };
         let all: String = keys.iter().map(|(words, _)| words.as_str()).collect();
-        let font = fitted(&all, self.places.sizes.font - 2.0, (area.w - 76.0) / 0.92);
+        let font = fitting_font_size(&all, self.positions.sizes.font - 2.0, (area.w - 76.0) / 0.92);
         let (mut shapes, mut x) = (Vec::new(), area.left());
         for (words, class) in keys {
-            if !has_room(&words, self.places.size.0 - x - if class.is_some() { 20.0 } else { 0.0 }) {
+            if !text_fits(&words, self.positions.size.0 - x - if class.is_some() { 20.0 } else { 0.0 }) {
                 continue;
             }
             if let Some(class) = class {
                 shapes.push(Shape::group(
                     format!("sc-chip hue-0 {class}"),
-                    vec![rect("", &Rect::at((x + 8.0, area.y), (15.0, 12.0)), 3.0)],
+                    vec![rect("", &Rect::from_centre((x + 8.0, area.y), (15.0, 12.0)), 3.0)],
                 ));
                 x += 20.0;
             }
-            let wide = width(&words, font) * 0.92;
+            let wide = estimate_text_width(&words, font) * 0.92;
             shapes.push(text("dim start", (x, area.y), font, words));
             x += wide + 7.0;
         }
         shapes
     }
 
-    fn speak_of(&mut self, row: &LogRow, skipped: u32) {
-        let (lang, node) = (self.words.lang, self.name(row.node));
-        let entry = |slot: &Slot| match slot {
-            Slot::Empty | Slot::Missing | Slot::Compacted => None,
-            Slot::Hole => Some(said!(lang, "hole")),
-            Slot::Entry(tag, _) if tag.fill != Fill::Dashed => Some(tag.text.clone()),
-            Slot::Entry(tag, _) => Some(said!(lang, "{entry} (not committed)", entry = tag.text)),
+    fn describe_log(&mut self, row: &LogRow, skipped: u32) {
+        let (lang, node) = (self.formatter.lang, self.node_name(row.node));
+        let entry = |slot: &SceneLogCell| match slot {
+            SceneLogCell::Empty | SceneLogCell::LostWrite | SceneLogCell::Compacted => None,
+            SceneLogCell::Hole => Some(said!(lang, "hole")),
+            SceneLogCell::Entry(tag, _) if tag.fill != ChipFill::Dashed => Some(tag.text.clone()),
+            SceneLogCell::Entry(tag, _) => Some(said!(lang, "{entry} (not committed)", entry = tag.text)),
         };
         let entries: Vec<String> = row.slots.iter().skip(skipped as usize).filter_map(entry).collect();
         if !entries.is_empty() {
-            let (entries, last) = (entries.join(lang.marks().list), row.last);
+            let (entries, last) = (entries.join(lang.marks().list), row.last_index);
             self.drawing.spoken.push(said!(
                 lang,
                 "Log of {node} up to index {last}: {entries}",
@@ -241,26 +273,29 @@ impl Sheet<'_> {
     }
 
     /// Draws the last entries of one log as a row of chips.
-    pub(super) fn short_log(&mut self, table: &Table, row: &Rect) -> Vec<Shape> {
-        let (font, label) = (self.places.sizes.font - 0.5, said!(self.words.lang, "log"));
-        let rest =
-            Rect::between((row.left() + width(&label, font) + 10.0, row.top()), (row.right(), row.bottom()));
+    pub(super) fn draw_log_tail(&mut self, table: &SceneLogTable, row: &Rect) -> Vec<Shape> {
+        let (font, label) = (self.positions.sizes.font - 0.5, said!(self.formatter.lang, "log"));
+        let rest = Rect::from_corners(
+            (row.left() + estimate_text_width(&label, font) + 10.0, row.top()),
+            (row.right(), row.bottom()),
+        );
         let slots = table.rows.iter().flat_map(|row| &row.slots);
-        let mut tags: Vec<Tag> = slots
-            .filter_map(|slot| if let Slot::Entry(tag, _) = slot { Some(tag.clone()) } else { None })
+        let mut tags: Vec<FormattedChip> = slots
+            .filter_map(|slot| if let SceneLogCell::Entry(tag, _) = slot { Some(tag.clone()) } else { None })
             .collect();
         while tags.len() > 1 && chips_width(&tags, font) > rest.w * 1.1 {
             tags.remove(0);
         }
-        table.rows.iter().for_each(|row| self.speak_of(row, 0));
+        table.rows.iter().for_each(|row| self.describe_log(row, 0));
         std::iter::once(text("dim start", (row.left(), row.y), font, label))
-            .chain(chips(&tags, &rest, 1.0, font))
+            .chain(draw_chips(&tags, &rest, 1.0, font))
             .collect()
     }
 
-    fn chosen(&mut self, value: Option<&Tag>, area: &Rect) -> Vec<Shape> {
-        let (font, lang) = (self.places.sizes.font + 1.0, self.words.lang);
-        let (title, nothing) = (said!(lang, "chosen"), Tag::new(said!(lang, "nothing yet"), 0, Fill::Dashed));
+    fn draw_chosen_value(&mut self, value: Option<&FormattedChip>, area: &Rect) -> Vec<Shape> {
+        let (font, lang) = (self.positions.sizes.font + 1.0, self.formatter.lang);
+        let (title, nothing) =
+            (said!(lang, "chosen"), FormattedChip::new(said!(lang, "nothing yet"), 0, ChipFill::Dashed));
         let tag = value.unwrap_or(&nothing);
         self.drawing.spoken.push(format!("{title}{}{}", lang.marks().colon, tag.text));
         let is_low = area.h < 60.0;
@@ -273,15 +308,20 @@ impl Sheet<'_> {
             ],
             false => [(area.x, area.top() + 8.0), (area.x, area.y + 10.0)],
         };
-        vec![text("dim bold", one, font, title), chip(tag, other, size)]
+        vec![text("dim bold", one, font, title), draw_chip(tag, other, size)]
     }
 
     /// Draws a line chart of each node's value by round.
-    pub(super) fn levels(&mut self, lines: &[(NodeId, Vec<f64>)], changes: usize, area: &Rect) -> Vec<Shape> {
-        let font = (self.places.sizes.font - 1.5).max(LEGIBLE);
+    pub(super) fn draw_value_chart(
+        &mut self,
+        lines: &[(NodeId, Vec<f64>)],
+        changes: usize,
+        area: &Rect,
+    ) -> Vec<Shape> {
+        let font = (self.positions.sizes.font - 1.5).max(FONT_SIZE_MIN);
         let all = || lines.iter().flat_map(|(_, levels)| levels.iter().copied());
         let (least, most) = (all().fold(f64::INFINITY, f64::min), all().fold(f64::NEG_INFINITY, f64::max));
-        let plot = Rect::between(
+        let plot = Rect::from_corners(
             (area.left() + 70.0, area.top() + 10.0),
             (area.right() - 8.0, area.bottom() - 30.0),
         );
@@ -296,35 +336,45 @@ impl Sheet<'_> {
             (plot.left(), plot.bottom() + 8.0),
             (plot.right(), plot.bottom() + 8.0),
         ];
-        let title = said!(self.words.lang, "values by round");
-        let mut shapes =
-            vec![Shape::path("sc-axis", way(axis)), text("dim", (area.x, area.bottom() - 8.0), font, title)];
+        let title = said!(self.formatter.lang, "values by round");
+        let mut shapes = vec![
+            Shape::path("sc-axis", polyline_path(axis)),
+            text("dim", (area.x, area.bottom() - 8.0), font, title),
+        ];
         let mean = lines.iter().filter_map(|(_, levels)| levels.first()).sum::<f64>() / lines.len() as f64;
         if least < most {
             let ((_, y), mean) = (point((0, &mean)), (mean * 100.0).round() / 100.0);
-            shapes.push(Shape::path("sc-axis mean", way([(plot.left(), y), (plot.right(), y)])));
+            shapes.push(Shape::path("sc-axis mean", polyline_path([(plot.left(), y), (plot.right(), y)])));
             shapes.push(text(
                 "dim end rimmed",
                 (plot.right(), y - 16.0),
                 font,
-                said!(self.words.lang, "mean {mean}", mean),
+                said!(self.formatter.lang, "mean {mean}", mean),
             ));
         }
-        let mut names = Room::new(self.places.whole());
+        let mut names = LabelPlacer::new(self.positions.bounds());
         for (node, levels) in lines {
             let points: Vec<_> = levels.iter().enumerate().map(point).collect();
             let (Some(first), Some(last)) = (points.first(), points.last()) else { continue };
-            let name =
-                format!("{} {}", shortened(self.name(*node), font, 40.0), (levels[0] * 10.0).round() / 10.0);
+            let name = format!(
+                "{} {}",
+                ellipsize(self.node_name(*node), font, 40.0),
+                (levels[0] * 10.0).round() / 10.0
+            );
             let mut inside = vec![
-                Shape::path("sc-level", way(points.iter().copied())),
+                Shape::path("sc-level", polyline_path(points.iter().copied())),
                 Shape::circle("sc-step on", *last, 4.0),
             ];
             // Names that would overlap move aside, and are left out where that does not help.
             let heights = [0.0, 0.5, -0.5, 1.0, -1.0].map(|by| (first.0 - 36.0, first.1 + by * font));
-            let free = names.first((58.0, font * 0.9), heights);
-            inside.extend(free.map(|at| squeezed("hued bold end", (first.0 - 7.0, at.y), font, 62.0, &name)));
-            shapes.push(tie(Shape::group(format!("hue-{}", node.0 % HUES + 1), inside), &node.to_string()));
+            let free = names.reserve_first_free((58.0, font * 0.9), heights);
+            inside.extend(
+                free.map(|at| fitted_text("hued bold end", (first.0 - 7.0, at.y), font, 62.0, &name)),
+            );
+            shapes.push(with_highlight_keys(
+                Shape::group(format!("hue-{}", node.0 % HUES + 1), inside),
+                &node.to_string(),
+            ));
         }
         shapes
     }

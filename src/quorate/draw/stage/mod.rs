@@ -3,89 +3,89 @@
 
 mod arrows;
 mod aside;
+mod background;
 mod bodies;
-mod ground;
 mod labels;
-mod parts;
+mod mentions;
+mod primitives;
+mod quorum_row;
 mod room;
-mod row;
 mod sequence;
 mod sites;
 mod stakes;
-mod ties;
 mod versions;
 
-pub(super) use arrows::Arrow;
-pub use sequence::{CrashPosition, Sequence, SequenceFigure};
-pub use ties::{Tie, tied};
+pub(super) use arrows::MessageArrow;
+pub use mentions::{DiagramMention, find_mentions};
+pub use sequence::{CrashPosition, SequenceDrawing, SequenceFigure};
 
 use super::{Pen, Shape, round};
-use crate::model::late::{Functions, Late};
+use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::picture::Layout;
 use crate::model::{ClientId, Lang, NodeId, NodeSet, Time};
 use crate::scenario::View;
-use crate::sim::{Cluster, Frame, MessageName};
-use crate::view::scene::aside::Aside;
-use crate::view::scene::geometry::{Point, Rect, along, beside};
-use crate::view::scene::places::{Needs, Places};
-use crate::view::scene::stakes::Stakes;
-use crate::view::scene::wording::Wording;
-use crate::view::scene::{DETAILED_MAX, Scene, Subject};
-use arrows::Arrows;
-use room::{BORDER, Room};
+use crate::sim::{Frame, MessageName, SimulatedRun};
+use crate::view::scene::aside::SceneSidePanel;
+use crate::view::scene::geometry::{Point, Rect, distance_to_segment, lerp_point};
+use crate::view::scene::positions::{LayoutInput, ScenePositions};
+use crate::view::scene::stakes::StakePanel;
+use crate::view::scene::wording::SceneFormatter;
+use crate::view::scene::{DETAILED_NODES_MAX, QuorumViewMode, Scene};
+use arrows::MessageLayer;
+use room::{COVER_BORDER_COST, LabelPlacer};
 
 /// The distance within which a tap hits a link or a partition line.
-const REACH: f64 = 14.0;
+const TAP_RADIUS_PX: f64 = 14.0;
 
 /// The sequence of numeric values that each node has held.
-type Levels = [(NodeId, Vec<f64>)];
+type ValueSeries = [(NodeId, Vec<f64>)];
 
 /// A drawing and the positions of its nodes.
-type Placed = (Places, Drawing);
+type PlacedDrawing = (ScenePositions, Drawing);
 
 /// Drawing functions that are loaded lazily, because the playground's first frame does not need them.
-struct Painters {
-    sequence: fn(&Wording, &Sight) -> Drawing,
-    row: fn(&Wording, &Scene, Point) -> Option<Placed>,
-    sites: fn(&mut Sheet) -> (Vec<Shape>, Vec<Thing>),
-    sides: fn(&mut Sheet) -> (Shape, Shape),
-    stakes: fn(&mut Sheet, &Stakes, &Rect) -> Vec<Shape>,
-    levels: fn(&mut Sheet, &Levels, usize, &Rect) -> Vec<Shape>,
-    tails: fn(&mut Sheet) -> Vec<Shape>,
-    versions: fn(&mut Sheet) -> Vec<Shape>,
+struct LazyPainters {
+    draw_sequence: fn(&SceneFormatter, &DiagramInput) -> Drawing,
+    draw_quorum_row: fn(&SceneFormatter, &Scene, Point) -> Option<PlacedDrawing>,
+    draw_sites: fn(&mut DrawingBuilder) -> (Vec<Shape>, Vec<InteractiveItem>),
+    draw_partition: fn(&mut DrawingBuilder) -> (Shape, Shape),
+    draw_stakes: fn(&mut DrawingBuilder, &StakePanel, &Rect) -> Vec<Shape>,
+    draw_value_chart: fn(&mut DrawingBuilder, &ValueSeries, usize, &Rect) -> Vec<Shape>,
+    annotate_log_tails: fn(&mut DrawingBuilder) -> Vec<Shape>,
+    draw_versions: fn(&mut DrawingBuilder) -> Vec<Shape>,
 }
 
-impl Functions for Painters {
+impl FunctionTable for LazyPainters {
     const TABLE: &'static Self = &Self {
-        sequence: sequence::draw,
-        row: row::draw,
-        sites: |sheet| sheet.sites(),
-        sides: |sheet| sheet.sides(),
-        stakes: |sheet, stakes, area| sheet.stakes(stakes, area),
-        levels: |sheet, lines, changes, area| sheet.levels(lines, changes, area),
-        tails: |sheet| sheet.tails(),
-        versions: |sheet| sheet.versions(),
+        draw_sequence: sequence::draw,
+        draw_quorum_row: quorum_row::draw,
+        draw_sites: |sheet| sheet.draw_sites(),
+        draw_partition: |sheet| sheet.draw_partition(),
+        draw_stakes: |sheet, stakes, area| sheet.draw_stakes(stakes, area),
+        draw_value_chart: |sheet, lines, changes, area| sheet.draw_value_chart(lines, changes, area),
+        annotate_log_tails: |sheet| sheet.annotate_log_tails(),
+        draw_versions: |sheet| sheet.draw_versions(),
     };
 }
 
-static PAINTERS: Late<Painters> = Late::empty();
+static LAZY_PAINTERS: LazyTable<LazyPainters> = LazyTable::empty();
 
 /// Registers the lazily loaded functions, which makes all views available when the wasm is split into parts.
 #[doc(hidden)]
 pub fn fill() {
-    PAINTERS.fill();
-    crate::tell::fill();
-    crate::view::scene::fill();
+    LAZY_PAINTERS.register();
+    crate::tell::register_lazy_functions();
+    crate::view::scene::register_scene_builders();
 }
 
 /// The input for drawing a diagram: a point in a run, and the display options.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
-pub struct Sight<'a> {
+pub struct DiagramInput<'a> {
     /// The layout of the run's scenario.
     pub layout: &'a Layout,
     /// The run, positioned at the point to draw.
-    pub run: &'a dyn Cluster,
+    pub run: &'a dyn SimulatedRun,
     /// The state of the cluster at the time being drawn.
     pub frame: &'a Frame,
     /// The language of the texts.
@@ -103,7 +103,7 @@ pub struct Sight<'a> {
     /// Whether the caption says that the highlighted nodes acted incorrectly. If so, they are marked like the nodes
     /// in a violation.
     #[doc(hidden)]
-    pub is_blamed: bool,
+    pub blames_shown_nodes: bool,
     /// The index of a violation whose nodes and quorums are highlighted.
     pub violation: Option<usize>,
     /// The selected message.
@@ -114,7 +114,7 @@ pub struct Sight<'a> {
     /// For each of the two candidate quorums that the reader can edit in a figure, the nodes whose membership was
     /// toggled. `None` if the quorums are not editable.
     #[doc(hidden)]
-    pub picks: Option<[NodeSet; 2]>,
+    pub toggled_quorum_members: Option<[NodeSet; 2]>,
     /// Whether the quorum view has buttons that change each node's votes.
     pub has_steppers: bool,
     /// Whether a bar beside the picture shows the votes, so that the picture needs no bars of its own.
@@ -127,7 +127,7 @@ pub struct Sight<'a> {
     /// Whether a figure of [`View::Quorums`] always shows how two quorums overlap, instead of one quorum and the
     /// nodes that may crash.
     #[doc(hidden)]
-    pub shows_overlap: bool,
+    pub shows_quorum_overlap: bool,
     /// Whether a narrated scene shows each server's epoch and vote. Defaults to whether the story narrates votes.
     #[doc(hidden)]
     pub shows_voters: bool,
@@ -137,29 +137,29 @@ pub struct Sight<'a> {
     /// The logical clocks to show in [`View::Sequence`].
     pub clocks: Clocks,
     /// The step in the sequence view whose causal past is highlighted.
-    pub step: Option<Moment>,
+    pub step: Option<SequenceStepId>,
     /// The selected round or reply in the sequence view.
     #[doc(hidden)]
-    pub chosen: Option<Target>,
+    pub selected: Option<TapTarget>,
     /// The part of the run that the sequence view shows.
     #[doc(hidden)]
-    pub excerpt: Excerpt<'a>,
+    pub excerpt: SequenceExcerpt<'a>,
     /// Whether the sequence view may grow as tall as it needs, as it does in a standalone file.
-    pub(super) grows: bool,
+    pub(super) has_auto_height: bool,
 }
 
 /// The part of a run that a sequence diagram shows.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Excerpt<'a> {
+pub struct SequenceExcerpt<'a> {
     /// The start time, or `None` to start with the message exchange that leads to the displayed time.
     pub since: Option<Time>,
     /// The comma-separated names of the messages to omit.
-    pub hide: &'a str,
+    pub hidden_messages: &'a str,
 }
 
 /// Identifies an event in a sequence diagram by the index of its participant's lane and its simulated time.
-pub type Moment = (usize, Time);
+pub type SequenceStepId = (usize, Time);
 
 /// The logical clocks that a sequence diagram shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -174,12 +174,12 @@ pub enum Clocks {
     Vector,
 }
 
-impl<'a> Sight<'a> {
+impl<'a> DiagramInput<'a> {
     /// Creates the input for a fully detailed scene of the given size.
     #[must_use]
     pub fn new(
         layout: &'a Layout,
-        run: &'a dyn Cluster,
+        run: &'a dyn SimulatedRun,
         frame: &'a Frame,
         lang: Lang,
         size: (f64, f64),
@@ -196,23 +196,23 @@ impl<'a> Sight<'a> {
             view,
             is_told,
             shown,
-            is_blamed: false,
+            blames_shown_nodes: false,
             violation,
             message,
             down,
-            picks: None,
+            toggled_quorum_members: None,
             has_steppers,
             has_votes_beside: false,
             has_logs_beside: false,
             is_figure: false,
-            shows_overlap: false,
+            shows_quorum_overlap: false,
             shows_heartbeats: false,
             shows_voters: layout.narrates_votes,
             clocks,
             step,
-            chosen: None,
-            excerpt: Excerpt::default(),
-            grows: false,
+            selected: None,
+            excerpt: SequenceExcerpt::default(),
+            has_auto_height: false,
         }
     }
 }
@@ -220,7 +220,7 @@ impl<'a> Sight<'a> {
 /// An element of the diagram that can be clicked or tapped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Target {
+pub enum TapTarget {
     /// A node.
     Node(NodeId),
     /// A client of the scenario.
@@ -234,29 +234,29 @@ pub enum Target {
     /// The button that adds a vote to a node (`true`) or removes one (`false`).
     Votes(NodeId, bool),
     /// An event on a participant's lane in the sequence diagram.
-    Step(Moment),
+    Step(SequenceStepId),
     /// A site, such as a data centre, identified by its index in the scenario's sites.
     Site(usize),
     /// The network link between two sites, identified by their indices.
     Trunk(usize, usize),
     /// A node's reply in the sequence diagram, identified by the event in which the node decided on it.
     #[doc(hidden)]
-    Answer(u32),
+    Reply(u32),
     /// A round in the sequence diagram, identified by the index of its first trace record.
     #[doc(hidden)]
     Round(usize),
     /// The checkbox that adds a node to one of the two candidate quorums in a figure. The number is the quorum's
     /// index, 0 or 1.
     #[doc(hidden)]
-    Member(NodeId, usize),
+    GroupCheckbox(NodeId, usize),
 }
 
 /// An interactive element of the diagram, with its shape and accessible name.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Thing {
+pub struct InteractiveItem {
     /// The element that this item represents.
-    pub target: Target,
+    pub target: TapTarget,
     /// The item's name for screen readers.
     pub name: String,
     /// A group that contains the item's shapes.
@@ -272,7 +272,7 @@ pub struct Drawing {
     /// The layers below the messages.
     pub under: Vec<Shape>,
     /// The interactive items, which are drawn above the messages.
-    pub things: Vec<Thing>,
+    pub things: Vec<InteractiveItem>,
     /// The text layers, which are drawn on top.
     pub over: Vec<Shape>,
     /// Sentences that describe the layers for screen readers.
@@ -283,124 +283,139 @@ pub struct Drawing {
 
 /// The diagram of a run. It persists between frames, so that nodes and labels keep their positions.
 #[derive(Default)]
-pub struct Stage {
+pub struct ClusterDiagram {
     scene: Scene,
-    needs: Needs,
-    places: Places,
+    layout_input: LayoutInput,
+    positions: ScenePositions,
     /// The highlighted nodes, the nodes blamed for a violation, and the language.
-    marks: (NodeSet, NodeSet, Lang),
-    room: Room,
-    arrows: Arrows,
+    highlights: (NodeSet, NodeSet, Lang),
+    label_placer: LabelPlacer,
+    arrows: MessageLayer,
     drawing: Drawing,
     /// The number of interactive items that are not messages.
-    still: usize,
+    static_item_count: usize,
 }
 
-impl Stage {
+impl ClusterDiagram {
     /// Updates the diagram to show a point in a run. Returns whether the [drawing](Self::drawing) changed.
-    pub fn set(&mut self, sight: &Sight) -> bool {
-        let words = Wording::new(sight.run, sight.layout, sight.lang);
+    pub fn set(&mut self, sight: &DiagramInput) -> bool {
+        let words = SceneFormatter::new(sight.run, sight.layout, sight.lang);
         if sight.view == View::Sequence {
-            let drawing = PAINTERS.get().map(|late| (late.sequence)(&words, sight)).unwrap_or_default();
-            return self.replace(Places::default(), drawing);
+            let drawing = LAZY_PAINTERS
+                .get()
+                .map(|painters| (painters.draw_sequence)(&words, sight))
+                .unwrap_or_default();
+            return self.replace_drawing(ScenePositions::default(), drawing);
         }
-        let is_trial = sight.view == View::Quorums;
-        let subject = match (sight.is_figure, sight.shows_overlap) {
-            (false, _) => Subject::Trial,
-            (true, true) => Subject::Overlap,
-            (true, false) => Subject::Tolerance,
+        let is_quorum_view = sight.view == View::Quorums;
+        let subject = match (sight.is_figure, sight.shows_quorum_overlap) {
+            (false, _) => QuorumViewMode::Interactive,
+            (true, true) => QuorumViewMode::Overlap,
+            (true, false) => QuorumViewMode::FaultTolerance,
         };
-        let mut scene = match is_trial {
-            true => Scene::of_quorums(
+        let mut scene = match is_quorum_view {
+            true => Scene::quorums_only(
                 &words,
                 sight.frame,
                 sight.down,
-                sight.picks.map_or(subject, Subject::Groups),
+                sight.toggled_quorum_members.map_or(subject, QuorumViewMode::EditableGroups),
             ),
-            false => Scene::of(&words, sight.frame, sight.is_told, sight.violation),
+            false => Scene::from_frame(&words, sight.frame, sight.is_told, sight.violation),
         };
-        let late = PAINTERS.get().filter(|_| sight.is_figure && is_trial);
-        if let Some((places, drawing)) = late.and_then(|late| (late.row)(&words, &scene, sight.size)) {
-            return self.replace(places, drawing);
+        let painters = LAZY_PAINTERS.get().filter(|_| sight.is_figure && is_quorum_view);
+        if let Some((places, drawing)) =
+            painters.and_then(|painters| (painters.draw_quorum_row)(&words, &scene, sight.size))
+        {
+            return self.replace_drawing(places, drawing);
         }
-        if sight.is_figure && !is_trial {
+        if sight.is_figure && !is_quorum_view {
             scene.simplify(&words, sight.frame);
-        } else if sight.shows_voters && sight.is_told && !is_trial {
-            scene.add_voters(&words, sight.frame);
+        } else if sight.shows_voters && sight.is_told && !is_quorum_view {
+            scene.add_epochs_and_votes(&words, sight.frame);
         }
         if sight.has_votes_beside {
-            scene.drop_bars();
+            scene.replace_stake_bars_with_quorums();
         }
-        if sight.has_logs_beside && matches!(scene.aside, Aside::Logs(_)) {
-            (scene.aside, scene.tails) = (Aside::Nothing, Vec::new());
+        if sight.has_logs_beside && matches!(scene.side_panel, SceneSidePanel::Logs(_)) {
+            (scene.side_panel, scene.log_tails) = (SceneSidePanel::Nothing, Vec::new());
         }
-        let has_steppers = is_trial && sight.has_steppers;
-        let needs = Needs::of(&scene, sight.size, sight.zoom, has_steppers);
+        let has_steppers = is_quorum_view && sight.has_steppers;
+        let needs = LayoutInput::from_scene(&scene, sight.size, sight.zoom, has_steppers);
         let accused = sight.violation.and_then(|place| sight.run.violations().get(place));
-        let accused = accused.map(|broken| broken.witness.nodes).or(sight.is_blamed.then_some(sight.shown));
+        let accused =
+            accused.map(|broken| broken.witness.nodes).or(sight.blames_shown_nodes.then_some(sight.shown));
         let marks = (sight.shown, accused.unwrap_or_default(), sight.lang);
-        let is_new = (&needs, &scene, marks) != (&self.needs, &self.scene, self.marks);
-        if needs != self.needs {
-            (self.places, self.arrows) = (needs.places(), Arrows::default());
-            self.needs = needs;
+        let is_new = (&needs, &scene, marks) != (&self.layout_input, &self.scene, self.highlights);
+        if needs != self.layout_input {
+            (self.positions, self.arrows) = (needs.compute_positions(), MessageLayer::default());
+            self.layout_input = needs;
         }
         let old = std::mem::take(&mut self.arrows);
-        if !is_trial {
-            self.arrows.set(&words, sight, &scene, &self.places);
+        if !is_quorum_view {
+            self.arrows.update(&words, sight, &scene, &self.positions);
         }
         if is_new {
-            (self.scene, self.marks) = (scene, marks);
+            (self.scene, self.highlights) = (scene, marks);
             self.draw(&words, has_steppers, sight.frame.at);
         }
-        self.arrows.place(&old, self.room.clone(), sight.frame.at);
-        let messages: Vec<Thing> = self.arrows.things(&words).collect();
-        let have_moved = self.drawing.things[self.still..] != messages;
-        self.drawing.things.truncate(self.still);
+        self.arrows.lay_out(&old, self.label_placer.clone(), sight.frame.at);
+        let messages: Vec<InteractiveItem> = self.arrows.focusable_items(&words).collect();
+        let have_moved = self.drawing.things[self.static_item_count..] != messages;
+        self.drawing.things.truncate(self.static_item_count);
         self.drawing.things.extend(messages);
         is_new || have_moved
     }
 
     /// Shows the drawing of a [`SequenceFigure`]. Returns whether it differs from the one before.
     #[doc(hidden)]
-    pub fn show(&mut self, drawing: Drawing) -> bool {
-        self.replace(Places::default(), drawing)
+    pub fn show_drawing(&mut self, drawing: Drawing) -> bool {
+        self.replace_drawing(ScenePositions::default(), drawing)
     }
 
     /// Replaces the drawing and discards all state from the previous one. Returns whether the drawing changed.
-    fn replace(&mut self, places: Places, drawing: Drawing) -> bool {
+    fn replace_drawing(&mut self, positions: ScenePositions, drawing: Drawing) -> bool {
         let is_new = drawing != self.drawing;
-        *self = Self { places, drawing, ..Self::default() };
+        *self = Self { positions, drawing, ..Self::default() };
         is_new
     }
 
-    fn draw(&mut self, words: &Wording, has_steppers: bool, now: Time) {
-        let Self { scene, places, marks: (shown, accused, _), .. } = &*self;
-        let mut sheet =
-            Sheet { words, scene, places, room: self.room.next(places.whole()), drawing: Drawing::default() };
-        if places.bodies.len() == scene.actors.len() {
-            let mut groups = sheet.groups();
-            let (sites, of_sites) = PAINTERS.get().map(|late| (late.sites)(&mut sheet)).unwrap_or_default();
-            sheet.nodes(*shown, *accused, has_steppers);
-            let aside = sheet.aside();
-            sheet.clients();
-            places.wall.iter().for_each(|ends| sheet.room.add_line((*ends).into(), BORDER, None));
-            self.arrows.add_lines(&mut sheet.room, now);
-            let notes = sheet.notes(has_steppers);
-            let (sides, verdicts) = match PAINTERS.get() {
-                Some(late) => (late.sides)(&mut sheet),
+    fn draw(&mut self, formatter: &SceneFormatter, has_steppers: bool, now: Time) {
+        let Self { scene, positions, highlights: (shown, accused, _), .. } = &*self;
+        let mut builder = DrawingBuilder {
+            formatter,
+            scene,
+            positions,
+            label_placer: self.label_placer.for_next_frame(positions.bounds()),
+            drawing: Drawing::default(),
+        };
+        if positions.node_shapes.len() == scene.nodes.len() {
+            let mut groups = builder.draw_groups();
+            let (sites, site_items) =
+                LAZY_PAINTERS.get().map(|painters| (painters.draw_sites)(&mut builder)).unwrap_or_default();
+            builder.draw_nodes(*shown, *accused, has_steppers);
+            let aside = builder.draw_side_panel();
+            builder.draw_clients();
+            positions
+                .partition_line
+                .iter()
+                .for_each(|ends| builder.label_placer.add_line((*ends).into(), COVER_BORDER_COST, None));
+            self.arrows.register_obstacles(&mut builder.label_placer, now);
+            let notes = builder.draw_server_labels(has_steppers);
+            let (sides, verdicts) = match LAZY_PAINTERS.get() {
+                Some(painters) => (painters.draw_partition)(&mut builder),
                 None => (Shape::group("", Vec::new()), Shape::group("", Vec::new())),
             };
-            let (quorums, captions) = sheet.quorums();
-            let (links, delays) = sheet.links();
-            sheet.drawing.things.extend(of_sites);
+            let (quorums, captions) = builder.draw_quorums();
+            let (links, delays) = builder.draw_links();
+            builder.drawing.things.extend(site_items);
             groups.inside.extend(sites);
-            sheet.drawing.under = vec![groups, sides, quorums, links, aside];
-            sheet.drawing.over = vec![notes, verdicts, captions, delays];
+            builder.drawing.under = vec![groups, sides, quorums, links, aside];
+            builder.drawing.over = vec![notes, verdicts, captions, delays];
         }
-        let Sheet { mut room, drawing, .. } = sheet;
-        room.finish();
-        (self.still, self.room, self.drawing) =
-            (drawing.things.len(), room, Drawing { zoom: places.zoom.max(0.01), ..drawing });
+        let DrawingBuilder { mut label_placer, drawing, .. } = builder;
+        label_placer.clear_arrows_and_previous_labels();
+        (self.static_item_count, self.label_placer, self.drawing) =
+            (drawing.things.len(), label_placer, Drawing { zoom: positions.zoom.max(0.01), ..drawing });
     }
 
     /// Returns the current drawing.
@@ -411,39 +426,47 @@ impl Stage {
 
     /// Draws the messages and timers, in drawing units. The frame may be slightly later than the one passed to
     /// `set`. If `is_still` is set for reduced motion, messages are drawn halfway along their paths.
-    pub fn paint(&self, pen: &mut impl Pen, sight: &Sight, is_still: bool) {
-        if sight.view == View::Scene && self.places.bodies.len() == sight.frame.nodes.len() {
-            self.arrows.paint(pen, sight, &self.places, is_still);
+    pub fn paint(&self, pen: &mut impl Pen, sight: &DiagramInput, is_still: bool) {
+        if sight.view == View::Scene && self.positions.node_shapes.len() == sight.frame.nodes.len() {
+            self.arrows.paint(pen, sight, &self.positions, is_still);
         }
     }
 
     /// Returns the complete diagram, including its messages, as a still image in pixel coordinates.
     #[must_use]
-    pub fn still(&self, sight: &Sight) -> Shape {
-        let (drawing, mut strokes) = (&self.drawing, super::svg::Strokes::default());
+    pub fn still_image(&self, sight: &DiagramInput) -> Shape {
+        let (drawing, mut strokes) = (&self.drawing, super::svg::SvgPen::default());
         self.paint(&mut strokes, sight, false);
-        let shapes = [drawing.under.clone(), strokes.shapes, drawing.bodies(), drawing.over.clone()].concat();
-        Shape::group("pic-stage", vec![drawing.scaled(shapes)])
+        let shapes =
+            [drawing.under.clone(), strokes.shapes, drawing.node_and_client_shapes(), drawing.over.clone()]
+                .concat();
+        Shape::group("pic-stage", vec![drawing.scale_to_pixels(shapes)])
     }
 
-    pub(super) fn arrows(&self) -> &[Arrow] {
-        &self.arrows.all
+    pub(super) fn arrows(&self) -> &[MessageArrow] {
+        &self.arrows.arrows
     }
 
     /// Returns the message, partition line or link at a point given in pixels. Links are found even if they are not
     /// drawn.
     #[must_use]
-    pub fn at(&self, sight: &Sight, is_still: bool, (x, y): (f64, f64)) -> Option<Target> {
-        let Places { zoom, bodies, wall, .. } = &self.places;
-        if sight.view != View::Scene || bodies.len() != sight.frame.nodes.len() {
+    pub fn hit_test(&self, sight: &DiagramInput, is_still: bool, (x, y): (f64, f64)) -> Option<TapTarget> {
+        let ScenePositions { zoom, node_shapes, partition_line, .. } = &self.positions;
+        if sight.view != View::Scene || node_shapes.len() != sight.frame.nodes.len() {
             return None;
         }
-        let (point, reach) = ((x / zoom, y / zoom), REACH / zoom);
-        let message = self.arrows.at(sight, &self.places, is_still, point, reach).map(Target::Message);
-        let wall =
-            || wall.iter().any(|(from, to)| beside(point, *from, *to) <= reach).then_some(Target::Wall);
+        let (point, reach) = ((x / zoom, y / zoom), TAP_RADIUS_PX / zoom);
+        let message =
+            self.arrows.hit_test(sight, &self.positions, is_still, point, reach).map(TapTarget::Message);
+        let partition_line = || {
+            partition_line
+                .iter()
+                .any(|(from, to)| distance_to_segment(point, *from, *to) <= reach)
+                .then_some(TapTarget::Wall)
+        };
         let link = || {
-            let nodes = NodeId::all(if bodies.len() <= DETAILED_MAX { bodies.len() } else { 0 });
+            let nodes =
+                NodeId::all(if node_shapes.len() <= DETAILED_NODES_MAX { node_shapes.len() } else { 0 });
             let pairs = nodes.flat_map(|one| {
                 sight
                     .run
@@ -454,8 +477,12 @@ impl Stage {
             });
             let far = |(one, other): (NodeId, NodeId)| {
                 (
-                    beside(point, self.places.body(one).centre(), self.places.body(other).centre()),
-                    Target::Link(one, other),
+                    distance_to_segment(
+                        point,
+                        self.positions.node_bounds(one).centre(),
+                        self.positions.node_bounds(other).centre(),
+                    ),
+                    TapTarget::Link(one, other),
                 )
             };
             pairs
@@ -464,97 +491,129 @@ impl Stage {
                 .min_by(|one, other| one.0.total_cmp(&other.0))
                 .map(|(_, link)| link)
         };
-        message.or_else(wall).or_else(link)
+        message.or_else(partition_line).or_else(link)
     }
 
     /// Returns a target's bounds in pixels, as left, top, width and height.
     #[must_use]
-    pub fn area(&self, sight: &Sight, target: Target) -> Option<[f64; 4]> {
-        let places = &self.places;
-        let spot = |point: Point| Rect::at(point, (16.0, 16.0));
+    pub fn area(&self, sight: &DiagramInput, target: TapTarget) -> Option<[f64; 4]> {
+        let places = &self.positions;
+        let spot = |point: Point| Rect::from_centre(point, (16.0, 16.0));
         let area = match target {
-            Target::Node(node) | Target::Votes(node, _) | Target::Member(node, _) => {
-                places.bodies.get(node.index())?.0
+            TapTarget::Node(node) | TapTarget::Votes(node, _) | TapTarget::GroupCheckbox(node, _) => {
+                places.node_shapes.get(node.index())?.0
             }
-            Target::Client(id) => {
+            TapTarget::Client(id) => {
                 *places.clients.get(self.scene.clients.iter().position(|client| client.id == id)?)?
             }
-            Target::Link(one, other) => {
-                let [one, other] = [one, other].map(|node| places.body(node));
+            TapTarget::Link(one, other) => {
+                let [one, other] = [one, other].map(|node| places.node_bounds(node));
                 spot(((one.x + other.x) / 2.0, (one.y + other.y) / 2.0))
             }
-            Target::Wall => spot(places.wall.first()?.0),
-            Target::Message(name) => self.arrows.area(sight, places, name)?,
-            Target::Step(_) | Target::Answer(_) | Target::Round(_) => return None,
-            Target::Site(site) => self.site(site)?,
-            Target::Trunk(one, other) => {
-                spot(along(self.site(one)?.centre(), self.site(other)?.centre(), 0.5))
+            TapTarget::Wall => spot(places.partition_line.first()?.0),
+            TapTarget::Message(name) => self.arrows.message_bounds(sight, places, name)?,
+            TapTarget::Step(_) | TapTarget::Reply(_) | TapTarget::Round(_) => return None,
+            TapTarget::Site(site) => self.site_bounds(site)?,
+            TapTarget::Trunk(one, other) => {
+                spot(lerp_point(self.site_bounds(one)?.centre(), self.site_bounds(other)?.centre(), 0.5))
             }
         };
         Some([area.left(), area.top(), area.w, area.h].map(|length| length * places.zoom))
     }
 
-    fn site(&self, site: usize) -> Option<Rect> {
-        self.places.sites.iter().find(|(own, _)| *own == site).map(|(_, area)| *area)
+    fn site_bounds(&self, site: usize) -> Option<Rect> {
+        self.positions.sites.iter().find(|(own, _)| *own == site).map(|(_, area)| *area)
     }
 
     /// Returns the node at a point given in pixels, or the site there if there is no node.
     #[must_use]
-    pub fn under(&self, (x, y): (f64, f64)) -> Option<Target> {
-        let Places { zoom, bodies, sites, .. } = &self.places;
+    pub fn node_or_site_at(&self, (x, y): (f64, f64)) -> Option<TapTarget> {
+        let ScenePositions { zoom, node_shapes, sites, .. } = &self.positions;
         let point = (x / zoom, y / zoom);
-        let node = bodies.iter().position(|(body, _)| body.contains(point));
+        let node = node_shapes.iter().position(|(body, _)| body.contains(point));
         let site =
-            || sites.iter().find(|(_, area)| area.contains(point)).map(|(site, _)| Target::Site(*site));
-        node.map(|node| Target::Node(NodeId::at(node))).or_else(site)
+            || sites.iter().find(|(_, area)| area.contains(point)).map(|(site, _)| TapTarget::Site(*site));
+        node.map(|node| TapTarget::Node(NodeId::at(node))).or_else(site)
     }
 
     /// The centre of a node, in pixels.
     #[must_use]
     pub fn centre(&self, node: NodeId) -> (f64, f64) {
-        let body = self.places.body(node);
-        (body.x * self.places.zoom, body.y * self.places.zoom)
+        let body = self.positions.node_bounds(node);
+        (body.x * self.positions.zoom, body.y * self.positions.zoom)
     }
 
     /// Returns the nodes to the left of the line from `from` to `to`, which are given in pixels.
     #[must_use]
-    pub fn beside(&self, from: (f64, f64), to: (f64, f64)) -> NodeSet {
+    pub fn nodes_left_of(&self, from: (f64, f64), to: (f64, f64)) -> NodeSet {
         let is_left = |node: &NodeId| {
             let (x, y) = self.centre(*node);
             (to.0 - from.0) * (y - from.1) < (to.1 - from.1) * (x - from.0)
         };
-        NodeId::all(self.places.bodies.len()).filter(is_left).collect()
+        NodeId::all(self.positions.node_shapes.len()).filter(is_left).collect()
     }
 
     /// Returns the sides of the displayed partition, or an empty list if there is none.
     #[must_use]
     pub fn sides(&self) -> Vec<NodeSet> {
-        self.scene.sides.iter().map(|side| side.nodes).collect()
+        self.scene.partition_sides.iter().map(|side| side.nodes).collect()
     }
 }
 
 impl Drawing {
-    pub(super) fn bodies(&self) -> Vec<Shape> {
-        let is_seen = |thing: &&Thing| matches!(thing.target, Target::Node(_) | Target::Client(_));
+    pub(super) fn node_and_client_shapes(&self) -> Vec<Shape> {
+        let is_seen =
+            |thing: &&InteractiveItem| matches!(thing.target, TapTarget::Node(_) | TapTarget::Client(_));
         self.things.iter().filter(is_seen).map(|thing| thing.shape.clone()).collect()
     }
 
     /// Wraps shapes in a group that scales drawing units to pixels.
-    pub(super) fn scaled(&self, shapes: Vec<Shape>) -> Shape {
+    pub(super) fn scale_to_pixels(&self, shapes: Vec<Shape>) -> Shape {
         Shape::group("", shapes).with("transform", format!("scale({:.4})", self.zoom))
     }
 }
 
 /// Builds the `Drawing` of a scene.
-struct Sheet<'a> {
-    words: &'a Wording<'a>,
+struct DrawingBuilder<'a> {
+    formatter: &'a SceneFormatter<'a>,
     scene: &'a Scene,
-    places: &'a Places,
-    room: Room,
+    positions: &'a ScenePositions,
+    label_placer: LabelPlacer,
     drawing: Drawing,
 }
 
 /// Adds a transform that translates a shape to the given point.
-pub(super) fn moved(shape: Shape, (x, y): Point) -> Shape {
+pub(super) fn translated(shape: Shape, (x, y): Point) -> Shape {
     shape.with("transform", format!("translate({} {})", round(x), round(y)))
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl ClusterDiagram {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `still_image`"]
+        pub fn still(&self, sight: &DiagramInput) -> Shape {
+            self.still_image(sight)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `hit_test`"]
+        pub fn at(&self, sight: &DiagramInput, is_still: bool, point: (f64, f64)) -> Option<TapTarget> {
+            self.hit_test(sight, is_still, point)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `node_or_site_at`"]
+        pub fn under(&self, point: (f64, f64)) -> Option<TapTarget> {
+            self.node_or_site_at(point)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `nodes_left_of`"]
+        pub fn beside(&self, from: (f64, f64), to: (f64, f64)) -> NodeSet {
+            self.nodes_left_of(from, to)
+        }
+    }
 }

@@ -4,14 +4,14 @@ mod finish;
 
 use super::OPERATIONS_MAX;
 use super::error::{BadHistory, quoted};
-use crate::check::linear::{Answer, Call, Datum, Doing, Texts};
+use crate::check::linear::{Call, Datum, ObjectOperation, ObjectResponse, Texts};
 use crate::scenario::words;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// An event's `type`, which says whether an operation starts or how it ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Type {
+pub(super) enum HistoryEventType {
     Invoke,
     /// The operation took effect.
     Ok,
@@ -23,8 +23,8 @@ pub(super) enum Type {
     Info,
 }
 
-impl Type {
-    pub(super) fn named(name: &str) -> Option<Self> {
+impl HistoryEventType {
+    pub(super) fn from_name(name: &str) -> Option<Self> {
         Some(match name {
             "invoke" => Self::Invoke,
             "ok" => Self::Ok,
@@ -38,7 +38,7 @@ impl Type {
 
 /// The kind of operation, which is an event's `f` field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Function {
+pub(super) enum OperationName {
     Read,
     Write,
     Cas,
@@ -54,7 +54,7 @@ pub(super) enum Function {
     Release,
 }
 
-impl Function {
+impl OperationName {
     /// Returns the operation's name in Quorate's own format.
     pub(super) const fn name(self) -> &'static str {
         match self {
@@ -74,7 +74,7 @@ impl Function {
         }
     }
 
-    pub(super) fn named(name: &str) -> Option<Self> {
+    pub(super) fn from_name(name: &str) -> Option<Self> {
         Some(match name {
             "read" | "get" | "final-read" | "final_read" => Self::Read,
             "write" | "put" | "set" | "propose" => Self::Write,
@@ -93,30 +93,30 @@ impl Function {
         })
     }
 
-    const fn is_question(self) -> bool {
+    const fn returns_bool(self) -> bool {
         matches!(self, Self::Add | Self::Remove | Self::Contains)
     }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Given<'a> {
+pub(super) enum EventValue<'a> {
     Nothing,
     One(Cow<'a, str>),
     /// The expected and the new value of a compare-and-set.
-    Two(Option<Cow<'a, str>>, Option<Cow<'a, str>>),
+    CasPair(Option<Cow<'a, str>>, Option<Cow<'a, str>>),
     /// The elements of a set.
-    Many(Vec<Cow<'a, str>>),
+    SetElements(Vec<Cow<'a, str>>),
 }
 
 /// An invocation or response, after its value has been interpreted.
 #[derive(Clone, Debug)]
-pub(super) struct Event<'a> {
+pub(super) struct ParsedEvent<'a> {
     pub(super) line: u32,
     pub(super) process: &'a str,
-    pub(super) kind: Type,
-    pub(super) function: Function,
+    pub(super) kind: HistoryEventType,
+    pub(super) operation: OperationName,
     pub(super) key: Option<Cow<'a, str>>,
-    pub(super) given: Given<'a>,
+    pub(super) value: EventValue<'a>,
     /// The register version that a reply reports.
     pub(super) version: Option<u64>,
     /// Whether the event is a transaction, in which reading nil means that the key is absent.
@@ -124,18 +124,18 @@ pub(super) struct Event<'a> {
 }
 
 /// A client operation in a history that is still being parsed, with the line numbers of its invocation and response.
-struct Draft {
+struct DraftCall {
     call: Call,
-    function: Function,
-    lines: (u32, Option<u32>),
+    operation: OperationName,
+    call_and_response_lines: (u32, Option<u32>),
     /// Whether the operation did not take effect.
-    void: bool,
+    is_failed: bool,
 }
 
 /// Returns the error for a reply whose values differ from those of its call.
-fn not_the_same(line: u32, called: u32, function: Function) -> BadHistory {
+fn value_mismatch_error(line: u32, called: u32, function: OperationName) -> BadHistory {
     let name = function.name();
-    BadHistory::at(
+    BadHistory::at_line(
         line,
         words!(
             "the value in this {name} response differs from the value in its call on line {called}",
@@ -146,77 +146,83 @@ fn not_the_same(line: u32, called: u32, function: Function) -> BadHistory {
 }
 
 /// Parses the boolean result of a set operation, which says whether the value was added, removed or present.
-fn yes_or_no(line: u32, function: Function, given: &Given<'_>) -> Result<Answer, BadHistory> {
+fn parse_bool_result(
+    line: u32,
+    function: OperationName,
+    given: &EventValue<'_>,
+) -> Result<ObjectResponse, BadHistory> {
     match given {
-        Given::One(answer) if answer == "true" => Ok(Answer::Done),
-        Given::One(answer) if answer == "false" => Ok(Answer::Differs),
-        Given::Nothing | Given::One(_) | Given::Two(..) | Given::Many(_) => Err(neither(line, function)),
+        EventValue::One(answer) if answer == "true" => Ok(ObjectResponse::Done),
+        EventValue::One(answer) if answer == "false" => Ok(ObjectResponse::Differs),
+        EventValue::Nothing | EventValue::One(_) | EventValue::CasPair(..) | EventValue::SetElements(_) => {
+            Err(non_bool_result_error(line, function))
+        }
     }
 }
 
 /// Returns the error for a result that is neither `true` nor `false`.
-fn neither(line: u32, function: Function) -> BadHistory {
+fn non_bool_result_error(line: u32, function: OperationName) -> BadHistory {
     let name = function.name();
-    BadHistory::at(line, words!("the result of {name} must be true or false", name))
+    BadHistory::at_line(line, words!("the result of {name} must be true or false", name))
 }
 
 /// Builds a history by pairing each invocation event with its response.
-pub(super) struct Builder {
-    texts: Texts,
-    processes: Texts,
-    keys: Texts,
-    nodes: Texts,
+pub(super) struct HistoryBuilder {
+    value_strings: Texts,
+    process_names: Texts,
+    key_names: Texts,
+    node_names: Texts,
     /// The line number and node index for each input line that names a node.
-    node_lines: Vec<(u32, u32)>,
-    drafts: Vec<Draft>,
+    node_by_line: Vec<(u32, u32)>,
+    draft_calls: Vec<DraftCall>,
     /// A bit set of the operation names that occur in the draft calls.
-    functions: u16,
+    seen_operation_bits: u16,
     /// For each process, the index of its pending call.
-    open: Vec<Option<usize>>,
+    pending_call_by_process: Vec<Option<usize>>,
     /// The number of events so far, which serves as the time.
-    clock: u64,
+    logical_clock: u64,
     /// Whether a read that returns `nil` has an unknown result.
-    nil_is_unknown: bool,
+    is_nil_read_unknown: bool,
     /// Whether the history uses `get`, `put` or `append`, which suggests a key-value store.
     is_map: bool,
     /// The sorted IDs of the values that each read of a set returned, keyed by the index of the draft call.
-    sets: BTreeMap<usize, Vec<u32>>,
+    set_read_results: BTreeMap<usize, Vec<u32>>,
     /// The register version that each response reports, keyed by the index of the draft call.
-    versions: BTreeMap<usize, u64>,
+    register_versions: BTreeMap<usize, u64>,
     /// The first line on which the response to an `add` repeats the added value or has no value, as in Jepsen
     /// histories.
-    echo: Option<u32>,
+    first_echoed_add_line: Option<u32>,
     /// The first unrecognised field in a call without a key.
-    ignored: Option<String>,
+    first_unknown_field: Option<String>,
 }
 
-impl Builder {
-    pub(super) fn new(nil_is_unknown: bool) -> Self {
+impl HistoryBuilder {
+    pub(super) fn new(is_nil_read_unknown: bool) -> Self {
         Self {
-            texts: Texts::default(),
-            processes: Texts::default(),
-            keys: Texts::default(),
-            nodes: Texts::default(),
-            node_lines: Vec::new(),
-            drafts: Vec::new(),
-            functions: 0,
-            open: Vec::new(),
-            clock: 0,
-            nil_is_unknown,
+            value_strings: Texts::default(),
+            process_names: Texts::default(),
+            key_names: Texts::default(),
+            node_names: Texts::default(),
+            node_by_line: Vec::new(),
+            draft_calls: Vec::new(),
+            seen_operation_bits: 0,
+            pending_call_by_process: Vec::new(),
+            logical_clock: 0,
+            is_nil_read_unknown,
             is_map: false,
-            sets: BTreeMap::new(),
-            versions: BTreeMap::new(),
-            echo: None,
-            ignored: None,
+            set_read_results: BTreeMap::new(),
+            register_versions: BTreeMap::new(),
+            first_echoed_add_line: None,
+            first_unknown_field: None,
         }
     }
 
     /// Parses an operation's name, and records whether the name implies a key-value map.
-    pub(super) fn function(&mut self, line: u32, name: &str) -> Result<Function, BadHistory> {
+    pub(super) fn parse_operation(&mut self, line: u32, name: &str) -> Result<OperationName, BadHistory> {
         self.is_map |= matches!(name, "get" | "put" | "append");
-        Function::named(name).ok_or_else(|| {
+        OperationName::from_name(name).ok_or_else(|| {
             let found = quoted(name);
-            BadHistory::at(
+            BadHistory::at_line(
                 line,
                 words!("expected an operation such as read, write or cas, found {found}", found),
             )
@@ -224,72 +230,73 @@ impl Builder {
     }
 
     /// Returns the operation that a process has invoked and that has not yet returned.
-    pub(super) fn pending(&self, process: &str) -> Option<Function> {
-        let place = (*self.open.get(self.processes.find(process)? as usize)?)?;
-        Some(self.drafts[place].function)
+    pub(super) fn pending_operation(&self, process: &str) -> Option<OperationName> {
+        let draft_index = (*self.pending_call_by_process.get(self.process_names.find(process)? as usize)?)?;
+        Some(self.draft_calls[draft_index].operation)
     }
 
     /// Records an unrecognised field, which may have been intended as the key.
-    pub(super) fn ignore(&mut self, field: &str) {
-        self.ignored.get_or_insert_with(|| quoted(field));
+    pub(super) fn record_unknown_field(&mut self, field: &str) {
+        self.first_unknown_field.get_or_insert_with(|| quoted(field));
     }
 
     /// Records the node that an input line names.
-    pub(super) fn locate(&mut self, line: u32, node: &str) {
-        self.node_lines.push((line, self.nodes.number(node)));
+    pub(super) fn record_node(&mut self, line: u32, node: &str) {
+        self.node_by_line.push((line, self.node_names.number(node)));
     }
 
-    fn datum(&mut self, text: &str) -> Datum {
-        Datum(self.texts.number(text))
+    fn intern_value(&mut self, text: &str) -> Datum {
+        Datum(self.value_strings.number(text))
     }
 
-    fn maybe(&mut self, text: Option<&str>) -> Datum {
-        text.map_or(Datum::NIL, |text| self.datum(text))
+    fn intern_value_or_nil(&mut self, text: Option<&str>) -> Datum {
+        text.map_or(Datum::NIL, |text| self.intern_value(text))
     }
 
     /// Advances the logical clock past an event that does not come from a client.
-    pub(super) fn skip(&mut self) {
-        self.clock += 1;
+    pub(super) fn skip_event(&mut self) {
+        self.logical_clock += 1;
     }
 
-    pub(super) fn event(&mut self, event: &Event<'_>) -> Result<(), BadHistory> {
-        self.clock += 1;
-        let process = self.processes.number(event.process) as usize;
-        if self.open.len() <= process {
-            self.open.resize(process + 1, None);
+    pub(super) fn add_event(&mut self, event: &ParsedEvent<'_>) -> Result<(), BadHistory> {
+        self.logical_clock += 1;
+        let process = self.process_names.number(event.process) as usize;
+        if self.pending_call_by_process.len() <= process {
+            self.pending_call_by_process.resize(process + 1, None);
         }
-        if event.kind == Type::Invoke {
-            return self.call(event, process);
+        if event.kind == HistoryEventType::Invoke {
+            return self.add_invocation(event, process);
         }
-        let Some(place) = self.open[process].take() else {
+        let Some(draft_index) = self.pending_call_by_process[process].take() else {
             let who = quoted(event.process);
-            return Err(BadHistory::at(
+            return Err(BadHistory::at_line(
                 event.line,
                 words!("process {who} has a response without a matching call", who),
             ));
         };
-        let told = self.told(event, place)?;
-        self.check_response(event, &self.drafts[place])?;
-        let draft = &mut self.drafts[place];
-        draft.lines.1 = Some(event.line);
+        let reply = self.parse_response(event, draft_index)?;
+        self.check_response(event, &self.draft_calls[draft_index])?;
+        let draft = &mut self.draft_calls[draft_index];
+        draft.call_and_response_lines.1 = Some(event.line);
         if let Some(version) = event.version {
-            self.versions.insert(place, version);
+            self.register_versions.insert(draft_index, version);
         }
-        match told {
-            Some(Answer::Value(value)) if draft.call.doing == Doing::Write(value) => {
-                draft.call.returned = Some((self.clock, Answer::Done));
+        match reply {
+            Some(ObjectResponse::Value(value)) if draft.call.doing == ObjectOperation::Write(value) => {
+                draft.call.returned = Some((self.logical_clock, ObjectResponse::Done));
             }
-            Some(answer) => draft.call.returned = Some((self.clock, answer)),
-            None => draft.void = event.kind == Type::Fail,
+            Some(answer) => draft.call.returned = Some((self.logical_clock, answer)),
+            None => draft.is_failed = event.kind == HistoryEventType::Fail,
         }
         Ok(())
     }
 
     /// Checks that a response has the same function, key and arguments as its call, and a type that the function allows.
-    fn check_response(&self, event: &Event<'_>, draft: &Draft) -> Result<(), BadHistory> {
-        if draft.function != event.function {
-            let (called, returned, line) = (draft.function.name(), event.function.name(), draft.lines.0);
-            return Err(BadHistory::at(
+    fn check_response(&self, event: &ParsedEvent<'_>, draft: &DraftCall) -> Result<(), BadHistory> {
+        if draft.operation != event.operation {
+            let (called, returned, line) =
+                (draft.operation.name(), event.operation.name(), draft.call_and_response_lines.0);
+            return Err(BadHistory::at_line(
                 event.line,
                 words!(
                     "expected a response to {called} (called on line {line}), found a response to \
@@ -301,14 +308,14 @@ impl Builder {
             ));
         }
         if let Some(key) = &event.key
-            && self.keys.get(draft.call.key) != Some(key)
+            && self.key_names.get(draft.call.key) != Some(key)
         {
-            let (line, found) = (draft.lines.0, quoted(key));
-            let key = match self.keys.get(draft.call.key).filter(|key| !key.is_empty()) {
+            let (line, found) = (draft.call_and_response_lines.0, quoted(key));
+            let key = match self.key_names.get(draft.call.key).filter(|key| !key.is_empty()) {
                 Some(key) => words!("the key {key}", key = quoted(key)),
                 None => words!("no key"),
             };
-            return Err(BadHistory::at(
+            return Err(BadHistory::at_line(
                 event.line,
                 words!(
                     "expected {key} as in the call on line {line}, found the key {found}",
@@ -318,56 +325,70 @@ impl Builder {
                 ),
             ));
         }
-        if event.kind == Type::Differs {
-            match event.function {
-                Function::Cas | Function::Acquire | Function::Release => {}
-                Function::Read
-                | Function::Write
-                | Function::Append
-                | Function::Enqueue
-                | Function::Dequeue
-                | Function::Push
-                | Function::Pop
-                | Function::Add
-                | Function::Remove
-                | Function::Contains => {
-                    let name = event.function.name();
-                    return Err(BadHistory::at(
+        if event.kind == HistoryEventType::Differs {
+            match event.operation {
+                OperationName::Cas | OperationName::Acquire | OperationName::Release => {}
+                OperationName::Read
+                | OperationName::Write
+                | OperationName::Append
+                | OperationName::Enqueue
+                | OperationName::Dequeue
+                | OperationName::Push
+                | OperationName::Pop
+                | OperationName::Add
+                | OperationName::Remove
+                | OperationName::Contains => {
+                    let name = event.operation.name();
+                    return Err(BadHistory::at_line(
                         event.line,
                         words!("expected `ok`, `fail` or `info` for {name}, found `differs`", name),
                     ));
                 }
             }
         }
-        if matches!(event.kind, Type::Ok | Type::Differs) {
-            let is_same = match (draft.call.doing, &event.given) {
-                (_, Given::Nothing | Given::Many(_)) => true,
-                (Doing::Append(own) | Doing::Put(own), Given::One(value)) => {
-                    self.texts.get(own.0) == Some(value)
+        if matches!(event.kind, HistoryEventType::Ok | HistoryEventType::Differs) {
+            let is_same = match (draft.call.doing, &event.value) {
+                (_, EventValue::Nothing | EventValue::SetElements(_)) => true,
+                (ObjectOperation::Append(own) | ObjectOperation::Put(own), EventValue::One(value)) => {
+                    self.value_strings.get(own.0) == Some(value)
                 }
-                (Doing::Cas { expect, value }, Given::Two(old, new)) => {
-                    self.texts.get(expect.0) == old.as_deref() && self.texts.get(value.0) == new.as_deref()
+                (ObjectOperation::Cas { expect, value }, EventValue::CasPair(old, new)) => {
+                    self.value_strings.get(expect.0) == old.as_deref()
+                        && self.value_strings.get(value.0) == new.as_deref()
                 }
-                (Doing::Append(_) | Doing::Put(_), Given::Two(..)) | (Doing::Cas { .. }, Given::One(_)) => {
-                    false
-                }
+                (ObjectOperation::Append(_) | ObjectOperation::Put(_), EventValue::CasPair(..))
+                | (ObjectOperation::Cas { .. }, EventValue::One(_)) => false,
                 // For these operations, the value in the response does not have to match the value in the call.
-                (Doing::Read | Doing::Take | Doing::Write(_) | Doing::Acquire | Doing::Release, _) => true,
-                (Doing::Add(_) | Doing::Remove(_) | Doing::Has(_), _) => true,
+                (
+                    ObjectOperation::Read
+                    | ObjectOperation::Take
+                    | ObjectOperation::Write(_)
+                    | ObjectOperation::Acquire
+                    | ObjectOperation::Release,
+                    _,
+                ) => true,
+                (ObjectOperation::Add(_) | ObjectOperation::Remove(_) | ObjectOperation::Has(_), _) => true,
                 // No file format can express these operations.
-                (Doing::Return(_) | Doing::Both { .. } | Doing::Tree(_), _) => true,
+                (ObjectOperation::Return(_) | ObjectOperation::Both { .. } | ObjectOperation::Tree(_), _) => {
+                    true
+                }
             };
             if !is_same {
-                return Err(not_the_same(event.line, draft.lines.0, event.function));
+                return Err(value_mismatch_error(
+                    event.line,
+                    draft.call_and_response_lines.0,
+                    event.operation,
+                ));
             }
         }
         Ok(())
     }
 
-    fn call(&mut self, event: &Event<'_>, process: usize) -> Result<(), BadHistory> {
-        if let Some(place) = self.open[process] {
-            let (who, since) = (quoted(event.process), self.drafts[place].lines.0);
-            return Err(BadHistory::at(
+    fn add_invocation(&mut self, event: &ParsedEvent<'_>, process: usize) -> Result<(), BadHistory> {
+        if let Some(draft_index) = self.pending_call_by_process[process] {
+            let (who, since) =
+                (quoted(event.process), self.draft_calls[draft_index].call_and_response_lines.0);
+            return Err(BadHistory::at_line(
                 event.line,
                 words!(
                     "process {who} makes a new call before its call on line {since} has returned",
@@ -376,93 +397,128 @@ impl Builder {
                 ),
             ));
         }
-        if self.drafts.len() == OPERATIONS_MAX {
-            return Err(BadHistory::at(
+        if self.draft_calls.len() == OPERATIONS_MAX {
+            return Err(BadHistory::at_line(
                 event.line,
                 words!("the history exceeds the limit of {OPERATIONS_MAX} operations", OPERATIONS_MAX),
             ));
         }
-        let doing = match (event.function, &event.given) {
-            (Function::Read, _) => Doing::Read,
-            (Function::Dequeue | Function::Pop, _) => Doing::Take,
-            (Function::Acquire, _) => Doing::Acquire,
-            (Function::Release, _) => Doing::Release,
-            (Function::Cas, Given::Two(expect, value)) => {
-                let expect = self.maybe(expect.as_deref());
-                Doing::Cas { expect, value: self.maybe(value.as_deref()) }
+        let doing = match (event.operation, &event.value) {
+            (OperationName::Read, _) => ObjectOperation::Read,
+            (OperationName::Dequeue | OperationName::Pop, _) => ObjectOperation::Take,
+            (OperationName::Acquire, _) => ObjectOperation::Acquire,
+            (OperationName::Release, _) => ObjectOperation::Release,
+            (OperationName::Cas, EventValue::CasPair(expect, value)) => {
+                let expect = self.intern_value_or_nil(expect.as_deref());
+                ObjectOperation::Cas { expect, value: self.intern_value_or_nil(value.as_deref()) }
             }
-            (Function::Write, Given::Nothing) => Doing::Write(Datum::NIL),
-            (Function::Write, Given::One(value)) => Doing::Write(self.datum(value)),
-            (Function::Append, Given::One(value)) => Doing::Append(self.datum(value)),
-            (Function::Enqueue | Function::Push, Given::One(value)) => Doing::Put(self.datum(value)),
-            (Function::Add, Given::One(value)) => Doing::Add(self.datum(value)),
-            (Function::Remove, Given::One(value)) => Doing::Remove(self.datum(value)),
-            (Function::Contains, Given::One(value)) => Doing::Has(self.datum(value)),
+            (OperationName::Write, EventValue::Nothing) => ObjectOperation::Write(Datum::NIL),
+            (OperationName::Write, EventValue::One(value)) => {
+                ObjectOperation::Write(self.intern_value(value))
+            }
+            (OperationName::Append, EventValue::One(value)) => {
+                ObjectOperation::Append(self.intern_value(value))
+            }
+            (OperationName::Enqueue | OperationName::Push, EventValue::One(value)) => {
+                ObjectOperation::Put(self.intern_value(value))
+            }
+            (OperationName::Add, EventValue::One(value)) => ObjectOperation::Add(self.intern_value(value)),
+            (OperationName::Remove, EventValue::One(value)) => {
+                ObjectOperation::Remove(self.intern_value(value))
+            }
+            (OperationName::Contains, EventValue::One(value)) => {
+                ObjectOperation::Has(self.intern_value(value))
+            }
             (
-                Function::Write
-                | Function::Append
-                | Function::Enqueue
-                | Function::Push
-                | Function::Add
-                | Function::Remove
-                | Function::Contains
-                | Function::Cas,
+                OperationName::Write
+                | OperationName::Append
+                | OperationName::Enqueue
+                | OperationName::Push
+                | OperationName::Add
+                | OperationName::Remove
+                | OperationName::Contains
+                | OperationName::Cas,
                 _,
             ) => {
-                let name = event.function.name();
-                let what =
-                    if event.function == Function::Cas { words!("two values") } else { words!("one value") };
-                return Err(BadHistory::at(event.line, words!("expected {what} for {name}", what, name)));
+                let name = event.operation.name();
+                let what = if event.operation == OperationName::Cas {
+                    words!("two values")
+                } else {
+                    words!("one value")
+                };
+                return Err(BadHistory::at_line(
+                    event.line,
+                    words!("expected {what} for {name}", what, name),
+                ));
             }
         };
-        let key = self.keys.number(event.key.as_deref().unwrap_or_default());
-        let call = Call { process: process as u32, key, doing, called: self.clock, returned: None };
-        self.open[process] = Some(self.drafts.len());
-        self.functions |= 1 << event.function as u16;
-        let lines = (event.line, None);
-        self.drafts.push(Draft { call, function: event.function, lines, void: false });
+        let key = self.key_names.number(event.key.as_deref().unwrap_or_default());
+        let call = Call { process: process as u32, key, doing, called: self.logical_clock, returned: None };
+        self.pending_call_by_process[process] = Some(self.draft_calls.len());
+        self.seen_operation_bits |= 1 << event.operation as u16;
+        let call_and_response_lines = (event.line, None);
+        self.draft_calls.push(DraftCall {
+            call,
+            operation: event.operation,
+            call_and_response_lines,
+            is_failed: false,
+        });
         Ok(())
     }
 
     /// Parses the response to a draft call. Returns `None` if the operation did not take effect or its result is
     /// unknown.
-    fn told(&mut self, event: &Event<'_>, place: usize) -> Result<Option<Answer>, BadHistory> {
-        let is_echo = |given: &Given<'_>| match (self.drafts[place].call.doing, given) {
-            (Doing::Add(own), Given::One(value)) => {
-                self.texts.get(own.0) == Some(value) && !matches!(&**value, "true" | "false")
+    fn parse_response(
+        &mut self,
+        event: &ParsedEvent<'_>,
+        draft_index: usize,
+    ) -> Result<Option<ObjectResponse>, BadHistory> {
+        let is_echo = |given: &EventValue<'_>| match (self.draft_calls[draft_index].call.doing, given) {
+            (ObjectOperation::Add(own), EventValue::One(value)) => {
+                self.value_strings.get(own.0) == Some(value) && !matches!(&**value, "true" | "false")
             }
-            (_, given) => *given == Given::Nothing,
+            (_, given) => *given == EventValue::Nothing,
         };
         Ok(match event.kind {
-            Type::Invoke | Type::Fail | Type::Info => None,
-            Type::Differs => Some(Answer::Differs),
-            Type::Ok => Some(match (event.function, &event.given) {
-                (Function::Read, Given::Many(values)) => Answer::Value(self.set(place, values)),
+            HistoryEventType::Invoke | HistoryEventType::Fail | HistoryEventType::Info => None,
+            HistoryEventType::Differs => Some(ObjectResponse::Differs),
+            HistoryEventType::Ok => Some(match (event.operation, &event.value) {
+                (OperationName::Read, EventValue::SetElements(values)) => {
+                    ObjectResponse::Value(self.record_set_read(draft_index, values))
+                }
                 // The response to a proposal may carry a different value, which was decided instead.
-                (Function::Read | Function::Write | Function::Dequeue | Function::Pop, Given::One(value)) => {
-                    Answer::Value(self.datum(value))
+                (
+                    OperationName::Read | OperationName::Write | OperationName::Dequeue | OperationName::Pop,
+                    EventValue::One(value),
+                ) => ObjectResponse::Value(self.intern_value(value)),
+                (OperationName::Read, _) if !self.is_nil_read_unknown || event.is_txn => {
+                    ObjectResponse::Value(Datum::NIL)
                 }
-                (Function::Read, _) if !self.nil_is_unknown || event.is_txn => Answer::Value(Datum::NIL),
-                (Function::Dequeue | Function::Pop, _) => Answer::Value(Datum::NIL),
-                (Function::Add, given) if is_echo(given) => {
-                    self.echo.get_or_insert(event.line);
-                    Answer::Done
+                (OperationName::Dequeue | OperationName::Pop, _) => ObjectResponse::Value(Datum::NIL),
+                (OperationName::Add, given) if is_echo(given) => {
+                    self.first_echoed_add_line.get_or_insert(event.line);
+                    ObjectResponse::Done
                 }
-                (function, given) if function.is_question() => yes_or_no(event.line, function, given)?,
-                _ => Answer::Done,
+                (function, given) if function.returns_bool() => {
+                    parse_bool_result(event.line, function, given)?
+                }
+                _ => ObjectResponse::Done,
             }),
         })
     }
 
     /// Stores the values that a read of a set returned. Returns the interned display text of the set.
-    fn set(&mut self, place: usize, values: &[Cow<'_, str>]) -> Datum {
-        const SHOWN: usize = 8;
-        let mut numbers: Vec<u32> = values.iter().map(|value| self.texts.number(value)).collect();
+    fn record_set_read(&mut self, draft_index: usize, values: &[Cow<'_, str>]) -> Datum {
+        const DISPLAYED_VALUES_MAX: usize = 8;
+        let mut numbers: Vec<u32> = values.iter().map(|value| self.value_strings.number(value)).collect();
         numbers.sort_unstable();
         numbers.dedup();
-        self.sets.insert(place, numbers);
-        let more = values.len().saturating_sub(SHOWN);
+        self.set_read_results.insert(draft_index, numbers);
+        let more = values.len().saturating_sub(DISPLAYED_VALUES_MAX);
         let more = if more > 0 { format!(" … +{more}") } else { String::new() };
-        self.datum(&format!("#{{{}{more}}}", values[..values.len().min(SHOWN)].join(" ")))
+        self.intern_value(&format!(
+            "#{{{}{more}}}",
+            values[..values.len().min(DISPLAYED_VALUES_MAX)].join(" ")
+        ))
     }
 }

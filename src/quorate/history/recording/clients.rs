@@ -1,91 +1,108 @@
 //! Converts a recording's client events into trace records for requests and replies.
 
-use super::MODEL;
-use super::head::Head;
-use super::line::{Line, limit};
+use super::LINEARIZABILITY_MODEL;
+use super::head::RecordingHeader;
+use super::line::{JsonLine, check_limit};
 use crate::check::linear::Texts;
-use crate::history::builder::{Builder, Event, Function, Given, Type};
-use crate::history::entry::Layout;
-use crate::history::fields::Fields;
+use crate::history::builder::{EventValue, HistoryBuilder, HistoryEventType, OperationName, ParsedEvent};
+use crate::history::entry::ValueLayout;
+use crate::history::fields::EventFields;
 use crate::history::value;
 use crate::history::{BadHistory, Format, Options, jsonl};
 use crate::model::{ClientId, Command, Key, NodeId, Op, Outcome, RequestId, Span, Value};
 use crate::scenario::{CLIENTS_MAX, KEYS_MAX, Legend, words};
-use crate::sim::Detail;
+use crate::sim::RecordDetail;
 
 /// Parses client events and tracks the clients seen so far.
-pub(super) struct Clients {
+pub(super) struct ClientEventParser {
     /// Rejects events that are invalid in any history, such as a reply without a call.
-    history: Builder,
-    names: Texts,
+    validator: HistoryBuilder,
+    client_names: Texts,
     keys: Texts,
     values: Texts,
     /// The sequence number of each client's latest request, and the node that it was sent to.
-    latest: [(u32, NodeId); CLIENTS_MAX],
+    latest_requests: [(u32, NodeId); CLIENTS_MAX],
 }
 
-impl Clients {
+impl ClientEventParser {
     pub(super) fn new() -> Self {
-        let (names, keys, values) = Default::default();
-        Self { history: Builder::new(false), names, keys, values, latest: [(0, NodeId(0)); CLIENTS_MAX] }
+        let (client_names, keys, values) = Default::default();
+        Self {
+            validator: HistoryBuilder::new(false),
+            client_names,
+            keys,
+            values,
+            latest_requests: [(0, NodeId(0)); CLIENTS_MAX],
+        }
     }
 
     /// Parses a call or reply. Also returns the node that received the call or sent the reply.
-    pub(super) fn read(&mut self, line: &Line<'_>, head: &Head) -> Result<(NodeId, Detail), BadHistory> {
+    pub(super) fn read(
+        &mut self,
+        line: &JsonLine<'_>,
+        head: &RecordingHeader,
+    ) -> Result<(NodeId, RecordDetail), BadHistory> {
         // The line is known to be JSON.
-        let object = value::Value::of_json(line.text)
+        let object = value::Value::parse_json_prefix(line.text)
             .and_then(Result::ok)
             .map_or(value::Value::Nil, |(object, _)| object);
-        let entry = jsonl::parse(line.number, &Fields::of(&object), line.text)?;
-        let event = Layout::default().event(entry, &mut self.history)?;
-        self.history.event(&event)?;
-        let client = ClientId(self.names.number(event.process) as u16);
-        limit(line.number, self.names.len(), CLIENTS_MAX, text!("clients"))?;
-        let latest = &mut self.latest[usize::from(client.0)];
-        if event.kind == Type::Invoke {
-            *latest = (latest.0 + 1, head.node(line, "node")?);
+        let entry = jsonl::parse_client_event(line.number, &EventFields::from_value(&object), line.text)?;
+        let event = ValueLayout::default().interpret(entry, &mut self.validator)?;
+        self.validator.add_event(&event)?;
+        let client = ClientId(self.client_names.number(event.process) as u16);
+        check_limit(line.number, self.client_names.len(), CLIENTS_MAX, text!("clients"))?;
+        let latest = &mut self.latest_requests[usize::from(client.0)];
+        if event.kind == HistoryEventType::Invoke {
+            *latest = (latest.0 + 1, head.parse_node(line, "node")?);
         }
         let (request, node) =
-            (RequestId { client, seq: latest.0 }, head.node(line, "node").unwrap_or(latest.1));
-        let outcome = match (event.kind, event.function, &event.given) {
-            (Type::Invoke, ..) => {
-                let command = Command { request, op: self.op(line, &event)? };
-                return Ok((node, Detail::Call { command, attempt: 1 }));
+            (RequestId { client, seq: latest.0 }, head.parse_node(line, "node").unwrap_or(latest.1));
+        let outcome = match (event.kind, event.operation, &event.value) {
+            (HistoryEventType::Invoke, ..) => {
+                let command = Command { request, op: self.parse_op(line, &event)? };
+                return Ok((node, RecordDetail::Call { command, attempt: 1 }));
             }
-            (Type::Ok, Function::Read, Given::One(value)) => Outcome::Value(Some(self.value(value))),
-            (Type::Ok, Function::Read, _) => Outcome::Value(None),
-            (Type::Ok, ..) => Outcome::Done,
-            (Type::Differs, ..) => Outcome::Differs,
-            (Type::Fail, ..) => Outcome::Refused,
-            (Type::Info, ..) => Outcome::Unknown,
+            (HistoryEventType::Ok, OperationName::Read, EventValue::One(value)) => {
+                Outcome::Value(Some(self.intern_value(value)))
+            }
+            (HistoryEventType::Ok, OperationName::Read, _) => Outcome::Value(None),
+            (HistoryEventType::Ok, ..) => Outcome::Done,
+            (HistoryEventType::Differs, ..) => Outcome::Differs,
+            (HistoryEventType::Fail, ..) => Outcome::Refused,
+            (HistoryEventType::Info, ..) => Outcome::Unknown,
         };
-        Ok((node, Detail::Return { request, outcome, takes: Span(0) }))
+        Ok((node, RecordDetail::Return { request, outcome, takes: Span(0) }))
     }
 
-    fn value(&mut self, text: &str) -> Value {
+    fn intern_value(&mut self, text: &str) -> Value {
         Value(self.values.number(text))
     }
 
-    fn op(&mut self, line: &Line<'_>, event: &Event<'_>) -> Result<Op, BadHistory> {
+    fn parse_op(&mut self, line: &JsonLine<'_>, event: &ParsedEvent<'_>) -> Result<Op, BadHistory> {
         let key = Key(self.keys.number(event.key.as_deref().unwrap_or_default()) as u8);
-        limit(line.number, self.keys.len(), KEYS_MAX.into(), text!("keys"))?;
-        match (event.function, &event.given) {
-            (Function::Read, _) => Ok(Op::Read { key }),
-            (Function::Write, Given::One(value)) => Ok(Op::Write { key, value: self.value(value) }),
-            (Function::Cas, Given::Two(Some(expect), Some(value))) => {
-                Ok(Op::Cas { key, expect: self.value(expect), value: self.value(value) })
+        check_limit(line.number, self.keys.len(), KEYS_MAX.into(), text!("keys"))?;
+        match (event.operation, &event.value) {
+            (OperationName::Read, _) => Ok(Op::Read { key }),
+            (OperationName::Write, EventValue::One(value)) => {
+                Ok(Op::Write { key, value: self.intern_value(value) })
             }
-            (Function::Write, _) => Err(line.wrong("value", words!("a number or a string"))),
-            (Function::Cas, _) => Err(line.wrong("value", words!("two numbers or strings"))),
-            (_, _) => Err(line.wrong("f", words!("read, write or cas"))),
+            (OperationName::Cas, EventValue::CasPair(Some(expect), Some(value))) => {
+                Ok(Op::Cas { key, expect: self.intern_value(expect), value: self.intern_value(value) })
+            }
+            (OperationName::Write, _) => Err(line.field_error("value", words!("a number or a string"))),
+            (OperationName::Cas, _) => Err(line.field_error("value", words!("two numbers or strings"))),
+            (_, _) => Err(line.field_error("f", words!("read, write or cas"))),
         }
     }
 
     /// Validates the whole history and returns the names used in the file.
     pub(super) fn finish(self, nodes: Vec<String>) -> Result<Legend, BadHistory> {
-        if !self.names.is_empty() {
-            self.history.finish(Format::Jsonl, &Options { model: Some(MODEL), ..Options::default() })?;
+        if !self.client_names.is_empty() {
+            self.validator.finish(
+                Format::Jsonl,
+                &Options { model: Some(LINEARIZABILITY_MODEL), ..Options::default() },
+            )?;
         }
-        Ok(Legend { nodes, clients: self.names, keys: self.keys, values: self.values })
+        Ok(Legend { nodes, clients: self.client_names, keys: self.keys, values: self.values })
     }
 }

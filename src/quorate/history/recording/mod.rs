@@ -1,7 +1,7 @@
 //! Recordings: runs of real clusters, with their messages, roles and failures as well as their clients' history.
 //!
 //! The diagram, the narrator and the checks are written for simulated runs, but access a run only through
-//! [`Cluster`](crate::sim::Cluster). The [`Reader`] therefore converts a file's lines into the records that the
+//! [`Cluster`](crate::sim::SimulatedRun). The [`Reader`] therefore converts a file's lines into the records that the
 //! simulator would write, and the system's names into a protocol description. The result is a [`Scenario`] whose
 //! run replays these records. Client events use the same format as a [history](super).
 //!
@@ -10,20 +10,20 @@
 //! `docs/book/en/reference/formats.md` describes the format.
 
 mod clients;
+mod events;
 mod head;
 mod line;
 mod literals;
 mod names;
 mod player;
 mod reader;
-mod tape;
 
 pub use reader::Reader;
 #[cfg(feature = "cli")]
 pub(crate) use {
     line::NAME_MAX,
-    names::CODES_MAX,
-    reader::{LINES_MAX, UNDER_WAY_MAX},
+    names::ROLE_OR_MESSAGE_CODES_MAX,
+    reader::{IN_FLIGHT_MAX, LINES_MAX},
 };
 
 use super::BadHistory;
@@ -31,7 +31,7 @@ use crate::check::linear::Model;
 use crate::scenario::Scenario;
 
 /// The model against which the recorded clients' operations are checked.
-const MODEL: Model = Model::Kv;
+const LINEARIZABILITY_MODEL: Model = Model::Kv;
 
 /// Returns whether a file that begins with this text is intended as a recording, even if it is malformed.
 #[must_use]

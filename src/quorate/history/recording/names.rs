@@ -1,86 +1,97 @@
 //! Collects the recorded system's role and message names, and builds a protocol description from them.
 
-use super::head::Head;
-use super::line::{Line, is_name, limit, whole};
+use super::head::RecordingHeader;
+use super::line::{JsonLine, check_limit, is_valid_name, parse_u32};
 use crate::history::BadHistory;
 use crate::model::{
-    ArgKind, Epoch, Fact, Fingerprint, Lang, MessageWord, Notice, RoleWord, RuleWord, Spec, Text, Tone,
+    ArgKind, EpochSpec, Fact, Fingerprint, Lang, MessageSpec, MessageTone, NoticeLevel, RoleSpec, RuleSpec,
+    Spec, Text,
 };
 use crate::scenario::words;
 use std::hash::{Hash, Hasher};
 
 /// The maximum number of roles, and of message types. A trace record stores each code in one byte.
-pub(crate) const CODES_MAX: usize = 200;
+pub(crate) const ROLE_OR_MESSAGE_CODES_MAX: usize = 200;
 
-const TONES: [(&str, Tone); 4] =
-    [("plain", Tone::Plain), ("routine", Tone::Routine), ("yes", Tone::Yes), ("no", Tone::No)];
+const MESSAGE_TONES_BY_NAME: [(&str, MessageTone); 4] = [
+    ("plain", MessageTone::Plain),
+    ("routine", MessageTone::Routine),
+    ("yes", MessageTone::Yes),
+    ("no", MessageTone::No),
+];
 
 /// The role with code 0, which a node has from its start until a `role` event assigns another.
-const RUNNING: RoleWord = RoleWord { id: "running", name: text!("running"), rank: 0 };
+const INITIAL_ROLE: RoleSpec = RoleSpec { id: "running", name: text!("running"), rank: 0 };
 
 #[derive(PartialEq, Hash)]
-struct Message {
+struct RecordedMessageType {
     name: String,
-    /// Whether the message is plain, routine, a yes or a no, as an index into [`TONES`].
-    tone: usize,
-    facts: Vec<String>,
+    /// Whether the message is plain, routine, a yes or a no, as an index into [`MESSAGE_TONES_BY_NAME`].
+    tone_index: usize,
+    field_names: Vec<String>,
 }
 
 /// Builds a protocol description from the roles and message types that appear in a recording.
 #[derive(Default, Hash)]
-pub(super) struct Names {
+pub(super) struct ProtocolSpecBuilder {
     roles: Vec<String>,
-    messages: Vec<Message>,
+    messages: Vec<RecordedMessageType>,
 }
 
 /// Returns the index of an item in a list, appending the item if it is new.
-fn code<T: PartialEq>(list: &mut Vec<T>, thing: T) -> usize {
-    list.iter().position(|known| *known == thing).unwrap_or_else(|| {
-        list.push(thing);
+fn intern<T: PartialEq>(list: &mut Vec<T>, item: T) -> usize {
+    list.iter().position(|known| *known == item).unwrap_or_else(|| {
+        list.push(item);
         list.len() - 1
     })
 }
 
-impl Names {
+impl ProtocolSpecBuilder {
     /// Returns the numeric code for a role name, assigning one if the name is new. The protocol rule that announces
     /// the role has the same code.
-    pub(super) fn role(&mut self, line: &Line<'_>, name: String) -> Result<u8, BadHistory> {
-        let code = code(&mut self.roles, name) + 1;
-        limit(line.number, code, CODES_MAX, text!("roles"))?;
+    pub(super) fn intern_role(&mut self, line: &JsonLine<'_>, name: String) -> Result<u8, BadHistory> {
+        let code = intern(&mut self.roles, name) + 1;
+        check_limit(line.number, code, ROLE_OR_MESSAGE_CODES_MAX, text!("roles"))?;
         Ok(code as u8)
     }
 
     /// Parses a line's message. Also returns its kind, as in [`Spec::message_kind`].
-    pub(super) fn message(&mut self, line: &Line<'_>) -> Result<(Fact, u8), BadHistory> {
-        let (name, tone) = (line.name("message")?, line.maybe("tone", tone)?.unwrap_or(0));
-        let (facts, mut values) = line.maybe("facts", facts)?.unwrap_or_default();
-        values.insert(0, line.epoch()?);
+    pub(super) fn parse_message(&mut self, line: &JsonLine<'_>) -> Result<(Fact, u8), BadHistory> {
+        let (name, tone_index) =
+            (line.read_name("message")?, line.read_optional("tone", parse_tone)?.unwrap_or(0));
+        let (field_names, mut values) = line.read_optional("facts", parse_facts)?.unwrap_or_default();
+        values.insert(0, line.read_epoch()?);
         let kind = self.messages.iter().position(|known| known.name == name);
-        let code = code(&mut self.messages, Message { name, tone, facts });
-        limit(line.number, code + 1, CODES_MAX, text!("message types"))?;
+        let code = intern(&mut self.messages, RecordedMessageType { name, tone_index, field_names });
+        check_limit(line.number, code + 1, ROLE_OR_MESSAGE_CODES_MAX, text!("message types"))?;
         Ok((Fact::of(code as u8, &values), kind.unwrap_or(code) as u8))
     }
 
     /// Builds the system's `Spec`. It is leaked because every `Spec` is `'static`, and the limits keep it small.
-    pub(super) fn spec(self, head: &Head) -> &'static Spec {
+    pub(super) fn build(self, head: &RecordingHeader) -> &'static Spec {
         // Diagrams cache their labels by spec ID, so the ID must depend on the names.
         let mut id = Fingerprint::after(0);
         self.hash(&mut id);
-        let system = kept(&head.system);
-        let epoch = head.epoch.as_deref().map_or(text!("epoch"), |name| Text::same(kept(name)));
-        let roles = self.roles.iter().map(|name| role(kept(name), head));
-        let roles = std::iter::once(RUNNING).chain(roles).collect::<Vec<_>>().leak();
+        let system = leak_str(&head.system_name);
+        let epoch = head.epoch_name.as_deref().map_or(text!("epoch"), |name| Text::same(leak_str(name)));
+        let roles = self.roles.iter().map(|name| role_spec(leak_str(name), head));
+        let roles = std::iter::once(INITIAL_ROLE).chain(roles).collect::<Vec<_>>().leak();
         Box::leak(Box::new(Spec {
             id: format!("recording-{:08x}", id.finish() as u32).leak(),
             name: Text::same(system),
             summary: text!("A run recorded from a real cluster."),
             sources: &[],
-            epoch: Epoch { name: epoch, kind: ArgKind::Number },
+            epoch: EpochSpec { name: epoch, kind: ArgKind::Number },
             phases: &[],
             must_meet: &[],
-            rules: roles.iter().map(|role| rule(role, head, system)).collect::<Vec<_>>().leak(),
+            rules: roles.iter().map(|role| role_change_rule(role, head, system)).collect::<Vec<_>>().leak(),
             roles,
-            messages: self.messages.iter().map(|message| message.word(epoch.en)).collect::<Vec<_>>().leak(),
+            messages: self
+                .messages
+                .iter()
+                .map(|message| message.spec_entry(epoch.en))
+                .collect::<Vec<_>>()
+                .leak(),
             timers: &[],
             settings: &[],
             flaws: &[],
@@ -90,50 +101,53 @@ impl Names {
     }
 }
 
-fn kept(name: &str) -> &'static str {
+fn leak_str(name: &str) -> &'static str {
     name.to_owned().leak()
 }
 
-fn tone(line: &Line<'_>, field: &str) -> Result<usize, BadHistory> {
+fn parse_tone(line: &JsonLine<'_>, field: &str) -> Result<usize, BadHistory> {
     let what = || words!("plain, routine, yes or no");
-    line.read(field, what, |name| TONES.iter().position(|(known, _)| name == known))
+    line.read_field(field, what, |name| MESSAGE_TONES_BY_NAME.iter().position(|(known, _)| name == known))
 }
 
 /// Parses the names and values in a message's `facts` object.
-fn facts(line: &Line<'_>, field: &str) -> Result<(Vec<String>, Vec<u32>), BadHistory> {
+fn parse_facts(line: &JsonLine<'_>, field: &str) -> Result<(Vec<String>, Vec<u32>), BadHistory> {
     let what = || words!("an object with up to three integers from 0 to {most}", most = u32::MAX);
-    line.read(field, what, |facts| {
+    line.read_field(field, what, |facts| {
         let facts = facts.as_object().filter(|facts| facts.len() <= 3)?;
-        facts.iter().map(|(name, value)| is_name(name).then(|| name.clone()).zip(whole(value))).collect()
+        facts
+            .iter()
+            .map(|(name, value)| is_valid_name(name).then(|| name.clone()).zip(parse_u32(value)))
+            .collect()
     })
 }
 
-impl Message {
-    fn word(&self, epoch: &'static str) -> MessageWord {
-        let args = std::iter::once(epoch).chain(self.facts.iter().map(|name| kept(name)));
+impl RecordedMessageType {
+    fn spec_entry(&self, epoch: &'static str) -> MessageSpec {
+        let args = std::iter::once(epoch).chain(self.field_names.iter().map(|name| leak_str(name)));
         let args = args.map(|name| (name, ArgKind::Number)).collect::<Vec<_>>().leak();
-        let name = kept(&self.name);
-        MessageWord { name, label: Text::same(name), tone: TONES[self.tone].1, args }
+        let name = leak_str(&self.name);
+        MessageSpec { name, label: Text::same(name), tone: MESSAGE_TONES_BY_NAME[self.tone_index].1, args }
     }
 }
 
-fn role(name: &'static str, head: &Head) -> RoleWord {
+fn role_spec(name: &'static str, head: &RecordingHeader) -> RoleSpec {
     let is_in = |roles: &[String]| roles.iter().any(|role| role == name);
-    let rank = if is_in(&head.leaders) { 3 } else { is_in(&head.candidates).into() };
-    RoleWord { id: name, name: Text::same(name), rank }
+    let rank = if is_in(&head.leader_roles) { 3 } else { is_in(&head.candidate_roles).into() };
+    RoleSpec { id: name, name: Text::same(name), rank }
 }
 
 /// Builds the rule that announces a role change. It is needed because captions and the narrator describe only rules.
-fn rule(role: &RoleWord, head: &Head, cite: &'static str) -> RuleWord {
-    let (sentence, word) = match &head.epoch {
+fn role_change_rule(role: &RoleSpec, head: &RecordingHeader, cite: &'static str) -> RuleSpec {
+    let (sentence, word) = match &head.epoch_name {
         Some(word) => (text!("{me} is now {role} ({word} {epoch})."), word.as_str()),
         None => (text!("{me} is now {role}."), ""),
     };
     let named = |lang| sentence.get(lang).replace("{role}", role.id).replace("{word}", word).leak();
-    RuleWord {
+    RuleSpec {
         name: role.id,
         cite,
-        notice: Notice::Notable,
+        notice: NoticeLevel::Notable,
         args: &[("epoch", ArgKind::Number)],
         text: Text::new(named(Lang::En), named(Lang::Zh)),
     }

@@ -3,8 +3,8 @@
 //! The versions in the replies determine the order. A search is only needed for versions that no acknowledged write
 //! created, because each must be assigned to a write whose outcome is unknown.
 
-use super::{Found, Operations};
-use crate::check::linear::{Answer, Budget, Call, Datum, Doing, Limit};
+use super::{KeyCheckResult, Operations};
+use crate::check::linear::{Budget, Call, Datum, Limit, ObjectOperation, ObjectResponse};
 use std::collections::BTreeMap;
 
 /// An operation with its index in the history.
@@ -19,25 +19,25 @@ struct Version<'a> {
     /// for the initial value.
     value: Option<(Datum, Option<u32>)>,
     /// The earliest return time of an operation that observed this version or a later one.
-    deadline: u64,
+    earliest_observer_return: u64,
 }
 
 impl Version<'_> {
     /// Records the value that an operation observed. Returns a conflict if the version already has another value.
-    fn show(&mut self, value: Datum, place: u32) -> Result<(), Found> {
-        match *self.value.get_or_insert((value, Some(place))) {
+    fn record_value(&mut self, value: Datum, index: u32) -> Result<(), KeyCheckResult> {
+        match *self.value.get_or_insert((value, Some(index))) {
             (known, _) if known == value => Ok(()),
-            (_, other) => Err(Found::Clash(other.into_iter().chain([place]).collect())),
+            (_, other) => Err(KeyCheckResult::Conflict(other.into_iter().chain([index]).collect())),
         }
     }
 }
 
 /// Returns the expected value (for a compare-and-set) and the new value of a write, or `None` for other operations.
-fn change(call: &Call) -> Option<(Option<Datum>, Datum)> {
-    if let Doing::Cas { expect, value } = call.doing {
+fn write_arguments(call: &Call) -> Option<(Option<Datum>, Datum)> {
+    if let ObjectOperation::Cas { expect, value } = call.doing {
         return Some((Some(expect), value));
     }
-    if let Doing::Write(value) = call.doing { Some((None, value)) } else { None }
+    if let ObjectOperation::Write(value) = call.doing { Some((None, value)) } else { None }
 }
 
 /// Checks the operations of one key. `numbers` maps the index of each operation to the version in its reply.
@@ -46,83 +46,85 @@ pub(super) fn check(
     numbers: &BTreeMap<u32, u64>,
     initial: Datum,
     budget: &mut Budget,
-) -> Found {
+) -> KeyCheckResult {
     let order = |budget| {
-        let mut versions = versions(operations, numbers, initial)?;
-        fill_gaps(&mut versions, operations, budget)?;
+        let mut versions = group_by_version(operations, numbers, initial)?;
+        assign_unknown_writes(&mut versions, operations, budget)?;
         // A read without a version matches any version, so it takes effect when it is invoked.
         let blind =
-            operations.iter().filter(|(place, call)| call.returned.is_some() && !numbers.contains_key(place));
-        let mut points: Vec<(u64, u32)> = blind.map(|(place, call)| (call.called, *place)).collect();
+            operations.iter().filter(|(index, call)| call.returned.is_some() && !numbers.contains_key(index));
+        let mut points: Vec<(u64, u32)> = blind.map(|(index, call)| (call.called, *index)).collect();
         let mut now = 0;
-        for (place, call) in versions.iter().flat_map(|version| version.write.iter().chain(&version.reads)) {
+        for (index, call) in versions.iter().flat_map(|version| version.write.iter().chain(&version.reads)) {
             now = call.called.max(now);
-            points.push((now, *place));
+            points.push((now, *index));
         }
         points.sort_by_key(|(at, _)| *at);
-        Ok(Found::Order(points.into_iter().map(|(_, place)| place).collect()))
+        Ok(KeyCheckResult::Linearizable(points.into_iter().map(|(_, index)| index).collect()))
     };
     order(budget).unwrap_or_else(|found| found)
 }
 
 /// Groups the completed operations by version, from 0 to the highest version in any reply.
-fn versions<'a>(
+fn group_by_version<'a>(
     operations: &'a Operations,
     numbers: &BTreeMap<u32, u64>,
     initial: Datum,
-) -> Result<Vec<Version<'a>>, Found> {
+) -> Result<Vec<Version<'a>>, KeyCheckResult> {
     let answered =
         |operation: Operation<'a>| Some((*numbers.get(&operation.0)?, operation.1.returned?, operation));
     let mut answered: Vec<_> = operations.iter().filter_map(answered).collect();
-    answered.sort_by_key(|(number, _, (_, call))| (*number, call.doing == Doing::Read));
+    answered.sort_by_key(|(number, _, (_, call))| (*number, call.doing == ObjectOperation::Read));
     let mut versions = vec![Version { value: Some((initial, None)), ..Version::default() }];
     // The most recently invoked operation among those ordered so far.
     let mut latest: Option<Operation<'_>> = None;
-    for &(number, (returned, answer), operation @ (place, call)) in &answered {
+    for &(number, (returned, answer), operation @ (index, call)) in &answered {
         if number > operations.len() as u64 {
-            return Err(Found::Clash(Vec::new()));
+            return Err(KeyCheckResult::Conflict(Vec::new()));
         }
         if let Some((other, _)) = latest.filter(|(_, latest)| returned < latest.called) {
-            return Err(Found::Clash(vec![*place, *other]));
+            return Err(KeyCheckResult::Conflict(vec![*index, *other]));
         }
         latest = latest.filter(|(_, latest)| latest.called > call.called).or(Some(operation));
         let number = number as usize;
         versions.resize(number + 1, Version::default());
-        let Some((expect, value)) = change(call) else {
+        let Some((expect, value)) = write_arguments(call) else {
             versions[number].reads.push(operation);
-            if let Answer::Value(value) = answer {
-                versions[number].show(value, *place)?;
+            if let ObjectResponse::Value(value) = answer {
+                versions[number].record_value(value, *index)?;
             }
             continue;
         };
         let rival = versions[number].write.replace(operation);
         if rival.is_some() || number == 0 {
-            return Err(Found::Clash(rival.map(|(other, _)| *other).into_iter().chain([*place]).collect()));
+            return Err(KeyCheckResult::Conflict(
+                rival.map(|(other, _)| *other).into_iter().chain([*index]).collect(),
+            ));
         }
-        versions[number].show(value, *place)?;
+        versions[number].record_value(value, *index)?;
         if let Some(expect) = expect {
-            versions[number - 1].show(expect, *place)?;
+            versions[number - 1].record_value(expect, *index)?;
         }
     }
     let mut deadline = u64::MAX;
     for version in versions.iter_mut().rev() {
         let returns = version.write.iter().chain(&version.reads).filter_map(|(_, call)| call.returned);
         deadline = returns.fold(deadline, |first, (at, _)| first.min(at));
-        version.deadline = deadline;
+        version.earliest_observer_return = deadline;
     }
     Ok(versions)
 }
 
 /// Uses backtracking to assign a write with an unknown outcome to each version that has no write.
-fn fill_gaps<'a>(
+fn assign_unknown_writes<'a>(
     versions: &mut [Version<'a>],
     operations: &'a Operations,
     budget: &mut Budget,
-) -> Result<(), Found> {
+) -> Result<(), KeyCheckResult> {
     // Equal writes are used in the order of their calls.
     let mut kinds: BTreeMap<_, Vec<Operation<'a>>> = BTreeMap::new();
     for operation in operations.iter().filter(|(_, call)| call.returned.is_none()) {
-        if let Some(change) = change(&operation.1) {
+        if let Some(change) = write_arguments(&operation.1) {
             kinds.entry(change).or_default().push(operation);
         }
     }
@@ -132,23 +134,23 @@ fn fill_gaps<'a>(
     let known = |number: usize| versions[number].value.map(|(value, _)| value);
     let fits = |gap: usize, before: Option<Datum>, kind: usize, used: usize| {
         let ((expect, value), writes) = &kinds[kind];
-        writes.get(used).is_some_and(|(_, call)| call.called < versions[gap].deadline)
+        writes.get(used).is_some_and(|(_, call)| call.called < versions[gap].earliest_observer_return)
             && known(gap).is_none_or(|known| known == *value)
             && expect.zip(before).is_none_or(|(expect, before)| expect == before)
     };
     let is_hopeless = |gap: &usize| !(0..kinds.len()).any(|kind| fits(*gap, known(gap - 1), kind, 0));
     if gaps.len() > kinds.iter().map(|(_, writes)| writes.len()).sum() || gaps.iter().any(is_hopeless) {
-        return Err(Found::Clash(Vec::new()));
+        return Err(KeyCheckResult::Conflict(Vec::new()));
     }
     let (mut used, mut chosen, mut next) = (vec![0; kinds.len()], Vec::<(usize, Operation<'a>)>::new(), 0);
     while let Some(&gap) = gaps.get(chosen.len()) {
-        budget.looks = budget.looks.checked_sub(1).ok_or(Found::Exhausted(Limit::Looks))?;
-        let before = known(gap - 1).or_else(|| Some(change(&chosen.last()?.1.1)?.1));
+        budget.looks = budget.looks.checked_sub(1).ok_or(KeyCheckResult::LimitReached(Limit::Looks))?;
+        let before = known(gap - 1).or_else(|| Some(write_arguments(&chosen.last()?.1.1)?.1));
         if let Some(kind) = (next..kinds.len()).find(|kind| fits(gap, before, *kind, used[*kind])) {
             chosen.push((kind, kinds[kind].1[used[kind]]));
             (used[kind], next) = (used[kind] + 1, 0);
         } else {
-            let (kind, _) = chosen.pop().ok_or(Found::Clash(Vec::new()))?;
+            let (kind, _) = chosen.pop().ok_or(KeyCheckResult::Conflict(Vec::new()))?;
             (used[kind], next) = (used[kind] - 1, kind + 1);
         }
     }

@@ -28,18 +28,18 @@
 //! time of the deadline. `reached` counts milestones, each at most once.
 
 use crate::catalogue::Entry;
-use crate::model::{ClientId, NodeId, NodeSet, PropertyKind, PropertyWord, Time, Value};
-use crate::scenario::format::fault::{self, Breakage};
+use crate::model::{ClientId, NodeId, NodeSet, PropertyKind, PropertySpec, Time, Value};
+use crate::scenario::format::fault::{self, FaultKindForm};
 use crate::scenario::format::form::*;
-use crate::scenario::format::hand::Hand;
-use crate::scenario::format::operation::ValueName;
+use crate::scenario::format::manual_action::ManualActionForm;
+use crate::scenario::format::operation::ValueForm;
 use crate::scenario::{CLAIMS_MAX, DURATION_MAX, FAULTS_MAX, site_member};
 
 /// An assertion about how often an event occurs within a time window of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Claim {
     /// The events that are counted.
-    pub what: What,
+    pub what: EventPattern,
     /// The start of the time window in which events are counted.
     pub from: Time,
     /// The inclusive end of the window, or `None` for the end of the run.
@@ -52,7 +52,7 @@ pub struct Claim {
 
 /// A bound on a claim's count or time window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Bound {
+pub enum ClaimBound {
     /// The minimum number of matching events.
     Least(u32),
     /// The maximum number of matching events, or `None` for no limit.
@@ -65,13 +65,13 @@ pub enum Bound {
 
 /// The kinds of events that a claim can count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum EventPattern {
     /// Violations of this safety property, or of any property if `None`.
-    Violated(Option<&'static PropertyWord>),
+    Violated(Option<&'static PropertySpec>),
     /// Missed deadlines of this liveness property, or of any property if `None`.
-    Stuck(Option<&'static PropertyWord>),
+    Stuck(Option<&'static PropertySpec>),
     /// The run reached this milestone.
-    Reached(&'static PropertyWord),
+    Reached(&'static PropertySpec),
     /// A node took a role, or entered a new epoch in it.
     Role {
         /// An index into [`Spec::roles`](crate::model::Spec::roles).
@@ -89,14 +89,14 @@ pub enum What {
     /// Slots that were decided.
     Decided {
         /// The nodes at which a slot must be decided.
-        at: Where,
+        at: DecisionScope,
         /// The decided value. `None` matches any entry, including entries without a value.
         value: Option<Value>,
     },
     /// Faults that began.
     Fault {
         /// Selects which of the scenario's faults the claim counts.
-        which: Faults,
+        which: FaultSelector,
         /// A node that the fault must affect, or `None` for no restriction.
         node: Option<NodeId>,
     },
@@ -113,7 +113,7 @@ pub enum What {
 
 /// The faults that a claim counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Faults {
+pub enum FaultSelector {
     /// The nth enabled fault, counting from 1.
     Nth(u32),
     /// Faults of this kind, as named in scenario files.
@@ -124,7 +124,7 @@ pub enum Faults {
 
 /// The nodes at which a slot has to be decided to be counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Where {
+pub enum DecisionScope {
     /// A log slot counts once at least one node has decided it.
     Anywhere,
     /// A log slot counts once every node has decided it.
@@ -136,24 +136,24 @@ pub enum Where {
 /// The largest count that a claim may specify.
 const COUNT_MAX: u32 = 1_000_000;
 /// Pairs of a property's name in older scenario files and its current name.
-const RENAMED: [(&str, &str); 1] = [("answered-in-time", "served-in-time")];
+const RENAMED_PROPERTIES: [(&str, &str); 1] = [("answered-in-time", "served-in-time")];
 /// The claim that nothing is ever violated.
-const CLEAN: &str = "clean";
+const NO_VIOLATIONS_KEYWORD: &str = "clean";
 /// The wildcard that matches any safety or liveness property, fault or manual action.
-const ANYTHING: &str = "anything";
+const WILDCARD: &str = "anything";
 /// The wildcard that matches any client.
-const ANYONE: &str = "anyone";
-const ANYWHERE: &str = "anywhere";
-const EVERYWHERE: &str = "everywhere";
+const ANY_CLIENT: &str = "anyone";
+const ANY_NODE: &str = "anywhere";
+const EVERY_NODE: &str = "everywhere";
 
 impl Claim {
     /// No property is ever violated.
     pub const CLEAN: Self =
-        Self { what: What::Violated(None), from: Time(0), by: None, at_least: 0, at_most: Some(0) };
+        Self { what: EventPattern::Violated(None), from: Time(0), by: None, at_least: 0, at_most: Some(0) };
 
     /// Creates a claim that an event occurs at least once in the run.
     #[must_use]
-    pub const fn once(what: What) -> Self {
+    pub const fn once(what: EventPattern) -> Self {
         Self { what, from: Time(0), by: None, at_least: 1, at_most: None }
     }
 
@@ -161,10 +161,10 @@ impl Claim {
     ///
     /// # Errors
     /// Fails if the text is not a claim, or names something that the scenario does not have.
-    pub fn from_json(text: &str, about: &Scenario) -> Result<Self, Refusal> {
+    pub fn from_json(text: &str, about: &Scenario) -> Result<Self, InputError> {
         // A person may type a single word without quotes.
         let value = serde_json::from_str(text).unwrap_or_else(|_| text.trim().into());
-        ClaimForm.read(&Place::named("claim", &value), about)
+        ClaimForm.read(&JsonCursor::with_path("claim", &value), about)
     }
 
     /// Serialises the claim in the format of scenario files.
@@ -176,41 +176,41 @@ impl Claim {
     /// Returns example claims for this protocol, one per applicable kind, for an author to start from.
     #[must_use]
     pub fn examples(entry: &Entry, by: Time) -> Vec<Self> {
-        let of_kind = |kind| properties(entry, kind).into_iter().next();
+        let of_kind = |kind| properties_of_kind(entry, kind).into_iter().next();
         let lead = entry.spec.roles.iter().rposition(|role| role.rank > 0).map(|role| role as u8);
         let by = |what| Self { by: Some(by), ..Self::once(what) };
         let never = |what| Self { at_least: 0, at_most: Some(0), ..Self::once(what) };
         let made = [
             Some(Self::CLEAN),
-            of_kind(PropertyKind::Eventually).map(|_| never(What::Stuck(None))),
-            of_kind(PropertyKind::Sometimes).map(|word| by(What::Reached(word))),
-            lead.map(|role| by(What::Role { role, node: None })),
-            Some(by(What::Decided { at: Where::Everywhere, value: None })),
-            Some(Self { at_least: 10, ..Self::once(What::Answered { client: None, node: None }) }),
+            of_kind(PropertyKind::Eventually).map(|_| never(EventPattern::Stuck(None))),
+            of_kind(PropertyKind::Sometimes).map(|word| by(EventPattern::Reached(word))),
+            lead.map(|role| by(EventPattern::Role { role, node: None })),
+            Some(by(EventPattern::Decided { at: DecisionScope::Everywhere, value: None })),
+            Some(Self { at_least: 10, ..Self::once(EventPattern::Answered { client: None, node: None }) }),
         ];
         made.into_iter().flatten().collect()
     }
 
     /// Returns the claim with one bound replaced. An existing bound that contradicts the new one is relaxed.
     #[must_use]
-    pub fn within(mut self, bound: Bound) -> Self {
+    pub fn with_bound(mut self, bound: ClaimBound) -> Self {
         let last = Time(DURATION_MAX.0);
         match bound {
-            Bound::Least(least) => {
+            ClaimBound::Least(least) => {
                 self.at_least = least.min(COUNT_MAX);
                 self.at_most = self.at_most.filter(|most| self.at_least <= *most);
             }
-            Bound::Most(most) => {
+            ClaimBound::Most(most) => {
                 self.at_most = most.map(|most| most.min(COUNT_MAX));
                 if self.at_most.is_some_and(|most| most < self.at_least) {
                     self.at_least = 0;
                 }
             }
-            Bound::From(from) => {
+            ClaimBound::From(from) => {
                 self.from = from.min(last);
                 self.by = self.by.filter(|by| self.from <= *by);
             }
-            Bound::By(by) => {
+            ClaimBound::By(by) => {
                 self.by = by.map(|by| by.min(last));
                 if self.by.is_some_and(|by| by < self.from) {
                     self.from = Time(0);
@@ -218,7 +218,7 @@ impl Claim {
             }
         }
         // A claim without any bound would say nothing.
-        self.at_least = self.at_least.max(implied(self.at_most));
+        self.at_least = self.at_least.max(default_at_least(self.at_most));
         self
     }
 
@@ -226,15 +226,21 @@ impl Claim {
     /// tied to a node.
     pub(in crate::scenario) fn names_one_of(&self, nodes: NodeSet) -> bool {
         match self.what {
-            What::Violated(_) | What::Stuck(_) | What::Reached(_) | What::Hand(_) | What::Decided { .. } => {
+            EventPattern::Violated(_)
+            | EventPattern::Stuck(_)
+            | EventPattern::Reached(_)
+            | EventPattern::Hand(_)
+            | EventPattern::Decided { .. } => true,
+            // These faults hit links, not a single node.
+            EventPattern::Fault { which: FaultSelector::Kind(kind), node: None }
+                if !fault::NODE_FAULT_KINDS.contains(&kind) =>
+            {
                 true
             }
-            // These faults hit links, not a single node.
-            What::Fault { which: Faults::Kind(kind), node: None } if !fault::AT_NODES.contains(&kind) => true,
-            What::Role { node, .. }
-            | What::Rule { node, .. }
-            | What::Fault { node, .. }
-            | What::Answered { node, .. } => {
+            EventPattern::Role { node, .. }
+            | EventPattern::Rule { node, .. }
+            | EventPattern::Fault { node, .. }
+            | EventPattern::Answered { node, .. } => {
                 nodes.is_empty() || node.is_some_and(|id| nodes.contains(site_member(id).unwrap_or(id)))
             }
         }
@@ -246,22 +252,27 @@ impl Claim {
         let there =
             |node: Option<NodeId>| node.is_none_or(|id| site_member(id).unwrap_or(id).index() < nodes);
         match self.what {
-            What::Violated(_) | What::Stuck(_) | What::Reached(_) | What::Hand(_) => true,
-            What::Role { node, .. } | What::Rule { node, .. } | What::Fault { node, .. } => there(node),
-            What::Decided { at: Where::Node(node), .. } => there(Some(node)),
-            What::Decided { at: Where::Anywhere | Where::Everywhere, .. } => true,
-            What::Answered { client, node } => {
+            EventPattern::Violated(_)
+            | EventPattern::Stuck(_)
+            | EventPattern::Reached(_)
+            | EventPattern::Hand(_) => true,
+            EventPattern::Role { node, .. }
+            | EventPattern::Rule { node, .. }
+            | EventPattern::Fault { node, .. } => there(node),
+            EventPattern::Decided { at: DecisionScope::Node(node), .. } => there(Some(node)),
+            EventPattern::Decided { at: DecisionScope::Anywhere | DecisionScope::Everywhere, .. } => true,
+            EventPattern::Answered { client, node } => {
                 client.is_none_or(|client| usize::from(client.0) <= clients) && there(node)
             }
         }
     }
 }
 
-impl What {
+impl EventPattern {
     /// Returns this pattern for each location where the event can occur, starting with "anywhere". Empty for events
     /// that have no location.
     #[must_use]
-    pub fn places(self, nodes: usize) -> Vec<Self> {
+    pub fn location_variants(self, nodes: usize) -> Vec<Self> {
         let each = || std::iter::once(None).chain((0..nodes).map(|place| Some(NodeId::at(place))));
         match self {
             Self::Role { role, .. } => each().map(|node| Self::Role { role, node }).collect(),
@@ -269,8 +280,8 @@ impl What {
             Self::Fault { which, .. } => each().map(|node| Self::Fault { which, node }).collect(),
             Self::Answered { client, .. } => each().map(|node| Self::Answered { client, node }).collect(),
             Self::Decided { value, .. } => {
-                let each = each().flatten().map(Where::Node);
-                let places = [Where::Anywhere, Where::Everywhere].into_iter().chain(each);
+                let each = each().flatten().map(DecisionScope::Node);
+                let places = [DecisionScope::Anywhere, DecisionScope::Everywhere].into_iter().chain(each);
                 places.map(|at| Self::Decided { at, value }).collect()
             }
             Self::Violated(_) | Self::Stuck(_) | Self::Reached(_) | Self::Hand(_) => Vec::new(),
@@ -280,7 +291,7 @@ impl What {
     /// Returns the property or milestone that the pattern names, if any.
     #[doc(hidden)]
     #[must_use]
-    pub const fn property(self) -> Option<&'static PropertyWord> {
+    pub const fn property(self) -> Option<&'static PropertySpec> {
         match self {
             Self::Violated(word) | Self::Stuck(word) => word,
             Self::Reached(word) => Some(word),
@@ -300,7 +311,7 @@ impl What {
             | Self::Rule { node, .. }
             | Self::Fault { node, .. }
             | Self::Answered { node, .. } => node.as_mut(),
-            Self::Decided { at: Where::Node(node), .. } => Some(node),
+            Self::Decided { at: DecisionScope::Node(node), .. } => Some(node),
             Self::Decided { .. } | Self::Violated(_) | Self::Stuck(_) | Self::Reached(_) | Self::Hand(_) => {
                 None
             }
@@ -315,7 +326,7 @@ impl What {
             | Self::Rule { node, .. }
             | Self::Fault { node, .. }
             | Self::Answered { node, .. } => node,
-            Self::Decided { at: Where::Node(node), .. } => Some(node),
+            Self::Decided { at: DecisionScope::Node(node), .. } => Some(node),
             Self::Decided { .. } | Self::Violated(_) | Self::Stuck(_) | Self::Reached(_) | Self::Hand(_) => {
                 None
             }
@@ -324,195 +335,219 @@ impl What {
 }
 
 /// A protocol's properties of one kind.
-pub(in crate::scenario) fn properties(entry: &Entry, kind: PropertyKind) -> Vec<&'static PropertyWord> {
-    let words = entry.words().into_iter();
+pub(in crate::scenario) fn properties_of_kind(
+    entry: &Entry,
+    kind: PropertyKind,
+) -> Vec<&'static PropertySpec> {
+    let words = entry.property_specs().into_iter();
     words.filter(|(known, _)| *known == kind).map(|(_, word)| word).collect()
 }
 
 /// The JSON format of the list of claims in a scenario or goal.
-pub(in crate::scenario) const CLAIMS: List<ClaimForm> = List(ClaimForm, 0, CLAIMS_MAX);
-const NTH_FAULT: Whole<u32> = Whole(1, FAULTS_MAX as u32);
+pub(in crate::scenario) const CLAIMS_FORM: ListForm<ClaimForm> = ListForm(ClaimForm, 0, CLAIMS_MAX);
+const FAULT_NUMBER_FORM: IntegerForm<u32> = IntegerForm(1, FAULTS_MAX as u32);
 
 object! {
     /// A claim that is written in full.
-    struct Bounded: Claim, |fields, run|
+    struct ClaimObjectForm: Claim, |fields, run|
     [Claim { what, from, by, at_least, at_most }] => {
-        ..what: Counted;
+        ..what: EventPatternForm;
         /// The start of the window. Defaults to the start of the run.
-        from: MOMENT.or(Time(0));
+        from: TIME_FORM.or(Time(0));
         /// The end of the window. Defaults to the end of the run.
-        by(from: Time): Moment(from, DURATION_MAX).optional();
+        by(from: Time): TimeForm(from, DURATION_MAX).optional();
         /// The minimum count. Defaults to 1 if neither bound is given.
-        at_least: Whole(1, COUNT_MAX).optional(), get Some(*at_least).filter(|least| *least != implied(*at_most));
+        at_least: IntegerForm(1, COUNT_MAX).optional(), get Some(*at_least).filter(|least| *least != default_at_least(*at_most));
         /// The maximum count.
-        at_most(at_least: Option<u32>): Whole(at_least.unwrap_or(0), COUNT_MAX).optional();
+        at_most(at_least: Option<u32>): IntegerForm(at_least.unwrap_or(0), COUNT_MAX).optional();
 
-        let at_least = at_least.unwrap_or(implied(at_most));
+        let at_least = at_least.unwrap_or(default_at_least(at_most));
     }
 }
 
 /// Returns the minimum count for a claim that omits `at_least`.
-fn implied(at_most: Option<u32>) -> u32 {
+fn default_at_least(at_most: Option<u32>) -> u32 {
     at_most.is_none().into()
 }
 
 variants! {
     /// The events that a claim counts.
-    pub(in crate::scenario) struct Counted: What, |run|
-    [What::Violated(violated)] => {
+    pub(in crate::scenario) struct EventPatternForm: EventPattern, |run|
+    [EventPattern::Violated(violated)] => {
         /// Counts violations of this property. Use `anything` to match any property.
-        violated: Property(PropertyKind::Always);
+        violated: PropertyNameForm(PropertyKind::Always);
     }
-    [What::Stuck(stuck)] => {
+    [EventPattern::Stuck(stuck)] => {
         /// Counts how often this liveness property is not satisfied in time. Use `anything` to match any
         /// property.
-        stuck: Property(PropertyKind::Eventually);
+        stuck: PropertyNameForm(PropertyKind::Eventually);
     }
-    [What::Reached(reached)] => {
+    [EventPattern::Reached(reached)] => {
         /// Counts once if the run reaches this milestone.
-        reached: Point;
+        reached: MilestoneForm;
     }
-    [What::Role { role, node }] => {
+    [EventPattern::Role { role, node }] => {
         /// Counts how often a node assumes this role or enters a new epoch in this role.
-        role: Listed(|spec| spec.roles.iter().map(|role| role.id).collect());
+        role: SpecItemNameForm(|spec| spec.roles.iter().map(|role| role.id).collect());
         /// The node or site that assumes the role. Defaults to any node.
-        node: NodeOrSite.optional();
+        node: NodeOrSiteForm.optional();
     }
-    [What::Rule { rule, node }] => {
+    [EventPattern::Rule { rule, node }] => {
         /// Counts how often this rule fires.
-        rule: Listed(|spec| spec.rules.iter().map(|rule| rule.name).collect());
+        rule: SpecItemNameForm(|spec| spec.rules.iter().map(|rule| rule.name).collect());
         /// The node or site where the rule fires. Defaults to any node.
-        node: NodeOrSite.optional();
+        node: NodeOrSiteForm.optional();
     }
-    [What::Decided { at: decided, value }] => {
+    [EventPattern::Decided { at: decided, value }] => {
         /// Counts the slots decided on at least one node, on every node, or on the given node.
-        decided: Deciders;
+        decided: DecisionScopeForm;
         /// The decided value. Defaults to any value.
-        value: ValueName.optional();
+        value: ValueForm.optional();
     }
-    [What::Fault { which: fault, node }] => {
+    [EventPattern::Fault { which: fault, node }] => {
         /// Counts faults as they begin. Specify a fault type, or a fault's position among the enabled faults.
-        fault: WhichFaults;
+        fault: FaultSelectorForm;
         /// A node or site affected by the fault. Defaults to any node.
-        node: NodeOrSite.optional();
+        node: NodeOrSiteForm.optional();
     }
-    [What::Hand(by_hand)] => {
+    [EventPattern::Hand(by_hand)] => {
         /// Counts manual actions of this type.
-        by_hand: OrAnything(Hand::TAGS);
+        by_hand: NameOrWildcardForm(ManualActionForm::TAGS);
     }
-    [What::Answered { client: answered, node }] => {
+    [EventPattern::Answered { client: answered, node }] => {
         /// Counts replies to this client (`c1`, `c2`…). Use `anyone` to match any client.
-        answered: Asker;
+        answered: ClientSelectorForm;
         /// The node or site that replies. Defaults to any node.
-        node: NodeOrSite.optional();
+        node: NodeOrSiteForm.optional();
     }
 }
 
 forms! {
     /// A claim about how many times an event occurs within a time window.
     pub(in crate::scenario) struct ClaimForm: Claim as "claim" {
-        read(place, run) => match place.word() {
-            CLEAN => Ok(Claim::CLEAN),
-            _ if place.is(serde_json::Value::is_object) => Bounded.read(place, run),
-            _ => Err(place.refuse(words!("\"clean\" or an object such as {\"role\": \"leader\", \"by\": 900}"))),
+        read(place, run) => match place.str_or_empty() {
+            NO_VIOLATIONS_KEYWORD => Ok(Claim::CLEAN),
+            _ if place.satisfies(serde_json::Value::is_object) => ClaimObjectForm.read(place, run),
+            _ => Err(place.error(words!("\"clean\" or an object such as {\"role\": \"leader\", \"by\": 900}"))),
         };
-        write(claim, run) => if *claim == Claim::CLEAN { CLEAN.into() } else { Bounded.write(claim, run) };
+        write(claim, run) => if *claim == Claim::CLEAN { NO_VIOLATIONS_KEYWORD.into() } else { ClaimObjectForm.write(claim, run) };
         schema(run) => {
-            let clean = json!({ "const": CLEAN, "description": "No property is ever violated." });
-            schema::either([clean, Bounded.schema(run)])
+            let clean = json!({ "const": NO_VIOLATIONS_KEYWORD, "description": "No property is ever violated." });
+            schema::one_of([clean, ClaimObjectForm.schema(run)])
         };
     }
 
     /// A property of this kind; `None`: any.
-    struct Property(kind: PropertyKind): Option<&'static PropertyWord> {
+    struct PropertyNameForm(kind: PropertyKind): Option<&'static PropertySpec> {
         read(place, run) => {
-            let known = properties(run.entry, kind);
+            let known = properties_of_kind(run.entry, kind);
             let find = |id: &str| known.iter().find(|word| word.id == id).copied();
-            let renamed = RENAMED.iter().find(|(was, _)| place.word() == *was && find(was).is_none());
+            let renamed = RENAMED_PROPERTIES.iter().find(|(was, _)| place.str_or_empty() == *was && find(was).is_none());
             match renamed.and_then(|(_, now)| find(now)) {
-                None => Ok(known.get(place.choice(&or_anything(&ids(&known)))?).copied()),
+                None => Ok(known.get(place.read_choice(&with_wildcard(&property_ids(&known)))?).copied()),
                 word => Ok(word),
             }
         };
-        write(word, _) => word.map_or(ANYTHING, |word| word.id).into();
-        schema(run) => schema::own_names(&or_anything(&ids(&properties(run.entry, kind))));
+        write(word, _) => word.map_or(WILDCARD, |word| word.id).into();
+        schema(run) => schema::protocol_specific_enum(&with_wildcard(&property_ids(&properties_of_kind(run.entry, kind))));
     }
 
     /// A point that a run may reach.
-    struct Point: &'static PropertyWord {
+    struct MilestoneForm: &'static PropertySpec {
         read(place, run) => {
-            let known = properties(run.entry, PropertyKind::Sometimes);
-            Ok(known[place.choice(&ids(&known))?])
+            let known = properties_of_kind(run.entry, PropertyKind::Sometimes);
+            Ok(known[place.read_choice(&property_ids(&known))?])
         };
         write(word, _) => word.id.into();
-        schema(run) => schema::own_names(&ids(&properties(run.entry, PropertyKind::Sometimes)));
+        schema(run) => schema::protocol_specific_enum(&property_ids(&properties_of_kind(run.entry, PropertyKind::Sometimes)));
     }
 
     /// The nodes at which a slot has to be decided.
-    struct Deciders: Where {
-        read(place, run) => match place.word() {
-            ANYWHERE => Ok(Where::Anywhere),
-            EVERYWHERE => Ok(Where::Everywhere),
+    struct DecisionScopeForm: DecisionScope {
+        read(place, run) => match place.str_or_empty() {
+            ANY_NODE => Ok(DecisionScope::Anywhere),
+            EVERY_NODE => Ok(DecisionScope::Everywhere),
             name if NodeId::parse(name).is_some() || !run.names.is_empty() || !run.sites.is_empty() || !run.twins.is_empty() =>
-                NodeOrSite.read(place, run).map(Where::Node),
-            _ => Err(place.refuse(
+                NodeOrSiteForm.read(place, run).map(DecisionScope::Node),
+            _ => Err(place.error(
                 words!("\"anywhere\", \"everywhere\" or a node from \"S1\" to \"S{nodes}\"", nodes = run.weights.len()),
             )),
         };
         write(at, run) => match *at {
-            Where::Anywhere => ANYWHERE.into(),
-            Where::Everywhere => EVERYWHERE.into(),
-            Where::Node(node) => NodeOrSite.write(&node, run),
+            DecisionScope::Anywhere => ANY_NODE.into(),
+            DecisionScope::Everywhere => EVERY_NODE.into(),
+            DecisionScope::Node(node) => NodeOrSiteForm.write(&node, run),
         };
-        schema(run) => json!({ "anyOf": [schema::names(&[ANYWHERE, EVERYWHERE]), Node.schema(run)] });
+        schema(run) => json!({ "anyOf": [schema::string_enum(&[ANY_NODE, EVERY_NODE]), NodeForm.schema(run)] });
     }
 
     /// A fault by its number, or faults by their kind.
-    struct WhichFaults: Faults {
+    struct FaultSelectorForm: FaultSelector {
         read(place, run) => match place.value() {
-            Some(serde_json::Value::Number(_)) => NTH_FAULT.read(place, run).map(Faults::Nth),
-            _ => Ok(OrAnything(Breakage::TAGS).read(place, run)?.map_or(Faults::Any, Faults::Kind)),
+            Some(serde_json::Value::Number(_)) => FAULT_NUMBER_FORM.read(place, run).map(FaultSelector::Nth),
+            _ => Ok(NameOrWildcardForm(FaultKindForm::TAGS).read(place, run)?.map_or(FaultSelector::Any, FaultSelector::Kind)),
         };
         write(which, _) => match *which {
-            Faults::Nth(number) => number.into(),
-            Faults::Kind(name) => name.into(),
-            Faults::Any => ANYTHING.into(),
+            FaultSelector::Nth(number) => number.into(),
+            FaultSelector::Kind(name) => name.into(),
+            FaultSelector::Any => WILDCARD.into(),
         };
-        schema(run) => json!({ "anyOf": [NTH_FAULT.schema(run), OrAnything(Breakage::TAGS).schema(run)] });
+        schema(run) => json!({ "anyOf": [FAULT_NUMBER_FORM.schema(run), NameOrWildcardForm(FaultKindForm::TAGS).schema(run)] });
     }
 
     /// A name from this list; `None`: any.
-    struct OrAnything(names: &'static [&'static str]): Option<&'static str> {
-        read(place, _) => Ok(names.get(place.choice(&or_anything(names))?).copied());
-        write(name, _) => name.unwrap_or(ANYTHING).into();
-        schema(_) => schema::names(&or_anything(names));
+    struct NameOrWildcardForm(names: &'static [&'static str]): Option<&'static str> {
+        read(place, _) => Ok(names.get(place.read_choice(&with_wildcard(names))?).copied());
+        write(name, _) => name.unwrap_or(WILDCARD).into();
+        schema(_) => schema::string_enum(&with_wildcard(names));
     }
 
     /// A client; `None`: any. The client after the last one is the person who uses the page.
-    struct Asker: Option<ClientId> {
+    struct ClientSelectorForm: Option<ClientId> {
         read(place, run) => {
             let mut clients = (0..=run.clients.len() as u16).map(ClientId);
-            if let Some(client) = clients.find(|id| place.word() != ANYONE && run.client_name(*id) == Some(place.word())) {
+            if let Some(client) = clients.find(|id| place.str_or_empty() != ANY_CLIENT && run.client_name(*id) == Some(place.str_or_empty())) {
                 return Ok(Some(client));
             }
             let names: Vec<String> = (1..=run.clients.len() + 1).map(|client| format!("c{client}")).collect();
-            let found = place.choice(&names.iter().map(String::as_str).chain([ANYONE]).collect::<Vec<_>>())?;
+            let found = place.read_choice(&names.iter().map(String::as_str).chain([ANY_CLIENT]).collect::<Vec<_>>())?;
             Ok((found < names.len()).then_some(ClientId(found as u16)))
         };
-        write(client, _) => client.map_or_else(|| ANYONE.to_owned(), |client| format!("c{}", client.0 + 1)).into();
+        write(client, _) => client.map_or_else(|| ANY_CLIENT.to_owned(), |client| format!("c{}", client.0 + 1)).into();
         schema(_) => json!({ "anyOf": [
-            schema::pattern(&format!("^({ANYONE}|c[1-9][0-9]?)$")),
+            schema::pattern(&format!("^({ANY_CLIENT}|c[1-9][0-9]?)$")),
             { "type": "string", "minLength": 1, "maxLength": crate::scenario::NAME_MAX, "not": { "pattern": "^c[0-9]+$" } },
         ] });
     }
 }
 
-fn ids(properties: &[&PropertyWord]) -> Vec<&'static str> {
+fn property_ids(properties: &[&PropertySpec]) -> Vec<&'static str> {
     properties.iter().map(|word| word.id).collect()
 }
 
-fn or_anything(names: &[&'static str]) -> Vec<&'static str> {
-    [names, &[ANYTHING]].concat()
+fn with_wildcard(names: &[&'static str]) -> Vec<&'static str> {
+    [names, &[WILDCARD]].concat()
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Claim {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `with_bound`"]
+        pub fn within(self, bound: ClaimBound) -> Self {
+            self.with_bound(bound)
+        }
+    }
+
+    impl EventPattern {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `location_variants`"]
+        pub fn places(self, nodes: usize) -> Vec<Self> {
+            self.location_variants(nodes)
+        }
+    }
 }
 
 #[cfg(test)]
@@ -524,23 +559,27 @@ mod tests {
     fn a_bound_that_is_typed_counts_and_what_contradicts_it_gives_way() {
         let scenario = Scenario::plain(&PROTOCOLS[0], 5);
         let all = [
-            (Bound::Least(3), (3, None, 0, None)),
-            (Bound::Most(Some(5)), (3, Some(5), 0, None)),
-            (Bound::Most(Some(0)), (0, Some(0), 0, None)),
-            (Bound::Least(2), (2, None, 0, None)),
-            (Bound::Least(0), (1, None, 0, None)),
-            (Bound::By(Some(Time::ms(900))), (1, None, 0, Some(900))),
-            (Bound::From(Time::ms(300)), (1, None, 300, Some(900))),
-            (Bound::From(Time::ms(1_000)), (1, None, 1_000, None)),
-            (Bound::By(Some(Time::ms(500))), (1, None, 0, Some(500))),
-            (Bound::Least(u32::MAX), (COUNT_MAX, None, 0, Some(500))),
-            (Bound::By(Some(Time(u64::MAX))), (COUNT_MAX, None, 0, Some(DURATION_MAX.0 / 1_000))),
+            (ClaimBound::Least(3), (3, None, 0, None)),
+            (ClaimBound::Most(Some(5)), (3, Some(5), 0, None)),
+            (ClaimBound::Most(Some(0)), (0, Some(0), 0, None)),
+            (ClaimBound::Least(2), (2, None, 0, None)),
+            (ClaimBound::Least(0), (1, None, 0, None)),
+            (ClaimBound::By(Some(Time::ms(900))), (1, None, 0, Some(900))),
+            (ClaimBound::From(Time::ms(300)), (1, None, 300, Some(900))),
+            (ClaimBound::From(Time::ms(1_000)), (1, None, 1_000, None)),
+            (ClaimBound::By(Some(Time::ms(500))), (1, None, 0, Some(500))),
+            (ClaimBound::Least(u32::MAX), (COUNT_MAX, None, 0, Some(500))),
+            (ClaimBound::By(Some(Time(u64::MAX))), (COUNT_MAX, None, 0, Some(DURATION_MAX.0 / 1_000))),
         ];
-        let mut claim = Claim::once(What::Stuck(None));
+        let mut claim = Claim::once(EventPattern::Stuck(None));
         for (bound, (at_least, at_most, from, by)) in all {
-            claim = claim.within(bound);
+            claim = claim.with_bound(bound);
             let (from, by) = (Time::ms(from), by.map(Time::ms));
-            assert_eq!(claim, Claim { what: What::Stuck(None), from, by, at_least, at_most }, "{bound:?}");
+            assert_eq!(
+                claim,
+                Claim { what: EventPattern::Stuck(None), from, by, at_least, at_most },
+                "{bound:?}"
+            );
             let text = claim.to_json(&scenario);
             assert_eq!(Claim::from_json(&text, &scenario), Ok(claim), "a document can have it: {text}");
         }
@@ -550,7 +589,7 @@ mod tests {
     fn what_happens_at_a_node_can_be_asked_of_each() {
         let scenario = Scenario::plain(&PROTOCOLS[0], 3);
         for claim in Claim::examples(&PROTOCOLS[0], Time::ms(900)) {
-            let places = claim.what.places(3);
+            let places = claim.what.location_variants(3);
             assert!(places.is_empty() || places.contains(&claim.what), "{claim:?}");
             assert_eq!(places.iter().filter(|what| what.node().is_some()).count(), places.len().min(3));
             for what in places {
@@ -569,9 +608,9 @@ mod tests {
                 assert_eq!(Claim::from_json(&text, &scenario), Ok(claim), "{text}");
             }
             assert_eq!(Claim::from_json(" clean ", &scenario), Ok(Claim::CLEAN), "a word needs no quotes");
-            let refusal =
+            let error =
                 Claim::from_json("{\"answered\": \"c9\"}", &scenario).expect_err("there is no such client");
-            assert_eq!(refusal.path, "claim.answered");
+            assert_eq!(error.path, "claim.answered");
             assert!(Claim::from_json("{\"role\": ", &scenario).is_err());
         }
     }

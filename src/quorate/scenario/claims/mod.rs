@@ -1,9 +1,9 @@
 //! Claims about a run, and how they are checked against it.
 
-pub(super) mod census;
 pub(super) mod claim;
-mod judge;
+mod evaluate;
+pub(super) mod manual_effects;
+pub(super) mod occurrences;
 pub(super) mod replay;
 pub(super) mod review;
-pub(super) mod touch;
 mod wording;

@@ -1,18 +1,18 @@
 //! Validates a story against its run, and grades a student's copy of a lesson against the lesson's goals.
 
-use super::census::Census;
-use super::replay::{Kept, SLICE};
+use super::occurrences::OccurrenceIndex;
+use super::replay::{ClaimResult, EVENTS_PER_SLICE};
 use super::wording::sites;
 use crate::model::Span;
-use crate::scenario::format::reader::ms_text;
-use crate::scenario::story::told::{cues, told_by};
-use crate::scenario::story::{Cue, Goal, Task};
-use crate::scenario::{Scenario, TOLD_MAX, Words, words};
-use crate::sim::{Cluster, Progress};
+use crate::scenario::format::reader::format_ms;
+use crate::scenario::story::placement::{locate_steps_with_index, trigger_claims};
+use crate::scenario::story::{Goal, ReaderTask, StoryTrigger};
+use crate::scenario::{LocalizedText, Scenario, TOLD_MAX, words};
+use crate::sim::{Progress, SimulatedRun};
 
 /// A mistake in a story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum StoryProblem {
     /// The run is too long to narrate.
     TooLong,
     /// The scenario's `next` field, which links to the next lesson, does not name a valid scenario.
@@ -31,62 +31,67 @@ pub enum Trouble {
 
 /// The result of one check of a story against its run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Checked {
+pub struct StoryCheckResult {
     /// The index of the story step that was checked, or `None` for the story as a whole.
     pub beat: Option<usize>,
     /// The problem found in the story, or `None` if this check passed.
-    pub trouble: Option<Trouble>,
+    pub trouble: Option<StoryProblem>,
     /// A description of the result, which names the field in the scenario file.
-    pub kept: Kept,
+    pub kept: ClaimResult,
 }
 
 /// Checks a story against its scenario's run. Each step's trigger must occur after the previous step's trigger, and
 /// each goal must be unreached initially and reached by its solution.
 #[must_use]
-pub fn check_story(scenario: &Scenario, run: &dyn Cluster) -> Vec<Checked> {
-    let mut review = Review::new(scenario, run);
+pub fn check_story(scenario: &Scenario, run: &dyn SimulatedRun) -> Vec<StoryCheckResult> {
+    let mut review = StoryChecker::new(scenario, run);
     while !review.advance(scenario, run) {}
-    review.checked(scenario, run)
+    review.results(scenario, run)
 }
 
 /// Checks a story incrementally. All methods must be given the same scenario and run.
-pub struct Review {
+pub struct StoryChecker {
     /// The index of the run's events that the story's triggers and goals count, and whether indexing has finished.
-    census: (Census, bool),
+    occurrences: (OccurrenceIndex, bool),
     /// The indices of the story steps whose goals are reached by their solutions, among the goals checked so far.
-    solved: Vec<usize>,
-    tried: usize,
+    solved_steps: Vec<usize>,
+    goals_checked: usize,
     /// The run of the solution being checked, and its occurrence index once the run has ended.
-    attempt: Option<(Box<dyn Cluster>, Option<Census>)>,
+    solution_run: Option<(Box<dyn SimulatedRun>, Option<OccurrenceIndex>)>,
 }
 
-impl Review {
+impl StoryChecker {
     /// Begins to check the story of a scenario against its run.
     #[must_use]
-    pub fn new(scenario: &Scenario, run: &dyn Cluster) -> Self {
-        let mut claims = cues(&scenario.story);
+    pub fn new(scenario: &Scenario, run: &dyn SimulatedRun) -> Self {
+        let mut claims = trigger_claims(&scenario.story);
         claims.extend(scenario.goals().flat_map(|(_, goal)| &goal.claims));
-        Self { census: (Census::new(&claims, run), false), solved: Vec::new(), tried: 0, attempt: None }
+        Self {
+            occurrences: (OccurrenceIndex::new(&claims, run), false),
+            solved_steps: Vec::new(),
+            goals_checked: 0,
+            solution_run: None,
+        }
     }
 
     /// Runs a scenario synchronously and starts checking its story. Returns `None` if there is no story or the run
     /// is too large.
     #[must_use]
-    pub fn quick(scenario: &Scenario) -> Option<(Self, Box<dyn Cluster>)> {
-        let run = (!scenario.story.is_empty()).then(|| judged(scenario))??;
+    pub fn run_and_start_check(scenario: &Scenario) -> Option<(Self, Box<dyn SimulatedRun>)> {
+        let run = (!scenario.story.is_empty()).then(|| run_for_goal_check(scenario))??;
         Some((Self::new(scenario, &*run), run))
     }
 
     /// Does a bounded amount of work on checking the story, and returns whether the check is complete.
-    pub fn advance(&mut self, scenario: &Scenario, run: &dyn Cluster) -> bool {
-        if let (census, is_complete @ false) = &mut self.census {
-            *is_complete = census.advance(run);
+    pub fn advance(&mut self, scenario: &Scenario, run: &dyn SimulatedRun) -> bool {
+        if let (occurrences, is_complete @ false) = &mut self.occurrences {
+            *is_complete = occurrences.advance(run);
             return false;
         }
-        let Some((beat, goal)) = scenario.goals().nth(self.tried) else { return true };
+        let Some((story_step, goal)) = scenario.goals().nth(self.goals_checked) else { return true };
         if let Some(is_solved) = self.try_solution(scenario, goal) {
-            self.solved.extend(is_solved.then_some(beat));
-            (self.tried, self.attempt) = (self.tried + 1, None);
+            self.solved_steps.extend(is_solved.then_some(story_step));
+            (self.goals_checked, self.solution_run) = (self.goals_checked + 1, None);
         }
         false
     }
@@ -94,36 +99,37 @@ impl Review {
     /// Advances the check of a goal's solution. Returns whether the solution reaches the goal, or `None` if that is
     /// not known yet.
     fn try_solution(&mut self, scenario: &Scenario, goal: &Goal) -> Option<bool> {
-        match &mut self.attempt {
+        match &mut self.solution_run {
             None => {
-                self.attempt = scenario.solved(goal).map(|solved| (solved.run(), None));
-                self.attempt.is_none().then_some(false)
+                self.solution_run = scenario.solved(goal).map(|solved| (solved.run(), None));
+                self.solution_run.is_none().then_some(false)
             }
-            Some((run, census @ None)) => {
-                let progress = run.advance(SLICE);
+            Some((run, occurrences @ None)) => {
+                let progress = run.advance(EVENTS_PER_SLICE);
                 if progress == Progress::Done {
-                    *census = Some(Census::new(&goal.recoded(scenario, &**run).claims, &**run));
+                    *occurrences =
+                        Some(OccurrenceIndex::new(&goal.remap_role_codes(scenario, &**run).claims, &**run));
                 }
                 (progress == Progress::TooLong || !is_short(&**run)).then_some(false)
             }
-            Some((run, Some(census))) => {
-                census.advance(&**run).then(|| goal.recoded(scenario, &**run).is_reached_by(census, &**run))
-            }
+            Some((run, Some(occurrences))) => occurrences
+                .advance(&**run)
+                .then(|| goal.remap_role_codes(scenario, &**run).is_reached_with_index(occurrences, &**run)),
         }
     }
 
     /// Returns a pass or fail result for each of the story's triggers, goals and solutions. Call this after
     /// `advance` has returned `true`.
     #[must_use]
-    pub fn checked(&self, scenario: &Scenario, run: &dyn Cluster) -> Vec<Checked> {
-        checked(scenario, run, &self.census.0, &self.solved)
+    pub fn results(&self, scenario: &Scenario, run: &dyn SimulatedRun) -> Vec<StoryCheckResult> {
+        collect_results(scenario, run, &self.occurrences.0, &self.solved_steps)
     }
 
     /// Describes the first error that a completed check found, with its path in the scenario file. Errors include a
     /// trigger that never occurs and a solution that does not reach its goal.
     #[must_use]
-    pub fn untrue(&self, scenario: &Scenario, run: &dyn Cluster) -> Option<Words> {
-        self.checked(scenario, run).into_iter().find_map(Checked::untrue)
+    pub fn first_error(&self, scenario: &Scenario, run: &dyn SimulatedRun) -> Option<LocalizedText> {
+        self.results(scenario, run).into_iter().find_map(StoryCheckResult::into_error_message)
     }
 }
 
@@ -132,7 +138,7 @@ impl Scenario {
     /// [short](is_short). Unlike a [`StoryChecker`], this does not run the solutions of goals.
     #[doc(hidden)]
     #[must_use]
-    pub fn story_warning(&self, run: &dyn Cluster) -> Option<Words> {
+    pub fn story_warning(&self, run: &dyn SimulatedRun) -> Option<LocalizedText> {
         self.story.first()?;
         if !is_short(run) {
             return Some(words!(
@@ -140,18 +146,18 @@ impl Scenario {
                 TOLD_MAX
             ));
         }
-        let mut review = Review { tried: self.goals().count(), ..Review::new(self, run) };
+        let mut review = StoryChecker { goals_checked: self.goals().count(), ..StoryChecker::new(self, run) };
         while !review.advance(self, run) {}
-        let mut checked = review.checked(self, run).into_iter();
-        let why = checked.find(|line| line.trouble == Some(Trouble::Never))?.untrue()?;
-        Some(Words::each(|lang| self.names(lang).apply(why.get(lang))))
+        let mut checked = review.results(self, run).into_iter();
+        let why = checked.find(|line| line.trouble == Some(StoryProblem::Never))?.into_error_message()?;
+        Some(LocalizedText::each(|lang| self.names(lang).apply(why.get(lang))))
     }
 
     /// Computes the run until it ends or is no longer [short](is_short), so that the cost is bounded.
-    pub(crate) fn short_run(&self) -> (Box<dyn Cluster>, Progress) {
+    pub(crate) fn run_with_size_limit(&self) -> (Box<dyn SimulatedRun>, Progress) {
         let (mut run, mut progress) = (self.run(), Progress::Running);
         while progress == Progress::Running && is_short(&*run) {
-            progress = run.advance(SLICE);
+            progress = run.advance(EVENTS_PER_SLICE);
         }
         (run, progress)
     }
@@ -159,20 +165,28 @@ impl Scenario {
 
 /// Returns the results of all checks of a story. `solved` lists the story steps whose goals are reached by their
 /// solutions.
-fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[usize]) -> Vec<Checked> {
-    let line =
-        |beat: Option<usize>, field: &str, trouble: Option<Trouble>, expected: Words, reason: Words| {
-            let place = beat.map_or_else(|| format!("`{field}`"), |beat| format!("`story[{beat}].{field}`"));
-            let text = words!("{place}: {expected}", place, expected);
-            Checked { beat, trouble, kept: Kept { ok: trouble.is_none(), text, reason } }
-        };
-    let unless = |is_so: bool, trouble: Trouble| (!is_so).then_some(trouble);
+fn collect_results(
+    scenario: &Scenario,
+    run: &dyn SimulatedRun,
+    occurrences: &OccurrenceIndex,
+    solved: &[usize],
+) -> Vec<StoryCheckResult> {
+    let line = |beat: Option<usize>,
+                field: &str,
+                trouble: Option<StoryProblem>,
+                expected: LocalizedText,
+                reason: LocalizedText| {
+        let place = beat.map_or_else(|| format!("`{field}`"), |beat| format!("`story[{beat}].{field}`"));
+        let text = words!("{place}: {expected}", place, expected);
+        StoryCheckResult { beat, trouble, kept: ClaimResult { ok: trouble.is_none(), text, reason } }
+    };
+    let unless = |is_so: bool, trouble: StoryProblem| (!is_so).then_some(trouble);
     let mut checked = Vec::new();
     if !scenario.story.is_empty() && !is_short(run) {
         checked.push(line(
             None,
             "story",
-            Some(Trouble::TooLong),
+            Some(StoryProblem::TooLong),
             words!("The run is short enough to narrate."),
             words!("it has more than {TOLD_MAX} trace records", TOLD_MAX),
         ));
@@ -181,23 +195,23 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
         checked.push(line(
             None,
             "next",
-            unless(scenario.leads_to().is_some(), Trouble::Nowhere),
+            unless(scenario.leads_to().is_some(), StoryProblem::Nowhere),
             words!("The scenario exists."),
             words!("it is neither the name of a gallery scenario nor a link to a scenario"),
         ));
     }
-    let places = told_by(census, &scenario.story, scenario.start, run);
+    let places = locate_steps_with_index(occurrences, &scenario.story, scenario.start, run);
     let first_missing = places.iter().position(Option::is_none).unwrap_or(places.len());
     let last = places.iter().flatten().next_back().map_or(scenario.start, |told| told.at);
     for ((beat, told), number) in scenario.story.iter().zip(places).zip(0..) {
         let place = Some(number);
-        if let Some(Cue { when, before }) = beat.cue
+        if let Some(StoryTrigger { when, before }) = beat.cue
             && number <= first_missing
         {
             let field = if before { "before" } else { "when" };
             let reason = match told {
                 Some(told) => {
-                    let at = ms_text(Span(told.at.0));
+                    let at = format_ms(Span(told.at.0));
                     words!("it happens at {at} ms", at)
                 }
                 None if beat.heard.is_empty() => {
@@ -209,13 +223,13 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
                      stated vote count"
                 ),
             };
-            let trouble = unless(told.is_some(), Trouble::Never);
+            let trouble = unless(told.is_some(), StoryProblem::Never);
             checked.push(line(place, field, trouble, when.text_at(run.spec(), sites(run)), reason));
             if told.is_some() && !beat.is_anchored() && !when.names_one_of(beat.show) {
                 checked.push(line(
                     place,
                     field,
-                    Some(Trouble::Elsewhere),
+                    Some(StoryProblem::Elsewhere),
                     words!("The claim's `node` is one of the nodes shown in this story step."),
                     words!("the event may happen on another node"),
                 ));
@@ -225,15 +239,15 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
             checked.push(line(
                 place,
                 "goal",
-                Some(Trouble::Open),
+                Some(StoryProblem::Open),
                 words!("The goal has a condition."),
                 words!("it has no condition yet"),
             ));
-        } else if let Task::Reach(goal) = &beat.task {
+        } else if let ReaderTask::Reach(goal) = &beat.task {
             checked.push(line(
                 place,
                 "goal",
-                unless(!goal.is_reached_by(census, run), Trouble::Reached),
+                unless(!goal.is_reached_with_index(occurrences, run), StoryProblem::Reached),
                 words!("The goal is not reached initially."),
                 words!("it is already reached without any changes"),
             ));
@@ -243,13 +257,13 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
             checked.push(line(
                 place,
                 "solution",
-                unless(solved.contains(&number), Trouble::Unsolved),
+                unless(solved.contains(&number), StoryProblem::Unsolved),
                 words!("The goal is reached."),
-                goal.solution.refusal(scenario, number).map_or_else(
+                goal.solution.validation_error(scenario, number).map_or_else(
                     || words!("it is not reached"),
-                    |refusal| {
-                        Words::each(|lang| {
-                            refusal.sentence(lang).trim_end_matches(lang.marks().stop).to_owned()
+                    |error| {
+                        LocalizedText::each(|lang| {
+                            error.sentence(lang).trim_end_matches(lang.marks().stop).to_owned()
                         })
                     },
                 ),
@@ -262,42 +276,49 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
 /// Returns whether a run has at most [`TOLD_MAX`] trace records, so that it can be narrated, or checked against
 /// goals during an edit.
 #[must_use]
-pub fn is_short(run: &dyn Cluster) -> bool {
+pub fn is_short(run: &dyn SimulatedRun) -> bool {
     run.trace().records().len() <= TOLD_MAX
 }
 
 /// Runs a scenario so that its goals can be checked. Returns `None` if the run does not finish or is too large.
-fn judged(scenario: &Scenario) -> Option<Box<dyn Cluster>> {
-    let (run, progress) = scenario.short_run();
+fn run_for_goal_check(scenario: &Scenario) -> Option<Box<dyn SimulatedRun>> {
+    let (run, progress) = scenario.run_with_size_limit();
     (progress == Progress::Done && is_short(&*run)).then_some(run)
 }
 
-impl Checked {
+impl StoryCheckResult {
     /// Returns the path of the scenario field that has the problem, or `None` if the check passed.
-    pub(super) fn field(&self, scenario: &Scenario) -> Option<String> {
+    pub(super) fn problem_field_path(&self, scenario: &Scenario) -> Option<String> {
         let field = match self.trouble? {
-            Trouble::TooLong => "story",
-            Trouble::Nowhere => "next",
-            Trouble::Never | Trouble::Elsewhere if scenario.story[self.beat?].cue?.before => "before",
-            Trouble::Never | Trouble::Elsewhere => "when",
-            Trouble::Open | Trouble::Reached => "goal",
-            Trouble::Unsolved => "solution",
+            StoryProblem::TooLong => "story",
+            StoryProblem::Nowhere => "next",
+            StoryProblem::Never | StoryProblem::Elsewhere if scenario.story[self.beat?].cue?.before => {
+                "before"
+            }
+            StoryProblem::Never | StoryProblem::Elsewhere => "when",
+            StoryProblem::Open | StoryProblem::Reached => "goal",
+            StoryProblem::Unsolved => "solution",
         };
         Some(self.beat.map_or_else(|| field.to_owned(), |beat| format!("story[{beat}].{field}")))
     }
 
     /// Describes the problem in a sentence, if it means that the story contradicts the run.
-    fn untrue(self) -> Option<Words> {
-        let Self { beat, trouble, kept: Kept { text, reason, .. } } = self;
+    fn into_error_message(self) -> Option<LocalizedText> {
+        let Self { beat, trouble, kept: ClaimResult { text, reason, .. } } = self;
         let beat = beat.unwrap_or_default();
         Some(match trouble? {
-            Trouble::Unsolved => words!("`story[{beat}].solution` does not reach the goal.", beat),
-            Trouble::Reached => words!("`story[{beat}].goal` is already reached without any changes.", beat),
-            Trouble::Never => {
-                let text = Words::each(|lang| text.get(lang).trim_end_matches(lang.marks().stop).to_owned());
+            StoryProblem::Unsolved => words!("`story[{beat}].solution` does not reach the goal.", beat),
+            StoryProblem::Reached => {
+                words!("`story[{beat}].goal` is already reached without any changes.", beat)
+            }
+            StoryProblem::Never => {
+                let text =
+                    LocalizedText::each(|lang| text.get(lang).trim_end_matches(lang.marks().stop).to_owned());
                 words!("{text}, but {reason}. The story stops before this step.", text, reason)
             }
-            Trouble::TooLong | Trouble::Nowhere | Trouble::Elsewhere | Trouble::Open => return None,
+            StoryProblem::TooLong | StoryProblem::Nowhere | StoryProblem::Elsewhere | StoryProblem::Open => {
+                return None;
+            }
         })
     }
 }
@@ -305,21 +326,46 @@ impl Checked {
 /// Returns, for each goal of the lesson's story in order, whether the student's `copy` reaches the goal and changes
 /// only what the goal allows.
 #[must_use]
-pub fn graded(lesson: &Scenario, copy: &Scenario) -> Vec<bool> {
-    let run = judged(copy);
+pub fn grade_goals(lesson: &Scenario, copy: &Scenario) -> Vec<bool> {
+    let run = run_for_goal_check(copy);
     let is_reached = |(_, goal): (usize, &Goal)| {
-        lesson.fixed(goal, copy).is_none()
-            && run.as_ref().is_some_and(|run| goal.recoded(lesson, &**run).is_reached(&**run))
+        lesson.first_forbidden_change(goal, copy).is_none()
+            && run.as_ref().is_some_and(|run| goal.remap_role_codes(lesson, &**run).is_reached(&**run))
     };
     lesson.goals().map(is_reached).collect()
 }
 
-/// Like [`graded`], but for an untrusted copy. Returns `None` if the copy's script could only be stopped by a
+/// Like [`grade_goals`], but for an untrusted copy. Returns `None` if the copy's script could only be stopped by a
 /// wall-clock timeout.
-pub(crate) fn graded_if_decided(lesson: &Scenario, copy: &Scenario) -> Option<Vec<bool>> {
+pub(crate) fn grade_untrusted_copy(lesson: &Scenario, copy: &Scenario) -> Option<Vec<bool>> {
     if !copy.has_script() {
-        return Some(graded(lesson, copy));
+        return Some(grade_goals(lesson, copy));
     }
     let (lesson, copy) = (lesson.clone(), copy.clone());
-    crate::script::sandbox::decided(move || graded(&lesson, &copy))
+    crate::script::sandbox::run_unless_timed_out(move || grade_goals(&lesson, &copy))
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl StoryChecker {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `run_and_start_check`"]
+        pub fn quick(scenario: &Scenario) -> Option<(Self, Box<dyn SimulatedRun>)> {
+            Self::run_and_start_check(scenario)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `results`"]
+        pub fn checked(&self, scenario: &Scenario, run: &dyn SimulatedRun) -> Vec<StoryCheckResult> {
+            self.results(scenario, run)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `first_error`"]
+        pub fn untrue(&self, scenario: &Scenario, run: &dyn SimulatedRun) -> Option<LocalizedText> {
+            self.first_error(scenario, run)
+        }
+    }
 }

@@ -1,32 +1,32 @@
 //! Generates descriptions of claims, story triggers and the results of checking them.
 
-use super::census::Hit;
-use super::claim::{Claim, Faults, What, Where};
-use crate::model::{NodeId, Site, Span, Spec, Time, Undecided, Witness};
-use crate::scenario::format::reader::ms_text;
-use crate::scenario::format::{fault, hand};
-use crate::scenario::story::Cue;
-use crate::scenario::story::told::Told;
-use crate::scenario::{Words, words};
-use crate::sim::Cluster;
+use super::claim::{Claim, DecisionScope, EventPattern, FaultSelector};
+use super::occurrences::Occurrence;
+use crate::model::{InconclusivePeriod, NodeId, Site, Span, Spec, Time, Witness};
+use crate::scenario::format::reader::format_ms;
+use crate::scenario::format::{fault, manual_action};
+use crate::scenario::story::StoryTrigger;
+use crate::scenario::story::placement::StoryPosition;
+use crate::scenario::{LocalizedText, words};
+use crate::sim::SimulatedRun;
 
 impl Claim {
     /// Describes the claim in one line.
     #[must_use]
-    pub fn text(&self, spec: &Spec) -> Words {
+    pub fn text(&self, spec: &Spec) -> LocalizedText {
         self.text_at(spec, &[])
     }
 
     /// Describes the claim in one line, using the names in `sites`.
     #[must_use]
-    pub fn text_at(&self, spec: &Spec, sites: &[Site]) -> Words {
+    pub fn text_at(&self, spec: &Spec, sites: &[Site]) -> LocalizedText {
         if *self == Self::CLEAN {
             return words!("No property is ever violated.");
         }
         if let Some(anchor) = self.anchor() {
-            return words!("the step waits until {what}.", what = anchor.text(spec));
+            return words!("the step waits until {what}.", what = anchor.describe(spec));
         }
-        let subject = self.what.text(spec, sites);
+        let subject = self.what.describe(spec, sites);
         let times = match (self.at_least, self.at_most) {
             (_, Some(0)) => words!("never"),
             (1, None) => words!("at least once"),
@@ -41,7 +41,7 @@ impl Claim {
                 words!("{least} to {most} times", least, most)
             }
         };
-        let ms = |at: Time| ms_text(Span(at.0));
+        let ms = |at: Time| format_ms(Span(at.0));
         match (self.from, self.by) {
             (Time(0), None) => words!("{subject}: {times}.", subject, times),
             (Time(0), Some(by)) => words!("{subject}: {times} by {by} ms.", subject, times, by = ms(by)),
@@ -61,14 +61,14 @@ impl Claim {
     }
 }
 
-impl What {
-    pub(super) fn text(self, spec: &Spec, sites: &[Site]) -> Words {
+impl EventPattern {
+    pub(super) fn describe(self, spec: &Spec, sites: &[Site]) -> LocalizedText {
         let who = |node: Option<NodeId>| match (node, node.and_then(crate::scenario::site_member)) {
             (_, Some(node)) => match sites.iter().find(|site| site.nodes.contains(node)) {
                 Some(site) => words!("a node in {site}", site = site.name),
                 None => words!("a node in the same site as {node}", node),
             },
-            (Some(node), None) => Words::each(|_| node.to_string()),
+            (Some(node), None) => LocalizedText::each(|_| node.to_string()),
             (None, None) => words!("a node"),
         };
         let named = |node: NodeId| who(Some(node));
@@ -91,9 +91,9 @@ impl What {
             }
             Self::Decided { at, value } => {
                 let at = match at {
-                    Where::Anywhere => words!("on at least one node"),
-                    Where::Everywhere => words!("on every node"),
-                    Where::Node(node) => words!("on {node}", node = named(node)),
+                    DecisionScope::Anywhere => words!("on at least one node"),
+                    DecisionScope::Everywhere => words!("on every node"),
+                    DecisionScope::Node(node) => words!("on {node}", node = named(node)),
                 };
                 let what = match value {
                     None => words!("a value"),
@@ -103,11 +103,11 @@ impl What {
             }
             Self::Fault { which, node } => {
                 let what = match which {
-                    Faults::Nth(number) => {
+                    FaultSelector::Nth(number) => {
                         words!("fault {number}", number)
                     }
-                    Faults::Kind(name) => fault::said(name),
-                    Faults::Any => fault::said(""),
+                    FaultSelector::Kind(name) => fault::describe_kind(name),
+                    FaultSelector::Any => fault::describe_kind(""),
                 };
                 match node {
                     Some(node) => {
@@ -116,7 +116,7 @@ impl What {
                     None => words!("{what} begins", what),
                 }
             }
-            Self::Hand(name) => hand::said(name),
+            Self::Hand(name) => manual_action::describe_kind(name),
             Self::Answered { client, node } => {
                 let who = match client {
                     Some(client) => words!("client c{number}", number = client.0 + 1),
@@ -131,16 +131,16 @@ impl What {
     }
 }
 
-impl Cue {
+impl StoryTrigger {
     /// Describes the trigger at the point in the run where it fired, for example “when S1 becomes “leader””.
     #[must_use]
-    pub fn text(&self, run: &dyn Cluster, told: Told) -> Words {
-        let what = if let What::Rule { rule, .. } = self.when.what {
-            deed(run, told.event + u32::from(self.before), rule)
+    pub fn text(&self, run: &dyn SimulatedRun, told: StoryPosition) -> LocalizedText {
+        let what = if let EventPattern::Rule { rule, .. } = self.when.what {
+            describe_rule_action(run, told.event + u32::from(self.before), rule)
         } else {
-            self.when.anchor().map(|anchor| anchor.text(run.spec()))
+            self.when.anchor().map(|anchor| anchor.describe(run.spec()))
         };
-        let what = what.unwrap_or_else(|| self.when.what.text(run.spec(), sites(run)));
+        let what = what.unwrap_or_else(|| self.when.what.describe(run.spec(), sites(run)));
         // Chinese has a space after Latin letters.
         let gap = if what.zh.ends_with(|last: char| last.is_ascii()) { " " } else { "" };
         match (self.before, self.when.at_least) {
@@ -153,11 +153,11 @@ impl Cue {
 
 /// Describes what a node does when it applies `rule` in an event, omitting the reason. For example: “S1 votes for
 /// S2 in term 1”.
-fn deed(run: &dyn Cluster, event: u32, rule: u8) -> Option<Words> {
+fn describe_rule_action(run: &dyn SimulatedRun, event: u32, rule: u8) -> Option<LocalizedText> {
     let mut fired = run.trace().event(event).iter().filter_map(|record| Some((record.node, record.rule()?)));
     let (node, fact) = fired.find(|(_, fact)| fact.code == rule)?;
     let word = run.spec().rules.get(usize::from(rule))?;
-    Some(Words::each(|lang| {
+    Some(LocalizedText::each(|lang| {
         let (sentence, marks) = (word.sentence(node, &fact, lang), lang.marks());
         let ends = [marks.colon.to_owned(), format!("{}{}", marks.stop, marks.space), " because ".to_owned()];
         let end = ends.iter().filter_map(|end| sentence.find(end)).min().unwrap_or(sentence.len());
@@ -165,8 +165,8 @@ fn deed(run: &dyn Cluster, event: u32, rule: u8) -> Option<Words> {
     }))
 }
 
-pub(super) fn not_decided(doubt: &Undecided) -> Words {
-    let ms = |at: Time| ms_text(Span(at.0));
+pub(super) fn describe_inconclusive_check(doubt: &InconclusivePeriod) -> LocalizedText {
+    let ms = |at: Time| format_ms(Span(at.0));
     let (from, name, why) = (ms(doubt.from.0), doubt.property.name, doubt.why);
     match doubt.until {
         None => {
@@ -187,9 +187,9 @@ pub(super) fn not_decided(doubt: &Undecided) -> Words {
     }
 }
 
-pub(super) fn reason(hits: &[Hit], why: Option<&Witness>) -> Words {
+pub(super) fn describe_occurrences(hits: &[Occurrence], why: Option<&Witness>) -> LocalizedText {
     let Some((at, _, node)) = hits.first() else { return words!("it did not happen") };
-    let (at, count) = (ms_text(Span(at.0)), hits.len());
+    let (at, count) = (format_ms(Span(at.0)), hits.len());
     let what = match count {
         1 => words!("it happened once, at {at} ms", at),
         _ => words!("it happened {count} times, first at {at} ms", count, at),
@@ -199,11 +199,11 @@ pub(super) fn reason(hits: &[Hit], why: Option<&Witness>) -> Words {
         None => what,
     };
     match why {
-        Some(why) => words!("{what}: {why}", what, why = Words::each(|lang| why.sentence(lang))),
+        Some(why) => words!("{what}: {why}", what, why = LocalizedText::each(|lang| why.sentence(lang))),
         None => what,
     }
 }
 
-pub(super) fn sites(run: &dyn Cluster) -> &[Site] {
+pub(super) fn sites(run: &dyn SimulatedRun) -> &[Site] {
     &run.plan().rule.topology().sites
 }

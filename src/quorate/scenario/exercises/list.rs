@@ -12,7 +12,7 @@ pub static EXERCISES: &[Exercise] = &[
              compare-and-set. The node can crash at any time and must never lose an acknowledged write."
         ),
         template: include_str!("register.js"),
-        conditions: r#"{"nodes": 1, "duration": 600, "faults": [{"crash": "S1", "from": 120, "until": 140}],
+        scenario_json: r#"{"nodes": 1, "duration": 600, "faults": [{"crash": "S1", "from": 120, "until": 140}],
             "clients": [{"limit": 2}, {"reads": 100, "start": 80, "think": 100}]}"#,
     },
     Exercise {
@@ -24,7 +24,7 @@ pub static EXERCISES: &[Exercise] = &[
              acknowledge a losing write or reject the winning one."
         ),
         template: include_str!("weighted-vote.js"),
-        conditions: r#"{"weights": [3, 2, 1, 1, 1], "duration": 500, "clients": [{"limit": 1, "target": "S3", "start": 10}],
+        scenario_json: r#"{"weights": [3, 2, 1, 1, 1], "duration": 500, "clients": [{"limit": 1, "target": "S3", "start": 10}],
             "claims": ["clean"]}"#,
     },
     Exercise {
@@ -36,7 +36,7 @@ pub static EXERCISES: &[Exercise] = &[
              leaders."
         ),
         template: include_str!("election.js"),
-        conditions: r#"{"nodes": 3, "duration": 1500, "clients": []}"#,
+        scenario_json: r#"{"nodes": 3, "duration": 1500, "clients": []}"#,
     },
     Exercise {
         id: "log",
@@ -47,7 +47,7 @@ pub static EXERCISES: &[Exercise] = &[
              Any quorum must resume service within one second."
         ),
         template: include_str!("log.js"),
-        conditions: r#"{"nodes": 3, "duration": 1500, "clients": [{"start": 300, "think": 100}]}"#,
+        scenario_json: r#"{"nodes": 3, "duration": 1500, "clients": [{"start": 300, "think": 100}]}"#,
     },
     Exercise {
         id: "reads",
@@ -58,16 +58,16 @@ pub static EXERCISES: &[Exercise] = &[
              timers."
         ),
         template: include_str!("reads.js"),
-        conditions: r#"{"nodes": 3, "duration": 1500,
+        scenario_json: r#"{"nodes": 3, "duration": 1500,
             "clients": [{"start": 300, "think": 200}, {"start": 400, "think": 100, "reads": 100}]}"#,
     },
 ];
 
 /// A complete example script that users can adapt to write their own protocol.
-pub(crate) static EXAMPLE: Exercise = Exercise {
+pub(crate) static EXAMPLE_SCRIPT: Exercise = Exercise {
     id: "example",
     title: text!("Your own node"),
     task: text!("Every node runs the same code. Edit it to see how the run changes."),
     template: include_str!("example.js"),
-    conditions: r#"{"nodes": 3, "duration": 1000, "clients": [{"reads": 40, "think": 100}]}"#,
+    scenario_json: r#"{"nodes": 3, "duration": 1000, "clients": [{"reads": 40, "think": 100}]}"#,
 };

@@ -1,19 +1,22 @@
 //! The JSON format of clients in scenario files.
 
 use super::form::*;
-use super::operation::KeyName;
-use super::vocabulary::{ClientName, ClientValue, LISTED_MAX};
+use super::operation::KeyForm;
+use super::vocabulary::{ClientNameForm, ClientValueForm, LISTED_MAX};
 use crate::model::{Span, SpanRange};
 use crate::scenario::vocabulary::ClientNames;
-use crate::scenario::{DURATION_MAX, EVERY_LEAST, KEYS_MAX, LIMIT_MAX, RETRY_LEAST, WINDOW_MAX, site_member};
-use crate::sim::{Asks, ClientPlan, Pace};
+use crate::scenario::{
+    CLIENT_REQUESTS_MAX, DURATION_MAX, KEYS_MAX, REQUEST_INTERVAL_MIN, RETRY_TIMEOUT_MIN, WINDOW_MAX,
+    site_member,
+};
+use crate::sim::{ClientPlan, Pace, WorkloadKind};
 
-const ASKS: Choice<Asks, 5> = Choice([
-    ("kv", Asks::Registers),
-    ("versions", Asks::Versions),
-    ("lock", Asks::Locks),
-    ("tree", Asks::Tree),
-    ("pair", Asks::Pairs),
+const WORKLOAD_FORM: ChoiceForm<WorkloadKind, 5> = ChoiceForm([
+    ("kv", WorkloadKind::Registers),
+    ("versions", WorkloadKind::Versions),
+    ("lock", WorkloadKind::Locks),
+    ("tree", WorkloadKind::Tree),
+    ("pair", WorkloadKind::Pairs),
 ]);
 
 object! {
@@ -24,43 +27,43 @@ object! {
         ClientNames { name, values },
     )] => {
         /// The client's display name.
-        name: ClientName.or_usual(String::new());
+        name: ClientNameForm.or_dynamic_default(String::new());
         /// Display names for the values that the client writes, one for each request in order.
-        values: List(ClientValue, 0, LISTED_MAX).or_usual(Vec::new());
+        values: ListForm(ClientValueForm, 0, LISTED_MAX).or_dynamic_default(Vec::new());
         /// The time of the client's first request.
-        start: MOMENT.or(usual().start);
+        start: TIME_FORM.or(default_client().start);
         /// The total number of requests to send. Unlimited by default.
-        limit: Whole(0, LIMIT_MAX).optional();
+        limit: IntegerForm(0, CLIENT_REQUESTS_MAX).optional();
         /// The maximum number of concurrent requests.
-        window: Whole(1, WINDOW_MAX).or(usual_pace().0), in pace: [Pace::Closed { window, .. }],
-            absent if fields.has("every") => never_waits();
+        window: IntegerForm(1, WINDOW_MAX).or(default_pace().0), in pace: [Pace::Closed { window, .. }],
+            absent if fields.has("every") => open_loop_conflict_message();
         /// How long the client waits after a reply before sending its next request.
-        think: Range(Span(0), DURATION_MAX).or(usual_pace().1), in pace: [Pace::Closed { think, .. }],
-            absent if fields.has("every") => never_waits();
+        think: DurationRangeForm(Span(0), DURATION_MAX).or(default_pace().1), in pace: [Pace::Closed { think, .. }],
+            absent if fields.has("every") => open_loop_conflict_message();
         /// Sends requests at this interval, without waiting for replies.
-        every: Range(EVERY_LEAST, DURATION_MAX).optional(), in pace: [Pace::Open { every }];
+        every: DurationRangeForm(REQUEST_INTERVAL_MIN, DURATION_MAX).optional(), in pace: [Pace::Open { every }];
         /// Whether clients take turns. If set, this client sends a request whenever the previous client in
         /// the list finishes one. The first client starts, and goes again after the last client.
-        in_turn: Flag.or(usual().in_turn), absent if every.is_some() => never_waits();
+        in_turn: BoolForm.or(default_client().in_turn), absent if every.is_some() => open_loop_conflict_message();
         /// The node that the client contacts first. Specifying a site selects the site's first node and makes
         /// the client `local`.
-        target: NodeOrSite.optional();
+        target: NodeOrSiteForm.optional();
         /// Whether the client is located next to its target node and reaches other nodes over that node's
         /// links. By default, it is close to every node.
-        local: Flag.or(usual().local);
+        local: BoolForm.or(default_client().local);
         /// The type of requests that the client sends. Defaults to register operations.
-        asks: ASKS.or(usual().asks);
+        asks: WORKLOAD_FORM.or(default_client().asks);
         /// The percentage of reads.
-        reads: Whole(0, 100).or(usual().reads);
+        reads: IntegerForm(0, 100).or(default_client().reads);
         /// The percentage of compare-and-set requests.
-        cas: Whole(0, 100).or(usual().cas), wrong if reads + cas > 100
+        cas: IntegerForm(0, 100).or(default_client().cas), wrong if reads + cas > 100
             => words!("at most {rest}, because {reads}% of the requests are reads", rest = 100 - reads, reads);
         /// The first key that the client uses.
-        key: KeyName.or(usual().key);
+        key: KeyForm.or(default_client().key);
         /// The number of keys that the client uses.
-        keys: Whole(1, KEYS_MAX).or(usual().keys);
+        keys: IntegerForm(1, KEYS_MAX).or(default_client().keys);
         /// How long the client waits for a reply before trying the next node.
-        retry: Length(RETRY_LEAST, DURATION_MAX).or(usual().retry);
+        retry: DurationForm(RETRY_TIMEOUT_MIN, DURATION_MAX).or(default_client().retry);
 
         let local = local || !fields.has("local") && target.and_then(site_member).is_some();
         let target = target.map(|id| site_member(id).unwrap_or(id));
@@ -70,17 +73,17 @@ object! {
         json!({ "window": false, "think": false, "in_turn": false });
 }
 
-fn usual() -> ClientPlan {
+fn default_client() -> ClientPlan {
     ClientPlan::default()
 }
 
-fn usual_pace() -> (u16, SpanRange) {
-    match usual().pace {
+fn default_pace() -> (u16, SpanRange) {
+    match default_client().pace {
         Pace::Closed { window, think } => (window, think),
         Pace::Open { every } => (1, every),
     }
 }
 
-fn never_waits() -> Words {
+fn open_loop_conflict_message() -> LocalizedText {
     words!("omitted, because `every` sends requests without waiting for replies")
 }

@@ -41,7 +41,7 @@ macro_rules! forms {
         impl Form for $form {
             type Value = $type;
 
-            fn read(&self, $place: &Place<'_>, $reading: &Scenario) -> Result<$type, Refusal> {
+            fn read(&self, $place: &JsonCursor<'_>, $reading: &Scenario) -> Result<$type, InputError> {
                 $(let Self($($part),+) = self.clone();)?
                 $read
             }
@@ -56,7 +56,7 @@ macro_rules! forms {
                 use {serde_json::json, $crate::scenario::format::schema};
                 $(let Self($($part),+) = self.clone();)?
                 let (made, doc) = ($schema, concat!($($doc),+));
-                $(let made = schema::defined($def, schema::described(made, doc));)?
+                $(let made = schema::defined($def, schema::with_description(made, doc));)?
                 made
             }
         }
@@ -76,7 +76,7 @@ macro_rules! object {
             $(#[doc = $doc])+
             $vis struct $form: $type $(as $def)? {
                 read(place, $run) => {
-                    let $fields = place.object(each!(names [] $($list)+))?;
+                    let $fields = place.read_object(each!(names [] $($list)+))?;
                     each!((read $fields $run) [] $($list)+);
                     Ok($($value)+)
                 };
@@ -105,7 +105,7 @@ macro_rules! variants {
         impl $form {
             /// The tags of all variants.
             $vis const TAGS: &[&str] = &[$(stringify!($tag)),+];
-            $vis const NAMES: Name = Name::OneOf(Self::TAGS, &[$(each!(names [] $(#[doc = $about])+ $tag $($list)+)),+]);
+            $vis const NAMES: FieldDecl = FieldDecl::OneOf(Self::TAGS, &[$(each!(names [] $(#[doc = $about])+ $tag $($list)+)),+]);
 
             /// The tag of a value's variant.
             $vis const fn tag(value: &$type) -> &'static str {
@@ -118,7 +118,7 @@ macro_rules! variants {
                 None
             }
 
-            $vis fn read_among(fields: &Fields<'_>, $run: &Scenario) -> Result<$type, Refusal> {
+            $vis fn read_among(fields: &Fields<'_>, $run: &Scenario) -> Result<$type, InputError> {
                 match fields.one_of(Self::TAGS)? {
                     $(stringify!($tag) => {
                         each!((read fields $run) [] $(#[doc = $about])+ $tag $($list)+);
@@ -132,12 +132,12 @@ macro_rules! variants {
         forms! {
             $(#[doc = $doc])+
             $vis struct $form: $type $(as $def)? {
-                read(place, run) => Self::read_among(&place.object(&[Self::NAMES])?, run);
+                read(place, run) => Self::read_among(&place.read_object(&[Self::NAMES])?, run);
                 write(value, $run) => match value {
                     $($($value)+ => written!($run $(#[doc = $about])+ $tag $($list)+),)+
                     $($other => $write)?
                 };
-                schema($run) => schema::either([$(described!($run $(#[doc = $about])+ $tag $($list)+).schema()),+]);
+                schema($run) => schema::one_of([$(described!($run $(#[doc = $about])+ $tag $($list)+).schema()),+]);
             }
         }
     };
@@ -154,15 +154,15 @@ macro_rules! document {
     )+) => {
         /// The field names in output order. `MARKS` holds the flags of each field.
         const FIELDS: &[&str] = &[$($name),+];
-        const MARKS: &[Marks] = &[$(0 $($(| $mark)+)?),+];
+        const MARKS: &[FieldFlags] = &[$(0 $($(| $mark)+)?),+];
 
         /// Counts the fields that have this flag.
-        const fn count(mark: Marks) -> usize {
+        const fn count(mark: FieldFlags) -> usize {
             0 $($($(+ (mark == $mark) as usize)+)?)+
         }
 
         /// Returns the names of the fields that have this flag.
-        const fn marked<const N: usize>(mark: Marks) -> [&'static str; N] {
+        const fn marked<const N: usize>(mark: FieldFlags) -> [&'static str; N] {
             let (mut names, mut found, mut field) = ([""; N], 0, 0);
             while found < N {
                 names[found] = FIELDS[field];
@@ -175,17 +175,17 @@ macro_rules! document {
         /// Reads the scenario fields of one parsing pass: the ordinary fields (0), the lazily loaded ones (`RARE`),
         /// or those that need the complete scenario (`LAST`). Each pass is compiled without the readers of the
         /// others.
-        fn read_stage<const STAGE: Marks>(fields: &Fields<'_>, $run: &mut Scenario) -> Result<(), Refusal> {
+        fn read_stage<const STAGE: FieldFlags>(fields: &Fields<'_>, $run: &mut Scenario) -> Result<(), InputError> {
             $(if const { STAGE == 0 $($(| $mark & (RARE | LAST))+)? } {
                 if fields.has($name) {
-                    $($run.$member =)? $form.take(fields, $name, $run) $(.map(|value| $run.$set(value)))? ?;
+                    $($run.$member =)? $form.read_field(fields, $name, $run) $(.map(|value| $run.$set(value)))? ?;
                 }
             })+
             Ok(())
         }
 
         /// Resets the fields that have the flag `MARK` to their values in `plain`.
-        pub(in crate::scenario) fn reset<const MARK: Marks>($run: &mut Scenario, plain: &Scenario) {
+        pub(in crate::scenario) fn reset<const MARK: FieldFlags>($run: &mut Scenario, plain: &Scenario) {
             $(if const { 0 $($(| $mark & MARK)+)? != 0 } {
                 $($run.$member = Clone::clone(&plain.$member);)?
                 $($run.$set(plain.$get());)?
@@ -239,7 +239,7 @@ macro_rules! document {
 /// Serialises a list of fields as a JSON object.
 macro_rules! written {
     ($run:ident $($list:tt)+) => {{
-        let mut out = Object::default();
+        let mut out = OrderedJsonObject::default();
         each!((write out $run) [] $($list)+);
         Json::from(out)
     }};
@@ -249,7 +249,7 @@ macro_rules! written {
 #[cfg(not(target_arch = "wasm32"))]
 macro_rules! described {
     ($run:ident $($list:tt)+) => {{
-        let mut shapes = schema::Shapes::new();
+        let mut shapes = schema::ObjectSchemaBuilder::new();
         each!((describe shapes $run) [] $($list)+);
         shapes
     }};
@@ -284,13 +284,13 @@ macro_rules! each {
 /// Names, reads, writes or describes a parsed field: variants, a nested object, or a value.
 macro_rules! field {
     (name ($name:ident ..$variants:ident)) => { $variants::NAMES };
-    (name ($name:ident $($rest:tt)+)) => { Name::Field(stringify!($name)) };
+    (name ($name:ident $($rest:tt)+)) => { FieldDecl::Field(stringify!($name)) };
 
     (read $fields:ident $run:ident ($name:ident ..$variants:ident)) => {
         let $name = $variants::read_among(&$fields, $run)?;
     };
     (read $fields:ident $run:ident ($name:ident $doc:tt { $($inner:tt)+ })) => {
-        let inner = $fields.need(stringify!($name)).object(each!(names [] $($inner)+))?;
+        let inner = $fields.required(stringify!($name)).read_object(each!(names [] $($inner)+))?;
         each!((read inner $run) [] $($inner)+);
     };
     (read $fields:ident $run:ident (
@@ -298,7 +298,7 @@ macro_rules! field {
         ($($absent:expr => $why:expr)?; $($wrong:expr => $expected:expr)?)
     )) => {
         $(if $absent { $fields.forbid(stringify!($name), $why)?; })?
-        let $name = $form.take(&$fields, stringify!($name), $run)?;
+        let $name = $form.read_field(&$fields, stringify!($name), $run)?;
         $(if $wrong { $fields.forbid(stringify!($name), $expected)?; })?
     };
 
@@ -314,10 +314,10 @@ macro_rules! field {
     )) => {
         $(let $name = &$get;)?
         $(let $earlier = <$type>::clone($earlier);)?
-        $form.put(&mut $out, stringify!($name), $name, $run);
+        $form.write_field(&mut $out, stringify!($name), $name, $run);
     };
 
-    (describe $shapes:ident $run:ident ($name:ident ..$variants:ident)) => { $shapes.branch($variants.schema($run)) };
+    (describe $shapes:ident $run:ident ($name:ident ..$variants:ident)) => { $shapes.merge_alternatives($variants.schema($run)) };
     (describe $shapes:ident $run:ident ($name:ident [$($doc:tt)+] { $($inner:tt)+ })) => {
         $shapes.add(stringify!($name), concat!($($doc),+), described!($run $($inner)+).schema(), true)
     };

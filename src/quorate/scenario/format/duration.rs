@@ -8,7 +8,7 @@ pub(super) const PATTERN: &str = "^([0-9]+([.][0-9]+)? ?(ms|s|m|min|h) ?)+$";
 const UNITS: [(&str, f64); 5] = [("ms", 1e3), ("s", 1e6), ("min", 60e6), ("m", 60e6), ("h", 3_600e6)];
 
 /// Parses one or more numbers with units, and returns their sum in milliseconds.
-pub(super) fn with_unit(mut text: &str) -> Option<f64> {
+pub(super) fn parse_with_unit(mut text: &str) -> Option<f64> {
     let mut sum = 0.0;
     loop {
         let (number, rest) =
@@ -26,10 +26,10 @@ pub(super) fn with_unit(mut text: &str) -> Option<f64> {
 
 /// Parses a plain number, or a time with a unit, which it returns in milliseconds.
 pub(crate) fn parse_ms(text: &str) -> Option<f64> {
-    text.parse().ok().or_else(|| with_unit(text))
+    text.parse().ok().or_else(|| parse_with_unit(text))
 }
 
 /// Returns a JSON number, or the milliseconds of a string with a unit.
 pub(crate) fn as_ms(value: &serde_json::Value) -> Option<f64> {
-    value.as_f64().or_else(|| (super::document::READERS.get()?.with_unit)(value.as_str()?))
+    value.as_f64().or_else(|| (super::document::READERS.get()?.parse_time_with_unit)(value.as_str()?))
 }

@@ -1,16 +1,16 @@
 //! The JSON format of faults in scenario files.
 
+use super::distribution::DistributionForm;
 use super::form::*;
-use super::law::Law;
-use super::reader::ms_text;
+use super::reader::format_ms;
 use crate::model::{NodeId, NodeSet, Span, Time};
-use crate::scenario::{FAULTS_MAX, JUMP_MAX, UNTIL_MAX, of_site, stands_for};
+use crate::scenario::{FAULT_END_MAX, FAULTS_MAX, JUMP_MAX, resolve_node_or_site, site_id_of};
 use crate::sim::{FaultSpec, FaultType, Shutdown};
 
 /// The JSON format of a run's fault list.
-pub(in crate::scenario) const FAULTS: FaultList = FaultList;
+pub(in crate::scenario) const FAULTS_FORM: FaultListForm = FaultListForm;
 /// The fault list as it appears in the file, before each site-wide fault is expanded to one fault per node.
-const WRITTEN: List<FaultForm> = List(FaultForm, 0, FAULTS_MAX);
+const UNEXPANDED_FAULTS_FORM: ListForm<FaultForm> = ListForm(FaultForm, 0, FAULTS_MAX);
 
 /// A fault as it appears in a document, where an agent pause is a `pause` with the flag `agent`.
 #[derive(Clone, PartialEq)]
@@ -42,29 +42,29 @@ object! {
     /// A fault and the time window in which it is active.
     struct FaultForm: WrittenFault as "fault", |fields, run|
     [WrittenFault { kind, from, until, agent, enabled }] => {
-        ..kind: Breakage;
+        ..kind: FaultKindForm;
         /// The start time.
-        from: MOMENT;
+        from: TIME_FORM;
         /// The end time. By default, the fault never ends.
-        until: Moment(Time(0), UNTIL_MAX).optional(), wrong if until.is_some_and(|until| until <= from)
-            => words!("a time after `from` ({from} ms)", from = ms_text(Span(from.0)));
+        until: TimeForm(Time(0), FAULT_END_MAX).optional(), wrong if until.is_some_and(|until| until <= from)
+            => words!("a time after `from` ({from} ms)", from = format_ms(Span(from.0)));
         /// Whether the node also loses the data on its disk.
-        amnesia: Flag.or(false), in kind: [FaultType::Crash { amnesia, .. }],
+        amnesia: BoolForm.or(false), in kind: [FaultType::Crash { amnesia, .. }],
             absent if !matches!(kind, FaultType::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
         /// Whether this is a clean shutdown. The node finishes its writes and notifies the other nodes if the
         /// protocol supports it.
-        clean: Flag.or(false), get kind.shutdown() == Some(Shutdown::Clean),
+        clean: BoolForm.or(false), get kind.shutdown() == Some(Shutdown::Clean),
             absent if !matches!(kind, FaultType::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
         /// Whether this is a power failure, in which the node loses all unflushed writes.
-        power_cut: Flag.or(false), get kind.shutdown() == Some(Shutdown::PowerLoss),
+        power_cut: BoolForm.or(false), get kind.shutdown() == Some(Shutdown::PowerLoss),
             absent if !matches!(kind, FaultType::Crash { .. }) => words!("omitted, because it only applies to a `crash`"),
             wrong if power_cut && clean => words!("omitted, because this is a `clean` shutdown");
         /// Whether to pause only the node's agent (for example, Patroni but not its database). If the node
         /// has no agent, the whole node pauses.
-        agent: Flag.or(false),
+        agent: BoolForm.or(false),
             absent if !matches!(kind, FaultType::Pause { .. }) => words!("omitted, because it only applies to a `pause`");
         /// Whether the fault is enabled. A disabled fault stays in the list but has no effect.
-        enabled: Flag.or(true);
+        enabled: BoolForm.or(true);
 
         let shutdown = match (clean, power_cut) {
             (true, _) => Shutdown::Clean,
@@ -85,11 +85,11 @@ object! {
 
 variants! {
     /// The kind of a fault, and the nodes or links that it hits.
-    pub(in crate::scenario) struct Breakage: FaultType, |run|
+    pub(in crate::scenario) struct FaultKindForm: FaultType, |run|
     [FaultType::Crash { node: crash, amnesia, shutdown }] said text!("a crash") => {
         /// Crashes this node, or every node in this site. A crashed node loses all state that is not on disk,
         /// and restarts when the fault ends.
-        crash: NodeOrSite;
+        crash: NodeOrSiteForm;
         // Documents have these after the window, so `FaultForm` reads them.
         let amnesia = false;
         let shutdown = Shutdown::Killed;
@@ -97,59 +97,59 @@ variants! {
     [FaultType::Pause { node: pause }] said text!("a pause") => {
         /// Pauses this node, or every node in this site. A paused node keeps its state and resumes when the
         /// fault ends.
-        pause: NodeOrSite;
+        pause: NodeOrSiteForm;
     }
     [FaultType::Partition { groups: partition }] said text!("a partition") => {
         /// Partitions the network into these groups of nodes. Any unlisted nodes form one additional group.
-        partition: Groups;
+        partition: PartitionGroupsForm;
     }
     [FaultType::Cut { from, to }] said text!("a link failure") => {
         /// Drops all messages in one direction.
         cut {
             /// The senders. Defaults to all nodes.
-            from: some_or_all(run);
+            from: nodes_defaulting_to_all(run);
             /// The receivers. Defaults to all nodes.
-            to: some_or_all(run);
+            to: nodes_defaulting_to_all(run);
         }
     }
     [FaultType::Slow { from, to, extra: by }] said text!("a link slowdown") => {
         /// Delays messages.
         slow {
             /// The senders. Defaults to all nodes.
-            from: some_or_all(run);
+            from: nodes_defaulting_to_all(run);
             /// The receivers. Defaults to all nodes.
-            to: some_or_all(run);
+            to: nodes_defaulting_to_all(run);
             /// The additional delay.
-            by: Law;
+            by: DistributionForm;
         }
     }
     [FaultType::Loss { ppm: loss }] said text!("message loss") => {
         /// The fraction of messages lost on every link.
-        loss: Share;
+        loss: ProbabilityForm;
     }
     [FaultType::Jump { nodes, by_ms: by }] said text!("a clock jump") => {
         /// Makes clocks jump. The jump is reversed when the fault ends.
         jump {
             /// The nodes whose clocks jump. Defaults to all nodes.
-            nodes: some_or_all(run);
+            nodes: nodes_defaulting_to_all(run);
             /// The size of the jump in ms. Negative values move the clock backwards.
-            by: Whole(-JUMP_MAX as i32, JUMP_MAX as i32);
+            by: IntegerForm(-JUMP_MAX as i32, JUMP_MAX as i32);
         }
     }
     [FaultType::DiskStall { node: disk_stall }] said text!("a disk stall") => {
         /// Stalls the disk of this node, or of every node in this site. The node keeps running, but
         /// its writes wait until the fault ends.
-        disk_stall: NodeOrSite;
+        disk_stall: NodeOrSiteForm;
     }
     else FaultType::AgentPause { .. } => unreachable!("`WrittenFault` has a flag instead");
 }
 
-fn some_or_all(run: &Scenario) -> Or<Nodes> {
-    Nodes.or_usual(NodeSet::full(run.instances()))
+fn nodes_defaulting_to_all(run: &Scenario) -> WithDefault<NodeSetForm> {
+    NodeSetForm.or_dynamic_default(NodeSet::full(run.instances()))
 }
 
 /// Turns a clean shutdown into a plain crash if the same node also crashes at that time.
-fn preempt_stops(faults: &mut [FaultSpec]) {
+fn preempt_clean_shutdowns(faults: &mut [FaultSpec]) {
     let crash = |entry: &FaultSpec| {
         matches!(entry.kind, FaultType::Crash { .. }).then(|| (entry.kind.node(), entry.from))
     };
@@ -167,62 +167,62 @@ fn preempt_stops(faults: &mut [FaultSpec]) {
 
 forms! {
     /// A list of faults.
-    pub(in crate::scenario) struct FaultList: Vec<FaultSpec> {
+    pub(in crate::scenario) struct FaultListForm: Vec<FaultSpec> {
         read(place, run) => {
             let mut faults = Vec::new();
-            for entry in WRITTEN.read(place, run)?.into_iter().map(WrittenFault::into_spec) {
+            for entry in UNEXPANDED_FAULTS_FORM.read(place, run)?.into_iter().map(WrittenFault::into_spec) {
                 match entry.kind.node() {
-                    Some(id) => stands_for(id, &run.sites).iter().for_each(|node| faults.push(entry.with_kind(entry.kind.with_node(node)))),
+                    Some(id) => resolve_node_or_site(id, &run.sites).iter().for_each(|node| faults.push(entry.with_kind(entry.kind.with_node(node)))),
                     None => faults.push(entry),
                 }
             }
             if faults.len() > FAULTS_MAX {
-                return Err(place.refuse(words!("a list of at most {FAULTS_MAX} faults (a site-wide fault counts once per node)", FAULTS_MAX)));
+                return Err(place.error(words!("a list of at most {FAULTS_MAX} faults (a site-wide fault counts once per node)", FAULTS_MAX)));
             }
-            preempt_stops(&mut faults);
+            preempt_clean_shutdowns(&mut faults);
             Ok(faults)
         };
         write(faults, run) => {
             let (mut items, mut rest) = (Vec::new(), faults.as_slice());
             while let Some(first) = rest.first() {
-                let count = run.of_one_site(rest);
-                let site = first.kind.node().filter(|_| count > 1).map(|node| first.with_kind(first.kind.with_node(of_site(node))));
+                let count = run.site_fault_len(rest);
+                let site = first.kind.node().filter(|_| count > 1).map(|node| first.with_kind(first.kind.with_node(site_id_of(node))));
                 items.push(FaultForm.write(&WrittenFault::new(site.unwrap_or_else(|| first.clone())), run));
                 rest = &rest[count..];
             }
             Json::List(items)
         };
-        schema(run) => WRITTEN.schema(run);
+        schema(run) => UNEXPANDED_FAULTS_FORM.schema(run);
     }
 
     /// Groups that have no node in common.
-    struct Groups: Vec<NodeSet> {
+    struct PartitionGroupsForm: Vec<NodeSet> {
         read(place, run) => {
             let (nodes, mut groups) = (run.instances(), Vec::new());
-            for group in place.items(1, nodes)? {
-                let set = nodes_at(&group, 1, run)?;
+            for group in place.read_list(1, nodes)? {
+                let set = read_node_set(&group, 1, run)?;
                 if groups.iter().any(|other| !set.and(*other).is_empty()) {
-                    return Err(group.refuse(words!("nodes that are not in any other group")));
+                    return Err(group.error(words!("nodes that are not in any other group")));
                 }
                 groups.push(set);
             }
             Ok(groups)
         };
-        write(groups, run) => List(Nodes, 1, run.instances()).write(groups, run);
-        schema(run) => List(Nodes, 1, run.weights.len()).schema(run);
+        write(groups, run) => ListForm(NodeSetForm, 1, run.instances()).write(groups, run);
+        schema(run) => ListForm(NodeSetForm, 1, run.weights.len()).schema(run);
     }
 }
 
 /// The faults that hit one node rather than links.
-pub(in crate::scenario) const AT_NODES: [&str; 3] = ["crash", "pause", "disk_stall"];
+pub(in crate::scenario) const NODE_FAULT_KINDS: [&str; 3] = ["crash", "pause", "disk_stall"];
 
 /// Returns the phrase for a kind of fault, such as "a crash", for use in a sentence.
-pub(in crate::scenario) fn said(name: &str) -> Words {
-    Words::from(Breakage::said(name).unwrap_or(text!("a fault")))
+pub(in crate::scenario) fn describe_kind(name: &str) -> LocalizedText {
+    LocalizedText::from(FaultKindForm::said(name).unwrap_or(text!("a fault")))
 }
 
 /// Whether the fault hits `node` itself or one of its links, in a cluster of `nodes` nodes.
-pub(in crate::scenario) fn hits(kind: &FaultType, node: NodeId, nodes: usize) -> bool {
+pub(in crate::scenario) fn affects_node(kind: &FaultType, node: NodeId, nodes: usize) -> bool {
     let FaultType::Partition { groups } = kind else { return kind.affected_nodes(nodes).contains(node) };
     let rest = groups.iter().fold(NodeSet::full(nodes), |rest, group| rest.minus(*group));
     groups.iter().find(|group| group.contains(node)).unwrap_or(&rest).len() < nodes

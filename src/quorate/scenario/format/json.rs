@@ -2,19 +2,19 @@
 
 use super::document::READERS;
 use crate::scenario::DOCUMENT_MAX;
-use crate::scenario::error::{Found, Refusal};
+use crate::scenario::error::{FoundInput, InputError};
 use crate::scenario::words;
 use serde::de::{Deserialize, DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Number, Value};
 use std::fmt;
 
-pub(crate) fn parse(text: &str) -> Result<Value, Refusal> {
+pub(crate) fn parse(text: &str) -> Result<Value, InputError> {
     if text.len() > DOCUMENT_MAX {
         return Err(too_large(text.len()));
     }
     let text = text.trim_start_matches('\u{feff}');
-    let text = &*READERS.get().map_or(text.into(), |late| (late.unfenced)(text));
-    serde_json::from_str(text).map(|Single(value)| value).map_err(|error| {
+    let text = &*READERS.get().map_or(text.into(), |late| (late.strip_code_fence)(text));
+    serde_json::from_str(text).map(|UniqueKeyValue(value)| value).map_err(|error| {
         let (line, column) = (error.line(), error.column());
         let what = match error.classify() {
             serde_json::error::Category::Eof => text!("an unexpected end of input"),
@@ -26,31 +26,33 @@ pub(crate) fn parse(text: &str) -> Result<Value, Refusal> {
                 text!("a syntax error")
             }
         };
-        let what = READERS.get().and_then(|late| (late.slip)(text, &error)).unwrap_or(what);
+        let what = READERS.get().and_then(|late| (late.explain_syntax_error)(text, &error)).unwrap_or(what);
         let found = words!("{what} at line {line}, column {column}", what, line, column);
-        Refusal { path: String::new(), expected: words!("valid JSON"), found: Found::Value(found) }
+        InputError { path: String::new(), expected: words!("valid JSON"), found: FoundInput::Value(found) }
     })
 }
 
 /// Returns the error for a document whose size, `bytes`, exceeds [`DOCUMENT_MAX`].
 #[must_use]
-pub fn too_large(bytes: usize) -> Refusal {
+pub fn too_large(bytes: usize) -> InputError {
     let (most, kb) = (DOCUMENT_MAX / 1024, bytes.div_ceil(1024));
     let expected = words!("at most {most} KB of JSON", most);
-    let found = Found::Value(words!("{kb} KB", kb));
-    Refusal { path: String::new(), expected, found }
+    let found = FoundInput::Value(words!("{kb} KB", kb));
+    InputError { path: String::new(), expected, found }
 }
 
 /// Returns the keys of the object in a top-level field, in source order.
-pub(super) fn keys_of(text: &str, field: &str) -> Vec<String> {
-    let text = super::fence::unfenced(text.trim_start_matches('\u{feff}'));
-    Keys(Some(field)).deserialize(&mut serde_json::Deserializer::from_str(&text)).unwrap_or_default()
+pub(super) fn keys_in_source_order(text: &str, field: &str) -> Vec<String> {
+    let text = super::fence::strip_code_fence(text.trim_start_matches('\u{feff}'));
+    KeyOrderVisitor(Some(field))
+        .deserialize(&mut serde_json::Deserializer::from_str(&text))
+        .unwrap_or_default()
 }
 
 /// Reads the keys of an object, or those of the object in one of its fields.
-struct Keys<'a>(Option<&'a str>);
+struct KeyOrderVisitor<'a>(Option<&'a str>);
 
-impl<'de> DeserializeSeed<'de> for Keys<'_> {
+impl<'de> DeserializeSeed<'de> for KeyOrderVisitor<'_> {
     type Value = Vec<String>;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
@@ -58,7 +60,7 @@ impl<'de> DeserializeSeed<'de> for Keys<'_> {
     }
 }
 
-impl<'de> Visitor<'de> for Keys<'_> {
+impl<'de> Visitor<'de> for KeyOrderVisitor<'_> {
     type Value = Vec<String>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -69,9 +71,9 @@ impl<'de> Visitor<'de> for Keys<'_> {
         let mut keys = Vec::new();
         while let Some(key) = fields.next_key::<String>()? {
             if self.0 == Some(&key) {
-                keys = fields.next_value_seed(Keys(None))?;
+                keys = fields.next_value_seed(KeyOrderVisitor(None))?;
             } else {
-                fields.next_value::<Single>()?;
+                fields.next_value::<UniqueKeyValue>()?;
                 keys.extend(self.0.is_none().then_some(key));
             }
         }
@@ -80,17 +82,17 @@ impl<'de> Visitor<'de> for Keys<'_> {
 }
 
 /// A JSON value without duplicate keys.
-struct Single(Value);
+struct UniqueKeyValue(Value);
 
-impl<'de> Deserialize<'de> for Single {
+impl<'de> Deserialize<'de> for UniqueKeyValue {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(Reader).map(Self)
+        deserializer.deserialize_any(UniqueKeyVisitor).map(Self)
     }
 }
 
-struct Reader;
+struct UniqueKeyVisitor;
 
-impl<'de> Visitor<'de> for Reader {
+impl<'de> Visitor<'de> for UniqueKeyVisitor {
     type Value = Value;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -123,7 +125,7 @@ impl<'de> Visitor<'de> for Reader {
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
         let mut list = Vec::new();
-        while let Some(Single(item)) = items.next_element()? {
+        while let Some(UniqueKeyValue(item)) = items.next_element()? {
             list.push(item);
         }
         Ok(Value::Array(list))
@@ -132,7 +134,7 @@ impl<'de> Visitor<'de> for Reader {
     fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<Value, A::Error> {
         let mut object = Map::new();
         while let Some(name) = fields.next_key::<String>()? {
-            let Single(value) = fields.next_value()?;
+            let UniqueKeyValue(value) = fields.next_value()?;
             if object.insert(name, value).is_some() {
                 return Err(A::Error::custom("the same field twice"));
             }
@@ -156,8 +158,8 @@ mod tests {
             ("{\n 'a'}", "single quotes at line 2, column 2"),
             ("{\n ?}", "a syntax error at line 2, column 2"),
         ] {
-            let refusal = parse(text).expect_err("a mistake").sentence(Lang::En);
-            assert_eq!(refusal, format!("The input must be valid JSON, but got {said}."));
+            let error = parse(text).expect_err("a mistake").sentence(Lang::En);
+            assert_eq!(error, format!("The input must be valid JSON, but got {said}."));
         }
     }
 }

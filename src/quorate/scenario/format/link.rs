@@ -14,13 +14,15 @@
 
 use super::document::{READERS, from_json_with_any_state};
 use super::json::parse;
-use super::reader::clipped;
-use super::slip::is_document;
+use super::reader::excerpt_for_error;
+use super::syntax_hints::looks_like_document;
 use crate::catalogue::PROTOCOLS;
 use crate::model::{Span, Time, said};
-use crate::scenario::error::{Found, Refusal};
+use crate::scenario::error::{FoundInput, InputError};
 use crate::scenario::words;
-use crate::scenario::{DOCUMENT_MAX, DURATION_MAX, ID_MAX, Scenario, Words, from_json, gallery, to_json};
+use crate::scenario::{
+    DOCUMENT_MAX, DURATION_MAX, ID_MAX, LocalizedText, Scenario, from_json, gallery, to_json,
+};
 use base64ct::{Base64UrlUnpadded, Encoding as _};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
@@ -28,15 +30,15 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 /// The maximum accepted link length in bytes. It is enough for any document of up to [`DOCUMENT_MAX`] bytes.
 pub const LINK_MAX: usize = 2 * DOCUMENT_MAX;
 
-const VERSION: &str = "1.";
+const VERSION_PREFIX: &str = "1.";
 /// The maximum number of layers of percent-encoding that are removed from a link.
-const ENCODINGS_MAX: usize = 3;
+const PERCENT_ENCODING_DEPTH_MAX: usize = 3;
 /// The `deflate` level with the best compression.
-const LEVEL: u8 = 9;
+const COMPRESSION_BEST: u8 = 9;
 /// The largest document, in bytes, that is compressed at [`COMPRESSION_BEST`]. A larger document could freeze the page.
-const THOROUGH_MAX: usize = 24 * 1024;
+const BEST_COMPRESSION_BYTES_MAX: usize = 24 * 1024;
 /// The fastest `deflate` level.
-const LEVEL_FAST: u8 = 1;
+const COMPRESSION_FAST: u8 = 1;
 
 /// Returns the URL fragment, including `#`, that opens a scenario, optionally at time `at`.
 #[must_use]
@@ -44,27 +46,27 @@ pub fn to_link(scenario: &Scenario, at: Option<Time>) -> String {
     let document = to_json(scenario);
     let link = match gallery::read(&scenario.id) {
         Some(original) if to_json(&original) == document => format!("#scenario={}", scenario.id),
-        _ => format!("#s={}", packed(&document)),
+        _ => format!("#s={}", encode_payload(&document)),
     };
-    link + &of_moment(at)
+    link + &time_link_param(at)
 }
 
 /// Compresses and base64-encodes a text for use as a link parameter.
-pub(crate) fn packed(text: &str) -> String {
-    let level = if text.len() <= THOROUGH_MAX { LEVEL } else { LEVEL_FAST };
-    format!("{VERSION}{}", Base64UrlUnpadded::encode_string(&compress_to_vec(text.as_bytes(), level)))
+pub(crate) fn encode_payload(text: &str) -> String {
+    let level = if text.len() <= BEST_COMPRESSION_BYTES_MAX { COMPRESSION_BEST } else { COMPRESSION_FAST };
+    format!("{VERSION_PREFIX}{}", Base64UrlUnpadded::encode_string(&compress_to_vec(text.as_bytes(), level)))
 }
 
 /// Returns the `&t=…` link parameter for a time, or an empty string for `None`.
 #[must_use]
-pub fn of_moment(at: Option<Time>) -> String {
+pub fn time_link_param(at: Option<Time>) -> String {
     at.map(|at| format!("&t={}", at.as_ms())).unwrap_or_default()
 }
 
 /// Returns the link parameters for an attempt at a goal. They identify the goal's story step and the lesson, so
 /// that the goal is shown wherever the attempt is opened.
 #[must_use]
-pub fn of_goal(lesson: &str, beat: usize) -> String {
+pub fn goal_link_params(lesson: &str, beat: usize) -> String {
     let (_, value) = lesson.split_once('=').unwrap_or_default();
     format!("&goal={beat}&of={value}")
 }
@@ -72,46 +74,53 @@ pub fn of_goal(lesson: &str, beat: usize) -> String {
 /// Returns the lesson that a fragment's `of` parameter refers to, or `None` if it is missing or invalid.
 #[must_use]
 pub fn lesson_of(fragment: &str) -> Option<Scenario> {
-    let value = field(fragment, "of")?;
-    if value.starts_with(VERSION) { unpack(&value).ok() } else { gallery::read(&bare(&value)) }
+    let value = link_param(fragment, "of")?;
+    if value.starts_with(VERSION_PREFIX) {
+        decode_scenario(&value).ok()
+    } else {
+        gallery::read(&clean_param_value(&value))
+    }
 }
 
 /// Returns the link parameter that identifies the original of an edited scenario. For a scenario outside the
 /// gallery, it includes only the title and the run's configuration, because the story may contain secret solutions.
 #[must_use]
-pub fn of_original(original: &Scenario) -> String {
+pub fn original_link_param(original: &Scenario) -> String {
     match to_link(original, None).strip_prefix("#scenario=") {
         Some(id) => format!("&original={id}"),
         None => format!(
             "&original={}",
-            packed(&to_json(&Scenario { title: original.title.clone(), ..original.unsaid() }))
+            encode_payload(&to_json(&Scenario {
+                title: original.title.clone(),
+                ..original.without_annotations()
+            }))
         ),
     }
 }
 
 /// Returns whether a fragment refers to an original scenario or to a goal's lesson, even an invalid one.
 #[must_use]
-pub fn names_original(fragment: &str) -> bool {
-    ["original", "of"].iter().any(|name| field(fragment, name).is_some())
+pub fn link_has_original(fragment: &str) -> bool {
+    ["original", "of"].iter().any(|name| link_param(fragment, name).is_some())
 }
 
 /// Returns whether a URL fragment enables the `live` parameter, which opens the scenario as a live run.
 #[must_use]
 pub fn is_live_link(fragment: &str) -> bool {
-    match field(fragment, "live") {
-        Some(value) => !["0", "false"].contains(&bare(&value).as_str()),
-        None => plain(fragment).split('&').any(|field| bare(field) == "live"),
+    match link_param(fragment, "live") {
+        Some(value) => !["0", "false"].contains(&clean_param_value(&value).as_str()),
+        None => normalize_fragment(fragment).split('&').any(|field| clean_param_value(field) == "live"),
     }
 }
 
 /// Parses the original scenario that a fragment refers to, or returns `None` if there is no such parameter.
 #[must_use]
-pub fn original_in(fragment: &str) -> Option<Result<Scenario, Refusal>> {
-    let value = field(fragment, "original")?;
-    Some(if value.starts_with(VERSION) {
-        unpacked(&value).and_then(|text| from_json_with_any_state(&text))
+pub fn original_from_link(fragment: &str) -> Option<Result<Scenario, InputError>> {
+    let value = link_param(fragment, "original")?;
+    Some(if value.starts_with(VERSION_PREFIX) {
+        decode_payload(&value).and_then(|text| from_json_with_any_state(&text))
     } else {
-        gallery::read(&bare(&value)).ok_or_else(|| unknown(&value))
+        gallery::read(&clean_param_value(&value)).ok_or_else(|| unknown_scenario_error(&value))
     })
 }
 
@@ -119,39 +128,39 @@ pub fn original_in(fragment: &str) -> Option<Result<Scenario, Refusal>> {
 /// redirects do.
 pub(crate) fn fragment_of(address: &str) -> Option<String> {
     let mut address = address.to_owned();
-    for _ in 0..ENCODINGS_MAX {
+    for _ in 0..PERCENT_ENCODING_DEPTH_MAX {
         if let Some((_, fragment)) = address.split_once('#') {
-            return Some(plain(fragment));
+            return Some(normalize_fragment(fragment));
         }
         let inner = address.split('&').find(|field| field.contains("%23") || field.contains("%2523"))?;
         // If only the `#` is encoded, the fields after it are the link's own.
         let is_wrapped =
             inner.rsplit("%23").next().is_some_and(|after| !after.contains('=')) || !inner.contains("%23");
-        address = if is_wrapped { decoded(inner) } else { address.replacen("%23", "#", 1) };
+        address = if is_wrapped { percent_decode(inner) } else { address.replacen("%23", "#", 1) };
     }
     None
 }
 
 /// Removes the leading `#` from a fragment and decodes escaped `=` and `&` separators.
-fn plain(fragment: &str) -> String {
+fn normalize_fragment(fragment: &str) -> String {
     let mut fragment = fragment.trim_start_matches('#').replace("&amp;", "&");
-    for _ in 0..ENCODINGS_MAX {
+    for _ in 0..PERCENT_ENCODING_DEPTH_MAX {
         if !fragment.contains('=') {
-            fragment = decoded(&fragment);
+            fragment = percent_decode(&fragment);
         }
     }
     fragment
 }
 
 /// Returns the decoded value of a parameter in a URL fragment.
-pub(crate) fn field(fragment: &str, name: &str) -> Option<String> {
-    let fragment = plain(fragment);
+pub(crate) fn link_param(fragment: &str, name: &str) -> Option<String> {
+    let fragment = normalize_fragment(fragment);
     let mut fields = fragment.split('&').filter_map(|field| field.split_once('='));
-    fields.find(|(known, _)| *known == name).map(|(_, value)| decoded(value))
+    fields.find(|(known, _)| *known == name).map(|(_, value)| percent_decode(value))
 }
 
 /// Removes whitespace, email quote markers and trailing punctuation from a parameter value.
-fn bare(value: &str) -> String {
+fn clean_param_value(value: &str) -> String {
     let value =
         value.trim_end_matches(|last: char| !last.is_ascii_alphanumeric() && last != '-' && last != '_');
     value
@@ -165,7 +174,7 @@ fn bare(value: &str) -> String {
 ///
 /// # Errors
 /// Fails if the link is corrupt or too large, or its scenario is unknown or invalid.
-pub fn from_link(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
+pub fn from_link(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, InputError> {
     read_link(fragment, from_json)
 }
 
@@ -173,26 +182,28 @@ pub fn from_link(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Ref
 ///
 /// # Errors
 /// Fails if anything other than the starting state is invalid.
-pub fn from_link_with_any_state(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
+pub fn from_link_with_any_state(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, InputError> {
     read_link(fragment, from_json_with_any_state)
 }
 
 fn read_link(
     fragment: &str,
-    read: fn(&str) -> Result<Scenario, Refusal>,
-) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
+    read: fn(&str) -> Result<Scenario, InputError>,
+) -> Result<Option<(Scenario, Option<Time>)>, InputError> {
     let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
     if fragment.len() > LINK_MAX {
         let (kb, most) = (fragment.len() / 1024, LINK_MAX / 1024);
-        return Err(refuse("#", words!("at most {most} KB long", most), words!("{kb} KB", kb)));
+        return Err(link_error("#", words!("at most {most} KB long", most), words!("{kb} KB", kb)));
     }
-    let field = |name: &str| field(fragment, name);
+    let field = |name: &str| link_param(fragment, name);
     let mut scenario = match (field("s"), field("json"), field("scenario")) {
-        (Some(packed), ..) => read(&unpacked(&packed)?)?,
+        (Some(packed), ..) => read(&decode_payload(&packed)?)?,
         (None, Some(document), _) => read(document.trim_end_matches(['.', ')', '>', '!', '?', '。']))?,
         // An embed passes any text that does not start like JSON as a name, including a document in a code block.
         (None, None, Some(document)) if document.contains('{') => read(&document)?,
-        (None, None, Some(id)) => gallery::read(&bare(&id)).ok_or_else(|| unknown(&id))?,
+        (None, None, Some(id)) => {
+            gallery::read(&clean_param_value(&id)).ok_or_else(|| unknown_scenario_error(&id))?
+        }
         (None, None, None) if is_live_link(fragment) => Scenario::sandbox(&PROTOCOLS[0]),
         (None, None, None) => return Ok(None),
     };
@@ -201,7 +212,7 @@ fn read_link(
     if is_live_link(fragment) {
         scenario.duration = DURATION_MAX;
     }
-    let at = field("t").map(|text| moment(&text, &scenario)).transpose()?;
+    let at = field("t").map(|text| parse_time(&text, &scenario)).transpose()?;
     scenario.duration = own.max(Span(at.unwrap_or_default().0));
     Ok(Some((scenario, at)))
 }
@@ -209,10 +220,10 @@ fn read_link(
 /// Returns the IDs of the protocols that a link's scenario needs, without fully parsing the scenario. The second
 /// protocol of a gallery scenario is known only once the first is loaded.
 #[must_use]
-pub fn protocols_in(fragment: &str) -> Vec<String> {
-    let text = match field(fragment, "s") {
-        Some(packed) => unpacked(&packed).ok(),
-        None => field(fragment, "json").or_else(|| field(fragment, "scenario")),
+pub fn protocols_in_link(fragment: &str) -> Vec<String> {
+    let text = match link_param(fragment, "s") {
+        Some(packed) => decode_payload(&packed).ok(),
+        None => link_param(fragment, "json").or_else(|| link_param(fragment, "scenario")),
     };
     let Some(text) = text else {
         return Vec::from_iter(is_live_link(fragment).then(|| PROTOCOLS[0].id.to_owned()));
@@ -232,7 +243,7 @@ impl Scenario {
     pub fn leads_to(&self) -> Option<Self> {
         let named = format!("scenario={}", self.next);
         let fragment = self.next.split_once('#').map_or(named.as_str(), |(_, fragment)| fragment);
-        (READERS.get().filter(|_| !self.next.is_empty())?.linked)(fragment)
+        (READERS.get().filter(|_| !self.next.is_empty())?.read_link)(fragment)
     }
 }
 
@@ -242,63 +253,68 @@ impl Scenario {
 /// # Errors
 /// Fails like [`from_link`], and also for any other fragment that names no scenario. Otherwise, a mistyped
 /// parameter would silently open the default scenario.
-pub fn from_address(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
+pub fn from_address(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, InputError> {
     let found = from_link(fragment)?;
     let asked = fragment.strip_prefix('#').unwrap_or(fragment);
     if found.is_some() || asked.is_empty() || (asked.starts_with("open=") && !asked.contains('&')) {
         return Ok(found);
     }
     let expected = words!("`scenario=` followed by a name, or `s=` followed by an encoded scenario");
-    Err(refuse("#", expected, quoted(asked)))
+    Err(link_error("#", expected, quoted(asked)))
 }
 
-fn unpack(packed: &str) -> Result<Scenario, Refusal> {
-    from_json(&unpacked(packed)?)
+fn decode_scenario(packed: &str) -> Result<Scenario, InputError> {
+    from_json(&decode_payload(packed)?)
 }
 
 /// Decodes and decompresses a link parameter that [`encode_payload`] produced.
-pub(crate) fn unpacked(packed: &str) -> Result<String, Refusal> {
+pub(crate) fn decode_payload(packed: &str) -> Result<String, InputError> {
     let damaged = || {
         let expected = words!("a complete Quorate link");
-        refuse("#s", expected, words!("a truncated or corrupted link"))
+        link_error("#s", expected, words!("a truncated or corrupted link"))
     };
-    let Some(body) = packed.strip_prefix(VERSION) else {
+    let Some(body) = packed.strip_prefix(VERSION_PREFIX) else {
         let start = quoted(packed.split('.').next().unwrap_or_default());
-        return Err(refuse("#s", words!("a version 1 link (\"1.…\")"), start));
+        return Err(link_error("#s", words!("a version 1 link (\"1.…\")"), start));
     };
-    let bytes = Base64UrlUnpadded::decode_vec(&bare(body)).map_err(|_| damaged())?;
+    let bytes = Base64UrlUnpadded::decode_vec(&clean_param_value(body)).map_err(|_| damaged())?;
     let text = decompress_to_vec_with_limit(&bytes, DOCUMENT_MAX).map_err(|error| {
         if error.status != TINFLStatus::HasMoreOutput {
             return damaged();
         }
         let most = DOCUMENT_MAX / 1024;
-        refuse("#s", words!("a link that decompresses to at most {most} KB", most), words!("a larger link"))
+        link_error(
+            "#s",
+            words!("a link that decompresses to at most {most} KB", most),
+            words!("a larger link"),
+        )
     })?;
     String::from_utf8(text).map_err(|_| damaged())
 }
 
 /// Parses a time in milliseconds, clamped to the end of the run.
-pub(crate) fn moment(text: &str, scenario: &Scenario) -> Result<Time, Refusal> {
-    let ms: Option<f64> = bare(text).parse().ok().filter(|ms: &f64| ms.is_finite() && *ms >= 0.0);
+pub(crate) fn parse_time(text: &str, scenario: &Scenario) -> Result<Time, InputError> {
+    let ms: Option<f64> =
+        clean_param_value(text).parse().ok().filter(|ms: &f64| ms.is_finite() && *ms >= 0.0);
     let us = ms.map(|ms| (ms * 1e3).round().min(DURATION_MAX.0 as f64) as u64);
-    let us = us.ok_or_else(|| refuse("#t", words!("a time in ms"), quoted(text)))?;
+    let us = us.ok_or_else(|| link_error("#t", words!("a time in ms"), quoted(text)))?;
     Ok(Time(Span(us).min(scenario.duration).0))
 }
 
 /// The maximum number of names that are suggested for an unknown scenario.
-const NAMED_MAX: usize = 4;
+const SUGGESTIONS_MAX: usize = 4;
 
-fn unknown(id: &str) -> Refusal {
+fn unknown_scenario_error(id: &str) -> InputError {
     // It may be a document in YAML.
-    if let Some(refusal) = parse(id).err().filter(|_| is_document(id)) {
-        return refusal;
+    if let Some(error) = parse(id).err().filter(|_| looks_like_document(id)) {
+        return error;
     }
     let mut names: Vec<&str> = gallery::documents().map(|(known, _)| known).collect();
-    names.sort_by_cached_key(|known| mistakes(known, id) as u64);
-    names.truncate(NAMED_MAX);
-    refuse(
+    names.sort_by_cached_key(|known| edit_distance(known, id) as u64);
+    names.truncate(SUGGESTIONS_MAX);
+    link_error(
         "#scenario",
-        Words::each(|lang| {
+        LocalizedText::each(|lang| {
             said!(
                 lang,
                 "the name of a gallery scenario, such as {list}",
@@ -310,7 +326,7 @@ fn unknown(id: &str) -> Refusal {
 }
 
 /// Returns the Levenshtein distance between two names.
-fn mistakes(meant: &str, typed: &str) -> usize {
+fn edit_distance(meant: &str, typed: &str) -> usize {
     let mut row: Vec<usize> = (0..=typed.len().min(ID_MAX)).collect();
     for (line, meant) in meant.bytes().enumerate() {
         let mut before = std::mem::replace(&mut row[0], line + 1);
@@ -323,16 +339,16 @@ fn mistakes(meant: &str, typed: &str) -> usize {
     row.last().copied().unwrap_or_default()
 }
 
-fn quoted(text: &str) -> Words {
-    Words::each(|_| format!("\"{}\"", clipped(text)))
+fn quoted(text: &str) -> LocalizedText {
+    LocalizedText::each(|_| format!("\"{}\"", excerpt_for_error(text)))
 }
 
-fn refuse(path: &str, expected: Words, found: Words) -> Refusal {
-    Refusal { path: path.into(), expected, found: Found::Value(found) }
+fn link_error(path: &str, expected: LocalizedText, found: LocalizedText) -> InputError {
+    InputError { path: path.into(), expected, found: FoundInput::Value(found) }
 }
 
 /// Decodes percent escapes: some programs write `%2F` for `/` when they pass on a link.
-fn decoded(text: &str) -> String {
+fn percent_decode(text: &str) -> String {
     let bytes = text.as_bytes();
     let mut out = Vec::with_capacity(bytes.len());
     let mut place = 0;
@@ -360,7 +376,10 @@ mod tests {
     fn a_mistyped_name_is_answered_by_the_nearest() {
         let refusal = from_address("#scenario=raft/leeder-crsh").expect_err("there is none").to_string();
         assert!(refusal.contains("such as raft/leader-crash,"), "{refusal}");
-        assert_eq!((mistakes("kitten", "sitting"), mistakes("", "abc"), mistakes("abc", "")), (3, 3, 3));
+        assert_eq!(
+            (edit_distance("kitten", "sitting"), edit_distance("", "abc"), edit_distance("abc", "")),
+            (3, 3, 3)
+        );
         for typed in ["", "é", &"a".repeat(9_000)] {
             assert!(from_address(&format!("#scenario={typed}")).is_err());
         }
@@ -417,21 +436,22 @@ mod tests {
         let faults = [fault.as_str(); 20].join(",");
         let scenario = from_json(&format!(r#"{{"version": 1, "protocol": "raft", "faults": [{faults}]}}"#));
         let scenario = scenario.expect("a scenario");
-        assert!(to_json(&scenario).len() > THOROUGH_MAX);
+        assert!(to_json(&scenario).len() > BEST_COMPRESSION_BYTES_MAX);
         assert_eq!(from_link(&to_link(&scenario, None)), Ok(Some((scenario, None))));
     }
 
     #[test]
     fn an_answer_brings_its_lesson_along() {
         let lesson = gallery::read("raft/leader-crash").expect("a scenario of the gallery");
-        let own = Scenario { id: String::new(), title: Words::new("My lesson", ""), ..lesson.clone() };
+        let own =
+            Scenario { id: String::new(), title: LocalizedText::new("My lesson", ""), ..lesson.clone() };
         for lesson in [lesson, own] {
-            let (beat, goal) = lesson.goals().next().expect("a goal");
+            let (story_step, goal) = lesson.goals().next().expect("a goal");
             let copy = lesson.solved(goal).expect("a scenario");
-            let link = to_link(&copy, None) + &of_goal(&to_link(&lesson, None), beat);
+            let link = to_link(&copy, None) + &goal_link_params(&to_link(&lesson, None), story_step);
             assert_eq!(
-                from_link(&link).map(|found| found.map(|(copy, _)| copy.unsaid())),
-                Ok(Some(copy.unsaid()))
+                from_link(&link).map(|found| found.map(|(copy, _)| copy.without_annotations())),
+                Ok(Some(copy.without_annotations()))
             );
             assert_eq!(lesson_of(&link).as_ref(), Some(&lesson));
         }

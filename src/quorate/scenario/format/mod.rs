@@ -3,19 +3,19 @@
 #[macro_use]
 mod declare;
 
+mod byzantine;
 pub(super) mod client;
 pub(super) mod conditions;
+pub(super) mod distribution;
 pub(super) mod document;
 pub(super) mod duration;
 pub(super) mod fault;
 pub(super) mod fence;
+pub(super) mod field_flags;
 pub(super) mod form;
-pub(super) mod hand;
 pub(super) mod json;
-pub(super) mod law;
-mod liars;
 pub(super) mod link;
-pub(super) mod marks;
+pub(super) mod manual_action;
 pub(super) mod names;
 pub(super) mod operation;
 pub(super) mod quorums;
@@ -25,8 +25,8 @@ pub(super) mod schema;
 mod script;
 pub(super) mod settings;
 pub(super) mod sites;
-pub(crate) mod slip;
 mod state;
+pub(crate) mod syntax_hints;
 pub(super) mod vocabulary;
 pub(super) mod votes;
 pub(super) mod writer;

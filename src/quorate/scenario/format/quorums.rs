@@ -10,13 +10,13 @@
 //! without a rule uses its vote threshold. `dual` means all sets that intersect every quorum of the first rule.
 
 use super::form::*;
-use crate::model::{COPIES, NODES_MAX, NodeSet, PhaseWord, SettingValue, Setup, Spec};
-use crate::quorum::{Expr, Part, System, answerable, rules as rules_of};
-use crate::scenario::error::Found;
+use crate::model::{COPIES, NODES_MAX, NodeSet, PhaseSpec, SettingValue, Setup, Spec};
+use crate::quorum::{Expr, SystemParameter, WellKnownSystem, answerable, rules as rules_of};
+use crate::scenario::error::FoundInput;
 use serde_json::{Map, Value};
 
 /// The maximum length of a quorum rule, in characters.
-const RULE_MAX: usize = 2_000;
+const RULE_CHARS_MAX: usize = 2_000;
 
 /// The keyword for the dual of the first rule, whose quorums intersect all quorums of that rule.
 pub(super) const DUAL: &str = "dual";
@@ -25,7 +25,7 @@ pub(super) const DUAL: &str = "dual";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Quorums {
     /// A named system, such as a grid, that applies to all phases.
-    System(System),
+    System(WellKnownSystem),
     /// Explicit quorum rules, keyed by phase ID.
     Rules(Vec<(&'static str, Expr)>),
 }
@@ -45,16 +45,16 @@ impl Quorums {
     ///
     /// # Errors
     /// Fails if the text is not a valid rule over the scenario's nodes, or the protocol cannot use such quorums.
-    pub fn with_rule(scenario: &Scenario, phase: usize, text: &str) -> Result<Option<Self>, Refusal> {
+    pub fn with_rule(scenario: &Scenario, phase: usize, text: &str) -> Result<Option<Self>, InputError> {
         let (spec, rule) = (scenario.spec(), scenario.rule());
         let texts = spec.phases.iter().enumerate().map(|(place, word)| {
-            let own = rule.other(place).map(ToString::to_string).unwrap_or_default();
+            let own = rule.phase_expr(place).map(ToString::to_string).unwrap_or_default();
             (word.id, if place == phase { text.trim().to_owned() } else { own })
         });
         let texts = texts.filter(|(_, text)| !text.is_empty());
         let texts =
             Value::from(texts.map(|(id, text)| (id.to_owned(), Value::from(text))).collect::<Map<_, _>>());
-        QuorumsForm.read(&Place::named("quorums", &texts), scenario)
+        QuorumsForm.read(&JsonCursor::with_path("quorums", &texts), scenario)
     }
 
     /// Returns the quorum expression of each protocol phase. An entry is `None` if the phase uses a vote threshold
@@ -62,7 +62,7 @@ impl Quorums {
     #[must_use]
     pub fn of_phases(&self, spec: &Spec) -> Vec<Option<Expr>> {
         let own = match self {
-            Self::System(system) => return of_system(system, spec),
+            Self::System(system) => return phase_rules_for_system(system, spec),
             Self::Rules(own) => own,
         };
         let rule = |id: &str| own.iter().find(|(phase, _)| *phase == id).map(|(_, rule)| rule.clone());
@@ -73,7 +73,7 @@ impl Quorums {
 /// Assigns a quorum system's rules to a protocol's phases. A phase whose quorums must overlap each other gets
 /// quorums that overlap all others. If two different phases must overlap, one gets the read rule and the other the
 /// write rule.
-fn of_system(system: &System, spec: &Spec) -> Vec<Option<Expr>> {
+fn phase_rules_for_system(system: &WellKnownSystem, spec: &Spec) -> Vec<Option<Expr>> {
     let Some([reads, writes, both]) = rules_of(system) else { return Vec::new() };
     let mut sides: Vec<Option<bool>> = Vec::new();
     for phase in 0..spec.phases.len() {
@@ -106,7 +106,7 @@ impl Scenario {
     /// protocol needs all nodes or none, or has several voting groups.
     #[must_use]
     pub fn deciding(&self) -> NodeSet {
-        if self.spec().phases.iter().all(PhaseWord::is_unanimous) {
+        if self.spec().phases.iter().all(PhaseSpec::is_unanimous) {
             return NodeSet::EMPTY;
         }
         let groups = self.entry.groups(&Setup::new(&self.votes(), &self.settings));
@@ -118,24 +118,27 @@ impl Scenario {
     }
 
     /// Checks that quorum rules that were built in code are usable, and short enough to be saved.
-    pub(crate) fn check_quorums(&self) -> Result<(), Refusal> {
+    pub(crate) fn check_quorums(&self) -> Result<(), InputError> {
         let Some(Quorums::Rules(rules)) = &self.quorums else { return Ok(()) };
-        let is_too_long = rules.iter().any(|(_, rule)| rule.to_string().len() > RULE_MAX);
-        let expected = if is_too_long { Some(words!("simpler")) } else { self.no_quorums() };
-        expected.map_or(Ok(()), |expected| Err(refuse(&Place::named("quorums", &Value::Null), expected)))
+        let is_too_long = rules.iter().any(|(_, rule)| rule.to_string().len() > RULE_CHARS_MAX);
+        let expected = if is_too_long { Some(words!("simpler")) } else { self.quorum_system_error() };
+        expected.map_or(Ok(()), |expected| {
+            Err(unsupported_rules_error(&JsonCursor::with_path("quorums", &Value::Null), expected))
+        })
     }
 
     /// Returns why the quorum system is unusable in this scenario, worded to follow "must be" and 应为, or `None` if
     /// it is usable.
     #[must_use]
-    pub fn no_quorums(&self) -> Option<Words> {
+    pub fn quorum_system_error(&self) -> Option<LocalizedText> {
         self.quorums.as_ref()?;
         let (rule, nodes, deciding) = (self.rule(), self.weights.len(), self.deciding());
         let copies = match self.settings.get(COPIES) {
             Some(SettingValue::Number(copies)) => copies as usize,
             Some(_) | None => nodes,
         };
-        let named = rule.others().iter().flatten().fold(NodeSet::EMPTY, |nodes, rule| nodes.or(rule.nodes()));
+        let named =
+            rule.phase_exprs().iter().flatten().fold(NodeSet::EMPTY, |nodes, rule| nodes.or(rule.nodes()));
         if named.is_empty() || deciding.is_empty() {
             Some(words!("omitted, because this protocol does not use cluster-wide quorums"))
         } else if self.spec().byzantine.is_some() {
@@ -147,7 +150,8 @@ impl Scenario {
         } else if matches!(self.quorums, Some(Quorums::System(_))) || answerable(&rule).is_ok() {
             // The decision diagrams of the named systems are small.
             None
-        } else if rule.others().contains(&None) && self.weights.iter().any(|own| *own != self.weights[0]) {
+        } else if rule.phase_exprs().contains(&None) && self.weights.iter().any(|own| *own != self.weights[0])
+        {
             Some(words!("simpler (or the nodes must have fewer distinct weights)"))
         } else {
             Some(words!("simpler"))
@@ -160,31 +164,31 @@ forms! {
     pub(in crate::scenario) struct QuorumsForm: Option<Quorums> as "quorums" {
         read(place, run) => {
             let changed = Scenario { quorums: read(place, run)?, ..run.clone() };
-            changed.no_quorums().map_or(Ok(changed.quorums), |expected| Err(refuse(place, expected)))
+            changed.quorum_system_error().map_or(Ok(changed.quorums), |expected| Err(unsupported_rules_error(place, expected)))
         };
-        write(quorums, run) => quorums.as_ref().map_or(Object::default().into(), |quorums| write(quorums, run));
+        write(quorums, run) => quorums.as_ref().map_or(OrderedJsonObject::default().into(), |quorums| write(quorums, run));
         schema(run) => {
-            let systems = System::KINDS.map(|(name, parts)| {
+            let systems = WellKnownSystem::KINDS.map(|(name, parts)| {
                 let parts = parts.iter().map(|part| {
-                    let number = Whole(part.range.0, part.range.1);
-                    let schema = if part.is_list { List(number, 1, NODES_MAX).schema(run) } else { number.schema(run) };
+                    let number = IntegerForm(part.range.0, part.range.1);
+                    let schema = if part.is_list { ListForm(number, 1, NODES_MAX).schema(run) } else { number.schema(run) };
                     (part.name, description(&[name, part.name]), schema)
                 });
                 schema::object([(name, description(&[name]), schema::object(parts, true))], true)
             });
-            schema::either(systems.into_iter().chain([json!({
+            schema::one_of(systems.into_iter().chain([json!({
                 "type": "object",
                 "description": "A quorum rule for each phase, such as S1*S2 + S3*S4 or `dual`. Phases without a rule \
                      use weighted voting.",
-                "propertyNames": { "not": { "enum": System::KINDS.map(|(name, _)| name) } },
-                "additionalProperties": Plain(RULE_MAX).schema(run),
+                "propertyNames": { "not": { "enum": WellKnownSystem::KINDS.map(|(name, _)| name) } },
+                "additionalProperties": StringForm(RULE_CHARS_MAX).schema(run),
             })]))
         };
     }
 }
 
 /// Returns the schema description of a quorum system or one of its parameters. These texts are kept out of
-/// [`System::KINDS`], because the page downloads that table. A schema test detects missing descriptions.
+/// [`WellKnownSystem::KINDS`], because the page downloads that table. A schema test detects missing descriptions.
 #[cfg(not(target_arch = "wasm32"))]
 fn description(path: &[&str]) -> &'static str {
     match path {
@@ -223,98 +227,98 @@ fn description(path: &[&str]) -> &'static str {
 }
 
 /// Returns the error for rules that are well-formed but unusable.
-fn refuse(place: &Place<'_>, expected: Words) -> Refusal {
-    Refusal { found: Found::Value(words!("unsupported quorum rules")), ..place.refuse(expected) }
+fn unsupported_rules_error(place: &JsonCursor<'_>, expected: LocalizedText) -> InputError {
+    InputError { found: FoundInput::Value(words!("unsupported quorum rules")), ..place.error(expected) }
 }
 
 /// Reads the quorums of a scenario. Returns `None` if every phase uses a vote threshold.
-fn read(place: &Place<'_>, run: &Scenario) -> Result<Option<Quorums>, Refusal> {
+fn read(place: &JsonCursor<'_>, run: &Scenario) -> Result<Option<Quorums>, InputError> {
     let (nodes, spec) = (run.weights.len(), run.spec());
     let phases = spec.phases.iter().map(|phase| phase.id);
-    let systems = System::KINDS.map(|(name, _)| name);
+    let systems = WellKnownSystem::KINDS.map(|(name, _)| name);
     let known: Vec<&str> = systems.into_iter().chain(phases).collect();
-    let fields = place.fields(&known)?;
+    let fields = place.read_fields(&known)?;
     match systems.iter().enumerate().find_map(|(kind, name)| Some((kind, fields.get(name)?))) {
         Some((kind, own)) => {
             // A named system applies to every phase, so no other field is allowed.
-            place.fields(&systems)?.one_of(&systems)?;
-            let system = system(kind, &own)?;
+            place.read_fields(&systems)?.one_of(&systems)?;
+            let system = read_system(kind, &own)?;
             let n = system.nodes();
             let expected = words!("a quorum system with at most {nodes} nodes", nodes);
-            let found = Found::Value(words!("one with {n} nodes", n));
+            let found = FoundInput::Value(words!("one with {n} nodes", n));
             if n <= nodes {
                 Ok(Some(Quorums::System(system)))
             } else {
-                Err(Refusal { found, ..own.refuse(expected) })
+                Err(InputError { found, ..own.error(expected) })
             }
         }
-        None => rules(&fields, run),
+        None => read_phase_rules(&fields, run),
     }
 }
 
-fn rules(fields: &Fields<'_>, run: &Scenario) -> Result<Option<Quorums>, Refusal> {
+fn read_phase_rules(fields: &Fields<'_>, run: &Scenario) -> Result<Option<Quorums>, InputError> {
     let (nodes, spec) = (run.weights.len(), run.spec());
     let mut own: Vec<(&'static str, Expr)> = Vec::new();
     for phase in spec.phases {
         let Some(place) = fields.get(phase.id) else { continue };
-        let text = place.text(RULE_MAX)?;
+        let text = place.read_string(RULE_CHARS_MAX)?;
         let rule = match own.first() {
             Some((_, first)) if text.trim() == DUAL => first.dual(),
             None if text.trim() == DUAL => {
-                return Err(place.refuse(words!(
+                return Err(place.error(words!(
                     "an explicit rule, because `dual` refers to the rule of an earlier phase"
                 )));
             }
-            Some(_) | None => {
-                Expr::parse(&super::names::with_ids(text, &run.names), nodes).map_err(|why| {
+            Some(_) | None => Expr::parse(&super::names::replace_names_with_ids(text, &run.names), nodes)
+                .map_err(|why| {
                     let expected = words!("a rule such as S1*S2 + S3*S4, with {what}", what = why.expected);
-                    Refusal {
-                        found: Found::Value(Words::each(|_| why.found.clone())),
-                        ..place.refuse(expected)
+                    InputError {
+                        found: FoundInput::Value(LocalizedText::each(|_| why.found.clone())),
+                        ..place.error(expected)
                     }
-                })?
-            }
+                })?,
         };
-        if rule.to_string().len() > RULE_MAX {
-            return Err(refuse(&place, words!("simpler")));
+        if rule.to_string().len() > RULE_CHARS_MAX {
+            return Err(unsupported_rules_error(&place, words!("simpler")));
         }
         own.push((phase.id, rule));
     }
     Ok((!own.is_empty()).then_some(Quorums::Rules(own)))
 }
 
-fn system(kind: usize, place: &Place<'_>) -> Result<System, Refusal> {
-    let known = System::KINDS[kind].1;
-    let fields = place.fields(&known.iter().map(|part| part.name).collect::<Vec<_>>())?;
-    let part = |part: &Part| {
-        let (place, (least, most)) = (fields.need(part.name), part.range);
-        let numbers = if part.is_list { place.items(1, NODES_MAX)? } else { vec![place] };
-        numbers.iter().map(|place| Ok(place.count(least, most)? as usize)).collect()
+fn read_system(kind: usize, place: &JsonCursor<'_>) -> Result<WellKnownSystem, InputError> {
+    let known = WellKnownSystem::KINDS[kind].1;
+    let fields = place.read_fields(&known.iter().map(|part| part.name).collect::<Vec<_>>())?;
+    let part = |part: &SystemParameter| {
+        let (place, (least, most)) = (fields.required(part.name), part.range);
+        let numbers = if part.is_list { place.read_list(1, NODES_MAX)? } else { vec![place] };
+        numbers.iter().map(|place| Ok(place.read_u32(least, most)? as usize)).collect()
     };
-    Ok(System::of(kind, &known.iter().map(part).collect::<Result<Vec<_>, Refusal>>()?))
+    Ok(WellKnownSystem::of(kind, &known.iter().map(part).collect::<Result<Vec<_>, InputError>>()?))
 }
 
 fn write(quorums: &Quorums, run: &Scenario) -> Json {
-    let mut out = Object::default();
+    let mut out = OrderedJsonObject::default();
     match quorums {
         Quorums::Rules(own) => {
             for (place, (id, rule)) in own.iter().enumerate() {
                 let phase = run.spec().phases.iter().position(|phase| phase.id == *id);
-                let was_dual = place > 0 && phase.is_some_and(|phase| run.as_written.duals >> phase & 1 == 1);
+                let was_dual =
+                    place > 0 && phase.is_some_and(|phase| run.as_written.dual_rule_phases >> phase & 1 == 1);
                 out.put(
                     *id,
                     if was_dual && *rule == own[0].1.dual() {
                         DUAL.to_owned()
                     } else {
-                        super::names::with_references(&rule.to_string(), run)
+                        super::names::disambiguate_ids(&rule.to_string(), run)
                     },
                 );
             }
         }
         Quorums::System(system) => {
             let (kind, parts) = system.parts();
-            let (name, known) = System::KINDS[kind];
-            let mut own = Object::default();
+            let (name, known) = WellKnownSystem::KINDS[kind];
+            let mut own = OrderedJsonObject::default();
             for (part, numbers) in known.iter().zip(parts) {
                 let mut numbers = numbers.into_iter().map(|n| Json::from(n as u32));
                 let only = if part.is_list { None } else { numbers.next() };
@@ -324,6 +328,19 @@ fn write(quorums: &Quorums, run: &Scenario) -> Json {
         }
     }
     out.into()
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Scenario {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `quorum_system_error`"]
+        pub fn no_quorums(&self) -> Option<LocalizedText> {
+            self.quorum_system_error()
+        }
+    }
 }
 
 #[cfg(test)]
@@ -345,7 +362,7 @@ mod tests {
         let mut decided = Vec::new();
         for entry in PROTOCOLS.iter() {
             for nodes in [6, 7, 9] {
-                for system in System::of_size(nodes) {
+                for system in WellKnownSystem::of_size(nodes) {
                     let plain = Scenario::plain(entry, nodes);
                     let mut settings = plain.settings.clone();
                     if settings.get(COPIES).is_some() {
@@ -353,7 +370,7 @@ mod tests {
                     }
                     let quorums = Some(Quorums::System(system.clone()));
                     let scenario = Scenario { settings, quorums, ..plain };
-                    if scenario.no_quorums().is_some() {
+                    if scenario.quorum_system_error().is_some() {
                         continue;
                     }
                     let name = format!("{} on {system:?}", entry.spec.id);
@@ -454,9 +471,9 @@ mod tests {
             )
         };
         assert!(from_json(&document(4)).is_ok());
-        let refusal = from_json(&document(6)).expect_err("clients").to_string();
+        let error = from_json(&document(6)).expect_err("clients").to_string();
         assert_eq!(
-            refusal,
+            error,
             "`quorums` must be limited to the voting nodes, {S1, S2, S3, S4}, but got unsupported quorum rules."
         );
     }

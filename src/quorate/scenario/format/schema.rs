@@ -8,14 +8,14 @@ use super::document;
 use super::form::{Form, Json, Scenario};
 use crate::catalogue::PROTOCOLS;
 use crate::model::NODES_MAX;
-use crate::scenario::beside::Second;
+use crate::scenario::side_by_side::SecondRunForm;
 use serde_json::{Value, json};
 
 /// A temporary JSON key that holds a definition next to its `$ref`, until the definition is moved to `$defs`.
-const DEFINITION: &str = "$definition";
+const INLINE_DEFINITION_KEY: &str = "$definition";
 /// A temporary key for the part of a schema that depends on the protocol.
-const OWN: &str = "$own";
-const DEFS: &str = "#/$defs/";
+const PROTOCOL_SPECIFIC_KEY: &str = "$own";
+const DEFS_PREFIX: &str = "#/$defs/";
 
 /// Returns the schema as formatted JSON, exactly as it is published.
 #[must_use]
@@ -24,35 +24,38 @@ pub fn schema() -> String {
     // `beside` has exactly the fields that belong to a protocol.
     let of_protocol = |run: &Scenario| {
         let is_it = json!({ "properties": { "protocol": { "const": run.spec().id } } });
-        json!({ "if": is_it, "then": own_part(&Second.schema(run)["anyOf"][1]) })
+        json!({ "if": is_it, "then": extract_protocol_specific(&SecondRunForm.schema(run)["anyOf"][1]) })
     };
     let own = json!({ "allOf": runs.iter().map(of_protocol).collect::<Value>() });
     let (mut schema, mut defs) = (document::schema(&runs[0]), json!({}));
     schema["allOf"] = json!([defined("own", own)]);
-    finish(&mut schema, &mut defs);
+    hoist_definitions(&mut schema, &mut defs);
     schema["$schema"] = "https://json-schema.org/draft/2020-12/schema".into();
     schema["$defs"] = defs;
     format!("{schema:#}\n")
 }
 
 /// Moves all definitions to `defs`, and removes the parts that depend on the protocol.
-fn finish(schema: &mut Value, defs: &mut Value) {
+fn hoist_definitions(schema: &mut Value, defs: &mut Value) {
     if let Value::Array(items) = schema {
-        items.iter_mut().for_each(|item| finish(item, defs));
+        items.iter_mut().for_each(|item| hoist_definitions(item, defs));
     } else if let Value::Object(keys) = schema {
-        keys.remove(OWN);
-        keys.values_mut().for_each(|inner| finish(inner, defs));
-        if let (Some(definition), Some(Value::String(path))) = (keys.remove(DEFINITION), keys.get("$ref")) {
-            defs[path.trim_start_matches(DEFS)] = definition;
+        keys.remove(PROTOCOL_SPECIFIC_KEY);
+        keys.values_mut().for_each(|inner| hoist_definitions(inner, defs));
+        if let (Some(definition), Some(Value::String(path))) =
+            (keys.remove(INLINE_DEFINITION_KEY), keys.get("$ref"))
+        {
+            defs[path.trim_start_matches(DEFS_PREFIX)] = definition;
         }
     }
 }
 
 /// Extracts the protocol-specific parts of a schema, preserving their nesting. Returns `null` if there are none.
-fn own_part(schema: &Value) -> Value {
-    let mut part = schema[OWN].clone();
-    let found = |inner: &Value| Some(own_part(inner)).filter(|part| !part.is_null());
-    let same_place = schema["oneOf"].as_array().into_iter().flatten().chain(schema.get(DEFINITION));
+fn extract_protocol_specific(schema: &Value) -> Value {
+    let mut part = schema[PROTOCOL_SPECIFIC_KEY].clone();
+    let found = |inner: &Value| Some(extract_protocol_specific(inner)).filter(|part| !part.is_null());
+    let same_place =
+        schema["oneOf"].as_array().into_iter().flatten().chain(schema.get(INLINE_DEFINITION_KEY));
     same_place.filter_map(found).for_each(|inner| merge(&mut part, inner));
     if let Some(inner) = schema.get("items").and_then(found) {
         part["items"] = inner;
@@ -78,15 +81,15 @@ fn merge(schema: &mut Value, more: Value) {
 }
 
 /// Returns `schema` with the keywords of `more` merged in.
-pub(in crate::scenario) fn with(mut schema: Value, more: Value) -> Value {
+pub(in crate::scenario) fn merged(mut schema: Value, more: Value) -> Value {
     merge(&mut schema, more);
     schema
 }
 
 /// Builds the schema of an object field by field, keeping one alternative for each variant.
-pub(in crate::scenario) struct Shapes(Vec<Value>);
+pub(in crate::scenario) struct ObjectSchemaBuilder(Vec<Value>);
 
-impl Shapes {
+impl ObjectSchemaBuilder {
     pub(in crate::scenario) fn new() -> Self {
         Self(vec![json!({ "type": "object", "properties": {}, "additionalProperties": false })])
     }
@@ -108,20 +111,24 @@ impl Shapes {
         schema: Value,
         is_required: bool,
     ) {
-        let field = json!({ "properties": { name: described(schema, description) } });
-        self.branch(if is_required { with(field, json!({ "required": [name] })) } else { field });
+        let field = json!({ "properties": { name: with_description(schema, description) } });
+        self.merge_alternatives(if is_required {
+            merged(field, json!({ "required": [name] }))
+        } else {
+            field
+        });
     }
 
     /// Replaces the object's `oneOf` alternatives with every combination of an existing alternative and an
     /// alternative of `schema`.
-    pub(in crate::scenario) fn branch(&mut self, schema: Value) {
+    pub(in crate::scenario) fn merge_alternatives(&mut self, schema: Value) {
         let all = alternatives(schema);
-        let shapes = self.0.iter().flat_map(|shape| all.iter().map(|one| with(shape.clone(), one.clone())));
+        let shapes = self.0.iter().flat_map(|shape| all.iter().map(|one| merged(shape.clone(), one.clone())));
         self.0 = shapes.collect();
     }
 
     pub(in crate::scenario) fn schema(mut self) -> Value {
-        if self.0.len() == 1 { self.0.remove(0) } else { either(self.0) }
+        if self.0.len() == 1 { self.0.remove(0) } else { one_of(self.0) }
     }
 }
 
@@ -130,7 +137,7 @@ fn alternatives(schema: Value) -> Vec<Value> {
 }
 
 /// Returns a schema that accepts a value matching exactly one of `schemas`.
-pub(in crate::scenario) fn either(schemas: impl IntoIterator<Item = Value>) -> Value {
+pub(in crate::scenario) fn one_of(schemas: impl IntoIterator<Item = Value>) -> Value {
     json!({ "oneOf": schemas.into_iter().flat_map(alternatives).collect::<Value>() })
 }
 
@@ -139,7 +146,7 @@ pub(in crate::scenario) fn object<'a>(
     fields: impl IntoIterator<Item = (&'a str, impl AsRef<str>, Value)>,
     are_required: bool,
 ) -> Value {
-    let mut shapes = Shapes::new();
+    let mut shapes = ObjectSchemaBuilder::new();
     fields
         .into_iter()
         .for_each(|(name, about, schema)| shapes.add(name, about.as_ref(), schema, are_required));
@@ -148,26 +155,26 @@ pub(in crate::scenario) fn object<'a>(
 
 /// Returns a `$ref` to a named definition.
 pub(in crate::scenario) fn reference(name: &str) -> Value {
-    json!({ "$ref": format!("{DEFS}{name}") })
+    json!({ "$ref": format!("{DEFS_PREFIX}{name}") })
 }
 
 /// Defines a named schema and returns a `$ref` to it.
 pub(in crate::scenario) fn defined(name: &str, schema: Value) -> Value {
-    with(reference(name), json!({ DEFINITION: schema }))
+    merged(reference(name), json!({ INLINE_DEFINITION_KEY: schema }))
 }
 
 /// Returns a schema that accepts `json_type` in general, but only `schema` for the current protocol.
-pub(in crate::scenario) fn own(json_type: &str, schema: Value) -> Value {
-    json!({ "type": json_type, OWN: schema })
+pub(in crate::scenario) fn protocol_specific(json_type: &str, schema: Value) -> Value {
+    json!({ "type": json_type, PROTOCOL_SPECIFIC_KEY: schema })
 }
 
 /// Returns a string schema that the current protocol restricts to these names.
-pub(in crate::scenario) fn own_names(known: &[&str]) -> Value {
-    own("string", names(known))
+pub(in crate::scenario) fn protocol_specific_enum(known: &[&str]) -> Value {
+    protocol_specific("string", string_enum(known))
 }
 
 /// Returns a schema that accepts only these strings.
-pub(in crate::scenario) fn names(known: &[&str]) -> Value {
+pub(in crate::scenario) fn string_enum(known: &[&str]) -> Value {
     if known.is_empty() { json!(false) } else { json!({ "enum": known }) }
 }
 
@@ -176,12 +183,12 @@ pub(in crate::scenario) fn pattern(pattern: &str) -> Value {
     json!({ "type": "string", "pattern": pattern })
 }
 
-pub(in crate::scenario) fn described(schema: Value, description: &str) -> Value {
-    with(schema, json!({ "description": description.trim() }))
+pub(in crate::scenario) fn with_description(schema: Value, description: &str) -> Value {
+    merged(schema, json!({ "description": description.trim() }))
 }
 
 /// Adds a default value to a schema, unless the default is empty.
 pub(in crate::scenario) fn with_default(schema: Value, default: &Json) -> Value {
-    let is_empty = [json!(null), json!(""), json!([]), json!({})].contains(&default.value());
-    if is_empty { schema } else { with(schema, json!({ "default": default.value() })) }
+    let is_empty = [json!(null), json!(""), json!([]), json!({})].contains(&default.to_value());
+    if is_empty { schema } else { merged(schema, json!({ "default": default.to_value() })) }
 }

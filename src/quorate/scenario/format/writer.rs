@@ -13,19 +13,19 @@ pub(in crate::scenario) enum Json {
     /// A list.
     List(Vec<Json>),
     /// An object whose fields keep their order.
-    Object(Object),
+    Object(OrderedJsonObject),
 }
 
 /// The fields of an object in the order in which they are written.
 #[derive(Clone, Debug, Default)]
-pub(in crate::scenario) struct Object(Vec<(Cow<'static, str>, Json)>);
+pub(in crate::scenario) struct OrderedJsonObject(Vec<(Cow<'static, str>, Json)>);
 
 /// The maximum line width of indented output, in characters.
-const WIDTH: usize = 100;
+const LINE_WIDTH_MAX: usize = 100;
 /// The maximum indentation in spaces. More deeply nested values stay on one line.
 const INDENT_MAX: usize = 24;
 
-impl Object {
+impl OrderedJsonObject {
     /// Adds a field.
     pub(in crate::scenario) fn put(&mut self, name: impl Into<Cow<'static, str>>, value: impl Into<Json>) {
         self.0.push((name.into(), value.into()));
@@ -70,7 +70,7 @@ impl Json {
     }
 
     /// Converts to a `serde_json` value.
-    pub(in crate::scenario) fn value(&self) -> Value {
+    pub(in crate::scenario) fn to_value(&self) -> Value {
         // Parsing cannot fail: the text has just been written.
         serde_json::from_str(&self.compact()).unwrap_or_default()
     }
@@ -78,19 +78,19 @@ impl Json {
     /// Formats the value on one line, without spaces.
     pub(in crate::scenario) fn compact(&self) -> String {
         let mut out = String::new();
-        self.inline(&mut out, ",", ":");
+        self.write_inline(&mut out, ",", ":");
         out
     }
 
     /// Formats the value with indentation and a trailing newline.
     pub(in crate::scenario) fn pretty(&self) -> String {
         let mut out = String::new();
-        self.lay_out(&mut out, 0, 0);
+        self.write_pretty(&mut out, 0, 0);
         out.push('\n');
         out
     }
 
-    fn inline(&self, out: &mut String, comma: &str, colon: &str) {
+    fn write_inline(&self, out: &mut String, comma: &str, colon: &str) {
         match self {
             // Avoid an allocation per number, because lists of delays can be long.
             Self::Leaf(Value::Number(number)) => _ = write!(out, "{number}"),
@@ -99,17 +99,17 @@ impl Json {
                 out.push('[');
                 for (i, item) in items.iter().enumerate() {
                     out.push_str(if i == 0 { "" } else { comma });
-                    item.inline(out, comma, colon);
+                    item.write_inline(out, comma, colon);
                 }
                 out.push(']');
             }
-            Self::Object(Object(fields)) => {
+            Self::Object(OrderedJsonObject(fields)) => {
                 out.push('{');
                 for (i, (name, value)) in fields.iter().enumerate() {
                     out.push_str(if i == 0 { "" } else { comma });
                     out.push_str(&quoted(name));
                     out.push_str(colon);
-                    value.inline(out, comma, colon);
+                    value.write_inline(out, comma, colon);
                 }
                 out.push('}');
             }
@@ -117,30 +117,32 @@ impl Json {
     }
 
     /// Writes the value with indentation. `taken` is the number of columns already used on the current line.
-    fn lay_out(&self, out: &mut String, indent: usize, taken: usize) {
+    fn write_pretty(&self, out: &mut String, indent: usize, taken: usize) {
         let mut line = String::new();
-        self.inline(&mut line, ", ", ": ");
+        self.write_inline(&mut line, ", ", ": ");
         let deeper = indent + 2;
         match self {
             // Limit the depth, because each level formats its content again and an unchecked solution may be deeply
             // nested.
             _ if deeper > INDENT_MAX => out.push_str(&line),
-            Self::List(items) if indent == 0 || taken + line.chars().count() > WIDTH => {
+            Self::List(items) if indent == 0 || taken + line.chars().count() > LINE_WIDTH_MAX => {
                 out.push('[');
                 for (i, item) in items.iter().enumerate() {
                     new_line(out, i > 0, deeper);
-                    item.lay_out(out, deeper, deeper);
+                    item.write_pretty(out, deeper, deeper);
                 }
                 new_line(out, false, indent);
                 out.push(']');
             }
-            Self::Object(Object(fields)) if indent == 0 || taken + line.chars().count() > WIDTH => {
+            Self::Object(OrderedJsonObject(fields))
+                if indent == 0 || taken + line.chars().count() > LINE_WIDTH_MAX =>
+            {
                 out.push('{');
                 for (i, (name, value)) in fields.iter().enumerate() {
                     new_line(out, i > 0, deeper);
                     let name = format!("{}: ", quoted(name));
                     out.push_str(&name);
-                    value.lay_out(out, deeper, deeper + name.len());
+                    value.write_pretty(out, deeper, deeper + name.len());
                 }
                 new_line(out, false, indent);
                 out.push('}');
@@ -159,8 +161,8 @@ fn quoted(text: &str) -> String {
     Value::from(text).to_string()
 }
 
-impl From<Object> for Json {
-    fn from(object: Object) -> Self {
+impl From<OrderedJsonObject> for Json {
+    fn from(object: OrderedJsonObject) -> Self {
         Self::Object(object)
     }
 }
@@ -175,7 +177,7 @@ impl From<Value> for Json {
     fn from(value: Value) -> Self {
         match value {
             Value::Array(items) => Self::list(items),
-            Value::Object(fields) => Self::Object(Object(
+            Value::Object(fields) => Self::Object(OrderedJsonObject(
                 fields.into_iter().map(|(name, value)| (name.into(), value.into())).collect(),
             )),
             Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => Self::Leaf(value),

@@ -13,26 +13,26 @@ crate::model::translations!(crate::scenario::state);
 mod logs;
 mod paxos;
 mod raft;
-mod typed;
+mod shorthand;
 
-pub use typed::{Typed, parse_entry, parse_number, parse_value};
+pub use shorthand::{StateShorthand, parse_entry, parse_number, parse_value};
 
 use super::format::document::READERS;
-use super::{Found, Refusal, Scenario, Words, keep_nodes, words};
-use crate::catalogue::StateKind;
+use super::{FoundInput, InputError, LocalizedText, Scenario, trim_per_node_values, words};
+use crate::catalogue::StartingStateKind;
 
-use crate::model::{Index, InitialNode, NodeId, NodeSet, Phase, Rule, Term, Text, Value, listed_with_and};
+use crate::model::{Index, InitialNode, NodeId, NodeSet, Phase, Rule, Term, Text, Value, join_with_and};
 
 /// The index of the election (Raft) or prepare (Paxos) phase. The commit or accept phase follows it.
-const ELECT: Phase = 0;
-const COMMIT: Phase = 1;
+const ELECTION_PHASE: Phase = 0;
+const COMMIT_PHASE: Phase = 1;
 /// In a log, this term stands for a missing entry.
-pub const HOLE: Term = Term(0);
+pub const LOG_HOLE: Term = Term(0);
 /// The note that a protocol comparison shows if the scenario has a starting state.
-pub const PARTLY_SUPPORTED: Text =
+pub const PARTIAL_SUPPORT_NOTE: Text =
     text!("Each protocol gets only the parts of the starting state that it supports, which may be none.");
 /// The first internal value that is allocated to accepted values with custom names.
-const FIRST_NAMED: &str = "givenaa";
+const FIRST_CUSTOM_VALUE: &str = "givenaa";
 
 /// The starting state of a node as it was written, without defaults.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -54,7 +54,7 @@ pub struct NodeState {
 
 /// One field of a node's starting state, shown as a cell in the state editor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cell {
+pub enum StartingStateCell {
     /// The log entry at this zero-based position.
     Entry(usize),
     /// The Raft term or the promised Paxos ballot.
@@ -74,45 +74,50 @@ pub enum Cell {
 /// An invariant that a state violates.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
-pub struct Violation {
+pub struct InvariantViolation {
     /// The statement of the violated invariant, as shown to the user.
     pub invariant: Text,
     /// How the state violates the invariant.
-    pub detail: Words,
+    pub detail: LocalizedText,
     /// The fields of the nodes' starting states that cause the violation.
-    pub cells: Vec<(NodeId, Cell)>,
+    pub cells: Vec<(NodeId, StartingStateCell)>,
     /// The error to report for a scenario file with this state.
-    pub(super) refusal: Refusal,
+    pub(super) input_error: InputError,
 }
 
-type Checked = Result<(), Box<Violation>>;
+type InvariantResult = Result<(), Box<InvariantViolation>>;
 
-fn violation(invariant: Text, detail: Words, cells: Vec<(NodeId, Cell)>) -> Box<Violation> {
-    let is_of_logs = cells.iter().all(|(_, cell)| matches!(cell, Cell::Entry(_)));
-    let [rule, how] = [&Words::from(invariant), &detail]
-        .map(|words| Words::each(|lang| words.get(lang).trim_end_matches(lang.marks().stop).to_owned()));
-    let refusal = Refusal {
+fn violation(
+    invariant: Text,
+    detail: LocalizedText,
+    cells: Vec<(NodeId, StartingStateCell)>,
+) -> Box<InvariantViolation> {
+    let is_of_logs = cells.iter().all(|(_, cell)| matches!(cell, StartingStateCell::Entry(_)));
+    let [rule, how] = [&LocalizedText::from(invariant), &detail].map(|words| {
+        LocalizedText::each(|lang| words.get(lang).trim_end_matches(lang.marks().stop).to_owned())
+    });
+    let input_error = InputError {
         path: if is_of_logs { "logs" } else { "state" }.to_owned(),
         expected: words!("consistent with the invariant “{rule}”", rule),
-        found: Found::Value(words!("a state that violates it ({how})", how)),
+        found: FoundInput::Value(words!("a state that violates it ({how})", how)),
     };
-    Box::new(Violation { invariant, detail, cells, refusal })
+    Box::new(InvariantViolation { invariant, detail, cells, input_error })
 }
 
 /// The conclusions about a valid starting state, such as who can win an election.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Answers {
+pub struct StateAnalysis {
     /// A one-line summary of who can win an election, or which value is chosen.
-    pub headline: Words,
+    pub headline: LocalizedText,
     /// The result of a hypothetical election for each possible candidate.
     pub elections: Vec<Election>,
     /// Sentences that explain the headline in more detail.
-    pub details: Vec<Words>,
+    pub details: Vec<LocalizedText>,
     /// The state editor's cells that hold a chosen value, or a log entry that no future leader can overwrite.
-    pub settled: Vec<(NodeId, Cell)>,
+    pub safe_cells: Vec<(NodeId, StartingStateCell)>,
     /// The entries that are on a quorum, but can be overwritten.
-    pub at_risk: Vec<(NodeId, Cell)>,
+    pub overwritable_entries: Vec<(NodeId, StartingStateCell)>,
 }
 
 /// The result of a hypothetical election in a new term.
@@ -124,13 +129,13 @@ pub struct Election {
     /// The servers that would vote for the candidate, including itself.
     pub voters: NodeSet,
     /// The votes that the candidate would receive, and the votes that it needs.
-    pub tally: (u32, u32),
+    pub votes_received_and_needed: (u32, u32),
     /// Whether the voters form a quorum.
     pub is_won: bool,
 }
 
 /// The starting state of every node, with the defaults filled in.
-pub struct State<'a> {
+pub struct StartingState<'a> {
     scenario: &'a Scenario,
     rule: Rule,
     /// The log of each node.
@@ -139,16 +144,17 @@ pub struct State<'a> {
     pub nodes: Vec<InitialNode>,
 }
 
-impl<'a> State<'a> {
+impl<'a> StartingState<'a> {
     /// Builds the starting state for a scenario's first protocol.
     #[must_use]
-    pub fn of(scenario: &'a Scenario) -> Self {
+    pub fn from_scenario(scenario: &'a Scenario) -> Self {
         let mut logs = if scenario.entry.takes_logs { scenario.logs.clone() } else { Vec::new() };
         logs.resize(scenario.weights.len(), Vec::new());
         let given = Vec::from_iter(scenario.nodes().map(|node| scenario.state_of(node)));
-        let newest = logs.iter().map(|log| raft::end(log)).max().unwrap_or_default();
+        let newest = logs.iter().map(|log| raft::last_term_and_index(log)).max().unwrap_or_default();
         // A leader that lacks the newest entry cannot have created it, so it leads a later term.
-        let own_term = |log: &[Term]| (newest.0.0 + u32::from(raft::end(log) < newest)).max(1);
+        let own_term =
+            |log: &[Term]| (newest.0.0 + u32::from(raft::last_term_and_index(log) < newest)).max(1);
         let leaders = given.iter().zip(&logs).filter(|(node, _)| node.leader);
         let led = leaders.map(|(node, log)| node.term.unwrap_or_else(|| own_term(log)));
         let accepted = given.iter().filter_map(|node| Some(node.accepted.as_ref()?.0));
@@ -159,9 +165,12 @@ impl<'a> State<'a> {
                 (voters.filter_map(|voter| voter.term).fold(latest, u32::max), &given[id.index()]);
             let mut node = InitialNode::default();
             node.term = Term(given.term.or(given.promised).unwrap_or(latest));
-            (node.voted_for, node.leads, node.commit) = (given.voted_for, given.leader, Index(given.commit));
-            node.accepted =
-                given.accepted.as_ref().map(|(ballot, name)| (Term(*ballot), scenario.given_value(name)));
+            (node.voted_for, node.is_leader, node.commit) =
+                (given.voted_for, given.leader, Index(given.commit));
+            node.accepted = given
+                .accepted
+                .as_ref()
+                .map(|(ballot, name)| (Term(*ballot), scenario.accepted_value_by_name(name)));
             node
         };
         let mut state =
@@ -173,12 +182,12 @@ impl<'a> State<'a> {
     }
 
     /// Checks that the starting state satisfies the log invariants and those of the protocol.
-    fn check(&self) -> Checked {
+    fn check(&self) -> InvariantResult {
         logs::check(self)?;
-        match self.scenario.entry.state.filter(|_| self.scenario.has_node_states()) {
-            Some(StateKind::Raft(_)) => raft::check(self),
-            Some(StateKind::Paxos) => paxos::check(self),
-            Some(StateKind::MultiPaxos) | None => Ok(()),
+        match self.scenario.entry.starting_state_kind.filter(|_| self.scenario.has_node_states()) {
+            Some(StartingStateKind::Raft(_)) => raft::check(self),
+            Some(StartingStateKind::Paxos) => paxos::check(self),
+            Some(StartingStateKind::MultiPaxos) | None => Ok(()),
         }
     }
 
@@ -186,21 +195,21 @@ impl<'a> State<'a> {
     ///
     /// # Errors
     /// Fails if the state violates an invariant.
-    pub fn answers(&self) -> Result<Answers, Box<Violation>> {
+    pub fn analyse(&self) -> Result<StateAnalysis, Box<InvariantViolation>> {
         self.scenario.check_state()?;
-        let mut answers = match self.scenario.entry.state {
-            Some(StateKind::Raft(voters)) => raft::answers(self, voters),
-            Some(StateKind::Paxos) => paxos::answers(self),
-            Some(StateKind::MultiPaxos) => paxos::slot_answers(self),
-            None => Answers::default(),
+        let mut answers = match self.scenario.entry.starting_state_kind {
+            Some(StartingStateKind::Raft(voters)) => raft::analyse(self, voters),
+            Some(StartingStateKind::Paxos) => paxos::analyse_single_decree(self),
+            Some(StartingStateKind::MultiPaxos) => paxos::analyse_slots(self),
+            None => StateAnalysis::default(),
         };
-        if self.is_flawed() {
+        if self.has_enabled_flaw() {
             answers.details.push(words!("A flaw is enabled, so a run may not follow these rules."));
         }
         Ok(answers)
     }
 
-    fn is_flawed(&self) -> bool {
+    fn has_enabled_flaw(&self) -> bool {
         self.scenario.settings.flaws().next().is_some()
     }
 
@@ -212,48 +221,52 @@ impl<'a> State<'a> {
         &self.logs[node.index()]
     }
 
-    fn select(&self, test: impl Fn(NodeId) -> bool) -> NodeSet {
+    fn nodes_where(&self, test: impl Fn(NodeId) -> bool) -> NodeSet {
         self.scenario.nodes().filter(|node| test(*node)).collect()
     }
 
     /// The nodes that have an entry of this term at a position.
-    fn holders(&self, position: usize, term: Term) -> NodeSet {
-        self.select(|node| self.log(node).get(position) == Some(&term))
+    fn nodes_with_entry(&self, position: usize, term: Term) -> NodeSet {
+        self.nodes_where(|node| self.log(node).get(position) == Some(&term))
     }
 }
 
-fn listed(nodes: NodeSet) -> Words {
+fn format_node_list(nodes: NodeSet) -> LocalizedText {
     let names = Vec::from_iter(nodes.iter().map(|node| node.to_string()));
-    Words::each(|lang| listed_with_and(&names, lang))
+    LocalizedText::each(|lang| join_with_and(&names, lang))
 }
 
-fn cells(nodes: NodeSet, cell: Cell) -> Vec<(NodeId, Cell)> {
+fn cell_of_each_node(nodes: NodeSet, cell: StartingStateCell) -> Vec<(NodeId, StartingStateCell)> {
     nodes.iter().map(|node| (node, cell)).collect()
 }
 
 /// The initial logs and node states that are passed to the simulator.
-pub(super) type Initial = (Vec<Vec<Term>>, Vec<InitialNode>);
+pub(super) type InitialLogsAndNodes = (Vec<Vec<Term>>, Vec<InitialNode>);
 
 /// Returns the starting state for the simulator. It is empty if the logs are invalid, because nodes rely on valid
 /// logs. Other invariants are not checked, because varying a weight can violate them and such runs must still use
 /// the state.
-pub(super) fn for_run(scenario: &Scenario) -> Initial {
-    let state = State::of(scenario);
+pub(super) fn for_simulator(scenario: &Scenario) -> InitialLogsAndNodes {
+    let state = StartingState::from_scenario(scenario);
     if logs::check(&state).is_err() {
-        return Initial::default();
+        return InitialLogsAndNodes::default();
     }
     (scenario.logs.clone(), if scenario.has_node_states() { state.nodes } else { Vec::new() })
 }
 
 impl NodeState {
     /// Returns a copy with only the fields that these kinds of protocol support.
-    pub(super) fn within(&self, kinds: &[Option<StateKind>]) -> Self {
+    pub(super) fn restricted_to(&self, kinds: &[Option<StartingStateKind>]) -> Self {
         let mut own = Self::default();
         for kind in kinds.iter().flatten() {
             match kind {
-                StateKind::Raft(_) => own = Self { promised: own.promised, accepted: own.accepted, ..*self },
-                StateKind::Paxos => (own.promised, own.accepted) = (self.promised, self.accepted.clone()),
-                StateKind::MultiPaxos => {}
+                StartingStateKind::Raft(_) => {
+                    own = Self { promised: own.promised, accepted: own.accepted, ..*self }
+                }
+                StartingStateKind::Paxos => {
+                    (own.promised, own.accepted) = (self.promised, self.accepted.clone())
+                }
+                StartingStateKind::MultiPaxos => {}
             }
         }
         own
@@ -265,7 +278,10 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn state_of(&self, node: NodeId) -> NodeState {
-        self.state.get(node.index()).map(|own| own.within(&[self.entry.state])).unwrap_or_default()
+        self.state
+            .get(node.index())
+            .map(|own| own.restricted_to(&[self.entry.starting_state_kind]))
+            .unwrap_or_default()
     }
 
     fn has_node_states(&self) -> bool {
@@ -275,7 +291,7 @@ impl Scenario {
     /// Returns whether any node has an initial log or other starting state.
     #[doc(hidden)]
     #[must_use]
-    pub fn has_state(&self) -> bool {
+    pub fn has_starting_state(&self) -> bool {
         !self.state.is_empty() || self.logs.iter().any(|log| !log.is_empty())
     }
 
@@ -290,12 +306,12 @@ impl Scenario {
 
     /// Checks the starting state against the invariants of the main protocol and of any protocol that it is
     /// compared with.
-    pub(super) fn check_state(&self) -> Checked {
-        if !self.has_state() {
+    pub(super) fn check_state(&self) -> InvariantResult {
+        if !self.has_starting_state() {
             return Ok(());
         }
-        State::of(self).check()?;
-        self.swapped().map_or(Ok(()), |second| State::of(&second).check())
+        StartingState::from_scenario(self).check()?;
+        self.swapped().map_or(Ok(()), |second| StartingState::from_scenario(&second).check())
     }
 
     /// Whether the starting state satisfies the invariants, which depend on the quorums too.
@@ -306,22 +322,25 @@ impl Scenario {
     }
 
     /// Removes the states of deleted nodes, the votes for them, and the fields that neither protocol supports.
-    pub(super) fn fit_state(&mut self) {
+    pub(super) fn normalize_state(&mut self) {
         let (count, kinds) = (self.weights.len(), self.state_kinds());
         for node in &mut self.state {
-            *node = node.within(&kinds);
+            *node = node.restricted_to(&kinds);
             node.voted_for.take_if(|candidate| candidate.index() >= count);
         }
-        keep_nodes(&mut self.state, count);
+        trim_per_node_values(&mut self.state, count);
     }
 
-    pub(super) fn state_kinds(&self) -> [Option<StateKind>; 2] {
-        [self.entry.state, self.beside.as_ref().and_then(|beside| beside.entry.state)]
+    pub(super) fn state_kinds(&self) -> [Option<StartingStateKind>; 2] {
+        [
+            self.entry.starting_state_kind,
+            self.beside.as_ref().and_then(|beside| beside.entry.starting_state_kind),
+        ]
     }
 
     /// Returns the accepted values that have custom names, together with those names.
-    pub(super) fn given_values(&self) -> Vec<(Value, &str)> {
-        let (first, mut named) = (Value::parse(FIRST_NAMED).unwrap_or_default(), Vec::new());
+    pub(super) fn named_accepted_values(&self) -> Vec<(Value, &str)> {
+        let (first, mut named) = (Value::parse(FIRST_CUSTOM_VALUE).unwrap_or_default(), Vec::new());
         for (_, name) in self.state.iter().filter_map(|node| node.accepted.as_ref()) {
             if Value::parse(name).is_none() && named.iter().all(|(_, known)| known != name) {
                 named.push((Value(first.0 + named.len() as u32), name.as_str()));
@@ -330,8 +349,8 @@ impl Scenario {
         named
     }
 
-    fn given_value(&self, name: &str) -> Value {
-        let named = self.given_values().into_iter().find(|(_, known)| *known == name);
+    fn accepted_value_by_name(&self, name: &str) -> Value {
+        let named = self.named_accepted_values().into_iter().find(|(_, known)| *known == name);
         named.map(|(value, _)| value).or_else(|| Value::parse(name)).unwrap_or_default()
     }
 }

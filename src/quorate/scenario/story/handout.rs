@@ -1,13 +1,13 @@
 //! Handouts are the copies of a lesson that students receive. They contain no solutions, and each student signs a
 //! copy by entering their name.
 
-use super::{Solution, Task};
+use super::{ReaderTask, Solution};
 use crate::model::{Lang, NodeId, NodeSet};
 use crate::scenario::format::form::*;
-use crate::scenario::{STUDENT_MAX, Staging};
+use crate::scenario::{STUDENT_NAME_MAX, StepPresentation};
 
 /// The pool of node names for personalised handouts.
-const NAMES: [&str; 32] = [
+const NODE_NAME_POOL: [&str; 32] = [
     "Ant", "Ape", "Auk", "Bat", "Bee", "Boa", "Cat", "Cod", "Cow", "Doe", "Dog", "Eel", "Elk", "Emu", "Ewe",
     "Fox", "Gnu", "Hen", "Hog", "Jay", "Kea", "Koi", "Moa", "Owl", "Pig", "Pug", "Ram", "Rat", "Ray", "Roe",
     "Tui", "Yak",
@@ -32,13 +32,13 @@ object! {
     pub(in crate::scenario) struct HandoutForm: Handout, |fields, run|
     [Handout { varies, renames, student, id }] => {
         /// Whether a submission counts only for the student who signed it.
-        varies: Flag.or(false);
+        varies: BoolForm.or(false);
         /// The nodes whose names are generated from the student's name.
-        renames: Nodes.or(NodeSet::EMPTY);
+        renames: NodeSetForm.or(NodeSet::EMPTY);
         /// The name of the student who owns this copy. The playground prompts for it.
-        student: Plain(STUDENT_MAX).or(String::new());
+        student: StringForm(STUDENT_NAME_MAX).or(String::new());
         /// Distinguishes handouts of the same exercise.
-        id: Plain(STUDENT_MAX).or(String::new());
+        id: StringForm(STUDENT_NAME_MAX).or(String::new());
     }
 }
 
@@ -48,15 +48,16 @@ impl Scenario {
     #[must_use]
     pub fn handed_out(&self, varies: bool) -> Self {
         let mut copy = Self { id: String::new(), next: String::new(), ..self.signed("") };
-        for beat in &mut copy.story {
-            if let Task::Reach(goal) = &mut beat.task {
+        for story_step in &mut copy.story {
+            if let ReaderTask::Reach(goal) = &mut story_step.task {
                 goal.solution = Solution::default().allowing_all_of(&goal.solution);
             }
         }
-        copy.stagings.iter_mut().for_each(|staging| staging.why = Words::default());
-        copy.stagings
-            .retain(|staging| *staging != Staging { step: staging.step.clone(), ..Staging::default() });
-        crate::scenario::keep_nodes(&mut copy.names, self.weights.len());
+        copy.stagings.iter_mut().for_each(|staging| staging.why = LocalizedText::default());
+        copy.stagings.retain(|staging| {
+            *staging != StepPresentation { step_key: staging.step_key.clone(), ..StepPresentation::default() }
+        });
+        crate::scenario::trim_per_node_values(&mut copy.names, self.weights.len());
         let names = copy.names(Lang::En);
         let is_bare = |node: &NodeId| varies && names.apply(&node.to_string()) == node.to_string();
         let renames = copy.nodes().filter(is_bare).collect();
@@ -73,24 +74,24 @@ impl Scenario {
         let words: Vec<&str> =
             student.split(|letter: char| letter.is_whitespace() || letter.is_control()).collect();
         let name = words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
-        handout.student = name.chars().take(STUDENT_MAX).collect::<String>().trim_end().to_owned();
+        handout.student = name.chars().take(STUDENT_NAME_MAX).collect::<String>().trim_end().to_owned();
         if !handout.renames.is_empty() {
             let (nodes, student) = (handout.renames, handout.student.to_lowercase());
-            copy.draw_names(nodes, &student);
+            copy.personalize_node_names(nodes, &student);
         }
         copy
     }
 
     /// Chooses node names by hashing the student's name. Names do not affect the run, so the story and its goals
     /// remain valid.
-    fn draw_names(&mut self, nodes: NodeSet, student: &str) {
+    fn personalize_node_names(&mut self, nodes: NodeSet, student: &str) {
         self.names.resize(self.weights.len(), String::new());
         let nodes = nodes.and(NodeSet::full(self.weights.len()));
         nodes.iter().for_each(|node| self.names[node.index()].clear());
         let sites = self.sites.iter().map(|site| &site.name);
         let taken: Vec<String> = self.names.iter().chain(sites).map(|name| name.to_lowercase()).collect();
         let mut free: Vec<&str> =
-            NAMES.into_iter().filter(|name| !taken.contains(&name.to_lowercase())).collect();
+            NODE_NAME_POOL.into_iter().filter(|name| !taken.contains(&name.to_lowercase())).collect();
         free.sort_by_cached_key(|name| fingerprint(&format!("{name}{student}")));
         for (node, name) in nodes.iter().zip(free).filter(|_| !student.is_empty()) {
             name.clone_into(&mut self.names[node.index()]);
@@ -102,7 +103,7 @@ impl Scenario {
     /// Whether the story has a question or a goal.
     #[must_use]
     pub fn has_tasks(&self) -> bool {
-        self.story.iter().any(|beat| beat.task != Task::Listen && !beat.is_draft())
+        self.story.iter().any(|story_step| story_step.task != ReaderTask::Listen && !story_step.is_draft())
     }
 }
 

@@ -2,14 +2,14 @@
 
 use super::Solution;
 use crate::model::{NodeId, PropertyKind, Time};
-use crate::scenario::claims::claim::properties;
-use crate::scenario::format::document::{EDITABLE, write_field};
-use crate::scenario::{Census, Claim, Scenario, What};
-use crate::sim::Cluster;
+use crate::scenario::claims::claim::properties_of_kind;
+use crate::scenario::format::document::{EDITABLE_FIELDS, write_field};
+use crate::scenario::{Claim, EventPattern, OccurrenceIndex, Scenario};
+use crate::sim::SimulatedRun;
 use serde_json::Value;
 
 /// The maximum number of nodes for which [`Scenario::goal_claims`] offers "this node becomes leader".
-const NAMED_MAX: usize = 5;
+const LEADER_SUGGESTIONS_MAX: usize = 5;
 
 impl Solution {
     /// Returns the changes that turn `lesson` into `copy`, or `None` if both produce the same run or differ in a
@@ -17,9 +17,10 @@ impl Solution {
     #[must_use]
     pub fn between(lesson: &Scenario, copy: &Scenario) -> Option<Self> {
         let changed = lesson.changed_fields(copy);
-        let can = changed.iter().all(|field| EDITABLE.contains(field));
-        let fields =
-            changed.into_iter().map(|field| (field.to_owned(), write_field(field, &copy.unsaid()).value()));
+        let can = changed.iter().all(|field| EDITABLE_FIELDS.contains(field));
+        let fields = changed
+            .into_iter()
+            .map(|field| (field.to_owned(), write_field(field, &copy.without_annotations()).to_value()));
         let solution = Self(fields.collect());
         (can && solution.fields().next().is_some()).then_some(solution)
     }
@@ -28,11 +29,11 @@ impl Solution {
     /// which survive any renaming.
     pub(in crate::scenario) fn with_names(&self, lesson: &Scenario, names: &[String]) -> Self {
         let mut out = self.clone();
-        if let Some(solved) = self.applied(lesson).ok().filter(|_| !lesson.names.is_empty()) {
+        if let Some(solved) = self.apply_to(lesson).ok().filter(|_| !lesson.names.is_empty()) {
             let solved = Scenario { names: names.to_vec(), ..solved };
-            for &field in EDITABLE {
+            for &field in EDITABLE_FIELDS {
                 if let Some(value) = out.0.get_mut(field).filter(|value| !value.is_null()) {
-                    *value = write_field(field, &solved).value();
+                    *value = write_field(field, &solved).to_value();
                 }
             }
         }
@@ -61,14 +62,14 @@ impl Solution {
     }
 
     /// Returns the placeholder solution of a new goal, because a goal must allow at least one field.
-    pub(crate) fn unrecorded() -> Self {
+    pub(crate) fn placeholder() -> Self {
         Self::untouched("weights")
     }
 
     /// Returns only the scenario fields that the author lets the reader change although the solution leaves them
     /// unchanged.
-    pub(crate) fn extras(&self) -> Self {
-        let is_chosen = *self != Self::unrecorded();
+    pub(crate) fn extra_allowed_fields(&self) -> Self {
+        let is_chosen = *self != Self::placeholder();
         Self(self.0.clone().into_iter().filter(|(_, value)| is_chosen && value.is_null()).collect())
     }
 
@@ -90,9 +91,10 @@ impl Solution {
     /// only editable field.
     #[must_use]
     pub fn needed(&self, lesson: &Scenario) -> Vec<&'static str> {
-        let mut own: Vec<_> = EDITABLE.iter().copied().filter(|field| self.0.contains_key(*field)).collect();
+        let mut own: Vec<_> =
+            EDITABLE_FIELDS.iter().copied().filter(|field| self.0.contains_key(*field)).collect();
         if own.len() > 1 {
-            let changed = self.applied(lesson).map(|solved| lesson.changed_fields(&solved));
+            let changed = self.apply_to(lesson).map(|solved| lesson.changed_fields(&solved));
             // Keep all values of an invalid solution, so that its author can fix them.
             own.retain(|field| changed.as_ref().map_or(!self.0[*field].is_null(), |all| all.contains(field)));
         }
@@ -105,13 +107,13 @@ impl Scenario {
     /// none.
     #[must_use]
     pub fn fixed_for_all(&self, copy: &Self) -> Option<&'static str> {
-        self.changed_fields(copy).into_iter().find(|field| !EDITABLE.contains(field))
+        self.changed_fields(copy).into_iter().find(|field| !EDITABLE_FIELDS.contains(field))
     }
 
     /// Returns the candidate claims for a goal that `run` does not satisfy yet, both for the whole run and starting
     /// at `from`. `census` must index the run for [`Scenario::goal_claims`].
     #[must_use]
-    pub fn open_claims(&self, census: &Census, run: &dyn Cluster, from: Time) -> Vec<Claim> {
+    pub fn open_claims(&self, census: &OccurrenceIndex, run: &dyn SimulatedRun, from: Time) -> Vec<Claim> {
         let mut claims = self.goal_claims(from);
         claims.retain(|claim| is_checked(claim, run) && !claim.is_true(census, run));
         claims
@@ -120,10 +122,11 @@ impl Scenario {
     /// For each safety or liveness property that `run` checks, the claims that it fails and that it never fails.
     #[doc(hidden)]
     #[must_use]
-    pub fn property_claims(&self, run: &dyn Cluster) -> Vec<Claim> {
+    pub fn property_claims(&self, run: &dyn SimulatedRun) -> Vec<Claim> {
         let mut claims = self.goal_claims(Time(0));
         claims.retain(|claim| {
-            matches!(claim.what, What::Violated(Some(_)) | What::Stuck(Some(_))) && is_checked(claim, run)
+            matches!(claim.what, EventPattern::Violated(Some(_)) | EventPattern::Stuck(Some(_)))
+                && is_checked(claim, run)
         });
         claims
     }
@@ -132,27 +135,32 @@ impl Scenario {
     /// they count do not depend on `from`.
     #[must_use]
     pub fn goal_claims(&self, from: Time) -> Vec<Claim> {
-        let leads = |claim: &Claim| if let What::Role { role, .. } = claim.what { Some(role) } else { None };
+        let leads =
+            |claim: &Claim| if let EventPattern::Role { role, .. } = claim.what { Some(role) } else { None };
         // Named properties come before "a property is violated", which any violation satisfies.
-        let named = |kind| properties(self.entry, kind).into_iter().map(Some);
+        let named = |kind| properties_of_kind(self.entry, kind).into_iter().map(Some);
         let failures = named(PropertyKind::Always)
-            .map(What::Violated)
-            .chain(named(PropertyKind::Eventually).map(What::Stuck));
+            .map(EventPattern::Violated)
+            .chain(named(PropertyKind::Eventually).map(EventPattern::Stuck));
         let mut claims: Vec<Claim> = failures.map(Claim::once).collect();
         claims.extend(Claim::examples(self.entry, Time(self.duration.0)));
         let role = claims.iter().find_map(leads);
-        let leader = |node: NodeId| Some(Claim::once(What::Role { role: role?, node: Some(node) }));
-        claims.extend(self.nodes().take(NAMED_MAX).filter_map(leader));
+        let leader = |node: NodeId| Some(Claim::once(EventPattern::Role { role: role?, node: Some(node) }));
+        claims.extend(self.nodes().take(LEADER_SUGGESTIONS_MAX).filter_map(leader));
         // The examples contain the first of these already.
-        let points = properties(self.entry, PropertyKind::Sometimes).into_iter().skip(1);
-        claims.extend(points.map(|point| Claim::once(What::Reached(point))));
+        let points = properties_of_kind(self.entry, PropertyKind::Sometimes).into_iter().skip(1);
+        claims.extend(points.map(|point| Claim::once(EventPattern::Reached(point))));
         // Events at nodes come before properties of the run.
-        claims
-            .sort_by_key(|claim| matches!(claim.what, What::Violated(_) | What::Stuck(_) | What::Reached(_)));
+        claims.sort_by_key(|claim| {
+            matches!(
+                claim.what,
+                EventPattern::Violated(_) | EventPattern::Stuck(_) | EventPattern::Reached(_)
+            )
+        });
         // A whole ms is easier to read. Claims about properties or about a single node are offered for the
         // whole run only; an author can type any other time.
         let from = Time(from.0 / 1_000 * 1_000);
-        let is_anywhere = |what: What| what.node().is_none() && !what.places(0).is_empty();
+        let is_anywhere = |what: EventPattern| what.node().is_none() && !what.location_variants(0).is_empty();
         let later = claims.iter().filter(|claim| from > Time(0) && is_anywhere(claim.what));
         let later = later.map(|claim| Claim { from, ..*claim }).collect::<Vec<_>>();
         let whole = claims.into_iter().map(|claim| Claim { from: Time(0), ..claim });
@@ -166,8 +174,10 @@ impl Scenario {
 }
 
 /// Whether a run checks the property that a claim names, if any. Settings and Byzantine nodes can disable a check.
-fn is_checked(claim: &Claim, run: &dyn Cluster) -> bool {
-    let (What::Violated(Some(word)) | What::Stuck(Some(word))) = claim.what else { return true };
+fn is_checked(claim: &Claim, run: &dyn SimulatedRun) -> bool {
+    let (EventPattern::Violated(Some(word)) | EventPattern::Stuck(Some(word))) = claim.what else {
+        return true;
+    };
     run.standings().iter().any(|standing| standing.word.id == word.id)
         && !run.undecided().iter().any(|check| check.is_skipped() && check.property.id == word.id)
 }
@@ -176,10 +186,10 @@ fn is_checked(claim: &Claim, run: &dyn Cluster) -> bool {
 mod tests {
     use super::*;
     use crate::model::{NodeId, Span};
-    use crate::quorum::System;
+    use crate::quorum::WellKnownSystem;
     use crate::scenario::Quorums;
-    use crate::scenario::{Goal, Task, find, from_json, to_json};
-    use crate::sim::{Clock, Delay, Intervention};
+    use crate::scenario::{Goal, ReaderTask, find, from_json, to_json};
+    use crate::sim::{Clock, Delay, ManualAction};
 
     fn lesson() -> &'static Scenario {
         find("raft/leader-crash").expect("a scenario of the gallery")
@@ -196,7 +206,7 @@ mod tests {
         let changed: [fn(&mut Scenario); 13] = [
             |copy| copy.weights = vec![1; 5],
             |copy| copy.thresholds[0] += 1,
-            |copy| copy.quorums = Some(Quorums::System(System::Wheel { n: 5 })),
+            |copy| copy.quorums = Some(Quorums::System(WellKnownSystem::Wheel { n: 5 })),
             |copy| copy.settings.set_flaw(copy.entry.spec.flaws[0].id, true),
             |copy| copy.seed = 1,
             |copy| copy.duration = Span::ms(2_500),
@@ -207,7 +217,7 @@ mod tests {
             |copy| copy.clients.clear(),
             |copy| copy.faults.clear(),
             |copy| {
-                copy.interventions.push(Intervention::Timeout { node: NodeId(0), timer: 0, at: Time::ms(3) });
+                copy.interventions.push(ManualAction::Timeout { node: NodeId(0), timer: 0, at: Time::ms(3) });
             },
         ];
         let all = |copy: &mut Scenario| changed.iter().for_each(|change| change(copy));
@@ -223,11 +233,11 @@ mod tests {
         let mut made = 0;
         for (from, to) in ends.iter().flat_map(|one| ends.iter().map(move |other| (one, other))) {
             let Some(solution) = Solution::between(from, to) else {
-                assert_eq!(from.unsaid(), to.unsaid());
+                assert_eq!(from.without_annotations(), to.without_annotations());
                 continue;
             };
-            let solved = solution.applied(from).unwrap_or_else(|refusal| panic!("{refusal}"));
-            assert_eq!(solved.unsaid(), to.unsaid());
+            let solved = solution.apply_to(from).unwrap_or_else(|refusal| panic!("{refusal}"));
+            assert_eq!(solved.without_annotations(), to.without_annotations());
             made += 1;
         }
         assert!(made > 150, "{made}");
@@ -243,7 +253,11 @@ mod tests {
         let wider = solution.clone().allowing("faults", true, lesson());
         assert_eq!(fields(&wider), ["faults", "weights"]);
         let solved = lesson().solved(&Goal { solution: wider.clone(), ..goal() }).expect("a scenario");
-        assert_eq!(solved.unsaid(), copy.unsaid(), "it leaves the faults as they are");
+        assert_eq!(
+            solved.without_annotations(),
+            copy.without_annotations(),
+            "it leaves the faults as they are"
+        );
         assert_eq!(wider.clone().allowing("weights", false, lesson()), wider, "it does not go without them");
         let mut calm = lesson().clone();
         calm.faults.clear();
@@ -252,10 +266,10 @@ mod tests {
         assert!(!wider.needed(&calm).contains(&"faults"));
         let other = Solution::untouched("seed").allowing_all_of(&wider);
         assert_eq!(fields(&other), ["faults", "seed", "weights"]);
-        assert_eq!(lesson().changed_fields(&other.applied(lesson()).expect("a scenario")), [""; 0]);
+        assert_eq!(lesson().changed_fields(&other.apply_to(lesson()).expect("a scenario")), [""; 0]);
         let mut written = lesson().clone();
-        written.story.iter_mut().for_each(|beat| {
-            if let Task::Reach(goal) = &mut beat.task {
+        written.story.iter_mut().for_each(|story_step| {
+            if let ReaderTask::Reach(goal) = &mut story_step.task {
                 goal.solution = wider.clone();
             }
         });
@@ -269,7 +283,7 @@ mod tests {
     fn a_goal_asks_for_what_is_not_so_yet() {
         let mut run = lesson().run();
         while run.advance(10_000) == crate::sim::Progress::Running {}
-        let census = Census::of(&lesson().goal_claims(Time(0)), &*run);
+        let census = OccurrenceIndex::of(&lesson().goal_claims(Time(0)), &*run);
         let claims = lesson().open_claims(&census, &*run, Time::ms(1_000));
         let said: Vec<String> = claims.iter().map(|claim| claim.text(lesson().spec()).en).collect();
         assert!(claims.iter().all(|claim| !claim.check(&*run).ok), "{said:#?}");

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::{Cause, Engine, Halt, MEMORY_MAX, POLL_MS_MAX, POLLS_MAX, PRELUDE, TIME_MS_MAX};
+use super::{Engine, Halt, HaltCause, INTERRUPT_POLLS_MAX, MEMORY_MAX, POLL_MS_MAX, PRELUDE, TIME_MS_MAX};
 
 /// A binding to `www/script/interpreter.js`. Each method calls the JavaScript function of the same name, and an
 /// error is the string that it threw.
@@ -23,50 +23,51 @@ pub trait Interpreter {
 }
 
 thread_local! {
-    static INSTALLED: RefCell<Option<Rc<dyn Interpreter>>> = const { RefCell::new(None) };
+    static INSTALLED_INTERPRETER: RefCell<Option<Rc<dyn Interpreter>>> = const { RefCell::new(None) };
 }
 
 /// Sets the interpreter that runs this thread's scripts from now on.
 pub fn install(interpreter: impl Interpreter + 'static) {
-    INSTALLED.set(Some(Rc::new(interpreter)));
+    INSTALLED_INTERPRETER.set(Some(Rc::new(interpreter)));
 }
 
 pub(super) fn is_installed() -> bool {
-    INSTALLED.with_borrow(Option::is_some)
+    INSTALLED_INTERPRETER.with_borrow(Option::is_some)
 }
 
-pub(super) struct Hosted {
+pub(super) struct HostedEngine {
     interpreter: Rc<dyn Interpreter>,
-    realm: u32,
+    realm_handle: u32,
 }
 
-impl Hosted {
+impl HostedEngine {
     pub(super) fn open(driver: &str, source: &str) -> Result<Self, Halt> {
-        let interpreter =
-            INSTALLED.with_borrow(Clone::clone).ok_or(Halt { cause: Cause::NoInterpreter, line: 0 })?;
-        let limits = [POLLS_MAX, MEMORY_MAX as u32, TIME_MS_MAX, POLL_MS_MAX];
-        let realm =
+        let interpreter = INSTALLED_INTERPRETER
+            .with_borrow(Clone::clone)
+            .ok_or(Halt { cause: HaltCause::NoInterpreter, line: 0 })?;
+        let limits = [INTERRUPT_POLLS_MAX, MEMORY_MAX as u32, TIME_MS_MAX, POLL_MS_MAX];
+        let realm_handle =
             interpreter.open(PRELUDE, driver, source, &limits).map_err(|report| Halt::parse(&report))?;
-        Ok(Self { interpreter, realm })
+        Ok(Self { interpreter, realm_handle })
     }
 }
 
-impl Engine for Hosted {
+impl Engine for HostedEngine {
     fn call(&mut self, input: &str) -> Result<String, Halt> {
-        self.interpreter.call(self.realm, input).map_err(|report| Halt::parse(&report))
+        self.interpreter.call(self.realm_handle, input).map_err(|report| Halt::parse(&report))
     }
 
     fn polls(&self) -> u32 {
-        self.interpreter.polls(self.realm)
+        self.interpreter.polls(self.realm_handle)
     }
 
     fn bytes(&mut self) -> usize {
-        self.interpreter.bytes(self.realm)
+        self.interpreter.bytes(self.realm_handle)
     }
 }
 
-impl Drop for Hosted {
+impl Drop for HostedEngine {
     fn drop(&mut self) {
-        self.interpreter.close(self.realm);
+        self.interpreter.close(self.realm_handle);
     }
 }

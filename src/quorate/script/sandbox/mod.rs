@@ -43,11 +43,11 @@ pub const THREAD_STACK_BYTES: usize = 8 * MEMORY_MAX;
 
 /// The number of steps between QuickJS's calls to the interrupt handler.
 const STEPS_PER_POLL: u32 = 10_000;
-const POLLS_MAX: u32 = STEPS_MAX / STEPS_PER_POLL;
+const INTERRUPT_POLLS_MAX: u32 = STEPS_MAX / STEPS_PER_POLL;
 /// A node that uses at most this many bytes is never stopped because of other nodes' memory usage.
-const MEMORY_GUARANTEED: usize = 2 << 20;
-/// The total memory usage above which nodes that exceed `MEMORY_GUARANTEED` are stopped.
-const SHARED_MEMORY_MAX: usize = TOTAL_MEMORY_MAX - crate::model::NODES_MAX * MEMORY_GUARANTEED;
+const GUARANTEED_BYTES_PER_NODE: usize = 2 << 20;
+/// The total memory usage above which nodes that exceed `GUARANTEED_BYTES_PER_NODE` are stopped.
+const SHARED_MEMORY_MAX: usize = TOTAL_MEMORY_MAX - crate::model::NODES_MAX * GUARANTEED_BYTES_PER_NODE;
 /// The maximum time between two interrupt polls that counts towards a script's wall-clock limit, because the
 /// process may have been suspended in between.
 const POLL_MS_MAX: u32 = TIME_MS_MAX / 6;
@@ -57,33 +57,37 @@ thread_local! {
     /// The memory usage of all live runtimes on this thread, as last measured.
     static TOTAL_BYTES: Cell<usize> = const { Cell::new(0) };
     /// The number of scripts that have exceeded the wall-clock limit.
-    static CLOCK_STOPS: Cell<u64> = const { Cell::new(0) };
+    static WALL_CLOCK_TIMEOUTS: Cell<u64> = const { Cell::new(0) };
     /// The total number of interrupt polls on this thread.
-    static POLLS: Cell<u64> = const { Cell::new(0) };
+    static INTERRUPT_POLL_COUNT: Cell<u64> = const { Cell::new(0) };
 }
 
 /// Returns the approximate number of interpreter steps executed on this thread.
-pub(crate) fn steps() -> u64 {
-    POLLS.get() * u64::from(STEPS_PER_POLL)
+pub(crate) fn interpreter_step_count() -> u64 {
+    INTERRUPT_POLL_COUNT.get() * u64::from(STEPS_PER_POLL)
 }
 
 /// Calls `work`, which runs scripts. Returns `None` if a script exceeded a wall-clock limit, because the result is
 /// then inconclusive.
-pub(crate) fn decided<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Send + 'static) -> Option<T> {
+pub(crate) fn run_unless_timed_out<T: Send + 'static>(
+    work: impl FnOnce() -> T + Clone + Send + 'static,
+) -> Option<T> {
     let timed = || {
-        let before = CLOCK_STOPS.get();
+        let before = WALL_CLOCK_TIMEOUTS.get();
         let result = work();
-        (CLOCK_STOPS.get() == before).then_some(result)
+        (WALL_CLOCK_TIMEOUTS.get() == before).then_some(result)
     };
-    isolated(timed).flatten()
+    run_isolated(timed).flatten()
 }
 
 /// Calls `work`, which runs scripts. Native builds use a separate thread, and abandon it and return `None` if it
 /// stalls.
-pub(crate) fn isolated<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Send + 'static) -> Option<T> {
+pub(crate) fn run_isolated<T: Send + 'static>(
+    work: impl FnOnce() -> T + Clone + Send + 'static,
+) -> Option<T> {
     #[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]
     if !hosted::is_installed() {
-        return stall::isolated(work);
+        return stall::run_isolated(work);
     }
     Some(work())
 }
@@ -96,24 +100,24 @@ pub fn is_ready() -> bool {
 /// Why and where a script was stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Halt {
-    pub cause: Cause,
+    pub cause: HaltCause,
     /// The 1-based source line, or 0 if it is unknown.
     pub line: u32,
 }
 
 /// Why a script was stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Cause {
+pub(crate) enum HaltCause {
     /// The script threw this error, such as `TypeError: not a function`.
     Error(String),
-    Steps,
-    Memory,
-    Depth,
+    StepLimit,
+    MemoryLimit,
+    StackOverflow,
     /// The script exceeded [`TIME_MS_MAX`], possibly only because the machine is slow.
-    Clock,
+    WallClockTimeout,
     /// The script was about to notice that the driver had frozen a stored object as an optimisation. This is not an
     /// error in the script, and the call is retried without freezing.
-    Frozen,
+    TouchedFrozenObject,
     NoInterpreter,
 }
 
@@ -123,21 +127,22 @@ impl Halt {
         let mut words = report.splitn(3, ' ');
         let (cause, line) = (words.next(), words.next());
         let cause = match cause {
-            Some("steps") => Cause::Steps,
-            Some("memory") => Cause::Memory,
-            Some("depth") => Cause::Depth,
-            Some("clock") => Cause::Clock,
-            Some("frozen") => Cause::Frozen,
-            Some("error") => Cause::Error(words.next().unwrap_or_default().to_owned()),
-            _ => Cause::NoInterpreter,
+            Some("steps") => HaltCause::StepLimit,
+            Some("memory") => HaltCause::MemoryLimit,
+            Some("depth") => HaltCause::StackOverflow,
+            Some("clock") => HaltCause::WallClockTimeout,
+            Some("frozen") => HaltCause::TouchedFrozenObject,
+            Some("error") => HaltCause::Error(words.next().unwrap_or_default().to_owned()),
+            _ => HaltCause::NoInterpreter,
         };
         Self { cause, line: line.and_then(|line| line.parse().ok()).unwrap_or(0) }
     }
 
     /// Counts a wall-clock timeout, and corrects the line number of an infinite loop.
-    fn noted(mut self, source: &str) -> Self {
-        CLOCK_STOPS.set(CLOCK_STOPS.get() + u64::from(self.cause == Cause::Clock));
-        if matches!(self.cause, Cause::Steps | Cause::Clock) {
+    fn record_and_correct_line(mut self, source: &str) -> Self {
+        WALL_CLOCK_TIMEOUTS
+            .set(WALL_CLOCK_TIMEOUTS.get() + u64::from(self.cause == HaltCause::WallClockTimeout));
+        if matches!(self.cause, HaltCause::StepLimit | HaltCause::WallClockTimeout) {
             self.line = loops::line_of_loop(source, self.line);
         }
         self
@@ -154,53 +159,53 @@ trait Engine {
 }
 
 /// One live JavaScript context, which shares nothing with any other.
-pub(crate) struct Realm {
+pub(crate) struct JsRuntime {
     engine: Box<dyn Engine>,
     source: String,
-    bytes: usize,
+    memory_bytes: usize,
 }
 
-impl Realm {
+impl JsRuntime {
     /// Evaluates `driver`, an expression `(lineOfCaller, freeze) => ({ load(exports), begin(text), end() })`,
     /// then the module `source`, whose exports go to `load`.
     pub(crate) fn open(driver: &str, source: &str) -> Result<Self, Halt> {
         if let Some((before, _)) = source.split_once('\0') {
-            let cause = Cause::Error("SyntaxError: unexpected NUL character".to_owned());
+            let cause = HaltCause::Error("SyntaxError: unexpected NUL character".to_owned());
             return Err(Halt { cause, line: before.split('\n').count() as u32 });
         }
-        let engine = open_engine(driver, source).map_err(|halt| halt.noted(source))?;
-        Ok(Self { engine, source: source.to_owned(), bytes: 0 })
+        let engine = open_engine(driver, source).map_err(|halt| halt.record_and_correct_line(source))?;
+        Ok(Self { engine, source: source.to_owned(), memory_bytes: 0 })
     }
 
     /// Calls `begin(input)`, runs all promise jobs, and returns the result of `end()`. The runtime must be dropped
     /// after an error.
     pub(crate) fn call(&mut self, input: &str) -> Result<String, Halt> {
-        let output = self.engine.call(input).map_err(|halt| halt.noted(&self.source))?;
-        POLLS.set(POLLS.get() + u64::from(self.engine.polls()));
+        let output = self.engine.call(input).map_err(|halt| halt.record_and_correct_line(&self.source))?;
+        INTERRUPT_POLL_COUNT.set(INTERRUPT_POLL_COUNT.get() + u64::from(self.engine.polls()));
         let bytes = self.engine.bytes();
-        self.account(bytes);
-        if bytes > MEMORY_GUARANTEED && TOTAL_BYTES.get() > SHARED_MEMORY_MAX {
-            return Err(Halt { cause: Cause::Memory, line: 0 });
+        self.update_memory_usage(bytes);
+        if bytes > GUARANTEED_BYTES_PER_NODE && TOTAL_BYTES.get() > SHARED_MEMORY_MAX {
+            return Err(Halt { cause: HaltCause::MemoryLimit, line: 0 });
         }
         Ok(output)
     }
 
-    fn account(&mut self, bytes: usize) {
-        TOTAL_BYTES.set(TOTAL_BYTES.get().saturating_sub(self.bytes).saturating_add(bytes));
-        self.bytes = bytes;
+    fn update_memory_usage(&mut self, bytes: usize) {
+        TOTAL_BYTES.set(TOTAL_BYTES.get().saturating_sub(self.memory_bytes).saturating_add(bytes));
+        self.memory_bytes = bytes;
     }
 }
 
-impl Drop for Realm {
+impl Drop for JsRuntime {
     fn drop(&mut self) {
-        self.account(0);
+        self.update_memory_usage(0);
     }
 }
 
 fn open_engine(driver: &str, source: &str) -> Result<Box<dyn Engine>, Halt> {
     #[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]
     if !hosted::is_installed() {
-        return Ok(Box::new(native::Native::open(driver, source)?));
+        return Ok(Box::new(native::NativeEngine::open(driver, source)?));
     }
-    Ok(Box::new(hosted::Hosted::open(driver, source)?))
+    Ok(Box::new(hosted::HostedEngine::open(driver, source)?))
 }

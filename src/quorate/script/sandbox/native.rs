@@ -12,75 +12,76 @@ use rquickjs::function::IntoArgs;
 use rquickjs::{Context, Ctx, Error, FromJs, Function, Module, Object, Runtime, Value};
 
 use super::{
-    Cause, Engine, Halt, MEMORY_MAX, POLL_MS_MAX, POLLS_MAX, PRELUDE, STEPS_PER_POLL, TIME_MS_MAX, stall,
+    Engine, Halt, HaltCause, INTERRUPT_POLLS_MAX, MEMORY_MAX, POLL_MS_MAX, PRELUDE, STEPS_PER_POLL,
+    TIME_MS_MAX, stall,
 };
 
 /// The JavaScript stack limit. It is half of the smallest thread stack, which is the main thread's on Windows.
 const STACK_BYTES: usize = 512 << 10;
 /// Measuring memory walks the heap, so it is only repeated after the heap has grown by this much.
-const GROWTH_BYTES: usize = 384 << 10;
+const REMEASURE_GROWTH_BYTES: usize = 384 << 10;
 /// A heap that has once been measured is also measured after this many calls, as it may have shrunk.
 const CALLS_PER_MEASUREMENT: u32 = 64;
 
-pub(super) struct Native {
+pub(super) struct NativeEngine {
     context: Context,
     watchdog: Rc<Watchdog>,
     /// The heap size at the last measurement.
-    measured: usize,
-    calls: u32,
+    measured_bytes: usize,
+    calls_since_measurement: u32,
 }
 
 /// Tracks the steps and time that a script has used, out of the script's reach.
 #[derive(Default)]
 struct Watchdog {
     is_armed: Cell<bool>,
-    polls: Cell<u32>,
+    interrupt_poll_count: Cell<u32>,
     last_poll: Cell<Option<Instant>>,
-    spent: Cell<Duration>,
+    elapsed: Cell<Duration>,
     /// The name of the first limit that was exceeded, as [`Halt::parse`] expects it.
-    passed: OnceCell<String>,
+    exceeded_limit: OnceCell<String>,
 }
 
 impl Watchdog {
     fn arm(&self) {
         self.is_armed.set(true);
-        self.polls.set(0);
+        self.interrupt_poll_count.set(0);
         self.last_poll.set(None);
-        self.spent.set(Duration::ZERO);
+        self.elapsed.set(Duration::ZERO);
     }
 
     fn stop(&self, limit: &str) {
-        self.passed.get_or_init(|| limit.to_owned());
+        self.exceeded_limit.get_or_init(|| limit.to_owned());
     }
 
     fn is_stopping(&self) -> bool {
-        self.is_armed.get() && self.passed.get().is_some()
+        self.is_armed.get() && self.exceeded_limit.get().is_some()
     }
 
     /// Whether to interrupt the script.
     fn poll(&self) -> bool {
-        self.polls.set(self.polls.get() + 1);
+        self.interrupt_poll_count.set(self.interrupt_poll_count.get() + 1);
         let now = Instant::now();
         let gap = self.last_poll.replace(Some(now)).map_or(Duration::ZERO, |last| now - last);
-        self.spent.set(self.spent.get() + gap.min(Duration::from_millis(POLL_MS_MAX.into())));
-        if self.polls.get() > POLLS_MAX {
+        self.elapsed.set(self.elapsed.get() + gap.min(Duration::from_millis(POLL_MS_MAX.into())));
+        if self.interrupt_poll_count.get() > INTERRUPT_POLLS_MAX {
             self.stop("steps");
-        } else if self.spent.get().as_millis() > TIME_MS_MAX.into() {
+        } else if self.elapsed.get().as_millis() > TIME_MS_MAX.into() {
             self.stop("clock");
         }
         self.is_stopping()
     }
 }
 
-impl Native {
+impl NativeEngine {
     pub(super) fn open(driver: &str, source: &str) -> Result<Self, Halt> {
-        let realm = Self::new().map_err(|_| Halt { cause: Cause::Memory, line: 0 })?;
+        let realm = Self::new().map_err(|_| Halt { cause: HaltCause::MemoryLimit, line: 0 })?;
         realm.run(|ctx| {
-            harden(ctx, &realm.watchdog, driver)?;
+            install_prelude_and_driver(ctx, &realm.watchdog, driver)?;
             let (module, evaluated) = Module::declare(ctx.clone(), "node.js", source)?.eval()?;
-            invoke::<()>(ctx, "expect", (evaluated,))?;
+            invoke_hook::<()>(ctx, "expect", (evaluated,))?;
             drain_jobs(ctx)?;
-            invoke::<()>(ctx, "load", (module.namespace()?,))
+            invoke_hook::<()>(ctx, "load", (module.namespace()?,))
         })?;
         Ok(realm)
     }
@@ -94,7 +95,7 @@ impl Native {
         runtime.set_interrupt_handler(Some(Box::new(move || polled.poll())));
         runtime.set_host_promise_rejection_tracker(Some(Box::new(
             move |ctx, promise, reason, is_handled| {
-                notify::<()>(
+                invoke_hook_or_stop::<()>(
                     &ctx,
                     &tracking,
                     if is_handled { "onHandled" } else { "onRejected" },
@@ -103,12 +104,12 @@ impl Native {
             },
         )));
         let context = Context::custom::<(Eval, RegExp, Json, MapSet, Promise)>(&runtime)?;
-        Ok(Self { context, watchdog, measured: 0, calls: 0 })
+        Ok(Self { context, watchdog, measured_bytes: 0, calls_since_measurement: 0 })
     }
 
     /// Returns whether the heap is larger than `bytes`. The only fast way to find out is to set that limit and
     /// attempt an allocation.
-    fn exceeds(&self, bytes: usize) -> bool {
+    fn heap_exceeds(&self, bytes: usize) -> bool {
         self.context.runtime().set_memory_limit(bytes);
         let is_refused = self
             .context
@@ -121,41 +122,52 @@ impl Native {
     fn run<T>(&self, work: impl FnOnce(&Ctx) -> rquickjs::Result<T>) -> Result<T, Halt> {
         self.watchdog.arm();
         self.context.with(|ctx| {
-            let outcome =
-                stall::watch(|| work(&ctx).map_err(|_| invoke::<String>(&ctx, "describe", (ctx.catch(),))));
+            let outcome = stall::run_monitored(|| {
+                work(&ctx).map_err(|_| invoke_hook::<String>(&ctx, "describe", (ctx.catch(),)))
+            });
             self.watchdog.is_armed.set(false);
-            if let Some(limit) = self.watchdog.passed.get() {
-                return Err(Halt { line: invoke(&ctx, "lineOfStop", ()).unwrap_or(0), ..Halt::parse(limit) });
+            if let Some(limit) = self.watchdog.exceeded_limit.get() {
+                return Err(Halt {
+                    line: invoke_hook(&ctx, "lineOfStop", ()).unwrap_or(0),
+                    ..Halt::parse(limit)
+                });
             }
             outcome.map_err(|report| Halt::parse(report.as_deref().unwrap_or("memory")))
         })
     }
 }
 
-impl Engine for Native {
+impl Engine for NativeEngine {
     fn call(&mut self, input: &str) -> Result<String, Halt> {
         self.run(|ctx| {
-            invoke::<()>(ctx, "begin", (input,))?;
+            invoke_hook::<()>(ctx, "begin", (input,))?;
             drain_jobs(ctx)?;
-            invoke(ctx, "end", ())
+            invoke_hook(ctx, "end", ())
         })
     }
 
     fn polls(&self) -> u32 {
-        self.watchdog.polls.get()
+        self.watchdog.interrupt_poll_count.get()
     }
 
     fn bytes(&mut self) -> usize {
-        self.calls += u32::from(self.measured > 0);
-        if self.calls == CALLS_PER_MEASUREMENT || self.exceeds(self.measured + GROWTH_BYTES) {
-            (self.measured, self.calls) = (self.context.runtime().memory_usage().malloc_size as usize, 0);
+        self.calls_since_measurement += u32::from(self.measured_bytes > 0);
+        if self.calls_since_measurement == CALLS_PER_MEASUREMENT
+            || self.heap_exceeds(self.measured_bytes + REMEASURE_GROWTH_BYTES)
+        {
+            (self.measured_bytes, self.calls_since_measurement) =
+                (self.context.runtime().memory_usage().malloc_size as usize, 0);
         }
-        self.measured + GROWTH_BYTES
+        self.measured_bytes + REMEASURE_GROWTH_BYTES
     }
 }
 
 /// Runs the prelude and the driver.
-fn harden<'js>(ctx: &Ctx<'js>, watchdog: &Rc<Watchdog>, driver: &str) -> rquickjs::Result<()> {
+fn install_prelude_and_driver<'js>(
+    ctx: &Ctx<'js>,
+    watchdog: &Rc<Watchdog>,
+    driver: &str,
+) -> rquickjs::Result<()> {
     let [stopping, before, after] = [(); 3].map(|()| Rc::clone(watchdog));
     let stop = Function::new(ctx.clone(), move |limit: String| stopping.stop(&limit))?;
     let hooks: Object = ctx.eval::<Function, _>(PRELUDE)?.call((stop,))?;
@@ -164,22 +176,22 @@ fn harden<'js>(ctx: &Ctx<'js>, watchdog: &Rc<Watchdog>, driver: &str) -> rquickj
     ctx.store_userdata(hooks).map_err(|_| Error::Unknown)?;
     // Unlike functions in JavaScript, these two are called even when the stack is full.
     let before = Function::new(ctx.clone(), move |ctx: Ctx<'js>| {
-        notify(&ctx, &before, "beforeTrace", ()).unwrap_or(frames)
+        invoke_hook_or_stop(&ctx, &before, "beforeTrace", ()).unwrap_or(frames)
     })?;
     let after = Function::new(ctx.clone(), move |ctx: Ctx<'js>, error: Value<'js>, sites: Value<'js>| {
-        notify::<()>(&ctx, &after, "afterTrace", (error, sites.clone()));
+        invoke_hook_or_stop::<()>(&ctx, &after, "afterTrace", (error, sites.clone()));
         if after.is_stopping() {
-            unwind(&ctx, &sites)?;
+            force_interrupt(&ctx, &sites)?;
         }
         Ok::<_, Error>(sites)
     })?;
-    invoke(ctx, "start", (ctx.eval::<Value, _>(driver)?, before, after))
+    invoke_hook(ctx, "start", (ctx.eval::<Value, _>(driver)?, before, after))
 }
 
 /// Records where a script exceeded a limit, and uses up the steps until the next poll, so that the script's next
 /// step is interrupted. Otherwise a loop around `new Promise`, which swallows interrupts, would never end.
-fn unwind<'js>(ctx: &Ctx<'js>, sites: &Value<'js>) -> rquickjs::Result<()> {
-    let hooks = hooks(ctx)?;
+fn force_interrupt<'js>(ctx: &Ctx<'js>, sites: &Value<'js>) -> rquickjs::Result<()> {
+    let hooks = prelude_hooks(ctx)?;
     if hooks.get::<_, Value>("stoppedAt")?.is_null() {
         hooks.set("stoppedAt", sites)?;
     }
@@ -194,21 +206,21 @@ fn drain_jobs(ctx: &Ctx) -> rquickjs::Result<()> {
 }
 
 /// Returns the JavaScript object with the hook functions that `prelude.js` defines.
-fn hooks<'js>(ctx: &Ctx<'js>) -> rquickjs::Result<Object<'js>> {
+fn prelude_hooks<'js>(ctx: &Ctx<'js>) -> rquickjs::Result<Object<'js>> {
     ctx.userdata::<Object>().map(|hooks| hooks.clone()).ok_or(Error::Unknown)
 }
 
-fn invoke<'js, T: FromJs<'js>>(
+fn invoke_hook<'js, T: FromJs<'js>>(
     ctx: &Ctx<'js>,
     hook: &str,
     arguments: impl IntoArgs<'js>,
 ) -> rquickjs::Result<T> {
-    hooks(ctx)?.get::<_, Function>(hook)?.call(arguments)
+    prelude_hooks(ctx)?.get::<_, Function>(hook)?.call(arguments)
 }
 
 /// Invokes a hook that never throws by itself. A failure means that the stack or memory is exhausted, and stops the
 /// script.
-fn notify<'js, T: FromJs<'js>>(
+fn invoke_hook_or_stop<'js, T: FromJs<'js>>(
     ctx: &Ctx<'js>,
     watchdog: &Watchdog,
     hook: &str,
@@ -217,7 +229,7 @@ fn notify<'js, T: FromJs<'js>>(
     if watchdog.is_stopping() {
         return None;
     }
-    let result = invoke(ctx, hook, arguments).ok();
+    let result = invoke_hook(ctx, hook, arguments).ok();
     if result.is_none() {
         let message = ctx.catch().as_exception().and_then(|error| error.message()).unwrap_or_default();
         watchdog.stop(if message.contains("call stack") { "depth" } else { "memory" });

@@ -1,7 +1,8 @@
-use super::Step;
+use super::StoryStepKind;
 use crate::model::{Lang, NodeId, Time};
 use crate::scenario::{
-    Beat, Census, Claim, Scenario, Solution, Task, Trouble, What, find, from_json, replay, to_json,
+    Claim, EventPattern, OccurrenceIndex, ReaderTask, Scenario, Solution, StoryProblem, StoryStep, find,
+    from_json, replay, to_json,
 };
 use crate::session::tests::{digest, edit};
 use crate::session::{Action, Edit, Session, Side};
@@ -12,17 +13,17 @@ fn session() -> Session {
     let scenario = find("raft/leader-crash").expect("a scenario").clone();
     let next = String::new();
     let mut session = Session::new(Scenario { story: Vec::new(), next, ..scenario }, None);
-    session.settle();
+    session.compute_to_completion();
     // The workbench has a reader who cannot answer questions.
     session.apply(Action::Read(Reader { answers: false, ..Reader::default() }));
     session
 }
 
-fn add(session: &mut Session, step: Step, at: u64) -> usize {
+fn add(session: &mut Session, step: StoryStepKind, at: u64) -> usize {
     session.apply(Action::Seek(Time::ms(at)));
-    let (place, beat) = session.new_step(step, Lang::En);
+    let (place, story_step) = session.new_step(step, Lang::En);
     let mut story = session.scenario().story.clone();
-    story.insert(place, beat);
+    story.insert(place, story_step);
     edit(session, Edit::Story(story));
     place
 }
@@ -30,24 +31,24 @@ fn add(session: &mut Session, step: Step, at: u64) -> usize {
 /// The claims that the editor of a goal offers at a moment.
 fn open_claims(session: &Session, from: u64) -> Vec<Claim> {
     let (scenario, run) = (session.scenario(), session.first().run());
-    scenario.open_claims(&Census::of(&scenario.goal_claims(Time(0)), run), run, Time::ms(from))
+    scenario.open_claims(&OccurrenceIndex::of(&scenario.goal_claims(Time(0)), run), run, Time::ms(from))
 }
 
 /// Adds a claim to a goal: no node comes to lead from the time `from` on.
 fn ask(session: &mut Session, goal: usize, from: u64) {
     let claims = open_claims(session, from);
     let never = |claim: &&Claim| {
-        matches!(claim.what, What::Role { node: None, .. })
+        matches!(claim.what, EventPattern::Role { node: None, .. })
             && (claim.from, claim.at_most) == (Time::ms(from), Some(0))
     };
     let claim = *claims.iter().find(never).expect("somebody leads");
     let mut story = session.scenario().story.clone();
-    let Task::Reach(asked) = &mut story[goal].task else { panic!("a goal") };
+    let ReaderTask::Reach(asked) = &mut story[goal].task else { panic!("a goal") };
     asked.claims.push(claim);
     edit(session, Edit::Story(story));
 }
 
-fn troubles(session: &Session) -> Vec<(Option<usize>, Trouble)> {
+fn troubles(session: &Session) -> Vec<(Option<usize>, StoryProblem)> {
     let mut review = session.review().expect("a run that is whole");
     std::iter::repeat_with(|| review(session)).flatten().next().expect("a result")
 }
@@ -55,48 +56,53 @@ fn troubles(session: &Session) -> Vec<(Option<usize>, Trouble)> {
 #[test]
 fn a_new_step_is_whole_and_stands_where_its_moment_is() {
     let mut session = session();
-    assert_eq!([add(&mut session, Step::Say, 0), add(&mut session, Step::Say, 0)], [0, 1], "in turn");
+    assert_eq!(
+        [add(&mut session, StoryStepKind::Say, 0), add(&mut session, StoryStepKind::Say, 0)],
+        [0, 1],
+        "in turn"
+    );
     edit(&mut session, Edit::Story(Vec::new()));
     let places = [
-        add(&mut session, Step::Say, 1_252),
-        add(&mut session, Step::Reach, 1_010),
-        add(&mut session, Step::Say, 0),
-        add(&mut session, Step::Ask, 1_000),
-        add(&mut session, Step::Say, 1_900),
+        add(&mut session, StoryStepKind::Say, 1_252),
+        add(&mut session, StoryStepKind::Reach, 1_010),
+        add(&mut session, StoryStepKind::Say, 0),
+        add(&mut session, StoryStepKind::Ask, 1_000),
+        add(&mut session, StoryStepKind::Say, 1_900),
     ];
     assert_eq!(places, [0, 1, 0, 1, 3], "a goal comes last");
     let scenario = session.scenario();
-    let said: Vec<&str> = scenario.story.iter().map(|beat| beat.say.en.as_str()).collect();
+    let said: Vec<&str> = scenario.story.iter().map(|story_step| story_step.say.en.as_str()).collect();
     assert_eq!((said[0], said[1], said[4]), ("Look here.", "What happens next?", "Your turn."));
     assert!(said[2].starts_with("S"), "what the narrator says: {said:?}");
-    let Task::Answer(question) = &scenario.story[1].task else { panic!("a question") };
+    let ReaderTask::Answer(question) = &scenario.story[1].task else { panic!("a question") };
     assert!(question.right().en.contains("S1"), "what comes next: {question:?}");
     assert_eq!(from_json(&to_json(scenario)).as_ref(), Ok(&**scenario), "it can be shared as it is");
     let told = session.moments_of(&scenario.story);
     assert!(told.iter().all(Option::is_some), "{told:?}");
-    assert_eq!(troubles(&session), [(Some(4), Trouble::Open)], "nobody has chosen what it asks for");
+    assert_eq!(troubles(&session), [(Some(4), StoryProblem::Open)], "nobody has chosen what it asks for");
     ask(&mut session, 4, 1_010);
-    assert_eq!(troubles(&session), [(Some(4), Trouble::Unsolved)], "nobody has shown how yet");
+    assert_eq!(troubles(&session), [(Some(4), StoryProblem::Unsolved)], "nobody has shown how yet");
 }
 
 #[test]
 fn what_is_changed_while_recording_is_the_solution() {
     let mut session = session();
-    let goal = add(&mut session, Step::Reach, 1_010);
+    let goal = add(&mut session, StoryStepKind::Reach, 1_010);
     session.apply(Action::Record(goal));
     assert!(session.recording().is_none(), "nobody can show how nothing is reached");
     ask(&mut session, goal, 1_010);
     let (lesson, before) = (session.scenario().clone(), digest(&session));
-    let reached =
-        |session: &Session| session.recording().and_then(|(_, trial)| trial).map(super::Trial::is_reached);
+    let reached = |session: &Session| {
+        session.recording().and_then(|(_, trial)| trial).map(super::GoalProgress::is_reached)
+    };
     session.apply(Action::Record(goal));
     assert_eq!((reached(&session), session.trial(), session.goal()), (Some(false), None, None));
     assert_eq!(session.can_undo_redo(), (false, false), "the way back is its own");
     // The seed decides which timer runs out first, so it may be changed; the protocol may not.
     let other = &crate::catalogue::PROTOCOLS[1];
     edit(&mut session, Edit::Protocol(other));
-    assert_eq!(session.take_fixed(), Some("protocol"));
-    let Task::Reach(asked) = &lesson.story[goal].task else { panic!("a goal") };
+    assert_eq!(session.take_rejected_field(), Some("protocol"));
+    let ReaderTask::Reach(asked) = &lesson.story[goal].task else { panic!("a goal") };
     let claims = asked.claims.clone();
     for seed in 0..200 {
         if reached(&session) == Some(true) {
@@ -104,7 +110,7 @@ fn what_is_changed_while_recording_is_the_solution() {
         }
         edit(&mut session, Edit::Seed(seed));
         edit(&mut session, Edit::Weight(NodeId(4), (seed % 7) as u8));
-        session.settle();
+        session.compute_to_completion();
     }
     assert_eq!(reached(&session), Some(true), "{claims:?}");
     session.apply(Action::KeepSolution(true));
@@ -114,13 +120,13 @@ fn what_is_changed_while_recording_is_the_solution() {
     assert!(kept.iter().all(|kept| kept.ok), "and `verify` agrees: {kept:#?}");
     session.apply(Action::Undo);
     assert_eq!(session.scenario(), &lesson, "one step back, not one for everything that was tried");
-    assert_eq!(troubles(&session), [(Some(goal), Trouble::Unsolved)]);
+    assert_eq!(troubles(&session), [(Some(goal), StoryProblem::Unsolved)]);
 }
 
 #[test]
 fn a_recording_that_is_dropped_leaves_nothing() {
     let mut session = session();
-    let goal = add(&mut session, Step::Reach, 1_010);
+    let goal = add(&mut session, StoryStepKind::Reach, 1_010);
     ask(&mut session, goal, 1_010);
     let (lesson, undo) = (session.scenario().clone(), session.can_undo_redo());
     let left: [fn(&mut Session); 3] = [
@@ -141,7 +147,7 @@ fn a_recording_that_is_dropped_leaves_nothing() {
 #[test]
 fn who_opens_another_scenario_while_recording_finds_the_attempt_again() {
     let mut session = session();
-    let goal = add(&mut session, Step::Reach, 1_010);
+    let goal = add(&mut session, StoryStepKind::Reach, 1_010);
     ask(&mut session, goal, 1_010);
     let (lesson, undo) = (session.scenario().clone(), session.can_undo_redo());
     session.apply(Action::Record(goal));
@@ -149,12 +155,16 @@ fn who_opens_another_scenario_while_recording_finds_the_attempt_again() {
     let tried = session.scenario().clone();
     let other = find("raft/cap").expect("a scenario");
     session.apply(Action::Open(Box::new(other.clone()), None));
-    assert_eq!((session.recorded(), &**session.scenario()), (None, other));
+    assert_eq!((session.recording_goal_index(), &**session.scenario()), (None, other));
     session.apply(Action::Undo);
-    session.settle();
-    assert_eq!((session.recorded(), session.scenario()), (Some(goal), &tried));
+    session.compute_to_completion();
+    assert_eq!((session.recording_goal_index(), session.scenario()), (Some(goal), &tried));
     session.apply(Action::Undo);
-    assert_eq!((session.recorded(), session.scenario()), (Some(goal), &lesson), "its own way back");
+    assert_eq!(
+        (session.recording_goal_index(), session.scenario()),
+        (Some(goal), &lesson),
+        "its own way back"
+    );
     session.apply(Action::KeepSolution(false));
     assert_eq!((session.scenario(), session.can_undo_redo().0), (&lesson, undo.0));
     session.apply(Action::Redo);
@@ -164,15 +174,15 @@ fn who_opens_another_scenario_while_recording_finds_the_attempt_again() {
 #[test]
 fn a_goal_that_is_still_written_is_kept_and_not_told() {
     let mut session = session();
-    add(&mut session, Step::Say, 0);
-    let goal = add(&mut session, Step::Reach, 1_010);
+    add(&mut session, StoryStepKind::Say, 0);
+    let goal = add(&mut session, StoryStepKind::Reach, 1_010);
     let lesson = session.scenario().clone();
     assert_eq!(from_json(&to_json(&lesson)).as_ref(), Ok(&*lesson), "a link and a reload keep it");
     let broken: Vec<String> =
         replay(&lesson).into_iter().filter(|kept| !kept.ok).map(|kept| kept.reason.en).collect();
     assert_eq!(broken, ["it has no condition yet"]);
     let mut pupil = Session::new((*lesson).clone(), None);
-    pupil.settle();
+    pupil.compute_to_completion();
     pupil.apply(Action::Read(Reader::default()));
     let stops = |session: &Session| session.telling(Lang::En).expect("a sentence").stops;
     assert_eq!((stops(&pupil), lesson.goals().count()), (1, 0));
@@ -187,11 +197,11 @@ fn a_goal_that_is_still_written_is_kept_and_not_told() {
 fn a_step_can_be_told_at_another_moment() {
     let mut session = session();
     for at in [0, 1_000, 1_900] {
-        add(&mut session, Step::Say, at);
+        add(&mut session, StoryStepKind::Say, at);
     }
     let first = session.scenario().story[0].clone();
     session.apply(Action::Seek(Time::ms(1_252)));
-    let (place, story) = session.told_now(0).expect("a step");
+    let (place, story) = session.story_with_step_at_playhead(0).expect("a step");
     assert_eq!((place, &story[place].say), (1, &first.say));
     edit(&mut session, Edit::Story(story));
     let told = session.moments_of(&session.scenario().story);
@@ -203,8 +213,8 @@ fn a_step_can_be_told_at_another_moment() {
 #[test]
 fn a_lesson_is_told_afresh_and_leads_on() {
     let mut session = session();
-    add(&mut session, Step::Say, 0);
-    add(&mut session, Step::Ask, 1_000);
+    add(&mut session, StoryStepKind::Say, 0);
+    add(&mut session, StoryStepKind::Ask, 1_000);
     session.apply(Action::Read(Reader::default()));
     session.apply(Action::Retell);
     session.apply(Action::Tell(1));
@@ -216,7 +226,7 @@ fn a_lesson_is_told_afresh_and_leads_on() {
     edit(&mut session, Edit::Next("raft/cap".into()));
     assert_eq!(session.scenario().leads_to().as_ref(), find("raft/cap"));
     edit(&mut session, Edit::Next("raft/nowhere".into()));
-    assert_eq!(troubles(&session), [(None, Trouble::Nowhere)]);
+    assert_eq!(troubles(&session), [(None, StoryProblem::Nowhere)]);
 }
 
 #[test]
@@ -225,9 +235,9 @@ fn an_author_changes_the_run_and_keeps_the_words() {
     let mut session = Session::new(scenario.clone(), None);
     session.apply(Action::Write(true));
     edit(&mut session, Edit::RemoveFault(0));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!((&session.scenario().story, &session.scenario().title), (&scenario.story, &scenario.title));
-    assert!(troubles(&session).contains(&(Some(5), Trouble::Never)), "{:?}", troubles(&session));
+    assert!(troubles(&session).contains(&(Some(5), StoryProblem::Never)), "{:?}", troubles(&session));
     edit(&mut session, Edit::AddFault(scenario.faults[0].fault.clone()));
     assert!(!session.is_edited(), "changed back, it is what was opened");
     session.apply(Action::Write(false));
@@ -237,13 +247,13 @@ fn an_author_changes_the_run_and_keeps_the_words() {
 
 /// The goal at this beat of the open scenario's story.
 fn goal_of(session: &Session, place: usize) -> &crate::scenario::Goal {
-    session.scenario().goals().find(|(beat, _)| *beat == place).expect("a goal").1
+    session.scenario().goals().find(|(story_step, _)| *story_step == place).expect("a goal").1
 }
 
 #[test]
 fn a_recording_outlives_a_look_around_and_a_reload() {
     let mut session = session();
-    let goal = add(&mut session, Step::Reach, 1_010);
+    let goal = add(&mut session, StoryStepKind::Reach, 1_010);
     ask(&mut session, goal, 1_010);
     let story = session.scenario().story.clone();
     let wider = goal_of(&session, goal).solution.clone().allowing("faults", true, session.scenario());
@@ -255,7 +265,7 @@ fn a_recording_outlives_a_look_around_and_a_reload() {
     for by in [-1, 1] {
         session.apply(Action::Tell(by));
         assert_eq!(
-            (session.recorded(), session.scenario()),
+            (session.recording_goal_index(), session.scenario()),
             (Some(goal), &tried),
             "only the moment is another"
         );
@@ -265,8 +275,8 @@ fn a_recording_outlives_a_look_around_and_a_reload() {
     again.apply(Action::MadeFrom(Box::new((**session.origin()).clone())));
     again.apply(Action::RecordOn(goal));
     for session in [&mut session, &mut again] {
-        session.settle();
-        assert_eq!(session.recorded(), Some(goal));
+        session.compute_to_completion();
+        assert_eq!(session.recording_goal_index(), Some(goal));
         session.apply(Action::KeepSolution(true));
         let fields: Vec<&str> = goal_of(session, goal).solution.fields().collect();
         assert_eq!(fields, ["faults", "seed", "weights"], "what viewers could change they still can");
@@ -277,25 +287,25 @@ fn a_recording_outlives_a_look_around_and_a_reload() {
     }
     let mut other = Session::new((*tried).clone(), None);
     other.apply(Action::RecordOn(goal));
-    assert_eq!(other.recorded(), None, "without its lesson there is no goal");
+    assert_eq!(other.recording_goal_index(), None, "without its lesson there is no goal");
 }
 
 #[test]
 fn a_new_goal_allows_only_what_its_solution_touches() {
     let mut session = session();
-    let goal = add(&mut session, Step::Reach, 1_010);
+    let goal = add(&mut session, StoryStepKind::Reach, 1_010);
     ask(&mut session, goal, 1_010);
     for (change, field) in [(Edit::Seed(77), "seed"), (Edit::Weight(crate::model::NodeId(4), 7), "weights")] {
         session.apply(Action::Record(goal));
         edit(&mut session, change);
         session.apply(Action::KeepSolution(true));
-        session.settle();
+        session.compute_to_completion();
         assert_eq!(goal_of(&session, goal).solution.fields().collect::<Vec<_>>(), [field]);
     }
 }
 
-fn with_solution(mut story: Vec<Beat>, place: usize, solution: Solution) -> Vec<Beat> {
-    if let Task::Reach(goal) = &mut story[place].task {
+fn with_solution(mut story: Vec<StoryStep>, place: usize, solution: Solution) -> Vec<StoryStep> {
+    if let ReaderTask::Reach(goal) = &mut story[place].task {
         goal.solution = solution;
     }
     story
@@ -306,7 +316,7 @@ fn a_goal_is_about_the_first_protocol_whichever_is_looked_at() {
     let mut session = session();
     let abd = crate::catalogue::PROTOCOLS.iter().find(|entry| entry.spec.id == "abd").expect("a protocol");
     edit(&mut session, Edit::Beside(Some(abd)));
-    session.settle();
+    session.compute_to_completion();
     let open = |session: &Session| open_claims(session, 1_010);
     let claims = open(&session);
     session.apply(Action::Look(Side::Second));
@@ -326,10 +336,10 @@ fn an_author_is_told_when_steps_go_with_what_they_spoke_of() {
     session.apply(Action::Write(true));
     let steps = session.scenario().story.len();
     edit(&mut session, Edit::Weight(NodeId(0), 2));
-    assert!(!session.take_cut() && session.scenario().story.len() == steps);
+    assert!(!session.take_story_steps_removed() && session.scenario().story.len() == steps);
     edit(&mut session, Edit::Nodes(3));
-    assert!(session.scenario().story.len() < steps && session.take_cut());
-    assert!(!session.take_cut(), "it is said once");
+    assert!(session.scenario().story.len() < steps && session.take_story_steps_removed());
+    assert!(!session.take_story_steps_removed(), "it is said once");
     session.apply(Action::Undo);
     assert_eq!(session.scenario().story.len(), steps);
 }

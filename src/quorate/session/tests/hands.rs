@@ -8,7 +8,7 @@ fn shown(session: &Session, events: u32) -> Vec<Record> {
     let plain = |record: &Record| {
         let Some(message) = record.sends() else { return *record };
         let name = trace.message(record, spec).expect("a message");
-        Record::new(record.at(), record.node, Detail::Send { message, takes: Span(0) }).about(name)
+        Record::new(record.at(), record.node, RecordDetail::Send { message, takes: Span(0) }).about(name)
     };
     (1..=events).flat_map(|event| trace.event(event)).map(plain).collect()
 }
@@ -40,18 +40,23 @@ fn what_is_done_now_comes_after_all_that_is_on_show() {
                 Edit::Write(node, Key(1), Some(Value(3))),
                 Edit::Read(node, Key(0)),
             ];
-            let touched = session.frame().flights.first().map(Flight::name);
-            let touches = [Touch::Drop, Touch::Deliver, Touch::Hold, Touch::Delay(Span::ms(5))];
+            let touched = session.frame().flights.first().map(InFlightMessage::name);
+            let touches = [
+                MessageAction::Drop,
+                MessageAction::Deliver,
+                MessageAction::Hold,
+                MessageAction::Delay(Span::ms(5)),
+            ];
             edits.extend(touched.into_iter().flat_map(|name| touches.map(|touch| Edit::Touch(name, touch))));
             for change in edits {
                 let told = format!("{protocol} at {at}: {change:?}");
                 edit(&mut session, change);
-                session.settle();
+                session.compute_to_completion();
                 assert!(session.is_edited(), "{told}");
                 assert!(shown(&session, events) == before, "{told}");
                 assert!(session.frame().at <= at + Span(1), "{told}");
                 session.apply(Action::Undo);
-                session.settle();
+                session.compute_to_completion();
                 session.apply(Action::Seek(at));
             }
         }
@@ -62,10 +67,11 @@ fn what_is_done_now_comes_after_all_that_is_on_show() {
 fn decided() -> (Session, NodeId, Vec<MessageName>) {
     let mut session = settled(even("two-phase-commit"), 0);
     let trace = session.run().trace();
-    let place = trace.records().iter().position(|record| record.kind == Kind::Decide).expect("a decision");
+    let place =
+        trace.records().iter().position(|record| record.kind == RecordKind::Decide).expect("a decision");
     let decision = trace.records()[place];
     session.apply(Action::SeekRecord(place));
-    let sent = sent_last(&session.frame().flights, decision.node).collect();
+    let sent = last_sent_messages(&session.frame().flights, decision.node).collect();
     (session, decision.node, sent)
 }
 
@@ -76,19 +82,21 @@ fn a_coordinator_that_crashes_having_decided_has_decided() {
     let ends = |session: &Session| {
         let (trace, spec) = (session.run().trace(), session.run().spec());
         let of = |record: &&Record| {
-            matches!(record.kind, Kind::Arrive | Kind::Vanish)
+            matches!(record.kind, RecordKind::Arrive | RecordKind::Vanish)
                 && trace.message(record, spec).is_some_and(|name| sent.contains(&name))
         };
         trace.records().iter().filter(of).map(|record| record.kind).collect::<Vec<_>>()
     };
-    for (change, end) in [(Edit::Crash(node), Kind::Arrive), (Edit::CrashUnsent(node), Kind::Vanish)] {
+    for (change, end) in
+        [(Edit::Crash(node), RecordKind::Arrive), (Edit::CrashUnsent(node), RecordKind::Vanish)]
+    {
         edit(&mut session, change);
-        session.settle();
+        session.compute_to_completion();
         assert_eq!(session.frame().nodes[node.index()].health, Health::Crashed, "it is on show");
-        assert!(session.run().trace().records().iter().any(|record| record.kind == Kind::Decide));
+        assert!(session.run().trace().records().iter().any(|record| record.kind == RecordKind::Decide));
         assert_eq!(ends(&session), vec![end; sent.len()]);
         session.apply(Action::Undo);
-        session.settle();
+        session.compute_to_completion();
     }
 }
 
@@ -102,13 +110,13 @@ fn a_held_message_stands_still_until_it_is_let_go() {
     session.apply(Action::Seek(Time(arrives.0 - 4_000)));
     let place = flight(&session).expect("in flight").progress(session.frame().at);
     let held_at = session.frame().at;
-    edit(&mut session, Edit::Touch(name, Touch::Hold));
-    session.settle();
+    edit(&mut session, Edit::Touch(name, MessageAction::Hold));
+    session.compute_to_completion();
     session.apply(Action::Seek(Time(arrives.0 + 96_000)));
     let held = flight(&session).expect("still there");
     assert!(held.is_held(session.frame().at) && (held.progress(session.frame().at) - place).abs() < 1e-3);
-    edit(&mut session, Edit::Touch(name, Touch::Release));
-    session.settle();
+    edit(&mut session, Edit::Touch(name, MessageAction::Release));
+    session.compute_to_completion();
     let released = flight(&session).expect("on its way again");
     assert!(!released.is_held(session.frame().at + Span(1)));
     let late = released.arrives.0 - arrives.0;
@@ -126,7 +134,7 @@ fn a_timer_that_is_put_off_runs_out_later() {
     let timer = |session: &Session| session.frame().nodes[2].timer.expect("an election time-out");
     let (code, before) = timer(&session);
     edit(&mut session, Edit::PutOff(NodeId(2), code, Span::ms(80)));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(timer(&session).1.fires_at, before.fires_at + Span::ms(80));
 }
 
@@ -135,13 +143,13 @@ fn the_list_knows_what_is_touched_now_and_what_hits_nothing_any_more() {
     let (mut session, node, sent) = decided();
     let at = session.frame().at;
     for change in [
-        Edit::Touch(sent[0], Touch::Drop),
-        Edit::Touch(MessageName { nth: 900, ..sent[0] }, Touch::Drop),
+        Edit::Touch(sent[0], MessageAction::Drop),
+        Edit::Touch(MessageName { nth: 900, ..sent[0] }, MessageAction::Drop),
         Edit::Timeout(NodeId(1), 0),
         Edit::Write(NodeId(1), Key(0), None),
     ] {
         edit(&mut session, change);
-        session.settle();
+        session.compute_to_completion();
     }
     let found = hits(&session);
     assert_eq!((found[0], found[1]), (Some(at), None));
@@ -151,7 +159,7 @@ fn the_list_knows_what_is_touched_now_and_what_hits_nothing_any_more() {
     let crash = |node| Fault { kind: FaultKind::Crash { node, amnesia: false }, from: Time(0), until: end };
     edit(&mut session, Edit::AddFault(crash(node)));
     edit(&mut session, Edit::AddFault(crash(NodeId(1))));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(hits(&session)[..3], [None; 3]);
 }
 
@@ -163,10 +171,11 @@ fn a_touch_that_changes_nothing_is_told_from_one_that_does() {
         let mut session = settled((**session.scenario()).clone(), 0);
         session.apply(Action::Seek(at));
         edit(&mut session, Edit::Touch(sent[0], touch));
-        session.settle();
+        session.compute_to_completion();
         *hits(&session).last().expect("an intervention")
     };
-    let touches = [Touch::Deliver, Touch::Delay(Span::ms(5)), Touch::Duplicate(Span::ms(5))];
+    let touches =
+        [MessageAction::Deliver, MessageAction::Delay(Span::ms(5)), MessageAction::Duplicate(Span::ms(5))];
     assert_eq!(touches.map(|touch| hit(&session, touch)), [Some(at); 3]);
     // A message that never arrives is neither delivered, nor late, nor doubled.
     let (node, until) = (sent[0].to, Some(Time::ms(600)));
@@ -174,6 +183,6 @@ fn a_touch_that_changes_nothing_is_told_from_one_that_does() {
         &mut session,
         Edit::AddFault(Fault { kind: FaultKind::Crash { node, amnesia: false }, from: at, until }),
     );
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(touches.map(|touch| hit(&session, touch)), [None; 3]);
 }

@@ -23,7 +23,7 @@ fn samples() -> Vec<Intent> {
     vec![
         Intent::Act(Action::Edit(Edit::Crash(NodeId(1)), None)),
         Intent::Rename(NodeId(0), "ams".into()),
-        Intent::Arrange(Arrange::Put(NodeSet::only(NodeId(0)), "Paris".into())),
+        Intent::Arrange(TopologyEdit::Put(NodeSet::only(NodeId(0)), "Paris".into())),
         Intent::StopCleanly(NodeId(2)),
         Intent::Fail(NodeId(2), crate::model::Manner::PowerCut),
         Intent::SetCluster(Box::new(cluster)),
@@ -31,8 +31,12 @@ fn samples() -> Vec<Intent> {
         Intent::MoveIntervention { place: 0, hand, by: 10_000, is_step: false, gesture: 1 },
         Intent::Set { parameter: Parameter::Start(0), value: 250_000, gesture: None },
         Intent::Unpin,
-        Intent::State(crate::session::StateIntent::Entry(NodeId(0), 0, crate::model::Term(1))),
-        Intent::Live(LiveIntent::Act(vec![Edit::Crash(NodeId(1))])),
+        Intent::EditStartingState(crate::session::StateEditorAction::SetLogEntry(
+            NodeId(0),
+            0,
+            crate::model::Term(1),
+        )),
+        Intent::Live(LiveIntent::ApplyEdits(vec![Edit::Crash(NodeId(1))])),
     ]
 }
 
@@ -54,8 +58,8 @@ const fn restricted(intent: &Intent) -> Restricted {
         }
         // It needs an earlier edit, so `tests/scenario/what_changed.rs` has its cases.
         Intent::Revert(_) => Restricted::Refused,
-        Intent::TellLast => panic!("it only moves the playhead"),
-        Intent::State(_) => Restricted::Needs("logs"),
+        Intent::SeekToLastStoryStep => panic!("it only moves the playhead"),
+        Intent::EditStartingState(_) => Restricted::Needs("logs"),
         Intent::Unpin => Restricted::Needs("thresholds"),
         Intent::MoveIntervention { .. } => Restricted::Needs("by_hand"),
         Intent::Rename(..) | Intent::Arrange(_) | Intent::SetScript(_) => Restricted::Refused,
@@ -66,14 +70,14 @@ const fn restricted(intent: &Intent) -> Restricted {
 /// Whether an intent changes the scenario. Undo and redo must then work; otherwise the session must say what is fixed.
 fn changes(session: &mut Session, intent: &Intent) -> bool {
     let state = |session: &mut Session| {
-        session.settle();
+        session.compute_to_completion();
         (Rc::clone(session.scenario()), digest(session))
     };
     let before = state(session);
     session.perform(intent.clone()).expect("a valid intent");
     let after = state(session);
     let is_changed = after != before;
-    assert_eq!(session.take_fixed().is_none(), is_changed, "{intent:?}");
+    assert_eq!(session.take_rejected_field().is_none(), is_changed, "{intent:?}");
     assert_eq!(session.can_undo_redo(), (is_changed, false), "{intent:?}");
     if is_changed {
         for (action, expected) in [(Action::Undo, before), (Action::Redo, after)] {

@@ -38,7 +38,7 @@ fn faults_and_clients_are_those_of_both_and_settings_of_one() {
     let flaw = PROTOCOLS[1].spec.flaws[0].id;
     edit(&mut session, Edit::Flaw(flaw, true));
     edit(&mut session, Edit::Threshold(0, 2));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(digest(&session, Side::First), before, "the first is as it was");
     let beside = session.scenario().beside.as_ref().expect("two");
     assert!(beside.settings.flaw(flaw) && beside.thresholds[0] == 2);
@@ -47,22 +47,22 @@ fn faults_and_clients_are_those_of_both_and_settings_of_one() {
     session.apply(Action::Undo);
     assert_eq!(session.focus(), Side::Second);
     edit(&mut session, Edit::Nodes(7));
-    session.settle();
-    assert!(session.labs().all(|lab| lab.frame().nodes.len() == 7));
+    session.compute_to_completion();
+    assert!(session.displayed_runs().all(|lab| lab.frame().nodes.len() == 7));
 }
 
 #[test]
 fn a_second_lab_comes_and_goes_with_the_moment_kept() {
     let mut session = settled(Scenario { duration: Span::ms(800), ..Scenario::plain(&PROTOCOLS[0], 5) }, 300);
     edit(&mut session, Edit::Beside(Some(&PROTOCOLS[1])));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!((at(&session, Side::First), at(&session, Side::Second)), (Time::ms(300), Time::ms(300)));
     assert_eq!(from_json(&to_json(session.scenario())).as_ref(), Ok(&**session.scenario()), "links carry it");
     session.apply(Action::Look(Side::Second));
     session.apply(Action::Undo);
     assert!(session.lab(Side::Second).is_none() && session.focus() == Side::First);
     session.apply(Action::Redo);
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(at(&session, Side::Second), Time::ms(300));
     session.apply(Action::Look(Side::Second));
     edit(&mut session, Edit::Protocol(&PROTOCOLS[2]));
@@ -76,7 +76,7 @@ fn a_second_lab_comes_and_goes_with_the_moment_kept() {
 fn both_are_awaited_before_they_are_played() {
     let mut session = Session::new(two(60_000), None);
     session.apply(Action::Seek(Time::ms(50_000)));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!((at(&session, Side::First), at(&session, Side::Second)), (Time::ms(50_000), Time::ms(50_000)));
 }
 
@@ -84,18 +84,18 @@ fn both_are_awaited_before_they_are_played() {
 fn a_fork_is_changed_alone_and_undone() {
     let scenario = crate::scenario::find("raft/leader-crash").expect("a scenario").clone();
     let mut session = Session::new(scenario, None);
-    session.settle();
+    session.compute_to_completion();
     edit(&mut session, Edit::Fork);
     session.apply(Action::Look(Side::Second));
-    session.settle();
+    session.compute_to_completion();
     let first = session.first().run().trace().digest();
     assert_eq!(digest(&session), first, "nothing was changed yet");
     let later = session.focused().scenario().faults[0].fault.moved_to(Time::ms(1_400));
     edit(&mut session, Edit::SetFault(0, later));
     edit(&mut session, Edit::Weight(NodeId(1), 3));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.first().run().trace().digest(), first);
-    let parted = session.first().run().trace().parts_from(session.run().trace());
+    let parted = session.first().run().trace().first_difference_time(session.run().trace());
     assert!(
         parted.is_some_and(|at| at < Time::ms(1_010)),
         "another weight counts from the first vote on: {parted:?}"
@@ -104,8 +104,8 @@ fn a_fork_is_changed_alone_and_undone() {
     assert_eq!(session.focused().scenario().weights.len(), 3);
     session.apply(Action::Undo);
     session.apply(Action::Undo);
-    session.settle();
-    let parted = session.first().run().trace().parts_from(session.run().trace());
+    session.compute_to_completion();
+    let parted = session.first().run().trace().first_difference_time(session.run().trace());
     assert_eq!(parted, Some(Time::ms(1_010)), "the crash of the first run");
     edit(&mut session, Edit::Beside(None));
     assert_eq!(session.scenario().beside, None);

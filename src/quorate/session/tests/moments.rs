@@ -6,10 +6,10 @@ use super::*;
 fn a_change_keeps_the_moment() {
     let mut session = settled(long(), 1_000);
     edit(&mut session, Edit::Seed(7));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.frame().at, Time::ms(1_000));
     edit(&mut session, Edit::Nodes(7));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.frame().at, Time::ms(1_000));
     assert_eq!(session.frame().nodes.len(), 7);
 }
@@ -22,7 +22,7 @@ fn the_old_run_stays_on_show_while_the_new_one_is_computed() {
     assert!(session.computing().is_some());
     session.tick(16.0, || false);
     assert_eq!((digest(&session), session.frame().at), (before, Time::ms(1_000)));
-    session.settle();
+    session.compute_to_completion();
     assert_ne!(digest(&session), before);
     assert_eq!(digest(&session), digest(&settled(Scenario { seed: 7, ..long() }, 0)));
 }
@@ -38,7 +38,7 @@ fn what_is_played_meanwhile_is_kept() {
         assert!(session.computing().is_some());
     }
     let at = session.frame().at;
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.frame().at, at);
     assert!(session.playback().playing);
 }
@@ -52,7 +52,7 @@ fn a_step_meanwhile_is_kept_and_so_is_a_seek() {
     assert!(at > Time::ms(1_000));
     edit(&mut session, Edit::Seed(8));
     session.apply(Action::Seek(Time::ms(2_000)));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.frame().at, Time::ms(2_000));
 }
 
@@ -61,14 +61,14 @@ fn a_seek_beyond_what_is_computed_lands_there() {
     let mut session = Session::new(long(), None);
     assert!(session.run().computed() < Time::ms(50_000), "computed at once");
     session.apply(Action::Seek(Time::ms(50_000)));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.frame().at, Time::ms(50_000));
     // The same while a longer run is being computed, and is then played from there.
     edit(&mut session, Edit::Duration(Span::ms(90_000)));
     session.apply(Action::Seek(Time::ms(80_000)));
     session.apply(Action::Play);
     session.tick(16.0, || false);
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.frame().at, Time::ms(80_000));
     session.tick(16.0, || false);
     assert!(session.frame().at > Time::ms(80_000));
@@ -91,7 +91,7 @@ fn play_at_the_end_starts_again_whether_or_not_the_run_was_cut_short() {
     let mut session = settled(short(), 400);
     // Both ways in which a computation can end.
     for progress in [Progress::Done, Progress::TooLong] {
-        session.first.progress = progress;
+        session.first_run.progress = progress;
         session.apply(Action::Seek(Time::ms(400)));
         session.apply(Action::Play);
         assert_eq!(session.frame().at, Time(0));
@@ -127,11 +127,12 @@ fn a_moment_far_from_a_checkpoint_is_reached_in_several_ticks() {
     let text = r#"{"version": 1, "protocol": "paxos-commit", "nodes": 101, "duration": 400, "clients": [{"every": 5, "keys": 100}]}"#;
     let mut session = settled(from_json(text).expect("a scenario"), 0);
     let mut times = (300..400).rev().map(Time::ms);
-    let far =
-        times.find(|at| session.first.rest_before(Moment::Time(*at)).is_some()).expect("few checkpoints");
+    let far = times
+        .find(|at| session.first_run.intermediate_seek_target(RunPosition::Time(*at)).is_some())
+        .expect("few checkpoints");
     session.apply(Action::Seek(far));
-    assert!(session.frame().at < far && session.is_awaited());
-    assert_eq!(session.wanted(), far);
+    assert!(session.frame().at < far && session.is_seek_pending());
+    assert_eq!(session.playhead_target(), far);
     while session.is_busy() {
         session.tick(16.0, || false);
     }
@@ -140,10 +141,10 @@ fn a_moment_far_from_a_checkpoint_is_reached_in_several_ticks() {
 
     // A step back starts from the checkpoint again, and ends at its event.
     session.apply(Action::SeekRecord(session.run().trace().records_until(event - 2)));
-    assert!(session.is_awaited());
+    assert!(session.is_seek_pending());
     // A step on the way there must not count from the place where the session rests.
     session.apply(Action::Step(-1));
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.frame().event, event - 1);
 }
 
@@ -153,9 +154,9 @@ fn on_a_slow_machine_actions_do_less_at_once_and_end_at_the_same_moment() {
     let shorter = Action::Edit(Edit::Duration(Span::ms(1_000)), None);
     quick.apply(shorter.clone());
     slow.apply(shorter);
-    assert!(!quick.is_awaited() && quick.computing().is_none());
+    assert!(!quick.is_seek_pending() && quick.computing().is_none());
     assert!(slow.computing().is_some());
-    slow.settle();
+    slow.compute_to_completion();
     for side in [Side::First, Side::Second] {
         let shown = |session: &Session| session.lab(side).map(|lab| lab.run.moment());
         assert_eq!(shown(&slow), shown(&quick));
@@ -168,8 +169,8 @@ fn why_has_the_same_answer_on_a_slow_machine_and_while_the_run_is_computed() {
     let mut quick = settled(long(), 20_000);
     let leader = quick.frame().nodes.iter().find(|node| node.leads).expect("a leader").id;
     let answer = |session: &mut Session| {
-        session.apply(Action::Ask(Topic::Node(leader)));
-        session.settle();
+        session.apply(Action::Ask(ExplanationTopic::Node(leader)));
+        session.compute_to_completion();
         session.why().expect("an answer").text(session.run().spec(), Lang::En)
     };
     let expected = answer(&mut quick);
@@ -177,8 +178,8 @@ fn why_has_the_same_answer_on_a_slow_machine_and_while_the_run_is_computed() {
     assert_eq!(answer(&mut slowly(long(), Some(at))), expected);
     let mut early = Session::new(long(), Some(at));
     assert!(early.computing().is_some());
-    early.apply(Action::Ask(Topic::Node(leader)));
-    assert_eq!((early.question(), early.why()), (Some(Topic::Node(leader)), None));
+    early.apply(Action::Ask(ExplanationTopic::Node(leader)));
+    assert_eq!((early.question(), early.why()), (Some(ExplanationTopic::Node(leader)), None));
     assert_eq!(answer(&mut early), expected);
 }
 
@@ -198,6 +199,6 @@ fn the_way_to_a_moment_leads_over_events_without_records() {
     for at in (300..2_900).step_by(97).map(Time::ms) {
         session.apply(Action::Seek(at));
         (0..256).for_each(|_| _ = session.tick(16.0, || false));
-        assert_eq!((session.frame().at, session.is_awaited()), (at, false));
+        assert_eq!((session.frame().at, session.is_seek_pending()), (at, false));
     }
 }

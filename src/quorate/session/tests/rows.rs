@@ -2,17 +2,17 @@
 
 use super::*;
 use crate::model::Lang;
-use crate::survive::{self, READY};
+use crate::survive::{self, CLUSTER_PRESETS};
 
 #[test]
 fn the_run_of_a_row_is_at_its_point_within_15_seconds() {
     let mut slow = Vec::new();
-    for ready in READY {
+    for ready in CLUSTER_PRESETS {
         let cluster = survive::Cluster::from_json(ready.document).expect("a cluster");
         for row in cluster.survey().rows {
             let Ok(run) = cluster.run(&row.steps, row.leader) else { continue };
-            let (point, mut session) = (survive::settled(&run), Session::new(run, None));
-            session.settle();
+            let (point, mut session) = (survive::steady_state_time(&run), Session::new(run, None));
+            session.compute_to_completion();
             session.apply(Action::Play);
             let mut watched_ms = 0;
             while session.frame().at < point && watched_ms < 60_000 {
@@ -30,12 +30,12 @@ fn the_run_of_a_row_is_at_its_point_within_15_seconds() {
 
 #[test]
 fn the_run_of_a_row_says_that_its_property_broke() {
-    let ready = READY.iter().find(|ready| ready.id == "three-sentinels").expect("a cluster");
-    let run = survive::Cluster::from_json(ready.document).expect("a cluster").opening(None);
+    let ready = CLUSTER_PRESETS.iter().find(|ready| ready.id == "three-sentinels").expect("a cluster");
+    let run = survive::Cluster::from_json(ready.document).expect("a cluster").initial_scenario(None);
     let mut session = Session::new(run, None);
-    session.settle();
+    session.compute_to_completion();
     session.apply(Action::Tell(1));
-    session.settle();
+    session.compute_to_completion();
     let small = session.telling(Lang::En).expect("a stop").caption.small;
     assert!(small.starts_with("“Acknowledged writes survive” was violated at"), "{small}");
 }

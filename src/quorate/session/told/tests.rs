@@ -1,7 +1,7 @@
 use crate::model::{Lang, NodeId, Time};
 use crate::session::Side;
 use crate::session::tests::{digest, edit, slowly};
-use crate::session::{Action, Answer, Edit, Session};
+use crate::session::{Action, Edit, QuestionResponse, Session};
 use crate::tell::Reader;
 
 /// Plays a run as the page does, at 60 frames a second, and answers questions at once. Returns each sentence
@@ -57,10 +57,10 @@ fn a_goal_is_reached_by_what_it_allows_and_by_nothing_else() {
     let mut session = Session::new(scenario, None);
     watched(&mut session);
     edit(&mut session, Edit::Seed(4));
-    assert_eq!(session.take_fixed(), Some("seed"));
+    assert_eq!(session.take_rejected_field(), Some("seed"));
     assert!(!session.is_edited(), "what the goal does not allow stays");
     edit(&mut session, Edit::Weight(NodeId(1), 1));
-    assert!(session.take_fixed().is_none() && session.trial().expect("a goal").1.is_reached());
+    assert!(session.take_rejected_field().is_none() && session.trial().expect("a goal").1.is_reached());
     let reply = session.reply(Side::First, Lang::En).expect("an answer");
     assert_eq!(reply, "Writes now stop while S1 is down.");
     session.apply(Action::Tell(1));
@@ -98,7 +98,7 @@ fn the_run_waits_for_an_answer() {
     let told = session.telling(Lang::En).expect("what is said to it");
     assert!(
         session.playback().playing
-            && told.answer == Some(Answer::Given(1))
+            && told.answer == Some(QuestionResponse::Given(1))
             && told.caption.text != asked.caption.text
     );
 }
@@ -136,7 +136,7 @@ fn who_cannot_answer_is_not_asked() {
 fn a_run_that_is_checked_again_is_told_on_from_the_same_stop() {
     let scenario = crate::scenario::find("raft/leader-crash").expect("a scenario").clone();
     let mut session = Session::new(scenario, None);
-    session.settle();
+    session.compute_to_completion();
     session.apply(Action::Tell(1));
     let seen = |session: &Session| {
         let telling = session.telling(Lang::En).map(|telling| (telling.place, telling.caption.text));
@@ -144,7 +144,7 @@ fn a_run_that_is_checked_again_is_told_on_from_the_same_stop() {
     };
     let before = seen(&session);
     session.apply(Action::Check);
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(seen(&session), before);
 }
 
@@ -152,7 +152,7 @@ fn a_run_that_is_checked_again_is_told_on_from_the_same_stop() {
 fn who_starts_late_in_a_story_is_not_led_back() {
     let scenario = crate::scenario::find("raft/leader-crash").expect("a scenario").clone();
     let mut session = Session::new(scenario, None);
-    session.settle();
+    session.compute_to_completion();
     session.apply(Action::SeekPast(Time::ms(1_800)));
     session.apply(Action::Play);
     let mut last = session.frame().at;
@@ -179,7 +179,7 @@ fn every_lesson_is_told_alike_on_a_slow_machine() {
             for action in [Action::Solve, leaves, Action::Tell(1)] {
                 for session in &mut both {
                     session.apply(action.clone());
-                    session.settle();
+                    session.compute_to_completion();
                 }
                 assert_eq!(seen(&both[0]), seen(&both[1]), "{id}, turn {turn}: {action:?}");
             }
@@ -194,11 +194,11 @@ fn on_a_slow_machine_a_goal_stays_on_show_and_no_key_is_lost() {
     watched(&mut session);
     edit(&mut session, Edit::Weight(NodeId(4), 2));
     assert!(session.computing().is_some() && session.trial().is_some());
-    session.settle();
+    session.compute_to_completion();
     // A presenter goes on without having reached the goal.
     session.apply(Action::LeaveGoal);
     session.apply(Action::Tell(1));
     assert!(session.computing().is_some());
-    session.settle();
+    session.compute_to_completion();
     assert_eq!(session.trial().expect("the next goal").1.number, (1, 2));
 }

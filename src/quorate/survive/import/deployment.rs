@@ -1,8 +1,8 @@
 //! Recognises Helm values, Kubernetes manifests and Compose files. They describe how to start a cluster, but usually
 //! not its members or their roles.
 
-use crate::scenario::{Refusal, Words, words};
-use crate::survive::input::source::{lines, whole};
+use crate::scenario::{InputError, LocalizedText, words};
+use crate::survive::input::source::{file_error, non_blank_lines};
 use crate::survive::model::{System, phrases};
 
 /// Keys that are typical of Helm charts.
@@ -13,7 +13,7 @@ const HELM_KEYS: [&str; 12] = [
 ];
 
 /// Products that run a supported database with their own failover mechanism, each with a word that identifies it.
-const UNSUPPORTED: [(&str, &str); 5] = [
+const UNSUPPORTED_PRODUCTS: [(&str, &str); 5] = [
     ("cnpg", "CloudNativePG"),
     ("cloudnative-pg", "CloudNativePG"),
     ("repmgr", "repmgr"),
@@ -22,13 +22,13 @@ const UNSUPPORTED: [(&str, &str); 5] = [
 ];
 
 /// The IDs of the assumptions that an importer records when it has to guess a cluster's members.
-pub(super) const GUESSED_MEMBERS: [&str; 2] = ["members", "replica-count"];
+pub(super) const GUESSED_MEMBER_ASSUMPTION_IDS: [&str; 2] = ["members", "replica-count"];
 /// The ID of the assumption that the coordination store runs on separate hosts.
-const STORE_HOSTS: &str = "store-hosts";
+const STORE_HOSTS_ASSUMPTION_ID: &str = "store-hosts";
 
 /// Returns the name of the deployment file format of `text`, or `None` if it is not a deployment file.
-pub(super) fn kind(text: &str) -> Option<Words> {
-    let keys: Vec<_> = lines(text).filter_map(|line| Some(line.text.split_once(':')?.0)).collect();
+pub(super) fn detect_file_kind(text: &str) -> Option<LocalizedText> {
+    let keys: Vec<_> = non_blank_lines(text).filter_map(|line| Some(line.text.split_once(':')?.0)).collect();
     let has = |key: &str| keys.contains(&key);
     if has("apiVersion") && has("kind") || has("\"apiVersion\"") && has("\"kind\"") {
         Some(words!("a Kubernetes manifest"))
@@ -39,19 +39,19 @@ pub(super) fn kind(text: &str) -> Option<Words> {
         let lower = text.to_lowercase();
         let signs = HELM_KEYS.into_iter().filter(|key| has(key)).count()
             + usize::from(has("replicas") && has("enabled"));
-        (signs > 1 || has("replicaCount") || signs == 1 && named_systems(&lower).next().is_some())
+        (signs > 1 || has("replicaCount") || signs == 1 && mentioned_systems(&lower).next().is_some())
             .then(|| words!("a Helm values file"))
     }
 }
 
 /// Returns the systems mentioned in `text`, which must be in lower case.
-fn named_systems(text: &str) -> impl Iterator<Item = System> {
+fn mentioned_systems(text: &str) -> impl Iterator<Item = System> {
     let all = System::ALL.iter().rev().copied();
-    all.filter(|system| system.descriptor().deployment.keywords.iter().any(|word| text.contains(word)))
+    all.filter(|system| system.descriptor().deployment_hint.keywords.iter().any(|word| text.contains(word)))
 }
 
 /// The lines outside top-level YAML entries, such as command output that was pasted with the file.
-pub(super) fn remainder(text: &str) -> String {
+pub(super) fn text_outside_yaml(text: &str) -> String {
     let mut is_in_entry = false;
     let is_outside = |line: &&str| {
         if !line.starts_with([' ', '-', '#', '\n']) {
@@ -64,29 +64,32 @@ pub(super) fn remainder(text: &str) -> String {
 }
 
 /// If a text is a deployment file, returns an error that says what to provide instead.
-pub(super) fn refusal(text: &str) -> Option<Refusal> {
-    let (kind, lower) = (kind(text)?, text.to_lowercase());
-    if let Some((_, name)) = UNSUPPORTED.iter().find(|(word, _)| lower.contains(word)) {
+pub(super) fn deployment_file_error(text: &str) -> Option<InputError> {
+    let (kind, lower) = (detect_file_kind(text)?, text.to_lowercase());
+    if let Some((_, name)) = UNSUPPORTED_PRODUCTS.iter().find(|(word, _)| lower.contains(word)) {
         let found = words!("{kind} for {name}, whose failover mechanism Quorate does not model", kind, name);
-        return Some(whole(words!("the configuration of a supported system"), found));
+        return Some(file_error(words!("the configuration of a supported system"), found));
     }
     // A file may deploy several systems, such as a database and its store.
-    let advice = named_systems(&lower).map(|system| {
+    let advice = mentioned_systems(&lower).map(|system| {
         let (name, id) = (system.name(), system.profile().id);
-        let commands = system.descriptor().deployment.commands;
+        let commands = system.descriptor().deployment_hint.commands;
         if commands.is_empty() {
             return words!("a cluster file with `system` set to `{id}` (for {name})", id, name);
         }
-        let quoted = commands.iter().map(|command| phrases::name(&format!("`{command}`"))).collect();
-        words!("the output of {commands} (for {name})", commands = phrases::all_of(quoted), name)
+        let quoted = commands.iter().map(|command| phrases::untranslated(&format!("`{command}`"))).collect();
+        words!("the output of {commands} (for {name})", commands = phrases::join_with_and(quoted), name)
     });
     let expected = advice.reduce(|first, second| words!("{first}, or {second}", first, second));
     let mut found = words!("{kind}, which does not show the state of the running cluster", kind);
-    if named_systems(&lower).flat_map(|system| system.profile().facts).any(|fact| fact.id == STORE_HOSTS) {
+    if mentioned_systems(&lower)
+        .flat_map(|system| system.profile().assumption_kinds)
+        .any(|fact| fact.id == STORE_HOSTS_ASSUMPTION_ID)
+    {
         found = words!(
             "{found}. If the store is Kubernetes or Consul and runs on separate hosts, confirm the assumption about the store's hosts after you import that output",
             found
         );
     }
-    Some(whole(expected.unwrap_or_else(super::supported), found))
+    Some(file_error(expected.unwrap_or_else(super::describe_supported_formats), found))
 }

@@ -1,39 +1,47 @@
 //! An imported cluster, whose nodes can be referred to by name or by address.
 
-use crate::scenario::{Refusal, Words};
-use crate::survive::input::addresses::{Address, authority, find, port};
-use crate::survive::input::hosts::{host, is_same};
-use crate::survive::model::{Cluster, Step};
+use crate::scenario::{InputError, LocalizedText};
+use crate::survive::input::addresses::{NodeAddress, find_matching, parse_host_and_port, parse_port};
+use crate::survive::input::hosts::{is_same_host, normalized_host};
+use crate::survive::model::{Cluster, FailureStep};
 
 /// A cluster that was read from a file.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Imported {
+pub struct ImportedCluster {
     /// The cluster, which has passed [`Cluster::check`].
     pub cluster: Cluster,
     /// Remarks on the input, such as lines that were not used. Assumptions are stored in the cluster.
-    pub notes: Vec<Words>,
-    pub(in crate::survive) addresses: Vec<Address>,
+    pub notes: Vec<LocalizedText>,
+    pub(in crate::survive) addresses: Vec<NodeAddress>,
 }
 
-impl Imported {
+impl ImportedCluster {
     /// Returns each address with the site and node names assigned to it, omitting names that are obvious from the
     /// address. A port is only included if it distinguishes nodes.
     #[doc(hidden)]
     #[must_use]
-    pub fn names(&self) -> Vec<(String, Vec<String>)> {
+    pub fn names_by_address(&self) -> Vec<(String, Vec<String>)> {
         let first: Vec<_> = self.addresses.chunk_by(|a, b| a.node == b.node).map(|own| &own[0]).collect();
         let mut groups: Vec<(String, Vec<String>)> = Vec::new();
         for own in &first {
-            let alike = first
-                .iter()
-                .filter(|other| other.is_arbiter == own.is_arbiter && is_same(&other.text, &own.text));
-            let address = if alike.count() > 1 { own.text.clone() } else { host(&own.text) };
-            let site = self.cluster.sites.contains(&own.machine).then(|| (host(&own.text), &own.machine));
+            let alike = first.iter().filter(|other| {
+                other.is_arbiter == own.is_arbiter && is_same_host(&other.host_and_port, &own.host_and_port)
+            });
+            let address = if alike.count() > 1 {
+                own.host_and_port.clone()
+            } else {
+                normalized_host(&own.host_and_port)
+            };
+            let site = self
+                .cluster
+                .sites
+                .contains(&own.machine)
+                .then(|| (normalized_host(&own.host_and_port), &own.machine));
             for (address, name) in site.into_iter().chain([(address, &own.node)]) {
                 match groups.iter_mut().find(|group| group.0 == address) {
                     // A name such as `sentinel-on-oak` contains its host too.
-                    _ if name.split("-on-").any(|part| is_same(part, &address)) => {}
+                    _ if name.split("-on-").any(|part| is_same_host(part, &address)) => {}
                     Some((_, names)) => names.extend((!names.contains(name)).then(|| name.clone())),
                     None => groups.push((address, vec![name.clone()])),
                 }
@@ -42,27 +50,28 @@ impl Imported {
         groups
     }
 
-    /// Like [`Cluster::step`], but also accepts addresses.
-    pub(crate) fn step(&self, names: &str, clean: bool) -> Result<Step, Refusal> {
-        self.cluster.step(&self.resolve(names, |own| &own.machine), clean)
+    /// Like [`Cluster::parse_failure_step`], but also accepts addresses.
+    pub(crate) fn parse_failure_step(&self, names: &str, clean: bool) -> Result<FailureStep, InputError> {
+        self.cluster.parse_failure_step(&self.resolve_addresses(names, |own| &own.machine), clean)
     }
 
-    /// Like [`Cluster::assign`], but also accepts addresses.
+    /// Like [`Cluster::assign_site`], but also accepts addresses.
     #[cfg(feature = "cli")]
-    pub(crate) fn assign(&mut self, assignment: &str) -> Result<(), Refusal> {
+    pub(crate) fn assign_site(&mut self, assignment: &str) -> Result<(), InputError> {
         let (site, names) = assignment.split_at(assignment.find('=').map_or(assignment.len(), |at| at + 1));
-        self.cluster.assign(&[site, &self.resolve(names, |own| &own.node)].concat())
+        self.cluster.assign_site(&[site, &self.resolve_addresses(names, |own| &own.node)].concat())
     }
 
     /// Replaces the addresses in a comma-separated list with names. `name_for_host` chooses the name for an address
     /// without a port.
-    fn resolve(&self, list: &str, whole: fn(&Address) -> &str) -> String {
+    fn resolve_addresses(&self, list: &str, name_for_host: fn(&NodeAddress) -> &str) -> String {
         let resolve = |given: &str| {
             let (address, isolation) = given.trim().strip_suffix("..").map_or((given, ""), |own| (own, ".."));
-            let address = authority(address).filter(|_| self.cluster.losses(given.trim()).is_err())?;
-            let is_whole = port(address).is_none() && isolation.is_empty();
-            let name = |own| [if is_whole { whole(own) } else { &own.node }, isolation].concat();
-            let mut names: Vec<_> = find(&self.addresses, address).into_iter().map(name).collect();
+            let address = parse_host_and_port(address)
+                .filter(|_| self.cluster.resolve_components(given.trim()).is_err())?;
+            let is_whole = parse_port(address).is_none() && isolation.is_empty();
+            let name = |own| [if is_whole { name_for_host(own) } else { &own.node }, isolation].concat();
+            let mut names: Vec<_> = find_matching(&self.addresses, address).into_iter().map(name).collect();
             names.dedup();
             (!names.is_empty()).then(|| names.join(","))
         };

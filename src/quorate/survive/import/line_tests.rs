@@ -6,7 +6,7 @@ use super::tests::{
 };
 use super::{import, import_files, is_cluster};
 use crate::model::Lang;
-use crate::survive::model::{Answer, Step};
+use crate::survive::model::{Answer, FailureStep};
 
 const ENSEMBLE: &str = "server.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n";
 
@@ -30,9 +30,9 @@ fn unread_configuration_makes_results_uncertain_but_prose_does_not() {
     ] {
         let text = format!("{ENSEMBLE}{line}");
         assert!(notes(&text).starts_with("Line 4: ") && !notes(&text).contains("secret"), "{line}");
-        let saved = cluster(&cluster(&text).to_text());
+        let saved = cluster(&cluster(&text).to_pretty_json());
         assert_eq!(
-            saved.after(&[Step::lose(vec![saved.loss("a").expect("a node")])]).writes,
+            saved.after(&[FailureStep::lose(vec![saved.loss("a").expect("a node")])]).writes,
             writes,
             "{line}"
         );
@@ -134,7 +134,7 @@ fn messages_about_several_files_name_the_file_and_its_line() {
     assert!(range.notes[0].get(Lang::Zh).starts_with("b.conf 第 1 行至第 2 行"));
     assert_eq!(both(ENSEMBLE, "oraclePath=/x").unwrap_err().path, "line 1 of b.conf");
     assert_eq!(both(ENSEMBLE, "server.4=d:1:2").expect("a cluster").cluster.assumptions, ["last-list"]);
-    assert_eq!(both(ENSEMBLE, &cluster(ZOO).to_text()).unwrap_err().path, "b.conf");
+    assert_eq!(both(ENSEMBLE, &cluster(ZOO).to_pretty_json()).unwrap_err().path, "b.conf");
     assert!(is_cluster("appendonly yes\nmin-replicas-to-write 1"));
 }
 
@@ -182,7 +182,7 @@ fn the_longest_lines_of_several_files_are_not_taken_for_wrapped_lines() {
 
 #[test]
 fn a_file_name_that_could_be_data_is_removed_only_if_it_repeats() {
-    let text = super::Files::new(&[("", "list:1:a\nlist:2:b\npostgresql.conf:\ndb:2888:3888")]).text;
+    let text = super::CombinedInput::new(&[("", "list:1:a\nlist:2:b\npostgresql.conf:\ndb:2888:3888")]).text;
     assert_eq!(text, "a\nb\npostgresql.conf:\ndb:2888:3888\n");
 }
 
@@ -229,6 +229,6 @@ fn voters_that_share_an_address_are_an_assumption() {
 #[test]
 fn a_consul_voter_that_is_far_behind_counts_as_down() {
     for (lag, is_down) in [("250 commits", false), ("251 commits", true)] {
-        assert_eq!(cluster(&CONSUL.replace("22 commits", lag)).nodes[2].down, is_down);
+        assert_eq!(cluster(&CONSUL.replace("22 commits", lag)).nodes[2].is_down_after_joining, is_down);
     }
 }

@@ -1,6 +1,6 @@
 //! What holds for every format, and the samples that the formats' own tests share.
 
-use super::{Refusal, import, is_cluster};
+use super::{InputError, import, is_cluster};
 use crate::model::Lang;
 use crate::survive::model::Member;
 
@@ -65,7 +65,7 @@ pub(in crate::survive) fn assumed(text: &str) -> String {
     cluster(text).assumptions.join(", ")
 }
 
-pub(in crate::survive) fn refusal(text: &str) -> Refusal {
+pub(in crate::survive) fn refusal(text: &str) -> InputError {
     assert!(is_cluster(text), "{text}");
     import(text).unwrap_err()
 }
@@ -93,7 +93,7 @@ fn no_message_has_a_password_or_an_address() {
         }
         for text in texts {
             let said =
-                import(&text).map_or_else(|refusal| refusal.to_string(), |imported| format!("{imported:?}"));
+                import(&text).map_or_else(|error| error.to_string(), |imported| format!("{imported:?}"));
             assert!(
                 ["secret", "10.1", "corp", "c0ffee"].iter().all(|private| !said.contains(private)),
                 "{said}"
@@ -207,8 +207,8 @@ fn no_mutation_panics() {
                 let end = chars.len().min(start + [0, 1, 8, 2000][below(4)]);
                 chars.splice(start..end, PIECES[below(PIECES.len())].chars());
             }
-            if let Err(refusal) = import(&chars.into_iter().collect::<String>()) {
-                assert!(!refusal.sentence(Lang::Zh).contains('\n'));
+            if let Err(error) = import(&chars.into_iter().collect::<String>()) {
+                assert!(!error.sentence(Lang::Zh).contains('\n'));
             }
         }
     }

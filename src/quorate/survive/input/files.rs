@@ -2,60 +2,62 @@
 
 use super::{prefixes, source, wraps};
 use crate::model::Lang;
-use crate::scenario::{Found, Refusal, Words};
+use crate::scenario::{FoundInput, InputError, LocalizedText};
 
 /// The cleaned text of one or more files.
 #[derive(Default)]
-pub(in crate::survive) struct Files {
+pub(in crate::survive) struct CombinedInput {
     pub text: String,
     /// The numbers of the lines that may continue a wrapped line.
-    pub continuations: Vec<usize>,
+    pub continuation_lines: Vec<usize>,
     /// The line number at which each file after the first starts. This includes files that only appear as `grep`
     /// prefixes.
-    pub starts: Vec<usize>,
+    pub file_start_lines: Vec<usize>,
     /// Each file's name, and the number of lines before it.
-    names: Vec<(String, usize)>,
+    file_offsets: Vec<(String, usize)>,
 }
 
-impl Files {
+impl CombinedInput {
     /// Concatenates files, which are given as (name, text) pairs.
     pub fn new(files: &[(&str, &str)]) -> Self {
         let (mut all, mut before) = (Self::default(), 0);
         for (name, text) in files {
-            let plain = source::plain(text);
+            let plain = source::sanitize(text);
             let (lines, starts) = prefixes::strip(&plain);
-            all.continuations.extend(wraps::continuations(&lines).iter().map(|index| before + index + 1));
-            all.starts
+            all.continuation_lines
+                .extend(wraps::find_continuation_lines(&lines).iter().map(|index| before + index + 1));
+            all.file_start_lines
                 .extend([0].iter().chain(&starts).map(|index| before + index + 1).filter(|line| *line > 1));
-            all.names.push((name.replace(|c: char| c.is_control() || source::is_invisible(c), ""), before));
+            all.file_offsets
+                .push((name.replace(|c: char| c.is_control() || source::is_invisible(c), ""), before));
             before += lines.len();
             all.text.extend(lines.iter().flat_map(|line| [line, "\n"]));
         }
-        all.starts.sort_unstable();
-        all.starts.dedup();
+        all.file_start_lines.sort_unstable();
+        all.file_start_lines.dedup();
         all
     }
 
     /// Rewrites each "line N" in a message to name the file and its own line, if there are several files.
-    pub fn locate(&self, message: &Words) -> Words {
-        Words::each(|lang| self.locate_in(message.get(lang), lang))
+    pub fn remap_line_numbers(&self, message: &LocalizedText) -> LocalizedText {
+        LocalizedText::each(|lang| self.remap_lines_in_text(message.get(lang), lang))
     }
 
-    pub fn locate_refusal(&self, mut refusal: Refusal) -> Refusal {
-        if let Found::Value(found) = &mut refusal.found {
-            *found = self.locate(found);
+    pub fn remap_error_lines(&self, mut error: InputError) -> InputError {
+        if let FoundInput::Value(found) = &mut error.found {
+            *found = self.remap_line_numbers(found);
         }
-        refusal.path = self.locate_in(&refusal.path, Lang::En);
-        refusal.expected = self.locate(&refusal.expected);
-        refusal
+        error.path = self.remap_lines_in_text(&error.path, Lang::En);
+        error.expected = self.remap_line_numbers(&error.expected);
+        error
     }
 
-    fn locate_in(&self, mut rest: &str, lang: Lang) -> String {
+    fn remap_lines_in_text(&self, mut rest: &str, lang: Lang) -> String {
         let mut out = String::new();
-        while let Some(at) = rest.find(|c: char| c.is_ascii_digit()).filter(|_| self.names.len() > 1) {
+        while let Some(at) = rest.find(|c: char| c.is_ascii_digit()).filter(|_| self.file_offsets.len() > 1) {
             let end = at + rest[at..].bytes().take_while(u8::is_ascii_digit).count();
             let (start, number) = (&rest[..at], rest[at..end].parse().unwrap_or(0));
-            let file = self.names.iter().rfind(|(_, before)| *before < number);
+            let file = self.file_offsets.iter().rfind(|(_, before)| *before < number);
             let located = file.and_then(|(name, before)| {
                 let line = number - before;
                 let is_line = lang == Lang::En && (start.ends_with("Line ") || start.ends_with("line "));

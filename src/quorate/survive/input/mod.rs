@@ -17,14 +17,14 @@ pub(super) mod source;
 pub(super) mod unread;
 pub(super) mod wraps;
 
-pub(super) use report::Report;
+pub(super) use report::ImportReport;
 
-use crate::scenario::Refusal;
+use crate::scenario::InputError;
 use crate::survive::model::Cluster;
 
 /// How a format is recognised.
 #[derive(Clone, Copy)]
-pub(super) enum Sign {
+pub(super) enum FormatDetector {
     /// Tests whether the text contains a line that is characteristic of the format.
     Line(fn(&str) -> bool),
     /// Tests a JSON or JavaScript object by its text and top-level keys. If it is mixed with another format, `key`
@@ -32,22 +32,22 @@ pub(super) enum Sign {
     Object { key: &'static str, test: fn(&str, &[String]) -> bool },
 }
 
-type Reader = fn(&str, &mut Report) -> Result<Cluster, Refusal>;
+type FormatParser = fn(&str, &mut ImportReport) -> Result<Cluster, InputError>;
 
 /// A kind of configuration file or command output that can be imported.
-pub(super) struct Format {
+pub(super) struct InputFormat {
     /// If a text matches several formats, the one with the lowest value is used. The values are unique.
-    pub rank: u8,
-    pub sign: Sign,
+    pub detection_order: u8,
+    pub detector: FormatDetector,
     /// Tests whether a text belongs to this system but does not describe a cluster by itself.
-    pub is_part: fn(&str) -> bool,
-    pub read: Reader,
+    pub is_partial_input: fn(&str) -> bool,
+    pub read: FormatParser,
     /// Whether the text may exceed the usual size limit.
-    pub is_large: bool,
+    pub allows_large_input: bool,
 }
 
-impl Format {
-    pub const fn new(rank: u8, sign: Sign, read: Reader) -> Self {
-        Self { rank, sign, is_part: |_| false, read, is_large: false }
+impl InputFormat {
+    pub const fn new(detection_order: u8, detector: FormatDetector, read: FormatParser) -> Self {
+        Self { detection_order, detector, is_partial_input: |_| false, read, allows_large_input: false }
     }
 }

@@ -11,29 +11,31 @@ use std::net::Ipv6Addr;
 const LENGTH_MAX: usize = NAME_MAX - 6;
 
 /// A sequence of at least this many hexadecimal digits is treated as an ID. An IPv4 address in hexadecimal has 8.
-const HEX_MIN: usize = 8;
+const HEX_ID_LENGTH_MIN: usize = 8;
 
 /// A word of at least this length is treated as a key or a Bech32 address.
-const KEY_MIN: usize = 32;
+const KEY_LENGTH_MIN: usize = 32;
 
 /// Replaces each node's raw name from the file (a name, host, URL or empty string) with its final name. If the
 /// redacted name is empty or a duplicate, the node is called `numbered(index)`.
 pub(in crate::survive) fn assign(nodes: &mut [Member], numbered: impl Fn(usize) -> String) {
-    let wishes: Vec<_> = nodes.iter().map(|node| public(&node.name)).collect();
+    let candidates: Vec<_> = nodes.iter().map(|node| redact_name(&node.name)).collect();
     let mut counts = BTreeMap::new();
-    for wish in wishes.iter().flatten() {
-        *counts.entry(wish.clone()).or_insert(0) += 1;
+    for candidate in candidates.iter().flatten() {
+        *counts.entry(candidate.clone()).or_insert(0) += 1;
     }
-    let mut taken: BTreeSet<String> = counts.keys().map(|wish| wish.to_lowercase()).collect();
-    for (index, (node, wish)) in nodes.iter_mut().zip(wishes).enumerate() {
-        node.name = wish.filter(|wish| counts[wish] == 1).unwrap_or_else(|| unused(&numbered(index), &taken));
+    let mut taken: BTreeSet<String> = counts.keys().map(|candidate| candidate.to_lowercase()).collect();
+    for (index, (node, candidate)) in nodes.iter_mut().zip(candidates).enumerate() {
+        node.name = candidate
+            .filter(|candidate| counts[candidate] == 1)
+            .unwrap_or_else(|| unused_variant(&numbered(index), &taken));
         taken.insert(node.name.to_lowercase());
     }
 }
 
 /// Returns `name` if it is unused. Otherwise, returns a variant with letters instead of digits, which cannot be
 /// mistaken for the original.
-pub(super) fn unused(name: &str, used: &BTreeSet<String>) -> String {
+pub(super) fn unused_variant(name: &str, used: &BTreeSet<String>) -> String {
     let letter = |c: char| c.to_digit(10).map_or(c, |digit| b"zabcdefghi"[digit as usize].into());
     let mut free = name.to_owned();
     while used.contains(&free.to_lowercase()) {
@@ -44,7 +46,7 @@ pub(super) fn unused(name: &str, used: &BTreeSet<String>) -> String {
 }
 
 /// Adds `name` to `taken` and returns it, with a numeric suffix if it was already taken.
-pub(in crate::survive) fn unique(name: &str, taken: &mut BTreeSet<String>) -> String {
+pub(in crate::survive) fn reserve_unique(name: &str, taken: &mut BTreeSet<String>) -> String {
     let (mut free, mut number) = (name.to_owned(), 1);
     while !taken.insert(free.clone()) {
         number += 1;
@@ -54,22 +56,22 @@ pub(in crate::survive) fn unique(name: &str, taken: &mut BTreeSet<String>) -> St
 }
 
 /// Returns the part of a name that is safe to publish, or `None` if no part is.
-pub(in crate::survive) fn public(name: &str) -> Option<String> {
+pub(in crate::survive) fn redact_name(name: &str) -> Option<String> {
     let printable: String =
         name.chars().filter(|&c| !is_invisible(c) && (!c.is_control() || c.is_whitespace())).collect();
     // Commas separate the names on a command line, and backticks quote them in sentences.
     let words = printable
         .split(|c: char| c.is_whitespace() || matches!(c, ',' | '`'))
         .filter(|word| !word.is_empty());
-    let name = words.map(public_word).collect::<Option<Vec<_>>>()?.join(" ");
+    let name = words.map(redact_word).collect::<Option<Vec<_>>>()?.join(" ");
     let name = name.chars().take(LENGTH_MAX).collect::<String>().trim_end().to_owned();
     (name.contains(char::is_alphabetic) && name != "localhost" && !has_ipv4(&name)).then_some(name)
 }
 
 /// Removes the scheme, domain, port and path from a word. Returns `None` if the word is an IP address, an ID or a key.
-fn public_word(word: &str) -> Option<&str> {
+fn redact_word(word: &str) -> Option<&str> {
     let (is_url, host) = word.split_once("://").map_or((false, word), |(_, rest)| (true, rest));
-    let is_key = |run: &str| run.len() >= KEY_MIN;
+    let is_key = |run: &str| run.len() >= KEY_LENGTH_MIN;
     if has_ipv4(host)
         || host.matches(':').count() > 1
         || is_url && host.contains('@')
@@ -81,7 +83,7 @@ fn public_word(word: &str) -> Option<&str> {
     let has_domain = host.split('.').skip(1).any(|label| label.starts_with(char::is_alphabetic));
     let ends = |c| c == ':' || is_url && c == '/' || has_domain && matches!(c, '.' | '@');
     let label = host.split(ends).next()?;
-    let is_id = |run: &str| run.len() >= HEX_MIN && run.contains(|c: char| c.is_ascii_digit());
+    let is_id = |run: &str| run.len() >= HEX_ID_LENGTH_MIN && run.contains(|c: char| c.is_ascii_digit());
     let is_ipv6 = |rest: &str| rest.replace('-', ":").parse::<Ipv6Addr>().is_ok();
     let mut tails = label.match_indices('-').take(8).map(|(at, _)| &label[at + 1..]);
     let is_address =
@@ -113,7 +115,7 @@ mod tests {
             ("rs0-shard-00-01.example.net", "rs0-shard-00-01"),
             (" Big\u{202e}  Stake, www.stake.example\n", "Big Stake stake"),
         ] {
-            assert_eq!(public(name).as_deref(), Some(shown));
+            assert_eq!(redact_name(name).as_deref(), Some(shown));
         }
     }
 
@@ -134,7 +136,7 @@ mod tests {
             "localhost:27018",
             "",
         ] {
-            assert_eq!(public(name), None, "{name}");
+            assert_eq!(redact_name(name), None, "{name}");
         }
     }
 

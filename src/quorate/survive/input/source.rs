@@ -1,30 +1,30 @@
 //! Removes terminal and editor artefacts from input text, and splits it into numbered lines.
 
-use crate::scenario::{Found, Refusal, Words, clipped, words};
+use crate::scenario::{FoundInput, InputError, LocalizedText, excerpt_for_error, words};
 use std::borrow::Cow;
 
 /// A line of input, or a part of one, with its line number.
 #[derive(Clone, Copy)]
-pub(in crate::survive) struct Line<'a> {
+pub(in crate::survive) struct InputLine<'a> {
     /// The number of the line, from 1.
     pub number: usize,
     /// The text of the line, or the part of it that is being parsed.
     pub text: &'a str,
 }
 
-impl<'a> Line<'a> {
+impl<'a> InputLine<'a> {
     /// The error for this line. It shows at most the name of a setting, because values may be private.
-    pub fn refuse(self, expected: Words) -> Refusal {
+    pub fn to_error(self, expected: LocalizedText) -> InputError {
         let is_name = |key: &str| {
             let stem = key.trim_end_matches(|c: char| c.is_ascii_digit()).trim_end_matches('.');
             !stem.is_empty() && stem.chars().all(|c| c.is_ascii_alphabetic() || c == '_')
         };
         let key = self.text.split_once('=').or(self.text.split_once(": ")).map(|(key, _)| key.trim());
         let found = match key.filter(|key| is_name(key)) {
-            Some(key) => words!("an unsupported value for {key}", key = quoted(key)),
+            Some(key) => words!("an unsupported value for {key}", key = quote_excerpt(key)),
             None => words!("something else"),
         };
-        refuse_line(self.number, expected, found)
+        line_error(self.number, expected, found)
     }
 
     /// Whether this is a prompt with its command, a query without a prompt, or the name of a file as `head` prints it.
@@ -37,7 +37,7 @@ impl<'a> Line<'a> {
             .iter()
             .any(|start| self.text.starts_with(start))
             || is_place && !before.contains('=') && before.split_whitespace().count() <= 2
-            || super::commands::is_query(self.text)
+            || super::commands::is_read_only_command(self.text)
     }
 
     /// The text before the first pipe into a filter such as `grep`, if there is such a pipe.
@@ -49,13 +49,13 @@ impl<'a> Line<'a> {
     }
 
     /// Returns the error for a setting that is not modelled and cannot safely be ignored.
-    pub fn refuse_setting(self) -> Refusal {
-        self.refuse(words!("a setting that Quorate can model"))
+    pub fn unsupported_setting_error(self) -> InputError {
+        self.to_error(words!("a setting that Quorate can model"))
     }
 
     /// Parses `digits`, which is a part of this line, as an unsigned integer.
-    pub fn whole_number(self, digits: &str) -> Result<u64, Refusal> {
-        let refuse = |_| self.refuse(words!("set to a whole number"));
+    pub fn parse_u64(self, digits: &str) -> Result<u64, InputError> {
+        let refuse = |_| self.to_error(words!("set to a whole number"));
         digits.trim().parse().map_err(refuse)
     }
 }
@@ -66,29 +66,33 @@ pub(in crate::survive) fn is_filter(program: &str) -> bool {
 }
 
 /// Returns an error that refers to the given line number.
-pub(in crate::survive) fn refuse_line(number: usize, expected: Words, found: Words) -> Refusal {
-    Refusal { path: format!("line {number}"), expected, found: Found::Value(found) }
+pub(in crate::survive) fn line_error(
+    number: usize,
+    expected: LocalizedText,
+    found: LocalizedText,
+) -> InputError {
+    InputError { path: format!("line {number}"), expected, found: FoundInput::Value(found) }
 }
 
 /// Shortens an excerpt of the input and puts it in backticks, for use in a message.
-pub(in crate::survive) fn quoted(text: &str) -> Words {
-    Words::each(|_| format!("`{}`", clipped(text)))
+pub(in crate::survive) fn quote_excerpt(text: &str) -> LocalizedText {
+    LocalizedText::each(|_| format!("`{}`", excerpt_for_error(text)))
 }
 
 /// The lines that are not blank, trimmed.
-pub(in crate::survive) fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
-    let all = text.lines().zip(1..).map(|(text, number)| Line { number, text: text.trim() });
+pub(in crate::survive) fn non_blank_lines(text: &str) -> impl Iterator<Item = InputLine<'_>> {
+    let all = text.lines().zip(1..).map(|(text, number)| InputLine { number, text: text.trim() });
     all.filter(|line| !line.text.is_empty())
 }
 
 /// The number of the line that holds the byte at `offset`.
-pub(in crate::survive) fn line_at(text: &str, offset: usize) -> usize {
+pub(in crate::survive) fn line_number_at(text: &str, offset: usize) -> usize {
     1 + text.bytes().take(offset).filter(|&byte| byte == b'\n').count()
 }
 
 /// Prepends blank lines to `part`, which starts at `offset` in `text`, so that its line numbers are preserved.
-pub(in crate::survive) fn in_place(text: &str, offset: usize, part: &str) -> String {
-    "\n".repeat(line_at(text, offset) - 1) + part
+pub(in crate::survive) fn pad_to_original_line(text: &str, offset: usize, part: &str) -> String {
+    "\n".repeat(line_number_at(text, offset) - 1) + part
 }
 
 /// Returns whether a character has zero width, such as a byte order mark, a soft hyphen or a directional mark.
@@ -97,7 +101,7 @@ pub(in crate::survive) fn is_invisible(c: char) -> bool {
 }
 
 /// Removes colour codes and invisible characters, and normalises spaces and line endings. Line numbers are preserved.
-pub(in crate::survive) fn plain(text: &str) -> Cow<'_, str> {
+pub(in crate::survive) fn sanitize(text: &str) -> Cow<'_, str> {
     let is_odd_space = |c: char| c.is_whitespace() && !c.is_ascii();
     let is_dropped = |c: char| is_invisible(c) || matches!(c, '\0' | '\x1a');
     if !text.contains(|c| matches!(c, '\r' | '\x1b') || is_odd_space(c) || is_dropped(c)) {
@@ -111,7 +115,7 @@ pub(in crate::survive) fn plain(text: &str) -> Cow<'_, str> {
                 while chars.next_if(|c| (' '..='?').contains(c)).is_some() {}
                 chars.next_if(|c| ('@'..='~').contains(c));
             }
-            '\r' if ends_line(chars.clone()) => {}
+            '\r' if is_line_feed_next(chars.clone()) => {}
             '\r' => out.push('\n'),
             _ if is_dropped(c) => {}
             _ if is_odd_space(c) => out.push(' '),
@@ -123,11 +127,11 @@ pub(in crate::survive) fn plain(text: &str) -> Cow<'_, str> {
 
 /// Returns whether the characters after a carriage return end the line. Nested terminals add a second carriage
 /// return before the line feed.
-fn ends_line(mut rest: impl Iterator<Item = char>) -> bool {
+fn is_line_feed_next(mut rest: impl Iterator<Item = char>) -> bool {
     matches!((rest.next(), rest.next()), (Some('\n'), _) | (Some('\r'), Some('\n')))
 }
 
 /// Returns an error about the whole file instead of one line.
-pub(in crate::survive) fn whole(expected: Words, found: Words) -> Refusal {
-    Refusal { path: String::new(), expected, found: Found::Value(found) }
+pub(in crate::survive) fn file_error(expected: LocalizedText, found: LocalizedText) -> InputError {
+    InputError { path: String::new(), expected, found: FoundInput::Value(found) }
 }

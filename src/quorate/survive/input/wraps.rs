@@ -1,24 +1,24 @@
 //! Finds and rejoins lines that a terminal may have wrapped. The longest line gives the terminal's width.
 
-use super::source::Line;
+use super::source::InputLine;
 use super::unread::is_prose;
 
-const WIDTH_MIN: usize = 40;
+const TERMINAL_WIDTH_MIN: usize = 40;
 /// Terminals narrower than this are rare, so they are only inferred from at least [`WRAPPED_LINES_MIN`] wrapped lines.
-const USUAL_WIDTH_MIN: usize = 60;
+const USUAL_TERMINAL_WIDTH_MIN: usize = 60;
 /// If a file has at least this many full-width lines, their equal length is not considered a coincidence.
-pub(in crate::survive) const WRAPS_MIN: usize = 3;
+pub(in crate::survive) const WRAPPED_LINES_MIN: usize = 3;
 
 /// The white space that replaces a continuation, so that later lines keep their numbers. It differs from any blank
 /// line of the input, from which carriage returns have been removed.
-pub(super) const PLACEHOLDER: &str = "\r ";
+pub(super) const JOINED_LINE_PLACEHOLDER: &str = "\r ";
 
 /// The indices of the lines that may continue the previous line.
-pub(super) fn continuations(lines: &[&str]) -> Vec<usize> {
+pub(super) fn find_continuation_lines(lines: &[&str]) -> Vec<usize> {
     let length = |line: &str| line.chars().count();
-    let is_prompt = |text| Line { number: 0, text }.is_prompt();
+    let is_prompt = |text| InputLine { number: 0, text }.is_prompt();
     let width = lines.iter().filter(|line| !is_prompt(line)).map(|line| length(line)).max().unwrap_or(0);
-    if width < WIDTH_MIN {
+    if width < TERMINAL_WIDTH_MIN {
         return Vec::new();
     }
     let (mut found, mut is_in_wrapped_table, mut start) = (Vec::new(), false, "");
@@ -41,17 +41,17 @@ pub(super) fn continuations(lines: &[&str]) -> Vec<usize> {
         }
         found.extend(continues.then_some(index + 1));
     }
-    if width < USUAL_WIDTH_MIN && found.len() < WRAPS_MIN { Vec::new() } else { found }
+    if width < USUAL_TERMINAL_WIDTH_MIN && found.len() < WRAPPED_LINES_MIN { Vec::new() } else { found }
 }
 
 /// Appends each line in `numbers` to the previous line, or omits it if it is also in `dropped`. Both lists must be
 /// sorted.
-pub(in crate::survive) fn join(text: &str, numbers: &[usize], dropped: &[usize]) -> String {
+pub(in crate::survive) fn rejoin_lines(text: &str, numbers: &[usize], dropped: &[usize]) -> String {
     let (mut lines, mut first) = (Vec::<String>::new(), 0);
     for (index, line) in text.lines().enumerate() {
         if numbers.binary_search(&(index + 1)).is_ok() {
             lines[first].push_str(if dropped.binary_search(&(index + 1)).is_err() { line } else { "" });
-            lines.push(PLACEHOLDER.into());
+            lines.push(JOINED_LINE_PLACEHOLDER.into());
         } else {
             first = index;
             lines.push(line.into());

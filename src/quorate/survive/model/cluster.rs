@@ -1,6 +1,6 @@
 //! The description of a real cluster: its system, nodes and sites.
 
-use super::partitions::Partition;
+use super::partitions::TopicPartition;
 use crate::model::Span;
 use crate::quorum::Stake;
 use serde_json::{Map, Value};
@@ -57,7 +57,7 @@ pub struct Member {
     /// was never started.
     pub started: bool,
     /// Whether the node had joined the cluster before it stopped. This matters only if `started` is false.
-    pub(in crate::survive) down: bool,
+    pub(in crate::survive) is_down_after_joining: bool,
     /// The election priority. The highest is preferred, and a member with priority 0 never becomes primary.
     pub priority: f64,
     /// The node's ZooKeeper quorum group.
@@ -80,7 +80,7 @@ pub struct Member {
 /// The network latency between two sites. It affects simulated runs, but not the failure table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Latency {
+pub struct InterSiteLatency {
     /// The indices of the sites.
     pub between: [usize; 2],
     /// The one-way delay.
@@ -100,14 +100,14 @@ pub struct Cluster {
     /// The names of the sites. A site may be empty.
     pub sites: Vec<String>,
     /// The latencies between sites.
-    pub latencies: Vec<Latency>,
+    pub latencies: Vec<InterSiteLatency>,
     /// System-specific settings, with the names that the system uses.
     pub options: Map<String, Value>,
     /// The IDs of facts that are assumed rather than known. A result that one of them could change is
     /// [`Answer::Depends`](super::Answer::Depends).
     pub assumptions: Vec<String>,
     /// Kafka's partitions. If there are none, every server is a replica of a single partition.
-    pub(in crate::survive) partitions: Vec<Partition>,
+    pub(in crate::survive) partitions: Vec<TopicPartition>,
 }
 
 impl Member {
@@ -121,7 +121,7 @@ impl Member {
             arbiter: false,
             learner: false,
             started: true,
-            down: false,
+            is_down_after_joining: false,
             priority: 1.0,
             group: None,
             rack: String::new(),

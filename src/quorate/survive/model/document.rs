@@ -1,11 +1,11 @@
 //! Parses and serialises the JSON cluster file.
 
 use super::facts::ASSUMPTIONS_MAX;
-use super::partitions::{PARTITIONS_MAX, Partition};
-use super::{Cluster, Latency, Member, NAME_MAX, OptionKind, SITES_MAX, System};
+use super::partitions::{PARTITIONS_MAX, TopicPartition};
+use super::{Cluster, InterSiteLatency, Member, NAME_MAX, OptionKind, SITES_MAX, System};
 use crate::model::Span;
 use crate::quorum::Stake;
-use crate::scenario::{Fields, Place, Refusal, TITLE_MAX, parse, version, words};
+use crate::scenario::{Fields, InputError, JsonCursor, TITLE_MAX, check_version, parse, words};
 use serde_json::{Map, Value, json};
 
 const FIELDS: &[&str] = &[
@@ -33,7 +33,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the text is not JSON, or [`Cluster::from_value`] fails.
-    pub fn from_json(text: &str) -> Result<Self, Refusal> {
+    pub fn from_json(text: &str) -> Result<Self, InputError> {
         Self::from_value(&parse(text)?)
     }
 
@@ -41,42 +41,47 @@ impl Cluster {
     ///
     /// # Errors
     /// If a field is unknown or invalid, or [`Cluster::check`] fails.
-    pub fn from_value(value: &Value) -> Result<Self, Refusal> {
-        let fields = Place::root(value).fields(FIELDS)?;
-        fields.get("version").as_ref().map(version).transpose()?;
-        let mut cluster = Self::new(system(&fields.need("system"))?, Vec::new());
-        cluster.title = fields.get("title").map_or(Ok(""), |place| place.text(TITLE_MAX))?.to_owned();
-        for site in fields.get("sites").map_or(Ok(Vec::new()), |sites| sites.items(0, SITES_MAX))? {
-            cluster.sites.push(site.text(NAME_MAX)?.to_owned());
+    pub fn from_value(value: &Value) -> Result<Self, InputError> {
+        let fields = JsonCursor::root(value).read_fields(FIELDS)?;
+        fields.get("version").as_ref().map(check_version).transpose()?;
+        let mut cluster = Self::new(parse_system(&fields.required("system"))?, Vec::new());
+        cluster.title = fields.get("title").map_or(Ok(""), |place| place.read_string(TITLE_MAX))?.to_owned();
+        for site in fields.get("sites").map_or(Ok(Vec::new()), |sites| sites.read_list(0, SITES_MAX))? {
+            cluster.sites.push(site.read_string(NAME_MAX)?.to_owned());
         }
-        for node in fields.need("nodes").items(1, cluster.system.nodes_max())? {
-            let node = member(&node.fields(NODE_FIELDS)?, &mut cluster.sites, fields.has("sites"))?;
+        for node in fields.required("nodes").read_list(1, cluster.system.nodes_max())? {
+            let node =
+                parse_member(&node.read_fields(NODE_FIELDS)?, &mut cluster.sites, fields.has("sites"))?;
             cluster.nodes.push(node);
         }
         let links = SITES_MAX * (SITES_MAX + 1) / 2;
-        for item in fields.get("latencies").map_or(Ok(Vec::new()), |list| list.items(0, links))? {
-            cluster.latencies.push(latency(&item, &cluster.sites)?);
+        for item in fields.get("latencies").map_or(Ok(Vec::new()), |list| list.read_list(0, links))? {
+            cluster.latencies.push(parse_latency(&item, &cluster.sites)?);
         }
         if let Some(place) = fields.get("options") {
-            cluster.options = options(&place, cluster.system)?;
+            cluster.options = parse_options(&place, cluster.system)?;
         }
-        for id in fields.get("assumptions").map_or(Ok(Vec::new()), |list| list.items(0, ASSUMPTIONS_MAX))? {
-            cluster.assumptions.push(id.text(2 * NAME_MAX)?.to_owned());
+        for id in
+            fields.get("assumptions").map_or(Ok(Vec::new()), |list| list.read_list(0, ASSUMPTIONS_MAX))?
+        {
+            cluster.assumptions.push(id.read_string(2 * NAME_MAX)?.to_owned());
         }
-        for item in fields.get("partitions").map_or(Ok(Vec::new()), |list| list.items(0, PARTITIONS_MAX))? {
-            cluster.partitions.push(Partition::read(&item, cluster.system)?);
+        for item in
+            fields.get("partitions").map_or(Ok(Vec::new()), |list| list.read_list(0, PARTITIONS_MAX))?
+        {
+            cluster.partitions.push(TopicPartition::from_json(&item, cluster.system)?);
         }
-        cluster.share_sites();
+        cluster.inherit_sites_from_hosts();
         cluster.check().map(|()| cluster)
     }
 
     /// Serialises the cluster to JSON, omitting fields that have their default values.
     #[must_use]
     pub fn to_value(&self) -> Value {
-        let nodes: Vec<Value> = self.nodes.iter().map(|node| self.node_value(node)).collect();
-        let latency = |latency: &Latency| {
+        let nodes: Vec<Value> = self.nodes.iter().map(|node| self.node_to_json(node)).collect();
+        let latency = |latency: &InterSiteLatency| {
             let between = latency.between.map(|site| self.sites.get(site));
-            json!({"between": between, "delay": number(latency.delay.as_ms())})
+            json!({"between": between, "delay": number_to_json(latency.delay.as_ms())})
         };
         let mut document = json!({"system": self.system.id(), "nodes": nodes});
         set_unless_empty(&mut document, "title", json!(self.title));
@@ -92,14 +97,14 @@ impl Cluster {
         set_unless_empty(&mut document, "latencies", self.latencies.iter().map(latency).collect());
         set_unless_empty(&mut document, "options", json!(self.options));
         set_unless_empty(&mut document, "assumptions", json!(self.assumptions));
-        let partitions = self.partitions.iter().map(Partition::to_value).collect();
+        let partitions = self.partitions.iter().map(TopicPartition::to_value).collect();
         set_unless_empty(&mut document, "partitions", partitions);
         document
     }
 
     /// Formats the cluster file with one line per node, starting with the node's name.
     #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command uses it"))]
-    pub(crate) fn to_text(&self) -> String {
+    pub(crate) fn to_pretty_json(&self) -> String {
         let line = |value: &Value| {
             let Some(object) = value.as_object() else { return value.to_string() };
             let mut fields: Vec<_> = object.iter().collect();
@@ -121,16 +126,16 @@ impl Cluster {
         format!("{{\n{}\n}}\n", fields.collect::<Vec<_>>().join(",\n"))
     }
 
-    fn node_value(&self, node: &Member) -> Value {
+    fn node_to_json(&self, node: &Member) -> Value {
         let fields = [
             ("name", Some(json!(node.name))),
             ("site", node.site.map(|site| json!(self.sites.get(site)))),
             ("votes", (node.votes.get() != 1).then(|| node.votes.to_json())),
             ("arbiter", node.arbiter.then_some(Value::Bool(true))),
             ("learner", node.learner.then_some(Value::Bool(true))),
-            ("started", (!node.started && !node.down).then_some(Value::Bool(false))),
-            ("down", (node.down && !node.started).then_some(Value::Bool(true))),
-            ("priority", (node.priority != 1.0).then(|| number(node.priority))),
+            ("started", (!node.started && !node.is_down_after_joining).then_some(Value::Bool(false))),
+            ("down", (node.is_down_after_joining && !node.started).then_some(Value::Bool(true))),
+            ("priority", (node.priority != 1.0).then(|| number_to_json(node.priority))),
             ("group", node.group.map(|group| Stake::from(group).to_json())),
             ("rack", (!node.rack.is_empty()).then(|| json!(node.rack))),
             ("id", node.id.map(|id| Stake::from(id).to_json())),
@@ -150,93 +155,100 @@ pub(super) fn set_unless_empty(object: &mut Value, name: &str, value: Value) {
 }
 
 /// Converts a number to JSON, as an integer if it has no fractional part.
-fn number(number: f64) -> Value {
+fn number_to_json(number: f64) -> Value {
     if number.fract() == 0.0 { json!(number as i64) } else { json!(number) }
 }
 
-fn system(place: &Place<'_>) -> Result<System, Refusal> {
+fn parse_system(place: &JsonCursor<'_>) -> Result<System, InputError> {
     let aliases =
         System::ALL.iter().flat_map(|system| system.profile().aliases.iter().map(|id| (*id, *system)));
     let all = System::ALL.iter().map(|system| (system.id(), *system)).chain(aliases);
     let (names, systems): (Vec<_>, Vec<_>) = all.unzip();
-    let found = names.iter().position(|name| name.eq_ignore_ascii_case(place.word()));
-    Ok(systems[found.map_or_else(|| place.choice(&names), Ok)?])
+    let found = names.iter().position(|name| name.eq_ignore_ascii_case(place.str_or_empty()));
+    Ok(systems[found.map_or_else(|| place.read_choice(&names), Ok)?])
 }
 
 /// Parses a node. A new site is added to `sites`, unless the file lists its sites explicitly.
-fn member(fields: &Fields<'_>, sites: &mut Vec<String>, are_listed: bool) -> Result<Member, Refusal> {
-    let flag = |name| fields.get(name).map(|place| place.flag()).transpose();
-    let id = |name| fields.get(name).map(|place| whole(&place, u64::MAX.into())).transpose();
-    let mut node = Member::new(fields.need("name").text(NAME_MAX)?);
+fn parse_member(
+    fields: &Fields<'_>,
+    sites: &mut Vec<String>,
+    are_listed: bool,
+) -> Result<Member, InputError> {
+    let flag = |name| fields.get(name).map(|place| place.read_bool()).transpose();
+    let id = |name| fields.get(name).map(|place| read_u128(&place, u64::MAX.into())).transpose();
+    let mut node = Member::new(fields.required("name").read_string(NAME_MAX)?);
     if let Some(place) = fields.get("site") {
-        let name = place.text(NAME_MAX)?;
+        let name = place.read_string(NAME_MAX)?;
         if !are_listed && !sites.iter().any(|site| site == name) {
             if sites.len() == SITES_MAX {
-                return Err(place.refuse(words!("one of at most {SITES_MAX} sites", SITES_MAX)));
+                return Err(place.error(words!("one of at most {SITES_MAX} sites", SITES_MAX)));
             }
             sites.push(name.to_owned());
         }
-        node.site = Some(site(&place, sites)?);
+        node.site = Some(parse_site_index(&place, sites)?);
     }
     if let Some(place) = fields.get("votes") {
-        node.votes = Stake::new(whole(&place, Stake::MAX.get())?);
+        node.votes = Stake::new(read_u128(&place, Stake::MAX.get())?);
     }
     if fields.has("learner") {
-        fields.forbid("observer", repeated("learner"))?;
+        fields.forbid("observer", duplicate_alias_message("learner"))?;
     }
     node.arbiter = flag("arbiter")?.unwrap_or(false);
     node.learner = flag("learner")?.or(flag("observer")?).unwrap_or(false);
-    node.down = flag("down")?.unwrap_or(false);
-    node.started = flag("started")?.unwrap_or(true) && !node.down;
-    node.priority = fields.get("priority").map_or(Ok(1.0), |place| place.decimal(0.0, PRIORITY_MAX))?;
+    node.is_down_after_joining = flag("down")?.unwrap_or(false);
+    node.started = flag("started")?.unwrap_or(true) && !node.is_down_after_joining;
+    node.priority = fields.get("priority").map_or(Ok(1.0), |place| place.read_decimal(0.0, PRIORITY_MAX))?;
     node.group = id("group")?.map(|group| group as u64);
     node.id = id("id")?.map(|id| id as u64);
-    node.rack = fields.get("rack").map_or(Ok(""), |place| place.text(NAME_MAX))?.to_owned();
-    node.host = fields.get("host").map_or(Ok(""), |place| place.text(NAME_MAX))?.to_owned();
+    node.rack = fields.get("rack").map_or(Ok(""), |place| place.read_string(NAME_MAX))?.to_owned();
+    node.host = fields.get("host").map_or(Ok(""), |place| place.read_string(NAME_MAX))?.to_owned();
     node.sync = flag("sync")?.unwrap_or(false);
     node.nosync = flag("nosync")?.unwrap_or(false);
     node.lag = id("lag")?.unwrap_or(0) as u64;
     Ok(node)
 }
 
-fn repeated(other: &str) -> crate::scenario::Words {
+fn duplicate_alias_message(other: &str) -> crate::scenario::LocalizedText {
     words!("omitted, because it is another name for `{other}`", other)
 }
 
 /// Reads a non-negative integer, which may be written as a JSON string.
-pub(in crate::survive) fn whole(place: &Place<'_>, most: u128) -> Result<u128, Refusal> {
+pub(in crate::survive) fn read_u128(place: &JsonCursor<'_>, most: u128) -> Result<u128, InputError> {
     let read = place.value().and_then(Stake::from_json).map(Stake::get);
     read.filter(|number| *number <= most)
-        .ok_or_else(|| place.refuse(words!("a whole number from 0 to {most}", most)))
+        .ok_or_else(|| place.error(words!("a whole number from 0 to {most}", most)))
 }
 
 /// Parses a Boolean, which may also be written as 0 or 1, as in configuration files.
-pub(in crate::survive) fn switch(place: &Place<'_>) -> Result<bool, Refusal> {
-    whole(place, 1).map(|number| number == 1).or_else(|_| place.flag())
+pub(in crate::survive) fn parse_flag(place: &JsonCursor<'_>) -> Result<bool, InputError> {
+    read_u128(place, 1).map(|number| number == 1).or_else(|_| place.read_bool())
 }
 
-fn site(place: &Place<'_>, sites: &[String]) -> Result<usize, Refusal> {
-    place.choice(&sites.iter().map(String::as_str).collect::<Vec<_>>())
+fn parse_site_index(place: &JsonCursor<'_>, sites: &[String]) -> Result<usize, InputError> {
+    place.read_choice(&sites.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
-fn latency(place: &Place<'_>, sites: &[String]) -> Result<Latency, Refusal> {
-    let fields = place.fields(&["between", "delay"])?;
-    let ends = fields.need("between").items(2, 2)?;
-    let between = [site(&ends[0], sites)?, site(&ends[1], sites)?];
-    Ok(Latency { between, delay: fields.need("delay").span(Span(0), DELAY_MAX)? })
+fn parse_latency(place: &JsonCursor<'_>, sites: &[String]) -> Result<InterSiteLatency, InputError> {
+    let fields = place.read_fields(&["between", "delay"])?;
+    let ends = fields.required("between").read_list(2, 2)?;
+    let between = [parse_site_index(&ends[0], sites)?, parse_site_index(&ends[1], sites)?];
+    Ok(InterSiteLatency { between, delay: fields.required("delay").read_duration(Span(0), DELAY_MAX)? })
 }
 
 /// Parses the options, and normalises their names and spelling. The system's rule validates their values.
-pub(super) fn options(place: &Place<'_>, system: System) -> Result<Map<String, Value>, Refusal> {
+pub(super) fn parse_options(
+    place: &JsonCursor<'_>,
+    system: System,
+) -> Result<Map<String, Value>, InputError> {
     let given = place.value().and_then(Value::as_object);
-    let given = given.ok_or_else(|| place.refuse(words!("an object")))?;
-    let fields = place.fields(&given.keys().map(String::as_str).collect::<Vec<_>>())?;
+    let given = given.ok_or_else(|| place.error(words!("an object")))?;
+    let fields = place.read_fields(&given.keys().map(String::as_str).collect::<Vec<_>>())?;
     let mut options = Map::new();
     for (name, value) in given {
         let alias = system.profile().option_aliases.iter().find(|(alias, _)| alias == name);
-        let (id, place) = (alias.map_or(name.as_str(), |(_, id)| id), fields.need(name));
+        let (id, place) = (alias.map_or(name.as_str(), |(_, id)| id), fields.required(name));
         let value = match system.options().iter().find(|option| option.id == id).map(|option| option.kind) {
-            Some(OptionKind::Flag) => switch(&place)?.into(),
+            Some(OptionKind::Flag) => parse_flag(&place)?.into(),
             Some(OptionKind::Choice(choices)) => {
                 let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
                 let choice = choices.iter().find(|choice| choice.eq_ignore_ascii_case(&text));
@@ -245,7 +257,7 @@ pub(super) fn options(place: &Place<'_>, system: System) -> Result<Map<String, V
             Some(OptionKind::Number | OptionKind::PerSite | OptionKind::Text) | None => value.clone(),
         };
         if alias.is_some() && (given.contains_key(id) || options.contains_key(id)) {
-            return Err(place.refuse(repeated(id)));
+            return Err(place.error(duplicate_alias_message(id)));
         }
         options.insert(id.to_owned(), value);
     }

@@ -1,10 +1,10 @@
 //! The result of applying a system's rule to one failure case: a verdict, and the vote counts that explain it.
 
-use super::damage::{Damage, NOWHERE, Places, each};
-use super::profile::Service;
-use super::{Cluster, Loss, Step, System, phrases};
+use super::failure_state::{FailureState, NO_SITE, SiteMask, iter_sites};
+use super::profile::ServiceKind;
+use super::{Cluster, FailedComponent, FailureStep, System, phrases};
 use crate::model::Text;
-use crate::scenario::{Words, words};
+use crate::scenario::{LocalizedText, words};
 
 /// Whether a cluster can perform an operation, such as a write or an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub enum Answer {
 /// The operations that a cluster can still perform after failures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Outcome {
+pub struct ClusterCapabilities {
     /// Whether the cluster has a leader or can elect one.
     pub elects: Answer,
     /// Whether the cluster serves reads at the system's default consistency level.
@@ -36,219 +36,274 @@ pub struct Outcome {
 
 /// A cluster's availability after failures, ordered from worst to best.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::survive) enum Verdict {
+pub(in crate::survive) enum AvailabilityVerdict {
     #[default]
-    Stops,
+    Unavailable,
     /// Committed data can be read, but nothing new is committed.
-    Halts,
+    ReadOnly,
     /// There is a primary, but too few data-bearing members acknowledge its writes.
-    ElectsOnly,
+    NoWriteMajority,
     /// There is a primary, but it rejects writes or blocks them while it waits for replicas.
-    Blocks,
+    WritesBlocked,
     /// There is a partial partition, and the quorum rule does not determine how the system behaves.
     Undetermined,
     /// Only some nodes would reach a quorum as leader, and an election may not choose one of them.
-    ElectionDepends,
+    DependsOnElection,
     /// An existing primary keeps its role, but no new primary can be elected.
     NoSuccessor,
     /// There is a primary, but whether writes are acknowledged depends on which node it is.
-    WritesDepend,
+    DependsOnPrimary,
     /// Some data centres serve their clients, and some do not.
-    ClientDepends,
+    DependsOnClientSite,
     /// Only the synchronous standby may be promoted, and it may be one of the failed nodes.
-    StandbyDepends,
+    DependsOnStandby,
     /// Both sides of a partition stay active.
-    BothSides,
+    SplitBrain,
     /// A replica is promoted and accepts writes.
     FailsOver,
     /// Writes are accepted, but the leader's location determines at which sites.
-    NearLeader,
+    AvailableNearLeader,
     /// Writes are accepted, but not at every surviving site.
-    OneSide,
-    Writes,
+    AvailableOnOneSide,
+    Available,
 }
 
-impl Verdict {
-    pub const fn outcome(self, system: System) -> Outcome {
+impl AvailabilityVerdict {
+    pub const fn capabilities(self, system: System) -> ClusterCapabilities {
         use Answer::{Depends, No, Yes};
         let (elects, reads, writes) = match self {
-            Self::Stops => (No, No, No),
-            Self::Halts | Self::ElectsOnly | Self::Blocks => (Yes, Yes, No),
+            Self::Unavailable => (No, No, No),
+            Self::ReadOnly | Self::NoWriteMajority | Self::WritesBlocked => (Yes, Yes, No),
             Self::Undetermined
-            | Self::ElectionDepends
+            | Self::DependsOnElection
             | Self::NoSuccessor
-            | Self::ClientDepends
-            | Self::StandbyDepends => (Depends, Depends, Depends),
-            Self::WritesDepend => (Yes, Yes, Depends),
-            Self::BothSides | Self::FailsOver | Self::NearLeader | Self::OneSide | Self::Writes => {
-                (Yes, Yes, Yes)
-            }
+            | Self::DependsOnClientSite
+            | Self::DependsOnStandby => (Depends, Depends, Depends),
+            Self::DependsOnPrimary => (Yes, Yes, Depends),
+            Self::SplitBrain
+            | Self::FailsOver
+            | Self::AvailableNearLeader
+            | Self::AvailableOnOneSide
+            | Self::Available => (Yes, Yes, Yes),
         };
-        Outcome { elects: if system.elects() { elects } else { Answer::NotApplicable }, reads, writes }
+        ClusterCapabilities {
+            elects: if system.elects_leader() { elects } else { Answer::NotApplicable },
+            reads,
+            writes,
+        }
     }
 
     /// Returns whether the cluster is certain to accept writes.
-    pub fn writes(self) -> bool {
-        self >= Self::BothSides
+    pub fn accepts_writes(self) -> bool {
+        self >= Self::SplitBrain
     }
 
     /// Merges the verdicts that differ only in where writes are accepted.
-    pub fn coarse(self) -> Self {
-        if self >= Self::NearLeader { Self::Writes } else { self }
+    pub fn ignoring_location(self) -> Self {
+        if self >= Self::AvailableNearLeader { Self::Available } else { self }
     }
 
-    pub fn words(self, system: System) -> Words {
+    pub fn label(self, system: System) -> LocalizedText {
         match self {
-            Self::Stops if system.service() == Service::Quorum => words!("loses quorum"),
-            Self::Stops => words!("stops"),
-            Self::Halts => words!("halts"),
-            Self::ElectsOnly => words!("has a primary, but blocks majority writes"),
-            Self::Blocks => words!("accepts no writes"),
-            Self::StandbyDepends => words!("depends on the standby"),
+            Self::Unavailable if system.service_kind() == ServiceKind::Quorum => words!("loses quorum"),
+            Self::Unavailable => words!("stops"),
+            Self::ReadOnly => words!("halts"),
+            Self::NoWriteMajority => words!("has a primary, but blocks majority writes"),
+            Self::WritesBlocked => words!("accepts no writes"),
+            Self::DependsOnStandby => words!("depends on the standby"),
             Self::FailsOver => words!("fails over"),
             Self::Undetermined => words!("may stop"),
-            Self::ElectionDepends | Self::NoSuccessor | Self::WritesDepend => words!("depends on the leader"),
-            Self::ClientDepends => words!("depends on the data centre"),
-            Self::BothSides => words!("stays active on both sides"),
-            Self::NearLeader => words!("accepts writes near the leader"),
-            Self::OneSide => words!("stays available on one side"),
-            Self::Writes if system.service() == Service::Quorum => words!("keeps quorum"),
-            Self::Writes if system.service() == Service::Blocks => words!("keeps committing"),
-            Self::Writes => words!("keeps writing"),
+            Self::DependsOnElection | Self::NoSuccessor | Self::DependsOnPrimary => {
+                words!("depends on the leader")
+            }
+            Self::DependsOnClientSite => words!("depends on the data centre"),
+            Self::SplitBrain => words!("stays active on both sides"),
+            Self::AvailableNearLeader => words!("accepts writes near the leader"),
+            Self::AvailableOnOneSide => words!("stays available on one side"),
+            Self::Available if system.service_kind() == ServiceKind::Quorum => words!("keeps quorum"),
+            Self::Available if system.service_kind() == ServiceKind::Blocks => words!("keeps committing"),
+            Self::Available => words!("keeps writing"),
         }
     }
 }
 
 /// Formats a vote count as a clause about the given subject, such as "The remaining cluster".
-pub(in crate::survive) type Clause = fn(Words, Tally) -> Words;
+pub(in crate::survive) type ClauseFormatter = fn(LocalizedText, QuorumCount) -> LocalizedText;
 
 /// The available, total and required amounts of something, such as votes or replicas.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(in crate::survive) struct Tally {
-    pub have: u128,
-    pub all: u128,
-    pub need: u128,
+pub(in crate::survive) struct QuorumCount {
+    pub available: u128,
+    pub total: u128,
+    pub required: u128,
 }
 
-impl Tally {
-    /// Creates a count that requires more than half of `all`.
-    pub const fn majority(have: u128, all: u128) -> Self {
-        Self { have, all, need: all / 2 + 1 }
+impl QuorumCount {
+    /// Creates a count that requires more than half of `total`.
+    pub const fn majority(available: u128, total: u128) -> Self {
+        Self { available, total, required: total / 2 + 1 }
     }
 
     pub const fn is_met(self) -> bool {
-        self.have >= self.need
+        self.available >= self.required
     }
 
     /// Fills in `{who}`, `{have}`, `{all}` and `{need}`.
-    pub fn words(self, who: Words, text: Text) -> Words {
-        Words::with(&text, &[("who", &who), ("have", &self.have), ("all", &self.all), ("need", &self.need)])
+    pub fn fill_template(self, who: LocalizedText, text: Text) -> LocalizedText {
+        LocalizedText::with(
+            &text,
+            &[("who", &who), ("have", &self.available), ("all", &self.total), ("need", &self.required)],
+        )
     }
 
     /// Returns the surplus over the required amount, which is negative if there is a shortfall.
     pub const fn margin(self) -> i128 {
-        self.have as i128 - self.need as i128
+        self.available as i128 - self.required as i128
     }
 }
 
 /// Formats a count as "… has 2 of 3 votes and needs 2".
-pub(in crate::survive) fn votes(who: Words, Tally { have, all, need }: Tally) -> Words {
+pub(in crate::survive) fn votes_clause(
+    who: LocalizedText,
+    QuorumCount { available: have, total: all, required: need }: QuorumCount,
+) -> LocalizedText {
     words!("{who} has {have} of {all} votes and needs {need}", who, have, all, need)
 }
 
 /// The result of applying a system's availability rule to a failure. It contains no formatted text, because most
 /// results are merged into a table row and never displayed.
 #[derive(Clone, Copy)]
-pub(in crate::survive) struct Finding {
-    pub verdict: Verdict,
-    pub tally: Tally,
-    pub clause: Clause,
+pub(in crate::survive) struct RuleEvaluation {
+    pub verdict: AvailabilityVerdict,
+    pub tally: QuorumCount,
+    pub explanation: ClauseFormatter,
     /// The sites that stay available.
-    pub serving: Places,
+    pub available_sites: SiteMask,
     /// The site of the leader or client from whose point of view the tally is counted, if that matters.
-    pub from: Option<usize>,
+    pub viewpoint_site: Option<usize>,
 }
 
-impl Finding {
-    pub const fn stops(tally: Tally, clause: Clause) -> Self {
-        Self { verdict: Verdict::Stops, tally, clause, serving: 0, from: None }
+impl RuleEvaluation {
+    pub const fn unavailable(tally: QuorumCount, explanation: ClauseFormatter) -> Self {
+        Self {
+            verdict: AvailabilityVerdict::Unavailable,
+            tally,
+            explanation,
+            available_sites: 0,
+            viewpoint_site: None,
+        }
     }
 
     /// Creates a result in which writes are accepted at the sites that are in both `serving` and `live`.
-    pub const fn goes_on(tally: Tally, clause: Clause, serving: Places, live: Places) -> Self {
-        let verdict = if live & !serving == 0 { Verdict::Writes } else { Verdict::OneSide };
-        Self { verdict, tally, clause, serving: serving & live, from: None }
+    pub const fn available_at(
+        tally: QuorumCount,
+        explanation: ClauseFormatter,
+        serving: SiteMask,
+        live: SiteMask,
+    ) -> Self {
+        let verdict = if live & !serving == 0 {
+            AvailabilityVerdict::Available
+        } else {
+            AvailabilityVerdict::AvailableOnOneSide
+        };
+        Self { verdict, tally, explanation, available_sites: serving & live, viewpoint_site: None }
     }
 
     /// Creates a result in which a leader at one of the `able` sites would have a quorum, but a leader at site
     /// `from` would only have the votes in `tally`.
-    pub const fn election_depends(tally: Tally, clause: Clause, able: Places, from: usize) -> Self {
-        Self { verdict: Verdict::ElectionDepends, tally, clause, serving: able, from: Some(from) }
+    pub const fn depends_on_election(
+        tally: QuorumCount,
+        explanation: ClauseFormatter,
+        able: SiteMask,
+        from: usize,
+    ) -> Self {
+        Self {
+            verdict: AvailabilityVerdict::DependsOnElection,
+            tally,
+            explanation,
+            available_sites: able,
+            viewpoint_site: Some(from),
+        }
     }
 
     /// Returns the index of the node that this result assumes to be the leader, or `None` if the leader's location
     /// does not matter.
-    pub fn leader(&self, cluster: &Cluster, steps: &[Step]) -> Option<usize> {
-        let (place, damage) = (self.from.filter(|_| cluster.system.elects())?, Damage::of(steps));
+    pub fn assumed_leader(&self, cluster: &Cluster, steps: &[FailureStep]) -> Option<usize> {
+        let (place, failures) = (
+            self.viewpoint_site.filter(|_| cluster.system.elects_leader())?,
+            FailureState::from_steps(steps),
+        );
         (0..cluster.nodes.len()).find(|index| {
             let node = &cluster.nodes[*index];
-            node.place() == place && node.started && node.can_lead() && !damage.has(*index, place)
+            node.site_index() == place
+                && node.started
+                && node.can_lead()
+                && !failures.is_failed(*index, place)
         })
     }
 
     /// Explains the verdict in words.
-    pub fn why(&self, cluster: &Cluster, steps: &[Step]) -> Words {
-        if self.tally.all == 0 && !cluster.has_started() {
-            return super::rule::no_voter();
+    pub fn explain(&self, cluster: &Cluster, steps: &[FailureStep]) -> LocalizedText {
+        if self.tally.total == 0 && !cluster.has_running_voter() {
+            return super::rule::describe_no_started_voter();
         }
         let mut losses = steps.iter().flat_map(|step| &step.losses);
-        let is_cut = losses.any(|loss| matches!(loss, Loss::Link(..)));
-        let sites = each(self.serving).filter_map(|site| cluster.sites.get(site));
-        let sites = phrases::all_of(sites.map(|site| phrases::name(site)).collect());
-        let who = match self.from.filter(|place| *place != NOWHERE).map(|site| &cluster.sites[site]) {
-            Some(site) if cluster.system.elects() => words!("A leader in {site}", site),
+        let is_cut = losses.any(|loss| matches!(loss, FailedComponent::Link(..)));
+        let sites = iter_sites(self.available_sites).filter_map(|site| cluster.sites.get(site));
+        let sites = phrases::join_with_and(sites.map(|site| phrases::untranslated(site)).collect());
+        let who = match self.viewpoint_site.filter(|place| *place != NO_SITE).map(|site| &cluster.sites[site])
+        {
+            Some(site) if cluster.system.elects_leader() => words!("A leader in {site}", site),
             Some(site) => words!("A client in {site}", site),
             None if steps.is_empty() => words!("The cluster"),
-            None if self.verdict == Verdict::BothSides => words!("Each side"),
-            None if is_cut && self.verdict != Verdict::Writes => words!("The largest side"),
+            None if self.verdict == AvailabilityVerdict::SplitBrain => words!("Each side"),
+            None if is_cut && self.verdict != AvailabilityVerdict::Available => words!("The largest side"),
             None if is_cut => words!("The connected part"),
             None => words!("The remaining cluster"),
         };
-        let clause = (self.clause)(who, self.tally);
+        let clause = (self.explanation)(who, self.tally);
         let text = match self.verdict {
-            Verdict::Undetermined | Verdict::BothSides | Verdict::OneSide if cluster.system.fails_over() => {
+            AvailabilityVerdict::Undetermined
+            | AvailabilityVerdict::SplitBrain
+            | AvailabilityVerdict::AvailableOnOneSide
+                if cluster.system.has_external_failover() =>
+            {
                 text!("{clause}.")
             }
-            Verdict::Stops
-            | Verdict::Halts
-            | Verdict::Blocks
-            | Verdict::StandbyDepends
-            | Verdict::FailsOver
-            | Verdict::Writes => text!("{clause}."),
-            Verdict::ElectsOnly => {
+            AvailabilityVerdict::Unavailable
+            | AvailabilityVerdict::ReadOnly
+            | AvailabilityVerdict::WritesBlocked
+            | AvailabilityVerdict::DependsOnStandby
+            | AvailabilityVerdict::FailsOver
+            | AvailabilityVerdict::Available => text!("{clause}."),
+            AvailabilityVerdict::NoWriteMajority => {
                 text!("{clause}. Writes with w: 1 still succeed, but may be rolled back.")
             }
-            Verdict::Undetermined => text!(
+            AvailabilityVerdict::Undetermined => text!(
                 "{clause}. However, its nodes cannot all reach each other, and the quorum rule does not determine which of them remain members."
             ),
-            Verdict::ElectionDepends => {
+            AvailabilityVerdict::DependsOnElection => {
                 text!("{clause}. A leader in {sites} would have a quorum, but might not be elected.")
             }
-            Verdict::NoSuccessor => text!(
+            AvailabilityVerdict::NoSuccessor => text!(
                 "{clause} to be elected. An existing primary keeps its role, because it hears from a majority through other members."
             ),
-            Verdict::WritesDepend => text!(
+            AvailabilityVerdict::DependsOnPrimary => text!(
                 "{clause}, but it remains the primary. A primary in {sites} could complete majority writes."
             ),
-            Verdict::ClientDepends => text!("{clause}. Clients in {sites} are still served."),
-            Verdict::BothSides => {
+            AvailabilityVerdict::DependsOnClientSite => {
+                text!("{clause}. Clients in {sites} are still served.")
+            }
+            AvailabilityVerdict::SplitBrain => {
                 text!("{clause}, so only fencing prevents both sides from writing.")
             }
-            Verdict::NearLeader => text!(
+            AvailabilityVerdict::AvailableNearLeader => text!(
                 "{clause}. It serves only {sites}, so the leader's location determines which site is unavailable."
             ),
-            Verdict::OneSide => text!("{clause}. Writes are accepted only in {sites}."),
+            AvailabilityVerdict::AvailableOnOneSide => {
+                text!("{clause}. Writes are accepted only in {sites}.")
+            }
         };
-        Words::with(&text, &[("clause", &clause), ("sites", &sites)])
+        LocalizedText::with(&text, &[("clause", &clause), ("sites", &sites)])
     }
 }

@@ -1,19 +1,19 @@
-//! Clusters, failures and their outcomes. Everything specific to a system comes from its [`profile::Profile`].
+//! Clusters, failures and their outcomes. Everything specific to a system comes from its [`profile::SystemProfile`].
 
 crate::model::translations!(crate::survive::model);
 
 pub(super) mod analysis;
 pub(super) mod check;
 mod cluster;
-pub(super) mod damage;
 pub(super) mod document;
 pub(super) mod durability;
 mod edit;
 pub(super) mod facts;
+pub(super) mod failure_state;
 pub(super) mod finding;
 mod hosts;
 mod loss;
-mod moves;
+mod node_edits;
 pub(super) mod options;
 pub(super) mod partitions;
 pub(super) mod phrases;
@@ -22,7 +22,7 @@ pub(super) mod profile;
 pub(super) mod rule;
 mod system;
 
-pub use cluster::{Cluster, Latency, Member, System};
-pub use finding::{Answer, Outcome};
-pub use loss::{Loss, Step};
-pub use system::{Attribute, NAME_MAX, NODES_MAX, OptionKind, OptionWord, RACKS_MAX, SITES_MAX, STEPS_MAX};
+pub use cluster::{Cluster, InterSiteLatency, Member, System};
+pub use finding::{Answer, ClusterCapabilities};
+pub use loss::{FailedComponent, FailureStep};
+pub use system::{Attribute, NAME_MAX, NODES_MAX, OptionKind, OptionSpec, RACKS_MAX, SITES_MAX, STEPS_MAX};

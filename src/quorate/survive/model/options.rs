@@ -1,42 +1,42 @@
 //! Declares a system's options and reads their values.
 
-use super::document::{switch, whole};
-use super::{Cluster, OptionKind, OptionWord};
-use crate::scenario::{Place, Refusal, words};
+use super::document::{parse_flag, read_u128};
+use super::{Cluster, OptionKind, OptionSpec};
+use crate::scenario::{InputError, JsonCursor, words};
 
-pub(in crate::survive) const fn option(id: &'static str, kind: OptionKind) -> OptionWord {
-    OptionWord { id, kind }
+pub(in crate::survive) const fn declare_option(id: &'static str, kind: OptionKind) -> OptionSpec {
+    OptionSpec { id, kind }
 }
 
 /// Reads and validates a cluster's options, falling back to defaults.
-pub(in crate::survive) struct Options<'a>(pub &'a Cluster);
+pub(in crate::survive) struct OptionReader<'a>(pub &'a Cluster);
 
-impl Options<'_> {
+impl OptionReader<'_> {
     pub fn read<T>(
         &self,
         id: &str,
         default: T,
-        read: impl Fn(&Place<'_>) -> Result<T, Refusal>,
-    ) -> Result<T, Refusal> {
+        read: impl Fn(&JsonCursor<'_>) -> Result<T, InputError>,
+    ) -> Result<T, InputError> {
         let Some(value) = self.0.options.get(id) else { return Ok(default) };
-        read(&Place::named(&format!("options.{id}"), value))
+        read(&JsonCursor::with_path(&format!("options.{id}"), value))
     }
 
-    pub fn number(&self, id: &str, default: u32, least: u32, most: u32) -> Result<u32, Refusal> {
+    pub fn number(&self, id: &str, default: u32, least: u32, most: u32) -> Result<u32, InputError> {
         self.read(id, default, |place| {
-            let number = whole(place, most.into()).ok().filter(|number| *number >= least.into());
-            let refuse = || place.refuse(words!("a whole number from {least} to {most}", least, most));
+            let number = read_u128(place, most.into()).ok().filter(|number| *number >= least.into());
+            let refuse = || place.error(words!("a whole number from {least} to {most}", least, most));
             number.map(|number| number as u32).ok_or_else(refuse)
         })
     }
 
-    pub fn flag(&self, id: &str) -> Result<bool, Refusal> {
-        self.read(id, false, switch)
+    pub fn flag(&self, id: &str) -> Result<bool, InputError> {
+        self.read(id, false, parse_flag)
     }
 
-    pub fn choice(&self, id: &str) -> Result<&'static str, Refusal> {
+    pub fn choice(&self, id: &str) -> Result<&'static str, InputError> {
         let option = self.0.system.options().iter().find(|option| option.id == id);
         let Some(OptionKind::Choice(choices)) = option.map(|option| option.kind) else { return Ok("") };
-        self.read(id, 0, |place| place.choice(choices)).map(|index| choices[index])
+        self.read(id, 0, |place| place.read_choice(choices)).map(|index| choices[index])
     }
 }

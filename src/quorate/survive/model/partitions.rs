@@ -2,10 +2,10 @@
 //!
 //! A cluster that lists none has a single partition on all its servers.
 
-use super::check::{check_name, refusal};
-use super::document::{options, set_unless_empty, whole};
+use super::check::{check_name, invalid_value_error};
+use super::document::{parse_options, read_u128, set_unless_empty};
 use super::{Cluster, NAME_MAX, System};
-use crate::scenario::{Place, Refusal, words};
+use crate::scenario::{InputError, JsonCursor, words};
 use serde_json::{Map, Value, json};
 
 /// The maximum number of partitions that a cluster lists.
@@ -15,7 +15,7 @@ const FIELDS: &[&str] = &["topic", "partition", "replicas", "leader", "lagging",
 
 /// A partition of a topic. It refers to servers by name.
 #[derive(Clone, Debug, PartialEq)]
-pub(in crate::survive) struct Partition {
+pub(in crate::survive) struct TopicPartition {
     pub topic: String,
     pub number: u32,
     /// The replicas, in order of preference as leader.
@@ -28,25 +28,25 @@ pub(in crate::survive) struct Partition {
     pub options: Map<String, Value>,
 }
 
-impl Partition {
-    pub(super) fn read(place: &Place<'_>, system: System) -> Result<Self, Refusal> {
-        let fields = place.fields(FIELDS)?;
-        let name = |place: &Place<'_>| place.text(NAME_MAX).map(str::to_owned);
-        let names = |list: Place<'_>, least| -> Result<Vec<String>, Refusal> {
-            list.items(least, system.nodes_max())?.iter().map(name).collect()
+impl TopicPartition {
+    pub(super) fn from_json(place: &JsonCursor<'_>, system: System) -> Result<Self, InputError> {
+        let fields = place.read_fields(FIELDS)?;
+        let name = |place: &JsonCursor<'_>| place.read_string(NAME_MAX).map(str::to_owned);
+        let names = |list: JsonCursor<'_>, least| -> Result<Vec<String>, InputError> {
+            list.read_list(least, system.nodes_max())?.iter().map(name).collect()
         };
-        let replicas = names(fields.need("replicas"), 1)?;
+        let replicas = names(fields.required("replicas"), 1)?;
         Ok(Self {
-            topic: name(&fields.need("topic"))?,
-            number: whole(&fields.need("partition"), u32::MAX.into())? as u32,
+            topic: name(&fields.required("topic"))?,
+            number: read_u128(&fields.required("partition"), u32::MAX.into())? as u32,
             leader: match place.value().and_then(|value| value.get("leader")) {
                 None => replicas.first().cloned(),
                 Some(Value::Null) => None,
-                Some(_) => Some(name(&fields.need("leader"))?),
+                Some(_) => Some(name(&fields.required("leader"))?),
             },
             replicas,
             lagging: fields.get("lagging").map_or(Ok(Vec::new()), |list| names(list, 0))?,
-            options: fields.get("options").map_or(Ok(Map::new()), |place| options(&place, system))?,
+            options: fields.get("options").map_or(Ok(Map::new()), |place| parse_options(&place, system))?,
         })
     }
 
@@ -71,31 +71,39 @@ impl Cluster {
         cluster
     }
 
-    pub(super) fn check_partitions(&self) -> Result<(), Refusal> {
-        if !self.partitions.is_empty() && !self.system.profile().has_partitions {
+    pub(super) fn check_partitions(&self) -> Result<(), InputError> {
+        if !self.partitions.is_empty() && !self.system.profile().has_topic_partitions {
             let expected = words!("omitted, because {system} has no topics", system = self.system.name());
-            return Err(refusal("partitions", self.to_value()["partitions"].take(), expected));
+            return Err(invalid_value_error("partitions", self.to_value()["partitions"].take(), expected));
         }
         for (index, own) in self.partitions.iter().enumerate() {
             let path = |field: &str| format!("partitions[{index}].{field}");
             check_name(&own.topic, || path("topic"))?;
             if own.replicas.is_empty() {
-                return Err(refusal(&path("replicas"), 0, words!("at least 1 broker")));
+                return Err(invalid_value_error(&path("replicas"), 0, words!("at least 1 broker")));
             }
             for (at, name) in own.replicas.iter().enumerate() {
                 let is_broker = self.index_of(name).is_some_and(|node| !self.nodes[node].arbiter);
                 if !is_broker || own.replicas[..at].contains(name) {
                     let expected = words!("a list of distinct brokers from `nodes`");
-                    return Err(refusal(&path("replicas"), name.as_str(), expected));
+                    return Err(invalid_value_error(&path("replicas"), name.as_str(), expected));
                 }
             }
             if let Some(name) = own.lagging.iter().find(|name| !own.replicas.contains(name)) {
-                return Err(refusal(&path("lagging"), name.as_str(), words!("a subset of `replicas`")));
+                return Err(invalid_value_error(
+                    &path("lagging"),
+                    name.as_str(),
+                    words!("a subset of `replicas`"),
+                ));
             }
             if let Some(name) =
                 own.leader.as_ref().filter(|name| !own.replicas.contains(name) || own.lagging.contains(name))
             {
-                return Err(refusal(&path("leader"), name.as_str(), words!("an in-sync replica or null")));
+                return Err(invalid_value_error(
+                    &path("leader"),
+                    name.as_str(),
+                    words!("an in-sync replica or null"),
+                ));
             }
         }
         Ok(())

@@ -1,6 +1,6 @@
 //! Each system's name, supported node attributes, options and size limits.
 
-use super::profile::{Arbiters, Design, Service};
+use super::profile::{ArbiterRole, ReplicationDesign, ServiceKind};
 use super::{Member, System};
 use crate::quorum::Stake;
 
@@ -45,7 +45,7 @@ pub enum Attribute {
 /// The declaration of a system option that Quorate models.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct OptionWord {
+pub struct OptionSpec {
     /// The option's name in the real system, which is also its key in [`Cluster::options`](super::Cluster::options).
     pub id: &'static str,
     /// The type of value that the option accepts.
@@ -84,7 +84,7 @@ impl System {
     /// Returns whether the system's nodes support this attribute.
     #[must_use]
     pub const fn has(self, attribute: Attribute) -> bool {
-        let mut rest = self.profile().attributes;
+        let mut rest = self.profile().node_attributes;
         while let [first, others @ ..] = rest {
             if *first as u8 == attribute as u8 {
                 return true;
@@ -96,7 +96,7 @@ impl System {
 
     /// Returns the system's options that Quorate models.
     #[must_use]
-    pub const fn options(self) -> &'static [OptionWord] {
+    pub const fn options(self) -> &'static [OptionSpec] {
         self.profile().options
     }
 
@@ -113,33 +113,33 @@ impl System {
     }
 
     /// Whether writes go through an elected leader.
-    pub(in crate::survive) const fn elects(self) -> bool {
-        matches!(self.profile().design, Design::Election)
+    pub(in crate::survive) const fn elects_leader(self) -> bool {
+        matches!(self.profile().design, ReplicationDesign::ElectedLeader)
     }
 
     /// Returns whether an external agent, instead of the servers, chooses the primary.
-    pub(in crate::survive) const fn fails_over(self) -> bool {
-        matches!(self.profile().design, Design::Failover)
+    pub(in crate::survive) const fn has_external_failover(self) -> bool {
+        matches!(self.profile().design, ReplicationDesign::ExternalFailover)
     }
 
     /// Returns whether the system relies on a separate consensus service, such as Kafka's controller, whose members
     /// are modelled as arbiters.
     pub(in crate::survive) const fn has_controller(self) -> bool {
-        matches!(self.profile().arbiters, Arbiters::Controller(_))
+        matches!(self.profile().arbiters, ArbiterRole::Controller(_))
     }
 
     /// Whether it replicates token ranges, so that its sites are data centres.
     pub(in crate::survive) const fn has_token_ring(self) -> bool {
-        matches!(self.profile().design, Design::TokenRing)
+        matches!(self.profile().design, ReplicationDesign::TokenRing)
     }
 
     /// What a cluster provides while it is available.
-    pub(in crate::survive) const fn service(self) -> Service {
+    pub(in crate::survive) const fn service_kind(self) -> ServiceKind {
         self.profile().service
     }
 
     /// Whether a node counts towards the quorum size.
-    pub(in crate::survive) fn counts(self, node: &Member) -> bool {
-        (self.profile().counts)(node)
+    pub(in crate::survive) fn counts_towards_quorum(self, node: &Member) -> bool {
+        (self.profile().counts_towards_quorum)(node)
     }
 }

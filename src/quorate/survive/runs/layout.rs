@@ -2,32 +2,32 @@
 
 use super::names;
 use crate::model::{self, NODES_MAX, Site, SpanRange};
-use crate::scenario::{Scenario, fitted_names};
-use crate::survive::model::profile::Arbiters;
-use crate::survive::model::{Cluster, Latency};
-use crate::survive::simulation::Cast;
+use crate::scenario::{Scenario, sanitize_names};
+use crate::survive::model::profile::ArbiterRole;
+use crate::survive::model::{Cluster, InterSiteLatency};
+use crate::survive::simulation::NodeMapping;
 
 impl Cluster {
     /// Returns the cluster with the sites and latencies of `run`, which is an edited scenario of this cluster.
     pub(crate) fn with_sites_of(&self, run: &Scenario) -> Self {
-        let (mut cluster, fitted, (boxes, _)) = (self.clone(), self.fitted(), self.boxes());
-        let Some(nodes) = self.nodes_in(run) else { return cluster };
+        let (mut cluster, fitted, (groups, _)) = (self.clone(), self.scenario_names(), self.diagram_groups());
+        let Some(nodes) = self.simulated_nodes(run) else { return cluster };
         let own = |name: &String| {
-            let known = boxes.iter().zip(&fitted[self.nodes.len()..]).find(|(_, fitted)| *fitted == name);
+            let known = groups.iter().zip(&fitted[self.nodes.len()..]).find(|(_, fitted)| *fitted == name);
             known.map_or(name, |(own, _)| own).clone()
         };
         let names: Vec<String> = run.sites.iter().map(|site| own(&site.name)).collect();
         for (id, node) in run.nodes().zip(&nodes) {
             let node = &mut cluster.nodes[*node];
             let site = run.sites.iter().position(|site| site.nodes.contains(id));
-            match self.shows_racks() {
+            match self.groups_by_rack() {
                 true => node.rack = site.map(|site| names[site].clone()).unwrap_or_default(),
                 false => node.site = site,
             }
         }
-        if !self.shows_racks() {
+        if !self.groups_by_rack() {
             let place = |name: &String| run.sites.iter().position(|site| site.name == *name).unwrap_or(0);
-            let latency = |own: &model::Latency| Latency {
+            let latency = |own: &model::Latency| InterSiteLatency {
                 between: own.between.each_ref().map(place),
                 delay: own.delay.most,
             };
@@ -39,17 +39,17 @@ impl Cluster {
             for node in moved {
                 cluster.move_machine(node, cluster.nodes[node].site);
             }
-            cluster.place_others(self, &nodes);
-            cluster.carry_options(self);
+            cluster.remap_unsimulated_nodes(self, &nodes);
+            cluster.remap_per_site_options(self);
         }
         cluster
     }
 
     /// Finds the new sites of the nodes that are not simulated. `self` already has the sites of the run.
-    fn place_others(&mut self, before: &Self, simulated: &[usize]) {
+    fn remap_unsimulated_nodes(&mut self, before: &Self, simulated: &[usize]) {
         let (count, is_new) = (self.sites.len(), |name: &String| !before.sites.contains(name));
         for node in (0..self.nodes.len()).filter(|node| !simulated.contains(node)) {
-            let neighbour = self.on_machine_of(node).into_iter().find(|other| simulated.contains(other));
+            let neighbour = self.colocated_nodes(node).into_iter().find(|other| simulated.contains(other));
             self.nodes[node].site = match neighbour {
                 Some(neighbour) => self.nodes[neighbour].site,
                 None => before.nodes[node].site.map(|site| {
@@ -65,13 +65,13 @@ impl Cluster {
     }
 
     /// Returns whether the diagram groups nodes by rack instead of by site, because there is only one data centre.
-    fn shows_racks(&self) -> bool {
+    fn groups_by_rack(&self) -> bool {
         self.sites.len() <= 1 && self.nodes.iter().any(|node| !node.rack.is_empty())
     }
 
     /// Returns the names of the diagram's groups (sites or racks), and each node's group index.
-    fn boxes(&self) -> (Vec<String>, Vec<Option<usize>>) {
-        if !self.shows_racks() {
+    fn diagram_groups(&self) -> (Vec<String>, Vec<Option<usize>>) {
+        if !self.groups_by_rack() {
             return (self.sites.clone(), self.nodes.iter().map(|node| node.site).collect());
         }
         let racks = self.racks();
@@ -83,37 +83,37 @@ impl Cluster {
 
     /// Returns names that are valid in a scenario, for the nodes, then the diagram's groups, and then a merged
     /// controller.
-    fn fitted(&self) -> Vec<String> {
-        let (boxes, _) = self.boxes();
-        let mut all = names::shortened(self.nodes.iter().map(|node| node.name.as_str()).collect());
-        all.extend(boxes.iter().map(String::as_str));
-        if let Arbiters::Controller(name) = self.system.profile().arbiters {
+    fn scenario_names(&self) -> Vec<String> {
+        let (groups, _) = self.diagram_groups();
+        let mut all = names::strip_common_affixes(self.nodes.iter().map(|node| node.name.as_str()).collect());
+        all.extend(groups.iter().map(String::as_str));
+        if let ArbiterRole::Controller(name) = self.system.profile().arbiters {
             all.push(name);
         }
-        fitted_names(all.into_iter())
+        sanitize_names(all.into_iter())
     }
 
     /// Returns the nodes that `run` simulates, as in [`NodeMapping::nodes`], or `None` if it is not a run of this
     /// cluster.
-    pub(super) fn nodes_in(&self, run: &Scenario) -> Option<Vec<usize>> {
+    pub(super) fn simulated_nodes(&self, run: &Scenario) -> Option<Vec<usize>> {
         let (last, others) = run.names.split_last().filter(|_| self.nodes.len() <= NODES_MAX)?;
-        let fitted = self.fitted();
+        let fitted = self.scenario_names();
         let is_merged = self.system.has_controller() && fitted.last() == Some(last);
         let names = if is_merged { others } else { &run.names };
         names.iter().map(|name| fitted[..self.nodes.len()].iter().position(|own| own == name)).collect()
     }
 
     /// Copies the cluster's names, sites and latencies into `run`.
-    pub(super) fn place(&self, run: &mut Scenario, cast: &Cast) {
-        let (names, (boxes, places)) = (self.fitted(), self.boxes());
-        let boxes = &names[self.nodes.len()..][..boxes.len()];
-        run.names = cast.ordered(&names);
-        run.names.extend(cast.controller.as_ref().and(names.last()).cloned());
-        for (place, name) in boxes.iter().enumerate() {
-            run.sites.push(Site::new(name.clone(), cast.such(&|node| places[node] == Some(place))));
+    pub(super) fn apply_layout(&self, run: &mut Scenario, mapping: &NodeMapping) {
+        let (names, (groups, places)) = (self.scenario_names(), self.diagram_groups());
+        let groups = &names[self.nodes.len()..][..groups.len()];
+        run.names = mapping.select_simulated(&names);
+        run.names.extend(mapping.controller.as_ref().and(names.last()).cloned());
+        for (place, name) in groups.iter().enumerate() {
+            run.sites.push(Site::new(name.clone(), mapping.ids_where(&|node| places[node] == Some(place))));
         }
-        for Latency { between, delay } in self.latencies.iter().filter(|_| !self.shows_racks()) {
-            let between = between.map(|site| boxes[site].clone());
+        for InterSiteLatency { between, delay } in self.latencies.iter().filter(|_| !self.groups_by_rack()) {
+            let between = between.map(|site| groups[site].clone());
             run.latencies.push(model::Latency::new(between, SpanRange::exactly(*delay)));
         }
     }

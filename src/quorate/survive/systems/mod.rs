@@ -18,24 +18,24 @@ mod redis;
 mod scylladb;
 mod zookeeper;
 
-use crate::survive::input::Format;
+use crate::survive::input::InputFormat;
 use crate::survive::model::System;
-use crate::survive::model::profile::Profile;
-use crate::survive::simulation::Model;
+use crate::survive::model::profile::SystemProfile;
+use crate::survive::simulation::SimulationModel;
 
 /// Everything that the analysis knows about one system, including its quorum rule, input formats and simulation model.
-pub(super) struct Descriptor {
-    pub profile: Profile,
-    pub formats: &'static [Format],
+pub(super) struct SystemDescriptor {
+    pub profile: SystemProfile,
+    pub input_formats: &'static [InputFormat],
     /// Commands and settings that affect the quorum but are not imported, in lower case with spaces for punctuation.
-    pub changes: &'static [&'static str],
-    pub deployment: Deployment,
-    pub model: Model,
+    pub quorum_change_keywords: &'static [&'static str],
+    pub deployment_hint: DeploymentHint,
+    pub simulation_model: SimulationModel,
 }
 
 /// The hint for a user who provides Helm values, a manifest or a Compose file instead of output from the running
 /// cluster.
-pub(super) struct Deployment {
+pub(super) struct DeploymentHint {
     /// Lower-case words that identify the system in a deployment file.
     pub keywords: &'static [&'static str],
     /// The commands whose output describes the running cluster. Empty if the system has no importer.
@@ -61,7 +61,7 @@ impl System {
         Self::Kafka,
     ];
 
-    pub(super) const fn descriptor(self) -> &'static Descriptor {
+    pub(super) const fn descriptor(self) -> &'static SystemDescriptor {
         match self {
             Self::Etcd => &etcd::DESCRIPTOR,
             Self::ZooKeeper => &zookeeper::DESCRIPTOR,
@@ -80,7 +80,7 @@ impl System {
         }
     }
 
-    pub(super) const fn profile(self) -> &'static Profile {
+    pub(super) const fn profile(self) -> &'static SystemProfile {
         &self.descriptor().profile
     }
 }

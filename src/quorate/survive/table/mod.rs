@@ -14,5 +14,5 @@ mod text;
 mod weakness;
 
 pub use advice::Advice;
-pub(super) use data::first_loss;
-pub use survey::{Group, Row, Survey};
+pub(super) use data::example_data_loss_row;
+pub use survey::{FailureCategory, FailureTableRow, FaultToleranceReport};

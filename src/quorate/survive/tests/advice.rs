@@ -1,6 +1,6 @@
 //! Advice states what it makes worse.
 
-use crate::survive::{Answer, Cluster, READY};
+use crate::survive::{Answer, CLUSTER_PRESETS, Cluster};
 
 #[test]
 fn requiring_a_replica_makes_either_of_two_servers_essential() {
@@ -21,7 +21,7 @@ fn failsafe_mode_is_recommended_if_the_store_is_a_single_point_of_failure() {
 #[test]
 fn a_row_that_gets_worse_is_always_mentioned() {
     let mut worse = 0;
-    for cluster in READY.iter().map(|ready| Cluster::from_json(ready.document).expect(ready.id)) {
+    for cluster in CLUSTER_PRESETS.iter().map(|ready| Cluster::from_json(ready.document).expect(ready.id)) {
         let survey = cluster.survey();
         for advice in survey.advice.iter().chain(&survey.data_advice) {
             let mut survived = survey.rows.iter().filter(|row| row.outcome.writes == Answer::Yes);

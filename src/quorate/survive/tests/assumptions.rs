@@ -19,7 +19,7 @@ fn only_the_results_that_a_fact_could_change_depend_on_it() {
         ("unused-for-failover:knob", "pg-1", ["depends", "yes"]),
         ("unused-for-data:knob", "pg-2", ["yes", "depends"]),
     ] {
-        let said = answer(&assuming(id).to_text(), &json!({"steps": [{"lose": [lost]}]}).to_string())
+        let said = answer(&assuming(id).to_pretty_json(), &json!({"steps": [{"lose": [lost]}]}).to_string())
             .expect("an answer");
         assert_eq!([&said["writes"], &said["loses_writes"]], expected, "{id} {lost}");
         assert_eq!(said["verdict"] == "depends on knob", expected[0] == "depends");
@@ -34,14 +34,14 @@ fn the_summary_does_not_reassure() {
     let survey = cluster.survey();
     assert!(survey.rows.iter().all(|row| row.outcome.writes != Answer::Yes));
     assert!(survey.weakness.en.starts_with("If the assumptions hold"));
-    assert!(survey.unless.as_ref().is_some_and(|unless| unless.en.contains("about knob")));
+    assert!(survey.assumptions_footnote.as_ref().is_some_and(|unless| unless.en.contains("about knob")));
     assert_eq!(survey.to_json(&cluster, Lang::En)["survives_any"], 0);
 }
 
 #[test]
 fn a_run_carries_the_assumptions() {
     let cluster = assuming("unused:knob");
-    let saved = to_json(&cluster.opening(None));
+    let saved = to_json(&cluster.initial_scenario(None));
     assert!(from_json(&saved).expect("a scenario").text.en.contains("if the assumptions hold"));
     assert_eq!(import(&saved).expect("a cluster").cluster, cluster);
 }

@@ -46,7 +46,7 @@ fn an_answer_says_whether_writes_go_on_and_whether_any_is_lost() {
     ] {
         let step = |lost: &str| json!({"lose": lost.split(',').collect::<Vec<_>>()});
         let question = json!({"steps": steps.split(' ').map(step).collect::<Vec<_>>()});
-        let said = answer(&with(id, &options).to_text(), &question.to_string()).expect("an answer");
+        let said = answer(&with(id, &options).to_pretty_json(), &question.to_string()).expect("an answer");
         assert_eq!([&said["writes"], &said["loses_writes"]], expected, "{id} {options} {steps}");
     }
 }
@@ -102,7 +102,8 @@ fn a_safe_answer_says_what_it_rests_on() {
             .contains("unclean election")
     );
     let ask = |id: &str, options: Value, step: Value| {
-        answer(&with(id, &options).to_text(), &json!({"steps": [step]}).to_string()).expect("an answer")
+        answer(&with(id, &options).to_pretty_json(), &json!({"steps": [step]}).to_string())
+            .expect("an answer")
     };
     assert_eq!(
         ask("three-brokers", json!({"acks": "1"}), json!({"stop": ["broker-1"]}))["loses_writes"],

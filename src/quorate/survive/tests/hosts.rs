@@ -1,7 +1,7 @@
 //! Stores and controllers that share machines with the servers.
 
 use crate::model::Lang;
-use crate::survive::{Answer, Cluster, Step};
+use crate::survive::{Answer, Cluster, FailureStep};
 use serde_json::{Value, json};
 
 /// Three servers, and an arbiter on each of these hosts.
@@ -15,8 +15,8 @@ fn document(system: &str, hosts: &[&str]) -> Value {
     json!({"system": system, "nodes": nodes})
 }
 
-fn steps(cluster: &Cluster, names: &str) -> Vec<Step> {
-    names.split(' ').map(|names| cluster.step(names, false).expect(names)).collect()
+fn steps(cluster: &Cluster, names: &str) -> Vec<FailureStep> {
+    names.split(' ').map(|names| cluster.parse_failure_step(names, false).expect(names)).collect()
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn a_quorum_fails_with_its_hosts() {
         ] {
             let cluster = Cluster::from_value(&document(system, &hosts)).expect("a cluster");
             assert_eq!(cluster.after(&steps(&cluster, lost)).writes, expected, "{system} {hosts:?} {lost}");
-            assert_eq!(Cluster::from_json(&cluster.to_text()), Ok(cluster));
+            assert_eq!(Cluster::from_json(&cluster.to_pretty_json()), Ok(cluster));
         }
     }
 }
@@ -53,7 +53,8 @@ fn the_table_counts_machines() {
 #[test]
 fn a_single_controller_is_said_to_be_separate() {
     let cluster = Cluster::from_json(super::ready("two-standbys")).expect("a cluster");
-    let text = cluster.after_text(&steps(&cluster, "pg-2,pg-3"), true, Lang::En).expect("an answer");
+    let text =
+        cluster.outcome_after_steps_text(&steps(&cluster, "pg-2,pg-3"), true, Lang::En).expect("an answer");
     assert!(text.contains("keeps writing") && text.contains("assumed to run on separate hosts"), "{text}");
 }
 
@@ -61,9 +62,9 @@ fn a_single_controller_is_said_to_be_separate() {
 fn the_nodes_of_a_machine_share_a_site() {
     let mut cluster =
         Cluster::from_value(&document("postgresql-patroni", &["a", "b", "c"])).expect("a cluster");
-    cluster.assign("east=a").expect("a node");
-    cluster.put(1, "east");
-    assert_eq!(cluster.at(Some(0)).collect::<Vec<_>>(), [0, 1, 3, 4]);
+    cluster.assign_site("east=a").expect("a node");
+    cluster.move_to_site(1, "east");
+    assert_eq!(cluster.nodes_at_site(Some(0)).collect::<Vec<_>>(), [0, 1, 3, 4]);
     assert_eq!(cluster.after(&steps(&cluster, "east")).writes, Answer::No);
     cluster.nodes[3].site = None;
     assert_eq!(cluster.check().expect_err("two sites").path, "nodes[3].host");
@@ -94,7 +95,7 @@ fn a_host_that_is_named_after_its_arbiter_is_lost_as_a_whole() {
     document["nodes"][0]["host"] = json!("q1");
     assert_eq!(
         Cluster::from_value(&document).expect("a cluster").loss("q1"),
-        Ok(crate::survive::Loss::Node(0))
+        Ok(crate::survive::FailedComponent::Node(0))
     );
 }
 
@@ -107,7 +108,7 @@ fn the_tolerance_of_a_large_cluster_is_exact() {
         Cluster::from_value(&json!({"system": "mysql-semisync", "nodes": nodes, "options": options}))
             .expect("a cluster");
     assert_eq!(cluster.after(&steps(&cluster, "m1,m2,m3,m4,m6")).writes, Answer::No);
-    assert_eq!(cluster.survey().tolerance, Some(4));
+    assert_eq!(cluster.survey().crashes_tolerated, Some(4));
 }
 
 #[test]
@@ -117,5 +118,5 @@ fn references_follow_a_server_that_is_renamed_or_moved() {
     cluster.rename_node(1, "x");
     cluster.set_host(1, "machine");
     assert_eq!(cluster.options["synchronous_standby_names"], "ANY 1 (x, bb)");
-    assert_eq!((cluster.check(), cluster.lost_with(1)), (Ok(()), vec![1, 4]));
+    assert_eq!((cluster.check(), cluster.nodes_failing_with(1)), (Ok(()), vec![1, 4]));
 }

@@ -9,13 +9,13 @@ pub(super) mod random;
 mod systems;
 
 use crate::model::Lang;
-use crate::survive::model::finding::Verdict;
-use crate::survive::model::{Cluster, Loss, Step};
-use crate::survive::{READY, answer};
+use crate::survive::model::finding::AvailabilityVerdict;
+use crate::survive::model::{Cluster, FailedComponent, FailureStep};
+use crate::survive::{CLUSTER_PRESETS, answer};
 use serde_json::{Value, json};
 
 fn ready(id: &str) -> &'static str {
-    READY.iter().find(|ready| ready.id == id).expect("a ready-made cluster").document
+    CLUSTER_PRESETS.iter().find(|ready| ready.id == id).expect("a ready-made cluster").document
 }
 
 #[test]
@@ -59,14 +59,17 @@ fn a_node_that_is_cut_off_from_the_quorum_device_does_not_count_its_vote() {
     let device = json!({"name": "q", "site": "C", "arbiter": true});
     let document = json!({"system": "corosync", "nodes": ([&nodes[..], &[device]].concat())});
     let cluster = Cluster::from_value(&document).expect("a cluster");
-    let after = |losses| cluster.rule().expect("a rule").judge(&[Step::lose(losses)]).verdict;
-    assert_eq!(after(vec![Loss::Link(0, 2)]), Verdict::Writes);
-    assert_eq!(after(vec![Loss::Link(0, 2), Loss::Node(1), Loss::Node(3)]), Verdict::OneSide);
+    let after = |losses| cluster.build_rule().expect("a rule").evaluate(&[FailureStep::lose(losses)]).verdict;
+    assert_eq!(after(vec![FailedComponent::Link(0, 2)]), AvailabilityVerdict::Available);
+    assert_eq!(
+        after(vec![FailedComponent::Link(0, 2), FailedComponent::Node(1), FailedComponent::Node(3)]),
+        AvailabilityVerdict::AvailableOnOneSide
+    );
 }
 
 #[test]
 fn every_ready_made_cluster_has_a_short_table_without_gaps_in_its_texts() {
-    for ready in READY {
+    for ready in CLUSTER_PRESETS {
         let survey = Cluster::from_json(ready.document).expect(ready.id).survey();
         assert!((2..=18).contains(&survey.rows.len()), "{}", survey.to_text(Lang::En));
         assert!(Lang::ALL.iter().all(|lang| !survey.to_text(*lang).contains('{')), "{}", ready.id);
@@ -115,8 +118,13 @@ fn steps_are_answered_one_by_one() {
         [&json!("yes"), &json!("no"), &Value::Null]
     );
     let galera = Cluster::from_json(ready("five-galera-nodes")).expect("a cluster");
-    let steps = [galera.step("db-1, db-2, db-3", true).expect("three nodes")];
-    assert!(galera.after_text(&steps, true, Lang::En).expect("a line").contains("db-3: keeps writing."));
+    let steps = [galera.parse_failure_step("db-1, db-2, db-3", true).expect("three nodes")];
+    assert!(
+        galera
+            .outcome_after_steps_text(&steps, true, Lang::En)
+            .expect("a line")
+            .contains("db-3: keeps writing.")
+    );
     let rack = answer(ready("three-racks"), r#"{"steps": [{"lose": ["a"]}, {"lose": ["Frankfurt/b"]}]}"#)
         .expect("an answer");
     assert_eq!([&rack["steps"][0]["have"], &rack["have"], &rack["need"]], [2, 1, 2]);
@@ -144,9 +152,9 @@ fn stakes_are_exact() {
 #[test]
 fn sites_can_be_given_afterwards_but_not_twice() {
     let mut cluster = Cluster::from_json(ready("four-members")).expect("a cluster");
-    cluster.assign("east=etcd-1, etcd-2").expect("two nodes");
-    assert_eq!(cluster.at(Some(0)).count(), 2);
-    assert!(["west=etcd-1", "west=etcd-9", "west"].iter().all(|wrong| cluster.assign(wrong).is_err()));
+    cluster.assign_site("east=etcd-1, etcd-2").expect("two nodes");
+    assert_eq!(cluster.nodes_at_site(Some(0)).count(), 2);
+    assert!(["west=etcd-1", "west=etcd-9", "west"].iter().all(|wrong| cluster.assign_site(wrong).is_err()));
 }
 
 #[test]
@@ -155,8 +163,8 @@ fn an_unknown_name_is_refused_with_the_names_that_there_are() {
     let mut cluster = crate::survive::import(text).expect("a cluster").cluster;
     let plain = cluster.loss("b").expect_err("no node").to_string();
     assert!(plain.contains("a node (a, controller-2), but got"), "{plain}");
-    for refusal in [cluster.loss("a.example").map(drop), cluster.assign("east=10.0.0.2")] {
-        let said = refusal.expect_err("an address").to_string();
+    for error in [cluster.loss("a.example").map(drop), cluster.assign_site("east=10.0.0.2")] {
+        let said = error.expect_err("an address").to_string();
         assert!(said.contains("(a, controller-2; an address must appear in the input"), "{said}");
     }
 }

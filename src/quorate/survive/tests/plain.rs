@@ -1,6 +1,6 @@
 //! Each rule once more, node by node and without regard for speed.
 
-use crate::survive::model::{Answer, Cluster, Loss, Member, Step, System};
+use crate::survive::model::{Answer, Cluster, FailedComponent, FailureStep, Member, System};
 
 type Nodes = Vec<usize>;
 
@@ -30,7 +30,7 @@ fn agreed(answers: &[bool]) -> Answer {
     }
 }
 
-pub fn writes(cluster: &Cluster, steps: &[Step]) -> Answer {
+pub fn writes(cluster: &Cluster, steps: &[FailureStep]) -> Answer {
     let up = (0..cluster.nodes.len()).filter(|node| cluster.nodes[*node].started).collect();
     let mut worlds = vec![World { cluster, up, cut: Vec::new() }];
     for step in steps {
@@ -72,7 +72,7 @@ fn raft(worlds: &[World<'_>], voters: Nodes) -> Answer {
     if !able.is_empty() && may_be_behind { Answer::Depends } else { yes_if(!able.is_empty()) }
 }
 
-fn galera(worlds: &[World<'_>], steps: &[Step]) -> Answer {
+fn galera(worlds: &[World<'_>], steps: &[FailureStep]) -> Answer {
     let mut primary = worlds[0].up.clone();
     for (world, step) in worlds[1..].iter().zip(steps) {
         let (stayed, gone): (Nodes, Nodes) = primary.iter().partition(|node| world.up.contains(node));
@@ -93,8 +93,8 @@ fn corosync(worlds: &[World<'_>]) -> Answer {
     let waits = flag("wait_for_all").or(flag("two_node")) == Some(true);
     let two_node = flag("two_node") == Some(true) && flag("auto_tie_breaker") != Some(true);
     let breaks_ties = flag("auto_tie_breaker") == Some(true) && (expected % 2 == 0 || waits);
-    let recounts =
-        flag("last_man_standing") == Some(true) && cluster.nodes.iter().all(|node| node.weight() < 2);
+    let recounts = flag("last_man_standing") == Some(true)
+        && cluster.nodes.iter().all(|node| node.effective_votes() < 2);
     if waits && first.votes(&first.up) < expected {
         return Answer::No;
     }
@@ -134,14 +134,16 @@ fn corosync(worlds: &[World<'_>]) -> Answer {
 }
 
 impl World<'_> {
-    fn after(&self, step: &Step) -> Self {
+    fn after(&self, step: &FailureStep) -> Self {
         let mut next = self.clone();
         for loss in &step.losses {
             match *loss {
-                Loss::Isolation(_) => {}
-                Loss::Node(lost) => next.up.retain(|node| *node != lost),
-                Loss::Site(site) => next.up.retain(|node| self.cluster.nodes[*node].site != Some(site)),
-                Loss::Link(a, b) => next.cut.extend([[Some(a), Some(b)], [Some(b), Some(a)]]),
+                FailedComponent::Isolation(_) => {}
+                FailedComponent::Node(lost) => next.up.retain(|node| *node != lost),
+                FailedComponent::Site(site) => {
+                    next.up.retain(|node| self.cluster.nodes[*node].site != Some(site))
+                }
+                FailedComponent::Link(a, b) => next.cut.extend([[Some(a), Some(b)], [Some(b), Some(a)]]),
             }
         }
         next
@@ -211,7 +213,7 @@ impl World<'_> {
                 .filter(|group| 2 * of(*group, &self.star(*node, &self.up)) > of(*group, &self.all()));
             2 * won.count() > groups.clone().count()
         };
-        let voters = self.such(&self.up, |node| node.weight() > 0);
+        let voters = self.such(&self.up, |node| node.effective_votes() > 0);
         let side = self.sides(&voters).into_iter().find(|side| side.iter().any(leads));
         agreed(&side.unwrap_or_default().iter().map(leads).collect::<Vec<_>>())
     }

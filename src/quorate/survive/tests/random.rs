@@ -2,10 +2,12 @@
 
 use super::plain::{subsets, writes};
 use crate::quorum::Stake;
-use crate::survive::model::partitions::Partition;
-use crate::survive::model::{Answer, Attribute, Cluster, Loss, Member, OptionKind, Step, System};
-use crate::survive::systems::cassandra::rule::LEVELS;
-use crate::survive::table::Row;
+use crate::survive::model::partitions::TopicPartition;
+use crate::survive::model::{
+    Answer, Attribute, Cluster, FailedComponent, FailureStep, Member, OptionKind, System,
+};
+use crate::survive::systems::cassandra::rule::CONSISTENCY_LEVELS;
+use crate::survive::table::FailureTableRow;
 use serde_json::json;
 
 /// A linear congruential generator, so that a failure is the same everywhere.
@@ -47,14 +49,17 @@ impl Dice {
         }
         if system.has_token_ring() {
             cluster.options.insert("replication".into(), json!(1 + self.below(3)));
-            cluster.options.insert("consistency".into(), json!(LEVELS[self.below(LEVELS.len())]));
+            cluster.options.insert(
+                "consistency".into(),
+                json!(CONSISTENCY_LEVELS[self.below(CONSISTENCY_LEVELS.len())]),
+            );
         }
         for flag in ["two_node", "wait_for_all", "last_man_standing", "auto_tie_breaker"] {
             if system == System::Corosync && self.one_in(3) {
                 cluster.options.insert(flag.into(), json!(!self.one_in(4)));
             }
         }
-        for option in system.options().iter().filter(|_| system.fails_over()) {
+        for option in system.options().iter().filter(|_| system.has_external_failover()) {
             let value = match option.kind {
                 OptionKind::Flag if option.id == "pause" => json!(self.one_in(6)),
                 OptionKind::Flag => json!(true),
@@ -88,13 +93,13 @@ impl Dice {
                 node.lag = u64::from(system.has(Attribute::Lag) && self.one_in(5)) << 30;
             }
         }
-        for number in (0..self.below(4) as u32).filter(|_| system.profile().has_partitions) {
+        for number in (0..self.below(4) as u32).filter(|_| system.profile().has_topic_partitions) {
             let mut replicas: Vec<String> = servers.iter().map(|node| node.name.clone()).collect();
             replicas.rotate_left(self.below(servers.len()));
             replicas.truncate(2 + self.below(2));
             let lagging = replicas[1..].iter().filter(|_| has_settings && self.one_in(4)).cloned().collect();
             let (leader, options) = (replicas.first().cloned(), serde_json::Map::new());
-            cluster.partitions.push(Partition {
+            cluster.partitions.push(TopicPartition {
                 topic: "t".into(),
                 number,
                 replicas,
@@ -106,17 +111,17 @@ impl Dice {
         if cluster.check().is_ok() { cluster } else { self.elaborate(plain) }
     }
 
-    fn step(&mut self, cluster: &Cluster) -> Step {
+    fn step(&mut self, cluster: &Cluster) -> FailureStep {
         let (count, sites) = (1 + self.below(2), cluster.sites.len());
         let loss = |_| match self.below(5) {
-            0 if sites > 0 => Loss::Site(self.below(sites)),
+            0 if sites > 0 => FailedComponent::Site(self.below(sites)),
             1 | 2 if sites > 1 => {
                 let site = self.below(sites);
-                Loss::Link(site, (site + 1) % sites)
+                FailedComponent::Link(site, (site + 1) % sites)
             }
-            _ => Loss::Node(self.below(cluster.nodes.len())),
+            _ => FailedComponent::Node(self.below(cluster.nodes.len())),
         };
-        Step { losses: (0..count).map(loss).collect(), clean: self.one_in(4) }
+        FailureStep { losses: (0..count).map(loss).collect(), clean: self.one_in(4) }
     }
 }
 
@@ -127,7 +132,7 @@ pub(in crate::survive) fn clusters(of_each: usize) -> Vec<Cluster> {
         .flat_map(|system| vec![*system; of_each])
         .map(|system| dice.cluster(system))
         .collect();
-    for cluster in all.iter_mut().filter(|cluster| cluster.system.fails_over()).step_by(2) {
+    for cluster in all.iter_mut().filter(|cluster| cluster.system.has_external_failover()).step_by(2) {
         *cluster = dice.elaborate(cluster);
     }
     all
@@ -138,7 +143,7 @@ fn each_rule_answers_as_the_plain_one() {
     let mut dice = Dice(2);
     for cluster in clusters(150) {
         for count in [0, 1, 1, 2, 2, 3, 4] {
-            let steps: Vec<Step> = (0..count).map(|_| dice.step(&cluster)).collect();
+            let steps: Vec<FailureStep> = (0..count).map(|_| dice.step(&cluster)).collect();
             assert_eq!(
                 cluster.after(&steps).writes,
                 writes(&cluster, &steps),
@@ -155,29 +160,34 @@ fn the_table_has_every_case_once_and_in_a_row_with_its_answer() {
         let (survey, mut cases) = (cluster.survey(), Vec::new());
         for row in &survey.rows {
             assert_eq!(row.outcome.writes, writes(&cluster, &row.steps), "{} {row:?}", cluster.to_value());
-            for case in &row.cases {
-                let losses =
-                    case.map(|unit| cluster.losses(&survey.units[usize::from(unit)].name).expect("a name"));
-                let answer = writes(&cluster, &[Step::lose(losses.concat())]);
+            for case in &row.covered_failures {
+                let losses = case.map(|unit| {
+                    cluster
+                        .resolve_components(&survey.failure_domains[usize::from(unit)].name)
+                        .expect("a name")
+                });
+                let answer = writes(&cluster, &[FailureStep::lose(losses.concat())]);
                 assert_eq!(row.outcome.writes, answer, "{} {row:?}", cluster.to_value());
-                let rule = cluster.checked_rule().expect("a rule");
-                let loses = rule.sole_holders(&[Step::lose(losses.concat())]).is_some();
+                let rule = cluster.validate_and_build_rule().expect("a rule");
+                let loses = rule.lost_write_holders(&[FailureStep::lose(losses.concat())]).is_some();
                 assert_eq!(row.loses_writes == Answer::Yes, loses, "{} {row:?}", cluster.to_value());
-                let own = Row::new(
-                    &crate::survive::model::analysis::Analysis::of(&cluster).expect("an analysis"),
+                let own = FailureTableRow::new(
+                    &crate::survive::model::analysis::ClusterAnalysis::from_cluster(&cluster)
+                        .expect("an analysis"),
                     row.group,
                     row.lost.clone(),
-                    vec![Step::lose(losses.concat())],
+                    vec![FailureStep::lose(losses.concat())],
                 );
                 let is_true = (&own.why, &own.data_why) == (&row.why, &row.data_why);
                 assert!(is_true || row.why.en.starts_with("Example: losing "), "{own:?} {row:?}");
-                assert!(!cluster.system.fails_over() || own.data == row.data, "{own:?} {row:?}");
+                assert!(!cluster.system.has_external_failover() || own.data == row.data, "{own:?} {row:?}");
                 cases.push([case[0].min(case[1]), case[0].max(case[1])].map(usize::from));
             }
         }
-        for (a, first) in survey.units.iter().enumerate() {
-            for (b, second) in survey.units.iter().enumerate().skip(a) {
-                let is_redundant = a != b && (first.covers(second) || second.covers(first));
+        for (a, first) in survey.failure_domains.iter().enumerate() {
+            for (b, second) in survey.failure_domains.iter().enumerate().skip(a) {
+                let is_redundant =
+                    a != b && (first.implies_failure_of(second) || second.implies_failure_of(first));
                 let count = cases.iter().filter(|case| **case == [a, b]).count();
                 assert_eq!(count, usize::from(!is_redundant), "{} {first:?} {second:?}", cluster.to_value());
             }
@@ -188,14 +198,16 @@ fn the_table_has_every_case_once_and_in_a_row_with_its_answer() {
 /// The fewest nodes after whose crash writes are not certain.
 fn fewest_fatal(cluster: &Cluster) -> usize {
     let sets = subsets(&(0..cluster.nodes.len()).collect::<Vec<_>>());
-    let fatal = sets.iter().filter(|nodes| writes(cluster, &[Step::of_nodes(nodes)]) != Answer::Yes);
+    let fatal =
+        sets.iter().filter(|nodes| writes(cluster, &[FailureStep::crash_nodes(nodes)]) != Answer::Yes);
     fatal.map(Vec::len).min().expect("the loss of all nodes")
 }
 
 fn unavailable(cluster: &Cluster) -> f64 {
     let share = |down: Vec<usize>| {
         let stops =
-            writes(cluster, &[Step::lose(down.iter().copied().map(Loss::Site).collect())]) == Answer::No;
+            writes(cluster, &[FailureStep::lose(down.iter().copied().map(FailedComponent::Site).collect())])
+                == Answer::No;
         let chance: f64 =
             (0..cluster.sites.len()).map(|site| if down.contains(&site) { 0.01 } else { 0.99 }).product();
         if stops { chance } else { 0.0 }
@@ -207,9 +219,9 @@ fn unavailable(cluster: &Cluster) -> f64 {
 fn the_figures_are_those_of_an_enumeration_and_advice_makes_none_worse() {
     for cluster in clusters(25) {
         let (survey, document) = (cluster.survey(), cluster.to_value());
-        assert_eq!(survey.tolerance, fewest_fatal(&cluster).checked_sub(1), "{document}");
+        assert_eq!(survey.crashes_tolerated, fewest_fatal(&cluster).checked_sub(1), "{document}");
         assert!(
-            survey.unavailable.is_none_or(|share| (share - unavailable(&cluster)).abs() < 1e-12),
+            survey.downtime_fraction.is_none_or(|share| (share - unavailable(&cluster)).abs() < 1e-12),
             "{document}"
         );
         if let Some(advice) =
@@ -227,11 +239,11 @@ fn the_figures_are_those_of_an_enumeration_and_advice_makes_none_worse() {
 fn a_cluster_is_read_as_it_was_written_and_stays_valid_when_edited() {
     for cluster in clusters(20) {
         assert_eq!(Cluster::from_value(&cluster.to_value()).as_ref(), Ok(&cluster));
-        assert_eq!(Cluster::from_json(&cluster.to_text()).as_ref(), Ok(&cluster));
+        assert_eq!(Cluster::from_json(&cluster.to_pretty_json()).as_ref(), Ok(&cluster));
         // corosync does not start with some options and an odd number of votes.
         let added = cluster.add(cluster.nodes[0].site).check();
         assert!(
-            added.err().is_none_or(|refusal| refusal.path == "options.wait_for_all"),
+            added.err().is_none_or(|error| error.path == "options.wait_for_all"),
             "{}",
             cluster.to_value()
         );

@@ -64,7 +64,7 @@ fn a_cluster_in_which_nothing_has_started_has_one_row_and_no_advice() {
     for system in System::ALL {
         let mut new = document(system.id(), "a1 b1 c1", json!({}));
         (0..3).for_each(|node| new["nodes"][node]["started"] = false.into());
-        if system.fails_over() {
+        if system.has_external_failover() {
             // Without a server that runs, there is no primary to ask about.
             assert_eq!(answer(&new.to_string(), "").expect_err("no primary").path, "nodes");
             continue;
@@ -116,7 +116,7 @@ fn those_who_are_named_for_a_fork_can_cause_one() {
 #[test]
 fn the_risk_of_recovery_ends_with_the_same_guide_in_both_languages() {
     for system in System::ALL {
-        let advice = crate::survive::model::durability::recovery_risk(*system);
+        let advice = crate::survive::model::durability::describe_recovery_risk(*system);
         let (_, page) = advice.en.rsplit_once("See https://").unwrap_or_else(|| panic!("{system:?}"));
         assert!(page.contains('/') && !page.contains(' '), "{}", advice.en);
         assert!(advice.get(crate::model::Lang::Zh).contains(page.trim_end_matches('.')), "{page}");

@@ -3,50 +3,58 @@
 use crate::check::resume;
 use crate::model::Time;
 use crate::scenario::Scenario;
-use crate::sim::Cluster;
+use crate::sim::SimulatedRun;
 
 /// The maximum number of checkpoints. They are spread evenly over the time before the fault.
-const COUNT_MAX: u64 = 32;
+const CHECKPOINTS_MAX: u64 = 32;
 /// The approximate limit on the total size of the checkpoints, in bytes.
-const SIZE_MAX: usize = 16 << 20;
+const TOTAL_BYTES_MAX: usize = 16 << 20;
 
 /// Snapshots of the run with the latest fault time, from which the other runs can resume.
-pub(super) struct Checkpoints {
+pub(super) struct SharedCheckpoints {
     scenario: Scenario,
     /// The time at which the fault begins in the recorded run.
-    until: Time,
+    fault_start: Time,
     /// The earliest time of the next checkpoint.
-    next: Time,
-    size: usize,
-    runs: Vec<Box<dyn Cluster>>,
+    next_checkpoint_at: Time,
+    total_bytes: usize,
+    snapshots: Vec<Box<dyn SimulatedRun>>,
 }
 
-impl Checkpoints {
+impl SharedCheckpoints {
     /// Creates an empty set of checkpoints, or returns `None` for a script, because a JavaScript runtime cannot be
     /// copied.
-    pub(super) fn new(scenario: Scenario, until: Time) -> Option<Self> {
-        (!scenario.has_script()).then_some(Self { scenario, until, next: Time(0), size: 0, runs: Vec::new() })
+    pub(super) fn new(scenario: Scenario, fault_start: Time) -> Option<Self> {
+        (!scenario.has_script()).then_some(Self {
+            scenario,
+            fault_start,
+            next_checkpoint_at: Time(0),
+            total_bytes: 0,
+            snapshots: Vec::new(),
+        })
     }
 
     /// Saves a snapshot of `run` if the next checkpoint is due and fits within the memory limit.
-    pub(super) fn record(&mut self, run: &mut dyn Cluster) {
+    pub(super) fn record(&mut self, run: &mut dyn SimulatedRun) {
         let now = run.computed();
-        if !(self.next..self.until).contains(&now) {
+        if !(self.next_checkpoint_at..self.fault_start).contains(&now) {
             return;
         }
-        self.next = Time(now.0 + self.until.0.div_ceil(COUNT_MAX));
-        self.size = self.size.saturating_add(run.head().map_or(usize::MAX, |head| head.bytes()));
-        if self.size <= SIZE_MAX {
+        self.next_checkpoint_at = Time(now.0 + self.fault_start.0.div_ceil(CHECKPOINTS_MAX));
+        self.total_bytes =
+            self.total_bytes.saturating_add(run.head().map_or(usize::MAX, |head| head.approx_bytes()));
+        if self.total_bytes <= TOTAL_BYTES_MAX {
             let mut copy = self.scenario.run();
             if resume(&mut *copy, run) {
-                self.runs.push(copy);
+                self.snapshots.push(copy);
             }
         }
     }
 
     /// Moves a new run to the last checkpoint before its fault begins, if there is one.
-    pub(super) fn fast_forward(&mut self, run: &mut dyn Cluster, fault: Time) {
-        if let Some(checkpoint) = self.runs.iter_mut().rfind(|checkpoint| checkpoint.computed() < fault) {
+    pub(super) fn fast_forward(&mut self, run: &mut dyn SimulatedRun, fault: Time) {
+        if let Some(checkpoint) = self.snapshots.iter_mut().rfind(|checkpoint| checkpoint.computed() < fault)
+        {
             resume(run, &mut **checkpoint);
         }
     }

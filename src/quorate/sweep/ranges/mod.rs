@@ -11,23 +11,23 @@ mod checkpoints;
 mod samples;
 
 use crate::explain::{self, Fact, configuration_facts, facts};
-use crate::model::{Lang, NodeSet, Time, Tone, said};
-use crate::scenario::{Parameter, Scenario, Words};
-use crate::sim::{Cluster, Kind, Progress, Record};
-use crate::verdict::{Outcome, Peak, RunSummary, Service};
-use checkpoints::Checkpoints;
-use samples::{Sample, Samples, shared};
+use crate::model::{Lang, MessageTone, NodeSet, Time, said};
+use crate::scenario::{LocalizedText, Parameter, Scenario};
+use crate::sim::{Progress, Record, RecordKind, SimulatedRun};
+use crate::verdict::{RunOutcome, RunSummary, ServiceStatus, WorstMoment};
+use checkpoints::SharedCheckpoints;
+use samples::{RunClassification, SampledValues, common_facts};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-/// The simulation work per call to [`RangeSearch::advance`], in the units of [`Cluster::advance`].
-const SLICE: u32 = 512;
+/// The simulation work per call to [`RangeSearch::advance`], in the units of [`SimulatedRun::advance`].
+const WORK_PER_SLICE: u32 = 512;
 /// The smaller amount of work per call for the first run, which records checkpoints between calls, and for scripts,
 /// whose steps can be slow.
-const SHORT_SLICE: u32 = 16;
+const WORK_PER_SHORT_SLICE: u32 = 16;
 /// The number of simulation runs that bisecting the boundaries between outcome ranges may use, beyond twice the
 /// search's `run_budget`.
-const BORDER_TRIES: usize = 200;
+const EXTRA_BISECTION_RUNS: usize = 200;
 
 /// A range of parameter values whose runs have the same kind of outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,18 +36,18 @@ pub struct OutcomeRange {
     /// The parameter values that this range covers, such as fault times in µs.
     pub values: RangeInclusive<u64>,
     /// The outcome of the runs in this range. It is undecided if the range has not been examined.
-    pub outcome: Outcome,
+    pub outcome: RunOutcome,
     /// A short label for what distinguishes the runs in this range, such as a lost write or an outage.
-    pub label: Words,
+    pub label: LocalizedText,
     /// A description of everything that the runs in this range have in common.
-    pub description: Words,
+    pub description: LocalizedText,
     /// The CSS class for the range's colour.
-    pub tone: &'static str,
+    pub color_class: &'static str,
     /// Whether the search has tried all relevant values in this range.
     pub is_examined: bool,
     /// The observation about the runs (such as an outage) that `label` describes, and the observations that hold
     /// for every run in the range.
-    kinds: (Option<Fact>, Vec<Fact>),
+    label_and_shared_facts: (Option<Fact>, Vec<Fact>),
 }
 
 impl OutcomeRange {
@@ -55,8 +55,8 @@ impl OutcomeRange {
     #[doc(hidden)]
     #[must_use]
     pub fn short_label(&self, lang: Lang) -> String {
-        match &self.kinds.0 {
-            None if self.is_examined && self.outcome != Outcome::Undecided => Some(said!(lang, "OK")),
+        match &self.label_and_shared_facts.0 {
+            None if self.is_examined && self.outcome != RunOutcome::Undecided => Some(said!(lang, "OK")),
             kind => kind.as_ref().and_then(|kind| kind.short_label(lang)),
         }
         .unwrap_or_else(|| self.label.get(lang).to_owned())
@@ -68,7 +68,9 @@ impl OutcomeRange {
     #[must_use]
     pub fn differs_from(&self, other: &Self) -> bool {
         let is_shared =
-            self.kinds.0.as_ref().map_or(other.kinds.0.is_none(), |kind| other.kinds.1.contains(kind));
+            self.label_and_shared_facts.0.as_ref().map_or(other.label_and_shared_facts.0.is_none(), |kind| {
+                other.label_and_shared_facts.1.contains(kind)
+            });
         self.is_examined && (self.outcome != other.outcome || !is_shared)
     }
 }
@@ -78,25 +80,25 @@ pub struct RangeSearch {
     scenario: Scenario,
     parameter: Parameter,
     range: RangeInclusive<u64>,
-    present: u64,
+    current_value: u64,
     /// The maximum number of parameter values to simulate, excluding the runs that bisect the boundaries between
     /// ranges.
-    tries: usize,
+    run_budget: usize,
     /// The times in µs at and just after each event of the initial run. Moving the fault past one of them may
     /// change the outcome.
-    events: BTreeSet<u64>,
+    event_times: BTreeSet<u64>,
     /// A stack of the parameter values to simulate first, such as fault times next to requests and commits.
-    relevant: Vec<u64>,
+    pending_priority_values: Vec<u64>,
     /// A stack of the fault times next to routine events, such as heartbeats. They are simulated after
     /// `pending_priority_values`.
-    routine: Vec<u64>,
+    pending_low_priority_values: Vec<u64>,
     /// Whether the protocol guarantees all its safety properties in this scenario.
-    is_guaranteed: bool,
-    samples: Samples,
-    checkpoints: Option<Checkpoints>,
-    running: Option<(u64, Box<dyn Cluster>)>,
+    is_safety_guaranteed: bool,
+    samples: SampledValues,
+    checkpoints: Option<SharedCheckpoints>,
+    current_run: Option<(u64, Box<dyn SimulatedRun>)>,
     /// Whether the current run is the initial run, which only collects event times.
-    is_planning: bool,
+    is_collecting_event_times: bool,
 }
 
 impl RangeSearch {
@@ -106,54 +108,67 @@ impl RangeSearch {
         scenario: &Scenario,
         parameter: Parameter,
         range: RangeInclusive<u64>,
-        tries: usize,
+        run_budget: usize,
     ) -> Option<Self> {
-        let (scenario, (least, most)) = (scenario.alone().unsaid(), range.clone().into_inner());
+        let (scenario, (least, most)) =
+            (scenario.without_second_run().without_annotations(), range.clone().into_inner());
         parameter.with(&scenario, least).filter(|_| least <= most)?;
-        let present = parameter.value(&scenario)?.clamp(least, most);
+        let current_value = parameter.value(&scenario)?.clamp(least, most);
         // The run with the latest fault time contains all events that an earlier fault could interrupt.
         let latest = parameter.with(&scenario, most)?;
-        let (running, start) =
+        let (current_run, start) =
             (Some((most, latest.run())), parameter.fault_in(&latest).map(|fault| fault.from));
-        let checkpoints = start.and_then(|start| Checkpoints::new(latest, start));
-        let (events, relevant, routine, samples, is_guaranteed) = Default::default();
+        let checkpoints = start.and_then(|start| SharedCheckpoints::new(latest, start));
+        let (
+            event_times,
+            pending_priority_values,
+            pending_low_priority_values,
+            samples,
+            is_safety_guaranteed,
+        ) = Default::default();
         Some(Self {
             scenario,
             parameter,
             range,
-            present,
-            tries,
-            events,
-            relevant,
-            routine,
-            is_guaranteed,
+            current_value,
+            run_budget,
+            event_times,
+            pending_priority_values,
+            pending_low_priority_values,
+            is_safety_guaranteed,
             samples,
             checkpoints,
-            running,
-            is_planning: true,
+            current_run,
+            is_collecting_event_times: true,
         })
     }
 
     /// Performs one slice of work, and returns whether any work remains.
     pub fn advance(&mut self) -> bool {
-        let Some((value, mut run)) = self.running.take().or_else(|| self.start_next()) else { return false };
-        let slice = if self.is_planning || self.scenario.has_script() { SHORT_SLICE } else { SLICE };
-        if Service::advance_with(&mut *run, slice) == Progress::Running {
-            if let Some(checkpoints) = self.checkpoints.as_mut().filter(|_| self.is_planning) {
+        let Some((value, mut run)) = self.current_run.take().or_else(|| self.start_next()) else {
+            return false;
+        };
+        let slice = if self.is_collecting_event_times || self.scenario.has_script() {
+            WORK_PER_SHORT_SLICE
+        } else {
+            WORK_PER_SLICE
+        };
+        if ServiceStatus::advance_run_and_check(&mut *run, slice) == Progress::Running {
+            if let Some(checkpoints) = self.checkpoints.as_mut().filter(|_| self.is_collecting_event_times) {
                 checkpoints.record(&mut *run);
             }
-            self.running = Some((value, run));
-        } else if std::mem::take(&mut self.is_planning) {
-            self.plan(&*run);
+            self.current_run = Some((value, run));
+        } else if std::mem::take(&mut self.is_collecting_event_times) {
+            self.choose_values_to_try(&*run);
         } else {
-            self.samples.insert(value, self.sample(value, &*run));
+            self.samples.insert(value, self.classify_run(value, &*run));
         }
         true
     }
 
     /// Starts a simulation for the next untried parameter value. Returns the value and its run, or `None` if the
     /// search is finished.
-    fn start_next(&mut self) -> Option<(u64, Box<dyn Cluster>)> {
+    fn start_next(&mut self) -> Option<(u64, Box<dyn SimulatedRun>)> {
         let value = self.next_value()?;
         let scenario = self.parameter.with(&self.scenario, value)?;
         let mut run = scenario.run();
@@ -168,20 +183,21 @@ impl RangeSearch {
     /// Returns the fraction of the planned values that have been tried.
     #[must_use]
     pub fn progress(&self) -> f64 {
-        let events = self.samples.len() + self.relevant.len() + self.routine.len();
-        let planned = if self.is_guaranteed { events } else { events.max(self.tries / 2) };
-        (self.samples.len() as f64 / planned.min(self.tries).max(1) as f64).min(0.99)
+        let events =
+            self.samples.len() + self.pending_priority_values.len() + self.pending_low_priority_values.len();
+        let planned = if self.is_safety_guaranteed { events } else { events.max(self.run_budget / 2) };
+        (self.samples.len() as f64 / planned.min(self.run_budget).max(1) as f64).min(0.99)
     }
 
     /// Whether the starting state violates an invariant with this value, so that a run says nothing about the protocol.
-    fn is_impossible(&self, value: u64) -> bool {
-        self.scenario.has_state()
+    fn has_invalid_starting_state(&self, value: u64) -> bool {
+        self.scenario.has_starting_state()
             && self.parameter.with(&self.scenario, value).is_some_and(|varied| !varied.is_runnable())
     }
 
-    fn sample(&self, value: u64, run: &dyn Cluster) -> Sample {
-        if self.is_impossible(value) {
-            return (Outcome::Undecided, Vec::new());
+    fn classify_run(&self, value: u64, run: &dyn SimulatedRun) -> RunClassification {
+        if self.has_invalid_starting_state(value) {
+            return (RunOutcome::Undecided, Vec::new());
         }
         let summary = &*RunSummary::of(run);
         let since = match self.parameter {
@@ -192,8 +208,8 @@ impl RangeSearch {
         let mut all: Vec<Fact> = facts(summary, since).into_iter().map(|(fact, _)| fact).collect();
         if self.parameter.fault().is_none() {
             let Scenario { sites, arbiters, .. } = &self.scenario;
-            let peak = sites.first().and_then(|_| Peak::of(run, summary));
-            let available = peak.map(|peak| peak.sites(sites, *arbiters));
+            let peak = sites.first().and_then(|_| WorstMoment::from_run(run, summary));
+            let available = peak.map(|peak| peak.available_sites(sites, *arbiters));
             all.extend(
                 available.filter(|some| (1..sites.len()).contains(&some.len())).map(Fact::AvailableSites),
             );
@@ -210,9 +226,9 @@ impl RangeSearch {
     }
 
     /// Chooses the parameter values to simulate. Fault times are taken from the events of the initial `run`.
-    fn plan(&mut self, run: &dyn Cluster) {
+    fn choose_values_to_try(&mut self, run: &dyn SimulatedRun) {
         let (mut relevant, mut routine) =
-            (BTreeSet::from([*self.range.start(), self.present, *self.range.end()]), BTreeSet::new());
+            (BTreeSet::from([*self.range.start(), self.current_value, *self.range.end()]), BTreeSet::new());
         match self.parameter.fault() {
             None if matches!(self.parameter, Parameter::Setting(_)) => {
                 // A setting can have billions of values, so each value tried is 10% above the previous one.
@@ -223,8 +239,10 @@ impl RangeSearch {
             }
             None => relevant.extend(self.range.clone()),
             Some(fault) => {
-                let faults =
-                    self.scenario.together(fault).filter_map(|index| self.scenario.fault_spec(index));
+                let faults = self
+                    .scenario
+                    .fault_group_range(fault)
+                    .filter_map(|index| self.scenario.fault_spec(index));
                 let affected = faults
                     .fold(NodeSet::EMPTY, |all, one| all.or(one.kind.affected_nodes(run.rule().nodes())));
                 let moved = self
@@ -235,14 +253,14 @@ impl RangeSearch {
                 for record in run.trace().records() {
                     // A fault precedes other events in the same microsecond, so the boundary lies just after an event.
                     let around = [record.at().0, record.at().0 + 1];
-                    self.events.extend(around);
-                    if is_relevant(record, affected, run) {
+                    self.event_times.extend(around);
+                    if is_relevant_to_fault_timing(record, affected, run) {
                         relevant.extend(around);
                     } else if affected.contains(record.node) || affected.contains(record.peer) {
                         routine.insert(around[1]);
                     }
                     // When a whole fault is moved, its end also crosses the other faults.
-                    if let Some(length) = length.filter(|_| record.kind == Kind::Fault) {
+                    if let Some(length) = length.filter(|_| record.kind == RecordKind::Fault) {
                         relevant.extend(around.map(|at| at.saturating_sub(length.0)));
                     }
                 }
@@ -250,18 +268,22 @@ impl RangeSearch {
         }
         let nearest_last = |values: BTreeSet<u64>| {
             let mut values: Vec<u64> = values.range(self.range.clone()).copied().collect();
-            values.sort_by_cached_key(|value| u64::MAX - value.abs_diff(self.present));
+            values.sort_by_cached_key(|value| u64::MAX - value.abs_diff(self.current_value));
             values
         };
-        (self.relevant, self.routine) = (nearest_last(relevant), nearest_last(routine));
-        self.is_guaranteed =
+        (self.pending_priority_values, self.pending_low_priority_values) =
+            (nearest_last(relevant), nearest_last(routine));
+        self.is_safety_guaranteed =
             run.standings().iter().all(|standing| standing.promised) && !self.scenario.has_script();
     }
 
     fn next_value(&mut self) -> Option<u64> {
-        while self.samples.len() < self.tries.max(1) {
-            let Some(value) =
-                self.relevant.pop().or_else(|| self.routine.pop()).or_else(|| self.widest_gap())
+        while self.samples.len() < self.run_budget.max(1) {
+            let Some(value) = self
+                .pending_priority_values
+                .pop()
+                .or_else(|| self.pending_low_priority_values.pop())
+                .or_else(|| self.value_in_widest_gap())
             else {
                 break;
             };
@@ -270,51 +292,54 @@ impl RangeSearch {
             }
         }
         // If the budget runs out, the remaining boundaries stay unexamined.
-        let groups = if self.samples.len() < self.tries.saturating_mul(2).saturating_add(BORDER_TRIES) {
-            self.samples.groups()
-        } else {
-            Vec::new()
-        };
-        let mut borders = groups.windows(2).map(|pair| (*pair[0].0.end(), *pair[1].0.start()));
-        let Some((low, high)) = borders.find(|(low, high)| high - low > 1) else {
+        let groups =
+            if self.samples.len() < self.run_budget.saturating_mul(2).saturating_add(EXTRA_BISECTION_RUNS) {
+                self.samples.labelled_ranges()
+            } else {
+                Vec::new()
+            };
+        let mut boundaries = groups.windows(2).map(|pair| (*pair[0].0.end(), *pair[1].0.start()));
+        let Some((low, high)) = boundaries.find(|(low, high)| high - low > 1) else {
             // Races after the fault ends do not show up as events in other runs, so finding them needs extra samples.
             let is_repaired =
                 self.parameter.fault_in(&self.scenario).is_some_and(|fault| fault.until.is_some());
-            let has_tries = self.relevant.is_empty() && self.samples.len() / 2 < self.tries;
-            return self.widest_gap().filter(|_| is_repaired && has_tries);
+            let has_tries =
+                self.pending_priority_values.is_empty() && self.samples.len() / 2 < self.run_budget;
+            return self.value_in_widest_gap().filter(|_| is_repaired && has_tries);
         };
-        let events: Vec<u64> = self.events.range(low + 1..high).copied().collect();
+        let events: Vec<u64> = self.event_times.range(low + 1..high).copied().collect();
         Some(events.get(events.len() / 2).copied().unwrap_or(low.midpoint(high)))
     }
 
     /// Returns a parameter value (a whole millisecond) in the widest untested gap, but only if an unsafe run has
     /// been found or is still possible.
-    fn widest_gap(&self) -> Option<u64> {
-        let may_be_unsafe = !self.is_guaranteed && self.samples.len() < self.tries / 2;
-        if may_be_unsafe || self.samples.has_unsafe() { self.samples.widest_gap() } else { None }
+    fn value_in_widest_gap(&self) -> Option<u64> {
+        let may_be_unsafe = !self.is_safety_guaranteed && self.samples.len() < self.run_budget / 2;
+        if may_be_unsafe || self.samples.has_unsafe_run() { self.samples.widest_gap_midpoint() } else { None }
     }
 
     /// Returns the ranges in ascending order. They cover all values, even if the search has not finished.
     #[must_use]
     pub fn ranges(&self) -> Vec<OutcomeRange> {
         let layout = self.scenario.layout();
-        let named = |text: &dyn Fn(Lang) -> String| Words::each(|lang| layout.names(lang).apply(&text(lang)));
+        let named =
+            |text: &dyn Fn(Lang) -> String| LocalizedText::each(|lang| layout.names(lang).apply(&text(lang)));
         let unexamined = |values: RangeInclusive<u64>| OutcomeRange {
             values,
-            outcome: Outcome::Undecided,
+            outcome: RunOutcome::Undecided,
             label: named(&|lang| said!(lang, "not tested")),
             description: named(&|lang| {
                 said!(lang, "These values were not tested, so any outcome is possible.")
             }),
-            tone: "tone-unknown",
+            color_class: "tone-unknown",
             is_examined: false,
-            kinds: (None, Vec::new()),
+            label_and_shared_facts: (None, Vec::new()),
         };
         let (mut ranges, mut next) = (Vec::new(), *self.range.start());
-        for (values, outcome, label) in self.samples.groups() {
+        for (values, outcome, label) in self.samples.labelled_ranges() {
             ranges.extend((next < *values.start()).then(|| unexamined(next..=values.start() - 1)));
             next = values.end() + 1;
-            if self.is_impossible(*values.start()) {
+            if self.has_invalid_starting_state(*values.start()) {
                 ranges.push(OutcomeRange {
                     label: named(&|lang| said!(lang, "impossible starting state")),
                     description: named(&|lang| {
@@ -325,20 +350,22 @@ impl RangeSearch {
                 });
                 continue;
             }
-            let samples = self.samples.within(values.clone());
+            let samples = self.samples.results_in_range(values.clone());
             // The label determines the colour, but a range is green only if none of its runs has a problem.
             let tones = samples.clone().flat_map(|(_, kinds)| kinds).map(|kind| kind.traits().tone);
             let least = tones.fold(explain::Tone::Good, Ord::max).min(explain::Tone::Plain);
             let tone = label.map_or(least, |kind| kind.traits().tone.max(least));
             let main = label.cloned();
-            let label = |lang: Lang| label.map_or_else(|| self.undisturbed(lang), |kind| kind.label(lang));
-            let common = shared(samples);
+            let label =
+                |lang: Lang| label.map_or_else(|| self.uneventful_label(lang), |kind| kind.label(lang));
+            let common = common_facts(samples);
             let description = |lang: Lang| {
                 let kinds = common.iter().map(|kind| kind.label(lang));
                 let mut all: Vec<String> =
                     if common.is_empty() { vec![label(lang)] } else { kinds.collect() };
                 all.extend(
-                    (outcome == Outcome::Fine).then(|| said!(lang, "no lost write or violation was found")),
+                    (outcome == RunOutcome::Fine)
+                        .then(|| said!(lang, "no lost write or violation was found")),
                 );
                 said!(lang, "In these runs: {facts}.", facts = all.join(lang.marks().semicolon))
             };
@@ -347,9 +374,9 @@ impl RangeSearch {
                 outcome,
                 label: named(&label),
                 description: named(&description),
-                tone: tone.class(),
+                color_class: tone.class(),
                 is_examined: true,
-                kinds: (main, common.clone()),
+                label_and_shared_facts: (main, common.clone()),
             });
         }
         ranges.extend((next <= *self.range.end()).then(|| unexamined(next..=*self.range.end())));
@@ -357,7 +384,7 @@ impl RangeSearch {
     }
 
     /// The label of runs in which nothing of note happens.
-    fn undisturbed(&self, lang: Lang) -> String {
+    fn uneventful_label(&self, lang: Lang) -> String {
         match self.parameter.fault() {
             _ if self.scenario.clients.is_empty() && self.scenario.interventions.is_empty() => {
                 said!(lang, "no failure was found")
@@ -371,8 +398,8 @@ impl RangeSearch {
 /// Returns whether moving a fault past this record is likely to matter. This is true of faults and new leaders. At
 /// the `affected` nodes, it is also true of requests, replies, commits, disk writes, role changes and non-routine
 /// messages.
-fn is_relevant(record: &Record, affected: NodeSet, run: &dyn Cluster) -> bool {
-    if record.kind == Kind::Fault || record.leads() {
+fn is_relevant_to_fault_timing(record: &Record, affected: NodeSet, run: &dyn SimulatedRun) -> bool {
+    if record.kind == RecordKind::Fault || record.leads() {
         return true;
     }
     let message = run.trace().sending(record).and_then(Record::sends);
@@ -380,8 +407,13 @@ fn is_relevant(record: &Record, affected: NodeSet, run: &dyn Cluster) -> bool {
         message.and_then(|message| run.spec().messages.get(usize::from(message.code))).map(|word| word.tone);
     let is_step = matches!(
         record.kind,
-        Kind::Call | Kind::Return | Kind::Unheard | Kind::Decide | Kind::Written | Kind::Role
+        RecordKind::Call
+            | RecordKind::Return
+            | RecordKind::Unheard
+            | RecordKind::Decide
+            | RecordKind::Written
+            | RecordKind::Role
     );
-    (is_step || tone.is_some_and(|tone| tone != Tone::Routine))
+    (is_step || tone.is_some_and(|tone| tone != MessageTone::Routine))
         && (affected.contains(record.node) || affected.contains(record.peer))
 }

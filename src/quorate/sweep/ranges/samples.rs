@@ -4,29 +4,29 @@
 //! each result is stored and labelled once.
 
 use crate::explain::Fact;
-use crate::verdict::Outcome;
+use crate::verdict::RunOutcome;
 use std::ops::RangeInclusive;
 
 /// The granularity, in µs, of the fault times that the search picks between two times that it has already tried.
-const RESOLUTION: u64 = 1_000;
+const GAP_RESOLUTION_US: u64 = 1_000;
 /// How strongly the search prefers untested gaps next to a successful run, as a factor on the gap's width. Missing
 /// a failure there would give false reassurance.
-const FINE_WEIGHT: u64 = 4;
+const GAP_WEIGHT_NEXT_TO_SAFE_RUN: u64 = 4;
 
 /// The outcome of one run and the notable observations about it, such as an outage, with the most important first.
-pub(super) type Sample = (Outcome, Vec<Fact>);
+pub(super) type RunClassification = (RunOutcome, Vec<Fact>);
 
 /// A range of parameter values, the outcome that their runs share, and the observation that labels the range.
-pub(super) type Group<'a> = (RangeInclusive<u64>, Outcome, Option<&'a Fact>);
+pub(super) type LabelledRange<'a> = (RangeInclusive<u64>, RunOutcome, Option<&'a Fact>);
 
 #[derive(Default)]
-pub(super) struct Samples {
+pub(super) struct SampledValues {
     /// The values in ascending order, each with the index of its result in `distinct_results`.
     values: Vec<(u64, usize)>,
-    distinct: Vec<Sample>,
+    distinct_results: Vec<RunClassification>,
 }
 
-impl Samples {
+impl SampledValues {
     pub(super) const fn len(&self) -> usize {
         self.values.len()
     }
@@ -36,36 +36,41 @@ impl Samples {
     }
 
     /// Records the result of the run for a parameter value that has not been tried before.
-    pub(super) fn insert(&mut self, value: u64, sample: Sample) {
+    pub(super) fn insert(&mut self, value: u64, sample: RunClassification) {
         debug_assert!(!self.contains(value));
-        let index = self.distinct.iter().position(|known| *known == sample).unwrap_or_else(|| {
-            self.distinct.push(sample);
-            self.distinct.len() - 1
+        let index = self.distinct_results.iter().position(|known| *known == sample).unwrap_or_else(|| {
+            self.distinct_results.push(sample);
+            self.distinct_results.len() - 1
         });
         self.values.insert(self.values.partition_point(|(own, _)| *own < value), (value, index));
     }
 
     /// The results of the values in a range, in order.
-    pub(super) fn within(&self, range: RangeInclusive<u64>) -> impl Iterator<Item = &Sample> + Clone {
+    pub(super) fn results_in_range(
+        &self,
+        range: RangeInclusive<u64>,
+    ) -> impl Iterator<Item = &RunClassification> + Clone {
         self.values
             .iter()
             .filter(move |(value, _)| range.contains(value))
-            .map(|(_, index)| &self.distinct[*index])
+            .map(|(_, index)| &self.distinct_results[*index])
     }
 
-    pub(super) fn has_unsafe(&self) -> bool {
-        self.distinct.iter().any(|(outcome, _)| *outcome <= Outcome::Unsafe)
+    pub(super) fn has_unsafe_run(&self) -> bool {
+        self.distinct_results.iter().any(|(outcome, _)| *outcome <= RunOutcome::Unsafe)
     }
 
     /// Returns the midpoint of the widest gap between two tried fault times, in µs and rounded to a whole millisecond.
-    pub(super) fn widest_gap(&self) -> Option<u64> {
+    pub(super) fn widest_gap_midpoint(&self) -> Option<u64> {
         let (mut widest, mut found) = (0, None);
         for pair in self.values.windows(2) {
             let ((low, one), (high, other)) = (pair[0], pair[1]);
-            let is_fine = self.distinct[one].0 == Outcome::Fine || self.distinct[other].0 == Outcome::Fine;
-            let width = (high - low) * if is_fine { FINE_WEIGHT } else { 1 };
+            let is_fine = self.distinct_results[one].0 == RunOutcome::Fine
+                || self.distinct_results[other].0 == RunOutcome::Fine;
+            let width = (high - low) * if is_fine { GAP_WEIGHT_NEXT_TO_SAFE_RUN } else { 1 };
             if width >= widest {
-                let middle = (low.midpoint(high) + RESOLUTION / 2) / RESOLUTION * RESOLUTION;
+                let middle =
+                    (low.midpoint(high) + GAP_RESOLUTION_US / 2) / GAP_RESOLUTION_US * GAP_RESOLUTION_US;
                 if low < middle && middle < high {
                     (widest, found) = (width, Some(middle));
                 }
@@ -76,11 +81,12 @@ impl Samples {
 
     /// Merges neighbouring samples with the same outcome and label. The label is the fact that caused a failure, or
     /// otherwise the most important fact that not all successful runs share.
-    pub(super) fn groups(&self) -> Vec<Group<'_>> {
-        let shared = shared(self.distinct.iter().filter(|(outcome, _)| *outcome == Outcome::Fine));
+    pub(super) fn labelled_ranges(&self) -> Vec<LabelledRange<'_>> {
+        let shared =
+            common_facts(self.distinct_results.iter().filter(|(outcome, _)| *outcome == RunOutcome::Fine));
         let is_label = |kind: &&Fact| kind.is_alarming() || !shared.contains(kind);
         let labelled = self
-            .distinct
+            .distinct_results
             .iter()
             .map(|(outcome, kinds)| (*outcome, kinds.iter().find(is_label).or(kinds.first())));
         let labelled: Vec<_> = labelled.collect();
@@ -95,7 +101,7 @@ impl Samples {
 }
 
 /// Returns the observations, such as an outage, that hold for all the given runs.
-pub(super) fn shared<'a>(mut samples: impl Iterator<Item = &'a Sample>) -> Vec<Fact> {
+pub(super) fn common_facts<'a>(mut samples: impl Iterator<Item = &'a RunClassification>) -> Vec<Fact> {
     let mut shared = samples.next().map(|(_, kinds)| kinds.clone()).unwrap_or_default();
     samples.for_each(|(_, kinds)| shared.retain(|kind| kinds.contains(kind)));
     shared

@@ -2,11 +2,11 @@
 //! in it. The values are tried in an order that spreads over the whole range from the start.
 #![allow(deprecated, reason = "these items use each other")]
 
-use super::{Report, Work};
+use super::{TaskReport, TimeSlicedComputation};
 use crate::model::{NodeId, Time};
-use crate::scenario::{Scenario, Words, from_json, to_json, words};
-use crate::sim::{Cluster, Operation, Progress};
-use crate::sweep::Outcome;
+use crate::scenario::{LocalizedText, Scenario, from_json, to_json, words};
+use crate::sim::{Operation, Progress, SimulatedRun};
+use crate::sweep::RunOutcome;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
@@ -29,7 +29,9 @@ impl Varied {
         match self {
             Self::Fault(place) => {
                 changed.set_fault(place, scenario.fault_spec(place)?.moved_to(Time(value)));
-                changed.faults[scenario.together(place)].iter_mut().for_each(|own| own.enabled = true);
+                changed.faults[scenario.fault_group_range(place)]
+                    .iter_mut()
+                    .for_each(|own| own.enabled = true);
             }
             Self::Weight(node) => {
                 scenario.weights.get(node.index())?;
@@ -44,7 +46,11 @@ impl Varied {
     fn without(self, scenario: &Scenario) -> Option<Scenario> {
         let Self::Fault(place) = self else { return None };
         let mut without = scenario.clone();
-        without.faults.get_mut(scenario.together(place))?.iter_mut().for_each(|own| own.enabled = false);
+        without
+            .faults
+            .get_mut(scenario.fault_group_range(place))?
+            .iter_mut()
+            .for_each(|own| own.enabled = false);
         Some(without)
     }
 
@@ -74,7 +80,7 @@ impl WhatIfOrder {
     #[must_use]
     pub fn new(scenario: &Scenario, varied: Varied, values: Vec<u64>) -> Option<Self> {
         let first = *values.first()?;
-        let document = to_json(&varied.with(&scenario.alone().unsaid(), first)?);
+        let document = to_json(&varied.with(&scenario.without_second_run().without_annotations(), first)?);
         Some(Self { document, varied, values })
     }
 }
@@ -83,7 +89,7 @@ impl WhatIfOrder {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fate {
     /// Whether something broke or got stuck.
-    pub outcome: Outcome,
+    pub outcome: RunOutcome,
     /// The longest time that a client waited for an answer, in µs. Waits that ended before the fault began do not
     /// count.
     pub wait_us: u64,
@@ -94,7 +100,7 @@ pub struct Fate {
 /// The waits of the clients in a run: when each ended, and its length in µs.
 type Waits = Vec<(Time, u64)>;
 
-fn waits(run: &dyn Cluster) -> Waits {
+fn waits(run: &dyn SimulatedRun) -> Waits {
     let wait = |one: &Operation| {
         let end = one.returned.map_or(run.computed(), |(at, ..)| at);
         (end, (end - one.called).0)
@@ -137,14 +143,14 @@ impl Tone {
         [Self::Fine, Self::Slower, Self::Undecided, Self::Stuck, Self::Unsafe, Self::Lost];
 }
 
-impl From<Outcome> for Tone {
-    fn from(outcome: Outcome) -> Self {
+impl From<RunOutcome> for Tone {
+    fn from(outcome: RunOutcome) -> Self {
         match outcome {
-            Outcome::Unsafe => Self::Unsafe,
-            Outcome::Lost => Self::Lost,
-            Outcome::Stuck => Self::Stuck,
-            Outcome::Undecided => Self::Undecided,
-            Outcome::Fine => Self::Fine,
+            RunOutcome::Unsafe => Self::Unsafe,
+            RunOutcome::Lost => Self::Lost,
+            RunOutcome::Stuck => Self::Stuck,
+            RunOutcome::Undecided => Self::Undecided,
+            RunOutcome::Fine => Self::Fine,
         }
     }
 }
@@ -152,13 +158,13 @@ impl From<Outcome> for Tone {
 /// The tones of some values. The usual wait is that without the fault, or that with the best value.
 #[must_use]
 pub fn tones(known: &[(u64, Fate)]) -> Vec<(u64, Tone)> {
-    let least = known.iter().map(|(_, fate)| fate.wait_us).min().unwrap_or(0);
-    let tone = |fate: &Fate| {
-        let usual = fate.usual_us.max(least);
-        let is_slower = fate.outcome == Outcome::Fine && fate.wait_us > usual + usual / 2;
-        if is_slower { Tone::Slower } else { fate.outcome.into() }
+    let least = known.iter().map(|(_, outcome)| outcome.wait_us).min().unwrap_or(0);
+    let tone = |outcome: &Fate| {
+        let usual = outcome.usual_us.max(least);
+        let is_slower = outcome.outcome == RunOutcome::Fine && outcome.wait_us > usual + usual / 2;
+        if is_slower { Tone::Slower } else { outcome.outcome.into() }
     };
-    known.iter().map(|(value, fate)| (*value, tone(fate))).collect()
+    known.iter().map(|(value, outcome)| (*value, tone(outcome))).collect()
 }
 
 /// Groups neighbouring values with the same tone: the first value, the last one, and the tone.
@@ -172,12 +178,12 @@ pub fn stretches(known: &[(u64, Fate)]) -> Vec<(u64, u64, Tone)> {
 #[must_use]
 pub fn worst(known: &[(u64, Fate)]) -> Option<(u64, Fate)> {
     // Waits are compared only between runs whose outcome is fine.
-    let wait = |fate: Fate| if fate.outcome == Outcome::Fine { fate.wait_us } else { 0 };
-    let rank = |fate: Fate| (Reverse(fate.outcome), wait(fate));
-    known.iter().copied().rev().max_by_key(|(_, fate)| rank(*fate))
+    let wait = |outcome: Fate| if outcome.outcome == RunOutcome::Fine { outcome.wait_us } else { 0 };
+    let rank = |outcome: Fate| (Reverse(outcome.outcome), wait(outcome));
+    known.iter().copied().rev().max_by_key(|(_, outcome)| rank(*outcome))
 }
 
-/// Work per slice, in the unit of [`Cluster::advance`].
+/// Work per slice, in the unit of [`SimulatedRun::advance`].
 const SLICE: u32 = 4_000;
 
 struct WhatIf {
@@ -186,7 +192,7 @@ struct WhatIf {
     /// The places of the values that are left, the next one last.
     left: Vec<usize>,
     /// The run being computed, and the place of its value; `None`: the run without the fault.
-    running: Option<(Option<usize>, Box<dyn Cluster>)>,
+    running: Option<(Option<usize>, Box<dyn SimulatedRun>)>,
     /// The waits without the fault.
     usual: Waits,
     report: WhatIfReport,
@@ -196,8 +202,8 @@ struct WhatIf {
 ///
 /// # Errors
 /// If the document is not a scenario, or has nothing that could be varied so.
-pub(super) fn begin(order: &WhatIfOrder) -> Result<Box<dyn Work>, Words> {
-    let scenario = from_json(&order.document).map_err(super::said)?;
+pub(super) fn begin(order: &WhatIfOrder) -> Result<Box<dyn TimeSlicedComputation>, LocalizedText> {
+    let scenario = from_json(&order.document).map_err(super::localize_error)?;
     if order.values.iter().any(|value| order.varied.with(&scenario, *value).is_none()) {
         return Err(words!("This parameter cannot be varied in this scenario."));
     }
@@ -209,7 +215,7 @@ pub(super) fn begin(order: &WhatIfOrder) -> Result<Box<dyn Work>, Words> {
     Ok(Box::new(WhatIf { scenario, order: order.clone(), left, running, usual: Waits::new(), report }))
 }
 
-impl Work for WhatIf {
+impl TimeSlicedComputation for WhatIf {
     fn advance(&mut self) -> bool {
         let Some((place, mut run)) = self.running.take().or_else(|| {
             let place = self.left.pop()?;
@@ -223,15 +229,15 @@ impl Work for WhatIf {
         } else if let Some(place) = place {
             let since = self.order.varied.since(self.order.values[place]);
             let (wait_us, usual_us) = (longest(&waits(&*run), since), longest(&self.usual, since));
-            self.report.fates[place] = Some(Fate { outcome: Outcome::of(&*run), wait_us, usual_us });
+            self.report.fates[place] = Some(Fate { outcome: RunOutcome::of(&*run), wait_us, usual_us });
         } else {
             self.usual = waits(&*run);
         }
         self.running.is_some() || !self.left.is_empty()
     }
 
-    fn report(&self) -> Report {
-        Report::WhatIf(self.report.clone())
+    fn report(&self) -> TaskReport {
+        TaskReport::WhatIf(self.report.clone())
     }
 }
 
@@ -240,13 +246,13 @@ mod tests {
     use super::*;
     use crate::scenario::find;
     use crate::session::{Action, Edit, Session};
-    use crate::task::{Order, Task, crossed};
+    use crate::task::{Task, TaskRequest, crossed};
 
     fn fates(order: WhatIfOrder) -> Vec<Fate> {
-        let mut task = Task::new(&crossed(&Order::WhatIf(order)));
+        let mut task = Task::new(&crossed(&TaskRequest::WhatIf(order)));
         while task.advance() {}
-        let Report::WhatIf(report) = crossed(&task.report()) else { panic!("a report of fates") };
-        report.fates.into_iter().map(|fate| fate.expect("tried")).collect()
+        let TaskReport::WhatIf(report) = crossed(&task.report()) else { panic!("a report of fates") };
+        report.fates.into_iter().map(|outcome| outcome.expect("tried")).collect()
     }
 
     #[test]
@@ -255,7 +261,7 @@ mod tests {
         let values = vec![0, 1_010_000, 2_300_000];
         let order = WhatIfOrder::new(scenario, Varied::Fault(0), values).expect("a fault");
         let found = fates(order);
-        assert!(found.iter().all(|fate| fate.outcome == Outcome::Fine), "{found:?}");
+        assert!(found.iter().all(|outcome| outcome.outcome == RunOutcome::Fine), "{found:?}");
         let [_, crash, late] = found[..] else { panic!("{found:?}") };
         assert!(crash.wait_us > 3 * crash.usual_us, "without a leader nobody answers: {found:?}");
         assert!(late.wait_us < 150_000 && late.usual_us < 150_000, "earlier waits do not count: {found:?}");
@@ -266,7 +272,7 @@ mod tests {
         let scenario = find("paxos/unsafe-thresholds").expect("a scenario");
         let order = WhatIfOrder::new(scenario, Varied::Threshold(0), vec![3, 4]).expect("a phase");
         let found = fates(order);
-        assert_eq!((found[0].outcome, found[1].outcome), (Outcome::Unsafe, Outcome::Fine), "{found:?}");
+        assert_eq!((found[0].outcome, found[1].outcome), (RunOutcome::Unsafe, RunOutcome::Fine), "{found:?}");
     }
 
     #[test]
@@ -275,31 +281,32 @@ mod tests {
             fates(WhatIfOrder::new(scenario, Varied::Fault(0), vec![at]).expect("a fault"))[0].outcome
         };
         let split = find("primary-backup/split-brain").expect("a scenario");
-        assert_eq!([0, split.duration.0].map(|at| outcome(split, at)), [Outcome::Lost, Outcome::Fine]);
+        assert_eq!([0, split.duration.0].map(|at| outcome(split, at)), [RunOutcome::Lost, RunOutcome::Fine]);
         let down = from_json(
             r#"{"version": 1, "protocol": "raft", "nodes": 3, "duration": 1000, "faults": [
                 {"crash": "S1", "from": 990}, {"crash": "S2", "from": 990}, {"pause": "S3", "from": 0}]}"#,
         );
-        assert_eq!(outcome(&down.expect("a scenario"), 990_000), Outcome::Stuck, "no node is left");
+        assert_eq!(outcome(&down.expect("a scenario"), 990_000), RunOutcome::Stuck, "no node is left");
     }
 
     #[test]
     fn the_worst_value_comes_first_and_neighbours_are_grouped() {
         let fate = |outcome, wait_us| Fate { outcome, wait_us, usual_us: 0 };
-        let fine = [(1, fate(Outcome::Fine, 8)), (2, fate(Outcome::Fine, 9)), (3, fate(Outcome::Fine, 9))];
+        let fine =
+            [(1, fate(RunOutcome::Fine, 8)), (2, fate(RunOutcome::Fine, 9)), (3, fate(RunOutcome::Fine, 9))];
         assert_eq!(worst(&fine), Some(fine[1]));
         let mixed = [
             fine[0],
             fine[1],
-            (4, fate(Outcome::Stuck, 8)),
-            (5, fate(Outcome::Unsafe, 8)),
-            (6, fate(Outcome::Unsafe, 9)),
+            (4, fate(RunOutcome::Stuck, 8)),
+            (5, fate(RunOutcome::Unsafe, 8)),
+            (6, fate(RunOutcome::Unsafe, 9)),
         ];
         assert_eq!(worst(&mixed), Some(mixed[3]));
         let found = stretches(&mixed);
         assert_eq!(found, [(1, 2, Tone::Fine), (4, 4, Tone::Stuck), (5, 6, Tone::Unsafe)]);
         assert_eq!(
-            stretches(&[(1, fate(Outcome::Fine, 20)), (2, fate(Outcome::Fine, 31))])[1].2,
+            stretches(&[(1, fate(RunOutcome::Fine, 20)), (2, fate(RunOutcome::Fine, 31))])[1].2,
             Tone::Slower
         );
         assert_eq!((worst(&[]), stretches(&[])), (None, vec![]));
@@ -309,9 +316,9 @@ mod tests {
     fn an_early_report_is_spread_over_the_whole_range() {
         let scenario = find("raft/leader-crash").expect("a scenario");
         let order = WhatIfOrder::new(scenario, Varied::Fault(0), (0..64).map(|n| n * 30_000).collect());
-        let mut task = Task::new(&Order::WhatIf(order.expect("a fault")));
+        let mut task = Task::new(&TaskRequest::WhatIf(order.expect("a fault")));
         let known = |task: &Task| {
-            let Report::WhatIf(report) = task.report() else { panic!("a report of fates") };
+            let TaskReport::WhatIf(report) = task.report() else { panic!("a report of fates") };
             (0..64).filter(|place| report.fates[*place].is_some()).collect::<Vec<_>>()
         };
         while known(&task).len() < 4 {
@@ -335,7 +342,7 @@ mod tests {
             let mut session = Session::new(scenario.clone(), None);
             session.apply(Action::Edit(edit(scenario), None));
             let tried = varied.with(scenario, value).expect("a change");
-            assert_eq!(session.scenario().unsaid(), tried.unsaid(), "{varied:?}");
+            assert_eq!(session.scenario().without_annotations(), tried.without_annotations(), "{varied:?}");
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::model::{ClientId, Lang, Op, Time, said};
 use crate::sim::Operation;
-use crate::view::answer;
+use crate::view::reply_label;
 
 /// The most clients that are shown.
 const ASKERS_MAX: usize = 3;
@@ -37,7 +37,7 @@ pub fn askers(operations: &[Operation], now: Time, lang: Lang) -> Vec<Asker> {
         out.push(Asker {
             client,
             asks: asks(operation.command.op, lang),
-            told: told.map(|(_, _, outcome)| answer(outcome, lang)),
+            told: told.map(|(_, _, outcome)| reply_label(outcome, lang)),
             is_done: told.is_some_and(|(_, _, outcome)| outcome.is_yes()),
         });
     }

@@ -8,8 +8,8 @@ use super::beside::{covers, covers_seat};
 use super::ring::TALLY;
 use super::{NodeMark, Ring, Seat};
 use crate::model::{Span, Time};
-use crate::sim::Flight;
-use crate::view::{Curve, share};
+use crate::sim::InFlightMessage;
+use crate::view::{Curve, flight_progress};
 
 /// The most labels at a moment. More could not be read.
 const MOST: usize = 24;
@@ -59,7 +59,7 @@ impl Part {
 /// A message for which room was sought.
 #[derive(Clone, Copy, Debug)]
 struct Known {
-    flight: Flight,
+    flight: InFlightMessage,
     curve: Curve,
     size: (f64, f64),
     still: bool,
@@ -71,7 +71,7 @@ struct Known {
 impl Known {
     /// The box around the label at a moment: left, right, top, bottom.
     fn span(&self, part: Part, at: Time) -> [f64; 4] {
-        let (x, y) = self.curve.at(part.at(share(&self.flight, at, self.still)));
+        let (x, y) = self.curve.at(part.at(flight_progress(&self.flight, at, self.still)));
         let (x, y) = (x + part.aside.0, y + part.aside.1);
         let (wide, high) = (self.size.0 / 2.0 + GAP, self.size.1 / 2.0 + GAP);
         [x - wide, x + wide, y - high, y + high]
@@ -104,7 +104,7 @@ impl Labels {
     }
 
     /// Forgets the messages that are not among these.
-    pub fn keep(&mut self, flights: &[Flight]) {
+    pub fn keep(&mut self, flights: &[InFlightMessage]) {
         self.known.retain(|known| flights.iter().any(|flight| flight.name() == known.flight.name()));
     }
 
@@ -112,7 +112,7 @@ impl Labels {
     pub fn part(
         &mut self,
         ring: &Ring,
-        flight: &Flight,
+        flight: &InFlightMessage,
         size: (f64, f64),
         at: Time,
         still: bool,
@@ -137,7 +137,7 @@ impl Labels {
     }
 
     /// Takes the label of a message away, for the rest of its way.
-    pub fn silence(&mut self, flight: &Flight) {
+    pub fn silence(&mut self, flight: &InFlightMessage) {
         if let Some(known) = self.known.iter_mut().find(|known| known.flight.name() == flight.name()) {
             known.part = None;
         }
@@ -197,14 +197,14 @@ impl Labels {
 mod tests {
     use super::*;
     use crate::view::Inset;
-    use crate::view::testing::flight;
+    use crate::view::testing::in_flight_message;
 
     const SIZE: (f64, f64) = (60.0, 20.0);
 
     #[test]
     fn labels_sent_at_once_keep_apart_on_all_of_their_way() {
         let ring = Ring::new(792.0, 580.0, &[1; 5], Inset::default());
-        let flights = [1, 2, 3, 4].map(|to| flight(0, 0, to));
+        let flights = [1, 2, 3, 4].map(|to| in_flight_message(0, 0, to));
         let mut labels = Labels::default();
         let sent = flights[0].sent;
         let first = flights.map(|flight| labels.part(&ring, &flight, SIZE, sent, false));
@@ -225,7 +225,7 @@ mod tests {
     #[test]
     fn a_message_without_room_has_no_label_and_gets_none_on_its_way() {
         let ring = Ring::new(792.0, 580.0, &[1; 5], Inset::default());
-        let (mut labels, message) = (Labels::default(), flight(0, 0, 2));
+        let (mut labels, message) = (Labels::default(), in_flight_message(0, 0, 2));
         labels.words = vec![[0.0, ring.width, 0.0, ring.height]];
         assert_eq!(labels.part(&ring, &message, SIZE, message.sent, false), None);
         labels.words.clear();

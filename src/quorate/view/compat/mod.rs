@@ -1,4 +1,4 @@
-//! What Quorate no longer uses, kept for programs that do: a picture of nodes on a ring (see [`crate::draw::Stage`]),
+//! What Quorate no longer uses, kept for programs that do: a picture of nodes on a ring (see [`crate::draw::ClusterDiagram`]),
 //! and a summary of the properties.
 #![allow(deprecated, reason = "these items use each other")]
 

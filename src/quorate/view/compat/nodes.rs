@@ -4,10 +4,11 @@ use super::beside::{Letters, Place, covers, covers_seat};
 use super::ring::TALLY;
 use super::{LABELLED_MAX, Ring, Seat};
 use crate::model::{
-    Arg, ArgKind, Cell, CellState, Field, Index, Lang, NodeId, Packed, RoleWord, Spec, Text, Value, shown,
+    Arg, ArgKind, CellState, Index, InspectorField, Lang, NodeId, Packed, RoleSpec, Spec, StateCell, Text,
+    Value, write_arg,
 };
-use crate::sim::{Cluster, Frame, Health, NodeFrame};
-use crate::view::held::brief;
+use crate::sim::{Frame, Health, NodeFrame, SimulatedRun};
+use crate::view::stored_data::format_cell;
 use crate::view::{TallyRing, hue, names};
 
 /// The most items a node holds that are written beside it.
@@ -87,7 +88,13 @@ impl NodeMark {
 /// All nodes at a moment, to which `run` must have been moved. If `told`, the nodes show only what the
 /// sentences of a story mention: who leads or is down, and the value that each node holds.
 #[must_use]
-pub fn node_marks(frame: &Frame, run: &dyn Cluster, ring: &Ring, lang: Lang, told: bool) -> Vec<NodeMark> {
+pub fn node_marks(
+    frame: &Frame,
+    run: &dyn SimulatedRun,
+    ring: &Ring,
+    lang: Lang,
+    told: bool,
+) -> Vec<NodeMark> {
     let (spec, rule) = (run.spec(), run.rule());
     let count = frame.nodes.len();
     let (mut fields, mut cells) = (Vec::new(), Vec::new());
@@ -213,22 +220,22 @@ fn wordings(role: Option<String>, text: String, close: bool, lang: Lang) -> (Vec
 
 /// The first items that a node holds, at most one per name: a register, but not also the ballot promised for
 /// it.
-fn briefly(cells: &[Cell], lang: Lang) -> String {
+fn briefly(cells: &[StateCell], lang: Lang) -> String {
     let mut out = String::new();
-    let fresh = |(place, cell): &(usize, &Cell)| {
+    let fresh = |(place, cell): &(usize, &StateCell)| {
         cells.iter().take(*place).all(|before| before.name != cell.name || before.group == cell.group)
     };
     for (_, cell) in cells.iter().enumerate().filter(fresh).take(HELD_MAX) {
         if !out.is_empty() {
             out.push_str(" · ");
         }
-        out.push_str(&brief(cell, lang));
+        out.push_str(&format_cell(cell, lang));
     }
     out
 }
 
 /// The last values in a node's log, such as `… a c e?`; `None` if there are none.
-fn listed(run: &dyn Cluster, node: &NodeFrame, most: usize) -> Option<String> {
+fn listed(run: &dyn SimulatedRun, node: &NodeFrame, most: usize) -> Option<String> {
     let log = run.log(node.id)?;
     let places = log.first_index().through(log.last_index()).rev().take(LOOK_BACK);
     let values =
@@ -248,19 +255,19 @@ fn listed(run: &dyn Cluster, node: &NodeFrame, most: usize) -> Option<String> {
 }
 
 /// The values that a node holds, without versions. The names are left out if all belong to the same item.
-fn plainly(cells: &[Cell], lang: Lang) -> String {
-    let is_value = |cell: &&Cell| {
+fn plainly(cells: &[StateCell], lang: Lang) -> String {
+    let is_value = |cell: &&StateCell| {
         matches!(cell.value, Arg::Packed(ArgKind::Milli, _))
             || matches!(cell.value, Arg::Packed(ArgKind::Value | ArgKind::Node, bits) if bits != None::<Value>.pack())
     };
     let values = || cells.iter().filter(is_value);
     let Some(first) = values().next() else { return String::new() };
-    let own: Vec<&Cell> = values().filter(|cell| cell.group == first.group).collect();
+    let own: Vec<&StateCell> = values().filter(|cell| cell.group == first.group).collect();
     let is_one = own.iter().all(|cell| cell.name == first.name);
-    let text = |cell: &&Cell| {
+    let text = |cell: &&StateCell| {
         let mut out = String::new();
         if !is_one {
-            shown(&mut out, cell.name, lang);
+            write_arg(&mut out, cell.name, lang);
             out.push_str(": ");
         }
         if matches!(cell.value, Arg::Packed(ArgKind::Node, _)) {
@@ -268,7 +275,7 @@ fn plainly(cells: &[Cell], lang: Lang) -> String {
             out.push_str(HOLDER.get(lang));
             out.push_str(lang.marks().colon);
         }
-        shown(&mut out, cell.value, lang);
+        write_arg(&mut out, cell.value, lang);
         if cell.state == CellState::Pending {
             out.push(OPEN);
         }
@@ -284,7 +291,7 @@ fn class(spec: &Spec, node: &NodeFrame, rank: u8) -> String {
         Health::Crashed => "crashed",
     };
     let hue = hue(spec.epoch.kind, node.epoch);
-    let has_office = spec.roles.get(usize::from(node.role)).is_some_and(RoleWord::is_office);
+    let has_office = spec.roles.get(usize::from(node.role)).is_some_and(RoleSpec::is_stable_leader);
     let leads = match (node.leads, has_office) {
         (true, true) => " leads crowned",
         (true, false) => " leads",
@@ -295,19 +302,25 @@ fn class(spec: &Spec, node: &NodeFrame, rank: u8) -> String {
 
 /// The epoch, and what the node seeks or is bound to in it: `term 3 · voted for S3`. Before the first epoch,
 /// the second part alone.
-fn sub(spec: &Spec, node: &NodeFrame, tally: Option<&TallyRing>, fields: &[Field], lang: Lang) -> String {
+fn sub(
+    spec: &Spec,
+    node: &NodeFrame,
+    tally: Option<&TallyRing>,
+    fields: &[InspectorField],
+    lang: Lang,
+) -> String {
     let mut out = if node.epoch == 0 { String::new() } else { names::epoch(spec, node.epoch, lang) };
     let between = if out.is_empty() { "" } else { " · " };
     if let Some(phase) = tally.and_then(|tally| spec.phases.get(tally.phase)) {
         out.push_str(between);
-        out.push_str(&names::within(phase.name.get(lang)));
+        out.push_str(&names::mid_sentence_case(phase.name.get(lang)));
         return out;
     }
     if node.leads || node.health == Health::Crashed {
         return out;
     }
     let epoch = Arg::Packed(spec.epoch.kind, node.epoch);
-    let binds = |field: &&Field| {
+    let binds = |field: &&InspectorField| {
         let set = match field.value {
             Arg::Packed(ArgKind::Node, node) => node != u32::MAX,
             Arg::Packed(ArgKind::Ballot, bits) => bits != 0,
@@ -332,7 +345,7 @@ fn sub(spec: &Spec, node: &NodeFrame, tally: Option<&TallyRing>, fields: &[Field
         out.push_str(between);
         out.push_str(field.name.get(lang));
         out.push(' ');
-        shown(&mut out, field.value, lang);
+        write_arg(&mut out, field.value, lang);
     }
     out
 }
@@ -357,12 +370,12 @@ pub fn cuts(frame: &Frame) -> Vec<(NodeId, NodeId, bool)> {
 mod tests {
     use super::*;
     use crate::model::{NodeSet, Text};
-    use crate::view::testing::{SPEC, frame, gathers};
+    use crate::view::testing::{SPEC, frame, make_candidate};
 
     #[test]
     fn the_sub_line_tells_what_binds_a_node() {
         let frame = frame(&[1; 3]);
-        let field = |name, value, durable| Field { name: Text::new(name, name), value, durable };
+        let field = |name, value, durable| InspectorField { name: Text::new(name, name), value, durable };
         let fields = [
             field("term", Arg::Packed(ArgKind::Number, 3), true),
             field("leader", Arg::Packed(ArgKind::Node, 1), false),
@@ -377,7 +390,7 @@ mod tests {
     #[test]
     fn the_sub_line_of_a_gatherer_names_its_phase() {
         let mut frame = frame(&[1; 3]);
-        gathers(&mut frame, 0, &[0], &[]);
+        make_candidate(&mut frame, 0, &[0], &[]);
         let rule = crate::quorum::Rule::majority(3, 1);
         let tally = TallyRing::of(&frame, &frame.nodes[0], &rule, &SPEC);
         assert_eq!(sub(&SPEC, &frame.nodes[0], tally.as_ref(), &[], Lang::En), "term 3 · elect a leader");
@@ -417,7 +430,7 @@ mod tests {
 
     #[test]
     fn what_a_node_holds_is_told_once_under_a_name() {
-        let cell = |group: &'static str, name: &'static str, version| Cell {
+        let cell = |group: &'static str, name: &'static str, version| StateCell {
             group: Text::new(group, group),
             name: Arg::Word(Text::new(name, name)),
             value: Arg::Packed(ArgKind::Value, 0),
@@ -432,7 +445,7 @@ mod tests {
 
     #[test]
     fn a_reader_sees_values_and_what_they_are_of_only_where_that_differs() {
-        let cell = |name: &'static str, value| Cell {
+        let cell = |name: &'static str, value| StateCell {
             group: Text::new("registers", "registers"),
             name: Arg::Word(Text::new(name, name)),
             value,

@@ -1,78 +1,78 @@
 //! The nodes of a scene: their names, roles and cards.
 
 use super::super::{HUES, names};
-use super::DETAILED_MAX;
-use super::wording::{Tag, Wording};
-use crate::model::picture::{Body, Card, Chip, Logs};
-use crate::model::{ArgKind, NodeId, PRIORITY_USUAL, RoleWord, Text, said};
-use crate::sim::{Frame, Health, Kind, NodeFrame, Sieve};
+use super::DETAILED_NODES_MAX;
+use super::wording::{FormattedChip, SceneFormatter};
+use crate::model::picture::{Card, Chip, LogDisplay, NodeShape};
+use crate::model::{ArgKind, DEFAULT_PRIORITY, NodeId, RoleSpec, Text, said};
+use crate::sim::{Frame, Health, NodeFrame, RecordFilter, RecordKind};
 
 /// The maximum number of stored values shown on a node's card (its state box in the diagram) if the protocol does
 /// not define the card.
-const CELLS_MAX: usize = 2;
+const DEFAULT_CARD_CELLS_MAX: usize = 2;
 /// The maximum number of rows in a node's state card, and of value chips in each row.
 const ROWS_MAX: usize = 8;
 /// The maximum weight that is drawn as one dot per vote.
-const PIPS_MAX: u8 = 9;
+const VOTE_DOTS_MAX: u8 = 9;
 
 /// Everything that the diagram displays for one node.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Actor {
+pub(crate) struct SceneNode {
     pub id: NodeId,
     pub name: String,
     /// The text for screen readers, which includes everything drawn for the node.
-    pub spoken: String,
+    pub accessible_name: String,
     pub health: Health,
     /// How prominently the node's role is drawn: 0 for a role such as follower, 1 for a candidate and 2 for a leader.
-    pub rank: u8,
+    pub role_rank: u8,
     pub hue: u8,
     /// Whether the node competes with another node in the same epoch, and therefore has its own colour.
-    pub is_rival: bool,
-    pub leads: bool,
+    pub is_rival_candidate: bool,
+    pub is_leader: bool,
     /// Whether the node remains leader until it is replaced, which is shown with a crown.
-    pub is_crowned: bool,
-    pub lies: bool,
+    pub has_leader_crown: bool,
+    pub is_byzantine: bool,
     pub is_twin: bool,
     pub weight: u8,
     /// Whether the node's votes are drawn as dots. This requires weighted votes that are few enough to count at a
     /// glance.
-    pub has_pips: bool,
+    pub has_vote_dots: bool,
     /// A label for the node's special configuration, such as "arbiter", or for its weight if votes are weighted.
-    pub votes: Option<String>,
+    pub config_label: Option<String>,
     /// The node's role or health. Like `epoch`, this is `None` if it is not worth showing.
     pub role: Option<String>,
     pub epoch: Option<String>,
     /// For a node whose roles form a fixed sequence, the index of its current stage and the number of stages. They
     /// are drawn as a progress indicator.
-    pub step: Option<(usize, usize)>,
-    pub lines: Vec<Line>,
+    pub step_progress: Option<(usize, usize)>,
+    pub card_rows: Vec<FormattedCardRow>,
 }
 
 /// A row of a node's card, formatted for display.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Line {
+pub(crate) struct FormattedCardRow {
     pub label: String,
-    pub tags: Vec<Tag>,
-    pub bar: Option<f64>,
+    pub tags: Vec<FormattedChip>,
+    pub progress_bar: Option<f64>,
     /// The index in `tags` at which the marker for a read snapshot is drawn, if any.
-    pub cut: Option<usize>,
+    pub snapshot_cut_index: Option<usize>,
 }
 
-impl Line {
+impl FormattedCardRow {
     /// The row for screen readers; `None` if it is empty.
-    pub(crate) fn spoken(&self) -> Option<String> {
+    pub(crate) fn accessible_text(&self) -> Option<String> {
         let texts: Vec<&str> = self.tags.iter().map(|tag| tag.text.as_str()).collect();
         (!texts.is_empty()).then(|| format!("{} {}", self.label, texts.join(" ")).trim().to_owned())
     }
 }
 
 /// Builds the display state of every node in a frame.
-pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
-    let Wording { spec, lang, .. } = *words;
+pub(super) fn build_nodes(words: &SceneFormatter, frame: &Frame, is_narrated: bool) -> Vec<SceneNode> {
+    let SceneFormatter { spec, lang, .. } = *words;
     let rule = &words.run.plan().rule;
     // Arranging nodes by site mixes the groups, so only the role label shows what a node does.
     let is_mixed = words.layout.groups.len() > 1 && !rule.topology().sites.is_empty();
-    let actor = |node: &NodeFrame| {
+    let scene_node = |node: &NodeFrame| {
         let role = spec.roles.get(usize::from(node.role));
         let rank = role.map_or(0, |word| word.rank);
         let group = words.layout.groups.iter().find(|group| group.nodes.contains(node.id));
@@ -82,64 +82,75 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
         let steps = group.map_or(&[][..], |group| group.steps);
         let step = steps.iter().position(|roles| role.is_some_and(|role| roles.contains(&role.id)));
         let stands_out = rank > 0 || node.health != Health::Up;
-        let duty = duty(words, node);
-        let lines = if frame.nodes.len() <= DETAILED_MAX { lines(words, node.id) } else { Vec::new() };
-        let said = std::iter::once(words.names.apply(&names::node(spec, node, lang))).chain(duty.clone());
+        let duty = node_config_label(words, node);
+        let card_rows = if frame.nodes.len() <= DETAILED_NODES_MAX {
+            format_card_rows(words, node.id)
+        } else {
+            Vec::new()
+        };
+        let parts = std::iter::once(words.names.apply(&names::node(spec, node, lang))).chain(duty.clone());
         let site = words.run.plan().rule.topology().site_of(node.id).map(|site| site.name.clone());
         let disk = names::disk_status(words.run.faults(), node, frame.at, lang);
-        let said = said.chain(site).chain(disk.clone());
-        let spoken: Vec<String> = said.chain(lines.iter().filter_map(Line::spoken)).collect();
+        let parts = parts.chain(site).chain(disk.clone());
+        let spoken: Vec<String> =
+            parts.chain(card_rows.iter().filter_map(FormattedCardRow::accessible_text)).collect();
         let rival = rival_hue(words, frame, node);
         // A client uses the colour of its chips, because other nodes' cards refer to it by that colour.
-        let hue = match group.is_some_and(|group| group.body == Body::Client) {
-            true => lines.iter().flat_map(|line| &line.tags).map(|tag| tag.hue).max().unwrap_or(0),
-            false => rival.unwrap_or(words.hue(node.epoch)),
+        let hue = match group.is_some_and(|group| group.body == NodeShape::Client) {
+            true => card_rows.iter().flat_map(|line| &line.tags).map(|tag| tag.hue).max().unwrap_or(0),
+            false => rival.unwrap_or(words.epoch_hue(node.epoch)),
         };
-        Actor {
+        SceneNode {
             id: node.id,
             name: words.names.of(node.id),
-            spoken: spoken.join(lang.marks().comma),
+            accessible_name: spoken.join(lang.marks().comma),
             health: node.health,
-            rank: rank.min(2),
+            role_rank: rank.min(2),
             hue,
-            is_rival: rival.is_some(),
-            leads: node.leads,
-            is_crowned: node.leads && role.is_some_and(RoleWord::is_office),
-            lies: rule.liars().contains(node.id),
+            is_rival_candidate: rival.is_some(),
+            is_leader: node.leads,
+            has_leader_crown: node.leads && role.is_some_and(RoleSpec::is_stable_leader),
+            is_byzantine: rule.liars().contains(node.id),
             is_twin: rule.identity(node.id) != node.id,
             weight: node.weight,
-            has_pips: is_unequal && !spec.phases.is_empty() && peers().all(|other| other.weight <= PIPS_MAX),
-            votes: duty.or_else(|| {
+            has_vote_dots: is_unequal
+                && !spec.phases.is_empty()
+                && peers().all(|other| other.weight <= VOTE_DOTS_MAX),
+            config_label: duty.or_else(|| {
                 (is_unequal && !spec.phases.is_empty())
                     .then(|| said!(lang, "{votes} votes", votes = node.weight))
             }),
             role: disk.or_else(|| {
-                (stands_out || !is_told || is_mixed || step.is_some())
+                (stands_out || !is_narrated || is_mixed || step.is_some())
                     .then(|| words.names.apply(names::role(spec, node, lang)))
             }),
-            epoch: words.epoch(node.epoch).filter(|_| node.health == Health::Up && (stands_out || !is_told)),
-            step: (!steps.is_empty()).then_some((step.unwrap_or(1), steps.len())),
-            lines,
+            epoch: words
+                .epoch_label(node.epoch)
+                .filter(|_| node.health == Health::Up && (stands_out || !is_narrated)),
+            step_progress: (!steps.is_empty()).then_some((step.unwrap_or(1), steps.len())),
+            card_rows,
         }
     };
-    frame.nodes.iter().map(actor).collect()
+    frame.nodes.iter().map(scene_node).collect()
 }
 
 /// Returns a distinct colour for a candidate whose epoch already has a leader or an earlier candidate.
-pub(super) fn rival_hue(words: &Wording, frame: &Frame, node: &NodeFrame) -> Option<u8> {
+pub(super) fn rival_hue(words: &SceneFormatter, frame: &Frame, node: &NodeFrame) -> Option<u8> {
     let spec = words.spec;
     let own = node.gathering.filter(|_| !node.leads && spec.byzantine.is_none())?;
     // Ballots from different nodes already have different colours.
-    if spec.epoch.kind != ArgKind::Number || !spec.roles.iter().any(RoleWord::is_office) {
+    if spec.epoch.kind != ArgKind::Number || !spec.roles.iter().any(RoleSpec::is_stable_leader) {
         return None;
     }
     let group = words.layout.groups.iter().find(|group| group.nodes.contains(node.id))?;
     let trace = words.run.trace();
     let began = |id| {
         (
-            trace.last(0..trace.records_until(frame.event), &Sieve::of(&[Kind::Role]).at(id), &mut |_, _| {
-                true
-            }),
+            trace.last(
+                0..trace.records_until(frame.event),
+                &RecordFilter::of(&[RecordKind::Role]).at(id),
+                &mut |_, _| true,
+            ),
             id,
         )
     };
@@ -151,19 +162,19 @@ pub(super) fn rival_hue(words: &Wording, frame: &Frame, node: &NodeFrame) -> Opt
     };
     let ahead = frame.nodes.iter().filter(|other| group.nodes.contains(other.id)).filter(is_ahead).count();
     // Skip the colours that the next epochs will use.
-    (ahead > 0 && group.body == Body::Server)
-        .then(|| (words.hue(own.epoch) + 2 + (ahead as u8 - 1) % 3) % HUES + 1)
+    (ahead > 0 && group.body == NodeShape::Server)
+        .then(|| (words.epoch_hue(own.epoch) + 2 + (ahead as u8 - 1) % 3) % HUES + 1)
 }
 
 /// Returns a label for a twin, a Byzantine node, an arbiter or a node with a custom priority.
-pub(super) fn duty(words: &Wording, node: &NodeFrame) -> Option<String> {
+pub(super) fn node_config_label(words: &SceneFormatter, node: &NodeFrame) -> Option<String> {
     let (rule, lang) = (&words.run.plan().rule, words.lang);
     let topology = rule.topology();
     let duty = match topology.priority(node.id) {
         _ if rule.identity(node.id) != node.id => said!(lang, "twin"),
         _ if rule.liars().contains(node.id) => said!(lang, "Byzantine"),
         _ if topology.arbiters.contains(node.id) => said!(lang, "arbiter"),
-        PRIORITY_USUAL => return None,
+        DEFAULT_PRIORITY => return None,
         priority => said!(lang, "priority {priority}", priority),
     };
     Some(if node.weight == 1 {
@@ -173,31 +184,31 @@ pub(super) fn duty(words: &Wording, node: &NodeFrame) -> Option<String> {
     })
 }
 
-fn lines(words: &Wording, node: NodeId) -> Vec<Line> {
+fn format_card_rows(words: &SceneFormatter, node: NodeId) -> Vec<FormattedCardRow> {
     let mut card = words.run.card(node);
     if card.rows.is_empty() {
-        card = usual(words, node);
+        card = default_card(words, node);
     }
-    let line = |row: &crate::model::picture::Row| Line {
+    let line = |row: &crate::model::picture::NodeCardRow| FormattedCardRow {
         label: words.names.apply(row.label.get(words.lang)),
-        tags: row.chips.iter().take(ROWS_MAX).map(|chip| words.tag(chip)).collect(),
+        tags: row.chips.iter().take(ROWS_MAX).map(|chip| words.format_chip(chip)).collect(),
         // Round the value so that tiny changes do not cause a redraw.
-        bar: row.bar.map(|share| (share.clamp(0.0, 1.0) * 100.0).round() / 100.0),
-        cut: row.cut,
+        progress_bar: row.bar.map(|share| (share.clamp(0.0, 1.0) * 100.0).round() / 100.0),
+        snapshot_cut_index: row.snapshot_chip_index,
     };
     card.rows.iter().take(ROWS_MAX).map(line).collect()
 }
 
 /// Returns the card for a node that does not define one. It is empty if the node's log is shown. Otherwise, it
 /// shows the node's first state cells or, failing that, its decided or accepted value.
-fn usual(words: &Wording, node: NodeId) -> Card {
-    let (mut card, mut cells, seen) = (Card::default(), Vec::new(), words.run.inspect(node));
-    if seen.log.is_some() && words.layout.logs != Logs::Hidden {
+fn default_card(words: &SceneFormatter, node: NodeId) -> Card {
+    let (mut card, mut cells, inspection) = (Card::default(), Vec::new(), words.run.inspect(node));
+    if inspection.log.is_some() && words.layout.logs != LogDisplay::Hidden {
         return card;
     }
     words.run.cells(node, &mut cells);
     let is_one = cells.iter().all(|cell| cell.name == cells[0].name);
-    let chips = cells.iter().take(CELLS_MAX).map(|cell| {
+    let chips = cells.iter().take(DEFAULT_CARD_CELLS_MAX).map(|cell| {
         let mut chip = match is_one {
             true => Chip::of(cell.value),
             false => Chip::of(cell.name).and(cell.value).worded(Text::same("{0} = {1}")),
@@ -207,9 +218,10 @@ fn usual(words: &Wording, node: NodeId) -> Card {
     });
     let mut chips: Vec<Chip> = chips.collect();
     if chips.is_empty() {
-        let decided = seen.decided.and_then(|command| command.op.value()).map(Chip::of);
-        let accepted =
-            seen.accepted.map(|(ballot, command)| Chip::epoch(ballot).and(command.op.value()).pending());
+        let decided = inspection.decided.and_then(|command| command.op.value()).map(Chip::of);
+        let accepted = inspection
+            .accepted
+            .map(|(ballot, command)| Chip::epoch(ballot).and(command.op.value()).pending());
         chips.extend(decided.or(accepted));
     }
     // A recording has no state to show.

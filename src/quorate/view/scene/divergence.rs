@@ -2,15 +2,15 @@
 //! as in Zab, an entry that conflicts with a committed entry also invalidates all later entries.
 
 use super::Scene;
-use super::aside::{Aside, Slot};
-use super::quorums::Quorum;
-use super::wording::{Fill, Wording};
+use super::aside::{SceneLogCell, SceneSidePanel};
+use super::quorums::SceneQuorum;
+use super::wording::{ChipFill, SceneFormatter};
 use crate::model::{Index, NodeSet, said};
 use crate::sim::Frame;
 
 /// Marks the diverged log entries, and adds a label to the first node that has any.
-pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
-    let Aside::Logs(table) = &mut scene.aside else { return };
+pub(super) fn mark_diverged_entries(words: &SceneFormatter, frame: &Frame, scene: &mut Scene) {
+    let SceneSidePanel::Logs(table) = &mut scene.side_panel else { return };
     let Some(furthest) = frame.nodes.iter().max_by_key(|node| node.commit) else { return };
     let (lang, committed, mut caption) = (words.lang, words.run.inspect(furthest.id), None);
     for row in &mut table.rows {
@@ -19,17 +19,17 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
             let (own, other) = (seen.held(index)?, committed.held(index)?);
             (own != other).then_some((index, own, other))
         };
-        let first = Index(table.first).through(committed.commit).find_map(conflict);
+        let first = Index(table.first_index).through(committed.commit).find_map(conflict);
         // A conflict between two committed entries is a violation, which is drawn separately.
         let Some((index, own, other)) = first.filter(|(index, ..)| *index > seen.commit) else { continue };
-        for slot in row.slots.iter_mut().skip((index.0 - table.first) as usize) {
-            if let Slot::Entry(tag, _) = slot {
-                tag.fill = Fill::Refused;
+        for slot in row.slots.iter_mut().skip((index.0 - table.first_index) as usize) {
+            if let SceneLogCell::Entry(tag, _) = slot {
+                tag.fill = ChipFill::Refused;
             }
         }
-        let hue = words.hue(own.term.0);
-        let [own, other] = [own, other].map(|entry| words.entry(row.node, index, entry.command));
-        caption.get_or_insert(Quorum {
+        let hue = words.epoch_hue(own.term.0);
+        let [own, other] = [own, other].map(|entry| words.entry_label(row.node, index, entry.command));
+        caption.get_or_insert(SceneQuorum {
             members: NodeSet::only(row.node),
             hue,
             title: said!(lang, "log has diverged"),
@@ -43,7 +43,8 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
         });
     }
     if let Some(caption) = caption {
-        table.keys = vec![(said!(lang, "committed"), Some("solid")), (said!(lang, "diverged"), Some("void"))];
+        table.legend_items =
+            vec![(said!(lang, "committed"), Some("solid")), (said!(lang, "diverged"), Some("void"))];
         scene.quorums.shown.push(caption);
     }
 }

@@ -1,7 +1,7 @@
 //! Points, rectangles and the widths of texts, in the units of a scene.
 
 /// The smallest legible font size. A scene unit is always at least one pixel.
-pub(crate) const LEGIBLE: f64 = 11.0;
+pub(crate) const FONT_SIZE_MIN: f64 = 11.0;
 
 /// A position or size as `(x, y)`, with y increasing downwards.
 pub(crate) type Point = (f64, f64);
@@ -16,11 +16,11 @@ pub(crate) struct Rect {
 }
 
 impl Rect {
-    pub(crate) const fn at((x, y): Point, (w, h): Point) -> Self {
+    pub(crate) const fn from_centre((x, y): Point, (w, h): Point) -> Self {
         Self { x, y, w, h }
     }
 
-    pub(crate) fn between((left, top): Point, (right, bottom): Point) -> Self {
+    pub(crate) fn from_corners((left, top): Point, (right, bottom): Point) -> Self {
         Self { x: (left + right) / 2.0, y: (top + bottom) / 2.0, w: right - left, h: bottom - top }
     }
 
@@ -45,36 +45,36 @@ impl Rect {
     }
 
     /// Returns the rectangle expanded by a margin on each side.
-    pub(crate) fn grown(&self, by: f64) -> Self {
+    pub(crate) fn expanded(&self, by: f64) -> Self {
         Self { w: self.w + 2.0 * by, h: self.h + 2.0 * by, ..*self }
     }
 
     /// Returns the smallest rectangle that contains both rectangles.
-    pub(crate) fn with(self, other: Self) -> Self {
+    pub(crate) fn union(self, other: Self) -> Self {
         let corner = (self.left().min(other.left()), self.top().min(other.top()));
-        Self::between(corner, (self.right().max(other.right()), self.bottom().max(other.bottom())))
+        Self::from_corners(corner, (self.right().max(other.right()), self.bottom().max(other.bottom())))
     }
 
-    pub(crate) fn overlap(&self, other: &Self) -> f64 {
+    pub(crate) fn overlap_area(&self, other: &Self) -> f64 {
         let wide = self.right().min(other.right()) - self.left().max(other.left());
         let high = self.bottom().min(other.bottom()) - self.top().max(other.top());
         wide.max(0.0) * high.max(0.0)
     }
 
     /// Returns whether the rectangles overlap. Either may have zero size.
-    pub(crate) fn meets(&self, other: &Self) -> bool {
+    pub(crate) fn intersects(&self, other: &Self) -> bool {
         2.0 * (self.x - other.x).abs() < self.w + other.w && 2.0 * (self.y - other.y).abs() < self.h + other.h
     }
 
-    pub(crate) fn is_crossed(&self, [from, to]: [Point; 2]) -> bool {
-        let Self { x, y, w, h } = Self::between(from, to);
-        self.meets(&Self { x, y, w: w.abs(), h: h.abs() })
+    pub(crate) fn intersects_segment(&self, [from, to]: [Point; 2]) -> bool {
+        let Self { x, y, w, h } = Self::from_corners(from, to);
+        self.intersects(&Self { x, y, w: w.abs(), h: h.abs() })
             && 2.0 * (w * (self.y - y) - h * (self.x - x)).abs() <= w.abs() * self.h + h.abs() * self.w
     }
 
     /// Returns the point in the rectangle that is nearest to `point`.
-    pub(crate) fn nearest(&self, point: Point) -> Point {
-        Self::at(point, (0.0, 0.0)).within(self).centre()
+    pub(crate) fn nearest_point(&self, point: Point) -> Point {
+        Self::from_centre(point, (0.0, 0.0)).clamped_to(self).centre()
     }
 
     pub(crate) fn contains(&self, (x, y): Point) -> bool {
@@ -82,7 +82,7 @@ impl Rect {
     }
 
     /// Moves the rectangle by the shortest distance that puts it inside `outer`.
-    pub(crate) fn within(&self, outer: &Self) -> Self {
+    pub(crate) fn clamped_to(&self, outer: &Self) -> Self {
         let inside = |at: f64, middle: f64, spare: f64| at.min(middle + spare).max(middle - spare);
         let x = inside(self.x, outer.x, ((outer.w - self.w) / 2.0).max(0.0));
         Self { x, y: inside(self.y, outer.y, ((outer.h - self.h) / 2.0).max(0.0)), ..*self }
@@ -90,7 +90,7 @@ impl Rect {
 
     /// Returns the point at which a ray from the centre crosses the edge, or the inscribed ellipse if `is_round` is
     /// set.
-    pub(crate) fn edge(&self, (dx, dy): Point, is_round: bool) -> Point {
+    pub(crate) fn edge_point(&self, (dx, dy): Point, is_round: bool) -> Point {
         let (u, v) = (dx.abs() / (self.w / 2.0), dy.abs() / (self.h / 2.0));
         let far = if is_round { u.hypot(v) } else { u.max(v) }.max(1e-9);
         (self.x + dx / far, self.y + dy / far)
@@ -98,8 +98,8 @@ impl Rect {
 }
 
 /// Interpolates linearly between two points.
-pub(crate) fn along(from: Point, to: Point, share: f64) -> Point {
-    (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
+pub(crate) fn lerp_point(from: Point, to: Point, fraction: f64) -> Point {
+    (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction)
 }
 
 pub(crate) fn distance(from: Point, to: Point) -> f64 {
@@ -112,20 +112,20 @@ pub(crate) fn direction(from: Point, to: Point) -> Point {
     ((to.0 - from.0) / length, (to.1 - from.1) / length)
 }
 
-pub(crate) fn beside(point: Point, from: Point, to: Point) -> f64 {
+pub(crate) fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
     let (u, length) = (direction(from, to), distance(from, to).max(1e-9));
-    let share = ((point.0 - from.0) * u.0 + (point.1 - from.1) * u.1) / length;
-    distance(point, along(from, to, share.clamp(0.0, 1.0)))
+    let fraction = ((point.0 - from.0) * u.0 + (point.1 - from.1) * u.1) / length;
+    distance(point, lerp_point(from, to, fraction.clamp(0.0, 1.0)))
 }
 
-pub(crate) fn middle(points: impl Iterator<Item = Point>) -> Point {
+pub(crate) fn centroid(points: impl Iterator<Item = Point>) -> Point {
     let (sum, count) =
         points.fold(((0.0, 0.0), 0.0), |((x, y), count), (a, b)| ((x + a, y + b), count + 1.0));
     (sum.0 / f64::max(count, 1.0), sum.1 / f64::max(count, 1.0))
 }
 
 /// Estimates the width of bold text. It cannot be measured because the viewer's font is unknown.
-pub(crate) fn width(text: &str, size: f64) -> f64 {
+pub(crate) fn estimate_text_width(text: &str, size: f64) -> f64 {
     let letter = |letter: char| match letter {
         'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | '\'' | '|' | '·' => 0.37,
         ' ' => 0.35,
@@ -139,11 +139,13 @@ pub(crate) fn width(text: &str, size: f64) -> f64 {
 
 /// Shortens text to fit a width. The ellipsis goes before the last two characters, because names often differ only
 /// there.
-pub(crate) fn shortened(text: &str, size: f64, most: f64) -> String {
+pub(crate) fn ellipsize(text: &str, size: f64, width_max: f64) -> String {
     let mut out = text.to_owned();
-    if width(text, size) > most {
+    if estimate_text_width(text, size) > width_max {
         let end = out.split_off(text.char_indices().nth_back(1).map_or(0, |(place, _)| place));
-        while out.chars().count() > 1 && width(&out, size) + size + width(&end, size) > most {
+        while out.chars().count() > 1
+            && estimate_text_width(&out, size) + size + estimate_text_width(&end, size) > width_max
+        {
             out.pop();
         }
         out = format!("{out}…{end}");

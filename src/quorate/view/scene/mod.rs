@@ -1,5 +1,5 @@
 //! Builds the scene, which describes what the cluster diagram shows at one point in time and where each element
-//! goes. It uses the types in [`crate::model::picture`] and is drawn by [`crate::draw::Stage`].
+//! goes. It uses the types in [`crate::model::picture`] and is drawn by [`crate::draw::ClusterDiagram`].
 //!
 //! When space is limited, the layout removes detail before it shrinks text below 11 px. It first drops rows from the
 //! cards, and then replaces the cards with circles. `tests/scenario/pictures.rs` checks that the diagram shows
@@ -26,213 +26,222 @@ pub(crate) mod aside;
 pub(crate) mod clients;
 pub(crate) mod count;
 mod divergence;
+mod failover;
 mod figure;
 pub(crate) mod geometry;
 pub(crate) mod network;
+mod partition_layout;
 mod pattern;
-pub(crate) mod places;
-pub(crate) mod plots;
+pub(crate) mod positions;
+mod quorum_view;
 pub(crate) mod quorums;
+pub(crate) mod site_layout;
 pub(crate) mod sites;
 mod snapshots;
 pub(crate) mod stakes;
-mod succession;
 pub(crate) mod survivors;
-mod trial;
 mod voters;
-mod walls;
 pub(crate) mod wording;
 
-use crate::model::late::{Functions, Late};
-use crate::model::picture::{Body, Frame as Framed, Group, Logs};
+use crate::model::late::{FunctionTable, LazyTable};
+use crate::model::picture::{GroupFrame as Framed, LogDisplay, NodeGroup, NodeShape};
 use crate::model::{NodeId, NodeSet, Rule};
 use crate::sim::{Frame, NodeFrame};
-use actors::{Actor, Line};
-use aside::{Aside, Table};
-use clients::Client;
+use actors::{FormattedCardRow, SceneNode};
+use aside::{SceneLogTable, SceneSidePanel};
+use clients::SceneClient;
 pub(crate) use figure::has_one_threshold;
-use network::{Link, Side};
-use quorums::Quorums;
-pub(crate) use trial::{Subject, picked_groups};
-use wording::{Tag, Wording};
+use network::{PartitionSide, SceneLink};
+pub(crate) use quorum_view::{QuorumViewMode, user_selected_groups};
+use quorums::SceneQuorums;
+use wording::{FormattedChip, SceneFormatter};
 
 /// The maximum number of nodes that are drawn with their state. Larger clusters are drawn as plain circles.
-pub(crate) const DETAILED_MAX: usize = 15;
+pub(crate) const DETAILED_NODES_MAX: usize = 15;
 
 /// Lazily loaded functions for features that the playground's initial diagram does not need, such as sites,
 /// partitions, stakes and the quorums-only view.
-struct Builders {
-    sites: fn(&Wording, &Frame, &[Side], &mut Vec<Link>) -> sites::Sites,
-    plots: fn(&places::Needs) -> Option<places::Places>,
-    stakes: fn(&Wording, &Frame) -> stakes::Stakes,
-    succession: fn(&Wording, &Frame, bool, &mut Scene),
-    divergence: fn(&Wording, &Frame, &mut Scene),
-    levels: fn(&Wording, &Frame) -> aside::Aside,
-    locate_clients: fn(&Wording, &mut Scene),
-    partition: fn(&mut places::Places, &places::Needs),
-    snapshot: fn(&Wording, &Frame, &mut Scene),
-    trial: fn(&Wording, &Frame, NodeSet, Subject) -> Scene,
-    tails: fn(&Wording, &Frame, &mut Scene),
-    voters: fn(&Wording, &Frame, &mut Scene),
-    figure: fn(&Wording, &Frame, &mut Scene),
+struct LazySceneBuilders {
+    build_sites: fn(&SceneFormatter, &Frame, &[PartitionSide], &mut Vec<SceneLink>) -> sites::SitesAndLinks,
+    lay_out_sites: fn(&positions::LayoutInput) -> Option<positions::ScenePositions>,
+    build_stakes: fn(&SceneFormatter, &Frame) -> stakes::StakePanel,
+    add_failover: fn(&SceneFormatter, &Frame, bool, &mut Scene),
+    mark_diverged_entries: fn(&SceneFormatter, &Frame, &mut Scene),
+    value_chart: fn(&SceneFormatter, &Frame) -> aside::SceneSidePanel,
+    assign_client_sides: fn(&SceneFormatter, &mut Scene),
+    lay_out_partition: fn(&mut positions::ScenePositions, &positions::LayoutInput),
+    add_snapshot: fn(&SceneFormatter, &Frame, &mut Scene),
+    build_quorum_view: fn(&SceneFormatter, &Frame, NodeSet, QuorumViewMode) -> Scene,
+    add_log_tails: fn(&SceneFormatter, &Frame, &mut Scene),
+    add_epochs_and_votes: fn(&SceneFormatter, &Frame, &mut Scene),
+    simplify_to_figure: fn(&SceneFormatter, &Frame, &mut Scene),
 }
 
-impl Functions for Builders {
+impl FunctionTable for LazySceneBuilders {
     const TABLE: &'static Self = &Self {
-        sites: sites::of,
-        plots: plots::place,
-        stakes: stakes::of,
-        succession: succession::add,
-        divergence: divergence::add,
-        levels: aside::levels,
-        locate_clients: clients::locate,
-        partition: walls::part,
-        snapshot: snapshots::add,
-        trial: trial::of,
-        tails: aside::add_tails,
-        voters: voters::add,
-        figure: figure::simplify,
+        build_sites: sites::build_sites,
+        lay_out_sites: site_layout::lay_out_sites,
+        build_stakes: stakes::build_stake_panel,
+        add_failover: failover::add_failover_annotations,
+        mark_diverged_entries: divergence::mark_diverged_entries,
+        value_chart: aside::value_chart,
+        assign_client_sides: clients::assign_partition_sides,
+        lay_out_partition: partition_layout::lay_out_partition,
+        add_snapshot: snapshots::add_snapshot_reads,
+        build_quorum_view: quorum_view::build_quorum_view,
+        add_log_tails: aside::add_log_tails,
+        add_epochs_and_votes: voters::add_epochs_and_votes,
+        simplify_to_figure: figure::simplify,
     };
 }
 
-static BUILDERS: Late<Builders> = Late::empty();
+static LAZY_BUILDERS: LazyTable<LazySceneBuilders> = LazyTable::empty();
 
 /// Registers the lazy scene builders when their wasm part is loaded.
-pub(crate) fn fill() {
-    BUILDERS.fill();
+pub(crate) fn register_scene_builders() {
+    LAZY_BUILDERS.register();
 }
 
 /// The contents of the cluster diagram at one point in time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Scene {
     /// All nodes, in order.
-    pub actors: Vec<Actor>,
-    pub groups: Vec<Crew>,
-    pub clients: Vec<Client>,
-    pub aside: Aside,
-    pub quorums: Quorums,
+    pub nodes: Vec<SceneNode>,
+    pub groups: Vec<SceneGroup>,
+    pub clients: Vec<SceneClient>,
+    pub side_panel: SceneSidePanel,
+    pub quorums: SceneQuorums,
     /// The sides of a partition; empty if there is none.
-    pub sides: Vec<Side>,
-    pub links: Vec<Link>,
-    pub sites: Vec<sites::Ground>,
-    pub trunks: Vec<sites::Trunk>,
+    pub partition_sides: Vec<PartitionSide>,
+    pub links: Vec<SceneLink>,
+    pub sites: Vec<sites::SceneSite>,
+    pub site_links: Vec<sites::SceneSiteLink>,
     /// The last values in each node's log, which appear below the node if there is no log table.
-    pub tails: Vec<(NodeId, Vec<Tag>)>,
+    pub log_tails: Vec<(NodeId, Vec<FormattedChip>)>,
     /// Whether the scene is a small figure embedded in another page.
     pub is_figure: bool,
     /// Whether each server has its epoch in its circle and its vote below it.
-    pub has_voters: bool,
+    pub shows_epochs_and_votes: bool,
 }
 
 /// A group of nodes from the layout, with its title and footer.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Crew {
-    pub group: Group,
+pub(crate) struct SceneGroup {
+    pub group: NodeGroup,
     pub title: Option<String>,
     /// The log shown in the footer of a replicated group.
-    pub log: Option<Table>,
-    pub lines: Vec<Line>,
+    pub log: Option<SceneLogTable>,
+    pub footer_rows: Vec<FormattedCardRow>,
 }
 
 impl Scene {
     /// Builds the scene for a frame. If `is_narrated` is set, details that a story would not mention are omitted.
     /// `violation` is the index of a violation whose quorums should be shown.
-    pub(crate) fn of(words: &Wording, frame: &Frame, is_told: bool, violation: Option<usize>) -> Self {
-        let mut actors = actors::of(words, frame, is_told);
-        let crew = |(place, group): (usize, &Group)| {
-            let mut crew = Crew::bare(words, place, group.clone());
+    pub(crate) fn from_frame(
+        words: &SceneFormatter,
+        frame: &Frame,
+        is_narrated: bool,
+        violation: Option<usize>,
+    ) -> Self {
+        let mut nodes = actors::build_nodes(words, frame, is_narrated);
+        let scene_group = |(place, group): (usize, &NodeGroup)| {
+            let mut scene_group = SceneGroup::without_footer(words, place, group.clone());
             let ahead = |node: &&NodeFrame| (node.leads, node.epoch, node.commit, node.last);
             let members = frame.nodes.iter().rev().filter(|node| group.nodes.contains(node.id));
-            if let Some(speaker) = members.max_by_key(ahead).filter(|_| group.frame == Framed::Replicated) {
-                crew.log = aside::logs(words, frame, NodeSet::only(speaker.id));
-                crew.lines = std::mem::take(&mut actors[speaker.id.index()].lines);
-                group.nodes.iter().for_each(|node| actors[node.index()].lines.clear());
+            if let Some(representative) =
+                members.max_by_key(ahead).filter(|_| group.frame == Framed::Replicated)
+            {
+                scene_group.log = aside::log_table(words, frame, NodeSet::only(representative.id));
+                scene_group.footer_rows = std::mem::take(&mut nodes[representative.id.index()].card_rows);
+                group.nodes.iter().for_each(|node| nodes[node.index()].card_rows.clear());
             }
-            crew
+            scene_group
         };
-        let groups: Vec<Crew> = words.layout.groups.iter().enumerate().map(crew).collect();
-        let has_figures = groups.iter().all(|crew| crew.group.body != Body::Client);
-        let sides = network::sides(words, frame);
-        let mut links = network::links(words, frame, &sides);
-        let (sites, trunks) =
-            BUILDERS.get().map(|late| (late.sites)(words, frame, &sides, &mut links)).unwrap_or_default();
-        let down = sites.iter().filter(|ground| ground.is_down);
-        let lost = down.fold(NodeSet::EMPTY, |lost, ground| lost.or(ground.site.nodes));
+        let groups: Vec<SceneGroup> = words.layout.groups.iter().enumerate().map(scene_group).collect();
+        let has_client_icons = groups.iter().all(|scene_group| scene_group.group.body != NodeShape::Client);
+        let partition_sides = network::partition_sides(words, frame);
+        let mut links = network::visible_links(words, frame, &partition_sides);
+        let (sites, site_links) = LAZY_BUILDERS
+            .get()
+            .map(|builders| (builders.build_sites)(words, frame, &partition_sides, &mut links))
+            .unwrap_or_default();
+        let down = sites.iter().filter(|site| site.is_down);
+        let lost = down.fold(NodeSet::EMPTY, |lost, site| lost.or(site.site.nodes));
         let mut scene = Self {
-            clients: if has_figures { clients::of(words, frame) } else { Vec::new() },
-            aside: aside::of(words, frame),
-            quorums: quorums::of(words, frame, &sides, lost, violation),
+            clients: if has_client_icons { clients::build_clients(words, frame) } else { Vec::new() },
+            side_panel: aside::build_side_panel(words, frame),
+            quorums: quorums::build_quorums(words, frame, &partition_sides, lost, violation),
             links,
             sites,
-            trunks,
-            actors,
+            site_links,
+            nodes,
             groups,
-            sides,
-            tails: Vec::new(),
+            partition_sides,
+            log_tails: Vec::new(),
             is_figure: false,
-            has_voters: false,
+            shows_epochs_and_votes: false,
         };
-        if let Some(late) = BUILDERS.get().filter(|_| words.layout.promotes) {
-            (late.succession)(words, frame, is_told, &mut scene);
+        if let Some(builders) = LAZY_BUILDERS.get().filter(|_| words.layout.has_external_promotion) {
+            (builders.add_failover)(words, frame, is_narrated, &mut scene);
         }
-        if let Some(late) = BUILDERS.get().filter(|_| words.layout.logs == Logs::Counters) {
-            (late.divergence)(words, frame, &mut scene);
+        if let Some(builders) = LAZY_BUILDERS.get().filter(|_| words.layout.logs == LogDisplay::Counters) {
+            (builders.mark_diverged_entries)(words, frame, &mut scene);
         }
-        if let Some(late) = BUILDERS.get() {
-            (late.locate_clients)(words, &mut scene);
+        if let Some(builders) = LAZY_BUILDERS.get() {
+            (builders.assign_client_sides)(words, &mut scene);
         }
-        if let Some(late) = BUILDERS.get().filter(|_| words.layout.snapshot_rule.is_some()) {
-            (late.snapshot)(words, frame, &mut scene);
+        if let Some(builders) = LAZY_BUILDERS.get().filter(|_| words.layout.snapshot_read_rule.is_some()) {
+            (builders.add_snapshot)(words, frame, &mut scene);
         }
-        if let Some(late) = BUILDERS.get().filter(|_| !scene.sites.is_empty()) {
-            (late.tails)(words, frame, &mut scene);
+        if let Some(builders) = LAZY_BUILDERS.get().filter(|_| !scene.sites.is_empty()) {
+            (builders.add_log_tails)(words, frame, &mut scene);
         }
         scene
     }
 
     /// Simplifies the scene for use as a small figure.
-    pub(crate) fn simplify(&mut self, words: &Wording, frame: &Frame) {
-        if let Some(late) = BUILDERS.get() {
-            (late.figure)(words, frame, self);
+    pub(crate) fn simplify(&mut self, words: &SceneFormatter, frame: &Frame) {
+        if let Some(builders) = LAZY_BUILDERS.get() {
+            (builders.simplify_to_figure)(words, frame, self);
         }
     }
 
     /// Shows each server's epoch and vote.
-    pub(crate) fn add_voters(&mut self, words: &Wording, frame: &Frame) {
-        if let Some(late) = BUILDERS.get() {
-            (late.voters)(words, frame, self);
+    pub(crate) fn add_epochs_and_votes(&mut self, words: &SceneFormatter, frame: &Frame) {
+        if let Some(builders) = LAZY_BUILDERS.get() {
+            (builders.add_epochs_and_votes)(words, frame, self);
         }
     }
 
     /// Replaces the side panel's stake bars with quorum outlines in the diagram, unless the panel shows the
     /// evidence for a fork.
-    pub(crate) fn drop_bars(&mut self) {
-        if let Aside::Stakes(stakes) = &mut self.aside
-            && stakes.proof.is_none()
+    pub(crate) fn replace_stake_bars_with_quorums(&mut self) {
+        if let SceneSidePanel::SignedVotes(stakes) = &mut self.side_panel
+            && stakes.evidence.is_none()
         {
-            (self.quorums, self.aside) = (std::mem::take(&mut stakes.quorums), Aside::Nothing);
+            (self.quorums, self.side_panel) = (std::mem::take(&mut stakes.quorums), SceneSidePanel::Nothing);
         }
     }
 }
 
-impl Crew {
-    fn bare(words: &Wording, place: usize, group: Group) -> Self {
-        Self { group, title: words.layout.title(place, words.lang), log: None, lines: Vec::new() }
+impl SceneGroup {
+    fn without_footer(words: &SceneFormatter, place: usize, group: NodeGroup) -> Self {
+        Self { group, title: words.layout.title(place, words.lang), log: None, footer_rows: Vec::new() }
     }
 }
 
 /// Returns the quorum rule that a node uses.
-fn rule_of<'a>(words: &Wording<'a>, node: &'a NodeFrame) -> &'a Rule {
+fn node_quorum_rule<'a>(words: &SceneFormatter<'a>, node: &'a NodeFrame) -> &'a Rule {
     node.rule.as_ref().unwrap_or(words.run.rule())
 }
 
 /// Returns the quorum rules in effect in a frame, one for each set of voters. If nodes disagree, the rule from the
 /// latest epoch is used.
-fn rules<'a>(words: &Wording<'a>, frame: &'a Frame) -> Vec<&'a Rule> {
+fn active_quorum_rules<'a>(words: &SceneFormatter<'a>, frame: &'a Frame) -> Vec<&'a Rule> {
     let mut nodes: Vec<&NodeFrame> = frame.nodes.iter().filter(|node| node.weight > 0).collect();
     nodes.sort_by_cached_key(|node| u64::from(u32::MAX - node.epoch));
     let mut rules: Vec<&Rule> = Vec::new();
-    for rule in nodes.into_iter().map(|node| rule_of(words, node)) {
+    for rule in nodes.into_iter().map(|node| node_quorum_rule(words, node)) {
         if rule.phases() > 0
             && rules.iter().all(|known| *known != rule && known.voters().and(rule.voters()).is_empty())
         {

@@ -1,7 +1,7 @@
 //! The network in a scene: the sides of a partition with their votes, and the links to draw.
 
-use super::wording::Wording;
-use super::{DETAILED_MAX, rules};
+use super::wording::SceneFormatter;
+use super::{DETAILED_NODES_MAX, active_quorum_rules};
 use crate::model::{NodeId, NodeSet, Rule, Weight, said};
 use crate::sim::{FaultType, Frame, Health};
 
@@ -10,27 +10,27 @@ const LINKS_MAX: usize = 120;
 
 /// One side of a network partition.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Side {
+pub(crate) struct PartitionSide {
     pub nodes: NodeSet,
     /// A label for the side's votes, and whether they form a quorum. `None` if the protocol has no quorums or the
     /// side has no voters.
-    pub verdict: Option<(String, bool)>,
+    pub quorum_status: Option<(String, bool)>,
 }
 
 /// A network link shown in the diagram.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Link {
+pub(crate) struct SceneLink {
     pub from: NodeId,
     pub to: NodeId,
     pub state: LinkState,
     /// Whether the state applies in both directions.
-    pub is_mutual: bool,
+    pub is_bidirectional: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum LinkState {
     /// A healthy link in the protocol's own topology.
-    Plain,
+    Healthy,
     Cut,
     /// A slow link, with a label for its additional delay.
     Slow(String),
@@ -38,7 +38,7 @@ pub(crate) enum LinkState {
 
 /// Returns the sides of a partition, ordered by their first node, or an empty list if the network is connected. A
 /// link that works in either direction connects its nodes.
-pub(super) fn sides(words: &Wording, frame: &Frame) -> Vec<Side> {
+pub(super) fn partition_sides(words: &SceneFormatter, frame: &Frame) -> Vec<PartitionSide> {
     let all = NodeSet::full(frame.nodes.len());
     let (mut left, mut sides) = (all, Vec::new());
     while let Some(first) = left.iter().next() {
@@ -56,13 +56,13 @@ pub(super) fn sides(words: &Wording, frame: &Frame) -> Vec<Side> {
             break;
         }
         left = left.minus(side);
-        sides.push(Side { nodes: side, verdict: verdict(words, frame, side) });
+        sides.push(PartitionSide { nodes: side, quorum_status: side_quorum_status(words, frame, side) });
     }
     sides
 }
 
 /// Describes the votes of a side's running nodes, and returns whether they form a quorum.
-fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, bool)> {
+fn side_quorum_status(words: &SceneFormatter, frame: &Frame, side: NodeSet) -> Option<(String, bool)> {
     let lang = words.lang;
     let is_up = |node: NodeId| frame.nodes[node.index()].health != Health::Crashed;
     let up: NodeSet = side.iter().filter(|node| is_up(*node)).collect();
@@ -71,15 +71,15 @@ fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, boo
         let verdict = match enough.as_slice() {
             [] => said!(lang, "no quorum"),
             all if all.len() == rule.phases() => said!(lang, "a quorum"),
-            [first, ..] => said!(lang, "only enough to {phase}", phase = words.phase(*first)),
+            [first, ..] => said!(lang, "only enough to {phase}", phase = words.phase_name(*first)),
         };
         // A vote count cannot explain a custom quorum rule.
         let completed = (0..rule.phases())
-            .fold(up, |set, phase| rule.other(phase).map_or(set, |own| set.or(own.nearest(set))));
+            .fold(up, |set, phase| rule.phase_expr(phase).map_or(set, |own| set.or(own.nearest(set))));
         let would_do =
             completed.iter().all(is_up) && (0..rule.phases()).all(|phase| rule.is_quorum(phase, completed));
-        let text = match rule.other(0).map(|_| completed.minus(up)) {
-            None => format!("{} · {verdict}", share(words, rule, 0, up)),
+        let text = match rule.phase_expr(0).map(|_| completed.minus(up)) {
+            None => format!("{} · {verdict}", format_vote_share(words, rule, 0, up)),
             Some(missing) if enough.is_empty() && would_do && (1..=3).contains(&missing.len()) => {
                 let missing = words.names.apply(&crate::view::names::nodes(missing.iter(), lang));
                 said!(lang, "no quorum; add {missing} to form one", missing)
@@ -89,31 +89,31 @@ fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, boo
         (text, enough.len() == rule.phases())
     };
     let is_own = |rule: &&Rule| !words.layout.is_unanimous && !rule.voters().and(side).is_empty();
-    let own = rules(words, frame).into_iter().filter(is_own);
+    let own = active_quorum_rules(words, frame).into_iter().filter(is_own);
     own.map(one)
         .reduce(|one, other| (format!("{}{}{}", one.0, lang.marks().semicolon, other.0), one.1 && other.1))
 }
 
 /// Formats the weight of `nodes` relative to the total, such as `2 of 5 votes`. Under a custom quorum rule, counts
 /// nodes instead.
-pub(super) fn share(words: &Wording, rule: &Rule, phase: usize, nodes: NodeSet) -> String {
-    counted(words, rule, phase, votes_of(rule, phase, nodes))
+pub(super) fn format_vote_share(words: &SceneFormatter, rule: &Rule, phase: usize, nodes: NodeSet) -> String {
+    format_vote_count(words, rule, phase, votes_and_total(rule, phase, nodes))
 }
 
 /// Returns the weight of `nodes` and the total weight.
-pub(super) fn votes_of(rule: &Rule, phase: usize, nodes: NodeSet) -> (Weight, Weight) {
+pub(super) fn votes_and_total(rule: &Rule, phase: usize, nodes: NodeSet) -> (Weight, Weight) {
     let votes = rule.votes(phase);
     (votes.weight(nodes), votes.total())
 }
 
 /// Formats a weight and a total as `2 of 5 votes`, or as `2 of 5 nodes` under a custom quorum rule.
-pub(super) fn counted(
-    words: &Wording,
+pub(super) fn format_vote_count(
+    words: &SceneFormatter,
     rule: &Rule,
     phase: usize,
     (weight, total): (Weight, Weight),
 ) -> String {
-    match rule.other(phase) {
+    match rule.phase_expr(phase) {
         None => said!(words.lang, "{weight} of {total} votes", weight, total),
         Some(_) => said!(words.lang, "{weight} of {total} nodes", weight, total),
     }
@@ -121,7 +121,11 @@ pub(super) fn counted(
 
 /// Returns the links to draw: cut links within one side, slow links, and the protocol's topology unless it is a
 /// complete graph.
-pub(super) fn links(words: &Wording, frame: &Frame, sides: &[Side]) -> Vec<Link> {
+pub(super) fn visible_links(
+    words: &SceneFormatter,
+    frame: &Frame,
+    sides: &[PartitionSide],
+) -> Vec<SceneLink> {
     let count = frame.nodes.len();
     let lasting = words.run.faults().iter().filter(|fault| fault.lasts_at(frame.at));
     let slow: Vec<_> = lasting
@@ -150,19 +154,26 @@ pub(super) fn links(words: &Wording, frame: &Frame, sides: &[Side]) -> Vec<Link>
         for to in near.filter(|to| side.is_none_or(|side| side.nodes.contains(*to))) {
             match (state(from, to), state(to, from)) {
                 (None, None) if is_complete => {}
-                (None, None) => links.push(Link { from, to, state: LinkState::Plain, is_mutual: true }),
+                (None, None) => {
+                    links.push(SceneLink { from, to, state: LinkState::Healthy, is_bidirectional: true })
+                }
                 (Some(there), Some(back)) if there == back => {
-                    links.push(Link { from, to, state: there, is_mutual: true })
+                    links.push(SceneLink { from, to, state: there, is_bidirectional: true })
                 }
                 (there, back) => {
-                    links.extend(there.map(|state| Link { from, to, state, is_mutual: false }));
-                    links.extend(back.map(|state| Link { from: to, to: from, state, is_mutual: false }));
+                    links.extend(there.map(|state| SceneLink { from, to, state, is_bidirectional: false }));
+                    links.extend(back.map(|state| SceneLink {
+                        from: to,
+                        to: from,
+                        state,
+                        is_bidirectional: false,
+                    }));
                 }
             }
         }
     }
-    if count > DETAILED_MAX && links.len() > LINKS_MAX {
-        links.retain(|link| link.state != LinkState::Plain);
+    if count > DETAILED_NODES_MAX && links.len() > LINKS_MAX {
+        links.retain(|link| link.state != LinkState::Healthy);
         links.truncate(LINKS_MAX);
     }
     links

@@ -1,13 +1,13 @@
 //! The sites of a scene, and the links between them.
 
-use super::network::{Link, LinkState, Side};
-use super::wording::Wording;
+use super::network::{LinkState, PartitionSide, SceneLink};
+use super::wording::SceneFormatter;
 use crate::model::{NodeSet, Site};
 use crate::sim::{Frame, Health};
 
 /// A site and its current status.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Ground {
+pub(crate) struct SceneSite {
     pub site: Site,
     /// Whether the site has nodes and all of them are down.
     pub is_down: bool,
@@ -15,36 +15,41 @@ pub(crate) struct Ground {
 
 /// The link between two sites.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Trunk {
+pub(crate) struct SceneSiteLink {
     /// The indices of the sites.
-    pub ends: [usize; 2],
+    pub site_indices: [usize; 2],
     /// The formatted latency.
     pub latency: Option<String>,
     /// Whether no message gets through, in either direction.
     pub is_cut: bool,
     /// Whether a partition line already separates the two sites.
-    pub is_walled: bool,
+    pub has_partition_line: bool,
 }
 
-pub(super) type Sites = (Vec<Ground>, Vec<Trunk>);
+pub(super) type SitesAndLinks = (Vec<SceneSite>, Vec<SceneSiteLink>);
 
 /// The maximum number of sites for which all links are drawn. With more sites, only cut links are drawn.
-const LINKED_MAX: usize = 5;
+const FULLY_LINKED_SITES_MAX: usize = 5;
 
 /// Returns all sites and the links between non-empty sites. Removes node links from `links` if a cut site link
 /// already represents them.
-pub(super) fn of(words: &Wording, frame: &Frame, sides: &[Side], links: &mut Vec<Link>) -> Sites {
+pub(super) fn build_sites(
+    words: &SceneFormatter,
+    frame: &Frame,
+    sides: &[PartitionSide],
+    links: &mut Vec<SceneLink>,
+) -> SitesAndLinks {
     let topology = words.run.plan().rule.topology();
-    let (mut grounds, mut trunks) = (Vec::new(), Vec::new());
-    let is_deaf = |from: NodeSet, to: NodeSet| {
+    let (mut sites, mut site_links) = (Vec::new(), Vec::new());
+    let is_unreachable = |from: NodeSet, to: NodeSet| {
         from.iter().all(|node| to.minus(frame.nodes[node.index()].unreachable).is_empty())
     };
     for (place, site) in topology.sites.iter().enumerate() {
         let is_down = site.nodes.iter().all(|node| frame.nodes[node.index()].health == Health::Crashed);
-        grounds.push(Ground { site: site.clone(), is_down: is_down && !site.nodes.is_empty() });
+        sites.push(SceneSite { site: site.clone(), is_down: is_down && !site.nodes.is_empty() });
         for (before, other) in topology.sites[..place].iter().enumerate().filter(|_| !site.nodes.is_empty()) {
-            let is_cut = is_deaf(site.nodes, other.nodes) && is_deaf(other.nodes, site.nodes);
-            let crosses = |link: &Link| {
+            let is_cut = is_unreachable(site.nodes, other.nodes) && is_unreachable(other.nodes, site.nodes);
+            let crosses = |link: &SceneLink| {
                 let ends = NodeSet::only(link.from).or(NodeSet::only(link.to));
                 !ends.and(site.nodes).is_empty() && !ends.and(other.nodes).is_empty()
             };
@@ -55,14 +60,21 @@ pub(super) fn of(words: &Wording, frame: &Frame, sides: &[Side], links: &mut Vec
             });
             // Sites with several kinds of nodes need more room, so only draw links that carry information.
             let is_wanted = latency.is_some() || words.layout.groups.len() == 1;
-            let is_walled = !sides.is_empty()
+            let has_partition_line = !sides.is_empty()
                 && sides.iter().all(|side| {
                     side.nodes.and(site.nodes).is_empty() || side.nodes.and(other.nodes).is_empty()
                 });
-            if is_cut && !is_walled || is_wanted && (is_cut || topology.sites.len() <= LINKED_MAX) {
-                trunks.push(Trunk { ends: [before, place], latency, is_cut, is_walled });
+            if is_cut && !has_partition_line
+                || is_wanted && (is_cut || topology.sites.len() <= FULLY_LINKED_SITES_MAX)
+            {
+                site_links.push(SceneSiteLink {
+                    site_indices: [before, place],
+                    latency,
+                    is_cut,
+                    has_partition_line,
+                });
             }
         }
     }
-    (grounds, trunks)
+    (sites, site_links)
 }

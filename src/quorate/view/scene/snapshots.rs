@@ -1,15 +1,15 @@
 //! Shows both values read by a read-only transaction at the client that requested it.
 
 use super::Scene;
-use super::clients::Client;
-use super::wording::Wording;
+use super::clients::SceneClient;
+use super::wording::SceneFormatter;
 use crate::model::{Arg, ArgKind, Op, Outcome, said};
-use crate::sim::{Detail, Frame};
+use crate::sim::{Frame, RecordDetail};
 
 /// Expands each client's reply to include both values, and adds a note if a read missed a write.
-pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
-    for missed in scene.clients.iter_mut().filter_map(|client| complete(words, frame, client)) {
-        let value = words.arg(missed);
+pub(super) fn add_snapshot_reads(words: &SceneFormatter, frame: &Frame, scene: &mut Scene) {
+    for missed in scene.clients.iter_mut().filter_map(|client| expand_read_reply(words, frame, client)) {
+        let value = words.format_arg(missed);
         scene
             .quorums
             .notes
@@ -19,8 +19,8 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
 
 /// Updates a client that has received a read reply to show everything that its transaction read. If the read
 /// violates a property, returns the value that it should have seen.
-fn complete(words: &Wording, frame: &Frame, client: &mut Client) -> Option<Arg> {
-    client.is_done?;
+fn expand_read_reply(words: &SceneFormatter, frame: &Frame, client: &mut SceneClient) -> Option<Arg> {
+    client.has_succeeded?;
     let (operations, trace) = (words.run.history().operations(), words.run.trace());
     let past = &operations[..operations.partition_point(|one| one.called <= frame.at)];
     let read = past.iter().rfind(|one| one.command.request.client == client.id)?;
@@ -28,12 +28,12 @@ fn complete(words: &Wording, frame: &Frame, client: &mut Client) -> Option<Arg> 
         return None;
     };
     let rules: Vec<bool> =
-        words.spec.rules.iter().map(|rule| Some(rule.name) == words.layout.snapshot_rule).collect();
+        words.spec.rules.iter().map(|rule| Some(rule.name) == words.layout.snapshot_read_rule).collect();
     let own = [key.0.into(), value.map_or(u32::MAX, |value| value.0)];
     let began = trace.records().partition_point(|record| record.at() < read.called);
     let ended = trace.select(began..trace.after(at), &[], &rules);
     let mut ended = ended.into_iter().map(|place| &trace.records()[place]).filter_map(|record| {
-        let Detail::Because { rule } = record.detail() else { return None };
+        let RecordDetail::Because { rule } = record.detail() else { return None };
         (record.node == node && rule.args[..2] == own).then_some(([rule.args[2], rule.args[3]], record.at()))
     });
     // The rule does not identify the request. If the matching transactions read different values, leave the reply
@@ -44,14 +44,14 @@ fn complete(words: &Wording, frame: &Frame, client: &mut Client) -> Option<Arg> 
     let [first, second] = both.map(|[key, value]| {
         let [key, value] =
             [(ArgKind::Key, key), (ArgKind::Value, value)].map(|(kind, bits)| Arg::Packed(kind, bits));
-        format!("{}={}", words.arg(key), words.arg(value))
+        format!("{}={}", words.format_arg(key), words.format_arg(value))
     });
     let value = format!("{first}, {second}");
-    client.state = said!(words.lang, "got {value}", value);
-    client.last.iter_mut().filter(|last| last.is_answer).for_each(|last| last.text.clone_from(&value));
+    client.status_text = said!(words.lang, "got {value}", value);
+    client.last_message.iter_mut().filter(|last| last.is_reply).for_each(|last| last.text.clone_from(&value));
     let mut broken =
         words.run.violations().iter().filter(|one| one.at == ended_at && one.witness.nodes.contains(node));
     let missed = broken.find_map(|one| one.witness.arg("old").and(one.witness.arg("value")))?;
-    client.is_done = Some(false);
+    client.has_succeeded = Some(false);
     Some(missed)
 }

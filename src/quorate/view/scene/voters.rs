@@ -1,28 +1,29 @@
 //! Adds each server's epoch and vote to a scene, so that an audience can follow an election.
 
-use super::actors::{Line, duty};
-use super::wording::{Fill, Tag, Wording};
-use super::{DETAILED_MAX, Scene};
+use super::actors::{FormattedCardRow, node_config_label};
+use super::wording::{ChipFill, FormattedChip, SceneFormatter};
+use super::{DETAILED_NODES_MAX, Scene};
 use crate::model::{NodeId, said};
 use crate::sim::Frame;
 use crate::view::names;
 
 /// Shows each server's epoch and vote if the protocol has one vote per epoch. A crashed server keeps its last epoch
 /// and vote.
-pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
-    if words.layout.vote_rule.is_none() || frame.nodes.len() > DETAILED_MAX {
+pub(super) fn add_epochs_and_votes(words: &SceneFormatter, frame: &Frame, scene: &mut Scene) {
+    if words.layout.vote_rule.is_none() || frame.nodes.len() > DETAILED_NODES_MAX {
         return;
     }
-    scene.has_voters = true;
+    scene.shows_epochs_and_votes = true;
     let lang = words.lang;
     let ballot = |id: NodeId| (words.run.inspect(id).epoch, words.run.card(id).voted_for);
     for node in &frame.nodes {
         let (epoch, voted_for) = ballot(node.id);
-        let candidate = voted_for.and_then(|id| scene.actors.get(id.index()));
+        let candidate = voted_for.and_then(|id| scene.nodes.get(id.index()));
         let vote = match candidate {
             Some(candidate) => {
-                let is_rival = candidate.is_rival && frame.nodes[candidate.id.index()].epoch == epoch;
-                let hue = if is_rival { candidate.hue } else { words.hue(epoch) };
+                let is_rival =
+                    candidate.is_rival_candidate && frame.nodes[candidate.id.index()].epoch == epoch;
+                let hue = if is_rival { candidate.hue } else { words.epoch_hue(epoch) };
                 // A vote has the color of the band that shows the same votes, if there is one.
                 let band = scene.quorums.shown.iter().rfind(|band| {
                     band.slot.is_none()
@@ -30,17 +31,26 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
                         && band.members.iter().all(|member| ballot(member) == (epoch, voted_for))
                 });
                 let hue = band.map_or(hue, |band| band.hue);
-                Tag::new(said!(lang, "vote: {name}", name = candidate.name), hue, Fill::Pale)
+                FormattedChip::new(said!(lang, "vote: {name}", name = candidate.name), hue, ChipFill::Pale)
             }
-            None => Tag::new(said!(lang, "no vote"), 0, Fill::Dashed),
+            None => FormattedChip::new(said!(lang, "no vote"), 0, ChipFill::Dashed),
         };
-        let actor = &mut scene.actors[node.id.index()];
-        actor.spoken = [actor.spoken.as_str(), &vote.text].join(lang.marks().comma);
-        actor.lines = vec![Line { label: String::new(), tags: vec![vote], bar: None, cut: None }];
+        let actor = &mut scene.nodes[node.id.index()];
+        actor.accessible_name = [actor.accessible_name.as_str(), &vote.text].join(lang.marks().comma);
+        actor.card_rows = vec![FormattedCardRow {
+            label: String::new(),
+            tags: vec![vote],
+            progress_bar: None,
+            snapshot_cut_index: None,
+        }];
         actor.epoch = Some(names::epoch(words.spec, epoch, lang));
         // The epoch replaces the config label or weight inside the circle, so move that label to the role. Vote
         // dots already show small weights.
-        if let Some(votes) = actor.votes.as_ref().filter(|_| !actor.has_pips || duty(words, node).is_some()) {
+        if let Some(votes) = actor
+            .config_label
+            .as_ref()
+            .filter(|_| !actor.has_vote_dots || node_config_label(words, node).is_some())
+        {
             actor.role = Some(actor.role.as_ref().map_or(votes.clone(), |role| format!("{role} · {votes}")));
         }
     }

@@ -1,26 +1,26 @@
 //! Formats the values, ballots and message labels in a scene, using the scenario's node names.
 
 use super::super::{hue, names};
-use crate::model::picture::{Chip, Frame, Layout};
+use crate::model::picture::{Chip, GroupFrame, Layout};
 use crate::model::{
     Arg, ArgKind, Ballot, CellState, Command, Fact, Index, Lang, Names, NodeId, Op, Outcome, Spec, Term,
-    Text, Value, fill, said, shown,
+    Text, Value, fill_template, said, write_arg,
 };
-use crate::sim::{Cluster, Detail, Kind, Sieve};
+use crate::sim::{RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 use std::collections::BTreeMap;
 
 /// The maximum number of role changes to scan when checking that every ballot has a unique round.
-const ROLES_READ: usize = 1_000;
+const SCANNED_ROLE_CHANGES_MAX: usize = 1_000;
 /// The maximum number of earlier log entries to scan when checking whether a transaction was aborted.
-const ENTRIES_READ: usize = 64;
+const SCANNED_ENTRIES_MAX: usize = 64;
 /// The symbol for a missing value or a no-op.
-pub(crate) const NOTHING: &str = "∅";
+pub(crate) const EMPTY_SYMBOL: &str = "∅";
 /// The separator between the expected and new values of a compare-and-set entry.
-pub(crate) const CHANGES: char = '→';
+pub(crate) const CAS_ARROW: char = '→';
 
 /// The fill style of a chip, which is a small coloured label for a value or message in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Fill {
+pub(crate) enum ChipFill {
     /// A final value, or a request.
     Solid,
     /// A value that is final, although its node does not know that yet.
@@ -35,24 +35,24 @@ pub(crate) enum Fill {
 
 /// A chip (a small coloured label), formatted for display.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Tag {
+pub(crate) struct FormattedChip {
     pub text: String,
     pub hue: u8,
-    pub fill: Fill,
+    pub fill: ChipFill,
     /// The space-separated [keys](SceneFormatter::highlight_key) of the nodes, values and epochs in the chip. They
     /// let the page highlight the chip when a caption refers to one of them.
-    pub ties: String,
+    pub highlight_keys: String,
 }
 
-impl Tag {
-    pub(crate) const fn new(text: String, hue: u8, fill: Fill) -> Self {
-        Self { text, hue, fill, ties: String::new() }
+impl FormattedChip {
+    pub(crate) const fn new(text: String, hue: u8, fill: ChipFill) -> Self {
+        Self { text, hue, fill, highlight_keys: String::new() }
     }
 }
 
 /// The context needed to format a run's state as localised text.
-pub(crate) struct Wording<'a> {
-    pub run: &'a dyn Cluster,
+pub(crate) struct SceneFormatter<'a> {
+    pub run: &'a dyn SimulatedRun,
     pub spec: &'static Spec,
     pub layout: &'a Layout,
     pub lang: Lang,
@@ -61,23 +61,27 @@ pub(crate) struct Wording<'a> {
     are_rounds_unique: bool,
 }
 
-impl<'a> Wording<'a> {
-    pub(crate) fn new(run: &'a dyn Cluster, layout: &'a Layout, lang: Lang) -> Self {
+impl<'a> SceneFormatter<'a> {
+    pub(crate) fn new(run: &'a dyn SimulatedRun, layout: &'a Layout, lang: Lang) -> Self {
         let spec = run.spec();
         let (mut rounds, mut read) = (BTreeMap::new(), 0);
-        let mut is_in_doubt = |_, record: &crate::sim::Record| {
+        let mut may_be_ambiguous = |_, record: &crate::sim::Record| {
             read += 1;
-            let Detail::Role { epoch, .. } = record.detail() else { return false };
-            read > ROLES_READ || *rounds.entry(Ballot::from_bits(epoch).round()).or_insert(epoch) != epoch
+            let RecordDetail::Role { epoch, .. } = record.detail() else { return false };
+            read > SCANNED_ROLE_CHANGES_MAX
+                || *rounds.entry(Ballot::from_bits(epoch).round()).or_insert(epoch) != epoch
         };
         // If a protocol's epochs are not ballots, any ballots are transaction IDs.
         let are_rounds_unique = spec.epoch.kind != ArgKind::Ballot
-            || run.trace().first(0..usize::MAX, &Sieve::of(&[Kind::Role]), &mut is_in_doubt).is_none();
+            || run
+                .trace()
+                .first(0..usize::MAX, &RecordFilter::of(&[RecordKind::Role]), &mut may_be_ambiguous)
+                .is_none();
         Self { run, spec, layout, lang, names: layout.names(lang), are_rounds_unique }
     }
 
     /// Formats a value for the diagram.
-    pub(crate) fn arg(&self, arg: Arg) -> String {
+    pub(crate) fn format_arg(&self, arg: Arg) -> String {
         let mut out = String::new();
         if let Arg::Packed(ArgKind::Ballot, bits) = arg
             && self.are_rounds_unique
@@ -85,12 +89,12 @@ impl<'a> Wording<'a> {
             return Ballot::from_bits(bits).round().to_string();
         }
         if arg == Arg::Packed(ArgKind::Value, u32::MAX) {
-            return NOTHING.to_owned();
+            return EMPTY_SYMBOL.to_owned();
         }
         if let Arg::Packed(ArgKind::Value, value) = arg {
-            return self.names.value(Value(value));
+            return self.names.value_name(Value(value));
         }
-        shown(&mut out, arg, self.lang);
+        write_arg(&mut out, arg, self.lang);
         if matches!(arg, Arg::Packed(ArgKind::Milli, _)) {
             out.truncate(out.trim_end_matches('0').trim_end_matches('.').len());
         }
@@ -98,24 +102,25 @@ impl<'a> Wording<'a> {
     }
 
     /// The number of an epoch: `2`.
-    pub(crate) fn number(&self, epoch: u32) -> String {
-        self.arg(Arg::Packed(self.spec.epoch.kind, epoch))
+    pub(crate) fn epoch_number(&self, epoch: u32) -> String {
+        self.format_arg(Arg::Packed(self.spec.epoch.kind, epoch))
     }
 
     /// Formats an epoch, such as `term 2`. Returns `None` before the first epoch or if the protocol's epochs have
     /// no name.
-    pub(crate) fn epoch(&self, epoch: u32) -> Option<String> {
+    pub(crate) fn epoch_label(&self, epoch: u32) -> Option<String> {
         let name = self.layout.epoch.unwrap_or(self.spec.epoch.name);
-        (epoch != 0 && !name.en.is_empty()).then(|| format!("{} {}", name.get(self.lang), self.number(epoch)))
+        (epoch != 0 && !name.en.is_empty())
+            .then(|| format!("{} {}", name.get(self.lang), self.epoch_number(epoch)))
     }
 
-    pub(crate) const fn hue(&self, epoch: u32) -> u8 {
+    pub(crate) const fn epoch_hue(&self, epoch: u32) -> u8 {
         hue(self.spec.epoch.kind, epoch)
     }
 
     /// Returns the key that links a node, value or epoch in a caption to its occurrences in the diagram, such as
     /// `S1`, `a` or `2`.
-    pub(crate) fn key(arg: Arg) -> Option<String> {
+    pub(crate) fn highlight_key(arg: Arg) -> Option<String> {
         let Arg::Packed(kind, word) = arg else { return None };
         match kind {
             _ if word == u32::MAX => None,
@@ -128,30 +133,31 @@ impl<'a> Wording<'a> {
     }
 
     /// Replaces each `{name}` placeholder in `text` with `value(name)`.
-    pub(crate) fn filled(&self, text: Text, value: &dyn Fn(&str) -> String) -> String {
+    pub(crate) fn fill_template(&self, text: Text, value: &dyn Fn(&str) -> String) -> String {
         let mut out = String::new();
-        fill(&mut out, text.get(self.lang), self.lang, &|out, name| out.push_str(&value(name)));
+        fill_template(&mut out, text.get(self.lang), self.lang, &|out, name| out.push_str(&value(name)));
         out
     }
 
-    pub(crate) fn tag(&self, chip: &Chip) -> Tag {
-        let parts: Vec<String> = chip.parts.iter().map(|part| self.arg(*part)).collect();
+    pub(crate) fn format_chip(&self, chip: &Chip) -> FormattedChip {
+        let parts: Vec<String> = chip.parts.iter().map(|part| self.format_arg(*part)).collect();
         let part = |name: &str| name.parse().ok().and_then(|place: usize| parts.get(place).cloned());
-        let text = chip
-            .text
-            .map_or_else(|| parts.join(" · "), |text| self.filled(text, &|n| part(n).unwrap_or_default()));
+        let text = chip.text.map_or_else(
+            || parts.join(" · "),
+            |text| self.fill_template(text, &|n| part(n).unwrap_or_default()),
+        );
         let fill = match chip.state {
-            CellState::Settled if chip.epoch == 0 => Fill::Hollow,
-            CellState::Settled => Fill::Solid,
-            CellState::Pending => Fill::Dashed,
-            CellState::Refused => Fill::Refused,
+            CellState::Settled if chip.epoch == 0 => ChipFill::Hollow,
+            CellState::Settled => ChipFill::Solid,
+            CellState::Pending => ChipFill::Dashed,
+            CellState::Refused => ChipFill::Refused,
         };
-        let ties: Vec<String> = chip.parts.iter().copied().filter_map(Self::key).collect();
-        Tag { text, hue: self.hue(chip.epoch), fill, ties: ties.join(" ") }
+        let ties: Vec<String> = chip.parts.iter().copied().filter_map(Self::highlight_key).collect();
+        FormattedChip { text, hue: self.epoch_hue(chip.epoch), fill, highlight_keys: ties.join(" ") }
     }
 
     /// The label of a message from a node.
-    pub(crate) fn message(&self, from: NodeId, fact: &Fact) -> String {
+    pub(crate) fn message_label(&self, from: NodeId, fact: &Fact) -> String {
         let Some(word) = self.spec.messages.get(usize::from(fact.code)) else { return "?".to_owned() };
         let arg = |name: &str| {
             let place = word.args.iter().position(|(known, _)| *known == name)?;
@@ -163,30 +169,34 @@ impl<'a> Wording<'a> {
         else {
             let mut values = word.args.iter().zip(fact.args).filter(|((_, kind), _)| *kind == ArgKind::Value);
             let value = values.next().filter(|(_, value)| *value != u32::MAX);
-            let value = value.map(|(_, value)| format!(" {}", self.names.value(Value(value))));
+            let value = value.map(|(_, value)| format!(" {}", self.names.value_name(Value(value))));
             return format!("{}{}", self.names.apply(word.label.get(self.lang)), value.unwrap_or_default());
         };
-        self.filled(label.text, &|name| match label.log.filter(|_| name == "log") {
+        self.fill_template(label.text, &|name| match label.log.filter(|_| name == "log") {
             Some((index, offset, count)) => {
                 let [index, count] = [index, count].map(|name| arg(name).map_or(0, |(_, word)| word));
-                self.entries(from, fact.args[0], index + offset, count)
+                self.sent_entries_label(from, fact.args[0], index + offset, count)
             }
-            None => arg(name).map(|(kind, word)| self.arg(Arg::Packed(kind, word))).unwrap_or_default(),
+            None => {
+                arg(name).map(|(kind, word)| self.format_arg(Arg::Packed(kind, word))).unwrap_or_default()
+            }
         })
     }
 
     /// Formats the entry that a node had at `index` during `epoch`, if this can still be determined from its log.
-    pub(crate) fn held(&self, node: NodeId, epoch: u32, index: u32) -> Option<String> {
-        let seen = self.run.inspect(node);
-        let entry =
-            seen.held(Index(index)).filter(|entry| seen.epoch == epoch || entry.term == Term(epoch))?;
-        Some(self.entry(node, Index(index), entry.command))
+    pub(crate) fn past_entry_label(&self, node: NodeId, epoch: u32, index: u32) -> Option<String> {
+        let inspection = self.run.inspect(node);
+        let entry = inspection
+            .held(Index(index))
+            .filter(|entry| inspection.epoch == epoch || entry.term == Term(epoch))?;
+        Some(self.entry_label(node, Index(index), entry.command))
     }
 
     /// Formats the entries that a node sent in an epoch. Uses their values if its log still has them, and their
     /// indices otherwise.
-    fn entries(&self, from: NodeId, epoch: u32, first: u32, count: u32) -> String {
-        let entry = |index: u32| self.held(from, epoch, index).unwrap_or_else(|| format!("#{index}"));
+    fn sent_entries_label(&self, from: NodeId, epoch: u32, first: u32, count: u32) -> String {
+        let entry =
+            |index: u32| self.past_entry_label(from, epoch, index).unwrap_or_else(|| format!("#{index}"));
         match count {
             0 | 1 => entry(first),
             2 => format!("{}, {}", entry(first), entry(first + 1)),
@@ -196,94 +206,99 @@ impl<'a> Wording<'a> {
 
     /// Labels a log entry of a two-shard transaction. In the coordinating shard, the entry commits the transaction
     /// unless an abort came first. In the other shard, it prepares the transaction.
-    fn transaction(&self, node: NodeId, index: Index, command: &Command) -> Option<String> {
-        let shards = || self.layout.groups.iter().filter(|group| group.frame == Frame::Replicated);
+    fn transaction_label(&self, node: NodeId, index: Index, command: &Command) -> Option<String> {
+        let shards = || self.layout.groups.iter().filter(|group| group.frame == GroupFrame::Replicated);
         let Op::Pair { a, b, .. } = command.op else { return None };
         let [coordinator, other] = [a, b].map(|key| usize::from(key.0).checked_rem(shards().count()));
         let tx = command.request.transaction().filter(|_| coordinator != other)?;
         if !shards().nth(coordinator?)?.nodes.contains(node) {
             return Some(said!(self.lang, "prepare T{tx}", tx));
         }
-        let seen = self.run.inspect(node);
-        let mut earlier = (1..index.0).rev().map_while(|index| seen.held(Index(index))).take(ENTRIES_READ);
-        let is_late =
+        let inspection = self.run.inspect(node);
+        let mut earlier =
+            (1..index.0).rev().map_while(|index| inspection.held(Index(index))).take(SCANNED_ENTRIES_MAX);
+        let is_aborted =
             earlier.any(|entry| matches!(entry.command.op, Op::End { tx: ended, .. } if ended.round() == tx));
-        (!is_late).then(|| said!(self.lang, "commit T{tx}", tx))
+        (!is_aborted).then(|| said!(self.lang, "commit T{tx}", tx))
     }
 
     /// Returns a short label for an entry in a node's log.
-    pub(crate) fn entry(&self, node: NodeId, index: Index, command: Command) -> String {
+    pub(crate) fn entry_label(&self, node: NodeId, index: Index, command: Command) -> String {
         let (lang, op) = (self.lang, command.op);
-        if let Some(record) = self.transaction(node, index, &command) {
+        if let Some(record) = self.transaction_label(node, index, &command) {
             record
         } else if let Op::Cas { expect, value, .. } = op {
-            format!("{}{CHANGES}{}", self.names.value(expect), self.names.value(value))
+            format!("{}{CAS_ARROW}{}", self.names.value_name(expect), self.names.value_name(value))
         } else if let Some(value) = op.value() {
-            self.names.value(value)
+            self.names.value_name(value)
         } else if let Op::End { tx, commit, .. } = op {
             let tx = tx.round();
             if commit { said!(lang, "commit T{tx}", tx) } else { said!(lang, "abort T{tx}", tx) }
         } else if let Op::Clock { at } = op
-            && self.layout.groups.iter().any(|group| group.frame == Frame::Replicated)
+            && self.layout.groups.iter().any(|group| group.frame == GroupFrame::Replicated)
         {
             said!(lang, "time {at}", at)
         } else if let Op::Read { .. } | Op::ReadAt { .. } = op {
             said!(lang, "read")
         } else if let Op::Reweigh { .. } = op {
-            self.weights_entry()
+            self.weight_change_label()
         } else {
             op.to_string().split(' ').next().unwrap_or_default().to_owned()
         }
     }
 
     /// The text of a log entry that changes the weights.
-    pub(crate) fn weights_entry(&self) -> String {
+    pub(crate) fn weight_change_label(&self) -> String {
         said!(self.lang, "weights")
     }
 
     /// Formats a client's value, using the original text from a recording or the name from the scenario.
-    pub(crate) fn value(&self, value: Value) -> String {
+    pub(crate) fn format_value(&self, value: Value) -> String {
         self.run
             .literals()
             .values
             .get(value.0 as usize)
-            .map_or_else(|| self.names.value(value), String::clone)
+            .map_or_else(|| self.names.value_name(value), String::clone)
     }
 
     /// A client's request: `write a`.
-    pub(crate) fn request(&self, op: Op) -> String {
+    pub(crate) fn request_label(&self, op: Op) -> String {
         let (lang, literals) = (self.lang, self.run.literals());
         if let Op::Write { value, .. } = op {
-            said!(lang, "write {value}", value = self.value(value))
+            said!(lang, "write {value}", value = self.format_value(value))
         } else if let Op::Read { key } = op {
-            said!(lang, "read {key}", key = literals.key(key))
+            said!(lang, "read {key}", key = literals.format_key(key))
         } else if let Op::Cas { expect, value, .. } = op {
-            format!("CAS {} → {}", self.value(expect), self.value(value))
+            format!("CAS {} → {}", self.format_value(expect), self.format_value(value))
         } else if let Op::Pair { a, b, value } = op {
-            format!("{a}, {b} = {}", self.value(value))
+            format!("{a}, {b} = {}", self.format_value(value))
         } else {
             self.names.apply(&op.to_string())
         }
     }
 
     /// Formats a reply to a client, such as `done`.
-    pub(crate) fn answer(&self, outcome: Outcome) -> String {
+    pub(crate) fn reply_label(&self, outcome: Outcome) -> String {
         if let Outcome::Value(Some(value)) = outcome {
-            return self.value(value);
+            return self.format_value(value);
         }
-        self.names.apply(&super::super::answer(outcome, self.lang))
+        self.names.apply(&super::super::reply_label(outcome, self.lang))
     }
 
     /// Returns a client's display name, given the total number of `clients`.
-    pub(crate) fn client(&self, client: u16, clients: usize) -> String {
-        if let Some(name) = self.names.client(crate::model::ClientId(client)) {
+    pub(crate) fn client_name(&self, client: u16, clients: usize) -> String {
+        if let Some(name) = self.names.client_name(crate::model::ClientId(client)) {
             return name.to_owned();
         }
         if clients > 1 { said!(self.lang, "client {n}", n = client + 1) } else { said!(self.lang, "client") }
     }
 
     /// Returns a phase's name for use in the middle of a sentence.
-    pub(crate) fn phase(&self, phase: usize) -> String {
-        self.spec.phases.get(phase).map(|word| names::within(word.name.get(self.lang))).unwrap_or_default()
+    pub(crate) fn phase_name(&self, phase: usize) -> String {
+        self.spec
+            .phases
+            .get(phase)
+            .map(|word| names::mid_sentence_case(word.name.get(self.lang)))
+            .unwrap_or_default()
     }
 }

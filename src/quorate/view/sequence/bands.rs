@@ -1,139 +1,178 @@
 //! Adds the bands that show when a node is the leader, down or paused.
 
-use super::steps::Builder;
-use super::{Band, Colour, Mark, MarkKind, Note, Order};
+use super::steps::SequenceBuilder;
+use super::{ColouredText, LaneMark, MarkKind, NodeStateBand, SequenceColour, StepOrdering};
 use crate::model::{NodeId, said};
-use crate::sim::{Detail, FaultSpec, FaultType, Kind, Record, Sieve};
+use crate::sim::{FaultSpec, FaultType, Record, RecordDetail, RecordFilter, RecordKind};
 use crate::view::names;
 
-impl Builder<'_> {
+impl SequenceBuilder<'_> {
     /// Starts bands for the nodes that are already leaders, down or paused at the start of the diagram.
-    pub(super) fn begin_bands(&mut self) {
+    pub(super) fn add_initial_bands(&mut self) {
         let start = self.scope.records.start;
         for node in NodeId::all(self.roles.len()).filter(|_| start > 0) {
-            let last = |kinds| self.trace.last(0..start, &Sieve::of(kinds).at(node), &mut |_, _| true);
-            let [role, health] =
-                [last(&[Kind::Role]), last(&[Kind::Crash, Kind::Pause, Kind::Boot, Kind::Resume])];
-            let (Some(lane), Some(role)) = (self.lanes.of_node(node), role) else { continue };
-            let health =
-                health.filter(|place| matches!(self.trace.records()[*place].kind, Kind::Crash | Kind::Pause));
-            if let Detail::Role { role, epoch, leads } = self.trace.records()[role].detail() {
+            let last = |kinds| self.trace.last(0..start, &RecordFilter::of(kinds).at(node), &mut |_, _| true);
+            let [role, health] = [
+                last(&[RecordKind::Role]),
+                last(&[RecordKind::Crash, RecordKind::Pause, RecordKind::Boot, RecordKind::Resume]),
+            ];
+            let (Some(lane), Some(role)) = (self.lanes.node_lane(node), role) else { continue };
+            let health = health.filter(|place| {
+                matches!(self.trace.records()[*place].kind, RecordKind::Crash | RecordKind::Pause)
+            });
+            if let RecordDetail::Role { role, epoch, leads } = self.trace.records()[role].detail() {
                 self.roles[node.index()] = Some((role, leads));
-                let is_down = health.is_some_and(|place| self.trace.records()[place].kind == Kind::Crash);
-                let is_office =
-                    self.words.spec.roles.get(usize::from(role)).is_some_and(|word| word.is_office());
-                if leads && is_office && !is_down && !self.lanes.is_merged(lane) {
-                    self.out.bands.push(Band {
+                let is_down =
+                    health.is_some_and(|place| self.trace.records()[place].kind == RecordKind::Crash);
+                let is_office = self
+                    .formatter
+                    .spec
+                    .roles
+                    .get(usize::from(role))
+                    .is_some_and(|word| word.is_stable_leader());
+                if leads && is_office && !is_down && !self.lanes.has_multiple_nodes(lane) {
+                    self.diagram.bands.push(NodeStateBand {
                         lane,
                         from: None,
                         until: None,
-                        hue: Some(self.hues.of(node, epoch)),
+                        hue: Some(self.hues.request_hue(node, epoch)),
                     });
                 }
             }
             if let Some(health) = health {
-                self.stopped.insert(node);
-                if self.lanes.all[lane].nodes.minus(self.stopped).is_empty() {
-                    self.out.bands.push(Band { lane, from: None, until: None, hue: None });
-                    let step = self.push(lane, start.min(self.trace.records().len() - 1), Order::Lane);
-                    self.out.steps[step].mark = Some(self.fault_mark(&self.trace.records()[health], None));
-                    self.out.steps[step].event = 0;
+                self.stopped_nodes.insert(node);
+                if self.lanes.all[lane].nodes.minus(self.stopped_nodes).is_empty() {
+                    self.diagram.bands.push(NodeStateBand { lane, from: None, until: None, hue: None });
+                    let step = self.push_step(
+                        lane,
+                        start.min(self.trace.records().len() - 1),
+                        StepOrdering::WithinLane,
+                    );
+                    self.diagram.steps[step].mark =
+                        Some(self.fault_mark(&self.trace.records()[health], None));
+                    self.diagram.steps[step].event = 0;
                 }
             }
         }
     }
 
-    fn fault_mark(&self, record: &Record, fault: Option<usize>) -> Mark {
-        let lang = self.words.lang;
+    fn fault_mark(&self, record: &Record, fault: Option<usize>) -> LaneMark {
+        let lang = self.formatter.lang;
         let is_power_cut = fault
-            .and_then(|fault| self.words.run.faults().get(fault))
+            .and_then(|fault| self.formatter.run.faults().get(fault))
             .is_some_and(|own| own.kind.cuts_power_of(record.node));
         let text = if is_power_cut {
             said!(lang, "no power")
-        } else if let Detail::Crash { amnesia } = record.detail() {
+        } else if let RecordDetail::Crash { amnesia } = record.detail() {
             if amnesia { said!(lang, "crashed, disk lost") } else { names::CRASHED.get(lang).to_owned() }
         } else {
             names::PAUSED.get(lang).to_owned()
         };
-        Mark { kind: MarkKind::Fault(fault), note: Note { text, colour: Colour::Bad }, event: 0 }
+        LaneMark {
+            kind: MarkKind::Fault(fault),
+            note: ColouredText { text, colour: SequenceColour::Bad },
+            event: 0,
+        }
     }
 
     /// Ends a lane's open leader band if `is_leader` is set, and its open crash or pause band otherwise.
     fn end_band(&mut self, lane: usize, is_leader: bool, step: Option<usize>) {
-        let is_open =
-            |band: &&mut Band| band.lane == lane && band.hue.is_some() == is_leader && band.until.is_none();
-        let Some(place) = self.out.bands.iter_mut().rposition(|band| is_open(&band)) else { return };
+        let is_open = |band: &&mut NodeStateBand| {
+            band.lane == lane && band.hue.is_some() == is_leader && band.until.is_none()
+        };
+        let Some(place) = self.diagram.bands.iter_mut().rposition(|band| is_open(&band)) else { return };
         match step {
-            Some(_) => self.out.bands[place].until = step,
-            None => _ = self.out.bands.remove(place),
+            Some(_) => self.diagram.bands[place].until = step,
+            None => _ = self.diagram.bands.remove(place),
         }
     }
 
-    pub(super) fn on_health(&mut self, place: usize, record: &Record) {
-        let holds = |fault: &FaultSpec| {
+    pub(super) fn on_health_change(&mut self, place: usize, record: &Record) {
+        let is_active_pause = |fault: &FaultSpec| {
             let is_now = fault.from <= record.at() && fault.until.is_none_or(|until| record.at() < until);
             is_now && fault.kind == FaultType::Pause { node: record.node }
         };
         // A node that restarts during a pause does nothing until that ends.
-        if record.kind == Kind::Boot
-            && self.stopped.contains(record.node)
-            && self.words.run.faults().iter().any(holds)
+        if record.kind == RecordKind::Boot
+            && self.stopped_nodes.contains(record.node)
+            && self.formatter.run.faults().iter().any(is_active_pause)
         {
             return;
         }
-        let Some(lane) = self.lanes.of_node(record.node) else { return };
-        let is_stopped = |builder: &Self| builder.lanes.all[lane].nodes.minus(builder.stopped).is_empty();
-        let (was_stopped, stops) = (is_stopped(self), matches!(record.kind, Kind::Crash | Kind::Pause));
-        let has_changed =
-            if stops { self.stopped.insert(record.node) } else { self.stopped.remove(record.node) };
-        if stops && is_stopped(self) && (has_changed || !self.lanes.is_merged(lane)) {
-            let step = self.push(lane, place, Order::All);
+        let Some(lane) = self.lanes.node_lane(record.node) else { return };
+        let is_stopped =
+            |builder: &Self| builder.lanes.all[lane].nodes.minus(builder.stopped_nodes).is_empty();
+        let (was_stopped, stops) =
+            (is_stopped(self), matches!(record.kind, RecordKind::Crash | RecordKind::Pause));
+        let has_changed = if stops {
+            self.stopped_nodes.insert(record.node)
+        } else {
+            self.stopped_nodes.remove(record.node)
+        };
+        if stops && is_stopped(self) && (has_changed || !self.lanes.has_multiple_nodes(lane)) {
+            let step = self.push_step(lane, place, StepOrdering::Global);
             let cause = self.trace.event(self.trace.event_of(place))[0].detail();
-            let fault = if let Detail::Fault { which, .. } = cause { Some(which) } else { None };
-            self.out.steps[step].mark =
-                Some(self.fault_mark(record, fault.filter(|_| !self.lanes.is_merged(lane))));
-            if record.kind == Kind::Crash {
+            let fault = if let RecordDetail::Fault { which, .. } = cause { Some(which) } else { None };
+            self.diagram.steps[step].mark =
+                Some(self.fault_mark(record, fault.filter(|_| !self.lanes.has_multiple_nodes(lane))));
+            if record.kind == RecordKind::Crash {
                 self.end_band(lane, true, Some(step));
             }
-            self.out.bands.extend((!was_stopped).then_some(Band {
+            self.diagram.bands.extend((!was_stopped).then_some(NodeStateBand {
                 lane,
                 from: Some(step),
                 until: None,
                 hue: None,
             }));
         } else if was_stopped && !stops {
-            let step = self.push(lane, place, Order::All);
+            let step = self.push_step(lane, place, StepOrdering::Global);
             self.end_band(lane, false, Some(step));
-            let lang = self.words.lang;
-            let text =
-                if record.kind == Kind::Boot { said!(lang, "restarts") } else { said!(lang, "resumes") };
-            self.note(step, text, Colour::Hue(0));
+            let lang = self.formatter.lang;
+            let text = if record.kind == RecordKind::Boot {
+                said!(lang, "restarts")
+            } else {
+                said!(lang, "resumes")
+            };
+            self.append_note(step, text, SequenceColour::Hue(0));
         }
     }
 
-    pub(super) fn on_role(&mut self, place: usize, node: NodeId, (role, epoch, leads): (u8, u32, bool)) {
+    pub(super) fn on_role_change(
+        &mut self,
+        place: usize,
+        node: NodeId,
+        (role, epoch, leads): (u8, u32, bool),
+    ) {
         let before = self.roles[node.index()].replace((role, leads));
-        let Some(lane) = self.lanes.of_node(node).filter(|lane| !self.lanes.is_merged(*lane)) else { return };
-        let Some(word) = self.words.spec.roles.get(usize::from(role)) else { return };
-        // Without declared rounds, roles are all that is known about what a node does.
-        let is_news = match self.words.spec.rounds.is_empty() {
-            true => word.rank > 0 && before != Some((role, leads)),
-            false => leads && word.is_office() && before.is_none_or(|(_, led)| !led),
+        let Some(lane) = self.lanes.node_lane(node).filter(|lane| !self.lanes.has_multiple_nodes(*lane))
+        else {
+            return;
         };
-        let hue = self.hues.of(node, epoch);
-        if is_news && !self.is_folded(place) {
-            let step = self.step(lane, place);
-            self.note(step, self.words.names.apply(word.name.get(self.words.lang)), Colour::Hue(hue));
+        let Some(word) = self.formatter.spec.roles.get(usize::from(role)) else { return };
+        // Without declared rounds, roles are all that is known about what a node does.
+        let is_notable = match self.formatter.spec.rounds.is_empty() {
+            true => word.rank > 0 && before != Some((role, leads)),
+            false => leads && word.is_stable_leader() && before.is_none_or(|(_, led)| !led),
+        };
+        let hue = self.hues.request_hue(node, epoch);
+        if is_notable && !self.is_folded(place) {
+            let step = self.find_or_push_step(lane, place);
+            self.append_note(
+                step,
+                self.formatter.names.apply(word.name.get(self.formatter.lang)),
+                SequenceColour::Hue(hue),
+            );
         }
         let is_leading = self
-            .out
+            .diagram
             .bands
             .iter()
             .any(|band| band.lane == lane && band.hue == Some(hue) && band.until.is_none());
         if !leads || !is_leading {
-            let step = self.step_of(lane, self.trace.event_of(place)).or(self.out.steps.len().checked_sub(1));
+            let step =
+                self.find_step(lane, self.trace.event_of(place)).or(self.diagram.steps.len().checked_sub(1));
             self.end_band(lane, true, step);
-            self.out.bands.extend((leads && word.is_office()).then_some(Band {
+            self.diagram.bands.extend((leads && word.is_stable_leader()).then_some(NodeStateBand {
                 lane,
                 from: step,
                 until: None,

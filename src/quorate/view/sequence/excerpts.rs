@@ -1,126 +1,144 @@
 //! Ranks the excerpts of a sequence diagram, for figures that are too small to show all of it.
 
 use super::window::event_start;
-use super::{ArrowStyle, Colour, Diagram, Divider, MarkKind, Step};
+use super::{ArrowStyle, Diagram, Divider, MarkKind, SequenceColour, SequenceStep};
 use crate::model::Op;
 use crate::rounds::RoundResult;
-use crate::sim::{Cluster, Detail};
+use crate::sim::{RecordDetail, SimulatedRun};
 use std::ops::Range;
 
 // The scores for the elements in an excerpt. The author's choices outweigh everything else.
-const NOTE: i32 = 2_000;
-pub(crate) const REQUESTED: i32 = 1_000;
-pub(crate) const OUTCOME: i32 = 400;
-const FAILED_ROUND: i32 = 150;
-const FAULT: i32 = 100;
-const DECISION: i32 = 60;
-const ROUND: i32 = 30;
-pub(crate) const WORDS: i32 = 15;
+const AUTHOR_NOTE_SCORE: i32 = 2_000;
+pub(crate) const REQUESTED_RANGE_SCORE: i32 = 1_000;
+pub(crate) const OUTCOME_SCORE: i32 = 400;
+const FAILED_ROUND_SCORE: i32 = 150;
+const FAULT_SCORE: i32 = 100;
+const DECISION_SCORE: i32 = 60;
+const ROUND_SCORE: i32 = 30;
+pub(crate) const LABEL_SCORE: i32 = 15;
 
 /// A range of trace records that is worth including in an excerpt.
 #[derive(Clone, Copy)]
-pub(crate) struct Feature {
-    first: usize,
-    last: usize,
+pub(crate) struct ScoredRange {
+    first_record: usize,
+    last_record: usize,
     /// The score that a diagram excerpt earns if it contains this whole range of trace records.
-    worth: i32,
-    penalty: i32,
+    full_score: i32,
+    partial_penalty: i32,
 }
 
-impl Feature {
-    pub(crate) const fn at(record: usize, worth: i32) -> Self {
-        Self { first: record, last: record, worth, penalty: 0 }
+impl ScoredRange {
+    pub(crate) const fn from_record(record: usize, full_score: i32) -> Self {
+        Self { first_record: record, last_record: record, full_score, partial_penalty: 0 }
     }
 
-    pub(crate) const fn across(records: &Range<usize>, worth: i32) -> Self {
-        Self { first: records.start, ..Self::at(records.end.saturating_sub(1), worth) }
+    pub(crate) const fn from_records(records: &Range<usize>, worth: i32) -> Self {
+        Self { first_record: records.start, ..Self::from_record(records.end.saturating_sub(1), worth) }
     }
 
     fn score(&self, records: &Range<usize>) -> i32 {
-        match (records.contains(&self.first), records.contains(&self.last)) {
-            (true, true) => self.worth,
+        match (records.contains(&self.first_record), records.contains(&self.last_record)) {
+            (true, true) => self.full_score,
             (false, false) => 0,
-            (true, false) => -self.penalty,
+            (true, false) => -self.partial_penalty,
             // An ending is hard to read without its beginning.
-            (false, true) => -2 * self.penalty,
+            (false, true) => -2 * self.partial_penalty,
         }
     }
 }
 
 impl Diagram {
     /// Returns the record of the step that sent `step` its first incoming message, or its own record if it has none.
-    fn cause_of(&self, step: &Step) -> usize {
-        step.inbound.first().map_or(step.record, |arrow| self.steps[self.arrows[*arrow].from].record)
+    fn causing_record(&self, step: &SequenceStep) -> usize {
+        step.incoming_arrows
+            .first()
+            .map_or(step.record, |arrow| self.steps[self.arrows[*arrow].from_step].record)
     }
 
     /// Returns the range of trace records from the message that caused the diagram step `from` up to the step `to`.
     /// An excerpt that contains it scores `worth`.
-    pub(crate) fn feature(&self, from: &Step, to: &Step, worth: i32) -> Feature {
-        Feature { first: self.cause_of(from), ..Feature::at(to.record, worth) }
+    pub(crate) fn scored_range(&self, from: &SequenceStep, to: &SequenceStep, worth: i32) -> ScoredRange {
+        ScoredRange { first_record: self.causing_record(from), ..ScoredRange::from_record(to.record, worth) }
     }
 
     /// Returns the trace range of each diagram element, with a score for how important it is to include in an
     /// excerpt. Repeated elements score lower.
-    pub(crate) fn features(&self, run: &dyn Cluster) -> Vec<Feature> {
+    pub(crate) fn scored_ranges(&self, run: &dyn SimulatedRun) -> Vec<ScoredRange> {
         let (mut all, mut seen, mut has_decided) = (Vec::new(), Vec::new(), false);
-        let mut once = |text: &str, worth: i32| {
+        let mut discount_repeats = |text: &str, full_score: i32| {
             let is_new = !text.is_empty() && !seen.iter().any(|known| known == text);
             seen.extend(is_new.then(|| text.to_owned()));
-            if is_new { worth } else { worth / 4 * i32::from(!text.is_empty()) }
+            if is_new { full_score } else { full_score / 4 * i32::from(!text.is_empty()) }
         };
         let record = |step: usize| self.steps[step].record;
         // In a run without faults, the most important part is how the decision is reached.
-        let is_calm = run.faults().is_empty() && run.plan().interventions.is_empty();
-        let decision = if is_calm && run.violations().is_empty() { OUTCOME } else { DECISION };
+        let is_fault_free = run.faults().is_empty() && run.plan().interventions.is_empty();
+        let decision =
+            if is_fault_free && run.violations().is_empty() { OUTCOME_SCORE } else { DECISION_SCORE };
         for (index, step) in self.steps.iter().enumerate() {
             let decides = !has_decided
                 && step.divider.is_none()
                 && run.trace().event(step.event).iter().any(
-                    |own| matches!(own.detail(), Detail::Decide { command, .. } if command.op != Op::Noop),
+                    |own| matches!(own.detail(), RecordDetail::Decide { command, .. } if command.op != Op::Noop),
                 );
             has_decided |= decides;
             let recovers = self.bands.iter().any(|band| band.hue.is_none() && band.until == Some(index));
-            let worth = match (step.divider, step.mark.as_ref().map(|mark| mark.kind)) {
-                (Some(Divider::Violation), _) => once("violation", OUTCOME),
-                (Some(Divider::Cut | Divider::Note(_)), _) => -1,
-                (Some(Divider::Fault), _) => ROUND,
-                (_, Some(MarkKind::Fault(Some(_)))) => FAULT,
-                _ if recovers => FAULT,
-                _ if step.is_blocked && self.is_brief => once("blocked", OUTCOME),
+            let full_score = match (step.divider, step.mark.as_ref().map(|mark| mark.kind)) {
+                (Some(Divider::Violation), _) => discount_repeats("violation", OUTCOME_SCORE),
+                (Some(Divider::Omission | Divider::Note(_)), _) => -1,
+                (Some(Divider::Fault), _) => ROUND_SCORE,
+                (_, Some(MarkKind::Fault(Some(_)))) => FAULT_SCORE,
+                _ if recovers => FAULT_SCORE,
+                _ if step.is_blocked && self.is_brief => discount_repeats("blocked", OUTCOME_SCORE),
                 _ => {
                     let notes = step.note.iter().chain(step.mark.iter().map(|mark| &mark.note));
-                    let worth = |colour| if matches!(colour, Colour::Hue(_)) { WORDS } else { 2 * WORDS };
-                    notes.map(|note| once(&note.text, worth(note.colour))).sum()
+                    let full_score = |colour| {
+                        if matches!(colour, SequenceColour::Hue(_)) { LABEL_SCORE } else { 2 * LABEL_SCORE }
+                    };
+                    notes.map(|note| discount_repeats(&note.text, full_score(note.colour))).sum()
                 }
             };
-            all.push(Feature::at(step.record, worth));
+            all.push(ScoredRange::from_record(step.record, full_score));
             // A decision is explained by the round that ends with it.
-            let round = self.headings.iter().find(|heading| decides && heading.steps.1 == index);
-            let first = round.map_or(step.record, |heading| heading.start);
-            all.extend(decides.then_some(Feature { first, ..Feature::at(step.record, decision) }));
+            let round = self.headings.iter().find(|heading| decides && heading.step_range.1 == index);
+            let first_record = round.map_or(step.record, |heading| heading.start_record);
+            all.extend(
+                decides.then_some(ScoredRange {
+                    first_record,
+                    ..ScoredRange::from_record(step.record, decision)
+                }),
+            );
         }
         for heading in &self.headings {
-            let worth = match heading.tally.as_ref().map(|tally| tally.result) {
-                Some(RoundResult::Refused | RoundResult::Abandoned) => once(&heading.summary, FAILED_ROUND),
-                Some(RoundResult::Won) => ROUND,
+            let full_score = match heading.tally.as_ref().map(|tally| tally.result) {
+                Some(RoundResult::Refused | RoundResult::Abandoned) => {
+                    discount_repeats(&heading.summary, FAILED_ROUND_SCORE)
+                }
+                Some(RoundResult::Won) => ROUND_SCORE,
                 Some(RoundResult::Open) => 0,
-                None => WORDS,
+                None => LABEL_SCORE,
             };
-            let (first, last) = (heading.start, record(heading.steps.1).max(heading.start));
-            all.push(Feature { first, last, worth, penalty: ROUND });
+            let (first_record, last_record) =
+                (heading.start_record, record(heading.step_range.1).max(heading.start_record));
+            all.push(ScoredRange { first_record, last_record, full_score, partial_penalty: ROUND_SCORE });
         }
         for arrow in &self.arrows {
-            let first = arrow.sent.unwrap_or(record(arrow.from));
-            let penalty = if arrow.style == ArrowStyle::Faint { 1 } else { 5 };
-            all.extend(arrow.to.map(|to| Feature { first, last: record(to), worth: 1, penalty }));
+            let first_record = arrow.send_record.unwrap_or(record(arrow.from_step));
+            let partial_penalty = if arrow.style == ArrowStyle::Faint { 1 } else { 5 };
+            all.extend(arrow.to_step.map(|to| ScoredRange {
+                first_record,
+                last_record: record(to),
+                full_score: 1,
+                partial_penalty,
+            }));
         }
         for note in &self.notes {
-            let last = record(note.step);
+            let last_record = record(note.divider_step);
             // A reply is only drawn together with its request.
-            let sender = note.arrow.map(|arrow| &self.steps[self.arrows[arrow].from]);
-            all.push(Feature {
-                first: sender.map_or(last, |step| self.cause_of(step)),
-                ..Feature::at(last, NOTE)
+            let sender = note.target_arrow.map(|arrow| &self.steps[self.arrows[arrow].from_step]);
+            all.push(ScoredRange {
+                first_record: sender.map_or(last_record, |step| self.causing_record(step)),
+                ..ScoredRange::from_record(last_record, AUTHOR_NOTE_SCORE)
             });
         }
         all
@@ -128,11 +146,14 @@ impl Diagram {
 
     /// Returns the points at which an excerpt of the diagram can begin or end, as ordered pairs of a trace record
     /// index and the index of the next diagram step.
-    pub(crate) fn boundaries(&self, run: &dyn Cluster) -> Vec<(usize, usize)> {
+    pub(crate) fn excerpt_boundaries(&self, run: &dyn SimulatedRun) -> Vec<(usize, usize)> {
         let mut all: Vec<(usize, usize)> = Vec::new();
         for (index, step) in self.steps.iter().enumerate() {
             // The event that ends one round often begins the next.
-            let round = step.heading.filter(|_| !step.inbound.is_empty()).map(|own| self.headings[own].start);
+            let round = step
+                .heading
+                .filter(|_| !step.incoming_arrows.is_empty())
+                .map(|own| self.headings[own].start_record);
             for record in [event_start(run, step.record)].into_iter().chain(round) {
                 all.extend(all.last().is_none_or(|last| last.0 < record).then_some((record, index)));
             }
@@ -144,18 +165,19 @@ impl Diagram {
 /// Returns the excerpts that start at one of the first `starts` boundaries, with their lengths, best first. Each
 /// boundary is a record and its position on the time axis. Only the shortest excerpt from each boundary may be
 /// longer than `room`.
-pub(crate) fn ranked(
+pub(crate) fn rank_excerpts(
     boundaries: &[(usize, f64)],
     starts: usize,
-    features: &[Feature],
+    features: &[ScoredRange],
     room: f64,
 ) -> Vec<(Range<usize>, f64)> {
     let mut all = Vec::new();
     for (index, (start, from)) in boundaries.iter().enumerate().take(starts.min(boundaries.len() - 1)) {
         let ends = &boundaries[index + 1..];
         let ends = &ends[..ends.iter().take_while(|(_, to)| to - from <= room).count().max(1)];
-        let is_near = |own: &&Feature| own.last >= *start && own.first < ends[ends.len() - 1].0;
-        let near: Vec<&Feature> = features.iter().filter(is_near).collect();
+        let is_near =
+            |own: &&ScoredRange| own.last_record >= *start && own.first_record < ends[ends.len() - 1].0;
+        let near: Vec<&ScoredRange> = features.iter().filter(is_near).collect();
         for (end, to) in ends {
             let score: i32 = near.iter().map(|feature| feature.score(&(*start..*end))).sum();
             all.push((score, *start..*end, to - from));

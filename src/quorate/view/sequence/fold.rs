@@ -1,26 +1,26 @@
 //! Collapses (folds) rounds that repeat what the diagram has already shown since the last fault or successful request.
 
-use super::Scope;
-use super::selection::Selection;
+use super::SequenceScope;
+use super::selection::MessageSelection;
 use super::window::event_start;
-use crate::model::{Lang, Notice, said};
-use crate::rounds::{Part, RoundResult, Rounds};
-use crate::sim::{Cluster, Detail, Kind, Sieve};
+use crate::model::{Lang, NoticeLevel, said};
+use crate::rounds::{MessageRole, RoundResult, Rounds};
+use crate::sim::{RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 use std::ops::Range;
 
 /// The minimum number of repeated voting rounds that the sequence diagram collapses into one line. For messages
 /// outside rounds, the minimum is twice as high.
-const FOLDED_MIN: usize = 3;
+const FOLDED_ROUNDS_MIN: usize = 3;
 
 /// A collapsed range of the trace and the text that replaces it.
-pub(super) struct Fold {
+pub(super) struct FoldedRange {
     pub records: Range<usize>,
     pub text: String,
 }
 
 /// The key by which diagram items are compared to detect repetitions.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Pattern {
+enum RepetitionKey {
     /// A voting round, identified by its request type, its result, its vote count (0 if it was won) and the bit set
     /// of its requesters (0 unless it was won).
     Round(Option<u8>, Option<RoundResult>, u32, u128),
@@ -29,91 +29,109 @@ enum Pattern {
     /// A notable protocol rule that fired, identified by the rule's code and the node's ID.
     Rule(u8, u8),
     /// A significant event that resets the detection of repetitions.
-    News,
+    Reset,
 }
 
 /// Returns the repetitive trace ranges that the diagram collapses, and removes their rounds and messages from
 /// `selection`.
-pub(super) fn folds(
-    run: &dyn Cluster,
+pub(super) fn fold_repetitions(
+    run: &dyn SimulatedRun,
     all: &Rounds,
-    scope: &Scope,
-    selection: &mut Selection,
+    scope: &SequenceScope,
+    selection: &mut MessageSelection,
     lang: Lang,
-) -> Vec<Fold> {
-    let items = items(run, all, scope, selection);
+) -> Vec<FoldedRange> {
+    let items = repetition_keys(run, all, scope, selection);
     let (mut seen, mut folds, mut first) = (Vec::new(), Vec::new(), 0);
     for (place, (_, pattern)) in items.iter().enumerate() {
-        if *pattern == Pattern::News || !seen.contains(pattern) {
-            folds.extend(fold(run, &items[first..place], lang));
+        if *pattern == RepetitionKey::Reset || !seen.contains(pattern) {
+            folds.extend(collapse_middle_repetitions(run, &items[first..place], lang));
             first = place + 1;
-            if *pattern == Pattern::News { seen.clear() } else { seen.push(*pattern) }
+            if *pattern == RepetitionKey::Reset { seen.clear() } else { seen.push(*pattern) }
         }
     }
-    folds.extend(fold(run, &items[first..], lang));
+    folds.extend(collapse_middle_repetitions(run, &items[first..], lang));
     let is_folded = |record: usize| folds.iter().any(|fold| fold.records.contains(&record));
-    for (round, is_drawn) in all.rounds.iter().zip(&mut selection.rounds) {
-        *is_drawn &= !is_folded(round.start);
+    for (round, is_drawn) in all.rounds.iter().zip(&mut selection.is_round_drawn) {
+        *is_drawn &= !is_folded(round.start_record);
     }
-    for (message, is_drawn) in all.messages.iter().zip(&mut selection.messages) {
-        let sent = message.request.map_or(message.sent, |request| all.messages[request].sent);
-        *is_drawn &= message.round.map_or(!is_folded(sent), |round| selection.rounds[round]);
+    for (message, is_drawn) in all.messages.iter().zip(&mut selection.is_message_drawn) {
+        let sent = message.request.map_or(message.send_record, |request| all.messages[request].send_record);
+        *is_drawn &= message.round.map_or(!is_folded(sent), |round| selection.is_round_drawn[round]);
     }
     folds
 }
 
 /// Returns the record index and repetition key of every drawn item, in trace order.
-fn items(run: &dyn Cluster, all: &Rounds, scope: &Scope, selection: &Selection) -> Vec<(usize, Pattern)> {
+fn repetition_keys(
+    run: &dyn SimulatedRun,
+    all: &Rounds,
+    scope: &SequenceScope,
+    selection: &MessageSelection,
+) -> Vec<(usize, RepetitionKey)> {
     let (trace, spec, mut items) = (run.trace(), run.spec(), Vec::new());
     let (records, mut events) = (&scope.records, Vec::new());
-    for (round, _) in all.rounds.iter().zip(&selection.rounds).filter(|(_, is_drawn)| **is_drawn) {
+    for (round, _) in all.rounds.iter().zip(&selection.is_round_drawn).filter(|(_, is_drawn)| **is_drawn) {
         let (tally, code) = (round.tally(), round.request.map(|request| spec.message_kind(request.code)));
         let result = tally.map(|tally| tally.result);
-        let (votes, askers) = match result {
-            Some(RoundResult::Won) => (0, if round.is_all_to_all() { 0 } else { round.askers.bits() }),
+        let (votes, requesters) = match result {
+            Some(RoundResult::Won) => (0, if round.is_all_to_all() { 0 } else { round.requesters.bits() }),
             Some(_) | None => (tally.map_or(0, |tally| tally.count.votes), 0),
         };
-        items.push((round.start, Pattern::Round(code, result, votes, askers)));
-        events.push(trace.event_of(round.start));
+        items.push((round.start_record, RepetitionKey::Round(code, result, votes, requesters)));
+        events.push(trace.event_of(round.start_record));
     }
-    for (message, _) in all.messages.iter().zip(&selection.messages).filter(|(_, is_drawn)| **is_drawn) {
-        if message.round.is_none() && message.part != Part::Copy && message.from != message.to {
-            let is_lost = message.loss(trace).is_some();
-            items.push((message.sent, Pattern::Message(message.fact.code, message.from.0, is_lost)));
+    for (message, _) in
+        all.messages.iter().zip(&selection.is_message_drawn).filter(|(_, is_drawn)| **is_drawn)
+    {
+        if message.round.is_none() && message.role != MessageRole::Copy && message.from != message.to {
+            let is_lost = message.loss_reason(trace).is_some();
+            items.push((
+                message.send_record,
+                RepetitionKey::Message(message.contents.code, message.from.0, is_lost),
+            ));
         }
     }
-    let news =
-        Sieve::of(&[Kind::Fault, Kind::Change, Kind::Return, Kind::Role]).and_rules(spec, Notice::Notable);
-    trace.first(records.clone(), &news, &mut |place, record| {
+    let filter =
+        RecordFilter::of(&[RecordKind::Fault, RecordKind::Change, RecordKind::Return, RecordKind::Role])
+            .and_rules(spec, NoticeLevel::Notable);
+    trace.first(records.clone(), &filter, &mut |place, record| {
         let detail = record.detail();
-        if let Detail::Because { rule } = detail {
-            let is_noted = spec.note(spec.rules[usize::from(rule.code)].name).is_some();
+        if let RecordDetail::Because { rule } = detail {
+            let is_noted = spec.rule_note(spec.rules[usize::from(rule.code)].name).is_some();
             if is_noted && events.binary_search(&trace.event_of(place)).is_err() {
-                items.push((place, Pattern::Rule(rule.code, record.node.0)));
+                items.push((place, RepetitionKey::Rule(rule.code, record.node.0)));
             }
-        } else if record.kind == Kind::Role {
+        } else if record.kind == RecordKind::Role {
             // Without tallies, a new leader is the only sign that an election was won rather than repeated.
-            items.extend((record.leads() && spec.rounds.is_empty()).then_some((place, Pattern::News)));
-        } else if !matches!(detail, Detail::Return { outcome, .. } if !outcome.is_yes()) {
-            items.push((place, Pattern::News));
+            items.extend((record.leads() && spec.rounds.is_empty()).then_some((place, RepetitionKey::Reset)));
+        } else if !matches!(detail, RecordDetail::Return { outcome, .. } if !outcome.is_yes()) {
+            items.push((place, RepetitionKey::Reset));
         }
         false
     });
     let violations =
         run.violations().iter().map(|violation| trace.records_until(violation.event).saturating_sub(1));
-    let notes = scope.notes.iter().map(|(place, _)| place.sent.unwrap_or_else(|| place.record(trace)));
+    let notes = scope
+        .notes
+        .iter()
+        .map(|(place, _)| place.send_record.unwrap_or_else(|| place.preceding_record(trace)));
     items.extend(
         violations
             .chain(notes)
             .filter(|record| records.contains(record))
-            .map(|record| (record, Pattern::News)),
+            .map(|record| (record, RepetitionKey::Reset)),
     );
     items.sort_by_cached_key(|(record, _)| *record as u64);
     items
 }
 
 /// Folds the middle of a sequence of repetitions, leaving one full cycle visible on each side.
-fn fold(run: &dyn Cluster, repeats: &[(usize, Pattern)], lang: Lang) -> Option<Fold> {
+fn collapse_middle_repetitions(
+    run: &dyn SimulatedRun,
+    repeats: &[(usize, RepetitionKey)],
+    lang: Lang,
+) -> Option<FoldedRange> {
     let mut period = Vec::new();
     for (_, pattern) in repeats {
         if !period.contains(pattern) {
@@ -124,19 +142,20 @@ fn fold(run: &dyn Cluster, repeats: &[(usize, Pattern)], lang: Lang) -> Option<F
     let records = event_start(run, repeats[period.len() - 1].0)..event_start(run, repeats[after].0);
     let folded =
         || repeats.iter().filter(|(record, _)| records.contains(record)).map(|(_, pattern)| *pattern);
-    let rounds = folded().filter(|pattern| matches!(pattern, Pattern::Round(..))).count();
-    let messages = folded().filter(|pattern| matches!(pattern, Pattern::Message(..))).count();
+    let rounds = folded().filter(|pattern| matches!(pattern, RepetitionKey::Round(..))).count();
+    let messages = folded().filter(|pattern| matches!(pattern, RepetitionKey::Message(..))).count();
     let fails = |pattern| {
-        matches!(pattern, Pattern::Round(_, Some(RoundResult::Refused | RoundResult::Abandoned), ..))
+        matches!(pattern, RepetitionKey::Round(_, Some(RoundResult::Refused | RoundResult::Abandoned), ..))
     };
-    let text = if rounds >= FOLDED_MIN && folded().filter(|pattern| fails(*pattern)).count() == rounds {
+    let text = if rounds >= FOLDED_ROUNDS_MIN && folded().filter(|pattern| fails(*pattern)).count() == rounds
+    {
         said!(lang, "{rounds} more rounds fail in the same way", rounds)
-    } else if rounds >= FOLDED_MIN {
+    } else if rounds >= FOLDED_ROUNDS_MIN {
         said!(lang, "{rounds} more rounds repeat this pattern", rounds)
-    } else if rounds == 0 && messages >= 2 * FOLDED_MIN {
+    } else if rounds == 0 && messages >= 2 * FOLDED_ROUNDS_MIN {
         said!(lang, "{messages} more messages repeat this pattern", messages)
     } else {
         return None;
     };
-    Some(Fold { records, text })
+    Some(FoldedRange { records, text })
 }

@@ -1,318 +1,371 @@
 //! Draws messages as arrows, and responses as marks in the voters' lanes.
 
-use super::steps::Builder;
-use super::{Arrow, ArrowStyle, Colour, Diagram, Mark, MarkKind, Note, Order};
-use crate::model::rounds::Needs;
-use crate::model::{NodeId, NodeSet, Tone, said};
-use crate::rounds::{Answer, Message, Part, Round, RoundResult, acknowledges};
+use super::steps::SequenceBuilder;
+use super::{
+    ArrowStyle, ColouredText, Diagram, LaneMark, MarkKind, SequenceArrow, SequenceColour, StepOrdering,
+};
+use crate::model::rounds::RequiredReplies;
+use crate::model::{MessageTone, NodeId, NodeSet, said};
+use crate::rounds::{MessageRole, Round, RoundMessage, RoundResult, VoterResponse, acknowledges};
 use crate::view::message_hue;
 use std::collections::BTreeMap;
 
 /// If at least this many messages in a round fail for the same reason, only the first is labelled with the reason.
-const REPEATS_MIN: usize = 3;
+const REPEATED_REASONS_MIN: usize = 3;
 
-impl<'a> Builder<'a> {
-    fn round(&self, message: &Message) -> Option<&'a Round> {
-        message.round.map(|round| &self.all.rounds[round])
+impl<'a> SequenceBuilder<'a> {
+    fn message_round(&self, message: &RoundMessage) -> Option<&'a Round> {
+        message.round.map(|round| &self.rounds.rounds[round])
     }
 
     /// Whether a message is a vote that every node sends to every other.
-    fn is_vote(&self, message: &Message) -> bool {
-        self.round(message).is_some_and(Round::has_broadcast_votes)
+    fn is_broadcast_vote(&self, message: &RoundMessage) -> bool {
+        self.message_round(message).is_some_and(Round::has_broadcast_votes)
     }
 
-    fn is_nil(&self, message: &Message) -> bool {
-        self.words.spec.messages.get(usize::from(message.fact.code)).is_some_and(|word| word.tone == Tone::No)
+    fn is_negative_vote(&self, message: &RoundMessage) -> bool {
+        self.formatter
+            .spec
+            .messages
+            .get(usize::from(message.contents.code))
+            .is_some_and(|word| word.tone == MessageTone::No)
     }
 
-    fn hue(&self, message: &Message) -> u8 {
+    fn arrow_hue(&self, message: &RoundMessage) -> u8 {
         let heading = message
             .round
-            .and_then(|round| self.headings[round])
-            .filter(|_| self.words.spec.byzantine.is_none());
-        let asker = message.request.map_or(message.from, |request| self.all.messages[request].from);
-        let own = || self.hues.of_asker(asker).unwrap_or_else(|| message_hue(self.words.spec, &message.fact));
-        heading.map_or_else(own, |heading| self.out.headings[heading].hue)
+            .and_then(|round| self.heading_index_by_round[round])
+            .filter(|_| self.formatter.spec.byzantine.is_none());
+        let requester = message.request.map_or(message.from, |request| self.rounds.messages[request].from);
+        let own = || {
+            self.hues
+                .requester_hue(requester)
+                .unwrap_or_else(|| message_hue(self.formatter.spec, &message.contents))
+        };
+        heading.map_or_else(own, |heading| self.diagram.headings[heading].hue)
     }
 
     /// For lanes that represent several nodes, draws a single arrow for all similar messages that have the same
     /// outcome.
-    pub(super) fn merge_alike(&mut self) {
+    pub(super) fn merge_similar_messages(&mut self) {
         let mut firsts: BTreeMap<u64, usize> = BTreeMap::new();
-        for (place, message) in self.all.messages.iter().enumerate() {
-            let lanes = self.lanes.of_node(message.from).zip(self.lanes.of_node(message.to));
-            let Some((from, to)) = lanes.filter(|_| self.selection.messages[place]) else { continue };
-            if !self.lanes.is_merged(from) && !self.lanes.is_merged(to) {
+        for (place, message) in self.rounds.messages.iter().enumerate() {
+            let lanes = self.lanes.node_lane(message.from).zip(self.lanes.node_lane(message.to));
+            let Some((from, to)) = lanes.filter(|_| self.selection.is_message_drawn[place]) else { continue };
+            if !self.lanes.has_multiple_nodes(from) && !self.lanes.has_multiple_nodes(to) {
                 continue;
             }
             if let Some(request) = message.request {
-                self.selection.messages[place] = self.selection.messages[request];
+                self.selection.is_message_drawn[place] = self.selection.is_message_drawn[request];
                 continue;
             }
-            let reply = self.selection.replies[place].map(|reply| &self.all.messages[reply]);
-            let outcome = match (message.loss(self.trace), reply) {
+            let reply = self.selection.replies[place].map(|reply| &self.rounds.messages[reply]);
+            let outcome = match (message.loss_reason(self.trace), reply) {
                 (Some(loss), _) => 4 + loss as u64,
-                (None, Some(reply)) if reply.part == Part::Refusal => 3,
+                (None, Some(reply)) if reply.role == MessageRole::Refusal => 3,
                 (None, Some(reply)) => 1 + u64::from(reply.is_counted),
-                (None, None) => 9 + u64::from(self.is_nil(message)),
+                (None, None) => 9 + u64::from(self.is_negative_vote(message)),
             };
             // Outside rounds, merge messages of the same type within each 100 ms period.
             let period = || {
                 1 << 31
-                    | (self.trace.records()[message.sent].at().0 / 100_000) << 8
-                    | u64::from(message.fact.code)
+                    | (self.trace.records()[message.send_record].at().0 / 100_000) << 8
+                    | u64::from(message.contents.code)
             };
             let subject = message.round.map_or_else(period, |round| round as u64);
             let first = *firsts
                 .entry(subject << 24 | (from as u64) << 16 | (to as u64) << 8 | outcome)
                 .or_insert(place);
-            self.alike[first].insert(message.to);
-            self.selection.messages[place] = first == place && from != to;
+            self.merged_receivers[first].insert(message.to);
+            self.selection.is_message_drawn[place] = first == place && from != to;
         }
     }
 
     pub(super) fn on_sent(&mut self, place: usize, id: usize) {
-        let message = self.all.messages[id];
-        let Some((from, to)) = self.lanes.of_node(message.from).zip(self.lanes.of_node(message.to)) else {
+        let message = self.rounds.messages[id];
+        let Some((from, to)) = self.lanes.node_lane(message.from).zip(self.lanes.node_lane(message.to))
+        else {
             return;
         };
-        let (round, hue) = (self.round(&message), self.hue(&message));
+        let (round, hue) = (self.message_round(&message), self.arrow_hue(&message));
         if from == to {
-            if message.part == Part::Request && self.selection.replies[id].is_some() && round.is_some() {
-                let step = self.step(from, place);
-                (self.arrivals[id], self.out.steps[step].own_vote) = (Some(step), self.answer(id));
+            if message.role == MessageRole::Request && self.selection.replies[id].is_some() && round.is_some()
+            {
+                let step = self.find_or_push_step(from, place);
+                (self.arrival_steps[id], self.diagram.steps[step].own_vote) =
+                    (Some(step), self.response_mark(id));
             }
             return;
         }
         // A reply starts at the voter's response mark, unless the voter did something else while writing to disk.
         let asked = message
             .request
-            .and_then(|request| self.arrivals[request])
-            .filter(|step| self.last[from] == Some(*step));
-        let mut step = asked.unwrap_or_else(|| self.step(from, place));
-        let is_unasked = message.part != Part::Request && message.request.is_none() && !message.is_counted;
-        let is_first_vote = message.is_counted && round.is_some_and(|round| message.sent < round.start);
-        let colour = if message.part == Part::Refusal || self.is_nil(&message) {
-            Colour::Bad
+            .and_then(|request| self.arrival_steps[request])
+            .filter(|step| self.last_step_by_lane[from] == Some(*step));
+        let mut step = asked.unwrap_or_else(|| self.find_or_push_step(from, place));
+        let is_unsolicited =
+            message.role != MessageRole::Request && message.request.is_none() && !message.is_counted;
+        let is_first_vote =
+            message.is_counted && round.is_some_and(|round| message.send_record < round.start_record);
+        let colour = if message.role == MessageRole::Refusal || self.is_negative_vote(&message) {
+            SequenceColour::Bad
         } else {
-            Colour::Hue(hue)
+            SequenceColour::Hue(hue)
         };
-        if round.is_none() || is_unasked || is_first_vote {
-            if self.out.steps[step].label.is_some() {
-                step = self.push(from, place, Order::Lane);
+        if round.is_none() || is_unsolicited || is_first_vote {
+            if self.diagram.steps[step].label.is_some() {
+                step = self.push_step(from, place, StepOrdering::WithinLane);
             }
-            self.out.steps[step].label = Some((Note { text: self.texts.label(&message), colour }, to));
+            self.diagram.steps[step].label =
+                Some((ColouredText { text: self.texts.message_label(&message), colour }, to));
         }
         let event = self.trace.event_of(place);
         if is_first_vote {
-            let note = Note { text: String::new(), colour };
-            self.out.steps[step].own_vote = Some(Mark { kind: MarkKind::Counted, note, event });
-        } else if let Some(text) =
-            round.filter(|_| self.is_vote(&message)).and_then(|round| self.texts.vote(round, &message))
+            let note = ColouredText { text: String::new(), colour };
+            self.diagram.steps[step].own_vote = Some(LaneMark { kind: MarkKind::CountedVote, note, event });
+        } else if let Some(text) = round
+            .filter(|_| self.is_broadcast_vote(&message))
+            .and_then(|round| self.texts.vote_label(round, &message))
         {
-            self.out.steps[step].own_vote.get_or_insert(Mark {
-                kind: MarkKind::Plain,
-                note: Note { text, colour },
+            self.diagram.steps[step].own_vote.get_or_insert(LaneMark {
+                kind: MarkKind::OtherResponse,
+                note: ColouredText { text, colour },
                 event,
             });
         }
         let is_tallied = round.is_some_and(|round| round.tally().is_some());
-        let style = match message.part {
-            _ if message.loss(self.trace).is_some() => ArrowStyle::Faint,
-            Part::Refusal => ArrowStyle::Refusal,
-            Part::Request if !self.is_vote(&message) => ArrowStyle::Request,
-            Part::Grant | Part::Request if is_tallied && !message.is_counted && message.end.is_some() => {
+        let style = match message.role {
+            _ if message.loss_reason(self.trace).is_some() => ArrowStyle::Faint,
+            MessageRole::Refusal => ArrowStyle::Refusal,
+            MessageRole::Request if !self.is_broadcast_vote(&message) => ArrowStyle::Request,
+            MessageRole::Grant | MessageRole::Request
+                if is_tallied && !message.is_counted && message.end_record.is_some() =>
+            {
                 ArrowStyle::Faint
             }
-            Part::Grant | Part::Request | Part::Copy => ArrowStyle::Reply,
+            MessageRole::Grant | MessageRole::Request | MessageRole::Copy => ArrowStyle::Reply,
         };
-        let heading = message.round.and_then(|round| self.headings[round]);
-        self.out.steps[step].sends = true;
-        self.arrows[id] = Some(self.out.arrows.len());
-        self.out.arrows.push(Arrow {
-            from: step,
-            lane: to,
-            to: None,
+        let heading = message.round.and_then(|round| self.heading_index_by_round[round]);
+        self.diagram.steps[step].has_outgoing_arrow = true;
+        self.arrow_index_by_message[id] = Some(self.diagram.arrows.len());
+        self.diagram.arrows.push(SequenceArrow {
+            from_step: step,
+            to_lane: to,
+            to_step: None,
             colour,
             style,
-            sent: Some(place),
+            send_record: Some(place),
             heading,
         });
-        self.involve(&message, from, step);
+        self.extend_round_box(&message, from, step);
     }
 
     /// Extends the box of a message's round to include `lane`, and also `step` unless the round has already ended.
-    fn involve(&mut self, message: &Message, lane: usize, step: usize) {
-        let Some((round, heading)) =
-            self.round(message).zip(message.round.and_then(|round| self.headings[round]))
+    fn extend_round_box(&mut self, message: &RoundMessage, lane: usize, step: usize) {
+        let Some((round, heading)) = self
+            .message_round(message)
+            .zip(message.round.and_then(|round| self.heading_index_by_round[round]))
         else {
             return;
         };
-        let heading = &mut self.out.headings[heading];
-        heading.lanes = (heading.lanes.0.min(lane), heading.lanes.1.max(lane));
-        let is_in_time =
-            round.tally().and_then(|tally| tally.end).is_none_or(|end| self.out.steps[step].record <= end);
+        let heading = &mut self.diagram.headings[heading];
+        heading.lane_range = (heading.lane_range.0.min(lane), heading.lane_range.1.max(lane));
+        let is_in_time = round
+            .tally()
+            .and_then(|tally| tally.end_record)
+            .is_none_or(|end| self.diagram.steps[step].record <= end);
         if is_in_time {
-            heading.steps.1 = heading.steps.1.max(step);
+            heading.step_range.1 = heading.step_range.1.max(step);
         }
     }
 
-    pub(super) fn connect(&mut self, arrow: usize, step: usize) {
-        self.out.arrows[arrow].to = Some(step);
-        self.out.steps[step].inbound.push(arrow);
+    pub(super) fn connect_arrow(&mut self, arrow: usize, step: usize) {
+        self.diagram.arrows[arrow].to_step = Some(step);
+        self.diagram.steps[step].incoming_arrows.push(arrow);
     }
 
-    pub(super) fn on_end(&mut self, place: usize, id: usize) {
-        let message = self.all.messages[id];
-        let Some(arrow) = self.arrows[id] else {
-            self.own_event = self.arrivals[id].map(|step| (self.trace.event_of(place), step));
+    pub(super) fn on_arrival_or_loss(&mut self, place: usize, id: usize) {
+        let message = self.rounds.messages[id];
+        let Some(arrow) = self.arrow_index_by_message[id] else {
+            self.self_request_event = self.arrival_steps[id].map(|step| (self.trace.event_of(place), step));
             return;
         };
-        let (lane, sender) = (self.out.arrows[arrow].lane, self.out.arrows[arrow].from);
-        let step = if let Some(loss) = message.loss(self.trace) {
-            let shares = message.round.filter(|_| self.is_vote(&message));
-            self.stop(place, (lane, sender), Answer::of_loss(loss), shares, self.alike[id])
-        } else if self.is_vote(&message) && !self.scope.is_exact {
+        let (lane, sender) = (self.diagram.arrows[arrow].to_lane, self.diagram.arrows[arrow].from_step);
+        let step = if let Some(loss) = message.loss_reason(self.trace) {
+            let shares = message.round.filter(|_| self.is_broadcast_vote(&message));
+            self.add_loss_step(
+                place,
+                (lane, sender),
+                VoterResponse::from_loss(loss),
+                shares,
+                self.merged_receivers[id],
+            )
+        } else if self.is_broadcast_vote(&message) && !self.scope.shows_every_event {
             // All votes that contribute to a node's result end at one mark, so that a phase takes only one column.
             let tally = self
-                .round(&message)
+                .message_round(&message)
                 .and_then(|round| round.tallies.iter().find(|tally| tally.node == message.to));
             let is_decided = |result| matches!(result, RoundResult::Won | RoundResult::Refused);
             match tally
                 .filter(|tally| is_decided(tally.result))
-                .and_then(|tally| tally.end)
+                .and_then(|tally| tally.end_record)
                 .filter(|end| *end > place)
             {
-                Some(end) => return self.waiting.entry(end).or_default().push(arrow),
-                None => self.push(lane, place, Order::Free),
+                Some(end) => return self.deferred_arrows.entry(end).or_default().push(arrow),
+                None => self.push_step(lane, place, StepOrdering::Unconstrained),
             }
         } else {
-            let step = self.push(lane, place, Order::Lane);
-            self.arrivals[id] = Some(step);
-            if message.part == Part::Request && !self.is_vote(&message) {
-                self.out.steps[step].mark = self.answer(id);
+            let step = self.push_step(lane, place, StepOrdering::WithinLane);
+            self.arrival_steps[id] = Some(step);
+            if message.role == MessageRole::Request && !self.is_broadcast_vote(&message) {
+                self.diagram.steps[step].mark = self.response_mark(id);
             }
             step
         };
-        self.connect(arrow, step);
-        self.involve(&message, lane, step);
+        self.connect_arrow(arrow, step);
+        self.extend_round_box(&message, lane, step);
     }
 
     /// Returns the step at which a lost message's arrow ends. Votes in one round that are lost for the same reason
     /// share a step.
-    pub(super) fn stop(
+    pub(super) fn add_loss_step(
         &mut self,
         place: usize,
         (lane, sender): (usize, usize),
-        answer: Answer,
+        answer: VoterResponse,
         round: Option<usize>,
-        alike: NodeSet,
+        similar: NodeSet,
     ) -> usize {
-        let (lang, is_from_before) = (self.words.lang, self.out.steps[sender].lane < lane);
+        let (lang, is_from_before) = (self.formatter.lang, self.diagram.steps[sender].lane < lane);
         let (kind, text) = match answer {
-            Answer::Down => (MarkKind::Down, String::new()),
-            Answer::Cut => (MarkKind::Stopped(is_from_before), said!(lang, "link cut")),
-            Answer::Lost
-            | Answer::Yes
-            | Answer::Late
-            | Answer::No
-            | Answer::Waiting
-            | Answer::DiskStalled => (MarkKind::Stopped(is_from_before), said!(lang, "lost")),
+            VoterResponse::Down => (MarkKind::ReceiverDown, String::new()),
+            VoterResponse::Cut => (MarkKind::MessageLost(is_from_before), said!(lang, "link cut")),
+            VoterResponse::Lost
+            | VoterResponse::Yes
+            | VoterResponse::Late
+            | VoterResponse::No
+            | VoterResponse::Waiting
+            | VoterResponse::DiskStalled => (MarkKind::MessageLost(is_from_before), said!(lang, "lost")),
         };
-        let side = u64::from(is_from_before && answer != Answer::Down);
+        let side = u64::from(is_from_before && answer != VoterResponse::Down);
         let key = round.map(|round| (round as u64) << 16 | (lane as u64) << 8 | (answer as u64) << 1 | side);
-        if let Some(step) = key.and_then(|key| self.shared.get(&key)).filter(|step| **step > sender) {
+        if let Some(step) = key.and_then(|key| self.shared_steps.get(&key)).filter(|step| **step > sender) {
             return *step;
         }
-        let step = self.push(lane, place, if answer == Answer::Down { Order::Lane } else { Order::Free });
-        let note = Note { text: self.texts.counted(text, alike), colour: Colour::Bad };
-        (self.out.steps[step].mark, self.out.steps[step].event) = (Some(Mark { kind, note, event: 0 }), 0);
-        self.shared.extend(key.map(|key| (key, step)));
+        let step = self.push_step(
+            lane,
+            place,
+            if answer == VoterResponse::Down {
+                StepOrdering::WithinLane
+            } else {
+                StepOrdering::Unconstrained
+            },
+        );
+        let note =
+            ColouredText { text: self.texts.with_node_count(text, similar), colour: SequenceColour::Bad };
+        (self.diagram.steps[step].mark, self.diagram.steps[step].event) =
+            (Some(LaneMark { kind, note, event: 0 }), 0);
+        self.shared_steps.extend(key.map(|key| (key, step)));
         step
     }
 
     /// Returns whether a protocol rule that fired in `event` rejects the round's request.
     fn is_refused(&self, round: &Round, event: u32) -> bool {
         let mut rules = self.trace.event(event).iter().filter_map(|record| record.rule());
-        let refusals = round.kind.map_or(&[][..], |kind| kind.refusals);
-        rules.any(|rule| refusals.contains(&self.words.spec.rules[usize::from(rule.code)].name))
+        let refusals = round.kind.map_or(&[][..], |kind| kind.rejections);
+        rules.any(|rule| refusals.contains(&self.formatter.spec.rules[usize::from(rule.code)].name))
     }
 
     /// Returns the symbol (such as a vote or a refusal) to draw in the receiver's lane for the request with message
     /// index `id`. The protocol rule's note is added later.
-    fn answer(&self, id: usize) -> Option<Mark> {
-        let (request, run) = (&self.all.messages[id], self.words.run);
-        let (round, event) = (self.round(request), self.trace.event_of(request.end?));
+    fn response_mark(&self, id: usize) -> Option<LaneMark> {
+        let (request, run) = (&self.rounds.messages[id], self.formatter.run);
+        let (round, event) = (self.message_round(request), self.trace.event_of(request.end_record?));
         let has_note = self.texts.has_note(event);
         let reply =
-            self.selection.replies[id].map(|reply| &self.all.messages[reply]).filter(|_| round.is_some());
+            self.selection.replies[id].map(|reply| &self.rounds.messages[reply]).filter(|_| round.is_some());
         let is_declared = round
             .and_then(|round| round.kind)
-            .is_some_and(|kind| kind.needs != Needs::Nothing || kind.log.is_some());
+            .is_some_and(|kind| kind.required_replies != RequiredReplies::Nothing || kind.log_args.is_some());
         let (kind, text) = match reply.zip(round) {
-            Some((reply, _)) if reply.part == Part::Refusal => {
+            Some((reply, _)) if reply.role == MessageRole::Refusal => {
                 // The mark already shows a cross.
-                let label = || self.texts.label(reply).trim_end_matches(" ✗").to_owned();
+                let label = || self.texts.message_label(reply).trim_end_matches(" ✗").to_owned();
                 (MarkKind::Refusal, if has_note { String::new() } else { label() })
             }
             Some((reply, round)) if is_declared => {
-                let kind = if reply.is_counted { MarkKind::Counted } else { MarkKind::Uncounted };
+                let kind = if reply.is_counted { MarkKind::CountedVote } else { MarkKind::UncountedVote };
                 let is_partial = !reply.is_counted && !acknowledges(reply, round, run);
-                (kind, if is_partial { self.texts.acknowledged(round, reply) } else { String::new() })
+                (kind, if is_partial { self.texts.partial_ack_label(round, reply) } else { String::new() })
             }
-            Some((reply, _)) => {
-                (MarkKind::Plain, if has_note { String::new() } else { self.texts.label(reply) })
-            }
+            Some((reply, _)) => (
+                MarkKind::OtherResponse,
+                if has_note { String::new() } else { self.texts.message_label(reply) },
+            ),
             None if round.is_some_and(|round| self.is_refused(round, event)) => {
                 (MarkKind::Refusal, String::new())
             }
             None => (
-                MarkKind::Plain,
-                round.and_then(|round| self.texts.difference(round, request)).unwrap_or_default(),
+                MarkKind::OtherResponse,
+                round
+                    .and_then(|round| self.texts.differing_request_label(round, request))
+                    .unwrap_or_default(),
             ),
         };
-        let colour = if kind == MarkKind::Refusal { Colour::Bad } else { Colour::Hue(self.hue(request)) };
-        let note = Note { text: self.texts.counted(text, self.alike[id]), colour };
-        Some(Mark { kind, note, event })
+        let colour = if kind == MarkKind::Refusal {
+            SequenceColour::Bad
+        } else {
+            SequenceColour::Hue(self.arrow_hue(request))
+        };
+        let note = ColouredText { text: self.texts.with_node_count(text, self.merged_receivers[id]), colour };
+        Some(LaneMark { kind, note, event })
     }
 
     /// Draws the result of a node's tally. In an all-to-all round, that is a mark on its lane.
-    pub(super) fn on_result(&mut self, place: usize, round: usize, node: NodeId, result: RoundResult) {
-        let (own, arrows) = (&self.all.rounds[round], self.waiting.remove(&place).unwrap_or_default());
-        let (Some(lane), Some(heading)) = (self.lanes.of_node(node), self.headings[round]) else { return };
+    pub(super) fn on_tally_result(&mut self, place: usize, round: usize, node: NodeId, result: RoundResult) {
+        let (own, arrows) =
+            (&self.rounds.rounds[round], self.deferred_arrows.remove(&place).unwrap_or_default());
+        let (Some(lane), Some(heading)) = (self.lanes.node_lane(node), self.heading_index_by_round[round])
+        else {
+            return;
+        };
         let is_voted = own.has_broadcast_votes();
         let key = 1 << 63 | (round as u64) << 16 | (lane as u64) << 8 | result as u64;
-        let is_after = |step: &&usize| arrows.iter().all(|arrow| self.out.arrows[*arrow].from < **step);
+        let is_after =
+            |step: &&usize| arrows.iter().all(|arrow| self.diagram.arrows[*arrow].from_step < **step);
         let event = self.trace.event_of(place);
-        let step = match self.shared.get(&key).filter(is_after) {
+        let step = match self.shared_steps.get(&key).filter(is_after) {
             Some(step) => *step,
             None if is_voted => {
-                let known = self
-                    .step_of(lane, event)
-                    .filter(|step| self.out.steps[*step].mark.is_none() && !self.out.steps[*step].sends);
+                let known = self.find_step(lane, event).filter(|step| {
+                    self.diagram.steps[*step].mark.is_none() && !self.diagram.steps[*step].has_outgoing_arrow
+                });
                 let step = known
-                    .filter(|_| self.scope.is_exact)
-                    .unwrap_or_else(|| self.push(lane, place, Order::Lane));
+                    .filter(|_| self.scope.shows_every_event)
+                    .unwrap_or_else(|| self.push_step(lane, place, StepOrdering::WithinLane));
                 let is_won = result == RoundResult::Won;
-                let alike = own.tallies.iter().filter(|tally| tally.result == result).map(|tally| tally.node);
-                let alike = alike.collect::<NodeSet>().and(self.lanes.all[lane].nodes);
-                let text = self
-                    .texts
-                    .counted(if is_won { String::new() } else { said!(self.words.lang, "nil") }, alike);
+                let similar =
+                    own.tallies.iter().filter(|tally| tally.result == result).map(|tally| tally.node);
+                let similar = similar.collect::<NodeSet>().and(self.lanes.all[lane].nodes);
+                let text = self.texts.with_node_count(
+                    if is_won { String::new() } else { said!(self.formatter.lang, "nil") },
+                    similar,
+                );
                 let (kind, colour) = if is_won {
-                    (MarkKind::Counted, Colour::Hue(self.out.headings[heading].hue))
+                    (MarkKind::CountedVote, SequenceColour::Hue(self.diagram.headings[heading].hue))
                 } else {
-                    (MarkKind::Refusal, Colour::Bad)
+                    (MarkKind::Refusal, SequenceColour::Bad)
                 };
-                self.out.steps[step].mark = Some(Mark { kind, note: Note { text, colour }, event });
-                self.shared.insert(key, step);
+                self.diagram.steps[step].mark =
+                    Some(LaneMark { kind, note: ColouredText { text, colour }, event });
+                self.shared_steps.insert(key, step);
                 step
             }
-            None => self.step(lane, place),
+            None => self.find_or_push_step(lane, place),
         };
-        arrows.into_iter().for_each(|arrow| self.connect(arrow, step));
+        arrows.into_iter().for_each(|arrow| self.connect_arrow(arrow, step));
         if own.tally().is_some_and(|tally| tally.node == node) {
-            self.out.headings[heading].steps.1 = step;
+            self.diagram.headings[heading].step_range.1 = step;
         }
     }
 }
@@ -327,14 +380,15 @@ impl Diagram {
             let mark = step
                 .mark
                 .as_ref()
-                .filter(|mark| matches!(mark.kind, MarkKind::Refusal | MarkKind::Stopped(_)));
-            let heading = step.inbound.first().and_then(|arrow| self.arrows[*arrow].heading);
+                .filter(|mark| matches!(mark.kind, MarkKind::Refusal | MarkKind::MessageLost(_)));
+            let heading = step.incoming_arrows.first().and_then(|arrow| self.arrows[*arrow].heading);
             failures
                 .extend(heading.zip(mark).map(|(heading, mark)| (heading, mark.note.text.as_str(), place)));
         }
         failures.sort_unstable();
-        let alike = failures.chunk_by(|one, other| (one.0, one.1) == (other.0, other.1));
-        let repeats = alike.filter(|alike| alike.len() >= REPEATS_MIN).flat_map(|alike| &alike[1..]);
+        let similar = failures.chunk_by(|one, other| (one.0, one.1) == (other.0, other.1));
+        let repeats =
+            similar.filter(|similar| similar.len() >= REPEATED_REASONS_MIN).flat_map(|similar| &similar[1..]);
         for place in repeats.map(|(.., place)| *place).collect::<Vec<_>>() {
             self.steps[place].mark.iter_mut().for_each(|mark| mark.note.text.clear());
         }

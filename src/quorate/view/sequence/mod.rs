@@ -32,10 +32,10 @@ mod times;
 pub(crate) mod window;
 mod words;
 
-pub use details::{MessageDetails, rules_of};
+pub use details::{MessageDetails, describe_event_rules};
 pub(crate) use outline::Outline;
-pub use selection::unknown_kind;
-pub(crate) use words::Texts;
+pub use selection::unknown_message_error;
+pub(crate) use words::SequenceFormatter;
 
 use crate::model::{NodeSet, Time};
 use crate::rounds::{RoundResult, Rounds};
@@ -44,44 +44,44 @@ use std::ops::Range;
 
 /// The options that select what a sequence diagram shows.
 #[derive(Clone)]
-pub(crate) struct Scope<'a> {
+pub(crate) struct SequenceScope<'a> {
     /// The range of trace record indices that the diagram covers.
     pub records: Range<usize>,
     /// The names of the messages that are left out, separated by commas.
-    pub hide: &'a str,
+    pub hidden_messages: &'a str,
     /// The number of lanes that there is room for.
     pub lanes_max: usize,
     /// Whether nodes that do nothing have no lane.
-    pub omits_idle: bool,
+    pub omits_idle_nodes: bool,
     /// The nodes that a caption mentions, which always get a lane.
-    pub shown: NodeSet,
+    pub required_nodes: NodeSet,
     /// Whether every event must be drawn, as logical clocks require.
-    pub is_exact: bool,
+    pub shows_every_event: bool,
     /// Whether to omit requests that were resent only because the reply was slow.
-    pub omits_resent: bool,
+    pub omits_resent_requests: bool,
     /// The key events to keep if the diagram is condensed, or `None` for a full diagram.
     pub outline: Option<&'a Outline>,
     /// The story author's notes and their positions.
-    pub notes: Vec<(NotePlace, String)>,
+    pub notes: Vec<(NoteAnchor, String)>,
 }
 
 /// The time or message to which an author's note is attached.
 #[derive(Clone, Copy)]
-pub(crate) struct NotePlace {
+pub(crate) struct NoteAnchor {
     /// The time of the note, or the arrival time of its message.
     pub at: Time,
     /// The index of the record in which the note's message is sent.
-    pub sent: Option<usize>,
+    pub send_record: Option<usize>,
 }
 
-impl NotePlace {
+impl NoteAnchor {
     /// Returns the send time of the note's message, or the note's own time if it has no message.
-    pub(crate) fn time_of_start(self, trace: &Trace) -> Time {
-        self.sent.map_or(self.at, |sent| trace.records()[sent].at())
+    pub(crate) fn start_time(self, trace: &Trace) -> Time {
+        self.send_record.map_or(self.at, |sent| trace.records()[sent].at())
     }
 
     /// Returns the index of the record after which the note is drawn.
-    pub(crate) fn record(self, trace: &Trace) -> usize {
+    pub(crate) fn preceding_record(self, trace: &Trace) -> usize {
         trace.after(self.at).saturating_sub(1)
     }
 }
@@ -91,19 +91,19 @@ impl NotePlace {
 pub(crate) struct StoryNote {
     pub lines: Vec<String>,
     /// The index of the divider step that reserves space for the note.
-    pub step: usize,
-    pub arrow: Option<usize>,
+    pub divider_step: usize,
+    pub target_arrow: Option<usize>,
 }
 
 /// The contents of a sequence diagram, before layout.
 #[derive(Debug, Default)]
 pub(crate) struct Diagram {
-    pub lanes: Vec<Lane>,
+    pub lanes: Vec<SequenceLane>,
     /// The events in the lanes and the dividers across them, in trace order.
-    pub steps: Vec<Step>,
-    pub arrows: Vec<Arrow>,
-    pub headings: Vec<Heading>,
-    pub bands: Vec<Band>,
+    pub steps: Vec<SequenceStep>,
+    pub arrows: Vec<SequenceArrow>,
+    pub headings: Vec<RoundHeading>,
+    pub bands: Vec<NodeStateBand>,
     pub notes: Vec<StoryNote>,
     /// Whether the diagram omits retried requests that had no effect.
     pub omits_retries: bool,
@@ -114,42 +114,42 @@ pub(crate) struct Diagram {
 
 /// The lane of a client, a node, or several nodes that respond in the same way.
 #[derive(Debug)]
-pub(crate) struct Lane {
+pub(crate) struct SequenceLane {
     /// The nodes in the lane. Empty for a client lane.
     pub nodes: NodeSet,
     pub name: String,
     /// A label with the lane's votes. Empty if votes are not weighted.
-    pub votes: String,
+    pub votes_label: String,
     /// Whether this proposer's or client's lane is drawn after the voters' lanes, so that competing requesters are
     /// on opposite sides.
-    pub is_opposite: bool,
+    pub is_on_far_side: bool,
 }
 
 /// An event in one lane, or a divider across all lanes.
 #[derive(Debug, Default)]
-pub(crate) struct Step {
+pub(crate) struct SequenceStep {
     pub lane: usize,
     /// The index of the step's first trace record.
     pub record: usize,
     pub event: u32,
     pub at: Time,
-    pub order: Order,
+    pub order: StepOrdering,
     /// Whether all earlier exchanges have finished, so that a new exchange can begin here.
-    pub is_quiet: bool,
+    pub is_quiescent: bool,
     /// Whether the node is blocked at this step, waiting for an outcome that it does not know.
     pub is_blocked: bool,
     /// The indices in the diagram's `arrows` of the messages that end at this step.
-    pub inbound: Vec<usize>,
+    pub incoming_arrows: Vec<usize>,
     /// Whether an arrow begins here.
-    pub sends: bool,
+    pub has_outgoing_arrow: bool,
     /// The symbol, such as a vote or a refusal, that is drawn in the lane where incoming arrows end. Outgoing
     /// arrows start at `own_vote`.
-    pub mark: Option<Mark>,
-    pub own_vote: Option<Mark>,
+    pub mark: Option<LaneMark>,
+    pub own_vote: Option<LaneMark>,
     /// A short note beside the lane.
-    pub note: Option<Note>,
+    pub note: Option<ColouredText>,
     /// The label of a message that this step sends outside any round, and the receiver's lane.
-    pub label: Option<(Note, usize)>,
+    pub label: Option<(ColouredText, usize)>,
     /// The index in the diagram's `headings` of the voting round that begins at this step, if any.
     pub heading: Option<usize>,
     pub divider: Option<Divider>,
@@ -159,22 +159,22 @@ pub(crate) struct Step {
 
 /// Which earlier steps a step must be drawn after, in addition to the senders of its incoming messages.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Order {
+pub(crate) enum StepOrdering {
     /// The step is drawn after all earlier steps in every lane and before all later steps, so that timeouts,
     /// requests and faults keep their real order.
     #[default]
-    All,
+    Global,
     /// After the earlier steps in the same lane.
-    Lane,
+    WithinLane,
     /// No constraint. Used for the end of a message that has no effect.
-    Free,
+    Unconstrained,
 }
 
 /// A line across all lanes. Its text is stored in the step's note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Divider {
     /// Idle time or repeated rounds are cut out.
-    Cut,
+    Omission,
     /// The network or the weights change.
     Fault,
     /// A property is violated.
@@ -185,14 +185,14 @@ pub(crate) enum Divider {
 
 /// A text with its colour.
 #[derive(Clone, Debug)]
-pub(crate) struct Note {
+pub(crate) struct ColouredText {
     pub text: String,
-    pub colour: Colour,
+    pub colour: SequenceColour,
 }
 
 /// The colour of a text, mark or arrow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Colour {
+pub(crate) enum SequenceColour {
     Hue(u8),
     Good,
     Bad,
@@ -200,9 +200,9 @@ pub(crate) enum Colour {
 
 /// A marker with a short label in a lane.
 #[derive(Clone, Debug)]
-pub(crate) struct Mark {
+pub(crate) struct LaneMark {
     pub kind: MarkKind,
-    pub note: Note,
+    pub note: ColouredText,
     /// The number of the simulation event whose protocol rules explain this response, or 0 if there is none.
     pub event: u32,
 }
@@ -211,32 +211,32 @@ pub(crate) struct Mark {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MarkKind {
     /// A yes vote that was counted.
-    Counted,
+    CountedVote,
     /// A yes vote that was not counted, because it was late, lost or for an earlier entry, or is still in flight.
-    Uncounted,
+    UncountedVote,
     Refusal,
     /// A response that is not a vote.
-    Plain,
+    OtherResponse,
     /// A message whose receiver had crashed.
-    Down,
+    ReceiverDown,
     /// A lost message, whose arrow stops before the lane. The flag is set if it comes from an earlier lane.
-    Stopped(bool),
+    MessageLost(bool),
     /// The start of a crash or pause, with the index of a crash in the plan.
     Fault(Option<usize>),
 }
 
 /// A message between two lanes.
 #[derive(Debug)]
-pub(crate) struct Arrow {
+pub(crate) struct SequenceArrow {
     /// The index of the diagram step at which the message is sent.
-    pub from: usize,
+    pub from_step: usize,
     /// The receiver's lane. `to_step` is `None` while the message is in flight.
-    pub lane: usize,
-    pub to: Option<usize>,
-    pub colour: Colour,
+    pub to_lane: usize,
+    pub to_step: Option<usize>,
+    pub colour: SequenceColour,
     pub style: ArrowStyle,
     /// The index of the send record, or `None` for a client request or reply.
-    pub sent: Option<usize>,
+    pub send_record: Option<usize>,
     /// The index of the heading of the message's round.
     pub heading: Option<usize>,
 }
@@ -255,27 +255,27 @@ pub(crate) enum ArrowStyle {
 
 /// The heading of a round.
 #[derive(Debug)]
-pub(crate) struct Heading {
+pub(crate) struct RoundHeading {
     /// The record with which the round begins.
-    pub start: usize,
+    pub start_record: usize,
     pub title: String,
     /// A description of the round's tally, or of why it has none.
     pub summary: String,
     pub tally: Option<HeadingTally>,
     pub hue: u8,
     /// The indices of the round's first and last steps.
-    pub steps: (usize, usize),
+    pub step_range: (usize, usize),
     /// The time at which the round's tally ends.
     pub until: Option<Time>,
     /// The first and last lanes involved in the round.
-    pub lanes: (usize, usize),
+    pub lane_range: (usize, usize),
     /// Whether the heading is drawn after the last lane instead of before the first, to keep it apart from a
     /// competing round's heading.
-    pub is_opposite: bool,
+    pub is_on_far_side: bool,
     /// Whether the round's requests get replies, which take a second hop.
     pub has_replies: bool,
     /// A full description of the round for screen readers.
-    pub spoken: String,
+    pub accessible_text: String,
 }
 
 /// The vote count that is drawn as a bar in the heading of a voting round.
@@ -284,14 +284,14 @@ pub(crate) struct HeadingTally {
     pub result: RoundResult,
     pub yes: NodeSet,
     /// The weight of each voter, starting with those whose yes votes were counted.
-    pub shares: Vec<u32>,
+    pub voter_weights: Vec<u32>,
     pub votes: u32,
     pub needed: u32,
 }
 
 /// A band along a lane that shows when a node is the leader, down or paused.
 #[derive(Debug)]
-pub(crate) struct Band {
+pub(crate) struct NodeStateBand {
     pub lane: usize,
     /// The step at which the band starts. Either end is `None` if it lies outside the diagram.
     pub from: Option<usize>,
@@ -300,7 +300,7 @@ pub(crate) struct Band {
     pub hue: Option<u8>,
 }
 
-impl Step {
+impl SequenceStep {
     /// Returns the text beside the lane, which consists of the step's note and clock.
     pub(crate) fn text(&self) -> Option<String> {
         let note = self.note.as_ref().map_or("", |note| &note.text);
@@ -312,22 +312,28 @@ impl Step {
     }
 
     /// Returns whether the diagram can wrap to a new row at this step without splitting an exchange of messages.
-    pub(crate) fn begins_something(&self) -> bool {
-        self.heading.is_some() || self.order == Order::All
+    pub(crate) fn can_start_row(&self) -> bool {
+        self.heading.is_some() || self.order == StepOrdering::Global
     }
 }
 
 impl Diagram {
     /// Builds the diagram for part of a run. `rounds` must have been read from a somewhat earlier starting point.
-    pub(crate) fn of(words: &super::scene::wording::Wording, rounds: &Rounds, scope: &Scope) -> Self {
-        steps::Builder::new(words, rounds, scope).build()
+    pub(crate) fn build(
+        words: &super::scene::wording::SceneFormatter,
+        rounds: &Rounds,
+        scope: &SequenceScope,
+    ) -> Self {
+        steps::SequenceBuilder::new(words, rounds, scope).build()
     }
 
     /// Returns the step at which the diagram's final exchange of messages begins.
-    pub(crate) fn exchange(&self) -> usize {
+    pub(crate) fn last_exchange_start(&self) -> usize {
         let last_round =
             self.headings.iter().rev().find(|heading| heading.tally.is_some()).or(self.headings.last());
-        let last = last_round.map(|heading| heading.steps.0).or(self.arrows.last().map(|arrow| arrow.from));
-        self.steps[..last.map_or(0, |last| last + 1)].iter().rposition(|step| step.is_quiet).unwrap_or(0)
+        let last = last_round
+            .map(|heading| heading.step_range.0)
+            .or(self.arrows.last().map(|arrow| arrow.from_step));
+        self.steps[..last.map_or(0, |last| last + 1)].iter().rposition(|step| step.is_quiescent).unwrap_or(0)
     }
 }

@@ -1,259 +1,303 @@
 //! Builds the steps of a diagram, in the order of the trace.
 
-use super::fold::{Fold, folds};
-use super::headings::Hues;
-use super::lanes::Lanes;
-use super::selection::Selection;
-use super::words::Texts;
-use super::{Colour, Diagram, Divider, Note, NotePlace, Order, Scope, Step, StoryNote};
+use super::fold::{FoldedRange, fold_repetitions};
+use super::headings::RoundHues;
+use super::lanes::LaneAssignment;
+use super::selection::MessageSelection;
+use super::words::SequenceFormatter;
+use super::{
+    ColouredText, Diagram, Divider, NoteAnchor, SequenceColour, SequenceScope, SequenceStep, StepOrdering,
+    StoryNote,
+};
 use crate::model::{Fact, NodeId, NodeSet, RequestId, Span, Time, said};
-use crate::rounds::{Part, RoundResult, Rounds};
-use crate::sim::{Detail, FaultSpec, FaultType, Kind, Loss, Record, Sieve, Trace};
+use crate::rounds::{MessageRole, RoundResult, Rounds};
+use crate::sim::{FaultSpec, FaultType, LossReason, Record, RecordDetail, RecordFilter, RecordKind, Trace};
 use crate::view::names;
-use crate::view::scene::wording::Wording;
+use crate::view::scene::wording::SceneFormatter;
 use std::collections::BTreeMap;
 
 /// The minimum idle time to omit from the diagram, as a duration and as a multiple of the median message delay. The
 /// larger value applies.
-const IDLE_MIN: (Span, u64) = (Span::ms(25), 4);
+const OMITTED_IDLE_TIME_MIN: (Span, u64) = (Span::ms(25), 4);
 /// The name of the protocol rule that fires when a participant in an atomic commit protocol keeps waiting for the
 /// outcome.
-pub(super) const BLOCKING_RULE: &str = "InDoubt";
+pub(super) const IN_DOUBT_RULE_NAME: &str = "InDoubt";
 
 /// An item to add to the diagram. Items for the same record are drawn in the order of these variants.
 #[derive(Clone, Copy)]
-pub(super) enum Happening {
+pub(super) enum SequenceItem {
     /// The end of a collapsed range of repeated rounds, given by its index in `folds`.
-    Fold(usize),
+    FoldEnd(usize),
     /// A client request arrives. Contains the index of the record in which it was sent.
-    Asked(usize),
+    RequestArrival(usize),
     /// A message arrives or is lost.
-    Ends(usize),
+    MessageEnd(usize),
     /// A node finishes counting the votes of a round.
-    Closes(usize, NodeId),
+    TallyEnd(usize, NodeId),
     /// Any other record.
-    Record,
-    Opens(usize),
-    Sent(usize),
+    OtherRecord,
+    RoundStart(usize),
+    MessageSent(usize),
     /// A violation, by its index.
     Violation(usize),
     /// An author's note, by index.
     Note(usize),
 }
 
-pub(super) struct Builder<'a> {
-    pub words: &'a Wording<'a>,
+pub(super) struct SequenceBuilder<'a> {
+    pub formatter: &'a SceneFormatter<'a>,
     pub trace: &'a Trace,
-    pub all: &'a Rounds,
-    pub scope: &'a Scope<'a>,
-    pub texts: Texts<'a>,
-    pub selection: Selection,
-    pub lanes: Lanes,
-    pub hues: Hues,
-    pub out: Diagram,
-    folds: Vec<Fold>,
+    pub rounds: &'a Rounds,
+    pub scope: &'a SequenceScope<'a>,
+    pub texts: SequenceFormatter<'a>,
+    pub selection: MessageSelection,
+    pub lanes: LaneAssignment,
+    pub hues: RoundHues,
+    pub diagram: Diagram,
+    folds: Vec<FoldedRange>,
     /// The last step on each lane.
-    pub last: Vec<Option<usize>>,
-    now: Time,
-    idle: Span,
+    pub last_step_by_lane: Vec<Option<usize>>,
+    last_step_time: Time,
+    idle_threshold: Span,
     /// For each message in `rounds`, the index of its arrow in the diagram, if it is drawn. `arrival_steps` and
     /// `merged_receivers` are also indexed by message.
-    pub arrows: Vec<Option<usize>>,
-    pub arrivals: Vec<Option<usize>>,
-    pub alike: Vec<NodeSet>,
+    pub arrow_index_by_message: Vec<Option<usize>>,
+    pub arrival_steps: Vec<Option<usize>>,
+    pub merged_receivers: Vec<NodeSet>,
     /// For each voting round, the index of its heading in the diagram, if it is drawn.
-    pub headings: Vec<Option<usize>>,
+    pub heading_index_by_round: Vec<Option<usize>>,
     /// The arrows that end at a later record, keyed by that record. These are votes that are counted there, and all
     /// nodes' replies to a client.
-    pub waiting: BTreeMap<usize, Vec<usize>>,
+    pub deferred_arrows: BTreeMap<usize, Vec<usize>>,
     /// The diagram steps at which several arrows of one round end together. The key packs the round, the lane and
     /// the outcome, and the value is the step's index.
-    pub shared: BTreeMap<u64, usize>,
+    pub shared_steps: BTreeMap<u64, usize>,
     /// The arrow of each client request, keyed by record index.
-    pub calls: BTreeMap<usize, usize>,
+    pub request_arrows: BTreeMap<usize, usize>,
     /// The requests that have no reply yet, each with the steps of the nodes that have executed it.
-    pub pending: Vec<(RequestId, Vec<usize>)>,
+    pub pending_requests: Vec<(RequestId, Vec<usize>)>,
     /// The number of rounds that are still collecting votes.
-    open: usize,
-    has_failed: bool,
+    open_rounds: usize,
+    last_round_failed: bool,
     /// The nodes that are down or paused.
-    pub stopped: NodeSet,
+    pub stopped_nodes: NodeSet,
     pub roles: Vec<Option<(u8, bool)>>,
     /// The event number at which a node handles a request that it sent to itself, and the index of the diagram step
     /// that shows its vote.
-    pub own_event: Option<(u32, usize)>,
+    pub self_request_event: Option<(u32, usize)>,
 }
 
-impl<'a> Builder<'a> {
-    pub(super) fn new(words: &'a Wording<'a>, all: &'a Rounds, scope: &'a Scope<'a>) -> Self {
-        let (run, trace) = (words.run, words.run.trace());
-        let mut selection = Selection::of(run, all, scope);
-        let omits_retries = scope.omits_resent && selection.omit_resent(run, all, scope);
-        let folds = match scope.is_exact {
+impl<'a> SequenceBuilder<'a> {
+    pub(super) fn new(
+        formatter: &'a SceneFormatter<'a>,
+        rounds: &'a Rounds,
+        scope: &'a SequenceScope<'a>,
+    ) -> Self {
+        let (run, trace) = (formatter.run, formatter.run.trace());
+        let mut selection = MessageSelection::new(run, rounds, scope);
+        let omits_retries = scope.omits_resent_requests && selection.omit_resent(run, rounds, scope);
+        let folds = match scope.shows_every_event {
             true => Vec::new(),
-            false => folds(run, all, scope, &mut selection, words.lang),
+            false => fold_repetitions(run, rounds, scope, &mut selection, formatter.lang),
         };
-        let lanes = Lanes::of(words, all, &selection, scope);
-        let delays = all.messages.iter().filter(|message| message.from != message.to).take(99);
+        let lanes = LaneAssignment::new(formatter, rounds, &selection, scope);
+        let delays = rounds.messages.iter().filter(|message| message.from != message.to).take(99);
         let mut delays: Vec<u64> = delays
             .filter_map(|message| {
-                Some((trace.records()[message.end?].at() - trace.records()[message.sent].at()).0)
+                Some(
+                    (trace.records()[message.end_record?].at() - trace.records()[message.send_record].at()).0,
+                )
             })
             .collect();
         delays.sort_by_cached_key(|delay| *delay);
-        let idle = IDLE_MIN.0.max(Span(IDLE_MIN.1 * delays.get(delays.len() / 2).copied().unwrap_or(0)));
+        let idle_threshold = OMITTED_IDLE_TIME_MIN
+            .0
+            .max(Span(OMITTED_IDLE_TIME_MIN.1 * delays.get(delays.len() / 2).copied().unwrap_or(0)));
         let is_brief = scope.outline.is_some_and(|outline| outline.is_brief);
-        let out = Diagram { omits_retries, is_brief, ..Diagram::default() };
-        let (now, waiting, shared, calls, pending, open, has_failed, stopped, own_event) = Default::default();
+        let diagram = Diagram { omits_retries, is_brief, ..Diagram::default() };
+        let (
+            last_step_time,
+            deferred_arrows,
+            shared_steps,
+            request_arrows,
+            pending_requests,
+            open_rounds,
+            last_round_failed,
+            stopped_nodes,
+            self_request_event,
+        ) = Default::default();
         Self {
-            words,
+            formatter,
             trace,
-            all,
+            rounds,
             scope,
-            texts: Texts::new(words, all),
-            hues: Hues::new(words, all, lanes.askers),
-            last: vec![None; lanes.all.len()],
-            arrows: vec![None; all.messages.len()],
-            arrivals: vec![None; all.messages.len()],
-            alike: vec![NodeSet::EMPTY; all.messages.len()],
-            headings: vec![None; all.rounds.len()],
+            texts: SequenceFormatter::new(formatter, rounds),
+            hues: RoundHues::new(formatter, rounds, lanes.requesters),
+            last_step_by_lane: vec![None; lanes.all.len()],
+            arrow_index_by_message: vec![None; rounds.messages.len()],
+            arrival_steps: vec![None; rounds.messages.len()],
+            merged_receivers: vec![NodeSet::EMPTY; rounds.messages.len()],
+            heading_index_by_round: vec![None; rounds.rounds.len()],
             roles: vec![None; run.rule().nodes()],
             selection,
             lanes,
             folds,
-            idle,
-            out,
-            now,
-            waiting,
-            shared,
-            calls,
-            pending,
-            open,
-            has_failed,
-            stopped,
-            own_event,
+            idle_threshold,
+            diagram,
+            last_step_time,
+            deferred_arrows,
+            shared_steps,
+            request_arrows,
+            pending_requests,
+            open_rounds,
+            last_round_failed,
+            stopped_nodes,
+            self_request_event,
         }
     }
 
     pub(super) fn build(mut self) -> Diagram {
-        self.merge_alike();
-        self.begin_bands();
-        for (place, happening) in self.happenings() {
+        self.merge_similar_messages();
+        self.add_initial_bands();
+        for (place, item) in self.collect_items() {
             let record = &self.trace.records()[place];
-            match happening {
-                Happening::Fold(fold) => self.divide(place, Divider::Cut, self.folds[fold].text.clone()),
-                Happening::Asked(call) => self.on_asked(place, call),
-                Happening::Ends(message) => self.on_end(place, message),
-                Happening::Closes(round, node) => self.on_close(place, round, node),
-                Happening::Record => self.on_record(place, record),
-                Happening::Opens(round) => {
-                    self.on_open(place, round);
-                    self.open += usize::from(self.all.rounds[round].tally().is_some());
+            match item {
+                SequenceItem::FoldEnd(fold) => {
+                    self.push_divider(place, Divider::Omission, self.folds[fold].text.clone())
                 }
-                Happening::Sent(message) => self.on_sent(place, message),
-                Happening::Note(note) => self.on_note(place, note),
-                Happening::Violation(violation) => {
-                    let property = self.words.run.violations()[violation].property.name.get(self.words.lang);
-                    self.divide(
+                SequenceItem::RequestArrival(call) => self.on_request_arrival(place, call),
+                SequenceItem::MessageEnd(message) => self.on_arrival_or_loss(place, message),
+                SequenceItem::TallyEnd(round, node) => self.on_tally_end(place, round, node),
+                SequenceItem::OtherRecord => self.on_record(place, record),
+                SequenceItem::RoundStart(round) => {
+                    self.on_round_start(place, round);
+                    self.open_rounds += usize::from(self.rounds.rounds[round].tally().is_some());
+                }
+                SequenceItem::MessageSent(message) => self.on_sent(place, message),
+                SequenceItem::Note(note) => self.on_note(place, note),
+                SequenceItem::Violation(violation) => {
+                    let property =
+                        self.formatter.run.violations()[violation].property.name.get(self.formatter.lang);
+                    self.push_divider(
                         place,
                         Divider::Violation,
-                        said!(self.words.lang, "violated: {property}", property),
+                        said!(self.formatter.lang, "violated: {property}", property),
                     );
                 }
             }
         }
-        self.out.lanes = std::mem::take(&mut self.lanes.all);
-        self.out.omit_repeated_reasons();
-        self.out.choose_sides();
-        self.out.name_rivals(self.words.lang.marks().colon);
-        self.out
+        self.diagram.lanes = std::mem::take(&mut self.lanes.all);
+        self.diagram.omit_repeated_reasons();
+        self.diagram.choose_heading_sides();
+        self.diagram.disambiguate_titles(self.formatter.lang.marks().colon);
+        self.diagram
     }
 
-    fn happenings(&mut self) -> Vec<(usize, Happening)> {
-        let (records, spec) = (&self.scope.records, self.words.spec);
-        let mut all: Vec<(usize, u64, Happening)> = Vec::new();
+    fn collect_items(&mut self) -> Vec<(usize, SequenceItem)> {
+        let (records, spec) = (&self.scope.records, self.formatter.spec);
+        let mut all: Vec<(usize, u64, SequenceItem)> = Vec::new();
         all.extend(
-            self.folds.iter().enumerate().map(|(fold, own)| (own.records.end, 0, Happening::Fold(fold))),
+            self.folds
+                .iter()
+                .enumerate()
+                .map(|(fold, own)| (own.records.end, 0, SequenceItem::FoldEnd(fold))),
         );
-        for (place, message) in
-            self.all.messages.iter().enumerate().filter(|(place, _)| self.selection.messages[*place])
+        for (place, message) in self
+            .rounds
+            .messages
+            .iter()
+            .enumerate()
+            .filter(|(place, _)| self.selection.is_message_drawn[*place])
         {
-            all.push((message.sent, 6, Happening::Sent(place)));
-            all.extend(message.end.map(|end| (end, 2, Happening::Ends(place))));
+            all.push((message.send_record, 6, SequenceItem::MessageSent(place)));
+            all.extend(message.end_record.map(|end| (end, 2, SequenceItem::MessageEnd(place))));
         }
         for (place, round) in
-            self.all.rounds.iter().enumerate().filter(|(place, _)| self.selection.rounds[*place])
+            self.rounds.rounds.iter().enumerate().filter(|(place, _)| self.selection.is_round_drawn[*place])
         {
             // Place the heading at the first request, which may be sent long after the rule that opens the round.
-            let requests = round.messages.iter().filter(|message| self.selection.messages[**message]);
+            let requests = round.messages.iter().filter(|message| self.selection.is_message_drawn[**message]);
             let requests = requests
-                .map(|message| &self.all.messages[*message])
-                .filter(|message| message.part == Part::Request);
-            let first = requests.map(|message| message.sent).min();
+                .map(|message| &self.rounds.messages[*message])
+                .filter(|message| message.role == MessageRole::Request);
+            let first = requests.map(|message| message.send_record).min();
             let start = match first {
-                Some(first) if round.start < records.start || round.is_all_to_all() => first,
-                Some(_) | None => round.start.max(records.start),
+                Some(first) if round.start_record < records.start || round.is_all_to_all() => first,
+                Some(_) | None => round.start_record.max(records.start),
             };
-            all.push((start, 5, Happening::Opens(place)));
-            let ends = round.tallies.iter().filter_map(|tally| Some((tally.end?, tally.node)));
+            all.push((start, 5, SequenceItem::RoundStart(place)));
+            let ends = round.tallies.iter().filter_map(|tally| Some((tally.end_record?, tally.node)));
             all.extend(
                 ends.filter(|(end, _)| *end >= start)
-                    .map(|(end, node)| (end, 3, Happening::Closes(place, node))),
+                    .map(|(end, node)| (end, 3, SequenceItem::TallyEnd(place, node))),
             );
         }
-        use Kind::{Boot, Call, Change, Crash, Decide, Pause, Resume, Return, Role, Unheard};
-        let mut sieve =
-            Sieve::of(&[Call, Return, Unheard, Boot, Crash, Pause, Resume, Role, Kind::Fault, Change]);
-        for (_, code) in spec.rules.iter().zip(0..=u8::MAX).filter(|(rule, _)| spec.note(rule.name).is_some())
+        use RecordKind::{Boot, Call, Change, Crash, Decide, Pause, Resume, Return, Role, Unheard};
+        let mut filter = RecordFilter::of(&[
+            Call,
+            Return,
+            Unheard,
+            Boot,
+            Crash,
+            Pause,
+            Resume,
+            Role,
+            RecordKind::Fault,
+            Change,
+        ]);
+        for (_, code) in
+            spec.rules.iter().zip(0..=u8::MAX).filter(|(rule, _)| spec.rule_note(rule.name).is_some())
         {
-            sieve = sieve.and(Kind::Because, code);
+            filter = filter.and(RecordKind::Because, code);
         }
         if spec.byzantine.is_some() {
-            sieve = sieve.and(Decide, 0);
+            filter = filter.and(Decide, 0);
         }
-        let (mut last_asked, mut omitted) = (vec![0; self.roles.len()], Vec::new());
-        self.trace.first(records.clone(), &sieve, &mut |place, record| {
+        let (mut last_arrivals, mut omitted) = (vec![0; self.roles.len()], Vec::new());
+        self.trace.first(records.clone(), &filter, &mut |place, record| {
             let is_of_client = matches!(record.kind, Call | Return | Unheard);
             let is_minor = self.scope.outline.is_some_and(|own| {
-                place >= own.complete_until
+                place >= own.first_condensed_record
                     && (is_of_client
-                        || record.kind == Kind::Because && !own.events.contains(&self.trace.event_of(place)))
+                        || record.kind == RecordKind::Because
+                            && !own.labelled_events.contains(&self.trace.event_of(place)))
             });
             if !is_minor && (!is_of_client || !self.is_folded(place)) {
-                let arrival =
-                    (record.kind == Call).then(|| self.arrival_of(place, &mut last_asked)).flatten();
-                if let Some(event) = arrival.and_then(|arrival| self.fruitless_retry(record, arrival)) {
+                let arrival = (record.kind == Call)
+                    .then(|| self.find_request_arrival(place, &mut last_arrivals))
+                    .flatten();
+                if let Some(event) = arrival.and_then(|arrival| self.ineffective_retry_event(record, arrival))
+                {
                     omitted.push(event);
                     return false;
-                } else if record.kind == Kind::Because && omitted.contains(&self.trace.event_of(place)) {
+                } else if record.kind == RecordKind::Because && omitted.contains(&self.trace.event_of(place))
+                {
                     return false;
                 }
-                all.push((place, 4, Happening::Record));
-                all.extend(
-                    arrival.map(|arrival| {
-                        (arrival, if arrival == place { 5 } else { 1 }, Happening::Asked(place))
-                    }),
-                );
+                all.push((place, 4, SequenceItem::OtherRecord));
+                all.extend(arrival.map(|arrival| {
+                    (arrival, if arrival == place { 5 } else { 1 }, SequenceItem::RequestArrival(place))
+                }));
             }
             false
         });
-        for (place, violation) in self.words.run.violations().iter().enumerate() {
+        for (place, violation) in self.formatter.run.violations().iter().enumerate() {
             let last = self.trace.records_until(violation.event).saturating_sub(1);
-            all.extend(records.contains(&last).then_some((last, 7, Happening::Violation(place))));
+            all.extend(records.contains(&last).then_some((last, 7, SequenceItem::Violation(place))));
         }
         for (note, (place, _)) in self.scope.notes.iter().enumerate() {
-            let record = place.record(self.trace);
-            all.extend((place.sent.unwrap_or(record) >= records.start).then_some((
+            let record = place.preceding_record(self.trace);
+            all.extend((place.send_record.unwrap_or(record) >= records.start).then_some((
                 record,
                 7,
-                Happening::Note(note),
+                SequenceItem::Note(note),
             )));
         }
         // The rounds may have been read beyond the end of the diagram.
         all.retain(|(record, ..)| *record < records.end);
-        self.out.omits_retries |= !omitted.is_empty();
+        self.diagram.omits_retries |= !omitted.is_empty();
         all.sort_by_cached_key(|(record, rank, _)| (*record as u64) << 3 | rank);
-        all.into_iter().map(|(record, _, happening)| (record, happening)).collect()
+        all.into_iter().map(|(record, _, item)| (record, item)).collect()
     }
 
     pub(super) fn is_folded(&self, record: usize) -> bool {
@@ -261,117 +305,147 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds a step and returns its index. Inserts a divider first if the run has been idle for a long time.
-    pub(super) fn push(&mut self, lane: usize, record: usize, order: Order) -> usize {
+    pub(super) fn push_step(&mut self, lane: usize, record: usize, order: StepOrdering) -> usize {
         let (at, event) = (self.trace.records()[record].at(), self.trace.event_of(record));
-        let is_after_cut = self.out.steps.last().is_some_and(|last| last.divider == Some(Divider::Cut))
-            || self.out.steps.iter().all(|step| step.divider.is_some());
-        let is_quiet = order == Order::All && self.open == 0 && !self.has_failed && self.pending.is_empty();
-        if at - self.now >= self.idle && !is_after_cut && !self.out.is_brief {
-            let text = said!(self.words.lang, "+{ms} ms", ms = (at - self.now).as_ms().round());
-            self.divide(record, Divider::Cut, text);
+        let is_after_cut =
+            self.diagram.steps.last().is_some_and(|last| last.divider == Some(Divider::Omission))
+                || self.diagram.steps.iter().all(|step| step.divider.is_some());
+        let is_quiescent = order == StepOrdering::Global
+            && self.open_rounds == 0
+            && !self.last_round_failed
+            && self.pending_requests.is_empty();
+        if at - self.last_step_time >= self.idle_threshold && !is_after_cut && !self.diagram.is_brief {
+            let text =
+                said!(self.formatter.lang, "+{ms} ms", ms = (at - self.last_step_time).as_ms().round());
+            self.push_divider(record, Divider::Omission, text);
         }
-        self.now = at;
-        self.out.steps.push(Step { lane, record, event, at, order, is_quiet, ..Step::default() });
-        if order != Order::Free {
-            self.last[lane] = Some(self.out.steps.len() - 1);
+        self.last_step_time = at;
+        self.diagram.steps.push(SequenceStep {
+            lane,
+            record,
+            event,
+            at,
+            order,
+            is_quiescent,
+            ..SequenceStep::default()
+        });
+        if order != StepOrdering::Unconstrained {
+            self.last_step_by_lane[lane] = Some(self.diagram.steps.len() - 1);
         }
-        self.out.steps.len() - 1
+        self.diagram.steps.len() - 1
     }
 
-    fn divide(&mut self, record: usize, divider: Divider, text: String) {
+    fn push_divider(&mut self, record: usize, divider: Divider, text: String) {
         let (at, event) = (self.trace.records()[record].at(), self.trace.event_of(record));
-        let colour = if divider == Divider::Cut { Colour::Hue(0) } else { Colour::Bad };
-        let (note, divider) = (Some(Note { text, colour }), Some(divider));
-        self.out.steps.push(Step { record, event, at, note, divider, ..Step::default() });
+        let colour = if divider == Divider::Omission { SequenceColour::Hue(0) } else { SequenceColour::Bad };
+        let (note, divider) = (Some(ColouredText { text, colour }), Some(divider));
+        self.diagram.steps.push(SequenceStep { record, event, at, note, divider, ..SequenceStep::default() });
         // A later event cannot extend a step from before the divider.
-        self.last
+        self.last_step_by_lane
             .iter_mut()
-            .for_each(|last| *last = last.filter(|last| self.out.steps[*last].event == event));
+            .for_each(|last| *last = last.filter(|last| self.diagram.steps[*last].event == event));
     }
 
     fn on_note(&mut self, record: usize, note: usize) {
-        let (NotePlace { at, sent }, text) = self.scope.notes[note].clone();
-        let arrow = sent.and_then(|_| self.out.arrows.iter().position(|arrow| arrow.sent == sent));
-        let (event, divider) = (self.trace.event_of(record), Some(Divider::Note(self.out.notes.len())));
-        self.out.notes.push(StoryNote { lines: vec![text], step: self.out.steps.len(), arrow });
-        self.out.steps.push(Step { record, event, at, divider, order: Order::Free, ..Step::default() });
+        let (NoteAnchor { at, send_record }, text) = self.scope.notes[note].clone();
+        let target_arrow = send_record.and_then(|_| {
+            self.diagram.arrows.iter().position(|target_arrow| target_arrow.send_record == send_record)
+        });
+        let (event, divider) = (self.trace.event_of(record), Some(Divider::Note(self.diagram.notes.len())));
+        self.diagram.notes.push(StoryNote {
+            lines: vec![text],
+            divider_step: self.diagram.steps.len(),
+            target_arrow,
+        });
+        self.diagram.steps.push(SequenceStep {
+            record,
+            event,
+            at,
+            divider,
+            order: StepOrdering::Unconstrained,
+            ..SequenceStep::default()
+        });
     }
 
     /// Returns the last step in a lane if it belongs to `event`.
-    pub(super) fn step_of(&self, lane: usize, event: u32) -> Option<usize> {
-        self.last[lane].filter(|last| self.out.steps[*last].event == event)
+    pub(super) fn find_step(&self, lane: usize, event: u32) -> Option<usize> {
+        self.last_step_by_lane[lane].filter(|last| self.diagram.steps[*last].event == event)
     }
 
     /// Returns the step for a record in a lane, creating it if necessary. A completed disk write or a node's
     /// message to itself extends the previous step.
-    pub(super) fn step(&mut self, lane: usize, record: usize) -> usize {
+    pub(super) fn find_or_push_step(&mut self, lane: usize, record: usize) -> usize {
         let event = self.trace.event_of(record);
-        if let Some(step) = self.step_of(lane, event) {
+        if let Some(step) = self.find_step(lane, event) {
             return step;
         }
         let cause = &self.trace.event(event)[0];
-        if cause.kind != Kind::Written && (cause.kind != Kind::Arrive || cause.peer != cause.node) {
-            return self.push(lane, record, Order::All);
+        if cause.kind != RecordKind::Written && (cause.kind != RecordKind::Arrive || cause.peer != cause.node)
+        {
+            return self.push_step(lane, record, StepOrdering::Global);
         }
         let is_continued = |last: &usize| {
-            let step = &self.out.steps[*last];
+            let step = &self.diagram.steps[*last];
             step.mark.is_none()
-                && cause.at() - step.at < self.idle
-                && (!step.sends || cause.kind == Kind::Arrive)
+                && cause.at() - step.at < self.idle_threshold
+                && (!step.has_outgoing_arrow || cause.kind == RecordKind::Arrive)
         };
-        match self.last[lane].filter(is_continued) {
+        match self.last_step_by_lane[lane].filter(is_continued) {
             Some(last) => {
-                self.out.steps[last].event = event;
+                self.diagram.steps[last].event = event;
                 last
             }
-            None => self.push(lane, record, Order::Lane),
+            None => self.push_step(lane, record, StepOrdering::WithinLane),
         }
     }
 
     /// Appends text to the note beside a step, unless the note already contains it.
-    pub(super) fn note(&mut self, step: usize, text: String, colour: Colour) {
-        let (step, comma) = (&mut self.out.steps[step], self.words.lang.marks().comma);
+    pub(super) fn append_note(&mut self, step: usize, text: String, colour: SequenceColour) {
+        let (step, comma) = (&mut self.diagram.steps[step], self.formatter.lang.marks().comma);
         match &mut step.note {
             Some(note) if !note.text.split(comma).any(|known| known == text) => {
                 note.text = format!("{}{comma}{text}", note.text)
             }
             Some(_) => {}
-            None => step.note = Some(Note { text, colour }),
+            None => step.note = Some(ColouredText { text, colour }),
         }
     }
 
-    fn on_close(&mut self, place: usize, round: usize, node: NodeId) {
-        let own = &self.all.rounds[round];
+    fn on_tally_end(&mut self, place: usize, round: usize, node: NodeId) {
+        let own = &self.rounds.rounds[round];
         let Some(tally) = own.tallies.iter().find(|tally| tally.node == node) else { return };
         if own.tally().is_some_and(|first| first.node == node) {
-            (self.open, self.has_failed) = (self.open.saturating_sub(1), tally.result != RoundResult::Won);
+            (self.open_rounds, self.last_round_failed) =
+                (self.open_rounds.saturating_sub(1), tally.result != RoundResult::Won);
         }
         if matches!(tally.result, RoundResult::Won | RoundResult::Refused) {
-            self.on_result(place, round, node, tally.result);
+            self.on_tally_result(place, round, node, tally.result);
         }
     }
 
     fn on_record(&mut self, place: usize, record: &Record) {
-        let lang = self.words.lang;
+        let lang = self.formatter.lang;
         let detail = record.detail();
-        if let Detail::Because { rule } = detail {
+        if let RecordDetail::Because { rule } = detail {
             self.on_rule(place, record.node, rule);
-        } else if let Detail::Role { role, epoch, leads } = detail {
-            self.on_role(place, record.node, (role, epoch, leads));
-        } else if let Detail::Fault { which, opens } = detail {
-            let Some(fault) = self.words.run.faults().get(which) else { return };
-            if !self.is_shown_by_marks(fault) {
+        } else if let RecordDetail::Role { role, epoch, leads } = detail {
+            self.on_role_change(place, record.node, (role, epoch, leads));
+        } else if let RecordDetail::Fault { which, opens } = detail {
+            let Some(fault) = self.formatter.run.faults().get(which) else { return };
+            if !self.is_fault_visible_in_lanes(fault) {
                 let is_partition = matches!(fault.kind, FaultType::Partition { .. });
-                let fault = self.words.names.apply(&names::fault_label(&fault.kind, self.roles.len(), lang));
+                let fault =
+                    self.formatter.names.apply(&names::fault_label(&fault.kind, self.roles.len(), lang));
                 let text = match (opens, is_partition) {
                     (true, _) => fault,
                     (false, true) => said!(lang, "the partition heals"),
                     (false, false) => said!(lang, "{fault} ends", fault),
                 };
                 // Use one divider for all links that fail at the same time.
-                let is_again = |last: &Step| last.divider == Some(Divider::Fault) && last.at == record.at();
+                let is_again =
+                    |last: &SequenceStep| last.divider == Some(Divider::Fault) && last.at == record.at();
                 match self
-                    .out
+                    .diagram
                     .steps
                     .last_mut()
                     .filter(|last| is_again(last))
@@ -379,13 +453,16 @@ impl<'a> Builder<'a> {
                 {
                     Some(note) if !note.text.ends_with('…') => note.text.push_str(" …"),
                     Some(_) => {}
-                    None => self.divide(place, Divider::Fault, text),
+                    None => self.push_divider(place, Divider::Fault, text),
                 }
             }
-        } else if record.kind == Kind::Change {
-            self.divide(place, Divider::Fault, said!(lang, "the weights change"));
-        } else if matches!(record.kind, Kind::Crash | Kind::Pause | Kind::Boot | Kind::Resume) {
-            self.on_health(place, record);
+        } else if record.kind == RecordKind::Change {
+            self.push_divider(place, Divider::Fault, said!(lang, "the weights change"));
+        } else if matches!(
+            record.kind,
+            RecordKind::Crash | RecordKind::Pause | RecordKind::Boot | RecordKind::Resume
+        ) {
+            self.on_health_change(place, record);
         } else {
             self.on_client_record(place, record);
         }
@@ -393,46 +470,52 @@ impl<'a> Builder<'a> {
 
     /// Returns whether a fault is already visible from the crash, pause or lost-message symbols in the lanes, so
     /// that it needs no divider.
-    fn is_shown_by_marks(&self, fault: &FaultSpec) -> bool {
+    fn is_fault_visible_in_lanes(&self, fault: &FaultSpec) -> bool {
         let FaultType::Cut { from, .. } = fault.kind else {
             return fault.kind.halts_node() || fault.kind.is_pause();
         };
-        let drawn = self.all.messages.iter().zip(&self.selection.messages).filter(|(_, is_drawn)| **is_drawn);
-        let mut cut =
-            drawn.map(|(message, _)| message).filter(|message| message.loss(self.trace) == Some(Loss::Cut));
+        let drawn = self
+            .rounds
+            .messages
+            .iter()
+            .zip(&self.selection.is_message_drawn)
+            .filter(|(_, is_drawn)| **is_drawn);
+        let mut cut = drawn
+            .map(|(message, _)| message)
+            .filter(|message| message.loss_reason(self.trace) == Some(LossReason::Cut));
         cut.any(|message| {
-            let at = self.trace.records()[message.end.unwrap_or(message.sent)].at();
+            let at = self.trace.records()[message.end_record.unwrap_or(message.send_record)].at();
             from.contains(message.from) && fault.from <= at && fault.until.is_none_or(|until| at <= until)
         })
     }
 
     fn on_rule(&mut self, place: usize, node: NodeId, rule: Fact) {
-        let (Some(lane), event) = (self.lanes.of_node(node), self.trace.event_of(place)) else { return };
+        let (Some(lane), event) = (self.lanes.node_lane(node), self.trace.event_of(place)) else { return };
         let cause = &self.trace.event(event)[0];
-        let is_own = self.own_event.filter(|(own, _)| *own == event).map(|(_, step)| step);
-        let is_message = cause.kind == Kind::Arrive && cause.peer != node;
-        let known = self.step_of(lane, event);
+        let is_own = self.self_request_event.filter(|(own, _)| *own == event).map(|(_, step)| step);
+        let is_message = cause.kind == RecordKind::Arrive && cause.peer != node;
+        let known = self.find_step(lane, event);
         // The effects of a hidden message are hidden too.
         if is_own.is_none()
             && known.is_none()
-            && (is_message || self.is_folded(place) || self.lanes.is_merged(lane))
+            && (is_message || self.is_folded(place) || self.lanes.has_multiple_nodes(lane))
         {
             return;
         }
-        let Some(text) = self.texts.note(node, rule, place) else { return };
-        let step = is_own.unwrap_or_else(|| self.step(lane, place));
-        let (is_merged, comma) = (self.lanes.is_merged(lane), self.words.lang.marks().comma);
-        let own = &mut self.out.steps[step];
-        own.is_blocked |= self.words.spec.rules[usize::from(rule.code)].name == BLOCKING_RULE;
+        let Some(text) = self.texts.rule_note(node, rule, place) else { return };
+        let step = is_own.unwrap_or_else(|| self.find_or_push_step(lane, place));
+        let (is_merged, comma) = (self.lanes.has_multiple_nodes(lane), self.formatter.lang.marks().comma);
+        let own = &mut self.diagram.steps[step];
+        own.is_blocked |= self.formatter.spec.rules[usize::from(rule.code)].name == IN_DOUBT_RULE_NAME;
         let mark = if is_own.is_some() { own.own_vote.as_mut() } else { own.mark.as_mut() };
         match mark.filter(|mark| mark.event == event) {
             Some(mark) if is_merged || mark.note.text == text => {}
             Some(mark) if mark.note.text.is_empty() => mark.note.text = text,
             Some(mark) => mark.note.text = format!("{}{comma}{text}", mark.note.text),
             None => {
-                let colour = own.inbound.last().map(|arrow| self.out.arrows[*arrow].colour);
-                let colour = own.is_blocked.then_some(Colour::Bad).or(colour);
-                self.note(step, text, colour.unwrap_or(Colour::Hue(0)));
+                let colour = own.incoming_arrows.last().map(|arrow| self.diagram.arrows[*arrow].colour);
+                let colour = own.is_blocked.then_some(SequenceColour::Bad).or(colour);
+                self.append_note(step, text, colour.unwrap_or(SequenceColour::Hue(0)));
             }
         }
     }

@@ -1,18 +1,18 @@
 //! Adds time labels to a figure's sequence diagram. The diagram is not to scale, so without them a control that
 //! changes timing might have no visible effect.
 
-use super::{ArrowStyle, Colour, Diagram, Divider, Mark, MarkKind, Note, Order};
+use super::{ArrowStyle, ColouredText, Diagram, Divider, LaneMark, MarkKind, SequenceColour, StepOrdering};
 use crate::model::{Lang, Span, Time, said};
 use crate::rounds::Rounds;
-use crate::sim::{Cluster, Detail, Intervention, Kind};
+use crate::sim::{ManualAction, RecordDetail, RecordKind, SimulatedRun};
 
-fn ms(span: Span) -> f64 {
+fn rounded_ms(span: Span) -> f64 {
     if span < Span::ms(10) { (span.as_ms() * 10.0).round() / 10.0 } else { span.as_ms().round() }
 }
 
 impl Diagram {
     /// Adds the times of faults and manual actions, and the latency of each request.
-    pub(crate) fn add_times(&mut self, run: &dyn Cluster, lang: Lang, is_upright: bool) {
+    pub(crate) fn add_times(&mut self, run: &dyn SimulatedRun, lang: Lang, is_vertical: bool) {
         let plan = run.plan();
         for step in self.steps.iter_mut().filter(|step| step.at > Time(0)) {
             let time = (step.at.as_ms() * 10.0).round() / 10.0;
@@ -21,54 +21,66 @@ impl Diagram {
                 step.mark.as_mut().filter(|mark| matches!(mark.kind, MarkKind::Fault(Some(_))))
             {
                 // Put the time where it does not make the diagram longer.
-                match is_upright || step.note.is_some() {
+                match is_vertical || step.note.is_some() {
                     true => mark.note.text = timed(&mark.note.text),
-                    false => step.note = Some(Note { text: format!("{time} ms"), colour: Colour::Bad }),
+                    false => {
+                        step.note =
+                            Some(ColouredText { text: format!("{time} ms"), colour: SequenceColour::Bad })
+                    }
                 }
                 continue;
             }
             let Some(note) = &mut step.note else { continue };
             let is_client = step.divider.is_none() && self.lanes[step.lane].nodes.is_empty();
             let record = &run.trace().records()[step.record];
-            let is_manual = step.order == Order::All
+            let is_manual = step.order == StepOrdering::Global
                 && (is_client || step.heading.is_some())
                 && plan.interventions.iter().any(|action| {
                     action.at() == Some(step.at)
-                        || !is_client && matches!(action, Intervention::PutOff { .. })
+                        || !is_client && matches!(action, ManualAction::PutOff { .. })
                 });
-            let recovers = step.divider.is_none() && matches!(record.kind, Kind::Boot | Kind::Resume);
-            if let Detail::Return { request, .. } = record.detail()
-                && let Some(place) = run.history().place(request).filter(|_| is_client)
+            let recovers =
+                step.divider.is_none() && matches!(record.kind, RecordKind::Boot | RecordKind::Resume);
+            if let RecordDetail::Return { request, .. } = record.detail()
+                && let Some(place) = run.history().operation_index(request).filter(|_| is_client)
             {
-                let time = ms(step.at - run.history().operations()[place as usize].called);
+                let time = rounded_ms(step.at - run.history().operations()[place as usize].called);
                 note.text = said!(lang, "{what} after {time} ms", what = note.text.as_str(), time);
             } else if is_manual || recovers || step.divider == Some(Divider::Fault) {
                 note.text = timed(&note.text);
             }
             // Moving the note onto the lane leaves room for a note about the node's next action.
-            if recovers && !is_upright && !self.is_brief && step.mark.is_none() {
-                step.mark =
-                    step.note.take().map(|note| Mark { kind: MarkKind::Plain, note, event: step.event });
+            if recovers && !is_vertical && !self.is_brief && step.mark.is_none() {
+                step.mark = step.note.take().map(|note| LaneMark {
+                    kind: MarkKind::OtherResponse,
+                    note,
+                    event: step.event,
+                });
             }
         }
     }
 
     /// Labels each vote with its round-trip time, and draws the votes in their real order.
-    pub(crate) fn add_round_trips(&mut self, run: &dyn Cluster, rounds: &Rounds, lang: Lang) {
+    pub(crate) fn add_round_trips(&mut self, run: &dyn SimulatedRun, rounds: &Rounds, lang: Lang) {
         let at = |record: usize| run.trace().records()[record].at();
         for arrow in self.arrows.iter().filter(|arrow| arrow.style == ArrowStyle::Request) {
-            let Some((sent, step)) = arrow.sent.zip(arrow.to.map(|to| &mut self.steps[to])) else { continue };
+            let Some((sent, step)) = arrow.send_record.zip(arrow.to_step.map(|to| &mut self.steps[to]))
+            else {
+                continue;
+            };
             let mut replies = rounds.messages.iter();
-            let reply = replies
-                .find(|reply| reply.request.is_some_and(|request| rounds.messages[request].sent == sent));
-            if let Some(end) =
-                reply.filter(|reply| reply.loss(run.trace()).is_none()).and_then(|reply| reply.end)
+            let reply = replies.find(|reply| {
+                reply.request.is_some_and(|request| rounds.messages[request].send_record == sent)
+            });
+            if let Some(end) = reply
+                .filter(|reply| reply.loss_reason(run.trace()).is_none())
+                .and_then(|reply| reply.end_record)
                 && let Some(mark) = step.mark.as_mut().filter(|mark| mark.note.text.is_empty())
-                && matches!(mark.kind, MarkKind::Counted | MarkKind::Uncounted)
+                && matches!(mark.kind, MarkKind::CountedVote | MarkKind::UncountedVote)
                 && self.lanes[step.lane].nodes.len() == 1
             {
-                mark.note.text = said!(lang, "RTT {time} ms", time = ms(at(end) - at(sent)));
-                step.order = Order::All;
+                mark.note.text = said!(lang, "RTT {time} ms", time = rounded_ms(at(end) - at(sent)));
+                step.order = StepOrdering::Global;
             }
         }
     }

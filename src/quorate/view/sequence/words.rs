@@ -1,76 +1,85 @@
 //! Formats the headings, labels and notes of a sequence diagram.
 
-use crate::model::picture::Body;
+use crate::model::picture::NodeShape;
 use crate::model::{
-    Arg, ArgKind, ClientId, Fact, Index, NodeId, NodeSet, Op, RequestId, Tone, listed_with_and, said,
+    Arg, ArgKind, ClientId, Fact, Index, MessageTone, NodeId, NodeSet, Op, RequestId, join_with_and, said,
 };
-use crate::rounds::{Answer, Message, Round, RoundResult, Rounds, message_fact, rule_fact};
+use crate::rounds::{Round, RoundMessage, RoundResult, Rounds, VoterResponse, message_arg, rule_arg};
 use crate::view::names::LISTED_MAX;
-use crate::view::scene::wording::{NOTHING, Wording};
+use crate::view::scene::wording::{EMPTY_SYMBOL, SceneFormatter};
 
-pub(crate) struct Texts<'a> {
-    words: &'a Wording<'a>,
-    all: &'a Rounds,
+pub(crate) struct SequenceFormatter<'a> {
+    formatter: &'a SceneFormatter<'a>,
+    rounds: &'a Rounds,
     /// Whether to show log indices. They are needed if two rounds replicate entries at the same index, because a
     /// value alone then does not identify an entry.
     shows_indices: bool,
 }
 
-impl<'a> Texts<'a> {
-    pub(crate) fn new(words: &'a Wording<'a>, all: &'a Rounds) -> Self {
+impl<'a> SequenceFormatter<'a> {
+    pub(crate) fn new(formatter: &'a SceneFormatter<'a>, rounds: &'a Rounds) -> Self {
         let mut indices: Vec<(u32, u8)> = Vec::new();
-        let groups = &words.layout.groups;
-        for (index, asker) in all.rounds.iter().filter_map(|round| round.index.zip(round.asker())) {
+        let groups = &formatter.layout.groups;
+        for (index, requester) in
+            rounds.rounds.iter().filter_map(|round| round.log_index.zip(round.requester()))
+        {
             indices.push((
                 index,
-                groups.iter().position(|group| group.nodes.contains(asker)).unwrap_or(0) as u8,
+                groups.iter().position(|group| group.nodes.contains(requester)).unwrap_or(0) as u8,
             ));
         }
         indices.sort_by_cached_key(|(index, group)| u64::from(*index) << 8 | u64::from(*group));
-        Self { words, all, shows_indices: indices.windows(2).any(|pair| pair[0] == pair[1]) }
+        Self { formatter, rounds, shows_indices: indices.windows(2).any(|pair| pair[0] == pair[1]) }
     }
 
-    fn arg(&self, fact: Option<(ArgKind, u32)>) -> Option<String> {
-        fact.map(|(kind, word)| self.words.arg(Arg::Packed(kind, word)))
+    fn format_arg(&self, fact: Option<(ArgKind, u32)>) -> Option<String> {
+        fact.map(|(kind, word)| self.formatter.format_arg(Arg::Packed(kind, word)))
     }
 
     /// Looks up a named argument in a round's request, falling back to the rule that opened the round.
-    fn fact(&self, round: &Round, name: &str) -> Option<(ArgKind, u32)> {
-        let spec = self.words.spec;
-        let asked = round.request.and_then(|request| message_fact(spec, request, name));
-        asked.or_else(|| rule_fact(spec, round.opening?, name))
+    fn round_argument(&self, round: &Round, name: &str) -> Option<(ArgKind, u32)> {
+        let spec = self.formatter.spec;
+        let asked = round.request.and_then(|request| message_arg(spec, request, name));
+        asked.or_else(|| rule_arg(spec, round.opening_rule?, name))
     }
 
     /// The entry that a round replicates, without its index.
-    fn entry(&self, round: &Round) -> Option<String> {
-        let (asker, index, run) = (round.asker()?, round.index?, self.words.run);
-        let number = |name| Some(rule_fact(self.words.spec, round.opening?, name)?.1);
+    fn round_entry_label(&self, round: &Round) -> Option<String> {
+        let (requester, index, run) = (round.requester()?, round.log_index?, self.formatter.run);
+        let number = |name| Some(rule_arg(self.formatter.spec, round.opening_rule?, name)?.1);
         let request = number("client").zip(number("seq")).and_then(|(client, seq)| {
-            run.history().place(RequestId { client: ClientId(client.checked_sub(1)? as u16), seq })
+            run.history().operation_index(RequestId { client: ClientId(client.checked_sub(1)? as u16), seq })
         });
         // A service built on a log numbers its own requests, independently of the run's clients.
-        let has_own_requests = self.words.layout.groups.iter().any(|group| group.body == Body::Client);
+        let has_own_requests =
+            self.formatter.layout.groups.iter().any(|group| group.body == NodeShape::Client);
         let operation = request.and_then(|place| run.history().operations().get(place as usize));
         let asked = operation.filter(|own| !has_own_requests && !matches!(own.command.op, Op::Pair { .. }));
         let epoch = round.request.map(|request| request.args[0]).or(number("term"));
-        let logged = || self.words.held(asker, epoch?, index);
-        let asked = asked.map(|own| self.words.entry(asker, Index(index), own.command));
-        asked.or_else(|| self.arg(self.fact(round, "value"))).or_else(logged)
+        let logged = || self.formatter.past_entry_label(requester, epoch?, index);
+        let asked = asked.map(|own| self.formatter.entry_label(requester, Index(index), own.command));
+        asked.or_else(|| self.format_arg(self.round_argument(round, "value"))).or_else(logged)
     }
 
     /// Labels the entry that a node loses at `index`. Includes its value only if exactly one other entry has ever
     /// had that index.
-    fn lost_entry(&self, index: u32, place: usize, successor: Option<String>) -> String {
-        let earlier =
-            self.all.rounds.iter().filter(|round| round.index == Some(index) && round.start < place);
-        let mut others =
-            earlier.map(|round| self.entry(round)).filter(|entry| entry.is_none() || *entry != successor);
-        let only = others.next().filter(|_| others.next().is_none() && self.all.records.start == 0);
-        self.with_index(only.flatten(), index)
+    fn lost_entry_label(&self, index: u32, place: usize, successor: Option<String>) -> String {
+        let earlier = self
+            .rounds
+            .rounds
+            .iter()
+            .filter(|round| round.log_index == Some(index) && round.start_record < place);
+        let mut others = earlier
+            .map(|round| self.round_entry_label(round))
+            .filter(|entry| entry.is_none() || *entry != successor);
+        let only = others.next().filter(|_| others.next().is_none() && self.rounds.records.start == 0);
+        self.label_with_index(only.flatten(), index)
     }
 
-    fn with_index(&self, entry: Option<String>, index: u32) -> String {
-        match entry.map(|entry| if entry == NOTHING { said!(self.words.lang, "no-op") } else { entry }) {
+    fn label_with_index(&self, entry: Option<String>, index: u32) -> String {
+        match entry
+            .map(|entry| if entry == EMPTY_SYMBOL { said!(self.formatter.lang, "no-op") } else { entry })
+        {
             Some(entry) if !self.shows_indices => entry,
             Some(entry) => format!("{entry} #{index}"),
             None => format!("#{index}"),
@@ -78,23 +87,29 @@ impl<'a> Texts<'a> {
     }
 
     /// The entry that a node had at an index in an epoch.
-    fn entry_at(&self, node: NodeId, epoch: u32, index: u32) -> String {
-        let only =
-            || self.all.rounds.iter().find(|round| round.index == Some(index) && round.asker() == Some(node));
+    fn entry_label_at(&self, node: NodeId, epoch: u32, index: u32) -> String {
+        let only = || {
+            self.rounds
+                .rounds
+                .iter()
+                .find(|round| round.log_index == Some(index) && round.requester() == Some(node))
+        };
         let entry = self
-            .words
-            .held(node, epoch, index)
-            .or_else(|| self.entry(only().filter(|_| !self.shows_indices)?));
-        self.with_index(entry, index)
+            .formatter
+            .past_entry_label(node, epoch, index)
+            .or_else(|| self.round_entry_label(only().filter(|_| !self.shows_indices)?));
+        self.label_with_index(entry, index)
     }
 
-    pub(crate) fn title(&self, round: &Round) -> String {
-        let (words, first) = (self.words, round.messages.first().map(|message| &self.all.messages[*message]));
+    pub(crate) fn round_title(&self, round: &Round) -> String {
+        let (words, first) =
+            (self.formatter, round.messages.first().map(|message| &self.rounds.messages[*message]));
         let Some(kind) = round.kind else {
-            let label = first.map(|first| words.message(first.from, &first.fact)).unwrap_or_default();
+            let label =
+                first.map(|first| words.message_label(first.from, &first.contents)).unwrap_or_default();
             let epoch = first
                 .filter(|_| words.spec.rounds.is_empty())
-                .and_then(|first| words.epoch(first.fact.args[0]));
+                .and_then(|first| words.epoch_label(first.contents.args[0]));
             let mut letters = label.chars();
             let label: String =
                 letters.next().into_iter().map(|first| first.to_ascii_uppercase()).chain(letters).collect();
@@ -103,52 +118,54 @@ impl<'a> Texts<'a> {
                 |epoch| format!("{label}{}{epoch}", words.lang.marks().comma),
             );
         };
-        words.filled(kind.heading, &|name| match name {
-            "entry" => self.with_index(self.entry(round), round.index.unwrap_or(0)),
-            "value" if round.is_all_to_all() => self.values(round).join(" / "),
-            _ => self.arg(self.fact(round, name)).unwrap_or_else(|| "…".to_owned()),
+        words.fill_template(kind.heading, &|name| match name {
+            "entry" => self.label_with_index(self.round_entry_label(round), round.log_index.unwrap_or(0)),
+            "value" if round.is_all_to_all() => self.distinct_vote_values(round).join(" / "),
+            _ => self.format_arg(self.round_argument(round, name)).unwrap_or_else(|| "…".to_owned()),
         })
     }
 
     /// The value that a vote is for.
-    fn value(&self, vote: &Message) -> Option<String> {
-        let word = self.words.spec.messages.get(usize::from(vote.fact.code))?;
-        let value = word.args.iter().zip(vote.fact.args).find(|((_, kind), _)| *kind == ArgKind::Value);
-        let nil = || (word.tone == Tone::No).then(|| said!(self.words.lang, "nil"));
-        self.arg(value.map(|((_, kind), word)| (*kind, word))).or_else(nil)
+    fn vote_value(&self, vote: &RoundMessage) -> Option<String> {
+        let word = self.formatter.spec.messages.get(usize::from(vote.contents.code))?;
+        let value = word.args.iter().zip(vote.contents.args).find(|((_, kind), _)| *kind == ArgKind::Value);
+        let nil = || (word.tone == MessageTone::No).then(|| said!(self.formatter.lang, "nil"));
+        self.format_arg(value.map(|((_, kind), word)| (*kind, word))).or_else(nil)
     }
 
     /// Returns the distinct values that a round's votes support.
-    fn values(&self, round: &Round) -> Vec<String> {
+    fn distinct_vote_values(&self, round: &Round) -> Vec<String> {
         let (mut facts, mut values): (Vec<Fact>, _) = (Vec::new(), Vec::new());
-        for vote in round.messages.iter().map(|message| &self.all.messages[*message]) {
-            if !facts.contains(&vote.fact) {
-                facts.push(vote.fact);
-                values.extend(self.value(vote).filter(|value| !values.contains(value)));
+        for vote in round.messages.iter().map(|message| &self.rounds.messages[*message]) {
+            if !facts.contains(&vote.contents) {
+                facts.push(vote.contents);
+                values.extend(self.vote_value(vote).filter(|value| !values.contains(value)));
             }
         }
         values
     }
 
     /// Returns a label with a vote's value, unless the round's heading already makes the value clear.
-    pub(super) fn vote(&self, round: &Round, vote: &Message) -> Option<String> {
-        let is_nil = self.words.spec.messages.get(usize::from(vote.fact.code))?.tone == Tone::No;
-        let differs = |message: &usize| self.all.messages[*message].fact != vote.fact;
-        self.value(vote)
-            .filter(|_| is_nil || round.messages.iter().step_by(round.askers.len().max(2) - 1).any(differs))
+    pub(super) fn vote_label(&self, round: &Round, vote: &RoundMessage) -> Option<String> {
+        let is_nil =
+            self.formatter.spec.messages.get(usize::from(vote.contents.code))?.tone == MessageTone::No;
+        let differs = |message: &usize| self.rounds.messages[*message].contents != vote.contents;
+        self.vote_value(vote).filter(|_| {
+            is_nil || round.messages.iter().step_by(round.requesters.len().max(2) - 1).any(differs)
+        })
     }
 
     /// The tally of a round in a few words, or why it has none.
-    pub(crate) fn summary(&self, round: &Round) -> String {
-        let lang = self.words.lang;
+    pub(crate) fn tally_summary(&self, round: &Round) -> String {
+        let lang = self.formatter.lang;
         let Some(tally) = round.tally() else {
-            return round.index.map(|_| said!(lang, "asynchronous: no votes")).unwrap_or_default();
+            return round.log_index.map(|_| said!(lang, "asynchronous: no votes")).unwrap_or_default();
         };
         let (votes, needed, total) = (tally.count.votes, tally.count.needed, tally.count.total);
-        let is_late = |(_, answer, _): &&(NodeId, Answer, bool)| *answer == Answer::Late;
+        let is_late = |(_, answer, _): &&(NodeId, VoterResponse, bool)| *answer == VoterResponse::Late;
         let late = || {
-            self.all
-                .answers(round, self.words.run)
+            self.rounds
+                .voter_responses(round, self.formatter.run)
                 .iter()
                 .filter(is_late)
                 .map(|(node, ..)| tally.count.weight_of(*node))
@@ -180,15 +197,18 @@ impl<'a> Texts<'a> {
     }
 
     /// Describes a round in full sentences, for screen readers.
-    pub(super) fn spoken(&self, round: &Round, title: &str) -> String {
-        let (words, lang) = (self.words, self.words.lang);
-        let few = |nodes: NodeSet| match nodes.len() {
+    pub(super) fn describe_round(&self, round: &Round, title: &str) -> String {
+        let (words, lang) = (self.formatter, self.formatter.lang);
+        let format_nodes = |nodes: NodeSet| match nodes.len() {
             0..=LISTED_MAX => {
-                listed_with_and(&nodes.iter().map(|node| words.names.of(node)).collect::<Vec<_>>(), lang)
+                join_with_and(&nodes.iter().map(|node| words.names.of(node)).collect::<Vec<_>>(), lang)
             }
             count => said!(lang, "{count} nodes", count),
         };
-        let (askers, ms) = (few(round.askers), words.run.trace().records()[round.start].at().as_ms().round());
+        let (askers, ms) = (
+            format_nodes(round.requesters),
+            words.run.trace().records()[round.start_record].at().as_ms().round(),
+        );
         let mut sentences = vec![said!(lang, "{title}, sent by {askers} at {ms} ms.", title, askers, ms)];
         sentences.extend(round.tally().map(|tally| {
             let (votes, needed, total) = (tally.count.votes, tally.count.needed, tally.count.total);
@@ -207,113 +227,119 @@ impl<'a> Texts<'a> {
                 needed
             )
         }));
-        let (unheard, answers): (Vec<_>, Vec<_>) = self
-            .all
-            .answers(round, words.run)
+        let (undelivered, answers): (Vec<_>, Vec<_>) = self
+            .rounds
+            .voter_responses(round, words.run)
             .into_iter()
-            .partition(|(_, answer, is_reply)| *answer == Answer::Down && *is_reply);
+            .partition(|(_, answer, is_reply)| *answer == VoterResponse::Down && *is_reply);
         for (answer, name) in [
-            (Answer::Yes, if round.tally().is_some() { text!("Counted") } else { text!("Received") }),
-            (Answer::Late, text!("Too late")),
-            (Answer::No, text!("Said no")),
-            (Answer::Down, text!("Down")),
-            (Answer::Cut, text!("Cut off")),
-            (Answer::Lost, text!("Message lost")),
-            (Answer::DiskStalled, text!("Disk stalled")),
-            (Answer::Waiting, text!("No reply")),
+            (VoterResponse::Yes, if round.tally().is_some() { text!("Counted") } else { text!("Received") }),
+            (VoterResponse::Late, text!("Too late")),
+            (VoterResponse::No, text!("Said no")),
+            (VoterResponse::Down, text!("Down")),
+            (VoterResponse::Cut, text!("Cut off")),
+            (VoterResponse::Lost, text!("Message lost")),
+            (VoterResponse::DiskStalled, text!("Disk stalled")),
+            (VoterResponse::Waiting, text!("No reply")),
         ] {
             let nodes: NodeSet =
                 answers.iter().filter(|(_, own, _)| *own == answer).map(|(node, ..)| *node).collect();
             let (colon, stop) = (lang.marks().colon, lang.marks().stop);
             sentences.extend(
-                (!nodes.is_empty()).then(|| format!("{}{colon}{}{stop}", name.get(lang), few(nodes))),
+                (!nodes.is_empty())
+                    .then(|| format!("{}{colon}{}{stop}", name.get(lang), format_nodes(nodes))),
             );
         }
-        if !unheard.is_empty() {
-            let nodes = few(unheard.iter().map(|(node, ..)| *node).collect());
+        if !undelivered.is_empty() {
+            let nodes = format_nodes(undelivered.iter().map(|(node, ..)| *node).collect());
             sentences.push(said!(lang, "Replied while the receiver was down: {nodes}.", nodes));
         }
         sentences.join(lang.marks().space)
     }
 
-    fn is_lie(&self, message: &Message) -> bool {
-        let (trace, spec) = (self.words.run.trace(), self.words.spec);
-        trace.message(&trace.records()[message.sent], spec).is_some_and(|name| trace.is_lie(name, spec))
+    fn is_falsified(&self, message: &RoundMessage) -> bool {
+        let (trace, spec) = (self.formatter.run.trace(), self.formatter.spec);
+        trace
+            .message(&trace.records()[message.send_record], spec)
+            .is_some_and(|name| trace.is_lie(name, spec))
     }
 
-    pub(crate) fn label(&self, message: &Message) -> String {
-        let label = self.words.message(message.from, &message.fact);
-        if self.is_lie(message) { said!(self.words.lang, "lie: {label}", label) } else { label }
+    pub(crate) fn message_label(&self, message: &RoundMessage) -> String {
+        let label = self.formatter.message_label(message.from, &message.contents);
+        if self.is_falsified(message) { said!(self.formatter.lang, "lie: {label}", label) } else { label }
     }
 
     /// Returns a request's label if the request differs from the one in its round's heading.
-    pub(super) fn difference(&self, round: &Round, request: &Message) -> Option<String> {
-        let name = self.words.spec.messages.get(usize::from(request.fact.code))?.name;
+    pub(super) fn differing_request_label(&self, round: &Round, request: &RoundMessage) -> Option<String> {
+        let name = self.formatter.spec.messages.get(usize::from(request.contents.code))?.name;
         let differs = match round.kind {
             Some(kind) => kind.requests.first() != Some(&name),
-            None => round
-                .request
-                .is_some_and(|first| self.words.message(request.from, &first) != self.label(request)),
+            None => round.request.is_some_and(|first| {
+                self.formatter.message_label(request.from, &first) != self.message_label(request)
+            }),
         };
-        (differs || self.is_lie(request)).then(|| self.label(request))
+        (differs || self.is_falsified(request)).then(|| self.message_label(request))
     }
 
     /// Labels a reply that acknowledges an earlier entry than the one that its round replicates.
-    pub(super) fn acknowledged(&self, round: &Round, reply: &Message) -> String {
-        let names = round.kind.and_then(|kind| kind.log).map_or(&[][..], |log| log.index);
-        let index = names.iter().find_map(|name| message_fact(self.words.spec, reply.fact, name));
-        let entry = index.map(|(_, index)| self.entry_at(reply.to, reply.fact.args[0], index));
-        entry.map(|entry| said!(self.words.lang, "stores {entry}", entry)).unwrap_or_default()
+    pub(super) fn partial_ack_label(&self, round: &Round, reply: &RoundMessage) -> String {
+        let names = round.kind.and_then(|kind| kind.log_args).map_or(&[][..], |log| log.reply_index_args);
+        let index = names.iter().find_map(|name| message_arg(self.formatter.spec, reply.contents, name));
+        let entry = index.map(|(_, index)| self.entry_label_at(reply.to, reply.contents.args[0], index));
+        entry.map(|entry| said!(self.formatter.lang, "stores {entry}", entry)).unwrap_or_default()
     }
 
     /// Prefixes a mark's text with the number of nodes that it represents, if there are several.
-    pub(super) fn counted(&self, text: String, nodes: NodeSet) -> String {
+    pub(super) fn with_node_count(&self, text: String, nodes: NodeSet) -> String {
         match nodes.len() {
             0 | 1 => text,
             count if text.is_empty() => count.to_string(),
-            count => format!("{count}{}{text}", self.words.lang.marks().colon),
+            count => format!("{count}{}{text}", self.formatter.lang.marks().colon),
         }
     }
 
     /// Labels a client's request at the node that represents the client, such as a proposer.
-    pub(super) fn wish(&self, op: Op) -> String {
-        match op.value().filter(|_| self.words.layout.chosen.is_some()) {
-            Some(value) => said!(self.words.lang, "wants {value}", value = self.words.value(value)),
-            None => self.words.request(op),
+    pub(super) fn client_request_label(&self, op: Op) -> String {
+        match op.value().filter(|_| self.formatter.layout.chosen.is_some()) {
+            Some(value) => {
+                said!(self.formatter.lang, "wants {value}", value = self.formatter.format_value(value))
+            }
+            None => self.formatter.request_label(op),
         }
     }
 
     /// Returns whether any protocol rule that fired in `event` defines a short note for the sequence diagram.
     pub(super) fn has_note(&self, event: u32) -> bool {
-        let (spec, records) = (self.words.spec, self.words.run.trace().event(event));
+        let (spec, records) = (self.formatter.spec, self.formatter.run.trace().event(event));
         records
             .iter()
             .filter_map(|record| record.rule())
-            .any(|rule| spec.note(spec.rules[usize::from(rule.code)].name).is_some())
+            .any(|rule| spec.rule_note(spec.rules[usize::from(rule.code)].name).is_some())
     }
 
     /// Formats the short note that the sequence diagram shows when `node` applies a protocol rule. `place` is the
     /// index of the rule's trace record.
-    pub(crate) fn note(&self, node: NodeId, rule: Fact, place: usize) -> Option<String> {
-        let (spec, trace) = (self.words.spec, self.words.run.trace());
-        let note = spec.note(spec.rules.get(usize::from(rule.code))?.name)?;
+    pub(crate) fn rule_note(&self, node: NodeId, rule: Fact, place: usize) -> Option<String> {
+        let (spec, trace) = (self.formatter.spec, self.formatter.run.trace());
+        let note = spec.rule_note(spec.rules.get(usize::from(rule.code))?.name)?;
         let cause = trace.sending(&trace.event(trace.event_of(place))[0]);
         let message = cause.and_then(|sent| Some((sent.node, sent.sends()?)));
         // Log indices refer to the requester's log.
-        let is_asked = |(_, fact): &(NodeId, Fact)| spec.messages[usize::from(fact.code)].tone == Tone::Plain;
-        let owner = message.filter(is_asked).map_or(node, |(sender, _)| sender);
-        let epoch = message.map_or(self.words.run.inspect(node).epoch, |(_, fact)| fact.args[0]);
-        Some(self.words.filled(note, &|name| match (
+        let is_request =
+            |(_, fact): &(NodeId, Fact)| spec.messages[usize::from(fact.code)].tone == MessageTone::Plain;
+        let owner = message.filter(is_request).map_or(node, |(sender, _)| sender);
+        let epoch = message.map_or(self.formatter.run.inspect(node).epoch, |(_, fact)| fact.args[0]);
+        Some(self.formatter.fill_template(note, &|name| match (
             name.chars().next(),
-            rule_fact(spec, rule, name.trim_start_matches(['@', '~'])),
+            rule_arg(spec, rule, name.trim_start_matches(['@', '~'])),
         ) {
-            (Some('@'), Some((_, index))) => self.entry_at(owner, epoch, index),
-            (Some('~'), Some((_, index))) => self.lost_entry(
+            (Some('@'), Some((_, index))) => self.entry_label_at(owner, epoch, index),
+            (Some('~'), Some((_, index))) => self.lost_entry_label(
                 index,
                 place,
-                message.and_then(|(sender, _)| self.words.held(sender, epoch, index)),
+                message.and_then(|(sender, _)| self.formatter.past_entry_label(sender, epoch, index)),
             ),
-            (_, fact) => self.arg(fact).unwrap_or_default(),
+            (_, fact) => self.format_arg(fact).unwrap_or_default(),
         }))
     }
 }

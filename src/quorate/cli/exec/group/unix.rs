@@ -58,14 +58,14 @@ impl Drop for Group {
 /// Adopts the daemons that nodes start, and kills them on drop.
 pub struct Reaper {
     /// Child processes inherited from a shell that replaced itself with this command. They must not be killed.
-    inherited: Vec<Pid>,
+    inherited_children: Vec<Pid>,
 }
 
 impl Reaper {
     pub fn new() -> Self {
         #[cfg(target_os = "linux")]
         let _ = rustix::process::set_child_subreaper(Some(getpid()));
-        Self { inherited: children(&process_table(), getpid()) }
+        Self { inherited_children: children(&process_table(), getpid()) }
     }
 }
 
@@ -76,7 +76,7 @@ impl Drop for Reaper {
         // Repeat, because killing a process orphans its children, which this process then adopts.
         loop {
             let mut orphans = children(&process_table(), getpid());
-            orphans.retain(|pid| !self.inherited.contains(pid) && reap(*pid).is_ok());
+            orphans.retain(|pid| !self.inherited_children.contains(pid) && reap(*pid).is_ok());
             if orphans.is_empty() {
                 return;
             }

@@ -123,32 +123,32 @@ impl Protocol for Node {
         Config { all: NodeSet::full(setup.rule.nodes()), flaws: Flaws::of(setup.settings) }
     }
 
-    fn boot(disk: Disk, turn: &mut Turn<'_, Self>) -> Self {
-        turn.because(Why::Start {});
-        let disk = if turn.config.flaws.forgets { Disk::default() } else { disk };
-        if turn.me != CHOOSER && disk.chosen.is_none() {
-            turn.set_timer(Timer::Ask, PATIENCE);
+    fn boot(disk: Disk, ctx: &mut StepContext<'_, Self>) -> Self {
+        ctx.because(Why::Start {});
+        let disk = if ctx.config.flaws.forgets { Disk::default() } else { disk };
+        if ctx.me != CHOOSER && disk.chosen.is_none() {
+            ctx.set_timer(Timer::Ask, PATIENCE);
         }
         Self { disk }
     }
 
-    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_, Self>) {
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_, Self>) {
         match input {
-            Input::Request { id, op } => self.on_request(Command { request: id, op }, turn),
+            Input::Request { id, op } => self.on_request(Command { request: id, op }, ctx),
             Input::Message { message: Message::Chosen(Chosen { command }), .. } => {
-                turn.because(Why::Learn { value: command.op.value() });
-                self.learn(command, turn);
+                ctx.because(Why::Learn { value: command.op.value() });
+                self.learn(command, ctx);
             }
             Input::Message { from, message: Message::Ask(_) } => {
-                turn.because(Why::Tell { node: from });
+                ctx.because(Why::Tell { node: from });
                 if let Some(command) = self.disk.chosen {
-                    turn.send(from, Chosen { command });
+                    ctx.send(from, Chosen { command });
                 }
             }
             Input::Timer(Timer::Ask) => {
-                turn.because(Why::Ask {});
-                turn.send(CHOOSER, Ask {});
-                turn.set_timer(Timer::Ask, PATIENCE);
+                ctx.because(Why::Ask {});
+                ctx.send(CHOOSER, Ask {});
+                ctx.set_timer(Timer::Ask, PATIENCE);
             }
         }
     }
@@ -159,20 +159,20 @@ impl Protocol for Node {
         Inspection { role: role as u8, epoch: decided.is_some().into(), decided, ..Inspection::default() }
     }
 
-    fn fields(&self, _: &Config, out: &mut Vec<Field>) {
+    fn fields(&self, _: &Config, out: &mut Vec<InspectorField>) {
         fields!(out; Disk "chosen" = self.value());
     }
 }
 
 impl Node {
-    fn on_request(&mut self, command: Command, turn: &mut Turn<'_, Self>) {
-        if turn.me != CHOOSER {
-            return turn.reply(command.request, Outcome::Redirect(Some(CHOOSER)));
+    fn on_request(&mut self, command: Command, ctx: &mut StepContext<'_, Self>) {
+        if ctx.me != CHOOSER {
+            return ctx.reply(command.request, Outcome::Redirect(Some(CHOOSER)));
         }
         if self.disk.chosen.is_none() && matches!(command.op, Op::Write { .. }) {
-            turn.because(Why::Choose { value: command.op.value() });
-            self.learn(command, turn);
-            turn.tell(turn.config.all.minus(NodeSet::only(turn.me)), Chosen { command });
+            ctx.because(Why::Choose { value: command.op.value() });
+            self.learn(command, ctx);
+            ctx.broadcast(ctx.config.all.minus(NodeSet::only(ctx.me)), Chosen { command });
         }
         let outcome = if matches!(command.op, Op::Read { .. }) {
             Outcome::Value(self.value())
@@ -181,13 +181,13 @@ impl Node {
         } else {
             Outcome::Refused
         };
-        turn.reply(command.request, outcome);
+        ctx.reply(command.request, outcome);
     }
 
-    fn learn(&mut self, command: Command, turn: &mut Turn<'_, Self>) {
-        turn.persist(&mut self.disk, command);
-        turn.decide(Index(0), command);
-        turn.cancel_timer(Timer::Ask);
+    fn learn(&mut self, command: Command, ctx: &mut StepContext<'_, Self>) {
+        ctx.persist(&mut self.disk, command);
+        ctx.decide(Index(0), command);
+        ctx.cancel_timer(Timer::Ask);
     }
 
     fn value(&self) -> Option<Value> {

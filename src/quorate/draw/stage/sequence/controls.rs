@@ -1,21 +1,21 @@
 //! The tap targets of a sequence diagram, and the positions to which a crash can be dragged.
 
-use super::super::parts::{rect, way};
-use super::super::{Sight, Target, Thing};
-use super::Sequence;
-use super::frame::RADIUS;
+use super::super::primitives::{polyline_path, rect};
+use super::super::{DiagramInput, InteractiveItem, TapTarget};
+use super::SequenceDrawing;
+use super::frame::MARKER_RADIUS;
 use crate::draw::Shape;
 use crate::model::{NodeSet, Time, said};
 use crate::sim::MessageName;
-use crate::view::scene::geometry::{Point, Rect, along, beside};
-use crate::view::scene::wording::Wording;
-use crate::view::sequence::{Arrow, Mark, MarkKind, Step};
+use crate::view::scene::geometry::{Point, Rect, distance_to_segment, lerp_point};
+use crate::view::scene::wording::SceneFormatter;
+use crate::view::sequence::{LaneMark, MarkKind, SequenceArrow, SequenceStep};
 use std::ops::Range;
 
 /// The distance within which an arrow can be tapped, in pixels.
-const REACH: f64 = 12.0;
+const TAP_RADIUS_PX: f64 = 12.0;
 /// The maximum number of messages that are keyboard-focusable at once.
-const MESSAGES_MAX: usize = 300;
+const FOCUSABLE_MESSAGES_MAX: usize = 300;
 
 /// A place on a lane between two messages, to which a crash can be moved.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,89 +26,100 @@ pub struct CrashPosition {
     /// The time of the crash if it is moved here.
     pub at: Time,
     /// Text that describes when the crash would happen, relative to the node's previous or next message.
-    pub text: String,
+    pub description: String,
     /// Whether this is the crash's current position.
     pub is_current: bool,
 }
 
-fn is_answer(mark: &Mark) -> bool {
+fn is_reply(mark: &LaneMark) -> bool {
     match mark.kind {
-        MarkKind::Counted | MarkKind::Uncounted | MarkKind::Refusal | MarkKind::Plain => true,
-        MarkKind::Down | MarkKind::Stopped(_) | MarkKind::Fault(_) => false,
+        MarkKind::CountedVote | MarkKind::UncountedVote | MarkKind::Refusal | MarkKind::OtherResponse => true,
+        MarkKind::ReceiverDown | MarkKind::MessageLost(_) | MarkKind::Fault(_) => false,
     }
 }
 
 /// Returns the reply or event that is selected by tapping a step of the sequence diagram, if any.
-fn target(step: &Step) -> Option<Target> {
-    let answer = step.mark.iter().chain(&step.own_vote).find(|mark| is_answer(mark));
+fn tap_target(step: &SequenceStep) -> Option<TapTarget> {
+    let answer = step.mark.iter().chain(&step.own_vote).find(|mark| is_reply(mark));
     answer
-        .map(|mark| Target::Answer(mark.event))
-        .or(step.is_event().then_some(Target::Step((step.lane, step.at))))
+        .map(|mark| TapTarget::Reply(mark.event))
+        .or(step.is_send_or_receive().then_some(TapTarget::Step((step.lane, step.at))))
 }
 
-impl Sequence {
+impl SequenceDrawing {
     /// Returns the index of the step that shows an event or reply.
-    pub(super) fn step_of(&self, chosen: Target) -> Option<usize> {
-        let is_at = |step: &Step| step.is_event() && chosen == Target::Step((step.lane, step.at));
-        self.diagram.steps.iter().rposition(|step| target(step) == Some(chosen) || is_at(step))
+    pub(super) fn find_step(&self, chosen: TapTarget) -> Option<usize> {
+        let is_at = |step: &SequenceStep| {
+            step.is_send_or_receive() && chosen == TapTarget::Step((step.lane, step.at))
+        };
+        self.diagram.steps.iter().rposition(|step| tap_target(step) == Some(chosen) || is_at(step))
     }
 
-    pub(super) fn name_of(&self, sight: &Sight, arrow: &Arrow) -> Option<MessageName> {
+    pub(super) fn message_name(&self, sight: &DiagramInput, arrow: &SequenceArrow) -> Option<MessageName> {
         let trace = sight.run.trace();
-        trace.message(trace.records().get(arrow.sent?)?, sight.run.spec())
+        trace.message(trace.records().get(arrow.send_record?)?, sight.run.spec())
     }
 
     /// Returns the bounds in the image of the sequence diagram step with this index.
     fn step_area(&self, step: usize) -> Rect {
-        let (own, place) = (&self.diagram.steps[step], &self.layout.places[step]);
-        let around = Rect::at((place.leave, self.frame.lane(own.lane)), (2.0 * RADIUS, 2.0 * RADIUS));
-        self.shown(
+        let (own, place) = (&self.diagram.steps[step], &self.layout.steps[step]);
+        let around = Rect::from_centre(
+            (place.departure, self.geometry.lane_offset(own.lane)),
+            (2.0 * MARKER_RADIUS, 2.0 * MARKER_RADIUS),
+        );
+        self.image_rect(
             &place
-                .mark
-                .or(place.own_vote)
-                .map_or(around, |mark| mark.with(Rect::at(mark.centre(), (around.w, around.h)))),
+                .marker
+                .or(place.own_vote_marker)
+                .map_or(around, |mark| mark.union(Rect::from_centre(mark.centre(), (around.w, around.h)))),
         )
     }
 
     /// Returns the interactive items for the rounds, events and messages in the visible range, in chronological order.
-    pub(super) fn things(&self, sight: &Sight, visible: &Range<f64>) -> Vec<Thing> {
+    pub(super) fn interactive_items(
+        &self,
+        sight: &DiagramInput,
+        visible: &Range<f64>,
+    ) -> Vec<InteractiveItem> {
         let (words, lang, diagram) =
-            (Wording::new(sight.run, sight.layout, sight.lang), sight.lang, &self.diagram);
+            (SceneFormatter::new(sight.run, sight.layout, sight.lang), sight.lang, &self.diagram);
         let (mut things, mut messages) = (Vec::new(), 0);
         let mut add = |target, name, key: String, class: &str, shape| {
-            things.push(Thing {
+            things.push(InteractiveItem {
                 target,
                 name,
                 shape: Shape::group(class, vec![shape]).with("data-key", key),
             });
         };
-        let mut arrows = diagram.arrows.iter().filter(|arrow| arrow.sent.is_some()).collect::<Vec<_>>();
-        arrows.sort_by_cached_key(|arrow| arrow.from as u64);
+        let mut arrows =
+            diagram.arrows.iter().filter(|arrow| arrow.send_record.is_some()).collect::<Vec<_>>();
+        arrows.sort_by_cached_key(|arrow| arrow.from_step as u64);
         let mut arrows = arrows.into_iter().peekable();
-        for (index, (step, place)) in diagram.steps.iter().zip(&self.layout.places).enumerate() {
-            let is_seen = visible.contains(&place.leave);
+        for (index, (step, place)) in diagram.steps.iter().zip(&self.layout.steps).enumerate() {
+            let is_seen = visible.contains(&place.departure);
             if let Some((heading, area)) =
                 step.heading.map(|own| &diagram.headings[own]).zip(place.heading).filter(|_| is_seen)
             {
-                let shape = rect("node-focus", &self.shown(&area), 6.0);
+                let shape = rect("node-focus", &self.image_rect(&area), 6.0);
                 add(
-                    Target::Round(heading.start),
-                    heading.spoken.clone(),
-                    format!("r{}", heading.start),
+                    TapTarget::Round(heading.start_record),
+                    heading.accessible_text.clone(),
+                    format!("r{}", heading.start_record),
                     "sq-heading",
                     shape,
                 );
             }
-            if let Some(target) = target(step).filter(|_| is_seen) {
+            if let Some(target) = tap_target(step).filter(|_| is_seen) {
                 let (lane, time) = (&diagram.lanes[step.lane].name, step.at.as_ms().round());
-                let answer = step.mark.iter().chain(&step.own_vote).find(|mark| is_answer(mark));
+                let answer = step.mark.iter().chain(&step.own_vote).find(|mark| is_reply(mark));
                 let what = answer.map(|mark| match mark.kind {
-                    MarkKind::Counted => said!(lang, "{lane} says yes, and is counted", lane),
-                    MarkKind::Uncounted => said!(lang, "{lane} says yes, but is not counted", lane),
+                    MarkKind::CountedVote => said!(lang, "{lane} says yes, and is counted", lane),
+                    MarkKind::UncountedVote => said!(lang, "{lane} says yes, but is not counted", lane),
                     MarkKind::Refusal => said!(lang, "{lane} refuses", lane),
-                    MarkKind::Plain | MarkKind::Down | MarkKind::Stopped(_) | MarkKind::Fault(_) => {
-                        String::new()
-                    }
+                    MarkKind::OtherResponse
+                    | MarkKind::ReceiverDown
+                    | MarkKind::MessageLost(_)
+                    | MarkKind::Fault(_) => String::new(),
                 });
                 let what = what
                     .filter(|what| !what.is_empty())
@@ -119,8 +130,8 @@ impl Sequence {
                 let class = if answer.is_some() { "sq-answer" } else { "sq-event" };
                 let shape = rect(
                     "node-focus",
-                    &self.step_area(index).grown(if answer.is_some() { 3.0 } else { -2.0 }),
-                    RADIUS + 3.0,
+                    &self.step_area(index).expanded(if answer.is_some() { 3.0 } else { -2.0 }),
+                    MARKER_RADIUS + 3.0,
                 );
                 add(
                     target,
@@ -135,24 +146,25 @@ impl Sequence {
                     shape,
                 );
             }
-            while let Some(arrow) = arrows.next_if(|arrow| arrow.from == index) {
+            while let Some(arrow) = arrows.next_if(|arrow| arrow.from_step == index) {
                 let sent = arrow
-                    .sent
+                    .send_record
                     .and_then(|sent| sight.run.trace().records().get(sent))
-                    .filter(|_| is_seen && messages < MESSAGES_MAX);
+                    .filter(|_| is_seen && messages < FOCUSABLE_MESSAGES_MAX);
                 let Some(((record, fact), name)) =
-                    sent.and_then(|sent| Some((sent, sent.sends()?))).zip(self.name_of(sight, arrow))
+                    sent.and_then(|sent| Some((sent, sent.sends()?))).zip(self.message_name(sight, arrow))
                 else {
                     continue;
                 };
                 let (text, [from, to]) = (
-                    words.message(record.node, &fact),
+                    words.message_label(record.node, &fact),
                     [name.from, name.to].map(|node| words.names.of(node)),
                 );
-                let (start, end) = self.ends(arrow);
-                let shape = Shape::path("sc-reach", self.frame.segments(start, end).map(way).collect());
+                let (start, end) = self.arrow_endpoints(arrow);
+                let shape =
+                    Shape::path("sc-reach", self.geometry.wrap_line(start, end).map(polyline_path).collect());
                 let spoken = said!(lang, "Message from {from} to {to}: {text}", from, to, text);
-                add(Target::Message(name), spoken, format!("m{}", name.packed()), "sq-message", shape);
+                add(TapTarget::Message(name), spoken, format!("m{}", name.packed()), "sq-message", shape);
                 messages += 1;
             }
         }
@@ -161,37 +173,38 @@ impl Sequence {
 
     /// Returns the nearest message within tapping distance of a point on the unwrapped diagram, given in pixels.
     #[must_use]
-    pub fn message_at(&self, sight: &Sight, (x, y): (f64, f64)) -> Option<Target> {
+    pub fn message_at(&self, sight: &DiagramInput, (x, y): (f64, f64)) -> Option<TapTarget> {
         let point = (x / self.zoom, y / self.zoom);
-        let distances = self.diagram.arrows.iter().filter(|arrow| arrow.sent.is_some()).map(|arrow| {
-            let (from, to) = self.ends(arrow);
+        let distances = self.diagram.arrows.iter().filter(|arrow| arrow.send_record.is_some()).map(|arrow| {
+            let (from, to) = self.arrow_endpoints(arrow);
             (
-                self.frame
-                    .segments(from, to)
-                    .map(|[from, to]| beside(point, from, to))
+                self.geometry
+                    .wrap_line(from, to)
+                    .map(|[from, to]| distance_to_segment(point, from, to))
                     .fold(f64::MAX, f64::min),
                 arrow,
             )
         });
         let nearest = distances
-            .filter(|(far, _)| far * self.zoom <= REACH)
+            .filter(|(far, _)| far * self.zoom <= TAP_RADIUS_PX)
             .min_by(|one, other| one.0.total_cmp(&other.0));
-        self.name_of(sight, nearest?.1).map(Target::Message)
+        self.message_name(sight, nearest?.1).map(TapTarget::Message)
     }
 
     /// Returns the bounds of a message or reply on the unwrapped diagram in pixels, as left, top, width and height.
     #[must_use]
-    pub fn area(&self, sight: &Sight, target: Target) -> Option<[f64; 4]> {
-        let area = if let Target::Message(name) = target {
-            let (from, to) = self
-                .ends(self.diagram.arrows.iter().rfind(|arrow| self.name_of(sight, arrow) == Some(name))?);
-            let [from, to] = self.frame.segments(from, to).next()?;
-            Rect::at(
-                along(from, to, 0.5),
+    pub fn target_bounds(&self, sight: &DiagramInput, target: TapTarget) -> Option<[f64; 4]> {
+        let area = if let TapTarget::Message(name) = target {
+            let (from, to) = self.arrow_endpoints(
+                self.diagram.arrows.iter().rfind(|arrow| self.message_name(sight, arrow) == Some(name))?,
+            );
+            let [from, to] = self.geometry.wrap_line(from, to).next()?;
+            Rect::from_centre(
+                lerp_point(from, to, 0.5),
                 ((to.0 - from.0).abs().min(120.0), (to.1 - from.1).abs().min(120.0)),
             )
         } else {
-            self.step_area(self.step_of(target)?)
+            self.step_area(self.find_step(target)?)
         };
         Some(self.in_pixels(&area))
     }
@@ -202,15 +215,15 @@ impl Sequence {
 
     /// Returns the nodes whose votes a round counted, and the round's hue.
     #[must_use]
-    pub fn votes(&self, round: usize) -> Option<(NodeSet, u8)> {
-        let heading = self.diagram.headings.iter().find(|heading| heading.start == round)?;
+    pub fn round_voters(&self, round: usize) -> Option<(NodeSet, u8)> {
+        let heading = self.diagram.headings.iter().find(|heading| heading.start_record == round)?;
         Some((heading.tally.as_ref()?.yes, heading.hue))
     }
 
     /// Returns each crash that starts in the diagram, as its index in the plan and the bounds of its marker in pixels.
     #[must_use]
-    pub fn crashes(&self) -> Vec<(usize, [f64; 4])> {
-        let crash = |(index, step): (usize, &Step)| {
+    pub fn crash_markers(&self) -> Vec<(usize, [f64; 4])> {
+        let crash = |(index, step): (usize, &SequenceStep)| {
             let MarkKind::Fault(Some(fault)) = step.mark.as_ref()?.kind else { return None };
             Some((fault, self.in_pixels(&self.step_area(index))))
         };
@@ -220,22 +233,24 @@ impl Sequence {
     /// Returns the positions to which a crash can be moved, which are before, between and after the messages on its
     /// lane.
     #[must_use]
-    pub fn positions(&self, sight: &Sight, fault: usize) -> Vec<CrashPosition> {
-        let (steps, places) = (&self.diagram.steps, &self.layout.places);
-        let is_crash =
-            |step: &Step| step.mark.as_ref().is_some_and(|mark| mark.kind == MarkKind::Fault(Some(fault)));
+    pub fn crash_positions(&self, sight: &DiagramInput, fault: usize) -> Vec<CrashPosition> {
+        let (steps, places) = (&self.diagram.steps, &self.layout.steps);
+        let is_crash = |step: &SequenceStep| {
+            step.mark.as_ref().is_some_and(|mark| mark.kind == MarkKind::Fault(Some(fault)))
+        };
         let Some(crash) = steps.iter().position(is_crash) else { return Vec::new() };
         let (lane, now, words) =
-            (steps[crash].lane, steps[crash].at, Wording::new(sight.run, sight.layout, sight.lang));
+            (steps[crash].lane, steps[crash].at, SceneFormatter::new(sight.run, sight.layout, sight.lang));
         let has_message = |step: &usize| {
-            steps[*step].lane == lane && (steps[*step].sends || !steps[*step].inbound.is_empty())
+            steps[*step].lane == lane
+                && (steps[*step].has_outgoing_arrow || !steps[*step].incoming_arrows.is_empty())
         };
         let own: Vec<usize> = (0..steps.len()).filter(has_message).collect();
         let describe = |step: usize| {
-            let sent = self.diagram.arrows.iter().find(|arrow| arrow.from == step);
-            let arrow = sent.or(steps[step].inbound.last().map(|arrow| &self.diagram.arrows[*arrow]));
-            let record = arrow.and_then(|arrow| sight.run.trace().records().get(arrow.sent?));
-            let label = record.and_then(|record| Some(words.message(record.node, &record.sends()?)));
+            let sent = self.diagram.arrows.iter().find(|arrow| arrow.from_step == step);
+            let arrow = sent.or(steps[step].incoming_arrows.last().map(|arrow| &self.diagram.arrows[*arrow]));
+            let record = arrow.and_then(|arrow| sight.run.trace().records().get(arrow.send_record?));
+            let label = record.and_then(|record| Some(words.message_label(record.node, &record.sends()?)));
             (
                 sent.is_some(),
                 label.unwrap_or_else(|| {
@@ -248,7 +263,7 @@ impl Sequence {
             let (before, after) = (gap.checked_sub(1).map(|gap| own[gap]), own.get(gap).copied());
             // A crash comes before everything else that happens at its time.
             let earliest =
-                before.map_or(steps[0].at.0.saturating_sub(1_000), |step| self.last_time(sight, step) + 1);
+                before.map_or(steps[0].at.0.saturating_sub(1_000), |step| self.step_end_us(sight, step) + 1);
             let latest = after.map_or(sight.frame.at.0.max(earliest), |step| steps[step].at.0);
             let is_current = before.is_none_or(|step| step < crash) && after.is_none_or(|step| crash < step);
             if earliest > latest && !is_current {
@@ -266,33 +281,42 @@ impl Sequence {
             } else {
                 Time(rounded.into_iter().find(|at| (earliest..=latest).contains(at)).unwrap_or(earliest))
             };
-            let start = before.map_or(self.frame.start, |step| places[step].leave);
-            let end = after.map_or(self.layout.end, |step| places[step].arrive);
+            let start = before.map_or(self.geometry.lane_start, |step| places[step].departure);
+            let end = after.map_or(self.layout.end, |step| places[step].arrival);
             let along = if is_current {
-                places[crash].arrive
+                places[crash].arrival
             } else if before.is_some() {
                 (start + 22.0).min((start + end) / 2.0)
             } else {
                 (end - 22.0).max(start)
             };
             let (lang, ms) = (sight.lang, at.as_ms());
-            let text = match (before.map(describe), after.map(describe)) {
+            let description = match (before.map(describe), after.map(describe)) {
                 (Some((true, message)), _) => said!(lang, "{ms} ms, after sending “{message}”", ms, message),
                 (Some((false, message)), _) => said!(lang, "{ms} ms, after “{message}” arrives", ms, message),
                 (None, Some((_, message))) => said!(lang, "{ms} ms, before “{message}”", ms, message),
                 (None, None) => said!(lang, "{ms} ms", ms),
             };
-            let (x, y): Point = self.frame.point(along, self.frame.lane(lane));
-            positions.push(CrashPosition { point: (x * self.zoom, y * self.zoom), at, text, is_current });
+            let (x, y): Point = self.geometry.image_point(along, self.geometry.lane_offset(lane));
+            positions.push(CrashPosition {
+                point: (x * self.zoom, y * self.zoom),
+                at,
+                description,
+                is_current,
+            });
         }
         positions
     }
 
     /// Returns the time at which a step's last message is sent. This can be after the step itself, because messages
     /// may wait for the disk.
-    fn last_time(&self, sight: &Sight, step: usize) -> u64 {
-        let sent =
-            self.diagram.arrows.iter().filter(|arrow| arrow.from == step).filter_map(|arrow| arrow.sent);
+    fn step_end_us(&self, sight: &DiagramInput, step: usize) -> u64 {
+        let sent = self
+            .diagram
+            .arrows
+            .iter()
+            .filter(|arrow| arrow.from_step == step)
+            .filter_map(|arrow| arrow.send_record);
         sent.filter_map(|sent| Some(sight.run.trace().records().get(sent)?.at().0))
             .fold(self.diagram.steps[step].at.0, u64::max)
     }

@@ -4,95 +4,108 @@
 //! For each position across the time axis, a *skyline* records how far along the axis the space is occupied. Every
 //! marker and label is placed beyond the skyline, so none can overlap.
 
-use super::frame::{BESIDE, Frame, HEADING, LARGE, LINE, RADIUS, SMALL, plain_width};
-use super::marks::{self, BAR};
-use crate::view::scene::geometry::{Rect, width};
-use crate::view::sequence::{Arrow, ArrowStyle, Diagram, Divider, Heading, Mark, MarkKind, Order, Step};
+use super::frame::{
+    HEADING_HEIGHTS, LARGE_FONT_SIZE, LINE_HEIGHT, MARKER_RADIUS, SMALL_FONT_SIZE, SequenceGeometry,
+    TEXT_LANE_OFFSET, regular_text_width,
+};
+use super::marks::{self, VOTES_BAR_WIDTH};
+use crate::view::scene::geometry::{Rect, estimate_text_width};
+use crate::view::sequence::{
+    ArrowStyle, Diagram, Divider, LaneMark, MarkKind, RoundHeading, SequenceArrow, SequenceStep, StepOrdering,
+};
 
 /// The candidate lengths of an arrow along the time axis. The longest one with which the diagram fits is used.
-const HOPS: [f64; 4] = [76.0, 58.0, 44.0, 32.0];
+const ARROW_LENGTHS: [f64; 4] = [76.0, 58.0, 44.0, 32.0];
 /// The length of an arrow along the time axis in a vertical diagram.
-const UPRIGHT_HOP: f64 = 32.0;
-const CLIENT_HOP: f64 = 16.0;
+const VERTICAL_ARROW_LENGTH: f64 = 32.0;
+const CLIENT_ARROW_LENGTH: f64 = 16.0;
 /// The arrow length to use when space is short.
-const TIGHT_HOP: f64 = 18.0;
+const TIGHT_ARROW_LENGTH: f64 = 18.0;
 /// A message arrow's length along the time axis when a vertical diagram of only the main events still does not fit.
-const FLAT_HOP: f64 = 8.0;
+const FLAT_ARROW_LENGTH: f64 = 8.0;
 /// The resolution of the skyline, which tracks the space that is already occupied, and the minimum distance between
 /// two labels.
-const CELL: f64 = 1.0;
-const GAP: f64 = 4.0;
+const SKYLINE_CELL_SIZE: f64 = 1.0;
+const LABEL_GAP: f64 = 4.0;
 /// The padding on each side of a label, so that two labels do not read as one.
-const SPACE: f64 = 3.5;
+const LABEL_PADDING: f64 = 3.5;
 
 /// The positions of a step's parts on the unwrapped diagram. In each area, `x` is along the time axis and `y` is
 /// across it.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Place {
+pub(super) struct StepLayout {
     /// The positions at which the step's first part begins, its incoming messages arrive and its outgoing messages
     /// leave.
     pub start: f64,
-    pub arrive: f64,
-    pub leave: f64,
+    pub arrival: f64,
+    pub departure: f64,
     /// The position along the time axis at which the heading of the round that starts with this diagram step begins.
-    pub opens: f64,
-    pub mark: Option<Rect>,
-    pub own_vote: Option<Rect>,
+    pub heading_start: f64,
+    pub marker: Option<Rect>,
+    pub own_vote_marker: Option<Rect>,
     pub note: Option<Rect>,
     pub label: Option<Rect>,
     pub heading: Option<Rect>,
 }
 
-impl Place {
-    fn areas(&mut self) -> impl Iterator<Item = &mut Rect> {
-        [&mut self.mark, &mut self.own_vote, &mut self.note, &mut self.label, &mut self.heading]
+impl StepLayout {
+    fn areas_mut(&mut self) -> impl Iterator<Item = &mut Rect> {
+        [&mut self.marker, &mut self.own_vote_marker, &mut self.note, &mut self.label, &mut self.heading]
             .into_iter()
             .flatten()
     }
 
     /// Moves the step along the time axis.
     fn shift(&mut self, by: f64) {
-        self.areas().for_each(|area| area.x += by);
-        (self.arrive, self.leave, self.opens) = (self.arrive + by, self.leave + by, self.opens + by);
+        self.areas_mut().for_each(|area| area.x += by);
+        (self.arrival, self.departure, self.heading_start) =
+            (self.arrival + by, self.departure + by, self.heading_start + by);
     }
 
     fn end(&mut self) -> f64 {
-        let leave = self.leave;
-        self.areas().map(|area| area.right()).fold(leave, f64::max)
+        let leave = self.departure;
+        self.areas_mut().map(|area| area.right()).fold(leave, f64::max)
     }
 }
 
-pub(super) struct Layout {
-    pub places: Vec<Place>,
+pub(super) struct SequenceLayout {
+    pub steps: Vec<StepLayout>,
     /// The positions of the current time and of the end of the unwrapped diagram.
-    pub now: f64,
+    pub now_position: f64,
     pub end: f64,
-    pub rows: usize,
+    pub row_count: usize,
 }
 
-impl Layout {
-    pub(super) fn of(diagram: &Diagram, frame: &Frame) -> Self {
-        if frame.is_upright {
-            let placed = |hop| {
-                let mut layout = Placer::new(diagram, frame, hop).place_all();
-                (0..diagram.headings.len()).for_each(|heading| layout.open_gap(diagram, frame, heading));
+impl SequenceLayout {
+    pub(super) fn compute(diagram: &Diagram, geometry: &SequenceGeometry) -> Self {
+        if geometry.is_vertical {
+            let placed = |arrow_length| {
+                let mut layout = StepPlacer::new(diagram, geometry, arrow_length).place_all();
+                (0..diagram.headings.len())
+                    .for_each(|heading| layout.insert_heading_gap(diagram, geometry, heading));
                 layout
             };
-            let fitting = |hop| Some(placed(hop)).filter(|layout| layout.end <= frame.start + frame.row);
-            return fitting(UPRIGHT_HOP).unwrap_or_else(|| match diagram.is_brief {
-                true => fitting(TIGHT_HOP).unwrap_or_else(|| placed(FLAT_HOP)),
-                false => placed(TIGHT_HOP),
+            let fitting = |arrow_length| {
+                Some(placed(arrow_length))
+                    .filter(|layout| layout.end <= geometry.lane_start + geometry.row_length)
+            };
+            return fitting(VERTICAL_ARROW_LENGTH).unwrap_or_else(|| match diagram.is_brief {
+                true => fitting(TIGHT_ARROW_LENGTH).unwrap_or_else(|| placed(FLAT_ARROW_LENGTH)),
+                false => placed(TIGHT_ARROW_LENGTH),
             });
         }
-        let mut best = Placer::new(diagram, frame, HOPS[HOPS.len() - 1]).place_all();
+        let mut best = StepPlacer::new(diagram, geometry, ARROW_LENGTHS[ARROW_LENGTHS.len() - 1]).place_all();
         // Steep arrows are easier to follow than a second row.
-        let tight = (best.rows == 2).then(|| Placer::new(diagram, frame, TIGHT_HOP).place_all());
-        if let Some(tight) = tight.filter(|tight| tight.rows == 1) {
+        let tight =
+            (best.row_count == 2).then(|| StepPlacer::new(diagram, geometry, TIGHT_ARROW_LENGTH).place_all());
+        if let Some(tight) = tight.filter(|tight| tight.row_count == 1) {
             return tight;
         }
-        for hop in HOPS.into_iter().rev().skip(1) {
-            let room = if frame.wraps { frame.row_start(best.rows) } else { frame.view };
-            let wider = (best.end <= room).then(|| Placer::new(diagram, frame, hop).place_all());
+        for arrow_length in ARROW_LENGTHS.into_iter().rev().skip(1) {
+            let room =
+                if geometry.wraps { geometry.row_start(best.row_count) } else { geometry.viewport_end };
+            let wider =
+                (best.end <= room).then(|| StepPlacer::new(diagram, geometry, arrow_length).place_all());
             match wider.filter(|wider| wider.end <= room) {
                 Some(wider) => best = wider,
                 None => break,
@@ -103,131 +116,162 @@ impl Layout {
 
     /// Inserts space for a heading across all lanes of a vertical diagram. This is done after the steps are placed,
     /// so that concurrent steps stay side by side.
-    fn open_gap(&mut self, diagram: &Diagram, frame: &Frame, heading: usize) {
-        let own = diagram.headings[heading].steps.0;
-        let at = self.places[own].opens;
+    fn insert_heading_gap(&mut self, diagram: &Diagram, geometry: &SequenceGeometry, heading: usize) {
+        let own = diagram.headings[heading].step_range.0;
+        let at = self.steps[own].heading_start;
         let is_later = |area: &Rect| area.left() > at - 0.1;
-        let earlier = self.places.iter_mut().flat_map(Place::areas).filter(|area| !is_later(area));
+        let earlier = self.steps.iter_mut().flat_map(StepLayout::areas_mut).filter(|area| !is_later(area));
         let top = earlier.map(|area| area.right() + 1.0).fold(at, f64::max);
-        let bottom = top + HEADING.1 + 3.0;
+        let bottom = top + HEADING_HEIGHTS.1 + 3.0;
         let by = bottom - at;
-        for (index, place) in self.places.iter_mut().enumerate() {
+        for (index, place) in self.steps.iter_mut().enumerate() {
             let stays = |area: Option<Rect>, point: f64| area.map_or(point <= at, |area| !is_later(&area));
-            let arrives_before =
-                stays(place.mark.or(place.own_vote.filter(|_| place.leave == place.arrive)), place.arrive);
-            let leaves_before =
-                place.leave == place.arrive && arrives_before || stays(place.own_vote, place.leave);
-            place.areas().filter(|area| is_later(area)).for_each(|area| area.x += by);
-            place.arrive += if arrives_before { 0.0 } else { by };
-            place.leave += if leaves_before { 0.0 } else { by };
+            let arrives_before = stays(
+                place.marker.or(place.own_vote_marker.filter(|_| place.departure == place.arrival)),
+                place.arrival,
+            );
+            let leaves_before = place.departure == place.arrival && arrives_before
+                || stays(place.own_vote_marker, place.departure);
+            place.areas_mut().filter(|area| is_later(area)).for_each(|area| area.x += by);
+            place.arrival += if arrives_before { 0.0 } else { by };
+            place.departure += if leaves_before { 0.0 } else { by };
             place.start += if place.start > at { by } else { 0.0 };
-            place.opens += if place.opens > at || place.opens == at && index > own { by } else { 0.0 };
+            place.heading_start +=
+                if place.heading_start > at || place.heading_start == at && index > own { by } else { 0.0 };
         }
         // The other requesters in an all-to-all round also send below its heading.
-        for arrow in diagram.arrows.iter().filter(|arrow| arrow.heading == Some(heading) && arrow.from >= own)
+        for arrow in
+            diagram.arrows.iter().filter(|arrow| arrow.heading == Some(heading) && arrow.from_step >= own)
         {
-            let ends =
-                diagram.arrows.iter().filter(|other| other.from == arrow.from).filter_map(|other| other.to);
-            let is_free = ends.map(|to| self.places[to].arrive).all(|end| end > bottom + UPRIGHT_HOP / 2.0);
-            let place = &mut self.places[arrow.from];
-            if is_free && place.own_vote.is_none() {
-                place.leave = place.leave.max(bottom + 3.0);
+            let ends = diagram
+                .arrows
+                .iter()
+                .filter(|other| other.from_step == arrow.from_step)
+                .filter_map(|other| other.to_step);
+            let is_free =
+                ends.map(|to| self.steps[to].arrival).all(|end| end > bottom + VERTICAL_ARROW_LENGTH / 2.0);
+            let place = &mut self.steps[arrow.from_step];
+            if is_free && place.own_vote_marker.is_none() {
+                place.departure = place.departure.max(bottom + 3.0);
             }
         }
-        let place = &mut self.places[own];
-        (place.opens, place.heading) =
-            (top + 2.0, Some(Rect::between((top, 2.0), (bottom, frame.across - 2.0))));
-        (self.now, self.end) = (self.now + by, self.end + by);
+        let place = &mut self.steps[own];
+        (place.heading_start, place.heading) =
+            (top + 2.0, Some(Rect::from_corners((top, 2.0), (bottom, geometry.row_size_across_lanes - 2.0))));
+        (self.now_position, self.end) = (self.now_position + by, self.end + by);
     }
 }
 
 /// The width of a heading above the lanes.
-pub(super) fn heading_width(heading: &Heading) -> f64 {
+pub(super) fn heading_width(heading: &RoundHeading) -> f64 {
     let summary = if heading.tally.is_some() {
-        BAR + 6.0 + width(&heading.summary, SMALL)
+        VOTES_BAR_WIDTH + 6.0 + estimate_text_width(&heading.summary, SMALL_FONT_SIZE)
     } else {
-        plain_width(&heading.summary, SMALL)
+        regular_text_width(&heading.summary, SMALL_FONT_SIZE)
     };
-    width(&heading.title, LARGE - 0.5).max(summary) + 10.0
+    estimate_text_width(&heading.title, LARGE_FONT_SIZE - 0.5).max(summary) + 10.0
 }
 
-struct Placer<'a> {
+struct StepPlacer<'a> {
     diagram: &'a Diagram,
-    frame: &'a Frame,
-    hop: f64,
-    places: Vec<Place>,
+    geometry: &'a SequenceGeometry,
+    arrow_length: f64,
+    placed_steps: Vec<StepLayout>,
     skyline: Vec<f64>,
     /// For each lane, the position at which its last step ends and whether that step has a marker or dot.
-    lanes: Vec<(f64, bool)>,
+    lane_ends: Vec<(f64, bool)>,
     /// The earliest position along the time axis at which the next diagram step may be placed, and the furthest
     /// position of any step so far.
-    floor: f64,
-    furthest: f64,
+    position_min: f64,
+    furthest_step_position: f64,
     /// The row of the wrapped diagram that is being filled, as (row index, index of its first step).
-    row: (usize, usize),
+    current_row: (usize, usize),
 }
 
-impl<'a> Placer<'a> {
-    fn new(diagram: &'a Diagram, frame: &'a Frame, hop: f64) -> Self {
-        let (skyline, lanes) =
-            (vec![0.0; (frame.across / CELL) as usize + 1], vec![(0.0, false); diagram.lanes.len()]);
-        let (places, floor, furthest, row) = Default::default();
-        let mut placer = Self { diagram, frame, hop, places, skyline, lanes, floor, furthest, row };
+impl<'a> StepPlacer<'a> {
+    fn new(diagram: &'a Diagram, geometry: &'a SequenceGeometry, arrow_length: f64) -> Self {
+        let (skyline, lane_ends) = (
+            vec![0.0; (geometry.row_size_across_lanes / SKYLINE_CELL_SIZE) as usize + 1],
+            vec![(0.0, false); diagram.lanes.len()],
+        );
+        let (placed_steps, position_min, furthest_step_position, current_row) = Default::default();
+        let mut placer = Self {
+            diagram,
+            geometry,
+            arrow_length,
+            placed_steps,
+            skyline,
+            lane_ends,
+            position_min,
+            furthest_step_position,
+            current_row,
+        };
         placer.begin_row(0, 0);
         placer
     }
 
     fn begin_row(&mut self, row: usize, step: usize) {
-        let start = self.frame.row_start(row);
-        self.skyline.fill(start - GAP + 1.0);
-        self.lanes.fill((start, false));
-        (self.floor, self.furthest, self.row) = (start + 12.0, start, (row, step));
+        let start = self.geometry.row_start(row);
+        self.skyline.fill(start - LABEL_GAP + 1.0);
+        self.lane_ends.fill((start, false));
+        (self.position_min, self.furthest_step_position, self.current_row) =
+            (start + 12.0, start, (row, step));
     }
 
-    fn place_all(mut self) -> Layout {
-        let (steps, frame) = (&self.diagram.steps, self.frame);
+    fn place_all(mut self) -> SequenceLayout {
+        let (steps, geometry) = (&self.diagram.steps, self.geometry);
         // The position in the previous row at which the messages to a row's first step arrive.
         let mut arrival = None;
-        while let Some(step) = steps.get(self.places.len()) {
-            let (index, mut place) = (self.places.len(), self.place(step));
-            let limit = frame.row_start(self.row.0 + 1);
-            if frame.wraps && place.end() > limit - 2.0 && index > self.row.1 {
-                let first = self.break_before(index);
-                self.places.truncate(first);
-                let causes =
-                    steps[first].inbound.iter().map(|arrow| self.earliest(&self.diagram.arrows[*arrow]));
-                let is_split = steps[first].mark.is_none() && steps[first].sends;
+        while let Some(step) = steps.get(self.placed_steps.len()) {
+            let (index, mut place) = (self.placed_steps.len(), self.place_step(step));
+            let limit = geometry.row_start(self.current_row.0 + 1);
+            if geometry.wraps && place.end() > limit - 2.0 && index > self.current_row.1 {
+                let first = self.choose_row_break(index);
+                self.placed_steps.truncate(first);
+                let causes = steps[first]
+                    .incoming_arrows
+                    .iter()
+                    .map(|arrow| self.earliest_arrival(&self.diagram.arrows[*arrow]));
+                let is_split = steps[first].mark.is_none() && steps[first].has_outgoing_arrow;
                 arrival = causes.reduce(f64::max).filter(|_| is_split).map(|at| at.min(limit - 3.0));
-                self.begin_row(self.row.0 + 1, first);
+                self.begin_row(self.current_row.0 + 1, first);
                 continue;
             }
-            self.take(step, &mut place);
-            place.arrive = arrival.take().unwrap_or(place.arrive);
-            self.places.push(place);
+            self.reserve(step, &mut place);
+            place.arrival = arrival.take().unwrap_or(place.arrival);
+            self.placed_steps.push(place);
         }
-        let is_flying = self.diagram.arrows.iter().any(|arrow| arrow.to.is_none());
-        let now = self.furthest + if is_flying { self.hop * 0.8 } else { 10.0 };
+        let is_flying = self.diagram.arrows.iter().any(|arrow| arrow.to_step.is_none());
+        let now = self.furthest_step_position + if is_flying { self.arrow_length * 0.8 } else { 10.0 };
         let end = self.skyline.iter().copied().fold(now, f64::max) + 10.0;
-        let limit = if frame.wraps { frame.row_start(self.row.0 + 1) - 0.5 } else { f64::MAX };
-        Layout { places: self.places, now: now.min(limit), end: end.min(limit), rows: self.row.0 + 1 }
+        let limit = if geometry.wraps { geometry.row_start(self.current_row.0 + 1) - 0.5 } else { f64::MAX };
+        SequenceLayout {
+            steps: self.placed_steps,
+            now_position: now.min(limit),
+            end: end.min(limit),
+            row_count: self.current_row.0 + 1,
+        }
     }
 
     /// Chooses the first step of the next row when the step at `index` does not fit. Prefers a late break that cuts
     /// few arrows.
-    fn break_before(&self, index: usize) -> usize {
-        let (steps, start) = (&self.diagram.steps, self.frame.row_start(self.row.0));
+    fn choose_row_break(&self, index: usize) -> usize {
+        let (steps, start) = (&self.diagram.steps, self.geometry.row_start(self.current_row.0));
         let cost = |first: &usize| {
             let ends_here = steps[*first].mark.is_none()
-                && steps[*first].sends
+                && steps[*first].has_outgoing_arrow
                 && steps[*first]
-                    .inbound
+                    .incoming_arrows
                     .iter()
                     .all(|arrow| self.diagram.arrows[*arrow].style != ArrowStyle::Client);
-            let crosses = |arrow: &&Arrow| {
-                arrow.from < *first && arrow.to.is_some_and(|to| to > *first || to == *first && !ends_here)
+            let crosses = |arrow: &&SequenceArrow| {
+                arrow.from_step < *first
+                    && arrow.to_step.is_some_and(|to| to > *first || to == *first && !ends_here)
             };
-            let unused =
-                self.places.get(*first).map_or(0.0, |place| 1.0 - (place.start - start) / self.frame.row);
+            let unused = self
+                .placed_steps
+                .get(*first)
+                .map_or(0.0, |place| 1.0 - (place.start - start) / self.geometry.row_length);
             let cut = self.diagram.arrows.iter().filter(crosses).map(|arrow| match arrow.style {
                 ArrowStyle::Faint => 0.3,
                 ArrowStyle::Client => 4.0,
@@ -237,255 +281,308 @@ impl<'a> Placer<'a> {
             ((cut.sum::<f64>().min(9.0)
                 + 5.0 * unused
                 + 24.0 * unused * unused
-                + if steps[*first].begins_something() { 0.0 } else { 4.0 })
+                + if steps[*first].can_start_row() { 0.0 } else { 4.0 })
                 * 100.0) as u64
         };
-        (self.row.1 + 1..=index).rev().min_by_key(cost).unwrap_or(index)
+        (self.current_row.1 + 1..=index).rev().min_by_key(cost).unwrap_or(index)
     }
 
     /// The earliest position at which an arrow can end.
-    fn earliest(&self, arrow: &Arrow) -> f64 {
-        let heading =
-            arrow.heading.map(|heading| &self.diagram.headings[heading]).filter(|_| !self.frame.is_upright);
+    fn earliest_arrival(&self, arrow: &SequenceArrow) -> f64 {
+        let heading = arrow
+            .heading
+            .map(|heading| &self.diagram.headings[heading])
+            .filter(|_| !self.geometry.is_vertical);
         // A client's arrow is short, but slants enough to clear the markers on the lanes that it crosses.
-        let lanes = self.diagram.steps[arrow.from].lane.abs_diff(arrow.lane);
+        let lanes = self.diagram.steps[arrow.from_step].lane.abs_diff(arrow.to_lane);
         let least = if arrow.style == ArrowStyle::Client {
-            (CLIENT_HOP * (1.0 + lanes as f64) / 2.0).min(self.hop * 1.2)
+            (CLIENT_ARROW_LENGTH * (1.0 + lanes as f64) / 2.0).min(self.arrow_length * 1.2)
         } else {
-            self.hop
+            self.arrow_length
         };
-        let from = &self.places[arrow.from];
+        let from = &self.placed_steps[arrow.from_step];
         // The messages of a round fill the width of its heading.
-        let fill = heading.filter(|heading| heading.steps.0 <= arrow.from).map_or(0.0, |heading| {
+        let fill = heading.filter(|heading| heading.step_range.0 <= arrow.from_step).map_or(0.0, |heading| {
             let share = if heading.has_replies { 0.45 } else { 1.0 };
-            let is_first = self.diagram.steps[arrow.from].lane == self.diagram.steps[heading.steps.0].lane
+            let is_first = self.diagram.steps[arrow.from_step].lane
+                == self.diagram.steps[heading.step_range.0].lane
                 || !heading.has_replies;
-            if is_first { self.places[heading.steps.0].opens + heading_width(heading) * share } else { 0.0 }
+            if is_first {
+                self.placed_steps[heading.step_range.0].heading_start + heading_width(heading) * share
+            } else {
+                0.0
+            }
         });
-        (from.leave + least).max(fill)
+        (from.departure + least).max(fill)
     }
 
-    fn cells(&self, area: &Rect) -> std::ops::Range<usize> {
-        let cell = |across: f64| ((across / CELL).max(0.0) as usize).min(self.skyline.len());
-        cell(area.top())..cell(area.bottom() + CELL * 0.99)
+    fn skyline_cells(&self, area: &Rect) -> std::ops::Range<usize> {
+        let cell = |across: f64| ((across / SKYLINE_CELL_SIZE).max(0.0) as usize).min(self.skyline.len());
+        cell(area.top())..cell(area.bottom() + SKYLINE_CELL_SIZE * 0.99)
     }
 
     /// Returns how far an area must move along the time axis so that it overlaps nothing that is already placed.
-    fn clearance(&self, area: &Rect) -> f64 {
-        let gap = if self.frame.is_upright { 1.0 } else { GAP };
-        self.skyline[self.cells(area)].iter().map(|taken| taken + gap - area.left()).fold(0.0, f64::max)
+    fn shift_to_clear(&self, area: &Rect) -> f64 {
+        let gap = if self.geometry.is_vertical { 1.0 } else { LABEL_GAP };
+        self.skyline[self.skyline_cells(area)]
+            .iter()
+            .map(|taken| taken + gap - area.left())
+            .fold(0.0, f64::max)
     }
 
     /// Returns how much later a labelled message must leave to clear the text between the lanes.
-    fn crossing(&self, step: &Step, leave: f64) -> f64 {
+    fn departure_shift(&self, step: &SequenceStep, leave: f64) -> f64 {
         let Some((_, to)) = step.label else { return 0.0 };
-        let (from, sign) = (self.frame.lane(step.lane), if to > step.lane { 1.0 } else { -1.0 });
+        let (from, sign) = (self.geometry.lane_offset(step.lane), if to > step.lane { 1.0 } else { -1.0 });
         let delay = |lanes: usize| {
-            let (far, whole) =
-                ((lanes as f64 + 0.5) * self.frame.pitch, to.abs_diff(step.lane) as f64 * self.frame.pitch);
-            self.clearance(&Rect::at(
-                (leave + self.hop * (far - LINE / 2.0) / whole, from + sign * far),
+            let (far, whole) = (
+                (lanes as f64 + 0.5) * self.geometry.lane_spacing,
+                to.abs_diff(step.lane) as f64 * self.geometry.lane_spacing,
+            );
+            self.shift_to_clear(&Rect::from_centre(
+                (leave + self.arrow_length * (far - LINE_HEIGHT / 2.0) / whole, from + sign * far),
                 (0.0, 2.0),
-            )) - GAP
+            )) - LABEL_GAP
         };
         (0..to.abs_diff(step.lane)).map(delay).fold(0.0, f64::max)
     }
 
-    fn place(&self, step: &Step) -> Place {
-        let mut place = match (step.divider, self.frame.is_upright) {
-            (Some(divider), _) => return self.divider(step, divider),
-            (None, true) => self.stacked(step),
-            (None, false) => self.beside(step),
+    fn place_step(&self, step: &SequenceStep) -> StepLayout {
+        let mut place = match (step.divider, self.geometry.is_vertical) {
+            (Some(divider), _) => return self.place_divider(step, divider),
+            (None, true) => self.lay_out_vertical(step),
+            (None, false) => self.lay_out_horizontal(step),
         };
-        let (last, is_marked) = self.lanes[step.lane];
-        let before =
-            place.mark.or(place.own_vote.filter(|_| place.leave == 0.0)).map_or(0.0, |mark| -mark.left());
-        let spacing = if is_marked || step.order == Order::All && last > self.floor { 7.0 } else { 0.0 };
+        let (last, is_marked) = self.lane_ends[step.lane];
+        let before = place
+            .marker
+            .or(place.own_vote_marker.filter(|_| place.departure == 0.0))
+            .map_or(0.0, |mark| -mark.left());
+        let spacing = if is_marked || step.order == StepOrdering::Global && last > self.position_min {
+            7.0
+        } else {
+            0.0
+        };
         let own = match step.order {
-            Order::All => self.furthest.max(last + before + spacing),
-            Order::Lane => last + before + spacing,
-            Order::Free => 0.0,
+            StepOrdering::Global => self.furthest_step_position.max(last + before + spacing),
+            StepOrdering::WithinLane => last + before + spacing,
+            StepOrdering::Unconstrained => 0.0,
         };
-        let causes = step.inbound.iter().map(|arrow| self.earliest(&self.diagram.arrows[*arrow]));
-        place.shift(causes.fold(own.max(self.floor), f64::max));
+        let causes =
+            step.incoming_arrows.iter().map(|arrow| self.earliest_arrival(&self.diagram.arrows[*arrow]));
+        place.shift(causes.fold(own.max(self.position_min), f64::max));
         // A label delays only its own outgoing message, not the incoming ones.
-        let label = place.label.take_if(|_| !self.frame.is_upright);
-        let clearance = place.areas().map(|area| self.clearance(area)).fold(0.0, f64::max);
+        let label = place.label.take_if(|_| !self.geometry.is_vertical);
+        let clearance = place.areas_mut().map(|area| self.shift_to_clear(area)).fold(0.0, f64::max);
         place.shift(clearance);
         if let Some(mut label) = label {
             label.x += clearance;
-            let delay = self.clearance(&label).max(self.crossing(step, place.leave));
-            (place.label, place.leave) = (Some(Rect { x: label.x + delay, ..label }), place.leave + delay);
+            let delay = self.shift_to_clear(&label).max(self.departure_shift(step, place.departure));
+            (place.label, place.departure) =
+                (Some(Rect { x: label.x + delay, ..label }), place.departure + delay);
         }
         place
     }
 
     /// Returns a marker's area for a step at position 0.
-    fn mark(&self, step: &Step, mark: &Mark) -> Rect {
-        let (lane, (wide, high)) = (self.frame.lane(step.lane), marks::size(mark));
+    fn marker_area(&self, step: &SequenceStep, mark: &LaneMark) -> Rect {
+        let (lane, (wide, high)) = (self.geometry.lane_offset(step.lane), marks::size(mark));
         let short = |is_from_before: bool| if is_from_before { -1.0 } else { 1.0 };
-        match (mark.kind, self.frame.is_upright) {
-            (MarkKind::Stopped(side), false) => {
-                Rect::at((wide / 2.0 - 5.0, lane + short(side) * BESIDE), (wide, LINE))
-            }
-            (MarkKind::Stopped(side), true) => {
+        match (mark.kind, self.geometry.is_vertical) {
+            (MarkKind::MessageLost(side), false) => Rect::from_centre(
+                (wide / 2.0 - 5.0, lane + short(side) * TEXT_LANE_OFFSET),
+                (wide, LINE_HEIGHT),
+            ),
+            (MarkKind::MessageLost(side), true) => {
                 let (wide, across) = (
-                    plain_width(&mark.note.text, SMALL).max(11.0),
-                    lane + short(side) * self.frame.pitch * 0.4,
+                    regular_text_width(&mark.note.text, SMALL_FONT_SIZE).max(11.0),
+                    lane + short(side) * self.geometry.lane_spacing * 0.4,
                 );
-                Rect::at((LINE / 2.0, self.frame.within(across, wide)), (LINE + 11.0, wide))
+                Rect::from_centre(
+                    (LINE_HEIGHT / 2.0, self.geometry.clamp_to_row(across, wide)),
+                    (LINE_HEIGHT + 11.0, wide),
+                )
             }
-            (_, false) => Rect::at((wide / 2.0 - high / 2.0, lane), (wide, high)),
-            (_, true) => Rect::at((0.0, self.frame.within(lane, wide)), (high, wide)),
+            (_, false) => Rect::from_centre((wide / 2.0 - high / 2.0, lane), (wide, high)),
+            (_, true) => Rect::from_centre((0.0, self.geometry.clamp_to_row(lane, wide)), (high, wide)),
         }
     }
 
     /// Lays out a step at position 0 of a horizontal diagram, with markers on its lane and text beside the lane.
-    fn beside(&self, step: &Step) -> Place {
-        let (lane, last) = (self.frame.lane(step.lane), self.diagram.lanes.len() - 1);
-        let mut place =
-            Place { mark: step.mark.as_ref().map(|mark| self.mark(step, mark)), ..Place::default() };
-        let end = |area: Rect| (area.right() - RADIUS).max(0.0);
-        place.leave = place.mark.filter(|_| !step.is_loss()).map_or(0.0, end);
-        place.opens = place.leave;
+    fn lay_out_horizontal(&self, step: &SequenceStep) -> StepLayout {
+        let (lane, last) = (self.geometry.lane_offset(step.lane), self.diagram.lanes.len() - 1);
+        let mut place = StepLayout {
+            marker: step.mark.as_ref().map(|mark| self.marker_area(step, mark)),
+            ..StepLayout::default()
+        };
+        let end = |area: Rect| (area.right() - MARKER_RADIUS).max(0.0);
+        place.departure = place.marker.filter(|_| !step.is_loss()).map_or(0.0, end);
+        place.heading_start = place.departure;
         if let Some(mark) = &step.own_vote {
-            let mut area = self.mark(step, mark);
-            area.x += place.mark.map_or(0.0, |before| before.right() + 2.0 - area.left());
-            (place.own_vote, place.leave) = (Some(area), end(area));
+            let mut area = self.marker_area(step, mark);
+            area.x += place.marker.map_or(0.0, |before| before.right() + 2.0 - area.left());
+            (place.own_vote_marker, place.departure) = (Some(area), end(area));
         }
         let towards = step.label.as_ref().map(|(_, to)| if *to > step.lane { 1.0 } else { -1.0 });
         if let Some(((label, to), side)) = step.label.as_ref().zip(towards) {
             // The label goes to the right of its arrow.
-            let crossing = self.hop * (BESIDE + LINE / 2.0) / (self.frame.lane(*to) - lane).abs();
-            let wide = width(&label.text, SMALL) + 2.0 * SPACE;
-            place.label = Some(Rect::at(
-                (place.leave + crossing.min(self.hop) + 2.0 + wide / 2.0, lane + side * BESIDE),
-                (wide, LINE),
+            let crossing = self.arrow_length * (TEXT_LANE_OFFSET + LINE_HEIGHT / 2.0)
+                / (self.geometry.lane_offset(*to) - lane).abs();
+            let wide = estimate_text_width(&label.text, SMALL_FONT_SIZE) + 2.0 * LABEL_PADDING;
+            place.label = Some(Rect::from_centre(
+                (
+                    place.departure + crossing.min(self.arrow_length) + 2.0 + wide / 2.0,
+                    lane + side * TEXT_LANE_OFFSET,
+                ),
+                (wide, LINE_HEIGHT),
             ));
         }
         if let Some(text) = step.text() {
             let usual = if step.lane == last && last > 0 { 1.0 } else { -1.0 };
-            let (wide, side) = (width(&text, SMALL) + 2.0 * SPACE, towards.map_or(usual, |side: f64| -side));
+            let (wide, side) = (
+                estimate_text_width(&text, SMALL_FONT_SIZE) + 2.0 * LABEL_PADDING,
+                towards.map_or(usual, |side: f64| -side),
+            );
             let is_outside = side < 0.0 && step.lane == 0 || side > 0.0 && step.lane == last;
             // Arrows leave to the right and arrive from the left.
-            let middle = match (step.sends, step.inbound.is_empty()) {
+            let middle = match (step.has_outgoing_arrow, step.incoming_arrows.is_empty()) {
                 _ if is_outside && step.heading.is_some() => wide / 2.0,
                 _ if is_outside => 0.0,
                 (true, true) => 4.0 - wide / 2.0,
                 (true, false) => 0.0,
                 (false, _) => wide / 2.0 - 4.0,
             };
-            place.note = Some(Rect::at((middle, lane + side * BESIDE), (wide, LINE)));
+            place.note =
+                Some(Rect::from_centre((middle, lane + side * TEXT_LANE_OFFSET), (wide, LINE_HEIGHT)));
         }
         place.heading = step.heading.map(|heading| &self.diagram.headings[heading]).map(|heading| {
-            let (wide, top) =
-                (heading_width(heading) - GAP, self.frame.headings[usize::from(heading.is_opposite)]);
-            Rect::between((place.opens, top), (place.opens + wide, top + HEADING.0 - 3.0))
+            let (wide, top) = (
+                heading_width(heading) - LABEL_GAP,
+                self.geometry.heading_offsets[usize::from(heading.is_on_far_side)],
+            );
+            Rect::from_corners(
+                (place.heading_start, top),
+                (place.heading_start + wide, top + HEADING_HEIGHTS.0 - 3.0),
+            )
         });
         place
     }
 
     /// Lays out a step at position 0 of a vertical diagram, with its parts stacked.
-    fn stacked(&self, step: &Step) -> Place {
-        let (frame, lane) = (self.frame, self.frame.lane(step.lane));
-        let mut place =
-            Place { mark: step.mark.as_ref().map(|mark| self.mark(step, mark)), ..Place::default() };
-        let mut top =
-            place.mark.map_or(if step.inbound.is_empty() { 0.0 } else { 5.0 }, |mark| mark.right() + 1.0);
+    fn lay_out_vertical(&self, step: &SequenceStep) -> StepLayout {
+        let (geometry, lane) = (self.geometry, self.geometry.lane_offset(step.lane));
+        let mut place = StepLayout {
+            marker: step.mark.as_ref().map(|mark| self.marker_area(step, mark)),
+            ..StepLayout::default()
+        };
+        let mut top = place
+            .marker
+            .map_or(if step.incoming_arrows.is_empty() { 0.0 } else { 5.0 }, |mark| mark.right() + 1.0);
         let mut row = |high: f64, wide: f64, across: f64| {
             top += high + 1.0;
-            Rect::at((top - 1.0 - high / 2.0, frame.within(across, wide)), (high, wide))
+            Rect::from_centre((top - 1.0 - high / 2.0, geometry.clamp_to_row(across, wide)), (high, wide))
         };
-        let fitted = |text: &str| width(text, SMALL).min(frame.across - 4.0);
-        place.note = step.text().map(|text| row(LINE, fitted(&text), lane));
-        place.opens = step.heading.map_or(0.0, |_| row(0.0, 0.0, lane).x + 0.5);
+        let fitted =
+            |text: &str| estimate_text_width(text, SMALL_FONT_SIZE).min(geometry.row_size_across_lanes - 4.0);
+        place.note = step.text().map(|text| row(LINE_HEIGHT, fitted(&text), lane));
+        place.heading_start = step.heading.map_or(0.0, |_| row(0.0, 0.0, lane).x + 0.5);
         place.label = step.label.as_ref().map(|(label, to)| {
             let (wide, side) = (fitted(&label.text), if *to > step.lane { 1.0 } else { -1.0 });
-            row(LINE, wide, lane + side * (wide / 2.0 + 2.0))
+            row(LINE_HEIGHT, wide, lane + side * (wide / 2.0 + 2.0))
         });
         let has_rows = place.note.or(place.label).is_some() || step.heading.is_some();
         if let Some(mark) = &step.own_vote {
-            let mut area = self.mark(step, mark);
-            area.x += if has_rows || place.mark.is_some() { top + RADIUS } else { 0.0 };
-            (place.own_vote, place.leave) = (Some(area), area.x);
-        } else if has_rows && step.sends {
-            place.leave = top + 3.0;
+            let mut area = self.marker_area(step, mark);
+            area.x += if has_rows || place.marker.is_some() { top + MARKER_RADIUS } else { 0.0 };
+            (place.own_vote_marker, place.departure) = (Some(area), area.x);
+        } else if has_rows && step.has_outgoing_arrow {
+            place.departure = top + 3.0;
         }
         place
     }
 
     /// Places a divider, which is a line across all lanes, after all earlier steps.
-    fn divider(&self, step: &Step, divider: Divider) -> Place {
-        let (frame, text) = (self.frame, step.text().unwrap_or_default());
-        let (first, last) = (frame.lane(0), frame.lane(self.diagram.lanes.len().saturating_sub(1)));
+    fn place_divider(&self, step: &SequenceStep, divider: Divider) -> StepLayout {
+        let (geometry, text) = (self.geometry, step.text().unwrap_or_default());
+        let (first, last) =
+            (geometry.lane_offset(0), geometry.lane_offset(self.diagram.lanes.len().saturating_sub(1)));
         // A cut also goes after the headings, so that it does not run through their boxes.
-        let crossed = match (frame.is_upright, divider) {
-            (true, _) => (0.0, frame.across),
+        let crossed = match (geometry.is_vertical, divider) {
+            (true, _) => (0.0, geometry.row_size_across_lanes),
             // A note about a message takes no space along the time axis.
-            (false, Divider::Note(note)) if self.diagram.notes[note].arrow.is_some() => {
-                let at = self.furthest.max(self.floor);
-                return Place { arrive: at, leave: at, ..Place::default() };
+            (false, Divider::Note(note)) if self.diagram.notes[note].target_arrow.is_some() => {
+                let at = self.furthest_step_position.max(self.position_min);
+                return StepLayout { arrival: at, departure: at, ..StepLayout::default() };
             }
-            (false, Divider::Cut) => (0.0, frame.foot - LINE / 2.0 - 2.0),
+            (false, Divider::Omission) => (0.0, geometry.footer_centre - LINE_HEIGHT / 2.0 - 2.0),
             (false, Divider::Fault | Divider::Violation | Divider::Note(_)) => {
-                (first - BESIDE - LINE / 2.0, last + BESIDE + LINE / 2.0)
+                (first - TEXT_LANE_OFFSET - LINE_HEIGHT / 2.0, last + TEXT_LANE_OFFSET + LINE_HEIGHT / 2.0)
             }
         };
-        let thickness = if let (Divider::Note(note), true) = (divider, frame.is_upright) {
-            super::notes::size(&self.diagram.notes[note]).1
-        } else if frame.is_upright {
-            LINE + 6.0
-        } else if divider == Divider::Cut {
+        let thickness = if let (Divider::Note(note), true) = (divider, geometry.is_vertical) {
+            super::notes::box_size(&self.diagram.notes[note]).1
+        } else if geometry.is_vertical {
+            LINE_HEIGHT + 6.0
+        } else if divider == Divider::Omission {
             12.0
         } else {
             4.0
         };
-        let line = Rect::between((-thickness / 2.0, crossed.0), (thickness / 2.0, crossed.1));
-        let wide = plain_width(&text, SMALL) + 2.0 * SPACE;
-        let note = match frame.is_upright {
-            true => Rect::at((0.0, frame.across / 2.0), (LINE, wide.min(frame.across - 4.0))),
-            false => Rect::at(((wide / 2.0 - 24.0).max(0.0), frame.foot), (wide, LINE)),
+        let line = Rect::from_corners((-thickness / 2.0, crossed.0), (thickness / 2.0, crossed.1));
+        let wide = regular_text_width(&text, SMALL_FONT_SIZE) + 2.0 * LABEL_PADDING;
+        let note = match geometry.is_vertical {
+            true => Rect::from_centre(
+                (0.0, geometry.row_size_across_lanes / 2.0),
+                (LINE_HEIGHT, wide.min(geometry.row_size_across_lanes - 4.0)),
+            ),
+            false => {
+                Rect::from_centre(((wide / 2.0 - 24.0).max(0.0), geometry.footer_centre), (wide, LINE_HEIGHT))
+            }
         };
-        let mut place = Place { mark: Some(line), note: Some(note), ..Place::default() };
-        place.shift(self.furthest.max(self.floor - 12.0) + thickness / 2.0 + 7.0);
-        let clearance = place.areas().map(|area| self.clearance(area)).fold(0.0, f64::max);
+        let mut place = StepLayout { marker: Some(line), note: Some(note), ..StepLayout::default() };
+        place.shift(self.furthest_step_position.max(self.position_min - 12.0) + thickness / 2.0 + 7.0);
+        let clearance = place.areas_mut().map(|area| self.shift_to_clear(area)).fold(0.0, f64::max);
         place.shift(clearance);
         // A violation often ends a row, so its long text uses the free room before it.
         if let Some(note) = &mut place.note
             && divider == Divider::Violation
-            && !frame.is_upright
-            && frame.row.is_finite()
+            && !geometry.is_vertical
+            && geometry.row_length.is_finite()
         {
             note.x -= (wide - 48.0).max(0.0);
-            note.x += self.clearance(note);
+            note.x += self.shift_to_clear(note);
         }
         place
     }
 
     /// Reserves the space that a step occupies.
-    fn take(&mut self, step: &Step, place: &mut Place) {
-        place.start = place.arrive;
-        let mut start = place.arrive;
-        for area in place.areas() {
-            let cells = self.cells(area);
+    fn reserve(&mut self, step: &SequenceStep, place: &mut StepLayout) {
+        place.start = place.arrival;
+        let mut start = place.arrival;
+        for area in place.areas_mut() {
+            let cells = self.skyline_cells(area);
             self.skyline[cells].iter_mut().for_each(|taken| *taken = taken.max(area.right()));
             start = start.min(area.left());
         }
         place.start = start;
-        let on_lane = place.own_vote.or(place.mark).map_or(place.leave, |mark| mark.right().max(place.leave));
-        let on_lane = if self.frame.is_upright { place.end() } else { on_lane };
-        if step.divider.is_some() && place.mark.is_some() {
-            (self.floor, self.furthest) = (on_lane + 8.0, on_lane + 8.0);
+        let on_lane = place
+            .own_vote_marker
+            .or(place.marker)
+            .map_or(place.departure, |mark| mark.right().max(place.departure));
+        let on_lane = if self.geometry.is_vertical { place.end() } else { on_lane };
+        if step.divider.is_some() && place.marker.is_some() {
+            (self.position_min, self.furthest_step_position) = (on_lane + 8.0, on_lane + 8.0);
             return;
         }
-        self.furthest = self.furthest.max(place.leave);
-        if step.order == Order::All {
-            self.floor = place.arrive;
+        self.furthest_step_position = self.furthest_step_position.max(place.departure);
+        if step.order == StepOrdering::Global {
+            self.position_min = place.arrival;
         }
-        if step.order != Order::Free {
-            let is_marked =
-                step.mark.is_some() || step.own_vote.is_some() || step.sends && step.inbound.is_empty();
-            self.lanes[step.lane] = (on_lane, is_marked || !step.clock.is_empty());
+        if step.order != StepOrdering::Unconstrained {
+            let is_marked = step.mark.is_some()
+                || step.own_vote.is_some()
+                || step.has_outgoing_arrow && step.incoming_arrows.is_empty();
+            self.lane_ends[step.lane] = (on_lane, is_marked || !step.clock.is_empty());
         }
     }
 }

@@ -17,8 +17,8 @@
 mod controls;
 mod figure;
 mod frame;
-mod key;
 mod layout;
+mod legend;
 mod marks;
 mod notes;
 mod paint;
@@ -26,74 +26,79 @@ mod paint;
 pub use controls::CrashPosition;
 pub use figure::SequenceFigure;
 
-use super::{Clocks, Drawing, Sight};
+use super::{Clocks, DiagramInput, Drawing};
 use crate::draw::Shape;
 use crate::model::{Time, said};
 use crate::rounds::Rounds;
-use crate::view::scene::wording::Wording;
-use crate::view::sequence::{Diagram, Scope, window};
-use frame::Frame;
-use key::Key;
-use layout::Layout;
+use crate::view::scene::wording::SceneFormatter;
+use crate::view::sequence::{Diagram, SequenceScope, window};
+use frame::SequenceGeometry;
+use layout::SequenceLayout;
+use legend::SequenceLegend;
 use std::ops::Range;
 
 /// Below this width the diagram is vertical, provided that the image is tall enough.
-const NARROW: f64 = 560.0;
+const VERTICAL_WIDTH_MAX: f64 = 560.0;
 /// The maximum number of rows in an exported sequence diagram, as (with an automatic start time, with a specified
 /// start time).
 const ROWS_MAX: (usize, usize) = (4, 40);
 /// The height that counts as one row in a vertical diagram.
-const UPRIGHT_ROW: f64 = 420.0;
+const VERTICAL_ROW_LENGTH: f64 = 420.0;
 /// The width reserved next to the legend for the playground's buttons.
-const BUTTONS: f64 = 70.0;
+const BUTTONS_WIDTH: f64 = 70.0;
 /// The maximum amount of the trace to include in an exported diagram with a specified start time, measured in pages
 /// of request messages.
 const PAGES_MAX: f64 = 4.0;
 
 /// How a diagram handles a message exchange that does not fit in the image.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Overflow {
+enum OverflowMode {
     Scrolls,
     /// The diagram wraps onto as many rows as it needs.
     Grows,
     /// The diagram wraps onto as many rows as fit, and says what it omits.
-    Fits,
+    Truncates,
 }
 
 /// A sequence diagram that has been laid out and is ready to draw.
-pub struct Sequence {
+pub struct SequenceDrawing {
     diagram: Diagram,
-    frame: Frame,
-    layout: Layout,
-    key: Key,
+    geometry: SequenceGeometry,
+    layout: SequenceLayout,
+    legend: SequenceLegend,
     zoom: f64,
     /// The range of indices of the trace records that the diagram shows.
     records: Range<usize>,
     /// The range of records that may be drawn, which ends at the displayed time.
-    limits: Range<usize>,
+    drawable_records: Range<usize>,
     /// The playback time while a figure is playing. Later steps are not drawn yet.
-    now: Option<Time>,
+    playback_time: Option<Time>,
 }
 
 /// Draws the message exchange that leads to the displayed time, for a file.
-pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
-    Sequence::wrapped(words, sight).complete(sight)
+pub(super) fn draw(words: &SceneFormatter, sight: &DiagramInput) -> Drawing {
+    SequenceDrawing::new_wrapped(words, sight).draw_complete(sight)
 }
 
 /// Places the lanes and steps in an image of the given size, excluding the legend.
-fn arranged(diagram: &Diagram, is_upright: bool, size: (f64, f64), overflow: Overflow) -> (Frame, Layout) {
-    let mut frame = Frame::new(diagram, is_upright, size, overflow, 1);
-    let mut layout = Layout::of(diagram, &frame);
-    if overflow == Overflow::Fits && layout.rows > 1 {
-        let rows = layout.rows.min(Frame::rows_max(diagram, size.1));
-        frame = Frame::new(diagram, is_upright, size, overflow, rows);
-        layout = Layout::of(diagram, &frame);
+fn arrange(
+    diagram: &Diagram,
+    is_vertical: bool,
+    size: (f64, f64),
+    overflow: OverflowMode,
+) -> (SequenceGeometry, SequenceLayout) {
+    let mut geometry = SequenceGeometry::new(diagram, is_vertical, size, overflow, 1);
+    let mut layout = SequenceLayout::compute(diagram, &geometry);
+    if overflow == OverflowMode::Truncates && layout.row_count > 1 {
+        let rows = layout.row_count.min(SequenceGeometry::rows_max(diagram, size.1));
+        geometry = SequenceGeometry::new(diagram, is_vertical, size, overflow, rows);
+        layout = SequenceLayout::compute(diagram, &geometry);
     }
-    (frame, layout)
+    (geometry, layout)
 }
 
 /// Returns the range of records from the start of the excerpt to the displayed time.
-fn limits(sight: &Sight) -> Range<usize> {
+fn drawable_record_range(sight: &DiagramInput) -> Range<usize> {
     let trace = sight.run.trace();
     let now = trace.records_until(sight.frame.event);
     let before = sight.excerpt.since.and_then(|since| since.0.checked_sub(1));
@@ -102,79 +107,90 @@ fn limits(sight: &Sight) -> Range<usize> {
 
 /// Returns the number of pages of requests by which the scrolling window advances. It is larger with logical
 /// clocks, because they are counted from the start of the run.
-fn pages(sight: &Sight) -> f64 {
+fn pages_per_scroll(sight: &DiagramInput) -> f64 {
     if sight.clocks == Clocks::None { 1.0 } else { PAGES_MAX }
 }
 
-impl Sequence {
+impl SequenceDrawing {
     /// Creates a scrollable diagram. It begins at record `start`, or shows the last records before the displayed
     /// time if `start` is `None`.
     #[must_use]
-    pub fn scrolling(sight: &Sight, start: Option<usize>) -> Self {
-        let (words, limits, run) =
-            (Wording::new(sight.run, sight.layout, sight.lang), limits(sight), sight.run);
+    pub fn new_scrolling(sight: &DiagramInput, start: Option<usize>) -> Self {
+        let (words, limits, run) = (
+            SceneFormatter::new(sight.run, sight.layout, sight.lang),
+            drawable_record_range(sight),
+            sight.run,
+        );
         let start = start.filter(|start| *start < limits.end).map(|start| window::event_start(run, start));
-        let start = start.unwrap_or_else(|| window::back(run, limits.end, pages(sight))).max(limits.start);
-        let records =
-            start..window::forward(run, start, 2.0 * pages(sight), limits.end).unwrap_or(limits.end);
-        let rounds = window::drawn(run, &records, sight.clocks != Clocks::None);
-        Self::new(&words, sight, &rounds, records, Overflow::Scrolls)
+        let start = start
+            .unwrap_or_else(|| window::page_backward(run, limits.end, pages_per_scroll(sight)))
+            .max(limits.start);
+        let records = start
+            ..window::page_forward(run, start, 2.0 * pages_per_scroll(sight), limits.end)
+                .unwrap_or(limits.end);
+        let rounds = window::rounds_to_draw(run, &records, sight.clocks != Clocks::None);
+        Self::new(&words, sight, &rounds, records, OverflowMode::Scrolls)
     }
 
     /// Creates a diagram for an embed, which grows to fit its content as it does in a file.
     #[must_use]
-    pub fn growing(sight: &Sight) -> Self {
-        Self::wrapped(&Wording::new(sight.run, sight.layout, sight.lang), &Sight { grows: true, ..*sight })
+    pub fn new_auto_height(sight: &DiagramInput) -> Self {
+        Self::new_wrapped(
+            &SceneFormatter::new(sight.run, sight.layout, sight.lang),
+            &DiagramInput { has_auto_height: true, ..*sight },
+        )
     }
 
     /// Creates a diagram of the exchange that leads to the displayed time, preceded by as much earlier context as
     /// fits in one row.
-    fn wrapped(words: &Wording, sight: &Sight) -> Self {
+    fn new_wrapped(words: &SceneFormatter, sight: &DiagramInput) -> Self {
         let (limits, is_given) =
-            (limits(sight), sight.excerpt.since.is_some() || sight.clocks != Clocks::None);
-        let start =
-            window::back(sight.run, limits.end, if is_given { PAGES_MAX } else { 1.0 }).max(limits.start);
-        let rounds = window::drawn(sight.run, &(start..limits.end), sight.clocks != Clocks::None);
-        let overflow = if sight.grows { Overflow::Grows } else { Overflow::Fits };
-        let mut own = Self::new(words, sight, &rounds, start..limits.end, overflow);
+            (drawable_record_range(sight), sight.excerpt.since.is_some() || sight.clocks != Clocks::None);
+        let start = window::page_backward(sight.run, limits.end, if is_given { PAGES_MAX } else { 1.0 })
+            .max(limits.start);
+        let rounds = window::rounds_to_draw(sight.run, &(start..limits.end), sight.clocks != Clocks::None);
+        let overflow = if sight.has_auto_height { OverflowMode::Grows } else { OverflowMode::Truncates };
+        let mut sequence = Self::new(words, sight, &rounds, start..limits.end, overflow);
         if !is_given {
-            let exchange = own.diagram.exchange();
+            let exchange = sequence.diagram.last_exchange_start();
             let fits = |step: &usize| {
-                own.diagram.steps[*step].is_quiet && own.length_from(*step) <= own.row_length()
+                sequence.diagram.steps[*step].is_quiescent
+                    && sequence.length_from_step(*step) <= sequence.row_length()
             };
             let first = (0..exchange).find(fits).unwrap_or(exchange);
-            if own.diagram.steps[..first].iter().any(|step| step.is_event()) {
-                own = own.shortened(words, sight, &rounds, first, overflow);
+            if sequence.diagram.steps[..first].iter().any(|step| step.is_send_or_receive()) {
+                sequence = sequence.starting_at_step(words, sight, &rounds, first, overflow);
             }
         }
         loop {
             let rows = match overflow {
-                Overflow::Grows if is_given => ROWS_MAX.1,
-                Overflow::Grows => ROWS_MAX.0,
-                Overflow::Fits | Overflow::Scrolls => own.frame.rows_max,
+                OverflowMode::Grows if is_given => ROWS_MAX.1,
+                OverflowMode::Grows => ROWS_MAX.0,
+                OverflowMode::Truncates | OverflowMode::Scrolls => sequence.geometry.rows_max,
             };
-            let room = rows as f64 * own.row_length();
-            let steps = &own.diagram.steps;
-            let is_later =
-                |step: &usize| steps[*step].event > steps[0].event && own.length_from(*step) <= room - 30.0;
-            let is_start = |step: &usize| steps[*step].begins_something();
+            let room = rows as f64 * sequence.row_length();
+            let steps = &sequence.diagram.steps;
+            let is_later = |step: &usize| {
+                steps[*step].event > steps[0].event && sequence.length_from_step(*step) <= room - 30.0
+            };
+            let is_start = |step: &usize| steps[*step].can_start_row();
             let first =
                 (0..steps.len()).filter(is_later).find(is_start).or_else(|| (0..steps.len()).find(is_later));
-            match first.filter(|_| own.layout.end - own.frame.start > room) {
-                Some(first) => own = own.shortened(words, sight, &rounds, first, overflow),
-                None => return own,
+            match first.filter(|_| sequence.layout.end - sequence.geometry.lane_start > room) {
+                Some(first) => sequence = sequence.starting_at_step(words, sight, &rounds, first, overflow),
+                None => return sequence,
             }
         }
     }
 
     /// Rebuilds the diagram so that it starts at a later step.
-    fn shortened(
+    fn starting_at_step(
         &self,
-        words: &Wording,
-        sight: &Sight,
+        words: &SceneFormatter,
+        sight: &DiagramInput,
         rounds: &Rounds,
         first: usize,
-        overflow: Overflow,
+        overflow: OverflowMode,
     ) -> Self {
         let start =
             window::event_start(sight.run, self.diagram.steps[first].record).max(self.records.start + 1);
@@ -182,49 +198,55 @@ impl Sequence {
     }
 
     /// Returns the length of the unwrapped diagram from `step` to the end.
-    fn length_from(&self, step: usize) -> f64 {
-        self.layout.end - self.layout.places[step].start
+    fn length_from_step(&self, step: usize) -> f64 {
+        self.layout.end - self.layout.steps[step].start
     }
 
     /// Returns the length of one row along the time axis.
     fn row_length(&self) -> f64 {
-        if self.frame.is_upright && self.frame.row.is_infinite() { UPRIGHT_ROW } else { self.frame.row }
+        if self.geometry.is_vertical && self.geometry.row_length.is_infinite() {
+            VERTICAL_ROW_LENGTH
+        } else {
+            self.geometry.row_length
+        }
     }
 
     fn new(
-        words: &Wording,
-        sight: &Sight,
+        words: &SceneFormatter,
+        sight: &DiagramInput,
         rounds: &Rounds,
         records: Range<usize>,
-        overflow: Overflow,
+        overflow: OverflowMode,
     ) -> Self {
         let (width, height) = sight.size;
-        let is_upright = width < NARROW && (overflow != Overflow::Fits || height > width);
-        let has_earlier = window::has_earlier(sight.run, records.start);
+        let is_vertical =
+            width < VERTICAL_WIDTH_MAX && (overflow != OverflowMode::Truncates || height > width);
+        let has_earlier = window::has_earlier_request(sight.run, records.start);
         let wants_clocks = sight.clocks != Clocks::None && !has_earlier;
-        let scope = Scope {
+        let scope = SequenceScope {
             records: records.clone(),
-            hide: sight.excerpt.hide,
-            lanes_max: Frame::lanes_max(
-                is_upright,
+            hidden_messages: sight.excerpt.hidden_messages,
+            lanes_max: SequenceGeometry::lanes_max(
+                is_vertical,
                 width,
-                if overflow == Overflow::Grows { f64::MAX } else { height },
+                if overflow == OverflowMode::Grows { f64::MAX } else { height },
             ),
-            omits_idle: overflow != Overflow::Scrolls && sight.clocks == Clocks::None,
-            shown: sight.shown,
-            is_exact: wants_clocks,
-            omits_resent: false,
+            omits_idle_nodes: overflow != OverflowMode::Scrolls && sight.clocks == Clocks::None,
+            required_nodes: sight.shown,
+            shows_every_event: wants_clocks,
+            omits_resent_requests: false,
             outline: None,
             notes: Vec::new(),
         };
-        let mut diagram = Diagram::of(words, rounds, &scope);
+        let mut diagram = Diagram::build(words, rounds, &scope);
         let has_clocks = wants_clocks && diagram.lanes.iter().all(|lane| lane.nodes.len() <= 1);
         if has_clocks {
             diagram.add_clocks(sight.clocks == Clocks::Vector);
         }
-        let limits = limits(sight);
+        let drawable_records = drawable_record_range(sight);
         // The page loads earlier messages as the reader scrolls back to them.
-        let is_cut = has_earlier && (overflow != Overflow::Scrolls || records.start <= limits.start);
+        let is_cut =
+            has_earlier && (overflow != OverflowMode::Scrolls || records.start <= drawable_records.start);
         let omitted = diagram.steps.first().filter(|_| is_cut).map(|first| {
             said!(
                 sight.lang,
@@ -232,43 +254,46 @@ impl Sequence {
                 ms = first.at.as_ms().floor()
             )
         });
-        let buttons = if overflow == Overflow::Scrolls { BUTTONS } else { 0.0 };
-        let key = |width: f64| Key::new(&diagram, sight, omitted.clone(), has_clocks, width - buttons);
+        let buttons = if overflow == OverflowMode::Scrolls { BUTTONS_WIDTH } else { 0.0 };
+        let legend =
+            |width: f64| SequenceLegend::new(&diagram, sight, omitted.clone(), has_clocks, width - buttons);
         let zoom = match overflow {
-            Overflow::Grows => sight.zoom,
-            Overflow::Fits | Overflow::Scrolls => {
-                Frame::zoom(&diagram, is_upright, sight, key(width).height())
+            OverflowMode::Grows => sight.zoom,
+            OverflowMode::Truncates | OverflowMode::Scrolls => {
+                SequenceGeometry::zoom_to_fit(&diagram, is_vertical, sight, legend(width).height())
             }
         };
-        let key = key(width / zoom);
-        let size = (width / zoom, height / zoom - key.height());
-        let (frame, layout) = arranged(&diagram, is_upright, size, overflow);
-        Self { diagram, frame, layout, key, zoom, records, limits, now: None }
+        let legend = legend(width / zoom);
+        let size = (width / zoom, height / zoom - legend.height());
+        let (geometry, layout) = arrange(&diagram, is_vertical, size, overflow);
+        Self { diagram, geometry, layout, legend, zoom, records, drawable_records, playback_time: None }
     }
 
     /// Draws the whole diagram, including the lane names and the legend.
-    fn complete(&self, sight: &Sight) -> Drawing {
+    fn draw_complete(&self, sight: &DiagramInput) -> Drawing {
         let mut drawing = self.draw(sight, f64::MIN..f64::MAX);
-        drawing.over.extend((!self.wraps()).then(|| self.names()));
-        drawing.over.push(super::moved(self.key(), (0.0, self.key_top())));
-        drawing.height = sight.grows.then(|| ((self.key_top() + self.key.height() + 4.0) * self.zoom).ceil());
+        drawing.over.extend((!self.wraps()).then(|| self.draw_lane_names()));
+        drawing.over.push(super::translated(self.draw_legend(), (0.0, self.legend_top())));
+        drawing.height = sight
+            .has_auto_height
+            .then(|| ((self.legend_top() + self.legend.height() + 4.0) * self.zoom).ceil());
         drawing
     }
 
     fn has_happened(&self, step: usize) -> bool {
-        self.now.is_none_or(|now| self.diagram.steps[step].at <= now)
+        self.playback_time.is_none_or(|now| self.diagram.steps[step].at <= now)
     }
 
     /// Whether time runs downwards.
     #[must_use]
-    pub const fn is_upright(&self) -> bool {
-        self.frame.is_upright
+    pub const fn is_vertical(&self) -> bool {
+        self.geometry.is_vertical
     }
 
     /// Returns whether the diagram wraps onto rows, each of which repeats the lane names.
     #[must_use]
     pub const fn wraps(&self) -> bool {
-        self.frame.wraps
+        self.geometry.wraps
     }
 
     /// Returns the number of pixels per drawing unit.
@@ -280,36 +305,41 @@ impl Sequence {
     /// Returns the diagram's width and height in pixels, excluding the legend.
     #[must_use]
     pub fn size(&self) -> (f64, f64) {
-        let (width, height) = match self.frame.wraps {
-            true => (self.frame.view, self.key_top()),
-            false => self.frame.oriented(self.layout.end.max(self.frame.view), self.frame.across),
+        let (width, height) = match self.geometry.wraps {
+            true => (self.geometry.viewport_end, self.legend_top()),
+            false => self.geometry.xy_from_axes(
+                self.layout.end.max(self.geometry.viewport_end),
+                self.geometry.row_size_across_lanes,
+            ),
         };
         (width * self.zoom, height * self.zoom)
     }
 
     /// Returns the space that the lane names occupy along the time axis, in pixels.
     #[must_use]
-    pub fn margin(&self) -> f64 {
-        self.frame.start * self.zoom
+    pub fn lane_name_margin(&self) -> f64 {
+        self.geometry.lane_start * self.zoom
     }
 
     /// Draws the legend, which is as wide as the image.
     #[must_use]
-    pub fn key(&self) -> Shape {
-        self.key.shape()
+    pub fn draw_legend(&self) -> Shape {
+        self.legend.draw()
     }
 
     /// Returns the height of the legend in pixels.
     #[must_use]
-    pub fn key_height(&self) -> f64 {
-        self.key.height() * self.zoom
+    pub fn legend_height(&self) -> f64 {
+        self.legend.height() * self.zoom
     }
 
-    fn key_top(&self) -> f64 {
-        match self.frame.is_upright {
-            true if self.frame.row.is_finite() => self.frame.view,
+    fn legend_top(&self) -> f64 {
+        match self.geometry.is_vertical {
+            true if self.geometry.row_length.is_finite() => self.geometry.viewport_end,
             true => self.layout.end,
-            false => self.frame.across * self.layout.rows.max(self.frame.rows_max) as f64,
+            false => {
+                self.geometry.row_size_across_lanes * self.layout.row_count.max(self.geometry.rows_max) as f64
+            }
         }
     }
 
@@ -321,41 +351,48 @@ impl Sequence {
 
     /// Returns whether the diagram ends before the displayed time.
     #[must_use]
-    pub const fn has_later(&self) -> bool {
-        self.records.end < self.limits.end
+    pub const fn has_later_records(&self) -> bool {
+        self.records.end < self.drawable_records.end
     }
 
     /// Returns the first record of the previous scrolling window, if there is one. Consecutive windows overlap.
     #[must_use]
-    pub fn earlier(&self, sight: &Sight) -> Option<usize> {
+    pub fn previous_window_start(&self, sight: &DiagramInput) -> Option<usize> {
         let start = self.records.start;
-        let exists = !self.wraps() && start > self.limits.start && window::has_earlier(sight.run, start);
-        exists.then(|| window::back(sight.run, start, pages(sight)))
+        let exists = !self.wraps()
+            && start > self.drawable_records.start
+            && window::has_earlier_request(sight.run, start);
+        exists.then(|| window::page_backward(sight.run, start, pages_per_scroll(sight)))
     }
 
     /// Returns the first record of the next scrolling window, if there is one.
     #[must_use]
-    pub fn later(&self, sight: &Sight) -> Option<usize> {
-        window::forward(sight.run, self.records.start, pages(sight), self.limits.end)
-            .filter(|_| self.has_later())
+    pub fn next_window_start(&self, sight: &DiagramInput) -> Option<usize> {
+        window::page_forward(
+            sight.run,
+            self.records.start,
+            pages_per_scroll(sight),
+            self.drawable_records.end,
+        )
+        .filter(|_| self.has_later_records())
     }
 
     /// Returns the record and position of the first step at or after `position`. Positions are in pixels along the
     /// unwrapped diagram.
     #[must_use]
     pub fn record_at(&self, position: f64) -> Option<(usize, f64)> {
-        let mut steps = self.diagram.steps.iter().zip(&self.layout.places);
+        let mut steps = self.diagram.steps.iter().zip(&self.layout.steps);
         let (step, place) =
-            steps.find(|(step, place)| step.divider.is_none() && place.arrive * self.zoom >= position)?;
-        Some((step.record, place.arrive * self.zoom))
+            steps.find(|(step, place)| step.divider.is_none() && place.arrival * self.zoom >= position)?;
+        Some((step.record, place.arrival * self.zoom))
     }
 
     /// Returns the position along the time axis, in pixels, of the first diagram step at or after the trace record
     /// with this index.
     #[must_use]
-    pub fn position_of(&self, record: usize) -> Option<f64> {
+    pub fn position_of_record(&self, record: usize) -> Option<f64> {
         let step =
             self.diagram.steps.iter().position(|step| step.divider.is_none() && step.record >= record)?;
-        Some(self.layout.places[step].arrive * self.zoom)
+        Some(self.layout.steps[step].arrival * self.zoom)
     }
 }

@@ -1,26 +1,29 @@
 //! The invariants of Raft's terms, votes, leaders and commit indices. These checks assume that the logs are valid.
 
-use super::super::{COMMIT, Cell, Checked, ELECT, State, cells, listed, violation};
+use super::super::{
+    COMMIT_PHASE, ELECTION_PHASE, InvariantResult, StartingState, StartingStateCell, cell_of_each_node,
+    format_node_list, violation,
+};
 use super::{
-    end, is_ahead_of, is_committable, latest_led, leaders, led_terms, missing_entry, past_voters,
-    past_winner, rivals,
+    is_committable, is_voter_log_ahead, last_term_and_index, latest_term_with_leader, leaders, missing_entry,
+    newer_nodes_without_entry, possible_voters, possible_winner, terms_with_leader,
 };
 use crate::model::{NodeId, Term, Text};
 use crate::scenario::words;
 
-const NEEDS_QUORUM: Text = text!("A leader needs the votes of a quorum.");
+const LEADER_QUORUM_INVARIANT: Text = text!("A leader needs the votes of a quorum.");
 
-pub(in super::super) fn check(state: &State<'_>) -> Checked {
+pub(in super::super) fn check(state: &StartingState<'_>) -> InvariantResult {
     let nodes = || state.scenario.nodes();
     nodes().try_for_each(|node| check_term(state, node))?;
-    nodes().filter(|node| state.node(*node).leads).try_for_each(|node| check_leader(state, node))?;
+    nodes().filter(|node| state.node(*node).is_leader).try_for_each(|node| check_leader(state, node))?;
     nodes().try_for_each(|node| check_vote(state, node))?;
-    led_terms(state).into_iter().try_for_each(|term| check_election(state, term))?;
+    terms_with_leader(state).into_iter().try_for_each(|term| check_election(state, term))?;
     nodes().try_for_each(|node| check_commit(state, node))
 }
 
-fn check_term(state: &State<'_>, node: NodeId) -> Checked {
-    let (own, (last, length)) = (state.node(node), end(state.log(node)));
+fn check_term(state: &StartingState<'_>, node: NodeId) -> InvariantResult {
+    let (own, (last, length)) = (state.node(node), last_term_and_index(state.log(node)));
     if last > own.term {
         return Err(violation(
             text!("A server has no entry from a term after its own."),
@@ -30,34 +33,37 @@ fn check_term(state: &State<'_>, node: NodeId) -> Checked {
                 term = own.term,
                 last
             ),
-            vec![(node, Cell::Term), (node, Cell::Entry(length - 1))],
+            vec![(node, StartingStateCell::Term), (node, StartingStateCell::Entry(length - 1))],
         ));
     }
-    if own.term == Term(0) && (own.leads || state.scenario.state_of(node).voted_for.is_some()) {
+    if own.term == Term(0) && (own.is_leader || state.scenario.state_of(node).voted_for.is_some()) {
         return Err(violation(
             text!("The first election is for term 1."),
             words!("{node} is still in term 0, so it can neither lead nor have voted.", node),
-            vec![(node, Cell::Term), (node, if own.leads { Cell::Leader } else { Cell::Vote })],
+            vec![
+                (node, StartingStateCell::Term),
+                (node, if own.is_leader { StartingStateCell::Leader } else { StartingStateCell::Vote }),
+            ],
         ));
     }
     Ok(())
 }
 
-fn check_leader(state: &State<'_>, node: NodeId) -> Checked {
+fn check_leader(state: &StartingState<'_>, node: NodeId) -> InvariantResult {
     let term = state.node(node).term;
     let all = leaders(state, term);
     if all.len() > 1 {
         return Err(violation(
             text!("Election Safety: a term has at most one leader."),
-            words!("{nodes} lead term {term}.", nodes = listed(all), term),
-            cells(all, Cell::Leader),
+            words!("{nodes} lead term {term}.", nodes = format_node_list(all), term),
+            cell_of_each_node(all, StartingStateCell::Leader),
         ));
     }
     if !state.scenario.can_lead(node) {
         return Err(violation(
             text!("Learners, arbiters and servers with priority 0 never lead."),
             words!("{node} leads term {term}, but could not have been a candidate.", node, term),
-            vec![(node, Cell::Leader)],
+            vec![(node, StartingStateCell::Leader)],
         ));
     }
     let Some((holder, position)) = missing_entry(state, node, term) else { return Ok(()) };
@@ -70,18 +76,22 @@ fn check_leader(state: &State<'_>, node: NodeId) -> Checked {
             term,
             node
         ),
-        vec![(holder, Cell::Entry(position)), (node, Cell::Entry(position)), (node, Cell::Leader)],
+        vec![
+            (holder, StartingStateCell::Entry(position)),
+            (node, StartingStateCell::Entry(position)),
+            (node, StartingStateCell::Leader),
+        ],
     ))
 }
 
-fn check_vote(state: &State<'_>, node: NodeId) -> Checked {
+fn check_vote(state: &StartingState<'_>, node: NodeId) -> InvariantResult {
     let Some(candidate) = state.scenario.state_of(node).voted_for else { return Ok(()) };
     let term = state.node(node).term;
     let Some(other) = state.nodes.get(candidate.index()) else { return Ok(()) };
-    let (detail, cell) = if state.node(node).leads && candidate != node {
+    let (detail, cell) = if state.node(node).is_leader && candidate != node {
         (
             words!("{node} leads term {term}, but voted for {candidate}.", node, term, candidate),
-            (node, Cell::Leader),
+            (node, StartingStateCell::Leader),
         )
     } else if other.term < term {
         let detail = words!(
@@ -90,7 +100,7 @@ fn check_vote(state: &State<'_>, node: NodeId) -> Checked {
             candidate,
             term
         );
-        (detail, (candidate, Cell::Term))
+        (detail, (candidate, StartingStateCell::Term))
     } else if other.term == term && other.voted_for != Some(candidate) {
         let detail = words!(
             "{node} voted for {candidate} in term {term}, but {candidate} voted for another server.",
@@ -98,23 +108,29 @@ fn check_vote(state: &State<'_>, node: NodeId) -> Checked {
             candidate,
             term
         );
-        (detail, (candidate, Cell::Vote))
+        (detail, (candidate, StartingStateCell::Vote))
     } else {
-        return check_restriction(state, node, candidate, term);
+        return check_election_restriction(state, node, candidate, term);
     };
     Err(violation(
         text!("A candidate enters its term and votes for itself."),
         detail,
-        vec![(node, Cell::Vote), cell],
+        vec![(node, StartingStateCell::Vote), cell],
     ))
 }
 
-fn check_restriction(state: &State<'_>, node: NodeId, candidate: NodeId, term: Term) -> Checked {
+fn check_election_restriction(
+    state: &StartingState<'_>,
+    node: NodeId,
+    candidate: NodeId,
+    term: Term,
+) -> InvariantResult {
     // Another leader may have changed either log since the vote.
-    let may_have_led =
-        |other| other != candidate && state.rule.is_quorum(ELECT, past_voters(state, other, term));
+    let may_have_led = |other| {
+        other != candidate && state.rule.is_quorum(ELECTION_PHASE, possible_voters(state, other, term))
+    };
     let may_have_changed = state.node(candidate).term > term || state.scenario.nodes().any(may_have_led);
-    if may_have_changed || !is_ahead_of(state, node, candidate, term) {
+    if may_have_changed || !is_voter_log_ahead(state, node, candidate, term) {
         return Ok(());
     }
     Err(violation(
@@ -125,21 +141,21 @@ fn check_restriction(state: &State<'_>, node: NodeId, candidate: NodeId, term: T
             candidate,
             term
         ),
-        vec![(node, Cell::Vote), (node, Cell::Entry(state.log(node).len() - 1))],
+        vec![(node, StartingStateCell::Vote), (node, StartingStateCell::Entry(state.log(node).len() - 1))],
     ))
 }
 
-fn check_election(state: &State<'_>, term: Term) -> Checked {
-    if past_winner(state, term).is_some() {
+fn check_election(state: &StartingState<'_>, term: Term) -> InvariantResult {
+    if possible_winner(state, term).is_some() {
         return Ok(());
     }
     let objection = |node: NodeId| match state.node(node) {
-        own if own.term < term => Some((node, Cell::Term)),
-        own => (own.term == term && own.voted_for.is_some()).then_some((node, Cell::Vote)),
+        own if own.term < term => Some((node, StartingStateCell::Term)),
+        own => (own.term == term && own.voted_for.is_some()).then_some((node, StartingStateCell::Vote)),
     };
     let Some(leader) = leaders(state, term).iter().next() else {
         return Err(violation(
-            NEEDS_QUORUM,
+            LEADER_QUORUM_INVARIANT,
             words!(
                 "Term {term} has entries, but with these terms and votes no server can have won it and created them.",
                 term
@@ -147,26 +163,29 @@ fn check_election(state: &State<'_>, term: Term) -> Checked {
             state.scenario.nodes().filter_map(objection).collect(),
         ));
     };
-    let against = state.rule.voters().minus(past_voters(state, leader, term));
-    let cause =
-        |node| objection(node).unwrap_or((node, Cell::Entry(state.log(node).len().saturating_sub(1))));
+    let against = state.rule.voters().minus(possible_voters(state, leader, term));
+    let cause = |node| {
+        objection(node).unwrap_or((node, StartingStateCell::Entry(state.log(node).len().saturating_sub(1))))
+    };
     Err(violation(
-        NEEDS_QUORUM,
+        LEADER_QUORUM_INVARIANT,
         words!(
             "{leader} cannot have won term {term}. An earlier term, another vote or a more up-to-date log rules out a vote from {nodes}.",
             leader,
             term,
-            nodes = listed(against)
+            nodes = format_node_list(against)
         ),
-        against.iter().map(cause).chain([(leader, Cell::Leader)]).collect(),
+        against.iter().map(cause).chain([(leader, StartingStateCell::Leader)]).collect(),
     ))
 }
 
-fn check_commit(state: &State<'_>, node: NodeId) -> Checked {
+fn check_commit(state: &StartingState<'_>, node: NodeId) -> InvariantResult {
     let (own, log) = (state.node(node), state.log(node));
     let index = own.commit.0 as usize;
     let Some(position) = index.checked_sub(1) else { return Ok(()) };
-    let marked = |others| [vec![(node, Cell::Commit), (node, Cell::Entry(position))], others].concat();
+    let marked = |others| {
+        [vec![(node, StartingStateCell::Commit), (node, StartingStateCell::Entry(position))], others].concat()
+    };
     let Some(&term) = log.get(position) else {
         return Err(violation(
             text!("A server commits only entries that it has."),
@@ -175,22 +194,22 @@ fn check_commit(state: &State<'_>, node: NodeId) -> Checked {
         ));
     };
     // An entry is committed either directly, or indirectly through a later entry (§5.4.2).
-    let holders = state.holders(position, term);
+    let holders = state.nodes_with_entry(position, term);
     let mut later = holders.iter().flat_map(|holder| state.log(holder).iter().enumerate().skip(position));
     if later.any(|(position, term)| *term <= own.term && is_committable(state, position, *term)) {
         return Ok(());
     }
-    let is_stored = state.rule.is_quorum(COMMIT, holders);
-    Err(match rivals(state, position, term).iter().next().filter(|_| is_stored) {
+    let is_stored = state.rule.is_quorum(COMMIT_PHASE, holders);
+    Err(match newer_nodes_without_entry(state, position, term).iter().next().filter(|_| is_stored) {
         None => violation(
             text!("A committed entry is stored on a quorum."),
             words!(
                 "{node} has committed entry {index}, which is only on {nodes}.",
                 node,
                 index,
-                nodes = listed(holders)
+                nodes = format_node_list(holders)
             ),
-            marked(cells(holders, Cell::Entry(position))),
+            marked(cell_of_each_node(holders, StartingStateCell::Entry(position))),
         ),
         Some(rival) => violation(
             text!("Leader Completeness: a committed entry is in the log of every later leader."),
@@ -199,9 +218,9 @@ fn check_commit(state: &State<'_>, node: NodeId) -> Checked {
                 node,
                 index,
                 rival,
-                later = latest_led(state, rival)
+                later = latest_term_with_leader(state, rival)
             ),
-            marked(vec![(rival, Cell::Entry(position))]),
+            marked(vec![(rival, StartingStateCell::Entry(position))]),
         ),
     })
 }

@@ -2,9 +2,9 @@
 
 use super::{agrees, writes};
 use crate::model::NodeId;
-use crate::scenario::{Scenario, Words};
+use crate::scenario::{LocalizedText, Scenario};
 use crate::survive::model::{Answer, Cluster};
-use crate::survive::runs::{compare_settings, lacks_run};
+use crate::survive::runs::{compare_settings, reason_not_simulated};
 use serde_json::{Value, json};
 
 /// The servers a, b and c, each at its own site, and an arbiter on each of these hosts.
@@ -20,8 +20,8 @@ fn patroni(options: &Value) -> Cluster {
     colocated("postgresql-patroni", "a b c", json!({"options": options}))
 }
 
-fn run(cluster: &Cluster, lost: &str) -> Result<Scenario, Words> {
-    cluster.run(&[cluster.step(lost, false).expect("a step")], None)
+fn run(cluster: &Cluster, lost: &str) -> Result<Scenario, LocalizedText> {
+    cluster.run(&[cluster.parse_failure_step(lost, false).expect("a step")], None)
 }
 
 fn writes_without(cluster: &Cluster, lost: &str) -> bool {
@@ -38,7 +38,7 @@ fn every_row_of_a_colocated_cluster_has_a_run_that_identifies_it() {
                     .run(&row.steps, row.leader)
                     .unwrap_or_else(|why| panic!("{system} {}: {}", row.lost.en, why.en));
                 assert!(agrees(&cluster, row, &run) && cluster.shows(&run, row), "{system} {}", run.text.en);
-                let shown = &rows[cluster.shown(&run, &rows).expect("a row")];
+                let shown = &rows[cluster.simulated_row_index(&run, &rows).expect("a row")];
                 assert!(!cluster.system.has_controller() || shown.steps == row.steps, "{}", run.text.en);
                 assert_eq!(cluster.with_sites_of(&run), cluster);
             }
@@ -49,7 +49,7 @@ fn every_row_of_a_colocated_cluster_has_a_run_that_identifies_it() {
 #[test]
 fn one_node_represents_the_store_until_its_quorum_is_lost() {
     let cluster = patroni(&json!({}));
-    assert_eq!(cluster.opening(None).names, ["a", "b", "c", "store"]);
+    assert_eq!(cluster.initial_scenario(None).names, ["a", "b", "c", "store"]);
     assert_eq!(
         ["q0", "q0..", "a", "b,c", "q0,q1"].map(|lost| writes_without(&cluster, lost)),
         [true, true, true, false, false]
@@ -60,7 +60,7 @@ fn one_node_represents_the_store_until_its_quorum_is_lost() {
 fn moving_a_server_in_a_run_moves_its_whole_host() {
     for system in ["postgresql-patroni", "redis-sentinel"] {
         let cluster = colocated(system, "a b c", json!({}));
-        let mut run = cluster.opening(None);
+        let mut run = cluster.initial_scenario(None);
         run.sites[0].nodes.insert(NodeId(2));
         let moved = cluster.with_sites_of(&run);
         assert_eq!((moved.nodes[2].site, moved.nodes[5].site, moved.check()), (Some(0), Some(0), Ok(())));
@@ -75,7 +75,9 @@ fn a_kafka_run_shows_the_deciding_partition() {
     assert_eq!(run(&cluster, "c").expect("a run").names, ["c", "b", "controller"]);
     assert_eq!(["a", "c"].map(|lost| writes_without(&cluster, lost)), [true, false]);
     cluster.partitions[1].leader = None;
-    assert!(lacks_run(&cluster.opening(None)).is_some_and(|why| why.en.contains("no leader")));
+    assert!(
+        reason_not_simulated(&cluster.initial_scenario(None)).is_some_and(|why| why.en.contains("no leader"))
+    );
 }
 
 #[test]
@@ -96,7 +98,7 @@ fn a_row_that_needs_a_missing_setting_has_no_run_and_another_row_opens() {
     let cluster = patroni(&json!({"pause": true}));
     assert!(!writes_without(&cluster, "a"));
     assert!(run(&cluster, "q0,q1").is_err_and(|why| why.en.ends_with("does not fully model `pause`.")));
-    assert!(cluster.opening(None).text.en.starts_with("Without "));
+    assert!(cluster.initial_scenario(None).text.en.starts_with("Without "));
 }
 
 #[test]
@@ -116,7 +118,9 @@ fn a_source_that_no_replica_acknowledges_is_not_shown_writing() {
     let options = json!({"rpl_semi_sync_source_enabled": true, "rpl_semi_sync_source_timeout": u32::MAX});
     let mut cluster = super::cluster("mysql-semisync", "ab", json!({"options": options}));
     cluster.nodes[1].nosync = true;
-    assert!(lacks_run(&cluster.opening(None)).is_some_and(|why| why.en.contains("`nosync`")));
+    assert!(
+        reason_not_simulated(&cluster.initial_scenario(None)).is_some_and(|why| why.en.contains("`nosync`"))
+    );
 }
 
 #[test]
@@ -131,5 +135,8 @@ fn a_leader_keeps_writing_if_the_controllers_have_already_lost_their_quorum() {
 fn a_demoted_primary_can_vote_in_quorum_mode() {
     let cluster =
         super::cluster("postgresql-patroni", "abbcB", json!({"options": {"synchronous_mode": "quorum"}}));
-    assert_eq!(cluster.after(&[cluster.step("a..b,n1", false).expect("a step")]).writes, Answer::Depends);
+    assert_eq!(
+        cluster.after(&[cluster.parse_failure_step("a..b,n1", false).expect("a step")]).writes,
+        Answer::Depends
+    );
 }

@@ -3,16 +3,16 @@
 mod failover;
 mod saving;
 
-use super::figures::{keeps_writing, lost_writes};
+use super::client_impact::{keeps_writing, lost_write_count};
 use super::*;
 use crate::model::{NodeId, Span};
-use crate::scenario::{Scenario, Words};
-use crate::survive::READY;
-use crate::survive::model::{Answer, Cluster, Latency, Loss, Step, System};
+use crate::scenario::{LocalizedText, Scenario};
+use crate::survive::CLUSTER_PRESETS;
+use crate::survive::model::{Answer, Cluster, FailedComponent, FailureStep, InterSiteLatency, System};
 use crate::survive::tests::random::clusters;
 use serde_json::json;
 
-fn played(run: &Scenario) -> Box<dyn crate::sim::Cluster> {
+fn played(run: &Scenario) -> Box<dyn crate::sim::SimulatedRun> {
     let mut cluster = run.run();
     while cluster.advance(10_000) == Progress::Running {}
     cluster
@@ -23,14 +23,14 @@ fn writes(run: &Scenario) -> bool {
 }
 
 /// Whether a run writes on and loses writes as its row says. Where a survivor would have to be forced, none is lost.
-fn agrees(cluster: &Cluster, row: &Row, run: &Scenario) -> bool {
+fn agrees(cluster: &Cluster, row: &FailureTableRow, run: &Scenario) -> bool {
     let played = played(run);
     let is_judged = row.loses_writes != Answer::NotApplicable
         && !(row.is_split_brain && row.loses_writes == Answer::Depends);
     // A crashed Redis primary also loses its unsaved writes, but such a row is only about failovers.
     let loses = match cluster.system == System::Redis && row.loses_writes == Answer::Depends {
         true => played.violations().iter().any(|violation| violation.property.id == "writes-kept"),
-        false => lost_writes(&*played) > 0,
+        false => lost_write_count(&*played) > 0,
     };
     keeps_writing(&*played) == (row.outcome.writes == Answer::Yes)
         && (!is_judged || loses == (row.loses_writes == Answer::Yes))
@@ -57,10 +57,10 @@ fn cluster(system: &str, sites: &str, more: serde_json::Value) -> Cluster {
 
 #[test]
 fn every_row_with_a_sure_answer_opens_a_run_that_shows_it() {
-    let ready = READY.iter().map(|ready| Cluster::from_json(ready.document).expect("a cluster"));
+    let ready = CLUSTER_PRESETS.iter().map(|ready| Cluster::from_json(ready.document).expect("a cluster"));
     let mut far = cluster("etcd", "abc", json!({}));
     far.latencies =
-        [[0, 1], [0, 2], [1, 2]].map(|between| Latency { between, delay: Span::ms(120) }).to_vec();
+        [[0, 1], [0, 2], [1, 2]].map(|between| InterSiteLatency { between, delay: Span::ms(120) }).to_vec();
     let others = [
         far,
         cluster("etcd", "a", json!({})),
@@ -95,7 +95,7 @@ fn every_row_with_a_sure_answer_opens_a_run_that_shows_it() {
             let run = match cluster.run(&row.steps, row.leader) {
                 Ok(run) => run,
                 // Only a row that rests on corosync's memory has none.
-                Err(why) if cluster.system == System::Corosync && row.group == Group::Order => {
+                Err(why) if cluster.system == System::Corosync && row.group == FailureCategory::Order => {
                     assert!(why.en.starts_with("No simulation shows this row"), "{}", why.en);
                     continue;
                 }
@@ -122,13 +122,15 @@ fn two_node_with_three_nodes_has_one_leader_on_each_side_and_opens_with_its_spli
         assert_eq!(leaders.count(), 1 + usize::from(row.is_split_brain), "{}", row.lost.en);
         assert!(row.is_split_brain || played.violations().is_empty(), "{}", row.lost.en);
     }
-    assert!(rows[grown.shown(&grown.opening(None), &rows).expect("a row")].is_split_brain);
+    assert!(
+        rows[grown.simulated_row_index(&grown.initial_scenario(None), &rows).expect("a row")].is_split_brain
+    );
 }
 
 #[test]
 fn a_run_that_cannot_relay_says_so() {
     let galera = cluster("galera", "abC", json!({"votes": [2, 1, 1]}));
-    let run = galera.run(&[Step::lose(vec![Loss::Link(0, 1)])], None).expect("a run");
+    let run = galera.run(&[FailureStep::lose(vec![FailedComponent::Link(0, 1)])], None).expect("a run");
     assert!(run.text.en.ends_with("may drop a node that Galera keeps."), "{}", run.text.en);
 }
 
@@ -141,13 +143,13 @@ fn a_run_says_what_it_is() {
         "The simulation uses a model of ZooKeeper with Quorate's own timeouts. The simulation uses different weights that produce the same quorums."
     );
     assert_eq!(run.title.en, "Zab with ZooKeeper's votes");
-    let lost = heavy.run(&[Step::lose(vec![Loss::Site(0)])], None).expect("a run").text.en;
+    let lost = heavy.run(&[FailureStep::lose(vec![FailedComponent::Site(0)])], None).expect("a run").text.en;
     assert!(lost.starts_with("Without a: stops. ") && lost.ends_with("produce the same quorums."), "{lost}");
     let scylla = cluster("scylladb", "aaa", json!({})).run(&[], None).expect("a run").title.en;
     assert!(scylla.ends_with("with ScyllaDB's QUORUM"), "{scylla}");
     let validators = cluster("cometbft", "abc", json!({}));
     assert_eq!(validators.run(&[], None).expect("a run").title.en, "Tendermint with CometBFT's votes");
-    assert_eq!(validators.opening(None).cluster.as_deref(), Some(&validators.to_value()));
+    assert_eq!(validators.initial_scenario(None).cluster.as_deref(), Some(&validators.to_value()));
 }
 
 #[test]
@@ -156,7 +158,7 @@ fn names_that_no_scenario_may_have_survive_a_move() {
         {"name": "S3", "site": "Frankfurt (Main) / hall 12, east wing"}, {"name": "17", "site": "<b>"}, {"name": "majority"},
     ]});
     let cluster = Cluster::from_value(&document).expect("a cluster");
-    let mut run = cluster.opening(None);
+    let mut run = cluster.initial_scenario(None);
     assert_eq!(cluster.with_sites_of(&run), cluster);
     run.sites[0].nodes.insert(NodeId(2));
     assert_eq!(cluster.with_sites_of(&run).nodes[2].site, Some(0));
@@ -164,32 +166,36 @@ fn names_that_no_scenario_may_have_survive_a_move() {
 
 #[test]
 fn a_run_opens_when_a_write_has_just_succeeded() {
-    let run = cluster("etcd", "aabbc", json!({})).opening(None);
+    let run = cluster("etcd", "aabbc", json!({})).initial_scenario(None);
     let mut played = run.run();
     while played.advance(10_000) == Progress::Running {}
-    let at = best_moment(&run);
-    assert!(at >= settled(&run) && figures::writes(&*played).iter().any(|(own, _)| *own == at));
-    let stopped = cluster("etcd", "aaabb", json!({})).opening(None);
-    assert_eq!(best_moment(&stopped), settled(&stopped));
+    let at = initial_playhead_time(&run);
+    assert!(
+        at >= steady_state_time(&run)
+            && client_impact::successful_writes(&*played).iter().any(|(own, _)| *own == at)
+    );
+    let stopped = cluster("etcd", "aaabb", json!({})).initial_scenario(None);
+    assert_eq!(initial_playhead_time(&stopped), steady_state_time(&stopped));
 }
 
 #[test]
 fn long_names_stay_apart_by_their_ends() {
     let name = |number| format!("etcdproductioneucentralnode{number}");
     let nodes = [1, 2, 3].map(|number| json!({"name": name(number)}));
-    let run =
-        Cluster::from_value(&json!({"system": "etcd", "nodes": nodes})).expect("a cluster").opening(None);
+    let run = Cluster::from_value(&json!({"system": "etcd", "nodes": nodes}))
+        .expect("a cluster")
+        .initial_scenario(None);
     assert_eq!(run.names, [1, 2, 3].map(|number| format!("etcdproduct..entralnode{number}")));
 }
 
 #[test]
 fn a_site_that_is_renamed_node_by_node_keeps_its_latencies() {
     let mut moved = cluster("etcd", "aab", json!({}));
-    moved.latencies = vec![Latency { between: [0, 1], delay: Span::ms(12) }];
-    moved.put(0, "east");
-    moved.put(1, "east");
+    moved.latencies = vec![InterSiteLatency { between: [0, 1], delay: Span::ms(12) }];
+    moved.move_to_site(0, "east");
+    moved.move_to_site(1, "east");
     assert_eq!(moved.sites, ["b", "east"]);
-    assert_eq!(moved.latencies, [Latency { between: [1, 0], delay: Span::ms(12) }]);
+    assert_eq!(moved.latencies, [InterSiteLatency { between: [1, 0], delay: Span::ms(12) }]);
 }
 
 /// Plays each row with a sure answer of this many random clusters, and judges it by what its clients were told.
@@ -210,7 +216,8 @@ fn rows_and_runs_agree(count: usize) {
                 }
                 Err(why) if why.en.contains("loss depends on timing") => without_loss += 1,
                 Err(why)
-                    if why.en.starts_with("No simulation shows this row") && !cluster.system.fails_over() =>
+                    if why.en.starts_with("No simulation shows this row")
+                        && !cluster.system.has_external_failover() =>
                 {
                     without_run += 1
                 }
@@ -246,7 +253,7 @@ fn the_rows_of_2800_random_clusters_agree_with_their_runs() {
 #[test]
 fn a_primary_that_writes_alone_steps_down_without_a_majority() {
     let set = cluster("mongodb", "aabbb", json!({"options": {"w": 1}}));
-    let run = set.run(&[Step::lose(vec![Loss::Site(1)])], Some(0)).expect("a run");
+    let run = set.run(&[FailureStep::lose(vec![FailedComponent::Site(1)])], Some(0)).expect("a run");
     assert!(!writes(&run) && run.text.en.contains("wait for a majority"), "{}", run.text.en);
     assert_eq!(set.run(&[], None).expect("a run").thresholds, [3, 1]);
 }
@@ -254,14 +261,15 @@ fn a_primary_that_writes_alone_steps_down_without_a_majority() {
 #[test]
 fn a_data_centre_with_too_few_nodes_for_its_level_takes_no_writes() {
     let options = json!({"options": {"replication": 5, "consistency": "LOCAL_QUORUM"}});
-    let run = cluster("cassandra", "aaabb", options).run(&[Step::lose(vec![Loss::Site(0)])], None);
+    let run = cluster("cassandra", "aaabb", options)
+        .run(&[FailureStep::lose(vec![FailedComponent::Site(0)])], None);
     assert!(!writes(&run.expect("a run")));
 }
 
 #[test]
 fn a_row_that_rests_on_a_relay_has_no_run() {
     let galera = cluster("galera", "abCc", json!({"votes": [2, 2, 1, 4]}));
-    let steps = [Step::lose(vec![Loss::Link(0, 1), Loss::Node(3)])];
+    let steps = [FailureStep::lose(vec![FailedComponent::Link(0, 1), FailedComponent::Node(3)])];
     assert_eq!(galera.after(&steps).writes, Answer::Yes);
     assert!(galera.run(&steps, None).is_err_and(|why| why.en.contains("Galera relays")));
 }
@@ -287,19 +295,24 @@ fn a_row_that_rests_on_autopilot_has_no_run() {
 #[test]
 fn only_a_scenario_that_stands_for_a_cluster_without_runs_lacks_one() {
     let carried = Some(Arc::new(cluster("etcd", "abc", json!({})).to_value()));
-    assert_eq!(lacks_run(&Scenario { cluster: carried, ..Scenario::plain(&PROTOCOLS[0], 3) }), None);
+    assert_eq!(
+        reason_not_simulated(&Scenario { cluster: carried, ..Scenario::plain(&PROTOCOLS[0], 3) }),
+        None
+    );
     let small = cluster("cassandra", "aaab", json!({"options": {"consistency": "EACH_QUORUM"}}));
-    let bare = Scenario { text: Words::default(), ..small.opening(None) };
-    assert!(lacks_run(&bare).is_some_and(|why| why.en.contains("too few nodes")));
+    let bare = Scenario { text: LocalizedText::default(), ..small.initial_scenario(None) };
+    assert!(reason_not_simulated(&bare).is_some_and(|why| why.en.contains("too few nodes")));
 }
 
 #[test]
 fn a_sentinel_cluster_opens_with_a_lost_write_and_its_advice_shortens_the_window() {
     let lost = |cluster: &Cluster| {
-        let (run, rows) = (cluster.opening(None), cluster.survey().rows);
-        assert_eq!(rows[cluster.shown(&run, &rows).expect("a row")].lost.en, "all links of n0");
-        let count = lost_writes(&*played(&run));
-        assert!(figures(&*played(&run)).expect("figures").en.ends_with(&format!("lost: {count}.")));
+        let (run, rows) = (cluster.initial_scenario(None), cluster.survey().rows);
+        assert_eq!(rows[cluster.simulated_row_index(&run, &rows).expect("a row")].lost.en, "all links of n0");
+        let count = lost_write_count(&*played(&run));
+        assert!(
+            describe_client_impact(&*played(&run)).expect("figures").en.ends_with(&format!("lost: {count}."))
+        );
         count
     };
     let plain = cluster("redis-sentinel", "abcABC", json!({}));
@@ -315,14 +328,18 @@ fn a_sentinel_cluster_opens_with_a_lost_write_and_its_advice_shortens_the_window
 fn a_replica_set_opens_with_the_site_that_stops_it_even_if_another_row_loses_a_write() {
     let set = cluster("mongodb", "abb", json!({"options": {"w": 1}}));
     let rows = set.survey().rows;
-    assert!(first_loss(&rows).is_some());
-    assert_eq!(rows[set.shown(&set.opening(None), &rows).expect("a row")].lost.en, "b");
+    assert!(example_data_loss_row(&rows).is_some());
+    assert_eq!(
+        rows[set.simulated_row_index(&set.initial_scenario(None), &rows).expect("a row")].lost.en,
+        "b"
+    );
 }
 
 #[test]
 fn the_run_of_redis_has_its_two_time_outs_on_one_scale_and_its_persistence() {
     let options = json!({"down-after-milliseconds": 5000, "min-replicas-to-write": 1, "appendonly": true});
-    let set = cluster("redis-sentinel", "abcABC", json!({"options": options})).opening(None).settings;
+    let set =
+        cluster("redis-sentinel", "abcABC", json!({"options": options})).initial_scenario(None).settings;
     assert_eq!(set.span("min-replicas-max-lag").0, 2 * set.span("down-after-milliseconds").0);
     assert!(set.switch("appendonly"));
 }
@@ -335,8 +352,10 @@ fn a_replica_that_no_sentinel_reaches_does_not_follow_the_promoted_one() {
         "options": {"min-replicas-to-write": 1, "quorum": 1}});
     let cluster = Cluster::from_value(&document).expect("a cluster");
     let rows = cluster.survey().rows;
-    let row =
-        rows.iter().find(|row| row.steps[0].losses == [Loss::Link(0, 1), Loss::Node(0)]).expect("a row");
+    let row = rows
+        .iter()
+        .find(|row| row.steps[0].losses == [FailedComponent::Link(0, 1), FailedComponent::Node(0)])
+        .expect("a row");
     assert_eq!(row.outcome.writes, Answer::No);
     assert!(agrees(&cluster, row, &cluster.run(&row.steps, row.leader).expect("a run")));
 }
@@ -349,7 +368,8 @@ fn a_change_of_settings_is_told_with_what_was_lost_before() {
     };
     let advised = |cluster: &Cluster| cluster.survey().data_advice.expect("advice").cluster;
     let plain = cluster("redis-sentinel", "abcABC", json!({}));
-    let [before, now] = [&plain, &advised(&plain)].map(|own| lost_writes(&*played(&own.opening(None))));
+    let [before, now] =
+        [&plain, &advised(&plain)].map(|own| lost_write_count(&*played(&own.initial_scenario(None))));
     let said = told(&plain, &advised(&plain)).expect("a comparison");
     assert_eq!(
         said[0],

@@ -10,13 +10,13 @@ fn assert_reads_back(run: &Scenario) {
 }
 
 fn with_latency(mut cluster: Cluster, ms: u64) -> Cluster {
-    cluster.latencies = vec![Latency { between: [0, 1], delay: Span::ms(ms) }];
+    cluster.latencies = vec![InterSiteLatency { between: [0, 1], delay: Span::ms(ms) }];
     cluster
 }
 
 #[test]
 fn the_runs_of_all_systems_read_back_equal() {
-    let ready = READY.iter().map(|ready| Cluster::from_json(ready.document).expect("a cluster"));
+    let ready = CLUSTER_PRESETS.iter().map(|ready| Cluster::from_json(ready.document).expect("a cluster"));
     for cluster in ready.chain(clusters(3)) {
         let rows = cluster.survey().rows;
         let runs = rows.iter().filter_map(|row| cluster.run(&row.steps, row.leader).ok());
@@ -38,7 +38,9 @@ fn the_runs_of_extreme_clusters_read_back_equal() {
         cluster("zookeeper", "aabb", json!({"group": [1, 1, 2, 2]})),
         cluster("cassandra", "aabb", json!({"options": {"replication": 2, "consistency": "EACH_QUORUM"}})),
     ] {
-        assert_reads_back(&cluster.run(&[Step::lose(vec![Loss::Site(0)])], None).expect("a run"));
+        assert_reads_back(
+            &cluster.run(&[FailureStep::lose(vec![FailedComponent::Site(0)])], None).expect("a run"),
+        );
     }
 }
 
@@ -50,7 +52,7 @@ fn a_run_that_exceeds_a_limit_is_refused() {
     for (field, cluster, steps) in [
         ("`duration`", with_latency(small.clone(), 10_000), Vec::new()),
         ("`settings.", with_latency(small.clone(), 6_000), Vec::new()),
-        ("`faults`", small, vec![Step::lose(vec![Loss::Link(0, 1)]); 101]),
+        ("`faults`", small, vec![FailureStep::lose(vec![FailedComponent::Link(0, 1)]); 101]),
         ("`sites`", racks, Vec::new()),
     ] {
         let why = cluster.run(&steps, None).map(drop).expect_err(field).en;

@@ -2,21 +2,21 @@
 
 crate::model::translations!(crate::survive::systems::cassandra);
 
-use super::Descriptor;
-use crate::survive::model::options::option;
-use crate::survive::model::profile::{Design, Profile};
+use super::SystemDescriptor;
+use crate::survive::model::options::declare_option;
+use crate::survive::model::profile::{ReplicationDesign, SystemProfile};
 use crate::survive::model::{Attribute, OptionKind};
-use crate::survive::simulation::Model;
+use crate::survive::simulation::SimulationModel;
 
 pub(in crate::survive) mod rule;
 mod run;
 
-pub(super) const DESCRIPTOR: Descriptor = Descriptor {
-    profile: Profile {
-        attributes: &[Attribute::Rack],
+pub(super) const DESCRIPTOR: SystemDescriptor = SystemDescriptor {
+    profile: SystemProfile {
+        node_attributes: &[Attribute::Rack],
         options: &[
-            option("replication", OptionKind::PerSite),
-            option("consistency", OptionKind::Choice(rule::LEVELS)),
+            declare_option("replication", OptionKind::PerSite),
+            declare_option("consistency", OptionKind::Choice(rule::CONSISTENCY_LEVELS)),
         ],
         option_aliases: &[
             ("rf", "replication"),
@@ -25,13 +25,13 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
             ("consistency_level", "consistency"),
         ],
         nodes_max: 500,
-        counts: |node| node.started,
-        health: "nodetool status",
-        guide: "https://cassandra.apache.org/doc/latest/cassandra/managing/operating/topo_changes.html",
-        ..Profile::new("cassandra", "Cassandra", Design::TokenRing, rule::new)
+        counts_towards_quorum: |node| node.started,
+        health_command: "nodetool status",
+        recovery_guide_url: "https://cassandra.apache.org/doc/latest/cassandra/managing/operating/topo_changes.html",
+        ..SystemProfile::new("cassandra", "Cassandra", ReplicationDesign::TokenRing, rule::new)
     },
-    formats: &[],
-    changes: &[],
-    deployment: super::Deployment { keywords: &["cassandra", "k8ssandra"], commands: &[] },
-    model: Model::new(run::of),
+    input_formats: &[],
+    quorum_change_keywords: &[],
+    deployment_hint: super::DeploymentHint { keywords: &["cassandra", "k8ssandra"], commands: &[] },
+    simulation_model: SimulationModel::new(run::build_scenario),
 };

@@ -5,10 +5,10 @@
 
 use super::facts;
 use crate::quorum::Stake;
-use crate::scenario::{Refusal, words};
-use crate::survive::input::source::{line_at, whole};
-use crate::survive::input::{Report, health, json};
-use crate::survive::model::facts::UNUSED;
+use crate::scenario::{InputError, words};
+use crate::survive::input::source::{file_error, line_number_at};
+use crate::survive::input::{ImportReport, health, json};
+use crate::survive::model::facts::UNMODELLED_SETTING;
 use crate::survive::model::{Cluster, Member, System};
 use serde::de::{
     Deserialize, DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor,
@@ -21,7 +21,7 @@ use std::fmt;
 
 /// The JSON keys that contain or describe validators. The values of all other keys are dropped, at any depth.
 #[rustfmt::skip]
-const KEPT: [&str; 35] = [
+const RETAINED_KEYS: [&str; 35] = [
     "result", "genesis", "consensus", "validators", "address", "name", "power", "voting_power", "total", "pagination",
     "app_state", "staking", "params", "max_validators", "tokens", "jailed", "description", "moniker",
     "genutil", "gen_txs", "gentxs", "body", "messages", "msg", "@type", "type", "value", "amount",
@@ -31,7 +31,7 @@ const KEPT: [&str; 35] = [
 /// The JSON paths that may list validators with their voting powers. The first non-empty list is used. An
 /// Interchain Security consumer chain uses its provider's validators, because those in its own staking module only
 /// take part in governance.
-const LISTS: [&str; 4] = [
+const VALIDATOR_LIST_PATHS: [&str; 4] = [
     "validators",
     "consensus.validators",
     "app_state.ccvconsumer.provider.initial_val_set",
@@ -46,38 +46,39 @@ const VALUES_MAX: usize = 200_000;
 const POWER_REDUCTIONS: [u128; 2] = [10_u128.pow(6), 10_u128.pow(18)];
 
 /// Parses the validator set as a cluster.
-pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let start = json::start(text).unwrap_or(0);
-    let (Pruned(file), mut end) = json::parse_as(text, start)?;
-    report.account_span(text, start..end);
-    let genesis = unwrapped(&file);
+pub(super) fn parse_cluster(text: &str, report: &mut ImportReport) -> Result<Cluster, InputError> {
+    let start = json::find_first_value(text).unwrap_or(0);
+    let (PrunedJson(file), mut end) = json::parse_as(text, start)?;
+    report.mark_span_handled(text, start..end);
+    let genesis = strip_rpc_envelope(&file);
     let (mut nodes, mut addresses) = (Vec::new(), BTreeMap::new());
-    listed(genesis, &mut nodes, &mut addresses)?;
+    add_listed_validators(genesis, &mut nodes, &mut addresses)?;
     // `/validators` returns at most 100 validators per page, so the input may contain several pages.
     let total = Stake::from_json(genesis.get("total").unwrap_or(&genesis["pagination"]["total"]));
     let total = total.map_or(0, Stake::get);
     while (nodes.len() as u128) < total {
-        let Some(start) = json::start(&text[end..]) else {
+        let Some(start) = json::find_first_value(&text[end..]) else {
             let expected =
                 words!("a list of all {total} validators (paste every page of `/validators`)", total);
-            return Err(whole(expected, words!("only {count}", count = nodes.len())));
+            return Err(file_error(expected, words!("only {count}", count = nodes.len())));
         };
-        let (Pruned(page), next) = json::parse_as(text, end + start)?;
-        listed(unwrapped(&page), &mut nodes, &mut addresses)?;
-        report.account_span(text, end + start..next);
+        let (PrunedJson(page), next) = json::parse_as(text, end + start)?;
+        add_listed_validators(strip_rpc_envelope(&page), &mut nodes, &mut addresses)?;
+        report.mark_span_handled(text, end + start..next);
         end = next;
     }
     if nodes.is_empty() {
-        nodes = staked(&genesis["app_state"], report)?;
+        nodes = select_staked_validators(&genesis["app_state"], report)?;
     }
     if nodes.is_empty() {
         let expected = words!("a genesis file with validators, or a response from `/validators`");
-        return Err(whole(expected, words!("a file without validators")));
+        return Err(file_error(expected, words!("a file without validators")));
     }
     report.name_nodes(&mut nodes, "validator");
-    if let Some(start) = json::start(&text[end..]).map(|start| end + start)
-        && let Ok((Pruned(reply), end)) = json::parse_as(text, start)
-        && let Some(signatures) = unwrapped(&reply)["signed_header"]["commit"]["signatures"].as_array()
+    if let Some(start) = json::find_first_value(&text[end..]).map(|start| end + start)
+        && let Ok((PrunedJson(reply), end)) = json::parse_as(text, start)
+        && let Some(signatures) =
+            strip_rpc_envelope(&reply)["signed_header"]["commit"]["signatures"].as_array()
     {
         // In the response of `/commit`, the entry of an absent validator has no address.
         let signers = signatures
@@ -85,38 +86,42 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
             .filter_map(|own| own["validator_address"].as_str().filter(|own| !own.is_empty()));
         let signers: Option<Vec<_>> = signers.map(|own| addresses.get(own).copied()).collect();
         if let Some(signers) = signers.filter(|_| signatures.len() == nodes.len()) {
-            let line = line_at(text, start);
+            let line = line_number_at(text, start);
             for index in (0..nodes.len()).filter(|index| !signers.contains(index)) {
                 health::mark_down(&mut nodes[index], line, report);
             }
-            report.account_span(text, start..end);
+            report.mark_span_handled(text, start..end);
         }
     }
     Ok(Cluster::new(System::CometBft, nodes))
 }
 
-fn unwrapped(file: &Value) -> &Value {
+fn strip_rpc_envelope(file: &Value) -> &Value {
     ["result", "genesis"].iter().fold(file, |value, key| value.get(key).unwrap_or(value))
 }
 
 /// Appends the validators that are listed with an explicit voting power to `nodes`.
-fn listed(
+fn add_listed_validators(
     genesis: &Value,
     nodes: &mut Vec<Member>,
     addresses: &mut BTreeMap<String, usize>,
-) -> Result<(), Refusal> {
-    let at = |path: &str| json::items(path.split('.').fold(genesis, |value, key| &value[key]));
-    let (path, list) =
-        LISTS.iter().map(|path| (*path, at(path))).find(|(_, list)| !list.is_empty()).unwrap_or_default();
+) -> Result<(), InputError> {
+    let at = |path: &str| json::array_items(path.split('.').fold(genesis, |value, key| &value[key]));
+    let (path, list) = VALIDATOR_LIST_PATHS
+        .iter()
+        .map(|path| (*path, at(path)))
+        .find(|(_, list)| !list.is_empty())
+        .unwrap_or_default();
     for (index, validator) in list.iter().enumerate() {
-        let refuse =
-            |key, expected| json::refuse(format!("{path}[{index}].{key}"), expected, &validator[key]);
+        let refuse = |key, expected| {
+            json::invalid_field_error(format!("{path}[{index}].{key}"), expected, &validator[key])
+        };
         let key = if validator.get("voting_power").is_some() { "voting_power" } else { "power" };
         let power =
             Stake::from_json(&validator[key]).filter(|power| (Stake::new(1)..=Stake::MAX).contains(power));
         let mut node = Member::new(validator["name"].as_str().unwrap_or_default());
-        node.down = validator["jailed"] == true;
-        node.started = !node.down;
+        node.is_down_after_joining = validator["jailed"] == true;
+        node.started = !node.is_down_after_joining;
         node.votes = power.ok_or_else(|| refuse(key, words!("a whole number from 1 to 2⁶⁰")))?;
         let address = validator["address"].as_str().unwrap_or_default();
         if !address.is_empty() && addresses.insert(address.into(), nodes.len()).is_some() {
@@ -128,13 +133,13 @@ fn listed(
 }
 
 /// Returns the candidates with the most tokens, which the SDK's staking module selects as the initial validators.
-fn staked(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal> {
-    let mut nodes = candidates(state, report)?;
+fn select_staked_validators(state: &Value, report: &mut ImportReport) -> Result<Vec<Member>, InputError> {
+    let mut nodes = parse_validator_candidates(state, report)?;
     let tokens = nodes.iter().fold(0_u128, |sum, node| sum.saturating_add(node.votes.get()));
     // The power reduction is compiled into the chain's binary, so it must be guessed. The chain would not start if
     // the reduction were too small.
     let reduction = POWER_REDUCTIONS[usize::from(tokens / POWER_REDUCTIONS[0] >= Stake::MAX.get())];
-    report.assume(&facts::POWER_REDUCTION, &reduction.to_string());
+    report.record_assumption(&facts::ASSUMED_TOKENS_PER_VOTE, &reduction.to_string());
     let all = nodes.len();
     for node in &mut nodes {
         node.votes = Stake::new(node.votes.get() / reduction);
@@ -156,15 +161,15 @@ fn staked(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal> {
 
 /// Returns the staking module's unjailed validators and the validators created by genesis transactions (gentxs).
 /// Their votes are their token amounts.
-fn candidates(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal> {
+fn parse_validator_candidates(state: &Value, report: &mut ImportReport) -> Result<Vec<Member>, InputError> {
     let candidate = |about: &Value, tokens: &Value, path: String| {
         let mut node = Member::new(about["description"]["moniker"].as_str().unwrap_or_default());
-        let refuse = || json::refuse(path, words!("a whole number of tokens"), tokens);
+        let refuse = || json::invalid_field_error(path, words!("a whole number of tokens"), tokens);
         node.votes = Stake::from_json(tokens).ok_or_else(refuse)?;
-        Ok::<_, Refusal>(node)
+        Ok::<_, InputError>(node)
     };
     let mut nodes = Vec::new();
-    for (index, validator) in json::items(&state["staking"]["validators"]).iter().enumerate() {
+    for (index, validator) in json::array_items(&state["staking"]["validators"]).iter().enumerate() {
         if validator["jailed"] != true {
             let path = format!("app_state.staking.validators[{index}].tokens");
             nodes.push(candidate(validator, &validator["tokens"], path)?);
@@ -172,11 +177,11 @@ fn candidates(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal
     }
     // Before version 0.40 of the SDK, transactions were in Amino's JSON and under other keys.
     for key in ["/genutil/gen_txs", "/genutil/gentxs", "/gentxs"] {
-        for (index, gentx) in state.pointer(key).map_or(&[][..], json::items).iter().enumerate() {
+        for (index, gentx) in state.pointer(key).map_or(&[][..], json::array_items).iter().enumerate() {
             let path = format!("app_state{}[{index}]", key.replace('/', "."));
-            let messages = json::items(gentx["body"].get("messages").unwrap_or(&gentx["value"]["msg"]));
+            let messages = json::array_items(gentx["body"].get("messages").unwrap_or(&gentx["value"]["msg"]));
             if messages.is_empty() {
-                return Err(json::refuse(path, words!("a transaction in JSON"), gentx));
+                return Err(json::invalid_field_error(path, words!("a transaction in JSON"), gentx));
             }
             for message in messages {
                 let kind = message.get("@type").unwrap_or(&message["type"]).as_str().unwrap_or_default();
@@ -184,9 +189,9 @@ fn candidates(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal
                 if kind.ends_with("CreateValidator") {
                     nodes.push(candidate(body, &body["value"]["amount"], path.clone())?);
                 } else if kind.ends_with("elegate") {
-                    report.assume(&UNUSED, "MsgDelegate");
+                    report.record_assumption(&UNMODELLED_SETTING, "MsgDelegate");
                 } else if kind.contains("CreateValidator") {
-                    report.assume(&UNUSED, "MsgWrappedCreateValidator");
+                    report.record_assumption(&UNMODELLED_SETTING, "MsgWrappedCreateValidator");
                 }
             }
         }
@@ -195,31 +200,33 @@ fn candidates(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal
 }
 
 /// A JSON value that contains only the keys in [`RETAINED_KEYS`].
-struct Pruned(Value);
+struct PrunedJson(Value);
 
-impl<'de> Deserialize<'de> for Pruned {
+impl<'de> Deserialize<'de> for PrunedJson {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Pruner { left: &Cell::new(VALUES_MAX) }.deserialize(deserializer).map(Self)
+        PruningVisitor { values_remaining: &Cell::new(VALUES_MAX) }.deserialize(deserializer).map(Self)
     }
 }
 
 /// The serde visitor that builds a [`PrunedJson`]. Its recursion is bounded by `serde_json`'s limit of 128 levels.
 #[derive(Clone, Copy)]
-struct Pruner<'a> {
+struct PruningVisitor<'a> {
     /// The number of JSON values that may still be retained before parsing fails.
-    left: &'a Cell<usize>,
+    values_remaining: &'a Cell<usize>,
 }
 
-impl<'de> DeserializeSeed<'de> for Pruner<'_> {
+impl<'de> DeserializeSeed<'de> for PruningVisitor<'_> {
     type Value = Value;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Value, D::Error> {
-        self.left.set(self.left.get().checked_sub(1).ok_or_else(|| D::Error::custom("too many values"))?);
+        self.values_remaining.set(
+            self.values_remaining.get().checked_sub(1).ok_or_else(|| D::Error::custom("too many values"))?,
+        );
         deserializer.deserialize_any(self)
     }
 }
 
-impl<'de> Visitor<'de> for Pruner<'_> {
+impl<'de> Visitor<'de> for PruningVisitor<'_> {
     type Value = Value;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -261,7 +268,7 @@ impl<'de> Visitor<'de> for Pruner<'_> {
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Value, A::Error> {
         let mut kept = Map::new();
         while let Some(key) = map.next_key::<String>()? {
-            if KEPT.contains(&key.as_str()) {
+            if RETAINED_KEYS.contains(&key.as_str()) {
                 kept.insert(key, map.next_value_seed(self)?);
             } else {
                 map.next_value::<IgnoredAny>()?;
@@ -273,8 +280,8 @@ impl<'de> Visitor<'de> for Pruner<'_> {
 
 pub(super) fn is_genesis(head: &str, keys: &[String]) -> bool {
     let has_validators = || head.contains("\"validators\"") || head.contains("\"genesis_time\"");
-    json::has_any(keys, &["genesis_time", "chain_id", "app_state", "validators"])
-        || json::has_any(keys, &["result", "genesis", "consensus"]) && has_validators()
+    json::has_any_key(keys, &["genesis_time", "chain_id", "app_state", "validators"])
+        || json::has_any_key(keys, &["result", "genesis", "consensus"]) && has_validators()
 }
 
 #[cfg(test)]

@@ -2,32 +2,36 @@
 //!
 //! Votes spread by gossip, so validators need not reach each other directly.
 
-use crate::scenario::{Refusal, Words, words};
-use crate::survive::model::damage::{Damage, Weights};
-use crate::survive::model::finding::{Finding, Tally, Verdict};
-use crate::survive::model::rule::Rule;
-use crate::survive::model::{Cluster, Member, Step, phrases};
+use crate::scenario::{InputError, LocalizedText, words};
+use crate::survive::model::failure_state::{FailureState, NodeWeights};
+use crate::survive::model::finding::{AvailabilityVerdict, QuorumCount, RuleEvaluation};
+use crate::survive::model::rule::AvailabilityRule;
+use crate::survive::model::{Cluster, FailureStep, Member, phrases};
 
-struct CometBft {
-    powers: Weights,
-    nodes: Weights,
+struct CometBftRule {
+    voting_powers: NodeWeights,
+    node_counts: NodeWeights,
 }
 
-pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(CometBft {
-        powers: Weights::new(cluster, Member::weight),
-        nodes: Weights::count(cluster, |_| true),
+pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn AvailabilityRule>, InputError> {
+    Ok(Box::new(CometBftRule {
+        voting_powers: NodeWeights::new(cluster, Member::effective_votes),
+        node_counts: NodeWeights::from_predicate(cluster, |_| true),
     }))
 }
 
-impl CometBft {
-    const fn tally(&self, have: u128) -> Tally {
-        Tally { have, all: self.powers.total, need: self.powers.total * 2 / 3 + 1 }
+impl CometBftRule {
+    const fn tally(&self, available: u128) -> QuorumCount {
+        QuorumCount {
+            available,
+            total: self.voting_powers.total,
+            required: self.voting_powers.total * 2 / 3 + 1,
+        }
     }
 }
 
-fn power(who: Words, tally: Tally) -> Words {
-    tally.words(who, text!("{who} has {have} of {all} units of voting power and needs {need}"))
+fn describe_voting_power(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
+    tally.fill_template(who, text!("{who} has {have} of {all} units of voting power and needs {need}"))
 }
 
 /// Returns a set of validators that can fork the chain. Validators are added in descending order of power, until
@@ -35,56 +39,64 @@ fn power(who: Words, tally: Tally) -> Words {
 ///
 /// The split is greedy: each remaining validator, heaviest first, joins the lighter side. A better split may exist,
 /// so the set is not necessarily minimal.
-fn forkers(powers: &Weights, need: u128) -> Option<Vec<usize>> {
-    let nodes = powers.heaviest();
+fn find_forking_validators(powers: &NodeWeights, need: u128) -> Option<Vec<usize>> {
+    let nodes = powers.heaviest_first();
     let can_fork = |count: &usize| {
-        let (liars, honest) = nodes.split_at(*count);
-        let shared: u128 = liars.iter().map(|node| powers.of(*node)).sum();
-        let deal = |(lighter, heavier): (u128, u128), node: &usize| {
-            let grown = lighter + powers.of(*node);
+        let (byzantine_nodes, honest) = nodes.split_at(*count);
+        let shared: u128 = byzantine_nodes.iter().map(|node| powers.weight_of(*node)).sum();
+        let add_to_lighter_side = |(lighter, heavier): (u128, u128), node: &usize| {
+            let grown = lighter + powers.weight_of(*node);
             (grown.min(heavier), grown.max(heavier))
         };
-        shared + honest.iter().fold((0, 0), deal).0 >= need
+        shared + honest.iter().fold((0, 0), add_to_lighter_side).0 >= need
     };
     (1..=nodes.len()).find(can_fork).map(|count| nodes[..count].to_vec())
 }
 
-impl Rule for CometBft {
-    fn judge(&self, steps: &[Step]) -> Finding {
-        let damage = Damage::of(steps);
-        let (left, live) = (self.powers.left(&damage), self.nodes.left(&damage).places);
-        let strongest = damage.components(live).map(|side| (left.sum(side), side)).max();
-        let Some((have, side)) = strongest else { return Finding::stops(self.tally(0), power) };
+impl AvailabilityRule for CometBftRule {
+    fn evaluate(&self, steps: &[FailureStep]) -> RuleEvaluation {
+        let damage = FailureState::from_steps(steps);
+        let (left, live) =
+            (self.voting_powers.surviving(&damage), self.node_counts.surviving(&damage).live_sites);
+        let strongest = damage.connected_components(live).map(|side| (left.sum(side), side)).max();
+        let Some((have, side)) = strongest else {
+            return RuleEvaluation::unavailable(self.tally(0), describe_voting_power);
+        };
         let tally = self.tally(have);
         match tally.is_met() {
-            true => Finding::goes_on(tally, power, side, live),
-            false => Finding { verdict: Verdict::Halts, ..Finding::stops(tally, power) },
+            true => RuleEvaluation::available_at(tally, describe_voting_power, side, live),
+            false => RuleEvaluation {
+                verdict: AvailabilityVerdict::ReadOnly,
+                ..RuleEvaluation::unavailable(tally, describe_voting_power)
+            },
         }
     }
 
-    fn worst_orders(&self) -> Vec<Vec<usize>> {
-        vec![self.powers.heaviest()]
+    fn worst_failure_orders(&self) -> Vec<Vec<usize>> {
+        vec![self.voting_powers.heaviest_first()]
     }
 
-    fn sentence(&self) -> Words {
-        let Tally { all, need, .. } = self.tally(0);
+    fn describe(&self) -> LocalizedText {
+        let QuorumCount { total: all, required: need, .. } = self.tally(0);
         words!("CometBFT needs more than two thirds of the voting power: {need} of {all}.", need, all)
     }
 
-    fn notes(&self, cluster: &Cluster) -> Vec<Words> {
-        let Tally { all, need, .. } = self.tally(0);
+    fn notes(&self, cluster: &Cluster) -> Vec<LocalizedText> {
+        let QuorumCount { total, required, .. } = self.tally(0);
         // Any two quorums share at least this much voting power, all of which must double-sign to cause a fork.
-        let fork = 2 * need - all;
+        let fork = 2 * required - total;
         let names = |nodes: Vec<usize>| {
-            phrases::all_of(nodes.iter().map(|node| phrases::name(&cluster.nodes[*node].name)).collect())
+            phrases::join_with_and(
+                nodes.iter().map(|node| phrases::untranslated(&cluster.nodes[*node].name)).collect(),
+            )
         };
-        let example = forkers(&self.powers, need).map(names);
+        let example = find_forking_validators(&self.voting_powers, required).map(names);
         let example = example.map(|who| words!("For example, this set can cause it: {who}.", who));
-        let halting = self.powers.left(&Damage::default()).all().checked_sub(need).map(|spare| {
+        let halting = self.voting_powers.surviving(&FailureState::default()).total().checked_sub(required).map(|spare| {
             words!(
                 "Validators with a combined voting power of {halt} can halt the chain by not voting. A smallest such set is {who}.",
                 halt = spare + 1,
-                who = names(self.powers.breaking(need))
+                who = names(self.voting_powers.smallest_blocking_set(required))
             )
         });
         let forking = words!(
@@ -92,6 +104,9 @@ impl Rule for CometBft {
             fork
         );
         let reads = words!("A halted chain still serves queries about committed blocks.");
-        halting.into_iter().chain([phrases::then(forking, example.unwrap_or_default()), reads]).collect()
+        halting
+            .into_iter()
+            .chain([phrases::join_sentences(forking, example.unwrap_or_default()), reads])
+            .collect()
     }
 }

@@ -9,42 +9,42 @@ mod rule;
 mod run;
 mod settings;
 
-use super::Descriptor;
+use super::SystemDescriptor;
 use crate::quorum::Stake;
 use crate::sim::Shutdown;
-use crate::survive::input::{Format, Sign};
-use crate::survive::model::options::option;
-use crate::survive::model::profile::{Arbiters, Design, Profile, Service};
+use crate::survive::input::{FormatDetector, InputFormat};
+use crate::survive::model::options::declare_option;
+use crate::survive::model::profile::{ArbiterRole, ReplicationDesign, ServiceKind, SystemProfile};
 use crate::survive::model::{Attribute, OptionKind};
-use crate::survive::simulation::Model;
+use crate::survive::simulation::SimulationModel;
 
-pub(super) const DESCRIPTOR: Descriptor = Descriptor {
-    profile: Profile {
-        service: Service::Quorum,
-        arbiters: Arbiters::Device(&["algorithm", "tie_breaker"]),
-        attributes: &[Attribute::Votes, Attribute::Arbiter],
+pub(super) const DESCRIPTOR: SystemDescriptor = SystemDescriptor {
+    profile: SystemProfile {
+        service: ServiceKind::Quorum,
+        arbiters: ArbiterRole::QuorumDevice(&["algorithm", "tie_breaker"]),
+        node_attributes: &[Attribute::Votes, Attribute::Arbiter],
         options: &[
-            option("two_node", OptionKind::Flag),
-            option("wait_for_all", OptionKind::Flag),
-            option("last_man_standing", OptionKind::Flag),
-            option("last_man_standing_window", OptionKind::Number),
-            option("auto_tie_breaker", OptionKind::Flag),
-            option("auto_tie_breaker_node", ENDS),
-            option("expected_votes", OptionKind::Number),
-            option("algorithm", OptionKind::Choice(&["ffsplit", "lms"])),
-            option("tie_breaker", ENDS),
+            declare_option("two_node", OptionKind::Flag),
+            declare_option("wait_for_all", OptionKind::Flag),
+            declare_option("last_man_standing", OptionKind::Flag),
+            declare_option("last_man_standing_window", OptionKind::Number),
+            declare_option("auto_tie_breaker", OptionKind::Flag),
+            declare_option("auto_tie_breaker_node", LOWEST_OR_HIGHEST),
+            declare_option("expected_votes", OptionKind::Number),
+            declare_option("algorithm", OptionKind::Choice(&["ffsplit", "lms"])),
+            declare_option("tie_breaker", LOWEST_OR_HIGHEST),
         ],
         votes_max: Stake::new(u32::MAX as u128),
-        facts: facts::ALL,
-        health: "corosync-quorumtool -s",
-        guide: "https://github.com/corosync/corosync/blob/main/man/corosync-quorumtool.8",
-        ..Profile::new("corosync", "corosync", Design::Peers, rule::new)
+        assumption_kinds: facts::ALL,
+        health_command: "corosync-quorumtool -s",
+        recovery_guide_url: "https://github.com/corosync/corosync/blob/main/man/corosync-quorumtool.8",
+        ..SystemProfile::new("corosync", "corosync", ReplicationDesign::EqualPeers, rule::new)
     },
-    formats: &[
-        Format::new(8, Sign::Line(import::is_config), import::read),
-        Format::new(10, Sign::Line(quorumtool::is_status), quorumtool::read),
+    input_formats: &[
+        InputFormat::new(8, FormatDetector::Line(import::is_config), import::parse_cluster),
+        InputFormat::new(10, FormatDetector::Line(quorumtool::is_status_output), quorumtool::parse_cluster),
     ],
-    changes: &[
+    quorum_change_keywords: &[
         "pvecm expected",
         "pvecm add",
         "pvecm delnode",
@@ -58,12 +58,12 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         "cluster node add",
         "cluster node remove",
     ],
-    deployment: super::Deployment { keywords: &["corosync"], commands: &["corosync-quorumtool -s"] },
-    model: Model {
+    deployment_hint: super::DeploymentHint { keywords: &["corosync"], commands: &["corosync-quorumtool -s"] },
+    simulation_model: SimulationModel {
         // corosync does not lower its expected votes for a node that leaves.
-        shutdown: Shutdown::Killed,
-        ..Model::new(run::of)
+        clean_shutdown_fault: Shutdown::Killed,
+        ..SimulationModel::new(run::build_scenario)
     },
 };
 
-const ENDS: OptionKind = OptionKind::Choice(&["lowest", "highest"]);
+const LOWEST_OR_HIGHEST: OptionKind = OptionKind::Choice(&["lowest", "highest"]);

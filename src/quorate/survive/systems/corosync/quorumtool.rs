@@ -4,11 +4,11 @@
 
 use super::facts;
 use super::import::Nodelist;
-use crate::scenario::{Refusal, words};
-use crate::survive::input::Report;
-use crate::survive::input::health::degraded;
-use crate::survive::input::lists::{Lists, repeated};
-use crate::survive::input::source::{Line, lines, refuse_line, whole};
+use crate::scenario::{InputError, words};
+use crate::survive::input::ImportReport;
+use crate::survive::input::health::degraded_cluster_error;
+use crate::survive::input::lists::{MemberListCollector, duplicate_member_error};
+use crate::survive::input::source::{InputLine, file_error, line_error, non_blank_lines};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 const DEVICE_ID: u64 = 0;
 
 /// Maps each flag in the output to the name of its cluster option.
-const OPTIONS: [(&str, &str); 4] = [
+const OPTIONS_BY_FLAG: [(&str, &str); 4] = [
     ("2Node", "two_node"),
     ("WaitForAll", "wait_for_all"),
     ("LastManStanding", "last_man_standing"),
@@ -26,134 +26,141 @@ const OPTIONS: [(&str, &str); 4] = [
 
 /// The headings and field names of the output.
 #[rustfmt::skip]
-const LABELS: [&str; 19] = [
+const OUTPUT_LABELS: [&str; 19] = [
     "Cluster information", "Name", "Config Version", "Transport", "Secure auth", "Quorum information", "Date",
     "Quorum provider", "Nodes", "Node ID", "Ring ID", "Quorate", "Votequorum information", "Expected votes",
     "Highest expected", "Total votes", "Quorum", "Flags", "Membership information",
 ];
 
 /// A row of the membership table.
-struct Row<'a> {
+struct MembershipRow<'a> {
     id: u64,
     votes: u64,
     name: &'a str,
     /// Whether the row describes a quorum device that is not casting its votes.
-    is_withheld: bool,
+    withholds_votes: bool,
 }
 
 /// Returns whether the text contains the membership table or an `Expected votes` field.
-pub(super) fn is_status(text: &str) -> bool {
-    lines(text).any(|line| is_header(line.text) || field(line.text, "Expected votes").is_some())
+pub(super) fn is_status_output(text: &str) -> bool {
+    non_blank_lines(text)
+        .any(|line| is_header(line.text) || field_value(line.text, "Expected votes").is_some())
 }
 
 /// Marks status output that was pasted with a configuration as understood, if both have the same votes and flags.
-pub(super) fn account_if_consistent(
+pub(super) fn accept_status_if_consistent(
     text: &str,
     configured: &Cluster,
-    report: &mut Report,
-) -> Result<(), Refusal> {
-    check_health(text, configured.nodes.iter().map(Member::weight).sum())?;
+    report: &mut ImportReport,
+) -> Result<(), InputError> {
+    check_health(text, configured.nodes.iter().map(Member::effective_votes).sum())?;
     let summary = |cluster: &Cluster| {
-        let mut votes: Vec<_> = cluster.nodes.iter().map(Member::weight).collect();
+        let mut votes: Vec<_> = cluster.nodes.iter().map(Member::effective_votes).collect();
         votes.sort_unstable();
         let flag = |name| cluster.options.get(name).and_then(Value::as_bool);
         let implied = |name| flag("two_node").filter(|_| name == "wait_for_all");
-        (votes, OPTIONS.map(|(_, name)| flag(name).or(implied(name)) == Some(true)))
+        (votes, OPTIONS_BY_FLAG.map(|(_, name)| flag(name).or(implied(name)) == Some(true)))
     };
-    if read(text, &mut Report::default()).is_ok_and(|status| summary(&status) == summary(configured)) {
-        account(text, report);
+    if parse_cluster(text, &mut ImportReport::default())
+        .is_ok_and(|status| summary(&status) == summary(configured))
+    {
+        mark_known_lines(text, report);
     }
     Ok(())
 }
 
 /// Rejects status output that shows no quorum, a total below `votes`, or a node that lacks the quorum device's vote.
-fn check_health(text: &str, votes: u128) -> Result<(), Refusal> {
-    let is_degraded = |line: &Line<'_>| match line.text.split_whitespace().collect::<Vec<_>>()[..] {
+fn check_health(text: &str, votes: u128) -> Result<(), InputError> {
+    let is_degraded = |line: &InputLine<'_>| match line.text.split_whitespace().collect::<Vec<_>>()[..] {
         ["Quorate:", answer] => answer == "No",
         ["Total", "votes:", total] => total.parse().is_ok_and(|total: u128| total < votes),
         [_, _, state, ..] => state.starts_with("NA,") || state.contains(",NV,") || state == "NR",
         _ => false,
     };
-    lines(text).find(is_degraded).map_or(Ok(()), |line| Err(degraded(line.number)))
+    non_blank_lines(text).find(is_degraded).map_or(Ok(()), |line| Err(degraded_cluster_error(line.number)))
 }
 
-fn account(text: &str, report: &mut Report) {
-    for line in lines(text) {
+fn mark_known_lines(text: &str, report: &mut ImportReport) {
+    for line in non_blank_lines(text) {
         let label = line.text.split(':').next().unwrap_or_default();
-        let is_known = LABELS.iter().any(|known| label.split_whitespace().eq(known.split(' ')));
-        if is_known || is_header(line.text) || row(line.text).is_some() {
-            report.account(line);
+        let is_known = OUTPUT_LABELS.iter().any(|known| label.split_whitespace().eq(known.split(' ')));
+        if is_known || is_header(line.text) || parse_row(line.text).is_some() {
+            report.mark_handled(line);
         }
     }
 }
 
 /// Parses the status output as a cluster. The quorum device, if any, becomes the last node.
-pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    account(text, report);
-    let (mut lists, mut is_in_table) = (Lists::new(), false);
+pub(super) fn parse_cluster(text: &str, report: &mut ImportReport) -> Result<Cluster, InputError> {
+    mark_known_lines(text, report);
+    let (mut lists, mut is_in_table) = (MemberListCollector::new(), false);
     let (mut expected, mut flags) = (None, None);
-    for line in lines(text) {
-        if let Some(row) = row(line.text) {
+    for line in non_blank_lines(text) {
+        if let Some(row) = parse_row(line.text) {
             lists.push(line, row);
         } else if is_in_table && !line.is_prompt() && line.text.starts_with(|c: char| c.is_ascii_digit()) {
-            return Err(line.refuse(words!("a `corosync-quorumtool` row with a node's ID, votes and name")));
+            return Err(line.to_error(words!("a `corosync-quorumtool` row with a node's ID, votes and name")));
         } else {
-            (lists.is_open, is_in_table) = (false, is_header(line.text));
-            if let Some(votes) = field(line.text, "Expected votes") {
-                (expected, flags) = (Some((line, line.whole_number(votes)?)), None);
+            (lists.is_last_list_open, is_in_table) = (false, is_header(line.text));
+            if let Some(votes) = field_value(line.text, "Expected votes") {
+                (expected, flags) = (Some((line, line.parse_u64(votes)?)), None);
             }
-            flags = field(line.text, "Flags").map(|flags| (line, flags)).or(flags);
+            flags = field_value(line.text, "Flags").map(|flags| (line, flags)).or(flags);
         }
     }
-    let mut rows = lists.last(|row| (row.id, row.votes, row.name), report);
+    let mut rows = lists.into_last_list(|row| (row.id, row.votes, row.name), report);
     let most = System::Corosync.nodes_max();
     if let Some((line, _)) = rows.get(most) {
-        return Err(line.refuse(words!("one of at most {NODES_MAX} nodes", NODES_MAX = most)));
+        return Err(line.to_error(words!("one of at most {NODES_MAX} nodes", NODES_MAX = most)));
     }
     let mut ids = BTreeSet::new();
     if let Some((line, _)) = rows.iter().find(|(_, row)| !ids.insert(row.id)) {
-        return Err(repeated(*line));
+        return Err(duplicate_member_error(*line));
     }
     let (Some((line, expected)), Some((flags_line, flags))) = (expected, flags) else {
         let expected = words!("the complete output of `corosync-quorumtool -s` or `pvecm status`");
-        return Err(whole(expected, words!("output without `Expected votes` or `Flags`")));
+        return Err(file_error(expected, words!("output without `Expected votes` or `Flags`")));
     };
     let listed = rows.iter().fold(0_u64, |sum, (_, row)| sum.saturating_add(row.votes));
     if listed < expected {
         let found = words!("{expected} expected votes with only {listed} present", expected, listed);
         let expected = words!("from a cluster with no absent nodes (otherwise, paste `corosync.conf`)");
-        return Err(refuse_line(line.number, expected, found));
+        return Err(line_error(line.number, expected, found));
     }
-    if let Some((line, _)) = rows.iter().find(|(_, row)| row.is_withheld) {
+    if let Some((line, _)) = rows.iter().find(|(_, row)| row.withholds_votes) {
         let expected = words!(
             "a quorum device that votes (otherwise, paste `corosync.conf` and treat the device as failed)"
         );
-        return Err(refuse_line(line.number, expected, words!("a device that casts no votes")));
+        return Err(line_error(line.number, expected, words!("a device that casts no votes")));
     }
     check_health(text, expected.into())?;
-    let options = options(flags_line, flags, report)?;
+    let options = options_from_flags(flags_line, flags, report)?;
     if ids.contains(&DEVICE_ID) || options.contains_key("auto_tie_breaker") {
-        report.assume(&facts::TIE_BREAKER, "");
+        report.record_assumption(&facts::DEFAULT_TIE_BREAKER, "");
     }
     rows.sort_by_key(|(_, row)| (row.id == DEVICE_ID, row.id));
     let mut list = Nodelist::default();
-    for (_, Row { id, votes, name, .. }) in rows {
+    for (_, MembershipRow { id, votes, name, .. }) in rows {
         let arbiter = id == DEVICE_ID;
         let node = Member::new(if arbiter { "" } else { name });
         list.addresses.push(node.name.clone());
         list.ids.extend((!arbiter).then_some(id));
         list.nodes.push(Member { votes: votes.into(), arbiter, ..node });
     }
-    Ok(Cluster { options, ..Cluster::new(System::Corosync, list.named(report)) })
+    Ok(Cluster { options, ..Cluster::new(System::Corosync, list.to_named_members(report)) })
 }
 
-fn options(line: Line<'_>, flags: &str, report: &mut Report) -> Result<Map<String, Value>, Refusal> {
+fn options_from_flags(
+    line: InputLine<'_>,
+    flags: &str,
+    report: &mut ImportReport,
+) -> Result<Map<String, Value>, InputError> {
     let mut options = Map::new();
     for flag in flags.split_whitespace().filter(|flag| !matches!(*flag, "Quorate" | "Qdevice")) {
-        match OPTIONS.iter().find(|(known, _)| *known == flag) {
+        match OPTIONS_BY_FLAG.iter().find(|(known, _)| *known == flag) {
             Some((_, option)) => drop(options.insert((*option).into(), true.into())),
-            None if flag == "AllowDownscale" => return Err(line.refuse_setting()),
-            None => report.flag(line),
+            None if flag == "AllowDownscale" => return Err(line.unsupported_setting_error()),
+            None => report.mark_unread_config(line),
         }
     }
     // The output lists the effective flags, so `two_node` does not imply `wait_for_all` here.
@@ -168,23 +175,23 @@ fn is_header(line: &str) -> bool {
 }
 
 /// Returns the value of a `Key: value` line if its key is `wanted`.
-fn field<'a>(line: &'a str, wanted: &str) -> Option<&'a str> {
+fn field_value<'a>(line: &'a str, wanted: &str) -> Option<&'a str> {
     let (key, value) = line.split_once(':')?;
     key.split_whitespace().eq(wanted.split(' ')).then_some(value)
 }
 
 /// Parses a row of the form `id votes [device state] name [(local)]`. A device that is not voting shows 0 votes,
 /// and its row ends in `(votes N)`.
-fn row(line: &str) -> Option<Row<'_>> {
+fn parse_row(line: &str) -> Option<MembershipRow<'_>> {
     let words: Vec<&str> = line.split_whitespace().collect();
     let [id, votes, rest @ ..] = words.as_slice() else { return None };
     let id = id.strip_prefix("0x").map_or_else(|| id.parse(), |hex| u64::from_str_radix(hex, 16)).ok()?;
-    let is_withheld = id == DEVICE_ID && *votes == "0";
+    let withholds_votes = id == DEVICE_ID && *votes == "0";
     let votes = if let [.., "(votes", own] = rest { own.trim_end_matches(')') } else { votes };
     let is_state = |word: &str| word == "NR" || word.ends_with("MW") && word.contains(',');
     let name = rest.iter().find(|word| !is_state(word) && **word != "(local)");
     let name = name.map_or("", |name| name.trim_end_matches(','));
-    Some(Row { id, votes: votes.parse().ok()?, name, is_withheld })
+    Some(MembershipRow { id, votes: votes.parse().ok()?, name, withholds_votes })
 }
 
 #[cfg(test)]

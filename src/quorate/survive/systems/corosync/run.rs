@@ -1,24 +1,34 @@
 //! Simulates corosync with dynamic voting or Raft.
 
-use super::settings::Settings;
-use crate::model::{NodeSet, PRIORITY_USUAL, SettingValue};
+use super::settings::VotequorumSettings;
+use crate::model::{DEFAULT_PRIORITY, NodeSet, SettingValue};
 use crate::quorum::{Stake, small_weights};
-use crate::scenario::{Scenario, Words, words};
-use crate::survive::model::{Answer, Cluster, Step};
-use crate::survive::simulation::{Cast, no_weights, ruled, stakes, voting};
+use crate::scenario::{LocalizedText, Scenario, words};
+use crate::survive::model::{Answer, Cluster, FailureStep};
+use crate::survive::simulation::{
+    NodeMapping, effective_stakes, majority_scenario, no_equivalent_weights_error, scenario_with_quorum_rule,
+};
 
 /// The maximum cluster size for which all subsets of nodes are enumerated to find weights equivalent to corosync's
 /// options.
 const TRIED_MAX: usize = 10;
 
-pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], _: &[usize]) -> Result<Scenario, Words> {
-    if let Some(settings) = Settings::of(cluster).ok().filter(|settings| is_dynamic(cluster, settings)) {
-        let mut run = voting("dynamic-voting", &stakes(cluster))?;
+pub(super) fn build_scenario(
+    cluster: &Cluster,
+    _: &NodeMapping,
+    steps: &[FailureStep],
+    _: &[usize],
+) -> Result<Scenario, LocalizedText> {
+    if let Some(settings) = VotequorumSettings::from_cluster(cluster)
+        .ok()
+        .filter(|settings| matches_dynamic_voting(cluster, settings))
+    {
+        let mut run = majority_scenario("dynamic-voting", &effective_stakes(cluster))?;
         run.settings.set("tie-breaker", SettingValue::Switch(settings.tie_breakers.is_some()));
         return Ok(run);
     }
-    let run = votequorum(cluster, &stakes(cluster))?;
-    if !can_show(cluster, &run, steps) {
+    let run = equivalent_raft_scenario(cluster, &effective_stakes(cluster))?;
+    if !fixed_votes_match_outcome(cluster, &run, steps) {
         return Err(words!(
             "No simulation shows this row, because corosync adjusts its quorum after a failure and the model does not."
         ));
@@ -28,7 +38,7 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], _: &[usize]) -> Re
 
 /// Returns whether these settings make corosync behave like the dynamic voting protocol, whose tie-breaker is the
 /// first node.
-fn is_dynamic(cluster: &Cluster, settings: &Settings) -> bool {
+fn matches_dynamic_voting(cluster: &Cluster, settings: &VotequorumSettings) -> bool {
     let count = cluster.nodes.len();
     let is_plain =
         settings.device.is_none() && !settings.two_node && settings.expected_votes == count as u128;
@@ -38,10 +48,13 @@ fn is_dynamic(cluster: &Cluster, settings: &Settings) -> bool {
 
 /// Returns whether a scenario with fixed votes agrees with corosync on whether the surviving nodes are quorate.
 /// They can disagree because corosync remembers earlier memberships.
-fn can_show(cluster: &Cluster, run: &Scenario, steps: &[Step]) -> bool {
-    let crashes = |step: &Step| Step::of_nodes(&cluster.lost(std::slice::from_ref(step)));
-    let (lost, writes) =
-        (cluster.lost(steps), cluster.assumed_outcome(&steps.iter().map(crashes).collect::<Vec<_>>()).writes);
+fn fixed_votes_match_outcome(cluster: &Cluster, run: &Scenario, steps: &[FailureStep]) -> bool {
+    let crashes =
+        |step: &FailureStep| FailureStep::crash_nodes(&cluster.failed_nodes(std::slice::from_ref(step)));
+    let (lost, writes) = (
+        cluster.failed_nodes(steps),
+        cluster.assumed_outcome(&steps.iter().map(crashes).collect::<Vec<_>>()).writes,
+    );
     let up: NodeSet =
         run.nodes().filter(|id| cluster.nodes[id.index()].started && !lost.contains(&id.index())).collect();
     let can_elect = run.rule().is_quorum(0, up) && up.iter().any(|node| run.can_lead(node));
@@ -51,10 +64,10 @@ fn can_show(cluster: &Cluster, run: &Scenario, steps: &[Step]) -> bool {
 /// Builds a Raft scenario whose votes are equivalent to corosync's options, using a different threshold or an extra
 /// half vote for a tie-breaker. The quorum device counts in every phase, so it is modelled as a voter that never
 /// leads rather than as an arbiter.
-fn votequorum(cluster: &Cluster, stakes: &[Stake]) -> Result<Scenario, Words> {
+fn equivalent_raft_scenario(cluster: &Cluster, stakes: &[Stake]) -> Result<Scenario, LocalizedText> {
     let count = stakes.len();
     let mut run = if cluster.options.is_empty() && cluster.nodes.iter().all(|node| !node.arbiter) {
-        voting("raft", stakes)?
+        majority_scenario("raft", stakes)?
     } else if count > TRIED_MAX {
         return Err(words!(
             "This cluster cannot be simulated, because simulations with corosync's options are limited to {TRIED_MAX} nodes.",
@@ -63,13 +76,13 @@ fn votequorum(cluster: &Cluster, stakes: &[Stake]) -> Result<Scenario, Words> {
     } else {
         let mut started = cluster.clone();
         started.nodes.iter_mut().for_each(|node| node.started = true);
-        let rule = started.checked_rule().map_err(|_| no_weights())?;
+        let rule = started.validate_and_build_rule().map_err(|_| no_equivalent_weights_error())?;
         let members = |set: usize| (0..count).filter(move |node| set >> node & 1 == 1);
         // The quorum device cannot form a side on its own.
         let sets = (0..1 << count).filter(|set| members(*set).any(|node| !cluster.nodes[node].arbiter));
         let is_quorate = |set: usize| {
-            let lost = Step::of_nodes(&members(!set).collect::<Vec<_>>());
-            rule.judge(&[lost]).verdict.outcome(cluster.system).writes == Answer::Yes
+            let lost = FailureStep::crash_nodes(&members(!set).collect::<Vec<_>>());
+            rule.evaluate(&[lost]).verdict.capabilities(cluster.system).writes == Answer::Yes
         };
         let (quorate, others): (Vec<usize>, Vec<usize>) = sets.partition(|set| is_quorate(*set));
         let separated = |stakes: Vec<Stake>| {
@@ -82,8 +95,9 @@ fn votequorum(cluster: &Cluster, stakes: &[Stake]) -> Result<Scenario, Words> {
             stakes.iter().enumerate().map(stake).collect()
         };
         let found = std::iter::once(stakes.to_vec()).chain((0..count).map(favouring)).find_map(separated);
-        ruled("raft", &found.ok_or_else(no_weights)?)?
+        scenario_with_quorum_rule("raft", &found.ok_or_else(no_equivalent_weights_error)?)?
     };
-    run.priorities = cluster.nodes.iter().map(|node| if node.arbiter { 0 } else { PRIORITY_USUAL }).collect();
+    run.priorities =
+        cluster.nodes.iter().map(|node| if node.arbiter { 0 } else { DEFAULT_PRIORITY }).collect();
     Ok(run)
 }

@@ -6,28 +6,34 @@ mod endpoints;
 mod facts;
 mod import;
 
-pub(super) use import::members_with_urls;
+pub(super) use import::parse_members_with_urls;
 
-use super::Descriptor;
-use super::raft::{self, Dialect};
-use crate::scenario::{Words, words};
-use crate::survive::input::{Format, Sign};
-use crate::survive::model::profile::{Design, Profile};
+use super::SystemDescriptor;
+use super::raft::{self, RaftVariant};
+use crate::scenario::{LocalizedText, words};
+use crate::survive::input::{FormatDetector, InputFormat};
+use crate::survive::model::profile::{ReplicationDesign, SystemProfile};
 use crate::survive::model::{Attribute, Cluster};
 
-pub(super) const DESCRIPTOR: Descriptor = Descriptor {
-    profile: Profile {
-        attributes: &[Attribute::Learner],
-        facts: facts::ALL,
-        health: "etcdctl endpoint health --cluster",
-        guide: "https://etcd.io/docs/v3.6/op-guide/recovery/",
-        ..Profile::new("etcd", "etcd", Design::Election, |cluster| Ok(raft::rule(cluster, DIALECT, None)))
+pub(super) const DESCRIPTOR: SystemDescriptor = SystemDescriptor {
+    profile: SystemProfile {
+        node_attributes: &[Attribute::Learner],
+        assumption_kinds: facts::ALL,
+        health_command: "etcdctl endpoint health --cluster",
+        recovery_guide_url: "https://etcd.io/docs/v3.6/op-guide/recovery/",
+        ..SystemProfile::new("etcd", "etcd", ReplicationDesign::ElectedLeader, |cluster| {
+            Ok(raft::new_rule(cluster, RAFT_VARIANT, None))
+        })
     },
-    formats: &[
-        Format::new(3, Sign::Object { key: "\"peerURLs\"", test: import::is_json }, import::read),
-        Format::new(9, Sign::Line(import::is_list), import::read),
+    input_formats: &[
+        InputFormat::new(
+            3,
+            FormatDetector::Object { key: "\"peerURLs\"", test: import::is_json },
+            import::parse_cluster,
+        ),
+        InputFormat::new(9, FormatDetector::Line(import::is_member_list), import::parse_cluster),
     ],
-    changes: &[
+    quorum_change_keywords: &[
         "member add",
         "member remove",
         "member promote",
@@ -39,14 +45,15 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         "force new cluster",
         "snapshot restore",
     ],
-    deployment: super::Deployment { keywords: &["etcd"], commands: &["etcdctl member list"] },
-    model: raft::MODEL,
+    deployment_hint: super::DeploymentHint { keywords: &["etcd"], commands: &["etcdctl member list"] },
+    simulation_model: raft::SIMULATION_MODEL,
 };
 
 /// etcd's variant of Raft, in which a learner rejects client requests (`isRPCSupportedForLearner`).
-const DIALECT: Dialect = Dialect { learners_serve: false, ..Dialect::new(notes) };
+const RAFT_VARIANT: RaftVariant =
+    RaftVariant { learners_serve_clients: false, ..RaftVariant::new(analysis_notes) };
 
-fn notes(_: &Cluster) -> Vec<Words> {
+fn analysis_notes(_: &Cluster) -> Vec<LocalizedText> {
     vec![words!(
         "The results apply to linearizable reads. Any running member still serves serializable reads, which may return stale data."
     )]

@@ -1,31 +1,37 @@
 //! Shared code for simulating Redis, MySQL, Patroni and Kafka. Each uses its own protocol, with timeouts short
 //! enough to expire between two failure steps.
 
-use super::Failover;
-use crate::model::{NodeId, PRIORITY_USUAL, SettingKind, SettingValue, Span, Time};
-use crate::scenario::{Scenario, Words};
+use super::FailoverRule;
+use crate::model::{DEFAULT_PRIORITY, NodeId, SettingKind, SettingValue, Span, Time};
+use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::ClientPlan;
-use crate::survive::model::damage::Damage;
-use crate::survive::model::{Cluster, Step};
-use crate::survive::simulation::{Cast, MergedController, SETTLE, has_cut, plain};
+use crate::survive::model::failure_state::FailureState;
+use crate::survive::model::{Cluster, FailureStep};
+use crate::survive::simulation::{
+    FAILURE_STEP_INTERVAL, MergedController, NodeMapping, default_scenario, has_network_failure,
+};
 
 /// The delay after the last failure before a new client connects.
-const RECONNECT: Span = Span::ms(900);
+const CLIENT_RECONNECT_DELAY: Span = Span::ms(900);
 
 /// Lists the servers first and the arbiters last, as the protocols expect.
-pub(in crate::survive) fn servers_first(cluster: &Cluster, _: &[Step], _: Option<usize>) -> Cast {
+pub(in crate::survive) fn order_servers_first(
+    cluster: &Cluster,
+    _: &[FailureStep],
+    _: Option<usize>,
+) -> NodeMapping {
     let (arbiters, servers): (Vec<_>, Vec<_>) =
         (0..cluster.nodes.len()).partition(|node| cluster.nodes[*node].arbiter);
-    Cast::of([servers, arbiters].concat())
+    NodeMapping::from_nodes([servers, arbiters].concat())
 }
 
 /// Replaces the members of a configuration store or controller quorum with one simulated node. If several members
 /// could lead the quorum, the first is assumed to.
 pub(in crate::survive) fn merge_arbiters(
-    cast: &mut Cast,
+    cast: &mut NodeMapping,
     cluster: &Cluster,
-    steps: &[Step],
-    rule: &Failover,
+    steps: &[FailureStep],
+    rule: &FailoverRule,
     forwards: bool,
 ) {
     if cast.arbiters(cluster).len() < 2 {
@@ -33,19 +39,19 @@ pub(in crate::survive) fn merge_arbiters(
     }
     cast.nodes.retain(|node| !cluster.nodes[*node].arbiter);
     let cut_off = (0..=steps.len()).map_while(|count| {
-        let net = rule.net(&Damage::of(&steps[..count]));
-        let unregistered = net.up.minus(net.registrations(forwards)[0]);
-        let has_quorum = net.arbiters.iter().any(|arbiter| net.votes(arbiter).is_met());
-        has_quorum.then(|| cast.such(&|node| unregistered.contains(NodeId::at(node))))
+        let net = rule.connectivity_after(&FailureState::from_steps(&steps[..count]));
+        let unregistered = net.running.minus(net.possible_registered_servers(forwards)[0]);
+        let has_quorum = net.arbiters.iter().any(|arbiter| net.arbiter_votes(arbiter).is_met());
+        has_quorum.then(|| cast.ids_where(&|node| unregistered.contains(NodeId::at(node))))
     });
-    cast.controller = Some(MergedController { cut_off: cut_off.collect() });
+    cast.controller = Some(MergedController { cut_off_servers_by_step: cut_off.collect() });
 }
 
 /// Copies the nodes' priorities to the scenario. The initial primary gets a priority of at least 1, so that it can
 /// lead.
-pub(in crate::survive) fn set_priorities(run: &mut Scenario, cast: &Cast, priorities: &[u16]) {
-    run.priorities = cast.ordered(priorities);
-    run.priorities.resize(cast.size(), PRIORITY_USUAL);
+pub(in crate::survive) fn set_priorities(run: &mut Scenario, cast: &NodeMapping, priorities: &[u16]) {
+    run.priorities = cast.select_simulated(priorities);
+    run.priorities.resize(cast.node_count(), DEFAULT_PRIORITY);
     if let Some(leader) = run.leader {
         run.priorities[leader.index()] = run.priorities[leader.index()].max(1);
     }
@@ -53,29 +59,33 @@ pub(in crate::survive) fn set_priorities(run: &mut Scenario, cast: &Cast, priori
 
 /// Builds a scenario with its initial primary and clients. `primaries` lists the primary at the start and after
 /// each failure step.
-pub(in crate::survive) fn of(
+pub(in crate::survive) fn build_base_scenario(
     cluster: &Cluster,
-    cast: &Cast,
-    steps: &[Step],
+    cast: &NodeMapping,
+    steps: &[FailureStep],
     primaries: &[usize],
-) -> Result<Scenario, Words> {
-    let mut run = plain(cluster.system.id(), cast.size())?;
+) -> Result<Scenario, LocalizedText> {
+    let mut run = default_scenario(cluster.system.id(), cast.node_count())?;
     let (first, last) = (primaries[0], primaries[steps.len()]);
-    run.leader = cast.id(first);
+    run.leader = cast.simulated_id(first);
     // A client stays with a node as long as the node responds, so a second client connects once the cluster is stable.
-    let client = |node: usize, start| ClientPlan { target: cast.id(node), start, ..ClientPlan::default() };
-    let settled = Time((steps.len() as u64 * SETTLE.0 + RECONNECT.0) * cluster.pace());
+    let client =
+        |node: usize, start| ClientPlan { target: cast.simulated_id(node), start, ..ClientPlan::default() };
+    let settled = Time(
+        (steps.len() as u64 * FAILURE_STEP_INTERVAL.0 + CLIENT_RECONNECT_DELAY.0)
+            * cluster.timeout_scale_factor(),
+    );
     run.clients = vec![client(first, Time(0))];
-    run.clients.extend((first != last || has_cut(steps)).then(|| client(last, settled)));
+    run.clients.extend((first != last || has_network_failure(steps)).then(|| client(last, settled)));
     Ok(run)
 }
 
-pub(in crate::survive) const fn ms(ms: u64) -> SettingValue {
+pub(in crate::survive) const fn millis_setting(ms: u64) -> SettingValue {
     SettingValue::Span(Span::ms(ms))
 }
 
 /// Returns the ID and value that select the option named `word` for the multiple-choice setting `id`.
-pub(in crate::survive) fn choice(
+pub(in crate::survive) fn choice_setting(
     run: &Scenario,
     id: &'static str,
     word: &str,

@@ -5,23 +5,27 @@ crate::model::translations!(crate::survive::systems::galera);
 mod rule;
 mod run;
 
-use super::Descriptor;
+use super::SystemDescriptor;
 use crate::quorum::Stake;
 use crate::survive::model::Attribute;
-use crate::survive::model::profile::{Design, Profile};
-use crate::survive::simulation::Model;
+use crate::survive::model::profile::{ReplicationDesign, SystemProfile};
+use crate::survive::simulation::SimulationModel;
 
-pub(super) const DESCRIPTOR: Descriptor = Descriptor {
-    profile: Profile {
-        attributes: &[Attribute::Votes, Attribute::Arbiter],
+pub(super) const DESCRIPTOR: SystemDescriptor = SystemDescriptor {
+    profile: SystemProfile {
+        node_attributes: &[Attribute::Votes, Attribute::Arbiter],
         votes_max: Stake::new(255),
-        counts: |node| node.started,
-        health: "SHOW STATUS LIKE 'wsrep_cluster%'",
-        guide: "https://mariadb.com/docs/galera-cluster/high-availability/resetting-the-quorum-cluster-bootstrap",
-        ..Profile::new("galera", "Galera", Design::Peers, rule::new)
+        counts_towards_quorum: |node| node.started,
+        health_command: "SHOW STATUS LIKE 'wsrep_cluster%'",
+        recovery_guide_url: "https://mariadb.com/docs/galera-cluster/high-availability/resetting-the-quorum-cluster-bootstrap",
+        ..SystemProfile::new("galera", "Galera", ReplicationDesign::EqualPeers, rule::new)
     },
-    formats: &[],
-    changes: &[],
-    deployment: super::Deployment { keywords: &["galera", "xtradb", "pxc"], commands: &[] },
-    model: Model { caveat: run::caveat, relays: true, ..Model::new(run::of) },
+    input_formats: &[],
+    quorum_change_keywords: &[],
+    deployment_hint: super::DeploymentHint { keywords: &["galera", "xtradb", "pxc"], commands: &[] },
+    simulation_model: SimulationModel {
+        caveat: run::simulation_caveat,
+        relays_messages: true,
+        ..SimulationModel::new(run::build_scenario)
+    },
 };

@@ -3,45 +3,48 @@
 //!
 //! A node relays messages between two nodes whose link has failed, so a component need not be fully connected.
 
-use crate::scenario::{Refusal, Words, words};
-use crate::survive::model::damage::{Damage, Places, Weights};
-use crate::survive::model::finding::{Clause, Finding, Tally, Verdict};
-use crate::survive::model::rule::{Rule, no_voter};
-use crate::survive::model::{Cluster, Member, Step};
+use crate::scenario::{InputError, LocalizedText, words};
+use crate::survive::model::failure_state::{FailureState, NodeWeights, SiteMask};
+use crate::survive::model::finding::{AvailabilityVerdict, ClauseFormatter, QuorumCount, RuleEvaluation};
+use crate::survive::model::rule::{AvailabilityRule, describe_no_started_voter};
+use crate::survive::model::{Cluster, FailureStep, Member};
 
-struct Galera {
-    weights: Weights,
-    nodes: Weights,
-    data: Weights,
+struct GaleraRule {
+    weights: NodeWeights,
+    node_counts: NodeWeights,
+    data_node_counts: NodeWeights,
 }
 
-pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(Galera {
-        weights: Weights::new(cluster, Member::weight),
-        nodes: Weights::count(cluster, |_| true),
-        data: Weights::count(cluster, |node| !node.arbiter),
+pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn AvailabilityRule>, InputError> {
+    Ok(Box::new(GaleraRule {
+        weights: NodeWeights::new(cluster, Member::effective_votes),
+        node_counts: NodeWeights::from_predicate(cluster, |_| true),
+        data_node_counts: NodeWeights::from_predicate(cluster, |node| !node.arbiter),
     }))
 }
 
-impl Galera {
+impl GaleraRule {
     /// Returns the weight tally of the initial primary component, which excludes nodes that never started.
-    fn first(&self) -> Tally {
-        let all = self.weights.left(&Damage::default()).all();
-        Tally::majority(all, all)
+    fn initial_tally(&self) -> QuorumCount {
+        let all = self.weights.surviving(&FailureState::default()).total();
+        QuorumCount::majority(all, all)
     }
 }
 
-fn crashed(who: Words, tally: Tally) -> Words {
-    tally.words(who, text!("{who} has {have} of the last primary component's {all} votes and needs {need}"))
+fn describe_votes_after_crash(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
+    tally.fill_template(
+        who,
+        text!("{who} has {have} of the last primary component's {all} votes and needs {need}"),
+    )
 }
 
-fn stopped(who: Words, tally: Tally) -> Words {
-    if tally.all == 0 {
+fn describe_votes_after_shutdown(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
+    if tally.total == 0 {
         return words!(
             "All voting nodes have shut down cleanly, so an operator must bootstrap a new primary component"
         );
     }
-    tally.words(
+    tally.fill_template(
         who,
         text!(
             "{who} has {have} of the {all} votes that still count after the clean shutdown and needs {need}"
@@ -49,50 +52,55 @@ fn stopped(who: Words, tally: Tally) -> Words {
     )
 }
 
-fn no_data(_: Words, _: Tally) -> Words {
+fn describe_no_data_node(_: LocalizedText, _: QuorumCount) -> LocalizedText {
     words!("No data node remains in the primary component")
 }
 
-impl Rule for Galera {
-    fn judge(&self, steps: &[Step]) -> Finding {
-        let mut damage = Damage::default();
-        let (mut primary, mut tally): (Places, _) = (self.nodes.left(&damage).places, self.first());
-        let mut clause: Clause = crashed;
-        let mut is_stretched = false;
+impl AvailabilityRule for GaleraRule {
+    fn evaluate(&self, steps: &[FailureStep]) -> RuleEvaluation {
+        let mut damage = FailureState::default();
+        let (mut primary, mut tally): (SiteMask, _) =
+            (self.node_counts.surviving(&damage).live_sites, self.initial_tally());
+        let mut clause: ClauseFormatter = describe_votes_after_crash;
+        let mut needs_multiple_relays = false;
         for step in steps {
             if !tally.is_met() {
                 break;
             }
-            damage.take(step);
-            let (left, live) = (self.weights.left(&damage), self.nodes.left(&damage).places);
+            damage.apply_step(step);
+            let (left, live) =
+                (self.weights.surviving(&damage), self.node_counts.surviving(&damage).live_sites);
             // Galera's condition on weights, 2 × present + departed > previous, is equivalent to a majority of
             // previous − departed, where “departed” counts the nodes that left cleanly.
-            let counted = if step.clean { left.sum(primary) } else { tally.have };
-            primary = damage.components(primary & live).max_by_key(|side| left.sum(*side)).unwrap_or(0);
-            tally = Tally::majority(left.sum(primary), counted);
-            clause = if step.clean { stopped } else { crashed };
-            let relayed = |place| damage.reach_through(damage.reach(place) & primary, primary);
-            is_stretched |= damage.viewpoints(primary).any(|place| relayed(place) != primary);
+            let counted = if step.clean { left.sum(primary) } else { tally.available };
+            primary =
+                damage.connected_components(primary & live).max_by_key(|side| left.sum(*side)).unwrap_or(0);
+            tally = QuorumCount::majority(left.sum(primary), counted);
+            clause = if step.clean { describe_votes_after_shutdown } else { describe_votes_after_crash };
+            let relayed = |place| damage.expand_one_hop(damage.directly_reachable(place) & primary, primary);
+            needs_multiple_relays |=
+                damage.representative_sites(primary).any(|place| relayed(place) != primary);
         }
-        let data = self.data.left(&damage).places;
+        let data = self.data_node_counts.surviving(&damage).live_sites;
         match tally.is_met() {
-            false => Finding::stops(tally, clause),
-            true if primary & data == 0 => Finding::stops(tally, no_data),
-            true if is_stretched => {
-                Finding { verdict: Verdict::Undetermined, ..Finding::stops(tally, clause) }
-            }
-            true => Finding::goes_on(tally, clause, primary, data),
+            false => RuleEvaluation::unavailable(tally, clause),
+            true if primary & data == 0 => RuleEvaluation::unavailable(tally, describe_no_data_node),
+            true if needs_multiple_relays => RuleEvaluation {
+                verdict: AvailabilityVerdict::Undetermined,
+                ..RuleEvaluation::unavailable(tally, clause)
+            },
+            true => RuleEvaluation::available_at(tally, clause, primary, data),
         }
     }
 
-    fn worst_orders(&self) -> Vec<Vec<usize>> {
-        vec![self.weights.heaviest(), self.data.heaviest()]
+    fn worst_failure_orders(&self) -> Vec<Vec<usize>> {
+        vec![self.weights.heaviest_first(), self.data_node_counts.heaviest_first()]
     }
 
-    fn sentence(&self) -> Words {
-        let Tally { all, need, .. } = self.first();
+    fn describe(&self) -> LocalizedText {
+        let QuorumCount { total: all, required: need, .. } = self.initial_tally();
         if all == 0 {
-            return no_voter();
+            return describe_no_started_voter();
         }
         words!(
             "Galera needs more than half of the last primary component's weight, initially {need} of {all}.",
@@ -101,7 +109,7 @@ impl Rule for Galera {
         )
     }
 
-    fn notes(&self, cluster: &Cluster) -> Vec<Words> {
+    fn notes(&self, cluster: &Cluster) -> Vec<LocalizedText> {
         let mut notes = vec![
             words!("A non-primary component also rejects reads, unless `wsrep_dirty_reads` is enabled."),
             words!(
@@ -114,7 +122,7 @@ impl Rule for Galera {
         notes
     }
 
-    fn has_memory(&self) -> bool {
+    fn depends_on_failure_order(&self) -> bool {
         true
     }
 }

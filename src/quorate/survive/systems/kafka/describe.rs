@@ -4,15 +4,15 @@
 //! treated like any other replica outside the ISR.
 
 use super::facts;
-use crate::scenario::{Refusal, Words, words};
-use crate::survive::input::Report;
-use crate::survive::input::settings::refuse;
-use crate::survive::input::source::{Line, lines};
-use crate::survive::model::facts::UNUSED;
+use crate::scenario::{InputError, LocalizedText, words};
+use crate::survive::input::ImportReport;
+use crate::survive::input::settings::redacted_line_error;
+use crate::survive::input::source::{InputLine, non_blank_lines};
+use crate::survive::model::facts::UNMODELLED_SETTING;
 use std::collections::BTreeMap;
 
 /// The output line that describes one partition.
-pub(super) struct Row {
+pub(super) struct PartitionRow {
     pub number: u32,
     pub leader: Option<u64>,
     pub replicas: Vec<u64>,
@@ -23,8 +23,8 @@ pub(super) struct Row {
 
 pub(super) struct Topic<'a> {
     pub name: &'a str,
-    pub header: Option<Line<'a>>,
-    pub rows: Vec<Row>,
+    pub header: Option<InputLine<'a>>,
+    pub partitions: Vec<PartitionRow>,
 }
 
 impl<'a> Topic<'a> {
@@ -36,29 +36,30 @@ impl<'a> Topic<'a> {
     }
 
     /// Whether every partition is known to be listed.
-    pub fn is_complete(&self) -> bool {
-        let count = self.header.and_then(|line| field(line, "PartitionCount:")?.parse::<usize>().ok());
-        count.is_some_and(|count| count <= self.rows.len())
+    pub fn lists_all_partitions(&self) -> bool {
+        let count = self.header.and_then(|line| field_value(line, "PartitionCount:")?.parse::<usize>().ok());
+        count.is_some_and(|count| count <= self.partitions.len())
     }
 }
 
 /// Whether a text describes a partition.
-pub(super) fn is_description(text: &str) -> bool {
-    lines(text).any(|line| line.text.contains("Topic:") && line.text.contains("Partition:"))
+pub(super) fn describes_partition(text: &str) -> bool {
+    non_blank_lines(text).any(|line| line.text.contains("Topic:") && line.text.contains("Partition:"))
 }
 
 /// Returns the text between `label` and the next label on the line.
-fn field<'a>(line: Line<'a>, label: &str) -> Option<&'a str> {
+fn field_value<'a>(line: InputLine<'a>, label: &str) -> Option<&'a str> {
     line.text.split_once(label)?.1.split(char::is_uppercase).next().map(str::trim)
 }
 
-fn ids(list: &str) -> Option<Vec<u64>> {
+fn parse_broker_ids(list: &str) -> Option<Vec<u64>> {
     list.split(',').filter(|_| !list.is_empty()).map(|id| id.trim().parse().ok()).collect()
 }
 
-fn row(line: Line<'_>) -> Option<Row> {
-    let (replicas, isr) = (ids(field(line, "Replicas:")?)?, ids(field(line, "Isr:")?)?);
-    let leader = match field(line, "Leader:")? {
+fn parse_partition_row(line: InputLine<'_>) -> Option<PartitionRow> {
+    let (replicas, isr) =
+        (parse_broker_ids(field_value(line, "Replicas:")?)?, parse_broker_ids(field_value(line, "Isr:")?)?);
+    let leader = match field_value(line, "Leader:")? {
         "none" | "-1" => None,
         id => Some(id.parse().ok().filter(|id| isr.contains(id))?),
     };
@@ -67,30 +68,33 @@ fn row(line: Line<'_>) -> Option<Row> {
         && isr.iter().all(|id| replicas.contains(id))
         && line.text.matches("Topic:").count() == 1;
     let has_elr = line.text.contains("LastKnownElr:") && !line.text.contains("N/A");
-    let number = field(line, "Partition:")?.parse().ok()?;
-    is_valid.then_some(Row { number, leader, replicas, isr, has_elr })
+    let number = field_value(line, "Partition:")?.parse().ok()?;
+    is_valid.then_some(PartitionRow { number, leader, replicas, isr, has_elr })
 }
 
 /// Reads the topics, in order of appearance.
-pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Vec<Topic<'a>>, Refusal> {
+pub(super) fn parse_topics<'a>(
+    text: &'a str,
+    report: &mut ImportReport,
+) -> Result<Vec<Topic<'a>>, InputError> {
     let (mut topics, mut follows_header) = (Vec::<Topic<'a>>::new(), false);
     let mut indices = BTreeMap::new();
-    for line in lines(text).filter(|line| !line.text.starts_with('#') && !line.is_prompt()) {
+    for line in non_blank_lines(text).filter(|line| !line.text.starts_with('#') && !line.is_prompt()) {
         let name = line.text.split_once("Topic:").and_then(|(_, rest)| rest.split_whitespace().next());
         let is_header = ["PartitionCount:", "Configs:"].iter().any(|label| line.text.contains(label));
-        let Some(name) = name.filter(|_| is_header || is_description(line.text)) else {
+        let Some(name) = name.filter(|_| is_header || describes_partition(line.text)) else {
             // The rest of a wrapped header can look like a harmless property.
             if std::mem::take(&mut follows_header) {
-                report.flag(line);
+                report.mark_unread_config(line);
             }
             continue;
         };
-        report.account(line);
+        report.mark_handled(line);
         let index = *indices.entry(name).or_insert(topics.len());
         if index == topics.len() {
-            topics.push(Topic { name, header: None, rows: Vec::new() });
+            topics.push(Topic { name, header: None, partitions: Vec::new() });
         }
-        follows_header = !is_description(line.text);
+        follows_header = !describes_partition(line.text);
         if follows_header {
             add_header(&mut topics[index], line, report)?;
         } else {
@@ -100,43 +104,47 @@ pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Vec<Topic<'
     Ok(topics)
 }
 
-fn repeated(line: Line<'_>) -> Words {
+fn duplicate_description_note(line: InputLine<'_>) -> LocalizedText {
     words!("Line {line}: this replaces an earlier description.", line = line.number)
 }
 
-fn add_header<'a>(topic: &mut Topic<'a>, line: Line<'a>, report: &mut Report) -> Result<(), Refusal> {
+fn add_header<'a>(
+    topic: &mut Topic<'a>,
+    line: InputLine<'a>,
+    report: &mut ImportReport,
+) -> Result<(), InputError> {
     topic.header = Some(line);
-    if !std::mem::take(&mut topic.rows).is_empty() {
-        report.notes.push(repeated(line));
+    if !std::mem::take(&mut topic.partitions).is_empty() {
+        report.notes.push(duplicate_description_note(line));
     }
     // The values of `cleanup.policy` and of the throttled replicas also contain commas.
-    let is_cut = |item: &str| !item.contains(['=', ':']) && !matches!(item, "compact" | "delete");
-    if line.text.ends_with(',') || topic.configs().last().is_some_and(is_cut) {
-        return Err(refuse(line, words!("a topic with its complete `Configs` on one line")));
+    let is_truncated = |item: &str| !item.contains(['=', ':']) && !matches!(item, "compact" | "delete");
+    if line.text.ends_with(',') || topic.configs().last().is_some_and(is_truncated) {
+        return Err(redacted_line_error(line, words!("a topic with its complete `Configs` on one line")));
     }
     Ok(())
 }
 
-fn add_row(topic: &mut Topic<'_>, line: Line<'_>, report: &mut Report) -> Result<(), Refusal> {
-    let row = row(line).ok_or_else(|| {
-        refuse(
+fn add_row(topic: &mut Topic<'_>, line: InputLine<'_>, report: &mut ImportReport) -> Result<(), InputError> {
+    let row = parse_partition_row(line).ok_or_else(|| {
+        redacted_line_error(
             line,
             words!("a complete line of `kafka-topics --describe`, with a valid Leader, Replicas and Isr"),
         )
     })?;
-    let has = |label| field(line, label).is_some_and(|list| !list.is_empty());
+    let has = |label| field_value(line, label).is_some_and(|list| !list.is_empty());
     if has("Adding Replicas:") || has("Removing Replicas:") {
-        report.assume(&facts::REASSIGNMENT, "");
+        report.record_assumption(&facts::REASSIGNMENT_IN_PROGRESS, "");
     }
     if has("Observers:") {
-        report.assume(&UNUSED, "Observers");
+        report.record_assumption(&UNMODELLED_SETTING, "Observers");
     }
-    match topic.rows.binary_search_by_key(&row.number, |known| known.number) {
+    match topic.partitions.binary_search_by_key(&row.number, |known| known.number) {
         Ok(index) => {
-            topic.rows[index] = row;
-            report.notes.push(repeated(line));
+            topic.partitions[index] = row;
+            report.notes.push(duplicate_description_note(line));
         }
-        Err(index) => topic.rows.insert(index, row),
+        Err(index) => topic.partitions.insert(index, row),
     }
     Ok(())
 }

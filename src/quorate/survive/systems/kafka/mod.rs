@@ -13,40 +13,40 @@ mod servers;
 mod tests;
 mod topic;
 
-use super::Descriptor;
-use super::failover::Failover;
-use crate::scenario::Refusal;
-use crate::survive::input::{Format, Sign};
-use crate::survive::model::options::option;
-use crate::survive::model::profile::{Arbiters, Design, Profile};
-use crate::survive::model::rule::Rule;
+use super::SystemDescriptor;
+use super::failover::FailoverRule;
+use crate::scenario::InputError;
+use crate::survive::input::{FormatDetector, InputFormat};
+use crate::survive::model::options::declare_option;
+use crate::survive::model::profile::{ArbiterRole, ReplicationDesign, SystemProfile};
+use crate::survive::model::rule::AvailabilityRule;
 use crate::survive::model::{Attribute, Cluster, OptionKind};
-use crate::survive::simulation::Model;
+use crate::survive::simulation::SimulationModel;
 
 /// The maximum number of brokers and controllers together.
 const NODES_MAX: usize = 64;
 
-pub(super) const DESCRIPTOR: Descriptor = Descriptor {
-    profile: Profile {
-        arbiters: Arbiters::Controller("controller"),
-        attributes: &[Attribute::Arbiter, Attribute::Host],
+pub(super) const DESCRIPTOR: SystemDescriptor = SystemDescriptor {
+    profile: SystemProfile {
+        arbiters: ArbiterRole::Controller("controller"),
+        node_attributes: &[Attribute::Arbiter, Attribute::Host],
         options: &[
-            option(rule::ACKS, OptionKind::Choice(&["all", "1"])),
-            option(rule::MIN_ISR, OptionKind::Number),
-            option(rule::UNCLEAN, OptionKind::Flag),
+            declare_option(rule::ACKS, OptionKind::Choice(&["all", "1"])),
+            declare_option(rule::MIN_ISR, OptionKind::Number),
+            declare_option(rule::UNCLEAN_ELECTION, OptionKind::Flag),
         ],
-        has_partitions: true,
+        has_topic_partitions: true,
         nodes_max: NODES_MAX,
-        facts: facts::ALL,
-        health: facts::DESCRIBE,
-        guide: "https://cwiki.apache.org/confluence/display/KAFKA/KIP-460%3A+Admin+Leader+Election+RPC",
-        ..Profile::new("kafka", "Kafka", Design::Failover, new_rule)
+        assumption_kinds: facts::ALL,
+        health_command: facts::DESCRIBE_TOPICS_COMMAND,
+        recovery_guide_url: "https://cwiki.apache.org/confluence/display/KAFKA/KIP-460%3A+Admin+Leader+Election+RPC",
+        ..SystemProfile::new("kafka", "Kafka", ReplicationDesign::ExternalFailover, new_rule)
     },
-    formats: &[Format {
-        is_part: import::is_part,
-        ..Format::new(6, Sign::Line(describe::is_description), import::read)
+    input_formats: &[InputFormat {
+        is_partial_input: import::is_partial_input,
+        ..InputFormat::new(6, FormatDetector::Line(describe::describes_partition), import::parse_cluster)
     }],
-    changes: &[
+    quorum_change_keywords: &[
         "alter",
         "reassign partitions",
         "election type",
@@ -55,13 +55,20 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         "acks 0",
         "acks 1",
     ],
-    deployment: super::Deployment { keywords: &["kafka", "strimzi"], commands: &["kafka-topics --describe"] },
-    model: Model { cast: run::cast, caveat: run::caveat, ..Model::new(run::of) },
+    deployment_hint: super::DeploymentHint {
+        keywords: &["kafka", "strimzi"],
+        commands: &["kafka-topics --describe"],
+    },
+    simulation_model: SimulationModel {
+        map_nodes: run::select_simulated_nodes,
+        caveat: run::simulation_caveat,
+        ..SimulationModel::new(run::build_scenario)
+    },
 };
 
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+fn new_rule(cluster: &Cluster) -> Result<Box<dyn AvailabilityRule>, InputError> {
     Ok(match cluster.partitions.is_empty() {
-        true => Box::new(Failover::new(cluster, rule::Kafka::new)?),
-        false => Box::new(topic::Topics::new(cluster)?),
+        true => Box::new(FailoverRule::new(cluster, rule::KafkaPartition::new)?),
+        false => Box::new(topic::MultiPartitionRule::new(cluster)?),
     })
 }

@@ -1,10 +1,10 @@
 //! Pasted Kafka clusters, and documents with partitions.
 
-use super::rule::{MIN_ISR, UNCLEAN};
+use super::rule::{MIN_ISR, UNCLEAN_ELECTION};
 use crate::survive::import;
 use crate::survive::import::tests::{TOPIC, notes, refusal, summary};
 use crate::survive::model::Answer::{self, Depends, No, Yes};
-use crate::survive::model::{Cluster, Loss, Step, System};
+use crate::survive::model::{Cluster, FailedComponent, FailureStep, System};
 use serde_json::json;
 
 const TWO: &str = "min.insync.replicas=2";
@@ -33,8 +33,8 @@ fn read(text: &str) -> Cluster {
     cluster
 }
 
-fn lose(cluster: &Cluster, names: &str) -> [Step; 1] {
-    [Step::lose(names.split(',').map(|name| cluster.loss(name).expect(name)).collect())]
+fn lose(cluster: &Cluster, names: &str) -> [FailureStep; 1] {
+    [FailureStep::lose(names.split(',').map(|name| cluster.loss(name).expect(name)).collect())]
 }
 
 fn writes(text: &str, names: &str) -> Answer {
@@ -47,7 +47,8 @@ fn every_partition_counts_and_equal_assignments_are_merged() {
     let text = topic("t", TWO, &["1,2,3", "2,3,4", "1,2,3"]) + COMBINED;
     assert_eq!([writes(&text, "broker-3,broker-4"), writes(&text, "broker-1,broker-4")], [No, Yes]);
     let cluster = read(&text);
-    let context = cluster.rule().unwrap().context(&cluster, &lose(&cluster, "broker-3,broker-4"));
+    let context =
+        cluster.build_rule().unwrap().explanation_prefix(&cluster, &lose(&cluster, "broker-3,broker-4"));
     assert!(context.en.ends_with("partition 1 of “t”."));
     assert_eq!(cluster.partitions.len(), 2);
     assert_eq!(
@@ -66,11 +67,15 @@ fn a_partition_without_a_leader_is_offline() {
 
 #[test]
 fn writes_and_data_can_be_decided_by_different_topics() {
-    let cluster = read(&(topic("a", TWO, &["1,2"]) + &topic("b", &format!("{UNCLEAN}=true"), &["1,2/1"])));
-    let (rule, steps) = (cluster.rule().unwrap(), lose(&cluster, "broker-1"));
-    assert!(!rule.judge(&steps).verdict.writes() && rule.context(&cluster, &steps).en.contains("“a”"));
-    assert!(rule.window(&steps).unwrap().en.contains("“b”"));
-    assert_eq!(cluster.survey().data_advice.unwrap().cluster.options[UNCLEAN], false);
+    let cluster =
+        read(&(topic("a", TWO, &["1,2"]) + &topic("b", &format!("{UNCLEAN_ELECTION}=true"), &["1,2/1"])));
+    let (rule, steps) = (cluster.build_rule().unwrap(), lose(&cluster, "broker-1"));
+    assert!(
+        !rule.evaluate(&steps).verdict.accepts_writes()
+            && rule.explanation_prefix(&cluster, &steps).en.contains("“a”")
+    );
+    assert!(rule.describe_loss_window(&steps).unwrap().en.contains("“b”"));
+    assert_eq!(cluster.survey().data_advice.unwrap().cluster.options[UNCLEAN_ELECTION], false);
 }
 
 #[test]
@@ -139,7 +144,7 @@ fn unknown_facts_make_a_result_depend() {
         (format!("{text}request.required.acks=0"), "unused:acks"),
         (format!("{text}server.1=a:2888:3888\nweight.1=2"), "unread-lines"),
         (format!("{text}NodeId LogEndOffset\n7 0 900 1 1 Follower"), "lagging-controller:7"),
-        (topic("t", &format!("{UNCLEAN}=true"), &["1,2,3/1"]), "stopped-brokers"),
+        (topic("t", &format!("{UNCLEAN_ELECTION}=true"), &["1,2,3/1"]), "stopped-brokers"),
     ] {
         assert!(read(&changed).assumptions.contains(&id.into()), "{id}");
         assert_eq!(writes(&changed, "broker-1"), Depends, "{id}");
@@ -152,20 +157,23 @@ fn a_topic_overrides_the_brokers_settings() {
         "min.insync.replicas=1\nacks = 1\nKAFKA_UNCLEAN_LEADER_ELECTION_ENABLE=true\n{}",
         TOPIC.replace(": ", ":")
     );
-    assert_eq!(json!(read(&text).options), json!({"acks": "1", MIN_ISR: 2, UNCLEAN: true}));
+    assert_eq!(json!(read(&text).options), json!({"acks": "1", MIN_ISR: 2, UNCLEAN_ELECTION: true}));
 }
 
 #[test]
 fn advice_raises_the_minimum_only_with_a_spare_replica() {
     for (replicas, minimum) in [("1,2,3", 2), ("1,2", 1)] {
         let advice = read(&(topic("t", "", &[replicas]) + "acks=1")).survey().data_advice.unwrap();
-        assert_eq!(json!(advice.cluster.options), json!({"acks": "all", MIN_ISR: minimum, UNCLEAN: false}));
+        assert_eq!(
+            json!(advice.cluster.options),
+            json!({"acks": "all", MIN_ISR: minimum, UNCLEAN_ELECTION: false})
+        );
     }
 }
 
 #[test]
 fn spaces_in_lists_and_wrapped_configs_change_nothing() {
-    let text = topic("t", &format!("{TWO},{UNCLEAN}=true"), &["4,5,6"]);
+    let text = topic("t", &format!("{TWO},{UNCLEAN_ELECTION}=true"), &["4,5,6"]);
     assert_eq!(read(&text.replace(',', ", ")), read(&text));
     assert_eq!(read(&text.replace("uncle", "uncle\n")), read(&text));
 }
@@ -213,17 +221,29 @@ fn edits_keep_partitions_and_hosts_consistent() {
 fn one_listed_partition_behaves_like_a_document_without_partitions() {
     for rest in ["", TWO, "acks=1", "unclean.leader.election.enable=true"] {
         let mut listed = read(&(topic("t", "", &["1,2,3"]) + COMBINED + rest));
-        (0..3).for_each(|node| listed.put(node, &format!("site-{node}")));
-        let rules = [listed.rule().unwrap(), Cluster { partitions: Vec::new(), ..listed }.rule().unwrap()];
+        (0..3).for_each(|node| listed.move_to_site(node, &format!("site-{node}")));
+        let rules = [
+            listed.build_rule().unwrap(),
+            Cluster { partitions: Vec::new(), ..listed }.build_rule().unwrap(),
+        ];
         let losses = || {
             (0..3).flat_map(|at| {
-                [Loss::Node(at), Loss::Node(at + 3), Loss::Isolation(at), Loss::Link(at, (at + 1) % 3)]
+                [
+                    FailedComponent::Node(at),
+                    FailedComponent::Node(at + 3),
+                    FailedComponent::Isolation(at),
+                    FailedComponent::Link(at, (at + 1) % 3),
+                ]
             })
         };
         for (a, b) in losses().flat_map(|a| losses().map(move |b| (a, b))) {
-            for steps in [vec![Step::lose(vec![a, b])], vec![Step::lose(vec![a]), Step::lose(vec![b])]] {
-                let [own, other] =
-                    rules.each_ref().map(|rule| (rule.judge(&steps).verdict, rule.sole_holders(&steps)));
+            for steps in [
+                vec![FailureStep::lose(vec![a, b])],
+                vec![FailureStep::lose(vec![a]), FailureStep::lose(vec![b])],
+            ] {
+                let [own, other] = rules
+                    .each_ref()
+                    .map(|rule| (rule.evaluate(&steps).verdict, rule.lost_write_holders(&steps)));
                 assert_eq!(own, other, "{rest} {steps:?}");
             }
         }
@@ -238,12 +258,13 @@ fn the_tolerance_matches_an_exhaustive_search() {
                 "{}CurrentVoters: [{voters}]\n{rest}",
                 topic("t", "", &["1,2,3,4", "2,3,4,5/3,5"])
             ));
-            let (rule, count) = (cluster.rule().unwrap(), cluster.nodes.len());
+            let (rule, count) = (cluster.build_rule().unwrap(), cluster.nodes.len());
             let sets = (0..1 << count)
                 .map(|bits| (0..count).filter(|node| bits >> node & 1 == 1).collect::<Vec<_>>());
-            let fatal = sets.filter(|set| !rule.judge(&[Step::of_nodes(set)]).verdict.writes());
+            let fatal =
+                sets.filter(|set| !rule.evaluate(&[FailureStep::crash_nodes(set)]).verdict.accepts_writes());
             assert_eq!(
-                rule.worst_orders().iter().map(Vec::len).min(),
+                rule.worst_failure_orders().iter().map(Vec::len).min(),
                 fatal.map(|set| set.len()).min(),
                 "{voters} {rest}"
             );

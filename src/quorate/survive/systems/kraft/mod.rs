@@ -6,41 +6,43 @@ pub(super) mod facts;
 pub(super) mod import;
 pub(super) mod properties;
 
-use super::Descriptor;
-use super::raft::{self, Dialect};
-use crate::scenario::{Words, words};
-use crate::survive::input::{Format, Sign};
-use crate::survive::model::profile::{Design, Profile};
+use super::SystemDescriptor;
+use super::raft::{self, RaftVariant};
+use crate::scenario::{LocalizedText, words};
+use crate::survive::input::{FormatDetector, InputFormat};
+use crate::survive::model::profile::{ReplicationDesign, SystemProfile};
 use crate::survive::model::{Attribute, Cluster};
 
-pub(super) const DESCRIPTOR: Descriptor = Descriptor {
-    profile: Profile {
-        attributes: &[Attribute::Learner],
-        facts: &[facts::LAGGING],
-        health: "kafka-metadata-quorum describe --replication",
-        guide: "https://github.com/apache/kafka/blob/trunk/docs/operations/kraft.md",
-        ..Profile::new("kraft", "KRaft", Design::Election, |cluster| Ok(raft::rule(cluster, DIALECT, None)))
+pub(super) const DESCRIPTOR: SystemDescriptor = SystemDescriptor {
+    profile: SystemProfile {
+        node_attributes: &[Attribute::Learner],
+        assumption_kinds: &[facts::LAGGING_CONTROLLER],
+        health_command: "kafka-metadata-quorum describe --replication",
+        recovery_guide_url: "https://github.com/apache/kafka/blob/trunk/docs/operations/kraft.md",
+        ..SystemProfile::new("kraft", "KRaft", ReplicationDesign::ElectedLeader, |cluster| {
+            Ok(raft::new_rule(cluster, RAFT_VARIANT, None))
+        })
     },
-    formats: &[Format::new(12, Sign::Line(import::is_config), import::read)],
-    changes: &["add controller", "remove controller"],
-    deployment: super::Deployment {
+    input_formats: &[InputFormat::new(12, FormatDetector::Line(import::is_config), import::parse_cluster)],
+    quorum_change_keywords: &["add controller", "remove controller"],
+    deployment_hint: super::DeploymentHint {
         keywords: &["kraft", "kafkanodepool", "controller_quorum"],
         commands: &["kafka-metadata-quorum describe --status"],
     },
-    model: raft::MODEL,
+    simulation_model: raft::SIMULATION_MODEL,
 };
 
-const DIALECT: Dialect = Dialect {
+const RAFT_VARIANT: RaftVariant = RaftVariant {
     data_at_risk: || words!("can lose metadata if disks are replaced"),
     data_caveat: || {
         Some(words!(
             "None of these failures loses an acknowledged write, unless controllers restart with empty disks."
         ))
     },
-    ..Dialect::new(notes)
+    ..RaftVariant::new(analysis_notes)
 };
 
-fn notes(_: &Cluster) -> Vec<Words> {
+fn analysis_notes(_: &Cluster) -> Vec<LocalizedText> {
     vec![
         words!("Pre-vote is the default since Kafka 4.0."),
         words!(

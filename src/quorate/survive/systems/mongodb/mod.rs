@@ -9,31 +9,39 @@ mod run;
 mod shell;
 mod status;
 
-use super::Descriptor;
-use crate::survive::input::{Format, Sign};
-use crate::survive::model::options::option;
-use crate::survive::model::profile::{Design, Profile};
+use super::SystemDescriptor;
+use crate::survive::input::{FormatDetector, InputFormat};
+use crate::survive::model::options::declare_option;
+use crate::survive::model::profile::{ReplicationDesign, SystemProfile};
 use crate::survive::model::{Attribute, OptionKind};
-use crate::survive::simulation::Model;
+use crate::survive::simulation::SimulationModel;
 
-pub(super) const DESCRIPTOR: Descriptor = Descriptor {
-    profile: Profile {
-        attributes: &[Attribute::Arbiter, Attribute::Learner, Attribute::Priority],
-        options: &[option("w", OptionKind::Choice(&["majority", "1"]))],
+pub(super) const DESCRIPTOR: SystemDescriptor = SystemDescriptor {
+    profile: SystemProfile {
+        node_attributes: &[Attribute::Arbiter, Attribute::Learner, Attribute::Priority],
+        options: &[declare_option("w", OptionKind::Choice(&["majority", "1"]))],
         nodes_max: 50,
         voters_max: Some(rule::VOTERS_MAX),
         // Since 5.0, a member with data is `newlyAdded`, and has no vote, until it has become a secondary.
-        counts: |node| node.started || node.down || node.arbiter,
-        facts: facts::ALL,
-        health: "rs.status()",
-        guide: "https://www.mongodb.com/docs/manual/tutorial/reconfigure-replica-set-with-unavailable-members/",
-        ..Profile::new("mongodb", "MongoDB", Design::Election, rule::new)
+        counts_towards_quorum: |node| node.started || node.is_down_after_joining || node.arbiter,
+        assumption_kinds: facts::ALL,
+        health_command: "rs.status()",
+        recovery_guide_url: "https://www.mongodb.com/docs/manual/tutorial/reconfigure-replica-set-with-unavailable-members/",
+        ..SystemProfile::new("mongodb", "MongoDB", ReplicationDesign::ElectedLeader, rule::new)
     },
-    formats: &[Format::new(4, Sign::Object { key: "arbiterOnly", test: import::is_object }, import::read)],
-    changes: &["defaultwriteconcern", "replsetreconfig"],
-    deployment: super::Deployment {
+    input_formats: &[InputFormat::new(
+        4,
+        FormatDetector::Object { key: "arbiterOnly", test: import::is_config_object },
+        import::parse_cluster,
+    )],
+    quorum_change_keywords: &["defaultwriteconcern", "replsetreconfig"],
+    deployment_hint: super::DeploymentHint {
         keywords: &["mongo", "psmdb", "replicasetname"],
         commands: &["rs.conf()"],
     },
-    model: Model { caveat: run::caveat, relays: true, ..Model::new(run::of) },
+    simulation_model: SimulationModel {
+        caveat: run::simulation_caveat,
+        relays_messages: true,
+        ..SimulationModel::new(run::build_scenario)
+    },
 };

@@ -5,183 +5,203 @@
 //! each other by default, although not through an arbiter. Progress reports return along the same chain and prevent
 //! the primary from stepping down.
 
-use crate::scenario::{Refusal, Words, words};
-use crate::survive::model::check::{refusal, wrong_nodes};
-use crate::survive::model::damage::{Damage, Weights, each, such};
-use crate::survive::model::durability::Remedy;
-use crate::survive::model::finding::{Finding, Tally, Verdict, votes};
-use crate::survive::model::options::Options;
-use crate::survive::model::rule::{Rule, led, no_voter};
-use crate::survive::model::{Cluster, Member, Step, phrases};
+use crate::scenario::{InputError, LocalizedText, words};
+use crate::survive::model::check::{invalid_value_error, node_list_error};
+use crate::survive::model::durability::DurabilityFix;
+use crate::survive::model::failure_state::{FailureState, NodeWeights, filter_sites, iter_sites};
+use crate::survive::model::finding::{AvailabilityVerdict, QuorumCount, RuleEvaluation, votes_clause};
+use crate::survive::model::options::OptionReader;
+use crate::survive::model::rule::{AvailabilityRule, describe_no_started_voter, evaluate_leader_quorum};
+use crate::survive::model::{Cluster, FailureStep, Member, phrases};
 
 /// The maximum number of voters that MongoDB allows.
 pub(in crate::survive) const VOTERS_MAX: usize = 7;
 
-struct MongoDb {
-    votes: Weights,
-    writable: Weights,
-    electable: Weights,
-    data: Weights,
+struct MongoDbRule {
+    votes: NodeWeights,
+    data_bearing_voters: NodeWeights,
+    electable_members: NodeWeights,
+    data_bearing_members: NodeWeights,
     /// The node index, site and priority of each member that can become primary.
     candidates: Vec<(usize, usize, f64)>,
     /// Whether writes wait for a majority, rather than only for the primary.
-    waits: bool,
+    waits_for_majority: bool,
     /// Whether `w: majority` is assumed rather than configured. The replica set's actual default may differ.
-    assumes_majority: bool,
+    assumes_majority_writes: bool,
 }
 
-pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    if let Some(index) = cluster.nodes.iter().position(|node| node.arbiter && node.weight() == 0) {
-        return Err(refusal(&format!("nodes[{index}].votes"), 0, words!("1 for an arbiter")));
+pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn AvailabilityRule>, InputError> {
+    if let Some(index) = cluster.nodes.iter().position(|node| node.arbiter && node.effective_votes() == 0) {
+        return Err(invalid_value_error(&format!("nodes[{index}].votes"), 0, words!("1 for an arbiter")));
     }
-    let waits = !writes_alone(cluster) && Options(cluster).choice("w")? == "majority";
-    let is_voter = |node: &Member| node.weight() > 0 && cluster.system.counts(node);
-    let set = MongoDb {
-        votes: Weights::count(cluster, is_voter),
-        writable: Weights::count(cluster, |node| is_voter(node) && !node.arbiter),
-        electable: Weights::count(cluster, Member::can_lead),
-        data: Weights::count(cluster, |node| !node.arbiter),
+    let waits_for_majority =
+        !has_write_concern_one(cluster) && OptionReader(cluster).choice("w")? == "majority";
+    let is_voter = |node: &Member| node.effective_votes() > 0 && cluster.system.counts_towards_quorum(node);
+    let set = MongoDbRule {
+        votes: NodeWeights::from_predicate(cluster, is_voter),
+        data_bearing_voters: NodeWeights::from_predicate(cluster, |node| is_voter(node) && !node.arbiter),
+        electable_members: NodeWeights::from_predicate(cluster, Member::can_lead),
+        data_bearing_members: NodeWeights::from_predicate(cluster, |node| !node.arbiter),
         candidates: (cluster.nodes.iter().enumerate())
             .filter(|(_, node)| node.started && node.can_lead())
-            .map(|(index, node)| (index, node.place(), node.priority))
+            .map(|(index, node)| (index, node.site_index(), node.priority))
             .collect(),
-        waits,
-        assumes_majority: !cluster.options.contains_key("w"),
+        waits_for_majority,
+        assumes_majority_writes: !cluster.options.contains_key("w"),
     };
-    let voters = cluster.nodes.iter().filter(|node| node.weight() > 0).count();
+    let voters = cluster.nodes.iter().filter(|node| node.effective_votes() > 0).count();
     if voters > VOTERS_MAX {
         let expected =
             words!("a list with at most {VOTERS_MAX} voters, which is MongoDB's limit", VOTERS_MAX);
-        return Err(wrong_nodes(expected, voters));
+        return Err(node_list_error(expected, voters));
     }
-    if set.electable.total == 0 {
-        return Err(wrong_nodes(words!("a list with at least 1 member that can be primary"), 0));
+    if set.electable_members.total == 0 {
+        return Err(node_list_error(words!("a list with at least 1 member that can be primary"), 0));
     }
     Ok(Box::new(set))
 }
 
 /// Whether writes need only the primary.
-pub(super) fn writes_alone(cluster: &Cluster) -> bool {
+pub(super) fn has_write_concern_one(cluster: &Cluster) -> bool {
     cluster.options.get("w").is_some_and(|w| *w == 1 || w == "1")
 }
 
-impl MongoDb {
+impl MongoDbRule {
     const fn majority(&self) -> u128 {
         self.votes.total / 2 + 1
     }
 
     fn write_majority(&self) -> u128 {
-        self.majority().min(self.writable.total)
+        self.majority().min(self.data_bearing_voters.total)
     }
 }
 
-fn with_data(who: Words, tally: Tally) -> Words {
-    tally.words(
+fn describe_write_majority(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
+    tally.fill_template(
         who,
         text!("{who} has {have} of {all} data-bearing voters and needs {need} for a majority write"),
     )
 }
 
-fn no_candidate(_: Words, _: Tally) -> Words {
+fn describe_no_candidate(_: LocalizedText, _: QuorumCount) -> LocalizedText {
     words!("No remaining member can become primary")
 }
 
-impl Rule for MongoDb {
-    fn judge(&self, steps: &[Step]) -> Finding {
-        let damage = Damage::of(steps);
-        let (left, writable) = (self.votes.left(&damage), self.writable.left(&damage));
-        let (candidates, data) = (self.electable.left(&damage).places, self.data.left(&damage).places);
-        let elected = |reach| Tally::majority(left.sum(reach), self.votes.total);
+impl AvailabilityRule for MongoDbRule {
+    fn evaluate(&self, steps: &[FailureStep]) -> RuleEvaluation {
+        let damage = FailureState::from_steps(steps);
+        let (left, writable) = (self.votes.surviving(&damage), self.data_bearing_voters.surviving(&damage));
+        let (candidates, data) = (
+            self.electable_members.surviving(&damage).live_sites,
+            self.data_bearing_members.surviving(&damage).live_sites,
+        );
+        let elected = |reach| QuorumCount::majority(left.sum(reach), self.votes.total);
         if candidates == 0 {
-            return Finding::stops(elected(left.places), no_candidate);
+            return RuleEvaluation::unavailable(elected(left.live_sites), describe_no_candidate);
         }
-        let finding = led(&damage, candidates, data, votes, elected);
-        let confirmed = |place| Tally {
-            have: writable.sum(damage.component(place, data)),
-            all: self.writable.total,
-            need: self.write_majority(),
+        let finding = evaluate_leader_quorum(&damage, candidates, data, votes_clause, elected);
+        let confirmed = |place| QuorumCount {
+            available: writable.sum(damage.connected_component(place, data)),
+            total: self.data_bearing_voters.total,
+            required: self.write_majority(),
         };
-        if finding.verdict == Verdict::Stops {
+        if finding.verdict == AvailabilityVerdict::Unavailable {
             let stays = |place: &usize| {
                 // An arbiter has no replication progress that other members could relay.
-                let relayed = writable.sum(damage.component(*place, data) & !damage.reach(*place));
-                Tally::majority(left.sum(damage.reach(*place)) + relayed, self.votes.total).is_met()
-                    && (!self.waits || confirmed(*place).is_met())
+                let relayed = writable
+                    .sum(damage.connected_component(*place, data) & !damage.directly_reachable(*place));
+                QuorumCount::majority(left.sum(damage.directly_reachable(*place)) + relayed, self.votes.total)
+                    .is_met()
+                    && (!self.waits_for_majority || confirmed(*place).is_met())
             };
-            return each(candidates).find(stays).map_or(finding, |place| Finding {
-                verdict: Verdict::NoSuccessor,
-                tally: elected(damage.reach(place)),
-                from: Some(place),
+            return iter_sites(candidates).find(stays).map_or(finding, |place| RuleEvaluation {
+                verdict: AvailabilityVerdict::NoSuccessor,
+                tally: elected(damage.directly_reachable(place)),
+                viewpoint_site: Some(place),
                 ..finding
             });
-        } else if !self.waits {
+        } else if !self.waits_for_majority {
             return finding;
         }
-        let primaries = such(candidates, |place| elected(damage.reach(place)).is_met());
-        let able = such(primaries, |place| confirmed(place).is_met());
-        let stuck = each(primaries & !able).max_by_key(|place| confirmed(*place).have);
+        let primaries = filter_sites(candidates, |place| elected(damage.directly_reachable(place)).is_met());
+        let able = filter_sites(primaries, |place| confirmed(place).is_met());
+        let stuck = iter_sites(primaries & !able).max_by_key(|place| confirmed(*place).available);
         let Some(place) = stuck else { return finding };
-        Finding {
-            verdict: if able == 0 { Verdict::ElectsOnly } else { Verdict::WritesDepend },
+        RuleEvaluation {
+            verdict: if able == 0 {
+                AvailabilityVerdict::NoWriteMajority
+            } else {
+                AvailabilityVerdict::DependsOnPrimary
+            },
             tally: confirmed(place),
-            clause: with_data,
-            serving: able,
-            from: (able != 0).then_some(place),
+            explanation: describe_write_majority,
+            available_sites: able,
+            viewpoint_site: (able != 0).then_some(place),
         }
     }
 
-    fn sole_holders(&self, steps: &[Step]) -> Option<Vec<usize>> {
+    fn lost_write_holders(&self, steps: &[FailureStep]) -> Option<Vec<usize>> {
         // A primary that stops cleanly first lets a secondary catch up.
-        let (_, earlier) = steps.split_last().filter(|(last, _)| !self.waits && !last.clean)?;
-        let (before, after) = (Damage::of(earlier), Damage::of(steps));
-        let leads = |damage: &Damage, node, place| {
-            !damage.has(node, place) && self.votes.left(damage).sum(damage.reach(place)) >= self.majority()
+        let (_, earlier) = steps.split_last().filter(|(last, _)| !self.waits_for_majority && !last.clean)?;
+        let (before, after) = (FailureState::from_steps(earlier), FailureState::from_steps(steps));
+        let leads = |damage: &FailureState, node, place| {
+            !damage.is_failed(node, place)
+                && self.votes.surviving(damage).sum(damage.directly_reachable(place)) >= self.majority()
         };
         let able = self.candidates.iter().filter(|(node, place, _)| leads(&before, *node, *place));
         // In a stable replica set, the primary has the highest priority.
         let highest = able.clone().map(|(.., priority)| *priority).fold(0.0, f64::max);
         let mut primaries = able.filter(|(.., priority)| *priority == highest);
         let (deposed, ..) = primaries.find(|(node, place, _)| !leads(&after, *node, *place))?;
-        self.judge(steps).verdict.writes().then(|| vec![*deposed])
+        self.evaluate(steps).verdict.accepts_writes().then(|| vec![*deposed])
     }
 
-    fn remedy(&self) -> Option<Remedy> {
-        Some(Remedy::waiting(vec![("w", "majority".into())]))
+    fn durability_fix(&self) -> Option<DurabilityFix> {
+        Some(DurabilityFix::wait_for_replicas(vec![("w", "majority".into())]))
     }
 
-    fn worst_orders(&self) -> Vec<Vec<usize>> {
-        vec![self.writable.heaviest(), self.votes.heaviest(), self.electable.heaviest()]
+    fn worst_failure_orders(&self) -> Vec<Vec<usize>> {
+        vec![
+            self.data_bearing_voters.heaviest_first(),
+            self.votes.heaviest_first(),
+            self.electable_members.heaviest_first(),
+        ]
     }
 
-    fn data_kept(&self) -> Words {
-        if self.assumes_majority { words!("loses no majority write") } else { words!("loses no write") }
+    fn no_data_loss_label(&self) -> LocalizedText {
+        if self.assumes_majority_writes {
+            words!("loses no majority write")
+        } else {
+            words!("loses no write")
+        }
     }
 
-    fn data_caveat(&self) -> Option<Words> {
-        self.assumes_majority.then(|| {
+    fn durability_caveat(&self) -> Option<LocalizedText> {
+        self.assumes_majority_writes.then(|| {
             words!(
                 "None of these failures loses a write with w: majority, unless you force a reconfiguration or all disks are lost. Any failover can roll back a write with w: 1."
             )
         })
     }
 
-    fn sentence(&self) -> Words {
+    fn describe(&self) -> LocalizedText {
         if self.votes.total == 0 {
-            return no_voter();
+            return describe_no_started_voter();
         }
         let (need, all) = (self.majority(), self.votes.total);
         let election = words!("MongoDB needs {need} of {all} votes to elect a primary.", need, all);
-        let (need, all) = (self.write_majority(), self.writable.total);
-        let write = match self.waits {
+        let (need, all) = (self.write_majority(), self.data_bearing_voters.total);
+        let write = match self.waits_for_majority {
             true => words!("A majority write needs {need} of {all} data-bearing voters.", need, all),
             false => words!("A write with w: 1 needs only the primary."),
         };
-        phrases::then(election, write)
+        phrases::join_sentences(election, write)
     }
 
-    fn notes(&self, _: &Cluster) -> Vec<Words> {
+    fn notes(&self, _: &Cluster) -> Vec<LocalizedText> {
         // `ReplSetConfig::isImplicitDefaultWriteConcernMajority`
-        let is_majority = self.writable.total == self.votes.total || self.writable.total > self.majority();
+        let is_majority = self.data_bearing_voters.total == self.votes.total
+            || self.data_bearing_voters.total > self.majority();
         vec![match is_majority {
             true => words!("This replica set's default write concern is w: majority."),
             false => words!("This replica set's default write concern is w: 1, because of its arbiters."),

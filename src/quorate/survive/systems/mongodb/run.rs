@@ -1,28 +1,38 @@
 //! Simulates MongoDB with Raft.
 
-use super::rule::writes_alone;
-use crate::scenario::{Scenario, Words, words};
-use crate::survive::model::{Answer, Cluster, Step};
-use crate::survive::simulation::{Cast, has_cut, priorities, stakes, voting};
+use super::rule::has_write_concern_one;
+use crate::scenario::{LocalizedText, Scenario, words};
+use crate::survive::model::{Answer, Cluster, FailureStep};
+use crate::survive::simulation::{
+    NodeMapping, effective_stakes, has_network_failure, integer_priorities, majority_scenario,
+};
 
-pub(super) fn of(
+pub(super) fn build_scenario(
     cluster: &Cluster,
-    cast: &Cast,
-    steps: &[Step],
+    cast: &NodeMapping,
+    steps: &[FailureStep],
     holders: &[usize],
-) -> Result<Scenario, Words> {
+) -> Result<Scenario, LocalizedText> {
     let arbiters = cast.arbiters(cluster);
-    let mut run = Scenario { arbiters, priorities: priorities(cluster), ..voting("raft", &stakes(cluster))? };
+    let mut run = Scenario {
+        arbiters,
+        priorities: integer_priorities(cluster),
+        ..majority_scenario("raft", &effective_stakes(cluster))?
+    };
     // Without arbiters, a simulated leader stays as long as it can commit, whereas a real primary steps down when
     // it loses its majority.
-    let keeps_majority = !has_cut(steps) && cluster.assumed_outcome(steps).writes == Answer::Yes;
-    if writes_alone(cluster) && (keeps_majority || !arbiters.is_empty() || !holders.is_empty()) {
+    let keeps_majority = !has_network_failure(steps) && cluster.assumed_outcome(steps).writes == Answer::Yes;
+    if has_write_concern_one(cluster) && (keeps_majority || !arbiters.is_empty() || !holders.is_empty()) {
         run.thresholds[1] = 1;
     }
     Ok(run)
 }
 
-pub(super) fn caveat(cluster: &Cluster, run: &Scenario, _: &[Step]) -> Option<Words> {
-    (writes_alone(cluster) && run.thresholds[1] > 1)
+pub(super) fn simulation_caveat(
+    cluster: &Cluster,
+    run: &Scenario,
+    _: &[FailureStep],
+) -> Option<LocalizedText> {
+    (has_write_concern_one(cluster) && run.thresholds[1] > 1)
         .then(|| words!("In the simulation, writes wait for a majority so that the primary steps down when it loses its majority."))
 }

@@ -23,15 +23,15 @@ pub(super) fn to_json(text: &str) -> (String, usize) {
         let next = rest.trim_start_matches([' ', '\t']);
         if let Some(quote) = closing_quote(c) {
             match token[c.len_utf8()..].strip_suffix(quote) {
-                Some(inner) => push_text(&mut out, &inner.replace('\\', "")),
+                Some(inner) => push_json_string(&mut out, &inner.replace('\\', "")),
                 None => out.push_str(token),
             }
-        } else if is_word(c) && next.starts_with('(') {
+        } else if is_word_char(c) && next.starts_with('(') {
             let (call, after) = next.split_at(next.find([')', '\n']).unwrap_or(next.len()));
-            push_text(&mut out, call[1..].trim_matches([' ', '\'', '"', '`', '‘', '’', '“', '”']));
+            push_json_string(&mut out, call[1..].trim_matches([' ', '\'', '"', '`', '‘', '’', '“', '”']));
             rest = after.strip_prefix(')').unwrap_or(after);
-        } else if is_word(c) && (next.starts_with(':') || matches!(token, "Object" | "undefined")) {
-            push_text(&mut out, token);
+        } else if is_word_char(c) && (next.starts_with(':') || matches!(token, "Object" | "undefined")) {
+            push_json_string(&mut out, token);
         } else {
             comma = (c == ',').then_some(out.len());
             out.push_str(token);
@@ -45,11 +45,11 @@ pub(super) fn to_json(text: &str) -> (String, usize) {
     (out, text.len() - rest.len())
 }
 
-fn push_text(out: &mut String, text: &str) {
+fn push_json_string(out: &mut String, text: &str) {
     out.push_str(&Value::from(text).to_string());
 }
 
-fn is_word(c: char) -> bool {
+fn is_word_char(c: char) -> bool {
     c.is_alphanumeric() || matches!(c, '_' | '$' | '.' | '-' | '+')
 }
 
@@ -78,8 +78,8 @@ fn token_length(text: &str, first: char) -> usize {
         text.find('\n')
     } else if text.starts_with("/*") {
         text.find("*/").map(|at| at + 2)
-    } else if is_word(first) {
-        text.find(|c| !is_word(c))
+    } else if is_word_char(first) {
+        text.find(|c| !is_word_char(c))
     } else {
         Some(first.len_utf8())
     };

@@ -10,7 +10,7 @@ const REPLICAS: &str =
 /// Whether writes continue, and whether any is lost.
 fn ask(text: &str, kind: &str, nodes: &str) -> String {
     let question = json!({"steps": [{kind: nodes.split(',').collect::<Vec<_>>()}]});
-    let result = answer(&import(text).expect("a cluster").cluster.to_text(), &question.to_string())
+    let result = answer(&import(text).expect("a cluster").cluster.to_pretty_json(), &question.to_string())
         .expect("an answer");
     format!("{} {}", result["writes"], result["loses_writes"]).replace('"', "")
 }
@@ -71,7 +71,7 @@ fn a_clean_shutdown_does_not_wait_for_replicas() {
 #[test]
 fn a_cluster_file_may_use_the_old_spellings() {
     let document = json!({"system": "mysql-semisync", "nodes": [{"name": "a"}], "options": {"rpl_semi_sync_master_wait_for_slave_count": 2}});
-    assert_eq!(Cluster::from_value(&document).expect("a cluster").options[super::COUNT], 2);
+    assert_eq!(Cluster::from_value(&document).expect("a cluster").options[super::WAIT_FOR_REPLICA_COUNT], 2);
 }
 
 #[test]

@@ -2,25 +2,25 @@
 
 crate::model::translations!(crate::survive::systems::patroni);
 
-mod clauses;
+mod explanations;
 mod facts;
 mod import;
 mod rule;
 mod run;
 mod standbys;
 
-use super::Descriptor;
-use super::failover::Failover;
-use crate::survive::input::{Format, Sign};
-use crate::survive::model::options::option;
-use crate::survive::model::profile::{Arbiters, Design, Profile};
+use super::SystemDescriptor;
+use super::failover::FailoverRule;
+use crate::survive::input::{FormatDetector, InputFormat};
+use crate::survive::model::options::declare_option;
+use crate::survive::model::profile::{ArbiterRole, ReplicationDesign, SystemProfile};
 use crate::survive::model::{Attribute, OptionKind};
-use crate::survive::simulation::Model;
+use crate::survive::simulation::SimulationModel;
 
-pub(super) const DESCRIPTOR: Descriptor = Descriptor {
-    profile: Profile {
-        arbiters: Arbiters::Controller("store"),
-        attributes: &[
+pub(super) const DESCRIPTOR: SystemDescriptor = SystemDescriptor {
+    profile: SystemProfile {
+        arbiters: ArbiterRole::Controller("store"),
+        node_attributes: &[
             Attribute::Arbiter,
             Attribute::Host,
             Attribute::Priority,
@@ -29,33 +29,36 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
             Attribute::Lag,
         ],
         options: &[
-            option("synchronous_mode", OptionKind::Choice(&["off", "on", "quorum"])),
-            option("synchronous_mode_strict", OptionKind::Flag),
-            option(
+            declare_option("synchronous_mode", OptionKind::Choice(&["off", "on", "quorum"])),
+            declare_option("synchronous_mode_strict", OptionKind::Flag),
+            declare_option(
                 "synchronous_commit",
                 OptionKind::Choice(&["on", "local", "off", "remote_write", "remote_apply"]),
             ),
-            option("failsafe_mode", OptionKind::Flag),
-            option("ttl", OptionKind::Number),
-            option("maximum_lag_on_failover", OptionKind::Number),
-            option("synchronous_node_count", OptionKind::Number),
-            option(standbys::StandbyNames::OPTION, OptionKind::Text),
-            option("pause", OptionKind::Flag),
+            declare_option("failsafe_mode", OptionKind::Flag),
+            declare_option("ttl", OptionKind::Number),
+            declare_option("maximum_lag_on_failover", OptionKind::Number),
+            declare_option("synchronous_node_count", OptionKind::Number),
+            declare_option(standbys::StandbyNames::OPTION, OptionKind::Text),
+            declare_option("pause", OptionKind::Flag),
         ],
-        facts: facts::ALL,
+        assumption_kinds: facts::ALL,
         nodes_max: 16,
-        health: "patronictl list",
-        guide: "https://patroni.readthedocs.io/en/latest/patronictl.html#patronictl-failover",
-        ..Profile::new("postgresql-patroni", "Patroni", Design::Failover, |cluster| {
-            Ok(Box::new(Failover::new(cluster, rule::Patroni::new)?))
-        })
+        health_command: "patronictl list",
+        recovery_guide_url: "https://patroni.readthedocs.io/en/latest/patronictl.html#patronictl-failover",
+        ..SystemProfile::new(
+            "postgresql-patroni",
+            "Patroni",
+            ReplicationDesign::ExternalFailover,
+            |cluster| Ok(Box::new(FailoverRule::new(cluster, rule::PatroniFailover::new)?)),
+        )
     },
-    formats: &[Format {
-        is_part: import::is_part,
+    input_formats: &[InputFormat {
+        is_partial_input: import::has_dynamic_config,
         // This format is tried before etcd's, because the input may include the member list of an etcd store.
-        ..Format::new(2, Sign::Line(import::has_members), import::read)
+        ..InputFormat::new(2, FormatDetector::Line(import::has_members), import::parse_cluster)
     }],
-    changes: &[
+    quorum_change_keywords: &[
         "pause",
         "resume",
         "edit config",
@@ -70,9 +73,12 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         "member remove",
         "member promote",
     ],
-    deployment: super::Deployment {
+    deployment_hint: super::DeploymentHint {
         keywords: &["patroni", "spilo", "zalan.do", "crunchydata", "perconapg", "stackgres"],
         commands: &["patronictl list", "patronictl show-config"],
     },
-    model: Model { cast: run::cast, ..Model::new(run::of) },
+    simulation_model: SimulationModel {
+        map_nodes: run::select_simulated_nodes,
+        ..SimulationModel::new(run::build_scenario)
+    },
 };

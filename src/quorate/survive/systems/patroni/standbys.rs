@@ -2,44 +2,47 @@
 
 use crate::model::NodeSet;
 use crate::survive::model::Member;
-use crate::survive::systems::failover::select;
+use crate::survive::systems::failover::nodes_where;
 
 /// The set of synchronous standbys, whose members may be only partly known.
 #[derive(Clone, Copy)]
-pub(super) struct Selection {
-    pub certain: NodeSet,
+pub(super) struct SyncStandbySet {
+    pub known_members: NodeSet,
     /// The standbys that are or may be in the set.
-    pub possible: NodeSet,
+    pub possible_members: NodeSet,
     pub size: usize,
 }
 
-impl Selection {
+impl SyncStandbySet {
     /// Selects up to `count` standbys, preferring earlier tiers. Within a tier, any may be selected.
-    pub fn of(count: usize, tiers: &[NodeSet]) -> Self {
-        let mut certain = NodeSet::EMPTY;
+    pub fn from_tiers(count: usize, tiers: &[NodeSet]) -> Self {
+        let mut known_members = NodeSet::EMPTY;
         for tier in tiers {
-            if certain.len() == count {
+            if known_members.len() == count {
                 break;
             }
-            let possible = certain.or(*tier);
-            if possible.len() > count {
-                return Self { certain, possible, size: count };
+            let possible_members = known_members.or(*tier);
+            if possible_members.len() > count {
+                return Self { known_members, possible_members, size: count };
             }
-            certain = possible;
+            known_members = possible_members;
         }
-        Self { certain, possible: certain, size: certain.len() }
+        Self { known_members, possible_members: known_members, size: known_members.len() }
     }
 
     /// Returns the smallest number of synchronous standbys that can be in `nodes`, given that the set is only
     /// partly known.
-    pub fn fewest_in(self, nodes: NodeSet) -> usize {
-        self.certain.and(nodes).len().max(self.size.saturating_sub(self.possible.minus(nodes).len()))
+    pub fn min_overlap(self, nodes: NodeSet) -> usize {
+        self.known_members
+            .and(nodes)
+            .len()
+            .max(self.size.saturating_sub(self.possible_members.minus(nodes).len()))
     }
 
     /// Returns the largest number of synchronous standbys that can be in `nodes`, given that the set is only partly
     /// known.
-    pub fn most_in(self, nodes: NodeSet) -> usize {
-        self.size - self.fewest_in(self.possible.minus(nodes))
+    pub fn max_overlap(self, nodes: NodeSet) -> usize {
+        self.size - self.min_overlap(self.possible_members.minus(nodes))
     }
 }
 
@@ -47,8 +50,8 @@ impl Selection {
 #[derive(Default)]
 pub(super) struct StandbyNames {
     /// Whether any of the standbys may acknowledge a commit, rather than the first ones that are connected.
-    pub is_any: bool,
-    pub count: usize,
+    pub is_quorum_based: bool,
+    pub required_acks: usize,
     pub names: Vec<String>,
 }
 
@@ -70,18 +73,18 @@ impl StandbyNames {
             quoted.or_else(|| is_plain.then_some(item)).map(str::to_owned)
         };
         Some(Self {
-            is_any: head.starts_with("any"),
-            count: count.trim().parse::<u16>().ok().filter(|count| *count > 0)?.into(),
+            is_quorum_based: head.starts_with("any"),
+            required_acks: count.trim().parse::<u16>().ok().filter(|count| *count > 0)?.into(),
             names: list.split(',').map(str::trim).map(name).collect::<Option<_>>()?,
         })
     }
 
     /// Formats the value in PostgreSQL's syntax.
-    pub fn text(&self) -> String {
+    pub fn to_postgres_syntax(&self) -> String {
         let is_plain = |name: &str| name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '*'));
         let quote = |name: &String| if is_plain(name) { name.clone() } else { format!("\"{name}\"") };
         let list = self.names.iter().map(quote).collect::<Vec<_>>().join(", ");
-        match (self.is_any, self.count) {
+        match (self.is_quorum_based, self.required_acks) {
             (false, 0 | 1) => list,
             (false, count) => format!("FIRST {count} ({list})"),
             (true, count) => format!("ANY {count} ({list})"),
@@ -90,12 +93,12 @@ impl StandbyNames {
 
     /// Returns the nodes that match the standby names, grouped into tiers from most to least preferred. A name that
     /// matches no node is a standby that is not connected.
-    pub fn tiers(&self, nodes: &[Member]) -> Vec<NodeSet> {
+    pub fn preference_tiers(&self, nodes: &[Member]) -> Vec<NodeSet> {
         let matching = |names: &[String]| {
-            select(nodes, |node| {
+            nodes_where(nodes, |node| {
                 names.iter().any(|name| name == "*" || name.eq_ignore_ascii_case(&node.name))
             })
         };
-        self.names.chunks(if self.is_any { usize::MAX } else { 1 }).map(matching).collect()
+        self.names.chunks(if self.is_quorum_based { usize::MAX } else { 1 }).map(matching).collect()
     }
 }

@@ -5,41 +5,44 @@
 mod replies;
 
 use super::access;
-use super::entries::{COMMON_DIRECTIVES, Entry, Kind, SERVER_DIRECTIVES, entries};
+use super::entries::{COMMON_DIRECTIVES, EntrySyntax, RedisEntry, SERVER_DIRECTIVES, parse_entries};
 use super::facts::{self, MIN_REPLICAS};
-use super::files::{File, files};
-use super::layout::{Address, LISTED_MAX, Layout};
-use crate::scenario::{Refusal, words};
-use crate::survive::input::Report;
-use crate::survive::input::settings::{is_among, refuse, switch};
-use crate::survive::input::source::{Line, lines, whole};
+use super::files::{RedisConfigFile, split_into_files};
+use super::topology::{LISTED_MAX, RedisAddress, RedisTopology};
+use crate::scenario::{InputError, words};
+use crate::survive::input::ImportReport;
+use crate::survive::input::settings::{matches_word_list, parse_bool, redacted_line_error};
+use crate::survive::input::source::{InputLine, file_error, non_blank_lines};
 use crate::survive::input::unread::is_prose;
 use crate::survive::model::Cluster;
-use crate::survive::model::facts::{Fact, UNUSED, UNUSED_FOR_DATA, UNUSED_FOR_FAILOVER};
-use replies::{info_priorities, record_length};
+use crate::survive::model::facts::{
+    AssumptionKind, UNMODELLED_DURABILITY_SETTING, UNMODELLED_FAILOVER_SETTING, UNMODELLED_SETTING,
+};
+use replies::{priorities_from_info, sentinel_record_length};
 use serde_json::{Map, Value};
 
-const NUMBERS: [&str; 4] = ["quorum", MIN_REPLICAS, "min-replicas-max-lag", "down-after-milliseconds"];
+const NUMERIC_OPTIONS: [&str; 4] =
+    ["quorum", MIN_REPLICAS, "min-replicas-max-lag", "down-after-milliseconds"];
 /// The Redis settings that are not modelled, as `(name, values that could change a result, assumption to record)`.
-const NOT_MODELLED: [(&str, &str, &Fact); 8] = [
-    ("include", "*", &UNUSED),
-    ("cluster-enabled", "yes", &UNUSED),
+const UNMODELLED_SETTINGS: [(&str, &str, &AssumptionKind); 8] = [
+    ("include", "*", &UNMODELLED_SETTING),
+    ("cluster-enabled", "yes", &UNMODELLED_SETTING),
     (
         "rename-command",
         "config slaveof replicaof info ping multi exec client publish subscribe",
-        &UNUSED_FOR_FAILOVER,
+        &UNMODELLED_FAILOVER_SETTING,
     ),
-    ("sentinel_tilt", "1", &UNUSED_FOR_FAILOVER),
-    ("replica-read-only", "no", &UNUSED_FOR_DATA),
-    ("replica_read_only", "0", &UNUSED_FOR_DATA),
-    ("shutdown-timeout", "0", &UNUSED_FOR_DATA),
-    ("shutdown-on-sigterm", "now", &UNUSED_FOR_DATA),
+    ("sentinel_tilt", "1", &UNMODELLED_FAILOVER_SETTING),
+    ("replica-read-only", "no", &UNMODELLED_DURABILITY_SETTING),
+    ("replica_read_only", "0", &UNMODELLED_DURABILITY_SETTING),
+    ("shutdown-timeout", "0", &UNMODELLED_DURABILITY_SETTING),
+    ("shutdown-on-sigterm", "now", &UNMODELLED_DURABILITY_SETTING),
 ];
 /// Sentinel directives that do not name a primary.
-const GLOBAL: &str =
+const GLOBAL_DIRECTIVES: &str =
     "myid current-epoch announce-* resolve-hostnames deny-scripts-reconfig sentinel-user sentinel-pass";
 /// Per-primary Sentinel directives that do not affect the results.
-const HARMLESS: &str = "auth-* config-epoch leader-epoch failover-timeout parallel-syncs notification-script \
+const IGNORED_DIRECTIVES: &str = "auth-* config-epoch leader-epoch failover-timeout parallel-syncs notification-script \
     client-reconfig-script master-reboot-down-after-period primary-reboot-down-after-period";
 const INFO_FIELDS: &str = "master_* replica_* replicas_* repl_* sentinel_* second_repl_offset connected_replicas \
     total_disconnect_time_sec";
@@ -48,209 +51,238 @@ const INFO_FIELDS: &str = "master_* replica_* replicas_* repl_* sentinel_* secon
 pub(super) fn is_config(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
     ["sentinel", "slave", "voted-leader"].iter().any(|word| text.contains(word))
-        && entries(&text).iter().any(|entry| match entry.kind {
-            Kind::Info => entry.key == "connected_replicas" || entry.part("sentinels").is_some(),
-            Kind::Words | Kind::Reply => {
+        && parse_entries(&text).iter().any(|entry| match entry.kind {
+            EntrySyntax::InfoField => {
+                entry.key == "connected_replicas" || entry.subfield("sentinels").is_some()
+            }
+            EntrySyntax::SpaceSeparated | EntrySyntax::ReplyField => {
                 entry.key == "sentinel" && entry.value() == "monitor"
-                    || is_among(&entry.key, "num-other-sentinels master-link-status voted-leader")
+                    || matches_word_list(&entry.key, "num-other-sentinels master-link-status voted-leader")
             }
         })
 }
 
 /// Whether a text contains Redis settings.
-pub(super) fn is_part(text: &str) -> bool {
+pub(super) fn has_redis_settings(text: &str) -> bool {
     let keys =
         "requirepass masterauth replicaof appendonly protected-mode min-replicas-to-write bind sentinel";
-    entries(text)
-        .iter()
-        .any(|entry| entry.kind != Kind::Info && is_among(&entry.key, keys) && !is_prose(entry.lines[0].text))
+    parse_entries(text).iter().any(|entry| {
+        entry.kind != EntrySyntax::InfoField
+            && matches_word_list(&entry.key, keys)
+            && !is_prose(entry.key_and_value_lines[0].text)
+    })
 }
 
-struct Reader<'a> {
-    report: &'a mut Report,
+struct RedisParser<'a> {
+    report: &'a mut ImportReport,
     /// The name of the monitored primary.
-    group: Option<&'a str>,
+    primary_name: Option<&'a str>,
     /// The number of the first input line that refers to a monitored primary other than `primary_name`.
-    other_group: Option<usize>,
-    layout: Layout,
+    other_primary_line: Option<usize>,
+    topology: RedisTopology,
     /// Every value found for a numeric option. The last value of each option is used.
-    numbers: Vec<(&'static str, u32)>,
+    numeric_values: Vec<(&'static str, u32)>,
     options: Map<String, Value>,
     /// The `known-sentinel` addresses in the `sentinel.conf` that is being parsed.
-    peers: Vec<Address>,
+    peer_sentinels: Vec<RedisAddress>,
     /// Whether the current `INFO` is from a replica.
-    is_replica: bool,
+    is_info_from_replica: bool,
 }
 
 /// Reads the cluster of the first monitored primary.
-pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+pub(super) fn parse_cluster(text: &str, report: &mut ImportReport) -> Result<Cluster, InputError> {
     if !is_config(text) {
-        return Err(whole(
+        return Err(file_error(
             words!("a `sentinel.conf` with a `sentinel monitor` line, or the output of `SENTINEL masters`"),
             words!("only other Redis settings"),
         ));
     }
-    let all = entries(text);
+    let all = parse_entries(text);
     let monitor = all.iter().find(|entry| entry.key == "sentinel" && entry.value() == "monitor");
-    let mut reader = Reader {
+    let mut parser = RedisParser {
         report,
-        group: monitor.and_then(|entry| entry.values.get(1)).map(String::as_str),
-        other_group: None,
-        layout: Layout::default(),
-        numbers: Vec::new(),
+        primary_name: monitor.and_then(|entry| entry.values.get(1)).map(String::as_str),
+        other_primary_line: None,
+        topology: RedisTopology::default(),
+        numeric_values: Vec::new(),
         options: Map::new(),
-        peers: Vec::new(),
-        is_replica: false,
+        peer_sentinels: Vec::new(),
+        is_info_from_replica: false,
     };
-    reader.layout.queried_primary = replies::queried_primary(&all)?;
-    reader.layout.info_priorities = info_priorities(&all)?;
+    parser.topology.queried_primary = replies::queried_primary_address(&all)?;
+    parser.topology.priorities_from_info = priorities_from_info(&all)?;
     let (mut rest, mut others) = (&all[..], Vec::new());
     while let [entry, after @ ..] = rest {
-        let length = record_length(rest);
+        let length = sentinel_record_length(rest);
         let is_used = match entry.kind {
-            _ if length > 1 => reader.record(&rest[..length])?,
-            Kind::Info => reader.info(entry, after.first())?,
-            Kind::Words | Kind::Reply => reader.directive(entry)?,
+            _ if length > 1 => parser.parse_sentinel_record(&rest[..length])?,
+            EntrySyntax::InfoField => parser.parse_info_field(entry, after.first())?,
+            EntrySyntax::SpaceSeparated | EntrySyntax::ReplyField => parser.parse_directive(entry)?,
         };
         others.extend((length == 1).then_some(entry));
-        for line in rest[..length].iter().flat_map(|own| own.lines).filter(|_| is_used) {
-            reader.report.account(line);
+        for line in rest[..length].iter().flat_map(|own| own.key_and_value_lines).filter(|_| is_used) {
+            parser.report.mark_handled(line);
         }
         rest = &rest[length..];
     }
     // These comments are not the `SHUTDOWN` command at a root prompt.
-    lines(text)
+    non_blank_lines(text)
         .filter(|line| line.text.starts_with("# shutdown-"))
-        .for_each(|line| reader.report.account(line));
-    let files = files(&others, reader.report);
-    reader.finish(&all, &files)
+        .for_each(|line| parser.report.mark_handled(line));
+    let files = split_into_files(&others, parser.report);
+    parser.finish(&all, &files)
 }
 
-fn number(line: Line<'_>, name: &str, text: &str) -> Result<u32, Refusal> {
-    text.parse().map_err(|_| refuse(line, words!("a whole number for `{name}`", name)))
+fn parse_number(line: InputLine<'_>, name: &str, text: &str) -> Result<u32, InputError> {
+    text.parse().map_err(|_| redacted_line_error(line, words!("a whole number for `{name}`", name)))
 }
 
-impl<'a> Reader<'a> {
-    fn is_own(&mut self, line: Line<'_>, group: &'a str) -> bool {
-        let is_own = *self.group.get_or_insert(group) == group;
-        self.other_group = self.other_group.or_else(|| (!is_own).then_some(line.number));
+impl<'a> RedisParser<'a> {
+    fn is_selected_primary(&mut self, line: InputLine<'_>, group: &'a str) -> bool {
+        let is_own = *self.primary_name.get_or_insert(group) == group;
+        self.other_primary_line = self.other_primary_line.or_else(|| (!is_own).then_some(line.number));
         is_own
     }
 
     /// Parses and records one Redis or Sentinel setting. Returns whether the importer recognises the setting.
-    fn setting(&mut self, line: Line<'_>, key: &str, value: &str) -> Result<bool, Refusal> {
-        if let Some(name) = NUMBERS.into_iter().find(|name| *name == key) {
-            self.numbers.push((name, number(line, name, value)?));
+    fn parse_setting(&mut self, line: InputLine<'_>, key: &str, value: &str) -> Result<bool, InputError> {
+        if let Some(name) = NUMERIC_OPTIONS.into_iter().find(|name| *name == key) {
+            self.numeric_values.push((name, parse_number(line, name, value)?));
         } else if key == "appendonly" {
-            let is_on =
-                switch(value).ok_or_else(|| refuse(line, words!("`appendonly yes` or `appendonly no`")))?;
+            let is_on = parse_bool(value)
+                .ok_or_else(|| redacted_line_error(line, words!("`appendonly yes` or `appendonly no`")))?;
             self.options.insert(key.into(), is_on.into());
-        } else if let Some((name, _, fact)) =
-            NOT_MODELLED.iter().find(|own| own.0 == key && !value.is_empty() && is_among(value, own.1))
+        } else if let Some((name, _, fact)) = UNMODELLED_SETTINGS
+            .iter()
+            .find(|own| own.0 == key && !value.is_empty() && matches_word_list(value, own.1))
         {
-            self.report.not_modelled(line, fact, name);
+            self.report.record_unmodelled_setting(line, fact, name);
         } else {
-            return Ok([SERVER_DIRECTIVES, COMMON_DIRECTIVES, HARMLESS, INFO_FIELDS]
+            return Ok([SERVER_DIRECTIVES, COMMON_DIRECTIVES, IGNORED_DIRECTIVES, INFO_FIELDS]
                 .iter()
-                .any(|list| is_among(key, list)));
+                .any(|list| matches_word_list(key, list)));
         }
         Ok(true)
     }
 
     /// Reads the arguments of `SENTINEL SET` or `CONFIG SET`.
-    fn changes(&mut self, line: Line<'_>, pairs: &[&str]) -> Result<bool, Refusal> {
+    fn parse_set_command(&mut self, line: InputLine<'_>, pairs: &[&str]) -> Result<bool, InputError> {
         let mut is_used = true;
         for pair in pairs.chunks(2) {
             let key = pair[0].replace("slave", "replica");
             if key == "replica-priority" {
-                self.report.assume(&facts::PRIORITY, "");
+                self.report.record_assumption(&facts::REPLICA_PRIORITY, "");
             }
-            is_used &= self.setting(line, &key, pair.get(1).unwrap_or(&""))?;
+            is_used &= self.parse_setting(line, &key, pair.get(1).unwrap_or(&""))?;
         }
         Ok(is_used)
     }
 
-    fn directive(&mut self, entry: &'a Entry<'_>) -> Result<bool, Refusal> {
-        let (line, values) = (entry.lines[1], entry.values.iter().map(String::as_str).collect::<Vec<_>>());
+    fn parse_directive(&mut self, entry: &'a RedisEntry<'_>) -> Result<bool, InputError> {
+        let (line, values) =
+            (entry.key_and_value_lines[1], entry.values.iter().map(String::as_str).collect::<Vec<_>>());
         match (entry.key.as_str(), &values[..]) {
-            ("sentinel", _) => return self.sentinel(line, &values),
-            ("config", ["set", pairs @ ..]) => return self.changes(line, pairs),
+            ("sentinel", _) => return self.parse_sentinel_directive(line, &values),
+            ("config", ["set", pairs @ ..]) => return self.parse_set_command(line, pairs),
             ("config", ["get", ..]) | ("info" | "(empty", _) | ("ok", []) => {}
             ("printf", ["sentinel", "%s", _, "master", "replicas", "sentinels", "|", ..]) => {}
-            _ if replies::usable(entry).is_some() => self.layout.sentinels.is_checked = true,
-            ("replicaof", ["no", "one"]) => self.report.assume(&facts::PRIMARY, ""),
-            ("replicaof", [host, port]) => self.layout.primaries.push(Address::new(host, port)),
+            _ if replies::usable_sentinel_count(entry).is_some() => {
+                self.topology.sentinels.has_running_count = true
+            }
+            ("replicaof", ["no", "one"]) => self.report.record_assumption(&facts::AMBIGUOUS_PRIMARY, ""),
+            ("replicaof", [host, port]) => {
+                self.topology.primary_addresses.push(RedisAddress::new(host, port))
+            }
             ("replica-priority", _) => {
                 // The reply does not say which server it is from.
-                if number(line, &entry.key, entry.value())? == 0 && entry.kind == Kind::Reply {
-                    self.report.assume(&facts::PRIORITY, "");
+                if parse_number(line, &entry.key, entry.value())? == 0
+                    && entry.kind == EntrySyntax::ReplyField
+                {
+                    self.report.record_assumption(&facts::REPLICA_PRIORITY, "");
                 }
             }
-            (prompt, [command, ..]) if prompt.ends_with('>') => return Ok(is_query(command, values.get(1))),
-            (key, _) => return self.setting(line, key, entry.value()),
+            (prompt, [command, ..]) if prompt.ends_with('>') => {
+                return Ok(is_read_only_command(command, values.get(1)));
+            }
+            (key, _) => return self.parse_setting(line, key, entry.value()),
         }
         Ok(true)
     }
 
-    fn sentinel(&mut self, line: Line<'_>, values: &[&'a str]) -> Result<bool, Refusal> {
+    fn parse_sentinel_directive(
+        &mut self,
+        line: InputLine<'_>,
+        values: &[&'a str],
+    ) -> Result<bool, InputError> {
         match *values {
-            ["myid", _] => self.peers.clear(),
-            [key, ..] if is_among(key, GLOBAL) || is_query("sentinel", Some(&key)) => {}
-            [_, group, _, ..] if !self.is_own(line, group) => {}
+            ["myid", _] => self.peer_sentinels.clear(),
+            [key, ..]
+                if matches_word_list(key, GLOBAL_DIRECTIVES)
+                    || is_read_only_command("sentinel", Some(&key)) => {}
+            [_, group, _, ..] if !self.is_selected_primary(line, group) => {}
             ["monitor", _, host, port, quorum] => {
-                self.peers.clear();
-                self.layout.primaries.insert(0, Address::new(host, port));
-                return self.setting(line, "quorum", quorum);
+                self.peer_sentinels.clear();
+                self.topology.primary_addresses.insert(0, RedisAddress::new(host, port));
+                return self.parse_setting(line, "quorum", quorum);
             }
             ["known-replica" | "known-slave", _, host, port] => {
-                self.layout.replicas.at(Address::new(host, port));
-                self.layout.replicas.report_count(1);
+                self.topology.replicas.get_or_insert(RedisAddress::new(host, port));
+                self.topology.replicas.record_reported_count(1);
             }
             ["known-sentinel", _, host, port, ref id @ ..] => {
-                let address = Address::new(host, port);
-                self.layout.sentinels.at(address.clone()).id = id.first().map(|id| (*id).into());
-                if self.peers.len() < LISTED_MAX && !self.peers.contains(&address) {
-                    self.peers.push(address);
+                let address = RedisAddress::new(host, port);
+                self.topology.sentinels.get_or_insert(address.clone()).id = id.first().map(|id| (*id).into());
+                if self.peer_sentinels.len() < LISTED_MAX && !self.peer_sentinels.contains(&address) {
+                    self.peer_sentinels.push(address);
                 }
-                self.layout.sentinels.report_count(self.peers.len() + 1);
+                self.topology.sentinels.record_reported_count(self.peer_sentinels.len() + 1);
             }
             ["monitor" | "known-replica" | "known-slave" | "known-sentinel", ..] => {
-                return Err(refuse(
+                return Err(redacted_line_error(
                     line,
                     words!("a directive with a name, a host, a port and, for `monitor`, a quorum"),
                 ));
             }
-            ["set", _, ref pairs @ ..] => return self.changes(line, pairs),
-            [key, _, value, ..] => return self.setting(line, key, value),
+            ["set", _, ref pairs @ ..] => return self.parse_set_command(line, pairs),
+            [key, _, value, ..] => return self.parse_setting(line, key, value),
             _ => return Ok(false),
         }
         Ok(true)
     }
 
-    fn finish(mut self, all: &[Entry<'_>], files: &[File<'_>]) -> Result<Cluster, Refusal> {
-        access::check(files, self.group.unwrap_or_default(), self.layout.primaries.first(), self.report);
+    fn finish(
+        mut self,
+        all: &[RedisEntry<'_>],
+        files: &[RedisConfigFile<'_>],
+    ) -> Result<Cluster, InputError> {
+        access::report_blocking_settings(
+            files,
+            self.primary_name.unwrap_or_default(),
+            self.topology.primary_addresses.first(),
+            self.report,
+        );
         let last = |key: &str| all.iter().rfind(|entry| entry.key == key);
         // `INFO replication` has this field if and only if the server requires replicas for writes.
         if last("min_replicas_good_replicas").is_some()
-            && !self.numbers.iter().any(|own| own.0 == MIN_REPLICAS && own.1 > 0)
+            && !self.numeric_values.iter().any(|own| own.0 == MIN_REPLICAS && own.1 > 0)
         {
-            self.numbers.retain(|own| own.0 != MIN_REPLICAS);
-            self.numbers.push((MIN_REPLICAS, 1));
-            self.report.assume(&facts::MIN_REPLICAS_TO_WRITE, "1");
-        } else if files.iter().any(|file| file.is_redis_conf() && file.get(MIN_REPLICAS).is_none())
+            self.numeric_values.retain(|own| own.0 != MIN_REPLICAS);
+            self.numeric_values.push((MIN_REPLICAS, 1));
+            self.report.record_assumption(&facts::MIN_REPLICAS_TO_WRITE, "1");
+        } else if files.iter().any(|file| file.is_full_redis_conf() && file.get(MIN_REPLICAS).is_none())
             || last("repl_backlog_active").is_some() && last("min_replicas_good_replicas").is_none()
         {
-            self.numbers.insert(0, (MIN_REPLICAS, 0));
+            self.numeric_values.insert(0, (MIN_REPLICAS, 0));
         }
-        for name in NUMBERS {
-            let values = || self.numbers.iter().filter(|own| own.0 == name).map(|own| own.1);
+        for name in NUMERIC_OPTIONS {
+            let values = || self.numeric_values.iter().filter(|own| own.0 == name).map(|own| own.1);
             let Some(used) = values().next_back() else { continue };
             self.options.insert(name.into(), used.into());
             for other in [values().min(), values().max()].into_iter().flatten().filter(|own| *own != used) {
-                self.report.assume(&facts::OTHER_VALUE, &format!("{name}={other}"));
+                self.report.record_assumption(&facts::CONFLICTING_OPTION_VALUE, &format!("{name}={other}"));
             }
         }
-        if let Some(line) = self.other_group {
+        if let Some(line) = self.other_primary_line {
             self.report.notes.push(words!("Line {line} refers to another primary, which is ignored.", line));
         }
         if last("save").is_some_and(|save| save.value().is_empty())
@@ -258,21 +290,23 @@ impl<'a> Reader<'a> {
         {
             self.report.notes.push(words!("Both `save` and `appendonly` are off. If the primary restarts before a failover, it comes back empty and its replicas discard their data."));
         }
-        self.layout.add_owners(files, self.report);
+        self.topology.add_processes_from_files(files, self.report);
         let quorum = self.options.get("quorum").and_then(Value::as_u64).unwrap_or(0);
-        let cluster = self.layout.cluster(quorum as usize, self.report);
-        replies::check_counts(all, &cluster, &self.report.addresses)?;
-        for fact in [&facts::QUORUM, &facts::MIN_REPLICAS_TO_WRITE] {
+        let cluster = self.topology.into_cluster(quorum as usize, self.report);
+        replies::reject_unidentified_failures(all, &cluster, &self.report.addresses)?;
+        for fact in [&facts::SENTINEL_QUORUM, &facts::MIN_REPLICAS_TO_WRITE] {
             if !self.options.contains_key(fact.id) {
-                self.report.assume(fact, "");
+                self.report.record_assumption(fact, "");
             }
         }
-        self.report.assume(&facts::UNIFORM, "");
+        self.report.record_assumption(&facts::UNIFORM_NODE_SETTINGS, "");
         Ok(Cluster { options: self.options, ..cluster })
     }
 }
 
-fn is_query(command: &str, argument: Option<&&str>) -> bool {
+fn is_read_only_command(command: &str, argument: Option<&&str>) -> bool {
     command == "info"
-        || argument.is_some_and(|own| is_among(own, "get master masters replicas slaves sentinels ckquorum"))
+        || argument.is_some_and(|own| {
+            matches_word_list(own, "get master masters replicas slaves sentinels ckquorum")
+        })
 }

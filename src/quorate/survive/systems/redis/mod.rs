@@ -7,49 +7,49 @@ mod entries;
 mod facts;
 mod files;
 mod import;
-mod layout;
 mod rule;
 mod run;
 #[cfg(test)]
 mod tests;
+mod topology;
 
-use super::Descriptor;
-use super::failover::Failover;
-use crate::survive::input::{Format, Sign};
-use crate::survive::model::options::option;
-use crate::survive::model::profile::{Arbiters, Design, Profile};
+use super::SystemDescriptor;
+use super::failover::FailoverRule;
+use crate::survive::input::{FormatDetector, InputFormat};
+use crate::survive::model::options::declare_option;
+use crate::survive::model::profile::{ArbiterRole, ReplicationDesign, SystemProfile};
 use crate::survive::model::{Attribute, OptionKind};
-use crate::survive::simulation::Model;
+use crate::survive::simulation::SimulationModel;
 
-pub(super) const DESCRIPTOR: Descriptor = Descriptor {
-    profile: Profile {
-        arbiters: Arbiters::Monitors("sentinel-"),
-        attributes: &[Attribute::Arbiter, Attribute::Host, Attribute::Priority],
+pub(super) const DESCRIPTOR: SystemDescriptor = SystemDescriptor {
+    profile: SystemProfile {
+        arbiters: ArbiterRole::Monitors("sentinel-"),
+        node_attributes: &[Attribute::Arbiter, Attribute::Host, Attribute::Priority],
         options: &[
-            option("min-replicas-to-write", OptionKind::Number),
-            option("min-replicas-max-lag", OptionKind::Number),
-            option("quorum", OptionKind::Number),
-            option("down-after-milliseconds", OptionKind::Number),
-            option("wait", OptionKind::Number),
-            option("appendonly", OptionKind::Flag),
+            declare_option("min-replicas-to-write", OptionKind::Number),
+            declare_option("min-replicas-max-lag", OptionKind::Number),
+            declare_option("quorum", OptionKind::Number),
+            declare_option("down-after-milliseconds", OptionKind::Number),
+            declare_option("wait", OptionKind::Number),
+            declare_option("appendonly", OptionKind::Flag),
         ],
         nodes_max: 16,
-        facts: facts::ALL,
+        assumption_kinds: facts::ALL,
         option_aliases: &[
             ("min-slaves-to-write", "min-replicas-to-write"),
             ("min-slaves-max-lag", "min-replicas-max-lag"),
         ],
-        health: facts::STATUS,
-        guide: "https://redis.io/topics/sentinel",
-        ..Profile::new("redis-sentinel", "Redis", Design::Failover, |cluster| {
-            Ok(Box::new(Failover::new(cluster, rule::Redis::new)?))
+        health_command: facts::STATUS_COMMAND,
+        recovery_guide_url: "https://redis.io/topics/sentinel",
+        ..SystemProfile::new("redis-sentinel", "Redis", ReplicationDesign::ExternalFailover, |cluster| {
+            Ok(Box::new(FailoverRule::new(cluster, rule::RedisFailover::new)?))
         })
     },
-    formats: &[Format {
-        is_part: import::is_part,
-        ..Format::new(5, Sign::Line(import::is_config), import::read)
+    input_formats: &[InputFormat {
+        is_partial_input: import::has_redis_settings,
+        ..InputFormat::new(5, FormatDetector::Line(import::is_config), import::parse_cluster)
     }],
-    changes: &[
+    quorum_change_keywords: &[
         "sentinel failover",
         "sentinel remove",
         "sentinel reset",
@@ -57,13 +57,13 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         "slaveof no one",
         "shutdown",
     ],
-    deployment: super::Deployment {
+    deployment_hint: super::DeploymentHint {
         keywords: &["redis", "sentinel", "valkey"],
         commands: &["SENTINEL masters", "SENTINEL replicas <name>", "cat sentinel.conf redis.conf"],
     },
-    model: Model {
-        cast: super::failover::run::servers_first,
-        time_scale: Some("down-after-milliseconds"),
-        ..Model::new(run::of)
+    simulation_model: SimulationModel {
+        map_nodes: super::failover::run::order_servers_first,
+        time_scale_option: Some("down-after-milliseconds"),
+        ..SimulationModel::new(run::build_scenario)
     },
 };

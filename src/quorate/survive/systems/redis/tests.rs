@@ -17,8 +17,8 @@ fn cluster(text: &str) -> Cluster {
 /// The answer once the user has confirmed that the listed members are running.
 fn writes(text: &str, lost: &str) -> Answer {
     let mut cluster = cluster(text);
-    cluster.assumptions.retain(|id| !id.starts_with(super::facts::RUNNING.id));
-    cluster.after(&[cluster.step(lost, false).expect("a step")]).writes
+    cluster.assumptions.retain(|id| !id.starts_with(super::facts::ALL_MEMBERS_RUNNING.id));
+    cluster.after(&[cluster.parse_failure_step(lost, false).expect("a step")]).writes
 }
 
 #[test]

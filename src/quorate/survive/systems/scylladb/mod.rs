@@ -1,15 +1,15 @@
 //! Describes ScyllaDB for the fault-tolerance analysis. It shares Cassandra's quorum rule.
 
-use super::{Descriptor, cassandra};
-use crate::survive::model::profile::Profile;
+use super::{SystemDescriptor, cassandra};
+use crate::survive::model::profile::SystemProfile;
 
-pub(super) const DESCRIPTOR: Descriptor = Descriptor {
-    profile: Profile {
+pub(super) const DESCRIPTOR: SystemDescriptor = SystemDescriptor {
+    profile: SystemProfile {
         id: "scylladb",
         name: "ScyllaDB",
-        guide: "https://github.com/scylladb/scylladb/blob/master/docs/troubleshooting/handling-node-failures.rst",
+        recovery_guide_url: "https://github.com/scylladb/scylladb/blob/master/docs/troubleshooting/handling-node-failures.rst",
         ..cassandra::DESCRIPTOR.profile
     },
-    deployment: super::Deployment { keywords: &["scylla"], commands: &[] },
+    deployment_hint: super::DeploymentHint { keywords: &["scylla"], commands: &[] },
     ..cassandra::DESCRIPTOR
 };

@@ -4,38 +4,39 @@
 //! Groups and weights are interpreted as in ZooKeeper's `QuorumHierarchical.parse`.
 
 use super::facts;
-use crate::scenario::{Refusal, words};
-use crate::survive::input::lists::Lists;
-use crate::survive::input::source::{Line, lines, quoted};
-use crate::survive::input::{Report, health, hosts, names};
-use crate::survive::model::facts::{LAST_LIST, UNUSED};
+use crate::scenario::{InputError, words};
+use crate::survive::input::lists::MemberListCollector;
+use crate::survive::input::source::{InputLine, non_blank_lines, quote_excerpt};
+use crate::survive::input::{ImportReport, health, hosts, names};
+use crate::survive::model::facts::{LAST_MEMBER_LIST_IS_CURRENT, UNMODELLED_SETTING};
 use crate::survive::model::{Cluster, Member, System};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A property, with its escapes resolved and its continuation lines joined.
 struct Property<'a> {
-    line: Line<'a>,
+    line: InputLine<'a>,
     key: String,
     value: String,
 }
 
 /// The prefixes of the keys that describe the ensemble. Each is followed by a number.
-const NUMBERED: [&str; 3] = ["server.", "group.", "weight."];
+const ENSEMBLE_KEY_PREFIXES: [&str; 3] = ["server.", "group.", "weight."];
 
 impl Property<'_> {
-    fn is_numbered(&self) -> bool {
-        NUMBERED.iter().any(|prefix| self.key.starts_with(prefix))
+    fn has_ensemble_key(&self) -> bool {
+        ENSEMBLE_KEY_PREFIXES.iter().any(|prefix| self.key.starts_with(prefix))
     }
 
     /// Returns whether this property appears to describe the ensemble, but the parser ignores all or part of it.
-    fn is_stray(&self) -> bool {
-        if self.is_numbered() {
+    fn is_unparsed_ensemble_setting(&self) -> bool {
+        if self.has_ensemble_key() {
             let (_, client) = self.value.split_once(';').unwrap_or_default();
-            return uncommented(client).split_whitespace().count() > 1;
+            return strip_comment(client).split_whitespace().count() > 1;
         }
         let key = self.key.to_ascii_lowercase();
-        let is_misspelt = NUMBERED.iter().any(|prefix| key.starts_with(prefix.trim_end_matches('.')))
-            && key.ends_with(|c: char| c.is_ascii_digit());
+        let is_misspelt =
+            ENSEMBLE_KEY_PREFIXES.iter().any(|prefix| key.starts_with(prefix.trim_end_matches('.')))
+                && key.ends_with(|c: char| c.is_ascii_digit());
         // The setting may be in the middle of a line, for example after a file name printed by `grep` or in a command.
         let is_hidden = ["oraclePath", "dynamicConfigFile", "peerType=observer", "readonlymode.enabled=true"]
             .iter()
@@ -48,70 +49,72 @@ impl Property<'_> {
 }
 
 /// Properties such as `server.1`, keyed by their numbers.
-type Numbered<'a> = BTreeMap<u64, &'a Property<'a>>;
+type PropertiesByNumber<'a> = BTreeMap<u64, &'a Property<'a>>;
 
 /// Whether a text has a setting that only ZooKeeper has.
 pub(in crate::survive::systems) fn is_config(text: &str) -> bool {
-    lines(text).any(|line| {
-        let key = split(line.text).0;
+    non_blank_lines(text).any(|line| {
+        let key = split_key_value(line.text).0;
         key.strip_prefix("server.").is_some_and(|id| id.parse::<u64>().is_ok())
             || !is_comment(line.text)
                 && !line.text.starts_with(['{', '['])
-                && pieces(line.text).iter().skip(1).any(|piece| piece.starts_with("server."))
+                && split_inline_properties(line.text).iter().skip(1).any(|piece| piece.starts_with("server."))
             || matches!(key, "tickTime" | "clientPort" | "dynamicConfigFile")
     })
 }
 
 /// Parses the ensemble as a cluster.
-pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let properties = last_file(properties(text, report), report);
-    let servers = numbered(&properties, "server.", report)?;
+pub(super) fn parse_cluster(text: &str, report: &mut ImportReport) -> Result<Cluster, InputError> {
+    let properties = keep_last_ensemble(parse_properties(text, report), report);
+    let servers = numbered_properties(&properties, "server.", report)?;
     let mut nodes = BTreeMap::new();
     for (&id, property) in &servers {
-        nodes.insert(id, server(property)?);
+        nodes.insert(id, parse_server(property)?);
     }
     for Property { line, key, value } in &properties {
         match key.as_str() {
-            "oraclePath" if !value.is_empty() => return Err(line.refuse_setting()),
+            "oraclePath" if !value.is_empty() => return Err(line.unsupported_setting_error()),
             "dynamicConfigFile" if nodes.is_empty() => {
                 return Err(
-                    line.refuse(words!("accompanied by the dynamic configuration file that it names"))
+                    line.to_error(words!("accompanied by the dynamic configuration file that it names"))
                 );
             }
             "dynamicConfigFile" => {
                 // ZooKeeper writes each server's role when it generates the dynamic file.
                 let is_dynamic = |server: &&Property<'_>| {
-                    report.separates(*line, server.line)
+                    report.in_different_files(*line, server.line)
                         || [":participant", ":observer"].iter().any(|role| server.value.contains(role))
                 };
                 if !servers.values().all(is_dynamic) {
-                    report.assume(&facts::DYNAMIC_CONFIG, "");
+                    report.record_assumption(&facts::DYNAMIC_CONFIG, "");
                 }
             }
             "peerType" if value == "observer" && !nodes.values().any(|node| node.learner) => {
-                report.not_modelled(*line, &UNUSED, key);
+                report.record_unmodelled_setting(*line, &UNMODELLED_SETTING, key);
             }
-            "readonlymode.enabled" if value == "true" => report.assume(&facts::READ_ONLY_MODE, ""),
+            "readonlymode.enabled" if value == "true" => report.record_assumption(&facts::READ_ONLY_MODE, ""),
             _ => {}
         }
     }
     if nodes.is_empty() {
-        report.assume(&facts::STANDALONE, "");
+        report.record_assumption(&facts::STANDALONE, "");
         nodes.insert(1, Member::new(""));
     }
-    let (groups, weights) =
-        (numbered(&properties, "group.", report)?, numbered(&properties, "weight.", report)?);
-    weigh(&mut nodes, &groups, &weights)?;
+    let (groups, weights) = (
+        numbered_properties(&properties, "group.", report)?,
+        numbered_properties(&properties, "weight.", report)?,
+    );
+    assign_weights_and_groups(&mut nodes, &groups, &weights)?;
     let ungrouped = servers.iter().find(|(id, _)| !nodes[id].learner && nodes[id].group.is_none());
     if let Some((_, server)) = ungrouped.filter(|_| !groups.is_empty() || !weights.is_empty()) {
         let expected =
             words!("a server that belongs to a `group.N`, because the file uses groups or weights");
-        return Err(server.line.refuse(expected));
+        return Err(server.line.to_error(expected));
     }
     let (ids, mut nodes): (Vec<u64>, Vec<Member>) = nodes.into_iter().unzip();
     let voters = || nodes.iter().filter(|node| !node.learner).map(|node| node.name.trim_start_matches('['));
-    hosts::check_voters(voters(), report);
-    super::status::check(text, voters().count(), nodes.len(), report)?;
+    hosts::check_shared_voter_hosts(voters(), report);
+    super::status::check_ensemble_health(text, voters().count(), nodes.len(), report)?;
     let addresses: Vec<_> = nodes.iter().map(|node| node.name.clone()).collect();
     // Some installers derive a server's ID from its address.
     let are_small = ids.iter().all(|&id| id <= 255);
@@ -122,7 +125,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         let bracket = if host.starts_with('[') { "]" } else { "" };
         let parts = server.value.trim_start_matches(&host).split([':', ';']);
         for port in parts.filter(|part| part.parse::<u16>().is_ok()) {
-            report.address(&node.name, &format!("{host}{bracket}:{port}"));
+            report.record_address(&node.name, &format!("{host}{bracket}:{port}"));
         }
     }
     Ok(Cluster::new(System::ZooKeeper, nodes))
@@ -130,16 +133,18 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
 
 /// Returns the voters' hosts, for a system such as Kafka that depends on the ensemble. Flags any setting that a
 /// simple majority cannot represent.
-pub(in crate::survive::systems) fn voter_hosts(text: &str, report: &mut Report) -> Vec<String> {
+pub(in crate::survive::systems) fn voter_hosts(text: &str, report: &mut ImportReport) -> Vec<String> {
     let mut servers = BTreeMap::new();
-    for own in last_file(properties(text, report), report) {
+    for own in keep_last_ensemble(parse_properties(text, report), report) {
         let id = own.key.strip_prefix("server.").and_then(|id| id.parse::<u64>().ok());
-        let is_used = match id.zip(server(&own).ok()) {
+        let is_used = match id.zip(parse_server(&own).ok()) {
             Some((id, node)) => *servers.entry(id).or_insert_with(|| node.clone()) == node,
-            None => !own.is_numbered() && !["oraclePath", "dynamicConfigFile"].contains(&own.key.as_str()),
+            None => {
+                !own.has_ensemble_key() && !["oraclePath", "dynamicConfigFile"].contains(&own.key.as_str())
+            }
         };
         if !is_used {
-            report.flag(own.line);
+            report.mark_unread_config(own.line);
         }
     }
     servers.into_values().filter(|node| !node.learner).map(|node| node.name).collect()
@@ -147,34 +152,35 @@ pub(in crate::survive::systems) fn voter_hosts(text: &str, report: &mut Report) 
 
 /// Removes the ensemble properties of all pasted files except the last. A file ends at a shell prompt, or where a
 /// standard key such as `tickTime` is repeated.
-fn last_file<'a>(mut properties: Vec<Property<'a>>, report: &mut Report) -> Vec<Property<'a>> {
-    let (mut lists, mut seen) = (Lists::new(), BTreeSet::new());
+fn keep_last_ensemble<'a>(mut properties: Vec<Property<'a>>, report: &mut ImportReport) -> Vec<Property<'a>> {
+    let (mut lists, mut seen) = (MemberListCollector::new(), BTreeSet::new());
     let (mut start, mut chosen, mut file) = (0, 0, 0);
     for property in &properties {
         let is_usual = matches!(property.key.as_str(), "tickTime" | "dataDir" | "version" | "ZOO_SERVERS");
-        let previous = std::mem::replace(&mut file, report.file_of(property.line));
+        let previous = std::mem::replace(&mut file, report.file_index(property.line));
         if previous != file || property.line.is_prompt() || is_usual && seen.contains(&property.key) {
-            (lists.is_open, start) = (false, property.line.number);
+            (lists.is_last_list_open, start) = (false, property.line.number);
             seen.clear();
         }
         seen.insert(&property.key);
         if property.key.starts_with("server.") {
-            let server = server(property).ok().map(|node| (node.name, node.learner));
+            let server = parse_server(property).ok().map(|node| (node.name, node.learner));
             chosen = start;
             lists.push(property.line, (&property.key, server));
         }
     }
-    lists.last(Clone::clone, report);
+    lists.into_last_list(Clone::clone, report);
     // If there is only one server list, keep earlier groups, because a separate command may have printed them.
     let is_replaced = properties.iter().any(|old| old.key.starts_with("server.") && old.line.number < chosen);
-    properties.retain(|property| !(is_replaced && property.is_numbered() && property.line.number < chosen));
+    properties
+        .retain(|property| !(is_replaced && property.has_ensemble_key() && property.line.number < chosen));
     properties
 }
 
 /// Reads `host:port:port[|host:port:port…][:role][;[host:]port]`.
-fn server(property: &Property<'_>) -> Result<Member, Refusal> {
+fn parse_server(property: &Property<'_>) -> Result<Member, InputError> {
     let refuse =
-        || property.line.refuse(words!("a server such as `server.1=host:2888:3888` or `…:3888:observer`"));
+        || property.line.to_error(words!("a server such as `server.1=host:2888:3888` or `…:3888:observer`"));
     let mut node = Member::new("");
     for address in property.value.split(';').next().unwrap_or_default().split('|').map(str::trim) {
         let parts = if address.starts_with('[') { address.split_once("]:") } else { address.split_once(':') };
@@ -192,14 +198,15 @@ fn server(property: &Property<'_>) -> Result<Member, Refusal> {
     Ok(node)
 }
 
-fn weigh(
+fn assign_weights_and_groups(
     nodes: &mut BTreeMap<u64, Member>,
-    groups: &Numbered<'_>,
-    weights: &Numbered<'_>,
-) -> Result<(), Refusal> {
-    let unknown = |line: Line<'_>| line.refuse(words!("a setting for servers that have a `server.N` line"));
+    groups: &PropertiesByNumber<'_>,
+    weights: &PropertiesByNumber<'_>,
+) -> Result<(), InputError> {
+    let unknown =
+        |line: InputLine<'_>| line.to_error(words!("a setting for servers that have a `server.N` line"));
     for (id, Property { line, value, .. }) in weights {
-        let weight = line.whole_number(value)?;
+        let weight = line.parse_u64(value)?;
         let node = nodes.get_mut(id).ok_or_else(|| unknown(*line))?;
         if !node.learner {
             node.votes = weight.into();
@@ -207,15 +214,15 @@ fn weigh(
     }
     for (&group, Property { line, value, .. }) in groups {
         for id in value.split(':') {
-            let id = line.whole_number(id)?;
+            let id = line.parse_u64(id)?;
             let node = nodes.get_mut(&id).ok_or_else(|| unknown(*line))?;
             if node.learner {
                 // An observer's weight counts towards its group's total, although the observer never votes.
                 if weights.get(&id).is_none_or(|weight| weight.value.parse() != Ok(0)) {
-                    return Err(line.refuse(words!("a group whose observers have weight 0")));
+                    return Err(line.to_error(words!("a group whose observers have weight 0")));
                 }
             } else if node.group.replace(group).is_some() {
-                return Err(line.refuse(words!("a group of servers that are in no other group")));
+                return Err(line.to_error(words!("a group of servers that are in no other group")));
             }
         }
     }
@@ -223,22 +230,22 @@ fn weigh(
 }
 
 /// Returns the properties whose keys consist of `prefix` and a number. As in Java, the last duplicate wins.
-fn numbered<'a>(
+fn numbered_properties<'a>(
     properties: &'a [Property<'a>],
     prefix: &str,
-    report: &mut Report,
-) -> Result<Numbered<'a>, Refusal> {
-    let mut found = Numbered::new();
+    report: &mut ImportReport,
+) -> Result<PropertiesByNumber<'a>, InputError> {
+    let mut found = PropertiesByNumber::new();
     for property in properties {
         if let Some(number) = property.key.strip_prefix(prefix)
-            && let Some(earlier) = found.insert(property.line.whole_number(number)?, property)
+            && let Some(earlier) = found.insert(property.line.parse_u64(number)?, property)
             && earlier.value != property.value
         {
-            report.assume(&LAST_LIST, "");
+            report.record_assumption(&LAST_MEMBER_LIST_IS_CURRENT, "");
             report.notes.push(words!(
                 "Line {line}: {key} is set again, which overrides line {earlier}.",
                 line = property.line.number,
-                key = quoted(&property.key),
+                key = quote_excerpt(&property.key),
                 earlier = earlier.line.number
             ));
         }
@@ -246,15 +253,15 @@ fn numbered<'a>(
     Ok(found)
 }
 
-fn properties<'a>(text: &'a str, report: &mut Report) -> Vec<Property<'a>> {
+fn parse_properties<'a>(text: &'a str, report: &mut ImportReport) -> Vec<Property<'a>> {
     health::check_fsync(text, "forceSync", "no", report);
     let is_continued = |text: &str| (text.len() - text.trim_end_matches('\\').len()) % 2 == 1;
-    let (mut lines, mut properties) = (lines(text).peekable(), Vec::new());
+    let (mut lines, mut properties) = (non_blank_lines(text).peekable(), Vec::new());
     while let Some(line) = lines.next() {
         if is_comment(line.text) || is_client_log(line.text) {
             // A `#` may be a root prompt, so such lines are left for the shared import code to check.
             if !line.text.starts_with('#') {
-                report.account(line);
+                report.mark_handled(line);
             }
             continue;
         }
@@ -263,19 +270,23 @@ fn properties<'a>(text: &'a str, report: &mut Report) -> Vec<Property<'a>> {
             joined.pop();
             let Some(next) = lines.next_if(|next| next.number == last.number + 1) else { break };
             joined.push_str(next.text);
-            report.account(next);
+            report.mark_handled(next);
             last = next;
         }
         // Do not read servers from a `reconfig` command, because it may have failed or changed only some of them.
-        for piece in if joined.contains("reconfig -") { vec![joined.as_str()] } else { pieces(&joined) } {
-            let (key, value) = split(piece);
+        for piece in if joined.contains("reconfig -") {
+            vec![joined.as_str()]
+        } else {
+            split_inline_properties(&joined)
+        } {
+            let (key, value) = split_key_value(piece);
             let property = Property { line, key: unescaped(key), value: unescaped(value) };
             // ZooKeeper accepts any other key, and none of them changes the quorum.
             let is_ordinary = piece[key.len()..].trim_start().starts_with('=');
-            if property.is_stray() {
-                report.flag(line);
-            } else if property.is_numbered() || is_ordinary {
-                report.account(line);
+            if property.is_unparsed_ensemble_setting() {
+                report.mark_unread_config(line);
+            } else if property.has_ensemble_key() || is_ordinary {
+                report.mark_handled(line);
             }
             properties.push(property);
         }
@@ -293,30 +304,30 @@ fn is_client_log(line: &str) -> bool {
     starts.iter().any(|start| line.starts_with(start)) || line.contains("[myid:") && !line.contains("server.")
 }
 
-fn uncommented(text: &str) -> &str {
+fn strip_comment(text: &str) -> &str {
     text.split(" #").next().unwrap_or(text)
 }
 
 /// Splits a line before each `server.N=`. Containers take all servers in one variable, such as `ZOO_SERVERS`.
-fn pieces(line: &str) -> Vec<&str> {
-    const BETWEEN: [char; 7] = [' ', '\t', ',', ';', '"', '\'', ']'];
+fn split_inline_properties(line: &str) -> Vec<&str> {
+    const SEPARATORS: [char; 7] = [' ', '\t', ',', ';', '"', '\'', ']'];
     let is_key = |at: &usize| {
-        let rest = NUMBERED.iter().find_map(|prefix| line[*at..].strip_prefix(prefix));
+        let rest = ENSEMBLE_KEY_PREFIXES.iter().find_map(|prefix| line[*at..].strip_prefix(prefix));
         let digits = rest.map_or(0, |rest| rest.bytes().take_while(u8::is_ascii_digit).count());
         let is_set = digits > 0 && rest.is_some_and(|rest| rest[digits..].starts_with('='));
-        is_set && line[..*at].ends_with(|c| BETWEEN.contains(&c) || matches!(c, '=' | ':'))
+        is_set && line[..*at].ends_with(|c| SEPARATORS.contains(&c) || matches!(c, '=' | ':'))
     };
-    let starts = uncommented(line).char_indices().map(|(at, _)| at).filter(is_key);
+    let starts = strip_comment(line).char_indices().map(|(at, _)| at).filter(is_key);
     let cuts: Vec<usize> = [0].into_iter().chain(starts).chain([line.len()]).collect();
     if cuts.len() == 2 {
         return vec![line];
     }
-    let pieces = cuts.windows(2).map(|cut| uncommented(&line[cut[0]..cut[1]]));
-    pieces.map(|piece| piece.trim_end_matches(BETWEEN).trim_start_matches("- ")).collect()
+    let pieces = cuts.windows(2).map(|cut| strip_comment(&line[cut[0]..cut[1]]));
+    pieces.map(|piece| piece.trim_end_matches(SEPARATORS).trim_start_matches("- ")).collect()
 }
 
 /// Splits a line at `=`, `:` or white space.
-fn split(text: &str) -> (&str, &str) {
+fn split_key_value(text: &str) -> (&str, &str) {
     let (key, rest) = text.split_at(text.find(['=', ':', ' ', '\t']).unwrap_or(text.len()));
     let rest = rest.trim_start();
     (key, rest.strip_prefix(['=', ':']).unwrap_or(rest).trim())

@@ -8,24 +8,30 @@ mod rule;
 mod run;
 mod status;
 
-use super::Descriptor;
+use super::SystemDescriptor;
 use crate::quorum::Stake;
-use crate::survive::input::{Format, Sign};
+use crate::survive::input::{FormatDetector, InputFormat};
 use crate::survive::model::Attribute;
-use crate::survive::model::profile::{Design, Profile};
-use crate::survive::simulation::Model;
+use crate::survive::model::profile::{ReplicationDesign, SystemProfile};
+use crate::survive::simulation::SimulationModel;
 
-pub(super) const DESCRIPTOR: Descriptor = Descriptor {
-    profile: Profile {
-        attributes: &[Attribute::Votes, Attribute::Learner, Attribute::Group],
+pub(super) const DESCRIPTOR: SystemDescriptor = SystemDescriptor {
+    profile: SystemProfile {
+        node_attributes: &[Attribute::Votes, Attribute::Learner, Attribute::Group],
         votes_max: Stake::MAX,
-        facts: facts::ALL,
-        health: "echo mntr | nc LEADER 2181",
-        guide: "https://zookeeper.apache.org/doc/current/zookeeperAdmin.html",
-        ..Profile::new("zookeeper", "ZooKeeper", Design::Election, rule::new)
+        assumption_kinds: facts::ALL,
+        health_command: "echo mntr | nc LEADER 2181",
+        recovery_guide_url: "https://zookeeper.apache.org/doc/current/zookeeperAdmin.html",
+        ..SystemProfile::new("zookeeper", "ZooKeeper", ReplicationDesign::ElectedLeader, rule::new)
     },
-    formats: &[Format::new(13, Sign::Line(import::is_config), import::read)],
-    changes: &[],
-    deployment: super::Deployment { keywords: &["zookeeper", "ticktime"], commands: &["zkCli.sh config"] },
-    model: Model { cast: run::cast, ..Model::new(run::of) },
+    input_formats: &[InputFormat::new(13, FormatDetector::Line(import::is_config), import::parse_cluster)],
+    quorum_change_keywords: &[],
+    deployment_hint: super::DeploymentHint {
+        keywords: &["zookeeper", "ticktime"],
+        commands: &["zkCli.sh config"],
+    },
+    simulation_model: SimulationModel {
+        map_nodes: run::order_leader_last,
+        ..SimulationModel::new(run::build_scenario)
+    },
 };

@@ -1,20 +1,20 @@
 //! Finds the members of Patroni's configuration store, and the nodes that share a machine. Addresses are never
 //! stored in the cluster.
 
-use super::files::{File, Files};
-use super::list::Row;
-use crate::scenario::Refusal;
-use crate::survive::input::hosts::{host, kind};
-use crate::survive::input::settings::{is_among, switch};
-use crate::survive::input::{Report, hosts, names};
+use super::files::{PatroniConfigFile, PatroniConfigs};
+use super::list::PatronictlRow;
+use crate::scenario::InputError;
+use crate::survive::input::hosts::{host_kind, normalized_host};
+use crate::survive::input::settings::{matches_word_list, parse_bool};
+use crate::survive::input::{ImportReport, hosts, names};
 use crate::survive::model::Member;
-use crate::survive::model::facts::UNUSED;
+use crate::survive::model::facts::UNMODELLED_SETTING;
 use crate::survive::systems::etcd;
 use crate::survive::systems::failover::CONTROLLER_SITES;
 use crate::survive::systems::patroni::facts;
 
 /// The settings that contain addresses of the configuration store.
-const ENDPOINTS: &str = "etcd.host etcd.hosts etcd.url etcd3.host etcd3.hosts etcd3.url zookeeper.hosts \
+const STORE_ENDPOINT_KEYS: &str = "etcd.host etcd.hosts etcd.url etcd3.host etcd3.hosts etcd3.url zookeeper.hosts \
     raft.self_addr raft.partner_addrs consul.host consul.url";
 
 /// The name and addresses that identify a node's machine.
@@ -26,27 +26,34 @@ struct Machine {
 
 impl Machine {
     fn new(name: &str, addresses: &[&str]) -> Self {
-        let mut hosts: Vec<String> =
-            addresses.iter().filter(|own| !host(own).is_empty()).map(|own| (*own).into()).collect();
-        if hosts.iter().any(|own| host(own) != "localhost") {
-            hosts.retain(|own| host(own) != "localhost");
+        let mut hosts: Vec<String> = addresses
+            .iter()
+            .filter(|own| !normalized_host(own).is_empty())
+            .map(|own| (*own).into())
+            .collect();
+        if hosts.iter().any(|own| normalized_host(own) != "localhost") {
+            hosts.retain(|own| normalized_host(own) != "localhost");
         }
         Self { name: name.to_lowercase(), hosts }
     }
 
     fn is_same(&self, other: &Self) -> bool {
         let [mut own, others] = [self, other].map(|machine| machine.hosts.iter().chain([&machine.name]));
-        own.any(|a| others.clone().any(|b| hosts::is_same(a, b)))
+        own.any(|a| others.clone().any(|b| hosts::is_same_host(a, b)))
     }
 
-    fn is_comparable(&self, other: &Self) -> bool {
-        self.is_same(other) || self.hosts.iter().any(|a| other.hosts.iter().any(|b| kind(a) == kind(b)))
+    fn has_comparable_address(&self, other: &Self) -> bool {
+        self.is_same(other)
+            || self.hosts.iter().any(|a| other.hosts.iter().any(|b| host_kind(a) == host_kind(b)))
     }
 }
 
 /// Returns the distinct store addresses in the files, up to a limit far above the size of any real store.
-fn endpoints<'a>(files: &'a [File<'_>]) -> Vec<&'a str> {
-    let settings = files.iter().flat_map(|file| &file.settings).filter(|own| is_among(&own.path, ENDPOINTS));
+fn store_endpoints<'a>(files: &'a [PatroniConfigFile<'_>]) -> Vec<&'a str> {
+    let settings = files
+        .iter()
+        .flat_map(|file| &file.settings)
+        .filter(|own| matches_word_list(&own.path, STORE_ENDPOINT_KEYS));
     let mut all = Vec::new();
     for item in settings.flat_map(|own| own.value.split([',', ' ', '\t', '"', '\''])) {
         let item = if item.contains("]:") { item } else { item.trim_matches(['[', ']']) };
@@ -59,26 +66,28 @@ fn endpoints<'a>(files: &'a [File<'_>]) -> Vec<&'a str> {
 }
 
 /// Returns the voting members of the configuration store, or an empty list if they are unknown.
-fn store(
+fn find_store_members(
     text: &str,
-    files: &Files<'_>,
+    files: &PatroniConfigs<'_>,
     servers: &[Machine],
-    report: &mut Report,
-) -> Result<Vec<(Member, Machine)>, Refusal> {
-    let settings = || files.local.iter().flat_map(|file| &file.settings);
+    report: &mut ImportReport,
+) -> Result<Vec<(Member, Machine)>, InputError> {
+    let settings = || files.local_configs.iter().flat_map(|file| &file.settings);
     let uses = |store: &str| settings().any(|own| own.path.starts_with(store));
     // With these settings, Patroni does not discover the other etcd members.
-    for own in settings().filter(|own| own.path.starts_with("etcd") && switch(&own.value) != Some(false)) {
+    for own in settings().filter(|own| own.path.starts_with("etcd") && parse_bool(&own.value) != Some(false))
+    {
         if let Some((_, name @ ("proxy" | "use_proxies"))) = own.path.split_once('.') {
-            report.assume(&UNUSED, name);
+            report.record_assumption(&UNMODELLED_SETTING, name);
         }
     }
-    let is_other = ["consul.", "zookeeper.", "exhibitor.", "kubernetes.", "raft."].into_iter().any(uses);
+    let uses_other_store =
+        ["consul.", "zookeeper.", "exhibitor.", "kubernetes.", "raft."].into_iter().any(uses);
     let known = report.assumptions.len();
-    let mut listed = if is_other { Vec::new() } else { etcd::members_with_urls(text, report)? };
+    let mut listed = if uses_other_store { Vec::new() } else { etcd::parse_members_with_urls(text, report)? };
     // The IDs of etcd's own assumptions are not valid in a Patroni cluster.
     if !report.assumptions.split_off(known).is_empty() {
-        report.assume(&facts::STORE_VOTERS, "");
+        report.record_assumption(&facts::STORE_VOTERS, "");
     }
     listed.sort_by_cached_key(|(node, _)| {
         node.name.trim_start_matches(|c: char| !c.is_ascii_digit()).parse().unwrap_or(u64::MAX)
@@ -90,33 +99,34 @@ fn store(
         };
         return Ok(listed.iter().map(|(node, urls)| (node.clone(), machine(node, urls))).collect());
     }
-    let machines: Vec<_> = endpoints(&files.local).into_iter().map(|own| Machine::new("", &[own])).collect();
+    let machines: Vec<_> =
+        store_endpoints(&files.local_configs).into_iter().map(|own| Machine::new("", &[own])).collect();
     // A Consul address points to an agent, which need not be a server.
     if machines.len() >= 3 && !uses("consul.") {
-        report.assume(&facts::STORE_MEMBERS, "");
+        report.record_assumption(&facts::STORE_ENDPOINTS_ARE_VOTERS, "");
         let host =
             |own: &Machine| (!servers.iter().any(|server| server.is_same(own))).then(|| own.hosts.concat());
         let mut nodes: Vec<_> =
             machines.iter().map(|own| Member::new(host(own).unwrap_or_default())).collect();
-        report.name_nodes(&mut nodes, if is_other { "store" } else { "etcd" });
+        report.name_nodes(&mut nodes, if uses_other_store { "store" } else { "etcd" });
         return Ok(nodes.into_iter().zip(machines).collect());
     }
-    report.assume(&facts::STORE_HOSTS, "");
+    report.record_assumption(&facts::STORE_ON_SEPARATE_HOSTS, "");
     Ok(Vec::new())
 }
 
 /// Appends the members of the configuration store to `nodes`, and sets the `host` of each node that shares a
 /// machine with another.
-pub(super) fn place(
+pub(super) fn add_store_and_assign_hosts(
     nodes: &mut Vec<Member>,
-    rows: &[Row<'_>],
-    files: &Files<'_>,
+    rows: &[PatronictlRow<'_>],
+    files: &PatroniConfigs<'_>,
     text: &str,
-    report: &mut Report,
-) -> Result<(), Refusal> {
-    let machine = |row: &Row<'_>| {
-        let file = files.local.iter().find(|file| file.text("name") == row.name());
-        let address = |path| file.map_or("", |file| file.text(path));
+    report: &mut ImportReport,
+) -> Result<(), InputError> {
+    let machine = |row: &PatronictlRow<'_>| {
+        let file = files.local_configs.iter().find(|file| file.value_at("name") == row.name());
+        let address = |path| file.map_or("", |file| file.value_at(path));
         Machine::new(
             row.name(),
             &[row.get("Host"), address("restapi.connect_address"), address("raft.self_addr")],
@@ -124,33 +134,40 @@ pub(super) fn place(
     };
     let mut machines: Vec<Machine> = rows.iter().map(machine).collect();
     let mut taken = nodes.iter().map(|node| node.name.clone()).collect();
-    for (node, machine) in store(text, files, &machines, report)? {
+    for (node, machine) in find_store_members(text, files, &machines, report)? {
         // Rename a store member that is named after a database's machine, because that name must refer to the whole
         // machine.
         let named = Machine::new(&node.name, &[]);
         let is_taken = machines[..rows.len()].iter().any(|server| server.is_same(&named));
-        let name = if is_taken { report.invent(&format!("etcd-{}", node.name)) } else { node.name.clone() };
-        let name = names::unique(&name, &mut taken);
+        let name = if is_taken {
+            report.placeholder_name(&format!("etcd-{}", node.name))
+        } else {
+            node.name.clone()
+        };
+        let name = names::reserve_unique(&name, &mut taken);
         nodes.push(Member { arbiter: true, name, ..node });
         machines.push(machine);
     }
-    super::check_size(nodes.len())?;
-    nodes.iter().zip(&machines).for_each(|(node, own)| report.address(&node.name, &own.hosts.join(",")));
+    super::check_node_count(nodes.len())?;
+    nodes
+        .iter()
+        .zip(&machines)
+        .for_each(|(node, own)| report.record_address(&node.name, &own.hosts.join(",")));
     for (index, own) in machines.iter().enumerate().skip(1) {
         if let Some(other) = machines[..index].iter().position(|other| own.is_same(other)) {
-            nodes[index].host = nodes[other].machine().to_owned();
-        } else if index < rows.len() && !own.is_comparable(&machines[0]) {
-            report.assume(&facts::SERVER_HOST, &nodes[index].name);
+            nodes[index].host = nodes[other].machine_name().to_owned();
+        } else if index < rows.len() && !own.has_comparable_address(&machines[0]) {
+            report.record_assumption(&facts::SERVER_HAS_OWN_HOST, &nodes[index].name);
         } else if index >= rows.len()
-            && machines[..rows.len()].iter().any(|server| !own.is_comparable(server))
+            && machines[..rows.len()].iter().any(|server| !own.has_comparable_address(server))
         {
-            report.assume(&facts::STORE_HOSTS, "");
+            report.record_assumption(&facts::STORE_ON_SEPARATE_HOSTS, "");
         } else {
-            report.assume(&facts::SEPARATE_HOSTS, "");
+            report.record_assumption(&facts::SEPARATE_HOSTS, "");
         }
     }
     if nodes.len() == rows.len() || nodes.iter().any(|node| node.arbiter && node.host.is_empty()) {
-        report.assume(&CONTROLLER_SITES, "");
+        report.record_assumption(&CONTROLLER_SITES, "");
     }
     Ok(())
 }

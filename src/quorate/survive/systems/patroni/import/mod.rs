@@ -9,63 +9,63 @@ mod tests;
 mod yaml;
 
 use super::facts;
-use super::rule::Patroni;
+use super::rule::PatroniFailover;
 use crate::model::{NodeId, NodeSet};
-use crate::scenario::{Refusal, words};
-use crate::survive::input::Report;
-use crate::survive::input::settings::refuse;
-use crate::survive::input::source::{refuse_line, whole};
+use crate::scenario::{InputError, words};
+use crate::survive::input::ImportReport;
+use crate::survive::input::settings::redacted_line_error;
+use crate::survive::input::source::{file_error, line_error};
 use crate::survive::model::{Cluster, Member, System};
-use crate::survive::systems::failover::select;
-use files::Files;
-use list::{List, Row};
+use crate::survive::systems::failover::nodes_where;
+use files::PatroniConfigs;
+use list::{PatronictlList, PatronictlRow};
 use serde_json::Value;
 
 /// The state of a standby that is running but not streaming.
-const FROM_ARCHIVE: &str = "in archive recovery";
+const ARCHIVE_RECOVERY_STATE: &str = "in archive recovery";
 /// The unit to which `patronictl` rounds the lag.
 const MB: u64 = 1 << 20;
 
 /// Whether a text describes at least one member.
 pub(super) fn has_members(text: &str) -> bool {
-    list::has_list(text) || files::has_local(text)
+    list::has_member_list(text) || files::has_patroni_yml(text)
 }
 
 /// Whether a text contains Patroni's dynamic configuration.
-pub(super) fn is_part(text: &str) -> bool {
+pub(super) fn has_dynamic_config(text: &str) -> bool {
     ["loop_wait:", "synchronous_mode:", "maximum_lag_on_failover:"].iter().any(|sign| text.contains(sign))
 }
 
-pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let (list, rest) = list::read(text, report)?;
-    let files = files::read(&rest, report)?;
+pub(super) fn parse_cluster(text: &str, report: &mut ImportReport) -> Result<Cluster, InputError> {
+    let (list, rest) = list::parse_last_list(text, report)?;
+    let files = files::parse_configs(&rest, report)?;
     let (is_listed, is_paused) = (list.is_some(), list.as_ref().and_then(|list| list.is_paused));
-    let mut rows = list.map(leader_first).transpose()?.unwrap_or_default();
-    add_files(&mut rows, &files, report)?;
-    let mut nodes: Vec<Member> = rows.iter().map(server).collect();
+    let mut rows = list.map(rows_with_leader_first).transpose()?.unwrap_or_default();
+    merge_config_files(&mut rows, &files, report)?;
+    let mut nodes: Vec<Member> = rows.iter().map(member_from_row).collect();
     report.name_nodes(&mut nodes, "pg");
-    report.original_names(&nodes, rows.iter().map(Row::name));
-    let mut shown = if is_listed { shown_by_roles(&rows, &nodes) } else { Vec::new() };
-    shown.extend(is_paused.map(|is_paused| ("pause", is_paused.into())));
-    hosts::place(&mut nodes, &rows, &files, &rest, report)?;
+    report.record_private_names(&nodes, rows.iter().map(PatronictlRow::name));
+    let mut implied_options = if is_listed { options_implied_by_roles(&rows, &nodes) } else { Vec::new() };
+    implied_options.extend(is_paused.map(|is_paused| ("pause", is_paused.into())));
+    hosts::add_store_and_assign_hosts(&mut nodes, &rows, &files, &rest, report)?;
     let mut cluster = Cluster::new(System::Patroni, nodes);
-    options::read(&mut cluster, &rows, &shown, &files, report)?;
-    options::assume_unused(&files, &rows, report);
+    options::set_cluster_options(&mut cluster, &rows, &implied_options, &files, report)?;
+    options::report_unmodelled_settings(&files, &rows, report);
     if is_listed {
-        assume_about_standbys(&mut cluster, &rows, report)?;
+        record_standby_assumptions(&mut cluster, &rows, report)?;
     }
-    if rows.iter().any(|row| files.local.iter().all(|file| file.text("name") != row.name())) {
-        report.assume(&facts::LOCAL_SETTINGS, "");
+    if rows.iter().any(|row| files.local_configs.iter().all(|file| file.value_at("name") != row.name())) {
+        report.record_assumption(&facts::NO_LOCAL_OVERRIDES, "");
     }
     if cluster.nodes.len() == rows.len() {
-        cluster.complete_failover();
+        cluster.add_required_arbiters();
     }
     Ok(cluster)
 }
 
-fn check_size(count: usize) -> Result<(), Refusal> {
+fn check_node_count(count: usize) -> Result<(), InputError> {
     match System::Patroni.nodes_max() {
-        most if count > most => Err(whole(
+        most if count > most => Err(file_error(
             words!("a cluster of at most {most} servers and store members", most),
             words!("at least {count}", count),
         )),
@@ -74,45 +74,61 @@ fn check_size(count: usize) -> Result<(), Refusal> {
 }
 
 /// Validates the names and roles in a member list, and returns its rows with the leader first.
-fn leader_first(List { start, mut rows, .. }: List<'_>) -> Result<Vec<Row<'_>>, Refusal> {
-    check_size(rows.len())?;
-    let leader = rows.iter().position(|row| row.get("Role") == "Leader" && server(row).started);
+fn rows_with_leader_first(
+    PatronictlList { first_line: start, mut rows, .. }: PatronictlList<'_>,
+) -> Result<Vec<PatronictlRow<'_>>, InputError> {
+    check_node_count(rows.len())?;
+    let leader = rows.iter().position(|row| row.get("Role") == "Leader" && member_from_row(row).started);
     for (index, row) in rows.iter().enumerate() {
         if row.name().is_empty() || rows[..index].iter().any(|other| other.name() == row.name()) {
-            return Err(refuse(row.line, words!("a member with a unique name")));
+            return Err(redacted_line_error(row.line, words!("a member with a unique name")));
         } else if row.get("Role") == "Standby Leader" {
-            return Err(refuse_line(
+            return Err(line_error(
                 row.line.number,
                 words!("a member of the primary cluster"),
                 words!("the leader of a standby cluster, which accepts no writes"),
             ));
-        } else if Some(index) != leader && !server(row).sync && !["Replica", ""].contains(&row.get("Role")) {
-            return Err(refuse(
+        } else if Some(index) != leader
+            && !member_from_row(row).sync
+            && !["Replica", ""].contains(&row.get("Role"))
+        {
+            return Err(redacted_line_error(
                 row.line,
                 words!("a standby, or the only running leader of a cluster that accepts writes"),
             ));
         }
     }
-    let leader =
-        leader.ok_or_else(|| refuse(start, words!("the start of a member list with a running leader")))?;
+    let leader = leader.ok_or_else(|| {
+        redacted_line_error(start, words!("the start of a member list with a running leader"))
+    })?;
     rows[..=leader].rotate_right(1);
     Ok(rows)
 }
 
 /// Adds the tags from each `patroni.yml`. Without a member list, each file also adds a server.
-fn add_files<'a>(rows: &mut Vec<Row<'a>>, files: &Files<'a>, report: &mut Report) -> Result<(), Refusal> {
+fn merge_config_files<'a>(
+    rows: &mut Vec<PatronictlRow<'a>>,
+    files: &PatroniConfigs<'a>,
+    report: &mut ImportReport,
+) -> Result<(), InputError> {
     let is_listed = !rows.is_empty();
-    for file in &files.local {
+    for file in &files.local_configs {
         let Some(line) = file.get("name").or_else(|| file.settings.first()).map(|own| own.line) else {
             continue;
         };
-        let name = file.text("name");
+        let name = file.value_at("name");
         if !is_listed && rows.iter().all(|row| name.is_empty() || row.name() != name) {
-            let cells =
-                [("Member", name), ("Host", file.text("postgresql.connect_address")), ("State", "running")];
-            rows.push(Row { line, cells: cells.map(|(column, value)| (column.into(), value.into())).into() });
-            check_size(rows.len())?;
-            report.assume(&facts::MEMBERS, "");
+            let cells = [
+                ("Member", name),
+                ("Host", file.value_at("postgresql.connect_address")),
+                ("State", "running"),
+            ];
+            rows.push(PatronictlRow {
+                line,
+                cells: cells.map(|(column, value)| (column.into(), value.into())).into(),
+            });
+            check_node_count(rows.len())?;
+            report.record_assumption(&facts::MEMBERS_FROM_FILES, "");
         }
         let tags = file.settings.iter().filter_map(|own| Some((own.path.strip_prefix("tags.")?, own)));
         if let Some(row) = rows.iter_mut().rfind(|row| row.name() == name) {
@@ -125,13 +141,13 @@ fn add_files<'a>(rows: &mut Vec<Row<'a>>, files: &Files<'a>, report: &mut Report
         ));
         for (tag, own) in tags {
             let is_flag = ["nofailover", "nosync", "nostream", "replicatefrom"].contains(&tag);
-            if is_flag && is_set(&own.value) || tag.ends_with("_priority") {
-                report.flag(own.line);
+            if is_flag && is_tag_set(&own.value) || tag.ends_with("_priority") {
+                report.mark_unread_config(own.line);
             }
         }
     }
     if rows.is_empty() {
-        return Err(whole(
+        return Err(file_error(
             words!("the output of `patronictl list` together with that of `patronictl show-config`"),
             words!("no member list"),
         ));
@@ -140,18 +156,18 @@ fn add_files<'a>(rows: &mut Vec<Row<'a>>, files: &Files<'a>, report: &mut Report
 }
 
 /// Whether a tag is set. As in Patroni, any non-empty string is true, even a quoted "false".
-fn is_set(value: &str) -> bool {
+fn is_tag_set(value: &str) -> bool {
     !["false", "no", "off", "0", "null", "none", "", "''", "\"\""].contains(&value.to_lowercase().as_str())
 }
 
-fn server(row: &Row<'_>) -> Member {
+fn member_from_row(row: &PatronictlRow<'_>) -> Member {
     // The boolean tag takes precedence over the priority.
     let priority = |flag, number| {
         let number = row.tag(number).and_then(|own| yaml::unquoted(own).parse::<i32>().ok()).unwrap_or(1);
-        row.tag(flag).map_or(number.max(0), |own| if is_set(own) { 0 } else { number.max(1) })
+        row.tag(flag).map_or(number.max(0), |own| if is_tag_set(own) { 0 } else { number.max(1) })
     };
     Member {
-        started: ["running", "streaming", FROM_ARCHIVE].contains(&row.get("State")),
+        started: ["running", "streaming", ARCHIVE_RECOVERY_STATE].contains(&row.get("State")),
         priority: priority("nofailover", "failover_priority").min(1_000).into(),
         sync: ["Sync Standby", "Sync standby", "Quorum Standby"].contains(&row.get("Role")),
         nosync: priority("nosync", "sync_priority") == 0,
@@ -162,7 +178,7 @@ fn server(row: &Row<'_>) -> Member {
 
 /// Returns the Patroni options, as `(name, value)` pairs, that follow from roles such as `Sync Standby` in the
 /// member list.
-fn shown_by_roles(rows: &[Row<'_>], nodes: &[Member]) -> Vec<(&'static str, Value)> {
+fn options_implied_by_roles(rows: &[PatronictlRow<'_>], nodes: &[Member]) -> Vec<(&'static str, Value)> {
     let count = nodes.iter().filter(|node| node.sync).count();
     let is_eligible = |node: &Member| node.started && !node.nosync && node.priority > 0.0 && node.lag == 0;
     if rows.iter().any(|row| row.get("Role") == "Quorum Standby") {
@@ -176,37 +192,42 @@ fn shown_by_roles(rows: &[Row<'_>], nodes: &[Member]) -> Vec<(&'static str, Valu
 
 /// Records assumptions for the details of the standbys that the member list does not show. A standby that has
 /// stopped streaming counts as down.
-fn assume_about_standbys(
+fn record_standby_assumptions(
     cluster: &mut Cluster,
-    rows: &[Row<'_>],
-    report: &mut Report,
-) -> Result<(), Refusal> {
-    let (rule, leader) = (Patroni::new(cluster)?, NodeId::at(0));
-    let running = select(&cluster.nodes, |node| node.started && !node.arbiter).minus(NodeSet::only(leader));
-    let expected =
-        if rule.mode == "off" { NodeSet::EMPTY } else { rule.synchronous(leader, running).possible };
-    if expected != select(&cluster.nodes, |node| node.sync) {
-        report.assume(&facts::SYNC_STANDBYS, "");
+    rows: &[PatronictlRow<'_>],
+    report: &mut ImportReport,
+) -> Result<(), InputError> {
+    let (rule, leader) = (PatroniFailover::new(cluster)?, NodeId::at(0));
+    let running =
+        nodes_where(&cluster.nodes, |node| node.started && !node.arbiter).minus(NodeSet::only(leader));
+    let expected = if rule.synchronous_mode == "off" {
+        NodeSet::EMPTY
+    } else {
+        rule.sync_standbys(leader, running).possible_members
+    };
+    if expected != nodes_where(&cluster.nodes, |node| node.sync) {
+        report.record_assumption(&facts::SYNC_STANDBYS, "");
     }
     let limit = u64::from(rule.max_lag_bytes);
     // Older versions list a streaming standby as `running`.
     let shows_streaming = rows.iter().any(|row| {
-        ["streaming", FROM_ARCHIVE].contains(&row.get("State")) || !row.get("Receive Lag").is_empty()
+        ["streaming", ARCHIVE_RECOVERY_STATE].contains(&row.get("State"))
+            || !row.get("Receive Lag").is_empty()
     });
     for (row, node) in rows.iter().zip(&mut cluster.nodes).skip(1).filter(|(_, node)| node.started) {
         if node.priority > 0.0 && (row.lag_mb().is_none() || node.lag.abs_diff(limit) < MB / 2) {
             node.lag = node.lag.min(limit);
-            report.assume(&facts::LAG, &node.name);
+            report.record_assumption(&facts::LAG_WITHIN_LIMIT, &node.name);
         }
         let timelines = [row.get("TL"), rows[0].get("TL")];
         let has_diverged = !timelines.contains(&"") && timelines[0] != timelines[1];
         node.started = row.get("State") == "streaming" || !shows_streaming && !has_diverged;
-        node.down = !node.started;
-        if node.down
+        node.is_down_after_joining = !node.started;
+        if node.is_down_after_joining
             || has_diverged
-            || ["nostream", "replicatefrom"].iter().any(|tag| row.tag(tag).is_some_and(is_set))
+            || ["nostream", "replicatefrom"].iter().any(|tag| row.tag(tag).is_some_and(is_tag_set))
         {
-            report.assume(&facts::STREAMING, &node.name);
+            report.record_assumption(&facts::STANDBY_STREAMING, &node.name);
         }
     }
     Ok(())

@@ -1,6 +1,6 @@
 use crate::survive::import::tests::{PATRONI, notes, refusal, summary};
-use crate::survive::model::analysis::Analysis;
-use crate::survive::{Answer, Cluster, Step, import};
+use crate::survive::model::analysis::ClusterAnalysis;
+use crate::survive::{Answer, Cluster, FailureStep, import};
 
 /// A member list with the leader `a`, and the standbys `b` and `c`, each given as `role | lag | tags`.
 fn list(b: &str, c: &str) -> String {
@@ -36,10 +36,11 @@ fn cluster(text: &str) -> Cluster {
 
 /// The verdict, and whether writes are lost. Commas separate simultaneous losses, and spaces separate steps.
 fn after(cluster: &Cluster, losses: &str) -> (String, Answer) {
-    let step = |step: &str| Step::lose(step.split(',').map(|name| cluster.loss(name).expect(name)).collect());
+    let step =
+        |step: &str| FailureStep::lose(step.split(',').map(|name| cluster.loss(name).expect(name)).collect());
     let (steps, analysis): (Vec<_>, _) =
-        (losses.split(' ').map(step).collect(), Analysis::of(cluster).expect("valid"));
-    (analysis.assess(&steps).verdict.en.to_string(), analysis.durability(&steps).loses)
+        (losses.split(' ').map(step).collect(), ClusterAnalysis::from_cluster(cluster).expect("valid"));
+    (analysis.assess(&steps).verdict.en.to_string(), analysis.durability(&steps).loses_writes)
 }
 
 #[track_caller]
@@ -191,10 +192,14 @@ fn patroni_yml_has_only_the_initial_settings() {
 fn failsafe_mode_is_offered_and_needs_every_member() {
     let mut cluster = cluster(&paste(PLAIN, PLAIN, ""));
     assert!(
-        Analysis::of(&cluster).expect("valid").notes().iter().any(|note| note.en.contains("failsafe_mode"))
+        ClusterAnalysis::from_cluster(&cluster)
+            .expect("valid")
+            .notes()
+            .iter()
+            .any(|note| note.en.contains("failsafe_mode"))
     );
     for site in ["x=a", "y=b"] {
-        cluster.assign(site).expect("a site");
+        cluster.assign_site(site).expect("a site");
     }
     let cluster = cluster.with_option("failsafe_mode", true);
     // A standby that has stopped replicating is still a member, and falls further and further behind.

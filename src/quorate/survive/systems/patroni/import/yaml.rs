@@ -1,15 +1,15 @@
 //! Reads the subset of YAML that Patroni's configuration uses, from a text that also contains other output.
 
-use crate::survive::input::source::Line;
+use crate::survive::input::source::InputLine;
 
 /// The maximum nesting depth that is tracked.
 const DEPTH_MAX: usize = 12;
 /// The maximum length of a key, which is repeated in the path of every setting below it.
-const KEY_MAX: usize = 64;
+const KEY_LEN_MAX: usize = 64;
 
 /// A key with its value, or a list item under the key of its list.
-pub(super) struct Entry<'a> {
-    pub line: Line<'a>,
+pub(super) struct YamlEntry<'a> {
+    pub line: InputLine<'a>,
     /// The keys from the top level down.
     pub path: Vec<&'a str>,
     /// The value, with its quotes but without a comment.
@@ -17,10 +17,10 @@ pub(super) struct Entry<'a> {
 }
 
 /// A top-level key and everything below it.
-pub(super) struct Block<'a> {
+pub(super) struct TopLevelBlock<'a> {
     pub key: &'a str,
-    pub lines: Vec<Line<'a>>,
-    pub entries: Vec<Entry<'a>>,
+    pub lines: Vec<InputLine<'a>>,
+    pub entries: Vec<YamlEntry<'a>>,
 }
 
 pub(super) fn unquoted(text: &str) -> &str {
@@ -28,17 +28,17 @@ pub(super) fn unquoted(text: &str) -> &str {
 }
 
 /// Splits `key: value`.
-pub(super) fn pair(text: &str) -> Option<(&str, &str)> {
+pub(super) fn split_key_value(text: &str) -> Option<(&str, &str)> {
     let (key, value) = text.split_once(':')?;
     let name = unquoted(key.trim());
-    let is_key = (1..=KEY_MAX).contains(&name.len())
+    let is_key = (1..=KEY_LEN_MAX).contains(&name.len())
         && name.chars().all(|c| c.is_alphanumeric() || "_-.<".contains(c));
     (is_key && (value.is_empty() || value.starts_with([' ', '\t']) || key.ends_with('"')))
         .then(|| (name, value.trim()))
 }
 
 /// Parses a flow mapping such as `{a: 1, b: 2}` into keys and values. The braces are optional.
-pub(super) fn pairs(text: &str) -> Vec<(&str, &str)> {
+pub(super) fn parse_flow_mapping(text: &str) -> Vec<(&str, &str)> {
     let inner = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(text);
     let (mut depth, mut quote) = (0, None);
     let is_separator = |c| {
@@ -51,7 +51,7 @@ pub(super) fn pairs(text: &str) -> Vec<(&str, &str)> {
         }
         c == ',' && depth == 0 && quote.is_none()
     };
-    inner.split(is_separator).filter_map(pair).collect()
+    inner.split(is_separator).filter_map(split_key_value).collect()
 }
 
 fn without_comment(text: &str) -> &str {
@@ -59,12 +59,12 @@ fn without_comment(text: &str) -> &str {
     comment.map_or(text, |(at, _)| text[..at].trim_end())
 }
 
-pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
-    let mut blocks: Vec<Block<'_>> = Vec::new();
+pub(super) fn parse_blocks(text: &str) -> Vec<TopLevelBlock<'_>> {
+    let mut blocks: Vec<TopLevelBlock<'_>> = Vec::new();
     // The enclosing keys, each with its indentation.
     let mut open: Vec<(usize, &str)> = Vec::new();
     for (raw, number) in text.lines().zip(1..) {
-        let (line, indent) = (Line { number, text: raw.trim() }, raw.len() - raw.trim_start().len());
+        let (line, indent) = (InputLine { number, text: raw.trim() }, raw.len() - raw.trim_start().len());
         let content = without_comment(line.text);
         if content.is_empty() {
             continue;
@@ -75,10 +75,10 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
         {
             let is_unfinished = last.value.starts_with(['|', '>'])
                 || last.value.starts_with('{') && !last.value.ends_with('}');
-            let is_text = item.is_none() && pair(content).is_none() && !content.contains(": ");
+            let is_text = item.is_none() && split_key_value(content).is_none() && !content.contains(": ");
             if is_unfinished
                 || is_text && !last.value.is_empty()
-                || content.starts_with(['"', '\'', '[', '{']) && pair(content).is_none()
+                || content.starts_with(['"', '\'', '[', '{']) && split_key_value(content).is_none()
             {
                 last.value.extend([if last.value.is_empty() { "" } else { " " }, content]);
                 block.lines.push(line);
@@ -95,11 +95,11 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
         }
         open.retain(|(own, _)| *own < indent + usize::from(item.is_some()));
         open.truncate(DEPTH_MAX);
-        let value = match (item, pair(content)) {
+        let value = match (item, split_key_value(content)) {
             (Some(item), _) if !open.is_empty() => item,
             (None, Some((key, value))) => {
                 if open.is_empty() {
-                    blocks.push(Block { key, lines: Vec::new(), entries: Vec::new() });
+                    blocks.push(TopLevelBlock { key, lines: Vec::new(), entries: Vec::new() });
                 }
                 open.push((indent, key));
                 value
@@ -108,7 +108,7 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
         };
         if let Some(block) = blocks.last_mut() {
             block.lines.push(line);
-            block.entries.push(Entry {
+            block.entries.push(YamlEntry {
                 line,
                 path: open.iter().map(|(_, key)| *key).collect(),
                 value: value.into(),
@@ -118,13 +118,16 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
     blocks
 }
 
-impl Entry<'_> {
+impl YamlEntry<'_> {
     /// Calls `visit` with the dotted path and the value of this entry, or of each entry in its flow mapping.
     pub fn flatten(&self, visit: &mut dyn FnMut(String, &str)) {
         let mut pending = vec![(self.path.clone(), self.value.as_str())];
         while let Some((path, value)) = pending.pop() {
-            let inner =
-                if value.starts_with('{') && path.len() < DEPTH_MAX { pairs(value) } else { Vec::new() };
+            let inner = if value.starts_with('{') && path.len() < DEPTH_MAX {
+                parse_flow_mapping(value)
+            } else {
+                Vec::new()
+            };
             if inner.is_empty() {
                 visit(path.join("."), value);
             }

@@ -1,0 +1,294 @@
+//! The diagram state that persists between renders. It paints each animation frame and detects when Yew must render
+//! again.
+
+use super::caption::CaptionState;
+use super::{ClusterDiagramProps, FigureInteraction};
+use crate::canvas::brush::CanvasPen;
+use crate::canvas::palette::Palette;
+use crate::canvas::surface::CanvasSurface;
+use crate::host::Host;
+use crate::platform::dom;
+use quorate::draw::{Clocks, ClusterDiagram, DiagramInput, SequenceExcerpt, TapTarget};
+use quorate::model::{Lang, NodeSet};
+use quorate::scenario::{Scenario, View};
+use quorate::session::{DisplayedRun, Selection, Session, Side};
+use quorate::tell::NarrationSubject;
+use yew::NodeRef;
+
+/// The minimum interval between renders of the nodes during playback.
+const RENDER_INTERVAL_MS: f64 = 60.0;
+
+/// What the current narration step highlights in the diagram.
+#[derive(Clone, Copy, Default)]
+struct NarrationHighlights {
+    /// The index of the event at which the highlights apply.
+    event: u32,
+    nodes: NodeSet,
+    /// Whether the nodes are highlighted because they caused a failure. Without a story, the narration highlights
+    /// nodes for no other reason.
+    highlights_faulty_nodes: bool,
+    message: Option<quorate::sim::MessageName>,
+    violation: Option<usize>,
+    view: View,
+}
+
+/// The diagram state that persists between animation frames.
+#[derive(Default)]
+pub(super) struct DiagramState {
+    /// Which of the two compared runs the diagram shows.
+    pub(super) side: Side,
+    /// Whether the diagram is in the narrated view, which shows the caption elsewhere.
+    pub(super) is_narrated: bool,
+    /// Whether the votes bar is shown next to the diagram.
+    pub(super) has_votes_bar: bool,
+    pub(super) inspector_shows_logs: bool,
+    is_figure: bool,
+    shows_quorum_overlap: bool,
+    pub(super) figure_interaction: Option<FigureInteraction>,
+    is_presented: bool,
+    /// Whether the opened story discusses votes. If so, the diagram keeps showing which nodes voted, even after an
+    /// edit removes the story.
+    narrates_votes: bool,
+    pub(super) canvas: NodeRef,
+    pub(super) colour_probe: NodeRef,
+    pub(super) diagram: ClusterDiagram,
+    pub(super) caption: CaptionState,
+    pub(super) view: View,
+    pub(super) clocks: Clocks,
+    excerpt: SequenceExcerpt<'static>,
+    /// The nodes that the user has taken down in the Quorums view.
+    pub(super) down_nodes: NodeSet,
+    /// Whether a partition has been shown at the current size. If so, node movements are animated.
+    pub(super) has_shown_partition: bool,
+    /// The scenario that was open at the last render.
+    opened_scenario: std::rc::Weak<Scenario>,
+    highlights: NarrationHighlights,
+    size: (f64, f64),
+    /// The page's font size relative to that of a desktop screen.
+    font_scale: f64,
+    lang: Lang,
+    /// Whether reduced motion is preferred.
+    prefers_reduced_motion: bool,
+    palette: Palette,
+    surface: Option<CanvasSurface>,
+    /// Whether the drawing has changed since the last render, and the time of that render in ms.
+    dirty_and_render_time: (bool, f64),
+}
+
+/// Returns the run shown on `side`, or the focused run if that side is empty.
+pub(super) fn run_on_side(session: &Session, side: Side) -> &DisplayedRun {
+    session.lab(side).unwrap_or_else(|| session.focused())
+}
+
+/// Returns whether the nodes' weights affect the run, either as voting weights or as initial values.
+pub(crate) fn uses_weights(lab: &DisplayedRun) -> bool {
+    quorate::view::weights_matter(lab.run().spec(), lab.layout()) || lab.layout().has_numbers
+}
+
+impl DiagramState {
+    pub(super) fn new(
+        &ClusterDiagramProps { side, told, is_figure, shows_overlap, is_presented, .. }: &ClusterDiagramProps,
+    ) -> Self {
+        let excerpt = crate::host::url_options::sequence_excerpt();
+        Self {
+            side,
+            is_narrated: told,
+            is_figure,
+            shows_quorum_overlap: shows_overlap,
+            is_presented,
+            excerpt,
+            ..Self::default()
+        }
+    }
+
+    /// Returns whether the [Sequence view](super::sequence) replaces the cluster diagram.
+    pub(super) fn shows_sequence_view(&self) -> bool {
+        self.view == View::Sequence && !self.is_figure
+    }
+
+    /// Returns the selection if it applies to this diagram. Selected messages and violations apply only to the
+    /// focused run.
+    pub(super) fn selection(&self, session: &Session) -> Selection {
+        let selection = session.selection();
+        let of_both = matches!(selection, Selection::Node(_) | Selection::Fault(_));
+        if of_both || session.focus() == self.side { selection } else { Selection::Nothing }
+    }
+
+    /// Rereads the colours and the reduced-motion preference.
+    pub(super) fn reload_appearance(&mut self) {
+        self.prefers_reduced_motion = dom::prefers_reduced_motion();
+        self.palette.invalidate();
+    }
+
+    /// Brings the drawing up to date for a render.
+    pub(super) fn prepare_render(
+        &mut self,
+        host: &Host,
+        session: &Session,
+        size: (f64, f64),
+        font_scale: f64,
+        lang: Lang,
+    ) {
+        self.has_shown_partition &= size == self.size;
+        let last = std::mem::replace(&mut self.opened_scenario, std::rc::Rc::downgrade(session.opened()));
+        if !last.ptr_eq(&self.opened_scenario) {
+            self.narrates_votes = session.opened().layout().narrates_votes;
+        }
+        if !last.ptr_eq(&self.opened_scenario) && !last.ptr_eq(&std::rc::Weak::new()) {
+            self.down_nodes = NodeSet::EMPTY;
+            if !host.is_embedded() {
+                host.set_view(None);
+            }
+        }
+        (self.size, self.font_scale, self.lang) = (size, font_scale, lang);
+        let mut story = self.is_narrated.then(|| session.telling(lang)).flatten().map_or_else(
+            NarrationHighlights::default,
+            |telling| {
+                let staging = telling
+                    .stop
+                    .said
+                    .story_step_index()
+                    .and_then(|story_step| session.focused().scenario().staging(story_step));
+                NarrationHighlights {
+                    event: telling.stop.event,
+                    nodes: telling.show,
+                    highlights_faulty_nodes: telling.stop.blames_highlighted_nodes(telling.show),
+                    message: telling.stop.anchor_message(session.focused().scenario(), session.frame()),
+                    violation: if let NarrationSubject::Broken(place) = telling.stop.said {
+                        Some(place)
+                    } else {
+                        None
+                    },
+                    view: staging.map(|staging| staging.view).unwrap_or_default(),
+                }
+            },
+        );
+        if let Some(step) = session.live_step() {
+            (story.event, story.nodes) = (session.frame().event, step.nodes);
+        }
+        // A node's menu is only available in the Scene view.
+        let is_node_selected = matches!(session.selection(), Selection::Node(_));
+        if let Some(changed) =
+            session.what_changed_for_headline().filter(|_| self.is_narrated && !is_node_selected)
+        {
+            // A change that is made in the Sequence view is shown there.
+            // A live run keeps its view too, as the next action is made in it.
+            story.view =
+                if self.view == View::Sequence || session.is_live() { self.view } else { changed.view };
+        }
+        if crate::host::mode::is_failed_test_run(session.opened()) {
+            story.view = View::Sequence;
+        }
+        if self.is_figure {
+            // A figure keeps its view, and does not highlight nodes because it shows no caption.
+            story = NarrationHighlights {
+                violation: story.violation,
+                event: story.event,
+                ..NarrationHighlights::default()
+            };
+        }
+        if story.view != self.highlights.view {
+            host.set_view(None);
+        }
+        let view = host.selected_view().unwrap_or(story.view);
+        if (view, story.nodes, story.violation)
+            != (self.view, self.highlights.nodes, self.highlights.violation)
+        {
+            host.repaint();
+        }
+        if view == View::Sequence && self.view != view {
+            host.load_editing_code();
+        }
+        (self.highlights, self.view) = (story, view);
+        self.update_drawing(host, session);
+        self.has_shown_partition |= !self.diagram.sides().is_empty();
+        self.dirty_and_render_time = (false, dom::now_ms());
+    }
+
+    pub(super) fn draw_inputs<'a>(&self, session: &'a Session) -> DiagramInput<'a> {
+        let lab = run_on_side(session, self.side);
+        let mut sight = DiagramInput::new(lab.layout(), lab.run(), lab.frame(), self.lang, self.size);
+        (sight.zoom, sight.view, sight.is_told) = (self.font_scale, self.view, self.is_narrated);
+        (sight.down, sight.clocks, sight.excerpt) = (self.down_nodes, self.clocks, self.excerpt);
+        (sight.is_figure, sight.shows_quorum_overlap) = (self.is_figure, self.shows_quorum_overlap);
+        if let Some(tapping) = &self.figure_interaction {
+            (sight.down, sight.toggled_quorum_members) = (tapping.toggled_nodes, tapping.picked_groups);
+        }
+        sight.shows_heartbeats = session.is_live();
+        sight.shows_voters |= self.is_presented || self.narrates_votes;
+        sight.has_steppers =
+            !self.is_figure && !self.has_votes_bar && session.may_edit("weights") && uses_weights(lab);
+        (sight.has_votes_beside, sight.has_logs_beside) = (self.has_votes_bar, self.inspector_shows_logs);
+        if self.highlights.event == lab.frame().event {
+            (sight.shown, sight.violation) = (self.highlights.nodes, self.highlights.violation);
+            (sight.message, sight.blames_shown_nodes) =
+                (self.highlights.message, self.highlights.highlights_faulty_nodes);
+        }
+        match self.selection(session) {
+            Selection::Message(message) => sight.message = Some(message),
+            Selection::Violation(place) => sight.violation = Some(place),
+            Selection::Stuck(place) => {
+                sight.shown =
+                    lab.run().stuck().get(place).map(|stuck| stuck.witness.nodes).unwrap_or_default();
+            }
+            Selection::Nothing | Selection::Node(_) | Selection::Fault(_) => {}
+        }
+        sight
+    }
+
+    /// Updates the drawing and the caption for the playhead. Returns whether either has changed.
+    fn update_drawing(&mut self, host: &Host, session: &Session) -> bool {
+        if self.shows_sequence_view() {
+            self.diagram = ClusterDiagram::default();
+        }
+        let is_drawn = self.size.0 > 0.0 && self.size.1 > 0.0 && !self.shows_sequence_view();
+        if is_drawn && self.view == View::Sequence {
+            let drawing = host
+                .shared_state::<super::FigurePainter>()
+                .0
+                .borrow()
+                .as_ref()
+                .map(|draw| draw(&self.draw_inputs(session)));
+            return drawing.is_some_and(|drawing| self.diagram.show_drawing(drawing));
+        }
+        let is_new = is_drawn && self.diagram.set(&self.draw_inputs(session));
+        is_new | (!self.is_narrated && self.caption.update(host, session, self.side, self.lang))
+    }
+
+    /// Paints a frame. Returns whether Yew has to render again.
+    pub(super) fn paint(&mut self, host: &Host, session: &Session) -> bool {
+        let is_playing = session.playback().playing;
+        self.dirty_and_render_time.0 |= self.update_drawing(host, session);
+        self.palette.refresh(&self.colour_probe, is_playing);
+        if !self.surface.as_ref().is_some_and(|surface| surface.is_same_element(&self.canvas)) {
+            self.surface = CanvasSurface::from_node_ref(&self.canvas);
+        }
+        let (sight, zoom) = (self.draw_inputs(session), self.diagram.drawing().zoom);
+        if let Some(surface) = self.surface.as_mut().filter(|_| zoom > 0.0) {
+            surface.resize_and_clear(self.size.0, self.size.1);
+            let _ = surface.context.scale(zoom, zoom);
+            self.diagram.paint(
+                &mut CanvasPen { canvas: &surface.context, palette: &self.palette },
+                &sight,
+                self.prefers_reduced_motion,
+            );
+        }
+        let (is_new, since) = (self.dirty_and_render_time.0, dom::now_ms() - self.dirty_and_render_time.1);
+        if is_new && is_playing && since < RENDER_INTERVAL_MS {
+            // Request another frame so that the change is still rendered if playback stops now.
+            host.repaint();
+            return false;
+        }
+        is_new
+    }
+
+    /// Returns the message, partition or link at a point.
+    pub(super) fn hit_test(&self, session: &Session, point: (f64, f64)) -> Option<TapTarget> {
+        self.diagram.hit_test(&self.draw_inputs(session), self.prefers_reduced_motion, point)
+    }
+
+    /// Returns the left, top, width and height of a tappable element in the diagram.
+    pub(super) fn bounding_box(&self, session: &Session, target: TapTarget) -> Option<[f64; 4]> {
+        self.diagram.area(&self.draw_inputs(session), target)
+    }
+}

@@ -1,0 +1,260 @@
+//! The actions that the diagram's menus offer for a node, link, message or client. They take effect at the
+//! playhead. This module is loaded lazily.
+
+use crate::canvas::words;
+use crate::host::{Host, TopologyGesture};
+use crate::words::{format_span, localize};
+use quorate::model::{FOLLOW_TIMER_NAME, Key, Lang, NodeId, NodeSet, PROMOTE_TIMER_NAME, Span, Text, Time};
+use quorate::session::{Action, DisplayedRun, Edit, Intent, LiveIntent, MessageAction, Session};
+use quorate::sim::{
+    Delay, FaultSpec, FaultType, Health, InFlightMessage, ManualAction, MessageName, NodeFrame,
+};
+
+/// The additional delay of a link that is slowed down.
+const SLOW_LINK_EXTRA_DELAY: Span = Span::ms(100);
+
+/// Changes the network partition from the playhead onwards.
+pub(crate) fn change_partition(host: &Host, change: TopologyGesture) {
+    match change {
+        TopologyGesture::Partition(side) => {
+            apply_edits(host, host.read(|session| session.edits_to_partition(side)))
+        }
+        TopologyGesture::Heal => apply_edits(host, host.read(Session::edits_to_heal_partition)),
+        TopologyGesture::MoveNode(node, onto) => super::sites::on_node_dropped(host, node, onto),
+    }
+}
+
+/// Applies several edits as one undo step.
+pub(super) fn apply_edits(host: &Host, edits: Vec<Edit>) {
+    if host.read(Session::are_actions_live) {
+        return host.perform(Intent::Live(LiveIntent::ApplyEdits(edits)));
+    }
+    let gesture = host.new_gesture_id();
+    edits.into_iter().for_each(|edit| host.dispatch(Action::Edit(edit, Some(gesture))));
+}
+
+/// An action in a menu.
+#[derive(Clone, Debug)]
+pub(super) struct MenuAction {
+    pub(super) text: String,
+    pub(super) edits: Vec<Edit>,
+    pub(super) is_destructive: bool,
+    /// Whether the action is listed in the collapsed section for less common actions.
+    pub(super) is_advanced: bool,
+}
+
+/// Collects the menu actions that the current goal or embed allows.
+pub(super) struct MenuBuilder<'a> {
+    session: &'a Session,
+    displayed_run: &'a DisplayedRun,
+    lang: Lang,
+    in_advanced_section: bool,
+    pub(super) actions: Vec<MenuAction>,
+}
+
+impl<'a> MenuBuilder<'a> {
+    pub(super) const fn new(session: &'a Session, displayed_run: &'a DisplayedRun, lang: Lang) -> Self {
+        Self { session, displayed_run, lang, in_advanced_section: false, actions: Vec::new() }
+    }
+
+    fn add_if_allowed(&mut self, field: &str, text: String, edits: Vec<Edit>, is_destructive: bool) {
+        if self.session.may_edit(field) && !edits.is_empty() {
+            self.actions.push(MenuAction {
+                text,
+                edits,
+                is_destructive,
+                is_advanced: self.in_advanced_section,
+            });
+        }
+    }
+
+    fn add_fault_action(&mut self, text: Text, edits: Vec<Edit>, is_destructive: bool) {
+        self.add_if_allowed("faults", text.get(self.lang).to_owned(), edits, is_destructive);
+    }
+
+    fn add_manual_action(&mut self, text: Text, edit: Edit, is_destructive: bool) {
+        self.add_if_allowed(
+            "by_hand",
+            localize(text, self.lang, &[("by", &format_span(MessageAction::BY.0))]),
+            vec![edit],
+            is_destructive,
+        );
+    }
+
+    /// Adds the actions for a node. `sides` are the groups of the current partition.
+    pub(super) fn add_node_actions(&mut self, node: &NodeFrame, sides: &[NodeSet]) {
+        let (id, frame, run) = (node.id, self.displayed_run.frame(), self.displayed_run.run());
+        let commands = [PROMOTE_TIMER_NAME, FOLLOW_TIMER_NAME].map(|name| {
+            run.spec().timer_code(name).filter(|_| self.displayed_run.layout().has_external_promotion)
+        });
+        let running = node.timer.map(|(code, _)| code).filter(|code| !commands.contains(&Some(*code)));
+        match node.health {
+            Health::Crashed => self.add_fault_action(words::RESTART, vec![Edit::Recover(id)], false),
+            Health::Paused => {
+                self.add_fault_action(words::RESUME, vec![Edit::Recover(id)], false);
+                self.add_fault_action(words::CRASH, vec![Edit::Crash(id)], true);
+            }
+            Health::Up => {
+                self.add_fault_action(words::CRASH, vec![Edit::Crash(id)], true);
+                if let Some(code) = running {
+                    self.add_manual_action(words::TIME_OUT, Edit::Timeout(id, code), false);
+                }
+                self.add_fault_action(words::PAUSE_NODE, vec![Edit::Pause(id)], true);
+                let pauses = |fault: &FaultSpec| {
+                    fault.kind == FaultType::AgentPause { node: id } && fault.lasts_at(frame.at)
+                };
+                if run.faults().iter().any(pauses) {
+                    self.add_fault_action(words::RESUME_AGENT, vec![Edit::Recover(id)], false);
+                }
+            }
+        }
+        let is_stalled = run.faults().iter().any(|fault| fault.stalls_disk(id, frame.at));
+        if is_stalled {
+            self.add_fault_action(words::REPAIR_DISK, self.session.repairing_disk(id), false);
+        }
+        let only = NodeSet::only(id);
+        if sides.contains(&only) {
+            let others = NodeSet::full(frame.nodes.len()).minus(only);
+            self.add_fault_action(words::REJOIN, self.session.edits_to_repair_links(only, others), false);
+        } else {
+            let alone = FaultType::Partition { groups: vec![only] };
+            self.add_fault_action(
+                words::ISOLATE,
+                vec![Edit::Break(alone.to_released(), Edit::FOR_GOOD)],
+                true,
+            );
+            if let [one, other] = sides {
+                let own = if one.contains(id) { one } else { other };
+                self.add_fault_action(words::CROSS, self.session.edits_to_partition(own.minus(only)), false);
+            }
+        }
+        if node.health != Health::Up {
+            return;
+        }
+        let (spec, is_server) = (run.spec(), run.inspect(id).log.is_some());
+
+        let is_replaced = frame.nodes.iter().any(|other| other.leads && other.epoch > node.epoch);
+        for (code, (text, is_useful)) in
+            commands.into_iter().zip([(words::PROMOTE, !node.leads), (words::FOLLOW, is_replaced)])
+        {
+            if let Some(code) = code.filter(|_| is_server && is_useful) {
+                self.add_manual_action(text, Edit::Timeout(id, code), false);
+            }
+        }
+        self.in_advanced_section = true;
+        if !is_stalled {
+            let stall = FaultType::DiskStall { node: id }.to_released();
+            self.add_fault_action(words::STALL_DISK, vec![Edit::Break(stall, Edit::FOR_GOOD)], true);
+        }
+        // On ordered links, messages in flight are lost in a crash anyway.
+        let has_sent = !run.plan().network.fifo && frame.flights.iter().any(|flight| flight.from == id);
+        if has_sent && self.session.may_edit("by_hand") {
+            self.add_fault_action(words::CRASH_UNSENT, vec![Edit::CrashUnsent(id)], true);
+        }
+        for (timer, code) in
+            spec.timers.iter().zip(0..).filter(|(timer, code)| {
+                timer.shown && running != Some(*code) && !commands.contains(&Some(*code))
+            })
+        {
+            let text = localize(words::FIRE, self.lang, &[("timer", timer.label.get(self.lang))]);
+            self.add_if_allowed("by_hand", text, vec![Edit::Timeout(id, code)], false);
+        }
+        self.add_manual_action(words::PROPOSE, Edit::Write(id, Key(0), None), false);
+    }
+
+    /// Adds the actions for the nodes of a site.
+    pub(super) fn add_site_actions(&mut self, nodes: NodeSet, sides: &[NodeSet]) {
+        let frame = self.displayed_run.frame();
+        let down = || nodes.iter().filter(|node| frame.nodes[node.index()].health != Health::Up);
+        self.add_fault_action(words::RESTART, down().map(Edit::Recover).collect(), false);
+        if down().count() < nodes.len() {
+            let crash = |node| Edit::Break(FaultType::crash(node).to_released(), Edit::FOR_GOOD);
+            self.add_fault_action(words::CRASH, nodes.iter().map(crash).collect(), true);
+        }
+        let others = NodeSet::full(frame.nodes.len()).minus(nodes);
+        if sides.contains(&nodes) {
+            self.add_fault_action(words::REJOIN, self.session.edits_to_repair_links(nodes, others), false);
+        } else if !nodes.is_empty() && !others.is_empty() {
+            let alone = FaultType::Partition { groups: vec![nodes] };
+            self.add_fault_action(
+                words::ISOLATE,
+                vec![Edit::Break(alone.to_released(), Edit::FOR_GOOD)],
+                true,
+            );
+        }
+    }
+
+    /// Adds the actions for the link between two nodes or sites. Each end is given with its name.
+    pub(super) fn add_link_actions(&mut self, one: (NodeSet, &str), other: (NodeSet, &str)) {
+        let (a, b) = (one.0, other.0);
+        let cut = |from, to| Edit::Break(FaultType::Cut { from, to }.to_released(), Edit::FOR_GOOD);
+        let slow = |from, to| {
+            Edit::Break(
+                FaultType::Slow { from, to, extra: Delay::Constant(SLOW_LINK_EXTRA_DELAY.0) }.to_released(),
+                Edit::FOR_GOOD,
+            )
+        };
+        self.add_fault_action(words::MEND, self.session.edits_to_repair_links(a, b), false);
+        self.add_fault_action(words::CUT, vec![cut(a, b), cut(b, a)], true);
+        self.add_fault_action(words::SLOW, vec![slow(a, b), slow(b, a)], true);
+        self.in_advanced_section = true;
+        for ((a, from), (b, to)) in [(one, other), (other, one)] {
+            for (text, edit) in [(words::CUT, cut(a, b)), (words::SLOW, slow(a, b))] {
+                let text = format!("{} {from} → {to}", text.get(self.lang));
+                self.add_if_allowed("faults", text, vec![edit], true);
+            }
+        }
+    }
+
+    /// Adds the actions for a message in flight.
+    pub(super) fn add_message_actions(&mut self, flight: &InFlightMessage) {
+        let hold = match flight.is_held(self.displayed_run.frame().at) {
+            true => (words::LET_GO, MessageAction::Release),
+            false => (words::HOLD, MessageAction::Hold),
+        };
+        let all = [
+            (
+                if self.displayed_run.scenario().is_byzantine(flight.from) {
+                    words::WITHHOLD
+                } else {
+                    words::DROP
+                },
+                MessageAction::Drop,
+            ),
+            (words::DELAY, MessageAction::Delay(MessageAction::BY)),
+            (words::DUPLICATE, MessageAction::Duplicate(MessageAction::BY)),
+            (words::DELIVER, MessageAction::Deliver),
+            hold,
+        ];
+        for (text, touch) in all {
+            self.add_manual_action(text, Edit::Touch(flight.name(), touch), touch == MessageAction::Drop);
+        }
+    }
+
+    /// Adds the actions for a message that has already arrived. They change the run from the time at which it was sent.
+    pub(super) fn add_past_message_actions(&mut self, name: MessageName, sent: Time) {
+        let drop =
+            if self.displayed_run.scenario().is_byzantine(name.from) { words::WITHHOLD } else { words::DROP };
+        self.add_manual_action(
+            drop,
+            Edit::Intervene(ManualAction::Drop { message: name.into(), at: sent }),
+            true,
+        );
+        self.add_manual_action(
+            words::DELAY,
+            Edit::Touch(name, MessageAction::Delay(MessageAction::BY)),
+            false,
+        );
+        self.add_manual_action(
+            words::DUPLICATE,
+            Edit::Touch(name, MessageAction::Duplicate(MessageAction::BY)),
+            false,
+        );
+    }
+
+    /// Adds the menu actions that make a client write or read `key` through `node`.
+    pub(super) fn add_client_actions(&mut self, node: NodeId, key: Key) {
+        self.add_manual_action(words::WRITE, Edit::Write(node, key, None), false);
+        self.add_manual_action(words::READ, Edit::Read(node, key), false);
+    }
+}

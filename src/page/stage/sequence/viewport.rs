@@ -1,0 +1,343 @@
+//! The viewport of the Sequence view: which part of the run is laid out, and the scroll position.
+
+use crate::host::{ByAddress, SequenceProps};
+use crate::platform::dom;
+use crate::stage::RoundToSelect;
+use crate::stage::diagram_state::run_on_side;
+use quorate::draw::{Clocks, DiagramInput, Drawing, SequenceDrawing, TapTarget};
+use quorate::model::{Lang, NodeSet, Time};
+use quorate::session::Session;
+use quorate::sim::MessageName;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::{MouseEvent, NodeRef};
+
+/// The minimum interval between layouts during playback, as (milliseconds, multiple of the last layout's duration).
+/// The longer interval applies.
+const RELAYOUT_INTERVAL_MIN: (f64, f64) = (80.0, 4.0);
+/// A scroll position within this distance of an end counts as being at that end.
+const SCROLL_TOLERANCE_PX: f64 = 2.0;
+/// The space left for the heading of a round of messages when the view scrolls to that round.
+const ROUND_HEADING_PX: f64 = 60.0;
+
+/// The inputs of the sequence diagram's layout, which is recomputed when any of them changes.
+#[derive(PartialEq)]
+struct LayoutInputs {
+    scenario: ByAddress,
+    /// The event at the playhead, or `None` if the laid-out range ends before it.
+    playhead_event: Option<u32>,
+    first_record: Option<usize>,
+    size: (f64, f64),
+    zoom: f64,
+    lang: Lang,
+    clocks: Clocks,
+    highlighted_nodes: NodeSet,
+    selected: Option<TapTarget>,
+}
+
+#[derive(Default)]
+pub(super) struct SequenceViewport {
+    pub(super) container: NodeRef,
+    pub(super) scroller: NodeRef,
+    pub(super) svg: NodeRef,
+    /// The round of messages, reply or event that is selected in the sequence diagram.
+    pub(super) selected: Option<TapTarget>,
+    /// The shapes in and near the viewport.
+    pub(super) drawing: Drawing,
+    /// The height that the whole sequence diagram needed when it was first laid out at the viewport's current width.
+    pub(super) initial_height_px: i32,
+    cached_layout: Option<(LayoutInputs, SequenceDrawing)>,
+    /// The scroll position (in viewport lengths) and the selected message for which `drawing` was made.
+    drawing_cache_key: Option<(i32, Option<MessageName>)>,
+    /// The first trace record to lay out, or `None` while the view follows the playhead.
+    first_record: Option<usize>,
+    /// The desired scroll offset along the time axis, in px. It is written to the DOM after each render.
+    scroll_position: f64,
+    last_dom_scroll: f64,
+    /// The index of a trace record and its offset in px from the viewport's edge. The offset is preserved when more
+    /// records are laid out, so that the view does not jump.
+    scroll_anchor: Option<(usize, f64)>,
+    has_earlier_messages: bool,
+    playhead: Time,
+    /// The earliest wall-clock time of the next layout during playback.
+    throttled_until_ms: f64,
+}
+
+impl SequenceViewport {
+    pub(super) fn sequence(&self) -> Option<&SequenceDrawing> {
+        self.cached_layout.as_ref().map(|(_, sequence)| sequence)
+    }
+
+    pub(super) fn is_vertical(&self) -> bool {
+        self.sequence().is_some_and(|sequence| sequence.is_vertical() || sequence.wraps())
+    }
+
+    pub(super) const fn follows_playhead(&self) -> bool {
+        self.first_record.is_none()
+    }
+
+    pub(super) fn is_at_start(&self) -> bool {
+        self.scroll_position < SCROLL_TOLERANCE_PX && !self.has_earlier_messages
+    }
+
+    /// The length of the viewport, and the greatest scroll position.
+    fn scroll_extent(&self) -> (f64, f64) {
+        let Some((LayoutInputs { size, .. }, sequence)) = &self.cached_layout else { return (1.0, 0.0) };
+        let (viewport, length) = match self.is_vertical() {
+            true => (size.1 - sequence.legend_height(), sequence.size().1),
+            false => (size.0, sequence.size().0),
+        };
+        (viewport.max(1.0), (length - viewport).max(0.0))
+    }
+
+    fn layout_inputs(&self, session: &Session, props: &SequenceProps) -> LayoutInputs {
+        let DiagramInput { frame, size, zoom, lang, clocks, shown, .. } = props.draw_context(session);
+        let ends_earlier =
+            self.sequence().is_some_and(SequenceDrawing::has_later_records) && self.first_record.is_some();
+        let (scenario, event) =
+            (ByAddress(Rc::clone(run_on_side(session, props.side).scenario())), frame.event);
+        let (first_record, selected) = (self.first_record, self.selected);
+        LayoutInputs {
+            scenario,
+            playhead_event: (!ends_earlier).then_some(event),
+            first_record,
+            size,
+            zoom,
+            lang,
+            clocks,
+            highlighted_nodes: shown,
+            selected,
+        }
+    }
+
+    /// Returns whether the layout is out of date and should be recomputed now.
+    pub(super) fn needs_layout(&mut self, session: &Session, props: &SequenceProps) -> bool {
+        let is_stale =
+            self.cached_layout.as_ref().is_none_or(|(known, _)| *known != self.layout_inputs(session, props));
+        let waits = is_stale && self.is_throttled(session);
+        if waits {
+            // Request another frame so that the change is still rendered if playback stops now.
+            props.host.repaint();
+        }
+        is_stale && !waits
+    }
+
+    fn is_throttled(&self, session: &Session) -> bool {
+        session.playback().playing && dom::now_ms() < self.throttled_until_ms
+    }
+
+    /// Brings the layout and the drawing up to date for a render.
+    pub(super) fn prepare_render(&mut self, session: &Session, props: &SequenceProps) {
+        // The reader may have scrolled, although the browser has not reported it yet.
+        self.on_scroll(session, props);
+        let (mut sight, is_playing) = (props.draw_context(session), session.playback().playing);
+        let before = std::mem::replace(&mut self.playhead, sight.frame.at);
+        if before != self.playhead {
+            self.selected = None;
+            self.first_record = self.first_record.filter(|_| is_playing && before < self.playhead);
+        }
+        let known = self.cached_layout.as_ref().map(|(known, _)| known);
+        let inputs = self.layout_inputs(session, props);
+        let is_other_run = known.is_none_or(|known| known.scenario != inputs.scenario);
+        self.selected = self.selected.filter(|_| !is_other_run);
+        let wanted_round = (props.side == session.focus())
+            .then(|| props.host.shared_state::<RoundToSelect>().0.take())
+            .flatten();
+        if let Some(start) = wanted_round {
+            (self.selected, self.first_record) = (Some(TapTarget::Round(start)), None);
+        }
+        let inputs = LayoutInputs { selected: self.selected, first_record: self.first_record, ..inputs };
+        sight.selected = self.selected;
+        if is_other_run
+            || known.is_some_and(|known| {
+                *known != inputs && (!self.is_throttled(session) || known.first_record != self.first_record)
+            })
+        {
+            let (began, is_resized) =
+                (dom::now_ms(), known.is_none_or(|known| known.size.0 != inputs.size.0));
+            let height = |whole: &SequenceDrawing| whole.size().1 + whole.legend_height();
+            let whole = props.wraps.then(|| SequenceDrawing::new_auto_height(&sight));
+            if let Some(whole) = whole.as_ref().filter(|_| is_resized || is_other_run) {
+                self.initial_height_px = height(whole).ceil() as i32;
+            }
+            // If the iframe is too short for the whole exchange, use the scrolling layout, as the full page does.
+            let whole = whole.filter(|whole| height(whole) <= sight.size.1);
+            let sequence = whole.unwrap_or_else(|| SequenceDrawing::new_scrolling(&sight, self.first_record));
+            if let Some((record, offset)) = self.scroll_anchor.take() {
+                self.scroll_position =
+                    sequence.position_of_record(record).map_or(0.0, |position| position - offset);
+            }
+            self.has_earlier_messages = sequence.previous_window_start(&sight).is_some();
+            (self.cached_layout, self.drawing_cache_key) = (Some((inputs, sequence)), None);
+            // The layout determines whether the laid-out range ends before the playhead.
+            let inputs = self.layout_inputs(session, props);
+            if let Some((known, _)) = &mut self.cached_layout {
+                *known = inputs;
+            }
+            self.throttled_until_ms = dom::now_ms()
+                + RELAYOUT_INTERVAL_MIN.0.max(RELAYOUT_INTERVAL_MIN.1 * (dom::now_ms() - began));
+        }
+        let (viewport, end) = self.scroll_extent();
+        self.scroll_position =
+            if self.follows_playhead() { end } else { self.scroll_position.clamp(0.0, end) };
+        // A round that is longer than the viewport is shown from its start.
+        let from_start = self.sequence().zip(wanted_round).and_then(|(sequence, start)| {
+            let position =
+                (sequence.position_of_record(start)? - sequence.lane_name_margin() - ROUND_HEADING_PX)
+                    .max(0.0);
+            (position < self.scroll_position).then(|| (Some(sequence.first_record()), position))
+        });
+        (self.first_record, self.scroll_position) =
+            from_start.unwrap_or((self.first_record, self.scroll_position));
+        let wanted = (self.scroll_page_index(), sight.message);
+        if let Some(sequence) = self.sequence().filter(|_| self.drawing_cache_key != Some(wanted)) {
+            let page = f64::from(wanted.0);
+            self.drawing = sequence.draw(&sight, (page - 1.0) * viewport..(page + 2.5) * viewport);
+            self.drawing_cache_key = Some(wanted);
+        }
+    }
+
+    fn scroll_page_index(&self) -> i32 {
+        (self.scroll_position / self.scroll_extent().0) as i32
+    }
+
+    fn dom_scroll_position(&self) -> Option<f64> {
+        let scroller = self.scroller.cast::<Element>()?;
+        Some(if self.is_vertical() { scroller.scroll_top() } else { scroller.scroll_left() }.into())
+    }
+
+    fn scroll_to(&self, position: f64) {
+        let (x, y) = if self.is_vertical() { (0.0, position) } else { (position, 0.0) };
+        self.scroller
+            .cast::<Element>()
+            .into_iter()
+            .for_each(|scroller| scroller.scroll_to_with_x_and_y(x, y));
+    }
+
+    pub(super) fn scroll_by(&self, distance: f64) {
+        self.scroll_to(self.dom_scroll_position().unwrap_or_default() + distance);
+    }
+
+    /// Sizes the parts of the view and scrolls it, after a render.
+    pub(super) fn sync_to_dom(&mut self) {
+        let Some(sequence) = self.sequence() else { return };
+        dom::set_css_property(&self.container, "--names", &format!("{:.0}px", sequence.lane_name_margin()));
+        dom::set_css_property(&self.container, "--key", &format!("{:.0}px", sequence.legend_height()));
+        // Setting the same position again would stop a swipe.
+        if self
+            .dom_scroll_position()
+            .is_some_and(|position| (position - self.scroll_position).abs() >= SCROLL_TOLERANCE_PX)
+        {
+            self.scroll_to(self.scroll_position.ceil());
+        }
+        self.last_dom_scroll = self.dom_scroll_position().unwrap_or_default();
+    }
+
+    /// Follows the reader's scrolling. Returns whether the view has to be rendered again.
+    pub(super) fn on_scroll(&mut self, session: &Session, props: &SequenceProps) -> bool {
+        let Some(position) = self.dom_scroll_position().filter(|position| *position != self.last_dom_scroll)
+        else {
+            return false;
+        };
+        let Some((first, has_later)) =
+            self.sequence().map(|own| (own.first_record(), own.has_later_records()))
+        else {
+            return false;
+        };
+        let (before, is_later) = (
+            (self.follows_playhead(), self.is_at_start(), self.scroll_page_index()),
+            position > self.last_dom_scroll,
+        );
+        (self.scroll_position, self.last_dom_scroll) = (position, position);
+        self.first_record = (has_later || !self.is_at_end()).then_some(self.first_record.unwrap_or(first));
+        self.load_more_at_edge(is_later, session, props)
+            || before != (self.follows_playhead(), self.is_at_start(), self.scroll_page_index())
+            || dom::has_element(".pic-popover")
+    }
+
+    fn is_at_end(&self) -> bool {
+        let end = self.scroller.cast::<Element>().map_or(0, |scroller| match self.is_vertical() {
+            true => scroller.scroll_height() - scroller.client_height(),
+            false => scroller.scroll_width() - scroller.client_width(),
+        });
+        self.scroll_position > f64::from(end) - SCROLL_TOLERANCE_PX
+    }
+
+    /// Extends the layout past one end if the view is scrolled to that end. Returns whether there are more messages.
+    pub(super) fn load_more_at_edge(
+        &mut self,
+        is_later: bool,
+        session: &Session,
+        props: &SequenceProps,
+    ) -> bool {
+        let is_there = self.scroll_anchor.is_none()
+            && if is_later { self.is_at_end() } else { self.scroll_position < SCROLL_TOLERANCE_PX };
+        let (Some(sequence), sight) = (self.sequence().filter(|_| is_there), props.draw_context(session))
+        else {
+            return false;
+        };
+        let Some(start) = (if is_later {
+            sequence.next_window_start(&sight)
+        } else {
+            sequence.previous_window_start(&sight)
+        }) else {
+            return false;
+        };
+        let anchor = sequence.record_at(self.scroll_position + sequence.lane_name_margin());
+        (self.first_record, self.scroll_anchor) =
+            (Some(start), anchor.map(|(record, at)| (record, at - self.scroll_position)));
+        true
+    }
+
+    /// Scrolls to the playhead if `to_end` is set, and otherwise to the start of the run. Always returns `true`, to
+    /// request a render.
+    pub(super) fn jump_to_start_or_end(
+        &mut self,
+        to_end: bool,
+        session: &Session,
+        props: &SequenceProps,
+    ) -> bool {
+        self.on_scroll(session, props);
+        if to_end || !self.is_at_start() {
+            (self.first_record, self.scroll_position, self.scroll_anchor) =
+                ((!to_end).then_some(0), 0.0, None);
+        }
+        true
+    }
+
+    /// Returns the viewport's left edge in diagram coordinates.
+    pub(super) fn left_edge(&self) -> f64 {
+        if self.is_vertical() { 0.0 } else { self.scroll_position }
+    }
+
+    /// Returns the pointer's position in diagram coordinates.
+    pub(super) fn pointer_position(&self, event: &MouseEvent) -> Option<(f64, f64)> {
+        let frame = self.svg.cast::<Element>()?.get_bounding_client_rect();
+        Some((f64::from(event.client_x()) - frame.left(), f64::from(event.client_y()) - frame.top()))
+    }
+
+    /// Returns the left, top, width and height of a message or reply, relative to the viewport.
+    pub(super) fn bounding_box(&self, sight: &DiagramInput, target: TapTarget) -> Option<[f64; 4]> {
+        let mut area = self.sequence()?.target_bounds(sight, target)?;
+        area[usize::from(self.is_vertical())] -= self.scroll_position;
+        Some(area)
+    }
+
+    /// Returns the nodes whose votes were counted in the selected round of messages, and that round's colour index.
+    pub(super) fn selected_round_voters(&self) -> Option<(NodeSet, u8)> {
+        let TapTarget::Round(round) = self.selected? else { return None };
+        self.sequence()?.round_voters(round)
+    }
+
+    /// Returns the element that the Tab key focuses, which is the first round of messages in the viewport.
+    pub(super) fn tab_stop(&self) -> Option<TapTarget> {
+        let sequence = self.sequence()?;
+        let (first, _) = sequence.record_at(self.scroll_position + sequence.lane_name_margin())?;
+        let targets = self.drawing.things.iter().map(|thing| thing.target);
+        let mut rounds = targets.filter(|target| matches!(target, TapTarget::Round(_)));
+        rounds
+            .clone()
+            .find(|round| matches!(round, TapTarget::Round(start) if *start >= first))
+            .or_else(|| rounds.next_back())
+    }
+}

@@ -1,0 +1,129 @@
+//! Summarises what the votes guarantee in every run: whether quorums overlap, and how many crashes the cluster
+//! tolerates.
+
+use crate::host::Host;
+use crate::platform::dom;
+use crate::words::{self, localize};
+use quorate::model::{Lang, NodeId, NodeSet, Rule, Text};
+use quorate::quorum::crash_tolerance_by_weight;
+use quorate::scenario::Scenario;
+use quorate::session::{Intent, Session};
+use yew::prelude::*;
+
+pub(super) struct QuorumGuarantees {
+    text: String,
+    /// The CSS class: `good`, `warn`, `bad`, or none.
+    css_class: &'static str,
+    /// Whether the quorums are unsafe, so that a counterexample search could find a safety violation.
+    can_violate_safety: bool,
+    /// The label of the button that restores the default thresholds, or `None` if they are already in use.
+    reset_button_label: Option<Text>,
+}
+
+pub(super) fn describe_guarantees(host: &Host, scenario: &Scenario, lang: Lang) -> QuorumGuarantees {
+    let (spec, rules) = (scenario.spec(), scenario.rules());
+    let is_usual =
+        scenario.quorums.is_some() || scenario.thresholds == spec.default_thresholds(&scenario.weights);
+    let reset_button_label =
+        if spec.byzantine.is_some() { words::USE_TWO_THIRDS } else { words::USE_MAJORITY };
+    let reset_button_label = Some(reset_button_label).filter(|_| !is_usual);
+    let summary = |css_class, can_violate_safety, text: String| QuorumGuarantees {
+        text,
+        css_class,
+        can_violate_safety,
+        reset_button_label,
+    };
+    let plain = |text: Text| text.get(lang).to_owned();
+    let votes = scenario.votes();
+    let needed = votes.thresholds().into_iter().max().unwrap_or(0);
+    if spec.phases.is_empty() {
+        return summary("", false, plain(words::NO_FIXED_QUORUM));
+    } else if scenario.quorums.is_none() && votes.total().0 == 0 {
+        return summary("bad", false, plain(words::NO_VOTES));
+    } else if scenario.quorums.is_none() && needed > votes.total().0 {
+        let values = [("n", &*needed.to_string()), ("total", &*votes.total().to_string())];
+        return summary("bad", false, localize(words::TOO_FEW_VOTES, lang, &values));
+    } else if scenario.find_disjoint_quorums().is_some() {
+        return summary("bad", true, plain(words::CAN_MISS));
+    } else if spec.phases.iter().all(|phase| phase.is_unanimous()) {
+        return summary("", false, plain(words::ALL_NEEDED));
+    } else if spec.must_meet.is_empty() {
+        return summary("", false, plain(words::NEED_NOT_MEET));
+    }
+    let named = |text: Text, node: Option<NodeId>| {
+        localize(text, lang, &[("node", &node.map(|node| host.node_name(node)).unwrap_or_default())])
+    };
+    let forker = host.node_that_can_fork_alone(scenario);
+    if forker.is_some() {
+        return summary("bad", true, named(words::FORKS_ALONE, forker));
+    }
+    let phases: Vec<usize> = (0..spec.phases.len()).collect();
+    let by_votes = rules.iter().filter(|rule| rule.phase_exprs().is_empty());
+    let mut essential = NodeSet::EMPTY;
+    let tolerated = by_votes.map(|rule| {
+        let survival = crash_tolerance_by_weight(rule, &phases);
+        essential = essential.or(rule.voters().minus(survival.single));
+        survival.any
+    });
+    let survives = tolerated.min().map(|any| match any {
+        0 => localize(
+            if essential.len() == 1 { words::NEEDS_NODE } else { words::NEEDS_NODES },
+            lang,
+            &[("node", &host.format_node_list(essential, lang))],
+        ),
+        1 => plain(words::OUTLIVES_ONE),
+        _ => localize(words::OUTLIVES, lang, &[("n", &any.to_string())]),
+    });
+    let change = scenario.changes.iter().map(|change| change.at).min();
+    let change = change.map(|at| localize(words::VOTES_CHANGE, lang, &[("at", &words::format_time(at))]));
+    // Two quorums of the same phase often do not need to overlap.
+    let is_majority = |rule: &Rule| rule.thresholds().into_iter().all(|votes| 2 * votes > rule.total().0);
+    let meet = plain(match (scenario.quorums.is_none() && rules.iter().all(is_majority), rules.len()) {
+        (false, _) => words::NEEDED_MEET,
+        (true, 1) => words::ALL_MEET,
+        (true, _) => words::MEET_IN_GROUPS,
+    });
+    let is_brief = essential.is_empty() && survives.is_some() && host.read(Session::is_live);
+    summary(
+        if essential.is_empty() { "good" } else { "warn" },
+        false,
+        (!is_brief)
+            .then_some(meet)
+            .into_iter()
+            .chain(survives)
+            .chain(change)
+            .collect::<Vec<_>>()
+            .join(lang.marks().space),
+    )
+}
+
+impl QuorumGuarantees {
+    /// Returns whether the text rates the quorum configuration as good, risky or bad, rather than being a neutral note.
+    pub(super) const fn has_verdict(&self) -> bool {
+        !self.css_class.is_empty()
+    }
+
+    /// Renders the button that restores the default thresholds, if custom thresholds are in use and the verdict is bad.
+    pub(super) fn render_reset_button(&self, host: &Host, lang: Lang) -> Option<Html> {
+        let text = self
+            .reset_button_label
+            .filter(|_| self.css_class == "bad" && host.read(|session| session.may_edit("thresholds")))?;
+        let host = host.clone();
+        let onclick = move |_| {
+            // This button is about to disappear. Focus a segment first, in case no threshold marker is focusable.
+            dom::focus(".votes-part");
+            dom::focus(".votes-mark");
+            host.perform(Intent::Unpin);
+        };
+        Some(html! { <button class="text-button" type="button" {onclick}>{ text.get(lang) }</button> })
+    }
+
+    pub(super) fn view(&self, host: &Host, lang: Lang) -> Html {
+        // Showing a failure opens another scenario, which a goal or an embed may forbid.
+        let show = (self.can_violate_safety && host.read(Session::may_rename)).then(|| {
+            let host = host.clone();
+            html! { <button class="btn primary" type="button" onclick={move |_| host.find_counterexample()}>{ words::SHOW_BREAK.get(lang) }</button> }
+        });
+        html! { <div class={classes!("votes-outlook", self.css_class)}><p role="status">{ &self.text }</p>{ for show }</div> }
+    }
+}

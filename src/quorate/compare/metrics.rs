@@ -1,0 +1,141 @@
+//! The metrics of a run, measured in the same way for every protocol.
+
+use super::chain;
+use super::request_outcomes::RequestOutcomes;
+use crate::model::{Outcome, Spec, Time};
+use crate::sim::{ClientPlan, Operation, RecordKind, SimulatedRun};
+use crate::verdict::RunSummary;
+use serde::{Deserialize, Serialize};
+
+/// The estimated size of a message's header, in bytes: sender, receiver and type.
+pub const HEADER_BYTES: u64 = 16;
+/// The estimated size of each field of a message, in bytes.
+pub const WORD_BYTES: u64 = 4;
+/// The maximum number of replies to trace back to their requests when counting sequential messages.
+const TRACED_REPLIES_MAX: usize = 2_000;
+
+/// The request counts, message counts and latencies of a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RunMetrics {
+    /// Number of requests from clients.
+    pub asked: u32,
+    /// Number of requests that received a reply other than a rejection.
+    pub answered: u32,
+    /// Number of rejections and client timeouts. See [`super::RequestStatus::Refused`].
+    pub refused: u32,
+    /// Number of requests that have no reply at the end of the run.
+    pub open: u32,
+    /// Reads that returned an outdated value.
+    pub stale: u32,
+    /// Acknowledged writes that were lost; `None` if the protocol does not show where it stores them.
+    pub lost: Option<u32>,
+    /// Number of messages between different nodes.
+    pub messages: u32,
+    /// Number of messages between different nodes that never arrived.
+    pub dropped: u32,
+    /// Number of requests and replies between clients and nodes, including retries.
+    pub with_clients: u32,
+    /// Estimated size of all messages between nodes, in bytes. See [`approx_message_bytes`] and
+    /// [`Trace::bulk`](crate::sim::Trace::bulk).
+    pub bytes: u64,
+    /// Median number of sequential messages between a write's arrival and its reply. One round trip counts as 2.
+    pub in_a_row: Option<u32>,
+    /// Median latency of successful writes, in µs.
+    pub median_us: Option<u64>,
+    /// 95th percentile latency of successful writes, in µs.
+    pub p95_us: Option<u64>,
+    /// Total time, in µs, during which at least one request that timed out was pending.
+    pub unavailable_us: u64,
+    /// The names of the violated properties, in order of their first violation.
+    pub violations: Vec<String>,
+    /// Whether the run stopped before its end because it grew too large.
+    pub cut_short: bool,
+}
+
+/// Estimates a message's size in bytes, as a header plus one word for each field that the protocol declares. Its
+/// payload is counted by [`Trace::bulk`](crate::sim::Trace::bulk).
+#[must_use]
+pub fn approx_message_bytes(spec: &Spec, code: u8) -> u64 {
+    let field_count = spec.messages.get(usize::from(code)).map_or(0, |word| word.args.len() as u64);
+    HEADER_BYTES + WORD_BYTES * field_count
+}
+
+impl RunMetrics {
+    /// Computes the metrics of a finished run.
+    #[must_use]
+    pub fn of(run: &dyn SimulatedRun) -> Self {
+        let (operations, spec) = (run.history().operations(), run.spec());
+        let mut metrics = Self { asked: operations.len() as u32, ..Self::default() };
+        for record in run.trace().records() {
+            let between = record.node != record.peer;
+            metrics.with_clients += u32::from(matches!(record.kind, RecordKind::Call | RecordKind::Return));
+            metrics.dropped += u32::from(between && record.kind == RecordKind::Vanish);
+            if let Some(message) = record.sends().filter(|_| between) {
+                metrics.messages += 1;
+                metrics.bytes += approx_message_bytes(spec, message.code);
+            }
+        }
+        metrics.bytes += run.trace().bulk();
+        let outcomes = RequestOutcomes::of(run);
+        let all = outcomes.until(Time(u64::MAX));
+        (metrics.answered, metrics.refused, metrics.stale) = (all.answered, all.refused, all.stale);
+        metrics.lost = outcomes.knows_lost.then_some(all.lost);
+        metrics.open = operations.iter().filter(|one| one.returned.is_none()).count() as u32;
+        metrics.unavailable_us = unavailable_time_us(run, operations);
+        let summary = RunSummary::of(run);
+        let writes = || {
+            let writes = summary.requests.iter().filter(|one| one.is_write()).map(|one| &one.operation);
+            writes.filter(|one| matches!(one.returned, Some((.., Outcome::Done | Outcome::Granted(_)))))
+        };
+        let mut latencies: Vec<u64> =
+            writes().filter_map(|one| one.returned.map(|(at, ..)| (at - one.called).0)).collect();
+        latencies.sort_unstable();
+        metrics.median_us = percentile(&latencies, 50);
+        metrics.p95_us = percentile(&latencies, 95);
+        let mut chain_lengths: Vec<u64> = writes()
+            .take(TRACED_REPLIES_MAX)
+            .filter_map(|one| chain::count_sequential_messages(run, one))
+            .map(u64::from)
+            .collect();
+        chain_lengths.sort_unstable();
+        metrics.in_a_row = percentile(&chain_lengths, 50).map(|row| row as u32);
+        for violation in run.violations() {
+            let name = violation.property.id;
+            if !metrics.violations.iter().any(|known| known == name) {
+                metrics.violations.push(name.to_owned());
+            }
+        }
+        metrics.cut_short = run.computed() < run.end();
+        metrics
+    }
+}
+
+/// Returns a percentile of a sorted list, or `None` if the list is empty.
+fn percentile(sorted: &[u64], percent: usize) -> Option<u64> {
+    let place = (sorted.len() * percent).div_ceil(100).max(1) - 1;
+    sorted.get(place).copied()
+}
+
+/// Returns the total time, in µs, during which at least one request that timed out was pending.
+fn unavailable_time_us(run: &dyn SimulatedRun, operations: &[Operation]) -> u64 {
+    let (plan, end) = (run.plan(), run.computed());
+    let long = |one: &&Operation| {
+        let until = one.returned.map_or(end, |(at, ..)| at);
+        // A client gives up as soon as its timeout expires.
+        let gave_up = one.returned.is_some_and(|(.., outcome)| outcome == Outcome::Unknown);
+        let client = plan.clients.get(usize::from(one.command.request.client.0));
+        gave_up
+            || until - one.called > client.map_or_else(|| ClientPlan::default().retry, |client| client.retry)
+    };
+    let (mut covered, mut sum) = (Time(0), 0);
+    // Operations are in the order of their calls, so overlapping waits are counted only once.
+    for one in operations.iter().filter(long) {
+        let until = one.returned.map_or(end, |(at, ..)| at);
+        let from = one.called.max(covered);
+        if until > from {
+            sum += (until - from).0;
+            covered = until;
+        }
+    }
+    sum
+}

@@ -1,0 +1,163 @@
+//! Actions on the diagram that no single [`Edit`] can express: renaming a node, repartitioning the network and
+//! repairing links.
+
+use super::{Edit, Session, fork};
+use crate::model::{NodeId, NodeSet};
+use crate::scenario::InputError;
+use crate::sim::{FaultSpec, FaultType};
+use std::rc::Rc;
+
+impl Session {
+    pub(super) fn rename_node(&mut self, node: NodeId, name: &str) -> Result<(), InputError> {
+        let named = self.scenario.with_name(node, name)?;
+        if !self.may_rename() {
+            self.rejected_field = Some("names");
+        } else if named != *self.scenario {
+            self.commit_change(Rc::new(named.named_after(&self.opened_scenario)), None);
+        }
+        Ok(())
+    }
+
+    /// Returns whether nodes may be renamed. They may not be in a recording, during a goal, or if edits are restricted.
+    #[must_use]
+    pub fn may_rename(&self) -> bool {
+        !self.plays_recording() && self.active_goal.is_none() && self.editable_fields.is_none()
+    }
+
+    /// Whether a field of the scenario, such as `faults`, may be changed now.
+    #[must_use]
+    pub fn may_edit(&self, field: &str) -> bool {
+        let goal = self.reader_goal().and_then(|task| task.goal());
+        !self.plays_recording()
+            && self.editable_fields.as_ref().is_none_or(|fields| fields.contains(&field))
+            && goal.is_none_or(|goal| goal.solution.fields().any(|own| own == field))
+    }
+
+    /// Returns the edits that repair the cut or slow links between `one` and `other` from the playhead on. Other
+    /// links are unaffected. If the two sets cover all nodes and `one` is a side of a partition, it joins the
+    /// largest other side.
+    #[must_use]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "no other fault affects particular links")]
+    pub fn edits_to_repair_links(&self, one: NodeSet, other: NodeSet) -> Vec<Edit> {
+        let all = NodeSet::full(self.scenario.instances());
+        let others = |links: (NodeSet, NodeSet)| {
+            let replacements = subtract_links(subtract_links(vec![links], one, other), other, one);
+            (replacements != [links]).then(|| replacements.into_iter())
+        };
+        self.edits_to_end_faults(|kind| match kind {
+            FaultType::Partition { groups } => {
+                let mut sides: Vec<NodeSet> = crate::view::partition_sides(groups, all.len()).collect();
+                sides.remove(sides.iter().position(|side| *side == one && one.or(other) == all)?);
+                let largest = sides.iter().copied().max_by_key(|side| side.len());
+                sides.retain(|side| Some(*side) != largest);
+                Some(Vec::from_iter((!sides.is_empty()).then_some(FaultType::Partition { groups: sides })))
+            }
+            FaultType::Cut { from, to } => {
+                Some(others((*from, *to))?.map(|(from, to)| FaultType::Cut { from, to }).collect())
+            }
+            FaultType::Slow { from, to, extra } => {
+                let slow = |(from, to)| FaultType::Slow { from, to, extra: extra.clone() };
+                Some(others((*from, *to))?.map(slow).collect())
+            }
+            _ => None,
+        })
+    }
+
+    /// Returns the edits that heal the displayed partition. They end the active partition faults or, if there are
+    /// none, the link cuts.
+    #[must_use]
+    pub fn edits_to_heal_partition(&self) -> Vec<Edit> {
+        let partitions = self.edits_to_partition(NodeSet::EMPTY);
+        let cuts = || self.edits_to_end_faults(|kind| matches!(kind, FaultType::Cut { .. }).then(Vec::new));
+        if partitions.is_empty() { cuts() } else { partitions }
+    }
+
+    /// Returns the edits that end all active network faults.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn edits_to_repair_network(&self) -> Vec<Edit> {
+        self.edits_to_end_faults(|kind| kind.affects_network().then(Vec::new))
+    }
+
+    /// Returns the edits that end the active stalls of a node's disk.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn repairing_disk(&self, node: NodeId) -> Vec<Edit> {
+        self.edits_to_end_faults(|kind| (*kind == FaultType::DiskStall { node }).then(Vec::new))
+    }
+
+    /// Returns the edits that partition `side` from the other nodes from the playhead on, replacing any active
+    /// partition.
+    #[must_use]
+    pub fn edits_to_partition(&self, side: NodeSet) -> Vec<Edit> {
+        let mut edits =
+            self.edits_to_end_faults(|kind| matches!(kind, FaultType::Partition { .. }).then(Vec::new));
+        let others = NodeSet::full(self.scenario.instances()).minus(side);
+        if !side.is_empty() && !others.is_empty() {
+            let smaller = if side.len() <= others.len() { side } else { others };
+            edits.push(Edit::Break(
+                FaultType::Partition { groups: vec![smaller] }.to_released(),
+                Edit::FOR_GOOD,
+            ));
+        }
+        edits
+    }
+
+    /// Returns the edits that end each active fault for which `replacements` returns `Some`, and start the returned
+    /// faults instead. A fault that starts exactly at the playhead is removed. Faults are edited in reverse order
+    /// so that their indices stay valid.
+    fn edits_to_end_faults(&self, replacements: impl Fn(&FaultType) -> Option<Vec<FaultType>>) -> Vec<Edit> {
+        let (at, mut edits) = (self.frame().at, Vec::new());
+        for (index, fault) in fork::faults_on_side(&self.scenario, self.focused_side).iter().enumerate().rev()
+        {
+            let FaultSpec { ref kind, from, until, .. } = *fault;
+            let is_present = fault.enabled && fault.lasts_at(at);
+            let Some(replacements) = replacements(kind).filter(|_| is_present) else { continue };
+            edits.push(match from < at {
+                true => Edit::SetFault(index, fault.with_end(Some(at)).to_released()),
+                false => Edit::RemoveFault(index),
+            });
+            edits.extend(
+                replacements
+                    .into_iter()
+                    .map(|kind| Edit::AddFault(FaultSpec::new(kind, at, until).to_released())),
+            );
+        }
+        edits
+    }
+}
+
+/// Removes the links from `a` to `b` from a list of (senders, receivers) pairs.
+fn subtract_links(links: Vec<(NodeSet, NodeSet)>, a: NodeSet, b: NodeSet) -> Vec<(NodeSet, NodeSet)> {
+    let pieces =
+        links.into_iter().flat_map(|(from, to)| match from.and(a).is_empty() || to.and(b).is_empty() {
+            true => vec![(from, to)],
+            false => vec![(from.minus(a), to), (from.and(a), to.minus(b))],
+        });
+    pieces.filter(|(from, to)| !from.is_empty() && !to.is_empty() && from.or(*to).len() > 1).collect()
+}
+
+/// Method names from earlier releases.
+mod compat {
+    use super::*;
+
+    impl Session {
+        #[doc(hidden)]
+        #[deprecated = "renamed to `edits_to_repair_links`"]
+        pub fn mending(&self, one: NodeSet, other: NodeSet) -> Vec<Edit> {
+            self.edits_to_repair_links(one, other)
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `edits_to_heal_partition`"]
+        pub fn healing(&self) -> Vec<Edit> {
+            self.edits_to_heal_partition()
+        }
+
+        #[doc(hidden)]
+        #[deprecated = "renamed to `edits_to_partition`"]
+        pub fn splitting(&self, side: NodeSet) -> Vec<Edit> {
+            self.edits_to_partition(side)
+        }
+    }
+}

@@ -1,0 +1,191 @@
+//! Edits to a scenario's topology: its sites, node config and Byzantine nodes.
+
+use super::changes::EditScope;
+use super::nodes::{drop_twins, prune_removed_nodes};
+use super::{Edit, Session, Side};
+use crate::model::{DEFAULT_PRIORITY, Lang, Latency, Lie, NodeId, NodeSet, Site, Span, SpanRange, said};
+use crate::scenario::{InputError, LIES_MAX, LocalizedText, PRIORITY_MAX, Scenario};
+use crate::sim::{DELAY_MAX, FaultType};
+use crate::survive::{Cluster, initial_playhead_time};
+
+/// An edit to a scenario's sites, node config or Byzantine nodes. Sites are identified by name.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum TopologyEdit {
+    /// Moves nodes to a site, creating the site if necessary. An empty name removes the nodes from their sites.
+    Put(NodeSet, String),
+    /// Renames a site.
+    Rename(String, String),
+    /// Removes a site; its nodes stay.
+    Remove(String),
+    /// Sets the latency between two sites, or removes it.
+    Latency([String; 2], Option<Span>),
+    /// Sets whether a node is an arbiter, which votes but stores no data.
+    Arbiter(NodeId, bool),
+    /// Sets a node's priority.
+    Priority(NodeId, u16),
+    /// Sets the initial leader.
+    Leader(Option<NodeId>),
+    /// Makes a node Byzantine by giving it a twin.
+    Twin(NodeId),
+    /// Makes all Byzantine nodes honest by removing their twins and the twins' faults.
+    Honest,
+    /// Makes a Byzantine node falsify a message or its replies, if possible.
+    Tell(Lie),
+    /// Removes a Byzantine node's lie.
+    Retract(Lie),
+}
+
+impl Session {
+    /// Applies a topology edit. If the run models a real cluster, a site edit changes that cluster instead of only
+    /// the scenario.
+    pub(super) fn edit_topology_and_cluster(&mut self, change: &TopologyEdit) -> Result<(), InputError> {
+        let Some(cluster) = self.cluster().filter(|_| change.affects_sites() && self.may_rename()) else {
+            return self.edit_topology(change);
+        };
+        let after = change.applied_to(&self.scenario)?;
+        if after == *self.scenario { Ok(()) } else { self.open_cluster(&cluster?.with_sites_of(&after)) }
+    }
+
+    pub(super) fn edit_topology(&mut self, change: &TopologyEdit) -> Result<(), InputError> {
+        if !self.may_rename() {
+            self.rejected_field = Some("sites");
+            return Ok(());
+        }
+        let mut after = change.applied_to(&self.scenario)?;
+        if after == *self.scenario {
+            return Ok(());
+        }
+        after.cluster = after.cluster.take().filter(|_| after.models_same_cluster(&self.scenario));
+        self.try_edit_with(EditScope::WholeRun, None, |before, _| {
+            let mut after = Scenario { interventions: before.interventions.clone(), ..after };
+            prune_removed_nodes(&mut after);
+            Some(after)
+        });
+        Ok(())
+    }
+
+    pub(super) fn add_fault(&mut self, kind: &FaultType) {
+        let (edit, focus) = (Edit::Break(kind.to_released(), Edit::FOR_GOOD), self.focused_side);
+        let is_added = self.try_edit_with(EditScope::FromPlayhead, None, |before, now| {
+            let mut after = edit.applied_to(before, focus, now)?;
+            let is_forks =
+                focus == Side::Second && after.beside.as_ref().is_some_and(|own| own.fork.is_some());
+            if is_forks {
+                after = after.swapped()?;
+            }
+            after.edit_faults(|faults| faults.last_mut().into_iter().for_each(|new| new.kind = kind.clone()));
+            if is_forks { after.swapped() } else { Some(after) }
+        });
+        if is_added {
+            self.select_last_fault();
+        }
+    }
+
+    /// Returns the first of `Site 1`, `Site 2` and so on that is not the name of a site or node.
+    #[must_use]
+    pub fn new_site(&self, lang: Lang) -> String {
+        let is_free =
+            |name: &String| self.scenario.site(name).is_none() && !self.scenario.names.contains(name);
+        (1..).map(|number: u32| said!(lang, "Site {number}", number)).find(is_free).unwrap_or_default()
+    }
+
+    /// Parses the real cluster that the open scenario models, or returns `None` if there is none.
+    #[must_use]
+    pub fn cluster(&self) -> Option<Result<Cluster, InputError>> {
+        self.scenario.cluster.as_deref().map(Cluster::from_value)
+    }
+
+    pub(super) fn open_cluster(&mut self, cluster: &Cluster) -> Result<(), InputError> {
+        cluster.check()?;
+        let old = self.cluster().and_then(Result::ok);
+        let shown = old.as_ref().and_then(|old| {
+            let rows = old.survey().rows;
+            Some(rows[old.simulated_row_index(&self.scenario, &rows)?].clone())
+        });
+        let (mut run, own) = (cluster.initial_scenario(shown.as_ref().map(|row| &row.lost)), &self.scenario);
+        // Keep the user's additions if the nodes and the protocol are unchanged.
+        if (run.entry, &run.names) == (own.entry, &own.names) && !run.names.is_empty() {
+            if shown.is_none() {
+                run.text = LocalizedText::default();
+                run.set_faults(own.fault_specs());
+                run.duration = own.duration;
+                run.interventions.clear();
+            }
+            // Operator commands generated for the old table row are not user additions.
+            let row_actions =
+                old.as_ref().zip(shown).and_then(|(old, row)| old.run(&row.steps, row.leader).ok());
+            let row_actions = row_actions.map(|run| run.interventions).unwrap_or_default();
+            let model = old.and_then(|old| old.run(&[], None).ok());
+            if model.is_some_and(|model| model.title != own.title) && own.title != LocalizedText::default() {
+                (run.title, run.text) = (own.title.clone(), own.text.clone());
+            }
+            (run.story, run.stagings, run.claims) =
+                (own.story.clone(), own.stagings.clone(), own.claims.clone());
+            run.interventions
+                .extend(own.interventions.iter().filter(|action| !row_actions.contains(action)).cloned());
+        }
+        let at = initial_playhead_time(&run);
+        self.open(run, Some(at));
+        Ok(())
+    }
+}
+
+impl TopologyEdit {
+    const fn affects_sites(&self) -> bool {
+        matches!(self, Self::Put(..) | Self::Rename(..) | Self::Remove(_) | Self::Latency(..))
+    }
+
+    fn applied_to(&self, before: &Scenario) -> Result<Scenario, InputError> {
+        let mut after = before.clone();
+        match self {
+            Self::Put(nodes, name) => {
+                let name = name.trim();
+                if !name.is_empty() && before.site(name).is_none() {
+                    before.check_new_site_name(name)?;
+                    after.sites.push(Site::new(name.to_owned(), NodeSet::EMPTY));
+                }
+                for site in &mut after.sites {
+                    site.nodes =
+                        if site.name == name { site.nodes.or(*nodes) } else { site.nodes.minus(*nodes) };
+                }
+            }
+            Self::Rename(old, new) => {
+                let mut others = before.clone();
+                others.sites.retain(|site| site.name != *old);
+                others.check_new_site_name(new.trim())?;
+                let ends = after.latencies.iter_mut().flat_map(|latency| &mut latency.between);
+                for name in
+                    after.sites.iter_mut().map(|site| &mut site.name).chain(ends).filter(|name| *name == old)
+                {
+                    new.trim().clone_into(name);
+                }
+            }
+            Self::Remove(name) => after.sites.retain(|site| site.name != *name),
+            Self::Latency([one, other], delay) => {
+                after.latencies.retain(|latency| !latency.joins(one, other));
+                let delay = delay.map(|delay| SpanRange::exactly(delay.min(DELAY_MAX)));
+                after.latencies.extend(delay.map(|delay| Latency::new([one.clone(), other.clone()], delay)));
+            }
+            Self::Arbiter(node, true) => after.arbiters = after.arbiters.or(NodeSet::only(*node)),
+            Self::Arbiter(node, false) => after.arbiters = after.arbiters.minus(NodeSet::only(*node)),
+            Self::Priority(node, priority) => {
+                after.priorities.resize(after.weights.len().max(node.index() + 1), DEFAULT_PRIORITY);
+                after.priorities[node.index()] = PRIORITY_MAX.min(*priority);
+            }
+            Self::Leader(node) => after.leader = *node,
+            Self::Twin(node) => after.twins.extend(before.can_get_twin(*node).then_some(node)),
+            Self::Honest => drop_twins(&mut after),
+            Self::Tell(lie) if before.lies.contains(lie) || before.lies.len() >= LIES_MAX => {}
+            Self::Tell(lie) => after.lies.push(*lie),
+            Self::Retract(lie) => after.lies.retain(|own| own != lie),
+        }
+        after.normalize_topology();
+        // Keep the sites sorted by their first node, unless the author chose another order.
+        if before.sites.is_sorted_by_key(|site| site.nodes.bits().trailing_zeros()) {
+            after.order_sites_by_nodes();
+        }
+        after.remap_site_ids_in_claims(before);
+        Ok(after)
+    }
+}
