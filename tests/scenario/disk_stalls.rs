@@ -5,6 +5,7 @@ use super::parameters::told;
 use quorate::ask::Run;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, NodeId, Time};
+use quorate::rounds::{Rounds, VoterResponse};
 use quorate::scenario::{Scenario, from_link, to_link};
 use quorate::search::Schedules;
 use quorate::session::{Action, Edit};
@@ -117,4 +118,57 @@ fn the_search_adds_stalls_only_if_the_scenario_has_one() {
             .any(|fault| fault.kind == FaultType::DiskStall { node: NodeId(0) })
     };
     assert!(stalls_s1(&[stall("S2", 150, 900)]) && !stalls_s1(&[]));
+}
+
+#[test]
+fn a_write_counts_as_acknowledged_only_once_its_reply_leaves() {
+    let crash = json!({"crash": "S1", "from": 480, "until": 490});
+    for (faults, is_lost) in [
+        (vec![stall("S1", 300, 9_000)], false),
+        (vec![stall("S1", 300, 900), crash], false),
+        // S1 has been replaced by the time it replies.
+        (vec![stall("S1", 300, 495)], true),
+        // The client has already retried at the new primary.
+        (vec![stall("S1", 300, 900)], false),
+    ] {
+        let scenario = scenario(json!({
+            "protocol": "primary-backup", "duration": 1500, "clients": [], "faults": faults,
+            "by_hand": [{"propose": "S1", "write": {"value": "a"}, "at": 310}],
+        }));
+        let run = Run::of(&scenario).cluster;
+        assert_eq!(
+            run.violations().iter().any(|one| one.property.id == "answered-kept"),
+            is_lost,
+            "{faults:?}"
+        );
+    }
+}
+
+#[test]
+fn a_stall_affects_redis_only_if_it_uses_its_disk() {
+    for appendonly in [false, true] {
+        let scenario = scenario(json!({
+            "protocol": "redis-sentinel", "duration": 1000, "settings": {"appendonly": appendonly, "save": false},
+            "clients": [], "faults": [stall("S1", 300, 900)],
+            "by_hand": [{"propose": "S1", "write": {"value": "a"}, "at": 800}],
+        }));
+        assert_eq!(first(RecordKind::Return, &scenario).map(|ms| ms >= 900), Some(appendonly));
+        let run = Run::of(&scenario).cluster;
+        let blames_disk =
+            RunSummary::of(&*run).outages.iter().any(|outage| outage.cause().id() == "disk-stalled");
+        assert_eq!(blames_disk, appendonly);
+    }
+}
+
+#[test]
+fn a_round_blames_the_disk_only_after_the_request_has_arrived() {
+    for (delay, expected) in [(1, VoterResponse::DiskStalled), (100, VoterResponse::Waiting)] {
+        let scenario = scenario(json!({
+            "protocol": "raft", "nodes": 3, "leader": "S1", "duration": 70, "network": {"delay": 10},
+            "faults": [stall("S3", 0, 900), {"slow": {"to": ["S3"], "by": delay}, "from": 0}],
+        }));
+        let run = Run::of(&scenario).cluster;
+        let all = Rounds::from_records(&*run, 0..usize::MAX);
+        assert_eq!(all.voter_responses(&all.rounds[1], &*run)[2], (NodeId(2), expected, false));
+    }
 }

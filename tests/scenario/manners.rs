@@ -168,6 +168,16 @@ fn a_crash_and_a_power_failure_that_start_together_stay_distinct() {
 }
 
 #[test]
+fn a_power_failure_overrides_a_simultaneous_crash_in_either_order() {
+    let crash = json!({"crash": "S1", "from": 300, "until": 900});
+    let power = json!({"crash": "S1", "from": 300, "until": 1200, "power_cut": true});
+    let sends = |faults| times_of(RecordKind::Send, &patroni(faults));
+    let expected = sends(json!([power]));
+    assert_eq!(sends(json!([crash, power])), expected);
+    assert_eq!(sends(json!([power, crash])), expected);
+}
+
+#[test]
 fn programs_can_write_to_the_released_fields() {
     let mut scenario = cut_and_frozen();
     scenario.faults[0].fault.until = None;

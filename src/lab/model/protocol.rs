@@ -137,6 +137,12 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
         WritePath::QUORUM
     }
 
+    /// Returns the nodes that keep all their data in memory, so that a disk stall does not affect them.
+    #[doc(hidden)]
+    fn diskless_nodes(_config: &Self::Config) -> NodeSet {
+        NodeSet::EMPTY
+    }
+
     /// Returns a cheap, borrowed view of the node's state for the checkers and the diagram.
     fn inspect(&self) -> Inspection<'_>;
 

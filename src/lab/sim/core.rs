@@ -84,8 +84,14 @@ pub(super) struct SimCore {
 
 impl SimCore {
     /// Creates the initial state of a run. `retries` says whether clients may retry a write at another node.
-    pub(super) fn new(plan: Arc<Plan>, spec: &Spec, retries: bool, has_agent: bool) -> Self {
-        let mut faults = plan.fault_specs();
+    pub(super) fn new(
+        plan: Arc<Plan>,
+        spec: &Spec,
+        retries: bool,
+        has_agent: bool,
+        diskless: NodeSet,
+    ) -> Self {
+        let mut faults = plan.fault_specs_for(diskless);
         if !has_agent {
             faults.iter_mut().for_each(|fault| fault.kind.widen_agent_pause());
         }
@@ -107,7 +113,7 @@ impl SimCore {
             event_count: 0,
             queue: Queue::new(),
             network: SimulatedNetwork::new(spec, &plan),
-            active_faults: ActiveFaults::new(nodes),
+            active_faults: ActiveFaults::new(nodes).with_diskless_nodes(diskless),
             overdue_writes: NodeSet::EMPTY,
             hosts: (0..nodes).map(|node| SimulatedHost::new(clock(node), spec.timers.len())).collect(),
             clients,

@@ -62,9 +62,10 @@ impl FaultSpec {
 }
 
 /// Turns each clean shutdown during a disk stall into an ordinary crash, because the node cannot finish its writes.
-pub(super) fn abort_stalled_shutdowns(faults: &mut [FaultSpec]) {
+pub(super) fn abort_stalled_shutdowns(faults: &mut [FaultSpec], diskless: NodeSet) {
     for index in 0..faults.len() {
         if let FaultType::Crash { node, shutdown: Shutdown::Clean, .. } = faults[index].kind
+            && !diskless.contains(node)
             && faults.iter().any(|other| other.stalls_disk(node, faults[index].from))
         {
             faults[index].kind.simplify();

@@ -135,6 +135,8 @@ pub struct ActiveFaults {
     crashed: NodeSet,
     paused: NodeSet,
     stalled_disks: NodeSet,
+    /// The nodes on which a disk stall has no effect.
+    pub(super) diskless_nodes: NodeSet,
 }
 
 impl ActiveFaults {
@@ -144,11 +146,18 @@ impl ActiveFaults {
         Self { unreachable_by_sender: vec![NodeSet::EMPTY; nodes], ..Self::default() }
     }
 
+    /// Makes disk stalls have no effect on these nodes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_diskless_nodes(self, diskless_nodes: NodeSet) -> Self {
+        Self { diskless_nodes, ..self }
+    }
+
     /// Returns the faults of a run that are active at time `at`.
     #[doc(hidden)]
     #[must_use]
     pub fn from_plan_at(run: &dyn super::SimulatedRun, at: Time) -> Self {
-        let mut active = Self::new(run.rule().nodes());
+        let mut active = Self::new(run.rule().nodes()).with_diskless_nodes(run.diskless_nodes());
         for (_, which) in run.faults().iter().zip(0..).filter(|(fault, _)| fault.lasts_at(at)) {
             active.set_active(run.faults(), which, true);
         }
@@ -192,6 +201,7 @@ impl ActiveFaults {
                 FaultType::Loss { ppm } => self.loss_ppm = self.loss_ppm.saturating_add(*ppm).min(1_000_000),
                 FaultType::Crash { node, .. } => _ = self.crashed.insert(*node),
                 FaultType::Pause { node } => _ = self.paused.insert(*node),
+                FaultType::DiskStall { node } if self.diskless_nodes.contains(*node) => {}
                 FaultType::DiskStall { node } => _ = self.stalled_disks.insert(*node),
                 FaultType::AgentPause { .. } | FaultType::Jump { .. } => {}
             }

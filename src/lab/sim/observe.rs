@@ -3,7 +3,8 @@
 use super::clients::Operation;
 use crate::model::{
     Ballot, Command, Entry, ForkEvidence, InconclusivePeriod, Index, Inspection, LocalTime, MissedDeadline,
-    NodeId, NodeSet, PropertyResult, PropertySpec, RegisterVersion, SignedVote, Span, Time, Value, Violation,
+    NodeId, NodeSet, PropertyResult, PropertySpec, RegisterVersion, RequestId, SignedVote, Span, Time, Value,
+    Violation,
 };
 use crate::quorum::{Phase, Rule};
 
@@ -97,6 +98,11 @@ pub trait Nodes {
     #[doc(hidden)]
     fn stalled_disks(&self) -> NodeSet {
         NodeSet::EMPTY
+    }
+    /// Returns whether a node's reply to a request is waiting for its stalled disk.
+    #[doc(hidden)]
+    fn is_reply_stalled(&self, _node: NodeId, _request: RequestId) -> bool {
+        false
     }
     /// Returns the longest current round-trip time between two nodes, or `None` if no round trip is slow enough to
     /// explain timeouts.

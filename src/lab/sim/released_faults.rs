@@ -276,10 +276,15 @@ impl Plan {
     #[doc(hidden)]
     #[must_use]
     pub fn fault_specs(&self) -> Vec<FaultSpec> {
+        self.fault_specs_for(NodeSet::EMPTY)
+    }
+
+    /// Converts the plan's faults for a run in which the `diskless` nodes use no disk.
+    pub(super) fn fault_specs_for(&self, diskless: NodeSet) -> Vec<FaultSpec> {
         let tables = self.rule.topology().manners();
         let decode = |(index, fault)| tables.decode(fault, self.faults[..index].iter());
         let mut specs = Vec::from_iter(self.faults.iter().enumerate().map(decode));
-        super::fault_spec::abort_stalled_shutdowns(&mut specs);
+        super::fault_spec::abort_stalled_shutdowns(&mut specs, diskless);
         specs
     }
 

@@ -68,6 +68,16 @@ pub trait SimulatedRun {
     fn faults(&self) -> &[FaultSpec] {
         self.plan().interned_fault_specs()
     }
+    /// Returns the nodes on which a disk stall has no effect.
+    #[doc(hidden)]
+    fn diskless_nodes(&self) -> NodeSet {
+        NodeSet::EMPTY
+    }
+    /// Returns whether a stall blocks the disk writes of `node` at time `at`.
+    #[doc(hidden)]
+    fn has_stalled_writes(&self, node: NodeId, at: Time) -> bool {
+        !self.diskless_nodes().contains(node) && self.faults().iter().any(|fault| fault.stalls_disk(node, at))
+    }
     /// Whether the protocol can change the quorum rule through its own messages.
     fn reconfigures(&self) -> bool;
     /// The quorum rule at the start.
@@ -409,6 +419,10 @@ impl<P: Protocol> SimulatedRun for Timeline<P> {
 
     fn faults(&self) -> &[FaultSpec] {
         self.latest_world.faults()
+    }
+
+    fn diskless_nodes(&self) -> NodeSet {
+        self.latest_world.diskless_nodes()
     }
 
     fn reconfigures(&self) -> bool {

@@ -81,7 +81,13 @@ impl<P: Protocol> World<P> {
     /// A cluster in which all nodes have just started, before any other event.
     #[must_use]
     pub fn new(plan: Arc<Plan>, config: Arc<P::Config>, recorder: Option<&mut Recorder>) -> Self {
-        let core = SimCore::new(plan, P::spec_in(&config), P::RETRIES, P::AGENT.is_some());
+        let core = SimCore::new(
+            plan,
+            P::spec_in(&config),
+            P::RETRIES,
+            P::AGENT.is_some(),
+            P::diskless_nodes(&config),
+        );
         let mut out = Effects::default();
         let latest = core.plan.logs.iter().flatten().copied().max();
         let identity = |node| core.plan.rule.identity(node);
@@ -225,6 +231,11 @@ impl<P: Protocol> World<P> {
 
     pub(super) fn faults(&self) -> &[FaultSpec] {
         &self.core.faults
+    }
+
+    /// Returns the nodes on which a disk stall has no effect.
+    pub(super) const fn diskless_nodes(&self) -> NodeSet {
+        self.core.active_faults.diskless_nodes
     }
 
     /// The protocol's configuration.

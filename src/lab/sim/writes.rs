@@ -1,6 +1,6 @@
 //! A node's disk queue: the write in progress and the effects that are waiting for it.
 
-use crate::model::{Effect, Protocol};
+use crate::model::{Effect, Protocol, RequestId};
 use std::collections::VecDeque;
 
 /// A node's pending effects, in order. Only one disk write is in progress at a time. Data persisted in the meantime
@@ -35,6 +35,13 @@ impl<P: Protocol> Writes<P> {
     /// Returns whether an effect must be queued, because it is a write or has to wait for earlier writes.
     pub(super) fn must_queue(&self, effect: &Effect<P>) -> bool {
         matches!(effect, Effect::Persist(_)) || !self.pending_effects.is_empty() && effect.waits()
+    }
+
+    /// Returns whether a reply to the request `id` is queued.
+    pub(super) fn holds_reply(&self, id: RequestId) -> bool {
+        self.pending_effects
+            .iter()
+            .any(|effect| matches!(effect, Effect::Reply { request, .. } if *request == id))
     }
 
     /// Queues an effect.

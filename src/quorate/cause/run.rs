@@ -175,6 +175,7 @@ impl<'a> RunExplainer<'a> {
     /// Returns a fault that stalls the disk of `node` at some time in `period`.
     pub(super) fn disk_stall_of(&self, node: NodeId, period: (Time, Time)) -> Option<&'a FaultSpec> {
         self.find_fault(period, &|fault| fault.kind == FaultType::DiskStall { node })
+            .filter(|_| !self.cluster.diskless_nodes().contains(node))
     }
 
     /// Returns the partition or link failure that blocks a link during `period`.

@@ -3,7 +3,7 @@
 use super::declarations::NamedArgs;
 use super::{MessageRole, Round, RoundMessage, Rounds};
 use crate::model::{MessageTone, NodeId, NodeSet};
-use crate::sim::{FaultSpec, LossReason, SimulatedRun};
+use crate::sim::{LossReason, SimulatedRun};
 
 /// How a voter responded in a round, or why no response arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,6 +65,7 @@ impl Rounds {
         let end = self.last_record(round);
         let mut answers: Vec<Option<(VoterResponse, bool)>> = vec![None; self.crashes.len()];
         let mut asked_at = vec![round.start_record; self.crashes.len()];
+        let mut has_request = NodeSet::EMPTY;
         let is_vote = round.has_broadcast_votes();
         let receiver = tally.map(|tally| tally.node).or(round.requester());
         for message in round.messages.iter().map(|message| &self.messages[*message]) {
@@ -93,6 +94,7 @@ impl Rounds {
                 }
                 (None, Some(arrival)) => {
                     asked_at[voter.index()] = arrival;
+                    has_request.insert(voter);
                     VoterResponse::Waiting
                 }
             };
@@ -110,10 +112,10 @@ impl Rounds {
         let (yes, voters) = tally
             .map_or((NodeSet::EMPTY, NodeSet::EMPTY), |tally| (tally.count.granted_by, tally.count.voters));
         let waits_for_disk = |node: NodeId| {
-            let stalls = |fault: &FaultSpec| {
-                trace.records().get(end).is_some_and(|last| fault.stalls_disk(node, last.at()))
-            };
-            asked_at[node.index()] <= end && run.faults().iter().any(stalls)
+            // A broadcast vote and the requester's own vote need no request.
+            (has_request.contains(node) || is_vote || receiver == Some(node))
+                && asked_at[node.index()] <= end
+                && trace.records().get(end).is_some_and(|last| run.has_stalled_writes(node, last.at()))
         };
         let answer = |node: NodeId| {
             let known =

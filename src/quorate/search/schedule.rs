@@ -106,6 +106,15 @@ fn add_disk_stalls(draft: &mut ScheduleBuilder) {
     }
 }
 
+/// Returns whether a changed schedule still meets the assumptions of every guarantee that applied to the original.
+fn keeps_guarantees(original: &Scenario, changed: &Scenario) -> bool {
+    let (entry, settings) = (original.entry, &original.settings);
+    let (before, after) = (original.plan(), changed.plan());
+    entry.property_specs().iter().all(|(_, property)| {
+        entry.promises(property.id, &after, settings) || !entry.promises(property.id, &before, settings)
+    })
+}
+
 impl Schedules {
     /// Creates the generator. It simulates the scenario to learn when and where notable events happen.
     #[must_use]
@@ -271,14 +280,15 @@ impl Schedules {
         }
         let rng = RandomStream::of(self.seed_for(number), RandomSource::Search, 13, 0);
         let mut draft = ScheduleBuilder::new(
-            schedule,
+            schedule.clone(),
             self.quorum_rule.clone(),
             rng,
             self.time_unit_us,
             self.election_timer,
         );
         add_disk_stalls(&mut draft);
-        draft.finish()
+        let stalled = draft.finish();
+        if keeps_guarantees(&schedule, &stalled) { stalled } else { schedule }
     }
 
     fn nth_without_new_stalls(&self, number: u64) -> Scenario {

@@ -58,7 +58,7 @@ impl<'a> Connectivity<'a> {
             run,
             needs_leader,
             nodes: NodeId::all(count).map(node).collect(),
-            faults: ActiveFaults::new(count),
+            faults: ActiveFaults::new(count).with_diskless_nodes(run.diskless_nodes()),
             servers: NodeSet::EMPTY,
         }
     }

@@ -360,7 +360,14 @@ pub fn record_caption(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> Ca
     let text = match record.detail() {
         RecordDetail::Because { rule } => {
             let Some(word) = spec.rules.get(usize::from(rule.code)) else { return Caption::default() };
-            let text = super::commands::describe_rule(record, run, lang).unwrap_or_default();
+            let mut text = super::commands::describe_rule(record, run, lang).unwrap_or_default();
+            if may_wait_for_disk(record, run) {
+                text.push_str(lang.marks().space);
+                text.push_str(&said!(
+                    lang,
+                    "Any reply that needs a disk write is held until the disk recovers."
+                ));
+            }
             let counts = word.args.iter().any(|(name, _)| ["threshold", "needed"].contains(name));
             let small = match counts && !run.plan().rule.phase_exprs().is_empty() {
                 true => said!(
@@ -376,11 +383,11 @@ pub fn record_caption(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> Ca
         RecordDetail::Crash { amnesia: true } => {
             said!(lang, "{me} crashes and loses all data on its disk.", me)
         }
-        RecordDetail::Crash { .. } if goes_down_by(Shutdown::Clean, record, run) => {
-            said!(lang, "{me} shuts down cleanly.", me)
-        }
         RecordDetail::Crash { .. } if goes_down_by(Shutdown::PowerLoss, record, run) => {
             said!(lang, "{me} loses power.", me)
+        }
+        RecordDetail::Crash { .. } if goes_down_by(Shutdown::Clean, record, run) => {
+            said!(lang, "{me} shuts down cleanly.", me)
         }
         RecordDetail::Crash { .. } => said!(lang, "{me} crashes.", me),
         RecordDetail::Boot
@@ -451,6 +458,16 @@ pub fn record_caption(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> Ca
         | RecordDetail::Level { .. } => return Caption::default(),
     };
     Caption { text, ..Caption::default() }
+}
+
+/// Returns whether a node applies a protocol rule during a disk stall without sending or deciding anything.
+fn may_wait_for_disk(record: &Record, run: &dyn SimulatedRun) -> bool {
+    let trace = run.trace();
+    run.has_stalled_writes(record.node, record.at())
+        && trace.place_of(record).is_some_and(|index| {
+            let mut rest = trace.event(trace.event_of(index)).iter().skip_while(|other| *other != record);
+            !rest.any(|other| matches!(other.kind, RecordKind::Send | RecordKind::Decide))
+        })
 }
 
 /// The sides of a partition: its groups, and all other nodes.

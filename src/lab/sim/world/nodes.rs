@@ -3,7 +3,7 @@
 use super::World;
 use crate::model::{
     Ballot, Command, Durable, Index, Inspection, LocalTime, NodeId, NodeSet, Protocol, RegisterVersion,
-    SignedVote,
+    RequestId, SignedVote,
 };
 use crate::quorum::Rule;
 use crate::sim::Reachability;
@@ -79,6 +79,11 @@ impl<P: Protocol> Nodes for World<P> {
 
     fn stalled_disks(&self) -> NodeSet {
         self.core.active_faults.stalled_disks().and(self.up())
+    }
+
+    fn is_reply_stalled(&self, node: NodeId, request: RequestId) -> bool {
+        self.core.active_faults.stalled_disks().contains(node)
+            && self.replicas[node.index()].pending_writes.holds_reply(request)
     }
 
     fn loses_all(&self) -> bool {

@@ -107,7 +107,10 @@ impl Eventually for PrimaryTimelyReplies {
         };
         witness.args.push(("primary", Arg::Nodes(primary)));
         witness.nodes = NodeSet::full(nodes.count()).minus(primary);
-        witness.text = if witness.nodes.is_empty() {
+        witness.text = if witness.nodes.is_empty() && !nodes.stalled_disks().is_empty() {
+            witness.args.push(("stalled", Arg::Nodes(nodes.stalled_disks())));
+            text!("{what} all nodes are in the primary component, but disk writes are stalled on {stalled}.")
+        } else if witness.nodes.is_empty() {
             text!("{what} all nodes are in the primary component, so the problem is not a missing quorum.")
         } else {
             witness.args.push(("down", Arg::Nodes(witness.nodes)));

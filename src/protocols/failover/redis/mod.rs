@@ -27,8 +27,8 @@ use super::disk::Disk;
 use super::replica::{Replica, redirect_or_reject};
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Ballot, Command, Input, Inspection, Key, LocalTime, NodeId, OutageCause, Protocol, Setup, Span,
-    Spec, WritePath,
+    self, Ballot, Command, Input, Inspection, Key, LocalTime, NodeId, NodeSet, OutageCause, Protocol, Setup,
+    Span, Spec, WritePath,
 };
 use sentinel::Sentinel;
 use spec::{Message, Office, SPEC, Set, Timer};
@@ -158,6 +158,10 @@ impl Protocol for Redis {
         let required_controllers = (sentinels, (sentinels.len() as u8 / 2 + 1).max(set.quorum as u8));
         let grace_period = server::lag_limit(set).unwrap_or_default();
         WritePath { required_controllers, grace_period, blocked_by: too_few.or(path.blocked_by), ..path }
+    }
+
+    fn diskless_nodes(config: &Config<Set>) -> NodeSet {
+        if config.settings.appendonly || config.settings.save { NodeSet::EMPTY } else { config.servers }
     }
 
     fn inspect(&self) -> Inspection<'_> {

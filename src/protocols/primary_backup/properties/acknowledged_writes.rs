@@ -1,7 +1,7 @@
 //! Checks that acknowledged writes are never lost.
 
 use crate::check::Property;
-use crate::model::{Arg, Command, Entry, Index, Log, NodeSet, PropertySpec, Witness};
+use crate::model::{Arg, Command, Entry, Index, Log, NodeId, NodeSet, PropertySpec, Value, Witness};
 use crate::sim::{Nodes, ObservedStep};
 
 /// Checks that every leader's log contains all entries that an earlier leader considered committed and may
@@ -11,6 +11,11 @@ use crate::sim::{Nodes, ObservedStep};
 #[derive(Clone, Debug, Hash, Default)]
 pub struct AcknowledgedWritesSurvive {
     acknowledged_prefix: Log,
+    /// The committed writes whose replies are waiting for a node's stalled disk.
+    stalled_writes: Vec<(NodeId, Index, Command)>,
+    /// The writes that were acknowledged after a stall. Their primary may have been replaced by then, and a retry may
+    /// have put them at another index.
+    late_writes: Vec<(Index, Command)>,
 }
 
 static DESCRIPTION: PropertySpec = PropertySpec {
@@ -24,12 +29,74 @@ fn is_request(entry: &Entry) -> bool {
     entry.command != Command::NOOP
 }
 
+/// Builds the witness for a write that the primary `node` is missing.
+fn missing_write(node: NodeId, value: Option<Value>, index: Index, holders: NodeSet) -> Witness {
+    Witness {
+        text: match holders.is_empty() {
+            true => text!(
+                "{node} is the primary but is missing the acknowledged write “{value}” at index \
+                 {index}. No node has this write."
+            ),
+            false => text!(
+                "{node} is the primary but is missing the acknowledged write “{value}” at index \
+                 {index}. The write exists only on {holders}."
+            ),
+        },
+        args: vec![
+            ("node", Arg::from(node)),
+            ("value", Arg::from(value)),
+            ("index", Arg::from(index)),
+            ("holders", Arg::Nodes(holders)),
+        ],
+        nodes: holders.or(NodeSet::only(node)),
+        cells: holders.or(NodeSet::only(node)).iter().map(|node| (node, index)).collect(),
+        quorums: None,
+    }
+}
+
+/// Returns whether a log contains a command, which is most likely at index `hint`.
+fn contains(log: &Log, hint: Index, command: Command) -> bool {
+    let is_at = |index: Index| log.get(index).is_some_and(|entry| entry.command == command);
+    is_at(hint) || log.first_index().through(log.last_index()).any(is_at)
+}
+
+impl AcknowledgedWritesSurvive {
+    /// Counts the stalled replies that have now been sent, and forgets those that were lost in a crash.
+    fn release_stalled_writes(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) {
+        for (node, index, command) in std::mem::take(&mut self.stalled_writes) {
+            if node != step.node || nodes.is_reply_stalled(node, command.request) {
+                self.stalled_writes.push((node, index, command));
+            } else if !step.booted {
+                self.late_writes.push((index, command));
+            }
+        }
+    }
+
+    /// Sets aside the committed writes whose replies are stalled, and returns the last committed index before them.
+    fn defer_stalled_writes(&mut self, nodes: &dyn Nodes, node: NodeId, log: &Log, commit: Index) -> Index {
+        let mut acknowledged = commit;
+        for index in (self.acknowledged_prefix.last_index() + 1).through(commit) {
+            if let Some(entry) = log.get(index)
+                && is_request(entry)
+                && nodes.is_reply_stalled(node, entry.command.request)
+            {
+                acknowledged = acknowledged.min(index.before());
+                if !self.stalled_writes.contains(&(node, index, entry.command)) {
+                    self.stalled_writes.push((node, index, entry.command));
+                }
+            }
+        }
+        acknowledged
+    }
+}
+
 impl Property for AcknowledgedWritesSurvive {
     fn word(&self) -> &'static PropertySpec {
         &DESCRIPTION
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) -> Option<Witness> {
+        self.release_stalled_writes(nodes, step);
         let now = nodes.inspect(step.node);
         let log = now.log.filter(|_| now.leads)?;
         let upto = self.acknowledged_prefix.last_index();
@@ -45,38 +112,27 @@ impl Property for AcknowledgedWritesSurvive {
                 .find(is_asked)
                 .unwrap_or(upto);
             let value = self.acknowledged_prefix.get(index).and_then(|entry| entry.command.op.value());
-            let had = |node: &crate::model::NodeId| {
+            let had = |node: &NodeId| {
                 nodes
                     .inspect(*node)
                     .log
                     .is_some_and(|log| log.chain(index) == self.acknowledged_prefix.chain(index))
             };
-            let holders: NodeSet = crate::model::NodeId::all(nodes.count()).filter(had).collect();
-            return Some(Witness {
-                text: match holders.is_empty() {
-                    true => text!(
-                        "{node} is the primary but is missing the acknowledged write “{value}” at index \
-                         {index}. No node has this write."
-                    ),
-                    false => text!(
-                        "{node} is the primary but is missing the acknowledged write “{value}” at index \
-                         {index}. The write exists only on {holders}."
-                    ),
-                },
-                args: vec![
-                    ("node", Arg::from(step.node)),
-                    ("value", Arg::from(value)),
-                    ("index", Arg::from(index)),
-                    ("holders", Arg::Nodes(holders)),
-                ],
-                nodes: holders.or(NodeSet::only(step.node)),
-                cells: holders.or(NodeSet::only(step.node)).iter().map(|node| (node, index)).collect(),
-                quorums: None,
-            });
+            let holders: NodeSet = NodeId::all(nodes.count()).filter(had).collect();
+            return Some(missing_write(step.node, value, index, holders));
         }
-        if now.commit > upto && log.get(now.commit).is_some_and(is_request) {
+        if let Some(&(index, command)) =
+            self.late_writes.iter().find(|(index, command)| !contains(log, *index, *command))
+        {
+            let has =
+                |node: &NodeId| nodes.inspect(*node).log.is_some_and(|log| contains(log, index, command));
+            let holders = NodeId::all(nodes.count()).filter(has).collect();
+            return Some(missing_write(step.node, command.op.value(), index, holders));
+        }
+        let commit = self.defer_stalled_writes(nodes, step.node, log, now.commit);
+        if commit > upto && log.get(commit).is_some_and(is_request) {
             log.iter_from(upto + 1)
-                .take((now.commit - upto) as usize)
+                .take((commit - upto) as usize)
                 .for_each(|entry| self.acknowledged_prefix.push(*entry));
         }
         None
