@@ -66,11 +66,7 @@ pub(crate) fn on_key_down(
         if within("input[type=number], input[type=text], input[type=search], textarea") {
             return KeyOutcome::Ignored;
         }
-        return match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
-            ("z", false) => dispatch_action(host, Action::Undo),
-            ("z", true) | ("y", false) => dispatch_action(host, Action::Redo),
-            _ => KeyOutcome::Ignored,
-        };
+        return handle_undo_shortcut(host, &key, event);
     }
     // A clicker still works after the teacher has typed a state.
     let is_clicker = mode == PageMode::Present && key.starts_with("Page") && within(".state-main");
@@ -148,6 +144,15 @@ pub(crate) fn on_key_down(
         }
         "Escape" => dispatch_action(host, Action::Select(Selection::Nothing)),
         "?" => KeyOutcome::ShowHelp,
+        _ => KeyOutcome::Ignored,
+    }
+}
+
+/// Undoes or redoes an edit if `key`, pressed with Ctrl or Command, is a shortcut for that.
+fn handle_undo_shortcut(host: &Host, key: &str, event: &KeyboardEvent) -> KeyOutcome {
+    match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
+        ("z", false) => dispatch_action(host, Action::Undo),
+        ("z", true) | ("y", false) => dispatch_action(host, Action::Redo),
         _ => KeyOutcome::Ignored,
     }
 }

@@ -13,7 +13,7 @@ use quorate::draw::TapTarget;
 use quorate::model::{Lang, Manner, NodeId, NodeSet, Text};
 use quorate::quorum::WEIGHT_MAX;
 use quorate::scenario::Parameter;
-use quorate::session::{Action, Intent, Session};
+use quorate::session::{Action, DisplayedRun, Intent, Session};
 use quorate::sim::{Health, NodeFrame};
 use quorate::tell::ExplanationTopic;
 use quorate::view::sequence::{MessageDetails, describe_event_rules};
@@ -137,13 +137,7 @@ fn menu_content(
         TapTarget::Node(id) => {
             let node = frame.nodes.get(id.index())?;
             choices.add_node_actions(node, &place.partition_groups);
-            let mut sub = names::role(spec, node, lang).to_owned();
-            if lab.layout().epoch.is_none_or(|name| !name.en.is_empty()) {
-                sub = format!("{sub} · {}", names::epoch(spec, node.epoch, lang));
-            }
-            if let Some(disk) = names::disk_status(lab.run().faults(), node, frame.at, lang) {
-                sub = format!("{sub} · {disk}");
-            }
+            let sub = node_subtitle(lab, node, lang);
             (host.node_name(id), sub, explanation(ExplanationTopic::Node(id)), Some(id))
         }
         TapTarget::Message(message) => {
@@ -219,6 +213,19 @@ fn menu_content(
         TapTarget::Wall | TapTarget::Votes(..) | TapTarget::Step(_) | _ => return None,
     };
     Some(MenuContent { title, subtitle: sub, explanation, actions: choices.actions, node })
+}
+
+/// Returns the subtitle of a node's menu: its role and, where they apply, its epoch and disk status.
+fn node_subtitle(lab: &DisplayedRun, node: &NodeFrame, lang: Lang) -> String {
+    let (frame, spec) = (lab.frame(), lab.run().spec());
+    let mut sub = names::role(spec, node, lang).to_owned();
+    if lab.layout().epoch.is_none_or(|name| !name.en.is_empty()) {
+        sub = format!("{sub} · {}", names::epoch(spec, node.epoch, lang));
+    }
+    if let Some(disk) = names::disk_status(lab.run().faults(), node, frame.at, lang) {
+        sub = format!("{sub} · {disk}");
+    }
+    sub
 }
 
 fn render_action_button(host: &Host, place: &ContextMenuAnchor, choice: &MenuAction) -> Html {

@@ -43,25 +43,7 @@ impl<'a> RunExplainer<'a> {
         let is_own = |outage: &&Outage| outage.shard == period.shard && outage.covers(period.from);
         let outage = self.summary.outages.iter().find(is_own)?;
         if outage.is_placeholder() {
-            let is_lasting = |explanation: &ExplanationDraft| {
-                explanation.blamed_faults.iter().all(|fault| fault.until.is_none())
-            };
-            let disturbed = self
-                .summary
-                .requests
-                .iter()
-                .rev()
-                .filter(|one| one.is_rejected_or_timed_out())
-                .take(EXAMINED_ROUNDS_MAX);
-            let failing = || disturbed.filter_map(|one| self.explain_request(one)).find(is_lasting);
-            let last = Period { from: period.until, ..*period };
-            let lack = || self.explain_outage_cause(&last, &self.blocking_faults_at_start(&last));
-            return self
-                .explain_extended_run()
-                .or_else(lack)
-                .or_else(failing)
-                .or_else(|| self.explain_abandoned_lease())
-                .or_else(|| self.explain_missed_deadline(period));
+            return self.explain_placeholder_outage(period);
         }
         let period = &self.period_after_last_repair(period);
         let (origin, mut faults) = self.faults_causing_outage(outage, period);
@@ -154,6 +136,28 @@ impl<'a> RunExplainer<'a> {
             .with_blamed_faults(&blamed);
         Some(ExplanationDraft { round_failure_clause: reason, ..explanation })
             .filter(|explanation| !explanation.clauses.is_empty())
+            .or_else(|| self.explain_missed_deadline(period))
+    }
+
+    /// Explains why a run ends stuck when its outage is only a placeholder.
+    fn explain_placeholder_outage(&self, period: &Period) -> Option<ExplanationDraft> {
+        let is_lasting = |explanation: &ExplanationDraft| {
+            explanation.blamed_faults.iter().all(|fault| fault.until.is_none())
+        };
+        let disturbed = self
+            .summary
+            .requests
+            .iter()
+            .rev()
+            .filter(|one| one.is_rejected_or_timed_out())
+            .take(EXAMINED_ROUNDS_MAX);
+        let failing = || disturbed.filter_map(|one| self.explain_request(one)).find(is_lasting);
+        let last = Period { from: period.until, ..*period };
+        let lack = || self.explain_outage_cause(&last, &self.blocking_faults_at_start(&last));
+        self.explain_extended_run()
+            .or_else(lack)
+            .or_else(failing)
+            .or_else(|| self.explain_abandoned_lease())
             .or_else(|| self.explain_missed_deadline(period))
     }
 

@@ -511,17 +511,7 @@ impl Session {
                 narrator.restart_caption_timer(&displayed.scenario, &*displayed.run);
                 self.play();
             }
-            Action::LeaveGoal if self.active_goal.is_some() => {
-                self.playback.playing = false;
-                self.leave_goal();
-                self.when_computed(|session| {
-                    let (narrator, displayed) = session.narrator_and_run_mut();
-                    if let Some(to) = narrator.move_by(0, displayed) {
-                        narrator.caption_remaining_ms = 0.0;
-                        session.move_playhead(to);
-                    }
-                });
-            }
+            Action::LeaveGoal if self.active_goal.is_some() => self.return_from_goal_to_story(),
             Action::LeaveGoal => {}
             Action::Answer(choice) => {
                 let (narrator, displayed) = self.narrator_and_run_mut();
@@ -560,6 +550,19 @@ impl Session {
             Action::Look(side) => self.set_focus(side),
         }
         None
+    }
+
+    /// Pauses, leaves the active goal, and moves the playhead to the current narration step once the run is computed.
+    fn return_from_goal_to_story(&mut self) {
+        self.playback.playing = false;
+        self.leave_goal();
+        self.when_computed(|session| {
+            let (narrator, displayed) = session.narrator_and_run_mut();
+            if let Some(to) = narrator.move_by(0, displayed) {
+                narrator.caption_remaining_ms = 0.0;
+                session.move_playhead(to);
+            }
+        });
     }
 
     /// Advances the session by `wall_ms` of wall-clock time. It computes while `in_time` returns true, and then

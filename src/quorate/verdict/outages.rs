@@ -235,19 +235,18 @@ pub(super) fn find_outages(
         outages.extend(own.iter().filter_map(|outage| outage.clipped_to(window.from, end, run)));
     }
     if ends_stuck && end == run.computed() && outages.iter().all(|outage| outage.end_event.is_some()) {
-        let state = state(end);
-        let lacking = shards.iter().find_map(|shard| Some((*shard, state.outage_cause(*shard)?)));
-        let hindered = || (shards[0], state.degradation_cause(&shards).unwrap_or(OutageCause::Other));
-        let (shard, cause) = lacking.unwrap_or_else(hindered);
-        outages.push(Outage::from_failed_requests(
-            shard,
-            (Time(end.0 - PLACEHOLDER_OUTAGE_LENGTH.0), end),
-            cause,
-            run,
-        ));
+        outages.push(placeholder_outage(run, &state(end), &shards, end));
     }
     outages.sort_by_cached_key(|outage| outage.start_time().0);
     outages
+}
+
+/// Returns the short outage that marks a run as stuck at `end`. `state` is the connectivity at that time.
+fn placeholder_outage(run: &dyn SimulatedRun, state: &Connectivity, shards: &[NodeSet], end: Time) -> Outage {
+    let lacking = shards.iter().find_map(|shard| Some((*shard, state.outage_cause(*shard)?)));
+    let hindered = || (shards[0], state.degradation_cause(shards).unwrap_or(OutageCause::Other));
+    let (shard, cause) = lacking.unwrap_or_else(hindered);
+    Outage::from_failed_requests(shard, (Time(end.0 - PLACEHOLDER_OUTAGE_LENGTH.0), end), cause, run)
 }
 
 /// Returns whether the outage is a permanent coordinator crash that no write has encountered yet. If the cluster is

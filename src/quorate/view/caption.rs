@@ -404,30 +404,7 @@ pub fn record_caption(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> Ca
         RecordDetail::Fault { which, opens } => {
             let fault = run.faults().get(which).filter(|_| has_caption(record, run));
             let Some(fault) = fault else { return Caption::default() };
-            let is_partitioning = |other: &FaultSpec| {
-                matches!(other.kind, FaultType::Partition { .. })
-                    && other.from < record.at()
-                    && other.lasts_at(record.at())
-            };
-            match (&fault.kind, opens) {
-                (FaultType::Loss { ppm }, true) if run.plan().network.fifo => {
-                    said!(
-                        lang,
-                        "The network starts dropping {percent}% of packets. TCP retransmits them, so \
-                         messages arrive late.",
-                        percent = f64::from(*ppm) / 1e4
-                    )
-                }
-                (FaultType::Partition { .. }, false) if run.faults().iter().any(is_partitioning) => {
-                    said!(lang, "One network fault ends, but the network is still partitioned.")
-                }
-                (FaultType::DiskStall { node }, false)
-                    if run.faults().iter().any(|other| other.stalls_disk(*node, record.at())) =>
-                {
-                    said!(lang, "One fault ends, but the disk on {node} is still stalled.", node)
-                }
-                (kind, ..) => describe_fault(kind, opens, run.rule().nodes(), lang),
-            }
+            describe_fault_in_run(fault, opens, record, run, lang)
         }
         RecordDetail::Change { which, by_log } => {
             let Some(change) = run.plan().changes.get(which) else { return Caption::default() };
@@ -458,6 +435,40 @@ pub fn record_caption(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> Ca
         | RecordDetail::Level { .. } => return Caption::default(),
     };
     Caption { text, ..Caption::default() }
+}
+
+/// Describes the start or end of a fault at `record`, taking the run's network and other faults into account.
+fn describe_fault_in_run(
+    fault: &FaultSpec,
+    opens: bool,
+    record: &Record,
+    run: &dyn SimulatedRun,
+    lang: Lang,
+) -> String {
+    let is_partitioning = |other: &FaultSpec| {
+        matches!(other.kind, FaultType::Partition { .. })
+            && other.from < record.at()
+            && other.lasts_at(record.at())
+    };
+    match (&fault.kind, opens) {
+        (FaultType::Loss { ppm }, true) if run.plan().network.fifo => {
+            said!(
+                lang,
+                "The network starts dropping {percent}% of packets. TCP retransmits them, so \
+                 messages arrive late.",
+                percent = f64::from(*ppm) / 1e4
+            )
+        }
+        (FaultType::Partition { .. }, false) if run.faults().iter().any(is_partitioning) => {
+            said!(lang, "One network fault ends, but the network is still partitioned.")
+        }
+        (FaultType::DiskStall { node }, false)
+            if run.faults().iter().any(|other| other.stalls_disk(*node, record.at())) =>
+        {
+            said!(lang, "One fault ends, but the disk on {node} is still stalled.", node)
+        }
+        (kind, ..) => describe_fault(kind, opens, run.rule().nodes(), lang),
+    }
 }
 
 /// Returns whether a node applies a protocol rule during a disk stall without sending or deciding anything.

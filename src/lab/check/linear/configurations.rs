@@ -396,18 +396,8 @@ impl CandidateStates {
                 return;
             }
             let mut is_explained = false;
-            let at = match &configuration.call_statuses[pending_index] {
-                PendingCallStatus::NotApplied(seen) => {
-                    let fits = seen.iter().filter(|(answer, _)| object.agrees(operation, response, *answer));
-                    // Prefer a response with a known value, because it adds no assumption about the state.
-                    fits.min_by_key(|(answer, _)| Object::revealed_value(*answer, response).is_some())
-                        .copied()
-                }
-                PendingCallStatus::Unconstrained => object
-                    .is_possible_response(operation, response)
-                    .then_some((response, LinearizationPosition::AfterStep(LinearizationTree::ROOT))),
-                PendingCallStatus::Applied(_) => None,
-            };
+            let status = &configuration.call_statuses[pending_index];
+            let at = Self::find_matching_response(object, status, operation, response);
             if let Some((seen, at)) = at {
                 let mut explained = configuration.clone();
                 explained.linearization_path_id =
@@ -463,5 +453,26 @@ impl CandidateStates {
             }
         }
         self.complete_call(pending_index, found.candidates);
+    }
+
+    /// Returns a response that agrees with `response` and that the operation could have received without visibly
+    /// changing the state, together with its position in the linearization.
+    fn find_matching_response(
+        object: &Object,
+        status: &PendingCallStatus,
+        operation: ObjectOperation,
+        response: ObjectResponse,
+    ) -> Option<(ObjectResponse, LinearizationPosition)> {
+        match status {
+            PendingCallStatus::NotApplied(seen) => {
+                let fits = seen.iter().filter(|(answer, _)| object.agrees(operation, response, *answer));
+                // Prefer a response with a known value, because it adds no assumption about the state.
+                fits.min_by_key(|(answer, _)| Object::revealed_value(*answer, response).is_some()).copied()
+            }
+            PendingCallStatus::Unconstrained => object
+                .is_possible_response(operation, response)
+                .then_some((response, LinearizationPosition::AfterStep(LinearizationTree::ROOT))),
+            PendingCallStatus::Applied(_) => None,
+        }
     }
 }

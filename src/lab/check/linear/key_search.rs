@@ -325,21 +325,7 @@ impl SingleKeySearch {
         }
         // In a tie, invocations come before returns, so that the operations overlap.
         times.sort_unstable();
-        let (mut event_times, mut return_positions, mut turn) =
-            (vec![0; completed_calls.len() * 2 + 1], vec![0; completed_calls.len()], 0);
-        let mut duplicates = BTreeMap::new();
-        for (time, is_return, number) in &times {
-            if *is_return {
-                return_positions[*number as usize] = turn;
-                turn += 1;
-                let CompletedCall { process, key, operation: doing, response, .. } =
-                    completed_calls[*number as usize];
-                let process = if owned { process } else { 0 };
-                completed_calls[*number as usize].previous_duplicate =
-                    duplicates.insert((process, key, doing, response), *number);
-            }
-            event_times[event_entry(*number, *is_return) as usize] = *time;
-        }
+        let (event_times, return_positions) = Self::index_events(&times, &mut completed_calls, owned);
         let suffix_min_invoke_times = Self::earliest_calls(&event_times, completed_calls.len());
         let returns = times.iter().filter(|(_, is_return, _)| *is_return);
         let mut returns = returns.map(|(_, _, number)| (*number, completed_calls[*number as usize].op_index));
@@ -365,6 +351,31 @@ impl SingleKeySearch {
             last_undone: None,
             uncharged_work: 0,
         }
+    }
+
+    /// Links each completed call to its previous duplicate, and returns the time of each event and each call's
+    /// position in the order of returns. `times` lists the sorted events as (time, is a return, call number).
+    fn index_events(
+        times: &[(u64, bool, u32)],
+        completed_calls: &mut [CompletedCall],
+        depends_on_caller: bool,
+    ) -> (Vec<u64>, Vec<u32>) {
+        let (mut event_times, mut return_positions, mut turn) =
+            (vec![0; completed_calls.len() * 2 + 1], vec![0; completed_calls.len()], 0);
+        let mut duplicates = BTreeMap::new();
+        for (time, is_return, number) in times {
+            if *is_return {
+                return_positions[*number as usize] = turn;
+                turn += 1;
+                let CompletedCall { process, key, operation: doing, response, .. } =
+                    completed_calls[*number as usize];
+                let process = if depends_on_caller { process } else { 0 };
+                completed_calls[*number as usize].previous_duplicate =
+                    duplicates.insert((process, key, doing, response), *number);
+            }
+            event_times[event_entry(*number, *is_return) as usize] = *time;
+        }
+        (event_times, return_positions)
     }
 
     /// Returns whether an operation that never returned could explain the reply to another one.

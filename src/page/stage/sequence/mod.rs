@@ -15,7 +15,7 @@ use crate::controls::icons::{Icon, icon};
 use crate::host::{ContextMenuAnchor, Host, SequenceProps};
 use crate::platform::dom;
 use crashes::CrashSlider;
-use quorate::draw::TapTarget;
+use quorate::draw::{SequenceDrawing, TapTarget};
 use quorate::model::Text;
 use quorate::session::{Action, Selection, Session};
 use quorate::tell::ExplanationTopic;
@@ -198,19 +198,31 @@ fn SequenceView(props: &SequenceProps) -> Html {
                 if !sequence.wraps() {
                     <svg class="sq-names" aria-hidden="true"><g transform={scale.clone()}>{ render_shape(sequence.draw_lane_names()) }</g></svg>
                 }
-                <div class="sq-foot">
-                    <svg aria-hidden="true"><g transform={scale}>{ render_shape(sequence.draw_legend()) }</g></svg>
-                    if !sequence.wraps() {
-                        { jump_button(&hands, words::SCROLL_TO_START, Icon::SkipToFirst, strip.is_at_start(), false) }
-                        { jump_button(&hands, words::SCROLL_TO_NOW, Icon::SkipToLast, strip.follows_playhead(), true) }
-                    }
-                </div>
+                { render_footer(&hands, &strip, sequence, scale) }
                 <ol class="unseen" aria-label={words::ROUNDS.get(*lang)}>
                     { for drawing.spoken.iter().map(|line| html! { <li>{ line }</li> }) }
                 </ol>
             </div>
             <div class="pic-over">{ for menu }</div>
         </>
+    }
+}
+
+/// Renders the legend and, if the diagram scrolls, the buttons that jump to either end. `scale` is an SVG transform.
+fn render_footer(
+    hands: &SequenceHandlers,
+    viewport: &SequenceViewport,
+    sequence: &SequenceDrawing,
+    scale: String,
+) -> Html {
+    html! {
+        <div class="sq-foot">
+            <svg aria-hidden="true"><g transform={scale}>{ render_shape(sequence.draw_legend()) }</g></svg>
+            if !sequence.wraps() {
+                { jump_button(hands, words::SCROLL_TO_START, Icon::SkipToFirst, viewport.is_at_start(), false) }
+                { jump_button(hands, words::SCROLL_TO_NOW, Icon::SkipToLast, viewport.follows_playhead(), true) }
+            }
+        </div>
     }
 }
 

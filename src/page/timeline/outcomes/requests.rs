@@ -170,19 +170,7 @@ impl OutcomeRowPainter<'_> {
                     style < if is_live { RequestStyle::Pending } else { RequestStyle::Succeeded }
                         && !is_crowded
                 });
-            let value = request
-                .operation
-                .command
-                .op
-                .value()
-                .map(|value| self.host.value_name(value))
-                .filter(|value| value.len() < 3);
-            let letter = value.unwrap_or_else(|| if request.is_write() { "" } else { "R" }.to_owned());
-            let mut label = Shape::words("request-value", (x, y - 0.5), letter);
-            if label.text.chars().count() > 1 {
-                label =
-                    label.with("textLength", round(1.4 * radius)).with("lengthAdjust", "spacingAndGlyphs");
-            }
+            let label = self.draw_marker_label(request, (x, y), radius);
             let shapes = [style.marker_shape((x, y), radius), label];
             group_with_tooltip(
                 class,
@@ -208,6 +196,23 @@ impl OutcomeRowPainter<'_> {
             ("", text!("Requests"))
         };
         self.accessible_row(class, title.get(lang), items, shapes)
+    }
+
+    /// Draws the text inside a request's marker: its value if that is short, or "R" for a read.
+    fn draw_marker_label(&self, request: &RequestSummary, (x, y): (f64, f64), radius: f64) -> Shape {
+        let value = request
+            .operation
+            .command
+            .op
+            .value()
+            .map(|value| self.host.value_name(value))
+            .filter(|value| value.len() < 3);
+        let letter = value.unwrap_or_else(|| if request.is_write() { "" } else { "R" }.to_owned());
+        let mut label = Shape::words("request-value", (x, y - 0.5), letter);
+        if label.text.chars().count() > 1 {
+            label = label.with("textLength", round(1.4 * radius)).with("lengthAdjust", "spacingAndGlyphs");
+        }
+        label
     }
 
     /// Returns an x coordinate for each visible request, shifted so that no marks overlap. The list is empty if the run

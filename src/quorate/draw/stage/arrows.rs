@@ -104,44 +104,7 @@ impl MessageLayer {
             && scene.quorums.is_just_completed
             && matches!(scene.side_panel, SceneSidePanel::Logs(_) | SceneSidePanel::ChosenValue(_));
         let font_size = (places.sizes.font - 1.0).max(FONT_SIZE_MIN);
-        let message = |from: NodeId, to: NodeId, fact: &Fact, visible_during: (Time, Time), motion| {
-            let tone = spec.messages.get(usize::from(fact.code)).map(|word| word.tone);
-            let (curve, ink, text) = (
-                route_between_nodes(places, from, to),
-                message_colour(spec, fact),
-                words.message_label(from, fact),
-            );
-            // A figure leaves the empty entries out of its logs.
-            let hides_empty =
-                matches!(&scene.side_panel, SceneSidePanel::Logs(table) if !table.is_aligned_by_index);
-            let text =
-                if hides_empty { text.trim_end_matches(EMPTY_SYMBOL).trim_end().to_owned() } else { text };
-            let is_lost = matches!(
-                motion,
-                MessageMotion::Dropped | MessageMotion::InFlight(InFlightMessage { lost: Some(_), .. })
-            );
-            let requester = &scene.nodes[if tone == Some(MessageTone::Yes) { to } else { from }.index()];
-            let is_of_rival = requester.is_rival_candidate
-                && ink == MessageColour::Hue(words.epoch_hue(frame.nodes[requester.id.index()].epoch));
-            let is_shown = |node| sight.shown.is_empty() || sight.shown.contains(node);
-            // Of several equal votes or refusals, the one that was just sent gets the label.
-            let is_news = !scene.shows_epochs_and_votes || visible_during.0 == frame.at;
-            MessageArrow {
-                curve,
-                colour: if is_of_rival { MessageColour::Hue(requester.hue) } else { ink },
-                is_in_caption: motion == MessageMotion::Arrived || sight.shown.contains(from) && is_news,
-                is_faint: !is_shown(from) && !is_shown(to) && !is_lost && motion != MessageMotion::Arrived,
-                text,
-                label: None,
-                is_stacked: false,
-                visible_ranges: Vec::new(),
-                font_size,
-                is_reply: matches!(tone, Some(MessageTone::Yes | MessageTone::No)),
-                is_lost,
-                visible_during,
-                motion,
-            }
-        };
+        let message = Self::arrow_builder(words, sight, scene, places, font_size);
         let notable_flights = || {
             frame.flights.iter().filter(|flight| message_colour(spec, &flight.brief) != MessageColour::Grey)
         };
@@ -212,6 +175,55 @@ impl MessageLayer {
             all.push(arrow);
         }
         self.arrows = all;
+    }
+
+    /// Returns a function that routes, colours and labels the arrow of a message between two nodes.
+    fn arrow_builder(
+        words: &SceneFormatter,
+        sight: &DiagramInput,
+        scene: &Scene,
+        places: &ScenePositions,
+        font_size: f64,
+    ) -> impl Fn(NodeId, NodeId, &Fact, (Time, Time), MessageMotion) -> MessageArrow {
+        let (frame, spec) = (sight.frame, words.spec);
+        move |from: NodeId, to: NodeId, fact: &Fact, visible_during: (Time, Time), motion| {
+            let tone = spec.messages.get(usize::from(fact.code)).map(|word| word.tone);
+            let (curve, ink, text) = (
+                route_between_nodes(places, from, to),
+                message_colour(spec, fact),
+                words.message_label(from, fact),
+            );
+            // A figure leaves the empty entries out of its logs.
+            let hides_empty =
+                matches!(&scene.side_panel, SceneSidePanel::Logs(table) if !table.is_aligned_by_index);
+            let text =
+                if hides_empty { text.trim_end_matches(EMPTY_SYMBOL).trim_end().to_owned() } else { text };
+            let is_lost = matches!(
+                motion,
+                MessageMotion::Dropped | MessageMotion::InFlight(InFlightMessage { lost: Some(_), .. })
+            );
+            let requester = &scene.nodes[if tone == Some(MessageTone::Yes) { to } else { from }.index()];
+            let is_of_rival = requester.is_rival_candidate
+                && ink == MessageColour::Hue(words.epoch_hue(frame.nodes[requester.id.index()].epoch));
+            let is_shown = |node| sight.shown.is_empty() || sight.shown.contains(node);
+            // Of several equal votes or refusals, the one that was just sent gets the label.
+            let is_news = !scene.shows_epochs_and_votes || visible_during.0 == frame.at;
+            MessageArrow {
+                curve,
+                colour: if is_of_rival { MessageColour::Hue(requester.hue) } else { ink },
+                is_in_caption: motion == MessageMotion::Arrived || sight.shown.contains(from) && is_news,
+                is_faint: !is_shown(from) && !is_shown(to) && !is_lost && motion != MessageMotion::Arrived,
+                text,
+                label: None,
+                is_stacked: false,
+                visible_ranges: Vec::new(),
+                font_size,
+                is_reply: matches!(tone, Some(MessageTone::Yes | MessageTone::No)),
+                is_lost,
+                visible_during,
+                motion,
+            }
+        }
     }
 
     /// Returns the arrival record and the content of the message from another node that caused the displayed event.

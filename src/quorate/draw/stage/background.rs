@@ -182,29 +182,7 @@ impl DrawingBuilder<'_> {
             ));
             self.drawing.spoken.push(title);
         }
-        for (note, node) in &quorums.notes {
-            // A note about the whole cluster goes next to the logs, or among the nodes if there are no logs.
-            let all = NodeSet::full(self.scene.nodes.len());
-            let foot = self.site_boxes(all).into_iter().reduce(Rect::union).filter(|_| self.scene.is_figure);
-            let middle = Rect::from_centre(
-                foot.map_or(self.centre_of_nodes(all), |area| (area.x, area.bottom())),
-                (0.0, 0.0),
-            );
-            let (class, anchor, shrink_cost) = match node {
-                Some(node) => ("of-node failed", self.positions.node_bounds(*node), COVER_LINE_COST),
-                None => ("of-cluster failed", self.positions.side_panel.unwrap_or(middle), COVER_BORDER_COST),
-            };
-            let anchors = [(anchor.expanded(5.0), node.is_some_and(|node| self.positions.is_round(node)))];
-            let cost = |area: &Rect| (area.x - anchor.x).abs() / 10.0;
-            let request = PlacementRequest {
-                shrink_cost,
-                extra_cost: &cost,
-                has_callout: node.is_some(),
-                ..PlacementRequest::near(&anchors)
-            };
-            labels.extend(self.draw_caption(class, note, "", &request));
-            self.drawing.spoken.push(note.clone());
-        }
+        self.draw_quorum_notes(&mut labels);
         for quorum in quorums.shown.iter().rev() {
             let marks = lang.marks();
             self.drawing.spoken.push(format!(
@@ -240,6 +218,34 @@ impl DrawingBuilder<'_> {
             self.drawing.spoken.push(remark.clone());
         }
         (Shape::group("sc-quorums", shapes), Shape::group("sc-captions", labels))
+    }
+
+    /// Adds a caption to `labels` for each failure note about a node or the whole cluster.
+    fn draw_quorum_notes(&mut self, labels: &mut Vec<Shape>) {
+        let quorums = &self.scene.quorums;
+        for (note, node) in &quorums.notes {
+            // A note about the whole cluster goes next to the logs, or among the nodes if there are no logs.
+            let all = NodeSet::full(self.scene.nodes.len());
+            let foot = self.site_boxes(all).into_iter().reduce(Rect::union).filter(|_| self.scene.is_figure);
+            let middle = Rect::from_centre(
+                foot.map_or(self.centre_of_nodes(all), |area| (area.x, area.bottom())),
+                (0.0, 0.0),
+            );
+            let (class, anchor, shrink_cost) = match node {
+                Some(node) => ("of-node failed", self.positions.node_bounds(*node), COVER_LINE_COST),
+                None => ("of-cluster failed", self.positions.side_panel.unwrap_or(middle), COVER_BORDER_COST),
+            };
+            let anchors = [(anchor.expanded(5.0), node.is_some_and(|node| self.positions.is_round(node)))];
+            let cost = |area: &Rect| (area.x - anchor.x).abs() / 10.0;
+            let request = PlacementRequest {
+                shrink_cost,
+                extra_cost: &cost,
+                has_callout: node.is_some(),
+                ..PlacementRequest::near(&anchors)
+            };
+            labels.extend(self.draw_caption(class, note, "", &request));
+            self.drawing.spoken.push(note.clone());
+        }
     }
 
     /// Returns the boxes of the sites that together contain exactly `nodes`, or an empty list if `nodes` is not a

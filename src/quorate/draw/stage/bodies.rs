@@ -310,6 +310,13 @@ impl DrawingBuilder<'_> {
             }));
         }
         y += if actor.step_progress.is_some() { sizes.row_height } else { 0.0 };
+        self.draw_card_rows(actor, &inner, y, &mut shapes);
+        shapes
+    }
+
+    /// Adds a card's rows and their progress bars to `shapes`, from `y` downwards. `inner` is the card's content area.
+    fn draw_card_rows(&self, actor: &SceneNode, inner: &Rect, mut y: f64, shapes: &mut Vec<Shape>) {
+        let sizes = self.positions.sizes;
         for line in visible_rows(
             &actor.card_rows,
             self.positions.card_rows_max.saturating_sub(actor.step_progress.is_some().into()),
@@ -337,7 +344,6 @@ impl DrawingBuilder<'_> {
                 y += sizes.progress_bar_height;
             }
         }
-        shapes
     }
 
     /// Draws a card row with its label on the left and its chips on the right. If they would overlap, both shrink,

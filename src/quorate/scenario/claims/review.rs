@@ -259,18 +259,21 @@ fn collect_results(
                 "solution",
                 unless(solved.contains(&number), StoryProblem::Unsolved),
                 words!("The goal is reached."),
-                goal.solution.validation_error(scenario, number).map_or_else(
-                    || words!("it is not reached"),
-                    |error| {
-                        LocalizedText::each(|lang| {
-                            error.sentence(lang).trim_end_matches(lang.marks().stop).to_owned()
-                        })
-                    },
-                ),
+                describe_solution_failure(scenario, goal, number),
             ));
         }
     }
     checked
+}
+
+/// Returns the reason to report if the solution of a story step does not reach its goal.
+fn describe_solution_failure(scenario: &Scenario, goal: &Goal, step_index: usize) -> LocalizedText {
+    goal.solution.validation_error(scenario, step_index).map_or_else(
+        || words!("it is not reached"),
+        |error| {
+            LocalizedText::each(|lang| error.sentence(lang).trim_end_matches(lang.marks().stop).to_owned())
+        },
+    )
 }
 
 /// Returns whether a run has at most [`TOLD_MAX`] trace records, so that it can be narrated, or checked against

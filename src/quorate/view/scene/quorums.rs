@@ -121,15 +121,7 @@ pub(super) fn build_quorums(
             !node_quorum_rule(words, &frame.nodes[node.index()]).voters().and(rule.voters()).is_empty()
         };
         let done: Vec<&CompletedQuorum> = all.iter().filter(|quorum| is_own(quorum.by)).collect();
-        let mut open: Vec<QuorumVotes> = frame
-            .nodes
-            .iter()
-            .filter(|node| is_own(node.id))
-            .filter_map(|node| pending_votes(words, frame, node))
-            .collect();
-        open.sort_by_cached_key(|votes| {
-            u64::from(u32::MAX - votes.epoch) << 8 | (200 - votes.members.len()) as u64
-        });
+        let open = forming_quorums(words, frame, is_own);
         // A quorum that spans a partition must have formed before that partition.
         let is_whole = |members: NodeSet| {
             sides.iter().all(|side| [NodeSet::EMPTY, members].contains(&side.nodes.and(members)))
@@ -186,6 +178,25 @@ pub(super) fn build_quorums(
         other.into_iter().chain([label_quorum(words, frame, &now)]).for_each(|quorum| out.add(quorum));
     }
     out
+}
+
+/// Returns the votes still being collected by the nodes that `is_own` accepts, ordered by highest epoch and then by
+/// most voters.
+fn forming_quorums(
+    words: &SceneFormatter,
+    frame: &Frame,
+    is_own: impl Fn(NodeId) -> bool,
+) -> Vec<QuorumVotes> {
+    let mut open: Vec<QuorumVotes> = frame
+        .nodes
+        .iter()
+        .filter(|node| is_own(node.id))
+        .filter_map(|node| pending_votes(words, frame, node))
+        .collect();
+    open.sort_by_cached_key(|votes| {
+        u64::from(u32::MAX - votes.epoch) << 8 | (200 - votes.members.len()) as u64
+    });
+    open
 }
 
 /// Returns whether the last complete quorum is still drawn, instead of one of the `open` ones that are being gathered.

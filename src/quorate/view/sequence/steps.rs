@@ -194,7 +194,8 @@ impl<'a> SequenceBuilder<'a> {
     }
 
     fn collect_items(&mut self) -> Vec<(usize, SequenceItem)> {
-        let (records, spec) = (&self.scope.records, self.formatter.spec);
+        use RecordKind::{Call, Return, Unheard};
+        let records = &self.scope.records;
         let mut all: Vec<(usize, u64, SequenceItem)> = Vec::new();
         all.extend(
             self.folds
@@ -232,27 +233,7 @@ impl<'a> SequenceBuilder<'a> {
                     .map(|(end, node)| (end, 3, SequenceItem::TallyEnd(place, node))),
             );
         }
-        use RecordKind::{Boot, Call, Change, Crash, Decide, Pause, Resume, Return, Role, Unheard};
-        let mut filter = RecordFilter::of(&[
-            Call,
-            Return,
-            Unheard,
-            Boot,
-            Crash,
-            Pause,
-            Resume,
-            Role,
-            RecordKind::Fault,
-            Change,
-        ]);
-        for (_, code) in
-            spec.rules.iter().zip(0..=u8::MAX).filter(|(rule, _)| spec.rule_note(rule.name).is_some())
-        {
-            filter = filter.and(RecordKind::Because, code);
-        }
-        if spec.byzantine.is_some() {
-            filter = filter.and(Decide, 0);
-        }
+        let filter = self.item_record_filter();
         let (mut last_arrivals, mut omitted) = (vec![0; self.roles.len()], Vec::new());
         self.trace.first(records.clone(), &filter, &mut |place, record| {
             let is_of_client = matches!(record.kind, Call | Return | Unheard);
@@ -298,6 +279,33 @@ impl<'a> SequenceBuilder<'a> {
         self.diagram.omits_retries |= !omitted.is_empty();
         all.sort_by_cached_key(|(record, rank, _)| (*record as u64) << 3 | rank);
         all.into_iter().map(|(record, _, item)| (record, item)).collect()
+    }
+
+    /// Returns the filter for records that may be drawn on their own, outside any message or round.
+    fn item_record_filter(&self) -> RecordFilter {
+        use RecordKind::{Boot, Call, Change, Crash, Decide, Pause, Resume, Return, Role, Unheard};
+        let spec = self.formatter.spec;
+        let mut filter = RecordFilter::of(&[
+            Call,
+            Return,
+            Unheard,
+            Boot,
+            Crash,
+            Pause,
+            Resume,
+            Role,
+            RecordKind::Fault,
+            Change,
+        ]);
+        for (_, code) in
+            spec.rules.iter().zip(0..=u8::MAX).filter(|(rule, _)| spec.rule_note(rule.name).is_some())
+        {
+            filter = filter.and(RecordKind::Because, code);
+        }
+        if spec.byzantine.is_some() {
+            filter = filter.and(Decide, 0);
+        }
+        filter
     }
 
     pub(super) fn is_folded(&self, record: usize) -> bool {

@@ -130,15 +130,9 @@ impl SequenceFigure {
             steps[*step].is_quiescent || *step > 0 && steps[step - 1].divider == Some(Divider::Omission)
         };
         // Omit the cluster's start-up if it finishes before the first fault, action or request that the author set up.
-        let faults = run.faults().iter().map(|fault| fault.from).filter(|from| *from > Time(0));
-        let call = trace.of_kind(RecordKind::Call).next().map(|(_, call)| call.at());
-        let actions =
-            scenario.interventions.iter().filter(|action| !matches!(action, ManualAction::PutOff { .. }));
-        // If the clients are nodes, manual actions before their first request only set up the servers.
-        let actions = actions.filter(|_| call.is_none() || !has_client_nodes(&words));
-        let staged = faults.chain(actions.filter_map(|action| action.at())).chain(call);
+        let staged = Self::first_authored_event_time(scenario, run, &words);
         if let Some(staged) =
-            staged.min().map(|first| first.min(first_note.unwrap_or(first))).filter(|_| since.is_none())
+            staged.map(|first| first.min(first_note.unwrap_or(first))).filter(|_| since.is_none())
             && let Some(next) = steps.iter().position(|step| step.at >= staged && step.divider.is_none())
             && let Some(quiet) = (0..=next).rfind(is_quiet).map(|step| &steps[step])
         {
@@ -185,6 +179,21 @@ impl SequenceFigure {
             own.main_events_outline = Some(outline);
         }
         own
+    }
+
+    /// Returns the time of the first fault, action or request that the author set up.
+    fn first_authored_event_time(
+        scenario: &Scenario,
+        run: &dyn SimulatedRun,
+        words: &SceneFormatter,
+    ) -> Option<Time> {
+        let faults = run.faults().iter().map(|fault| fault.from).filter(|from| *from > Time(0));
+        let call = run.trace().of_kind(RecordKind::Call).next().map(|(_, call)| call.at());
+        let actions =
+            scenario.interventions.iter().filter(|action| !matches!(action, ManualAction::PutOff { .. }));
+        // If the clients are nodes, manual actions before their first request only set up the servers.
+        let actions = actions.filter(|_| call.is_none() || !has_client_nodes(words));
+        faults.chain(actions.filter_map(|action| action.at())).chain(call).min()
     }
 
     /// Returns the time at which the diagram is complete and playback stops.
