@@ -1,5 +1,5 @@
 //! The protocols, one per folder. Begin with [`vote`], the simplest. The [`catalogue`] lists them all; `locking`,
-//! `byzantine`, `inside` and `sent_on` are shared by several.
+//! `byzantine`, `inside` and `redirects` are shared by several.
 
 pub use quorate_lab::{check, explore, machines, model, quorum, sim};
 

@@ -21,7 +21,7 @@ impl XtaskError {
         Self(message.into())
     }
 
-    /// Returns a `map_err` closure that prefixes an I/O error with `context`, such as "Cannot read X".
+    /// Returns a `map_err` closure that prefixes an I/O error with `what`, such as "Cannot read X".
     pub fn io(what: impl fmt::Display) -> impl FnOnce(io::Error) -> Self {
         move |error| Self(format!("{what}: {error}."))
     }

@@ -8,7 +8,7 @@
 //! `cargo bench --manifest-path benches/peers/Cargo.toml`
 
 use criterion::{Criterion, Throughput};
-use quorate::explore::{Constants, Explorer, Limits, Progress, model};
+use quorate::explore::{Constants, Explorer, Limits, ExplorationStatus, model};
 use stateright::actor::{Actor, ActorModel, Id, Network, Out};
 use stateright::{Checker, Expectation, Model};
 use std::borrow::Cow;
@@ -129,7 +129,7 @@ fn quorate() -> (u64, u64) {
     let constants = Constants::read(synod, &text, &[]).expect("constants");
     let limits = Limits { go_on: true, ..Limits::default() };
     let mut explorer = Explorer::new(synod.build(&constants).expect("a system"), limits);
-    while explorer.advance(1 << 16) == Progress::Running {}
+    while explorer.advance(1 << 16) == ExplorationStatus::Running {}
     assert_eq!(explorer.violation(), None, "at most one value");
     (explorer.counts().distinct, explorer.counts().generated)
 }

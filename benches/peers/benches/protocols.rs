@@ -10,14 +10,14 @@ use criterion::{BenchmarkId, Criterion, Throughput};
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{Span, SpanRange};
 use quorate::scenario::{Scenario, find};
-use quorate::sim::{Cluster, Kind, Pace, Progress};
+use quorate::sim::{SimulatedRun, RecordKind, Pace, Progress};
 
 /// The simulated duration of each run.
 const DURATION: Span = Span::ms(10_000);
 
 /// The default scenario of a protocol, undisturbed and busy.
 fn busy(entry: &Entry) -> Scenario {
-    let mut scenario = find(entry.scenarios[0].0).expect("a default scenario").alone();
+    let mut scenario = find(entry.scenarios[0].0).expect("a default scenario").without_second_run();
     scenario.duration = DURATION;
     scenario.faults.clear();
     scenario.changes.clear();
@@ -30,7 +30,7 @@ fn busy(entry: &Entry) -> Scenario {
     scenario
 }
 
-fn run(scenario: &Scenario) -> Box<dyn Cluster> {
+fn run(scenario: &Scenario) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     while run.advance(1 << 20) == Progress::Running {}
     run
@@ -43,7 +43,7 @@ fn main() {
         let done = run(&scenario);
         let commands = done.history().operations().iter().filter(|operation| operation.returned.is_some());
         let sent = done.trace().records().iter();
-        let sent = sent.filter(|record| record.kind == Kind::Send && record.node != record.peer);
+        let sent = sent.filter(|record| record.kind == RecordKind::Send && record.node != record.peer);
         let counts = [("commands", commands.count() as u64), ("messages", sent.count() as u64)];
         let mut group = criterion.benchmark_group(entry.spec.id);
         for (what, count) in counts {

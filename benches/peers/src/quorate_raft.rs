@@ -3,11 +3,11 @@
 use crate::engine::{Command, Engine, Out, Random, TICK};
 use crate::loads;
 use quorate::model::{
-    ClientId, Context, Effects, Entry, Index, Input, Key, LocalTime, NodeId, Op, Outcome, Protocol,
-    RequestId, SpanRange, TimerKind, Turn, Value,
+    ClientId, CausalContext, Effects, Entry, Index, Input, Key, LocalTime, NodeId, Op, Outcome, Protocol,
+    RequestId, SpanRange, TimerKind, StepContext, Value,
 };
 use quorate::protocols::raft::{self, Message, Raft, Timer};
-use quorate::sim::{Executor, carry_out};
+use quorate::sim::{Executor, apply_effects};
 use std::sync::Arc;
 
 pub struct QuorateRaft {
@@ -30,7 +30,7 @@ struct Host {
 impl QuorateRaft {
     fn input(&mut self, input: Input<Raft>) {
         let (me, now) = (self.me, LocalTime(self.host.now));
-        self.node.step(input, &mut Turn { me, config: &self.config, now, out: &mut self.effects });
+        self.node.step(input, &mut StepContext { me, config: &self.config, now, out: &mut self.effects });
     }
 }
 
@@ -42,8 +42,8 @@ impl Engine for QuorateRaft {
         let mut effects = Effects::default();
         let disk = raft::Durable::default();
         let me = NodeId::at(id);
-        let turn = &mut Turn { me, config: &config, now: LocalTime(0), out: &mut effects };
-        let node = Raft::boot(disk.clone(), turn);
+        let ctx = &mut StepContext { me, config: &config, now: LocalTime(0), out: &mut effects };
+        let node = Raft::boot(disk.clone(), ctx);
         let host = Host { disk, now: 0, timers: [None; 4], random: Random(id as u64) };
         Self { me, node, config, effects, host }
     }
@@ -77,7 +77,7 @@ impl Engine for QuorateRaft {
     }
 
     fn drain(&mut self, out: &mut Out<Message>) {
-        carry_out(&mut Around { host: &mut self.host, out }, &mut self.effects);
+        apply_effects(&mut Around { host: &mut self.host, out }, &mut self.effects);
     }
 }
 
@@ -106,7 +106,7 @@ impl Executor<Raft> for Around<'_> {
         &mut self.host.disk
     }
 
-    fn reply(&mut self, _request: RequestId, _outcome: Outcome, _context: Option<Arc<Context>>) {}
+    fn reply(&mut self, _request: RequestId, _outcome: Outcome, _context: Option<Arc<CausalContext>>) {}
 
     fn decide(&mut self, _slot: Index, entry: Entry) {
         if let Some(value) = entry.command.op.value() {

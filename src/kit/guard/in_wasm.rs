@@ -1,7 +1,7 @@
 //! Runs third-party code in WebAssembly. A panic causes a trap, which JavaScript can catch. A loop also traps when
 //! it runs out of fuel (see `site::fuel`). No destructors run after a trap.
 
-use super::Place;
+use super::CallSite;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen(inline_js = "
@@ -28,7 +28,7 @@ extern "C" {
 }
 
 /// Runs `work` and returns the error that aborted it, or `None` if it finished or ran out of fuel.
-pub(super) fn run(_: Place, mut work: &mut dyn FnMut()) -> Option<String> {
+pub(super) fn run(_: CallSite, mut work: &mut dyn FnMut()) -> Option<String> {
     trapped(wasm_bindgen::exports(), &mut work)
 }
 

@@ -107,7 +107,7 @@ pub struct Explorer {
     scratch_buffers: [Vec<u64>; 3],
     /// The symmetry reduction in use, or [`Symmetry::Nothing`] if there is none.
     symmetry: Symmetry,
-    /// The first state that has not been expanded. `level_end` is the first state of the next level.
+    /// The first state that has not been expanded. `bfs_level_end` is the first state of the next level.
     next_to_expand: u32,
     bfs_level_end: u32,
     generated_count: u64,

@@ -2,7 +2,7 @@
 //! its localised texts, and the metadata that diagrams, documentation and checks use.
 //!
 //! The declaration contains the English text. The [translations](super::lang) are in files beside it (`zh.txt`),
-//! one line each: `rule.GrantVote = …`. [`Turn`](super::Turn) has the rest of what a
+//! one line each: `rule.GrantVote = …`. [`StepContext`](super::StepContext) has the rest of what a
 //! protocol needs; `protocols/vote` is the simplest example.
 //!
 //! | macro | declares |
@@ -154,7 +154,7 @@ macro_rules! reasons {
 ///     /// The sender's term.
 ///     term: Term;
 /// }
-/// // turn.send(to, Voted { term, granted: true }); Message::Voted(voted) => self.on_voted(voted); message.term()
+/// // ctx.send(to, Voted { term, granted: true }); Message::Voted(voted) => self.on_voted(voted); message.term()
 /// ```
 #[macro_export]
 macro_rules! variants {

@@ -52,7 +52,7 @@ impl Expr {
     ///
     /// ```
     /// use quorate_lab::quorum::spec::RuleQuery;
-    /// let row = Row::parse(r#"{"expr": "reads=a*b+c*d writes=dual"}"#)?;
+    /// let row = RuleQuery::parse(r#"{"expr": "reads=a*b+c*d writes=dual"}"#)?;
     /// assert_eq!(row.report()?["writes"], "(a + b) * (c + d)");
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```

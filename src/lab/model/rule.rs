@@ -454,10 +454,10 @@ impl Rule {
     /// ```
     /// use quorate_lab::model::{NodeId, Weight};
     /// use quorate_lab::quorum::Rule;
-    /// let part = Rule::new(&[1; 6], &[4]).within([NodeId(0), NodeId(1), NodeId(2)].into_iter().collect());
+    /// let part = Rule::new(&[1; 6], &[4]).restricted_to([NodeId(0), NodeId(1), NodeId(2)].into_iter().collect());
     /// assert_eq!((part.total(), part.threshold(0)), (Weight(3), Weight(2)));
     /// // 3 of 2 + 2 + 2 is 4 in truth, and of the first two it is 3, not 2.
-    /// let part = Rule::new(&[2; 3], &[3]).within([NodeId(0), NodeId(1)].into_iter().collect());
+    /// let part = Rule::new(&[2; 3], &[3]).restricted_to([NodeId(0), NodeId(1)].into_iter().collect());
     /// assert_eq!((part.total(), part.threshold(0)), (Weight(4), Weight(3)));
     /// ```
     #[must_use]

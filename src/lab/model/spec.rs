@@ -139,7 +139,7 @@ impl Spec {
     }
 
     /// Returns each phase's default threshold for these weights. It is a majority of the total weight, or of the
-    /// default replication factor ([`COPIES_SETTING_ID`]) if that is smaller. Byzantine fault-tolerant protocols
+    /// default replication factor ([`COPIES`]) if that is smaller. Byzantine fault-tolerant protocols
     /// require more than two thirds.
     #[must_use]
     pub fn default_thresholds(&self, weights: &[u8]) -> Vec<u32> {

@@ -37,8 +37,8 @@ fn spare_weight(rule: &Rule, phase: Phase) -> Option<u32> {
 ///
 /// ```
 /// use quorate_lab::model::NodeSet;
-/// use quorate_lab::quorum::{Rule, thirds};
-/// let seen = thirds(&Rule::new(&[40, 30, 18, 12], &[67]), &[(0, 0)]);
+/// use quorate_lab::quorum::{Rule, halt_and_fork_sets};
+/// let seen = halt_and_fork_sets(&Rule::new(&[40, 30, 18, 12], &[67]), &[(0, 0)]);
 /// assert_eq!((seen.fork, seen.shared.0), (Some(NodeSet::full(1)), 34));
 /// ```
 #[must_use]

@@ -26,11 +26,11 @@ pub struct IntersectionCheck {
 /// this range. This takes at most 101 × 25,756 steps.
 ///
 /// ```
-/// use quorate_lab::quorum::{Rule, meeting};
-/// let twos = meeting(&Rule::new(&[2, 2, 2], &[3, 3]), 0, 1);
+/// use quorate_lab::quorum::{Rule, check_intersection};
+/// let twos = check_intersection(&Rule::new(&[2, 2, 2], &[3, 3]), 0, 1);
 /// assert!(twos.meets && !twos.rule_holds);
 ///
-/// let (read, write) = meeting(&Rule::new(&[1, 1, 1, 1], &[2, 2]), 0, 1).disjoint.expect("apart");
+/// let (read, write) = check_intersection(&Rule::new(&[1, 1, 1, 1], &[2, 2]), 0, 1).disjoint.expect("apart");
 /// assert_eq!((read.to_string(), write.to_string()), ("{S1, S2}".into(), "{S3, S4}".into()));
 /// ```
 #[must_use]
@@ -48,11 +48,11 @@ pub fn check_intersection(rule: &Rule, a: Phase, b: Phase) -> IntersectionCheck 
 /// pair exists, it is unsafe to switch between the two rules in a single step.
 ///
 /// ```
-/// use quorate_lab::quorum::{Rule, apart};
+/// use quorate_lab::quorum::{Rule, find_disjoint_quorums};
 /// let three = Rule::new(&[1, 1, 1, 0, 0], &[2]);
-/// let (old, new) = apart(&three, 0, &Rule::new(&[1; 5], &[3]), 0).expect("three to five at once");
+/// let (old, new) = find_disjoint_quorums(&three, 0, &Rule::new(&[1; 5], &[3]), 0).expect("three to five at once");
 /// assert_eq!((old.to_string(), new.to_string()), ("{S2, S3}".into(), "{S1, S4, S5}".into()));
-/// assert_eq!(apart(&three, 0, &Rule::new(&[1, 1, 1, 1, 0], &[3]), 0), None);
+/// assert_eq!(find_disjoint_quorums(&three, 0, &Rule::new(&[1, 1, 1, 1, 0], &[3]), 0), None);
 /// ```
 #[must_use]
 pub fn find_disjoint_quorums(one: &Rule, a: Phase, other: &Rule, b: Phase) -> Option<(NodeSet, NodeSet)> {

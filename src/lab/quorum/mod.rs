@@ -17,7 +17,7 @@
 //! | has the phase reached a quorum? | [`Tally::record`], [`Rule::quorum_value`] | adding weights |
 //! | can a quorum of one rule miss one of another? | [`find_disjoint_quorums`] | the largest weight that a quorum of one rule leaves to the other |
 //! | can two quorums miss each other? | [`check_intersection`] | is there a set with a weight in [t₁, total − t₂]? |
-//! | who can halt the cluster, and who can fork it? | [`thirds`], [`fork_sides`] | all sets of up to 20 nodes; subset sum |
+//! | who can halt the cluster, and who can fork it? | [`halt_and_fork_sets`], [`fork_sides`] | all sets of up to 20 nodes; subset sum |
 //! | which crashes are survived? | [`survival`] | removing the heaviest, or the lightest, nodes first |
 //! | which quorums have no superfluous node? | [`smallest_quorums`], [`minimal_quorums`], [`minimal_profile`] | a search that never enters a dead end |
 //! | does this vote ever matter? | [`power`], [`swings`] | the number of sets by weight, with one node divided out |

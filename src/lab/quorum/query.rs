@@ -16,7 +16,7 @@ const THRESHOLD_MAX: u128 = VOTERS_MAX as u128 * Stake::MAX.get();
 /// [`Stake::MAX`] for up to [`VOTERS_MAX`] nodes.
 ///
 /// ```
-/// use quorate_lab::quorum::spec::Question;
+/// use quorate_lab::quorum::spec::QuorumQuery;
 /// let line = r#"{"weighted": {"votes": ["1152921504606846976", 1500, 901], "r": 2402, "w": 2402}}"#;
 /// let seen = QuorumQuery::parse(line)?.report()?;
 /// assert_eq!(seen["valid"], true);

@@ -6,8 +6,8 @@
 ///
 /// ```
 /// use quorate_lab::quorum::stale_read_probability;
-/// assert!((missed(3, 1, 1) - 2.0 / 3.0).abs() < 1e-12);
-/// assert_eq!(missed(3, 2, 2), 0.0, "quorums that meet miss nothing");
+/// assert!((stale_read_probability(3, 1, 1) - 2.0 / 3.0).abs() < 1e-12);
+/// assert_eq!(stale_read_probability(3, 2, 2), 0.0, "quorums that meet miss nothing");
 /// ```
 #[must_use]
 pub fn stale_read_probability(nodes: u32, read: u32, write: u32) -> f64 {

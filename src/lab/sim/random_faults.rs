@@ -10,7 +10,7 @@ use crate::model::{NodeId, NodeSet, Time};
 ///
 /// ```
 /// use quorate_lab::{model::Time, sim::random_faults};
-/// let faults = storm(7, 5, 10, Time::ms(100), Time::ms(900));
+/// let faults = random_faults(7, 5, 10, Time::ms(100), Time::ms(900));
 /// assert!(faults.iter().all(|fault| fault.until <= Some(Time::ms(900))));
 /// ```
 #[must_use]

@@ -291,7 +291,7 @@ pub struct Record {
     code: u8,
 }
 
-/// The bit of [`Record::packed_message_nth`] that marks a duplicate.
+/// The bit of [`Record::packed_message_number`] that marks a duplicate.
 const DUPLICATE_BIT: u32 = NTH_MAX + 1;
 
 /// The `code` of a [`RecordKind::Unheard`] record for a lost response. A lost request uses 1 if a link is cut, and

@@ -272,7 +272,7 @@ impl Plan {
         self.rule.topology().manners().of(fault, self.faults.iter())
     }
 
-    /// Converts the plan's faults. A run does this once, so prefer `Cluster::faults` if there is a run.
+    /// Converts the plan's faults. A run does this once, so prefer `SimulatedRun::faults` if there is a run.
     #[doc(hidden)]
     #[must_use]
     pub fn fault_specs(&self) -> Vec<FaultSpec> {
@@ -288,7 +288,7 @@ impl Plan {
         specs
     }
 
-    /// Converts the faults for a downstream `Cluster`, which has no field to store the result in. Each distinct list
+    /// Converts the faults for a downstream `SimulatedRun`, which has no field to store the result in. Each distinct list
     /// is kept until the process exits.
     pub(super) fn interned_fault_specs(&self) -> &'static [FaultSpec] {
         static LISTS: Mutex<Vec<&[FaultSpec]>> = Mutex::new(Vec::new());

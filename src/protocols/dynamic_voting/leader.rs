@@ -275,7 +275,7 @@ fn check_can_form_primary<'a>(
     if let Some(attempt) = missed.filter(|_| !config.flaws.forgets_attempt) {
         return Err(NotPrimaryReason::NoMajorityOfAttempt(electorate.count_votes(attempt, members)));
     }
-    // An attempt commits nothing until all its members have formed it, so any log from the epoch of `last` or later
+    // An attempt commits nothing until all its members have formed it, so any log from the epoch of `last_primary` or later
     // has all committed entries.
     let current = reports.iter().filter(|(node, report)| {
         electorate.data_nodes().contains(**node) && report.log_epoch >= last_primary.epoch

@@ -115,7 +115,7 @@ impl Config {
         };
         let next = now.next().unwrap_or(now);
         // Each election quorum of one configuration must overlap the election and commit quorums of the other. For
-        // a joint rule, `apart` considers only the old configuration.
+        // a joint rule, `find_disjoint_quorums` considers only the old configuration.
         let meet = |phase| {
             find_disjoint_quorums(now, ELECT, next, phase).is_none()
                 && find_disjoint_quorums(next, ELECT, now, phase).is_none()

@@ -20,11 +20,11 @@
 //! |---|---|
 //! | the faults and rules of one run | `run` |
 //! | what became of each vote of a round | `votes` |
-//! | a round in words, and as a votes bar | `account`, `bar` |
-//! | an outage and its end; a request; a lost write | `outage`, `recovery`; `request`; `loss` |
+//! | a round in words, and as a votes bar | `explanation`, `bar` |
+//! | an outage and its end; a request; a lost write | `outage`, `recovery`; `request`; `lost_write` |
 //! | what the quorum rules tolerate; averaging and leases, which have no votes | `rules`; `averaging`, `lock` |
-//! | the round or message in which two runs part; the step | `parting`; `steps` |
-//! | the explanation of an edit; of a fault or setting that acts indirectly; of an edit without an effect | `edit`, `gain`; `effect`, `setting`; `harmless` |
+//! | the round or message in which two runs part; the step | `divergence`; `steps` |
+//! | the explanation of an edit; of a fault or setting that acts indirectly; of an edit without an effect | `edit`, `improvement`; `effect`, `setting`; `harmless` |
 //! | the round that shows what a live run lacks | `live` |
 //! | the same causes in one clause, for a figure | `brief` |
 //! | reruns with other seeds, and without each edit | `inquiry` |

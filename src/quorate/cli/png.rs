@@ -1,6 +1,6 @@
 //! Converts SVG images to PNG.
 
-use super::Failure;
+use super::CliError;
 use crate::model::{Lang, said};
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
@@ -12,7 +12,7 @@ const PIXELS: f32 = 2.0;
 const FONTS: [&str; 6] = ["Inter", "Noto Sans", "DejaVu Sans", "Liberation Sans", "Helvetica", "Arial"];
 
 /// Converts an SVG image to PNG, using the system fonts.
-pub(crate) fn png(picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
+pub(crate) fn png(picture: &str, lang: Lang) -> Result<Vec<u8>, CliError> {
     let mut options = Options::default();
     let fonts = options.fontdb_mut();
     fonts.load_system_fonts();
@@ -22,7 +22,7 @@ pub(crate) fn png(picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
         let face = fonts.faces().next()?;
         face.families.first().map(|(family, _)| family.clone())
     }) else {
-        return Err(Failure::Input(said!(
+        return Err(CliError::Input(said!(
             lang,
             "Rendering a PNG image requires a font, but no fonts are installed."
         )));

@@ -8,11 +8,11 @@
 //! |---|---|
 //! | the scene, the sequence diagram and the quorums | [`ClusterDiagram`] |
 //! | bars, arrows and marks on the lanes | `lanes` |
-//! | names, times and faults around them | `around` |
-//! | styles from the page's stylesheet | `sheet` |
+//! | names, times and faults around them | `lane_decorations` |
+//! | styles from the page's stylesheet | `stylesheet` |
 //! | a moment as a file | `picture` |
 //! | the plain SVG that PDF converters read | `portable`, `outline` |
-//! | a part of a run as an animation | `film` |
+//! | a part of a run as an animation | `animation` |
 //! | the still that stands in for an embed or a figure | `poster` |
 //! | a story as a loop or as panels | `story` |
 //! | text below a diagram | `caption` |
@@ -21,7 +21,7 @@ crate::model::translations!(crate::draw);
 
 mod animation;
 mod caption;
-#[cfg_attr(not(test), deprecated = "use `Stage`")]
+#[cfg_attr(not(test), deprecated = "use `ClusterDiagram`")]
 mod compat;
 mod lane_decorations;
 mod lanes;

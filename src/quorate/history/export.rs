@@ -12,13 +12,13 @@ use serde_json::{Value, json};
 /// same µs count as overlapping, except for a client's next request after a reply.
 ///
 /// ```
-/// use quorate::check::linear::{Budget, Model, Verdict};
+/// use quorate::check::linear::{Budget, Model, LinearizabilityVerdict};
 /// use quorate::scenario::find;
 /// let mut run = find("raft/leader-crash").unwrap().run();
 /// while run.advance(10_000) == quorate::sim::Progress::Running {}
 /// let text = quorate::history::to_jsonl(run.history().operations(), Model::Kv);
 /// let history = quorate::history::read(text.as_bytes(), None, None).unwrap();
-/// assert!(matches!(history.check(Budget::default()).verdict, Verdict::Linearizable { .. }));
+/// assert!(matches!(history.check(Budget::default()).verdict, LinearizabilityVerdict::Linearizable { .. }));
 /// ```
 #[must_use]
 pub fn to_jsonl(operations: &[Operation], model: Model) -> String {

@@ -10,7 +10,7 @@
 //!
 //! | what | file |
 //! |---|---|
-//! | the declarations, by the codes of the trace | `vocabulary` |
+//! | the declarations, by the codes of the trace | `declarations` |
 //! | the pass over the trace | `reader` |
 //! | the round of each message | `messages` |
 //! | the rules that open, count and end rounds | `tallies` |

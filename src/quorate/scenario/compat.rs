@@ -15,7 +15,7 @@ pub fn read_ahead() -> bool {
 }
 
 /// The fields of a document that determine the run, without `script`.
-#[deprecated = "use `EDITABLE`, which can grow"]
+#[deprecated = "use `EDITABLE_FIELDS`, which can grow"]
 pub const OF_RUN: [&str; 15] = *super::EDITABLE_FIELDS.first_chunk().expect("the list only grows");
 
 impl Scenario {

@@ -59,12 +59,12 @@ impl PathReplayError {
 /// the faults itself, within `bounds`.
 ///
 /// ```
-/// use quorate::explore::{Bounds, Limits, Progress};
+/// use quorate::explore::{Bounds, Limits, ExplorationStatus};
 /// use quorate::{scenario, search};
 /// let scenario = scenario::find("vote/counts-heads").expect("in the gallery");
 /// let bounds = Bounds { timeouts: 0, requests: 1, ..Bounds::USUAL };
 /// let mut explorer = search::explorer(scenario, bounds, Limits::default());
-/// while explorer.advance(10_000) == Progress::Running {}
+/// while explorer.advance(10_000) == ExplorationStatus::Running {}
 /// let found = search::shortest_counterexample(&mut explorer, scenario).expect("a violation").expect("a scenario");
 /// assert_eq!(found.interventions.len(), 5);
 /// ```

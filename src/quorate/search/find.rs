@@ -166,7 +166,7 @@ struct ScheduleRun {
     /// The number of trace records already counted towards rule coverage.
     records_scanned: usize,
     hit_event_limit: bool,
-    /// A violation of a property that is not guaranteed. While this is set, `cluster` reruns the schedule without
+    /// A violation of a property that is not guaranteed. While this is set, `simulation` reruns the schedule without
     /// flaws to determine whether a flaw caused the violation.
     unconfirmed_violation: Option<Violation>,
 }

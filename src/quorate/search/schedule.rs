@@ -20,7 +20,7 @@ use std::cell::{OnceCell, RefCell, RefMut};
 use std::cmp::Reverse;
 
 /// The search starts with this many random schedules, because they expose most bugs. After that, random and themed
-/// schedules alternate. Sweep schedules are interleaved throughout (see [`SWEEP_ONE_IN`]).
+/// schedules alternate. Sweep schedules are interleaved throughout (see [`MUTATED_SCHEDULE_ONE_IN`]).
 const INITIAL_RANDOM_SCHEDULES: u64 = 640;
 /// The number of consecutive schedules that vary one theme (a schedule that causes a rare event). As many random
 /// schedules follow them. It divides [`INITIAL_RANDOM_SCHEDULES`].
@@ -388,7 +388,7 @@ impl Schedules {
     }
 }
 
-/// Returns a schedule's index among the sweep schedules, or `None` if it is not one. Each block of [`SWEEP_ONE_IN`]
+/// Returns a schedule's index among the sweep schedules, or `None` if it is not one. Each block of [`MUTATED_SCHEDULE_ONE_IN`]
 /// schedules has one, at a varying position so that every shard gets its share.
 const fn sweep_index(number: u64) -> Option<u64> {
     let (index, own) = (number / MUTATED_SCHEDULE_ONE_IN, number % MUTATED_SCHEDULE_ONE_IN);

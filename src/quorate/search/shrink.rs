@@ -47,11 +47,11 @@ pub fn count_notable_events(run: &dyn SimulatedRun, event: u32) -> u32 {
 /// Minimises a counterexample incrementally.
 ///
 /// ```
-/// use quorate::{scenario, search::{Finder, Options, Search, Shrinker}};
+/// use quorate::{scenario, search::{Finder, Options, FinderStatus, Shrinker}};
 /// let mut around = scenario::find("vote/weights-decide").expect("a scenario").clone();
 /// around.settings.set_flaw("counts-heads", true);
 /// let mut finder = Finder::new(&around, Options::default());
-/// while finder.advance(10_000) == Search::Running {}
+/// while finder.advance(10_000) == FinderStatus::Running {}
 /// let mut shrinker = Shrinker::new(finder.found().expect("a failure"));
 /// while !shrinker.advance(10_000) {}
 /// let small = shrinker.shrunk().expect("the failure, small");

@@ -11,7 +11,7 @@
 //! |---|---|
 //! | `model` | Clusters, failures, assumptions and the `Rule` trait |
 //! | `input`, `simulation` | Code that all importers, and all simulation models, share |
-//! | `systems` | A folder for each system, with a `Descriptor` that lists its limits, options, formats, rule, model and health command. `System` looks up its descriptor here |
+//! | `systems` | A folder for each system, with a `SystemDescriptor` that lists its limits, options, formats, rule, model and health command. `System` looks up its descriptor here |
 //! | `table` | Rows, weaknesses and advice. Each piece of advice is checked against the recomputed table |
 //! | `import`, `runs` | Format recognition; the scenario for a row |
 //!

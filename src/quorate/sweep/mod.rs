@@ -10,7 +10,7 @@
 //! // The crash begins at four moments.
 //! let axis = Axis::parse("faults[0]=0..1500/4").expect("an axis");
 //! let sweep = Sweep::new(scenario, vec![axis], 1, None).expect("a sweep");
-//! let moments: Vec<_> = (0..sweep.points()).map(|point| sweep.run(point).expect("a run").vary["faults[0]"].clone()).collect();
+//! let moments: Vec<_> = (0..sweep.run_count()).map(|point| sweep.run(point).expect("a run").vary["faults[0]"].clone()).collect();
 //! assert_eq!(moments, [0, 500, 1000, 1500]);
 //! ```
 

@@ -92,7 +92,7 @@ pub(super) fn best(
 pub(super) fn best(
     _rule: &Rule,
     _phases: [Phase; 2],
-    _wish: &StrategyRequest,
+    _objective: &StrategyRequest,
 ) -> Result<Option<OptimalStrategy>, QuorumAnalysisError> {
     Err(QuorumAnalysisError::Unproven)
 }

@@ -18,7 +18,7 @@
 //! | the verdict on the run, as seen from a moment | `VerdictBadge` |
 //! | operations of the clients over time | [`operation_lanes`] |
 //! | an order in which the operations took effect | [`LinearizationFinder`] |
-//! | what nodes hold apart from their logs | [`held`] |
+//! | what nodes hold apart from their logs | [`stored_data_table`] |
 //! | numbers of the nodes over time | [`LevelChart`] |
 //! | events that a person looks for | [`TraceQuery`] |
 //! | names of things | [`names`] |
@@ -31,7 +31,7 @@ mod badge;
 mod caption;
 mod checks;
 pub(crate) mod commands;
-#[cfg_attr(not(test), deprecated = "use `draw::Stage`")]
+#[cfg_attr(not(test), deprecated = "use `draw::ClusterDiagram`")]
 mod compat;
 mod fault_bars;
 mod flights;

@@ -151,7 +151,7 @@ impl Model {
 /// ```
 /// use quorate_lab::check::linear::{ObjectResponse, Datum, ObjectOperation, Model, Object};
 /// let mut object = Object::new(Model::CasRegister);
-/// let (state, answer) = object.apply(object.first(), 0, 0, ObjectOperation::Write(Datum(4)));
+/// let (state, answer) = object.apply(object.initial_state(), 0, 0, ObjectOperation::Write(Datum(4)));
 /// assert_eq!(answer, ObjectResponse::Done);
 /// assert_eq!(object.apply(state, 0, 0, ObjectOperation::Read), (state, ObjectResponse::Value(Datum(4))));
 /// ```

@@ -35,7 +35,7 @@ use spec::{Message, Office, SPEC, Set, Timer};
 
 type StepContext<'a> = model::StepContext<'a, Redis>;
 
-/// The Redis-specific durable state. Servers use only `manual_promotion`, and sentinels use the other fields.
+/// The Redis-specific durable state. Servers use only `manual_promotion_epoch`, and sentinels use the other fields.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct RedisDiskRecord {
     /// The latest epoch that the sentinel has seen.

@@ -1,4 +1,4 @@
-//! Draws nodes on a ring, which Quorate no longer does: it is kept for programs that do. See [`super::Stage`].
+//! Draws nodes on a ring, which Quorate no longer does: it is kept for programs that do. See [`super::ClusterDiagram`].
 #![allow(deprecated, reason = "these items use each other")]
 
 mod flights;

@@ -85,7 +85,7 @@ impl DrawingBuilder<'_> {
         let wide = sizes.log_slot.0 * if has_changes { 1.45 } else { 1.0 };
         let weights = self.formatter.weight_change_label();
         // Widen the columns so that values and weight changes are not truncated. An entry with a value has two
-        // space-separated `ties`, for the value and the epoch.
+        // space-separated `highlight_keys`, for the value and the epoch.
         let wide = slots().fold(wide, |wide, (slot, _)| match slot {
             SceneLogCell::Entry(tag, _) if tag.highlight_keys.contains(' ') || tag.text == weights => {
                 wide.max(estimate_text_width(&tag.text, 1.0).min(NAME_MAX) * FONT_SIZE_MIN + 8.0)

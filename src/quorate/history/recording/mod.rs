@@ -1,7 +1,7 @@
 //! Recordings: runs of real clusters, with their messages, roles and failures as well as their clients' history.
 //!
 //! The diagram, the narrator and the checks are written for simulated runs, but access a run only through
-//! [`Cluster`](crate::sim::SimulatedRun). The [`Reader`] therefore converts a file's lines into the records that the
+//! [`SimulatedRun`](crate::sim::SimulatedRun). The [`Reader`] therefore converts a file's lines into the records that the
 //! simulator would write, and the system's names into a protocol description. The result is a [`Scenario`] whose
 //! run replays these records. Client events use the same format as a [history](super).
 //!

@@ -48,7 +48,7 @@ forms! {
         schema(run) => StringForm(NAME_MAX).schema(run);
     }
 
-    /// The name of one of a client's values. [`check`] examines it once all clients are known.
+    /// The name of one of a client's values. [`check_names`] examines it once all clients are known.
     pub(super) struct ClientValueForm: String {
         read(place, run) => require_readers(place).and_then(|_| StringForm(NAME_MAX).read(place, run));
         write(name, _) => name.as_str().into();

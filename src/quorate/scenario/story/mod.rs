@@ -433,7 +433,7 @@ forms! {
         }));
     }
 
-    /// New values for fields of the document. [`Story`] checks that it is still valid with them.
+    /// New values for fields of the document. [`StoryForm`] checks that it is still valid with them.
     struct SolutionForm: Solution {
         read(place, _) => {
             place.read_fields(EDITABLE_FIELDS)?;

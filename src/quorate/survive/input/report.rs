@@ -79,7 +79,7 @@ impl ImportReport {
         self.unread_config_lines.insert(line.number);
     }
 
-    /// Records a setting that is not modelled. `fact` is `UNUSED` or a variant, and `name` must not be private.
+    /// Records a setting that is not modelled. `fact` is `UNMODELLED_SETTING` or a variant, and `name` must not be private.
     pub fn record_unmodelled_setting(&mut self, line: InputLine<'_>, fact: &AssumptionKind, name: &str) {
         self.mark_handled(line);
         self.record_assumption(fact, name);

@@ -11,15 +11,15 @@
 //! | each server's epoch and vote | `voters` |
 //! | clients and their requests | `clients`, `snapshots` |
 //! | logs, aligned by index; the chosen value; levels | `aside` |
-//! | quorums of the run; the quorums alone | `quorums`; `trial`, `survivors` |
-//! | who holds a write, and who may be promoted | `succession` |
+//! | quorums of the run; the quorums alone | `quorums`; `quorum_view`, `survivors` |
+//! | who holds a write, and who may be promoted | `failover` |
 //! | logs that conflict with the committed one | `divergence` |
 //! | the votes for a bar beside the picture | `count` |
 //! | the weights behind signed votes, and evidence | `stakes` |
 //! | sides of a partition, cut and slow links | `network` |
 //! | sites and the links between them | `sites` |
 //! | what a small figure leaves out and adds | `figure` |
-//! | positions | `places`, `pattern`, `plots`, `walls` |
+//! | positions | `positions`, `pattern`, `site_layout`, `partition_layout` |
 
 pub(crate) mod actors;
 pub(crate) mod aside;

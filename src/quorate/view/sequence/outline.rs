@@ -14,7 +14,7 @@ pub(crate) struct Outline {
     pub records: Range<usize>,
     /// The trace record index up to which the diagram shows everything. From there on, it shows only the key events.
     pub first_condensed_record: usize,
-    /// The send records of the messages to keep after `complete_until`.
+    /// The send records of the messages to keep after `first_condensed_record`.
     pub kept_messages: Vec<usize>,
     pub labelled_events: Vec<u32>,
     /// Whether to save space by omitting idle-time markers and drawing flatter arrows.

@@ -94,7 +94,7 @@ pub struct Config {
     flaws: Flaws,
 }
 
-/// A node. It must use `turn` for all access to time, randomness and I/O.
+/// A node. It must use `ctx` for all access to time, randomness and I/O.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Node {
     disk: Disk,

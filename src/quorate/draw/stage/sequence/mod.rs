@@ -10,7 +10,7 @@
 //! | the positions of lanes, and the room that each step takes | `frame` |
 //! | the positions of steps | `layout` |
 //! | shapes | `paint`, `marks` |
-//! | the key below the diagram | `key` |
+//! | the key below the diagram | `legend` |
 //! | what can be tapped or dragged | `controls` |
 //! | the diagram of a figure; the writer's notes in it | `figure`; `notes` |
 
