@@ -8,7 +8,7 @@
 //! `cargo bench --manifest-path benches/peers/Cargo.toml`
 
 use criterion::{Criterion, Throughput};
-use quorate::explore::{Constants, Explorer, Limits, ExplorationStatus, model};
+use quorate::explore::{Constants, ExplorationStatus, Explorer, Limits, model};
 use stateright::actor::{Actor, ActorModel, Id, Network, Out};
 use stateright::{Checker, Expectation, Model};
 use std::borrow::Cow;

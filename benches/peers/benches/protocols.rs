@@ -10,7 +10,7 @@ use criterion::{BenchmarkId, Criterion, Throughput};
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{Span, SpanRange};
 use quorate::scenario::{Scenario, find};
-use quorate::sim::{SimulatedRun, RecordKind, Pace, Progress};
+use quorate::sim::{Pace, Progress, RecordKind, SimulatedRun};
 
 /// The simulated duration of each run.
 const DURATION: Span = Span::ms(10_000);

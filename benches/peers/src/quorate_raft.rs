@@ -3,11 +3,11 @@
 use crate::engine::{Command, Engine, Out, Random, TICK};
 use crate::loads;
 use quorate::model::{
-    ClientId, CausalContext, Effects, Entry, Index, Input, Key, LocalTime, NodeId, Op, Outcome, Protocol,
-    RequestId, SpanRange, TimerKind, StepContext, Value,
+    CausalContext, ClientId, Effects, Entry, Index, Input, Key, LocalTime, NodeId, Op, Outcome, Protocol,
+    RequestId, SpanRange, StepContext, TimerKind, Value,
 };
 use quorate::protocols::raft::{self, Message, Raft, Timer};
-use quorate::sim::{Executor, apply_effects};
+use quorate::sim::{Executor, carry_out};
 use std::sync::Arc;
 
 pub struct QuorateRaft {
@@ -77,7 +77,7 @@ impl Engine for QuorateRaft {
     }
 
     fn drain(&mut self, out: &mut Out<Message>) {
-        apply_effects(&mut Around { host: &mut self.host, out }, &mut self.effects);
+        carry_out(&mut Around { host: &mut self.host, out }, &mut self.effects);
     }
 }
 

@@ -9,7 +9,7 @@ use crate::model::{NODES_MAX, NodeId, NodeSet};
 /// equivalent to large stakes.
 const TABLE_ENTRIES_MAX: usize = 20_000_000;
 
-/// The maximum number of times that [`WeightSearch::learn_from_counterexamples`] adjusts its candidate weights. It
+/// The maximum number of times that [`SmallWeightSearch::learn_from_counterexamples`] adjusts its candidate weights. It
 /// would otherwise never end if no suitable weights exist.
 const WEIGHT_ADJUSTMENTS_MAX: usize = 5_000;
 

@@ -254,7 +254,7 @@ impl App {
     fn fetch_full_page_code(ctx: &Context<Self>) {
         let link = ctx.link().clone();
         spawn_local(async move {
-            // The result is ignored because the handler of `RestFetched` checks whether the download succeeded.
+            // The result is ignored because the handler of `FullPageCodeFetched` checks whether the download succeeded.
             _ = rest::fetch().await;
             link.send_message(Msg::FullPageCodeFetched);
         });

@@ -92,7 +92,7 @@ impl Config {
         self.joint_rules = pairs().map(joint).collect();
     }
 
-    /// Returns the index of a pair of configurations in `joint_rules` and `overlap_cache`.
+    /// Returns the index of a pair of configurations in `joint_rules` and `quorum_overlap_cache`.
     fn config_pair_index(&self, now: u8, next: u8) -> usize {
         usize::from(now) * (usize::from(self.changes) + 1) + usize::from(next)
     }

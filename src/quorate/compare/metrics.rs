@@ -36,7 +36,7 @@ pub struct RunMetrics {
     /// Number of requests and replies between clients and nodes, including retries.
     pub with_clients: u32,
     /// Estimated size of all messages between nodes, in bytes. See [`approx_message_bytes`] and
-    /// [`Trace::payload_bytes`](crate::sim::Trace::payload_bytes).
+    /// [`Trace::bulk`](crate::sim::Trace::bulk).
     pub bytes: u64,
     /// Median number of sequential messages between a write's arrival and its reply. One round trip counts as 2.
     pub in_a_row: Option<u32>,
@@ -53,7 +53,7 @@ pub struct RunMetrics {
 }
 
 /// Estimates a message's size in bytes, as a header plus one word for each field that the protocol declares. Its
-/// payload is counted by [`Trace::payload_bytes`](crate::sim::Trace::payload_bytes).
+/// payload is counted by [`Trace::bulk`](crate::sim::Trace::bulk).
 #[must_use]
 pub fn approx_message_bytes(spec: &Spec, code: u8) -> u64 {
     let field_count = spec.messages.get(usize::from(code)).map_or(0, |word| word.args.len() as u64);

@@ -71,7 +71,7 @@ pub enum Intent {
 
 impl Session {
     /// Performs an intent. It is not an error if a recording, a goal or [`Self::allow`] forbids the change. In that
-    /// case, nothing changes and [`Self::take_fixed`] returns the locked field.
+    /// case, nothing changes and [`Self::take_rejected_field`] returns the locked field.
     ///
     /// # Errors
     /// If a name, cluster or script would be invalid in a scenario file.

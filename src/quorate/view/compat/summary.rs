@@ -6,7 +6,10 @@ use crate::view::{CheckStatus, StatusStyle, lagging_nodes};
 
 /// The status of a whole run at a moment: the worst status of any property, and the properties that have it.
 #[derive(Clone, Debug, PartialEq)]
-#[cfg_attr(not(test), deprecated = "use `sweep::RunOutcome::of` for a run, and `view::CheckStatus` for a property")]
+#[cfg_attr(
+    not(test),
+    deprecated = "use `sweep::RunOutcome::of` for a run, and `view::CheckStatus` for a property"
+)]
 pub struct Summary {
     /// The worst status. [`StatusStyle::Good`]: no property is broken or undecided, or will be.
     pub face: StatusStyle,
