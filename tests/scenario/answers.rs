@@ -1,7 +1,7 @@
 //! What is said when a weight is changed or a fault is moved, and whether the run bears it out.
 
 use super::parameters::{S1, headline, set, told};
-use quorate::explain::{Fact, facts};
+use quorate::explain::{RunFact, facts};
 use quorate::model::{self, Lang, NodeId, NodeSet, Time};
 use quorate::scenario::{GalleryTour, Parameter, find};
 use quorate::session::{Action, Edit, Intent, Session, SessionLoader};
@@ -179,7 +179,7 @@ fn a_write_that_times_out_is_not_said_to_have_no_effect() {
         assert_eq!(session.run().history().operations().iter().any(|one| got(&one)), is_read, "{at}");
         let summary = RunSummary::of(session.run());
         let is_unconfirmed =
-            |(fact, _): &(Fact, _)| fact.clause(Lang::En).starts_with("“b” reaches a node but times out");
+            |(fact, _): &(RunFact, _)| fact.clause(Lang::En).starts_with("“b” reaches a node but times out");
         assert!(facts(&summary, Time(0)).iter().any(is_unconfirmed), "{at}");
     }
 }

@@ -5,7 +5,7 @@ use super::parameters::{S1, headline, set, told};
 use crate::support::fuzz::{Random, fuzz};
 use crate::support::runs::{any_run, fault};
 use quorate::cause::{Cause, VotesBar};
-use quorate::explain::{Effect, Fact, facts};
+use quorate::explain::{ChangeEffect, RunFact, facts};
 use quorate::model::{Lang, NodeId, OutageCause, Time};
 use quorate::rounds::VoterResponse;
 use quorate::scenario::{Parameter, Scenario, find, from_json};
@@ -455,7 +455,7 @@ fn a_race_of_timers_is_neither_a_gain_nor_a_cost_but_longer_timeouts_are_a_cost(
     for from in [450, 500, 550, 600, 650, 700] {
         let mut session = told(&original);
         set(&mut session, Parameter::Start(0), from * 1_000);
-        assert!(outage(&session).is_none_or(|row| row.effect == Effect::Neither), "{from}");
+        assert!(outage(&session).is_none_or(|row| row.effect == ChangeEffect::Neither), "{from}");
         lucky += usize::from(more(&session).starts_with("This is luck"));
     }
     assert!(lucky > 0);
@@ -465,7 +465,7 @@ fn a_race_of_timers_is_neither_a_gain_nor_a_cost_but_longer_timeouts_are_a_cost(
     let mut session = Session::new(edited, None);
     session.apply(Action::MadeFrom(Box::new(original)));
     session.compute_to_completion();
-    assert_eq!(outage(&session).map(|row| row.effect), Some(Effect::Worse));
+    assert_eq!(outage(&session).map(|row| row.effect), Some(ChangeEffect::Worse));
 }
 
 #[test]
@@ -491,7 +491,7 @@ fn participants_in_doubt_are_told_from_a_mere_outage() {
         let summary =
             RunSummary::of(&*finished(&Parameter::Start(0).with(original, from * 1_000).expect("a fault")));
         assert_eq!(causes(&summary), ["blocked-on-coordinator"]);
-        let fact = facts(&summary, Time(0)).into_iter().find(|(fact, _)| matches!(fact, Fact::InDoubt(_)));
+        let fact = facts(&summary, Time(0)).into_iter().find(|(fact, _)| matches!(fact, RunFact::InDoubt(_)));
         fact.expect("a fact").0.clause(Lang::En)
     };
     assert_eq!(

@@ -2,7 +2,7 @@
 
 use super::answers::more;
 use super::causes::{assert_has, bars, scenario};
-use quorate::explain::Effect;
+use quorate::explain::ChangeEffect;
 use quorate::model::Lang;
 use quorate::scenario::{find, to_json};
 use quorate::session::{Action, Session};
@@ -131,17 +131,20 @@ fn a_longer_pause_of_the_leader_is_a_cost_and_another_seed_is_luck() {
         rows.iter().find(|row| row.label == label).map(|row| (row.effect, row.is_luck))
     };
     let paused = |until: u32| json!({"protocol": "raft", "nodes": 5, "faults": [{"pause": "S2", "from": 800, "until": until}]});
-    assert_eq!(verdict(edited(paused(820), paused(920)), "Longest outage"), Some((Effect::Worse, false)));
+    assert_eq!(
+        verdict(edited(paused(820), paused(920)), "Longest outage"),
+        Some((ChangeEffect::Worse, false))
+    );
     let mut faults = story("raft/in-both")["faults"].clone();
     faults[1]["from"] = json!(310);
     assert_eq!(
         verdict(edited(story("raft/in-both"), json!({"faults": faults})), "Longest outage"),
-        Some((Effect::Worse, false))
+        Some((ChangeEffect::Worse, false))
     );
     let crashed = json!({"protocol": "raft", "nodes": 3, "faults": [{"crash": "S1", "from": 800}]});
     assert_eq!(
         verdict(edited(crashed, json!({"seed": 2})), "Succeeded on first try"),
-        Some((Effect::Neither, true))
+        Some((ChangeEffect::Neither, true))
     );
 }
 

@@ -3,7 +3,7 @@
 use super::answers::{more, row, story};
 use super::parameters::{S1, headline, set, told};
 use quorate::catalogue::{self, PROTOCOLS};
-use quorate::explain::Effect;
+use quorate::explain::ChangeEffect;
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{
     Parameter, Scenario, ScenarioDifference, find, from_address, original_from_link, original_link_param,
@@ -66,8 +66,8 @@ fn an_outage_that_a_late_first_election_hides_is_no_gain() {
     let mut session = story("multi-paxos/new-leader");
     set(&mut session, Parameter::Start(0), 22_000);
     let rows = session.what_changed().expect("a comparison").comparison.rows(Lang::En);
-    assert!(rows.iter().all(|row| row.effect != Effect::Better), "{rows:?}");
-    assert!(rows.iter().any(|row| row.label == "Time to first leader" && row.effect == Effect::Worse));
+    assert!(rows.iter().all(|row| row.effect != ChangeEffect::Better), "{rows:?}");
+    assert!(rows.iter().any(|row| row.label == "Time to first leader" && row.effect == ChangeEffect::Worse));
 }
 
 #[test]
@@ -177,7 +177,7 @@ fn a_blocked_transaction_a_lost_write_and_a_shorter_run_are_no_gains() {
     let mut session = story("kafka/last-replica");
     edit(&mut session, Edit::Duration(quorate::model::Span::ms(2_000)));
     let rows = session.what_changed().expect("a comparison").comparison.rows(Lang::En);
-    assert!(rows.iter().all(|row| row.effect != Effect::Better), "{rows:?}");
+    assert!(rows.iter().all(|row| row.effect != ChangeEffect::Better), "{rows:?}");
 }
 
 #[test]

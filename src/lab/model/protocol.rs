@@ -77,11 +77,11 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     }
 
     /// Starts a node, for the first time (with the default `durable`) or after a crash.
-    fn boot(durable: Self::Durable, turn: &mut StepContext<'_, Self>) -> Self;
+    fn boot(durable: Self::Durable, ctx: &mut StepContext<'_, Self>) -> Self;
 
     /// Handles one input. Unexpected input never panics and is never dropped silently: the node gives a
     /// reason.
-    fn step(&mut self, input: Input<Self>, turn: &mut StepContext<'_, Self>);
+    fn step(&mut self, input: Input<Self>, ctx: &mut StepContext<'_, Self>);
 
     /// Handles a client request together with the context from earlier replies for the same key
     /// ([`StepContext::reply_with`]). Protocols that return no context need not implement this.
@@ -98,15 +98,15 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// Adopts the scenario's starting state, which is already on disk. This is called only after the node's first
     /// start, with the states of all nodes.
     #[doc(hidden)]
-    fn set_initial(&mut self, _nodes: &[super::InitialNode], _turn: &mut StepContext<'_, Self>) {}
+    fn set_initial(&mut self, _nodes: &[super::InitialNode], _ctx: &mut StepContext<'_, Self>) {}
 
     /// Makes the node try to become leader immediately. This is called after the first start of the [initial
     /// leader](super::Topology::leader).
-    fn lead(&mut self, _turn: &mut StepContext<'_, Self>) {}
+    fn lead(&mut self, _ctx: &mut StepContext<'_, Self>) {}
 
     /// Prepares for a clean shutdown. Afterwards, all writes are flushed, the messages that were waiting for them
     /// are sent, and the node stops.
-    fn leave(&mut self, _turn: &mut StepContext<'_, Self>) {}
+    fn leave(&mut self, _ctx: &mut StepContext<'_, Self>) {}
 
     /// Whether a clean shutdown waits until the messages in flight are delivered.
     #[doc(hidden)]
@@ -123,7 +123,7 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
 
     /// Informs an instance, after each start, that it is the twin of a Byzantine node. It still follows the
     /// protocol, but may choose differently from the original wherever the protocol allows a choice.
-    fn become_twin(&mut self, _turn: &mut StepContext<'_, Self>) {}
+    fn become_twin(&mut self, _ctx: &mut StepContext<'_, Self>) {}
 
     /// Returns the total weight of matching replies that a client waits for. If it is 0, the client accepts the
     /// first reply.

@@ -7,9 +7,9 @@ mod edits;
 mod round;
 
 use crate::host::{Host, PanelProps};
-use crate::timeline::strip::suggest_different_outcome;
+use crate::timeline::outcome_bar::suggest_different_outcome;
 use quorate::cause::Cause;
-use quorate::explain::{Effect, Row};
+use quorate::explain::{ChangeEffect, ChangeRow};
 use quorate::model::{Lang, Text};
 use yew::prelude::*;
 
@@ -53,13 +53,13 @@ fn ChangesTable(PanelProps { host, lang, .. }: &PanelProps) -> Html {
     let Some(changed) = host.read(|session| session.what_changed().cloned()) else {
         return html! { <div hidden=true /> };
     };
-    let row = |row: Row| {
+    let row = |row: ChangeRow| {
         let [original, edited] = row.cells.map(|cell| host.apply_names(&cell));
         let (class, effect) = match row.effect {
-            Effect::Better => ("better", text!("better").get(lang)),
-            Effect::Worse => ("worse", text!("worse").get(lang)),
-            Effect::Neither if row.is_luck => ("other", text!("luck").get(lang)),
-            Effect::Neither => ("other", ""),
+            ChangeEffect::Better => ("better", text!("better").get(lang)),
+            ChangeEffect::Worse => ("worse", text!("worse").get(lang)),
+            ChangeEffect::Neither if row.is_luck => ("other", text!("luck").get(lang)),
+            ChangeEffect::Neither => ("other", ""),
         };
         // Each value is keyed, so that a change creates a new element and replays the highlight animation.
         html! {

@@ -2,7 +2,9 @@
 
 use super::state::FigureState;
 use crate::host::sliced::run_time_sliced;
-use crate::timeline::strip::shapes::{OUTCOME_BAR_HEIGHT_PX, current_range_outline, label_fits, range_shape};
+use crate::timeline::outcome_bar::shapes::{
+    OUTCOME_BAR_HEIGHT_PX, current_range_outline, label_fits, range_shape,
+};
 use quorate::draw::Shape;
 use quorate::explain::severity;
 use quorate::figure::{Figure, OutcomeBarSearch, OutcomeBarSegment};

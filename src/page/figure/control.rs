@@ -8,7 +8,7 @@ use crate::canvas::surface::use_size;
 use crate::host::url_options::query_params;
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
-use crate::timeline::strip;
+use crate::timeline::outcome_bar;
 use quorate::figure::{Figure, FigureControl, OutcomeBarSegment, VariedField};
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
@@ -23,7 +23,7 @@ pub(super) fn control_label(host: &Host, control: &FigureControl, scenario: &Sce
         let VariedField::Parameter(parameter) = control.field else {
             return host.apply_names(control.name.get(lang));
         };
-        strip::parameter_label(host, parameter, scenario, lang).trim_end_matches(" =").to_owned()
+        outcome_bar::parameter_label(host, parameter, scenario, lang).trim_end_matches(" =").to_owned()
     })
 }
 

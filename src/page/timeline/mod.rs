@@ -9,12 +9,12 @@ pub(crate) mod faults;
 pub(crate) mod lies;
 pub(crate) mod manual_actions;
 pub(crate) mod markers;
+pub(crate) mod outcome_bar;
 pub(crate) mod outcomes;
 pub(crate) mod overview;
 mod painter;
 mod recent;
 pub(crate) mod scrub;
-pub(crate) mod strip;
 pub(crate) mod transport;
 
 use crate::canvas::shapes::{render_shape, render_shapes};
@@ -127,7 +127,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
                 <span class="pic-probe" ref={probe} aria-hidden="true"></span>
             </div>
             <div class="pic-below">
-                { for strip::render_outcome_bar(OutcomeBarProps { panel: props.clone(), timeline_layout: lanes }) }
+                { for outcome_bar::render_outcome_bar(OutcomeBarProps { panel: props.clone(), timeline_layout: lanes }) }
             </div>
             if lanes.until - lanes.from < whole {
                 <Overview ..overview />

@@ -213,22 +213,22 @@ macro_rules! kinds {
                 config.fixed_quorum_rule()
             }
 
-            fn boot(disk: Durable, turn: &mut model::StepContext<'_, Self>) -> Self {
+            fn boot(disk: Durable, ctx: &mut model::StepContext<'_, Self>) -> Self {
                 let mut own = Effects::default();
-                let node = Node::boot(&mut turn.inner(turn.config, &mut own), disk);
-                forward_effects(own, turn.out);
+                let node = Node::boot(&mut ctx.inner(ctx.config, &mut own), disk);
+                forward_effects(own, ctx.out);
                 Self(node)
             }
 
-            fn step(&mut self, input: Input<Self>, turn: &mut model::StepContext<'_, Self>) {
+            fn step(&mut self, input: Input<Self>, ctx: &mut model::StepContext<'_, Self>) {
                 let mut own = Effects::default();
                 let input = match input {
                     Input::Message { from, message } => Input::Message { from, message },
                     Input::Timer(timer) => Input::Timer(timer),
                     Input::Request { id, op } => Input::Request { id, op },
                 };
-                self.0.step(&mut turn.inner(turn.config, &mut own), input);
-                forward_effects(own, turn.out);
+                self.0.step(&mut ctx.inner(ctx.config, &mut own), input);
+                forward_effects(own, ctx.out);
             }
 
             fn write_path(&self, config: &Config, _me: NodeId, key: Key, _now: LocalTime) -> WritePath {

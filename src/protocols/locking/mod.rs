@@ -39,7 +39,7 @@ use std::collections::BTreeMap;
 pub use self::{
     CriticalSection as Section, HeldLease as Hold, LockActions as Then, LockDiskWrite as Put,
     LockNodeRoles as Crew, LockingConfig as Terms, SERVER_ROLE_OFFSET as SERVER,
-    grant_quorum_rule as granting, max_hold_time_us as turn, max_lock_wait_us as turns,
+    grant_quorum_rule as granting, max_hold_time_us as ctx, max_lock_wait_us as turns,
 };
 
 /// The assignment of nodes to the lock server, client and storage roles.
@@ -192,7 +192,7 @@ pub trait Locking: Protocol {
     /// Whether tokens are ordered across clients, as fencing requires.
     const ORDERED: bool;
     /// Called when the storage has carried out a command.
-    fn stored(_disk: &Disk, _command: Command, _turn: &mut StepContext<'_, Self>) {}
+    fn stored(_disk: &Disk, _command: Command, _ctx: &mut StepContext<'_, Self>) {}
 }
 
 /// Applies a write to the in-memory copy of the durable state and persists it.

@@ -245,28 +245,28 @@ impl Leader {
     pub(super) fn on_accepted(
         &mut self,
         node: &mut Node,
-        turn: &mut StepContext<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         Accepted { ballot, slot }: Accepted,
     ) {
         let gap = node.chosen_through + 1;
         let Some(proposal) = self.open.get_mut(&slot) else {
-            turn.because(Why::KnewAccepted { from, slot, ballot });
+            ctx.because(Why::KnewAccepted { from, slot, ballot });
             return;
         };
-        let standing = proposal.accepts.record(&turn.config.rule, from, true);
+        let standing = proposal.accepts.record(&ctx.config.rule, from, true);
         if standing != VoteResult::Won || proposal.chosen {
-            turn.because(Why::CountAccepted { from, slot, ballot });
+            ctx.because(Why::CountAccepted { from, slot, ballot });
             return;
         }
         proposal.chosen = true;
         let value = node.durable.held(slot).and_then(|entry| entry.command.op.value());
-        turn.because(if slot == gap || turn.config.flaws.skips_gaps {
+        ctx.because(if slot == gap || ctx.config.flaws.skips_gaps {
             Why::Choose { slot, ballot, value }
         } else {
             Why::ChooseBehindGap { slot, ballot, value, gap }
         });
-        self.execute_and_advance_window(node, turn);
+        self.execute_and_advance_window(node, ctx);
     }
 
     /// Executes the chosen commands up to the first gap, and proposes queued commands that now fit in the window.
@@ -319,15 +319,15 @@ impl Leader {
     /// Records the latest heartbeat that a node has acknowledged.
     pub(super) fn on_heartbeat_ack(
         &mut self,
-        turn: &mut StepContext<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         Heard { ballot, at }: Heard,
     ) {
         if let Some(heard) = self.acked_heartbeat_times.get_mut(from.index()) {
             *heard = at.max(*heard);
-            turn.because(Why::CountHeard { from, ballot });
+            ctx.because(Why::CountHeard { from, ballot });
         } else {
-            turn.because(Why::IgnoreLate { from, ballot });
+            ctx.because(Why::IgnoreLate { from, ballot });
         }
     }
 

@@ -39,32 +39,32 @@ impl Acceptor {
 
     pub(super) fn on_prepare(
         &mut self,
-        turn: &mut StepContext<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         Prepare { ballot }: Prepare,
     ) {
         let promised = self.disk.promised;
         if ballot < promised {
-            turn.because(Why::RefusePrepare { ballot, promised });
-            maybe_send_nack(turn, from, Nack { ballot, promised });
+            ctx.because(Why::RefusePrepare { ballot, promised });
+            maybe_send_nack(ctx, from, Nack { ballot, promised });
             return;
         }
         // The acceptor has already promised this ballot: the message is repeated, or the acceptor promised by
         // accepting the proposal.
         if ballot == promised {
-            turn.because(Why::PromiseAgain { ballot });
+            ctx.because(Why::PromiseAgain { ballot });
         } else {
-            turn.persist(&mut self.disk, Write::Promised(ballot));
+            ctx.persist(&mut self.disk, Write::Promised(ballot));
             match self.disk.accepted {
-                None => turn.because(Why::Promise { ballot }),
+                None => ctx.because(Why::Promise { ballot }),
                 Some((earlier, command)) => {
-                    turn.because(Why::PromiseReporting { ballot, earlier, value: command.op.value() });
+                    ctx.because(Why::PromiseReporting { ballot, earlier, value: command.op.value() });
                 }
             }
         }
         // P2c only considers "proposals numbered less than n", and each n is used only once.
         let accepted = self.disk.accepted.filter(|(earlier, _)| *earlier < ballot);
-        turn.send(from, Promise { ballot, accepted });
+        ctx.send(from, Promise { ballot, accepted });
     }
 
     pub(super) fn on_accept(&mut self, ctx: &mut StepContext<'_>, from: NodeId, request: &Accept) {

@@ -177,7 +177,7 @@ impl Protocol for Paxos {
         Self { me, acceptor, proposer, learner }
     }
 
-    fn set_initial(&mut self, nodes: &[model::InitialNode], _turn: &mut StepContext<'_>) {
+    fn set_initial(&mut self, nodes: &[model::InitialNode], _ctx: &mut StepContext<'_>) {
         model::Durable::set_initial(&mut self.acceptor.disk, nodes, self.me);
         self.proposer.observe_ballot(self.acceptor.promised());
     }

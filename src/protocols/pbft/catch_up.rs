@@ -137,16 +137,16 @@ impl Pbft {
 
     pub(super) fn on_state_transfer(
         &mut self,
-        turn: &mut StepContext<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         Transfer { first, entries, .. }: &Transfer,
     ) {
         let next = self.last_executed() + 1;
         let known = next.since(*first) as usize;
         if *first > next || known >= entries.len() {
-            return turn.because(Why::NothingNew { from });
+            return ctx.because(Why::NothingNew { from });
         }
-        turn.because(Why::CatchUp { from, last: *first + entries.len() as u32 - 1 });
-        entries[known..].iter().for_each(|entry| self.execute(turn, *entry));
+        ctx.because(Why::CatchUp { from, last: *first + entries.len() as u32 - 1 });
+        entries[known..].iter().for_each(|entry| self.execute(ctx, *entry));
     }
 }

@@ -177,7 +177,7 @@ impl Protocol for Pbft {
         self.assert_invariants(ctx.me, ctx.config);
     }
 
-    fn become_twin(&mut self, _turn: &mut StepContext<'_>) {
+    fn become_twin(&mut self, _ctx: &mut StepContext<'_>) {
         self.is_twin = true;
     }
 

@@ -44,22 +44,22 @@ impl Follower {
     pub(super) fn on_install_snapshot(
         &mut self,
         server: &mut Server,
-        turn: &mut StepContext<'_>,
+        ctx: &mut StepContext<'_>,
         leader: NodeId,
         InstallSnapshot { term, snapshot }: InstallSnapshot,
     ) {
-        self.record_leader_contact(server, turn);
+        self.record_leader_contact(server, ctx);
         let LogBase { index, .. } = snapshot.base;
         if index <= server.commit_index {
-            turn.because(Why::HaveSnapshot { leader, index, commit: server.commit_index });
+            ctx.because(Why::HaveSnapshot { leader, index, commit: server.commit_index });
         } else {
             let last_index = server.durable.log.last_index();
-            turn.because(Why::InstallSnapshot { leader, index, last_index });
+            ctx.because(Why::InstallSnapshot { leader, index, last_index });
             server.machine = snapshot.machine.clone();
             server.commit_index = index;
-            turn.persist(&mut server.durable, Write::Snapshot(snapshot));
-            server.config_history = ConfigHistory::from_durable(&server.durable, turn.config);
+            ctx.persist(&mut server.durable, Write::Snapshot(snapshot));
+            server.config_history = ConfigHistory::from_durable(&server.durable, ctx.config);
         }
-        turn.send(leader, Appended { term, matched: index, beat: false, round: 0 });
+        ctx.send(leader, Appended { term, matched: index, beat: false, round: 0 });
     }
 }

@@ -110,29 +110,29 @@ impl ShardLeader {
     pub(super) fn on_inquire(
         &mut self,
         server: &mut Server,
-        turn: &mut StepContext<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         Inquire { tx, .. }: Inquire,
     ) {
         if !server.shard_placement().coordinates(tx) {
-            turn.because(Why::IgnoredStranger { from });
+            ctx.because(Why::IgnoredStranger { from });
             return;
         }
-        if server.send_outcome_if_known(turn, from, tx) {
+        if server.send_outcome_if_known(ctx, from, tx) {
             return;
         }
         if self.open_transactions.iter().any(|open| open.tx == tx) {
             // A shard in doubt has voted yes.
-            self.on_vote(server, turn, from, tx, true);
+            self.on_vote(server, ctx, from, tx, true);
         } else {
             if !self.outcome_requesters.contains(&(tx, from)) {
                 self.outcome_requesters.push((tx, from));
             }
             if self.is_in_flight(server, tx) {
-                turn.because(Why::NotYet { from, tx });
+                ctx.because(Why::NotYet { from, tx });
             } else {
-                turn.because(Why::AbortUnknown { from, tx });
-                self.abort(server, turn, tx, true);
+                ctx.because(Why::AbortUnknown { from, tx });
+                self.abort(server, ctx, tx, true);
             }
         }
     }

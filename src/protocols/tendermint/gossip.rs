@@ -71,16 +71,16 @@ impl Tendermint {
 
     pub(super) fn on_blocks(
         &mut self,
-        turn: &mut StepContext<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         Blocks { first, blocks }: &Blocks,
     ) {
         let known = self.height().since(*first) as usize;
         if *first > self.height() || known >= blocks.len() {
-            return turn.because(Why::NothingNew { from });
+            return ctx.because(Why::NothingNew { from });
         }
-        turn.because(Why::CatchUp { from, last: *first + blocks.len() as u32 - 1 });
-        blocks[known..].iter().for_each(|block| self.commit(turn, block.command));
-        self.apply_enabled_rules(turn);
+        ctx.because(Why::CatchUp { from, last: *first + blocks.len() as u32 - 1 });
+        blocks[known..].iter().for_each(|block| self.commit(ctx, block.command));
+        self.apply_enabled_rules(ctx);
     }
 }

@@ -193,7 +193,7 @@ impl Protocol for Tendermint {
         self.assert_invariants(ctx.me, ctx.config.flaws);
     }
 
-    fn become_twin(&mut self, _turn: &mut StepContext<'_>) {
+    fn become_twin(&mut self, _ctx: &mut StepContext<'_>) {
         self.is_byzantine_twin = true;
     }
 

@@ -348,7 +348,7 @@ impl Coordinator {
 
     pub(super) fn on_version_ids(
         &mut self,
-        turn: &mut StepContext<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         Named { key, request, events }: Named,
     ) {
@@ -364,14 +364,14 @@ impl Coordinator {
             },
         )) = job
         else {
-            turn.because(Why::IgnoredAnswer { from, key });
+            ctx.because(Why::IgnoredAnswer { from, key });
             return;
         };
         named.entry(from).or_insert(events);
         let heard = tally.yes().or(named.keys().copied().collect());
-        let (weight, needed) = turn.config.preference_list(key).rule.own_count(READ, heard);
-        turn.because(Why::CountNames { from, key, weight, needed });
-        self.maybe_answer_by_version_ids(turn, place);
+        let (weight, needed) = ctx.config.preference_list(key).rule.own_count(READ, heard);
+        ctx.because(Why::CountNames { from, key, weight, needed });
+        self.maybe_answer_by_version_ids(ctx, place);
     }
 
     /// Replies to a read once all versions reported by a quorum have arrived from any replica.

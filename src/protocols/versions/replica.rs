@@ -73,14 +73,14 @@ impl Replica {
 
     pub(super) fn on_inquire(
         &self,
-        turn: &mut StepContext<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         Inquire { key, request }: Inquire,
     ) {
         let events: Vec<Ballot> =
             version_set::versions_of(&self.disk.copies, key).map(|version| version.event).collect();
-        turn.because(Why::TellNames { key, to: from, count: events.len() as u32 });
-        turn.send(from, Named { key, request, events });
+        ctx.because(Why::TellNames { key, to: from, count: events.len() as u32 });
+        ctx.send(from, Named { key, request, events });
     }
 
     pub(super) fn on_put(&mut self, ctx: &mut StepContext<'_>, from: NodeId, put: Put) {

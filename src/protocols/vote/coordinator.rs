@@ -104,16 +104,16 @@ impl Coordinator {
     /// Counts a vote. Returns the outcome if this vote decides the motion.
     pub(super) fn on_answer(
         &mut self,
-        turn: &mut StepContext<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         Answer { motion, yes }: Answer,
     ) -> Option<Decision> {
         let open = self.motion.as_mut().filter(|open| open.number == motion);
         let Some(Motion { command, votes, double_counted_weight: excess, .. }) = open else {
-            turn.because(Why::IgnoredAnswer { from, motion });
+            ctx.because(Why::IgnoredAnswer { from, motion });
             return None;
         };
-        let config = turn.config;
+        let config = ctx.config;
         let again = votes.yes().or(votes.no()).contains(from);
         let counted_by = if config.flaws.counts_heads { &config.unweighted_rule } else { &config.rule };
         let standing = votes.record(counted_by, from, yes);
@@ -122,12 +122,12 @@ impl Coordinator {
         if again && yes && config.flaws.counts_twice {
             *excess += config.rule.weight_of(from);
             let yes = count.yes + *excess;
-            turn.because(Why::CountTwice { from, motion, yes, needed });
+            ctx.because(Why::CountTwice { from, motion, yes, needed });
             return (yes >= needed).then_some(Decision { motion, command: *command, carried: true });
         }
         match standing {
             VoteResult::Won => {
-                turn.because(if config.flaws.counts_heads {
+                ctx.because(if config.flaws.counts_heads {
                     Why::CarriedByHeads { motion, heads: votes.yes().len() as u32, yes: count.yes, needed }
                 } else {
                     Why::Carried { motion, yes: count.yes, needed, mean }
@@ -135,18 +135,18 @@ impl Coordinator {
                 return Some(Decision { motion, command: *command, carried: true });
             }
             VoteResult::Lost => {
-                turn.because(if config.flaws.counts_heads {
+                ctx.because(if config.flaws.counts_heads {
                     Why::RejectedByHeads { motion, heads: votes.no().len() as u32, no: count.no, needed }
                 } else {
                     Why::Rejected { motion, no: count.no, needed, mean }
                 });
                 return Some(Decision { motion, command: *command, carried: false });
             }
-            VoteResult::Pending if again => turn.because(Why::CountedAlready { from, motion }),
+            VoteResult::Pending if again => ctx.because(Why::CountedAlready { from, motion }),
             VoteResult::Pending if yes => {
-                turn.because(Why::CountYes { from, motion, yes: count.yes, needed });
+                ctx.because(Why::CountYes { from, motion, yes: count.yes, needed });
             }
-            VoteResult::Pending => turn.because(Why::CountNo { from, motion, no: count.no, needed }),
+            VoteResult::Pending => ctx.because(Why::CountNo { from, motion, no: count.no, needed }),
         }
         None
     }

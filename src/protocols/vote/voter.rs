@@ -58,35 +58,35 @@ impl Voter {
 
     pub(super) fn on_vote_request(
         &mut self,
-        turn: &mut StepContext<'_>,
+        ctx: &mut StepContext<'_>,
         from: NodeId,
         Ask { motion, command }: Ask,
     ) {
         let record = self.disk.motions.get(motion).copied();
         match record {
             Some(MotionRecord { command, carried: Some(carried), .. }) => {
-                turn.because(Why::AnswerWithOutcome { to: from, motion, carried });
-                turn.send(from, Decision { motion, command, carried });
+                ctx.because(Why::AnswerWithOutcome { to: from, motion, carried });
+                ctx.send(from, Decision { motion, command, carried });
             }
             Some(MotionRecord { vote: Some(yes), .. }) => {
-                turn.because(Why::RepeatVote { motion, yes });
-                turn.send(from, Answer { motion, yes });
+                ctx.because(Why::RepeatVote { motion, yes });
+                ctx.send(from, Answer { motion, yes });
             }
             Some(MotionRecord { vote: None, carried: None, .. }) | None => {
-                let yes = approves(turn, command);
-                turn.persist(&mut self.disk, Write::Voted(motion, command, yes));
+                let yes = approves(ctx, command);
+                ctx.persist(&mut self.disk, Write::Voted(motion, command, yes));
                 if self.in_doubt_motions.is_empty() {
-                    turn.set_timer(Timer::Doubt, turn.config.settings.doubt);
+                    ctx.set_timer(Timer::Doubt, ctx.config.settings.doubt);
                 }
                 self.in_doubt_motions.insert(motion);
                 let (value, weight) =
-                    (command.op.value(), turn.config.rule.votes(super::DECIDE).weight_of(turn.me));
-                turn.because(if yes {
+                    (command.op.value(), ctx.config.rule.votes(super::DECIDE).weight_of(ctx.me));
+                ctx.because(if yes {
                     Why::VoteYes { motion, value, weight }
                 } else {
                     Why::VoteNo { motion, value, weight }
                 });
-                turn.send(from, Answer { motion, yes });
+                ctx.send(from, Answer { motion, yes });
             }
         }
     }
@@ -112,15 +112,15 @@ impl Voter {
         ctx.decide(motion.slot(ctx.config.rule.nodes()), decided_command(command, carried));
     }
 
-    pub(super) fn on_inquire(&self, turn: &mut StepContext<'_>, from: NodeId, Inquire { motion }: Inquire) {
+    pub(super) fn on_inquire(&self, ctx: &mut StepContext<'_>, from: NodeId, Inquire { motion }: Inquire) {
         match self.disk.motions.get(motion) {
             Some(MotionRecord { command, carried: Some(carried), .. }) => {
                 let (command, carried) = (*command, *carried);
-                turn.because(Why::AnswerWithOutcome { to: from, motion, carried });
-                turn.send(from, Decision { motion, command, carried });
+                ctx.because(Why::AnswerWithOutcome { to: from, motion, carried });
+                ctx.send(from, Decision { motion, command, carried });
             }
             Some(MotionRecord { carried: None, .. }) | None => {
-                turn.because(Why::CannotTell { to: from, motion });
+                ctx.because(Why::CannotTell { to: from, motion });
             }
         }
     }

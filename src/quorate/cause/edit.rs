@@ -7,7 +7,7 @@ use super::explanation::{ExplanationDraft, LEAD_SENTENCES};
 use super::request::describe_request;
 use super::run::{RoundsWindow, RunExplainer, as_clause, time_to_ms};
 use super::{Cause, rules};
-use crate::explain::{Comparison, Focus, Period, Subject};
+use crate::explain::{Focus, Period, RunComparison, Subject};
 use crate::model::{Outcome, Time};
 use crate::rounds::{Round, RoundResult};
 use crate::scenario::{Scenario, words};
@@ -26,7 +26,7 @@ impl Cause {
     /// Explains how an edit changed the outcome using only the edited run, for when recomputing the original run
     /// would take too long.
     pub(crate) fn from_edited_run(
-        comparison: &Comparison,
+        comparison: &RunComparison,
         scenario: &Scenario,
         run: &dyn SimulatedRun,
     ) -> Self {

@@ -4,7 +4,7 @@
 use super::Cause;
 use super::explanation::{ExplanationDraft, LEAD_SENTENCES};
 use super::run::{RunExplainer, ends_before};
-use crate::explain::{Comparison, Focus, Luck, Period, Subject};
+use crate::explain::{Focus, Luck, Period, RunComparison, Subject};
 use crate::model::join_with_and;
 use crate::model::sliced::{SlicedComputation, pause};
 use crate::scenario::{LocalizedText, Parameter, Scenario, ScenarioDifference, words};
@@ -32,7 +32,7 @@ const SEEDS_MIN: usize = COMPARISON_SEED_COUNT / 2;
 pub(crate) struct ComparedScenarios {
     pub original: Rc<Scenario>,
     pub edited: Rc<Scenario>,
-    pub comparison: Comparison,
+    pub comparison: RunComparison,
 }
 
 /// Starts an analysis of which differences between the runs are due to chance, and what causes the others.
@@ -40,7 +40,7 @@ pub(crate) fn analyse_edit(edit: ComparedScenarios) -> SlicedComputation<(Luck, 
     SlicedComputation::new(async move {
         let ComparedScenarios { original, edited, comparison } = edit;
         let compare = |luck: &Luck| {
-            Comparison::with_luck(Arc::clone(&comparison.original), Arc::clone(&comparison.edited), luck)
+            RunComparison::with_luck(Arc::clone(&comparison.original), Arc::clone(&comparison.edited), luck)
         };
         let luck = find_chance_differences(&original, &edited, &compare(&Luck::default())).await;
         let edit = ComparedScenarios { comparison: compare(&luck), original, edited };
@@ -63,7 +63,7 @@ async fn run_and_summarise(scenario: &Scenario) -> Arc<RunSummary> {
     RunSummary::of(&*run_to_completion(scenario).await)
 }
 
-async fn find_chance_differences(original: &Scenario, edited: &Scenario, comparison: &Comparison) -> Luck {
+async fn find_chance_differences(original: &Scenario, edited: &Scenario, comparison: &RunComparison) -> Luck {
     if !comparison.may_be_luck() {
         return Luck::default();
     }
@@ -76,7 +76,7 @@ async fn find_chance_differences(original: &Scenario, edited: &Scenario, compari
         let [before, now] = [original, edited].map(|scenario| Scenario { seed, ..scenario.clone() });
         let before = run_and_summarise(&before).await;
         if is_about_first_election || outages_by_fault(&before) == outages_by_fault(&comparison.original) {
-            others.push(Comparison::new(before, run_and_summarise(&now).await));
+            others.push(RunComparison::new(before, run_and_summarise(&now).await));
         }
         if others.len() == COMPARISON_SEED_COUNT {
             break;
@@ -113,7 +113,7 @@ impl ComparedScenarios {
                 continue;
             };
             let comparison =
-                Comparison::new(Arc::clone(&self.comparison.original), run_and_summarise(&without).await);
+                RunComparison::new(Arc::clone(&self.comparison.original), run_and_summarise(&without).await);
             if self.comparison.is_repeated_in(&comparison) {
                 reduced = without;
             }
@@ -124,7 +124,7 @@ impl ComparedScenarios {
     /// Explains why the edited cluster gets stuck, if it also gets stuck with all faults disabled. In that case, no
     /// fault is to blame.
     async fn stuck_without_faults(&self) -> Option<ExplanationDraft> {
-        let Comparison { original, edited, .. } = &self.comparison;
+        let RunComparison { original, edited, .. } = &self.comparison;
         (edited.is_stuck() && !original.is_stuck() && edited.verdict.outcome() == RunOutcome::Stuck)
             .then_some(())?;
         let mut healthy = Scenario::clone(&self.edited);

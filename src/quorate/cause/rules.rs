@@ -1,20 +1,20 @@
 //! Explains the fault tolerance of the quorum rules, using only the weights and thresholds.
 
 use super::run::format_nodes;
-use crate::explain::{Effect, Fact, listed};
+use crate::explain::{ChangeEffect, RunFact, listed};
 use crate::scenario::{LocalizedText, words};
 use crate::verdict::QuorumConfiguration;
 
 /// Explains a property of the quorum configuration, such as the number of crashes that it tolerates. `effect` says
 /// whether the edit made that property better or worse.
 pub(super) fn explain_quorum_fact(
-    fact: &Fact,
-    effect: Effect,
+    fact: &RunFact,
+    effect: ChangeEffect,
     rules: &QuorumConfiguration,
 ) -> Option<LocalizedText> {
-    if let Fact::LoneForker(Some(node)) = *fact {
+    if let RunFact::LoneForker(Some(node)) = *fact {
         Some(words!("two quorums may have only {node} in common, and it could cast conflicting votes", node))
-    } else if let Fact::DisjointQuorums(_) = fact {
+    } else if let RunFact::DisjointQuorums(_) = fact {
         let gap = rules.disjoint_quorums()?;
         let [one, other] = gap.quorums.map(|quorum| LocalizedText::each(|lang| listed(quorum, lang)));
         Some(words!(
@@ -23,9 +23,9 @@ pub(super) fn explain_quorum_fact(
             other,
             harm = gap.consequence
         ))
-    } else if let Fact::SmallestQuorum(_) = fact {
+    } else if let RunFact::SmallestQuorum(_) = fact {
         let (mut heaviest, needed) = rules.smallest_weighted_quorum()?;
-        let is_larger = effect == Effect::Worse && heaviest.len() > 1;
+        let is_larger = effect == ChangeEffect::Worse && heaviest.len() > 1;
         heaviest.truncate(heaviest.len() - usize::from(is_larger));
         let votes: u32 = heaviest.iter().map(|(_, votes)| votes).sum();
         let nodes = format_nodes(heaviest.iter().map(|(node, _)| *node).collect());
@@ -43,7 +43,7 @@ pub(super) fn explain_quorum_fact(
                 votes
             ),
         })
-    } else if let Fact::ByzantineWeightTolerated(weight) = fact {
+    } else if let RunFact::ByzantineWeightTolerated(weight) = fact {
         let shared = weight + 1;
         Some(match rules.threshold_and_total() {
             Some((needed, total)) => words!(
@@ -57,7 +57,7 @@ pub(super) fn explain_quorum_fact(
                 shared
             ),
         })
-    } else if let Fact::CrashesTolerated(_) = fact {
+    } else if let RunFact::CrashesTolerated(_) = fact {
         let (lost, left, needed) = rules.smallest_fatal_crash_set().filter(|(lost, ..)| !lost.is_empty())?;
         Some(words!(
             "a quorum needs {needed} votes, but losing {nodes} would leave {left}",

@@ -1,7 +1,7 @@
 //! Wrong and missing replies to clients.
 
-use super::finding::{Finding, entry, ms, short};
-use super::history::History;
+use super::finding::{FaultyStep, entry, ms, short};
+use super::history::HandlerHistory;
 use super::misstatements;
 use crate::model::{Arg, Command, Index, KeyValueLiterals, Log, NodeSet, Op, Outcome, RequestId, Value};
 use crate::scenario::{LocalizedText, words};
@@ -21,7 +21,7 @@ const fn is_read(op: Op) -> bool {
 
 /// Returns each client reply that a step sends, with the request and the step that received the request.
 fn replies<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
 ) -> impl Iterator<Item = (&'a ScriptReply, Command, &'a HandlerCall)> {
     step.replies.iter().filter_map(move |reply| {
@@ -44,7 +44,7 @@ fn is_committed(arrival: &HandlerCall, index: Index, step: &HandlerCall) -> bool
 }
 
 /// The request whose reply is not linearizable.
-fn violating_request(history: &History<'_>) -> Option<RequestId> {
+fn violating_request(history: &HandlerHistory<'_>) -> Option<RequestId> {
     if let Arg::Deed(deed) = history.violation?.witness.arg("answer")? {
         Some(deed.command.request)
     } else {
@@ -53,7 +53,11 @@ fn violating_request(history: &History<'_>) -> Option<RequestId> {
 }
 
 /// The nodes that have responded, in the leader's term, to a message that it sent after a read arrived.
-fn confirmations<'a>(history: &History<'a>, arrival: &'a HandlerCall, step: &'a HandlerCall) -> NodeSet {
+fn confirmations<'a>(
+    history: &HandlerHistory<'a>,
+    arrival: &'a HandlerCall,
+    step: &'a HandlerCall,
+) -> NodeSet {
     history.peers_heard_from(arrival, step, |it, peer| {
         peer.after.term == step.after.term
             && history.original_request(it).map_or(peer, |(_, own)| own).index >= arrival.index
@@ -67,7 +71,7 @@ fn has_own_commit(step: &HandlerCall) -> bool {
 
 /// Returns whether a write was committed twice and could have caused the wrong reply. A duplicate entry alone proves
 /// nothing, because the script may skip duplicates.
-fn is_applied_twice(history: &History<'_>, op: Op) -> bool {
+fn is_applied_twice(history: &HandlerHistory<'_>, op: Op) -> bool {
     let wrong = violating_request(history);
     let reply = history.all().flat_map(|it| &it.replies).rfind(|it| Some(it.request) == wrong);
     let last = history.all().map(|it| &it.after).max_by_key(|it| it.commit);
@@ -77,7 +81,7 @@ fn is_applied_twice(history: &History<'_>, op: Op) -> bool {
 
 /// Detects a reply to a request whose log entry is not committed, or a redirect of a write that is already in the
 /// log.
-pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn early_reply<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     if history.violation.is_some() && violating_request(history).is_none() {
         return None;
     }
@@ -100,7 +104,7 @@ pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
                 "A node must not redirect a write that it has logged. The entry can still be \
                  committed, so the client’s retry would apply the write twice."
             );
-            return Some(Finding::new(step, fact, rule).line(reply.line));
+            return Some(FaultyStep::new(step, fact, rule).line(reply.line));
         } else if (Index(1).through(commit)).any(|it| {
             step.after.log.get(it).map(|it| it.command) == arrival.after.log.get(index).map(|it| it.command)
         }) {
@@ -115,7 +119,7 @@ pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
             );
             let rule =
                 text!("A node may reply to a request only after that request’s own entry is committed.");
-            Finding::new(step, fact, rule).detail(match commit < index {
+            FaultyStep::new(step, fact, rule).detail(match commit < index {
                 true => words!("Its commit index is {commit}.", commit),
                 false => words!("Another entry has replaced it."),
             })
@@ -125,7 +129,7 @@ pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
 }
 
 /// Detects a read that is served without a log entry and without the leadership checks of Raft, §8.
-pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn unsafe_read<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let (reply, _, arrival) = replies(history, step).find(|(reply, _, arrival)| {
         let is_meant = history.violation.is_none() || violating_request(history) == Some(reply.request);
         is_meant
@@ -140,7 +144,7 @@ pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
             return None;
         }
         let fact = words!("{node} serves a read, although it is not the leader.", node);
-        Finding::new(
+        FaultyStep::new(
             step,
             fact,
             text!("A follower’s state may be stale, so it must leave reads to the leader."),
@@ -169,7 +173,7 @@ pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
             .take_while(|it| it.after.is_leader)
             .filter(|it| history.sender(it).is_some_and(|peer| !nodes.contains(peer.node)))
             .find_map(|it| misstatements::misleading_confirmation(history, it));
-        let finding = Finding::new(step, fact, rule)
+        let finding = FaultyStep::new(step, fact, rule)
             .detail(history.describe_invalid_response(arrival, step).or_else(old_term));
         return Some(finding.line(reply.line).unless_misled(history, suspect));
     } else if !has_own_commit(step) && history.before(arrival).any(|it| it.after.commit > step.after.commit) {
@@ -179,7 +183,7 @@ pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
             "A new leader must commit an entry of its own term before it serves reads, because \
              its commit index may lag."
         );
-        Finding::new(step, fact, rule)
+        FaultyStep::new(step, fact, rule)
             .detail(words!("Its commit index is {commit}.", commit = step.after.commit))
     } else {
         return None;
@@ -210,7 +214,10 @@ fn operations(log: &Log, last: Index) -> impl Iterator<Item = Op> {
 }
 
 /// Detects a reply that contradicts the committed log or, on a single node, the earlier requests.
-pub(super) fn wrong_result<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn wrong_result<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let wrong = violating_request(history)?;
     let (reply, Command { op, .. }, arrival) = replies(history, step)
         .find(|(it, ..)| it.request == wrong && !matches!(it.outcome, Outcome::Redirect(_)))?;
@@ -249,7 +256,7 @@ pub(super) fn wrong_result<'a>(history: &History<'a>, step: &'a HandlerCall) -> 
             before = short(&start.before.disk),
             after = short(&start.after.disk)
         );
-        return Some(Finding::new(start, fact, rule).detail(disks));
+        return Some(FaultyStep::new(start, fact, rule).detail(disks));
     }
     let fact = words!(
         "{node} replies to the request to {task} with {actual} instead of {expected}.",
@@ -276,11 +283,11 @@ pub(super) fn wrong_result<'a>(history: &History<'a>, step: &'a HandlerCall) -> 
     let source = source.map(|op| {
         words!("The returned value comes from the request to {task}.", task = describe_operation(*op))
     });
-    Some(Finding::new(step, fact, rule).detail(last).detail(source).line(reply.line))
+    Some(FaultyStep::new(step, fact, rule).detail(last).detail(source).line(reply.line))
 }
 
 /// Detects a read that is appended to the log in the exercise that forbids this.
-pub(super) fn logged_read<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn logged_read<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     request(step).filter(|it| is_read(it.op) && history.exercise == Some("reads"))?;
     let fact = words!(
         "{node} appends a read to its log as entry {index}.",
@@ -288,13 +295,13 @@ pub(super) fn logged_read<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
         index = appended_index(step)?
     );
     Some(
-        Finding::new(step, fact, text!("Reads must be served without new log entries."))
+        FaultyStep::new(step, fact, text!("Reads must be served without new log entries."))
             .probe(LineProbe::FirstLogWrite),
     )
 }
 
 /// Detects a request that the node could have completed but never replies to.
-pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn no_reply<'a>(history: &HandlerHistory<'a>, arrival: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let Command { request, op } = request(arrival)?;
     let (node, task) = (arrival.node, describe_operation(op));
     let is_answered = |it: &HandlerCall| it.replies.iter().any(|reply| reply.request == request);
@@ -304,7 +311,7 @@ pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a HandlerCall) -> O
     {
         let fact = words!("{node} redirects the request to {task}, although it is the leader.", node, task);
         return Some(
-            Finding::new(
+            FaultyStep::new(
                 arrival,
                 fact,
                 text!("A leader must serve requests, and other nodes must redirect them."),
@@ -366,5 +373,5 @@ pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a HandlerCall) -> O
         return None;
     };
     (!step.after.has_timer && !step.after.has_log || history.has_time_to_act(step))
-        .then(|| Finding::new(step, fact, rule).detail(history.describe_input(step)))
+        .then(|| FaultyStep::new(step, fact, rule).detail(history.describe_input(step)))
 }

@@ -1,7 +1,7 @@
 //! Unsafe steps in elections.
 
-use super::finding::{Finding, log_ends, ms, short};
-use super::history::History;
+use super::finding::{FaultyStep, log_ends, ms, short};
+use super::history::HandlerHistory;
 use super::misstatements;
 use crate::model::{NodeId, Text};
 use crate::scenario::words;
@@ -15,7 +15,7 @@ pub(super) const DURABLE_VOTE: Text =
     text!("A vote must be stored in `node.disk` and still apply after a restart.");
 
 /// Detects a node whose term decreases, for example because it was not persisted.
-pub(super) fn lost_term<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn lost_term<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let (node, old, new) = (step.node, step.before.term, step.after.term);
     if new >= old || !step.after.has_role {
         return None;
@@ -25,12 +25,12 @@ pub(super) fn lost_term<'a>(history: &History<'a>, step: &'a HandlerCall) -> Opt
         false => words!("{node} goes back from term {old} to term {new}.", node, old, new),
     };
     let rule = text!("The term must be stored in `node.disk` and must never decrease.");
-    Some(Finding::new(step, fact, rule).detail(history.describe_input(step)))
+    Some(FaultyStep::new(step, fact, rule).detail(history.describe_input(step)))
 }
 
 /// Finds an earlier vote by this node for another candidate in the same term. Returns that step and that candidate.
 pub(super) fn rival_vote<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
     candidate: &HandlerCall,
 ) -> Option<(&'a HandlerCall, NodeId)> {
@@ -47,7 +47,7 @@ pub(super) fn rival_vote<'a>(
     })
 }
 
-fn wins(history: &History<'_>, candidate: &HandlerCall) -> bool {
+fn wins(history: &HandlerHistory<'_>, candidate: &HandlerCall) -> bool {
     history.wins.iter().any(|win| (win.node, win.after.term) == (candidate.node, candidate.after.term))
 }
 
@@ -60,7 +60,7 @@ fn field_with(step: &HandlerCall, node: NodeId) -> Option<String> {
 
 /// Detects votes for two candidates in one term (Raft, §5.2). If the first vote was erased from disk, blames the step
 /// that erased it.
-pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn second_vote<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let candidate = history.candidate(step).filter(|it| it.after.term >= step.before.term)?;
     let (vote, (first, rival)) = (history.grant(step)?, rival_vote(history, step, candidate)?);
     let (node, peer, term) = (step.node, candidate.node, candidate.after.term);
@@ -103,15 +103,15 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
                 true => DURABLE_VOTE,
                 false => text!("A node may clear its vote only when it moves to a newer term."),
             };
-            Finding::new(cleared, erases, rule)
+            FaultyStep::new(cleared, erases, rule)
                 .detail(history.describe_input(cleared))
                 .detail(words!("At {ms} ms, it votes for {peer} in the same term.", ms = ms(step), peer))
                 .probe(LineProbe::FirstFieldWrite(field))
         }
         (None, _) if restart.is_some() => {
-            Finding::new(step, fact, DURABLE_VOTE).detail(restart).line(vote.line)
+            FaultyStep::new(step, fact, DURABLE_VOTE).detail(restart).line(vote.line)
         }
-        _ => Finding::new(step, fact, once)
+        _ => FaultyStep::new(step, fact, once)
             .detail(words!("Before this step, `node.disk` was {disk}.", disk = short(&step.before.disk)))
             .line(vote.line),
     };
@@ -120,7 +120,7 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
 }
 
 /// Detects a vote for a candidate with an outdated term or log (Raft, §5.1 and §5.4.1).
-pub(super) fn stale_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn stale_vote<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let (candidate, vote) = (history.candidate(step)?, history.grant(step)?);
     let (node, peer, term, own) = (step.node, candidate.node, candidate.after.term, step.before.term);
     let finding = if term < own {
@@ -132,14 +132,14 @@ pub(super) fn stale_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Op
             term,
             own
         );
-        Finding::new(step, fact, OLDER_TERM)
+        FaultyStep::new(step, fact, OLDER_TERM)
     } else if candidate.after.log.last() < step.before.log.last() {
         let fact = words!("{node} votes for {peer}, whose log is less up to date than its own.", node, peer);
         let rule = text!(
             "A voter must refuse a candidate whose last entry has an older term, or the same term \
              and a lower index."
         );
-        Finding::new(step, fact, rule).detail(log_ends(candidate, step))
+        FaultyStep::new(step, fact, rule).detail(log_ends(candidate, step))
     } else {
         return None;
     };
@@ -149,7 +149,10 @@ pub(super) fn stale_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Op
 }
 
 /// Detects a node that becomes the leader without a quorum of votes in its term.
-pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn unelected_leader<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let (node, term) = (step.node, step.after.term);
     if !step.takes_lead() || step.is_start() || term == 0 {
         return None;
@@ -174,7 +177,7 @@ pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a HandlerCall)
                 text!("Only a candidate may count votes, and a newer term makes it a follower."),
             ),
         };
-        return Some(Finding::new(step, fact, rule).detail(history.describe_input(step)));
+        return Some(FaultyStep::new(step, fact, rule).detail(history.describe_input(step)));
     };
     let voters = history.peers_heard_from(campaign, step, |it, voter| {
         let is_rival = history.campaign(voter).is_some_and(|own| own.index == voter.index);
@@ -197,7 +200,7 @@ pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a HandlerCall)
     let counted = counted
         .map(|peer| words!("It also counts {peer}, from which it has received no vote in this term.", peer));
     Some(
-        Finding::new(step, fact, rule)
+        FaultyStep::new(step, fact, rule)
             .detail(history.describe_invalid_response(campaign, step).or(counted))
             .probe(LineProbe::QuorumReached)
             .unless_misled(

@@ -8,7 +8,7 @@ use crate::script::replay::{HandlerCall, LineProbe, SentScriptMessage};
 const QUOTE_MAX: usize = 120;
 
 /// A step in which a script breaks a protocol rule, with the evidence.
-pub(super) struct Finding<'a> {
+pub(super) struct FaultyStep<'a> {
     pub step: &'a HandlerCall,
     /// One sentence that says what the node did.
     pub fact: LocalizedText,
@@ -25,7 +25,7 @@ pub(super) struct Finding<'a> {
     pub has_suspect_message: bool,
 }
 
-impl<'a> Finding<'a> {
+impl<'a> FaultyStep<'a> {
     pub const fn new(step: &'a HandlerCall, fact: LocalizedText, rule: Text) -> Self {
         Self {
             step,

@@ -13,7 +13,7 @@ use std::cell::Cell;
 pub(super) const GRACE_MS: u64 = 120;
 
 /// The replayed steps of a script's run, with the queries that the checks share.
-pub(super) struct History<'a> {
+pub(super) struct HandlerHistory<'a> {
     steps: &'a [HandlerCall],
     pub run: &'a dyn SimulatedRun,
     pub violation: Option<&'a Violation>,
@@ -83,7 +83,7 @@ impl HandlerCall {
     }
 }
 
-impl<'a> History<'a> {
+impl<'a> HandlerHistory<'a> {
     pub fn new(
         steps: &'a [HandlerCall],
         run: &'a dyn SimulatedRun,

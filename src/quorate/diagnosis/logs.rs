@@ -1,8 +1,8 @@
 //! Mistakes in replicating and committing log entries.
 
 use super::elections::OLDER_TERM;
-use super::finding::{Finding, entry, log_ends, ms};
-use super::history::{GRACE_MS, History};
+use super::finding::{FaultyStep, entry, log_ends, ms};
+use super::history::{GRACE_MS, HandlerHistory};
 use super::misstatements::{self, SuspectMessage};
 use crate::model::{Index, Log, NodeSet};
 use crate::scenario::words;
@@ -23,7 +23,7 @@ fn changes_log(HandlerCall { before, after, .. }: &HandlerCall) -> bool {
 
 /// Finds the earliest step before `step`, on any node, that committed the entry at `index` of `log`.
 fn commit_of<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &HandlerCall,
     log: &Log,
     index: Index,
@@ -37,7 +37,7 @@ fn commit_of<'a>(
 /// Returns the step in which the leader was elected, and the nodes that have since responded while storing the entry
 /// at `index`.
 fn replicas<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
     index: Index,
 ) -> Option<(&'a HandlerCall, NodeSet)> {
@@ -51,7 +51,10 @@ fn replicas<'a>(
 }
 
 /// Detects a follower that accepts entries from the leader of an earlier term (Raft, §5.1).
-pub(super) fn stale_append<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn stale_append<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let leader =
         history.sending_leader(step).filter(|it| it.after.term < step.before.term && changes_log(step))?;
     let fact = words!(
@@ -62,11 +65,11 @@ pub(super) fn stale_append<'a>(history: &History<'a>, step: &'a HandlerCall) -> 
         term = leader.after.term,
         own = step.before.term
     );
-    Some(Finding::new(step, fact, OLDER_TERM).probe(LineProbe::FirstLogWrite))
+    Some(FaultyStep::new(step, fact, OLDER_TERM).probe(LineProbe::FirstLogWrite))
 }
 
 /// Detects the removal of an entry that is committed or does not conflict with the leader's log (Raft, §5.3).
-pub(super) fn removal<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn removal<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let (node, log) = (step.node, &*step.before.log);
     let index = changes_log(step).then(|| first_difference(log, &step.after.log))??;
     let (removed, commit) = (log.get(index)?, commit_of(history, step, log, index));
@@ -79,7 +82,7 @@ pub(super) fn removal<'a>(history: &History<'a>, step: &'a HandlerCall) -> Optio
     let entry = entry(log, index);
     let finding = if step.is_start() {
         let fact = words!("{node} loses {entry} when it restarts.", node, entry);
-        Finding::new(step, fact, text!("The log must be stored in `node.disk` and survive a restart."))
+        FaultyStep::new(step, fact, text!("The log must be stored in `node.disk` and survive a restart."))
     } else {
         let rule = match conflicts {
             true => text!("A committed entry must never change."),
@@ -88,7 +91,7 @@ pub(super) fn removal<'a>(history: &History<'a>, step: &'a HandlerCall) -> Optio
                  the same index. A late or repeated message must not shorten the log."
             ),
         };
-        Finding::new(step, words!("{node} removes {entry} from its log.", node, entry), rule)
+        FaultyStep::new(step, words!("{node} removes {entry} from its log.", node, entry), rule)
     };
     let committed =
         commit.map(|it| words!("{peer} committed that entry at {ms} ms.", peer = it.node, ms = ms(it)));
@@ -99,7 +102,7 @@ pub(super) fn removal<'a>(history: &History<'a>, step: &'a HandlerCall) -> Optio
 }
 
 /// Detects a follower whose log does not match the leader's up to the entries that it has just accepted (Raft, §5.3).
-pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn mismatch<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let leader =
         history.sending_leader(step).filter(|it| it.after.term == step.after.term && it.after.has_log)?;
     let response = history.response(step);
@@ -135,7 +138,7 @@ pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a HandlerCall) -> Opti
         ),
     };
     Some(
-        Finding::new(step, fact, rule)
+        FaultyStep::new(step, fact, rule)
             .detail(history.describe_input(step))
             .line(response.map(|it| it.line))
             .probe(LineProbe::FirstLogWrite)
@@ -144,7 +147,10 @@ pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a HandlerCall) -> Opti
 }
 
 /// Detects a follower that replaces a conflicting entry but keeps the entries after it (Raft, §5.3).
-pub(super) fn untruncated_conflict<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn untruncated_conflict<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let leader = history.sending_leader(step).filter(|_| changes_log(step))?;
     let (old, new, source) = (&*step.before.log, &*step.after.log, &*leader.after.log);
     let replaced = first_difference(old, new)?;
@@ -159,7 +165,7 @@ pub(super) fn untruncated_conflict<'a>(history: &History<'a>, step: &'a HandlerC
     );
     let rule = text!("A follower must remove a conflicting entry and all entries that follow it.");
     Some(
-        Finding::new(step, fact, rule)
+        FaultyStep::new(step, fact, rule)
             .detail(history.describe_input(step))
             .probe(LineProbe::FirstLogWrite)
             .unless_misled(history, misstatements::inconsistent_append(history, step)),
@@ -167,7 +173,10 @@ pub(super) fn untruncated_conflict<'a>(history: &History<'a>, step: &'a HandlerC
 }
 
 /// Detects a leader that commits without a quorum, or by counting the replicas of an entry from an earlier term.
-pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn early_commit<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let (node, term, index, log) = (step.node, step.after.term, step.after.commit, &*step.after.log);
     if !step.after.is_leader || index <= step.before.commit || commit_of(history, step, log, index).is_some()
     {
@@ -201,7 +210,9 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -> 
             .campaign(step)
             .filter(|_| stale)
             .and_then(|it| history.describe_invalid_response(it, step));
-        Finding::new(step, fact, rule).detail(response.or_else(|| history.describe_input(step))).detail(led)
+        FaultyStep::new(step, fact, rule)
+            .detail(response.or_else(|| history.describe_input(step)))
+            .detail(led)
     } else if (1..term).contains(&log.term(index)?.0)
         && nodes.len() < history.run.rule().nodes()
         && !history.is_quorum(NodeSet::only(node))
@@ -218,7 +229,7 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -> 
             "A leader may count replicas only for entries of its own term. Earlier entries are \
              committed together with those."
         );
-        Finding::new(step, fact, rule)
+        FaultyStep::new(step, fact, rule)
     } else {
         return None;
     };
@@ -239,7 +250,10 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -> 
 }
 
 /// Detects a follower that commits an entry which no node has committed before.
-pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn follower_commit<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let leader = history.sending_leader(step).filter(|_| !step.after.is_leader)?;
     let (node, peer, log, source) = (step.node, leader.node, &*step.after.log, &*leader.after.log);
     let index = (step.before.commit + 1)
@@ -271,11 +285,18 @@ pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a HandlerCall) 
         "A follower must not commit beyond the leader’s commit index, or beyond the last \
          entry that the message proves to match."
     );
-    Some(Finding::new(step, fact, rule).detail(history.describe_input(step)).unless_misled(history, suspect))
+    Some(
+        FaultyStep::new(step, fact, rule)
+            .detail(history.describe_input(step))
+            .unless_misled(history, suspect),
+    )
 }
 
 /// Detects a leader that does not commit an entry which a quorum has acknowledged.
-pub(super) fn missed_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn missed_commit<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let (node, log) = (step.node, &*step.after.log);
     let is_own =
         |index: &Index| step.after.is_leader && log.term(*index).is_some_and(|it| it.0 == step.after.term);
@@ -304,11 +325,18 @@ pub(super) fn missed_commit<'a>(history: &History<'a>, step: &'a HandlerCall) ->
          stored on more than half of the total weight, including its own."
     );
     let suspect = misstatements::understated_match_index(history, step, index);
-    Some(Finding::new(step, fact, rule).detail(history.describe_input(step)).unless_misled(history, suspect))
+    Some(
+        FaultyStep::new(step, fact, rule)
+            .detail(history.describe_input(step))
+            .unless_misled(history, suspect),
+    )
 }
 
 /// Detects a follower that never commits a stored entry, although its leader has committed it.
-pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn lagging_commit<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let leader = history.sending_leader(step).filter(|it| it.after.term == step.after.term)?;
     let (node, own, index) = (step.node, step.after.commit, leader.after.commit);
     let lags = own < index
@@ -341,11 +369,15 @@ pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a HandlerCall) -
         .rfind(|it| history.heartbeat(it).is_some())
         .and_then(withheld)
         .and_then(|_| withheld(step));
-    Some(Finding::new(step, fact, rule).detail(history.describe_input(step)).unless_misled(history, suspect))
+    Some(
+        FaultyStep::new(step, fact, rule)
+            .detail(history.describe_input(step))
+            .unless_misled(history, suspect),
+    )
 }
 
 /// Detects a follower that keeps hearing from its leader, but never catches up or never acknowledges entries.
-pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn lagging_log<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let leader =
         history.sending_leader(step).filter(|it| it.after.has_log && it.after.term == step.after.term)?;
     let (node, peer) = (step.node, leader.node);
@@ -369,7 +401,7 @@ pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
         let fact = words!("{node} stores {peer}’s entries but does not acknowledge them.", node, peer);
         let rule = text!("A follower must acknowledge the entries that it stores.");
         return Some(
-            Finding::new(step, fact, rule)
+            FaultyStep::new(step, fact, rule)
                 .detail(history.describe_response(step))
                 .line(response.map(|it| it.line)),
         );
@@ -402,7 +434,7 @@ pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
         ),
     };
     Some(
-        Finding::new(step, fact, rule)
+        FaultyStep::new(step, fact, rule)
             .detail(log_ends(step, leader))
             .detail(history.describe_input(step))
             .detail(history.describe_response(step))

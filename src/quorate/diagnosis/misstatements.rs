@@ -4,8 +4,8 @@
 //! message with its sender's state, and returns `None` if the message does not excuse its receiver.
 
 use super::fields::{Field, FieldRole};
-use super::finding::{Finding, entry, log_end, ms, quoted, short};
-use super::history::History;
+use super::finding::{FaultyStep, entry, log_end, ms, quoted, short};
+use super::history::HandlerHistory;
 use crate::model::{Index, Log, Text};
 use crate::scenario::{LocalizedText, words};
 use crate::script::replay::{HandlerCall, SentScriptMessage};
@@ -32,7 +32,7 @@ impl<'a> SuspectMessage<'a> {
 
     /// Blames a message field that contradicts the sender's actual state, which `truth` describes.
     fn new(
-        history: &History<'a>,
+        history: &HandlerHistory<'a>,
         receipt: &'a HandlerCall,
         field: &Field,
         truth: &LocalizedText,
@@ -59,7 +59,7 @@ impl<'a> SuspectMessage<'a> {
     /// marks the suspicion as uncertain if only some are.
     fn if_index_misleads(
         self,
-        history: &History<'a>,
+        history: &HandlerHistory<'a>,
         field: &Field,
         misleads: impl Fn(i64) -> bool,
     ) -> Option<Self> {
@@ -72,10 +72,10 @@ impl<'a> SuspectMessage<'a> {
     }
 }
 
-impl<'a> Finding<'a> {
+impl<'a> FaultyStep<'a> {
     /// Shifts the blame to the sender if the node acted on an incorrect message. If either side could be at fault,
     /// quotes the message and blames no source line.
-    pub fn unless_misled(self, history: &History<'a>, suspect: Option<SuspectMessage<'a>>) -> Self {
+    pub fn unless_misled(self, history: &HandlerHistory<'a>, suspect: Option<SuspectMessage<'a>>) -> Self {
         let Some(SuspectMessage { receipt, falsehood, field }) = suspect else { return self };
         let Some((sent, sender)) = receipt.message().zip(history.sender(receipt)) else { return self };
         let Some((fact, rule)) = falsehood else {
@@ -100,7 +100,7 @@ impl<'a> Finding<'a> {
 
 /// Returns the one-based log indices that a field could denote. A script may count from 0, or send the next index
 /// instead of the last.
-fn possible_indices(history: &History<'_>, field: &Field) -> impl Iterator<Item = i64> + use<> {
+fn possible_indices(history: &HandlerHistory<'_>, field: &Field) -> impl Iterator<Item = i64> + use<> {
     let is_exact = field.mentions(&["last", "prev", "after", "match", "commit", "position"]);
     let (later, earlier) = (field.value.saturating_add(1), field.value.saturating_sub(1));
     [Some(field.value), history.may_count_from_zero.then_some(later), (!is_exact).then_some(earlier)]
@@ -116,13 +116,13 @@ fn describe_entry_at(step: &HandlerCall, index: Index) -> LocalizedText {
 }
 
 /// Whether the script reads one of these fields, and the message lacks it. Either side may have the wrong name.
-fn lacks_read_field(history: &History<'_>, message: &SentScriptMessage, names: &[&str]) -> bool {
+fn lacks_read_field(history: &HandlerHistory<'_>, message: &SentScriptMessage, names: &[&str]) -> bool {
     names.iter().any(|name| message.body[name].is_null() && history.source.contains(&format!(".{name}")))
 }
 
 /// Detects a message that misstates its sender's term or weight.
 pub(super) fn wrong_term_or_weight<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
 ) -> Option<SuspectMessage<'a>> {
     let (message, sender) = (step.message()?, history.sender(step)?);
@@ -158,7 +158,7 @@ pub(super) fn wrong_term_or_weight<'a>(
 
 /// Detects a vote request that misstates the candidate's log in a way that justifies the voter's response.
 pub(super) fn wrong_last_entry<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
     is_granted: bool,
 ) -> Option<SuspectMessage<'a>> {
@@ -185,7 +185,7 @@ pub(super) fn wrong_last_entry<'a>(
 
 /// Detects a vote request whose `candidateId` names another node, or is missing although the script reads it.
 pub(super) fn wrong_candidate_id<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
 ) -> Option<SuspectMessage<'a>> {
     let (message, candidate) = (step.message()?, history.candidate(step)?.node.to_string());
@@ -198,7 +198,7 @@ pub(super) fn wrong_candidate_id<'a>(
 
 /// Detects an append request whose entries or preceding entry do not match the leader's log.
 pub(super) fn inconsistent_append<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
 ) -> Option<SuspectMessage<'a>> {
     let (message, leader) = (step.message()?, history.sending_leader(step).filter(|it| it.after.has_log)?);
@@ -248,7 +248,7 @@ pub(super) fn inconsistent_append<'a>(
 
 /// Detects a leader's message whose commit index satisfies `misleads`, and so explains the follower's behaviour.
 pub(super) fn wrong_commit_index<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
     misleads: impl Fn(i64) -> bool,
 ) -> Option<SuspectMessage<'a>> {
@@ -267,7 +267,7 @@ pub(super) fn wrong_commit_index<'a>(
 }
 
 /// Returns whether a step receives a response that appears, to the receiver, to belong to its current term.
-fn seems_current(history: &History<'_>, step: &HandlerCall) -> bool {
+fn seems_current(history: &HandlerHistory<'_>, step: &HandlerCall) -> bool {
     history.original_request(step).is_some_and(|(_, asked)| {
         let stated = step.message().and_then(|it| it.field(FieldRole::Term));
         asked.after.is_leader
@@ -277,7 +277,7 @@ fn seems_current(history: &History<'_>, step: &HandlerCall) -> bool {
 
 /// Detects an acknowledgement that covers the entry at `index`, although the follower does not store it.
 pub(super) fn overstated_match_index<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
     log: &Log,
     index: Index,
@@ -311,7 +311,7 @@ pub(super) fn overstated_match_index<'a>(
 
 /// Detects an acknowledgement that omits an entry which the follower has just stored.
 pub(super) fn understated_match_index<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
     index: Index,
 ) -> Option<SuspectMessage<'a>> {
@@ -323,7 +323,7 @@ pub(super) fn understated_match_index<'a>(
 
 /// Detects a response that the leader could mistake for a confirmation of its current term or read round.
 pub(super) fn misleading_confirmation<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
 ) -> Option<SuspectMessage<'a>> {
     let (message, peer, (question, asked)) =

@@ -28,12 +28,12 @@ use crate::scenario::exercises::exercise_of;
 use crate::scenario::{Claim, EventPattern, LocalizedText, OccurrenceIndex, Scenario};
 use crate::script::replay::{EVENTS_MAX, HandlerCall, Replay};
 use crate::sim::{FaultType, SimulatedRun};
-use finding::Finding;
-use history::History;
+use finding::FaultyStep;
+use history::HandlerHistory;
 use std::cell::Cell;
 
 /// Examines one step for one kind of mistake.
-type Check = for<'a> fn(&History<'a>, &'a HandlerCall) -> Option<Finding<'a>>;
+type Check = for<'a> fn(&HandlerHistory<'a>, &'a HandlerCall) -> Option<FaultyStep<'a>>;
 
 /// Checks for unsafe steps. The rule that is broken first is reported, because later ones may be consequences.
 const SAFETY: &[Check] = &[
@@ -125,8 +125,8 @@ impl Diagnosis {
         let replay =
             Replay::from_run(&scenario.settings, run, violation.map_or(run.trace().events(), |it| it.event))?;
         let budget = Cell::new(VISITS_MAX);
-        let history = History::new(&replay.handler_calls, run, exercise, source, &budget);
-        let Finding { step, fact, details, rule, line, probe, field, .. } =
+        let history = HandlerHistory::new(&replay.handler_calls, run, exercise, source, &budget);
+        let FaultyStep { step, fact, details, rule, line, probe, field, .. } =
             find(&history, exceeded, replay.is_complete)?;
         Some(Self {
             event: step.event,
@@ -177,7 +177,11 @@ pub(crate) fn unmet_claim(scenario: &Scenario, run: &dyn SimulatedRun) -> Option
 
 /// Runs the checks that can explain this kind of failure. `exceeded` is the failed assertion, if it sets an upper
 /// bound.
-fn find<'a>(history: &History<'a>, exceeded: Option<Claim>, is_complete: bool) -> Option<Finding<'a>> {
+fn find<'a>(
+    history: &HandlerHistory<'a>,
+    exceeded: Option<Claim>,
+    is_complete: bool,
+) -> Option<FaultyStep<'a>> {
     let flood = (!is_complete && history.violation.is_none()).then(|| stalls::flood(history)).flatten();
     let steps = || history.all().take_while(|_| history.has_budget());
     let findings = |check: Check| steps().filter_map(move |step| check(history, step));
@@ -188,7 +192,7 @@ fn find<'a>(history: &History<'a>, exceeded: Option<Claim>, is_complete: bool) -
     let unsafe_step = first.map(|(check, first)| {
         findings(check).find(|it| it.is_decisive && it.rule == first.rule).unwrap_or(first)
     });
-    let decisive = |it: &Finding<'_>| it.is_decisive;
+    let decisive = |it: &FaultyStep<'_>| it.is_decisive;
     let has_extra_elections = exceeded.map(|claim| matches!(claim.what, EventPattern::Role { .. }));
     let found = match has_extra_elections {
         _ if history.violation.is_some() => unsafe_step.or_else(|| proposals::second_decision(history)),

@@ -1,8 +1,8 @@
 //! Mistakes in deciding a single value, with or without rounds.
 
 use super::elections::DURABLE_VOTE;
-use super::finding::{Finding, ms, quoted, short};
-use super::history::History;
+use super::finding::{FaultyStep, ms, quoted, short};
+use super::history::HandlerHistory;
 use crate::model::{NodeId, NodeSet, Value};
 use crate::scenario::words;
 use crate::script::replay::{HandlerCall, HandlerInput, LineProbe, SentScriptMessage};
@@ -11,12 +11,12 @@ fn mentions(json: &str, value: Value) -> bool {
     json.contains(&format!(":\"{value}\""))
 }
 
-fn is_weighted_vote(history: &History<'_>) -> bool {
+fn is_weighted_vote(history: &HandlerHistory<'_>) -> bool {
     history.exercise == Some("weighted-vote")
 }
 
 /// The value that a client proposes in a step.
-fn proposal(history: &History<'_>, step: &HandlerCall) -> Option<Value> {
+fn proposal(history: &HandlerHistory<'_>, step: &HandlerCall) -> Option<Value> {
     if let HandlerInput::Request(command) = step.input {
         command.op.value().filter(|_| is_weighted_vote(history))
     } else {
@@ -31,7 +31,7 @@ fn has_round(sent: &SentScriptMessage) -> bool {
 }
 
 /// The value for which a step is asked to vote, in a design without rounds.
-fn requested_value(history: &History<'_>, step: &HandlerCall) -> Option<Value> {
+fn requested_value(history: &HandlerHistory<'_>, step: &HandlerCall) -> Option<Value> {
     let message = step.message().filter(|it| is_weighted_vote(history) && !has_round(it))?;
     let sender = history.sender(step).filter(|it| it.message().is_none())?;
     let mut own = history
@@ -41,7 +41,7 @@ fn requested_value(history: &History<'_>, step: &HandlerCall) -> Option<Value> {
 }
 
 /// The value for which a step votes: it grants a request, or counts itself for its own proposal.
-fn vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Value> {
+fn vote<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<Value> {
     let own = proposal(history, step).filter(|value| {
         step.after.votes.contains(step.node)
             && step.sent_messages.first().is_some_and(|it| !has_round(it) && mentions(&it.text, *value))
@@ -54,7 +54,7 @@ fn decision(step: &HandlerCall) -> Option<Value> {
 }
 
 /// Detects a node that votes for two different values in a protocol without rounds.
-pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn second_vote<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let (node, value) = (step.node, vote(history, step)?);
     let (first, other) = history
         .node_steps_before(step)
@@ -82,14 +82,14 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> O
     } else {
         text!("A node must never vote for two different values.")
     };
-    Some(Finding::new(step, fact, rule).detail(restart).line(history.response(step).map(|it| it.line)))
+    Some(FaultyStep::new(step, fact, rule).detail(restart).line(history.response(step).map(|it| it.line)))
 }
 
 /// Detects a node that decides one value but announces another.
 pub(super) fn wrong_decision_announced<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
-) -> Option<Finding<'a>> {
+) -> Option<FaultyStep<'a>> {
     let (message, sender) =
         (step.message()?, history.sender(step).filter(|it| is_weighted_vote(history) && it.decides())?);
     let (value, own) = (decision(step).filter(|_| step.decides())?, decision(sender)?);
@@ -101,14 +101,14 @@ pub(super) fn wrong_decision_announced<'a>(
             message = quoted(message),
             peer = step.node
         );
-        Finding::new(sender, fact, text!("A node must announce the value that it has decided."))
+        FaultyStep::new(sender, fact, text!("A node must announce the value that it has decided."))
             .line(message.line)
     })
 }
 
 /// For a step that receives a response, returns the step that started the current round of requests, and the nodes
 /// that have responded without rejecting it.
-fn round<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<(&'a HandlerCall, NodeSet)> {
+fn round<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<(&'a HandlerCall, NodeSet)> {
     let (question, _) = history.original_request(step)?;
     let latest = history
         .node_steps_before(step)
@@ -124,7 +124,10 @@ fn round<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<(&'a Handle
 }
 
 /// Detects a proposer that decides, or starts its next phase, without a quorum of responses to its current request.
-pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn missing_quorum<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     // A new phase is recognised by its broadcast, and a response by being the only message of its step.
     let broadcasts = step.sent_messages.len() > 1;
     if !is_weighted_vote(history) || !step.decides() && !broadcasts {
@@ -171,11 +174,11 @@ pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a HandlerCall) -
         "A proposer needs more than half of the total weight. Only responses that grant its \
          current proposal and round count, and each counts once."
     );
-    Some(Finding::new(step, fact, rule).detail(invalid).probe(LineProbe::QuorumReached))
+    Some(FaultyStep::new(step, fact, rule).detail(invalid).probe(LineProbe::QuorumReached))
 }
 
 /// Two values were decided, each with a quorum. Reports the second response of a node that is in both quorums.
-pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> {
+pub(super) fn second_decision<'a>(history: &HandlerHistory<'a>) -> Option<FaultyStep<'a>> {
     let one = *history.wins.first().filter(|_| is_weighted_vote(history))?;
     let other = *history.wins.iter().find(|it| it.after.decided != one.after.decided)?;
     let ((a, voters_a), (b, voters_b)) = (round(history, one)?, round(history, other)?);
@@ -209,14 +212,17 @@ pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> 
     let numbers = Vec::from_iter(new.fields().into_iter().zip(old.fields()));
     let is_earlier = !numbers.is_empty() && numbers.iter().all(|(new, old)| new.value < old.value);
     Some(
-        Finding::new(step, fact, rule)
+        FaultyStep::new(step, fact, rule)
             .detail(history.describe_restart(first, step))
             .line(history.response(step).filter(|_| !has_round(new) || is_earlier).map(|it| it.line)),
     )
 }
 
 /// Detects a first proposer that receives a quorum of votes but never decides.
-pub(super) fn uncounted_votes<'a>(history: &History<'a>, first: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn uncounted_votes<'a>(
+    history: &HandlerHistory<'a>,
+    first: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let value = proposal(history, first)
         .filter(|_| history.node_steps_from(first).all(|it| it.after.decided.is_none()))?;
     if history.before(first).any(|it| proposal(history, it).is_some()) {
@@ -237,13 +243,16 @@ pub(super) fn uncounted_votes<'a>(history: &History<'a>, first: &'a HandlerCall)
                 "A proposer must count each vote by its weight, including its own, and show its \
                  decision once it has more than half of the total."
             );
-            Finding::new(step, fact, rule).detail(history.describe_input(step))
+            FaultyStep::new(step, fact, rule).detail(history.describe_input(step))
         })
     })
 }
 
 /// Detects a running node that never learns the decision.
-pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn unknown_decision<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let (node, value) =
         (step.node, decision(step).filter(|_| step.decides() && history.has_time_to_act(step))?);
     let mut last = NodeId::all(history.run.rule().nodes()).filter_map(|node| history.last(node));
@@ -260,9 +269,9 @@ pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a HandlerCall)
                 peer,
                 value
             );
-            Finding::new(notice, fact, rule).detail(history.describe_input(notice))
+            FaultyStep::new(notice, fact, rule).detail(history.describe_input(notice))
         }
-        None => Finding::new(
+        None => FaultyStep::new(
             step,
             words!(
                 "{node} decides “{value}”, but no message about the decision reaches {peer}.",
@@ -276,7 +285,10 @@ pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a HandlerCall)
 }
 
 /// Detects a node that withholds its vote although only one value has been proposed.
-pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn refused_vote<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let (node, value, response) = (step.node, requested_value(history, step)?, history.response(step));
     let has_rival = history.before(step).filter_map(|it| proposal(history, it)).any(|it| it != value);
     if has_rival || !history.refuses(step) {
@@ -294,7 +306,7 @@ pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> 
     );
     let restart = history.node_steps_before(step).find(|it| it.is_start() && it.at.0 > 0);
     Some(
-        Finding::new(step, fact, rule)
+        FaultyStep::new(step, fact, rule)
             .detail(history.describe_response(step))
             .detail(restart.map(|it| words!("It restarted at {ms} ms.", ms = ms(it))))
             .detail(words!("Before this step, `node.disk` was {disk}.", disk = short(&step.before.disk)))
@@ -303,7 +315,7 @@ pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> 
 }
 
 /// Detects an undecided proposer that never requests votes, or has no timer to request them again.
-pub(super) fn no_retry<'a>(history: &History<'a>, first: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn no_retry<'a>(history: &HandlerHistory<'a>, first: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let (node, value) = (first.node, proposal(history, first)?);
     let step = history.last(node).filter(|it| it.after.decided.is_none())?;
     let rule = text!(
@@ -313,10 +325,10 @@ pub(super) fn no_retry<'a>(history: &History<'a>, first: &'a HandlerCall) -> Opt
     let Some(last) = history.node_steps_from(first).rfind(|it| !it.sent_messages.is_empty()) else {
         let fact =
             words!("{node} receives the proposal “{value}” and never sends it to another node.", node, value);
-        return Some(Finding::new(first, fact, rule));
+        return Some(FaultyStep::new(first, fact, rule));
     };
     let fact = words!("{node} has no decision for its proposal “{value}” and no timer running.", node, value);
     let sent = words!("It sends nothing after {ms} ms.", ms = ms(last));
     (!step.after.has_timer)
-        .then(|| Finding::new(step, fact, rule).detail(history.describe_input(step)).detail(sent))
+        .then(|| FaultyStep::new(step, fact, rule).detail(history.describe_input(step)).detail(sent))
 }

@@ -1,8 +1,8 @@
 //! Steps that keep a cluster from electing or keeping a leader, and message loops.
 
 use super::elections::{NEWER_TERM, OLDER_TERM, rival_vote};
-use super::finding::{Finding, log_ends, ms, quoted, short};
-use super::history::{GRACE_MS, History};
+use super::finding::{FaultyStep, log_ends, ms, quoted, short};
+use super::history::{GRACE_MS, HandlerHistory};
 use super::misstatements::{self, SuspectMessage};
 use crate::model::{NodeId, Text};
 use crate::scenario::{LocalizedText, words};
@@ -17,17 +17,20 @@ const FLOOD_STEPS_PER_MESSAGE: usize = 4;
 const HEARTBEATS: Text =
     text!("A leader must keep sending heartbeats, more often than the election timeout.");
 
-fn has_elections(history: &History<'_>) -> bool {
+fn has_elections(history: &HandlerHistory<'_>) -> bool {
     matches!(history.exercise, Some("election" | "log" | "reads"))
 }
 
 /// Whether no node becomes the leader after a step.
-fn is_after_last_win(history: &History<'_>, step: &HandlerCall) -> bool {
+fn is_after_last_win(history: &HandlerHistory<'_>, step: &HandlerCall) -> bool {
     history.wins.last().is_none_or(|win| win.index < step.index)
 }
 
 /// Detects a node that does not adopt a newer term from a message (Raft, §5.1).
-pub(super) fn ignored_term<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn ignored_term<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     // A node that has a leader may ignore candidates.
     let sender = history
         .sending_leader(step)
@@ -41,12 +44,15 @@ pub(super) fn ignored_term<'a>(history: &History<'a>, step: &'a HandlerCall) -> 
             peer,
             term
         );
-        Finding::new(step, fact, NEWER_TERM).detail(history.describe_input(step))
+        FaultyStep::new(step, fact, NEWER_TERM).detail(history.describe_input(step))
     })
 }
 
 /// Detects a leader or candidate that steps down without seeing a newer term or a current leader.
-pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn needless_step_down<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let (node, own, sender) = (step.node, step.before.term, history.sender(step)?);
     let (peer, term) = (sender.node, sender.after.term);
     let steps_down = step.before.is_leader && !step.after.is_leader
@@ -67,12 +73,15 @@ pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a HandlerCal
         } else {
             text!("Only a newer term, or the leader of the current term, makes a node step down.")
         };
-        Finding::new(step, fact, rule).detail(history.describe_input(step))
+        FaultyStep::new(step, fact, rule).detail(history.describe_input(step))
     })
 }
 
 /// Detects a candidate that receives a quorum of votes but does not become the leader.
-pub(super) fn uncounted_votes<'a>(history: &History<'a>, campaign: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn uncounted_votes<'a>(
+    history: &HandlerHistory<'a>,
+    campaign: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let (node, term) =
         (campaign.node, history.campaign(campaign).filter(|it| it.index == campaign.index)?.after.term);
     let steps = || history.node_steps_from(campaign).take_while(|it| it.after.term == term && !it.is_start());
@@ -96,13 +105,16 @@ pub(super) fn uncounted_votes<'a>(history: &History<'a>, campaign: &'a HandlerCa
                 "A candidate must count each vote by its weight, including its own, and become the \
                  leader once it has more than half of the total."
             );
-            Finding::new(step, fact, rule).detail(history.describe_input(step))
+            FaultyStep::new(step, fact, rule).detail(history.describe_input(step))
         })
     })
 }
 
 /// Detects a node that withholds its vote from the first eligible candidate of a new term.
-pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn refused_vote<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let candidate =
         history.candidate(step).filter(|_| is_after_last_win(history, step) && history.refuses(step))?;
     let (node, peer, term) = (step.node, candidate.node, candidate.after.term);
@@ -128,7 +140,7 @@ pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> 
             ),
         };
         let disk = || words!("After this step, `node.disk` is {disk}.", disk = short(&step.after.disk));
-        Finding::new(step, fact, rule)
+        FaultyStep::new(step, fact, rule)
             .detail(history.describe_input(step))
             .detail(history.describe_response(step))
             .detail(log_ends(candidate, step).unwrap_or_else(disk))
@@ -138,7 +150,7 @@ pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a HandlerCall) -> 
 }
 
 /// Describes the last vote that a node refused because the candidate's log was outdated.
-fn last_refusal<'a>(history: &History<'a>, from: &'a HandlerCall) -> Option<LocalizedText> {
+fn last_refusal<'a>(history: &HandlerHistory<'a>, from: &'a HandlerCall) -> Option<LocalizedText> {
     history.node_steps_from(from).rev().find_map(|step| {
         let candidate = history
             .candidate(step)
@@ -153,7 +165,7 @@ fn last_refusal<'a>(history: &History<'a>, from: &'a HandlerCall) -> Option<Loca
 }
 
 /// Detects a node that never has a timer running again, and so cannot start elections or send heartbeats.
-pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn no_timer<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let node = step.node;
     if !has_elections(history)
         || history.node_steps_from(step).any(|it| it.after.has_timer)
@@ -174,14 +186,17 @@ pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a HandlerCall) -> Opti
         text!("Every follower and candidate must have an election timer running.")
     };
     Some(
-        Finding::new(step, fact, rule)
+        FaultyStep::new(step, fact, rule)
             .detail(history.describe_input(step))
             .detail(last_refusal(history, step)),
     )
 }
 
 /// Detects a candidate that ignores the leader of its term and then starts another election.
-pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn ignored_leader<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let (node, term) = (step.node, step.after.term);
     let peer = history.heartbeat(step).filter(|it| it.after.term == term && step.after.is_candidate)?.node;
     let next = history.node_steps_from(step).find(|it| !it.after.is_candidate || it.after.term > term)?;
@@ -201,14 +216,14 @@ pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a HandlerCall) -
          election timeout."
     );
     let result = words!("At {ms} ms, it starts another election.", ms = ms(campaign));
-    Some(Finding::new(step, fact, rule).detail(history.describe_input(step)).detail(result))
+    Some(FaultyStep::new(step, fact, rule).detail(history.describe_input(step)).detail(result))
 }
 
 /// Detects an election that is triggered by a message instead of a timeout, although the current term has a winner.
 pub(super) fn election_without_timeout<'a>(
-    history: &History<'a>,
+    history: &HandlerHistory<'a>,
     step: &'a HandlerCall,
-) -> Option<Finding<'a>> {
+) -> Option<FaultyStep<'a>> {
     let (node, term, sender) = (step.node, step.before.term, history.sender(step)?);
     history.campaign(step).filter(|it| it.index == step.index)?;
     let peer = history.wins.iter().find(|it| it.after.term == term)?.node;
@@ -221,13 +236,16 @@ pub(super) fn election_without_timeout<'a>(
             peer
         );
         let rule = text!("A node may start a new term only when its election timeout expires.");
-        Finding::new(step, fact, rule).detail(history.describe_input(step))
+        FaultyStep::new(step, fact, rule).detail(history.describe_input(step))
     })
 }
 
 /// Detects an election timeout despite a working leader, caused by a timer that was not reset or by missing
 /// heartbeats.
-pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn needless_election<'a>(
+    history: &HandlerHistory<'a>,
+    step: &'a HandlerCall,
+) -> Option<FaultyStep<'a>> {
     let (node, term) = (step.node, step.before.term);
     if !matches!(step.input, HandlerInput::Timer { is_manual: false, .. }) || step.after.term <= term {
         return None;
@@ -235,7 +253,7 @@ pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a HandlerCall
     if step.before.is_leader {
         let fact = words!("{node} starts an election, although it is the leader of term {term}.", node, term);
         let rule = text!("A leader must stop its election timer and send heartbeats instead.");
-        return Some(Finding::new(step, fact, rule).detail(history.describe_input(step)));
+        return Some(FaultyStep::new(step, fact, rule).detail(history.describe_input(step)));
     }
     let elected = *history.wins.iter().rfind(|it| it.after.term == term && it.index < step.index)?;
     let peer = elected.node;
@@ -256,7 +274,7 @@ pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a HandlerCall
              be longer than the heartbeat interval."
         );
         return Some(
-            Finding::new(step, fact, rule)
+            FaultyStep::new(step, fact, rule)
                 .unless_misled(history, misstatements::wrong_term_or_weight(history, heard)),
         );
     }
@@ -272,12 +290,12 @@ pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a HandlerCall
             peer,
             ms = ms(sent)
         );
-        Finding::new(step, fact, HEARTBEATS)
+        FaultyStep::new(step, fact, HEARTBEATS)
     })
 }
 
 /// Explains why the last election failed in a run that ends without a leader.
-pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a HandlerCall) -> Option<Finding<'a>> {
+pub(super) fn no_leader<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -> Option<FaultyStep<'a>> {
     let mut last = NodeId::all(history.run.rule().nodes()).filter_map(|node| history.last(node));
     if !has_elections(history)
         || !matches!(step.input, HandlerInput::Timer { .. })
@@ -295,13 +313,13 @@ pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a HandlerCall) -> Opt
         return history
             .campaigns
             .is_empty()
-            .then(|| Finding::new(step, fact, start).detail(history.describe_input(step)));
+            .then(|| FaultyStep::new(step, fact, start).detail(history.describe_input(step)));
     };
     if campaign.index != step.index || last.any(|it| it.after.is_leader) {
         return None;
     }
     if step.sent_messages.is_empty() {
-        return Some(Finding::new(
+        return Some(FaultyStep::new(
             step,
             words!("{node} moves to term {term} but sends no messages.", node, term),
             start,
@@ -315,7 +333,7 @@ pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a HandlerCall) -> Opt
         .min_by_key(|it| history.response(it).and_then(SentScriptMessage::is_granted))?;
     let fact = words!("{node} starts an election in term {term} and does not win it.", node, term);
     Some(match history.campaign(voter) {
-        Some(rival) => Finding::new(
+        Some(rival) => FaultyStep::new(
             step,
             fact,
             text!("Election timeouts must be random, so that votes are not split repeatedly."),
@@ -325,7 +343,7 @@ pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a HandlerCall) -> Opt
             peer = rival.node,
             ms = ms(rival)
         )),
-        None => Finding::new(
+        None => FaultyStep::new(
             step,
             fact,
             text!(
@@ -340,7 +358,7 @@ pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a HandlerCall) -> Opt
 }
 
 /// Detects an endless exchange of messages, and blames the source line that sends the most of them.
-pub(super) fn flood<'a>(history: &History<'a>) -> Option<Finding<'a>> {
+pub(super) fn flood<'a>(history: &HandlerHistory<'a>) -> Option<FaultyStep<'a>> {
     let mut lines = BTreeMap::new();
     for step in history.all().filter(|it| history.sender(it).is_some_and(|it| it.message().is_some())) {
         for sent in &step.sent_messages {
@@ -361,7 +379,7 @@ pub(super) fn flood<'a>(history: &History<'a>) -> Option<Finding<'a>> {
         let suspect = exchange.find_map(|it| {
             misstatements::inconsistent_append(history, it).filter(SuspectMessage::is_certain)
         });
-        Finding::new(step, fact, rule)
+        FaultyStep::new(step, fact, rule)
             .detail(history.describe_input(step))
             .line(sent.line)
             .unless_misled(history, suspect)

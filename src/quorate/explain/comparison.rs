@@ -4,7 +4,7 @@ use super::describe::ms;
 use super::diff::{FEW_REQUESTS, aspects, is_equivalent, is_same_aspect};
 use super::subject::{Focus, new_failures, unfinished};
 use super::traits::Topic;
-use super::{Difference, Effect, Fact};
+use super::{ChangeEffect, Difference, RunFact};
 use crate::model::Time;
 use crate::verdict::{Outage, RequestStatus, RequestSummary, RunSummary};
 use std::cmp::Ordering;
@@ -25,12 +25,12 @@ pub struct Luck(Vec<Topic>);
 
 /// An edited run, compared with its original.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Comparison {
+pub struct RunComparison {
     /// The original run.
     pub original: Arc<RunSummary>,
     /// The edited run.
     pub edited: Arc<RunSummary>,
-    /// Every pair of facts, equal or not. [`Fact::FirstTry`] represents all request outcomes, so that replacing a
+    /// Every pair of facts, equal or not. [`RunFact::FirstTry`] represents all request outcomes, so that replacing a
     /// rejection with a timeout does not look like an improvement.
     pub(super) aspects: Vec<Difference>,
     /// The most important improvement, or else a neutral difference.
@@ -45,7 +45,7 @@ pub struct Comparison {
     pub luck: Luck,
 }
 
-impl Comparison {
+impl RunComparison {
     /// Compares two runs of the same protocol.
     #[must_use]
     pub fn new(original: Arc<RunSummary>, edited: Arc<RunSummary>) -> Self {
@@ -61,7 +61,7 @@ impl Comparison {
         aspects
             .iter_mut()
             .filter(|one| luck.0.contains(&one.topic()))
-            .for_each(|one| one.effect = Effect::Neither);
+            .for_each(|one| one.effect = ChangeEffect::Neither);
         let cost = main_cost(&aspects, &original, &edited).cloned();
         let gain = main_gain(&aspects, cost.as_ref(), original.impairments != edited.impairments).cloned();
         let remaining = aspects.iter().find(|aspect| aspect.edited.is_alarming()).filter(|failure| {
@@ -80,7 +80,7 @@ impl Comparison {
         let outranks = |(gain, cost): (&Difference, &Difference)| {
             gain.topic() < cost.topic()
                 && (cost.topic() > Topic::Replies
-                    || gain.topic() <= Topic::Result && !matches!(gain.edited, Fact::Point(_, false)))
+                    || gain.topic() <= Topic::Result && !matches!(gain.edited, RunFact::Point(_, false)))
         };
         let is_gain_first = self.gain.as_ref().zip(self.cost.as_ref()).is_some_and(outranks);
         let news = if is_gain_first { [&self.gain, &self.cost] } else { [&self.cost, &self.gain] };
@@ -93,7 +93,7 @@ impl Comparison {
         let second = self.findings().nth(1).filter(|_| self.gain.is_some() && self.cost.is_some())?;
         let is_independent = match second.topic() {
             Topic::Overlap | Topic::Tolerance | Topic::QuorumSize | Topic::Liveness | Topic::Replies => true,
-            Topic::Requests | Topic::Safety => second.effect == Effect::Better,
+            Topic::Requests | Topic::Safety => second.effect == ChangeEffect::Better,
             Topic::Outages | Topic::Latency => {
                 self.gain.iter().chain(&self.cost).any(|one| one.topic() == Topic::Tolerance)
             }
@@ -150,7 +150,7 @@ impl Comparison {
         let is_repeated = |own: &Difference| {
             let is_same = |theirs: &&Difference| {
                 is_same_aspect(&own.edited, &theirs.edited)
-                    && if own.effect == Effect::Neither {
+                    && if own.effect == ChangeEffect::Neither {
                         is_equivalent(&own.edited, &theirs.edited)
                     } else {
                         own.effect == theirs.effect
@@ -253,7 +253,7 @@ pub(super) fn first_tries(run: &RunSummary) -> usize {
 }
 
 /// Whether the clients are served better or worse.
-fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> Effect {
+fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> ChangeEffect {
     let (before, now) = (first_tries(original), first_tries(edited));
     // The last request may end just before or after the run does, and more requests that all succeed are no better.
     let by_chance = (before * REQUEST_NOISE_PERCENT / 100)
@@ -264,13 +264,13 @@ fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> Effect {
     let by_successes = if is_clear { before.cmp(&now) } else { Ordering::Equal };
     let by_failures = failures(edited).cmp(&failures(original));
     match (by_failures, by_successes) {
-        (Ordering::Greater, _) | (Ordering::Equal, Ordering::Greater) => Effect::Worse,
+        (Ordering::Greater, _) | (Ordering::Equal, Ordering::Greater) => ChangeEffect::Worse,
         // A request that is no longer rejected because it gets no reply at all has not improved.
-        (Ordering::Less, _) if now <= before && unfinished(edited, original).is_some() => Effect::Worse,
-        (Ordering::Less, Ordering::Greater) | (Ordering::Equal, Ordering::Equal) => Effect::Neither,
+        (Ordering::Less, _) if now <= before && unfinished(edited, original).is_some() => ChangeEffect::Worse,
+        (Ordering::Less, Ordering::Greater) | (Ordering::Equal, Ordering::Equal) => ChangeEffect::Neither,
         // The table shows first-try successes, so a lower number must not be marked as better.
-        (Ordering::Less, _) if now < before => Effect::Neither,
-        (Ordering::Less, _) | (Ordering::Equal, Ordering::Less) => Effect::Better,
+        (Ordering::Less, _) if now < before => ChangeEffect::Neither,
+        (Ordering::Less, _) | (Ordering::Equal, Ordering::Less) => ChangeEffect::Better,
     }
 }
 
@@ -278,15 +278,15 @@ fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> Effect {
 /// as neutral.
 fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
     let mut all = aspects(original, edited);
-    all.retain(|aspect| aspect.topic() != Topic::Requests || matches!(aspect.edited, Fact::FirstTry(_)));
+    all.retain(|aspect| aspect.topic() != Topic::Requests || matches!(aspect.edited, RunFact::FirstTry(_)));
     all.sort_by_cached_key(|aspect| aspect.topic() as u64);
     let requests = effect_on_requests(original, edited);
     let is_unsafe = all.iter().any(|aspect| aspect.topic() == Topic::Overlap && aspect.edited.is_alarming());
-    let is_undecided = all.iter().any(|aspect| aspect.edited == Fact::Undecided(true));
+    let is_undecided = all.iter().any(|aspect| aspect.edited == RunFact::Undecided(true));
     let starts_later = edited.leaders.is_empty() && !original.leaders.is_empty()
-        || all
-            .iter()
-            .any(|aspect| matches!(aspect.edited, Fact::StartUp(_)) && aspect.effect == Effect::Worse);
+        || all.iter().any(|aspect| {
+            matches!(aspect.edited, RunFact::StartUp(_)) && aspect.effect == ChangeEffect::Worse
+        });
     let [before, now] = [original, edited].map(successes);
     let wrong_replies =
         |run: &RunSummary| run.requests.iter().filter(|one| one.is_lost || one.is_stale).count();
@@ -297,7 +297,7 @@ fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Diffe
                 let is_lost_now =
                     |old: &&RequestSummary| edited.counterpart(old).is_some_and(|one| one.is_lost);
                 wrong_replies(edited) > wrong_replies(original)
-                    || requests == Effect::Better
+                    || requests == ChangeEffect::Better
                         && new_failures(original, edited).first().is_some_and(is_lost_now)
             }
             // A violation may be missing only because a check gave up or the run ended too early.
@@ -307,7 +307,7 @@ fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Diffe
             // Start-up can hide an outage, and the end of the run cuts one short.
             Topic::Outages => starts_later || edited.ends_in_outage(),
             // Latency only covers successful requests, so it falls when the slow ones fail.
-            Topic::Latency => now < before || requests == Effect::Worse,
+            Topic::Latency => now < before || requests == ChangeEffect::Worse,
             Topic::Liveness
             | Topic::Overlap
             | Topic::Staleness
@@ -318,8 +318,8 @@ fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Diffe
         // A slow request that used to fail is no cost either.
         let is_slow_success =
             aspect.topic() == Topic::Latency && failures(edited).permanent < failures(original).permanent;
-        if is_side_effect && aspect.effect == Effect::Better || is_slow_success {
-            aspect.effect = Effect::Neither;
+        if is_side_effect && aspect.effect == ChangeEffect::Better || is_slow_success {
+            aspect.effect = ChangeEffect::Neither;
         }
     }
     all
@@ -332,7 +332,8 @@ fn main_cost<'a>(
     edited: &RunSummary,
 ) -> Option<&'a Difference> {
     let is_new_failure = |aspect: &Difference| aspect.edited.is_alarming() && !aspect.original.is_alarming();
-    let mut costs = aspects.iter().filter(|aspect| aspect.effect == Effect::Worse || is_new_failure(aspect));
+    let mut costs =
+        aspects.iter().filter(|aspect| aspect.effect == ChangeEffect::Worse || is_new_failure(aspect));
     let first = costs.next()?;
     // If all requests get through in the end, a much longer outage says more than their retries.
     let is_only_retries =
@@ -358,19 +359,20 @@ fn main_gain<'a>(
     };
     let is_reportable = |aspect: &&Difference| {
         let is_neutral = matches!(aspect.topic(), Topic::Result | Topic::Replies | Topic::Leaders)
-            || matches!(aspect.edited, Fact::ByzantineWeightTolerated(_));
+            || matches!(aspect.edited, RunFact::ByzantineWeightTolerated(_));
         let is_other = is_neutral && !is_equivalent(&aspect.original, &aspect.edited);
-        aspect.effect == Effect::Better || is_other && !cost.is_some_and(|cost| cost.edited.is_alarming())
+        aspect.effect == ChangeEffect::Better
+            || is_other && !cost.is_some_and(|cost| cost.edited.is_alarming())
     };
     let mut others = aspects.iter().filter(|aspect| {
         aspect.topic() <= least_important && Some(aspect.topic()) != cost.map(Difference::topic)
     });
     // Fall back to a small difference, so that the headline does not say "the same" above a table that differs.
     let differs_slightly = |aspect: &&Difference| match (&aspect.original, &aspect.edited) {
-        (Fact::Outage(before), Fact::Outage(now)) => {
+        (RunFact::Outage(before), RunFact::Outage(now)) => {
             before.map(|(length, _)| ms(length)) != now.map(|(length, _)| ms(length))
         }
-        (Fact::InDoubt(before), Fact::InDoubt(now)) => before != now,
+        (RunFact::InDoubt(before), RunFact::InDoubt(now)) => before != now,
         (before, now) if aspect.topic() == Topic::Safety => before.is_alarming() && !now.is_alarming(),
         (before, now) => {
             matches!(aspect.topic(), Topic::Requests | Topic::Tolerance | Topic::QuorumSize) && before != now
@@ -380,8 +382,8 @@ fn main_gain<'a>(
     let Some(first) = news.next() else { return others.find(differs_slightly).filter(|_| cost.is_none()) };
     // A reply says more than an event inside the protocol, and the latency around a fault varies by chance.
     let is_more_informative = |other: &&Difference| match (&first.edited, &other.edited) {
-        (Fact::Point(..), Fact::Read(_)) => true,
-        (Fact::Latency(_), Fact::Leaders(_)) => faults_differ,
+        (RunFact::Point(..), RunFact::Read(_)) => true,
+        (RunFact::Latency(_), RunFact::Leaders(_)) => faults_differ,
         _ => false,
     };
     news.find(is_more_informative).or(Some(first))

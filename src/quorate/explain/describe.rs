@@ -1,6 +1,6 @@
 //! Puts facts and differences into words.
 
-use super::{Difference, Fact, Requests};
+use super::{Difference, Requests, RunFact};
 use crate::model::{Lang, NodeId, NodeSet, Op, OutageCause, Span, Text, Value, said};
 use crate::verdict::{ImpairmentKind, RequestSummary, RunResult};
 
@@ -22,7 +22,9 @@ pub fn describe(difference: &Difference, lang: Lang) -> String {
 #[must_use]
 pub fn describe_as(difference: &Difference, [first, second]: [&str; 2], lang: Lang) -> String {
     let original = match (&difference.original, &difference.edited) {
-        (Fact::Outage(Some((length, _))), Fact::Outage(Some((other, _)))) if ms(*length) != ms(*other) => {
+        (RunFact::Outage(Some((length, _))), RunFact::Outage(Some((other, _))))
+            if ms(*length) != ms(*other) =>
+        {
             said!(lang, "the longest outage lasts {ms} ms", ms = ms(*length))
         }
         (original, _) => original.clause(lang),
@@ -210,7 +212,7 @@ fn counted(requests: Requests, [none, one, many]: [Text; 3], lang: Lang) -> Stri
     text.with(lang, &[("request", &request), ("count", &requests.count)])
 }
 
-impl Fact {
+impl RunFact {
     /// Describes the fact as a clause, such as “the cluster is stuck”.
     #[must_use]
     pub fn clause(&self, lang: Lang) -> String {

@@ -2,7 +2,7 @@
 
 use super::describe::LISTED_MAX;
 use super::traits::{EXACT, Tolerance, Topic};
-use super::{Fact, configuration_facts, facts};
+use super::{RunFact, configuration_facts, facts};
 use crate::model::{Outcome, Time};
 use crate::verdict::{RequestSummary, RunResult, RunSummary};
 use std::mem::discriminant;
@@ -13,7 +13,7 @@ pub(super) const FEW_REQUESTS: usize = 8;
 
 /// Whether a difference is an improvement or a regression.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Effect {
+pub enum ChangeEffect {
     /// The edited run is better.
     Better,
     /// The edited run is worse.
@@ -27,11 +27,11 @@ pub enum Effect {
 #[non_exhaustive]
 pub struct Difference {
     /// The fact in the original run.
-    pub original: Fact,
+    pub original: RunFact,
     /// The fact in the edited run.
-    pub edited: Fact,
+    pub edited: RunFact,
     /// Whether the edited run is better or worse in this respect.
-    pub effect: Effect,
+    pub effect: ChangeEffect,
     /// The time at which the fact can be observed in the edited run, or else in the original.
     pub at: Option<Time>,
 }
@@ -50,7 +50,7 @@ pub fn diff(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
     // A client that gets its replies a little sooner has time for one more request.
     if original.requests.len() != edited.requests.len() {
         differences.retain(|one| match (&one.original, &one.edited) {
-            (Fact::FirstTry(before), Fact::FirstTry(now)) => before.abs_diff(*now) != 1,
+            (RunFact::FirstTry(before), RunFact::FirstTry(now)) => before.abs_diff(*now) != 1,
             _ => true,
         });
     }
@@ -65,20 +65,20 @@ pub(super) fn aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Differe
     } else {
         configuration_facts(&edited.configuration)
     };
-    let all = |run, rules: Vec<Fact>| {
+    let all = |run, rules: Vec<RunFact>| {
         facts(run, Time(0)).into_iter().chain(rules.into_iter().map(|fact| (fact, None)))
     };
     let originals: Vec<_> = all(original, rules).collect();
-    let compare = |(edited, at): (Fact, Option<Time>)| {
+    let compare = |(edited, at): (RunFact, Option<Time>)| {
         let (original, original_at) =
             originals.iter().find(|(original, _)| is_same_aspect(original, &edited))?;
         let effect = match edited.cost().zip(original.cost()) {
             _ if is_within_tolerance(original, &edited) || is_equivalent(original, &edited) => {
-                Effect::Neither
+                ChangeEffect::Neither
             }
-            Some((now, before)) if now < before => Effect::Better,
-            Some((now, before)) if now > before => Effect::Worse,
-            _ => Effect::Neither,
+            Some((now, before)) if now < before => ChangeEffect::Better,
+            Some((now, before)) if now > before => ChangeEffect::Worse,
+            _ => ChangeEffect::Neither,
         };
         Some(Difference { original: original.clone(), edited, effect, at: at.or(*original_at) })
     };
@@ -94,12 +94,12 @@ fn first_differing_reply(original: &RunSummary, edited: &RunSummary) -> Option<D
         return None;
     }
     let reply = |one: &RequestSummary| match (one.operation.command.op.value(), one.operation.returned?.2) {
-        (None, Outcome::Value(value)) if !one.is_write() => Some(Fact::Read(Vec::from_iter(value))),
+        (None, Outcome::Value(value)) if !one.is_write() => Some(RunFact::Read(Vec::from_iter(value))),
         (None, Outcome::Siblings { first, second, more: 0 }) => {
-            Some(Fact::Read(vec![first.min(second), first.max(second)]))
+            Some(RunFact::Read(vec![first.min(second), first.max(second)]))
         }
         (Some(value), reply @ (Outcome::Done | Outcome::Differs)) => {
-            Some(Fact::Conditional(value, reply == Outcome::Done))
+            Some(RunFact::Conditional(value, reply == Outcome::Done))
         }
         _ => None,
     };
@@ -108,48 +108,49 @@ fn first_differing_reply(original: &RunSummary, edited: &RunSummary) -> Option<D
         (original != edited).then(|| Difference {
             original,
             edited,
-            effect: Effect::Neither,
+            effect: ChangeEffect::Neither,
             at: now.ended_at(),
         })
     })
 }
 
 /// Returns whether two facts measure the same thing, regardless of their values.
-pub(super) fn is_same_aspect(one: &Fact, other: &Fact) -> bool {
+pub(super) fn is_same_aspect(one: &RunFact, other: &RunFact) -> bool {
     match (one, other) {
-        (Fact::Point(one, _), Fact::Point(other, _)) => one == other,
+        (RunFact::Point(one, _), RunFact::Point(other, _)) => one == other,
         _ => discriminant(one) == discriminant(other),
     }
 }
 
 /// Returns whether two measurements are equal within their tolerance. Even a very short outage differs from having
 /// none.
-fn is_within_tolerance(one: &Fact, other: &Fact) -> bool {
+fn is_within_tolerance(one: &RunFact, other: &RunFact) -> bool {
     let Tolerance { absolute, percent } = one.traits().tolerance;
     let is_within_tolerance =
         |(a, b): (i64, i64)| a.abs_diff(b) <= absolute.0.max(a.min(b).unsigned_abs() * percent / 100);
-    (*one == Fact::Outage(None)) == (*other == Fact::Outage(None))
+    (*one == RunFact::Outage(None)) == (*other == RunFact::Outage(None))
         && one.cost().zip(other.cost()).is_some_and(is_within_tolerance)
 }
 
 /// Returns whether two facts are too similar for their difference to be reported.
-pub(super) fn is_equivalent(one: &Fact, other: &Fact) -> bool {
+pub(super) fn is_equivalent(one: &RunFact, other: &RunFact) -> bool {
     match (one, other) {
-        (Fact::Outage(Some((_, cause))), Fact::Outage(Some((_, other_cause)))) => {
+        (RunFact::Outage(Some((_, cause))), RunFact::Outage(Some((_, other_cause)))) => {
             is_within_tolerance(one, other)
                 && cause.electing_as_no_leader().id() == other_cause.electing_as_no_leader().id()
         }
         _ if one.traits().tolerance != EXACT => is_within_tolerance(one, other),
         // Only the first few nodes are listed.
-        (Fact::Leaders(a), Fact::Leaders(b))
-        | (Fact::Result(Some(RunResult::LockHolders(a))), Fact::Result(Some(RunResult::LockHolders(b)))) => {
-            a.iter().take(LISTED_MAX).eq(b.iter().take(LISTED_MAX))
-        }
+        (RunFact::Leaders(a), RunFact::Leaders(b))
+        | (
+            RunFact::Result(Some(RunResult::LockHolders(a))),
+            RunFact::Result(Some(RunResult::LockHolders(b))),
+        ) => a.iter().take(LISTED_MAX).eq(b.iter().take(LISTED_MAX)),
         // Only a single request is named.
-        (Fact::Stale(a), Fact::Stale(b))
-        | (Fact::Unconfirmed(a), Fact::Unconfirmed(b))
-        | (Fact::Refused(a), Fact::Refused(b))
-        | (Fact::TimedOut(a), Fact::TimedOut(b)) => {
+        (RunFact::Stale(a), RunFact::Stale(b))
+        | (RunFact::Unconfirmed(a), RunFact::Unconfirmed(b))
+        | (RunFact::Refused(a), RunFact::Refused(b))
+        | (RunFact::TimedOut(a), RunFact::TimedOut(b)) => {
             a.count == b.count && (a.count != 1 || a.first.value() == b.first.value())
         }
         _ => one == other,

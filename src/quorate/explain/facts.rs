@@ -21,7 +21,7 @@ pub struct Requests {
 
 /// An observation about a run or its quorum rules that can be compared between runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Fact {
+pub enum RunFact {
     /// The values of the acknowledged writes that are lost.
     Lost(Vec<Value>),
     /// The first safety property that is violated.
@@ -81,9 +81,9 @@ pub enum Fact {
 /// Returns the facts about a run, each with the time at which it can be observed. Ignores requests and outages that
 /// ended before `since`.
 #[must_use]
-pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
+pub fn facts(run: &RunSummary, since: Time) -> Vec<(RunFact, Option<Time>)> {
     let requests = || run.requests.iter().filter(|one| one.ended_at().is_none_or(|at| at >= since));
-    let some = |fact: fn(Requests) -> Fact, moment: &dyn Fn(&RequestSummary) -> Option<Time>| {
+    let some = |fact: fn(Requests) -> RunFact, moment: &dyn Fn(&RequestSummary) -> Option<Time>| {
         let found = || requests().filter_map(|one| Some((one.operation.command.op, moment(one)?)));
         let (first, at) = found().next().unzip();
         (fact(Requests { count: found().count(), first: first.unwrap_or_default() }), at)
@@ -106,63 +106,65 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
         .max();
     let in_doubt = run.in_doubt.iter().filter(|doubt| doubt.until.is_none_or(|(at, _)| at >= since));
     let mut facts = vec![
-        (Fact::Lost(lost.clone()), (!lost.is_empty()).then(|| violated.unwrap_or(run.end))),
-        (Fact::Violation(violation.and_then(Finding::property)), violated),
-        (Fact::Stuck(is_stuck), stuck.map(|stuck| stuck.at().unwrap_or(run.end))),
-        (Fact::Undecided(found(RunOutcome::Undecided).is_some()), None),
-        some(Fact::Stale, &|one| one.ended_at().filter(|_| one.is_stale)),
+        (RunFact::Lost(lost.clone()), (!lost.is_empty()).then(|| violated.unwrap_or(run.end))),
+        (RunFact::Violation(violation.and_then(Finding::property)), violated),
+        (RunFact::Stuck(is_stuck), stuck.map(|stuck| stuck.at().unwrap_or(run.end))),
+        (RunFact::Undecided(found(RunOutcome::Undecided).is_some()), None),
+        some(RunFact::Stale, &|one| one.ended_at().filter(|_| one.is_stale)),
         (
-            Fact::InDoubt(in_doubt.clone().map(|doubt| doubt.node).collect()),
+            RunFact::InDoubt(in_doubt.clone().map(|doubt| doubt.node).collect()),
             in_doubt.map(|doubt| doubt.from.0).max(),
         ),
-        some(Fact::Unconfirmed, &|one| {
+        some(RunFact::Unconfirmed, &|one| {
             timed_out(one).filter(|_| one.is_write() && !one.is_undelivered).map(|_| one.operation.called)
         }),
         (
-            Fact::Result(run.result.clone().map(|(result, _)| result)),
+            RunFact::Result(run.result.clone().map(|(result, _)| result)),
             run.result
                 .as_ref()
                 .map(|(result, at)| if matches!(result, RunResult::Mean(..)) { run.end } else { *at }),
         ),
     ];
-    facts.extend(run.coverage_points.iter().map(|(point, at)| (Fact::Point(point, at.is_some()), *at)));
+    facts.extend(run.coverage_points.iter().map(|(point, at)| (RunFact::Point(point, at.is_some()), *at)));
     facts.extend([
-        (Fact::EndsInOutage(run.ends_in_outage()), run.ends_in_outage().then_some(run.end)),
-        some(Fact::Refused, &|one| one.ended_at().filter(|_| one.outcome == RequestStatus::Refused)),
-        some(Fact::TimedOut, &timed_out),
+        (RunFact::EndsInOutage(run.ends_in_outage()), run.ends_in_outage().then_some(run.end)),
+        some(RunFact::Refused, &|one| one.ended_at().filter(|_| one.outcome == RequestStatus::Refused)),
+        some(RunFact::TimedOut, &timed_out),
         (
-            Fact::Outage(outage.map(|outage| (outage.length(), outage.cause()))),
+            RunFact::Outage(outage.map(|outage| (outage.length(), outage.cause()))),
             outage.map(|outage| outage.start_time()),
         ),
-        (Fact::Downtime(run.downtime()), None),
-        (Fact::Leaders(leaders), run.leaders.last().map(|tenure| tenure.from.0)),
-        (Fact::FirstTry(requests().filter(|one| one.outcome == RequestStatus::Succeeded).count()), None),
+        (RunFact::Downtime(run.downtime()), None),
+        (RunFact::Leaders(leaders), run.leaders.last().map(|tenure| tenure.from.0)),
+        (RunFact::FirstTry(requests().filter(|one| one.outcome == RequestStatus::Succeeded).count()), None),
     ]);
-    facts.extend(run.leaders.first().map(|first| (Fact::StartUp(Span(first.from.0.0)), Some(first.from.0))));
+    facts.extend(
+        run.leaders.first().map(|first| (RunFact::StartUp(Span(first.from.0.0)), Some(first.from.0))),
+    );
     if let Some((RunResult::Mean(least, most), at)) = run.result
         && most - least <= CONVERGED_SPREAD
     {
-        facts.push((Fact::Convergence(Span(at.0)), Some(at)));
+        facts.push((RunFact::Convergence(Span(at.0)), Some(at)));
     }
-    facts.extend(latency.map(|(latency, at)| (Fact::Latency(latency), at)));
+    facts.extend(latency.map(|(latency, at)| (RunFact::Latency(latency), at)));
     facts
 }
 
 /// Returns the facts about the quorum rules, which hold for every run.
 #[must_use]
-pub fn configuration_facts(configuration: &QuorumConfiguration) -> Vec<Fact> {
+pub fn configuration_facts(configuration: &QuorumConfiguration) -> Vec<RunFact> {
     let mut facts = vec![
-        Fact::DisjointQuorums(configuration.disjoint_quorums().map(|gap| gap.consequence)),
-        Fact::LoneForker(configuration.node_able_to_fork_alone()),
+        RunFact::DisjointQuorums(configuration.disjoint_quorums().map(|gap| gap.consequence)),
+        RunFact::LoneForker(configuration.node_able_to_fork_alone()),
     ];
     if let Some((crashes, nodes)) = configuration.crash_tolerance_and_min_quorum_size() {
-        facts.extend([Fact::CrashesTolerated(crashes), Fact::SmallestQuorum(nodes)]);
+        facts.extend([RunFact::CrashesTolerated(crashes), RunFact::SmallestQuorum(nodes)]);
     }
-    facts.extend(configuration.byzantine_weight_tolerated().map(Fact::ByzantineWeightTolerated));
+    facts.extend(configuration.byzantine_weight_tolerated().map(RunFact::ByzantineWeightTolerated));
     facts
 }
 
-impl Fact {
+impl RunFact {
     /// Returns a score for comparing two facts of the same variant, where higher is worse. Quantities that are better
     /// when larger are negated. Returns `None` for neutral facts, such as which node leads.
     pub(crate) fn cost(&self) -> Option<i64> {

@@ -7,14 +7,14 @@ use super::describe::{
 use super::diff::is_equivalent;
 use super::subject::{new_failures, unfinished};
 use super::traits::Topic;
-use super::{Comparison, Difference, Effect, Fact, Period, Subject};
+use super::{ChangeEffect, Difference, Period, RunComparison, RunFact, Subject};
 use crate::model::{Lang, Text, said};
 use crate::verdict::{Impairment, RequestStatus, RunResult};
 
 /// The headline for two runs that do not differ.
 pub(crate) const SAME_OUTCOME: Text = text!("The outcome is the same.");
 
-impl Comparison {
+impl RunComparison {
     /// Describes the main improvement, the main regression and any failure of both runs. If a fault lasts to the end,
     /// also names the nodes that can continue.
     #[must_use]
@@ -33,7 +33,7 @@ impl Comparison {
 
     /// Joins the main improvement, the main regression and any remaining failure into one or two sentences.
     fn describe_changes(&self, lang: Lang) -> String {
-        let is_gain = self.gain.as_ref().is_some_and(|gain| gain.effect == Effect::Better);
+        let is_gain = self.gain.as_ref().is_some_and(|gain| gain.effect == ChangeEffect::Better);
         let is_serious = self
             .cost
             .as_ref()
@@ -50,7 +50,7 @@ impl Comparison {
                 sentence(said!(lang, "{gain}, but {cost}", gain, cost), lang)
             }
             [Some(point), Some(cost)]
-                if self.gain.as_ref().is_some_and(|gain| matches!(gain.edited, Fact::Point(_, false))) =>
+                if self.gain.as_ref().is_some_and(|gain| matches!(gain.edited, RunFact::Point(_, false))) =>
             {
                 sentence(said!(lang, "{change}, and {cost}", change = cost, cost = point), lang)
             }
@@ -62,8 +62,11 @@ impl Comparison {
             [None, None] => SAME_OUTCOME.get(lang).to_owned(),
         };
         let Some(Difference { original, edited, .. }) = &self.remaining else { return news };
-        let fact =
-            if matches!(edited, Fact::DisjointQuorums(_)) { edited.label(lang) } else { edited.clause(lang) };
+        let fact = if matches!(edited, RunFact::DisjointQuorums(_)) {
+            edited.label(lang)
+        } else {
+            edited.clause(lang)
+        };
         match (original == edited, self.is_same()) {
             (true, _) => news + lang.marks().space + &said!(lang, "As before, {fact}.", fact),
             (false, true) => said!(lang, "The run still fails, but now {fact}.", fact),
@@ -88,8 +91,8 @@ impl Comparison {
 
     /// Describes one difference. A new outage is described by its fault if exactly one fault coincides with it.
     fn clause(&self, aspect: &Difference, lang: Lang) -> String {
-        if (aspect.topic(), aspect.effect) == (Topic::Outages, Effect::Worse)
-            && !matches!(aspect.edited, Fact::InDoubt(_))
+        if (aspect.topic(), aspect.effect) == (Topic::Outages, ChangeEffect::Worse)
+            && !matches!(aspect.edited, RunFact::InDoubt(_))
             && let Some(fault) = self.stopping_fault()
         {
             let reads_fail = new_failures(&self.edited, &self.original).iter().any(|one| !one.is_write());
@@ -111,36 +114,36 @@ impl Comparison {
             _ if aspect.topic() == Topic::Safety && aspect.at > Some(self.edited.end) => {
                 said!(lang, "this run ends before the point where the original run fails")
             }
-            (_, Fact::Lost(now)) if now.is_empty() => said!(lang, "no write is lost in this run"),
-            (Fact::Lost(before), Fact::Lost(now)) if !before.is_empty() => instead(
+            (_, RunFact::Lost(now)) if now.is_empty() => said!(lang, "no write is lost in this run"),
+            (RunFact::Lost(before), RunFact::Lost(now)) if !before.is_empty() => instead(
                 text!("the number of lost writes goes from {before} to {now}"),
                 before.len() as u64,
                 now.len() as u64,
             ),
-            (Fact::Violation(Some(property)), Fact::Violation(None)) => {
+            (RunFact::Violation(Some(property)), RunFact::Violation(None)) => {
                 said!(lang, "“{name}” holds in this run", name = property.name)
             }
-            (_, Fact::Stuck(Some(true)))
+            (_, RunFact::Stuck(Some(true)))
                 if !self.edited.requests.is_empty()
                     && self.edited.requests.iter().all(|one| one.succeeded_at().is_some()) =>
             {
                 said!(lang, "the cluster ends up stuck, although all requests in this run succeed")
             }
-            (_, Fact::Stuck(Some(true))) => said!(lang, "the cluster now gets stuck"),
-            (_, Fact::Stuck(Some(false))) => said!(lang, "the cluster no longer gets stuck"),
-            (Fact::Stale(before), Fact::Stale(now)) if before.count.min(now.count) > 0 => instead(
+            (_, RunFact::Stuck(Some(true))) => said!(lang, "the cluster now gets stuck"),
+            (_, RunFact::Stuck(Some(false))) => said!(lang, "the cluster no longer gets stuck"),
+            (RunFact::Stale(before), RunFact::Stale(now)) if before.count.min(now.count) > 0 => instead(
                 text!("the number of stale reads goes from {before} to {now}"),
                 before.count as u64,
                 now.count as u64,
             ),
-            (Fact::Result(Some(before)), Fact::Result(Some(now))) => result(before, now, lang),
-            (Fact::Read(before), Fact::Read(now)) => said!(
+            (RunFact::Result(Some(before)), RunFact::Result(Some(now))) => result(before, now, lang),
+            (RunFact::Read(before), RunFact::Read(now)) => said!(
                 lang,
                 "a read returns {now} instead of {before}",
                 now = read_value(now, lang),
                 before = read_value(before, lang)
             ),
-            (_, Fact::Point(point, occurs)) => {
+            (_, RunFact::Point(point, occurs)) => {
                 let mut event = point.name.get(lang).to_owned();
                 event.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
                 let text = if *occurs {
@@ -150,35 +153,37 @@ impl Comparison {
                 };
                 text.with(lang, &[("event", &event)])
             }
-            (_, Fact::DisjointQuorums(Some(_))) => said!(lang, "quorums no longer overlap, which is unsafe"),
-            (Fact::StartUp(before), Fact::StartUp(now)) => instead(
+            (_, RunFact::DisjointQuorums(Some(_))) => {
+                said!(lang, "quorums no longer overlap, which is unsafe")
+            }
+            (RunFact::StartUp(before), RunFact::StartUp(now)) => instead(
                 text!("the first leader takes over at {now} ms instead of {before} ms"),
                 ms(*before),
                 ms(*now),
             ),
-            (_, Fact::FirstTry(_)) => self.requests(aspect.effect, lang),
-            (_, Fact::EndsInOutage(true)) => said!(lang, "the run now ends during an outage"),
-            (_, Fact::EndsInOutage(false)) => said!(lang, "the run no longer ends during an outage"),
-            (_, Fact::Outage(None)) => said!(lang, "there is no longer an outage"),
-            (Fact::Outage(None), Fact::Outage(Some((now, _)))) => {
+            (_, RunFact::FirstTry(_)) => self.requests(aspect.effect, lang),
+            (_, RunFact::EndsInOutage(true)) => said!(lang, "the run now ends during an outage"),
+            (_, RunFact::EndsInOutage(false)) => said!(lang, "the run no longer ends during an outage"),
+            (_, RunFact::Outage(None)) => said!(lang, "there is no longer an outage"),
+            (RunFact::Outage(None), RunFact::Outage(Some((now, _)))) => {
                 said!(lang, "there is now an outage of {ms} ms", ms = ms(*now))
             }
-            (Fact::Outage(Some((before, _))), Fact::Outage(Some((now, _)))) => instead(
+            (RunFact::Outage(Some((before, _))), RunFact::Outage(Some((now, _)))) => instead(
                 text!("the longest outage lasts {now} ms instead of {before} ms"),
                 ms(*before),
                 ms(*now),
             ),
-            (Fact::Downtime(before), Fact::Downtime(now)) => instead(
+            (RunFact::Downtime(before), RunFact::Downtime(now)) => instead(
                 text!("the total outage time is {now} ms instead of {before} ms"),
                 ms(*before),
                 ms(*now),
             ),
-            (Fact::Latency(before), Fact::Latency(now)) => instead(
+            (RunFact::Latency(before), RunFact::Latency(now)) => instead(
                 text!("the slowest request takes {now} ms instead of {before} ms"),
                 ms(*before),
                 ms(*now),
             ),
-            (Fact::CrashesTolerated(before), Fact::CrashesTolerated(now)) => {
+            (RunFact::CrashesTolerated(before), RunFact::CrashesTolerated(now)) => {
                 let text = match now {
                     0 => text!("a single crash can now stop the cluster"),
                     1 => text!("the cluster tolerates 1 crash instead of {before}"),
@@ -186,13 +191,13 @@ impl Comparison {
                 };
                 instead(text, (*before).into(), (*now).into())
             }
-            (_, Fact::SmallestQuorum(1)) => said!(lang, "a single node can form a quorum"),
-            (Fact::SmallestQuorum(before), Fact::SmallestQuorum(now)) => instead(
+            (_, RunFact::SmallestQuorum(1)) => said!(lang, "a single node can form a quorum"),
+            (RunFact::SmallestQuorum(before), RunFact::SmallestQuorum(now)) => instead(
                 text!("the smallest quorum has {now} nodes instead of {before}"),
                 (*before).into(),
                 (*now).into(),
             ),
-            (Fact::ByzantineWeightTolerated(before), Fact::ByzantineWeightTolerated(now)) => instead(
+            (RunFact::ByzantineWeightTolerated(before), RunFact::ByzantineWeightTolerated(now)) => instead(
                 text!(
                     "Byzantine nodes now need more than {now} votes to fork the log (previously more than \
                      {before})"
@@ -200,10 +205,10 @@ impl Comparison {
                 (*before).into(),
                 (*now).into(),
             ),
-            (Fact::Convergence(before), Fact::Convergence(now)) => {
+            (RunFact::Convergence(before), RunFact::Convergence(now)) => {
                 instead(text!("the nodes converge in {now} ms instead of {before} ms"), ms(*before), ms(*now))
             }
-            (Fact::Leaders(before), Fact::Leaders(now)) if !before.is_empty() && !now.is_empty() => {
+            (RunFact::Leaders(before), RunFact::Leaders(now)) if !before.is_empty() && !now.is_empty() => {
                 leadership(before, now, lang)
             }
             (_, now) => now.clause(lang),
@@ -211,7 +216,7 @@ impl Comparison {
     }
 
     /// Describes how the outcomes of requests have changed. If only one request is affected, names that request.
-    fn requests(&self, effect: Effect, lang: Lang) -> String {
+    fn requests(&self, effect: ChangeEffect, lang: Lang) -> String {
         let (original, edited) = (&*self.original, &*self.edited);
         let (worse, better) = (new_failures(edited, original), new_failures(original, edited));
         let writes = || edited.requests.iter().filter(|one| one.is_write());
@@ -220,9 +225,11 @@ impl Comparison {
             && worse.iter().any(|one| one.is_write());
         let open = unfinished(edited, original).filter(|_| failures(edited) < failures(original));
         let single = match (effect, &worse[..], &better[..]) {
-            (Effect::Worse, [], _) => open.as_ref(),
-            (Effect::Worse, [one], _) => Some(*one),
-            (Effect::Better, [], [one]) => edited.counterpart(one).filter(|one| one.succeeded_at().is_some()),
+            (ChangeEffect::Worse, [], _) => open.as_ref(),
+            (ChangeEffect::Worse, [one], _) => Some(*one),
+            (ChangeEffect::Better, [], [one]) => {
+                edited.counterpart(one).filter(|one| one.succeeded_at().is_some())
+            }
             _ => None,
         };
         let [failed_before, failed] = [original, edited].map(|run| failures(run).permanent);
@@ -234,7 +241,7 @@ impl Comparison {
             Some(one) => {
                 let text = match one.outcome {
                     RequestStatus::Succeeded => text!("{request} now succeeds on the first try"),
-                    RequestStatus::SucceededAfterRetry if effect == Effect::Better => {
+                    RequestStatus::SucceededAfterRetry if effect == ChangeEffect::Better => {
                         text!("{request} now succeeds after a retry")
                     }
                     RequestStatus::SucceededAfterRetry => text!("{request} times out and needs a retry"),
@@ -246,7 +253,7 @@ impl Comparison {
                 };
                 text.with(lang, &[("request", &request(one, lang))])
             }
-            None if failed != failed_before && effect != Effect::Neither => {
+            None if failed != failed_before && effect != ChangeEffect::Neither => {
                 said!(
                     lang,
                     "the number of failed requests goes from {failed_before} to {failed}",
@@ -293,12 +300,12 @@ fn result(before: &RunResult, now: &RunResult, lang: Lang) -> String {
             )
         }
         (RunResult::Unanswered, _) | (_, RunResult::Unanswered) => {
-            Fact::Result(Some(now.clone())).clause(lang)
+            RunFact::Result(Some(now.clone())).clause(lang)
         }
         (RunResult::Committed, _) => said!(lang, "a transaction now aborts"),
         (RunResult::Aborted, _) => said!(lang, "a transaction now commits"),
         (_, RunResult::Committed) => said!(lang, "transactions no longer abort"),
         (_, RunResult::Aborted) => said!(lang, "transactions no longer commit"),
-        _ => Fact::Result(Some(now.clone())).clause(lang),
+        _ => RunFact::Result(Some(now.clone())).clause(lang),
     }
 }

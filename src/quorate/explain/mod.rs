@@ -20,14 +20,14 @@ mod subject;
 mod table;
 mod traits;
 
-pub use comparison::{Comparison, Luck};
+pub use comparison::{Luck, RunComparison};
 pub use describe::{BEFORE_AND_NOW, cause, describe, describe_as, impairment, request, values};
 pub(crate) use describe::{duration, listed, listed_with_and, ms, sentence};
-pub use diff::{Difference, Effect, diff};
-pub use facts::{Fact, Requests, configuration_facts, facts};
+pub use diff::{ChangeEffect, Difference, diff};
+pub use facts::{Requests, RunFact, configuration_facts, facts};
 pub(crate) use headline::SAME_OUTCOME;
 pub(crate) use subject::{Focus, Period, Subject};
-pub use table::Row;
+pub use table::ChangeRow;
 pub(crate) use traits::Tone;
 #[doc(hidden)]
 pub use traits::severity;

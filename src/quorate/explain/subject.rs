@@ -1,7 +1,7 @@
 //! Finds the request, outage or event that a headline is about, which is where the search for its cause begins.
 
 use super::traits::Topic;
-use super::{Difference, Effect, Fact};
+use super::{ChangeEffect, Difference, RunFact};
 use crate::model::{NodeSet, OutageCause, Time};
 use crate::verdict::{Outage, RequestSummary, RolePeriod, RunResult, RunSummary};
 use std::collections::BTreeMap;
@@ -61,7 +61,7 @@ pub(crate) enum Subject {
     /// A node becomes the leader or acquires a lock.
     Takeover(RolePeriod),
     /// A property of the quorum rules, and how it compares.
-    Rules(Fact, Effect),
+    Rules(RunFact, ChangeEffect),
 }
 
 /// The request, outage or event behind a difference, with the run and the time in which it occurs.
@@ -79,12 +79,12 @@ impl Focus {
     pub(super) fn of(aspect: &Difference, original: &RunSummary, edited: &RunSummary) -> Option<Self> {
         let is_of_original = match (aspect.topic(), &aspect.edited) {
             (Topic::Overlap | Topic::Tolerance | Topic::QuorumSize, _)
-            | (_, Fact::StartUp(_) | Fact::Convergence(_)) => false,
-            (_, Fact::Point(_, occurs)) => !occurs,
-            (_, now @ Fact::Outage(_)) => now.cost() < aspect.original.cost(),
+            | (_, RunFact::StartUp(_) | RunFact::Convergence(_)) => false,
+            (_, RunFact::Point(_, occurs)) => !occurs,
+            (_, now @ RunFact::Outage(_)) => now.cost() < aspect.original.cost(),
             (Topic::Leaders, _) => first_differing_tenure(&edited.leaders, &original.leaders).is_none(),
             (Topic::Safety, now) if !now.is_alarming() => true,
-            _ => aspect.effect == Effect::Better,
+            _ => aspect.effect == ChangeEffect::Better,
         };
         let (run, other) = if is_of_original { (original, edited) } else { (edited, original) };
         let request =
@@ -98,7 +98,7 @@ impl Focus {
                 lost.map_or(Subject::Violation, |write| Subject::Loss(*write))
             }
             (Topic::Liveness, _)
-            | (_, Fact::EndsInOutage(_) | Fact::Result(None | Some(RunResult::Unanswered))) => {
+            | (_, RunFact::EndsInOutage(_) | RunFact::Result(None | Some(RunResult::Unanswered))) => {
                 let blocked =
                     Period::last(run).map(Subject::Outage).or_else(|| request().map(Subject::Request));
                 blocked.unwrap_or(Subject::Result)
@@ -110,17 +110,17 @@ impl Focus {
             (Topic::Replies, _) => {
                 Subject::Reply(*run.requests.iter().find(|one| one.ended_at() == aspect.at)?)
             }
-            (_, Fact::Point(..)) => Subject::Point(aspect.at?),
-            (_, Fact::Result(Some(RunResult::LockHolders(_)))) => {
+            (_, RunFact::Point(..)) => Subject::Point(aspect.at?),
+            (_, RunFact::Result(Some(RunResult::LockHolders(_)))) => {
                 first_differing_tenure(&run.lock_holders, &other.lock_holders)
                     .map_or(Subject::Result, Subject::Takeover)
             }
-            (Topic::Result, _) | (_, Fact::Convergence(_)) => Subject::Result,
+            (Topic::Result, _) | (_, RunFact::Convergence(_)) => Subject::Result,
             (Topic::Requests, _) => {
                 let one = request().or_else(|| unfinished(run, other)).map(Subject::Request);
                 one.or_else(outage).or_else(|| most_delayed(run, other))?
             }
-            (_, Fact::StartUp(_)) => Subject::Takeover(*run.leaders.first()?),
+            (_, RunFact::StartUp(_)) => Subject::Takeover(*run.leaders.first()?),
             (Topic::Outages, _) => outage()?,
             (Topic::Latency, _) => Subject::Request(*run.requests.iter().max_by_key(|one| latency(one))?),
             (Topic::Leaders, _) => Subject::Takeover(first_differing_tenure(&run.leaders, &other.leaders)?),

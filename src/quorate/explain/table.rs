@@ -2,7 +2,7 @@
 
 use super::describe::{listed, mean, ms, read_value, sequence};
 use super::diff::is_equivalent;
-use super::{Comparison, Difference, Effect, Fact};
+use super::{ChangeEffect, Difference, RunComparison, RunFact};
 use crate::model::{InconclusivePeriod, Lang, said};
 use crate::verdict::{Finding, RunOutcome, RunResult, RunSummary};
 
@@ -12,29 +12,29 @@ const MAIN_ROWS: usize = 2;
 /// One aspect in which the runs differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Row {
+pub struct ChangeRow {
     /// The name of the aspect.
     pub label: &'static str,
     /// Its value in the original run and in the edited one.
     pub cells: [String; 2],
     /// Whether the edited run is better or worse. A small difference in time is neither.
-    pub effect: Effect,
+    pub effect: ChangeEffect,
     /// Whether the difference disappears with other seeds.
     pub is_luck: bool,
     /// Whether the row also appears in the compact, two-row form of the table.
     pub is_main: bool,
 }
 
-impl Comparison {
+impl RunComparison {
     /// Returns the rows whose values differ.
     #[must_use]
-    pub fn rows(&self, lang: Lang) -> Vec<Row> {
+    pub fn rows(&self, lang: Lang) -> Vec<ChangeRow> {
         let row = |aspect: &Difference| {
             let cells =
                 [cell(&aspect.original, &self.original, lang), cell(&aspect.edited, &self.edited, lang)];
             let label =
                 aspect.edited.traits().row.filter(|_| cells[0] != cells[1] && self.has_row(aspect))?;
-            Some(Row {
+            Some(ChangeRow {
                 label: label.get(lang),
                 cells,
                 effect: aspect.effect,
@@ -42,15 +42,16 @@ impl Comparison {
                 is_main: false,
             })
         };
-        let mut rows: Vec<(Row, &Difference)> =
+        let mut rows: Vec<(ChangeRow, &Difference)> =
             self.aspects.iter().filter_map(|aspect| Some((row(aspect)?, aspect))).collect();
         // Safety is always the first row.
-        rows.sort_by_cached_key(|(_, aspect)| u64::from(!matches!(aspect.edited, Fact::Violation(_))));
+        rows.sort_by_cached_key(|(_, aspect)| u64::from(!matches!(aspect.edited, RunFact::Violation(_))));
         // Prefer the rows that the headline mentions, and then those that are better or worse.
         for _ in 0..MAIN_ROWS {
             let others = rows.iter_mut().filter(|(row, _)| !row.is_main);
-            let main = others
-                .min_by_key(|(row, aspect)| (!self.is_in_headline(aspect), row.effect == Effect::Neither));
+            let main = others.min_by_key(|(row, aspect)| {
+                (!self.is_in_headline(aspect), row.effect == ChangeEffect::Neither)
+            });
             main.into_iter().for_each(|(row, _)| row.is_main = true);
         }
         rows.into_iter().map(|(row, _)| row).collect()
@@ -64,13 +65,13 @@ impl Comparison {
             let value = cell(&aspect.edited, run, lang);
             (cell(&aspect.original, &self.original, lang) == value).then_some(())?;
             let fact = &aspect.edited;
-            if *fact == Fact::Violation(None) {
+            if *fact == RunFact::Violation(None) {
                 let holds = value == said!(lang, "holds");
                 Some(if holds { said!(lang, "safety holds") } else { said!(lang, "safety: {value}", value) })
-            } else if matches!(fact, Fact::Lost(lost) if lost.is_empty()) {
+            } else if matches!(fact, RunFact::Lost(lost) if lost.is_empty()) {
                 (run.can_detect_lost_writes && !run.requests.is_empty())
                     .then(|| said!(lang, "no write is lost"))
-            } else if *fact == Fact::Stuck(Some(false)) {
+            } else if *fact == RunFact::Stuck(Some(false)) {
                 Some(said!(lang, "not stuck"))
             } else {
                 fact.is_alarming().then(|| fact.label(lang))
@@ -92,21 +93,21 @@ impl Comparison {
         let has_several = counts.iter().any(|count| *count > 1) && !counts.contains(&0);
         let is_detail = matches!(
             aspect.edited,
-            Fact::Point(..) | Fact::EndsInOutage(_) | Fact::Latency(_) | Fact::Leaders(_)
-        ) || matches!(aspect.edited, Fact::Downtime(_)) && !(is_clear && has_several)
-            || matches!(aspect.edited, Fact::StartUp(_)) && !is_clear;
+            RunFact::Point(..) | RunFact::EndsInOutage(_) | RunFact::Latency(_) | RunFact::Leaders(_)
+        ) || matches!(aspect.edited, RunFact::Downtime(_)) && !(is_clear && has_several)
+            || matches!(aspect.edited, RunFact::StartUp(_)) && !is_clear;
         self.is_in_headline(aspect) || !is_detail
     }
 }
 
 /// Formats a fact's value for a table cell.
-fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
+fn cell(fact: &RunFact, run: &RunSummary, lang: Lang) -> String {
     let yes_or_no = |is_so: bool| if is_so { said!(lang, "yes") } else { said!(lang, "no") };
     let is_open = |finding: &Finding| matches!(finding, Finding::CutShort(_) | Finding::Undecided(..));
     match fact {
-        Fact::Violation(_) if run.verdict.outcome() <= RunOutcome::Unsafe => said!(lang, "violated"),
-        Fact::Violation(_) if run.verdict.findings.iter().any(is_open) => said!(lang, "unknown"),
-        Fact::Violation(_)
+        RunFact::Violation(_) if run.verdict.outcome() <= RunOutcome::Unsafe => said!(lang, "violated"),
+        RunFact::Violation(_) if run.verdict.findings.iter().any(is_open) => said!(lang, "unknown"),
+        RunFact::Violation(_)
             if run
                 .verdict
                 .skipped_checks
@@ -115,48 +116,50 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
         {
             said!(lang, "holds (partly checked)")
         }
-        Fact::Violation(_) => said!(lang, "holds"),
-        Fact::Lost(values) => values.len().to_string(),
-        Fact::Stuck(None) => said!(lang, "unknown"),
-        Fact::Stuck(Some(is_so))
-        | Fact::Undecided(is_so)
-        | Fact::EndsInOutage(is_so)
-        | Fact::Conditional(_, is_so)
-        | Fact::Point(_, is_so) => yes_or_no(*is_so),
-        Fact::Read(value) => read_value(value, lang),
-        Fact::DisjointQuorums(harm) => yes_or_no(harm.is_none()),
-        Fact::InDoubt(nodes) if !nodes.is_empty() => listed(*nodes, lang),
-        Fact::LoneForker(Some(node)) => node.to_string(),
-        Fact::Stale(requests)
-        | Fact::Unconfirmed(requests)
-        | Fact::Refused(requests)
-        | Fact::TimedOut(requests) => requests.count.to_string(),
-        Fact::Result(Some(RunResult::LockHolders(nodes))) | Fact::Leaders(nodes) if !nodes.is_empty() => {
+        RunFact::Violation(_) => said!(lang, "holds"),
+        RunFact::Lost(values) => values.len().to_string(),
+        RunFact::Stuck(None) => said!(lang, "unknown"),
+        RunFact::Stuck(Some(is_so))
+        | RunFact::Undecided(is_so)
+        | RunFact::EndsInOutage(is_so)
+        | RunFact::Conditional(_, is_so)
+        | RunFact::Point(_, is_so) => yes_or_no(*is_so),
+        RunFact::Read(value) => read_value(value, lang),
+        RunFact::DisjointQuorums(harm) => yes_or_no(harm.is_none()),
+        RunFact::InDoubt(nodes) if !nodes.is_empty() => listed(*nodes, lang),
+        RunFact::LoneForker(Some(node)) => node.to_string(),
+        RunFact::Stale(requests)
+        | RunFact::Unconfirmed(requests)
+        | RunFact::Refused(requests)
+        | RunFact::TimedOut(requests) => requests.count.to_string(),
+        RunFact::Result(Some(RunResult::LockHolders(nodes))) | RunFact::Leaders(nodes)
+            if !nodes.is_empty() =>
+        {
             sequence(nodes)
         }
-        Fact::LoneForker(None)
-        | Fact::Result(None | Some(RunResult::LockHolders(_)))
-        | Fact::Leaders(_)
-        | Fact::InDoubt(_)
-        | Fact::Outage(None) => said!(lang, "none"),
-        Fact::Result(Some(RunResult::Chosen(value))) => format!("“{value}”"),
-        Fact::Result(Some(RunResult::Committed)) => said!(lang, "commit"),
-        Fact::Result(Some(RunResult::Aborted)) => said!(lang, "abort"),
-        Fact::Result(Some(RunResult::CommittedAndAborted)) => said!(lang, "some abort"),
-        Fact::Result(Some(RunResult::Unanswered)) => said!(lang, "unfinished"),
-        Fact::Result(Some(RunResult::Mean(least, most))) => mean(*least, *most),
-        Fact::FirstTry(count) => said!(lang, "{count} of {all}", count, all = run.requests.len()),
-        Fact::Outage(Some((length, _))) | Fact::Downtime(length) if run.ends_in_outage() => {
+        RunFact::LoneForker(None)
+        | RunFact::Result(None | Some(RunResult::LockHolders(_)))
+        | RunFact::Leaders(_)
+        | RunFact::InDoubt(_)
+        | RunFact::Outage(None) => said!(lang, "none"),
+        RunFact::Result(Some(RunResult::Chosen(value))) => format!("“{value}”"),
+        RunFact::Result(Some(RunResult::Committed)) => said!(lang, "commit"),
+        RunFact::Result(Some(RunResult::Aborted)) => said!(lang, "abort"),
+        RunFact::Result(Some(RunResult::CommittedAndAborted)) => said!(lang, "some abort"),
+        RunFact::Result(Some(RunResult::Unanswered)) => said!(lang, "unfinished"),
+        RunFact::Result(Some(RunResult::Mean(least, most))) => mean(*least, *most),
+        RunFact::FirstTry(count) => said!(lang, "{count} of {all}", count, all = run.requests.len()),
+        RunFact::Outage(Some((length, _))) | RunFact::Downtime(length) if run.ends_in_outage() => {
             format!("≥\u{a0}{}\u{a0}ms", ms(*length))
         }
-        Fact::Outage(Some((length, _)))
-        | Fact::Downtime(length)
-        | Fact::StartUp(length)
-        | Fact::Convergence(length)
-        | Fact::Latency(length) => format!("{}\u{a0}ms", ms(*length)),
-        Fact::CrashesTolerated(number)
-        | Fact::SmallestQuorum(number)
-        | Fact::ByzantineWeightTolerated(number) => number.to_string(),
-        Fact::AvailableSites(sites) => sites.join(lang.marks().list),
+        RunFact::Outage(Some((length, _)))
+        | RunFact::Downtime(length)
+        | RunFact::StartUp(length)
+        | RunFact::Convergence(length)
+        | RunFact::Latency(length) => format!("{}\u{a0}ms", ms(*length)),
+        RunFact::CrashesTolerated(number)
+        | RunFact::SmallestQuorum(number)
+        | RunFact::ByzantineWeightTolerated(number) => number.to_string(),
+        RunFact::AvailableSites(sites) => sites.join(lang.marks().list),
     }
 }

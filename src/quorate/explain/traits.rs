@@ -1,6 +1,6 @@
 //! The one table of how each kind of fact is ranked, compared, labelled and coloured.
 
-use super::Fact;
+use super::RunFact;
 use super::describe::LISTED_MAX;
 use crate::model::{Lang, Span, Text, said};
 use crate::verdict::RunResult;
@@ -105,7 +105,7 @@ pub(crate) struct FactTraits {
     pub label: Option<Text>,
 }
 
-impl Fact {
+impl RunFact {
     /// Returns the rank, topic, tolerance and labels for this kind of fact.
     #[rustfmt::skip]
     pub(crate) fn traits(&self) -> FactTraits {

@@ -4,7 +4,7 @@ mod timing;
 
 use super::Figure;
 use crate::cause::{BriefExplainer, Cause};
-use crate::explain::{self, Fact, Tone, configuration_facts, facts, ms};
+use crate::explain::{self, RunFact, Tone, configuration_facts, facts, ms};
 use crate::model::{Lang, NodeSet, OutageCause, Span, Time};
 use crate::scenario::{LocalizedText, Scenario, words};
 use crate::sim::{FaultType, RecordKind, SimulatedRun};
@@ -81,11 +81,11 @@ struct StatementBuilder<'a> {
     scenario: &'a Scenario,
     run: &'a dyn SimulatedRun,
     summary: &'a RunSummary,
-    facts: Vec<(Fact, Option<Time>)>,
+    facts: Vec<(RunFact, Option<Time>)>,
     worst_fault_moment: Option<WorstMoment>,
 }
 
-fn describe_fact(fact: &Fact) -> LocalizedText {
+fn describe_fact(fact: &RunFact) -> LocalizedText {
     LocalizedText::each(|lang| fact.clause(lang))
 }
 
@@ -154,16 +154,19 @@ impl StatementBuilder<'_> {
     }
 
     /// Returns the description and time of the first fact that matches `is_wanted` and actually occurred.
-    fn find_fact(&self, is_wanted: fn(&Fact) -> bool) -> Option<(LocalizedText, Time)> {
+    fn find_fact(&self, is_wanted: fn(&RunFact) -> bool) -> Option<(LocalizedText, Time)> {
         let (fact, at) = self.facts.iter().find(|(fact, _)| is_wanted(fact) && fact.kind().is_some())?;
         Some((describe_fact(fact), at.unwrap_or(self.summary.end)))
     }
 
     /// Describes quorum rules that allow a violation.
     fn describe_unsafe_quorums(&self) -> Option<OutcomeStatement> {
-        let fact = configuration_facts(&self.summary.configuration).into_iter().find(Fact::is_alarming)?;
-        let label =
-            if matches!(fact, Fact::DisjointQuorums(_)) { words!("no overlap") } else { words!("can fork") };
+        let fact = configuration_facts(&self.summary.configuration).into_iter().find(RunFact::is_alarming)?;
+        let label = if matches!(fact, RunFact::DisjointQuorums(_)) {
+            words!("no overlap")
+        } else {
+            words!("can fork")
+        };
         Some(self.make_statement(BAD_TONE_CLASS, label, describe_fact(&fact)))
     }
 
@@ -176,7 +179,7 @@ impl StatementBuilder<'_> {
         if crashes > 0 && !self.can_any_quorum_serve_writes(crashes) {
             let sentence = words!(
                 "{quorum}, but writes also depend on specific nodes",
-                quorum = describe_fact(&Fact::CrashesTolerated(crashes))
+                quorum = describe_fact(&RunFact::CrashesTolerated(crashes))
             );
             return Some(self.make_statement(PLAIN_TONE_CLASS, words!("needs specific nodes"), sentence));
         }
@@ -248,12 +251,12 @@ impl StatementBuilder<'_> {
                     nodes = LocalizedText::each(|lang| names::nodes(peak.split_brain_leaders.iter(), lang))
                 )
             });
-        let stale = self.find_fact(|fact| matches!(fact, Fact::Stale(_)));
+        let stale = self.find_fact(|fact| matches!(fact, RunFact::Stale(_)));
         let (label, (sentence, at)) = if let Some((lost, at)) =
-            self.find_fact(|fact| matches!(fact, Fact::Lost(_)))
+            self.find_fact(|fact| matches!(fact, RunFact::Lost(_)))
         {
             (words!("write lost"), (if rivals.is_some() { lost } else { self.with_cause_of_loss(lost) }, at))
-        } else if let Some((violated, at)) = self.find_fact(|fact| matches!(fact, Fact::Violation(_))) {
+        } else if let Some((violated, at)) = self.find_fact(|fact| matches!(fact, RunFact::Violation(_))) {
             let witness = self
                 .summary
                 .witness
@@ -309,7 +312,7 @@ impl StatementBuilder<'_> {
         {
             let available = match peak.available_sites(&self.scenario.sites, self.scenario.arbiters) {
                 sites if sites.is_empty() => words!("part of the cluster stays available"),
-                sites => describe_fact(&Fact::AvailableSites(sites)),
+                sites => describe_fact(&RunFact::AvailableSites(sites)),
             };
             let clients = match self.scenario.clients.len() {
                 1 => words!("the client is cut off and cannot write"),
@@ -324,7 +327,7 @@ impl StatementBuilder<'_> {
         let Some((outage, at)) =
             moments.find_map(|at| Some((summary.outages.iter().find(|outage| outage.covers(at))?, at)))
         else {
-            let (sentence, at) = self.find_fact(|fact| matches!(fact, Fact::Stuck(_)))?;
+            let (sentence, at) = self.find_fact(|fact| matches!(fact, RunFact::Stuck(_)))?;
             let is_served = self
                 .worst_fault_moment
                 .as_ref()
@@ -375,7 +378,7 @@ impl StatementBuilder<'_> {
                 Some(failure) => (words!("writes stop"), words!("{what}: {failure}", what, failure)),
                 None => (words!("writes stop"), words!("{what} because {cause}", what, cause)),
             },
-            Some(_) if summary.is_stuck() => (words!("stuck"), describe_fact(&Fact::Stuck(Some(true)))),
+            Some(_) if summary.is_stuck() => (words!("stuck"), describe_fact(&RunFact::Stuck(Some(true)))),
             Some(_) => (
                 words!("outage"),
                 words!("{what} for {ms} ms because {cause}", what, ms = ms(outage.length()), cause),
@@ -395,7 +398,7 @@ impl StatementBuilder<'_> {
                 tone: GOOD_TONE_CLASS,
             });
         }
-        let sentence = describe_fact(&Fact::Result(Some(result.clone())));
+        let sentence = describe_fact(&RunFact::Result(Some(result.clone())));
         let (tone, at) = match result {
             RunResult::Chosen(_) => (GOOD_TONE_CLASS, self.last_arrival_time().max(*at)),
             RunResult::Committed | RunResult::LockHolders(_) => (GOOD_TONE_CLASS, *at),
@@ -434,11 +437,11 @@ impl StatementBuilder<'_> {
             }
             // The label appears below the name of the failed site, where another site's name alone would be confusing.
             _ if self.figure.uses_choice_buttons() => {
-                (words!("available"), describe_fact(&Fact::AvailableSites(sites)))
+                (words!("available"), describe_fact(&RunFact::AvailableSites(sites)))
             }
             _ => (
                 LocalizedText::each(|lang| sites.join(lang.marks().list)),
-                describe_fact(&Fact::AvailableSites(sites)),
+                describe_fact(&RunFact::AvailableSites(sites)),
             ),
         };
         Some(self.make_statement(GOOD_TONE_CLASS, label, self.append_downtime(available)))
@@ -545,7 +548,7 @@ impl StatementBuilder<'_> {
             one.ended_at().is_none() && summary.end - one.operation.called > Span(OVERDUE_FACTOR * slowest.0)
         });
         let failed = self
-            .find_fact(|fact| matches!(fact, Fact::Refused(_) | Fact::TimedOut(_)))
+            .find_fact(|fact| matches!(fact, RunFact::Refused(_) | RunFact::TimedOut(_)))
             .filter(|_| later.clone().any(RequestSummary::is_rejected_or_timed_out));
         failed.map(|(clause, _)| clause).or_else(|| {
             is_waiting.then(|| words!("a request is still waiting for a reply when the run ends"))
@@ -568,7 +571,7 @@ impl StatementBuilder<'_> {
             let statement = self.make_statement(PLAIN_TONE_CLASS, words!("failover"), sentence);
             return OutcomeStatement { at: statement.at.max(last.from.0), ..statement };
         }
-        if let Some((sentence, at)) = self.find_fact(|fact| matches!(fact, Fact::Outage(_))) {
+        if let Some((sentence, at)) = self.find_fact(|fact| matches!(fact, RunFact::Outage(_))) {
             return OutcomeStatement { sentence, label: words!("outage"), at, tone: MILD_TONE_CLASS };
         }
         let has_served = summary.requests.iter().any(|request| request.succeeded_at().is_some());

@@ -21,6 +21,7 @@ mod fork;
 mod intent;
 mod live;
 mod move_action;
+mod narration;
 mod narrator;
 mod navigation;
 mod nodes;
@@ -33,7 +34,6 @@ mod selection;
 mod state;
 #[cfg(test)]
 mod tests;
-mod told;
 mod topology_edit;
 mod variant;
 

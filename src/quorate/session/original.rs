@@ -12,7 +12,7 @@ use super::edit::PlayheadContext;
 use super::reconcile::apply_and_reconcile;
 use super::{Action, DisplayedRun, Edit, Selection, Session, Side, WORK_PER_SLICE};
 use crate::cause::{self, Cause};
-use crate::explain::{Comparison, Luck};
+use crate::explain::{Luck, RunComparison};
 use crate::model::sliced::SlicedComputation;
 use crate::model::{Lang, Time};
 use crate::scenario::{
@@ -34,7 +34,7 @@ pub struct WhatChanged {
     /// The differences between the edited and the original scenario. There is at least one.
     pub edits: Vec<ScenarioDifference>,
     /// The comparison of the two runs.
-    pub comparison: Comparison,
+    pub comparison: RunComparison,
     /// A one-line summary of the comparison.
     pub headline: LocalizedText,
     /// Whether the edited run fails or has unsafe quorum rules. It is stored here because the initial wasm download
@@ -51,7 +51,7 @@ pub struct WhatChanged {
 
 impl WhatChanged {
     /// Replaces the comparison, and updates the headline and view to match.
-    fn with_comparison(self, comparison: Comparison) -> Self {
+    fn with_comparison(self, comparison: RunComparison) -> Self {
         let view = if comparison.is_about_overlap() { View::Quorums } else { View::Scene };
         Self { headline: LocalizedText::each(|lang| comparison.headline(lang)), view, comparison, ..self }
     }
@@ -93,13 +93,13 @@ impl BaselineRun {
         while let Some(cause_search) = &mut self.cause_search {
             if let Some((luck, cause)) = cause_search.run_slice() {
                 self.cause_search = None;
-                let Comparison { original, edited, .. } = known.comparison.clone();
+                let RunComparison { original, edited, .. } = known.comparison.clone();
                 let explained = WhatChanged {
                     cause: Rc::new(cause),
                     is_cause_pending: false,
                     ..WhatChanged::clone(known)
                 };
-                return Rc::new(explained.with_comparison(Comparison::with_luck(original, edited, &luck)));
+                return Rc::new(explained.with_comparison(RunComparison::with_luck(original, edited, &luck)));
             } else if !in_time() {
                 break;
             }
@@ -292,7 +292,7 @@ impl Session {
             original.is_short && is_short(displayed.run()) && !displayed.scenario.has_script();
         let luck = if is_cause_pending { luck } else { Luck::default() };
         let comparison =
-            Comparison::with_luck(original.summary.clone()?, RunSummary::of(displayed.run()), &luck);
+            RunComparison::with_luck(original.summary.clone()?, RunSummary::of(displayed.run()), &luck);
         let edited = Rc::clone(&displayed.scenario);
         let cause = if is_cause_pending {
             cause

@@ -2,7 +2,7 @@
 
 use super::{PartitionSides, ServiceState, StatusContext, StatusFacts};
 use crate::catalogue::Problem;
-use crate::explain::{self, Fact, listed_with_and, ms, sentence};
+use crate::explain::{self, RunFact, listed_with_and, ms, sentence};
 use crate::model::{Lang, NodeSet, Span, Text, said};
 use crate::scenario::{LocalizedText, Scenario};
 use crate::verdict::{ImpairmentKind, RunResult};
@@ -174,7 +174,7 @@ impl StatusContext<'_> {
                     None => after_leader(but, clause),
                 }
             }
-            ServiceState::Chosen(value) => Fact::Result(Some(RunResult::Chosen(value))).clause(lang),
+            ServiceState::Chosen(value) => RunFact::Result(Some(RunResult::Chosen(value))).clause(lang),
             ServiceState::Averaging(None) => said!(lang, "the nodes still have different values"),
             ServiceState::Averaging(Some(hundredths)) => said!(
                 lang,
@@ -188,7 +188,7 @@ impl StatusContext<'_> {
     fn detail_sentences(&self, facts: &StatusFacts, lang: Lang) -> Vec<String> {
         if let ServiceState::Violated(index) = facts.state {
             let violation = &self.run.violations()[index];
-            let violated = sentence(Fact::Violation(Some(violation.property)).clause(lang), lang);
+            let violated = sentence(RunFact::Violation(Some(violation.property)).clause(lang), lang);
             return vec![violated, sentence(view::violation_caption(violation, lang).small, lang)];
         }
         let mut clauses = Vec::from_iter(facts.sides.map(|own| describe_partition(own, lang)));
@@ -198,7 +198,7 @@ impl StatusContext<'_> {
             text!("{nodes} still believe that they lead, but cannot complete a new request"),
         ];
         clauses.extend(clause_about_nodes(facts.stale_leaders, stale, lang));
-        clauses.extend((!facts.in_doubt.is_empty()).then(|| Fact::InDoubt(facts.in_doubt).clause(lang)));
+        clauses.extend((!facts.in_doubt.is_empty()).then(|| RunFact::InDoubt(facts.in_doubt).clause(lang)));
         clauses.extend(facts.failed_round.as_ref().map(|round| round.get(lang).to_owned()));
         clauses.extend(self.describe_losing_proposal(facts, lang).filter(|_| facts.violation.is_none()));
         clauses.extend(facts.new_round_blocker.map(|lack| explain::cause(lack, lang)));

@@ -8,7 +8,7 @@ use crate::controls::{CopyBox, Dialog, SegmentedControl, input_value, render_inl
 use crate::host::mode::PageMode;
 use crate::host::url_options::{EmbedControls, EmbedView};
 use crate::host::{ByAddress, Host, links, storage};
-use crate::timeline::strip;
+use crate::timeline::outcome_bar;
 use crate::{canvas, words};
 use poster::use_poster;
 use quorate::draw::PictureContent;
@@ -106,7 +106,7 @@ fn default_vary_attribute(host: &Host, session: &Session) -> String {
             .find_map(|parameter| suggest_vary_attribute(scenario, parameter))
     };
     let mut edits = session.recent_edits().take_while(|(before, _)| before.entry.id == scenario.entry.id);
-    let of_bar = || suggest_vary_attribute(scenario, strip::parameter_to_show(host, session)?);
+    let of_bar = || suggest_vary_attribute(scenario, outcome_bar::parameter_to_show(host, session)?);
     edits.find_map(of_edit).or_else(of_bar).unwrap_or_else(|| "none".to_owned())
 }
 

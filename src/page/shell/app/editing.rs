@@ -25,7 +25,7 @@ impl FunctionTable for Hosted {
         render_changes_table: crate::changes::render_table,
         render_presenter_controls: crate::sandbox::render_presenter_controls,
         describe_change_cause: crate::changes::describe_cause,
-        render_outcome_bar: crate::timeline::strip::render_outcome_bar,
+        render_outcome_bar: crate::timeline::outcome_bar::render_outcome_bar,
         node_that_can_fork_alone: Scenario::node_that_can_fork_alone,
         caption_for_frame: quorate::view::caption,
         render_deciding_setting: render_deciding_settings,

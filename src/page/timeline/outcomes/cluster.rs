@@ -2,7 +2,7 @@
 
 use super::{OutcomeRowPainter, group_with_tooltip};
 use quorate::draw::{Shape, round};
-use quorate::explain::{self, Fact};
+use quorate::explain::{self, RunFact};
 use quorate::model::{ArgKind, Lang, OutageCause, Text, Time, said};
 use quorate::verdict::{Finding, RolePeriod, RunResult, RunSummary};
 use quorate::view::hue;
@@ -137,7 +137,7 @@ impl OutcomeRowPainter<'_> {
                 let is_blocked =
                     |own: &&RolePeriod| own.from.0 < until && own.until.is_none_or(|(at, _)| at >= until);
                 let in_doubt =
-                    Fact::InDoubt(run.in_doubt.iter().filter(is_blocked).map(|own| own.node).collect());
+                    RunFact::InDoubt(run.in_doubt.iter().filter(is_blocked).map(|own| own.node).collect());
                 let blocked = in_doubt.kind().map(|_| {
                     let mut clause = self.host.apply_names(&in_doubt.clause(self.lang));
                     let mut short = said!(self.lang, "in doubt");
@@ -193,7 +193,7 @@ impl OutcomeRowPainter<'_> {
             &[],
         ));
         if let Some((result @ RunResult::Chosen(_), from)) = run.result.clone().filter(|(_, at)| *at < end) {
-            let label_candidates = vec![Fact::Result(Some(result)).clause(self.lang)];
+            let label_candidates = vec![RunFact::Result(Some(result)).clause(self.lang)];
             bars.push(PeriodBar {
                 from,
                 until: end,
@@ -267,7 +267,7 @@ impl OutcomeRowPainter<'_> {
                 "{:.0} ms{}{}",
                 at.as_ms(),
                 lang.marks().comma,
-                Fact::Violation(Some(property)).clause(lang)
+                RunFact::Violation(Some(property)).clause(lang)
             );
             self.next_question_at.is_none_or(|question| at <= question).then_some((at, text))
         });

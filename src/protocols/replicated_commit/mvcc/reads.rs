@@ -156,22 +156,17 @@ impl MvccNode {
         );
     }
 
-    fn on_read_reply(
-        &mut self,
-        turn: &mut StepContext<'_>,
-        from: NodeId,
-        Found { ask, version, .. }: &Found,
-    ) {
+    fn on_read_reply(&mut self, ctx: &mut StepContext<'_>, from: NodeId, Found { ask, version, .. }: &Found) {
         let ReadAt { request, key, at, .. } = *ask;
         let Some(read) = self.reads.open_transactions.get_mut(&request).filter(|read| read.timestamp == at)
         else {
-            turn.because(Why::IgnoredVersion { from });
+            ctx.because(Why::IgnoredVersion { from });
             return;
         };
         read.results[usize::from(key != read.keys[0])] = Some(*version);
         let ReadOnlyTransaction { keys: [key, other], results: [Some(first), Some(second)], .. } = *read
         else {
-            turn.because(Why::HalfRead { from, key });
+            ctx.because(Why::HalfRead { from, key });
             return;
         };
         self.reads.open_transactions.remove(&request);
@@ -181,7 +176,7 @@ impl MvccNode {
             [(key, first), (other, second)],
         ));
         let [value, second] = [first, second].map(|version| version.map(|version| version.value));
-        turn.because(Why::Snapshot { key, value, other, second });
-        turn.reply(request, Outcome::Value(value));
+        ctx.because(Why::Snapshot { key, value, other, second });
+        ctx.reply(request, Outcome::Value(value));
     }
 }

@@ -119,7 +119,7 @@ impl ClientPool {
             self.next_request_allowed_at = slot
                 + self.rng.span(SpanRange { least: Span(0), most: Span(2 * self.mean_request_interval.0) });
         }
-        let operation = self.to_register_operation(chosen.op);
+        let operation = self.register_operation_for(chosen.op);
         self.pending_by_maelstrom_client[maelstrom_client_index] = Some(MaelstromRequest {
             maelstrom_client_index,
             msg_id: self.msg_ids[maelstrom_client_index],
@@ -133,7 +133,7 @@ impl ClientPool {
         self.pending_by_maelstrom_client[maelstrom_client_index]
     }
 
-    fn to_register_operation(&mut self, op: Op) -> RegisterOperation {
+    fn register_operation_for(&mut self, op: Op) -> RegisterOperation {
         let Some(Value(unique)) = op.value() else { return RegisterOperation::Read };
         let is_zero = self.update_count.is_multiple_of(ZERO_WRITE_INTERVAL)
             && self.indeterminate_zero_writes < INDETERMINATE_ZERO_WRITES_MAX;

@@ -10,7 +10,7 @@
 mod checkpoints;
 mod samples;
 
-use crate::explain::{self, Fact, configuration_facts, facts};
+use crate::explain::{self, RunFact, configuration_facts, facts};
 use crate::model::{Lang, MessageTone, NodeSet, Time, said};
 use crate::scenario::{LocalizedText, Parameter, Scenario};
 use crate::sim::{Progress, Record, RecordKind, SimulatedRun};
@@ -47,7 +47,7 @@ pub struct OutcomeRange {
     pub is_examined: bool,
     /// The observation about the runs (such as an outage) that `label` describes, and the observations that hold
     /// for every run in the range.
-    label_and_shared_facts: (Option<Fact>, Vec<Fact>),
+    label_and_shared_facts: (Option<RunFact>, Vec<RunFact>),
 }
 
 impl OutcomeRange {
@@ -205,21 +205,21 @@ impl RangeSearch {
             Parameter::End(_) => self.parameter.fault_in(&self.scenario).map_or(Time(0), |fault| fault.from),
             Parameter::Weight(_) | Parameter::Threshold(_) | Parameter::Setting(_) => Time(0),
         };
-        let mut all: Vec<Fact> = facts(summary, since).into_iter().map(|(fact, _)| fact).collect();
+        let mut all: Vec<RunFact> = facts(summary, since).into_iter().map(|(fact, _)| fact).collect();
         if self.parameter.fault().is_none() {
             let Scenario { sites, arbiters, .. } = &self.scenario;
             let peak = sites.first().and_then(|_| WorstMoment::from_run(run, summary));
             let available = peak.map(|peak| peak.available_sites(sites, *arbiters));
             all.extend(
-                available.filter(|some| (1..sites.len()).contains(&some.len())).map(Fact::AvailableSites),
+                available.filter(|some| (1..sites.len()).contains(&some.len())).map(RunFact::AvailableSites),
             );
             all.extend(configuration_facts(&summary.configuration));
         }
-        let mut kinds: Vec<Fact> = all.iter().filter_map(Fact::kind).collect();
+        let mut kinds: Vec<RunFact> = all.iter().filter_map(RunFact::kind).collect();
         // For a weight, the fact that one crash stops the cluster is more informative than an outage or a retry.
         kinds.sort_by_cached_key(|kind| match () {
-            () if matches!(kind, Fact::Outage(_)) => u64::MAX,
-            () if *kind == Fact::CrashesTolerated(0) => Fact::EndsInOutage(true).traits().rank as u64,
+            () if matches!(kind, RunFact::Outage(_)) => u64::MAX,
+            () if *kind == RunFact::CrashesTolerated(0) => RunFact::EndsInOutage(true).traits().rank as u64,
             () => kind.traits().rank as u64,
         });
         (summary.verdict.outcome(), kinds)

@@ -3,7 +3,7 @@
 //! The search scans all samples whenever it chooses a value. Hundreds of runs have only a few distinct results, so
 //! each result is stored and labelled once.
 
-use crate::explain::Fact;
+use crate::explain::RunFact;
 use crate::verdict::RunOutcome;
 use std::ops::RangeInclusive;
 
@@ -14,10 +14,10 @@ const GAP_RESOLUTION_US: u64 = 1_000;
 const GAP_WEIGHT_NEXT_TO_SAFE_RUN: u64 = 4;
 
 /// The outcome of one run and the notable observations about it, such as an outage, with the most important first.
-pub(super) type RunClassification = (RunOutcome, Vec<Fact>);
+pub(super) type RunClassification = (RunOutcome, Vec<RunFact>);
 
 /// A range of parameter values, the outcome that their runs share, and the observation that labels the range.
-pub(super) type LabelledRange<'a> = (RangeInclusive<u64>, RunOutcome, Option<&'a Fact>);
+pub(super) type LabelledRange<'a> = (RangeInclusive<u64>, RunOutcome, Option<&'a RunFact>);
 
 #[derive(Default)]
 pub(super) struct SampledValues {
@@ -84,7 +84,7 @@ impl SampledValues {
     pub(super) fn labelled_ranges(&self) -> Vec<LabelledRange<'_>> {
         let shared =
             common_facts(self.distinct_results.iter().filter(|(outcome, _)| *outcome == RunOutcome::Fine));
-        let is_label = |kind: &&Fact| kind.is_alarming() || !shared.contains(kind);
+        let is_label = |kind: &&RunFact| kind.is_alarming() || !shared.contains(kind);
         let labelled = self
             .distinct_results
             .iter()
@@ -101,7 +101,7 @@ impl SampledValues {
 }
 
 /// Returns the observations, such as an outage, that hold for all the given runs.
-pub(super) fn common_facts<'a>(mut samples: impl Iterator<Item = &'a RunClassification>) -> Vec<Fact> {
+pub(super) fn common_facts<'a>(mut samples: impl Iterator<Item = &'a RunClassification>) -> Vec<RunFact> {
     let mut shared = samples.next().map(|(_, kinds)| kinds.clone()).unwrap_or_default();
     samples.for_each(|(_, kinds)| shared.retain(|kind| kinds.contains(kind)));
     shared
