@@ -178,6 +178,17 @@ fn a_power_failure_overrides_a_simultaneous_crash_in_either_order() {
 }
 
 #[test]
+fn a_crash_overrides_a_simultaneous_clean_shutdown_in_either_order() {
+    let crash = json!({"crash": "S1", "from": 300, "until": 900});
+    let clean = json!({"crash": "S1", "from": 300, "until": 900, "clean": true});
+    let sends = |faults| times_of(RecordKind::Send, &patroni(faults));
+    let expected = sends(json!([crash]));
+    assert_ne!(sends(json!([clean])), expected);
+    assert_eq!(sends(json!([crash, clean])), expected);
+    assert_eq!(sends(json!([clean, crash])), expected);
+}
+
+#[test]
 fn programs_can_write_to_the_released_fields() {
     let mut scenario = cut_and_frozen();
     scenario.faults[0].fault.until = None;

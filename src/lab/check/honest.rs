@@ -70,6 +70,14 @@ impl Nodes for HonestNodesView<'_> {
         self.all_nodes.signed(slot)
     }
 
+    fn stalled_disks(&self) -> NodeSet {
+        self.all_nodes.stalled_disks()
+    }
+
+    fn is_reply_held(&self, node: NodeId, request: crate::model::RequestId) -> bool {
+        self.all_nodes.is_reply_held(node, request)
+    }
+
     fn up(&self) -> NodeSet {
         self.all_nodes.up()
     }

@@ -43,7 +43,7 @@ pub enum Arg {
     Wide(u64),
     /// The name of a register or a lock.
     Key(Key),
-    /// A path in the file system.
+    /// A path in the simulated file system.
     Path(Path),
     /// A client.
     Client(ClientId),

@@ -84,6 +84,18 @@ pub enum Shutdown {
     PowerLoss,
 }
 
+impl Shutdown {
+    /// Returns how `node` goes down at time `at`. Of several crashes that start together, the most abrupt one decides,
+    /// so that their order in the list does not matter.
+    #[must_use]
+    pub fn most_abrupt(faults: &[FaultSpec], node: NodeId, at: Time) -> Option<Self> {
+        let starting = faults.iter().filter(|fault| fault.from == at && fault.kind.node() == Some(node));
+        [Self::PowerLoss, Self::Killed, Self::Clean]
+            .into_iter()
+            .find(|shutdown| starting.clone().any(|fault| fault.kind.shutdown() == Some(*shutdown)))
+    }
+}
+
 /// The kinds of faults. Prefer the methods to an exhaustive `match`, so that adding a kind changes few files.
 #[derive(Clone, Debug, PartialEq)]
 pub enum FaultType {

@@ -99,9 +99,9 @@ pub trait Nodes {
     fn stalled_disks(&self) -> NodeSet {
         NodeSet::EMPTY
     }
-    /// Returns whether a node's reply to a request is waiting for its stalled disk.
+    /// Returns whether a node's reply to a request is waiting for a disk write.
     #[doc(hidden)]
-    fn is_reply_stalled(&self, _node: NodeId, _request: RequestId) -> bool {
+    fn is_reply_held(&self, _node: NodeId, _request: RequestId) -> bool {
         false
     }
     /// Returns the longest current round-trip time between two nodes, or `None` if no round trip is slow enough to

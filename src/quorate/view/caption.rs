@@ -361,7 +361,7 @@ pub fn record_caption(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> Ca
         RecordDetail::Because { rule } => {
             let Some(word) = spec.rules.get(usize::from(rule.code)) else { return Caption::default() };
             let mut text = super::commands::describe_rule(record, run, lang).unwrap_or_default();
-            if may_wait_for_disk(record, run) {
+            if word.notice != crate::model::NoticeLevel::Routine && may_wait_for_disk(record, run) {
                 text.push_str(lang.marks().space);
                 text.push_str(&said!(
                     lang,
@@ -462,6 +462,9 @@ fn describe_fault_in_run(
         (FaultType::Partition { .. }, false) if run.faults().iter().any(is_partitioning) => {
             said!(lang, "One network fault ends, but the network is still partitioned.")
         }
+        (FaultType::DiskStall { node }, true) if run.diskless_nodes().contains(*node) => {
+            said!(lang, "The disk on {node} stalls, but {node} keeps its data only in memory.", node)
+        }
         (FaultType::DiskStall { node }, false)
             if run.faults().iter().any(|other| other.stalls_disk(*node, record.at())) =>
         {
@@ -489,8 +492,7 @@ pub(crate) fn partition_sides(groups: &[NodeSet], nodes: usize) -> impl Iterator
 
 /// Returns whether the node of a crash record is shut down in this way at the time of the record.
 fn goes_down_by(shutdown: Shutdown, record: &Record, run: &dyn SimulatedRun) -> bool {
-    let mut starting = run.faults().iter().filter(|fault| fault.from == record.at());
-    starting.any(|fault| fault.kind.node() == Some(record.node) && fault.kind.shutdown() == Some(shutdown))
+    Shutdown::most_abrupt(run.faults(), record.node, record.at()) == Some(shutdown)
 }
 
 /// Describes the start or end of a fault. Returns an empty string for crashes and pauses, which the node's own

@@ -34,11 +34,9 @@ impl<P: Protocol> World<P> {
                 }
             }
             FaultType::Crash { node, amnesia, shutdown } if opens => {
-                // A simultaneous power failure leaves no time to close connections, whichever is listed first.
-                let now = self.core.now;
-                let loses_power =
-                    self.core.faults.iter().any(|other| other.from == now && other.kind.cuts_power_of(node));
-                self.crash(node, amnesia, if loses_power { Shutdown::PowerLoss } else { shutdown }, recorder);
+                let shutdown =
+                    Shutdown::most_abrupt(&self.core.faults, node, self.core.now).unwrap_or(shutdown);
+                self.crash(node, amnesia, shutdown, recorder);
             }
             FaultType::Crash { node, .. } => {
                 if !self.core.active_faults.is_crashed(node) {

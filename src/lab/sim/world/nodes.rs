@@ -81,9 +81,8 @@ impl<P: Protocol> Nodes for World<P> {
         self.core.active_faults.stalled_disks().and(self.up())
     }
 
-    fn is_reply_stalled(&self, node: NodeId, request: RequestId) -> bool {
-        self.core.active_faults.stalled_disks().contains(node)
-            && self.replicas[node.index()].pending_writes.holds_reply(request)
+    fn is_reply_held(&self, node: NodeId, request: RequestId) -> bool {
+        self.replicas[node.index()].pending_writes.holds_reply(request)
     }
 
     fn loses_all(&self) -> bool {

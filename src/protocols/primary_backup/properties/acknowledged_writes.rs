@@ -64,7 +64,7 @@ impl AcknowledgedWritesSurvive {
     /// Counts the stalled replies that have now been sent, and forgets those that were lost in a crash.
     fn release_stalled_writes(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>) {
         for (node, index, command) in std::mem::take(&mut self.stalled_writes) {
-            if node != step.node || nodes.is_reply_stalled(node, command.request) {
+            if node != step.node || nodes.is_reply_held(node, command.request) {
                 self.stalled_writes.push((node, index, command));
             } else if !step.booted {
                 self.late_writes.push((index, command));
@@ -78,7 +78,9 @@ impl AcknowledgedWritesSurvive {
         for index in (self.acknowledged_prefix.last_index() + 1).through(commit) {
             if let Some(entry) = log.get(index)
                 && is_request(entry)
-                && nodes.is_reply_stalled(node, entry.command.request)
+                && (nodes.stalled_disks().contains(node)
+                    || self.stalled_writes.contains(&(node, index, entry.command)))
+                && nodes.is_reply_held(node, entry.command.request)
             {
                 acknowledged = acknowledged.min(index.before());
                 if !self.stalled_writes.contains(&(node, index, entry.command)) {

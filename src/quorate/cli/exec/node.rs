@@ -15,7 +15,7 @@ const BUFFERED_INPUT_BYTES_MAX: usize = BACKLOG_BYTES_MAX / 2;
 pub(super) const SHUTDOWN_GRACE_PERIOD: Duration = Duration::from_secs(5);
 
 /// A clean shutdown in progress.
-pub(super) struct Shutdown {
+pub(super) struct ProcessShutdown {
     started_at: Instant,
     /// Whether the node loses its disk afterwards.
     pub wipes_disk: bool,
@@ -24,7 +24,7 @@ pub(super) struct Shutdown {
 pub(super) struct RunningNode {
     pub process: Process,
     pub is_paused: bool,
-    pub shutdown: Option<Shutdown>,
+    pub shutdown: Option<ProcessShutdown>,
     /// Whether the node's standard output has ended and been fully processed.
     is_stdout_drained: bool,
     /// The number of requests to this node that have timed out since the last reply.
@@ -101,7 +101,7 @@ impl RunningNode {
     pub fn shut_down(&mut self, wipes_disk: bool) {
         let shutdown = self.shutdown.get_or_insert_with(|| {
             self.process.group.terminate();
-            Shutdown { started_at: Instant::now(), wipes_disk }
+            ProcessShutdown { started_at: Instant::now(), wipes_disk }
         });
         shutdown.wipes_disk |= wipes_disk;
     }
