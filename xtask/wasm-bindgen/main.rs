@@ -42,7 +42,7 @@ const file = (ask) => makeLoad(() => (imports) => instantiate(ask(), imports), [
 const part = (...needed) => wrapAsyncCb(() => Promise.all(needed.map((index) => files[index]())));";
 
 fn main() -> Result<()> {
-    let Some(order) = Order::last_read(std::env::args().skip(1))? else {
+    let Some(order) = Order::read(std::env::args().skip(1))? else {
         println!("wasm-bindgen {}", env!("CARGO_PKG_VERSION"));
         return Ok(());
     };
