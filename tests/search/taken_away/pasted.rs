@@ -4,10 +4,10 @@
 fn paxos_found_by_search_agreement_is_violated() {
     let document = r#"{
   "version": 1,
-  "title": {"en": "Found by search: “Agreement” is violated", "zh": "搜索发现：“一致性”被违反"},
+  "title": {"en": "Found by search: “Agreement” is violated", "zh": "搜索发现：违反“一致性”"},
   "text": {
     "en": "S1 decided “a” but S1 decided “yd”. The search found this counterexample in run 12 and then minimised it.",
-    "zh": "S1 决定了 a，而 S1 决定了 yd。搜索在第 12 次运行中发现了这个反例，并将其最小化。"
+    "zh": "S1 的决定是 a，S1 的却是 yd。搜索在第 12 次运行中发现了这个反例，并将其最小化。"
   },
   "protocol": "paxos",
   "nodes": 3,
