@@ -231,7 +231,7 @@ pub(crate) fn reason_not_simulated(scenario: &Scenario) -> Option<LocalizedText>
 
 /// Method names from earlier releases.
 mod compat {
-    use super::*;
+    use super::{Cluster, FailureTableRow, LocalizedText, Scenario};
 
     impl Cluster {
         #[doc(hidden)]
