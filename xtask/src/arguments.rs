@@ -1,6 +1,6 @@
 //! Parses the command line.
 
-use crate::check::Tier;
+use crate::check::{LINT_STEP_NAMES, Tier};
 use crate::page::BuildMode;
 use crate::process::{XtaskError, XtaskResult};
 
@@ -11,9 +11,10 @@ pub const DEFAULT_PORT: u16 = 8080;
 pub const HELP: &str = "\
 cargo xtask serve [--port PORT] [--open]  serve the playground at http://127.0.0.1:8080 and rebuild on change.
                                           The book follows at /book/ once the playground is up
-cargo xtask test [STEP…]                  run the quick checks, natively and in Chromium. Steps:
-                                          fmt js clippy native page browser
-cargo xtask test --full [STEP…]           also run the slow tests and these additional steps:
+cargo xtask test [STEP…]                  run the quick tests, natively and in Chromium, or only the named
+                                          steps. By default: native page browser
+cargo xtask lint                          check formatting, lints and types. Steps: fmt js clippy
+cargo xtask test --full [STEP…]           run both, the slow tests and these additional steps:
                                           doc benches wasm book guests npm hosts firefox
 cargo xtask build [--quick]               build the playground as static files in dist/. With --quick,
                                           skip optimisation for a much faster build, as `serve` does
@@ -50,7 +51,7 @@ pub enum Task {
     Test {
         /// Whether the slow checks run too.
         tier: Tier,
-        /// The steps named on the command line, or empty to run every step in the tier.
+        /// The steps named on the command line, or empty to run the tier's default steps.
         steps: Vec<String>,
     },
     /// Build the book into `dist/book/`.
@@ -91,6 +92,10 @@ pub fn parse(arguments: impl IntoIterator<Item = String>) -> XtaskResult<Task> {
             )
         }
         "test" => Ok(parse_test(arguments)),
+        "lint" => {
+            let steps = LINT_STEP_NAMES.map(str::to_owned).into();
+            reject_extra_arguments(Task::Test { tier: Tier::Quick, steps }, arguments)
+        }
         "build" => parse_build(arguments),
         "book" => reject_extra_arguments(Task::Book, arguments),
         "npm" => reject_extra_arguments(Task::Npm, arguments),
@@ -190,6 +195,7 @@ mod tests {
         };
         assert_eq!(read("test"), test(Tier::Quick, &[]));
         assert_eq!(read("test fmt native"), test(Tier::Quick, &["fmt", "native"]));
+        assert_eq!(read("lint"), test(Tier::Quick, &["fmt", "js", "clippy"]));
         assert_eq!(read("test --full"), test(Tier::Full, &[]));
         assert_eq!(read("test fmt --full native"), test(Tier::Full, &["fmt", "native"]));
     }

@@ -1,4 +1,5 @@
-//! Implements `cargo xtask test`, which runs the steps that fail fastest first and then prints a summary.
+//! Implements `cargo xtask test` and `cargo xtask lint`, which run the steps that fail fastest first and then print a
+//! summary.
 
 use std::env;
 use std::time::{Duration, Instant};
@@ -16,7 +17,7 @@ use crate::wasm_target::WASM_TARGET;
 use crate::{bench, book, npm};
 
 /// The set of checks to run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tier {
     /// The checks to run for every change. Stops at the first failure.
     Quick,
@@ -27,13 +28,15 @@ pub enum Tier {
 struct CheckStep {
     name: &'static str,
     description: &'static str,
-    /// Whether this check runs in the quick test suite or only with `--full`.
+    /// Whether this check runs for every change or only with `--full`.
     tier: Tier,
     required_tools: &'static [&'static RequiredTool],
     run: fn(&Project, Tier) -> XtaskResult,
 }
 
 const PAGE_STEP_NAME: &str = "page";
+/// The steps of `cargo xtask lint`. `cargo xtask test` runs them only with `--full`, or if they are named.
+pub const LINT_STEP_NAMES: [&str; 3] = ["fmt", "js", "clippy"];
 
 const STEPS: &[CheckStep] = &[
     CheckStep {
@@ -168,7 +171,7 @@ struct CheckStepReport {
     result: CheckStepResult,
 }
 
-/// Runs the named steps, or every step in the tier if `names` is empty.
+/// Runs the named steps, or the tier's default steps if `names` is empty.
 pub fn test(project: &Project, tier: Tier, names: &[String]) -> XtaskResult {
     let start = Instant::now();
     let mut steps = Vec::new();
@@ -261,15 +264,18 @@ fn overall_result(
     }
 }
 
-/// Returns the named steps, or all steps in the tier if `names` is empty, plus their prerequisites, in the order of
+/// Returns the named steps, or the tier's default steps if `names` is empty, plus their prerequisites, in the order of
 /// [`STEPS`].
 fn select_steps(tier: Tier, names: &[String]) -> XtaskResult<Vec<&'static CheckStep>> {
     if let Some(name) = names.iter().find(|name| STEPS.iter().all(|step| step.name != *name)) {
         let known: Vec<_> = STEPS.iter().map(|step| step.name).collect();
         return Err(XtaskError::new(format!("Unknown step `{name}`. Available steps: {}.", known.join(" "))));
     }
+    let is_default = |step: &CheckStep| {
+        tier == Tier::Full || (step.tier == Tier::Quick && !LINT_STEP_NAMES.contains(&step.name))
+    };
     let is_requested = |step: &CheckStep| {
-        if names.is_empty() { step.tier <= tier } else { names.iter().any(|name| name == step.name) }
+        if names.is_empty() { is_default(step) } else { names.iter().any(|name| name == step.name) }
     };
     let is_input =
         |name| STEPS.iter().any(|step| is_requested(step) && step.prerequisites(tier).contains(&name));
@@ -288,8 +294,9 @@ mod tests {
     }
 
     #[test]
-    fn no_name_means_every_step_of_the_tier() {
-        assert_eq!(names(Tier::Quick, ""), "fmt js clippy native page browser");
+    fn only_the_full_tier_lints_by_default() {
+        assert_eq!(names(Tier::Quick, ""), "native page browser");
+        assert_eq!(names(Tier::Quick, &LINT_STEP_NAMES.join(" ")), "fmt js clippy");
         assert_eq!(
             names(Tier::Full, ""),
             "fmt js clippy doc benches native wasm page book guests npm browser hosts firefox"
