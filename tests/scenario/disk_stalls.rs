@@ -99,6 +99,23 @@ fn a_stall_survives_dragging_and_a_link_and_is_named_as_the_cause() {
 }
 
 #[test]
+fn a_round_that_waits_equally_long_in_both_runs_looks_the_same_in_both() {
+    let mut session = told(&scenario(json!({
+        "protocol": "raft", "nodes": 3, "leader": "S1", "duration": 1800, "network": {"delay": 10},
+        "faults": [stall("S1", 300, 1_400), stall("S2", 700, 1_400)],
+    })));
+    let moved = session.scenario().faults[1].fault.moved_to(Time::ms(710));
+    session.apply(Action::Edit(Edit::SetFault(1, moved), None));
+    session.compute_to_completion();
+    let changed = session.what_changed().expect("a comparison");
+    for votes in &changed.cause.round.as_ref().expect("a round").bars {
+        let answers: Vec<_> = votes.as_ref().expect("a bar").segments.iter().map(|one| one.answer).collect();
+        assert_eq!(answers, [VoterResponse::Yes, VoterResponse::DiskStalled, VoterResponse::DiskStalled]);
+    }
+    assert_eq!(changed.cause.text(Lang::En).matches("1 of the 2 votes").count(), 1);
+}
+
+#[test]
 fn every_protocol_keeps_its_promises_and_recovers() {
     for entry in PROTOCOLS {
         let faults = [stall("S1", 300, 900), stall("S2", 600, 1_100)];

@@ -5,7 +5,7 @@ use super::run::{RoundsWindow, RunExplainer};
 use crate::model::{Lang, Names, NodeId, Time};
 use crate::rounds::{MessageRole, Round, RoundResult, VoteCount, VoterResponse};
 use crate::scenario::{LocalizedText, words};
-use crate::sim::RecordKind;
+use crate::sim::{FaultType, RecordKind};
 use crate::view::scene::wording::SceneFormatter;
 use crate::view::sequence::SequenceFormatter;
 
@@ -71,6 +71,8 @@ pub(super) struct ExplainedRound {
     votes_bar: VotesBar,
     /// The title of the round that the requester starts on winning this one. Empty if there is none.
     next_round_title: LocalizedText,
+    /// When the round is won, if `votes_bar` shows it at an earlier time.
+    won_later_at: Option<Time>,
     pub is_from_original_run: bool,
 }
 
@@ -110,9 +112,19 @@ impl ExplainedRound {
                 .iter()
                 .any(|one| self.votes_bar.segments.iter().any(|own| own.node == one.node))
         };
-        let other = reading
-            .and_then(|reading| reading.explained_round(reading.find_counterpart(self.key, true)?))
-            .filter(has_own_voter);
+        let counterpart_in =
+            |reading: &RoundsWindow<'_>| reading.explained_round(reading.find_counterpart(self.key, true)?);
+        let other = reading.and_then(|reading| {
+            let whole = counterpart_in(&reading).filter(has_own_voter)?;
+            // If the counterpart waits at least as long for its votes, show both rounds at the same moment.
+            let is_as_slow = whole.start_time() <= self.start_time()
+                && self.won_later_at.is_some_and(|at| at <= whole.end_time());
+            if is_as_slow {
+                counterpart_in(&reading.run.read_rounds(self.start_time(), self.end_time())).or(Some(whole))
+            } else {
+                Some(whole)
+            }
+        });
         let both = if self.is_from_original_run { [Some(self), other] } else { [other, Some(self)] };
         // If one bar says what the requester does with the votes, the other bar must do so too.
         let has_note = both.iter().flatten().any(|one| !one.votes_bar.outcome_note.en.is_empty());
@@ -197,23 +209,39 @@ impl RoundsWindow<'_> {
         noted.map(text).unwrap_or_default()
     }
 
-    /// Returns whether a round that is still open at the end of this trace window is won afterwards.
-    fn is_won_later(&self, round: &Round) -> bool {
+    /// Returns when a round that is still open at the end of this trace window is won, if it is.
+    fn won_later_at(&self, round: &Round) -> Option<Time> {
         self.run
             .read_rounds_around(self.period(round).1)
             .rounds_and_messages
             .rounds
             .iter()
-            .any(|own| own.start_record == round.start_record && own.is_won())
+            .find(|own| own.start_record == round.start_record && own.is_won())
+            .and_then(|own| own.tally()?.end_record)
+            .map(|end| self.run.record_time(end))
     }
 
     /// Builds the votes bar and key of a round, or returns `None` if the round has no tally.
     pub(super) fn explained_round(&self, round: &Round) -> Option<ExplainedRound> {
         let (tally, counted) = (round.tally()?, self.counted_voters(round));
+        // The bar of a failed round blames the same disks as the text that explains it.
+        let waits_for_disk = |node: NodeId| {
+            !round.is_won()
+                && self
+                    .missing_vote_reason(round, node, VoterResponse::Waiting)
+                    .fault()
+                    .is_some_and(|fault| fault.kind == FaultType::DiskStall { node })
+        };
         let share = |(node, answer, is_reply): (NodeId, VoterResponse, bool)| {
             // The voter is up, but its reply arrives after the requester has gone down.
             let answer = if is_reply && answer == VoterResponse::Down { VoterResponse::Late } else { answer };
-            let answer = if counted.contains(node) { VoterResponse::Yes } else { answer };
+            let answer = if counted.contains(node) {
+                VoterResponse::Yes
+            } else if answer == VoterResponse::Waiting && waits_for_disk(node) {
+                VoterResponse::DiskStalled
+            } else {
+                answer
+            };
             let reply = self.messages(round).rfind(|one| {
                 one.from == node && matches!(one.role, MessageRole::Grant | MessageRole::Refusal)
             });
@@ -233,12 +261,13 @@ impl RoundsWindow<'_> {
         segments.sort_by_cached_key(|share| share.answer as u64);
         let is_won = tally.result == RoundResult::Won;
         let (node, VoteCount { votes, total, needed, .. }) = (tally.node, &tally.count);
+        let won_later_at = if tally.end_record.is_none() { self.won_later_at(round) } else { None };
         let summary = match tally.end_record.map(|end| self.run.record(end).kind) {
             _ if is_won => self.localized_text(&|texts| texts.tally_summary(round)),
             Some(RecordKind::Crash) => {
                 words!("{node} crashes ✗", node)
             }
-            None if self.is_won_later(round) => {
+            None if won_later_at.is_some() => {
                 words!("{votes} of {total} in time ✗", votes = *votes, total = *total)
             }
             Some(_) | None => words!(
@@ -276,6 +305,7 @@ impl RoundsWindow<'_> {
             key: self.round_key(round),
             votes_bar,
             next_round_title,
+            won_later_at,
             is_from_original_run: self.run.is_original,
         })
     }

@@ -112,6 +112,13 @@ impl RunExplainer<'_> {
         }
         if matches!(subject, Subject::Outage(_)) && now.deciding_round.is_some() && moved.is_some() {
             before.clauses.drain(..before.clauses.len().saturating_sub(1));
+            // If the same round fails in both runs, the two sentences differ only in the times of the fault.
+            if let (Some(own), Some(other)) = (&now.deciding_round, &before.deciding_round)
+                && own.has_same_title_and_result(other)
+                && own.start_time() == other.start_time()
+            {
+                before.clauses.retain(|clause| Some(clause) != before.round_failure_clause.as_ref());
+            }
         }
         Some(now.followed_by(Some(before.truncated(count).about_original_run())))
     }

@@ -145,7 +145,7 @@ impl<'a> RoundsWindow<'a> {
         (nodes, round.tally().map_or(0, |tally| nodes.iter().map(|node| tally.count.weight_of(node)).sum()))
     }
 
-    fn missing_vote_reason(
+    pub(super) fn missing_vote_reason(
         &self,
         round: &Round,
         voter: NodeId,

@@ -42,11 +42,14 @@ fn describe_partition(PartitionSides { available, excluded, votes }: PartitionSi
 /// Describes the active faults, except those that the description of the partition already covers.
 fn describe_faults(facts: &StatusFacts, lang: Lang) -> Vec<String> {
     let (mut down, mut paused, mut clauses) = (NodeSet::EMPTY, NodeSet::EMPTY, Vec::new());
+    let mut stalled = NodeSet::EMPTY;
     for fault in &facts.faults {
         if let ImpairmentKind::Down(node) = fault {
             down.insert(*node);
         } else if let ImpairmentKind::Paused(node) = fault {
             paused.insert(*node);
+        } else if let ImpairmentKind::DiskStalled(node) = fault {
+            stalled.insert(*node);
         } else if facts.sides.is_none() || !matches!(fault, ImpairmentKind::CutOff(_)) {
             clauses.push(explain::impairment(*fault, lang));
         }
@@ -60,6 +63,11 @@ fn describe_faults(facts: &StatusFacts, lang: Lang) -> Vec<String> {
         .chain(clause_about_nodes(
             paused.minus(down),
             [text!("{nodes} is paused"), text!("{nodes} are paused")],
+            lang,
+        ))
+        .chain(clause_about_nodes(
+            stalled,
+            [text!("{nodes} has a stalled disk"), text!("{nodes} have stalled disks")],
             lang,
         ))
         .chain(clauses)

@@ -231,7 +231,9 @@ impl DrawingBuilder<'_> {
         };
         let keys = if table.legend_items.is_empty() { usual } else { table.legend_items.clone() };
         let all: String = keys.iter().map(|(words, _)| words.as_str()).collect();
-        let font = fitting_font_size(&all, self.positions.sizes.font - 2.0, (area.w - 76.0) / 0.92);
+        // Latin text of regular weight is narrower than the estimate, but Chinese characters are not.
+        let narrowing = if all.chars().any(|letter| letter >= '\u{2e80}') { 1.0 } else { 0.92 };
+        let font = fitting_font_size(&all, self.positions.sizes.font - 2.0, (area.w - 76.0) / narrowing);
         let (mut shapes, mut x) = (Vec::new(), area.left());
         for (words, class) in keys {
             if !text_fits(&words, self.positions.size.0 - x - if class.is_some() { 20.0 } else { 0.0 }) {
@@ -244,7 +246,7 @@ impl DrawingBuilder<'_> {
                 ));
                 x += 20.0;
             }
-            let wide = estimate_text_width(&words, font) * 0.92;
+            let wide = estimate_text_width(&words, font) * narrowing;
             shapes.push(text("dim start", (x, area.y), font, words));
             x += wide + 7.0;
         }

@@ -274,10 +274,10 @@ impl DrawingBuilder<'_> {
         let size = fitting_font_size(&name, font, inner.right() - x);
         let used = x + estimate_text_width(&name, size) + 8.0;
         shapes.push(text("node-name bold start", (x, line), size, name));
-        let class = match actor.health {
-            Health::Up if actor.role_rank > 0 => "hued bold",
-            Health::Up => "dim",
-            Health::Paused | Health::Crashed => "bad bold",
+        let class = match actor.health == Health::Up && !actor.has_stalled_disk {
+            true if actor.role_rank > 0 => "hued bold",
+            true => "dim",
+            false => "bad bold",
         };
         let (at, room, end) = match is_stacked {
             true => ((inner.left(), y + sizes.header_height * 0.77), inner.w, "start"),

@@ -49,10 +49,10 @@ impl DrawingBuilder<'_> {
         {
             tags.remove(0);
         }
-        let class = match actor.health {
-            Health::Up if actor.role_rank > 0 => "rimmed hued bold",
-            Health::Up => "rimmed dim",
-            Health::Paused | Health::Crashed => "rimmed bad bold",
+        let class = match actor.health == Health::Up && !actor.has_stalled_disk {
+            true if actor.role_rank > 0 => "rimmed hued bold",
+            true => "rimmed dim",
+            false => "rimmed bad bold",
         };
         // When a card is reduced to a circle, a figure has no other way to show its contents, so keep its last rows
         // as text.

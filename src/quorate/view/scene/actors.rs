@@ -23,6 +23,7 @@ pub(crate) struct SceneNode {
     /// The text for screen readers, which includes everything drawn for the node.
     pub accessible_name: String,
     pub health: Health,
+    pub has_stalled_disk: bool,
     /// How prominently the node's role is drawn: 0 for a role such as follower, 1 for a candidate and 2 for a leader.
     pub role_rank: u8,
     pub hue: u8,
@@ -105,6 +106,7 @@ pub(super) fn build_nodes(words: &SceneFormatter, frame: &Frame, is_narrated: bo
             name: words.names.of(node.id),
             accessible_name: spoken.join(lang.marks().comma),
             health: node.health,
+            has_stalled_disk: disk.is_some(),
             role_rank: rank.min(2),
             hue,
             is_rival_candidate: rival.is_some(),
