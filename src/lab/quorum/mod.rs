@@ -110,13 +110,15 @@ pub use weight_reduction::small_weights;
 pub use well_known::{SystemParameter, WellKnownSystem};
 
 // Names from earlier releases.
+#[cfg(feature = "strategies")]
+#[doc(hidden)]
+pub use self::StrategyOptimizer as Strategist;
 #[doc(hidden)]
 pub use self::{
     HaltAndForkSets as Thirds, IntersectionCheck as Meeting, MinimalQuorumStats as MinimalProfile,
     PhaseAnalysis as PhaseVerdict, PhasePairOverlap as MustMeet, PreferenceList as Keepers,
     QuorumAnalysis as Verdict, QuorumAnalysisError as Unanswered, QuorumCrashTolerance as Survival,
-    StrategyOptimizer as Strategist, StrategyRequest as Wish, SystemParameter as Part,
-    VoteResult as Standing, WellKnownSystem as System, check_intersection as meeting,
-    find_disjoint_quorums as apart, halt_and_fork_sets as thirds, register_expr_analysis as fill,
-    stale_read_probability as missed,
+    StrategyRequest as Wish, SystemParameter as Part, VoteResult as Standing, WellKnownSystem as System,
+    check_intersection as meeting, find_disjoint_quorums as apart, halt_and_fork_sets as thirds,
+    register_expr_analysis as fill, stale_read_probability as missed,
 };
