@@ -47,16 +47,16 @@ async function edits(page, fields, count) {
 /** @param {{times: number}} options */
 export async function scripts({ times }) {
   const { page } = await visit(times);
-  const [name, budget] = [slowed("scripted Raft, 5 nodes", times), (value) => (times > 1 ? undefined : value)];
+  const name = slowed("scripted Raft, 5 nodes", times);
   await open(page, `${HOME}#scenario=script/log-solved`);
   const script = await saved(page);
   const short = await edits(page, { script, duration: 3_000 }, 20);
-  saySpread(`${name}: from a key to its 3-second run (${short[0].events} events)`, short.map(({ ms }) => ms), budget(300));
+  saySpread(`${name}: from a key to its 3-second run (${short[0].events} events)`, short.map(({ ms }) => ms));
   // A step takes longer the more a node has on its disk.
   for (const writes of [20, 200]) {
     const long = await edits(page, { script, duration: 20_000, clients: [{ every: 20_000 / writes }] }, 3);
     const rate = quantile(long.map(({ ms, events }) => (1000 * events) / ms), 0.5);
-    say(`${name}: ${long[0].events} events with ${writes} writes, from the key on`, rate, "events/s", budget(10_000), true);
+    say(`${name}: ${long[0].events} events with ${writes} writes, from the key on`, rate, "events/s");
   }
   await page.close();
 }

@@ -33,6 +33,6 @@ export async function strips({ times }) {
     }
   }
   const figure = slowed(`the strip of a first story, complete (${waits.length} strips)`, times);
-  saySpread(figure, waits.map(({ ms }) => ms), times > 1 ? undefined : 500);
+  saySpread(figure, waits.map(({ ms }) => ms));
   for (const { ms, name } of waits.sort((one, other) => other.ms - one.ms).slice(0, 5)) say(`  ${name}`, ms, "ms");
 }

@@ -30,7 +30,8 @@ export async function actions({ times }) {
 
 /** @param {{times: number}} options */
 export async function stuck({ times }) {
-  await longestTasks(STUCK, times);
+  const [, ...edits] = await longestTasks(STUCK, times);
+  say(slowed("25 PBFT nodes without a quorum: longest task after an edit", times), Math.max(...edits), "ms");
 }
 
 export async function large({ times }) {
