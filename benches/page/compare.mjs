@@ -16,7 +16,8 @@ import { quantile } from "./trace.mjs";
 const BUDGETS = {
   dragging: [{ figure: /fault.*p95/, most: 0.6 }, { figure: /weight.*p95/, most: 0.6 }],
   strips: [{ figure: /p95/, most: 0.5 }],
-  playing: [{ figure: /^15 nodes: script.*p95/, most: 0.65 }, { figure: /Sequence view: script.*p95/, most: 0.65 }],
+  playing: [{ figure: /^15 nodes: script.*p95/, most: 0.65 }],
+  sequence: [{ figure: /^15 nodes.*script.*p95/, most: 0.65 }],
   stuck: [{ figure: /after an edit/, most: 0.1 }],
   scripts: [{ figure: /p95/, most: 0.4 }, { figure: /200 writes/, least: 3 }],
 };
@@ -50,7 +51,8 @@ if (!/^[1-9]\d*$/.test(values.rounds)) refuse(`\`--rounds\` takes a positive int
 for (const part of parts) {
   const rounds = Array.from({ length: Number(values.rounds) }, (_, round) => {
     console.error(`${part}: round ${round + 1} of ${values.rounds}`);
-    return [earlier, DIST].map((dist) => measure(dist, part));
+    // The release has no Sequence view for 15 nodes, so its Scene view is the reference.
+    return [measure(earlier, part === "sequence" ? "playing" : part), measure(DIST, part)];
   });
   for (const { figure, most = Infinity, least = 0 } of BUDGETS[part]) {
     const pairs = rounds.map((builds) => builds.map((results) => results.find((result) => figure.test(result.figure))));

@@ -27,6 +27,9 @@ async function play(title, address, { times, seconds, view }, keys = ["-", " "])
 export async function playing(options) {
   await play("7 nodes", SEVEN, options);
   await play("15 nodes", FIFTEEN, options);
+}
+
+export async function sequence(options) {
   await play("15 nodes in the Sequence view", FIFTEEN, { ...options, view: "Sequence" });
 }
 

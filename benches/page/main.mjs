@@ -11,7 +11,7 @@ import { parseArgs } from "node:util";
 import { article } from "./article.mjs";
 import { clusters } from "./clusters.mjs";
 import { downloads } from "./downloads.mjs";
-import { dragging, playing, sandbox } from "./frames.mjs";
+import { dragging, playing, sandbox, sequence } from "./frames.mjs";
 import { opening, sizes } from "./loading.mjs";
 import { hour, memory } from "./memory.mjs";
 import { lines } from "./report.mjs";
@@ -37,6 +37,7 @@ const PARTS = {
   downloads,
   opening: atEachSpeed(opening),
   playing: atEachSpeed(playing),
+  sequence: atEachSpeed(sequence),
   sandbox: atEachSpeed(sandbox),
   dragging: atEachSpeed(dragging),
   strips: atEachSpeed(strips),
