@@ -18,7 +18,6 @@ const FUEL = 120e6;
 const PAGE_BYTES = 1 << 16;
 /** Eval, RegExp, JSON, Map and Set, Promise. */
 const INTRINSICS = 0b1010_1110;
-const EVAL_STRICT = 8;
 const EVAL_COMPILE_MODULE = 1 | 8 | 32;
 const UNDEFINED = 3n << 32n;
 const EXCEPTION = 6n << 32n;
@@ -70,13 +69,13 @@ export class Machine {
     this.#run(() => {
       this.#createContext();
       const stop = this.#unbox(this.#withText("stop", (name, length) => c.qjs_new_host_function(name, length, 1)));
-      const hooks = this.#apply(this.#evaluate(prelude, "prelude", EVAL_STRICT), stop);
-      for (const name of HOOKS) this.#hooks[name] = this.#withText(name, (key) => c.JS_GetPropertyStr(this.#context, hooks, key));
-      this.#apply(this.#hooks.start, this.#evaluate(driver, "driver", EVAL_STRICT));
-      const module = this.#evaluate(source, "node.js", EVAL_COMPILE_MODULE);
+      const hooks = this.#apply(this.#evaluateFunction(prelude), stop);
+      for (const name of HOOKS) this.#hooks[name] = this.#property(hooks, name);
+      this.#apply(this.#hooks.start, this.#evaluateFunction(driver));
+      const module = this.#compileModule(source, "node.js");
       this.#apply(this.#hooks.expect, this.#checked(c.JS_EvalFunction(this.#context, module)));
       this.#drainJobs();
-      this.#apply(this.#hooks.load, this.#checked(c.JS_GetModuleNamespace(this.#context, lowerHalf(module))));
+      this.#apply(this.#hooks.load, this.#exportsOf(module));
     });
   }
 
@@ -187,10 +186,27 @@ export class Machine {
     }
   }
 
-  /** @param {string} code @param {string} name @param {number} flags */
-  #evaluate(code, name, flags) {
+  /** @param {string} code @param {string} name */
+  #compileModule(code, name) {
     return this.#withText(name, (file) =>
-      this.#withText(code, (start, length) => this.#checked(this.#c.JS_Eval(this.#context, start, length, file, flags))));
+      this.#withText(code, (start, length) => this.#checked(this.#c.JS_Eval(this.#context, start, length, file, EVAL_COMPILE_MODULE))));
+  }
+
+  /** Evaluates a function expression as a module, like sandbox/bytecode.rs. @param {string} expression */
+  #evaluateFunction(expression) {
+    const module = this.#compileModule(`export default ${expression}`, "./sandbox");
+    this.#checked(this.#c.JS_EvalFunction(this.#context, module));
+    return this.#property(this.#exportsOf(module), "default");
+  }
+
+  /** @param {Value} module */
+  #exportsOf(module) {
+    return this.#checked(this.#c.JS_GetModuleNamespace(this.#context, lowerHalf(module)));
+  }
+
+  /** @param {Value} object @param {string} name @returns {Value} */
+  #property(object, name) {
+    return this.#withText(name, (key) => this.#c.JS_GetPropertyStr(this.#context, object, key));
   }
 
   /** Calls a function, and frees the arguments. @param {Value} callee @param {Value[]} values */

@@ -31,7 +31,9 @@
   let log;
   /** What was last listed. */
   const listed = { disk: "{}", shown: "{}", log: "null", cache: /** @type {ArrayCache | undefined} */ (undefined) };
+  /** The line of the last call of `show` that changed something. Finding a line is slow, and most calls change nothing. */
   let lineOfShow = 0;
+  let isShowLocatedInStep = false;
   /** Whether `shown` may differ from what was last listed. Objects in it can change at any time. */
   let mayShowNews = false;
   /**
@@ -130,18 +132,24 @@
     show(facts) {
       if (typeof facts !== "object" || !facts) return note("no-facts", json(described(facts)));
       const { role, term } = shown;
+      let isChanged = false;
       for (const name in facts) {
         const fact = facts[name];
         if (name === "log") {
+          isChanged ||= fact !== log;
           log = fact;
         } else if (fact === undefined || fact !== shown[name]) {
+          isChanged ||= fact !== shown[name];
           shown[name] = Number.isNaN(fact) ? "NaN" : fact;
           mayShowNews = true;
         }
       }
       const isNew = role !== shown.role || term !== shown.term;
       if (isNew && !("votes" in facts)) shown.votes = undefined;
-      if (isNew || !lineOfShow) lineOfShow = lineOfCaller(show);
+      if (isNew || (isChanged && !isShowLocatedInStep)) {
+        lineOfShow = lineOfCaller(show);
+        isShowLocatedInStep = true;
+      }
     },
     say: printer("say"),
   };
@@ -208,7 +216,7 @@
       if (name === "inspect") return note("state", json(Object.entries(node.state).map(([key, value]) => [key, described(value)])));
       if (name === "probe") return void (probe = first);
       node.now = now / 1000;
-      lineOfShow = 0;
+      isShowLocatedInStep = false;
       if (quorums) [node.weights, rule] = [Object.freeze(Object.fromEntries(quorums[0])), quorums[1]];
       if (name === "start") {
         const nodes = Object.keys(node.weights);

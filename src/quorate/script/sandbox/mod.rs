@@ -13,6 +13,8 @@
 //! scripts on threads with a stack of [`THREAD_STACK_BYTES`], and so should any program that runs untrusted
 //! scripts.
 
+#[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]
+mod bytecode;
 mod hosted;
 mod loops;
 #[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]

@@ -11,6 +11,7 @@ use rquickjs::context::intrinsic::{Eval, Json, MapSet, Promise, RegExp};
 use rquickjs::function::IntoArgs;
 use rquickjs::{Context, Ctx, Error, FromJs, Function, Module, Object, Runtime, Value};
 
+use super::bytecode::evaluate_function;
 use super::{
     Engine, Halt, HaltCause, INTERRUPT_POLLS_MAX, MEMORY_MAX, POLL_MS_MAX, PRELUDE, STEPS_PER_POLL,
     TIME_MS_MAX, stall,
@@ -170,7 +171,7 @@ fn install_prelude_and_driver<'js>(
 ) -> rquickjs::Result<()> {
     let [stopping, before, after] = [(); 3].map(|()| Rc::clone(watchdog));
     let stop = Function::new(ctx.clone(), move |limit: String| stopping.stop(&limit))?;
-    let hooks: Object = ctx.eval::<Function, _>(PRELUDE)?.call((stop,))?;
+    let hooks: Object = evaluate_function(ctx, PRELUDE)?.call((stop,))?;
     let frames: u32 = hooks.get("frames")?;
     hooks.set("idle", Function::new(ctx.clone(), || ())?)?;
     ctx.store_userdata(hooks).map_err(|_| Error::Unknown)?;
@@ -185,7 +186,7 @@ fn install_prelude_and_driver<'js>(
         }
         Ok::<_, Error>(sites)
     })?;
-    invoke_hook(ctx, "start", (ctx.eval::<Value, _>(driver)?, before, after))
+    invoke_hook(ctx, "start", (evaluate_function(ctx, driver)?, before, after))
 }
 
 /// Records where a script exceeded a limit, and uses up the steps until the next poll, so that the script's next
