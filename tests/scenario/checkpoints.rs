@@ -54,7 +54,7 @@ fn compare(scenario: &Scenario, fault: usize, fifths: &[u64]) -> usize {
             } else {
                 let is_ahead =
                     moved.faults[fault].enabled && checkpoint.computed() < start && start < run.end();
-                assert!(!is_ahead || run.rule() != copy.rule(), "{} {parameter:?} is refused", scenario.id);
+                assert!(!is_ahead, "{} {parameter:?} is refused", scenario.id);
             }
         }
     }
@@ -86,4 +86,27 @@ fn a_checkpoint_after_the_start_of_the_fault_is_refused() {
     let mut run = early.run();
     assert!(!resume(&mut *run, &mut *paused(&late, Time::ms(100))));
     assert_same(run, &early);
+}
+
+#[test]
+fn a_run_resumes_during_a_fault_whose_end_is_moved() {
+    let mut count = 0;
+    for story in GalleryTour::Start.scenarios() {
+        for (index, fault) in story.faults.iter().map(|planned| &planned.fault).enumerate() {
+            let Some(until) = fault.until else { continue };
+            let Some(later) = Parameter::End(index).with(story, until.0 + 50_000) else { continue };
+            assert!(!resume(&mut *story.run(), &mut *paused(&later, until)), "{}", story.id);
+            let mut run = story.run();
+            if resume(&mut *run, &mut *paused(&later, Time(fault.from.0.midpoint(until.0)))) {
+                assert_same(run, story);
+                count += 1;
+            }
+        }
+    }
+    assert!(count > 10, "only {count} runs were compared");
+}
+
+#[test]
+fn a_run_resumes_before_a_power_failure() {
+    assert_eq!(compare(find("kafka/last-replica").expect("a scenario"), 2, &[1, 3]), 6);
 }

@@ -151,10 +151,18 @@ impl SimCore {
 
     /// Schedules the start and the end of a fault of the plan.
     pub(super) fn schedule_fault(&mut self, index: u16) {
-        let (fault, rank) = (&self.faults[usize::from(index)], 2 * u32::from(index));
-        self.queue.push_ranked(fault.from, rank, SimEvent::Fault { index, is_start: true });
-        if let Some(until) = fault.until {
-            self.queue.push_ranked(until, rank + 1, SimEvent::Fault { index, is_start: false });
+        let (from, rank) = (self.faults[usize::from(index)].from, 2 * u32::from(index));
+        self.queue.push_ranked(from, rank, SimEvent::Fault { index, is_start: true });
+        self.schedule_fault_end(index);
+    }
+
+    pub(super) fn schedule_fault_end(&mut self, index: u16) {
+        if let Some(until) = self.faults[usize::from(index)].until {
+            self.queue.push_ranked(
+                until,
+                2 * u32::from(index) + 1,
+                SimEvent::Fault { index, is_start: false },
+            );
         }
     }
 

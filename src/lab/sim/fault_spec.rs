@@ -18,6 +18,12 @@ pub struct FaultSpec {
 }
 
 impl FaultSpec {
+    /// Returns the first time at which only one of two faults begins or ends, or `None` if their times are equal.
+    pub(super) fn first_difference(&self, other: &Self) -> Option<Time> {
+        let edges = [[Some(self.from), Some(other.from)], [self.until, other.until]];
+        edges.into_iter().find(|[own, other]| own != other)?.into_iter().flatten().min()
+    }
+
     /// Creates an enabled fault.
     #[must_use]
     pub const fn new(kind: FaultType, from: Time, until: Option<Time>) -> Self {

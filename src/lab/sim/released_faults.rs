@@ -266,6 +266,15 @@ impl Manners {
 }
 
 impl Plan {
+    /// Returns whether two plans have the same quorum rule and topology, apart from the tables of their faults.
+    pub(super) fn has_same_rule(&self, other: &Self) -> bool {
+        self.rule == other.rule || {
+            let mut topology = self.rule.topology().clone();
+            topology.set_manners(other.rule.topology().manners());
+            self.rule.with_topology(topology) == other.rule
+        }
+    }
+
     /// Returns the manner of one of the plan's faults.
     #[must_use]
     pub fn manner(&self, fault: &Fault) -> Manner {

@@ -1,8 +1,8 @@
 //! Starts a run from a checkpoint of a similar run, including the state of all property checks.
 //!
-//! Runs that differ only in the time of a fault are equal until it begins, so they can share checkpoints. For this to
-//! work, no node or check may depend on a fault's time before the fault begins. Scripts, and fault variants such as a
-//! clean shutdown, always run from time zero. A resumed run still records a trace, because the summary reads it.
+//! Runs that differ only in when a fault begins or ends are equal until then, so they can share checkpoints. For this to
+//! work, no node or check may depend on that time before it is reached. Scripts always run from time zero. A resumed run
+//! still records a trace, because the summary reads it.
 
 use super::{ActiveCheck, LivenessCheck, Monitor, earliest_deadline};
 use crate::model::{PropertyResult, Time};

@@ -1,4 +1,4 @@
-//! Copies the state of one run into another that differs only in the times of later faults.
+//! Copies the state of one run into another that differs only in when faults later begin or end.
 
 use super::World;
 use crate::model::{Protocol, Time};
@@ -11,7 +11,8 @@ use std::sync::Arc;
 trait AnyWorld: Any {
     fn core(&mut self) -> &mut SimCore;
     fn bytes(&self) -> usize;
-    /// Overwrites `self` with a copy of `other`. Returns `false` if `other` is not a `World` of the same protocol.
+    /// Overwrites `self` with a copy of `other`, except for the protocol's configurations. Returns `false` if `other`
+    /// is not a `World` of the same protocol.
     fn copy(&mut self, other: &dyn Any) -> bool;
 }
 
@@ -25,7 +26,13 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn copy(&mut self, other: &dyn Any) -> bool {
-        other.downcast_ref().map(|other| self.clone_from(other)).is_some()
+        let Some(other) = other.downcast_ref::<Self>() else { return false };
+        let Self { initial_config, planned_configs, .. } = std::mem::replace(self, other.clone());
+        let change = usize::from(self.core.configured_rule_index).checked_sub(1);
+        self.config =
+            Arc::clone(change.and_then(|index| planned_configs.get(index)).unwrap_or(&initial_config));
+        (self.initial_config, self.planned_configs) = (initial_config, planned_configs);
+        true
     }
 }
 
@@ -59,28 +66,28 @@ impl<'a> LatestRunState<'a> {
     }
 
     /// Copies everything from `other` except its plan and its observer. Returns `false` and changes nothing if the
-    /// two plans differ in a fault that has already begun, or in their quorum rules. The rules matter because they
-    /// store the times of fault variants, such as a power failure.
+    /// two plans differ in their quorum rules, or in the start or end of a fault that either run has already reached.
     pub(crate) fn try_copy_from(&mut self, other: &mut LatestRunState<'_>) -> bool {
         let (plan, theirs) = (Arc::clone(&self.world.core().plan), Arc::clone(&other.world.core().plan));
         let now = other.now();
         let (faults, their_faults) =
             (Arc::clone(&self.world.core().faults), Arc::clone(&other.world.core().faults));
         let moved = || faults.iter().zip(&*their_faults).zip(0..).filter(|((own, other), _)| own != other);
-        let is_later =
-            |own: &FaultSpec, other: &FaultSpec| own.kind == other.kind && now < own.from.min(other.from);
+        let is_later = |own: &FaultSpec, other: &FaultSpec| {
+            own.kind == other.kind && own.first_difference(other).is_none_or(|at| now < at)
+        };
         debug_assert_eq!((plan.seed, plan.faults.len()), (theirs.seed, theirs.faults.len()));
-        if plan.rule != theirs.rule
+        if !plan.has_same_rule(&theirs)
             || !moved().all(|((own, other), _)| is_later(own, other))
             || !self.world.copy(&*other.world)
         {
             return false;
         }
         let core = self.world.core();
-        (core.plan, core.faults) = (plan, Arc::clone(&faults));
-        for (_, index) in moved() {
+        (core.plan, core.faults) = (Arc::clone(&plan), Arc::clone(&faults));
+        for ((own, _), index) in moved() {
             core.queue.cancel_ranked(|current_event| matches!(current_event, SimEvent::Fault { index: which, .. } if *which == index));
-            core.schedule_fault(index);
+            if now < own.from { core.schedule_fault(index) } else { core.schedule_fault_end(index) }
         }
         let Recorder {
             trace,
@@ -102,6 +109,13 @@ impl<'a> LatestRunState<'a> {
             write_path_changes: write_path_changes.clone(),
             current_write_paths: current_write_paths.clone(),
         };
+        // A topology also holds the times of some faults, such as power failures.
+        if plan.rule != theirs.rule {
+            let changes = self.recorder.write_path_changes.iter_mut();
+            for change in changes.filter(|change| change.rule.topology() == theirs.rule.topology()) {
+                change.rule = change.rule.with_topology(plan.rule.topology().clone());
+            }
+        }
         true
     }
 }

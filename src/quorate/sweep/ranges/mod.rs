@@ -116,9 +116,8 @@ impl RangeSearch {
         let current_value = parameter.value(&scenario)?.clamp(least, most);
         // The run with the latest fault time contains all events that an earlier fault could interrupt.
         let latest = parameter.with(&scenario, most)?;
-        let (current_run, start) =
-            (Some((most, latest.run())), parameter.fault_in(&latest).map(|fault| fault.from));
-        let checkpoints = start.and_then(|start| SharedCheckpoints::new(latest, start));
+        let current_run = Some((most, latest.run()));
+        let checkpoints = parameter.fault().and_then(|_| SharedCheckpoints::new(latest, Time(most)));
         let (
             event_times,
             pending_priority_values,
@@ -173,9 +172,8 @@ impl RangeSearch {
         let scenario = self.parameter.with(&self.scenario, value)?;
         let mut run = scenario.run();
         run.thin_checkpoints();
-        if let Some((checkpoints, fault)) = self.checkpoints.as_mut().zip(self.parameter.fault_in(&scenario))
-        {
-            checkpoints.fast_forward(&mut *run, fault.from);
+        if let Some(checkpoints) = &mut self.checkpoints {
+            checkpoints.fast_forward(&mut *run, Time(value));
         }
         Some((value, run))
     }
