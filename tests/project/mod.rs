@@ -5,4 +5,5 @@ mod languages;
 mod layers;
 mod manners;
 mod readme;
+mod styles;
 mod systems;

@@ -60,7 +60,7 @@ fn render_votes_bar(host: &Host, name: Text, bar: Option<&VotesBar>, main: &Vote
     html! {
         <>
             <span>{ name.get(lang) }</span>
-            <span class="deciding-bar" style={threshold}>{ for groups.map(|group| render_voter_group(host, group, bar.segments.len() <= NAMED_VOTERS_MAX, lang)) }</span>
+            <span class={classes!("deciding-bar", (!bar.is_won).then_some("short"))} style={threshold}>{ for groups.map(|group| render_voter_group(host, group, bar.segments.len() <= NAMED_VOTERS_MAX, lang)) }</span>
             <span class={if bar.is_won { "won" } else { "failed" }}>{ result }</span>
         </>
     }

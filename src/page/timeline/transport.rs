@@ -8,7 +8,6 @@ use crate::platform::dom;
 use quorate::model::{Lang, Span, Text, Time};
 use quorate::session::{Action, Session, Speed};
 use std::rc::Rc;
-use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
 /// The number of steps on the speed slider.
@@ -212,8 +211,9 @@ fn new_fault_duration(zoomed: f64) -> Span {
 }
 
 fn set_text(node: &NodeRef, text: &str) {
-    if let Some(element) = node.get().and_then(|node| node.dyn_into::<web_sys::Element>().ok()) {
-        element.set_text_content(Some(text));
+    if let Some(element) = node.get() {
+        // Replacing the text node instead of its content would make the browser check every `:has()` rule again.
+        element.first_child().unwrap_or(element).set_text_content(Some(text));
     }
 }
 

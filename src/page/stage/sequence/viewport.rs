@@ -54,6 +54,8 @@ pub(super) struct SequenceViewport {
     /// The desired scroll offset along the time axis, in px. It is written to the DOM after each render.
     scroll_position: f64,
     last_dom_scroll: f64,
+    /// Whether the layout has changed since the view was last sized and scrolled.
+    has_new_layout: bool,
     /// The index of a trace record and its offset in px from the viewport's edge. The offset is preserved when more
     /// records are laid out, so that the view does not jump.
     scroll_anchor: Option<(usize, f64)>,
@@ -112,8 +114,7 @@ impl SequenceViewport {
 
     /// Returns whether the layout is out of date and should be recomputed now.
     pub(super) fn needs_layout(&mut self, session: &Session, props: &SequenceProps) -> bool {
-        let is_stale =
-            self.cached_layout.as_ref().is_none_or(|(known, _)| *known != self.layout_inputs(session, props));
+        let is_stale = self.is_stale(session, props);
         let waits = is_stale && self.is_throttled(session);
         if waits {
             // Request another frame so that the change is still rendered if playback stops now.
@@ -122,14 +123,21 @@ impl SequenceViewport {
         is_stale && !waits
     }
 
+    fn is_stale(&self, session: &Session, props: &SequenceProps) -> bool {
+        self.cached_layout.as_ref().is_none_or(|(known, _)| *known != self.layout_inputs(session, props))
+    }
+
     fn is_throttled(&self, session: &Session) -> bool {
         session.playback().playing && dom::now_ms() < self.throttled_until_ms
     }
 
     /// Brings the layout and the drawing up to date for a render.
     pub(super) fn prepare_render(&mut self, session: &Session, props: &SequenceProps) {
-        // The reader may have scrolled, although the browser has not reported it yet.
-        self.on_scroll(session, props);
+        // The reader may have scrolled, although the browser has not reported it yet. Asking makes it lay out the
+        // page, so playback only asks if the diagram is about to move.
+        if !session.playback().playing || self.is_stale(session, props) {
+            self.on_scroll(session, props);
+        }
         let (mut sight, is_playing) = (props.draw_context(session), session.playback().playing);
         let before = std::mem::replace(&mut self.playhead, sight.frame.at);
         if before != self.playhead {
@@ -169,6 +177,7 @@ impl SequenceViewport {
             }
             self.has_earlier_messages = sequence.previous_window_start(&sight).is_some();
             (self.cached_layout, self.drawing_cache_key) = (Some((inputs, sequence)), None);
+            self.has_new_layout = true;
             // The layout determines whether the laid-out range ends before the playhead.
             let inputs = self.layout_inputs(session, props);
             if let Some((known, _)) = &mut self.cached_layout {
@@ -220,7 +229,9 @@ impl SequenceViewport {
 
     /// Sizes the parts of the view and scrolls it, after a render.
     pub(super) fn sync_to_dom(&mut self) {
-        let Some(sequence) = self.sequence() else { return };
+        let is_due = std::mem::take(&mut self.has_new_layout)
+            || (self.scroll_position - self.last_dom_scroll).abs() >= SCROLL_TOLERANCE_PX;
+        let Some(sequence) = self.sequence().filter(|_| is_due) else { return };
         dom::set_css_property(&self.container, "--names", &format!("{:.0}px", sequence.lane_name_margin()));
         dom::set_css_property(&self.container, "--key", &format!("{:.0}px", sequence.legend_height()));
         // Setting the same position again would stop a swipe.
