@@ -5,10 +5,12 @@ quorate::model::translations!(crate::figure);
 
 mod bar;
 mod control;
+mod parts;
 mod quorums;
 mod state;
 
-pub(crate) use state::{fragment_without_state, open_figure, play};
+pub(crate) use parts::{FIGURE_FUNCTIONS, SEQUENCE_FUNCTIONS, functions};
+pub(crate) use state::fragment_without_state;
 
 use crate::controls::icons::{Icon, icon};
 use crate::host::url_options::EmbedView;
@@ -22,7 +24,7 @@ use bar::use_outcome_ranges;
 use control::{ValuePicker, control_label, has_slider};
 use quorate::model::said;
 use quorate::session::{Action, Session};
-use state::FigureState;
+use state::{FigureState, play};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -36,7 +38,7 @@ pub(crate) struct EmbeddedFigureProps {
 }
 
 #[component]
-pub(crate) fn EmbeddedFigure(EmbeddedFigureProps { panel, trace, children }: &EmbeddedFigureProps) -> Html {
+fn EmbeddedFigure(EmbeddedFigureProps { panel, trace, children }: &EmbeddedFigureProps) -> Html {
     let PanelProps { host, lang, version } = panel.clone();
     let state = Rc::clone(&*use_memo((), |()| FigureState::from_host(&host)));
     let ranges = use_outcome_ranges(&state);

@@ -45,7 +45,7 @@ pub(super) struct FigureState {
 struct CurrentFigure(RefCell<Option<Rc<FigureState>>>);
 
 /// Opens the figure that the URL specifies, and returns its initial scenario.
-pub(crate) fn open_figure(
+pub(super) fn open_figure(
     page: &Page,
     scenario: &Scenario,
     at: Option<Time>,
@@ -97,7 +97,7 @@ pub(crate) fn fragment_without_state() -> String {
 
 /// Plays the figure's run up to the moment that the figure illustrates. If the run is already there, it is replayed
 /// from the start.
-pub(crate) fn play(host: &Host) {
+pub(super) fn play(host: &Host) {
     let state = FigureState::from_host(host);
     if state.is_autoplay_pending.get() {
         state.schedule_url_update();
@@ -180,7 +180,8 @@ impl FigureState {
             });
             statement = self.figure.apply_caption(self.selected_value_index(), statement);
             if self.view == EmbedView::Sequence {
-                statement.at = self.prepare_sequence(host, statement.at);
+                let sequence = super::SEQUENCE_FUNCTIONS.get().expect("the part is fetched with its figure");
+                statement.at = (sequence.prepare)(self, host, statement.at);
             }
             statement.at = self.figure.moment().unwrap_or(statement.at).min(end);
             let has_story = host.read(|session| !session.scenario().story.is_empty());
@@ -197,7 +198,7 @@ impl FigureState {
 
     /// Prepares the Sequence view to illustrate the time `about`, and returns the time at which the diagram is
     /// complete.
-    fn prepare_sequence(&self, host: &Host, about: Time) -> Time {
+    pub(super) fn prepare_sequence(&self, host: &Host, about: Time) -> Time {
         let sequence = host.read(|session| {
             let at = self.figure.moment().map(|at| at.min(session.run().computed()));
             SequenceFigure::new(

@@ -191,30 +191,35 @@ impl Deref for Entry {
 
 /// The checks that are loaded lazily, because the page's first frame does not need them.
 pub(super) struct LazyChecks {
-    /// Adds the linearizability check, whose code is as large as a protocol and its simulator.
-    pub(super) with_linearizability_check: fn(Monitor, Model) -> Monitor,
     pub(super) with_byzantine_checks: fn(Monitor, NodeSet) -> Monitor,
 }
 
 impl FunctionTable for LazyChecks {
-    const TABLE: &'static Self = &Self {
-        with_linearizability_check: Monitor::with_clients,
-        with_byzantine_checks: Monitor::with_liars,
-    };
+    const TABLE: &'static Self = &Self { with_byzantine_checks: Monitor::with_liars };
 }
 
 pub(super) static LAZY_CHECKS: LazyTable<LazyChecks> = LazyTable::empty();
 
+/// Adds the linearizability check. Its code is as large as a protocol, so it is loaded with the protocols that use it.
+pub(super) struct AddLinearizabilityCheck(pub(super) fn(Monitor, Model) -> Monitor);
+
+impl FunctionTable for AddLinearizabilityCheck {
+    const TABLE: &'static Self = &Self(Monitor::with_clients);
+}
+
+pub(super) static LINEARIZABILITY_CHECK: LazyTable<AddLinearizabilityCheck> = LazyTable::empty();
+
 /// Registers the details of every protocol and the lazily loaded checks.
 pub fn fill() {
     fill_checks();
+    LINEARIZABILITY_CHECK.register();
     crate::check::linear::register_collection_checkers();
     for (entry, protocol) in ENTRIES.iter().zip(super::ALL) {
         entry.lazily_loaded.get_or_init(|| *protocol);
     }
 }
 
-/// Registers the lazily loaded checks and state machines that the built-in protocols need.
+/// Registers the lazily loaded checks and state machines that the built-in protocols share.
 #[doc(hidden)]
 pub fn fill_checks() {
     LAZY_CHECKS.register();
@@ -224,13 +229,24 @@ pub fn fill_checks() {
 
 /// The details and the code of one built-in protocol.
 #[derive(Debug)]
-pub struct LoadableProtocol(pub(super) ProtocolImpl);
+pub struct LoadableProtocol {
+    protocol: ProtocolImpl,
+    register_own_checks: fn(),
+}
 
 impl LoadableProtocol {
+    pub(super) const fn of<P: Listed>() -> Self {
+        let protocol = ProtocolImpl::of::<P>();
+        let register_own_checks: fn() =
+            if protocol.details.model.is_some() { || LINEARIZABILITY_CHECK.register() } else { || () };
+        Self { protocol, register_own_checks }
+    }
+
     /// Registers the protocol in the catalogue. Running it also requires [`fill_checks`].
     pub fn fill(&self) {
-        if let Some(entry) = ENTRIES.iter().find(|entry| entry.id == self.0.details.spec.id) {
-            entry.lazily_loaded.get_or_init(|| self.0);
+        (self.register_own_checks)();
+        if let Some(entry) = ENTRIES.iter().find(|entry| entry.id == self.protocol.details.spec.id) {
+            entry.lazily_loaded.get_or_init(|| self.protocol);
         }
     }
 }
@@ -263,10 +279,10 @@ macro_rules! entries {
         #[doc(hidden)]
         #[expect(non_upper_case_globals, reason = "they are named after the types of the nodes")]
         pub mod separate {
-            use super::entry::{ProtocolImpl, LoadableProtocol};
+            use super::entry::LoadableProtocol;
 
-            pub static $first_type: LoadableProtocol = LoadableProtocol(ProtocolImpl::of::<$crate::$first::$first_type>());
-            $(pub static $type: LoadableProtocol = LoadableProtocol(ProtocolImpl::of::<$crate::$folder::$type>());)*
+            pub static $first_type: LoadableProtocol = LoadableProtocol::of::<$crate::$first::$first_type>();
+            $(pub static $type: LoadableProtocol = LoadableProtocol::of::<$crate::$folder::$type>();)*
         }
 
         /// Passes the names in [`separate`] to another macro, in the order of the list.

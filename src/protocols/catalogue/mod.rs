@@ -370,9 +370,8 @@ fn start_run<P: Protocol>(
     }
     let mut monitor = Monitor::new((entry.properties)());
     let model = entry.model_in(settings, &plan, end).filter(|_| P::linearizable(&setup));
-    let late = entry::LAZY_CHECKS.get();
-    if let (Some(model), Some(late)) = (model, late) {
-        monitor = (late.with_linearizability_check)(monitor, model);
+    if let (Some(model), Some(add_check)) = (model, entry::LINEARIZABILITY_CHECK.get()) {
+        monitor = add_check.0(monitor, model);
     }
     let unpromised = |id: &str| {
         entry.unpromised(id).is_some()
@@ -380,7 +379,7 @@ fn start_run<P: Protocol>(
             || !entry.tolerates(&plan)
     };
     monitor = monitor.with_goals(goals, recovery).without_promise(unpromised);
-    if let Some(late) = late {
+    if let Some(late) = entry::LAZY_CHECKS.get() {
         monitor = (late.with_byzantine_checks)(monitor, plan.rule.liars());
     }
     let (plan, observer) = (Arc::new(plan), Some(Box::new(monitor) as Box<dyn Observer>));

@@ -48,7 +48,7 @@ pub use picture::{Picture, PictureContent, PictureSubject};
 pub use shape::{Shape, round};
 pub use stage::{
     Clocks, ClusterDiagram, DiagramInput, DiagramMention, Drawing, InteractiveItem, SequenceStepId,
-    TapTarget, fill, find_mentions,
+    TapTarget, fill, find_mentions, register_scene_painters,
 };
 #[doc(hidden)]
 pub use stage::{CrashPosition, SequenceDrawing, SequenceExcerpt, SequenceFigure};

@@ -1,9 +1,11 @@
-//! Fetches the parts that an embed needs besides the player: its own protocols, or else the whole rest of the page.
+//! Fetches the parts that an embed needs besides the player: its protocols and the code for a figure or a story, or
+//! else the whole rest of the page.
 
 use super::editing;
 use super::rest::{self, full_page_functions};
+use crate::figure::{FIGURE_FUNCTIONS, SEQUENCE_FUNCTIONS};
 use crate::host::mode::PageMode;
-use crate::host::url_options::UrlOptions;
+use crate::host::url_options::{EmbedView, UrlOptions};
 use crate::platform::dom;
 use crate::platform::parts::{self, Missing, later};
 use crate::shell::opening::{self, InitialSession, OpenError, ScenarioAtTime};
@@ -36,8 +38,40 @@ macro_rules! protocol_parts {
 }
 with_protocol_names!(protocol_parts);
 
+later! {
+    figure: fn open_figure() -> () {
+        super::player::register_functions();
+        FIGURE_FUNCTIONS.register();
+    }
+}
+
+later! {
+    sequence_figure: fn open_sequence_figure() -> () {
+        super::player::register_functions();
+        FIGURE_FUNCTIONS.register();
+        SEQUENCE_FUNCTIONS.register();
+    }
+}
+
+/// Fetches the code for the embed's kind of figure, if it is a figure.
+async fn fetch_figure(url_options: UrlOptions) -> Result<(), Missing> {
+    match (url_options.is_figure, url_options.view) {
+        (false, _) => Ok(()),
+        (true, Some(EmbedView::Sequence)) => parts::load_with_retries(open_sequence_figure).await,
+        (true, _) => parts::load_with_retries(open_figure).await,
+    }
+}
+
 /// Opens the run that the URL names, or returns the reason why it cannot be shown.
 pub(crate) async fn open_from_url(url_options: UrlOptions, lang: Lang) -> Result<InitialSession, OpenError> {
+    // Starts at once, so that it is fetched together with the protocol.
+    spawn_local(async move { _ = fetch_figure(url_options).await });
+    let opened = open_session(url_options, lang).await?;
+    fetch_figure(url_options).await.map_err(|_| OpenError::Download(NOT_FETCHED))?;
+    Ok(opened)
+}
+
+async fn open_session(url_options: UrlOptions, lang: Lang) -> Result<InitialSession, OpenError> {
     let not_fetched = || OpenError::Download(NOT_FETCHED);
     if full_page_functions().is_none() {
         if let Some(found) = load_url_scenario(url_options).await.map_err(|_| not_fetched())? {

@@ -6,7 +6,7 @@ use super::editing::EDITING_FUNCTIONS;
 use super::rest::full_page_functions;
 use super::{App, Msg, loading};
 use crate::controls::terms::TermTooltip;
-use crate::figure::EmbeddedFigure;
+use crate::figure::{self, EmbeddedFigureProps};
 use crate::host::mode::PageMode;
 use crate::host::{DialogKind, LazyFunctions as Hosted, Page, ShellRequest, links};
 use crate::platform::dom;
@@ -29,7 +29,7 @@ pub(super) struct PlayerFunctions {
     pub(super) panel_functions: fn() -> &'static Hosted,
     /// Handles a message to the root component. Returns `false` if handling it requires the full page's wasm.
     pub(super) update: fn(&App, &Msg) -> bool,
-    /// Renders an embedded story or figure, which needs only the player's wasm.
+    /// Renders an embedded story or figure.
     pub(super) view: fn(&App, &Context<App>) -> Html,
     /// Renders the popover that explains a glossary term.
     pub(super) view_overlays: fn(&App) -> Html,
@@ -72,7 +72,7 @@ later! {
 pub(super) fn register_functions() {
     quorate::catalogue::fill_checks();
     quorate::scenario::register_built_in_readers();
-    quorate::draw::fill();
+    quorate::draw::register_scene_painters();
     PLAYER_FUNCTIONS.register();
 }
 
@@ -115,7 +115,9 @@ fn update(app: &App, msg: &Msg) -> bool {
 
 fn view(app: &App, ctx: &Context<App>) -> Html {
     if app.url_options.is_figure {
-        return html! { <EmbeddedFigure panel={app.panel_props()} trace={app.trace_digest()}>{ render_embed_bar(app) }{ app.view_overlays(ctx) }</EmbeddedFigure> };
+        let children = html! { <>{ render_embed_bar(app) }{ app.view_overlays(ctx) }</> };
+        let props = EmbeddedFigureProps { panel: app.panel_props(), trace: app.trace_digest(), children };
+        return (figure::functions().view)(props);
     }
     app.view_narrated(ctx, Some(render_embed_bar(app)), None)
 }

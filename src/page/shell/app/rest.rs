@@ -101,6 +101,7 @@ later! {
         || {
             super::editing::register_functions();
             quorate::catalogue::fill();
+            quorate::draw::fill();
             quorate::scenario::register_readers();
             quorate::session::fill();
             FULL_PAGE_FUNCTIONS.register();

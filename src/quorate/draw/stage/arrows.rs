@@ -252,10 +252,19 @@ impl MessageLayer {
         }
     }
 
-    /// Cuts gaps in the arrows where they cross text, and places their labels.
-    pub(super) fn lay_out(&mut self, old: &Self, mut room: LabelPlacer, now: Time) {
+    /// Cuts gaps in the arrows where they cross text, and places their labels. An arrow keeps its `old` route
+    /// until the scene is redrawn.
+    pub(super) fn lay_out(&mut self, old: &Self, is_redrawn: bool, mut room: LabelPlacer, now: Time) {
         for arrow in &mut self.arrows {
-            arrow.avoid_labels(&room);
+            let is_same = |known: &&MessageArrow| {
+                known.motion == arrow.motion && known.is_lost == arrow.is_lost && known.is_same_message(arrow)
+            };
+            match old.arrows.iter().find(is_same).filter(|_| !is_redrawn) {
+                Some(known) => {
+                    (arrow.curve, arrow.visible_ranges) = (known.curve, known.visible_ranges.clone())
+                }
+                None => arrow.avoid_labels(&room),
+            }
             let length = distance(arrow.curve.start, arrow.curve.end);
             // No label should hide the arrowhead, not even the arrow's own.
             if let Some((_, tip)) = arrow.visible_ranges.last().filter(|_| arrow.is_visible(now)) {

@@ -45,7 +45,6 @@ type PlacedDrawing = (ScenePositions, Drawing);
 
 /// Drawing functions that are loaded lazily, because the playground's first frame does not need them.
 struct LazyPainters {
-    draw_sequence: fn(&SceneFormatter, &DiagramInput) -> Drawing,
     draw_quorum_row: fn(&SceneFormatter, &Scene, Point) -> Option<PlacedDrawing>,
     draw_sites: fn(&mut DrawingBuilder) -> (Vec<Shape>, Vec<InteractiveItem>),
     draw_partition: fn(&mut DrawingBuilder) -> (Shape, Shape),
@@ -57,7 +56,6 @@ struct LazyPainters {
 
 impl FunctionTable for LazyPainters {
     const TABLE: &'static Self = &Self {
-        draw_sequence: sequence::draw,
         draw_quorum_row: quorum_row::draw,
         draw_sites: |sheet| sheet.draw_sites(),
         draw_partition: |sheet| sheet.draw_partition(),
@@ -70,9 +68,25 @@ impl FunctionTable for LazyPainters {
 
 static LAZY_PAINTERS: LazyTable<LazyPainters> = LazyTable::empty();
 
+/// Draws a whole sequence diagram. It has its own table, because most embedded figures do not need it.
+struct SequencePainter(fn(&SceneFormatter, &DiagramInput) -> Drawing);
+
+impl FunctionTable for SequencePainter {
+    const TABLE: &'static Self = &Self(sequence::draw);
+}
+
+static SEQUENCE_PAINTER: LazyTable<SequencePainter> = LazyTable::empty();
+
 /// Registers the lazily loaded functions, which makes all views available when the wasm is split into parts.
 #[doc(hidden)]
 pub fn fill() {
+    SEQUENCE_PAINTER.register();
+    register_scene_painters();
+}
+
+/// Like [`fill`], but without the Sequence view.
+#[doc(hidden)]
+pub fn register_scene_painters() {
     LAZY_PAINTERS.register();
     crate::tell::register_lazy_functions();
     crate::view::scene::register_scene_builders();
@@ -301,10 +315,7 @@ impl ClusterDiagram {
     pub fn set(&mut self, sight: &DiagramInput) -> bool {
         let words = SceneFormatter::new(sight.run, sight.layout, sight.lang);
         if sight.view == View::Sequence {
-            let drawing = LAZY_PAINTERS
-                .get()
-                .map(|painters| (painters.draw_sequence)(&words, sight))
-                .unwrap_or_default();
+            let drawing = SEQUENCE_PAINTER.get().map(|draw| draw.0(&words, sight)).unwrap_or_default();
             return self.replace_drawing(ScenePositions::default(), drawing);
         }
         let is_quorum_view = sight.view == View::Quorums;
@@ -358,7 +369,7 @@ impl ClusterDiagram {
             (self.scene, self.highlights) = (scene, marks);
             self.draw(&words, has_steppers, sight.frame.at);
         }
-        self.arrows.lay_out(&old, self.label_placer.clone(), sight.frame.at);
+        self.arrows.lay_out(&old, is_new, self.label_placer.clone(), sight.frame.at);
         let messages: Vec<InteractiveItem> = self.arrows.focusable_items(&words).collect();
         let have_moved = self.drawing.things[self.static_item_count..] != messages;
         self.drawing.things.truncate(self.static_item_count);

@@ -29,12 +29,12 @@ test("a story fetches only its protocol, also when it is edited or left alone", 
   expect(parts()).toEqual(["Zab", "editing"]);
 });
 
-test("a figure fetches only its protocol", async ({ page }) => {
+test("a figure fetches only its protocol and the code for figures", async ({ page }) => {
   const parts = watchParts(page);
   await page.goto(`./?embed&vary=weights[0]=1..3${linkTo({ version: 1, protocol: "abd" })}`);
   await page.locator("input[type=range]").press("ArrowRight");
   await expect(page.locator("main.figure:not([aria-busy=true])")).toBeVisible();
-  expect(parts()).toEqual(["Abd"]);
+  expect(parts()).toEqual(["Abd", "figure"]);
 });
 
 test("further protocols are fetched when they are opened, and all of them to suggest a name", async ({ page, article }) => {
