@@ -5,6 +5,7 @@ crate::model::translations!(crate::model);
 
 mod ballot;
 mod cell;
+mod compact_sort;
 pub mod declare;
 mod expr;
 mod facts;
@@ -49,6 +50,8 @@ mod write_path;
 pub use crate::{languages, said, translations};
 pub use ballot::Ballot;
 pub use cell::{CellState, StateCell};
+#[doc(hidden)]
+pub use compact_sort::CompactSort;
 pub use expr::Expr;
 #[doc(hidden)]
 pub use facts::join_with_and;

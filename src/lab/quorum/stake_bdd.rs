@@ -6,6 +6,7 @@
 //! [`NodeSet`](crate::model::NodeSet).
 
 use super::count::BigCount;
+use crate::model::CompactSort;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -82,7 +83,7 @@ impl StakeBdd {
     /// Builds the diagram for a threshold of at least 1, or returns `None` if it is too large.
     pub fn new(stakes: &[u128], threshold: u128) -> Option<Self> {
         let mut node_order: Vec<usize> = (0..stakes.len()).collect();
-        node_order.sort_by_key(|node| Reverse(stakes[*node]));
+        node_order.compact_sort_by_key(|node| Reverse(stakes[*node]));
         let mut builder = StakeBddBuilder {
             stakes: node_order.iter().map(|node| stakes[*node] as i128).collect(),
             levels: vec![vec![[STATE_QUORUM_IMPOSSIBLE; 2], [STATE_QUORUM_REACHED; 2]]; node_order.len()],
@@ -154,8 +155,8 @@ impl StakeBdd {
     pub fn minimal_quorums(&self) -> Vec<Vec<usize>> {
         let mut found = Vec::new();
         self.collect_minimal_quorums(0, self.root, &mut Vec::new(), &mut found);
-        found.iter_mut().for_each(|quorum| quorum.sort_unstable());
-        found.sort_unstable_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
+        found.iter_mut().for_each(|quorum| quorum.compact_sort());
+        found.compact_sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
         found
     }
 

@@ -10,7 +10,7 @@ use super::spec::{READ, WRITE};
 use super::stake_bdd::StakeBdd;
 use super::subset_sum::{self, SubsetSearchGaveUp};
 use super::{MINIMAL_LISTED_MAX, Stake};
-use crate::model::{NodeId, NodeSet};
+use crate::model::{CompactSort, NodeId, NodeSet};
 use serde_json::{Map, Value, json};
 use std::cmp::Reverse;
 
@@ -84,7 +84,7 @@ impl StakeReportBuilder<'_> {
     /// Returns the minimum number of nodes whose stakes reach `amount`, or `None` if the total stake is less.
     fn min_nodes_to_reach(&self, amount: u128) -> Option<usize> {
         let mut stakes = self.stakes.clone();
-        stakes.sort_unstable_by_key(|stake| Reverse(*stake));
+        stakes.compact_sort_by_key(|stake| Reverse(*stake));
         let mut sum = 0;
         let last = stakes.iter().position(|stake| {
             sum += stake;
@@ -204,14 +204,14 @@ impl StakeReportBuilder<'_> {
 
     /// Shrinks a quorum to a minimal one by keeping its heaviest members until they reach the threshold.
     fn shrink_to_minimal(&self, mut nodes: Vec<usize>, threshold: u128) -> Vec<usize> {
-        nodes.sort_by_key(|node| (Reverse(self.stakes[*node]), *node));
+        nodes.compact_sort_by_key(|node| (Reverse(self.stakes[*node]), *node));
         let mut sum = 0;
         nodes.retain(|node| {
             let is_needed = sum < threshold;
             sum += self.stakes[*node];
             is_needed
         });
-        nodes.sort_unstable();
+        nodes.compact_sort();
         nodes
     }
 

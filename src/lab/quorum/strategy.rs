@@ -11,7 +11,7 @@ use super::column_generation::{CandidateQuorum, ColumnGeneration};
 use super::expr_analysis::build_bdds;
 use super::spec::{READ, WRITE};
 use super::{NodeCost, Phase, QuorumAnalysisError, Rule, StrategyRequest};
-use crate::model::{NodeId, NodeSet};
+use crate::model::{CompactSort, NodeId, NodeSet};
 
 /// The maximum total number of vertices in one phase's BDDs.
 const BDD_VERTICES_MAX: usize = 2_000_000;
@@ -122,7 +122,7 @@ impl StrategyOptimizer {
         let quorums = self.bdd_table.extract_bdd(self.phase_bdds[phase]);
         let mut nodes: Vec<NodeId> = NodeId::all(self.normalized_costs.len()).collect();
         let latency = |node: &NodeId| self.normalized_costs[node.index()].latency;
-        nodes.sort_by(|a, b| latency(a).total_cmp(&latency(b)));
+        nodes.compact_sort_by(|a, b| latency(a).total_cmp(&latency(b)));
         let of = |asked: NodeSet| {
             let mut answered = NodeSet::EMPTY;
             let last = nodes.iter().filter(|node| asked.contains(**node)).find(|node| {
@@ -148,7 +148,7 @@ impl StrategyOptimizer {
         let mut delays = vec![0.0];
         if uses_latency {
             delays = self.normalized_costs.iter().map(|cost| cost.latency).collect();
-            delays.sort_by(f64::total_cmp);
+            delays.compact_sort_by(f64::total_cmp);
             delays.dedup();
         }
         let mut candidates = Vec::new();

@@ -4,6 +4,7 @@
 //! the sums that the light nodes can supply and a depth-first search chooses among the heavy nodes.
 
 use super::stake::common_divisor;
+use crate::model::CompactSort;
 
 /// The maximum number of ranges in the table of sums that the lightest stakes can reach. Each range takes 32 bytes.
 const TABLE_RANGES_MAX: usize = 1 << 20;
@@ -37,7 +38,7 @@ pub(super) fn find_subset_with_table_limit(
         return Ok(None);
     }
     let mut order: Vec<usize> = (0..stakes.len()).collect();
-    order.sort_by_key(|node| stakes[*node]);
+    order.compact_sort_by_key(|node| stakes[*node]);
     let stakes: Vec<i128> = order.iter().map(|node| (stakes[*node] / divisor) as i128).collect();
     let mut reachable_amounts = vec![vec![(0, most - least)]];
     let mut budget = ranges_max;

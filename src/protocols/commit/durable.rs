@@ -4,7 +4,8 @@
 use super::TransactionInfo;
 use crate::machines::Sessions;
 use crate::model::{
-    self, Ballot, ClientId, Key, NodeId, NodeSet, RequestId, StoredRegister, Transaction, TransactionStage,
+    self, Ballot, ClientId, CompactSort, Key, NodeId, NodeSet, RequestId, StoredRegister, Transaction,
+    TransactionStage,
 };
 
 /// The state that survives a crash.
@@ -225,7 +226,7 @@ impl model::Durable for Durable {
                     poll.accepted.retain(|(known, ..)| *known != node);
                     poll.accepted.push((node, ballot, prepared));
                 }
-                poll.accepted.sort_unstable();
+                poll.accepted.compact_sort();
             }
         }
     }

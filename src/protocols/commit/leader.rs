@@ -6,7 +6,7 @@ use super::instances::{AcceptanceResult, VoteAcceptanceTallies};
 use super::messages::{self, Accepted, Nack, Prepare, Promise, Propose};
 use super::shared::SharedNodeState;
 use super::{PREPARE, StepContext, TransactionInfo, Why, Write};
-use crate::model::{Ballot, NodeId, NodeSet};
+use crate::model::{Ballot, CompactSort, NodeId, NodeSet};
 use crate::quorum::{Tally, VoteResult};
 
 /// The transactions that a node leads. Losing this state in a crash is safe, because any acceptor can take over.
@@ -159,7 +159,7 @@ impl Leader {
                 None => highest_accepted.push((*manager, *known, *prepared)),
             }
         }
-        highest_accepted.sort_unstable();
+        highest_accepted.compact_sort();
         if promises.record(&ctx.config.rule, from, true) != VoteResult::Won {
             ctx.because(Why::CountPromise { from, tx, ballot });
             return;

@@ -10,7 +10,7 @@ use super::manager::ResourceManager;
 use super::messages::{self, Inquire, PreAck, State};
 use super::shared::SharedNodeState;
 use super::{Durable, ParticipantState, StepContext, TransactionInfo, Why, Write};
-use crate::model::{Ballot, LocalTime, NodeId, Span, Transaction, TransactionStage};
+use crate::model::{Ballot, CompactSort, LocalTime, NodeId, Span, Transaction, TransactionStage};
 
 /// A node's state in 3PC's termination protocol.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -225,7 +225,7 @@ impl Termination {
         };
         poll.answers.retain(|(node, _)| *node != from);
         poll.answers.push((from, stage));
-        poll.answers.sort_unstable_by_key(|(node, _)| *node);
+        poll.answers.compact_sort_by_key(|(node, _)| *node);
         ctx.because(Why::CountState { from, tx });
     }
 }

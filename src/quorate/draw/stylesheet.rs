@@ -5,6 +5,7 @@
 //! support CSS variables or `color-mix`.
 
 use super::shape::round;
+use crate::model::CompactSort;
 use std::collections::BTreeMap;
 
 /// The stylesheets, in the order in which the page loads them.
@@ -62,7 +63,7 @@ impl Stylesheet {
         let mut sheet = Self { rules: Vec::new(), root_variables: StyleMap::new() };
         STYLESHEET_SOURCES.iter().for_each(|text| sheet.parse_rules(text));
         // Later rules override earlier ones. The stable sort preserves the order of rules with equal specificity.
-        sheet.rules.sort_by_key(|rule| rule.specificity);
+        sheet.rules.compact_sort_by_key(|rule| rule.specificity);
         sheet
     }
 

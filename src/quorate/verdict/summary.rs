@@ -6,7 +6,9 @@ use super::role_periods::{self, RolePeriod};
 use super::{Connectivity, Finding, Impairment, QuorumConfiguration, RunVerdict, SummaryWindow, lost};
 use crate::check::{CoveragePoint, ServiceStatus, Sometimes, shards, writes_end_time};
 use crate::model::late::{FunctionTable, LazyTable};
-use crate::model::{NodeId, NodeSet, PropertyKind, PropertySpec, PropertyStatus, Span, Time, Value, Witness};
+use crate::model::{
+    CompactSort, NodeId, NodeSet, PropertyKind, PropertySpec, PropertyStatus, Span, Time, Value, Witness,
+};
 use crate::sim::{FaultType, RecordDetail, RecordKind, SimulatedRun};
 use std::sync::Arc;
 
@@ -220,7 +222,7 @@ fn compute_verdict(run: &dyn SimulatedRun, service: ServiceStatus, has_loss: boo
         (service == ServiceStatus::Undecided && !has_missed).then_some(Finding::ServiceUndecided),
     ];
     verdict.findings.splice(..0, final_findings.into_iter().flatten());
-    verdict.findings.sort_by_key(|finding| finding.outcome());
+    verdict.findings.compact_sort_by_key(|finding| finding.outcome());
     verdict
 }
 

@@ -1,6 +1,6 @@
 //! Builds a table of the data that nodes store outside their logs, with a row for each item and a column for each node.
 
-use crate::model::{Arg, ArgKind, CellState, Lang, NodeId, StateCell, Text, write_arg};
+use crate::model::{Arg, ArgKind, CellState, CompactSort, Lang, NodeId, StateCell, Text, write_arg};
 use crate::sim::SimulatedRun;
 
 /// A version of an item at one node.
@@ -113,7 +113,9 @@ pub fn stored_data_table(run: &dyn SimulatedRun, lang: Lang) -> Vec<StoredItemGr
     }
     for group in &mut groups {
         // Sorts `k9` before `k10`.
-        group.rows.sort_by(|a, b| (a.name.chars().count(), &a.name).cmp(&(b.name.chars().count(), &b.name)));
+        group.rows.compact_sort_by(|a, b| {
+            (a.name.chars().count(), &a.name).cmp(&(b.name.chars().count(), &b.name))
+        });
     }
     groups
 }

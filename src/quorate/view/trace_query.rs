@@ -1,5 +1,6 @@
 //! Searches a trace for events that match the words typed by the user.
 
+use crate::model::CompactSort;
 use crate::model::Spec;
 use crate::sim::{Record, Trace};
 
@@ -17,7 +18,7 @@ impl TraceQuery {
     pub fn read(query: &str) -> Option<Self> {
         let query: String = query.trim_start().chars().take(QUERY_CHARS_MAX).collect();
         let mut words: Vec<String> = query.split_whitespace().map(str::to_lowercase).collect();
-        words.sort_unstable();
+        words.compact_sort();
         words.dedup();
         (!words.is_empty()).then_some(Self(words))
     }

@@ -1,6 +1,6 @@
 //! Finds the keys whose versions changed in a simulation step, so that property checks can skip all other keys.
 
-use crate::model::{Ballot, Inspection, Key, Version, VersionVector};
+use crate::model::{Ballot, CompactSort, Inspection, Key, Version, VersionVector};
 use crate::sim::ObservedStep;
 
 /// Remembers each node's versions after its last step. It stores their IDs and the sizes of their causal histories,
@@ -34,7 +34,7 @@ impl ChangedKeyTracker {
             (old, new) = (&old[..old.len() - 1], &new[..new.len() - 1]);
         }
         let mut keys: Vec<Key> = old.iter().chain(new).map(|(key, ..)| *key).collect();
-        keys.sort_unstable();
+        keys.compact_sort();
         keys.dedup();
         keys
     }

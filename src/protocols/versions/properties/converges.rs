@@ -3,7 +3,7 @@
 use super::changes::{ChangedKeyTracker, versions_and_hints};
 use crate::check::{Eventually, Sometimes, WaitState};
 use crate::model::{
-    Arg, ArgKind, Ballot, Inspection, Key, NodeId, NodeSet, Packed, PropertySpec, Time, Version,
+    Arg, ArgKind, Ballot, CompactSort, Inspection, Key, NodeId, NodeSet, Packed, PropertySpec, Time, Version,
     VersionVector, Witness,
 };
 use crate::quorum::Ring;
@@ -68,7 +68,7 @@ impl Converges {
 
     fn record_arrivals(&mut self, node: NodeId, now: &Inspection<'_>) {
         let mut own: Vec<&Version> = now.versions.iter().collect();
-        own.sort_unstable_by_key(|version| version.key);
+        own.compact_sort_by_key(|version| version.key);
         self.missing_by_node[node.index()].retain(|number| {
             let Some(pending) = self.pending_versions.get_mut(number) else { return false };
             let of_key = own[own.partition_point(|version| version.key < pending.key)..].iter();

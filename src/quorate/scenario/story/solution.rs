@@ -1,7 +1,7 @@
 //! Records a goal's solution from the author's edits, and tracks which fields a reader may change to reach the goal.
 
 use super::Solution;
-use crate::model::{NodeId, PropertyKind, Time};
+use crate::model::{CompactSort, NodeId, PropertyKind, Time};
 use crate::scenario::claims::claim::properties_of_kind;
 use crate::scenario::format::document::{EDITABLE_FIELDS, write_field};
 use crate::scenario::{Claim, EventPattern, OccurrenceIndex, Scenario};
@@ -151,7 +151,7 @@ impl Scenario {
         let points = properties_of_kind(self.entry, PropertyKind::Sometimes).into_iter().skip(1);
         claims.extend(points.map(|point| Claim::once(EventPattern::Reached(point))));
         // Events at nodes come before properties of the run.
-        claims.sort_by_key(|claim| {
+        claims.compact_sort_by_key(|claim| {
             matches!(
                 claim.what,
                 EventPattern::Violated(_) | EventPattern::Stuck(_) | EventPattern::Reached(_)

@@ -3,7 +3,7 @@
 use super::Scene;
 use super::clients::SceneClient;
 use super::wording::SceneFormatter;
-use crate::model::{Arg, ArgKind, Op, Outcome, said};
+use crate::model::{Arg, ArgKind, CompactSort, Op, Outcome, said};
 use crate::sim::{Frame, RecordDetail};
 
 /// Expands each client's reply to include both values, and adds a note if a read missed a write.
@@ -40,7 +40,7 @@ fn expand_read_reply(words: &SceneFormatter, frame: &Frame, client: &mut SceneCl
     // unchanged.
     let (other, ended_at) = ended.next().filter(|first| ended.all(|other| other.0 == first.0))?;
     let mut both = [own, other];
-    both.sort_unstable();
+    both.compact_sort();
     let [first, second] = both.map(|[key, value]| {
         let [key, value] =
             [(ArgKind::Key, key), (ArgKind::Value, value)].map(|(kind, bits)| Arg::Packed(kind, bits));

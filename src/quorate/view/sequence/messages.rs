@@ -5,7 +5,7 @@ use super::{
     ArrowStyle, ColouredText, Diagram, LaneMark, MarkKind, SequenceArrow, SequenceColour, StepOrdering,
 };
 use crate::model::rounds::RequiredReplies;
-use crate::model::{MessageTone, NodeId, NodeSet, said};
+use crate::model::{CompactSort, MessageTone, NodeId, NodeSet, said};
 use crate::rounds::{MessageRole, Round, RoundMessage, RoundResult, VoterResponse, acknowledges};
 use crate::view::message_hue;
 use std::collections::BTreeMap;
@@ -385,7 +385,7 @@ impl Diagram {
             failures
                 .extend(heading.zip(mark).map(|(heading, mark)| (heading, mark.note.text.as_str(), place)));
         }
-        failures.sort_unstable();
+        failures.compact_sort();
         let similar = failures.chunk_by(|one, other| (one.0, one.1) == (other.0, other.1));
         let repeats =
             similar.filter(|similar| similar.len() >= REPEATED_REASONS_MIN).flat_map(|similar| &similar[1..]);
