@@ -114,10 +114,13 @@ impl RangeSearch {
             (scenario.without_second_run().without_annotations(), range.clone().into_inner());
         parameter.with(&scenario, least).filter(|_| least <= most)?;
         let current_value = parameter.value(&scenario)?.clamp(least, most);
-        // The run with the latest fault time contains all events that an earlier fault could interrupt.
-        let latest = parameter.with(&scenario, most)?;
-        let current_run = Some((most, latest.run()));
-        let checkpoints = parameter.fault().and_then(|_| SharedCheckpoints::new(latest, Time(most)));
+        // The run with the latest fault time contains all events that an earlier fault could interrupt. Its fault
+        // must end, because the deadlines of a run with a permanent fault start early and cannot be copied.
+        let is_end = matches!(parameter, Parameter::End(_));
+        let last = if is_end { scenario.duration.0.clamp(least, most) } else { most };
+        let latest = parameter.with(&scenario, last)?;
+        let current_run = Some((last, latest.run()));
+        let checkpoints = parameter.fault().and_then(|_| SharedCheckpoints::new(latest, Time(last)));
         let (
             event_times,
             pending_priority_values,
