@@ -57,8 +57,11 @@ const PARTS = {
   install: (clone) => timed("`cargo install`", () => cargo(clone, "install --locked --path . --root .tools")),
   async test(clone) {
     await timed("the first `cargo xtask test`", () => cargo(clone, "xtask test"));
+    await timed("`cargo xtask lint` after it", () => cargo(clone, "xtask lint"));
+    const testRaft = () => cargo(clone, "test --lib -p quorate-protocols raft::");
+    await timed("Raft's tests alone, for the first time", testRaft);
     changeRaft(clone);
-    await timed("a changed line, to its tests", () => cargo(clone, "test --lib -p quorate-protocols -p quorate raft::"));
+    await timed("a changed line, to its tests", testRaft);
   },
 };
 
