@@ -178,7 +178,13 @@ pub(crate) async fn sleep(ms: i32) {
 /// Lets the browser handle input and paint, and resumes as soon as possible. It uses a `MessageChannel` because a
 /// nested timer would wait at least 4 ms. A hidden page uses a timer instead, so that the browser can throttle it.
 pub(crate) async fn yield_to_browser() {
-    let Some(channel) = web_sys::MessageChannel::new().ok().filter(|_| !is_page_hidden()) else {
+    thread_local! {
+        /// Channels that no task is waiting on. Creating one is too slow to repeat for every time slice.
+        static IDLE_CHANNELS: std::cell::RefCell<Vec<web_sys::MessageChannel>> = std::cell::RefCell::default();
+    }
+    let take_channel =
+        || IDLE_CHANNELS.with_borrow_mut(Vec::pop).or_else(|| web_sys::MessageChannel::new().ok());
+    let Some(channel) = (!is_page_hidden()).then(take_channel).flatten() else {
         return sleep(0).await;
     };
     let mut wait = |done: js_sys::Function, _| {
@@ -186,7 +192,7 @@ pub(crate) async fn yield_to_browser() {
         let _ = channel.port2().post_message(&JsValue::NULL);
     };
     let _ = JsFuture::from(js_sys::Promise::new(&mut wait)).await;
-    channel.port1().close();
+    IDLE_CHANNELS.with_borrow_mut(|idle| idle.push(channel));
 }
 
 /// Loads the style sheets that the first render does not need. Resolves when all of them have loaded or failed.
