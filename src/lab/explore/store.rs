@@ -102,7 +102,7 @@ impl StateStore {
     }
 
     /// Returns the ID of a stored state, or else the index of the empty table entry where it belongs.
-    #[inline]
+    #[inline(always)]
     fn probe(&self, state: &[u64], hash: u64) -> Result<u32, usize> {
         let mut at = first_probe_index(hash, self.table.len());
         while self.table[at] != u64::MAX {
