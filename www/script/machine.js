@@ -192,7 +192,7 @@ export class Machine {
       this.#withText(code, (start, length) => this.#checked(this.#c.JS_Eval(this.#context, start, length, file, EVAL_COMPILE_MODULE))));
   }
 
-  /** Evaluates a function expression as a module, like sandbox/bytecode.rs. @param {string} expression */
+  /** Evaluates a function expression as a module, which takes the same steps as natively. @param {string} expression */
   #evaluateFunction(expression) {
     const module = this.#compileModule(`export default ${expression}`, "./sandbox");
     this.#checked(this.#c.JS_EvalFunction(this.#context, module));

@@ -18,12 +18,6 @@ pub struct FaultSpec {
 }
 
 impl FaultSpec {
-    /// Returns the first time at which only one of two faults begins or ends, or `None` if their times are equal.
-    pub(super) fn first_difference(&self, other: &Self) -> Option<Time> {
-        let edges = [[Some(self.from), Some(other.from)], [self.until, other.until]];
-        edges.into_iter().find(|[own, other]| own != other)?.into_iter().flatten().min()
-    }
-
     /// Creates an enabled fault.
     #[must_use]
     pub const fn new(kind: FaultType, from: Time, until: Option<Time>) -> Self {
@@ -64,6 +58,12 @@ impl FaultSpec {
     #[must_use]
     pub fn stalls_disk(&self, node: NodeId, at: Time) -> bool {
         self.kind == FaultType::DiskStall { node } && self.lasts_at(at)
+    }
+
+    /// Returns the first time at which only one of two faults begins or ends, or `None` if their times are equal.
+    pub(super) fn first_difference(&self, other: &Self) -> Option<Time> {
+        let edges = [[Some(self.from), Some(other.from)], [self.until, other.until]];
+        edges.into_iter().find(|[own, other]| own != other)?.into_iter().flatten().min()
     }
 }
 

@@ -31,9 +31,10 @@
   let log;
   /** What was last listed. */
   const listed = { disk: "{}", shown: "{}", log: "null", cache: /** @type {ArrayCache | undefined} */ (undefined) };
-  /** The line of the last call of `show` that changed something. Finding a line is slow, and most calls change nothing. */
+  // Finding a line is slow, so it is skipped for the many calls of `show` that change nothing.
   let lineOfShow = 0;
-  let isShowLocatedInStep = false;
+  /** The line that first showed the current log array. */
+  let lineOfLog = 0;
   /** Whether `shown` may differ from what was last listed. Objects in it can change at any time. */
   let mayShowNews = false;
   /**
@@ -132,24 +133,19 @@
     show(facts) {
       if (typeof facts !== "object" || !facts) return note("no-facts", json(described(facts)));
       const { role, term } = shown;
-      let isChanged = false;
       for (const name in facts) {
         const fact = facts[name];
         if (name === "log") {
-          isChanged ||= fact !== log;
+          if (fact !== log) lineOfLog = lineOfCaller(show);
           log = fact;
         } else if (fact === undefined || fact !== shown[name]) {
-          isChanged ||= fact !== shown[name];
           shown[name] = Number.isNaN(fact) ? "NaN" : fact;
           mayShowNews = true;
         }
       }
       const isNew = role !== shown.role || term !== shown.term;
       if (isNew && !("votes" in facts)) shown.votes = undefined;
-      if (isNew || (isChanged && !isShowLocatedInStep)) {
-        lineOfShow = lineOfCaller(show);
-        isShowLocatedInStep = true;
-      }
+      if (isNew || (mayShowNews && !lineOfShow)) lineOfShow = lineOfCaller(show);
     },
     say: printer("say"),
   };
@@ -181,11 +177,11 @@
       listed.disk = whole ?? "";
     }
     if (cache && cache === listed.cache) {
-      if (cache.isChanged) lines += `log\t${lineOfShow}\t[${cache.added}]\t${cache.kept}\n`;
+      if (cache.isChanged) lines += `log\t${lineOfLog}\t[${cache.added}]\t${cache.kept}\n`;
     } else {
       // A log that is `disk.log` is not written twice.
       const entries = log && log === node.disk?.log ? "disk" : json(log);
-      if (entries !== listed.log || (entries === "disk" && written)) lines += `log\t${lineOfShow}\t${entries}\n`;
+      if (entries !== listed.log || (entries === "disk" && written)) lines += `log\t${lineOfLog}\t${entries}\n`;
       listed.log = cache ? "" : entries;
       listed.cache = cache;
     }
@@ -216,7 +212,7 @@
       if (name === "inspect") return note("state", json(Object.entries(node.state).map(([key, value]) => [key, described(value)])));
       if (name === "probe") return void (probe = first);
       node.now = now / 1000;
-      isShowLocatedInStep = false;
+      lineOfShow = 0;
       if (quorums) [node.weights, rule] = [Object.freeze(Object.fromEntries(quorums[0])), quorums[1]];
       if (name === "start") {
         const nodes = Object.keys(node.weights);

@@ -135,7 +135,8 @@ impl SequenceViewport {
     pub(super) fn prepare_render(&mut self, session: &Session, props: &SequenceProps) {
         // The reader may have scrolled, although the browser has not reported it yet. Asking makes it lay out the
         // page, so playback only asks if the diagram is about to move.
-        if !session.playback().playing || self.is_stale(session, props) {
+        let is_throttled = self.is_throttled(session);
+        if !session.playback().playing || !is_throttled && self.is_stale(session, props) {
             self.on_scroll(session, props);
         }
         let (mut sight, is_playing) = (props.draw_context(session), session.playback().playing);
@@ -158,7 +159,7 @@ impl SequenceViewport {
         sight.selected = self.selected;
         if is_other_run
             || known.is_some_and(|known| {
-                *known != inputs && (!self.is_throttled(session) || known.first_record != self.first_record)
+                *known != inputs && (!is_throttled || known.first_record != self.first_record)
             })
         {
             let (began, is_resized) =

@@ -68,7 +68,7 @@ impl FunctionTable for LazyPainters {
 
 static LAZY_PAINTERS: LazyTable<LazyPainters> = LazyTable::empty();
 
-/// Draws a whole sequence diagram. It has its own table, because most embedded figures do not need it.
+/// Draws a whole sequence diagram. It has its own table, because embeds do not need it.
 struct SequencePainter(fn(&SceneFormatter, &DiagramInput) -> Drawing);
 
 impl FunctionTable for SequencePainter {

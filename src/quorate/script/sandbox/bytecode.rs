@@ -1,6 +1,6 @@
 //! Compiles the prelude and the driver once per process, because parsing them dominates the start of a node.
 
-use rquickjs::loader::{Bundle, Loader};
+use rquickjs::loader::{Loader, bundle::Bundle};
 use rquickjs::{Context, Ctx, Function, Module, Result, Runtime, WriteOptions};
 use std::sync::{Mutex, PoisonError};
 

@@ -114,8 +114,8 @@ impl RangeSearch {
             (scenario.without_second_run().without_annotations(), range.clone().into_inner());
         parameter.with(&scenario, least).filter(|_| least <= most)?;
         let current_value = parameter.value(&scenario)?.clamp(least, most);
-        // The run with the latest fault time contains all events that an earlier fault could interrupt. Its fault
-        // must end, because the deadlines of a run with a permanent fault start early and cannot be copied.
+        // The run with the latest fault time contains all events that an earlier fault could interrupt. If the end
+        // is varied, it stays within the run, because the checks of a permanent fault cannot be copied once it begins.
         let is_end = matches!(parameter, Parameter::End(_));
         let last = if is_end { scenario.duration.0.clamp(least, most) } else { most };
         let latest = parameter.with(&scenario, last)?;
