@@ -231,7 +231,9 @@ pub(crate) fn reason_not_simulated(scenario: &Scenario) -> Option<LocalizedText>
 
 /// Method names from earlier releases.
 mod compat {
-    use super::{Cluster, FailureTableRow, LocalizedText, Scenario};
+    use crate::scenario::{LocalizedText, Scenario};
+    use crate::survive::model::Cluster;
+    use crate::survive::table::FailureTableRow;
 
     impl Cluster {
         #[doc(hidden)]

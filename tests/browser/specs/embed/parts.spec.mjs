@@ -34,7 +34,19 @@ test("a figure fetches only its protocol and the code for figures", async ({ pag
   await page.goto(`./?embed&vary=weights[0]=1..3${linkTo({ version: 1, protocol: "abd" })}`);
   await page.locator("input[type=range]").press("ArrowRight");
   await expect(page.locator("main.figure:not([aria-busy=true])")).toBeVisible();
-  expect(parts()).toEqual(["Abd", "figure"]);
+  // The code that both kinds of figure share may be packed into the file of either.
+  expect(parts().filter((name) => !name.endsWith("figure"))).toEqual(["Abd"]);
+});
+
+test("only a figure of the Sequence view fetches the sequence diagram", async ({ page }) => {
+  const files = new Set();
+  page.on("request", (request) => request.url().endsWith(".wasm") && files.add(request.url()));
+  const countAfter = async (view) => {
+    await page.goto(`./?embed&vary=weights[0]=1..3&view=${view}#scenario=abd/write-back`);
+    await expect(page.locator("main.figure:not([aria-busy=true])")).toBeVisible();
+    return files.size;
+  };
+  expect(await countAfter("stage")).toBeLessThan(await countAfter("sequence"));
 });
 
 test("further protocols are fetched when they are opened, and all of them to suggest a name", async ({ page, article }) => {
