@@ -21,7 +21,7 @@ pub struct RunMetrics {
     pub asked: u32,
     /// Number of requests that received a reply other than a rejection.
     pub answered: u32,
-    /// Number of rejections and client timeouts. See [`super::RequestStatus::Refused`].
+    /// Number of rejections and client timeouts. See [`super::RequestOutcome::Refused`].
     pub refused: u32,
     /// Number of requests that have no reply at the end of the run.
     pub open: u32,
