@@ -110,3 +110,14 @@ fn a_run_resumes_during_a_fault_whose_end_is_moved() {
 fn a_run_resumes_before_a_power_failure() {
     assert_eq!(compare(find("kafka/last-replica").expect("a scenario"), 2, &[1, 3]), 6);
 }
+
+#[test]
+fn a_resumed_run_keeps_a_fault_that_begins_at_the_time_of_its_checkpoint() {
+    let scenario = find("raft/one-liar").expect("a scenario");
+    let earlier = Parameter::End(0).with(scenario, 80_000).expect("a valid time");
+    let later = Parameter::End(0).with(scenario, 200_000).expect("a valid time");
+    let mut run = earlier.run();
+    assert_eq!(earlier.faults[0].fault.from, Time(0));
+    assert!(resume(&mut *run, &mut *later.run()));
+    assert_same(run, &earlier);
+}

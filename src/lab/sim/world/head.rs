@@ -85,9 +85,13 @@ impl<'a> LatestRunState<'a> {
         }
         let core = self.world.core();
         (core.plan, core.faults) = (Arc::clone(&plan), Arc::clone(&faults));
-        for ((own, _), index) in moved() {
-            core.queue.cancel_ranked(|current_event| matches!(current_event, SimEvent::Fault { index: which, .. } if *which == index));
-            if now < own.from { core.schedule_fault(index) } else { core.schedule_fault_end(index) }
+        for ((own, other), index) in moved() {
+            // A start that both runs share is left alone, because it may or may not have happened yet.
+            let moves_start = own.from != other.from;
+            core.queue.cancel_ranked(|event| {
+                matches!(*event, SimEvent::Fault { index: which, is_start } if which == index && (moves_start || !is_start))
+            });
+            if moves_start { core.schedule_fault(index) } else { core.schedule_fault_end(index) }
         }
         let Recorder {
             trace,
