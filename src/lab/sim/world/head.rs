@@ -1,4 +1,4 @@
-//! Copies the state of one run into another that differs only in when faults later begin or end.
+//! Copies the state of one run into another that differs only in the future start or end of some faults.
 
 use super::World;
 use crate::model::{Protocol, Time};

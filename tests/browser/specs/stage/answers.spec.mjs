@@ -85,6 +85,6 @@ test.describe("in Chinese", () => {
   test("one click says why, and whose yes it took", { tag: "@full" }, async ({ page }) => {
     await open(page, "./#scenario=paxos/two-proposers&t=71");
     await node(page, "S5").click();
-    await expect(asked(page, "S5")).toContainText("S2、S3 和 S5 赞成（5 票中的 3 票，需要 3 票）。");
+    await expect(asked(page, "S5")).toContainText("S2、S3 和 S5 赞成（计 3 票，总共 5 票，需要 3 票）。");
   });
 });
