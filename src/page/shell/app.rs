@@ -421,9 +421,10 @@ impl Component for App {
             | Msg::SetMode(_)
             | Msg::SelectTab(_)
             | Msg::Navigate(..)
-            | Msg::UrlChanged
-            | Msg::WriteUrl) => {
+            | Msg::UrlChanged) => self.handle_when_loaded(ctx, msg),
+            Msg::WriteUrl => {
                 self.handle_when_loaded(ctx, msg);
+                return false;
             }
         }
         true

@@ -30,7 +30,7 @@ use quorate::session::{Action, Selection, Session, Side};
 use quorate::tell::ExplanationTopic;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use svg_elements::{InteractiveShapes, Layers, UserAction};
+use svg_elements::{InteractiveShapes, UserAction, render_layers};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -277,11 +277,11 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
                     onclick={pointer.on_click.clone()}
                     oncontextmenu={pointer.on_click.clone()}
                 >
-                    <svg class="pic-under" viewBox={view_box.clone()} aria-hidden="true"><Layers shapes={drawing.under.clone()} /></svg>
+                    <svg class="pic-under" viewBox={view_box.clone()} aria-hidden="true">{ render_layers(&drawing.under) }</svg>
                     <canvas class="pic-flights" ref={live.canvas.clone()} aria-hidden="true"></canvas>
                     <svg class="pic-nodes" viewBox={view_box} role="group" aria-label={label}>
                         <InteractiveShapes {things} {chosen} can_choose={!props.is_figure} {on_deed} />
-                        <g aria-hidden="true"><Layers shapes={drawing.over.clone()} /></g>
+                        <g aria-hidden="true">{ render_layers(&drawing.over) }</g>
                     </svg>
                     <svg class="pic-guides" aria-hidden="true"><path ref={pointer.guide_line.clone()} /></svg>
                     <span class="pic-probe" ref={live.colour_probe.clone()} aria-hidden="true"></span>

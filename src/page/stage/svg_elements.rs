@@ -1,6 +1,6 @@
 //! Renders a drawing as SVG elements. Every tappable element is also focusable and has a name for screen readers.
 
-use crate::canvas::shapes::{render_shape, render_shapes};
+use crate::canvas::shapes::{render_memoised, render_shapes};
 use quorate::draw::{InteractiveItem, Shape, TapTarget};
 use quorate::model::NodeId;
 use wasm_bindgen::JsCast as _;
@@ -21,25 +21,9 @@ pub(super) enum UserAction {
     StepWeight(NodeId, bool),
 }
 
-#[derive(PartialEq, Properties)]
-pub(super) struct LayersProps {
-    pub(super) shapes: Vec<Shape>,
-}
-
-/// The layers of a drawing. Only the layers that change are rendered again.
-#[component]
-pub(super) fn Layers(props: &LayersProps) -> Html {
-    props.shapes.iter().map(|shape| html! { <Layer shape={shape.clone()} /> }).collect()
-}
-
-#[derive(PartialEq, Properties)]
-struct LayerProps {
-    shape: Shape,
-}
-
-#[component]
-fn Layer(props: &LayerProps) -> Html {
-    render_shape(props.shape.clone())
+/// Renders the layers of a drawing. Only the layers that change are rendered again.
+pub(super) fn render_layers(layers: &[Shape]) -> Html {
+    layers.iter().cloned().map(render_memoised).collect()
 }
 
 #[derive(PartialEq, Properties)]

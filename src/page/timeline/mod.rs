@@ -17,7 +17,7 @@ mod recent;
 pub(crate) mod scrub;
 pub(crate) mod transport;
 
-use crate::canvas::shapes::{render_shape, render_shapes};
+use crate::canvas::shapes::{render_memoised, render_shape, render_shapes};
 use crate::canvas::surface::{ElementSize, use_size};
 use crate::canvas::words;
 use crate::host::{ActionMarkersProps, ByAddress, Host, OutcomeBarProps, OutcomesProps, PanelProps};
@@ -73,7 +73,12 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
             window.set(Some((from, until)).filter(|_| until - from < whole));
         })
     };
-    let zoom = zoom_handler(host.clone(), on_window.clone(), lanes, whole);
+    // A stable callback lets the playback controls skip most renders.
+    let zoom = use_memo((lanes, whole), |_| zoom_handler(host.clone(), on_window.clone(), lanes, whole));
+    let (playing, speed, ratio) = host.read(|session| {
+        let playback = session.playback();
+        (playback.playing, playback.speed, playback.ratio)
+    });
     use_wheel_zoom_and_pan(&field, lanes, whole, &on_window);
 
     let scrub = Scrubber {
@@ -100,7 +105,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     let overview = OverviewProps { host: host.clone(), version: *version, lang, lanes, whole, on_window };
     html! {
         <div class="pic-time">
-            <PlaybackControls host={host.clone()} {lang} {version} {zoom} zoomed={lanes.until - lanes.from} />
+            <PlaybackControls host={host.clone()} {lang} {playing} {speed} {ratio} zoom={&*zoom} zoomed={lanes.until - lanes.from} />
             <div
                 class="pic-lanes"
                 ref={field}
@@ -286,9 +291,7 @@ fn render_time_axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
     html! {
         <div class="pic-axis">
             <svg class="pic-ticks" width="100%" height="20">
-                <g aria-hidden="true">
-                    { render_shapes(draw::ticks(lanes)) }
-                </g>
+                { render_memoised(draw::Shape::group("", draw::ticks(lanes)).with("aria-hidden", "true")) }
                 <g>
                     { for flags.into_iter().enumerate().map(|(place, FailureFlag { at, select_on_click, name })| {
                         let (key_host, click_host) = (host.clone(), host.clone());
@@ -359,7 +362,7 @@ fn render_lane_overlays(
         <>
             <svg class="pic-windows" width="100%" height={round(height)}>
                 <defs>
-                    { render_shapes(draw::hatches()) }
+                    { for draw::hatches().into_iter().map(render_memoised) }
                     <clipPath id="pic-lanes-clip">
                         <rect x={round(lanes.left - 1.0)} y="0" width={round(lanes.width - lanes.left + 1.0)} height={round(height)} />
                     </clipPath>

@@ -24,7 +24,10 @@ pub(super) enum Zoom {
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct PlaybackControlsProps {
     pub(super) host: Host,
-    pub(super) version: u32,
+    pub(super) playing: bool,
+    pub(super) speed: Speed,
+    /// The current ratio of simulated time to wall-clock time.
+    pub(super) ratio: f64,
     pub(super) lang: Lang,
     pub(super) zoom: Callback<Zoom>,
     /// The length of the visible time range, in µs.
@@ -68,10 +71,7 @@ pub(super) fn PlaybackControls(props: &PlaybackControlsProps) -> Html {
     let PlaybackControlsProps { host, lang, zoom, zoomed, .. } = props;
     let lang = *lang;
     let [time, speed, track] = use_playback_readouts(host, lang);
-    let (playing, auto, ratio_now) = host.read(|session| {
-        let playback = session.playback();
-        (playback.playing, playback.speed == Speed::Auto, playback.ratio)
-    });
+    let (playing, auto, ratio_now) = (props.playing, props.speed == Speed::Auto, props.ratio);
     let act = |action: Action| {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| host.dispatch(action.clone()))

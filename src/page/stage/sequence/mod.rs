@@ -6,9 +6,9 @@
 mod crashes;
 mod viewport;
 
-use super::svg_elements::{InteractiveShapes, Layers, UserAction};
+use super::svg_elements::{InteractiveShapes, UserAction, render_layers};
 use super::{OpenMenu, SelectedRoundVoters, SequenceViewHeight};
-use crate::canvas::shapes::render_shape;
+use crate::canvas::shapes::render_memoised;
 use crate::canvas::surface::NonPassiveListener;
 use crate::canvas::words;
 use crate::controls::icons::{Icon, icon};
@@ -189,14 +189,14 @@ fn SequenceView(props: &SequenceProps) -> Html {
                 <div class="sq-scroller" ref={strip.scroller.clone()} tabindex="-1" {onscroll} {onclick} {onmousemove}>
                     <svg class="pic-nodes" ref={strip.svg.clone()} width={format!("{wide:.0}")} height={format!("{high:.0}")} role="group" aria-label={words::SEQUENCE.get(*lang)}>
                         <g transform={scale.clone()}>
-                            <g aria-hidden="true"><Layers shapes={drawing.under.clone()} /></g>
+                            <g aria-hidden="true">{ render_layers(&drawing.under) }</g>
                             <InteractiveShapes things={drawing.things.clone()} {chosen} stop={strip.tab_stop()} {on_deed} />
                         </g>
                         <g>{ for crashes }</g>
                     </svg>
                 </div>
                 if !sequence.wraps() {
-                    <svg class="sq-names" aria-hidden="true"><g transform={scale.clone()}>{ render_shape(sequence.draw_lane_names()) }</g></svg>
+                    <svg class="sq-names" aria-hidden="true"><g transform={scale.clone()}>{ render_memoised(sequence.draw_lane_names()) }</g></svg>
                 }
                 { render_footer(&hands, &strip, sequence, scale) }
                 <ol class="unseen" aria-label={words::ROUNDS.get(*lang)}>
@@ -217,7 +217,7 @@ fn render_footer(
 ) -> Html {
     html! {
         <div class="sq-foot">
-            <svg aria-hidden="true"><g transform={scale}>{ render_shape(sequence.draw_legend()) }</g></svg>
+            <svg aria-hidden="true"><g transform={scale}>{ render_memoised(sequence.draw_legend()) }</g></svg>
             if !sequence.wraps() {
                 { jump_button(hands, words::SCROLL_TO_START, Icon::SkipToFirst, viewport.is_at_start(), false) }
                 { jump_button(hands, words::SCROLL_TO_NOW, Icon::SkipToLast, viewport.follows_playhead(), true) }

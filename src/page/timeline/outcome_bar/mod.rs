@@ -11,7 +11,7 @@ mod wording;
 pub(crate) use wording::{parameter_label, suggest_different_outcome};
 
 use super::compact::row_label;
-use crate::canvas::shapes::{render_shape, render_shapes};
+use crate::canvas::shapes::{render_memoised, render_shape};
 use crate::controls::arrow_key_increases;
 use crate::controls::handle::capture_pointer;
 use crate::host::url_options::EmbedControls;
@@ -298,7 +298,7 @@ fn TimelineOutcomeBar(TimelineOutcomeBarProps { parameter, props }: &TimelineOut
         hidden_range_index: is_asked.then_some(here),
     });
     let shapes = use_memo((Rc::clone(&band.ranges), lanes, lang, band.hidden_range_index), |_| {
-        (render_shapes(band.draw_ranges()), band.render_legend())
+        (render_memoised(Shape::group("", band.draw_ranges())), band.render_legend())
     });
     let (class, title) =
         (classes!("strip", parameter.fault().map_or("boxed", |_| "timed")), words::STRIP_TITLE.get(lang));
@@ -346,7 +346,7 @@ fn TimelineOutcomeBar(TimelineOutcomeBarProps { parameter, props }: &TimelineOut
                 onpointerleave={move |_| hovered.set(None)}
             >
                 { render_shape(row_label(if parameter.fault().is_some() { title } else { "" }, OUTCOME_BAR_HEIGHT_PX * lanes.scale / 2.0, &lanes)) }
-                <g>{ shapes.0.clone() }</g>
+                { shapes.0.clone() }
                 { render_shape(band.draw_current_outline(here)) }
             </svg>
             <div class="strip-legend">

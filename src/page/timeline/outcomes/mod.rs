@@ -4,7 +4,7 @@ mod cluster;
 mod requests;
 
 use super::compact::row_label;
-use crate::canvas::shapes::render_shape;
+use crate::canvas::shapes::render_memoised;
 use crate::host::sliced::run_cache_key;
 use crate::host::{ByAddress, Host, OutcomesProps};
 use quorate::draw::{Shape, fault_label_width};
@@ -101,7 +101,7 @@ fn OutcomeRows(OutcomesProps { panel, lanes, height }: &OutcomesProps) -> Html {
             shapes.push(row_label(text!("Original").get(lang), 0.14 * height, &lanes));
             shapes.push(canvas.draw_requests_row(original, true, 0.14 * height));
         }
-        Some(render_shape(Shape::group("", shapes)))
+        Some(html! { <g>{ for shapes.into_iter().map(render_memoised) }</g> })
     });
     html! { <g class="outcomes">{ (*rows).clone() }</g> }
 }

@@ -1,6 +1,6 @@
 //! Draws the votes of one group of nodes as a bar. Horizontal lengths are percentages of the bar's width.
 
-use crate::canvas::shapes::render_shape;
+use crate::canvas::shapes::{render_memoised, render_shape};
 use crate::controls::handle::DragHandle;
 use crate::host::Host;
 use crate::words::{self, localize};
@@ -171,7 +171,7 @@ impl VotesBarView<'_> {
             text.with("x", css_percent(x + wide / 2.0))
                 .with("y", css_em(top + LABEL_AND_BAR_HEIGHTS_EM.1 / 2.0)),
         );
-        render_shape(Shape::group(class, shapes))
+        render_memoised(Shape::group(class, shapes))
     }
 
     /// Renders the threshold marker of one phase, or the shared marker of all phases.
