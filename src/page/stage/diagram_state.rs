@@ -7,6 +7,7 @@ use crate::canvas::brush::CanvasPen;
 use crate::canvas::palette::Palette;
 use crate::canvas::surface::CanvasSurface;
 use crate::host::Host;
+use crate::host::sliced::run_cache_key;
 use crate::platform::dom;
 use quorate::draw::{Clocks, ClusterDiagram, DiagramInput, SequenceExcerpt, TapTarget};
 use quorate::model::{Lang, NodeSet};
@@ -30,6 +31,18 @@ struct NarrationHighlights {
     message: Option<quorate::sim::MessageName>,
     violation: Option<usize>,
     view: View,
+}
+
+/// The inputs of a scene whose change must show at once, even during playback.
+#[derive(Default, PartialEq)]
+struct SceneKey {
+    run: (usize, u64, bool),
+    event: u32,
+    /// Whether the playhead is exactly at the event, in which case the scene highlights its message.
+    is_at_event: bool,
+    size: (f64, f64),
+    view: View,
+    highlighted_nodes: NodeSet,
 }
 
 /// The diagram state that persists between animation frames.
@@ -73,6 +86,8 @@ pub(super) struct DiagramState {
     surface: Option<CanvasSurface>,
     /// Whether the drawing has changed since the last render, and the time of that render in ms.
     dirty_and_render_time: (bool, f64),
+    /// What the scene was last built for, and the time of that in ms.
+    last_scene_build: (SceneKey, f64),
 }
 
 /// Returns the run shown on `side`, or the focused run if that side is empty.
@@ -239,7 +254,7 @@ impl DiagramState {
     /// Updates the drawing and the caption for the playhead. Returns whether either has changed.
     fn update_drawing(&mut self, host: &Host, session: &Session) -> bool {
         if self.shows_sequence_view() {
-            self.diagram = ClusterDiagram::default();
+            (self.diagram, self.last_scene_build) = Default::default();
         }
         let is_drawn = self.size.0 > 0.0 && self.size.1 > 0.0 && !self.shows_sequence_view();
         if is_drawn && self.view == View::Sequence {
@@ -251,8 +266,31 @@ impl DiagramState {
                 .map(|draw| draw(&self.draw_inputs(session)));
             return drawing.is_some_and(|drawing| self.diagram.show_drawing(drawing));
         }
-        let is_new = is_drawn && self.diagram.set(&self.draw_inputs(session));
+        let is_new = is_drawn && self.update_scene(host, session);
         is_new | (!self.is_narrated && self.caption.update(host, session, self.side, self.lang))
+    }
+
+    /// Builds the scene, and returns whether its drawing has changed. Between two events, playback builds it no more
+    /// often than it can be rendered. The messages and timers on the canvas move without it.
+    fn update_scene(&mut self, host: &Host, session: &Session) -> bool {
+        let (input, now) = (self.draw_inputs(session), dom::now_ms());
+        let DiagramInput { run, frame, size, view, shown, .. } = input;
+        let key = SceneKey {
+            run: run_cache_key(session, run),
+            event: frame.event,
+            is_at_event: run.trace().event(frame.event).first().is_some_and(|record| record.at() == frame.at),
+            size,
+            view,
+            highlighted_nodes: shown,
+        };
+        let (known, built_at) = &self.last_scene_build;
+        if session.playback().playing && key == *known && now - built_at < RENDER_INTERVAL_MS {
+            // The narrator may hold the playhead here, so that no further frame would be painted.
+            host.repaint();
+            return false;
+        }
+        self.last_scene_build = (key, now);
+        self.diagram.set(&input)
     }
 
     /// Paints a frame. Returns whether Yew has to render again.

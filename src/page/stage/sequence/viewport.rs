@@ -133,10 +133,10 @@ impl SequenceViewport {
 
     /// Brings the layout and the drawing up to date for a render.
     pub(super) fn prepare_render(&mut self, session: &Session, props: &SequenceProps) {
-        // The reader may have scrolled, although the browser has not reported it yet. Asking makes it lay out the
-        // page, so playback only asks if the diagram is about to move.
+        // The reader may have scrolled, although the browser has not reported it yet. Playback need not ask, which
+        // would force a layout, because it renders in animation frames and these follow the scroll events.
         let is_throttled = self.is_throttled(session);
-        if !session.playback().playing || !is_throttled && self.is_stale(session, props) {
+        if !session.playback().playing {
             self.on_scroll(session, props);
         }
         let (mut sight, is_playing) = (props.draw_context(session), session.playback().playing);
