@@ -21,7 +21,11 @@ pub(crate) fn document() -> Option<Document> {
 
 /// Milliseconds since the page was opened, with fractions.
 pub(crate) fn now_ms() -> f64 {
-    window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
+    thread_local! {
+        /// Looking up the clock takes longer than reading it, which every slice of a computation does.
+        static CLOCK: Option<web_sys::Performance> = window().and_then(|window| window.performance());
+    }
+    CLOCK.with(|clock| clock.as_ref().map_or(0.0, web_sys::Performance::now))
 }
 
 pub(crate) fn matches_media_query(query: &str) -> bool {

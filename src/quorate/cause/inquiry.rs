@@ -46,7 +46,7 @@ pub(crate) fn analyse_edit(edit: ComparedScenarios) -> SlicedComputation<(Luck, 
         let edit = ComparedScenarios { comparison: compare(&luck), original, edited };
         let reduced = edit.minimise_edits().await;
         let runs = [run_to_completion(&edit.original).await, run_to_completion(&edit.edited).await];
-        (luck, edit.find_cause(&reduced, runs, edit.stuck_without_faults().await))
+        (luck, edit.find_cause(&reduced, runs, edit.stuck_without_faults().await).await)
     })
 }
 
@@ -149,7 +149,7 @@ impl ComparedScenarios {
         crate::scenario::from_json(&crate::scenario::to_json(&reverted)).is_ok().then_some(reverted)
     }
 
-    fn find_cause(
+    async fn find_cause(
         &self,
         reduced: &Scenario,
         mut runs: [Box<dyn SimulatedRun>; 2],
@@ -171,9 +171,11 @@ impl ComparedScenarios {
                 _ => {}
             }
         }
+        pause().await;
         let mut findings =
             self.comparison.focuses.iter().filter_map(|focus| edited.explain_difference(focus, &original));
         let mut explanation = findings.find(|one| !one.clauses.is_empty()).unwrap_or_default();
+        pause().await;
         let (relevant, focus) = (self.edits(reduced), self.comparison.focuses.first());
         if self.comparison.is_same() {
             // If the same failure remains, it explains why the edit does not help.
@@ -193,6 +195,7 @@ impl ComparedScenarios {
         if !self.comparison.is_same() {
             explanation = edited.prepend_new_fault_effect(explanation, &new, focus);
         }
+        pause().await;
         if self.comparison.is_about_luck() {
             let chance = words!(
                 "this is luck: the difference comes from random timeouts and delays, and disappears with other seeds"
@@ -213,6 +216,7 @@ impl ComparedScenarios {
             explanation = explanation
                 .append_clause(Some(words!("changing only {edits} is enough to cause this", edits)));
         }
+        pause().await;
         let is_of_original =
             explanation.deciding_round.as_ref().is_some_and(|round| round.is_from_original_run);
         Cause::from_draft(explanation, Some(if is_of_original { &edited } else { &original }))

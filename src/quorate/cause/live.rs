@@ -1,8 +1,8 @@
 //! Finds a failed round that shows why a live run is not making progress.
 
-use super::run::{RoundsWindow, RunExplainer, time_to_ms};
+use super::run::{RunExplainer, time_to_ms};
 use crate::model::Time;
-use crate::rounds::{RoundResult, Rounds};
+use crate::rounds::RoundResult;
 use crate::scenario::{LocalizedText, Scenario, words};
 use crate::sim::SimulatedRun;
 use crate::view::sequence::window;
@@ -21,7 +21,7 @@ pub(crate) fn closest_failed_round(
     let last =
         if last > first + RECORDS_MAX { window::event_start(cluster, first + RECORDS_MAX) } else { last };
     let run = RunExplainer::with_summary(scenario, cluster, Default::default());
-    let reading = RoundsWindow { run: &run, rounds_and_messages: Rounds::from_records(cluster, first..last) };
+    let reading = run.read_records(first..last);
     let failed = reading.rounds_and_messages.rounds.iter().filter_map(|round| {
         let tally = round
             .tally()

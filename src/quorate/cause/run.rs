@@ -8,6 +8,9 @@ use crate::scenario::{LocalizedText, Scenario, words};
 use crate::sim::{ActiveFaults, FaultSpec, FaultType, Record, RecordKind, Shutdown, SimulatedRun};
 use crate::verdict::{Impairment, RunSummary};
 use crate::view::{self, sequence::window};
+use std::cell::RefCell;
+use std::ops::Range;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// How much of the trace to read for one explanation, in pages of a sequence diagram. The limit keeps the cost
@@ -27,12 +30,14 @@ pub(super) struct RunExplainer<'a> {
     pub irrelevant_faults: Vec<FaultSpec>,
     /// The faults of the original run, if this is the edited run.
     pub original_faults: &'a [FaultSpec],
+    /// The rounds that have been read, by range of records. Several clauses often describe the same window.
+    pub cached_rounds: RefCell<Vec<(Range<usize>, Rc<Rounds>)>>,
 }
 
 /// The rounds within a window of a run's trace.
 pub(super) struct RoundsWindow<'a> {
     pub run: &'a RunExplainer<'a>,
-    pub rounds_and_messages: Rounds,
+    pub rounds_and_messages: Rc<Rounds>,
 }
 
 /// Converts a time to whole milliseconds.
@@ -109,6 +114,7 @@ impl<'a> RunExplainer<'a> {
             is_original: false,
             irrelevant_faults: Vec::new(),
             original_faults: &[],
+            cached_rounds: RefCell::default(),
         }
     }
 
@@ -129,26 +135,24 @@ impl<'a> RunExplainer<'a> {
     pub(super) fn read_rounds(&self, from: Time, until: Time) -> RoundsWindow<'_> {
         let (from, until) = (self.cluster.trace().after(from), self.cluster.trace().after(until));
         let until = window::page_forward(self.cluster, from, TRACE_WINDOW_PAGES, until).unwrap_or(until);
-        RoundsWindow {
-            run: self,
-            rounds_and_messages: Rounds::from_records(
-                self.cluster,
-                window::page_backward(self.cluster, from, CONTEXT_PAGES).min(until)..until,
-            ),
-        }
+        self.read_records(window::page_backward(self.cluster, from, CONTEXT_PAGES).min(until)..until)
     }
 
     /// Reads the rounds that lead up to `at`, and a few later rounds.
     pub(super) fn read_rounds_around(&self, at: Time) -> RoundsWindow<'_> {
         let (middle, end) = (self.cluster.trace().after(at), self.cluster.trace().records().len());
         let until = window::page_forward(self.cluster, middle, CONTEXT_PAGES, end).unwrap_or(end);
-        RoundsWindow {
-            run: self,
-            rounds_and_messages: Rounds::from_records(
-                self.cluster,
-                window::page_backward(self.cluster, middle, TRACE_WINDOW_PAGES)..until,
-            ),
-        }
+        self.read_records(window::page_backward(self.cluster, middle, TRACE_WINDOW_PAGES)..until)
+    }
+
+    /// Reads the rounds in a range of trace records.
+    pub(super) fn read_records(&self, records: Range<usize>) -> RoundsWindow<'_> {
+        let mut cache = self.cached_rounds.borrow_mut();
+        let index = cache.iter().position(|(known, _)| *known == records).unwrap_or_else(|| {
+            cache.push((records.clone(), Rc::new(Rounds::from_records(self.cluster, records))));
+            cache.len() - 1
+        });
+        RoundsWindow { run: self, rounds_and_messages: Rc::clone(&cache[index].1) }
     }
 
     pub(super) fn is_relevant(&self, fault: &FaultSpec) -> bool {
