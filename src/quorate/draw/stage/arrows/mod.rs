@@ -2,33 +2,30 @@
 //! one stationary label. The message that caused the current event is highlighted. Heartbeats are drawn only as
 //! dots, as are other messages when there are too many.
 
-use super::primitives::{arrowhead, chip_size, rect};
-use super::room::{COVER_LINE_COST, LabelPlacement, LabelPlacer, PlacementRequest};
+mod labels;
+mod routes;
+
+use super::primitives::{arrowhead, rect};
+use super::room::{COVER_LINE_COST, LabelPlacement, LabelPlacer};
 use super::{DiagramInput, InteractiveItem, TapTarget};
 use crate::draw::{Colour, Pen, Shape, StrokeStyle, TextStyle};
 use crate::model::{Fact, MessageTone, NodeId, Span, Time, said};
 use crate::sim::{Health, InFlightMessage, LossReason, MessageName, Record, RecordDetail, RecordKind};
 use crate::view::scene::clients::SceneClientMessage;
-use crate::view::scene::geometry::{
-    FONT_SIZE_MIN, Point, Rect, direction, distance, distance_to_segment, lerp_point,
-};
+use crate::view::scene::geometry::{FONT_SIZE_MIN, Point, Rect, direction, distance};
 use crate::view::scene::positions::ScenePositions;
 use crate::view::scene::wording::{EMPTY_SYMBOL, SceneFormatter};
 use crate::view::scene::{Scene, aside::SceneSidePanel};
 use crate::view::{Curve, MessageColour, flight_progress, message_colour};
+use labels::place_labels;
+use routes::{route_around_nodes, route_between_nodes, straight_route};
 
 /// The maximum number of messages that are drawn as arrows.
 const ARROWS_MAX: usize = 24;
-const LABELS_MAX: usize = 9;
-/// Only the first this many message labels may be placed far from their arrows, and only if the caption refers to
-/// their messages.
-const DISTANT_LABELS_MAX: usize = 3;
 /// The maximum number of arrows in a story while two quorums are disjoint, so that the quorums stay prominent.
 const DISJOINT_QUORUM_ARROWS_MAX: usize = 4;
 /// The approximate maximum number of in-flight messages drawn as dots. Any more would only cover each other.
 const DOTS_MAX: usize = 3_000;
-/// The sideways offset of an arrow from the line between its nodes, which separates the two directions of a link.
-const ARROW_OFFSET_PX: f64 = 7.0;
 /// The fraction of an arrow that should remain visible between labels.
 const VISIBLE_FRACTION_MIN: f64 = 0.55;
 /// The fraction of its path after which a lost message's arrow ends.
@@ -576,162 +573,6 @@ fn client_arrow(
         is_in_caption: false,
         visible_during: (sent, until),
         motion,
-    }
-}
-
-/// Returns the straight path between two shapes. Each flag is whether that shape is round.
-fn straight_route([(from, from_is_round), (to, to_is_round)]: [(Rect, bool); 2]) -> Curve {
-    let (x, y) = direction(from.centre(), to.centre());
-    let aside = |(a, b): Point| (a + y * ARROW_OFFSET_PX, b - x * ARROW_OFFSET_PX);
-    let (start, end) = (
-        aside(from.expanded(2.0).edge_point((x, y), from_is_round)),
-        aside(to.expanded(4.0).edge_point((-x, -y), to_is_round)),
-    );
-    Curve { start, control: lerp_point(start, end, 0.5), end }
-}
-
-/// Returns the least curved path between two shapes that avoids all other nodes, or a straight path if there is none.
-fn route_around_nodes(places: &ScenePositions, ends: [(Rect, bool); 2]) -> Curve {
-    let direct = straight_route(ends);
-    let (x, y) = direction(direct.start, direct.end);
-    let bent = |by: f64| {
-        let control = (direct.control.0 + y * by, direct.control.1 - x * by);
-        let [start, end] = ends.map(|(body, is_round)| {
-            body.expanded(4.0).edge_point(direction(body.centre(), control), is_round)
-        });
-        Curve { start, control, end }
-    };
-    let is_clear = |curve: &Curve| {
-        (1..16).map(|step| curve.at(f64::from(step) / 16.0)).all(|point| {
-            let is_hit = |(body, _): &(Rect, _)| {
-                ends.iter().all(|(end, _)| end != body) && body.expanded(5.0).contains(point)
-            };
-            places.bounds().contains(point) && !places.node_shapes.iter().any(is_hit)
-        })
-    };
-    let bends = [70.0, -70.0, 140.0, -140.0, 230.0, -230.0, 320.0, -320.0]
-        .into_iter()
-        .filter(|_| !places.uses_plain_circles);
-    std::iter::once(direct).chain(bends.map(bent)).find(is_clear).unwrap_or(direct)
-}
-
-/// Returns the path between two nodes. If they share a row or column with no room for a straight arrow, the path
-/// curves around the side.
-fn route_between_nodes(places: &ScenePositions, from: NodeId, to: NodeId) -> Curve {
-    let (one, other) = (places.node_bounds(from), places.node_bounds(to));
-    let ends = [(one, places.is_round(from)), (other, places.is_round(to))];
-    let curve = straight_route(ends);
-    let is_in_line = (one.x - other.x).abs() < 1.0 || (one.y - other.y).abs() < 1.0;
-    let is_between = |(body, _): &(Rect, _)| {
-        ![one, other].contains(body) && distance_to_segment(body.centre(), curve.start, curve.end) < 20.0
-    };
-    // In a column, the upper server's text covers part of the path.
-    let least = match places.is_round(from) {
-        true if places.uses_plain_circles || (one.x - other.x).abs() >= 1.0 => 0.0,
-        true => 5.5 * places.sizes.font,
-        false => 56.0 * places.sizes.scale,
-    };
-    let is_short = distance(curve.start, curve.end) < least;
-    let is_in_line = is_in_line && (is_short || places.is_round(from));
-    if !is_in_line || !is_short && !places.node_shapes.iter().any(is_between) {
-        // A line can be followed behind a circle, but not behind a card.
-        return if places.is_round(from) && places.is_round(to) {
-            curve
-        } else {
-            route_around_nodes(places, ends)
-        };
-    }
-    let (x, y) = direction(one.centre(), other.centre());
-    let side = |body: Rect, ahead: f64| {
-        let (a, b) = body.expanded(3.0).edge_point((y, -x), false);
-        (a + x * ahead, b + y * ahead)
-    };
-    let (start, end) = (side(one, 12.0), side(other, -12.0));
-    let (bulge, (a, b)) = (50.0 + distance(start, end) * 0.2, lerp_point(start, end, 0.5));
-    let control = Rect::from_centre((a + y * bulge, b - x * bulge), (0.0, 0.0)).clamped_to(&places.bounds());
-    Curve { start, control: control.centre(), end }
-}
-
-/// Places the labels, with one label for each set of identical messages. Messages that the caption refers to have
-/// priority, then labels that can keep their previous position, then the newest messages.
-fn place_labels(all: &mut [MessageArrow], old: &[MessageArrow], mut room: LabelPlacer, now: Time) {
-    let kept = |arrow: &MessageArrow| {
-        old.iter()
-            .find(|known| {
-                known.is_same_message(arrow)
-                    && known.curve == arrow.curve
-                    && known.visible_ranges == arrow.visible_ranges
-            })
-            .filter(|known| !known.is_stacked)
-            .and_then(|known| Some((known.label?, known.font_size)))
-    };
-    let mut order: Vec<usize> = (0..all.len()).collect();
-    order.sort_by_cached_key(|place| match all[*place].motion {
-        MessageMotion::Arrived | MessageMotion::Dropped => 0,
-        _ if all[*place].is_in_caption => 1 + u64::from(kept(&all[*place]).is_none()),
-        _ if kept(&all[*place]).is_some() => 3,
-        MessageMotion::InFlight(flight) => 4 + now.0.saturating_sub(flight.sent.0),
-        MessageMotion::ClientMessage(_) => u64::MAX,
-    });
-    let mut left = LABELS_MAX;
-    for place in order {
-        let is_equal =
-            |other: &MessageArrow| (&other.text, other.colour) == (&all[place].text, all[place].colour);
-        let is_labelled = all.iter().any(|other| other.label.is_some() && is_equal(other));
-        let lane = all[place].shared_curve_index(all);
-        let is_beside = |other: &&MessageArrow| {
-            (other.curve, other.colour) == (all[place].curve, all[place].colour)
-                && !other.is_stacked
-                && other.is_visible(now)
-        };
-        let neighbour = all.iter().filter(is_beside).find_map(|other| other.label);
-        let arrow = &mut all[place];
-        // The request that a client will make next has no label yet.
-        let is_seen = now < arrow.visible_during.1
-            && !matches!(arrow.motion, MessageMotion::ClientMessage(_) if !arrow.is_reply && !arrow.is_lost && arrow.visible_during.1.0 != u64::MAX);
-        if is_labelled || left == 0 || !is_seen || arrow.is_faint {
-            continue;
-        }
-        let found = kept(arrow).filter(|(label, _)| room.try_reuse_placement(label)).or_else(|| {
-            let longest =
-                arrow.visible_ranges.iter().max_by_key(|(from, until)| ((until - from) * 100.0) as u32)?;
-            let path = arrow.curve.part(longest.0, longest.1);
-            let distance_max = match arrow.motion {
-                // The client's status text already shows the same information.
-                MessageMotion::ClientMessage(_) if distance(path.start, path.end) < 5.0 * arrow.font_size => {
-                    return None;
-                }
-                MessageMotion::ClientMessage(_) => 0.0,
-                _ if arrow.is_in_caption && left + DISTANT_LABELS_MAX > LABELS_MAX => 110.0,
-                MessageMotion::InFlight(_) | MessageMotion::Arrived | MessageMotion::Dropped => 32.0,
-            };
-            let (anchors, fonts) = (
-                room.anchors_along(&|share| path.at(share)),
-                [arrow.font_size, (arrow.font_size * 0.82).max(FONT_SIZE_MIN)],
-            );
-            let request =
-                PlacementRequest { distance_max, own_arrow: lane, ..PlacementRequest::near(&anchors) };
-            let (form, label) = room.place(&fonts.map(|font| chip_size(&arrow.text, font)), &request)?;
-            Some((label, fonts[form]))
-        });
-        arrow.is_stacked = found.is_none();
-        let found = found.or_else(|| {
-            let (base, font) = (neighbour?.area, (arrow.font_size * 0.82).max(FONT_SIZE_MIN));
-            let size = chip_size(&arrow.text, font);
-            let mut areas = [1.0, -1.0].into_iter().map(|side| {
-                Rect::from_centre((base.x, base.y + side * ((base.h + size.1) / 2.0 + 1.5)), size)
-            });
-            let area = areas.find(|area| {
-                room.is_visible((area.left(), area.top()))
-                    && room.is_visible((area.right(), area.bottom()))
-                    && room.is_free_of_shapes_and_borders(area)
-            })?;
-            room.reserve_label(area);
-            Some((LabelPlacement { area, callout: None }, font))
-        });
-        if let Some((area, font)) = found {
-            (arrow.label, arrow.font_size, left) = (Some(area), font, left - 1);
-        }
     }
 }
 
