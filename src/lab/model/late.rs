@@ -10,7 +10,7 @@
 //! | Part | Contents | Loaded by |
 //! |---|---|---|
 //! | `player` | Checks, the run summary and the embedding API | Every embed |
-//! | `figure`, `sequence_figure` | A figure's control and caption. The second part adds the sequence diagram. | An embedded figure |
+//! | `figure`, `sequence_figure`, `timeline_figure` | A figure's control and caption. The last two add the sequence diagram and the timeline. | An embedded figure |
 //! | `editing` | Menus, the Sequence view, goals, the outcome bar, the table of changes and the status of a live run | An embedded story |
 //! | One per protocol | The protocol, its scenarios and, if it needs one, the linearizability checker. These parts are generated from the catalogue. | An embed that runs the protocol |
 //! | `rest` | All of the above except figures, the Details view, dialogs, the state editor, real clusters and script support | The full page, which prefetches it. An embed loads it only if the player cannot open its address. |

@@ -4,9 +4,9 @@
 //! A cluster of 101 nodes has 2¹⁰¹ subsets, but its BDD rarely has more than a few thousand vertices. Questions
 //! about all subsets are answered in one pass over the vertices (Bryant 1986; for families of sets, Minato 1993).
 
-use super::minimal::{quorum_sort_key, sort_quorums};
+use super::minimal::quorum_sort_key;
 use super::{Expr, MinimalQuorumStats};
-use crate::model::{Fingerprint, NodeId, NodeSet};
+use crate::model::{CompactSort, Fingerprint, NodeId, NodeSet};
 use std::collections::HashMap;
 use std::fmt;
 use std::hash::BuildHasherDefault;
@@ -467,7 +467,7 @@ impl Bdd {
                 open.push((decision.if_present, set.or(NodeSet::only(decision.node))));
             }
         }
-        sort_quorums(&mut found);
+        found.compact_sort_by_key(quorum_sort_key);
         found
     }
 

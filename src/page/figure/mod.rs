@@ -9,7 +9,9 @@ mod parts;
 mod quorums;
 mod state;
 
-pub(crate) use parts::{FIGURE_FUNCTIONS, SEQUENCE_FUNCTIONS, functions};
+pub(crate) use parts::{
+    FIGURE_FUNCTIONS, SEQUENCE_FUNCTIONS, TIMELINE_FUNCTIONS, functions, timeline_functions,
+};
 pub(crate) use state::fragment_without_state;
 
 use crate::controls::icons::{Icon, icon};
@@ -18,7 +20,6 @@ use crate::host::{ByAddress, PanelProps, links};
 use crate::platform::dom;
 use crate::platform::visibility::on_first_visible;
 use crate::stage::ClusterDiagram;
-use crate::timeline::compact::CompactTimeline;
 use crate::words;
 use bar::use_outcome_ranges;
 use control::{ValuePicker, control_label, has_slider};
@@ -110,7 +111,7 @@ fn EmbeddedFigure(EmbeddedFigureProps { panel, trace, children }: &EmbeddedFigur
             <div class="figure-picture">
                 if state.view != EmbedView::Timeline { <ClusterDiagram host={host.clone()} {version} {lang} told=true is_figure=true shows_overlap={state.figure.shows_quorum_overlap()} tapping={tapping.clone()} /> }
                 if let Some(tapping) = &tapping { <p class={classes!("figure-hint", (!tapping.toggled_nodes.is_empty()).then_some("is-tapped"))} aria-hidden="true">{ &tapping.hint }</p> }
-                if matches!(state.view, EmbedView::Timeline | EmbedView::DiagramAndTimeline) { <CompactTimeline panel={panel.clone()} movable=false has_strip=false /> }
+                if matches!(state.view, EmbedView::Timeline | EmbedView::DiagramAndTimeline) { { (timeline_functions().view)(panel.clone()) } }
             </div>
             <div class="figure-row">
                 // The Quorums view does not change over time, so it has no play button.

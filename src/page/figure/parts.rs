@@ -1,7 +1,8 @@
-//! The entry points of the two wasm parts for figures, which an embedded story never loads.
+//! The entry points of the wasm parts for figures, which an embedded story never loads.
 
 use super::{EmbeddedFigure, EmbeddedFigureProps, state};
-use crate::host::{Host, Page};
+use crate::host::{Host, OutcomesProps, Page, PanelProps};
+use crate::timeline::compact::CompactTimeline;
 use quorate::model::Time;
 use quorate::model::late::{FunctionTable, LazyTable};
 use quorate::scenario::{LocalizedText, Scenario};
@@ -38,3 +39,22 @@ impl FunctionTable for SequenceFunctions {
 }
 
 pub(crate) static SEQUENCE_FUNCTIONS: LazyTable<SequenceFunctions> = LazyTable::empty();
+
+/// The entry points that only a figure with a timeline needs.
+pub(crate) struct TimelineFunctions {
+    pub(super) view: fn(PanelProps) -> Html,
+    pub(crate) render_outcome_rows: fn(OutcomesProps) -> Html,
+}
+
+impl FunctionTable for TimelineFunctions {
+    const TABLE: &'static Self = &Self {
+        view: |panel| html! { <CompactTimeline {panel} movable=false has_strip=false /> },
+        render_outcome_rows: crate::timeline::outcomes::render_outcome_rows,
+    };
+}
+
+pub(crate) static TIMELINE_FUNCTIONS: LazyTable<TimelineFunctions> = LazyTable::empty();
+
+pub(crate) fn timeline_functions() -> &'static TimelineFunctions {
+    TIMELINE_FUNCTIONS.get().expect("the part is fetched with its figure")
+}

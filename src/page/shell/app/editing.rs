@@ -55,6 +55,7 @@ later! {
 pub(super) fn register_functions() {
     super::player::register_functions();
     quorate::status::fill();
+    quorate::tell::register_outage_causes();
     EDITING_FUNCTIONS.register();
 }
 

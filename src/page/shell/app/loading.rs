@@ -3,7 +3,7 @@
 
 use super::editing;
 use super::rest::{self, full_page_functions};
-use crate::figure::{FIGURE_FUNCTIONS, SEQUENCE_FUNCTIONS};
+use crate::figure::{FIGURE_FUNCTIONS, SEQUENCE_FUNCTIONS, TIMELINE_FUNCTIONS};
 use crate::host::mode::PageMode;
 use crate::host::url_options::{EmbedView, UrlOptions};
 use crate::platform::dom;
@@ -53,11 +53,22 @@ later! {
     }
 }
 
+later! {
+    timeline_figure: fn open_timeline_figure() -> () {
+        super::player::register_functions();
+        FIGURE_FUNCTIONS.register();
+        TIMELINE_FUNCTIONS.register();
+    }
+}
+
 /// Fetches the code for the embed's kind of figure, if it is a figure.
 async fn fetch_figure(url_options: UrlOptions) -> Result<(), Missing> {
     match (url_options.is_figure, url_options.view) {
         (false, _) => Ok(()),
         (true, Some(EmbedView::Sequence)) => parts::load_with_retries(open_sequence_figure).await,
+        (true, Some(EmbedView::Timeline | EmbedView::DiagramAndTimeline)) => {
+            parts::load_with_retries(open_timeline_figure).await
+        }
         (true, _) => parts::load_with_retries(open_figure).await,
     }
 }

@@ -85,7 +85,7 @@ const READ_ONLY_FUNCTIONS: Hosted = Hosted {
     },
     render_sequence_view: |_| Html::default(),
     render_action_markers: |_| Html::default(),
-    render_timeline_outcomes: crate::timeline::outcomes::render_outcome_rows,
+    render_timeline_outcomes: |props| (figure::timeline_functions().render_outcome_rows)(props),
     caption_for_frame: |_, _, _, _| Default::default(),
     apply_topology_gesture: |_, _| {},
     render_context_menu: |_, _| Html::default(),

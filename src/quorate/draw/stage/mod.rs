@@ -81,10 +81,11 @@ static SEQUENCE_PAINTER: LazyTable<SequencePainter> = LazyTable::empty();
 #[doc(hidden)]
 pub fn fill() {
     SEQUENCE_PAINTER.register();
+    crate::tell::register_outage_causes();
     register_scene_painters();
 }
 
-/// Like [`fill`], but without the Sequence view.
+/// Like [`fill`], but without the Sequence view and the causes of outages.
 #[doc(hidden)]
 pub fn register_scene_painters() {
     LAZY_PAINTERS.register();
