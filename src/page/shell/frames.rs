@@ -62,15 +62,7 @@ impl FrameLoop {
         self.pending_frame = None;
         let (elapsed, start) = (self.last_frame.map_or(0.0, |last| now - last), dom::now_ms());
         let is_awaited = host.read(|session| session.scenario().has_script() && !session.playback().playing);
-        // Background work, such as finding the cause of an edit's effect, must not delay the picture of that edit.
-        let is_ready = |session: &Session| !session.playback().playing && session.computing().is_none();
-        let budget = if has_acted && host.read(is_ready) {
-            0.0
-        } else if is_awaited {
-            SCRIPT_BUDGET_MS
-        } else {
-            COMPUTE_BUDGET_MS
-        };
+        let budget = if is_awaited { SCRIPT_BUDGET_MS } else { COMPUTE_BUDGET_MS };
         let changed = host.tick(elapsed, || dom::now_ms() - start < budget);
         self.panels_dirty |= changed.any();
         host.paint();

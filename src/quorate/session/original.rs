@@ -383,10 +383,12 @@ fn update_comparisons(session: &mut Session, in_time: &mut dyn FnMut() -> bool) 
         let mut original = session.take_original(side);
         let result =
             original.as_mut().and_then(|original| session.compare_with_original(side, original, in_time));
+        let known = session.comparisons.results[side as usize].as_ref();
+        session.changed.progress |= known.map(Rc::as_ptr) != result.as_ref().map(Rc::as_ptr);
         (session.comparisons.baseline_runs[side as usize], session.comparisons.results[side as usize]) =
             (original, result);
     }
-    session.changed.progress = true;
+    session.changed.progress |= !session.comparisons.has_work();
     if session.computing().is_some() || session.comparisons.is_computing_original() {
         return;
     }
