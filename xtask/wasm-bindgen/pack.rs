@@ -11,6 +11,10 @@ use crate::merge;
 
 /// The most files that are left. With fewer, a part fetches more code that it does not need.
 const FILES_MAX: usize = 60;
+/// Almost every embed loads two of these parts, but only one of the protocols.
+const COMMON_PARTS: [&str; 3] = ["player", "figure", "editing"];
+/// The additional weight of the bytes that a common part fetches in vain.
+const COMMON_PART_WEIGHT: u32 = 12;
 
 /// The names of the files that each part needs.
 pub type Needed = BTreeMap<String, Vec<String>>;
@@ -27,9 +31,11 @@ struct Pack {
 }
 
 impl Pack {
-    /// The bytes that the parts of another pack would fetch in vain if it were joined with this one.
-    fn waste_for(&self, other: &Self) -> u64 {
-        self.bytes * u64::from((other.parts & !self.parts).count_ones())
+    /// The bytes that the parts of another pack would fetch in vain if it were joined with this one. `common` has the
+    /// bits of [`COMMON_PARTS`].
+    fn waste_for(&self, other: &Self, common: u64) -> u64 {
+        let parts = other.parts & !self.parts;
+        self.bytes * u64::from(parts.count_ones() + COMMON_PART_WEIGHT * (parts & common).count_ones())
     }
 }
 
@@ -48,8 +54,10 @@ pub fn pack(folder: &Path, needed: HashMap<String, Vec<String>>) -> Result<Neede
         let entry = name.starts_with("split_").then(|| name.clone());
         packs.push(Pack { files: vec![(bytes, name)], bytes, parts, entry });
     }
+    let common = needed.keys().enumerate().filter(|(_, name)| COMMON_PARTS.contains(&name.as_str()));
+    let common = common.fold(0, |bits, (part, _)| bits | 1 << part);
     while packs.len() > FILES_MAX {
-        join_cheapest(&mut packs);
+        join_cheapest(&mut packs, common);
     }
     for Pack { mut files, parts, entry, .. } in packs {
         files.sort_by_key(|(bytes, _)| Reverse(*bytes));
@@ -67,11 +75,11 @@ pub fn pack(folder: &Path, needed: HashMap<String, Vec<String>>) -> Result<Neede
 }
 
 /// Joins the two packs for which that wastes least.
-fn join_cheapest(packs: &mut Vec<Pack>) {
+fn join_cheapest(packs: &mut Vec<Pack>, common: u64) {
     let mut best = (u64::MAX, 0, 0);
     for (second, other) in packs.iter().enumerate() {
         for (first, one) in packs[..second].iter().enumerate() {
-            let waste = one.waste_for(other) + other.waste_for(one);
+            let waste = one.waste_for(other, common) + other.waste_for(one, common);
             if waste < best.0 && (one.entry.is_none() || other.entry.is_none()) {
                 best = (waste, first, second);
             }

@@ -467,6 +467,7 @@ impl Bdd {
                 open.push((decision.if_present, set.or(NodeSet::only(decision.node))));
             }
         }
+        // Embeds download this code, and the standard sort would add 40 KB for this key.
         found.compact_sort_by_key(quorum_sort_key);
         found
     }

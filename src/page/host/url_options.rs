@@ -60,7 +60,7 @@ pub(crate) struct UrlOptions {
 }
 
 impl UrlOptions {
-    pub(super) fn from_current_url() -> Self {
+    pub(crate) fn from_current_url() -> Self {
         let query = query_params();
         let get = |name: &str| query.as_ref().and_then(|query| query.get(name)).unwrap_or_default();
         let fragment = dom::url_fragment();

@@ -78,8 +78,14 @@ pub(crate) async fn open_from_url(url_options: UrlOptions, lang: Lang) -> Result
     // Starts at once, so that it is fetched together with the protocol.
     spawn_local(async move { _ = fetch_figure(url_options).await });
     let opened = open_session(url_options, lang).await?;
-    fetch_figure(url_options).await.map_err(|_| OpenError::Download(NOT_FETCHED))?;
-    Ok(opened)
+    // The parent page may choose another view during a download.
+    loop {
+        let current = UrlOptions::from_current_url();
+        fetch_figure(current).await.map_err(|_| OpenError::Download(NOT_FETCHED))?;
+        if current == UrlOptions::from_current_url() {
+            return Ok(opened);
+        }
+    }
 }
 
 async fn open_session(url_options: UrlOptions, lang: Lang) -> Result<InitialSession, OpenError> {

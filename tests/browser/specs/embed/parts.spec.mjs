@@ -34,11 +34,11 @@ test("a figure fetches only its protocol and the code for figures", async ({ pag
   await page.goto(`./?embed&vary=weights[0]=1..3${linkTo({ version: 1, protocol: "abd" })}`);
   await page.locator("input[type=range]").press("ArrowRight");
   await expect(page.locator("main.figure:not([aria-busy=true])")).toBeVisible();
-  // The code that both kinds of figure share may be packed into the file of either.
+  // The code that the kinds of figure share may be packed into the file of any.
   expect(parts().filter((name) => !name.endsWith("figure"))).toEqual(["Abd"]);
 });
 
-test("only a figure of the Sequence view fetches the sequence diagram", async ({ page }) => {
+test("a figure fetches the timeline and the sequence diagram only if it shows them", async ({ page }) => {
   const files = new Set();
   page.on("request", (request) => request.url().endsWith(".wasm") && files.add(request.url()));
   const countAfter = async (view) => {
@@ -46,7 +46,18 @@ test("only a figure of the Sequence view fetches the sequence diagram", async ({
     await expect(page.locator("main.figure:not([aria-busy=true])")).toBeVisible();
     return files.size;
   };
-  expect(await countAfter("stage")).toBeLessThan(await countAfter("sequence"));
+  expect(await countAfter("stage")).toBeLessThan(await countAfter("lanes"));
+  await expect(page.locator(".outcomes .request").first()).toBeAttached();
+  expect(files.size).toBeLessThan(await countAfter("sequence"));
+});
+
+test("a figure shows the view that is chosen while it loads", async ({ page }) => {
+  await page.route("**/split_Abd.wasm", async (route) => {
+    await page.evaluate(() => (location.hash = "scenario=abd/write-back&open=lanes"));
+    await route.continue();
+  });
+  await page.goto("./?embed&vary=weights[0]=1..3#scenario=abd/write-back&open=stage");
+  await expect(page.locator("main.figure:not([aria-busy=true]) .glance")).toBeVisible();
 });
 
 test("further protocols are fetched when they are opened, and all of them to suggest a name", async ({ page, article }) => {
