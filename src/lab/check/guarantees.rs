@@ -174,6 +174,18 @@ impl ClientSession {
         self.own_versions.update_if_newer(observed, by);
         self.observations.push(observed);
     }
+
+    /// Returns the oldest versions that a read of `key` may return if the client invokes it now.
+    fn lower_bounds(&self, key: Key) -> ReadLowerBounds {
+        let of_writer = self.last_read_per_writer.range((key, ClientId(0))..=(key, ClientId(u16::MAX)));
+        ReadLowerBounds {
+            last_own_write: self.own_versions.get(VersionAccess::Wrote, key),
+            last_own_read: self.own_versions.get(VersionAccess::Read, key),
+            inherited_write: self.inherited_versions.get(VersionAccess::Wrote, key),
+            inherited_read: self.inherited_versions.get(VersionAccess::Read, key),
+            last_read_per_writer: of_writer.map(|((_, writer), known)| (*writer, *known)).collect(),
+        }
+    }
 }
 
 /// The oldest versions that a read may return, captured when the read is invoked.
@@ -242,11 +254,10 @@ impl Register {
     }
 }
 
-/// The state of a single pass over a history.
+/// The state of a single pass over a history. Without `SESSIONS`, it computes only staleness and does not track what
+/// each client has seen. This is a constant so that embeds, which need only staleness, do not download the rest.
 #[derive(Default)]
-struct HistoryScan {
-    /// Whether to compute only staleness and skip tracking what each client has seen.
-    staleness_only: bool,
+struct HistoryScan<const SESSIONS: bool> {
     registers: BTreeMap<Key, Register>,
     clients: BTreeMap<ClientId, ClientSession>,
     /// The invocation time and lower bounds of each pending read.
@@ -254,10 +265,24 @@ struct HistoryScan {
     pending_writes: BTreeMap<u32, (Key, u32)>,
 }
 
-impl HistoryScan {
+impl<const SESSIONS: bool> HistoryScan<SESSIONS> {
+    /// Processes an event. Returns the staleness and the violations of the read that it completes, if any.
+    fn on_event(
+        &mut self,
+        (number, Event { at, place, is_return }): (usize, Event),
+        operations: &[Operation],
+    ) -> Option<(Staleness, Vec<RawViolation>)> {
+        let (now, operation) = ((Time(at), number), &operations[place as usize]);
+        if let Some((_, _, outcome)) = operation.returned.filter(|_| is_return) {
+            return self.on_return(place, operation, now, outcome);
+        }
+        self.on_invoke(place, operation, now);
+        None
+    }
+
     fn on_invoke(&mut self, op_index: u32, operation: &Operation, invoked_at: EventTimestamp) {
         let id = operation.command.request.client;
-        let client = self.clients.entry(id).or_default();
+        let client = SESSIONS.then(|| &*self.clients.entry(id).or_default());
         match operation.command.op {
             Op::Noop
             | Op::ReadAt { .. }
@@ -271,15 +296,7 @@ impl HistoryScan {
             | Op::Tree(_) => {}
             Op::Read { key } => {
                 self.registers.entry(key).or_default();
-                let of_writer =
-                    client.last_read_per_writer.range((key, ClientId(0))..=(key, ClientId(u16::MAX)));
-                let bounds = ReadLowerBounds {
-                    last_own_write: client.own_versions.get(VersionAccess::Wrote, key),
-                    last_own_read: client.own_versions.get(VersionAccess::Read, key),
-                    inherited_write: client.inherited_versions.get(VersionAccess::Wrote, key),
-                    inherited_read: client.inherited_versions.get(VersionAccess::Read, key),
-                    last_read_per_writer: of_writer.map(|((_, writer), known)| (*writer, *known)).collect(),
-                };
+                let bounds = client.map(|client| client.lower_bounds(key)).unwrap_or_default();
                 self.pending_reads.insert(op_index, (invoked_at, bounds));
             }
             Op::Write { key, value } | Op::Cas { key, value, .. } => {
@@ -287,7 +304,7 @@ impl HistoryScan {
                 let number = register.versions.len() as u32;
                 register.version_by_value.entry(value).or_insert(number);
                 register.unconfirmed_versions.push(number);
-                let prior_observation_count = client.observations.len();
+                let prior_observation_count = client.map_or(0, |client| client.observations.len());
                 register.versions.push(Version {
                     op_index,
                     client: id,
@@ -313,7 +330,7 @@ impl HistoryScan {
                 let (key, number) = self.pending_writes.remove(&index)?;
                 let register = self.registers.get_mut(&key)?;
                 register.confirm_version(number, at);
-                if !self.staleness_only {
+                if SESSIONS {
                     self.clients
                         .entry(id)
                         .or_default()
@@ -337,8 +354,8 @@ impl HistoryScan {
                 // The freshest of the siblings counts.
                 let freshest = each.min_by_key(|staleness| (staleness.versions, staleness.behind));
                 let staleness = freshest.unwrap_or_else(|| register.staleness(index, called, None));
-                let violations =
-                    CompletedRead { returned_versions: &seen, lower_bounds }.find_violations(register);
+                let read = CompletedRead { returned_versions: &seen, lower_bounds };
+                let violations = if SESSIONS { read.find_violations(register) } else { Vec::new() };
                 for seen in &seen {
                     register.confirm_version(*seen, at);
                 }
@@ -369,7 +386,7 @@ impl HistoryScan {
 
     /// Records that a client has read a version.
     fn record_read(&mut self, id: ClientId, key: Key, seen: u32, index: u32) {
-        let Some(register) = self.registers.get(&key).filter(|_| !self.staleness_only) else { return };
+        let Some(register) = self.registers.get(&key).filter(|_| SESSIONS) else { return };
         let Version { client: writer, prior_observation_count, .. } = register.versions[seen as usize];
         let client = self.clients.entry(id).or_default();
         client.record_observation((VersionAccess::Read, key, seen), index);
@@ -498,17 +515,27 @@ impl Staleness {
     /// faster.
     #[must_use]
     pub fn of(operations: &[Operation], until: Time) -> Vec<Self> {
-        let mut checker = SessionGuaranteeChecker::new(operations, until);
-        checker.scan.staleness_only = true;
-        checker.advance(operations, usize::MAX).unwrap_or_default().reads
+        let mut scan = HistoryScan::<false>::default();
+        events_until(operations, until)
+            .filter_map(|event| Some(scan.on_event(event, operations)?.0))
+            .collect()
     }
+}
+
+/// Invocations and returns, with their event numbers.
+type NumberedEvents = std::iter::Enumerate<std::vec::IntoIter<Event>>;
+
+fn events_until(operations: &[Operation], until: Time) -> NumberedEvents {
+    let mut events = events(operations);
+    events.truncate(events.partition_point(|event| event.at <= until.0));
+    events.into_iter().enumerate()
 }
 
 /// An incremental version of [`SessionGuaranteeReport::of`], for computing the result in time slices.
 pub struct SessionGuaranteeChecker {
-    /// The remaining invocations and returns, with their event numbers.
-    events: std::iter::Enumerate<std::vec::IntoIter<Event>>,
-    scan: HistoryScan,
+    /// The events that remain to be processed.
+    events: NumberedEvents,
+    scan: HistoryScan<true>,
     report: SessionGuaranteeReport,
 }
 
@@ -516,10 +543,8 @@ impl SessionGuaranteeChecker {
     /// Creates a checker for the history up to time `until`.
     #[must_use]
     pub fn new(operations: &[Operation], until: Time) -> Self {
-        let mut events = events(operations);
-        events.truncate(events.partition_point(|event| event.at <= until.0));
         Self {
-            events: events.into_iter().enumerate(),
+            events: events_until(operations, until),
             scan: HistoryScan::default(),
             report: SessionGuaranteeReport::default(),
         }
@@ -533,9 +558,9 @@ impl SessionGuaranteeChecker {
             let Operation { command, called, returned, .. } = operations[place as usize];
             ClientOperation { command, called, returned: returned.map(|(at, _, outcome)| (at, outcome)) }
         };
-        let mut answered = |scan: &mut HistoryScan, (at, place, outcome): (EventTimestamp, u32, Outcome)| {
-            let operation = &operations[place as usize];
-            let Some((staleness, found)) = scan.on_return(place, operation, at, outcome) else { return };
+        for event in events.by_ref().take(most) {
+            let Some((staleness, found)) = scan.on_event(event, operations) else { continue };
+            let (place, operation) = (staleness.read, &operations[staleness.read as usize]);
             report.reads.push(staleness);
             for (guarantee, version, by) in found {
                 let key = operation.command.op.key();
@@ -555,13 +580,6 @@ impl SessionGuaranteeChecker {
                 others.sort_unstable();
                 others.dedup();
                 report.lapses.push(GuaranteeViolation { guarantee, read: place, others, witness });
-            }
-        };
-        for (number, Event { at, place, is_return }) in events.by_ref().take(most) {
-            let (now, operation) = ((Time(at), number), &operations[place as usize]);
-            match operation.returned {
-                Some((_, _, outcome)) if is_return => answered(scan, (now, place, outcome)),
-                Some(_) | None => scan.on_invoke(place, operation, now),
             }
         }
         (events.len() == 0).then(|| std::mem::take(report))

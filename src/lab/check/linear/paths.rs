@@ -78,7 +78,8 @@ impl LinearizationTree {
         }
         // Operations at the same position can be sorted by invocation time without violating real-time order.
         let by_call = |operations: &mut Vec<u32>| {
-            operations.sort_by_key(|operation| (calls[*operation as usize].called, *operation));
+            operations.sort_unstable();
+            operations.sort_by_cached_key(|operation| calls[*operation as usize].called);
         };
         let mut order = around.remove(&Self::ROOT).map(|(_, mut after)| {
             by_call(&mut after);
