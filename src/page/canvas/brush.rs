@@ -7,13 +7,21 @@ use web_sys::CanvasRenderingContext2d;
 
 /// A canvas context and the colour palette to draw with.
 pub(crate) struct CanvasPen<'a> {
-    pub(crate) canvas: &'a CanvasRenderingContext2d,
-    pub(crate) palette: &'a Palette,
+    canvas: &'a CanvasRenderingContext2d,
+    palette: &'a Palette,
+    /// The font size that this pen set last. Setting a font is slow, because the browser first updates its styles.
+    font_size: Option<f64>,
 }
 
-impl CanvasPen<'_> {
-    fn set_font_size(&self, size: f64) {
-        self.canvas.set_font(&format!("600 {size}px {}", self.palette.sans_font_family));
+impl<'a> CanvasPen<'a> {
+    pub(crate) const fn new(canvas: &'a CanvasRenderingContext2d, palette: &'a Palette) -> Self {
+        Self { canvas, palette, font_size: None }
+    }
+
+    fn set_font_size(&mut self, size: f64) {
+        if self.font_size.replace(size) != Some(size) {
+            self.canvas.set_font(&format!("600 {size}px {}", self.palette.sans_font_family));
+        }
     }
 }
 

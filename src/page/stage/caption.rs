@@ -2,7 +2,8 @@
 
 use super::caption_links::render_linked_caption;
 use super::diagram_state::run_on_side;
-use crate::host::Host;
+use crate::host::sliced::run_cache_key;
+use crate::host::{ByAddress, Host};
 use crate::platform::dom;
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
@@ -116,12 +117,31 @@ impl CaptionState {
             CaptionKind::Gathering => "pic-caption gathering",
             CaptionKind::Broken => "pic-caption broken",
         };
+        let lab = run_on_side(session, side);
+        let moment =
+            (ByAddress(Rc::clone(lab.scenario())), run_cache_key(session, lab.run()), lab.frame().event);
         html! {
             <div class={classes!(class, is_fresh.then_some("intro"))} role="status" aria-live="polite" aria-atomic="true">
-                <p>{ render_linked_caption(text, run_on_side(session, side), lang) }</p>
+                <LinkedCaption host={host.clone()} text={text.clone()} {side} {lang} {moment} />
                 <small>{ host.apply_names(small) }</small>
                 <strong class="pic-alert">{ alert.as_deref().map(|text| host.apply_names(text)) }</strong>
             </div>
         }
     }
+}
+
+#[derive(PartialEq, Properties)]
+struct LinkedCaptionProps {
+    host: Host,
+    text: String,
+    side: Side,
+    lang: Lang,
+    /// The scenario, the run and the event, which determine the names and colours of the links.
+    moment: (ByAddress, (usize, u64, bool), u32),
+}
+
+/// The caption's sentence. It is a component so that most renders skip it, as linking it builds a whole scene.
+#[component]
+fn LinkedCaption(LinkedCaptionProps { host, text, side, lang, .. }: &LinkedCaptionProps) -> Html {
+    html! { <p>{ host.read(|session| render_linked_caption(text, run_on_side(session, *side), *lang)) }</p> }
 }

@@ -306,7 +306,7 @@ impl DiagramState {
             surface.resize_and_clear(self.size.0, self.size.1);
             let _ = surface.context.scale(zoom, zoom);
             self.diagram.paint(
-                &mut CanvasPen { canvas: &surface.context, palette: &self.palette },
+                &mut CanvasPen::new(&surface.context, &self.palette),
                 &sight,
                 self.prefers_reduced_motion,
             );

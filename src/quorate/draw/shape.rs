@@ -65,11 +65,39 @@ impl Shape {
 /// Formats a coordinate, rounded to a tenth of a pixel.
 #[must_use]
 pub fn round(value: f64) -> String {
-    // Formatting integers is many times faster than formatting floats.
+    let mut text = String::with_capacity(8);
+    push_rounded(&mut text, value);
+    text
+}
+
+/// Appends a coordinate as [`round`] formats it. A drawing has thousands, and `format!` is several times slower.
+pub(super) fn push_rounded(text: &mut String, value: f64) {
     let tenths = (value * 10.0).round() as i64;
-    let (sign, size) = (if tenths < 0 { "-" } else { "" }, tenths.unsigned_abs());
-    match size % 10 {
-        0 => (tenths / 10).to_string(),
-        tenth => format!("{sign}{}.{tenth}", size / 10),
+    let (whole, tenth) = (tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);
+    if tenths < 0 {
+        text.push('-');
+    }
+    push_digits(text, whole);
+    if tenth > 0 {
+        text.push('.');
+        push_digits(text, tenth);
+    }
+}
+
+fn push_digits(text: &mut String, number: u64) {
+    if number >= 10 {
+        push_digits(text, number / 10);
+    }
+    text.push(char::from(b'0' + (number % 10) as u8));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::round;
+
+    #[test]
+    fn a_coordinate_has_at_most_one_decimal() {
+        let values = [0.0, -0.04, -0.05, 7.0, 9.96, 100.25, -1020.5];
+        assert_eq!(values.map(round), ["0", "0", "-0.1", "7", "10", "100.3", "-1020.5"]);
     }
 }

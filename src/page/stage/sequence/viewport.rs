@@ -8,6 +8,7 @@ use quorate::draw::{Clocks, DiagramInput, Drawing, SequenceDrawing, TapTarget};
 use quorate::model::{Lang, NodeSet, Time};
 use quorate::session::Session;
 use quorate::sim::MessageName;
+use std::ops::Range;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::{MouseEvent, NodeRef};
@@ -17,6 +18,8 @@ use yew::{MouseEvent, NodeRef};
 const RELAYOUT_INTERVAL_MIN: (f64, f64) = (80.0, 4.0);
 /// A scroll position within this distance of an end counts as being at that end.
 const SCROLL_TOLERANCE_PX: f64 = 2.0;
+/// How much is drawn before the viewport during playback.
+const HIDDEN_MARGIN_PX: f64 = 50.0;
 /// The space left for the heading of a round of messages when the view scrolls to that round.
 const ROUND_HEADING_PX: f64 = 60.0;
 
@@ -47,8 +50,8 @@ pub(super) struct SequenceViewport {
     /// The height that the whole sequence diagram needed when it was first laid out at the viewport's current width.
     pub(super) initial_height_px: i32,
     cached_layout: Option<(LayoutInputs, SequenceDrawing)>,
-    /// The scroll position (in viewport lengths) and the selected message for which `drawing` was made.
-    drawing_cache_key: Option<(i32, Option<MessageName>)>,
+    /// The range in px and the selected message for which `drawing` was made.
+    drawing_cache_key: Option<(Range<f64>, Option<MessageName>)>,
     /// The first trace record to lay out, or `None` while the view follows the playhead.
     first_record: Option<usize>,
     /// The desired scroll offset along the time axis, in px. It is written to the DOM after each render.
@@ -187,7 +190,7 @@ impl SequenceViewport {
             self.throttled_until_ms = dom::now_ms()
                 + RELAYOUT_INTERVAL_MIN.0.max(RELAYOUT_INTERVAL_MIN.1 * (dom::now_ms() - began));
         }
-        let (viewport, end) = self.scroll_extent();
+        let (_, end) = self.scroll_extent();
         self.scroll_position =
             if self.follows_playhead() { end } else { self.scroll_position.clamp(0.0, end) };
         // A round that is longer than the viewport is shown from its start.
@@ -199,11 +202,20 @@ impl SequenceViewport {
         });
         (self.first_record, self.scroll_position) =
             from_start.unwrap_or((self.first_record, self.scroll_position));
-        let wanted = (self.scroll_page_index(), sight.message);
-        if let Some(sequence) = self.sequence().filter(|_| self.drawing_cache_key != Some(wanted)) {
-            let page = f64::from(wanted.0);
-            self.drawing = sequence.draw(&sight, (page - 1.0) * viewport..(page + 2.5) * viewport);
+        let wanted = (self.range_to_draw(is_playing), sight.message);
+        if let Some(sequence) = self.sequence().filter(|_| self.drawing_cache_key.as_ref() != Some(&wanted)) {
+            self.drawing = sequence.draw(&sight, wanted.0.clone());
             self.drawing_cache_key = Some(wanted);
+        }
+    }
+
+    /// Returns the range of the time axis to draw, in px. It extends beyond the viewport so that scrolling shows no
+    /// gap, except while the view follows the playback, which replaces the drawing several times a second.
+    fn range_to_draw(&self, is_playing: bool) -> Range<f64> {
+        let (viewport, page) = (self.scroll_extent().0, f64::from(self.scroll_page_index()));
+        match is_playing && self.follows_playhead() {
+            true => self.scroll_position - HIDDEN_MARGIN_PX..f64::MAX,
+            false => (page - 1.0) * viewport..(page + 2.5) * viewport,
         }
     }
 

@@ -1,6 +1,7 @@
 //! Drawing primitives: text, rectangles, lines and chips (small rounded labels).
 
-use crate::draw::{Shape, round};
+use crate::draw::Shape;
+use crate::draw::shape::push_rounded;
 use crate::view::scene::geometry::{FONT_SIZE_MIN, Point, Rect, direction, ellipsize, estimate_text_width};
 use crate::view::scene::wording::{ChipFill, FormattedChip};
 
@@ -26,10 +27,14 @@ pub(super) fn rect(class: impl Into<String>, area: &Rect, corner: f64) -> Shape 
 
 /// Returns the SVG path data for straight lines through the points.
 pub(super) fn polyline_path(points: impl IntoIterator<Item = Point>) -> String {
-    let step = |(place, (x, y)): (usize, Point)| {
-        format!("{}{} {}", if place == 0 { 'M' } else { 'L' }, round(x), round(y))
-    };
-    points.into_iter().enumerate().map(step).collect()
+    let mut path = String::new();
+    for (x, y) in points {
+        path.push(if path.is_empty() { 'M' } else { 'L' });
+        push_rounded(&mut path, x);
+        path.push(' ');
+        push_rounded(&mut path, y);
+    }
+    path
 }
 
 /// Returns the three corners of the head of an arrow from `from` to `to`.
