@@ -68,8 +68,8 @@ pub fn post_build(project: &Project) -> XtaskResult {
     serve::add_book_to_staging(&staging)
 }
 
-/// Adds preload links for the wasm parts that Trunk.toml lists in `<!-- parts: NAME… -->`, so that they download
-/// together with the main file.
+/// Replaces `<!-- parts: NAME… -->` in index.html with preload links for those wasm parts, so that they download
+/// together with the main file. The comment is in the template of the first picture, which an embed does not use.
 fn preload_parts(staging: &Path) -> XtaskResult {
     let Some(list) =
         list_files(&staging.join("snippets")).into_iter().find(|path| path.ends_with(PARTS_MANIFEST_FILE))
@@ -83,11 +83,14 @@ fn preload_parts(staging: &Path) -> XtaskResult {
     let Some((before, (names, after))) =
         page.split_once("<!-- parts:").and_then(|(before, rest)| Some((before, rest.split_once("-->")?)))
     else {
-        return Err(XtaskError::new("The page does not list the parts to preload. See Trunk.toml."));
+        return Err(XtaskError::new("The page does not list the parts to preload. See index.html."));
     };
     let folder = list.parent().and_then(|folder| folder.strip_prefix(staging).ok()).unwrap_or(&list);
-    let links = preload_links(&folder.display().to_string().replace('\\', "/"), names, &manifest)?;
-    fs::write(&index, [before, &links, after].concat()).map_err(XtaskError::io("Cannot write index.html"))
+    let folder = folder.display().to_string().replace('\\', "/");
+    let links = preload_links(&folder, names, &manifest)?;
+    let loader = format!(r#"<link rel="modulepreload" href="./{folder}/load.js" crossorigin></head>"#);
+    let before = before.replacen("</head>", &loader, 1);
+    fs::write(&index, [&before, &links, after].concat()).map_err(XtaskError::io("Cannot write index.html"))
 }
 
 /// Returns the `<link>` tags that preload the files for the given split points. `manifest` has one line per split
@@ -96,14 +99,11 @@ fn preload_links(folder: &str, points: &str, manifest: &str) -> XtaskResult<Stri
     let mut files = BTreeSet::new();
     for point in points.split_whitespace() {
         let line = manifest.lines().find_map(|line| line.strip_prefix(point)?.strip_prefix(':'));
-        let line = line.ok_or_else(|| XtaskError::new(format!("Trunk.toml: there is no part `{point}`.")))?;
+        let line = line.ok_or_else(|| XtaskError::new(format!("index.html: there is no part `{point}`.")))?;
         files.extend(line.split_whitespace());
     }
-    let parts = files
-        .iter()
-        .map(|file| format!(r#"<link rel="preload" href="./{folder}/{file}.wasm" as="fetch" crossorigin>"#));
-    let loader = format!(r#"<link rel="modulepreload" href="./{folder}/load.js" crossorigin>"#);
-    Ok(std::iter::once(loader).chain(parts).collect())
+    let link = |file| format!(r#"<link rel="preload" href="./{folder}/{file}.wasm" as="fetch" crossorigin>"#);
+    Ok(files.into_iter().map(link).collect())
 }
 
 /// Reads a file into a string.
@@ -171,7 +171,7 @@ mod tests {
         let both = links(" rest work ").expect("known parts");
         assert_eq!(both.matches("chunk_3.wasm").count(), 1, "{both}");
         assert_eq!(both.matches("as=\"fetch\"").count(), 3, "{both}");
-        assert_eq!(links(" ").expect("none").matches("<link").count(), 1);
+        assert_eq!(links(" ").expect("none"), "");
         assert!(links("wor").is_err());
     }
 }

@@ -10,11 +10,10 @@ use anyhow::{Result, ensure};
 use crate::merge;
 
 /// The most files that are left. With fewer, a part fetches more code that it does not need.
-const FILES_MAX: usize = 60;
-/// Almost every embed loads two of these parts, but only one of the protocols.
-const COMMON_PARTS: [&str; 3] = ["player", "figure", "editing"];
-/// The additional weight of the bytes that a common part fetches in vain.
-const COMMON_PART_WEIGHT: u32 = 12;
+const FILES_MAX: usize = 80;
+/// How much more it matters than for other parts if these fetch bytes in vain. The first picture waits for `sandbox`.
+/// Almost every embed loads two of the others, but only one of the protocols.
+const EXTRA_WEIGHTS: [(&str, u64); 4] = [("sandbox", 500), ("player", 12), ("figure", 12), ("editing", 12)];
 
 /// The names of the files that each part needs.
 pub type Needed = BTreeMap<String, Vec<String>>;
@@ -31,18 +30,22 @@ struct Pack {
 }
 
 impl Pack {
-    /// The bytes that the parts of another pack would fetch in vain if it were joined with this one. `common` has the
-    /// bits of [`COMMON_PARTS`].
-    fn waste_for(&self, other: &Self, common: u64) -> u64 {
+    /// The bytes that the parts of another pack would fetch in vain if it were joined with this one. `weights` has the
+    /// bit and the extra weight of each part in [`EXTRA_WEIGHTS`].
+    fn waste_for(&self, other: &Self, weights: &[(u64, u64)]) -> u64 {
         let parts = other.parts & !self.parts;
-        self.bytes * u64::from(parts.count_ones() + COMMON_PART_WEIGHT * (parts & common).count_ones())
+        let mut weight = u64::from(parts.count_ones());
+        for (bit, extra) in weights {
+            weight += if parts & bit == 0 { 0 } else { *extra };
+        }
+        self.bytes * weight
     }
 }
 
 /// Merges the files in a folder, and returns which of the new files each part needs.
 pub fn pack(folder: &Path, needed: HashMap<String, Vec<String>>) -> Result<Needed> {
     let mut needed: Needed = needed.into_iter().collect();
-    ensure!(needed.len() <= FILES_MAX, "there are too many parts");
+    ensure!(needed.len() <= u64::BITS as usize, "there are too many parts");
     let path = |name: &str| folder.join(format!("{name}.wasm"));
     let mut users = BTreeMap::<String, u64>::new();
     for (part, files) in needed.values_mut().enumerate() {
@@ -54,10 +57,10 @@ pub fn pack(folder: &Path, needed: HashMap<String, Vec<String>>) -> Result<Neede
         let entry = name.starts_with("split_").then(|| name.clone());
         packs.push(Pack { files: vec![(bytes, name)], bytes, parts, entry });
     }
-    let common = needed.keys().enumerate().filter(|(_, name)| COMMON_PARTS.contains(&name.as_str()));
-    let common = common.fold(0, |bits, (part, _)| bits | 1 << part);
+    let bit = |name: &str| needed.keys().position(|part| part == name).map_or(0, |part| 1 << part);
+    let weights = EXTRA_WEIGHTS.map(|(name, extra)| (bit(name), extra));
     while packs.len() > FILES_MAX {
-        join_cheapest(&mut packs, common);
+        join_cheapest(&mut packs, &weights);
     }
     for Pack { mut files, parts, entry, .. } in packs {
         files.sort_by_key(|(bytes, _)| Reverse(*bytes));
@@ -75,11 +78,11 @@ pub fn pack(folder: &Path, needed: HashMap<String, Vec<String>>) -> Result<Neede
 }
 
 /// Joins the two packs for which that wastes least.
-fn join_cheapest(packs: &mut Vec<Pack>, common: u64) {
+fn join_cheapest(packs: &mut Vec<Pack>, weights: &[(u64, u64)]) {
     let mut best = (u64::MAX, 0, 0);
     for (second, other) in packs.iter().enumerate() {
         for (first, one) in packs[..second].iter().enumerate() {
-            let waste = one.waste_for(other, common) + other.waste_for(one, common);
+            let waste = one.waste_for(other, weights) + other.waste_for(one, weights);
             if waste < best.0 && (one.entry.is_none() || other.entry.is_none()) {
                 best = (waste, first, second);
             }

@@ -9,9 +9,11 @@
 //!
 //! | Part | Contents | Loaded by |
 //! |---|---|---|
+//! | `sandbox` | The Watch view, and the first protocol without its scenarios | A first visit, which preloads it |
 //! | `player` | Checks, the run summary and the embedding API | Every embed |
 //! | `figure`, `sequence_figure`, `timeline_figure` | A figure's control and caption. The last two add the sequence diagram and the timeline. | An embedded figure |
-//! | `editing` | Menus, the Sequence view, goals, the outcome bar, the table of changes and the status of a live run | An embedded story |
+//! | `editing` | The Watch view, menus, goals, the outcome bar, the table of changes and the status of a live run | An embedded story |
+//! | `sequence` | The Sequence view | An embedded story that shows it |
 //! | One per protocol | The protocol, its scenarios and, if it needs one, the linearizability checker. These parts are generated from the catalogue. | An embed that runs the protocol |
 //! | `rest` | All of the above except figures, the Details view, dialogs, the state editor, real clusters and script support | The full page, which prefetches it. An embed loads it only if the player cannot open its address. |
 //!

@@ -3,8 +3,10 @@
 mod editing;
 mod listeners;
 pub(super) mod loading;
+mod narrated;
 mod player;
 mod rest;
+mod sequence;
 mod toasts;
 
 use super::address::UrlSync;
@@ -18,7 +20,7 @@ use crate::host::searches::Searches;
 use crate::host::url_options::{EmbedView, UrlOptions, is_embedded};
 use crate::host::{DialogKind, Host, InspectorTab, Page, PanelProps, ShellRequest, Theme, storage};
 use crate::platform::dom::{self, Listener, Timeout};
-use crate::watch::{PresenterOverlay, WatchView};
+use crate::watch::PresenterOverlay;
 use crate::words::{self, scenario_title};
 use listeners::add_window_listeners;
 use player::loaded_player;
@@ -46,7 +48,9 @@ pub fn run() {
                 None => abort_startup(&root, words::NOT_FETCHED),
             };
         }
-        if !opening::is_first_visit() && rest::fetch().await.is_err() {
+        let fetched =
+            if opening::is_first_visit() { narrated::fetch_sandbox().await } else { rest::fetch().await };
+        if fetched.is_err() {
             return abort_startup(&root, words::NOT_FETCHED);
         }
         match rest::full_page_functions() {
@@ -465,7 +469,7 @@ impl App {
 
     /// Renders the narrated view. `top` replaces the header in an embed, and `side` is an optional side panel.
     fn view_narrated(&self, ctx: &Context<Self>, top: Option<Html>, side: Option<Html>) -> Html {
-        let main = html! { <WatchView panel={self.panel_props()} mode={self.mode} on_mode={&self.callbacks.set_mode} /> };
+        let main = narrated::render_watch_view(self);
         self.view_page(ctx, top.unwrap_or_else(|| self.view_header()), main, side)
     }
 

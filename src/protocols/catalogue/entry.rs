@@ -133,7 +133,9 @@ impl Entry {
     }
 
     fn loaded_implementation(&self) -> Option<&ProtocolImpl> {
-        self.lazily_loaded.get().or(self.preloaded.as_ref())
+        let first =
+            || Some(&FIRST_PROTOCOL.get_if_registered()?.0).filter(|first| first.details.spec.id == self.id);
+        self.lazily_loaded.get().or(self.preloaded.as_ref()).or_else(first)
     }
 
     pub(super) fn implementation(&self) -> &ProtocolImpl {
@@ -209,6 +211,21 @@ impl FunctionTable for AddLinearizabilityCheck {
 
 pub(super) static LINEARIZABILITY_CHECK: LazyTable<AddLinearizabilityCheck> = LazyTable::empty();
 
+/// The first protocol, with only what its sandbox needs.
+struct FirstProtocol(ProtocolImpl);
+
+impl FunctionTable for FirstProtocol {
+    const TABLE: &'static Self = &Self(super::FIRST);
+}
+
+static FIRST_PROTOCOL: LazyTable<FirstProtocol> = LazyTable::empty();
+
+/// Makes the first protocol's sandbox runnable in a build with the `separate-first` feature.
+#[doc(hidden)]
+pub fn register_first_protocol() {
+    FIRST_PROTOCOL.register();
+}
+
 /// Registers the details of every protocol and the lazily loaded checks.
 pub fn fill() {
     fill_checks();
@@ -271,7 +288,7 @@ macro_rules! entries {
         };
 
         static ENTRIES: [Entry; ALL.len()] = [
-            Entry::new(if cfg!(feature = "parts") { FIRST } else { ALL[0] }, true),
+            Entry::new(if cfg!(feature = "parts") { FIRST } else { ALL[0] }, !cfg!(feature = "separate-first")),
             $(Entry::new(ProtocolImpl::of::<$crate::$folder::$type>(), !cfg!(feature = "parts"))),*
         ];
 

@@ -11,9 +11,9 @@ mod state;
 mod systems;
 
 pub use assumptions::{Assumption, TimeoutBudget};
-#[doc(hidden)]
-pub use entry::fill_checks;
 pub use entry::{Entry, PROTOCOLS, Protocols, fill, register};
+#[doc(hidden)]
+pub use entry::{fill_checks, register_first_protocol};
 pub use problems::{PROBLEMS, Problem};
 #[doc(hidden)]
 pub use sandbox::SandboxDefaults;
@@ -208,7 +208,7 @@ macro_rules! scenarios {
 }
 pub use scenarios;
 
-// The built-in protocols, in the order of the menus. The first one is part of the page's first download.
+// The built-in protocols, in the order of the menus. A first visit to the page opens the first one.
 entry::entries! {
     // One log for all.
     raft::Raft,

@@ -19,7 +19,7 @@ impl FunctionTable for Hosted {
         apply_edit: perform_intent,
         apply_topology_gesture: crate::stage::menu_actions::change_partition,
         render_context_menu: render_menu,
-        render_sequence_view: crate::stage::sequence::render_sequence_view,
+        render_sequence_view: super::sequence::render,
         render_action_markers: crate::timeline::markers::render_action_markers,
         render_timeline_outcomes: crate::timeline::outcomes::render_outcome_rows,
         render_changes_table: crate::changes::render_table,
@@ -54,6 +54,7 @@ later! {
 /// Registers the entry points of the editing code and of the story player. Only lazily loaded code may call this.
 pub(super) fn register_functions() {
     super::player::register_functions();
+    super::narrated::register_watch_view();
     quorate::status::fill();
     quorate::tell::register_outage_causes();
     EDITING_FUNCTIONS.register();

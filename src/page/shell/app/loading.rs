@@ -1,8 +1,8 @@
 //! Fetches the parts that an embed needs besides the player: its protocols and the code for a figure or a story, or
 //! else the whole rest of the page.
 
-use super::editing;
 use super::rest::{self, full_page_functions};
+use super::{editing, sequence};
 use crate::figure::{FIGURE_FUNCTIONS, SEQUENCE_FUNCTIONS, TIMELINE_FUNCTIONS};
 use crate::host::mode::PageMode;
 use crate::host::url_options::{EmbedView, UrlOptions};
@@ -12,7 +12,7 @@ use crate::shell::opening::{self, InitialSession, OpenError, ScenarioAtTime};
 use crate::words::NOT_FETCHED;
 use quorate::catalogue::{PROTOCOLS, separate, with_protocol_names};
 use quorate::model::Lang;
-use quorate::scenario::{Scenario, from_link, protocols_in_link};
+use quorate::scenario::{Scenario, View, from_link, protocols_in_link};
 use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
 
@@ -119,6 +119,13 @@ async fn load_url_scenario(url_options: UrlOptions) -> Result<Option<ScenarioAtT
     spawn_local(async { _ = editing::fetch().await });
     let found = load_fragment(&dom::url_fragment()).await?;
     editing::fetch().await?;
+    // If the story is certain to show the Sequence view, it should not stop for a download.
+    let is_staged = |(scenario, _): &ScenarioAtTime| {
+        scenario.stagings.iter().any(|staging| staging.view == View::Sequence)
+    };
+    if url_options.view == Some(EmbedView::Sequence) || found.as_ref().is_some_and(is_staged) {
+        sequence::fetch().await?;
+    }
     // These scenarios may open the state editor, which is in the `rest` part, so they are not opened here.
     let is_live = quorate::scenario::is_live_link(&dom::url_fragment());
     Ok(found.filter(|(scenario, _)| scenario.state.is_empty() && !(is_live && scenario.has_starting_state())))

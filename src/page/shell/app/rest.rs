@@ -99,7 +99,7 @@ later! {
     rest: fn open() -> fn() {
         // `fetch` is part of the initial download, so it must not reference the tables directly.
         || {
-            super::editing::register_functions();
+            super::sequence::register_functions();
             quorate::catalogue::fill();
             quorate::draw::fill();
             quorate::scenario::register_readers();

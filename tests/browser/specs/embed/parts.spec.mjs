@@ -1,15 +1,20 @@
 // An embed fetches the player and its own protocol, and the rest of the page only if it needs that.
 
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { frameOf, run, test } from "../../support/article.mjs";
 import { expect } from "../../support/page.mjs";
+import { DIST, SUB_PATH } from "../../support/server.mjs";
 import { linkTo, node, traceAfter, traceOf } from "../../support/steps.mjs";
 
-/** Returns a function that lists the parts requested from now on, besides the player. */
+/** The code that other parts share with these may be packed into their files. */
+const SHARED_PARTS = ["player", "sandbox"];
+
+/** Returns a function that lists the parts requested from now on, besides the shared ones. */
 function watchParts(page) {
   const names = [];
   page.on("request", (request) => names.push(request.url().match(/split_(\w+)\.wasm$/)?.[1]));
-  return () => names.filter((name) => name && name !== "player").sort();
+  return () => names.filter((name) => name && !SHARED_PARTS.includes(name)).sort();
 }
 
 test("a story fetches only its protocol, also when it is edited or left alone", async ({ page, visitor }) => {
@@ -36,6 +41,43 @@ test("a figure fetches only its protocol and the code for figures", async ({ pag
   await expect(page.locator("main.figure:not([aria-busy=true])")).toBeVisible();
   // The code that the kinds of figure share may be packed into the file of any.
   expect(parts().filter((name) => !name.endsWith("figure"))).toEqual(["Abd"]);
+});
+
+/** Returns a function that tells whether any wasm fetched from now on contains a text. */
+function watchCode(page) {
+  const files = [];
+  page.on("request", (request) => request.url().endsWith(".wasm") && files.push(new URL(request.url()).pathname.slice(SUB_PATH.length)));
+  return (text) => files.some((file) => readFileSync(join(DIST, file)).includes(text));
+}
+
+test("an embed fetches Raft, the Watch view and the Sequence view only if it uses them", { tag: "@full" }, async ({ page }) => {
+  const [raft, watchView, sequenceView] = ["raft/follower.rs", "watch-main", "sq-scroller"];
+  const hasFetched = watchCode(page);
+  await page.goto("./?embed&vary=weights[0]=1..3#scenario=zab/primary-order");
+  await expect(page.locator("main.figure:not([aria-busy=true])")).toBeVisible();
+  expect([raft, watchView, sequenceView].filter(hasFetched)).toEqual([]);
+  await page.goto("./?embed&controls=full#scenario=zab/primary-order&open=watch");
+  await traceOf(page);
+  expect([raft, watchView, sequenceView].filter(hasFetched)).toEqual([watchView]);
+  await page.goto("./?embed&view=sequence#scenario=raft/in-both");
+  await traceOf(page);
+  expect([raft, watchView, sequenceView].filter(hasFetched)).toEqual([raft, watchView, sequenceView]);
+});
+
+test("a story fetches the Sequence view when it is chosen, and again after a failure", async ({ page, complaints }) => {
+  await page.route("**/split_sequence.wasm", (route) => route.abort());
+  await page.goto("./?embed&controls=full#scenario=zab/primary-order&open=watch");
+  await traceOf(page);
+  const choose = (name) => page.locator(".pic-views").getByRole("button", { name }).click();
+  await choose("Sequence");
+  await expect(page.getByRole("alert")).toContainText("could not be fetched");
+  await choose("Scene");
+  await expect(node(page, "S2")).toBeVisible();
+  await page.unroute("**/split_sequence.wasm");
+  await choose("Sequence");
+  await expect(page.locator(".sq-lane").first()).toBeAttached();
+  // The browser itself notes what was not fetched.
+  complaints.length = 0;
 });
 
 test("a figure fetches the timeline and the sequence diagram only if it shows them", async ({ page }) => {

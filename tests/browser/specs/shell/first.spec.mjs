@@ -1,7 +1,13 @@
 // What is seen before the wasm is there, how much the first picture takes, and how the rest follows.
 
 import { expect, test } from "../../support/page.mjs";
-import { FIRST_LOAD_KB_MAX, gzip } from "../../support/weight.mjs";
+import { FIRST_LOAD_KB_MAX, first, gzip } from "../../support/weight.mjs";
+
+/** Returns a function that matches the address of every wasm part that `index.html` does not preload. */
+function laterParts() {
+  const preloaded = [...first().keys()];
+  return ({ pathname }) => /snippets\/.*\.wasm$/.test(pathname) && !preloaded.some((file) => pathname.endsWith(file));
+}
 
 /** Where things are that stand in both pictures, and what they say. */
 function look() {
@@ -26,7 +32,7 @@ for (const locale of ["en-GB", "zh-CN"]) {
         await route.continue();
       });
       // The rest of the page adds the status, which is not part of the first picture.
-      await page.route("**/snippets/**/*.wasm", () => {});
+      await page.route(laterParts(), () => {});
       await page.goto("./", { waitUntil: "commit" });
       await expect(page.locator(".node-body")).toHaveCount(5);
       const before = await page.evaluate(look);
@@ -47,7 +53,7 @@ test("the first picture takes no more than its limit", { tag: "@full" }, async (
   const answers = [];
   page.on("response", (response) => answers.push(response));
   // What the page fetches ahead is none of it: the picture comes without.
-  await page.route("**/snippets/**/*.wasm", () => {});
+  await page.route(laterParts(), () => {});
   await page.goto("./");
   await expect(page.locator("[data-trace] .node-name")).toHaveCount(5);
   const sizes = await Promise.all(
@@ -60,14 +66,32 @@ test("the first picture takes no more than its limit", { tag: "@full" }, async (
 
 test("what the first picture does without is fetched again until it is there, and asked for again", { tag: "@full" }, async ({ visitor, complaints }) => {
   const page = await visitor();
-  await page.route("**/snippets/**/*.wasm", (route) => route.abort());
+  const later = laterParts();
+  await page.route(later, (route) => route.abort());
   await page.goto("./");
   await page.getByRole("button", { name: "Details" }).click();
   await expect(page.getByRole("alert")).toContainText("Loading the rest");
   await expect(page.getByRole("alert")).toContainText("could not be fetched");
-  await page.unroute("**/snippets/**/*.wasm");
+  await page.unroute(later);
   await page.getByRole("button", { name: "Details" }).click();
   await expect(page.getByRole("region", { name: "Timeline" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Details" })).toHaveAttribute("aria-expanded", "true");
+  complaints.length = 0;
+});
+
+test("a first visit fetches each preloaded part once", async ({ page }) => {
+  const fetched = [];
+  page.on("request", (request) => /snippets\/.*\.wasm$/.test(request.url()) && fetched.push(request.url()));
+  await page.goto("./");
+  await expect(page.locator("[data-trace] .node-name")).toHaveCount(5);
+  expect(fetched.length).toBeGreaterThan(0);
+  expect(new Set(fetched).size).toBe(fetched.length);
+});
+
+test("a first visit says so if its parts cannot be fetched", { tag: "@full" }, async ({ page, complaints }) => {
+  await page.route("**/split_sandbox.wasm", (route) => route.abort());
+  await page.goto("./");
+  await expect(page.getByRole("alert")).toContainText("could not be fetched");
+  await expect(page.getByRole("button", { name: "Reload" })).toBeVisible();
   complaints.length = 0;
 });
