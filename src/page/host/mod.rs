@@ -125,8 +125,8 @@ struct HostInner {
     import_notes: RefCell<Vec<LocalizedText>>,
     /// The names and addresses of the last imported nodes. They are never stored or shared.
     imported_node_names: RefCell<Vec<(String, Vec<String>)>>,
-    /// Whether the page is waiting for the JavaScript interpreter to load.
-    is_loading_interpreter: Cell<bool>,
+    /// The number of downloads that the user is waiting for, such as the JavaScript interpreter.
+    awaited_downloads: Cell<u32>,
     /// The index of the trace record that the user last jumped to.
     last_seek_record: Cell<Option<usize>>,
     active_parameter: active_parameter::ActiveParameter,
@@ -174,7 +174,7 @@ impl Host {
             is_cluster_imported: Cell::new(false),
             import_notes: RefCell::default(),
             imported_node_names: RefCell::default(),
-            is_loading_interpreter: Cell::new(false),
+            awaited_downloads: Cell::new(0),
             last_seek_record: Cell::new(None),
             active_parameter: active_parameter::ActiveParameter::default(),
             saved_caption: RefCell::default(),
@@ -346,14 +346,19 @@ impl Host {
         self.inner.last_seek_record.get()
     }
 
-    /// Returns whether the page is waiting for the JavaScript interpreter to load.
-    pub(crate) fn is_loading_interpreter(&self) -> bool {
-        self.inner.is_loading_interpreter.get()
+    /// Returns whether the user is waiting for a download.
+    pub(crate) fn is_downloading(&self) -> bool {
+        self.inner.awaited_downloads.get() > 0
     }
 
-    pub(crate) fn set_loading_interpreter(&self, is_fetching: bool) {
-        self.inner.is_loading_interpreter.set(is_fetching);
+    /// Shows that the page is loading until `download` has finished, and returns its result.
+    pub(crate) async fn await_download<T>(&self, download: impl Future<Output = T>) -> T {
+        self.inner.awaited_downloads.update(|count| count + 1);
         self.refresh();
+        let result = download.await;
+        self.inner.awaited_downloads.update(|count| count - 1);
+        self.refresh();
+        result
     }
 
     pub(crate) fn show_watch_view(&self) {

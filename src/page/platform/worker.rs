@@ -215,6 +215,7 @@ later! {
         quorate::catalogue::fill();
         quorate::scenario::register_readers();
         quorate::session::fill();
+        quorate::session::register_narration();
         spawn_local(start_task());
     }
 }

@@ -80,10 +80,7 @@ fn load_script_support_then(host: &Host, failure: Text, then: Box<dyn FnOnce(&Ho
     spawn_local(async move {
         let opened = || host.read(|session| ByAddress(session.opened().clone()));
         let before = opened();
-        host.set_loading_interpreter(true);
-        let fetched = load_script_support().await;
-        host.set_loading_interpreter(false);
-        match fetched {
+        match host.await_download(load_script_support()).await {
             Ok(()) if before == opened() => then(&host),
             Ok(()) => {}
             Err(_) => offer_retry(&host, failure, then),

@@ -48,9 +48,10 @@ pub fn run() {
                 None => abort_startup(&root, words::NOT_FETCHED),
             };
         }
-        let fetched =
-            if opening::is_first_visit() { narrated::fetch_sandbox().await } else { rest::fetch().await };
-        if fetched.is_err() {
+        // The address may change during the first download, so it is read again.
+        if opening::is_first_visit() && narrated::fetch_sandbox().await.is_err()
+            || !opening::is_first_visit() && rest::fetch().await.is_err()
+        {
             return abort_startup(&root, words::NOT_FETCHED);
         }
         match rest::full_page_functions() {
@@ -493,7 +494,7 @@ impl App {
                 { for rest::full_page_functions().map(|rest| (rest.view_overlays)(self, ctx)) }
                 { for loaded_player().map(|player| (player.view_overlays)(self)) }
                 <div class="toasts" role="alert">
-                    if self.pending_message.is_some() || self.host.is_loading_interpreter() { <p class="toast"><span>{ words::FETCHING.get(lang) }</span></p> }
+                    if self.pending_message.is_some() || self.host.is_downloading() { <p class="toast"><span>{ words::FETCHING.get(lang) }</span></p> }
                     { self.toasts.view(lang) }
                 </div>
                 <div class={classes!("drop-hint", self.is_dragging_file.then_some("on"))} aria-hidden="true">{ words::DROP_HERE.get(lang) }</div>

@@ -26,15 +26,16 @@ pub(super) async fn report_story_errors(host: Host, opened: Rc<Scenario>) {
         host.show_error(texts.join(lang.marks().space));
     }
     // A Sequence figure omits the notes that its run does not reach.
-    if host.page().url_options().view == Some(EmbedView::Sequence) && host.page().url_options().is_figure {
+    let options = host.page().url_options();
+    if options.is_figure && (options.view == Some(EmbedView::Sequence) || opened.story.is_empty()) {
         return;
     }
     // The gallery's stories are already checked by tests.
-    if opened.story.is_empty() || read(&opened.id).as_ref() == Some(&*opened) {
+    if read(&opened.id).as_ref() == Some(&*opened) {
         return;
     }
     // Load the next lesson's protocol first, because `next` would otherwise look invalid.
-    if fetch_next_lesson(&opened).await.is_err() {
+    if fetch_next_lesson(&opened).await.is_err() || opened.story.is_empty() {
         return;
     }
     if let Some(why) = find_story_error(&opened, is_wanted).await {

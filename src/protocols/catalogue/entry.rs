@@ -5,6 +5,8 @@
 //! its scenarios. The rest is in lazily loaded wasm parts, which call [`LoadableProtocol::fill`] to register one protocol
 //! or [`fill`] to register all of them. Without the feature, everything is available from the start and these
 //! functions have no effect.
+//!
+//! With `separate-first`, the first protocol is missing too, until [`register_first_protocol`] or one of these is called.
 
 use super::{BoundedSystemBuilder, Details, ENTRIES, Listed};
 use crate::check::Monitor;
@@ -211,11 +213,15 @@ impl FunctionTable for AddLinearizabilityCheck {
 
 pub(super) static LINEARIZABILITY_CHECK: LazyTable<AddLinearizabilityCheck> = LazyTable::empty();
 
-/// The first protocol, with only what its sandbox needs.
+/// The first protocol, with only what its sandbox needs. It has no checks, because the playground repeats the run
+/// with them once the rest is loaded.
 struct FirstProtocol(ProtocolImpl);
 
 impl FunctionTable for FirstProtocol {
-    const TABLE: &'static Self = &Self(super::FIRST);
+    const TABLE: &'static Self = &Self(ProtocolImpl {
+        details: &Details { properties: Vec::new, ..*super::FIRST.details },
+        ..super::FIRST
+    });
 }
 
 static FIRST_PROTOCOL: LazyTable<FirstProtocol> = LazyTable::empty();

@@ -45,6 +45,8 @@ pub use edit::{Edit, MessageAction};
 pub use intent::Intent;
 #[doc(hidden)]
 pub use live::LiveIntent;
+#[doc(hidden)]
+pub use narration::register_narration;
 pub use narrator::{GoalProgress, NarrationView, QuestionResponse};
 #[doc(hidden)]
 pub use original::WhatChanged;

@@ -2,6 +2,7 @@
 
 use super::narrator::{ActiveGoal, GoalProgress, GoalStatus, Narrator, QuestionResponse};
 use super::{DisplayedRun, Selection, Session, Side, WORK_PER_SLICE};
+use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::{Span, Time};
 use crate::scenario::{OccurrenceIndex, is_short};
 use crate::sim::{Progress, Record, RunPosition};
@@ -14,6 +15,20 @@ mod tests;
 const REPLAY_LEAD_IN: Span = Span::ms(15);
 /// The wall-clock time taken to play up to the point where a goal is reached, in µs.
 const PLAY_TO_GOAL_WALL_US: f64 = 4e6;
+
+/// Rebuilds the narration and evaluates the goal. The sandbox of a first visit has neither.
+struct RebuildNarration(fn(&mut Session));
+
+impl FunctionTable for RebuildNarration {
+    const TABLE: &'static Self = &Self(Session::rebuild_narration_and_goal);
+}
+
+static REBUILD_NARRATION: LazyTable<RebuildNarration> = LazyTable::empty();
+
+/// Makes sessions narrate their runs in a build with the `separate-first` feature.
+pub fn register_narration() {
+    REBUILD_NARRATION.register();
+}
 
 impl Session {
     /// Borrows the narrator and the focused run together.
@@ -28,6 +43,17 @@ impl Session {
     /// Rebuilds the narration after the focused run has changed.
     pub(super) fn rebuild_narration(&mut self) {
         self.is_narration_stale = false;
+        let rebuild = if cfg!(feature = "separate-first") {
+            REBUILD_NARRATION.get()
+        } else {
+            Some(RebuildNarration::TABLE)
+        };
+        if let Some(RebuildNarration(rebuild)) = rebuild {
+            rebuild(self);
+        }
+    }
+
+    fn rebuild_narration_and_goal(&mut self) {
         if self.is_live() {
             self.narrator.clear();
             return self.evaluate_goal();

@@ -6,14 +6,12 @@ use super::{NARRATIONS_PER_EVENT_KIND, NarrationStep, NarrationSubject};
 use crate::cause::Cause;
 use crate::check::ServiceStatus;
 use crate::explain;
-use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::{Lang, NoticeLevel, OutageCause, Time, said};
 use crate::scenario::Scenario;
 use crate::sim::{FaultType, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 use crate::verdict::{Connectivity, Finding, Outage, OutagePhase, RequestSummary, RunSummary};
 use crate::view::{self, Caption, CaptionKind, names};
 use std::collections::BTreeSet;
-use std::rc::Rc;
 
 /// The maximum number of outages that are narrated in one run. The same limit applies to leader changes.
 const NARRATED_EVENTS_MAX: usize = 12;
@@ -25,24 +23,6 @@ const LISTED_LOST_WRITES_MAX: usize = 20;
 /// The number of later repetitions of a protocol rule from which a caption says "many more times" instead of giving
 /// the count.
 const COUNTED_REPEATS_MAX: usize = 100;
-
-/// Explains an outage in a caption's smaller text. It has its own table, because figures do not show that text.
-struct OutageExplainer(fn(&Scenario, &dyn SimulatedRun, Time) -> Option<Rc<Cause>>);
-
-impl FunctionTable for OutageExplainer {
-    const TABLE: &'static Self = &Self(Cause::for_outage);
-}
-
-static OUTAGE_EXPLAINER: LazyTable<OutageExplainer> = LazyTable::empty();
-
-/// Makes captions explain the causes of outages when the wasm is split into parts.
-pub fn register_outage_causes() {
-    OUTAGE_EXPLAINER.register();
-}
-
-fn outage_cause(scenario: &Scenario, run: &dyn SimulatedRun, at: Time) -> Option<Rc<Cause>> {
-    OUTAGE_EXPLAINER.get()?.0(scenario, run, at)
-}
 
 /// Returns the narration steps for a run's outages, lost writes, leader changes and ending. `existing` contains the
 /// narration steps that have already been chosen.
@@ -240,7 +220,7 @@ pub(super) fn extend_caption(
                 None => said!(lang, "The outage lasts until the end of the run."),
             });
             // An outage that never ends is explained in the final caption instead.
-            let cause = outage.end_event.and_then(|_| outage_cause(scenario, run, phase.from.0));
+            let cause = outage.end_event.and_then(|_| Cause::for_outage(scenario, run, phase.from.0));
             details.extend(cause.and_then(|cause| cause.describe_failing_round(lang)));
         } else if outage.end_event == Some(event) {
             text.push(describe_recovery(outage, run, lang));
@@ -402,7 +382,7 @@ pub(super) fn extend_final_caption(
         ServiceStatus::Serving | ServiceStatus::Untested => None,
     });
     caption.text = sentences.join(lang.marks().space);
-    let cause = outage_cause(scenario, run, summary.end).map(|cause| cause.text(lang));
+    let cause = Cause::for_outage(scenario, run, summary.end).map(|cause| cause.text(lang));
     // Averaging protocols, and protocols that have already decided, accept no writes and therefore have no outages.
     let missed = || Some(run.stuck().last().filter(|_| summary.is_stuck())?.witness.sentence(lang));
     // Omit the cause if the scenario has goals, because their results are narrated without technical terms.

@@ -27,9 +27,6 @@ pub use pace::{Reader, fast_forward_speed, reading_ms, slowdown_start};
 pub use poster::poster;
 pub use why::{ExplanationTopic, TopicExplanation};
 
-#[doc(hidden)]
-pub use consequences::register_outage_causes;
-
 use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::{Lang, MissedDeadline, NodeId, NodeSet, NoticeLevel, Spec, Text, Time};
 use crate::scenario::{ReaderTask, Scenario, StoryStep, TOLD_MAX, is_short, locate_story_steps};

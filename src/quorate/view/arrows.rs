@@ -174,7 +174,7 @@ mod tests {
             out.push(Record::new(at, from, send).about(name));
             out.push(Record::new(at + takes, to, end).about(name));
         }
-        out.sort_by_cached_key(|record| record.at().0);
+        out.sort_by_key(|record| record.at());
         out
     }
 
@@ -214,7 +214,7 @@ mod tests {
                 record.at_us += 6_000_000;
                 record
             }));
-            records.sort_by_cached_key(|record| record.at().0);
+            records.sort_by_key(|record| record.at());
             let found = traffic(&records, &lanes);
             assert!(found.iter().all(|bucket| bucket.node == NodeId(0)));
             let mean = |from: f64, until: f64| {

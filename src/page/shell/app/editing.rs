@@ -1,5 +1,5 @@
-//! The lazily loaded wasm part for editing a story's run: menus, goals, the outcome bar and the table of changes.
-//! Figures do not need it.
+//! The lazily loaded wasm part for showing and editing a story's run: the Watch view, menus, goals, the outcome bar
+//! and the table of changes. Figures do not need it.
 
 use super::rest::full_page_functions;
 use crate::canvas::words::NAME_UNFIT;
@@ -56,7 +56,6 @@ pub(super) fn register_functions() {
     super::player::register_functions();
     super::narrated::register_watch_view();
     quorate::status::fill();
-    quorate::tell::register_outage_causes();
     EDITING_FUNCTIONS.register();
 }
 

@@ -123,7 +123,7 @@ async fn load_url_scenario(url_options: UrlOptions) -> Result<Option<ScenarioAtT
     let is_staged = |(scenario, _): &ScenarioAtTime| {
         scenario.stagings.iter().any(|staging| staging.view == View::Sequence)
     };
-    if url_options.view == Some(EmbedView::Sequence) || found.as_ref().is_some_and(is_staged) {
+    if found.as_ref().is_some_and(is_staged) {
         sequence::fetch().await?;
     }
     // These scenarios may open the state editor, which is in the `rest` part, so they are not opened here.

@@ -73,6 +73,7 @@ pub(super) fn register_functions() {
     quorate::catalogue::fill_checks();
     quorate::scenario::register_built_in_readers();
     quorate::draw::register_scene_painters();
+    quorate::session::register_narration();
     PLAYER_FUNCTIONS.register();
 }
 
@@ -166,10 +167,8 @@ fn prefetch_next_lesson(app: &App) {
     }
     let host = app.host.clone();
     spawn_local(async move {
-        host.set_loading_interpreter(true);
-        if loading::fetch_next_lesson(&lesson).await.is_err() {
+        if host.await_download(loading::fetch_next_lesson(&lesson)).await.is_err() {
             host.show_error(words::NOT_FETCHED.get(host.lang()));
         }
-        host.set_loading_interpreter(false);
     });
 }

@@ -165,7 +165,7 @@ fn update(app: &mut App, msg: Msg) {
         Msg::WriteUrl => {
             app.url_write_timer = None;
             // The URL may name a script that is still waiting for a download.
-            if !app.host.is_loading_interpreter() {
+            if !app.host.is_downloading() {
                 app.url_sync.write_if_changed(&app.host);
             }
         }

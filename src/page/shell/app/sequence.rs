@@ -52,11 +52,9 @@ fn SequenceLoader(SequenceLoaderProps { host }: &SequenceLoaderProps) -> Html {
     let host = host.clone();
     use_effect_with((), move |()| {
         spawn_local(async move {
-            host.set_loading_interpreter(true);
-            if fetch().await.is_err() {
+            if host.await_download(fetch()).await.is_err() {
                 host.show_error(NOT_FETCHED.get(host.lang()));
             }
-            host.set_loading_interpreter(false);
         });
     });
     html! { <div></div> }

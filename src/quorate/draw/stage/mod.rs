@@ -81,11 +81,10 @@ static SEQUENCE_PAINTER: LazyTable<SequencePainter> = LazyTable::empty();
 #[doc(hidden)]
 pub fn fill() {
     SEQUENCE_PAINTER.register();
-    crate::tell::register_outage_causes();
     register_scene_painters();
 }
 
-/// Like [`fill`], but without the Sequence view and the causes of outages.
+/// Like [`fill`], but without the Sequence view.
 #[doc(hidden)]
 pub fn register_scene_painters() {
     LAZY_PAINTERS.register();

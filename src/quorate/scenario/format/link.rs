@@ -204,7 +204,9 @@ fn read_link(
         (None, None, Some(id)) => {
             gallery::read(&clean_param_value(&id)).ok_or_else(|| unknown_scenario_error(&id))?
         }
-        (None, None, None) if is_live_link(fragment) => Scenario::sandbox(&PROTOCOLS[0]),
+        (None, None, None) if is_live_link(fragment) && PROTOCOLS[0].details().is_some() => {
+            Scenario::sandbox(&PROTOCOLS[0])
+        }
         (None, None, None) => return Ok(None),
     };
     // A live run lasts at least until the time in its link.

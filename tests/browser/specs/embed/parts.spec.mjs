@@ -59,14 +59,18 @@ test("an embed fetches Raft, the Watch view and the Sequence view only if it use
   await page.goto("./?embed&controls=full#scenario=zab/primary-order&open=watch");
   await traceOf(page);
   expect([raft, watchView, sequenceView].filter(hasFetched)).toEqual([watchView]);
-  await page.goto("./?embed&view=sequence#scenario=raft/in-both");
+  // A step of this story shows the Sequence view.
+  await page.goto("./?embed#scenario=abd/write-back&open=watch");
   await traceOf(page);
-  expect([raft, watchView, sequenceView].filter(hasFetched)).toEqual([raft, watchView, sequenceView]);
+  expect([raft, watchView, sequenceView].filter(hasFetched)).toEqual([watchView, sequenceView]);
+  await page.goto("./?embed&vary=weights[0]=1..3#scenario=raft/in-both");
+  await expect(page.locator("main.figure:not([aria-busy=true])")).toBeVisible();
+  expect(hasFetched(raft)).toBe(true);
 });
 
 test("a story fetches the Sequence view when it is chosen, and again after a failure", async ({ page, complaints }) => {
   await page.route("**/split_sequence.wasm", (route) => route.abort());
-  await page.goto("./?embed&controls=full#scenario=zab/primary-order&open=watch");
+  await page.goto("./?embed&controls=full#scenario=zab/primary-order&open=watch&t=50");
   await traceOf(page);
   const choose = (name) => page.locator(".pic-views").getByRole("button", { name }).click();
   await choose("Sequence");
@@ -129,4 +133,11 @@ test("a lesson leads on to one of another protocol", async ({ page }) => {
   }).toPass();
   expect(parts()).toContain("PrimaryBackup");
   expect(parts()).not.toContain("rest");
+});
+
+test("a run of another protocol that leads to the sandbox can open at its end", async ({ page }) => {
+  const parts = watchParts(page);
+  await page.goto(`./?embed${linkTo({ version: 1, protocol: "abd", duration: 100, start: 100, next: "#live=1" })}&open=watch`);
+  await traceOf(page);
+  await expect.poll(parts).toContain("Raft");
 });

@@ -95,3 +95,13 @@ test("a first visit says so if its parts cannot be fetched", { tag: "@full" }, a
   await expect(page.getByRole("button", { name: "Reload" })).toBeVisible();
   complaints.length = 0;
 });
+
+test("an address that changes while the sandbox loads is opened", async ({ page }) => {
+  await page.route("**/split_sandbox.wasm", async (route) => {
+    await page.evaluate(() => (location.hash = "scenario=abd/write-back"));
+    await route.continue();
+  });
+  await page.goto("./?lang=en");
+  await expect(page.locator("[data-trace] .node-name").first()).toBeVisible();
+  await expect(page.locator(".cluster-pickers")).toHaveCount(0);
+});
