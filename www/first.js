@@ -63,11 +63,10 @@ function kept(name) {
   }
 }
 
-/** Shows the first picture if it is what comes: nothing else is asked for, and nothing was open before. */
+/** On a first visit, preloads the sandbox. Also shows its picture, unless the address has options that may change it. */
 export function showFirst() {
   const first = document.getElementById("first");
   if (!first || location.hash || new URLSearchParams(location.search).has("embed") || kept("session")) return;
-  // The sandbox opens whatever the query says, so its wasm parts are preloaded even without the picture.
   document.head.append(...first.content.querySelectorAll("link"));
   if (location.search) return;
   const root = document.documentElement;

@@ -9,8 +9,8 @@
 //!
 //! | Part | Contents | Loaded by |
 //! |---|---|---|
-//! | `sandbox` | The Watch view, and the first protocol without its scenarios | A first visit, which preloads it |
-//! | `player` | Checks, the run summary and the embedding API | Every embed |
+//! | `sandbox` | The Watch view, and the first protocol without its scenarios and checks | A first visit, which preloads it |
+//! | `player` | Checks, the narration, the run summary and the embedding API | Every embed |
 //! | `figure`, `sequence_figure`, `timeline_figure` | A figure's control and caption. The last two add the sequence diagram and the timeline. | An embedded figure |
 //! | `editing` | The Watch view, menus, goals, the outcome bar, the table of changes and the status of a live run | An embedded story |
 //! | `sequence` | The Sequence view | An embedded story that shows it |

@@ -25,7 +25,8 @@ pub(super) async fn report_story_errors(host: Host, opened: Rc<Scenario>) {
         let texts: Vec<&str> = warnings.iter().map(|why| why.get(lang)).collect();
         host.show_error(texts.join(lang.marks().space));
     }
-    // A Sequence figure omits the notes that its run does not reach.
+    // A Sequence figure omits the notes that its run does not reach. A figure without a story has nothing to check,
+    // and no button for the next lesson.
     let options = host.page().url_options();
     if options.is_figure && (options.view == Some(EmbedView::Sequence) || opened.story.is_empty()) {
         return;
@@ -35,7 +36,11 @@ pub(super) async fn report_story_errors(host: Host, opened: Rc<Scenario>) {
         return;
     }
     // Load the next lesson's protocol first, because `next` would otherwise look invalid.
-    if fetch_next_lesson(&opened).await.is_err() || opened.story.is_empty() {
+    let fetched = fetch_next_lesson(&opened).await;
+    if !opened.next.is_empty() {
+        host.refresh();
+    }
+    if fetched.is_err() || opened.story.is_empty() {
         return;
     }
     if let Some(why) = find_story_error(&opened, is_wanted).await {

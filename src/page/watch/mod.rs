@@ -143,7 +143,8 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
         let has_ended = snapshot.at_end && !snapshot.has_left_story && lesson.0.goals().next().is_none();
         let is_over = snapshot.goal.as_ref().map_or(has_ended, |trial| trial.is_reached() && trial.is_last);
         // An embed may have to fetch the protocol of the next lesson first.
-        use_memo((lesson, is_over && !host.is_downloading()), |(lesson, is_over)| {
+        let loaded_protocols = PROTOCOLS.iter().filter(|entry| entry.is_fully_loaded()).count();
+        use_memo((lesson, is_over && !host.is_downloading(), loaded_protocols), |(lesson, is_over, _)| {
             if *is_over { lesson.0.leads_to() } else { None }
         })
     };

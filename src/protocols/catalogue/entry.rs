@@ -217,11 +217,10 @@ pub(super) static LINEARIZABILITY_CHECK: LazyTable<AddLinearizabilityCheck> = La
 /// with them once the rest is loaded.
 struct FirstProtocol(ProtocolImpl);
 
+const UNCHECKED_FIRST: &Details = &Details { properties: Vec::new, ..*super::FIRST.details };
+
 impl FunctionTable for FirstProtocol {
-    const TABLE: &'static Self = &Self(ProtocolImpl {
-        details: &Details { properties: Vec::new, ..*super::FIRST.details },
-        ..super::FIRST
-    });
+    const TABLE: &'static Self = &Self(ProtocolImpl { details: UNCHECKED_FIRST, ..super::FIRST });
 }
 
 static FIRST_PROTOCOL: LazyTable<FirstProtocol> = LazyTable::empty();

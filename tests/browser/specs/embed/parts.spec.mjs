@@ -136,8 +136,7 @@ test("a lesson leads on to one of another protocol", async ({ page }) => {
 });
 
 test("a run of another protocol that leads to the sandbox can open at its end", async ({ page }) => {
-  const parts = watchParts(page);
   await page.goto(`./?embed${linkTo({ version: 1, protocol: "abd", duration: 100, start: 100, next: "#live=1" })}&open=watch`);
   await traceOf(page);
-  await expect.poll(parts).toContain("Raft");
+  await expect(page.getByRole("button", { name: /^Next:/ })).toBeVisible();
 });

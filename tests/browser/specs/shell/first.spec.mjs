@@ -97,6 +97,11 @@ test("a first visit says so if its parts cannot be fetched", { tag: "@full" }, a
 });
 
 test("an address that changes while the sandbox loads is opened", async ({ page }) => {
+  // Without its preload, the part is requested only after the page has decided that this is a first visit.
+  await page.route(({ search }) => search === "?lang=en", async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, body: (await response.text()).replace(/<link [^>]*split_sandbox[^>]*>/, "") });
+  });
   await page.route("**/split_sandbox.wasm", async (route) => {
     await page.evaluate(() => (location.hash = "scenario=abd/write-back"));
     await route.continue();
