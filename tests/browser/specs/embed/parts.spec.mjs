@@ -7,8 +7,8 @@ import { expect } from "../../support/page.mjs";
 import { DIST, SUB_PATH } from "../../support/server.mjs";
 import { linkTo, node, traceAfter, traceOf } from "../../support/steps.mjs";
 
-/** The code that other parts share with these may be packed into their files. */
-const SHARED_PARTS = ["player", "sandbox"];
+/** A story shares code with these parts, such as the Watch view and the timeline, which may be packed into their files. */
+const SHARED_PARTS = ["player", "sandbox", "timeline_figure"];
 
 /** Returns a function that lists the parts requested from now on, besides the shared ones. */
 function watchParts(page) {
