@@ -11,8 +11,8 @@ use crate::merge;
 
 /// The most files that are left. With fewer, a part fetches more code that it does not need.
 const FILES_MAX: usize = 80;
-/// How much more it matters than for other parts if these fetch bytes in vain. The first picture waits for `sandbox`.
-/// Almost every embed loads two of the others, but only one of the protocols.
+/// The extra cost of each byte that these parts download but do not use. For other parts, such a byte costs 1.
+/// Every first visit waits for `sandbox`, and almost every embed loads `player` and either `figure` or `editing`.
 const EXTRA_WEIGHTS: [(&str, u64); 4] = [("sandbox", 500), ("player", 12), ("figure", 12), ("editing", 12)];
 
 /// The names of the files that each part needs.

@@ -48,7 +48,7 @@ pub fn run() {
                 None => abort_startup(&root, words::NOT_FETCHED),
             };
         }
-        // The address may change during the first download, so it is read again.
+        // `is_first_visit` is called twice, because the URL may change while the sandbox downloads.
         if opening::is_first_visit() && narrated::fetch_sandbox().await.is_err()
             || !opening::is_first_visit() && rest::fetch().await.is_err()
         {

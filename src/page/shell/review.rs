@@ -38,6 +38,7 @@ pub(super) async fn report_story_errors(host: Host, opened: Rc<Scenario>) {
     // Load the next lesson's protocol first, because `next` would otherwise look invalid.
     let fetched = fetch_next_lesson(&opened).await;
     if !opened.next.is_empty() {
+        // The button for the next lesson appears only once its protocol is loaded.
         host.refresh();
     }
     if fetched.is_err() || opened.story.is_empty() {

@@ -6,7 +6,8 @@
 //! or [`fill`] to register all of them. Without the feature, everything is available from the start and these
 //! functions have no effect.
 //!
-//! With `separate-first`, the first protocol is missing too, until [`register_first_protocol`] or one of these is called.
+//! The `separate-first` feature also leaves out the first protocol's details. They are then registered like those of any
+//! other protocol, or in a reduced form by [`register_first_protocol`].
 
 use super::{BoundedSystemBuilder, Details, ENTRIES, Listed};
 use crate::check::Monitor;

@@ -70,7 +70,7 @@ pub fn round(value: f64) -> String {
     text
 }
 
-/// Appends a coordinate as [`round`] formats it. A drawing has thousands, and `format!` is several times slower.
+/// Appends a coordinate as [`round`] formats it. It avoids `format!`, because a drawing has thousands of coordinates.
 pub(super) fn push_rounded(text: &mut String, value: f64) {
     let tenths = (value * 10.0).round() as i64;
     let (whole, tenth) = (tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);

@@ -78,6 +78,7 @@ impl LinearizationTree {
         }
         // Operations at the same position can be sorted by invocation time without violating real-time order.
         let by_call = |operations: &mut Vec<u32>| {
+            // The checker already links these two sorts. One sort by both keys would add another copy to the wasm.
             operations.sort_unstable();
             operations.sort_by_cached_key(|operation| calls[*operation as usize].called);
         };

@@ -119,7 +119,7 @@ async fn load_url_scenario(url_options: UrlOptions) -> Result<Option<ScenarioAtT
     spawn_local(async { _ = editing::fetch().await });
     let found = load_fragment(&dom::url_fragment()).await?;
     editing::fetch().await?;
-    // If the story is certain to show the Sequence view, it should not stop for a download.
+    // Fetch the Sequence view now if a story step uses it, so that playback does not wait for it.
     let is_staged = |(scenario, _): &ScenarioAtTime| {
         scenario.stagings.iter().any(|staging| staging.view == View::Sequence)
     };

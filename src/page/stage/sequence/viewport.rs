@@ -18,7 +18,7 @@ use yew::{MouseEvent, NodeRef};
 const RELAYOUT_INTERVAL_MIN: (f64, f64) = (80.0, 4.0);
 /// A scroll position within this distance of an end counts as being at that end.
 const SCROLL_TOLERANCE_PX: f64 = 2.0;
-/// How much is drawn before the viewport during playback.
+/// How far the drawing extends beyond the earlier edge of the viewport during playback.
 const HIDDEN_MARGIN_PX: f64 = 50.0;
 /// The space left for the heading of a round of messages when the view scrolls to that round.
 const ROUND_HEADING_PX: f64 = 60.0;

@@ -204,6 +204,7 @@ fn read_link(
         (None, None, Some(id)) => {
             gallery::read(&clean_param_value(&id)).ok_or_else(|| unknown_scenario_error(&id))?
         }
+        // An embed of another protocol has not loaded the first one.
         (None, None, None) if is_live_link(fragment) && PROTOCOLS[0].details().is_some() => {
             Scenario::sandbox(&PROTOCOLS[0])
         }
