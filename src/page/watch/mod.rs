@@ -144,7 +144,7 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
         let is_over = snapshot.goal.as_ref().map_or(has_ended, |trial| trial.is_reached() && trial.is_last);
         // An embed may have to fetch the protocol of the next lesson first.
         let loaded_protocols = PROTOCOLS.iter().filter(|entry| entry.is_fully_loaded()).count();
-        use_memo((lesson, is_over && !host.is_downloading(), loaded_protocols), |(lesson, is_over, _)| {
+        use_memo((lesson, is_over, loaded_protocols), |(lesson, is_over, _)| {
             if *is_over { lesson.0.leads_to() } else { None }
         })
     };
