@@ -342,21 +342,18 @@ fn survive_has_layers_and_only_systems_name_a_system() {
 
 #[test]
 fn only_the_catalogue_names_a_protocol() {
+    let names = quorate::catalogue::PROTOCOLS.iter().flat_map(|entry| [entry.spec.id, entry.spec.name.en]);
+    let literals: Vec<String> = names.map(|name| format!("\"{}\"", name.to_lowercase())).collect();
     for layer in [
         "model", "quorum", "machines", "sim", "check", "scenario", "history", "search", "compare", "sweep",
         "verdict", "task", "ask", "session", "view", "draw", "page", "cli", "js", "lookup",
     ] {
         for file in files_of(layer) {
             let source = fs::read_to_string(&file).expect("readable source");
-            for (number, line) in lines(&source, true) {
+            for (number, line) in lines(&source, true).into_iter().filter(|(_, line)| line.contains('"')) {
                 let line = line.to_lowercase();
-                for entry in quorate::catalogue::PROTOCOLS {
-                    let (id, name) = (entry.spec.id, entry.spec.name.en.to_lowercase());
-                    assert!(
-                        ![id, &name].iter().any(|name| line.contains(&format!("\"{name}\""))),
-                        "{}:{number}: names {id}",
-                        file.display(),
-                    );
+                for literal in &literals {
+                    assert!(!line.contains(literal), "{}:{number}: names {literal}", file.display());
                 }
             }
         }
