@@ -48,10 +48,11 @@ pub fn run() {
                 None => abort_startup(&root, words::NOT_FETCHED),
             };
         }
-        // `is_first_visit` is called twice, because the URL may change while the sandbox downloads.
-        if opening::is_first_visit() && narrated::fetch_sandbox().await.is_err()
-            || !opening::is_first_visit() && rest::fetch().await.is_err()
-        {
+        if opening::is_first_visit() && narrated::fetch_sandbox().await.is_err() {
+            return abort_startup(&root, words::NOT_FETCHED);
+        }
+        // The URL may have changed while the sandbox was downloading.
+        if !opening::is_first_visit() && rest::fetch().await.is_err() {
             return abort_startup(&root, words::NOT_FETCHED);
         }
         match rest::full_page_functions() {

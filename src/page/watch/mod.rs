@@ -144,9 +144,12 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
         let is_over = snapshot.goal.as_ref().map_or(has_ended, |trial| trial.is_reached() && trial.is_last);
         // An embed may have to fetch the protocol of the next lesson first.
         let loaded_protocols = PROTOCOLS.iter().filter(|entry| entry.is_fully_loaded()).count();
-        use_memo((lesson, is_over, loaded_protocols), |(lesson, is_over, _)| {
-            if *is_over { lesson.0.leads_to() } else { None }
-        })
+        use_memo(
+            (lesson, is_over, loaded_protocols),
+            |(lesson, is_over, _)| {
+                if *is_over { lesson.0.leads_to() } else { None }
+            },
+        )
     };
     // The focused element may disappear when a question is asked or answered, so move the focus to its replacement.
     let focused = use_mut_ref(|| false);
