@@ -25,10 +25,9 @@ pub(super) async fn report_story_errors(host: Host, opened: Rc<Scenario>) {
         let texts: Vec<&str> = warnings.iter().map(|why| why.get(lang)).collect();
         host.show_error(texts.join(lang.marks().space));
     }
-    // A Sequence figure omits the notes that its run does not reach. A figure without a story has nothing to check,
-    // and no button for the next lesson.
+    // A Sequence figure omits the notes that its run does not reach.
     let options = host.page().url_options();
-    if options.is_figure && (options.view == Some(EmbedView::Sequence) || opened.story.is_empty()) {
+    if opened.story.is_empty() || options.is_figure && options.view == Some(EmbedView::Sequence) {
         return;
     }
     // The gallery's stories are already checked by tests.
@@ -36,12 +35,7 @@ pub(super) async fn report_story_errors(host: Host, opened: Rc<Scenario>) {
         return;
     }
     // Load the next lesson's protocol first, because `next` would otherwise look invalid.
-    let fetched = fetch_next_lesson(&opened).await;
-    if !opened.next.is_empty() {
-        // The button for the next lesson appears only once its protocol is loaded.
-        host.refresh();
-    }
-    if fetched.is_err() || opened.story.is_empty() {
+    if fetch_next_lesson(&opened).await.is_err() {
         return;
     }
     if let Some(why) = find_story_error(&opened, is_wanted).await {

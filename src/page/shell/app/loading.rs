@@ -119,19 +119,21 @@ async fn load_url_scenario(url_options: UrlOptions) -> Result<Option<ScenarioAtT
     spawn_local(async { _ = editing::fetch().await });
     let found = load_fragment(&dom::url_fragment()).await?;
     editing::fetch().await?;
-    // Fetch the Sequence view now if a story step uses it, so that playback does not wait for it.
-    let is_staged = |(scenario, _): &ScenarioAtTime| {
-        scenario.stagings.iter().any(|staging| staging.view == View::Sequence)
-    };
-    if found.as_ref().is_some_and(is_staged) {
-        sequence::fetch().await?;
-    }
+    fetch_story_views(found.as_ref().map(|(scenario, _)| scenario)).await?;
     // These scenarios may open the state editor, which is in the `rest` part, so they are not opened here.
     let is_live = quorate::scenario::is_live_link(&dom::url_fragment());
     Ok(found.filter(|(scenario, _)| scenario.state.is_empty() && !(is_live && scenario.has_starting_state())))
 }
 
-/// Fetches the wasm parts needed by the scenario that follows this lesson.
+/// Fetches the Sequence view if a story step uses it, so that playback does not wait for it.
+pub(super) async fn fetch_story_views(scenario: Option<&Scenario>) -> Result<(), Missing> {
+    if scenario.is_some_and(|scenario| scenario.stagings.iter().any(|step| step.view == View::Sequence)) {
+        sequence::fetch().await?;
+    }
+    Ok(())
+}
+
+/// Fetches the wasm parts needed to read the scenario that follows this lesson.
 pub(crate) async fn fetch_next_lesson(lesson: &Scenario) -> Result<(), Missing> {
     if full_page_functions().is_some() || lesson.next.is_empty() {
         return Ok(());

@@ -139,7 +139,7 @@ fn on_session_change(app: &mut App) {
         }
         spawn_local(review::report_story_errors(app.host.clone(), opened));
     }
-    if full_page_functions().is_none() {
+    if full_page_functions().is_none() && !app.url_options.is_figure {
         prefetch_next_lesson(app);
     }
 }
@@ -148,12 +148,16 @@ fn on_session_change(app: &mut App) {
 #[derive(Default)]
 struct NextLessonPrefetch(RefCell<Weak<Scenario>>);
 
-/// Prefetches the next lesson's wasm parts once the user can continue to it. A presenter may skip the last goal.
+/// Prefetches the next lesson's wasm parts once the last goal is reached or a lesson without goals has ended. A
+/// presenter may skip the last goal.
 fn prefetch_next_lesson(app: &App) {
     let lesson = app.host.read(|session| {
-        let (_, trial) = session.trial()?;
-        let is_over = trial.is_last && (trial.is_reached() || app.mode == PageMode::Present);
-        is_over.then(|| Rc::clone(session.origin()))
+        let lesson = session.origin();
+        let is_over = match session.trial() {
+            Some((_, trial)) => trial.is_last && (trial.is_reached() || app.mode == PageMode::Present),
+            None => session.frame().at >= session.run().end() && lesson.goals().next().is_none(),
+        };
+        (is_over && !lesson.next.is_empty()).then(|| Rc::clone(lesson))
     });
     let Some(lesson) = lesson else { return };
     if app
@@ -167,7 +171,11 @@ fn prefetch_next_lesson(app: &App) {
     }
     let host = app.host.clone();
     spawn_local(async move {
-        if host.await_download(loading::fetch_next_lesson(&lesson)).await.is_err() {
+        let download = async {
+            loading::fetch_next_lesson(&lesson).await?;
+            loading::fetch_story_views(lesson.leads_to().as_ref()).await
+        };
+        if host.await_download(download).await.is_err() {
             host.show_error(words::NOT_FETCHED.get(host.lang()));
         }
     });

@@ -7,7 +7,7 @@ import { expect } from "../../support/page.mjs";
 import { DIST, SUB_PATH } from "../../support/server.mjs";
 import { linkTo, node, traceAfter, traceOf } from "../../support/steps.mjs";
 
-/** A story shares code with these parts, such as the Watch view and the timeline, which may be packed into their files. */
+/** Code that embeds share with these parts may be packed into their files. `watchCode` checks what the files contain. */
 const SHARED_PARTS = ["player", "sandbox", "timeline_figure"];
 
 /** Returns a function that lists the parts requested from now on, besides the shared ones. */
@@ -133,6 +133,19 @@ test("a lesson leads on to one of another protocol", async ({ page }) => {
   }).toPass();
   expect(parts()).toContain("PrimaryBackup");
   expect(parts()).not.toContain("rest");
+});
+
+test("a story without goals leads on to one of another protocol, with the views that it shows", async ({ page }) => {
+  const parts = watchParts(page);
+  await page.goto("./?embed#scenario=multi-paxos/hdfs&open=watch&t=450");
+  await expect(page.getByRole("button", { name: /^Next:/ })).toBeVisible();
+  expect(parts()).toContain("VersionStore");
+  expect(parts()).not.toContain("rest");
+  const later = watchParts(page);
+  // A step of the next story shows the Sequence view.
+  const lesson = { version: 1, protocol: "zab", duration: 100, start: 100, next: "caspaxos/without-a-log" };
+  await page.goto(`./?embed&theme=dark${linkTo(lesson)}&open=watch`);
+  await expect.poll(later).toEqual(expect.arrayContaining(["CasPaxos", "sequence"]));
 });
 
 test("a run of another protocol that leads to the sandbox can open at its end", async ({ page }) => {

@@ -84,7 +84,9 @@ test("a first visit fetches each preloaded part once", async ({ page }) => {
   page.on("request", (request) => /snippets\/.*\.wasm$/.test(request.url()) && fetched.push(request.url()));
   await page.goto("./");
   await expect(page.locator("[data-trace] .node-name")).toHaveCount(5);
-  expect(fetched.length).toBeGreaterThan(0);
+  const preloaded = await page.locator("head link[rel=preload][href*=snippets]").evaluateAll((links) => links.map((link) => link.href));
+  expect(preloaded.length).toBeGreaterThan(0);
+  expect(fetched).toEqual(expect.arrayContaining(preloaded));
   expect(new Set(fetched).size).toBe(fetched.length);
 });
 
