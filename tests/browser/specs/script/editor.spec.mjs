@@ -16,7 +16,7 @@ export function timer(node) {
 const DOCUMENT = { version: 1, protocol: "script", script: PING, weights: [1, 1, 1], clients: [], duration: 1000, network: { delay: 20 } };
 /** While the ping is on its way. */
 const LINK = `${linkTo(DOCUMENT)}&t=110`;
-const INTERPRETER = /quickjs|interpreter|sandbox/;
+const INTERPRETER = /quickjs|interpreter/;
 
 test("a change runs again to the same moment, and can be undone", async ({ page }) => {
   const before = await open(page, `./${LINK}`);
