@@ -212,8 +212,8 @@ impl Session {
         let (here, wanted) = (current_position(self.run()), self.playback.target_time);
         // The run is the same, so the answer to the last question still applies.
         let asked = (self.selection, self.explanation.take(), self.pending_explanation);
-        // Disable the time budget, because the diagram would briefly jump back if it ran out. Only the first lesson
-        // gets its checks late.
+        // Disable the time budget, because the diagram would briefly jump back if it ran out. Only the sandbox
+        // of a first visit gets its checks late.
         let clock = std::mem::replace(&mut self.clock, FROZEN_CLOCK);
         self.comparisons.clear();
         self.recompute(false);
