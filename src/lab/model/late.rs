@@ -17,8 +17,8 @@
 //! | One per protocol | The protocol, its scenarios and, if it needs one, the linearizability checker. These parts are generated from the catalogue. | An embed that runs the protocol |
 //! | `rest` | All of the above except figures, the Details view, dialogs, the state editor, real clusters and script support | The full page, which prefetches it. An embed loads it only if the player cannot open its address. |
 //!
-//! The splitter writes a file for each set of parts that share code. `xtask/wasm-bindgen` merges these into far
-//! fewer files.
+//! The splitter writes a file for each set of parts that share code. `xtask/wasm-bindgen` merges them to reduce
+//! the number of downloads.
 
 use std::sync::OnceLock;
 

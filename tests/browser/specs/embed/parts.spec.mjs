@@ -135,17 +135,20 @@ test("a lesson leads on to one of another protocol", async ({ page }) => {
   expect(parts()).not.toContain("rest");
 });
 
-test("a story without goals leads on to one of another protocol, with the views that it shows", async ({ page }) => {
+test("a story without goals leads on to one of another protocol", async ({ page }) => {
   const parts = watchParts(page);
   await page.goto("./?embed#scenario=multi-paxos/hdfs&open=watch&t=450");
   await expect(page.getByRole("button", { name: /^Next:/ })).toBeVisible();
   expect(parts()).toContain("VersionStore");
   expect(parts()).not.toContain("rest");
-  const later = watchParts(page);
+});
+
+test("the Sequence view is fetched with the next lesson if that shows it", async ({ page }) => {
+  const parts = watchParts(page);
   // A step of the next story shows the Sequence view.
   const lesson = { version: 1, protocol: "zab", duration: 100, start: 100, next: "caspaxos/without-a-log" };
-  await page.goto(`./?embed&theme=dark${linkTo(lesson)}&open=watch`);
-  await expect.poll(later).toEqual(expect.arrayContaining(["CasPaxos", "sequence"]));
+  await page.goto(`./?embed${linkTo(lesson)}&open=watch`);
+  await expect.poll(parts).toEqual(expect.arrayContaining(["CasPaxos", "sequence"]));
 });
 
 test("a run of another protocol that leads to the sandbox can open at its end", async ({ page }) => {
