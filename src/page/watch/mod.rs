@@ -92,8 +92,6 @@ impl WatchSnapshot {
     fn from_session(session: &Session, lang: Lang) -> Self {
         let (run, at) = (session.run(), session.frame().at);
         let narration = session.telling(lang);
-        // An edit outside a goal turns the lesson into a variant.
-        let is_lesson = !session.is_edited() || session.goal().is_some();
         Self {
             playing: session.playback().playing,
             is_replaying_goal: session.is_playing_to_goal(),
@@ -104,11 +102,28 @@ impl WatchSnapshot {
             goal: session.trial().map(|(_, trial)| trial.clone()),
             has_left_goal: session.goal().is_none()
                 && narration.as_ref().is_some_and(|narration| narration.is_goal),
-            has_left_story: !is_lesson && !session.opened().story.is_empty(),
+            has_left_story: has_left_story(session),
             has_changes_table: session.what_changed().is_some(),
             comparison_in_caption: session.what_changed_for_headline().cloned(),
             cluster_failure_verdict: cluster_result_text(session, lang),
             narration,
+        }
+    }
+}
+
+/// Whether an edit outside a goal has turned the story into a variant.
+fn has_left_story(session: &Session) -> bool {
+    session.is_edited() && session.goal().is_none() && !session.opened().story.is_empty()
+}
+
+/// Whether the reader has reached the lesson's last goal, or has watched a lesson without goals to its end.
+pub(crate) fn is_lesson_over(session: &Session) -> bool {
+    match session.trial() {
+        Some((_, trial)) => trial.is_last && trial.is_reached(),
+        None => {
+            session.frame().at >= session.run().end()
+                && !has_left_story(session)
+                && session.origin().goals().next().is_none()
         }
     }
 }
@@ -137,11 +152,10 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
     let PanelProps { host, version, lang } = panel;
     let (lang, version) = (*lang, *version);
     let snapshot = host.read(|session| WatchSnapshot::from_session(session, lang));
-    // Load the next lesson only once, when the last goal is reached or a story without goals has ended.
+    // Load the next lesson only once, when this one is over.
     let next = {
         let lesson = ByAddress(host.read(|session| Rc::clone(session.origin())));
-        let has_ended = snapshot.at_end && !snapshot.has_left_story && lesson.0.goals().next().is_none();
-        let is_over = snapshot.goal.as_ref().map_or(has_ended, |trial| trial.is_reached() && trial.is_last);
+        let is_over = host.read(is_lesson_over);
         // An embed may have to fetch the protocol of the next lesson first.
         let loaded_protocols = PROTOCOLS.iter().filter(|entry| entry.is_fully_loaded()).count();
         use_memo(

@@ -13,7 +13,7 @@ use crate::platform::dom;
 use crate::platform::parts::{self, Missing, later};
 use crate::shell::embed::{self, EmbedBar};
 use crate::shell::review;
-use crate::words;
+use crate::{watch, words};
 use quorate::model::late::{FunctionTable, LazyTable};
 use quorate::scenario::Scenario;
 use quorate::session::{Action, Intent, Session};
@@ -148,16 +148,13 @@ fn on_session_change(app: &mut App) {
 #[derive(Default)]
 struct NextLessonPrefetch(RefCell<Weak<Scenario>>);
 
-/// Prefetches the next lesson's wasm parts once the last goal is reached or a lesson without goals has ended. A
-/// presenter may skip the last goal.
+/// Prefetches the next lesson's wasm parts once this lesson is over, or a presenter could skip its last goal.
 fn prefetch_next_lesson(app: &App) {
     let lesson = app.host.read(|session| {
         let lesson = session.origin();
-        let is_over = match session.trial() {
-            Some((_, trial)) => trial.is_last && (trial.is_reached() || app.mode == PageMode::Present),
-            None => session.frame().at >= session.run().end() && lesson.goals().next().is_none(),
-        };
-        (is_over && !lesson.next.is_empty()).then(|| Rc::clone(lesson))
+        let may_skip =
+            app.mode == PageMode::Present && session.trial().is_some_and(|(_, trial)| trial.is_last);
+        ((may_skip || watch::is_lesson_over(session)) && !lesson.next.is_empty()).then(|| Rc::clone(lesson))
     });
     let Some(lesson) = lesson else { return };
     if app
