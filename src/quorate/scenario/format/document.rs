@@ -36,7 +36,7 @@ use crate::scenario::story::handout::HandoutForm;
 use crate::scenario::story::placement::StoryPosition;
 use crate::scenario::story::{StoryForm, read_step_presentations};
 use crate::scenario::{
-    CHANGES_MAX, CLIENTS_MAX, DURATION_MAX, DURATION_MIN, ID_MAX, LINK_MAX, MANUAL_ACTIONS_MAX,
+    CHANGES_MAX, CLIENTS_MAX, Claim, DURATION_MAX, DURATION_MIN, ID_MAX, LINK_MAX, MANUAL_ACTIONS_MAX,
     SecondProtocol, TEXT_MAX, TITLE_MAX,
 };
 use crate::script;
@@ -142,7 +142,7 @@ document! {
     /// Manual actions on individual messages and nodes.
     "by_hand" [GOAL_EDITABLE PER_PROTOCOL]: ListForm(ManualActionForm, 0, MANUAL_ACTIONS_MAX) => interventions;
     /// Claims about the run, which are checked by tests.
-    "claims" [PER_PROTOCOL ANNOTATION]: CLAIMS_FORM => claims;
+    "claims" [PER_PROTOCOL ANNOTATION]: ScenarioClaimsForm => claims;
     /// A second protocol to run under the same conditions. Specify its name, or an object with its
     /// configuration.
     "beside" [RARE]: SecondRunForm.optional(), by second_run and set_second_run;
@@ -229,7 +229,7 @@ pub(in crate::scenario) fn read(value: &Value) -> Result<Scenario, InputError> {
 }
 
 fn ensure_runnable(run: Scenario) -> Result<Scenario, InputError> {
-    run.check_state().map_err(|violation| violation.input_error)?;
+    run.check_state_if_loaded().map_err(|violation| violation.input_error)?;
     Ok(run)
 }
 
@@ -405,8 +405,9 @@ pub(in crate::scenario) struct LazyReaders {
     read_rare_fields: fn(&Fields<'_>, &mut Scenario) -> Result<(), InputError>,
     /// Reads the story into a scenario.
     read_story: fn(&Fields<'_>, &mut Scenario) -> Result<(), InputError>,
+    read_claims: FieldReader<Vec<Claim>>,
     /// Parses a story step's anchor, which specifies the point in the run at which the step is shown.
-    pub read_anchor: fn(&JsonCursor<'_>, &Scenario, InputError) -> Result<crate::scenario::Claim, InputError>,
+    pub read_anchor: fn(&JsonCursor<'_>, &Scenario, InputError) -> Result<Claim, InputError>,
     /// Finds the position in a run that a story step's anchor refers to.
     pub find_anchor:
         fn(Anchor, bool, bool, StoryPosition, &dyn crate::sim::SimulatedRun) -> Option<StoryPosition>,
@@ -420,8 +421,10 @@ pub(in crate::scenario) struct LazyReaders {
     collect_manual_value_names: fn(&Value) -> Vec<String>,
     check_names: fn(&Scenario) -> Result<(), InputError>,
     pub aliases: fn(&Scenario, crate::model::Lang) -> Vec<crate::model::Alias>,
-    /// Checks whether the starting state is valid.
-    pub is_runnable: fn(&Scenario) -> bool,
+    /// Reads the starting state of a node.
+    pub read_node_state: FieldReader<crate::scenario::state::NodeState>,
+    /// Checks the starting state against the invariants.
+    pub check_state: fn(&Scenario) -> crate::scenario::state::InvariantResult,
     pub initial_state: fn(&Scenario) -> crate::scenario::state::InitialLogsAndNodes,
     /// Reads the liars.
     pub read_byzantine_nodes: FieldReader<Vec<crate::model::NodeId>>,
@@ -450,6 +453,7 @@ impl FunctionTable for LazyReaders {
     const TABLE: &'static Self = &Self {
         read_rare_fields: read_stage::<RARE>,
         read_story,
+        read_claims: |place, run| CLAIMS_FORM.read(place, run),
         read_anchor: anchor::read,
         find_anchor: Anchor::find,
         read_link: |fragment| Some(super::link::from_link(fragment).ok()??.0),
@@ -458,7 +462,8 @@ impl FunctionTable for LazyReaders {
         collect_manual_value_names: super::vocabulary::manual_request_value_names,
         check_names: super::vocabulary::check_names,
         aliases: crate::scenario::vocabulary::aliases,
-        is_runnable: |run| run.check_state().is_ok(),
+        read_node_state: super::state::read_node_state,
+        check_state: Scenario::check_state,
         initial_state: crate::scenario::state::for_simulator,
         read_byzantine_nodes: super::byzantine::read,
         read_sites: super::sites::read,
@@ -550,6 +555,13 @@ forms! {
         read(place, run) => if run.script().is_some() { Ok(run.entry) } else { read_protocol(place) };
         write(entry, _) => entry.spec.id.into();
         schema(_) => schema::string_enum(&protocol_names());
+    }
+
+    /// A scenario's claims. Stories contain claims too, so the two readers are loaded together.
+    struct ScenarioClaimsForm: Vec<Claim> {
+        read(place, run) => if cfg!(feature = "story") { CLAIMS_FORM.read(place, run) } else { (require_readers(place)?.read_claims)(place, run) };
+        write(claims, run) => CLAIMS_FORM.write(claims, run);
+        schema(run) => CLAIMS_FORM.schema(run);
     }
 
     /// A seed: a number, or its digits as a text.

@@ -1,6 +1,7 @@
 //! The JSON format of the nodes' starting state. Its invariants are checked after the whole document has been read.
 
 use super::conditions::PerNodeForm;
+use super::document::require_readers;
 use super::form::*;
 use super::vocabulary::{describe_valid_value_name, is_value_name};
 use crate::model::Term;
@@ -46,14 +47,7 @@ object! {
 forms! {
     /// The state of a node, with only the fields that its protocol has.
     pub(in crate::scenario) struct ProtocolNodeStateForm: NodeState {
-        read(place, run) => {
-            let state = NodeStateForm.read(place, run)?;
-            if state.restricted_to(&run.state_kinds()) == state {
-                return Ok(state);
-            }
-            let expected = words!("limited to this protocol's fields (Raft: `term`, `voted_for`, `leader`, `commit`; Paxos: `promised`, `accepted`; others: none)");
-            Err(InputError { found: FoundInput::Value(words!("a field of another protocol")), ..place.error(expected) })
-        };
+        read(place, run) => (require_readers(place)?.read_node_state)(place, run);
         write(state, run) => NodeStateForm.write(&state.restricted_to(&run.state_kinds()), run);
         schema(run) => NodeStateForm.schema(run);
     }
@@ -87,4 +81,19 @@ forms! {
         write(term, run) => if *term == LOG_HOLE { Json::Leaf(Value::Null) } else { TERM_FORM.write(&term.0, run) };
         schema(run) => json!({ "anyOf": [TERM_FORM.schema(run), { "type": "null" }] });
     }
+}
+
+/// Reads the state of a node, and rejects the fields of other protocols.
+pub(super) fn read_node_state(place: &JsonCursor<'_>, run: &Scenario) -> Result<NodeState, InputError> {
+    let state = NodeStateForm.read(place, run)?;
+    if state.restricted_to(&run.state_kinds()) == state {
+        return Ok(state);
+    }
+    let expected = words!(
+        "limited to this protocol's fields (Raft: `term`, `voted_for`, `leader`, `commit`; Paxos: `promised`, `accepted`; others: none)"
+    );
+    Err(InputError {
+        found: FoundInput::Value(words!("a field of another protocol")),
+        ..place.error(expected)
+    })
 }

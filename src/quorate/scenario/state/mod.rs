@@ -85,7 +85,7 @@ pub struct InvariantViolation {
     pub(super) input_error: InputError,
 }
 
-type InvariantResult = Result<(), Box<InvariantViolation>>;
+pub(super) type InvariantResult = Result<(), Box<InvariantViolation>>;
 
 fn violation(
     invariant: Text,
@@ -314,11 +314,16 @@ impl Scenario {
         self.swapped().map_or(Ok(()), |second| StartingState::from_scenario(&second).check())
     }
 
+    /// Like [`Self::check_state`], but loaded lazily. No starting state can be read until the check has been loaded.
+    pub(super) fn check_state_if_loaded(&self) -> InvariantResult {
+        READERS.get().map_or(Ok(()), |late| (late.check_state)(self))
+    }
+
     /// Whether the starting state satisfies the invariants, which depend on the quorums too.
     #[doc(hidden)]
     #[must_use]
     pub fn is_runnable(&self) -> bool {
-        READERS.get().is_none_or(|late| (late.is_runnable)(self))
+        self.check_state_if_loaded().is_ok()
     }
 
     /// Removes the states of deleted nodes, the votes for them, and the fields that neither protocol supports.

@@ -75,6 +75,17 @@ plain("a script gives the command's trace, and its claims are verified", { tag: 
   }
 });
 
+plain("the first call of a process reads the fields whose readers are loaded on demand", { tag: "@full" }, () => {
+  const script = `const { run } = await import(${JSON.stringify(pathToFileURL(join(PACKAGE, "node.js")))});
+    console.log((await run(process.argv[1])).digest);`;
+  for (const fields of [{ state: { S2: { term: 7 } } }, { claims: ["clean"] }]) {
+    const scenario = { ...SCENARIO, ...fields };
+    const options = ["--input-type=module", "--eval", script, JSON.stringify(scenario)];
+    const { stdout, stderr } = spawnSync(process.execPath, options, { encoding: "utf8" });
+    expect(stdout, stderr).toBe(command("run", scenario, "--digest"));
+  }
+});
+
 plain("a run takes another seed, another end and another language", { tag: "@full" }, async () => {
   const first = await run(SCENARIO);
   expect((await run({ ...SCENARIO, seed: 7 })).digest).not.toBe(first.digest);
