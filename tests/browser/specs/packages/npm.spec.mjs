@@ -75,10 +75,11 @@ plain("a script gives the command's trace, and its claims are verified", { tag: 
   }
 });
 
-plain("the first call of a process reads the fields whose readers are loaded on demand", { tag: "@full" }, () => {
+plain("the first call of a process loads the code that its scenario needs", { tag: "@full" }, () => {
   const script = `const { run } = await import(${JSON.stringify(pathToFileURL(join(PACKAGE, "node.js")))});
     console.log((await run(process.argv[1])).digest);`;
-  for (const fields of [{ state: { S2: { term: 7 } } }, { claims: ["clean"] }]) {
+  const machines = ["register", "lock", "tree"].map((machine) => ({ settings: { machine } }));
+  for (const fields of [{ state: { S2: { term: 7 } } }, { claims: ["clean"] }, ...machines]) {
     const scenario = { ...SCENARIO, ...fields };
     const options = ["--input-type=module", "--eval", script, JSON.stringify(scenario)];
     const { stdout, stderr } = spawnSync(process.execPath, options, { encoding: "utf8" });
