@@ -10,7 +10,6 @@ mod script;
 use js_sys::{Array, Error, JSON, Object, Reflect};
 use quorate::ask::{self, ApiError};
 use quorate::catalogue;
-use quorate::machines::MachineKind;
 use quorate::scenario::{self, Scenario, from_json};
 use serde::Serialize;
 use serde_json::Value;
@@ -116,14 +115,11 @@ fn require_loaded<T>(fetched: Result<T, SplitLoaderError>) -> Result<T, JsValue>
     Ok(fetched.map_err(|_| Error::new("Could not load one of Quorate's WebAssembly modules."))?)
 }
 
-/// Parses a scenario. If the main wasm file cannot read or run it, fetches the rest and tries again.
+/// Parses a scenario. If that fails with only Raft loaded, fetches the other protocols and tries again.
 async fn parse_scenario(text: &str) -> Result<Scenario, JsValue> {
-    let has_its_machine = |scenario: &Scenario| {
-        matches!(MachineKind::of(&scenario.settings), MachineKind::Kv | MachineKind::Register)
-    };
-    match from_json(text).ok().filter(has_its_machine) {
-        Some(scenario) => Ok(scenario),
-        None => (require_loaded(open_rest().await)?.parse_scenario)(text).map_err(to_js_error),
+    match from_json(text) {
+        Ok(scenario) => Ok(scenario),
+        Err(_) => (require_loaded(open_rest().await)?.parse_scenario)(text).map_err(to_js_error),
     }
 }
 

@@ -25,6 +25,7 @@ use super::state::{LogsForm, NODE_STATES_FORM};
 use super::vocabulary::TerminologyForm;
 use super::votes::{EqualWeightsForm, ReconfigurationForm, ThresholdsForm, WEIGHTS_FORM, has_single_replica};
 use crate::catalogue::{self, Entry, PROTOCOLS};
+use crate::machines::MachineKind;
 use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::{NodeSet, Rule};
 use crate::scenario::captions::CAPTIONS_FORM;
@@ -249,6 +250,10 @@ fn read_with_any_state(value: &Value) -> Result<Scenario, InputError> {
     let second = fields.get("beside").and_then(|place| default_second_scenario(&place, &run).ok());
     run.beside = second.map(|second| Box::new(SecondProtocol::from_scenario(second)));
     read_fields(&fields, &mut run)?;
+    // The other state machines are loaded together with the readers.
+    if !matches!(MachineKind::of(&run.settings), MachineKind::Kv | MachineKind::Register) {
+        require_readers(&fields.required("settings"))?;
+    }
     READERS.get().map_or(Ok(()), |late| (late.check_names)(&run))?;
     Ok(run)
 }
