@@ -24,6 +24,23 @@ fn encode(specs: Vec<FaultSpec>) -> (Vec<Planned>, Manners) {
     (planned.collect(), manners)
 }
 
+/// Turns a clean shutdown into a plain crash if the same node also crashes at that time.
+pub(crate) fn preempt_clean_shutdowns(faults: &mut [FaultSpec]) {
+    let crash = |entry: &FaultSpec| {
+        matches!(entry.kind, FaultType::Crash { .. }).then(|| (entry.kind.node(), entry.from))
+    };
+    for place in 0..faults.len() {
+        let preempts = |other: &FaultSpec| {
+            other.enabled
+                && other.kind.shutdown() != Some(Shutdown::Clean)
+                && crash(other) == crash(&faults[place])
+        };
+        if faults[place].kind.shutdown() == Some(Shutdown::Clean) && faults.iter().any(preempts) {
+            faults[place].kind.simplify();
+        }
+    }
+}
+
 impl Scenario {
     /// Returns the variant of a fault, such as a clean shutdown or a power failure.
     #[must_use]

@@ -60,6 +60,7 @@ pub(crate) use encoding::has_byte;
 #[cfg(feature = "cli")]
 pub(crate) use encoding::non_ascii_sample;
 pub use error::{FoundInput, InputError};
+pub(crate) use faults::preempt_clean_shutdowns;
 pub(crate) use format::conditions::trim_per_node_values;
 #[cfg(feature = "cli")]
 pub(crate) use format::document::fields_ignored_by_exec;

@@ -14,7 +14,7 @@ use super::{byzantine, extras, rounds, short_schedules, turns};
 use crate::check::linear::Model;
 use crate::model::{Span, Time};
 use crate::quorum::Rule;
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, preempt_clean_shutdowns};
 use crate::sim::{Delay, FaultType, RandomSource, RandomStream};
 use std::cell::{OnceCell, RefCell, RefMut};
 use std::cmp::Reverse;
@@ -274,7 +274,9 @@ impl Schedules {
     #[must_use]
     pub fn nth(&self, number: u64) -> Scenario {
         let mut schedule = self.nth_without_new_stalls(number);
+        // A schedule must equal its saved document, which is normalised in these two ways when it is read.
         schedule.renumber_manual_values();
+        schedule.edit_faults(|faults| preempt_clean_shutdowns(faults));
         if !self.stalls_disks || sweep_index(number).is_some() {
             return schedule;
         }

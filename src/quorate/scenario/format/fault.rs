@@ -4,7 +4,9 @@ use super::distribution::DistributionForm;
 use super::form::*;
 use super::reader::format_ms;
 use crate::model::{NodeId, NodeSet, Span, Time};
-use crate::scenario::{FAULT_END_MAX, FAULTS_MAX, JUMP_MAX, resolve_node_or_site, site_id_of};
+use crate::scenario::{
+    FAULT_END_MAX, FAULTS_MAX, JUMP_MAX, preempt_clean_shutdowns, resolve_node_or_site, site_id_of,
+};
 use crate::sim::{FaultSpec, FaultType, Shutdown};
 
 /// The JSON format of a run's fault list.
@@ -146,23 +148,6 @@ variants! {
 
 fn nodes_defaulting_to_all(run: &Scenario) -> WithDefault<NodeSetForm> {
     NodeSetForm.or_dynamic_default(NodeSet::full(run.instances()))
-}
-
-/// Turns a clean shutdown into a plain crash if the same node also crashes at that time.
-fn preempt_clean_shutdowns(faults: &mut [FaultSpec]) {
-    let crash = |entry: &FaultSpec| {
-        matches!(entry.kind, FaultType::Crash { .. }).then(|| (entry.kind.node(), entry.from))
-    };
-    for place in 0..faults.len() {
-        let preempts = |other: &FaultSpec| {
-            other.enabled
-                && other.kind.shutdown() != Some(Shutdown::Clean)
-                && crash(other) == crash(&faults[place])
-        };
-        if faults[place].kind.shutdown() == Some(Shutdown::Clean) && faults.iter().any(preempts) {
-            faults[place].kind.simplify();
-        }
-    }
 }
 
 forms! {
