@@ -289,10 +289,16 @@ fn are_answered_later(scenario: &Scenario, open: &[RequestId]) -> bool {
 /// The progress that is still missing long after a storm; `None` if all is well.
 fn stuck_by(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<&'static str> {
     // Requests must be answered, and not all of them refused.
-    let asked = run.history().operations().iter();
-    let asked: Vec<_> = asked.filter(|asked| (SETTLED..LATE).contains(&asked.called)).collect();
+    let all = run.history().operations().iter();
+    let mut asked: Vec<_> = all.clone().filter(|asked| (SETTLED..LATE).contains(&asked.called)).collect();
     // A request for a lock may have to wait until several other clients have had it.
     let of_locks = scenario.entry.property_specs().iter().any(|(_, word)| word.id == "lock-for-each");
+    if of_locks && asked.is_empty() {
+        // Every client is still waiting for earlier requests, so those are the ones that must be granted.
+        asked.extend(
+            all.filter(|one| one.called < SETTLED && one.returned.is_none_or(|(at, ..)| at >= SETTLED)),
+        );
+    }
     let due = if of_locks { TURNS } else { LATE };
     let due = asked.iter().filter(|operation| operation.called < due && operation.returned.is_none());
     let open: Vec<RequestId> = due.map(|operation| operation.command.request).collect();
