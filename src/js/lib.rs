@@ -115,7 +115,7 @@ fn require_loaded<T>(fetched: Result<T, SplitLoaderError>) -> Result<T, JsValue>
     Ok(fetched.map_err(|_| Error::new("Could not load one of Quorate's WebAssembly modules."))?)
 }
 
-/// Parses a scenario. If that fails with only Raft loaded, fetches the other protocols and tries again.
+/// Parses a scenario. If that fails with only the core loaded, fetches the remaining code and tries again.
 async fn parse_scenario(text: &str) -> Result<Scenario, JsValue> {
     match from_json(text) {
         Ok(scenario) => Ok(scenario),

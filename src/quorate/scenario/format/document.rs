@@ -250,7 +250,7 @@ fn read_with_any_state(value: &Value) -> Result<Scenario, InputError> {
     let second = fields.get("beside").and_then(|place| default_second_scenario(&place, &run).ok());
     run.beside = second.map(|second| Box::new(SecondProtocol::from_scenario(second)));
     read_fields(&fields, &mut run)?;
-    // The other state machines are loaded together with the readers.
+    // Every caller that registers the readers also registers the other state machines, in `catalogue::fill_checks`.
     if !matches!(MachineKind::of(&run.settings), MachineKind::Kv | MachineKind::Register) {
         require_readers(&fields.required("settings"))?;
     }
