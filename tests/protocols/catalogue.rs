@@ -275,35 +275,47 @@ fn is_crippled(scenario: &Scenario) -> bool {
     })
 }
 
-/// Whether these requests are answered if the run lasts twice as long.
-fn are_answered_later(scenario: &Scenario, open: &[RequestId]) -> bool {
+/// Whether these requests get an accepted answer if the run lasts twice as long.
+fn are_answered_later(scenario: &Scenario, open: &[RequestId], accepts: fn(Outcome) -> bool) -> bool {
     let mut run = Scenario { duration: Span(2 * END.0), ..scenario.clone() }.run();
     finish(&mut *run);
     let operations = run.history().operations();
     let is_answered = |open: &RequestId| {
-        operations.iter().any(|asked| asked.command.request == *open && asked.returned.is_some())
+        let asked = operations.iter().find(|asked| asked.command.request == *open);
+        asked.and_then(|asked| asked.returned).is_some_and(|(.., outcome)| accepts(outcome))
     };
     open.iter().all(is_answered)
+}
+
+/// Whether a request was carried out, rather than refused or given up.
+fn is_granted(outcome: Outcome) -> bool {
+    outcome.is_yes() || outcome == Outcome::Differs
+}
+
+/// Whether every client has requests waiting when the storm has settled, and all of them are granted later. In seed
+/// 846 of `majority-lock`, whose lock needs every vote, they wait for 3 s, so no new request starts in that time.
+fn are_all_waiting_and_served(scenario: &Scenario, run: &dyn SimulatedRun) -> bool {
+    let all = run.history().operations().iter();
+    let waiting: Vec<RequestId> = all
+        .filter(|one| one.called < SETTLED && one.returned.is_none_or(|(at, ..)| at >= SETTLED))
+        .map(|one| one.command.request)
+        .collect();
+    let clients: BTreeSet<ClientId> = waiting.iter().map(|request| request.client).collect();
+    clients.len() == scenario.clients.len() && are_answered_later(scenario, &waiting, is_granted)
 }
 
 /// The progress that is still missing long after a storm; `None` if all is well.
 fn stuck_by(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<&'static str> {
     // Requests must be answered, and not all of them refused.
-    let all = run.history().operations().iter();
-    let mut asked: Vec<_> = all.clone().filter(|asked| (SETTLED..LATE).contains(&asked.called)).collect();
+    let asked = run.history().operations().iter();
+    let asked: Vec<_> = asked.filter(|asked| (SETTLED..LATE).contains(&asked.called)).collect();
     // A request for a lock may have to wait until several other clients have had it.
     let of_locks = scenario.entry.property_specs().iter().any(|(_, word)| word.id == "lock-for-each");
-    if of_locks && asked.is_empty() {
-        // Every client is still waiting for earlier requests, so those are the ones that must be granted.
-        asked.extend(
-            all.filter(|one| one.called < SETTLED && one.returned.is_none_or(|(at, ..)| at >= SETTLED)),
-        );
-    }
     let due = if of_locks { TURNS } else { LATE };
     let due = asked.iter().filter(|operation| operation.called < due && operation.returned.is_none());
     let open: Vec<RequestId> = due.map(|operation| operation.command.request).collect();
     // If a lock needs every vote and clients wait for random times, a client may be unlucky for long.
-    let is_served = open.is_empty() || of_locks && are_answered_later(scenario, &open);
+    let is_served = open.is_empty() || of_locks && are_answered_later(scenario, &open, |_| true);
     if !is_served {
         return Some("a request is not answered");
     }
@@ -318,11 +330,10 @@ fn stuck_by(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<&'static str>
     if changes.values().any(|(all, given_up)| all == given_up) {
         return Some("all changes of a client are given up");
     }
-    let granted = asked
-        .iter()
-        .filter_map(|operation| operation.returned)
-        .any(|(.., outcome)| outcome.is_yes() || outcome == Outcome::Differs);
-    if !granted {
+    let granted =
+        asked.iter().filter_map(|operation| operation.returned).any(|(.., outcome)| is_granted(outcome));
+    let is_waiting = || of_locks && asked.is_empty() && are_all_waiting_and_served(scenario, run);
+    if !granted && !is_waiting() {
         return Some("no request is granted: clients must get something, if only an answer to a read");
     }
     let mut decided: BTreeMap<NodeId, BTreeMap<Index, Command>> = BTreeMap::new();
