@@ -275,7 +275,7 @@ fn is_crippled(scenario: &Scenario) -> bool {
     })
 }
 
-/// Whether these requests get an accepted answer if the run lasts twice as long.
+/// Whether these requests are answered if the run lasts twice as long, with outcomes that satisfy `accepts`.
 fn are_answered_later(scenario: &Scenario, open: &[RequestId], accepts: fn(Outcome) -> bool) -> bool {
     let mut run = Scenario { duration: Span(2 * END.0), ..scenario.clone() }.run();
     finish(&mut *run);
@@ -292,8 +292,10 @@ fn is_granted(outcome: Outcome) -> bool {
     outcome.is_yes() || outcome == Outcome::Differs
 }
 
-/// Whether every client has requests waiting when the storm has settled, and all of them are granted later. In seed
-/// 846 of `majority-lock`, whose lock needs every vote, they wait for 3 s, so no new request starts in that time.
+/// Whether every client is waiting for an answer at `SETTLED`, and all those requests are granted later.
+///
+/// Waiting clients may send no new request before `LATE`. For example, the lock in seed 846 of `majority-lock` needs
+/// every vote, and its clients wait for 3 s.
 fn are_all_waiting_and_served(scenario: &Scenario, run: &dyn SimulatedRun) -> bool {
     let all = run.history().operations().iter();
     let waiting: Vec<RequestId> = all

@@ -250,7 +250,8 @@ fn read_with_any_state(value: &Value) -> Result<Scenario, InputError> {
     let second = fields.get("beside").and_then(|place| default_second_scenario(&place, &run).ok());
     run.beside = second.map(|second| Box::new(SecondProtocol::from_scenario(second)));
     read_fields(&fields, &mut run)?;
-    // Every caller that registers the readers also registers the other state machines, in `catalogue::fill_checks`.
+    // State machines other than these two load on demand, through `catalogue::fill_checks`. It is always called
+    // together with the registration of the readers, so the readers show whether those machines are available.
     if !matches!(MachineKind::of(&run.settings), MachineKind::Kv | MachineKind::Register) {
         require_readers(&fields.required("settings"))?;
     }
