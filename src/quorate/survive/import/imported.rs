@@ -3,7 +3,8 @@
 use crate::scenario::{InputError, LocalizedText};
 use crate::survive::input::addresses::{NodeAddress, find_matching, parse_host_and_port, parse_port};
 use crate::survive::input::hosts::{is_same_host, normalized_host};
-use crate::survive::model::{Cluster, FailureStep};
+use crate::survive::model::{Cluster, FailureStep, LINK_SEPARATORS};
+use std::collections::BTreeMap;
 
 /// A cluster that was read from a file.
 #[derive(Clone, Debug, PartialEq)]
@@ -14,6 +15,8 @@ pub struct ImportedCluster {
     /// Remarks on the input, such as lines that were not used. Assumptions are stored in the cluster.
     pub notes: Vec<LocalizedText>,
     pub(in crate::survive) addresses: Vec<NodeAddress>,
+    /// Maps a numbered name such as `redis-1` to the name of its node or site.
+    pub(in crate::survive) aliases: BTreeMap<String, String>,
 }
 
 impl ImportedCluster {
@@ -50,20 +53,20 @@ impl ImportedCluster {
         groups
     }
 
-    /// Like [`Cluster::parse_failure_step`], but also accepts addresses.
+    /// Like [`Cluster::parse_failure_step`], but also accepts addresses and aliases.
     pub(crate) fn parse_failure_step(&self, names: &str, clean: bool) -> Result<FailureStep, InputError> {
         self.cluster.parse_failure_step(&self.resolve_addresses(names, |own| &own.machine), clean)
     }
 
-    /// Like [`Cluster::assign_site`], but also accepts addresses.
+    /// Like [`Cluster::assign_site`], but also accepts addresses and aliases.
     #[cfg(feature = "cli")]
     pub(crate) fn assign_site(&mut self, assignment: &str) -> Result<(), InputError> {
         let (site, names) = assignment.split_at(assignment.find('=').map_or(assignment.len(), |at| at + 1));
         self.cluster.assign_site(&[site, &self.resolve_addresses(names, |own| &own.node)].concat())
     }
 
-    /// Replaces the addresses in a comma-separated list with names. `name_for_host` chooses the name for an address
-    /// without a port.
+    /// Replaces the addresses and aliases in a comma-separated list with names. `name_for_host` chooses the name for
+    /// an address without a port.
     fn resolve_addresses(&self, list: &str, name_for_host: fn(&NodeAddress) -> &str) -> String {
         let resolve = |given: &str| {
             let (address, isolation) = given.trim().strip_suffix("..").map_or((given, ""), |own| (own, ".."));
@@ -76,8 +79,23 @@ impl ImportedCluster {
             (!names.is_empty()).then(|| names.join(","))
         };
         list.split(',')
-            .map(|given| resolve(given).unwrap_or_else(|| given.into()))
+            .map(|given| {
+                resolve(given).or_else(|| self.resolve_aliases(given.trim())).unwrap_or_else(|| given.into())
+            })
             .collect::<Vec<_>>()
             .join(",")
+    }
+
+    /// Replaces the aliases in the name of a node, site or link. Returns `None` if the result is not a valid name.
+    fn resolve_aliases(&self, given: &str) -> Option<String> {
+        let is_known = |name: &str| self.cluster.resolve_components(name).is_ok();
+        let separator =
+            LINK_SEPARATORS.into_iter().find(|own| given.contains(*own)).unwrap_or(LINK_SEPARATORS[0]);
+        let ends: Vec<&str> = given
+            .split(separator)
+            .map(|end| self.aliases.get(end).filter(|_| !is_known(end)).map_or(end, String::as_str))
+            .collect();
+        let name = ends.join(separator);
+        (!is_known(given) && is_known(&name)).then_some(name)
     }
 }

@@ -23,6 +23,7 @@ use crate::survive::model::profile::ReplicationDesign;
 use crate::survive::model::{Cluster, System};
 pub use imported::ImportedCluster;
 use serde::de::IgnoredAny;
+use std::collections::BTreeMap;
 
 /// The maximum input size. Only a genesis file may be larger, because it also lists every account.
 const FILE_BYTES_MAX: usize = 1 << 20;
@@ -71,7 +72,12 @@ fn import_all(files: &[(&str, &str)]) -> Result<ImportedCluster, InputError> {
             let expected = words!("a configuration file or command output");
             return Err(InputError { path: (*name).into(), ..file_error(expected, found) });
         }
-        return Ok(ImportedCluster { cluster: cluster?, notes: Vec::new(), addresses: Vec::new() });
+        return Ok(ImportedCluster {
+            cluster: cluster?,
+            notes: Vec::new(),
+            addresses: Vec::new(),
+            aliases: BTreeMap::new(),
+        });
     }
     let size = files.iter().map(|(_, text)| text.len()).sum();
     if size > FILE_BYTES_MAX
@@ -85,7 +91,8 @@ fn import_all(files: &[(&str, &str)]) -> Result<ImportedCluster, InputError> {
     let (cluster, report, _) =
         parse_rejoining_wrapped_lines(&files).map_err(|error| files.remap_error_lines(error))?;
     let notes = report.notes.iter().map(|note| files.remap_line_numbers(note)).collect();
-    Ok(ImportedCluster { addresses: addresses::collect(&cluster, &report), cluster, notes })
+    let aliases = report.numbered_aliases(&cluster);
+    Ok(ImportedCluster { addresses: addresses::collect(&cluster, &report), aliases, cluster, notes })
 }
 
 /// Reads a cluster file, or a scenario that contains a cluster. Returns `None` for any other text.
