@@ -30,13 +30,19 @@ mod programs_b030bc42;
 #[path = "01fed926/programs/mod.rs"]
 mod programs_01fed926;
 
+#[cfg(feature = "cli")]
+#[rustfmt::skip]
+#[allow(warnings, clippy::all, reason = "frozen")]
+#[path = "65f35789/programs/mod.rs"]
+mod programs_65f35789;
+
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The newest first.
-const RELEASES: [&str; 5] = ["01fed926", "b030bc42", "ea51be13", "3aeb9aff", "788d53ce"];
+const RELEASES: [&str; 6] = ["65f35789", "01fed926", "b030bc42", "ea51be13", "3aeb9aff", "788d53ce"];
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")

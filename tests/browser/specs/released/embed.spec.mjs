@@ -11,6 +11,7 @@ const frozen = (name) => JSON.parse(readFileSync(new URL(name, RELEASES), "utf8"
 const MESSAGES = frozen("3aeb9aff/messages.json");
 const LESSON = frozen("3aeb9aff/documents/own.lesson.json");
 const CLICKER = frozen("ea51be13/messages.json");
+const LIVE = frozen("65f35789/messages.json");
 
 const framed = ({ frame }) => `<!DOCTYPE html><title>A frame</title>
   <script>heard = []; addEventListener("message", ({ data }) => heard.push(data));</script>
@@ -19,6 +20,7 @@ const framed = ({ frame }) => `<!DOCTYPE html><title>A frame</title>
 const PAGES = {
   "/frame.html": framed(MESSAGES),
   "/clicker.html": framed(CLICKER),
+  "/live.html": framed(LIVE),
   "/element.html": `<!DOCTYPE html><title>An element</title>
     <script src="https://example.org/quorate/embed.js"></script><quorate-run scenario="raft/two-leaders"></quorate-run>`,
 };
@@ -187,4 +189,33 @@ test("a figure takes its control from attributes, from a code block or from its 
 
   await expect.poll(() => page.locator("#none").evaluate((run) => run.currentTime)).toBe(0.6);
   await expect(page.frameLocator("#none iframe").getByRole("slider")).toHaveCount(0);
+});
+
+test("runs take captions, quorum groups, an excerpt, `live` and the script's defaults", async ({ page, site }) => {
+  await page.setViewportSize({ width: 1440, height: 4000 });
+  await page.goto(`${site}65f35789/embed.html`);
+  const [captions, groups, excerpt] = ["captions", "groups", "excerpt"].map((id) => page.frameLocator(`#${id} iframe`));
+  await expect(captions.locator("body")).toContainText("West holds only one of the three votes.");
+  await expect(groups.getByRole("checkbox", { name: "group B: S3" })).toBeAttached();
+  await expect(excerpt.locator(".sq-key")).toContainText("AppendEntries");
+  await expect(page.locator("#excerpt iframe")).toHaveAttribute("src", /[?&]since=100[&#]/);
+
+  await expect.poll(() => page.locator("#live").evaluate((run) => run.currentTime)).toBeGreaterThanOrEqual(2);
+  await expect.poll(() => page.locator("#sandbox").evaluate((run) => run.scenario)).toMatchObject({ protocol: "raft" });
+  for (const [name, value] of Object.entries({ edits: "none", open: "split", live: "1" })) {
+    await expect(page.locator("#block quorate-run")).toHaveAttribute(name, value);
+  }
+});
+
+test("a figure with `autoplay` plays without being asked", async ({ page, site }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.goto(`${site}65f35789/embed.html`);
+  await expect(page.locator("#autoplay")).toHaveJSProperty("paused", false);
+});
+
+test("a live frame seeks beyond its scenario's duration", async ({ page, site }) => {
+  await page.goto(`${site}live.html`);
+  await heard(page, { event: "ready" });
+  const ask = asking(page);
+  for (const [request, expected] of LIVE.requests) expect(await ask(request), request.do).toMatchObject(expected);
 });

@@ -7,7 +7,13 @@ import { createRequire } from "node:module";
 
 const PACKAGE = new URL("../../../../target/npm/", import.meta.url);
 /** The name under which each release's program imports the package. */
-const NAMES = { "3aeb9aff": "quorate", ea51be13: "quorate-playground", b030bc42: "quorate-playground", "01fed926": "quorate-playground" };
+const NAMES = {
+  "3aeb9aff": "quorate",
+  ea51be13: "quorate-playground",
+  b030bc42: "quorate-playground",
+  "01fed926": "quorate-playground",
+  "65f35789": "quorate-playground",
+};
 const TSC = createRequire(import.meta.url).resolve("typescript/bin/tsc");
 
 for (const [release, name] of Object.entries(NAMES)) {

@@ -160,3 +160,10 @@ test("an answer to a goal that its lesson has since lost opens with that goal, a
   await page.reload();
   await expect(page.locator(".goal.reached")).toBeVisible();
 });
+
+test("a reader's last answer to a question is recalled", async ({ page }) => {
+  const link = linkTo(JSON.parse(frozen("65f35789/documents/own.question.json")));
+  await revisit(page, JSON.parse(frozen("65f35789/storage.json")), `${link}&open=watch`);
+  await page.getByRole("button", { name: /^Play · / }).press("PageDown");
+  await expect(page.getByText("Last time, you answered “Yes”.")).toBeVisible();
+});
