@@ -17,7 +17,7 @@ jobs:
         # Together these run every step of `cargo xtask test --full`; a test of xtask checks that.
         include:
           - { id: lints, name: lints and benchmarks, steps: fmt js clippy doc benches }
-          - { id: native, name: native and wasm, steps: native wasm }
+          - { id: native, name: native and wasm, steps: native wasm trunk }
           - { id: browser, name: page and packages, steps: browser firefox }
           - { id: hosts, name: documentation hosts, steps: hosts }
           - { id: firefox, name: all tests in Firefox, steps: firefox, firefox: all }
@@ -64,6 +64,30 @@ jobs:
             dist
             target/npm
           if-no-files-found: error
+
+  smoke:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, windows-2025]
+    name: smoke tests on ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    # These jobs have not been run yet, so they do not hold up a release.
+    continue-on-error: ${{ github.workflow == 'Release' }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - run: cargo xtask test
+        timeout-minutes: 50
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: failures-${{ matrix.os }}
+          path: tests/browser/test-results
+          if-no-files-found: ignore
 
   crates:
     name: the crates build from their packages

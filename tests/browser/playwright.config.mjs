@@ -1,8 +1,13 @@
 // Run by `cargo xtask test browser`, which builds the page and names Chromium and a free port.
 // By hand: CHROMIUM_PATH=/usr/bin/chromium npx playwright test --grep-invert @full
 //
-// Tags: @full runs only with `--full`, which builds the optimised page, the book and the packages; @hosts builds an example
-// with its documentation host, or installs the command; @heavy keeps a core busy; @chromium cannot run in Firefox.
+// A test without a tier's tag runs with `--ci`. The tags are:
+// - @smoke: runs with plain `cargo xtask test`, so it must be quick, and must not depend on the machine's fonts.
+// - @full: runs only with `--full`, which builds the optimised page, the book and the packages.
+// - @hosts: builds an example with its documentation host, or installs the command.
+// - @trunk: runs Trunk.
+// - @heavy: keeps a core busy.
+// - @chromium: cannot run in Firefox.
 
 import { defineConfig } from "@playwright/test";
 import { SUB_PATH } from "./support/server.mjs";

@@ -1,8 +1,8 @@
 //! Parses the command line.
 
-use crate::check::{LINT_STEP_NAMES, Tier};
 use crate::page::BuildMode;
 use crate::process::{XtaskError, XtaskResult};
+use crate::steps::{LINT_STEP_NAMES, Tier};
 
 /// The default port of `serve`.
 pub const DEFAULT_PORT: u16 = 8080;
@@ -11,11 +11,13 @@ pub const DEFAULT_PORT: u16 = 8080;
 pub const HELP: &str = "\
 cargo xtask serve [--port PORT] [--open]  serve the playground at http://127.0.0.1:8080 and rebuild on change.
                                           The book follows at /book/ once the playground is up
-cargo xtask test [STEP…]                  run the quick tests, natively and in Chromium, or only the named
-                                          steps. By default: native page browser
+cargo xtask test [STEP…]                  run the smoke tests, natively and in Chromium, or only the named
+                                          steps. By default: smoke page journeys
+cargo xtask test --ci                     run all tests that every change must pass. Adds: native browser
 cargo xtask lint                          check formatting, lints and types. Steps: fmt js clippy
-cargo xtask test --full [STEP…]           run both, the slow tests and these additional steps:
-                                          doc benches wasm book guests npm hosts firefox
+cargo xtask test --full [STEP…]           run all of these, the slow tests and these additional steps:
+                                          doc benches wasm book guests npm trunk hosts firefox
+cargo xtask test --resume …               leave out the steps that have already passed on the same sources
 cargo xtask build [--quick]               build the playground as static files in dist/. With --quick,
                                           skip optimisation for a much faster build, as `serve` does
 cargo xtask book                          build the book in dist/book/, next to the playground
@@ -47,12 +49,14 @@ pub enum Task {
         /// Whether to optimise the page.
         mode: BuildMode,
     },
-    /// Run all quick or full checks, or only the checks named on the command line.
+    /// Run the checks of a tier, or only the checks named on the command line.
     Test {
-        /// Whether the slow checks run too.
+        /// How much to test.
         tier: Tier,
         /// The steps named on the command line, or empty to run the tier's default steps.
         steps: Vec<String>,
+        /// Whether to leave out the steps that have already passed on the same sources.
+        resume: bool,
     },
     /// Build the book into `dist/book/`.
     Book,
@@ -91,10 +95,10 @@ pub fn parse(arguments: impl IntoIterator<Item = String>) -> XtaskResult<Task> {
                 arguments,
             )
         }
-        "test" => Ok(parse_test(arguments)),
+        "test" => parse_test(arguments),
         "lint" => {
             let steps = LINT_STEP_NAMES.map(str::to_owned).into();
-            reject_extra_arguments(Task::Test { tier: Tier::Quick, steps }, arguments)
+            reject_extra_arguments(Task::Test { tier: Tier::Ci, steps, resume: false }, arguments)
         }
         "build" => parse_build(arguments),
         "book" => reject_extra_arguments(Task::Book, arguments),
@@ -124,9 +128,18 @@ fn parse_serve(mut arguments: impl Iterator<Item = String>) -> XtaskResult<Task>
     Ok(Task::Serve { port, open })
 }
 
-fn parse_test(arguments: impl Iterator<Item = String>) -> Task {
-    let (full, steps): (Vec<_>, _) = arguments.partition(|argument| argument == "--full");
-    Task::Test { tier: if full.is_empty() { Tier::Quick } else { Tier::Full }, steps }
+fn parse_test(arguments: impl Iterator<Item = String>) -> XtaskResult<Task> {
+    let (mut tier, mut steps, mut resume) = (Tier::Smoke, Vec::new(), false);
+    for argument in arguments {
+        match argument.as_str() {
+            "--ci" => tier = tier.max(Tier::Ci),
+            "--full" => tier = Tier::Full,
+            "--resume" => resume = true,
+            option if option.starts_with('-') => return Err(unexpected_argument(option)),
+            _ => steps.push(argument),
+        }
+    }
+    Ok(Task::Test { tier, steps, resume })
 }
 
 fn parse_build(arguments: impl Iterator<Item = String>) -> XtaskResult<Task> {
@@ -191,11 +204,17 @@ mod tests {
     #[test]
     fn test_takes_a_tier_and_step_names() {
         let test = |tier, steps: &[&str]| {
-            Ok(Task::Test { tier, steps: steps.iter().map(|&step| step.to_owned()).collect() })
+            Ok(Task::Test { tier, steps: steps.iter().map(|&step| step.to_owned()).collect(), resume: false })
         };
-        assert_eq!(read("test"), test(Tier::Quick, &[]));
-        assert_eq!(read("test fmt native"), test(Tier::Quick, &["fmt", "native"]));
-        assert_eq!(read("lint"), test(Tier::Quick, &["fmt", "js", "clippy"]));
+        assert_eq!(read("test"), test(Tier::Smoke, &[]));
+        assert_eq!(read("test --ci"), test(Tier::Ci, &[]));
+        assert_eq!(read("test --full --ci"), test(Tier::Full, &[]));
+        assert_eq!(
+            read("test --resume --ci"),
+            Ok(Task::Test { tier: Tier::Ci, steps: vec![], resume: true })
+        );
+        assert_eq!(read("test fmt native"), test(Tier::Smoke, &["fmt", "native"]));
+        assert_eq!(read("lint"), test(Tier::Ci, &["fmt", "js", "clippy"]));
         assert_eq!(read("test --full"), test(Tier::Full, &[]));
         assert_eq!(read("test fmt --full native"), test(Tier::Full, &["fmt", "native"]));
     }
@@ -203,6 +222,7 @@ mod tests {
     #[test]
     fn what_is_not_understood_is_refused() {
         assert!(read("serv").is_err());
+        assert!(read("test --ful").is_err());
         assert!(read("build --port 1").is_err());
         assert!(read("serve --host x").is_err());
         assert_eq!(read(""), Ok(Task::Help));

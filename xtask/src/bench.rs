@@ -4,11 +4,11 @@ use std::process::Command;
 
 use crate::browser::{self, CHROMIUM, NODE, NODE_PACKAGES};
 use crate::cargo;
-use crate::check::Tier;
 use crate::needs;
 use crate::page::{self, BuildMode};
 use crate::process::{XtaskResult, run};
 use crate::project::Project;
+use crate::steps::Tier;
 use crate::wasm_target::TARGET;
 
 /// Runs all benchmarks, or only the playground's benchmarks if there are arguments.

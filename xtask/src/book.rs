@@ -8,11 +8,11 @@ use std::process::Command;
 
 use crate::browser::NODE;
 use crate::cargo;
-use crate::check::Tier;
 use crate::needs::{self, RequiredTool};
 use crate::page::{self, BuildMode};
 use crate::process::{XtaskError, XtaskResult, run};
 use crate::project::Project;
+use crate::steps::Tier;
 use crate::tools::{self, MDBOOK};
 
 /// The tools for building the book.
@@ -39,7 +39,7 @@ const EDITIONS: [Edition; 2] = [
 
 /// Builds the book into `dist/book/`, first building the playground if it is missing.
 pub fn build(project: &Project) -> XtaskResult {
-    build_with_cli(project, &cli_path(project, Tier::Quick)?)
+    build_with_cli(project, &cli_path(project, Tier::Ci)?)
 }
 
 /// Verifies every scenario in the book, then builds the book and checks its links.

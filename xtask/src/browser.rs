@@ -4,12 +4,13 @@ use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::check::Tier;
 use crate::debian;
 use crate::machine::{self, NPM, modified_time};
 use crate::needs::RequiredTool;
 use crate::process::{XtaskError, XtaskResult, capture_stdout, run};
 use crate::project::Project;
+use crate::steps::Tier;
+use crate::tools;
 
 /// The oldest version of Node that Playwright supports.
 const NODE_OLDEST: u32 = 20;
@@ -78,14 +79,27 @@ pub fn install(package: &str) -> XtaskResult {
     debian::install(&[package, "fonts-noto-cjk", "fonts-liberation"])
 }
 
-/// Runs the browser tests against the page in `dist/`.
-pub fn test(project: &Project, tier: Tier) -> XtaskResult {
-    run(test_command(project)?.args(test_filter_args(tier)))
+/// Runs the tests that are tagged `@smoke` against the page in `dist/`.
+pub fn run_smoke_tests(project: &Project) -> XtaskResult {
+    run(test_command(project)?.args(["--grep", "@smoke"]))
 }
 
-/// Returns the Playwright arguments that select a tier's tests. The documentation host tests run in a separate step.
-pub fn test_filter_args(tier: Tier) -> [&'static str; 2] {
-    ["--grep-invert", if tier == Tier::Full { "@hosts" } else { "@full" }]
+/// Runs the tier's other tests against the page in `dist/`.
+pub fn test(project: &Project, tier: Tier) -> XtaskResult {
+    run(test_command(project)?.args(["--grep-invert", &format!("@smoke|{}", excluded_tags(tier))]))
+}
+
+/// Runs the test that starts Trunk without `cargo xtask`.
+pub fn test_trunk_serve(project: &Project) -> XtaskResult {
+    let mut tests = test_command(project)?;
+    tests.env("TRUNK", tools::find_trunk(project).ok_or_else(|| XtaskError::new("Cannot find Trunk."))?);
+    // With a wasm-bindgen on `PATH`, Trunk does not need to download one.
+    run(tests.env("PATH", tools::path_env_with_tools(project)).args(["--grep", "@trunk"]))
+}
+
+/// Returns a pattern for the tags of the tests that are in a later tier, or have a step of their own.
+pub fn excluded_tags(tier: Tier) -> &'static str {
+    if tier == Tier::Full { "@hosts|@trunk" } else { "@full" }
 }
 
 /// The command that runs the browser tests.

@@ -1,15 +1,15 @@
 //! The checks that run through Cargo. Most of their time is spent compiling the core once per combination of
-//! profile, target and features, so the quick tier uses as few combinations as possible.
+//! profile, target and features, so the first two tiers use as few combinations as possible.
 
 use std::env;
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::check::Tier;
 use crate::machine;
 use crate::needs::RequiredTool;
 use crate::process::{XtaskError, XtaskResult, capture_stdout, run};
 use crate::project::Project;
+use crate::steps::Tier;
 use crate::tools;
 use crate::wasm_target::TARGET;
 
@@ -45,7 +45,23 @@ pub const PROTOC: RequiredTool = RequiredTool {
     install: |_| Err(XtaskError::new("Cannot build TiKV's crate. Set PROTOC to the path of `protoc` 3.x.")),
 };
 
-/// The packages whose tests are in the quick tier.
+/// Python, which the tests of `quorate exec` use for their nodes. These tests do not run on Windows.
+pub const TEST_PYTHON: RequiredTool = RequiredTool {
+    name: "python3",
+    install_hint: "install manually, from your system's packages",
+    detect: |_| {
+        let version = capture_stdout(Command::new("python3").arg("--version"));
+        version
+            .map(|version| version.trim().to_owned())
+            .or_else(|| cfg!(windows).then(|| "not needed".to_owned()))
+    },
+    install: |_| Err(XtaskError::new("Install Python 3 as `python3`, then run this again.")),
+};
+
+/// The prefix that marks a native smoke test.
+const SMOKE_TESTS: &str = "smoke_";
+
+/// The packages whose tests are in the first two tiers.
 const CORE_PACKAGE_ARGS: &[&str] =
     &["-p", "quorate-lab", "-p", "quorate-protocols", "-p", "quorate", "-p", "xtask"];
 const WORKSPACE_WITHOUT_TIKV_ARGS: &[&str] =
@@ -121,7 +137,19 @@ fn native_test_command(project: &Project, tier: Tier) -> Command {
     test
 }
 
-/// Runs the native tests, followed by the ignored tests that apply to this tier and machine.
+/// Runs the native smoke tests. They are all integration tests, because unit tests take minutes to compile.
+pub fn run_smoke_tests(project: &Project, tier: Tier) -> XtaskResult {
+    run(native_test_command(project, tier).args([
+        "--test",
+        "all",
+        "--test",
+        "determinism",
+        "--",
+        SMOKE_TESTS,
+    ]))
+}
+
+/// Runs the other native tests, followed by the ignored tests that apply to this tier and machine.
 pub fn run_native_tests(project: &Project, tier: Tier) -> XtaskResult {
     let oracles = env::var_os("QUORATE_ORACLES").filter(|folder| !folder.is_empty());
     let has_histories =
@@ -131,7 +159,11 @@ pub fn run_native_tests(project: &Project, tier: Tier) -> XtaskResult {
     }
     let [mut ordinary, mut ignored] = [(); 2].map(|()| native_test_command(project, tier));
     ignored.args(["--no-fail-fast", "--tests", "--", "--ignored", "--exact"]);
-    if tier == Tier::Quick {
+    if tier == Tier::Full {
+        ordinary.arg("--no-fail-fast");
+    }
+    ordinary.args(["--", "--skip", SMOKE_TESTS]);
+    if tier < Tier::Full {
         run(&mut ordinary)?;
         return if has_histories { run(ignored.arg(HISTORIES_TEST)) } else { Ok(()) };
     }
@@ -144,7 +176,7 @@ pub fn run_native_tests(project: &Project, tier: Tier) -> XtaskResult {
     }
     ignored.args(skipped.iter().flat_map(|name| ["--skip", name]));
     let sizes = || FULL_TIER_SEARCH_SIZES.into_iter().filter(|(name, _)| env::var_os(name).is_none());
-    run(ordinary.arg("--no-fail-fast").envs(sizes())).and(run(ignored.envs(sizes())))
+    run(ordinary.envs(sizes())).and(run(ignored.envs(sizes())))
 }
 
 /// Builds a workspace binary by building one of its package's integration tests, and returns its path.

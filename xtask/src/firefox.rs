@@ -3,10 +3,10 @@
 use std::env;
 use std::path::PathBuf;
 
-use crate::check::Tier;
 use crate::needs::RequiredTool;
 use crate::process::{XtaskError, XtaskResult, run};
 use crate::project::Project;
+use crate::steps::Tier;
 use crate::{browser, debian, machine};
 
 /// Stock Firefox, rather than Playwright's patched build.
@@ -23,7 +23,7 @@ pub const FIREFOX: RequiredTool = RequiredTool {
 pub fn test(project: &Project, tier: Tier) -> XtaskResult {
     let mut tests = browser::test_command(project)?;
     tests.env("FIREFOX_PATH", find_firefox().ok_or_else(not_installed_error)?);
-    run(tests.args(["--config", "firefox.config.mjs"]).args(browser::test_filter_args(tier)))
+    run(tests.args(["--config", "firefox.config.mjs"]).args(["--grep-invert", browser::excluded_tags(tier)]))
 }
 
 /// Returns whether to run every supported test in Firefox instead of only the core set.

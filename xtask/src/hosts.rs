@@ -5,10 +5,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::check::Tier;
 use crate::needs::RequiredTool;
 use crate::process::{XtaskError, XtaskResult, capture_stdout, run};
 use crate::project::Project;
+use crate::steps::Tier;
 use crate::{browser, machine, tools};
 
 const REQUIREMENTS: [&str; 4] = [

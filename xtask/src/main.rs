@@ -18,9 +18,11 @@ mod needs;
 mod npm;
 mod optimise;
 mod page;
+mod passes;
 mod process;
 mod project;
 mod serve;
+mod steps;
 mod tools;
 mod wasm_target;
 
@@ -53,7 +55,7 @@ fn run_task(task: Task) -> XtaskResult {
         Task::Serve { port, open } => serve::serve(&project, port, open),
         Task::ServeBook { port, server_pid } => serve::add_book(&project, port, server_pid),
         Task::Build { mode } => page::build(&project, mode),
-        Task::Test { tier, steps } => check::test(&project, tier, &steps),
+        Task::Test { tier, steps, resume } => check::test(&project, tier, &steps, resume),
         Task::Book => book::build(&project),
         Task::Npm => npm::build(&project),
         Task::Bench { arguments } => bench::run_benchmarks(&project, &arguments),

@@ -19,7 +19,7 @@ pub struct RequiredTool {
 }
 
 /// All tools, in dependency order.
-const ALL_TOOLS: [&RequiredTool; 12] = [
+const ALL_TOOLS: [&RequiredTool; 13] = [
     &wasm_target::WASM_TARGET,
     &tools::WASM_BINDGEN,
     &tools::TRUNK,
@@ -29,6 +29,7 @@ const ALL_TOOLS: [&RequiredTool; 12] = [
     &cargo::FMT_AND_CLIPPY,
     &browser::NODE_PACKAGES,
     &browser::CHROMIUM,
+    &cargo::TEST_PYTHON,
     &firefox::FIREFOX,
     &cargo::PROTOC,
     &hosts::PYTHON_PACKAGES,

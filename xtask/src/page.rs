@@ -27,7 +27,7 @@ const QUICK_BUILD_TOOLS: [&RequiredTool; 3] = [&WASM_TARGET, &WASM_BINDGEN, &TRU
 /// Whether the page is optimised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BuildMode {
-    /// A fast, unoptimised build for development and the quick tests.
+    /// A fast, unoptimised build for development and for the tests of the first two tiers.
     Quick,
     /// An optimised build for publishing, the full tests and benchmarks.
     Optimised,

@@ -16,9 +16,14 @@ impl Project {
         let own = env::var_os("CARGO_MANIFEST_DIR")
             .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
         match own.parent() {
-            Some(root) => Ok(Self { root: root.to_owned() }),
+            Some(root) => Ok(Self::at(root.to_owned())),
             None => Err(XtaskError::new("The xtask crate is not inside a repository.")),
         }
+    }
+
+    /// The repository in the given folder.
+    pub fn at(root: PathBuf) -> Self {
+        Self { root }
     }
 
     /// A path inside the repository.
