@@ -61,7 +61,7 @@ fn trace(scenario: &Scenario) -> String {
 }
 
 #[test]
-fn run_prints_the_lines_of_the_library_whatever_the_source() {
+fn smoke_run_prints_the_lines_of_the_library_whatever_the_source() {
     let (id, scenario) = first();
     let expected = trace(scenario);
     let path = file("run.json", &to_json_pretty(scenario));
@@ -129,7 +129,7 @@ fn run_as_json_tells_the_same_events() {
 }
 
 #[test]
-fn run_gives_the_fingerprint_that_is_compared_everywhere() {
+fn smoke_run_gives_the_fingerprint_that_is_compared_everywhere() {
     let table = include_str!("../golden/digests.txt");
     for (id, _) in gallery().iter().step_by(20) {
         let digest = out(&ran(&["run", id, "--digest"]));
@@ -139,7 +139,7 @@ fn run_gives_the_fingerprint_that_is_compared_everywhere() {
 }
 
 #[test]
-fn verify_holds_the_whole_gallery() {
+fn smoke_verify_holds_the_whole_gallery() {
     let output = ran(&["verify"]);
     let lines: Vec<String> = out(&output).lines().map(str::to_owned).collect();
     assert_eq!((code(&output), lines.len(), err(&output)), (0, gallery().len(), String::new()), "{lines:?}");
@@ -147,7 +147,7 @@ fn verify_holds_the_whole_gallery() {
 }
 
 #[test]
-fn verify_tells_each_broken_claim_in_a_line() {
+fn smoke_verify_tells_each_broken_claim_in_a_line() {
     let text = r#"{"version": 1, "protocol": "raft", "claims": ["clean", {"violated": "anything"}, {"role": "leader", "by": 0}]}"#;
     let path = file("broken.json", text);
     let (id, _) = first();
@@ -166,7 +166,7 @@ fn verify_tells_each_broken_claim_in_a_line() {
 }
 
 #[test]
-fn a_class_is_graded_in_a_line_a_person() {
+fn smoke_a_class_is_graded_in_a_line_a_person() {
     let (id, lesson) = first();
     let links: Vec<String> =
         lesson.goals().map(|(_, goal)| to_link(&lesson.solved(goal).expect("a scenario"), None)).collect();
@@ -198,7 +198,7 @@ fn a_class_is_graded_in_a_line_a_person() {
 }
 
 #[test]
-fn a_bad_document_is_told_in_one_line_and_the_others_are_still_verified() {
+fn smoke_a_bad_document_is_told_in_one_line_and_the_others_are_still_verified() {
     let path = file(
         "bad.json",
         r#"{"version": 1, "protocol": "raft", "faults": [{"crash": "S1", "from": 9, "until": 9}]}"#,
@@ -249,7 +249,7 @@ fn a_source_that_is_not_there_is_told() {
 }
 
 #[test]
-fn quorum_answers_every_good_line_and_tells_every_bad_one() {
+fn smoke_quorum_answers_every_good_line_and_tells_every_bad_one() {
     let input = concat!(
         r#"{"threshold": {"n": 5, "r": 3, "w": 3}}"#,
         "\n\n",
@@ -290,7 +290,7 @@ fn quorum_answers_every_good_line_and_tells_every_bad_one() {
 }
 
 #[test]
-fn a_link_and_its_document_turn_into_each_other() {
+fn smoke_a_link_and_its_document_turn_into_each_other() {
     let (id, scenario) = first();
     let output = ran(&["link", id, "--at", "120", "--base", "https://example.org/q/#old"]);
     assert_eq!(out(&output), format!("https://example.org/q/#scenario={id}&t=120\n"));
@@ -304,7 +304,7 @@ fn a_link_and_its_document_turn_into_each_other() {
 }
 
 #[test]
-fn schema_prints_the_published_one() {
+fn smoke_schema_prints_the_published_one() {
     assert_eq!(out(&ran(&["schema"])), include_str!("../../www/scenario.schema.json"));
 }
 
@@ -359,7 +359,7 @@ fn output_that_cannot_be_written_is_told() {
 }
 
 #[test]
-fn check_tells_linearizable_histories_from_others() {
+fn smoke_check_tells_linearizable_histories_from_others() {
     let log = |lines: &[&str]| {
         lines
             .iter()
@@ -435,7 +435,7 @@ fn explored(args: &[&str]) -> (i32, Value) {
 }
 
 #[test]
-fn explore_counts_and_shows_the_shortest_violation() {
+fn smoke_explore_counts_and_shows_the_shortest_violation() {
     let (code, told) = explored(&["paxos", "--constants", "acceptors=3,values=2,ballots=2"]);
     assert_eq!((code, &told["result"]), (0, &"complete".into()));
     assert_eq!(
@@ -532,7 +532,7 @@ fn explore_refuses_in_a_sentence() {
 }
 
 #[test]
-fn a_recording_is_read_as_it_is_and_refused_otherwise() {
+fn smoke_a_recording_is_read_as_it_is_and_refused_otherwise() {
     let etcd = include_bytes!("../../examples/etcd/leader-killed.jsonl");
     for (args, status, wanted) in [
         (&["check", "-"][..], 0, r#""verdict":"linearizable""#),
@@ -571,7 +571,7 @@ fn a_specification_is_named_in_any_letter_case() {
 }
 
 #[test]
-fn survive_reads_several_files_and_fails_while_a_fact_is_unknown() {
+fn smoke_survive_reads_several_files_and_fails_while_a_fact_is_unknown() {
     let sentinel = file(
         "survive-sentinel.conf",
         "bind 192.0.2.1\nsentinel monitor cart 192.0.2.1 6379 1\nsentinel known-replica cart 192.0.2.2 6379\n\

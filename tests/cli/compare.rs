@@ -15,7 +15,7 @@ fn text(bytes: &[u8]) -> String {
 }
 
 #[test]
-fn a_line_a_protocol_and_each_can_be_chosen() {
+fn smoke_a_line_a_protocol_and_each_can_be_chosen() {
     let all = ran(&["raft/partitioned-leader", "--json"]);
     assert_eq!((all.status.code(), text(&all.stderr)), (Some(0), String::new()));
     let all: Vec<Value> =

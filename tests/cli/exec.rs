@@ -112,18 +112,25 @@ fn write_then_read(times: u32) -> Value {
     json!([client("S1", 0, times), client("S2", 100, times)])
 }
 
+fn assert_passes_and_check_agrees(file: &str) {
+    let mut clients = write_then_read(8);
+    clients[0]["cas"] = 50.into();
+    let folder = Folder::new(file, json!({"clients": clients, "network": {"duplicates": 0.3}}));
+    let ended = folder.example(file);
+    ended.is(0, "not exactly reproducible");
+    assert_eq!(ended.answer["verdict"], "linearizable");
+    assert_eq!(folder.types().matches("invoke").count(), 16);
+    folder.run(&["check", "quorate-exec.jsonl"]).is(0, "");
+}
+
 #[test]
-fn right_nodes_pass_and_check_agrees() {
-    for file in ["primary.py", "caspaxos.mjs"] {
-        let mut clients = write_then_read(8);
-        clients[0]["cas"] = 50.into();
-        let folder = Folder::new(file, json!({"clients": clients, "network": {"duplicates": 0.3}}));
-        let ended = folder.example(file);
-        ended.is(0, "not exactly reproducible");
-        assert_eq!(ended.answer["verdict"], "linearizable");
-        assert_eq!(folder.types().matches("invoke").count(), 16);
-        folder.run(&["check", "quorate-exec.jsonl"]).is(0, "");
-    }
+fn smoke_a_correct_node_in_javascript_passes() {
+    assert_passes_and_check_agrees("caspaxos.mjs");
+}
+
+#[test]
+fn a_correct_node_in_python_passes() {
+    assert_passes_and_check_agrees("primary.py");
 }
 
 #[test]

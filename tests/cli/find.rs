@@ -35,7 +35,7 @@ fn place(name: &str) -> String {
 }
 
 #[test]
-fn a_failure_is_told_with_its_scenario_and_its_link() {
+fn smoke_a_failure_is_told_with_its_scenario_and_its_link() {
     let (out, test) = (place("found.json"), place("found.rs"));
     let args =
         ["paxos/two-proposers", "--flaw", "ignores-accepted", "--seed", "3", "--out", &out, "--test", &test];

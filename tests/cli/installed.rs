@@ -87,7 +87,7 @@ fn header_value<'a>(response: &'a str, name: &str) -> &'a str {
 }
 
 #[test]
-fn serve_gives_the_page_and_the_named_file_and_nothing_else() {
+fn smoke_serve_gives_the_page_and_the_named_file_and_nothing_else() {
     let folder = scratch("serve");
     for name in ["my.json", "secret.json"] {
         fs::write(folder.join(name), name).expect("a file");
@@ -235,7 +235,7 @@ fn serve_opens_a_name_by_its_link_and_refuses_a_missing_file() {
 }
 
 #[test]
-fn site_writes_the_page_again_but_over_nothing_else() {
+fn smoke_site_writes_the_page_again_but_over_nothing_else() {
     let folder = scratch("site");
     for _ in 0..2 {
         assert_eq!(ran(&folder, &["site", "docs/quorate"]).0, 0);
@@ -270,7 +270,7 @@ fn render_does_not_draw_over_its_scenario() {
 }
 
 #[test]
-fn every_name_that_is_listed_opens() {
+fn smoke_every_name_that_is_listed_opens() {
     let folder = scratch("list");
     let (code, all) = ran(&folder, &["list"]);
     // The example, and the skeleton and the solution of each exercise.
@@ -309,7 +309,7 @@ fn list_searches_like_the_gallery() {
 }
 
 #[test]
-fn completions_know_all_subcommands() {
+fn smoke_completions_know_all_subcommands() {
     let folder = scratch("completions");
     for shell in ["bash", "fish", "zsh", "powershell"] {
         let (code, script) = ran(&folder, &["completions", shell]);

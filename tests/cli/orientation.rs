@@ -166,7 +166,7 @@ fn quorum_analyses_a_scenario_with_its_weights_rule_and_names() {
 }
 
 #[test]
-fn new_starts_a_valid_scenario_and_never_overwrites() {
+fn smoke_new_starts_a_valid_scenario_and_never_overwrites() {
     let here = folder("new", &[("mine.json", "mine")]);
     for from in quorate::catalogue::PROTOCOLS.iter().map(|entry| entry.id).chain(["raft/leader-crash"]) {
         let file = from.replace('/', "-") + ".json";
@@ -194,7 +194,7 @@ fn commands_warn_once_about_unnamed_nodes_and_a_broken_story() {
 }
 
 #[test]
-fn settings_are_listed_with_their_values() {
+fn smoke_settings_are_listed_with_their_values() {
     let all: Value =
         serde_json::from_str(&ran(&folder("settings", &[]), "protocols --json").1).expect("JSON");
     let election = all[0]["settings"].as_array().into_iter().flatten().find(|one| one["id"] == "election");

@@ -30,7 +30,7 @@ fn file(name: &str, text: &str) -> String {
 }
 
 #[test]
-fn every_node_is_named_whatever_is_shown() {
+fn smoke_every_node_is_named_whatever_is_shown() {
     let weights = format!("[{}1]", "1, ".repeat(50));
     let many =
         file("render-51.json", &format!(r#"{{"version": 1, "protocol": "raft", "weights": {weights}}}"#));
@@ -225,7 +225,7 @@ const POSTERS: [(&str, &[&str]); 5] = [
 ];
 
 #[test]
-fn posters_are_those_that_are_checked_in() {
+fn smoke_posters_are_those_that_are_checked_in() {
     for (file, args) in POSTERS {
         let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(file);
         let now = rendered(args);

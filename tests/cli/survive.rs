@@ -12,7 +12,7 @@ fn survive(input: &str, options: &[&str]) -> (i32, String) {
 }
 
 #[test]
-fn the_summary_fits_a_screen_and_states_its_premise() {
+fn smoke_the_summary_fits_a_screen_and_states_its_premise() {
     for input in CLUSTER_PRESETS.iter().map(|ready| ready.document).chain([SENTINEL, ENSEMBLE]) {
         let (_, text) = survive(input, &[]);
         let height: usize = text.lines().map(|line| line.chars().count().div_ceil(80).max(1)).sum();

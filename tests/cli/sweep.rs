@@ -22,7 +22,7 @@ fn table(text: &str) -> Vec<Vec<&str>> {
 }
 
 #[test]
-fn a_row_for_each_combination_of_values() {
+fn smoke_a_row_for_each_combination_of_values() {
     let (code, told, trouble) = ran(&[
         "raft/leader-crash",
         "--vary",

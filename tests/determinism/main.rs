@@ -77,7 +77,7 @@ fn table() -> String {
 }
 
 #[test]
-fn every_target_gives_the_same_traces() {
+fn smoke_every_target_gives_the_same_traces() {
     #[cfg(target_arch = "wasm32")]
     console_error_panic_hook::set_once();
     let table = table();

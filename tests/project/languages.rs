@@ -1,31 +1,20 @@
 //! A missing translation is a compile error; this test finds translations that nothing uses.
 
+use crate::support::folders::all_files_of_type;
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
-
-fn files(folder: &Path, end: &str, found: &mut Vec<PathBuf>) {
-    for path in fs::read_dir(folder).expect("a readable folder").flatten().map(|file| file.path()) {
-        if path.is_dir() {
-            files(&path, end, found);
-        } else if path.extension().is_some_and(|extension| extension == end) {
-            found.push(path);
-        }
-    }
-}
+use std::path::Path;
 
 #[test]
 fn every_line_of_a_language_file_is_asked_for_once() {
-    let mut languages = Vec::new();
-    files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), "txt", &mut languages);
+    let languages = all_files_of_type(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), "txt");
     assert!(languages.len() > 10, "{languages:?}");
     for language in languages {
-        let mut sources = Vec::new();
-        files(language.parent().expect("a folder"), "rs", &mut sources);
+        let mut sources = all_files_of_type(language.parent().expect("a folder"), "rs");
         // The comments of exercises are translated too.
         let has_comments = language.parent().is_some_and(|folder| folder.ends_with("exercises"));
         if has_comments {
-            files(language.parent().expect("a folder"), "js", &mut sources);
+            sources.extend(all_files_of_type(language.parent().expect("a folder"), "js"));
         }
         let source: String = sources.iter().map(|file| fs::read_to_string(file).expect("a source")).collect();
         let words: BTreeSet<&str> = source.split(|c: char| !c.is_alphanumeric() && c != '_').collect();

@@ -1,9 +1,10 @@
 //! Checks that imports point in one direction: each layer only uses the layers listed for it, and each
 //! folder of the page only those before it.
 
-pub(super) mod source;
+mod source;
 
-use source::{imports, lines, reached, rust_files};
+use crate::support::folders::all_files_of_type;
+use source::{imports, lines, reached};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -199,7 +200,7 @@ fn files_of(layer: &str) -> Vec<PathBuf> {
     for package in ["", "lab", "protocols", "quorate"] {
         let folder = src.join(package).join(layer);
         if folder.is_dir() {
-            rust_files(&folder, &mut files);
+            files.extend(all_files_of_type(&folder, "rs"));
         }
     }
     let is_entry = |file: &PathBuf| {
@@ -211,8 +212,7 @@ fn files_of(layer: &str) -> Vec<PathBuf> {
             files.retain(|file| !is_entry(file) && !file.starts_with(&catalogue));
         }
         "catalogue" => {
-            let mut protocols = Vec::new();
-            rust_files(&src.join("protocols"), &mut protocols);
+            let protocols = all_files_of_type(&src.join("protocols"), "rs");
             files.extend(protocols.into_iter().filter(is_entry));
         }
         _ => {}

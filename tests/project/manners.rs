@@ -1,6 +1,6 @@
 //! The fields that store the manners of faults are known only to the two types that have them.
 
-use super::layers::source::rust_files;
+use crate::support::folders::all_files_of_type;
 use std::fs;
 use std::path::Path;
 
@@ -15,8 +15,8 @@ fn names_the_storage(line: &str) -> bool {
 
 #[test]
 fn two_files_touch_stops() {
-    let (src, mut files) = (Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), Vec::new());
-    rust_files(&src, &mut files);
+    let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let mut files = all_files_of_type(&src, "rs");
     files.retain(|file| {
         let is_test =
             file.ends_with("tests.rs") || file.parent().is_some_and(|folder| folder.ends_with("tests"));

@@ -17,8 +17,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// The storms of each protocol: in the quick tests, and in all.
-const STORM_SEEDS: (u64, u64) = (100, 1_000);
+/// The number of storms for each protocol up to the end of each tier: the smoke tests, `--ci` and `--full`.
+const STORM_SEEDS: [u64; 3] = [10, 100, 1_000];
 const CALM: Time = Time::ms(1_500);
 /// From this time on, protocols must work normally again: lost messages have been resent, and there is a
 /// leader.
@@ -168,14 +168,19 @@ fn vary(scenario: &mut Scenario, pairs: &[(usize, usize)], stream: &mut RandomSt
 }
 
 #[test]
+fn smoke_every_protocol_survives_a_few_storms() {
+    storms_of_all(0..STORM_SEEDS[0]);
+}
+
+#[test]
 fn in_a_storm_nothing_breaks_and_after_it_there_is_progress() {
-    storms_of_all(0..STORM_SEEDS.0);
+    storms_of_all(STORM_SEEDS[0]..STORM_SEEDS[1]);
 }
 
 #[test]
 #[ignore = "slow: runs with `cargo xtask test --full`"]
 fn in_a_storm_of_many_more_nothing_breaks_either() {
-    storms_of_all(STORM_SEEDS.0..STORM_SEEDS.1);
+    storms_of_all(STORM_SEEDS[1]..STORM_SEEDS[2]);
 }
 
 fn storms_of_all(seeds: Range<u64>) {
@@ -386,7 +391,7 @@ fn stuck_by(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<&'static str>
 }
 
 #[test]
-fn the_same_seed_gives_the_same_run_and_another_seed_another() {
+fn smoke_the_same_seed_gives_the_same_run_and_another_seed_another() {
     for entry in protocols() {
         let digest = |seed| {
             let mut run = stormy(entry, seed).run();
@@ -399,7 +404,7 @@ fn the_same_seed_gives_the_same_run_and_another_seed_another() {
 }
 
 #[test]
-fn seeking_shows_what_playing_shows() {
+fn smoke_seeking_shows_what_playing_shows() {
     for entry in protocols() {
         let mut run = stormy(entry, 5).run();
         finish(&mut *run);
@@ -423,7 +428,7 @@ fn seeking_shows_what_playing_shows() {
 }
 
 #[test]
-fn every_transition_has_a_reason() {
+fn smoke_every_transition_has_a_reason() {
     for entry in protocols() {
         let mut run = stormy(entry, 11).run();
         finish(&mut *run);

@@ -33,7 +33,7 @@ fn written(scenario: &Scenario) -> String {
 }
 
 #[test]
-fn traces_are_short_and_those_that_are_checked_in() {
+fn smoke_traces_are_short_and_those_that_are_checked_in() {
     for (path, scenario) in folders::scenarios("golden") {
         let (now, path) = (written(&scenario), path.with_extension("trace"));
         let (name, lines) = (path.display(), now.lines().count());

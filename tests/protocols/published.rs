@@ -16,7 +16,7 @@ fn folder() -> PathBuf {
 
 /// The documents by name, in order.
 fn documents() -> Vec<(String, Scenario)> {
-    let files = fs::read_dir(folder()).expect("the folder").map(|file| file.expect("a file").path());
+    let files = crate::support::folders::listed(&folder()).into_iter();
     let files = files.filter(|file| file.extension().is_some_and(|end| end == "json"));
     let mut documents: Vec<(String, Scenario)> = files
         .map(|file| {

@@ -5,7 +5,7 @@ use crate::support::folders;
 use quorate::scenario::replay;
 
 #[test]
-fn what_was_mended_stays_mended() {
+fn smoke_what_was_mended_stays_mended() {
     let mut wrong = Vec::new();
     for (name, scenario) in folders::scenarios("schedules") {
         assert!(!scenario.claims.is_empty(), "{name:?} claims nothing");

@@ -69,7 +69,7 @@ fn changed_fields(released: &BTreeMap<String, Vec<String>>, output: &str) -> Vec
 }
 
 #[test]
-fn options_and_their_values_are_accepted() {
+fn smoke_options_and_their_values_are_accepted() {
     for file in frozen("options.txt") {
         for line in text(&file).lines() {
             let parsed = quorate::cli::full_command().try_get_matches_from(line.split(' '));
@@ -125,7 +125,7 @@ fn output_that_cannot_be_written_has_exit_code_3() {
 
 /// These are the names that a document may use: of settings, flaws, roles, messages, rules and so on.
 #[test]
-fn protocols_keep_their_names() {
+fn smoke_protocols_keep_their_names() {
     for file in frozen("names.jsonl") {
         let listed = called(file.parent().expect("a release"), &["protocols", "--json"]).stdout;
         let today: Value = serde_json::from_slice(&listed).expect("JSON");

@@ -7,16 +7,20 @@ use quorate::class::{Grades, Grading, LessonSource, StudentWork, original_lesson
 use quorate::scenario::{Scenario, find, from_json, from_link, goal_link_params, to_link};
 use quorate::session::{Action, SessionLoader};
 use serde::Deserialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
 const EDITIONS: &str = "src/quorate/class/editions.jsonl";
 
-/// Each lesson of each release, with its line; the newest release first.
+/// Each released lesson with its line, the newest release first. A line that several releases share appears once.
 fn lessons() -> Vec<(String, Scenario)> {
     let all: String = frozen("lessons.jsonl").iter().map(|file| text(file)).collect();
-    all.lines().map(|line| (line.to_owned(), from_json(line).expect("a lesson"))).collect()
+    let mut seen = BTreeSet::new();
+    all.lines()
+        .filter(|line| seen.insert(*line))
+        .map(|line| (line.to_owned(), from_json(line).expect("a lesson")))
+        .collect()
 }
 
 fn today(id: &str) -> &'static Scenario {

@@ -36,6 +36,7 @@ mod programs_01fed926;
 #[path = "65f35789/programs/mod.rs"]
 mod programs_65f35789;
 
+use crate::support::folders::listed;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::fs;
@@ -46,13 +47,6 @@ const RELEASES: [&str; 6] = ["65f35789", "01fed926", "b030bc42", "ea51be13", "3a
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")
-}
-
-fn listed(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).expect("a readable folder");
-    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.expect("a readable entry").path()).collect();
-    paths.sort();
-    paths
 }
 
 /// The file or folder with this name, of each release that has it; the newest first.

@@ -43,7 +43,7 @@ struct Link {
 }
 
 #[test]
-fn documents_are_written_again_with_all_that_they_had() {
+fn smoke_documents_are_written_again_with_all_that_they_had() {
     let losses = documents().flat_map(|path| {
         let written = to_json(&opened(&path));
         lost(&values(&text(&path))[0], &values(&written)[0], &path.display().to_string())
@@ -52,7 +52,7 @@ fn documents_are_written_again_with_all_that_they_had() {
 }
 
 #[test]
-fn lessons_are_written_again_with_all_that_they_had() {
+fn smoke_lessons_are_written_again_with_all_that_they_had() {
     for file in frozen("lessons.jsonl") {
         for lesson in values::<Value>(&text(&file)) {
             let written = to_json(&from_json(&lesson.to_string()).expect("a lesson"));
@@ -62,7 +62,7 @@ fn lessons_are_written_again_with_all_that_they_had() {
 }
 
 #[test]
-fn claims_stories_and_solutions_hold() {
+fn smoke_claims_stories_and_solutions_hold() {
     let mut broken = Vec::new();
     for path in documents() {
         let scenario = opened(&path);
@@ -86,7 +86,7 @@ fn claims_stories_and_solutions_hold() {
 }
 
 #[test]
-fn links_open_their_documents() {
+fn smoke_links_open_their_documents() {
     for file in frozen("links.jsonl") {
         let named = |name: &str| {
             if name.ends_with(".json") {
@@ -107,7 +107,7 @@ fn links_open_their_documents() {
 }
 
 #[test]
-fn names_in_the_gallery_open_a_scenario_of_their_protocol() {
+fn smoke_names_in_the_gallery_open_a_scenario_of_their_protocol() {
     for file in frozen("gallery.txt") {
         for name in text(&file).lines() {
             let found = from_address(&format!("#scenario={name}"));
@@ -118,7 +118,7 @@ fn names_in_the_gallery_open_a_scenario_of_their_protocol() {
 }
 
 #[test]
-fn links_to_clusters_open_a_run_of_their_system() {
+fn smoke_links_to_clusters_open_a_run_of_their_system() {
     for file in frozen("clusters.jsonl") {
         for (link, system) in values::<(String, String)>(&text(&file)) {
             let (run, _) = survive::from_address(&link).ok().flatten().unwrap_or_else(|| panic!("{link}"));
@@ -128,7 +128,7 @@ fn links_to_clusters_open_a_run_of_their_system() {
 }
 
 #[test]
-fn a_recording_plays_the_same_events() {
+fn smoke_a_recording_plays_the_same_events() {
     for file in frozen("recording.jsonl") {
         let scenario = recording::read(text(&file).as_bytes()).expect("a recording");
         let run = Run::of(&scenario);

@@ -18,7 +18,7 @@ fn kept(claim: Value) -> ClaimResult {
 }
 
 #[test]
-fn each_kind_of_claim_can_come_true_and_can_fail() {
+fn smoke_each_kind_of_claim_can_come_true_and_can_fail() {
     for (holds, fails) in [
         (json!("clean"), json!({ "violated": "anything" })),
         (json!({ "violated": "log-matching", "at_most": 0 }), json!({ "violated": "log-matching" })),

@@ -28,7 +28,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(600))]
 
     #[test]
-    fn what_is_written_is_read_back(seed: u64, at in proptest::option::of(0u64..3_000_000)) {
+    fn smoke_what_is_written_is_read_back(seed: u64, at in proptest::option::of(0u64..3_000_000)) {
         let made = any_scenario::scenario(seed);
         prop_assert_eq!(&from_json(&to_json(&made)).expect("compact"), &made);
         prop_assert_eq!(&from_json(&to_json_pretty(&made)).expect("pretty"), &made);
@@ -212,7 +212,7 @@ fn a_lesson_with_an_invalid_solution_opens_at_any_size_and_names_the_mistake() {
 }
 
 #[test]
-fn each_refusal_names_the_place_and_what_belongs_there() {
+fn smoke_each_refusal_names_the_place_and_what_belongs_there() {
     let crash = |more: Value| {
         let mut fault = json!({ "crash": "S1", "from": 1010 });
         for (name, value) in more.as_object().unwrap_or(&Map::new()) {

@@ -123,7 +123,7 @@ fn every_field_and_every_member_has_a_sample() {
 }
 
 #[test]
-fn a_link_keeps_every_field() {
+fn smoke_a_link_keeps_every_field() {
     for Sample { field, with, .. } in samples() {
         assert_eq!(differing(&with, &linked(&with)), [].into(), "{field}");
     }

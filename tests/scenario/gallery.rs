@@ -1,5 +1,6 @@
 //! The gallery: the claims of every scenario are true, every flaw has a scenario, and the texts are right.
 
+use crate::support::folders::{all_files, listed};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, NodeId, PropertySpec, SettingValue, Span, SpanRange, Time};
 use quorate::quorum::{Rule, find_disjoint_quorums, verdict};
@@ -51,7 +52,7 @@ fn is_safe(scenario: &Scenario) -> bool {
 }
 
 #[test]
-fn every_claim_comes_true() {
+fn smoke_every_claim_comes_true() {
     let mut wrong = Vec::new();
     for (id, scenario) in gallery() {
         assert!(!scenario.claims.is_empty(), "{id} claims nothing");
@@ -92,7 +93,7 @@ fn what_breaks_unpromised_breaks_an_assumption() {
 }
 
 #[test]
-fn every_document_is_read_under_its_own_name_and_written_back_alike() {
+fn smoke_every_document_is_read_under_its_own_name_and_written_back_alike() {
     let mut seen = BTreeSet::new();
     for entry in PROTOCOLS {
         assert!(!entry.scenarios.is_empty(), "{} has no default", entry.spec.id);
@@ -114,21 +115,13 @@ fn every_document_is_registered() {
     let protocols = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/protocols");
     let known: BTreeSet<&str> =
         PROTOCOLS.iter().flat_map(|entry| entry.scenarios).map(|(_, text)| *text).collect();
-    let mut found = Vec::new();
-    for protocol in fs::read_dir(protocols).expect("the protocols").flatten() {
-        documents(&protocol.path().join("scenarios"), &mut found);
-    }
+    let folders = listed(&protocols).into_iter().map(|protocol| protocol.join("scenarios"));
+    let found: Vec<PathBuf> =
+        folders.filter(|folder| folder.is_dir()).flat_map(|folder| all_files(&folder)).collect();
     assert_eq!(found.len(), known.len());
     for file in found {
         let text = fs::read_to_string(&file).expect("a readable document");
         assert!(known.contains(text.as_str()), "{} is not in the list of its protocol", file.display());
-    }
-}
-
-/// Collects all files in a folder and its subfolders; none if the folder does not exist.
-fn documents(folder: &Path, found: &mut Vec<PathBuf>) {
-    for file in fs::read_dir(folder).into_iter().flatten().flatten().map(|file| file.path()) {
-        if file.is_dir() { documents(&file, found) } else { found.push(file) }
     }
 }
 
@@ -204,7 +197,7 @@ fn claimed(scenario: &Scenario) -> impl Iterator<Item = &'static PropertySpec> {
 }
 
 #[test]
-fn every_flaw_breaks_what_it_says_and_without_it_nothing_breaks() {
+fn smoke_every_flaw_breaks_what_it_says_and_without_it_nothing_breaks() {
     for entry in PROTOCOLS {
         for flaw in entry.spec.flaws {
             let name = format!("{}, {}", entry.spec.id, flaw.id);

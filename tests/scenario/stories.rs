@@ -73,7 +73,7 @@ fn what_a_story_says_untruly_is_named_with_its_place() {
 
 /// Each goal has a wrong solution that a clever student might try.
 #[test]
-fn each_goal_is_reached_by_its_solution_and_not_by_a_wrong_way() {
+fn smoke_each_goal_is_reached_by_its_solution_and_not_by_a_wrong_way() {
     let ways: Value = crate::support::folders::documents::<serde_json::Map<String, Value>>("wrong_ways.json")
         .flatten()
         .collect();

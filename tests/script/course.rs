@@ -507,7 +507,7 @@ fn exercises_open_by_name_with_the_same_code_in_each_language() {
 
 #[test]
 #[cfg(feature = "cli")]
-fn the_command_prints_a_skeleton_tests_it_and_writes_the_failure() {
+fn smoke_the_command_prints_a_skeleton_tests_it_and_writes_the_failure() {
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("course");
     _ = std::fs::remove_dir_all(&folder);
     std::fs::create_dir_all(&folder).expect("a folder");

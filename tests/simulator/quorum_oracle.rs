@@ -25,7 +25,7 @@ fn same(seen: &Value, expected: &Value) -> bool {
 }
 
 #[test]
-fn every_field_is_answered() {
+fn smoke_every_field_is_answered() {
     let (lines, mut wrong) = (oracles::lines("quorums.jsonl"), Vec::new());
     for line in &lines {
         let expected: Value = serde_json::from_str(line).expect("the oracle is JSON");

@@ -1,15 +1,36 @@
-//! Finds the data that each protocol keeps for these tests, in `src/protocols/*/tests`.
+//! Lists folders, and finds the data that each protocol keeps for these tests, in `src/protocols/*/tests`.
 
 use quorate::scenario::{Scenario, from_json};
 use serde::de::DeserializeOwned;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-fn listed(folder: &Path) -> Vec<PathBuf> {
-    let files = fs::read_dir(folder).expect("a readable folder");
-    let mut paths: Vec<PathBuf> = files.map(|file| file.expect("a readable entry").path()).collect();
+/// The contents of a folder in order, without the files that file managers and editors leave there.
+pub fn listed(folder: &Path) -> Vec<PathBuf> {
+    let is_clutter = |name: &str| {
+        name.starts_with('.') || name.ends_with('~') || ["Thumbs.db", "desktop.ini"].contains(&name)
+    };
+    let files = fs::read_dir(folder).expect("a readable folder").map(|file| file.expect("a readable entry"));
+    let files = files.filter(|file| !is_clutter(&file.file_name().to_string_lossy()));
+    let mut paths: Vec<PathBuf> = files.map(|file| file.path()).collect();
     paths.sort();
     paths
+}
+
+/// The files in a folder and its subfolders, as [`listed`] finds them.
+pub fn all_files(folder: &Path) -> Vec<PathBuf> {
+    listed(folder)
+        .into_iter()
+        .flat_map(|path| if path.is_dir() { all_files(&path) } else { vec![path] })
+        .collect()
+}
+
+/// The files with an extension in a folder and its subfolders.
+pub fn all_files_of_type(folder: &Path, extension: &str) -> Vec<PathBuf> {
+    all_files(folder)
+        .into_iter()
+        .filter(|path| path.extension().is_some_and(|end| end == extension))
+        .collect()
 }
 
 /// The file or folder with this name, of each protocol that has it.
@@ -23,8 +44,7 @@ pub fn named(name: &str) -> Vec<PathBuf> {
 
 /// The files with an extension in the folders with this name.
 pub fn files(folder: &str, extension: &str) -> Vec<PathBuf> {
-    let all = named(folder).into_iter().flat_map(|folder| listed(&folder));
-    all.filter(|path| path.extension().is_some_and(|end| end == extension)).collect()
+    named(folder).iter().flat_map(|folder| all_files_of_type(folder, extension)).collect()
 }
 
 /// The contents of the JSON files with this name.

@@ -1,18 +1,5 @@
 //! Reads Rust sources well enough to find their imports.
 
-use std::fs;
-use std::path::{Path, PathBuf};
-
-pub(in crate::project) fn rust_files(path: &Path, found: &mut Vec<PathBuf>) {
-    if path.is_dir() {
-        for entry in fs::read_dir(path).expect("a readable folder") {
-            rust_files(&entry.expect("a readable entry").path(), found);
-        }
-    } else if path.extension().is_some_and(|extension| extension == "rs") {
-        found.push(path.to_owned());
-    }
-}
-
 /// A source in which comments, and unless `texts` also strings, are replaced by spaces. Lengths and lines
 /// stay the same.
 fn blanked(source: &str, texts: bool) -> String {
