@@ -60,7 +60,7 @@ test("the search knows people's words, and offers the table of a system that it 
   await expect(page.getByRole("complementary", { name: "Will my cluster survive?" })).toBeVisible();
 });
 
-test("the search finds a figure, names an absent protocol, and leads to Lamport clocks", async ({ page }) => {
+test("the search finds a figure, names an absent protocol, and leads to Lamport clocks", { tag: "@smoke" }, async ({ page }) => {
   await page.goto("./#scenario=raft/leader-crash");
   await dialogOf(page, "Scenarios");
   const [search, found] = [dialog(page).getByRole("searchbox"), shelf(page, "Search results")];

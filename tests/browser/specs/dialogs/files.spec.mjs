@@ -16,7 +16,7 @@ async function load(page, text) {
   await page.getByRole("dialog").getByLabel("Open a file…").setInputFiles(file);
 }
 
-test("what is saved as a file opens elsewhere as the same run", async ({ page, visitor }) => {
+test("what is saved as a file opens elsewhere as the same run", { tag: "@smoke" }, async ({ page, visitor }) => {
   const before = await open(page, "./#scenario=raft/two-leaders");
   await weigh(page, "S5", 4);
   const trace = await traceAfter(page, before);

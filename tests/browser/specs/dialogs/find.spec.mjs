@@ -25,7 +25,7 @@ async function startLong(page) {
   await expect.poll(() => figure(page, "runs tried")).toBeGreaterThan(0);
 }
 
-test("a failure is found, made small, opened, and undone", { tag: "@heavy" }, async ({ page }) => {
+test("a failure is found, made small, opened, and undone", { tag: ["@smoke", "@heavy"] }, async ({ page }) => {
   const before = await open(page, "./#scenario=paxos/unsafe-thresholds");
   await ask(page);
   await inDialog(page, "Start").click();

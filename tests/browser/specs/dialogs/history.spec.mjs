@@ -27,7 +27,7 @@ async function choose(page, text) {
   await dialog(page).getByLabel("Open a history…").setInputFiles(file);
 }
 
-test("a history that is dropped on the page is judged", async ({ quorate: page }) => {
+test("a history that is dropped on the page is judged", { tag: "@smoke" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   await drop(page, "run.jsonl", STALE);
   await expect(dialog(page)).toContainText("Not linearizable");

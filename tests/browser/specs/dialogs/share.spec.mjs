@@ -11,7 +11,7 @@ async function linkOf(page, { atMoment = false } = {}) {
   return link.inputValue();
 }
 
-test("a link opened in a new context gives the same trace at the same moment", async ({ page, visitor }) => {
+test("a link opened in a new context gives the same trace at the same moment", { tag: "@smoke" }, async ({ page, visitor }) => {
   const before = await open(page, "./#scenario=raft/leader-crash");
   await weigh(page, "S4", 3);
   const weighed = await traceAfter(page, before);

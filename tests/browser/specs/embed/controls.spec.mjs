@@ -34,7 +34,7 @@ test("two values make a switch, and a caption stays text", async ({ page, articl
   await expect(control).toBeChecked();
 });
 
-test("names make a row of choices", async ({ page, article }) => {
+test("names make a row of choices", { tag: "@smoke" }, async ({ page, article }) => {
   const { frame, sentence } = await open({ page, article }, "faults[0].crash=none,West,East");
   const choices = frame.getByRole("group", { name: "What crashes" });
   await expect(choices.getByRole("button", { pressed: true })).toHaveText("East");

@@ -47,7 +47,7 @@ test("a run takes the page's colours and language, and follows them", async ({ p
   await expect(frame.locator("html")).toHaveAttribute("data-theme", "dark");
 });
 
-test("a run is steered as media are, and says what happens", async ({ page, article }) => {
+test("a run is steered as media are, and says what happens", { tag: "@smoke" }, async ({ page, article }) => {
   await article(`<quorate-run open="split" scenario="raft/leader-crash"></quorate-run>`);
   const heard = await run(page).evaluate(async (run) => {
     const heard = [];

@@ -7,7 +7,7 @@ const property = (page, name) => inspector(page).getByRole("listitem").filter({ 
 /** A flag or sign above the timeline. */
 const flag = (page, name) => page.getByRole("button", { name });
 
-test("a broken property says when, why and whom it concerns, and can be gone to", async ({ page }) => {
+test("a broken property says when, why and whom it concerns, and can be gone to", { tag: "@smoke" }, async ({ page }) => {
   await open(page, "./#scenario=raft/two-leaders");
   await tab(page, "Checks").click();
   const safety = property(page, "Election Safety");

@@ -9,7 +9,7 @@ const mark = (page) => votes(page).getByRole("slider", { name: "Quorum", exact: 
 const part = (page, name) => votes(page).getByRole("slider", { name: `${name}’s votes` });
 const sentence = (page) => page.getByRole("heading", { level: 2 });
 
-test("a majority follows the weights, and a lowered mark leads to a run that breaks", async ({ page }) => {
+test("a majority follows the weights, and a lowered mark leads to a run that breaks", { tag: "@smoke" }, async ({ page }) => {
   await page.goto("./#scenario=raft/in-both");
   await traceOf(page);
   await expect(outlook(page)).toHaveText("Any two quorums overlap. Quorum survives any 2 crashes.");

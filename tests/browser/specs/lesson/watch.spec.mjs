@@ -92,7 +92,7 @@ test("a goal outlives a reload, and what it does not allow stays", async ({ page
   await expect(page.getByRole("alert")).toContainText("each node’s votes");
 });
 
-test("a change is answered, and the lesson is one click away", async ({ page }) => {
+test("a change is answered, and the lesson is one click away", { tag: "@smoke" }, async ({ page }) => {
   await page.goto("./#scenario=raft/leader-crash");
   await traceOf(page);
   await page.keyboard.press("PageDown");

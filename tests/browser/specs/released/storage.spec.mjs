@@ -25,7 +25,7 @@ async function revisit(page, items, address = "./") {
 }
 
 for (const release of ["788d53ce", "3aeb9aff"]) {
-  test(`the scenario, the moment, the language and the colours of ${release} come back`, async ({ page }) => {
+  test(`the scenario, the moment, the language and the colours of ${release} come back`, { tag: release === "3aeb9aff" ? "@smoke" : [] }, async ({ page }) => {
     const items = JSON.parse(frozen(`${release}/storage.json`));
     const session = items["quorate.session"];
     await revisit(page, items);

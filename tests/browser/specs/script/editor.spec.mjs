@@ -18,7 +18,7 @@ const DOCUMENT = { version: 1, protocol: "script", script: PING, weights: [1, 1,
 const LINK = `${linkTo(DOCUMENT)}&t=110`;
 const INTERPRETER = /quickjs|interpreter/;
 
-test("a change runs again to the same moment, and can be undone", async ({ page }) => {
+test("a change runs again to the same moment, and can be undone", { tag: "@smoke" }, async ({ page }) => {
   const before = await open(page, `./${LINK}`);
   await write(page, PING.replace('"S2"', '"S3"'));
   await traceAfter(page, before);

@@ -1,7 +1,7 @@
 import { expect, test } from "../../support/page.mjs";
 import { expectTrace, leaders, open, seek, setup, traceAfter, unfoldWeights, verdict, weigh } from "../../support/steps.mjs";
 
-test("a threshold flips the verdict and the run, and back", async ({ page }) => {
+test("a threshold flips the verdict and the run, and back", { tag: "@smoke" }, async ({ page }) => {
   const unsafe = await open(page, "./#scenario=raft/two-leaders");
   await unfoldWeights(page);
   const checks = page.getByRole("banner").getByRole("button", { name: /hold|violated/ });

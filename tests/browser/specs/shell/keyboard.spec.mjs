@@ -11,7 +11,7 @@ async function tabTo(page, element, key = "Tab") {
   expect(await there(), "Tab leads there").toBe(true);
 }
 
-test("playing, stepping and jumping by keys", async ({ quorate: page }) => {
+test("playing, stepping and jumping by keys", { tag: "@smoke" }, async ({ quorate: page }) => {
   await page.keyboard.press("Space");
   await expect(transport(page).getByRole("button", { name: "Pause", exact: true })).toBeVisible();
   await expect.poll(() => timeOf(page)).toBeGreaterThan(0);

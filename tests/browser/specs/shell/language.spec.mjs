@@ -34,7 +34,7 @@ function english(page) {
 
 const TABS = ["日志", "节点", "消息", "检查", "客户端", "故障", "轨迹"];
 
-test("the button translates the page, and the browser remembers", async ({ quorate: page }) => {
+test("the button translates the page, and the browser remembers", { tag: "@smoke" }, async ({ quorate: page }) => {
   const trace = await traceOf(page);
   await expect(page.locator("html")).toHaveAttribute("lang", "en");
   await expect(page.getByRole("button", { name: "Scenarios" })).toBeVisible();

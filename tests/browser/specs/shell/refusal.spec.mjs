@@ -38,7 +38,7 @@ for (const [what, [link, sentence]] of Object.entries(links)) {
   });
 }
 
-test("a page that is opened by a bad link says so and opens what it would have without", async ({ page }) => {
+test("a page that is opened by a bad link says so and opens what it would have without", { tag: "@smoke" }, async ({ page }) => {
   await open(page, "./#scenario=raft/none");
   await expectRefusal(page, "Failed to open.", "`#scenario` must be");
   await expect(page).toHaveTitle(/^Why writes survive crashes/);

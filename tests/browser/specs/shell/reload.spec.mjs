@@ -12,7 +12,7 @@ async function weighAndKeep(page, name, weight) {
   await addressWith(page, ({ weights }) => weights?.[Number(name.slice(1)) - 1] === weight);
 }
 
-test("a reload keeps what is open, and where, and what it was made from", async ({ quorate: page }) => {
+test("a reload keeps what is open, and where, and what it was made from", { tag: "@smoke" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   await weighAndKeep(page, "S5", 6);
   const trace = await traceAfter(page, before);

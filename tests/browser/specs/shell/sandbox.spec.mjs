@@ -31,7 +31,7 @@ function words() {
 }
 
 for (const [screen, options] of Object.entries(SCREENS)) {
-  test(`the leader stays down until it is restarted, on a ${screen}`, async ({ visitor }) => {
+  test(`the leader stays down until it is restarted, on a ${screen}`, { tag: screen === "laptop" ? "@smoke" : [] }, async ({ visitor }) => {
     const page = await visitor({ ...options, reducedMotion: "no-preference" });
     await page.goto("./");
     await crashLeader(page);

@@ -1,13 +1,13 @@
 import { expect, test } from "../../support/page.mjs";
 import { alert, open, stage } from "../../support/steps.mjs";
 
-test("the page starts below a sub-path, and its console stays empty", async ({ quorate }) => {
+test("the page starts below a sub-path, and its console stays empty", { tag: "@smoke" }, async ({ quorate }) => {
   await expect(quorate).toHaveTitle("The leader crashes mid-replication · Quorate");
   await expect(stage(quorate)).toBeVisible();
   await expect(alert(quorate)).toBeEmpty();
 });
 
-test("the page starts under a policy that forbids inline scripts and styles", async ({ page }) => {
+test("the page starts under a policy that forbids inline scripts and styles", { tag: "@smoke" }, async ({ page }) => {
   await page.route("**/path/", async (route) => {
     const response = await route.fetch();
     const policy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'";
@@ -18,7 +18,7 @@ test("the page starts under a policy that forbids inline scripts and styles", as
   await expect(alert(page)).toBeEmpty();
 });
 
-test("a failed start is said in the page", async ({ page, complaints }) => {
+test("a failed start is said in the page", { tag: "@smoke" }, async ({ page, complaints }) => {
   await page.route("**/*.wasm", (route) => route.abort());
   await page.goto("./");
   await expect(alert(page)).toContainText("Quorate has stopped");

@@ -26,7 +26,7 @@ function painted(page) {
   });
 }
 
-test("the colours follow the system, and the button overrules it for good", async ({ visitor }) => {
+test("the colours follow the system, and the button overrules it for good", { tag: "@smoke" }, async ({ visitor }) => {
   const page = await visitor({ colorScheme: "dark" });
   await open(page);
   expect(await lightness(page)).toBeLessThan(60);

@@ -24,7 +24,7 @@ test("a tap on a node offers what can be done to it, and a crash works", async (
   await expect(list).toHaveCount(0);
 });
 
-test("a phone has every place in its bar, and undo among the tools", async ({ visitor }) => {
+test("a phone has every place in its bar, and undo among the tools", { tag: "@smoke" }, async ({ visitor }) => {
   const page = await visitor(phone);
   const before = await open(page);
   const bar = page.getByRole("navigation", { name: "Views" });

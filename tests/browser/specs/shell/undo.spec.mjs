@@ -1,7 +1,7 @@
 import { expect, test } from "../../support/page.mjs";
 import { addFault, expectTrace, open, seek, traceAfter, traceOf, votesOf, weigh } from "../../support/steps.mjs";
 
-test("every change is taken back and made again in order", async ({ quorate: page }) => {
+test("every change is taken back and made again in order", { tag: "@smoke" }, async ({ quorate: page }) => {
   const undo = page.getByRole("button", { name: "Undo" });
   const redo = page.getByRole("button", { name: "Redo" });
   const traces = [await traceOf(page)];

@@ -2,7 +2,7 @@ import { GALLERY } from "../../support/digests.mjs";
 import { expect, test } from "../../support/page.mjs";
 import { expectTrace, open } from "../../support/steps.mjs";
 
-test("every scenario of the gallery gives the trace here that it gives natively", async ({ page }) => {
+test("every scenario of the gallery gives the trace here that it gives natively", { tag: "@smoke" }, async ({ page }) => {
   await open(page);
   for (const { name, digest } of GALLERY) {
     await test.step(name, async () => {

@@ -101,7 +101,7 @@ test("a long run scrolls back to its start, and returns to the playhead", async 
   await expect(thing(page, /^Append/).last()).toBeInViewport();
 });
 
-test("an embed shows the exchange from `since` on, without the messages in `hide`", async ({ page }) => {
+test("an embed shows the exchange from `since` on, without the messages in `hide`", { tag: "@smoke" }, async ({ page }) => {
   const embed = (query) => page.goto(`./?embed&${query}#scenario=raft/in-both&t=560&open=sequence`);
   await embed("since=450&hide=AppendEntries");
   await expect(rounds(page)).toHaveText([/^Election, term 2/]);

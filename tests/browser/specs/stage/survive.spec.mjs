@@ -142,7 +142,7 @@ const dropFiles = (page, files) => page.evaluate((all) => {
   window.dispatchEvent(new DragEvent("drop", { dataTransfer }));
 }, files);
 
-test("files that are dropped together describe one cluster", async ({ page }) => {
+test("files that are dropped together describe one cluster", { tag: "@smoke" }, async ({ page }) => {
   await page.goto("./#scenario=cluster/two-sites");
   await expect(row(page, "Frankfurt")).toBeVisible();
   await dropFiles(page, { "a.json": "{}", "b.json": "{}" });

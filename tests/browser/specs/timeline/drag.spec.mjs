@@ -11,7 +11,7 @@ async function hold(page) {
   return (ms) => page.mouse.move(x + ms * scale, y, { steps: 4 });
 }
 
-test("dragging a crash changes the outcome while it is dragged, and is undone as one", async ({ page }) => {
+test("dragging a crash changes the outcome while it is dragged, and is undone as one", { tag: "@smoke" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash");
   await seek(page, 600);
   await expect(node(page, "S1")).toHaveAccessibleName("S1, 3 votes, leader, term 1");

@@ -3,7 +3,7 @@ import { caption, open, playhead, press, seek, stage, timeOf, transport } from "
 
 const button = (page, name) => transport(page).getByRole("button", { name, exact: true });
 
-test("pause stops time, and play goes on from there", async ({ quorate: page }) => {
+test("pause stops time, and play goes on from there", { tag: "@smoke" }, async ({ quorate: page }) => {
   await press(page, "Play");
   await expect.poll(() => timeOf(page)).toBeGreaterThan(0);
   await press(page, "Pause");
@@ -15,7 +15,7 @@ test("pause stops time, and play goes on from there", async ({ quorate: page }) 
   await expect.poll(() => timeOf(page)).toBeGreaterThan(paused);
 });
 
-test("steps forward and back say the same of the same moment", async ({ page }) => {
+test("steps forward and back say the same of the same moment", { tag: "@smoke" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash&t=200");
   const seen = [];
   const now = async () => `${await caption(page).innerText()} @ ${await playhead(page).getAttribute("aria-valuetext")}`;
