@@ -69,7 +69,7 @@ test("a figure without a control plays up to its moment", async ({ page, article
   await expect(sentence(page)).toHaveText("The acknowledged write “a” is lost, because S2 takes over without it.");
 });
 
-test("a long range starts at the scenario's own value", async ({ page, article }) => {
+test("a long range starts at the scenario's own value", { tag: "@smoke" }, async ({ page, article }) => {
   await article(figure("timeout", 'vary="faults[0].from=0..300" open="split"'), { head });
   await ready(page);
   await expect(slider(page)).toHaveValue("115");
