@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { frameOf, run, test } from "../../support/article.mjs";
+import { installClock, runClockUntil } from "../../support/clock.mjs";
 import { expect } from "../../support/page.mjs";
 import { DIST, SUB_PATH } from "../../support/server.mjs";
 import { linkTo, node, traceAfter, traceOf } from "../../support/steps.mjs";
@@ -70,10 +71,13 @@ test("an embed fetches Raft, the Watch view and the Sequence view only if it use
 
 test("a story fetches the Sequence view when it is chosen, and again after a failure", async ({ page, complaints }) => {
   await page.route("**/split_sequence.wasm", (route) => route.abort());
+  await installClock(page);
   await page.goto("./?embed&controls=full#scenario=zab/primary-order&open=watch&t=50");
   await traceOf(page);
   const choose = (name) => page.locator(".pic-views").getByRole("button", { name }).click();
   await choose("Sequence");
+  // The page retries for several seconds before it reports the failure.
+  await runClockUntil(page, () => page.getByRole("alert").filter({ hasText: "could not be fetched" }).isVisible());
   await expect(page.getByRole("alert")).toContainText("could not be fetched");
   await choose("Scene");
   await expect(node(page, "S2")).toBeVisible();

@@ -1,6 +1,7 @@
 // A figure in the Sequence view: its notes follow the control, and it plays.
 
 import { frameOf, run, test } from "../../support/article.mjs";
+import { installClock, runClockUntil } from "../../support/clock.mjs";
 import { expect } from "../../support/page.mjs";
 
 const COMMIT = {
@@ -18,6 +19,7 @@ const COMMIT = {
 };
 
 test("notes follow the control without a warning, and appear as the figure plays", async ({ page, article }) => {
+  await installClock(page);
   await article(`<quorate-run vary="faults[0].from=15..70" open="sequence"><script type="application/json">${JSON.stringify(COMMIT)}</script></quorate-run>`);
   const frame = frameOf(page);
   const notes = frame.locator(".sq-story");
@@ -31,6 +33,7 @@ test("notes follow the control without a warning, and appear as the figure plays
   await expect(notes).toHaveText(["S3 is <asked>.", "Decided."]);
   await frame.getByRole("button", { name: "Play" }).click();
   await expect(notes).not.toHaveCount(2);
+  await runClockUntil(page, () => run(page).evaluate((run) => run.paused));
   await expect(notes).toHaveCount(2);
   await expect.poll(() => run(page).evaluate((run) => run.paused)).toBe(true);
   await expect(frame.locator(".pic-under")).toContainText("70 ms");

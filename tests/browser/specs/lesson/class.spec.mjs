@@ -19,6 +19,12 @@ const LESSON = {
     { say: "Let nobody lead.", goal: [{ role: "leader", at_most: 0 }], solution: { weights: [0, 0, 0, 1, 1] }, why: "Two votes are too few." },
   ],
 };
+/** A handout for the tests that are not about handing out, which saves loading the teacher's page. */
+const HANDOUT = linkTo({
+  ...LESSON,
+  story: [...LESSON.story.slice(0, 2), { say: "Let nobody lead.", goal: LESSON.story[2].goal, solution: { weights: null } }],
+  handout: { id: "week-1" },
+});
 const dialog = (page) => page.getByRole("dialog");
 const button = (within, name) => within.getByRole("button", { name, exact: true });
 const documentOf = (link) => JSON.parse(inflateRawSync(Buffer.from(link.match(/#s=1\.([\w-]+)/)[1], "base64url")));
@@ -31,6 +37,12 @@ async function handOut(page, { varies = false } = {}) {
   if (varies) await dialog(page).getByRole("switch", { name: /^Personalise for each student/ }).click();
   await expect.poll(async () => documentOf(await link.inputValue()).handout.varies ?? false).toBe(varies);
   return link.inputValue();
+}
+
+/** Shortens the time for which the explanation of a correct answer is shown, from the next page load on. */
+function readFast(page) {
+  // Firefox also runs this in the blank page, which has no storage.
+  return page.addInitScript(() => location.host && localStorage.setItem("quorate.pace", "0.25"));
 }
 
 async function sign(page, link, name) {
@@ -118,6 +130,7 @@ test("a class's links become a table of grades", { tag: "@full" }, async ({ page
 test("answers belong to their student, and viewing a submission stores nothing", async ({ page, visitor }) => {
   const link = await handOut(page);
   const shared = await visitor();
+  await readFast(shared);
   await sign(shared, link, "Ann");
   await work(shared, "No", 3);
   const ann = await handIn(shared, "reached");
@@ -144,19 +157,18 @@ test("answers belong to their student, and viewing a submission stores nothing",
   expect(await handIn(other, "reached"), "Ann continues on another computer").toBe(ann);
 });
 
-test("a returning student sees the answer that counts and their attempt, and the next student does not", async ({ page, visitor }) => {
-  const link = await handOut(page);
-  const student = await visitor();
+test("a returning student sees the answer that counts and their attempt, and the next student does not", async ({ page: student }) => {
+  await readFast(student);
   const requests = await persistenceRequests(student);
   const ask = () => student.getByRole("button", { name: /^Play · / }).press("PageDown");
-  await sign(student, link, "Ann");
+  await sign(student, HANDOUT, "Ann");
   expect(await requests()).toBe(0);
   await work(student, "Yes", 3);
   const ann = await handIn(student, "reached");
   expect(await requests()).toBe(1);
 
   await student.goto("about:blank");
-  await sign(student, link, "Ann");
+  await sign(student, HANDOUT, "Ann");
   await ask();
   await expect(student.getByText("Your first answer was “Yes”. Only that answer counts.")).toBeVisible();
   await button(student, "No").click();
@@ -168,7 +180,7 @@ test("a returning student sees the answer that counts and their attempt, and the
   expect(await handIn(student, "reached")).toBe(ann);
 
   await student.keyboard.press("Escape");
-  await sign(student, link, "Bob");
+  await sign(student, HANDOUT, "Bob");
   await ask();
   await expect(button(student, "Yes")).toBeVisible();
   await expect(student.getByText(/Your first answer|Last time/)).toHaveCount(0);
@@ -196,10 +208,10 @@ test("a wrong answer waits for the reader, and is recalled on the next visit unl
   await expect(page.getByText("Last time")).toHaveCount(0);
 });
 
-test("a student is warned if answers cannot be stored, and can still submit them", async ({ page, visitor }) => {
-  const student = await visitor();
+test("a student is warned if answers cannot be stored, and can still submit them", async ({ page: student }) => {
+  await readFast(student);
   await student.addInitScript(() => (Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }));
-  await student.goto(await handOut(page));
+  await student.goto(HANDOUT);
   await expect(alert(dialog(student))).toContainText("Your work cannot be saved");
   await dialog(student).getByRole("textbox", { name: "Your name" }).fill("Ann");
   await button(dialog(student), "Begin").click();

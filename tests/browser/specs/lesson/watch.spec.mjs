@@ -1,3 +1,4 @@
+import { installClock } from "../../support/clock.mjs";
 import { expect, test } from "../../support/page.mjs";
 import { addressWith, node, overflows, playhead, traceOf } from "../../support/steps.mjs";
 
@@ -19,23 +20,13 @@ test("the first story shows five servers, one sentence and one thing to do", asy
   expect(words.length, words.join(" ")).toBeLessThanOrEqual(35);
 });
 
-/** The timers of Playwright's clock have numbers beyond the 32 bits that a browser's have, and that the page keeps. */
-function smallTimers() {
-  for (const [start, stop] of [["setTimeout", "clearTimeout"], ["requestAnimationFrame", "cancelAnimationFrame"]]) {
-    const [started, stopped, known] = [window[start].bind(window), window[stop].bind(window), []];
-    window[start] = (...args) => known.push(started(...args));
-    window[stop] = (number) => stopped(known[number - 1]);
-  }
-}
-
 test("a story is told whole, every sentence can be read, and then the reader has the word", { tag: "@full" }, async ({ page }) => {
   // Somebody who reads four times as fast as most.
   const PACE = 0.25;
   const STEP = 50;
   await page.addInitScript((pace) => location.host && localStorage.setItem("quorate.pace", String(pace)), PACE);
   // The page's own clock, which stands still while this machine is busy.
-  await page.clock.install();
-  await page.addInitScript(smallTimers);
+  await installClock(page);
   await page.goto("./#scenario=raft/leader-crash");
   await traceOf(page);
   await page.clock.pauseAt(Date.now() + 60_000);

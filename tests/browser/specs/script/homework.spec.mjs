@@ -7,6 +7,15 @@ import { addressWith, gallery, linkTo, open } from "../../support/steps.mjs";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
+/** A handout for the tests that are not about handing out, which saves loading the teacher's page. */
+const HANDOUT = `./${linkTo({
+  version: 1,
+  protocol: "script",
+  nodes: 1,
+  script: ["// exercise: register", "export function request() {}", ""],
+  handout: { id: "week-1" },
+})}`;
+
 /** @param {Page} page */
 const nameBox = (page) => page.getByRole("textbox", { name: "Your name" });
 /** @param {Page} page */
@@ -92,8 +101,8 @@ test("each student continues with their own code for each handout", async ({ pag
   await expectAuthors(page, []);
 });
 
-test("the next student inherits no undo history or test result", async ({ page, visitor }) => {
-  await page.goto(await handOut(await visitor()));
+test("the next student inherits no undo history or test result", async ({ page }) => {
+  await page.goto(HANDOUT);
   await begin(page, "Ann");
   await edit(page, "Ann");
   await button(page, "Reset the code").click();
@@ -111,8 +120,8 @@ test("the next student inherits no undo history or test result", async ({ page, 
   await expect(page.getByRole("banner")).toContainText("Bob · ");
 });
 
-test("a submission can be edited without saving or submitting it", async ({ page, context, visitor }) => {
-  await page.goto(await handOut(await visitor()));
+test("a submission can be edited without saving or submitting it", async ({ page, context }) => {
+  await page.goto(HANDOUT);
   await begin(page, "Ann");
   await edit(page, "Ann");
   await submit(page);
@@ -134,15 +143,14 @@ test("a submission can be edited without saving or submitting it", async ({ page
   await expectAuthors(teacher, []);
 });
 
-test("blocked storage is reported for as long as it lasts, and students stay apart", async ({ page, visitor }) => {
+test("blocked storage is reported for as long as it lasts, and students stay apart", async ({ page }) => {
   await page.addInitScript(() => {
     for (const name of ["localStorage", "sessionStorage"]) {
       Object.defineProperty(window, name, { get() { throw new DOMException("denied", "SecurityError"); } });
     }
   });
-  const link = await handOut(await visitor());
   for (const name of ["Ann", "Bob"]) {
-    await page.goto(link);
+    await page.goto(HANDOUT);
     await begin(page, name);
     await edit(page, name);
     await expect(panel(page)).toContainText("Your code could not be saved");

@@ -2,6 +2,7 @@
 
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { installClock, runClockUntil } from "../../support/clock.mjs";
 import { expect } from "../../support/page.mjs";
 import { DIST } from "../../support/server.mjs";
 import { test } from "../../support/site.mjs";
@@ -35,9 +36,11 @@ const keeps = (page, versions) => expect.poll(() => page.evaluate(async () => (a
 
 test("the one file opens from a disk: the minute is told, the workbench works", async ({ page }) => {
   const file = pathToFileURL(join(DIST, "quorate.html")).href;
+  await installClock(page);
   await page.goto(file);
   await page.getByRole("button", { name: "Take the tour" }).click();
   await expect(page.getByRole("heading", { level: 2 })).toHaveText(/^Servers can crash/);
+  await runClockUntil(page, () => page.getByRole("heading", { level: 2, name: /^Servers can crash/ }).isHidden());
   await expect(page.getByRole("heading", { level: 2 })).not.toHaveText(/^Servers can crash/);
   await page.getByRole("button", { name: "Details" }).click();
   await explore(page);
