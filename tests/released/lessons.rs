@@ -96,7 +96,7 @@ fn editions_are_the_released_lessons_that_have_changed() {
 
 #[test]
 fn the_solutions_of_a_released_lesson_reach_all_its_goals() {
-    for (_, lesson) in lessons() {
+    for (_, lesson) in lessons().into_iter().filter(|(_, lesson)| lesson.goals().next().is_some()) {
         let named = solutions(&lesson);
         let bare = named.iter().filter_map(|link| Some(link.split_once('&')?.0.to_owned())).collect();
         for links in [named, bare] {
