@@ -137,7 +137,7 @@ The main differences from the published results have the following causes:
 To regenerate this page, run:
 
 ```sh
-CARGO_PROFILE_TEST_OPT_LEVEL=3 cargo test --test all published::the_page -- --ignored
+cargo test --profile long-test --test all published::the_page -- --ignored
 ```
 ";
 

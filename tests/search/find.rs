@@ -175,7 +175,7 @@ fn nothing_is_found_where_nothing_is_wrong() {
 }
 
 /// `QUORATE_SCHEDULES` sets the schedules per protocol. Without it, this takes many minutes on every core:
-/// `CARGO_PROFILE_TEST_OPT_LEVEL=3 cargo test --test all find::a_long -- --ignored --nocapture`.
+/// `cargo test --profile long-test --test all find::a_long -- --ignored --nocapture`.
 #[test]
 #[ignore = "slow: runs with `cargo xtask test --full`"]
 fn a_long_search_finds_nothing_where_nothing_is_wrong() {

@@ -67,6 +67,9 @@ const CORE_PACKAGE_ARGS: &[&str] =
 const WORKSPACE_WITHOUT_TIKV_ARGS: &[&str] =
     &["--workspace", "--exclude", "tikv-raft", "--exclude", "guests"];
 
+/// A Cargo setting that optimises the root package for the slow tests, which repay the longer build.
+const OPTIMISE_ROOT_PACKAGE: &str = "profile.test.package.quorate.opt-level='z'";
+
 /// A test that is ignored by default because it reads third-party histories from the folder in `QUORATE_ORACLES`.
 const HISTORIES_TEST: &str = "linearizability::oracle::verdicts_are_those_of_the_authors";
 /// A test that is ignored because it generates a page instead of checking anything.
@@ -129,11 +132,12 @@ pub fn doc(project: &Project, tier: Tier) -> XtaskResult {
 /// The command that builds and runs the native tests.
 fn native_test_command(project: &Project, tier: Tier) -> Command {
     let mut test = command(project, "test");
-    test.arg("--locked").args(if tier == Tier::Full {
-        workspace_args(project, tier)
+    if tier == Tier::Full {
+        test.args(workspace_args(project, tier)).args(["--config", OPTIMISE_ROOT_PACKAGE]);
     } else {
-        CORE_PACKAGE_ARGS
-    });
+        test.args(CORE_PACKAGE_ARGS);
+    }
+    test.arg("--locked");
     test
 }
 
