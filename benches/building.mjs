@@ -23,14 +23,16 @@ async function timed(what, work) {
   return result;
 }
 
-/** Adds a statement to the step of a Raft node. */
-function changeRaft(clone) {
-  const file = join(clone, "src/protocols/raft/node.rs");
+/** Adds a statement to the start of a function. */
+function changeFunction(file, name) {
   const code = readFileSync(file, "utf8");
-  const changed = code.replace(/fn step\(.*\{\n/, "$&std::hint::black_box(&input);\n");
-  if (changed === code) throw new Error(`${file} has no function \`step\`.`);
+  const changed = code.replace(new RegExp(`fn ${name}\\(.*\\{\\n`), "$&std::hint::black_box(0);\n");
+  if (changed === code) throw new Error(`${file} has no function \`${name}\`.`);
   writeFileSync(file, changed);
 }
+
+const changeRaft = (clone) => changeFunction(join(clone, "src/protocols/raft/node.rs"), "step");
+const changeReader = (clone) => changeFunction(join(clone, "src/quorate/scenario/format/document.rs"), "from_json");
 
 /** Waits until the server has another wasm than this one, and returns its name. */
 async function served(server, before) {
@@ -57,7 +59,10 @@ const PARTS = {
   install: (clone) => timed("`cargo install`", () => cargo(clone, "install --locked --path . --root .tools")),
   async test(clone) {
     await timed("the first `cargo xtask test`", () => cargo(clone, "xtask test"));
-    await timed("`cargo xtask lint` after it", () => cargo(clone, "xtask lint"));
+    await timed("the rest of `--ci` after it", () => cargo(clone, "xtask test --ci --resume"));
+    await timed("`cargo xtask lint` after them", () => cargo(clone, "xtask lint"));
+    changeReader(clone);
+    await timed("a changed line in the root package, to the smoke tests", () => cargo(clone, "xtask test"));
     const testRaft = () => cargo(clone, "test --lib -p quorate-protocols raft::");
     await timed("Raft's tests alone, for the first time", testRaft);
     changeRaft(clone);
