@@ -16,7 +16,7 @@ pub struct ImportedCluster {
     pub notes: Vec<LocalizedText>,
     pub(in crate::survive) addresses: Vec<NodeAddress>,
     /// Maps a numbered name such as `redis-1` to the name of its node or site.
-    pub(in crate::survive) aliases: BTreeMap<String, String>,
+    pub(in crate::survive) numbered_names: BTreeMap<String, String>,
 }
 
 impl ImportedCluster {
@@ -53,20 +53,20 @@ impl ImportedCluster {
         groups
     }
 
-    /// Like [`Cluster::parse_failure_step`], but also accepts addresses and aliases.
+    /// Like [`Cluster::parse_failure_step`], but also accepts addresses and numbered names.
     pub(crate) fn parse_failure_step(&self, names: &str, clean: bool) -> Result<FailureStep, InputError> {
         self.cluster.parse_failure_step(&self.resolve_addresses(names, |own| &own.machine), clean)
     }
 
-    /// Like [`Cluster::assign_site`], but also accepts addresses and aliases.
+    /// Like [`Cluster::assign_site`], but also accepts addresses and numbered names.
     #[cfg(feature = "cli")]
     pub(crate) fn assign_site(&mut self, assignment: &str) -> Result<(), InputError> {
         let (site, names) = assignment.split_at(assignment.find('=').map_or(assignment.len(), |at| at + 1));
         self.cluster.assign_site(&[site, &self.resolve_addresses(names, |own| &own.node)].concat())
     }
 
-    /// Replaces the addresses and aliases in a comma-separated list with names. `name_for_host` chooses the name for
-    /// an address without a port.
+    /// Replaces the addresses and numbered names in a comma-separated list with names. `name_for_host` chooses the
+    /// name for an address without a port.
     fn resolve_addresses(&self, list: &str, name_for_host: fn(&NodeAddress) -> &str) -> String {
         let resolve = |given: &str| {
             let (address, isolation) = given.trim().strip_suffix("..").map_or((given, ""), |own| (own, ".."));
@@ -80,20 +80,22 @@ impl ImportedCluster {
         };
         list.split(',')
             .map(|given| {
-                resolve(given).or_else(|| self.resolve_aliases(given.trim())).unwrap_or_else(|| given.into())
+                resolve(given)
+                    .or_else(|| self.replace_numbered_names(given.trim()))
+                    .unwrap_or_else(|| given.into())
             })
             .collect::<Vec<_>>()
             .join(",")
     }
 
-    /// Replaces the aliases in the name of a node, site or link. Returns `None` if the result is not a valid name.
-    fn resolve_aliases(&self, given: &str) -> Option<String> {
+    /// Replaces the numbered names in the name of a node, site or link. Returns `None` if the result is not a valid name.
+    fn replace_numbered_names(&self, given: &str) -> Option<String> {
         let is_known = |name: &str| self.cluster.resolve_components(name).is_ok();
         let separator =
             LINK_SEPARATORS.into_iter().find(|own| given.contains(*own)).unwrap_or(LINK_SEPARATORS[0]);
         let ends: Vec<&str> = given
             .split(separator)
-            .map(|end| self.aliases.get(end).filter(|_| !is_known(end)).map_or(end, String::as_str))
+            .map(|end| self.numbered_names.get(end).filter(|_| !is_known(end)).map_or(end, String::as_str))
             .collect();
         let name = ends.join(separator);
         (!is_known(given) && is_known(&name)).then_some(name)

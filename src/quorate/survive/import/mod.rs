@@ -76,7 +76,7 @@ fn import_all(files: &[(&str, &str)]) -> Result<ImportedCluster, InputError> {
             cluster: cluster?,
             notes: Vec::new(),
             addresses: Vec::new(),
-            aliases: BTreeMap::new(),
+            numbered_names: BTreeMap::new(),
         });
     }
     let size = files.iter().map(|(_, text)| text.len()).sum();
@@ -91,8 +91,8 @@ fn import_all(files: &[(&str, &str)]) -> Result<ImportedCluster, InputError> {
     let (cluster, report, _) =
         parse_rejoining_wrapped_lines(&files).map_err(|error| files.remap_error_lines(error))?;
     let notes = report.notes.iter().map(|note| files.remap_line_numbers(note)).collect();
-    let aliases = report.numbered_aliases(&cluster);
-    Ok(ImportedCluster { addresses: addresses::collect(&cluster, &report), aliases, cluster, notes })
+    let numbered_names = report.resolve_numbered_names(&cluster);
+    Ok(ImportedCluster { addresses: addresses::collect(&cluster, &report), numbered_names, cluster, notes })
 }
 
 /// Reads a cluster file, or a scenario that contains a cluster. Returns `None` for any other text.

@@ -66,7 +66,7 @@ impl ImportReport {
 
     /// Maps each numbered name to the name that its node or site has in `cluster`. A name that appears in the input is
     /// omitted, because it may refer to another machine.
-    pub fn numbered_aliases(&self, cluster: &Cluster) -> BTreeMap<String, String> {
+    pub fn resolve_numbered_names(&self, cluster: &Cluster) -> BTreeMap<String, String> {
         let numbered = self.numbered_names.iter().map(|(alias, own)| (alias.clone(), cluster.name_of(*own)));
         // If another node has taken the name `etcd-1`, then `etcd-a` also has the numbered name `etcd-1-2`.
         let names: BTreeSet<&String> =
