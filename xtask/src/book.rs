@@ -103,7 +103,7 @@ fn enable_book_links(index: &Path) -> XtaskResult {
 
 /// Returns the path of the `quorate` CLI, taken from the `QUORATE` environment variable or built as for the native
 /// tests.
-fn cli_path(project: &Project, tier: Tier) -> XtaskResult<PathBuf> {
+pub fn cli_path(project: &Project, tier: Tier) -> XtaskResult<PathBuf> {
     cli_path_from_env().unwrap_or_else(|| cargo::build_binary(project, tier, "quorate", "determinism"))
 }
 

@@ -4,6 +4,7 @@ use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::Command;
 
+use crate::book;
 use crate::debian;
 use crate::machine::{self, NPM, modified_time};
 use crate::needs::RequiredTool;
@@ -86,6 +87,10 @@ pub fn run_smoke_tests(project: &Project) -> XtaskResult {
 
 /// Runs the tier's other tests against the page in `dist/`.
 pub fn test(project: &Project, tier: Tier) -> XtaskResult {
+    if tier == Tier::Full {
+        // Some of these tests run the CLI, which may have been built from other sources if this run is resumed.
+        book::cli_path(project, tier)?;
+    }
     run(test_command(project)?.args(["--grep-invert", &format!("@smoke|{}", excluded_tags(tier))]))
 }
 

@@ -144,6 +144,7 @@ fn native_test_command(project: &Project, tier: Tier) -> Command {
 /// Runs the native smoke tests. They are all integration tests, because unit tests take minutes to compile.
 pub fn run_smoke_tests(project: &Project, tier: Tier) -> XtaskResult {
     run(native_test_command(project, tier).args([
+        "--no-fail-fast",
         "--test",
         "all",
         "--test",

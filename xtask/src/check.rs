@@ -87,7 +87,7 @@ pub fn test(project: &Project, tier: Tier, names: &[String], resume: bool) -> Xt
     println!("\n── summary\ntools    ready in {}", format_duration(installing));
     reports.iter().for_each(|report| println!("{}", report.summary_line()));
     let on_github = env::var_os("GITHUB_ACTIONS").is_some();
-    println!("\n{}", overall_result(&reports, tier, on_github, start.elapsed())?);
+    println!("\n{}", overall_result(&reports, &resume_command(tier, names), on_github, start.elapsed())?);
     if tier == Tier::Smoke && names.is_empty() {
         println!("{MORE_TESTS}");
     }
@@ -114,10 +114,20 @@ impl CheckStepReport {
     }
 }
 
+/// Returns the command that continues a run. It keeps the whole selection, because steps after a failure may not have run.
+fn resume_command(tier: Tier, names: &[String]) -> String {
+    let option = match tier {
+        Tier::Smoke => "",
+        Tier::Ci => " --ci",
+        Tier::Full => " --full",
+    };
+    format!("cargo xtask test{option} --resume {}", names.join(" ")).trim_end().to_owned()
+}
+
 /// Returns the final line of the summary. On GitHub, every step must run, so a skipped step counts as a failure.
 fn overall_result(
     reports: &[CheckStepReport],
-    tier: Tier,
+    resume_command: &str,
     on_github: bool,
     time: Duration,
 ) -> XtaskResult<String> {
@@ -132,9 +142,8 @@ fn overall_result(
     let failed = names(&|report| report.failed() || (on_github && report.skipped()));
     let (skipped, time) = (names(&CheckStepReport::skipped), format_duration(time));
     if !failed.is_empty() {
-        let full = if tier == Tier::Full { "--full " } else { "" };
         Err(XtaskError::new(format!(
-            "FAILED after {time}. To rerun the failed steps: cargo xtask test --resume {full}{failed}"
+            "FAILED after {time}: {failed}. To run the steps that have not passed: {resume_command}"
         )))
     } else if skipped.is_empty() {
         Ok(format!("PASSED in {time}."))
@@ -156,7 +165,7 @@ mod tests {
     #[test]
     fn a_skipped_step_has_not_passed_and_fails_on_github() {
         let ended = |reports: &[CheckStepReport], on_github| {
-            overall_result(reports, Tier::Full, on_github, Duration::ZERO)
+            overall_result(reports, &resume_command(Tier::Full, &[]), on_github, Duration::ZERO)
                 .map_err(|failure| failure.to_string())
         };
         let reports = [
@@ -166,7 +175,10 @@ mod tests {
         ];
         assert_eq!(ended(&reports[..1], true), Ok("PASSED in 0.0 s.".into()));
         assert_eq!(ended(&reports[..2], false), Ok("Nothing failed in 0.0 s, but SKIPPED: firefox.".into()));
-        assert!(ended(&reports[..2], true).is_err_and(|line| line.ends_with("test --resume --full firefox")));
-        assert!(ended(&reports, false).is_err_and(|line| line.ends_with("test --resume --full doc")));
+        assert!(ended(&reports[..2], true).is_err_and(|line| line.contains(" s: firefox. ")));
+        assert!(
+            ended(&reports, false)
+                .is_err_and(|line| line.contains(" s: doc. ") && line.ends_with("test --full --resume"))
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! Records which steps have passed, so that `cargo xtask test --resume` can leave them out.
 //!
-//! Each pass is a file in `.tools/passed`. It counts only while the sources and the tests' environment variables stay
-//! the same. The pass of a build also ends when its output is replaced or deleted.
+//! Each pass is a file in `.tools/passed`. It counts only while the sources, the compiler and the tests' environment
+//! variables stay the same, and while the builds that the step made or used have not been replaced or deleted.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -11,19 +11,20 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
+use crate::cargo::PROTOC;
 use crate::machine::modified_time;
 use crate::process::{XtaskError, XtaskResult, capture_stdout};
 use crate::project::Project;
 use crate::steps::{CheckStep, Tier};
 
 /// The prefixes of the environment variables that change what the tests do.
-const TEST_VARIABLE_PREFIXES: [&str; 2] = ["QUORATE", "MONKEY_"];
+const TEST_VARIABLE_PREFIXES: [&str; 6] =
+    ["QUORATE", "MONKEY_", "CHROMIUM", "FIREFOX", "RUSTFLAGS", "CARGO_PROFILE_"];
 
 /// The recorded passes of one tier's steps.
 pub struct Passes<'a> {
     project: &'a Project,
-    /// The full tier has its own records, because its steps build and test more.
-    folder: PathBuf,
+    tier: Tier,
     /// The digest of the inputs when the run began, or `None` outside a git repository.
     inputs: Option<u64>,
 }
@@ -31,8 +32,7 @@ pub struct Passes<'a> {
 impl<'a> Passes<'a> {
     /// Returns the passes that apply to the current sources.
     pub fn new(project: &'a Project, tier: Tier) -> Self {
-        let folder = project.tools_path(if tier == Tier::Full { "passed/full" } else { "passed/ci" });
-        Self { project, folder, inputs: digest_inputs(project) }
+        Self { project, tier, inputs: digest_inputs(project) }
     }
 
     /// Returns whether passes can be recorded in this checkout.
@@ -42,15 +42,15 @@ impl<'a> Passes<'a> {
 
     /// Returns how long a step took, if it has passed on these sources.
     pub fn time_of(&self, step: &CheckStep) -> Option<Duration> {
-        let record = fs::read_to_string(self.folder.join(step.name)).ok()?;
+        let record = fs::read_to_string(self.folder().join(step.name)).ok()?;
         record.strip_prefix(&self.key(step)?)?.parse().ok().map(Duration::from_millis)
     }
 
     /// Does a step's work, and records the step if it passes.
     pub fn run(&self, step: &CheckStep, work: impl FnOnce() -> XtaskResult) -> XtaskResult {
         let write = |record: String| {
-            fs::create_dir_all(&self.folder)
-                .and_then(|()| fs::write(self.folder.join(step.name), record))
+            fs::create_dir_all(self.folder())
+                .and_then(|()| fs::write(self.folder().join(step.name), record))
                 .map_err(XtaskError::io("Cannot write to .tools/passed"))
         };
         // An earlier pass must not hide a failure or an interruption of this run.
@@ -58,23 +58,31 @@ impl<'a> Passes<'a> {
         let start = Instant::now();
         work()?;
         // If a file was edited in the meantime, it is not known which version the step has tested.
-        match self.key(step).filter(|_| digest_inputs(self.project) == self.inputs) {
-            Some(key) => write(format!("{key}{}", start.elapsed().as_millis())),
-            None => Ok(()),
+        if digest_inputs(self.project) != self.inputs {
+            println!(
+                "`--resume` will repeat this step, because a file that git does not ignore has changed during the run."
+            );
+            return Ok(());
         }
+        self.key(step).map_or(Ok(()), |key| write(format!("{key}{}", start.elapsed().as_millis())))
+    }
+
+    /// The full tier has its own records, because its steps build and test more.
+    fn folder(&self) -> PathBuf {
+        self.project.tools_path(if self.tier == Tier::Full { "passed/full" } else { "passed/ci" })
     }
 
     /// Returns the line with which a valid record of a step begins.
     fn key(&self, step: &CheckStep) -> Option<String> {
-        let built = match step.built_file() {
-            Some(file) => Some(modified_time(&self.project.path(file))?),
-            None => None,
-        };
+        let built: Vec<_> = step
+            .built_files(self.tier)
+            .map(|file| modified_time(&self.project.path(file)))
+            .collect::<Option<_>>()?;
         Some(format!("{:016x} {built:?}\n", self.inputs?))
     }
 }
 
-/// Hashes the tests' environment variables and every file that git does not ignore, whether or not it is committed.
+/// Hashes the tools, the tests' environment variables and every file that git does not ignore, committed or not.
 fn digest_inputs(project: &Project) -> Option<u64> {
     let mut git = Command::new("git");
     git.args(["ls-files", "-z", "--cached", "--others", "--exclude-standard"]).current_dir(project.path(""));
@@ -87,7 +95,9 @@ fn digest_inputs(project: &Project) -> Option<u64> {
         })
         .collect();
     let mut digest = DefaultHasher::new();
-    (files, variables).hash(&mut digest);
+    // Without protoc, the steps leave out the packages that need it.
+    let tools = (capture_stdout(Command::new("rustc").arg("-V")), (PROTOC.detect)(project));
+    (files, variables, tools).hash(&mut digest);
     Some(digest.finish())
 }
 
@@ -169,18 +179,19 @@ mod tests {
     }
 
     #[test]
-    fn a_build_has_passed_only_while_its_output_is_there() {
+    fn a_build_and_its_tests_have_passed_only_while_its_output_is_there() {
         let repository = Repository::new("build");
-        let output = step("page").built_file().expect("a build");
+        let output = step("page").built_files(Tier::Ci).next().expect("a build");
         let build = || {
             repository.write(output, "");
             Ok(())
         };
         repository.run("page", build).expect("a pass");
-        assert!(repository.has_passed(Tier::Ci, "page"));
+        repository.run("browser", || Ok(())).expect("a pass");
+        assert!(repository.has_passed(Tier::Ci, "page") && repository.has_passed(Tier::Ci, "browser"));
         let file = fs::File::options().write(true).open(repository.0.path(output));
         file.and_then(|file| file.set_modified(std::time::UNIX_EPOCH)).expect("another build");
-        assert!(!repository.has_passed(Tier::Ci, "page"));
+        assert!(!repository.has_passed(Tier::Ci, "page") && !repository.has_passed(Tier::Ci, "browser"));
         repository.run("page", || Ok(())).expect("a pass");
         fs::remove_file(repository.0.path(output)).expect("a removable file");
         assert!(!repository.has_passed(Tier::Ci, "page"));

@@ -182,15 +182,15 @@ impl CheckStep {
         }
     }
 
-    /// For a step whose build other steps use, returns a file that every such build writes.
-    pub fn built_file(&self) -> Option<&'static str> {
-        match self.name {
+    /// Returns one file for each build that this step makes or uses. Every new build writes that file again.
+    pub fn built_files(&self, tier: Tier) -> impl Iterator<Item = &'static str> {
+        self.prerequisites(tier).iter().chain([&self.name]).filter_map(|name| match *name {
             PAGE_STEP_NAME => Some("dist/quorate.html"),
             "book" => Some("dist/book/index.html"),
             "guests" => Some("target/guests/index.html"),
             "npm" => Some("target/npm/licences.txt"),
             _ => None,
-        }
+        })
     }
 }
 
