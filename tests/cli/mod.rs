@@ -13,3 +13,4 @@ mod pages;
 mod render;
 mod survive;
 mod sweep;
+mod transcript;

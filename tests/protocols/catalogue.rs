@@ -40,7 +40,7 @@ fn finish(run: &mut dyn SimulatedRun) {
 
 /// Five nodes with random weights whose quorums meet as required. In half of the cases the protocol's
 /// switches are varied. Faults come at random and end before the run does.
-fn stormy(entry: &'static Entry, seed: u64) -> Scenario {
+pub(super) fn stormy(entry: &'static Entry, seed: u64) -> Scenario {
     let mut scenario = systems::plain(entry, 5);
     let mut stream = RandomStream::of(seed, RandomSource::Storm, 1 << 20, 0);
     let pairs: Vec<(usize, usize)> = entry.spec.must_meet.iter().map(|rule| (rule.a, rule.b)).collect();

@@ -75,7 +75,7 @@ fn first_election(fault: Option<Planned>) -> u64 {
 }
 
 #[test]
-fn timers_run_out_by_the_clock_that_jumps() {
+fn smoke_timers_run_out_by_the_clock_that_jumps() {
     let calm = first_election(None);
     assert!(calm > 60, "{calm}");
     let everyone = NodeSet::full(3);

@@ -5,6 +5,7 @@ mod byzantine;
 mod cap;
 mod catalogue;
 mod clock_jumps;
+mod digests;
 mod failover;
 mod first_logs;
 mod golden_traces;

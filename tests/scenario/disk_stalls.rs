@@ -61,7 +61,7 @@ fn a_pause_with_the_same_interval_also_takes_effect() {
 }
 
 #[test]
-fn any_crash_during_a_stall_loses_the_waiting_writes() {
+fn smoke_any_crash_during_a_stall_loses_the_waiting_writes() {
     for flag in ["enabled", "clean", "power_cut"] {
         let entries_after_restart = |stall_end| {
             let crash = json!({"crash": "S2", "from": 300, "until": 350, flag: true});
@@ -116,7 +116,7 @@ fn a_round_that_waits_equally_long_in_both_runs_looks_the_same_in_both() {
 }
 
 #[test]
-fn every_protocol_keeps_its_promises_and_recovers() {
+fn smoke_every_protocol_keeps_its_promises_and_recovers() {
     for entry in PROTOCOLS {
         let faults = [stall("S1", 300, 900), stall("S2", 600, 1_100)];
         let scenario = scenario(json!({"protocol": entry.id, "faults": faults}));

@@ -79,7 +79,7 @@ fn a_document_can_stand_in_a_link_as_it_is() {
 }
 
 #[test]
-fn what_is_at_its_default_is_left_out() {
+fn smoke_what_is_at_its_default_is_left_out() {
     for entry in PROTOCOLS {
         let plain = Scenario::plain(entry, 5);
         let expected = format!(r#"{{"version":1,"protocol":"{}"}}"#, entry.spec.id);
@@ -95,7 +95,7 @@ fn a_title_may_be_in_one_language() {
 }
 
 #[test]
-fn thresholds_left_out_are_majorities_of_the_weight() {
+fn smoke_thresholds_left_out_are_majorities_of_the_weight() {
     let read = from_json(&with(json!({ "weights": [3, 2, 1, 1, 1], "thresholds": { "elect": 8 } })))
         .expect("a document");
     assert_eq!(read.thresholds, [8, 5]);

@@ -161,7 +161,7 @@ fn both_runs_of_a_fork_have_every_field() {
 }
 
 #[test]
-fn a_field_is_only_words_or_else_changes_the_run_and_is_noticed_by_a_goal() {
+fn smoke_a_field_is_only_words_or_else_changes_the_run_and_is_noticed_by_a_goal() {
     let goal = Goal {
         claims: Vec::new(),
         grade: 1,

@@ -30,7 +30,7 @@ pub(super) fn bar(figure: &Figure) -> Vec<OutcomeBarSegment> {
 
 /// The book's text also describes the values that its figures do not start with.
 #[test]
-fn the_figures_of_the_book_have_the_outcomes_that_it_describes() {
+fn smoke_the_figures_of_the_book_have_the_outcomes_that_it_describes() {
     for (name, vary, expected) in [
         ("quorums/late-copy", "faults[0].from=60..110", "60 no reply; 76 write lost; 96 write kept"),
         ("quorums/wait-for-all", "thresholds=2..3", "2 available; 3 writes stop"),

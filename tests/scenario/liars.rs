@@ -28,7 +28,7 @@ fn holds(more: Value) -> Scenario {
 }
 
 #[test]
-fn a_node_and_its_twin_count_once() {
+fn smoke_a_node_and_its_twin_count_once() {
     holds(json!({
         "faults": [{"partition": [["S1", "S1'"]], "from": 0}],
         "claims": [{"role": "leader", "node": "S1", "at_most": 0}, {"role": "leader", "node": "S1'", "at_most": 0}],

@@ -160,7 +160,7 @@ fn an_agent_pause_and_a_full_pause_that_start_together_both_take_effect() {
 }
 
 #[test]
-fn a_crash_and_a_power_failure_that_start_together_stay_distinct() {
+fn smoke_a_crash_and_a_power_failure_that_start_together_stay_distinct() {
     let power = json!({"crash": "S1", "from": 500, "until": 600, "power_cut": true});
     let scenario = patroni(json!([{"crash": "S1", "from": 500, "until": 900}, power]));
     assert_eq!(manners(&scenario), [(500, Plain), (500, PowerCut)]);

@@ -37,7 +37,7 @@ fn an_unfit_name_gets_one_sentence() {
 }
 
 #[test]
-fn a_name_stands_for_its_node_in_faults_and_claims() {
+fn smoke_a_name_stands_for_its_node_in_faults_and_claims() {
     let [by_name, by_id] =
         ["东京", "S2"].map(|node| named(json!(["fra-1", "东京"]), node).expect("a scenario"));
     assert_eq!(by_name, by_id);

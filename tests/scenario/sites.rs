@@ -33,7 +33,7 @@ fn holds(more: Value) -> Scenario {
 }
 
 #[test]
-fn a_site_stands_for_its_nodes() {
+fn smoke_a_site_stands_for_its_nodes() {
     let scenario = holds(json!({
         "leader": "Frankfurt",
         "clients": [{"target": "Paris"}],
@@ -58,7 +58,7 @@ fn a_site_stands_for_its_nodes() {
 }
 
 #[test]
-fn a_latency_is_the_delay_between_its_sites_only() {
+fn smoke_a_latency_is_the_delay_between_its_sites_only() {
     let scenario = holds(json!({ "latencies": [{"between": ["Paris", "Frankfurt"], "delay": 40}] }));
     let (run, mut seen) = (Run::of(&scenario), [0; 3]);
     for record in run.cluster.trace().records().iter().filter(|record| record.node != record.peer) {
@@ -94,7 +94,7 @@ fn with_an_arbiter_raft_elects_and_does_not_write() {
 }
 
 #[test]
-fn the_highest_priority_leads_again_and_priority_0_never_does() {
+fn smoke_the_highest_priority_leads_again_and_priority_0_never_does() {
     for seed in 1..=20 {
         holds(json!({
             "priorities": {"Amsterdam": 0, "par-1": 5}, "leader": "fra-1", "seed": seed,
@@ -112,7 +112,7 @@ fn the_highest_priority_leads_again_and_priority_0_never_does() {
 }
 
 #[test]
-fn a_leader_that_is_stopped_cleanly_is_replaced_without_a_time_out() {
+fn smoke_a_leader_that_is_stopped_cleanly_is_replaced_without_a_time_out() {
     for (clean, fifo) in [(true, false), (true, true), (false, false)] {
         let bound = if clean { json!({"at_least": 1}) } else { json!({"at_most": 0}) };
         let mut claim = json!({"role": "leader", "from": 1000, "by": 1080});

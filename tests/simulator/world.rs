@@ -112,7 +112,7 @@ fn a_fifo_link_has_no_gaps_and_keeps_the_order() {
 }
 
 #[test]
-fn what_a_cut_swallows_takes_what_is_behind_it_along() {
+fn smoke_what_a_cut_swallows_takes_what_is_behind_it_along() {
     // S1 leads. With delays of 300 ms, a short cut affects only a few of many messages.
     let run = raft(|scenario| {
         scenario.network = Network { delay: Delay::Constant(300_000), ..FIFO };
@@ -279,7 +279,7 @@ fn of_a_message_that_arrives_twice_either_is_dropped_alone() {
 }
 
 #[test]
-fn what_waited_for_a_paused_node_comes_before_what_arrives_as_it_goes_on() {
+fn smoke_what_waited_for_a_paused_node_comes_before_what_arrives_as_it_goes_on() {
     let network = Network { delay: Delay::Constant(10_000), ..FIFO };
     let calm = raft(|scenario| scenario.network = network.clone());
     let since = Time::ms(1_000);
@@ -431,7 +431,7 @@ fn what_waits_for_the_disk_together_is_written_together() {
 }
 
 #[test]
-fn a_client_reaches_other_nodes_over_the_links_of_its_own() {
+fn smoke_a_client_reaches_other_nodes_over_the_links_of_its_own() {
     // S1 answers after 2 ms that S3 leads. Reaching S3 takes 61 ms, from S3 to S1 and back 120 ms, and the
     // answer 61 ms.
     holds(

@@ -3,6 +3,7 @@
 pub mod any_scenario;
 pub mod folders;
 pub mod fuzz;
+pub mod golden;
 pub mod oracles;
 pub mod runs;
 pub mod systems;

@@ -5,7 +5,7 @@ use quorate::survive::answer;
 use serde_json::{Value, json};
 
 #[test]
-fn answers_are_those_of_the_sources() {
+fn smoke_answers_are_those_of_the_sources() {
     for row in oracles::rows("clusters.jsonl") {
         let (system, given) = (row["system"].as_str().expect("a system"), &row["given"]);
         let found = match system {

@@ -31,7 +31,7 @@ test("steps forward and back say the same of the same moment", { tag: "@smoke" }
   }
 });
 
-test("a jump leads from one notable thing to the next, and back to the start", { tag: "@full" }, async ({ page }) => {
+test("a jump leads from one notable thing to the next, and back to the start", { tag: "@smoke" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   const times = [];
   for (let jumps = 0; jumps < 3; jumps += 1) {
