@@ -114,3 +114,14 @@ test("the header and the gallery's search open the sandbox of the current protoc
   await page.locator(".gallery-card").first().click();
   await expect(page).toHaveURL(/#scenario=zab\/sandbox&live=1$/);
 });
+
+test("the header chooses the number of nodes and the protocol", { tag: "@smoke" }, async ({ page }) => {
+  await page.goto("./");
+  await page.getByRole("combobox", { name: "Number of nodes" }).selectOption({ label: "3 nodes" });
+  await expect(node(page, "S4")).toHaveCount(0);
+  await expect(node(page, "S3")).toBeVisible();
+  await page.getByRole("combobox", { name: "Sandbox protocol" }).selectOption({ label: "Zab" });
+  await expect(page).toHaveTitle(/Zab/);
+  await expect(node(page, "S3")).toBeVisible();
+  await expect(node(page, "S4")).toHaveCount(0);
+});
