@@ -4,7 +4,8 @@
 //! `QUORATE_BLESS=1 cargo test --test all protocols::digests::` updates them.
 
 use super::catalogue::stormy;
-use crate::support::{any_scenario, golden};
+use crate::support::any_scenario::{Dice, scenario_of};
+use crate::support::golden;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::Fingerprint;
 use quorate::scenario::{Scenario, from_json, to_json};
@@ -23,10 +24,9 @@ fn digest(scenarios: impl Iterator<Item = Scenario>, events: u32) -> u64 {
 
 #[test]
 fn smoke_random_runs_have_the_traces_that_are_checked_in() {
-    let documents: Vec<Scenario> = (0..1_000).map(any_scenario::scenario).collect();
     let rows = PROTOCOLS.iter().map(|entry| {
         let storms = digest((0..30).map(|seed| stormy(entry, seed)), 10_000);
-        let documents = digest(documents.iter().filter(|scenario| scenario.entry == entry).cloned(), 1_000);
+        let documents = digest((0..50).map(|seed| scenario_of(entry, &mut Dice::new(seed))), 1_000);
         format!("{} storms={storms:016x} documents={documents:016x}\n", entry.id)
     });
     golden::assert_unchanged("random-runs.txt", &rows.collect::<String>());

@@ -1,6 +1,6 @@
 //! Random valid scenarios that use every part of a document. Each is determined by a number.
 
-use quorate::catalogue::PROTOCOLS;
+use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{
     ClientId, Key, NodeId, NodeSet, Op, Path, PropertyKind, SettingKind, SettingValue, Span, SpanRange, Spec,
     Time, TreeOp, Value,
@@ -295,6 +295,11 @@ fn claim(dice: &mut Dice, scenario: &Scenario) -> Claim {
 pub fn scenario(seed: u64) -> Scenario {
     let dice = &mut Dice::new(seed);
     let entry = &PROTOCOLS[dice.below(PROTOCOLS.len() as u64) as usize];
+    scenario_of(entry, dice)
+}
+
+/// The same for a given protocol.
+pub fn scenario_of(entry: &'static Entry, dice: &mut Dice) -> Scenario {
     let nodes = if dice.below(8) == 0 { dice.from(3, 101) } else { dice.from(3, 9) } as usize;
     let mut made = Scenario::plain(entry, nodes);
     if dice.coin() {

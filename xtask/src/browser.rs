@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use crate::book;
+use crate::cargo::{self, PROTOC};
 use crate::debian;
 use crate::machine::{self, NPM, modified_time};
 use crate::needs::RequiredTool;
@@ -87,11 +88,17 @@ pub fn run_smoke_tests(project: &Project) -> XtaskResult {
 
 /// Runs the tier's other tests against the page in `dist/`.
 pub fn test(project: &Project, tier: Tier) -> XtaskResult {
-    if tier == Tier::Full {
-        // Some of these tests run the CLI, which may have been built from other sources if this run is resumed.
-        book::cli_path(project, tier)?;
-    }
+    build_programs(project, tier)?;
     run(test_command(project)?.args(["--grep-invert", &format!("@smoke|{}", excluded_tags(tier))]))
+}
+
+/// Builds the native programs that some browser tests run. No earlier step can be relied on for this, because
+/// `--resume` may leave it out after a build from other sources.
+pub fn build_programs(project: &Project, tier: Tier) -> XtaskResult {
+    if tier == Tier::Full && (PROTOC.detect)(project).is_some() {
+        cargo::build_binary(project, tier, "guests", "command")?;
+    }
+    book::cli_path(project, tier).map(drop)
 }
 
 /// Runs the test that starts Trunk without `cargo xtask`.

@@ -86,6 +86,10 @@ pub fn test(project: &Project, tier: Tier, names: &[String], resume: bool) -> Xt
     }
     println!("\n── summary\ntools    ready in {}", format_duration(installing));
     reports.iter().for_each(|report| println!("{}", report.summary_line()));
+    // A build that outlived a failed run would write to dist/ at the same time as that of the next run.
+    if let Some(build) = page {
+        build.finish();
+    }
     let on_github = env::var_os("GITHUB_ACTIONS").is_some();
     println!("\n{}", overall_result(&reports, &resume_command(tier, names), on_github, start.elapsed())?);
     if tier == Tier::Smoke && names.is_empty() {

@@ -21,6 +21,9 @@ pub const FIREFOX: RequiredTool = RequiredTool {
 
 /// Runs the tests against the page in `dist/`.
 pub fn test(project: &Project, tier: Tier) -> XtaskResult {
+    if should_run_all_tests() {
+        browser::build_programs(project, tier)?;
+    }
     let mut tests = browser::test_command(project)?;
     tests.env("FIREFOX_PATH", find_firefox().ok_or_else(not_installed_error)?);
     run(tests.args(["--config", "firefox.config.mjs"]).args(["--grep-invert", browser::excluded_tags(tier)]))

@@ -74,10 +74,8 @@ impl<'a> Passes<'a> {
 
     /// Returns the line with which a valid record of a step begins.
     fn key(&self, step: &CheckStep) -> Option<String> {
-        let built: Vec<_> = step
-            .built_files(self.tier)
-            .map(|file| modified_time(&self.project.path(file)))
-            .collect::<Option<_>>()?;
+        let built: Vec<_> =
+            step.built_files(self.tier).map(|file| modified_time(&self.project.path(file))).collect();
         Some(format!("{:016x} {built:?}\n", self.inputs?))
     }
 }

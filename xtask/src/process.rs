@@ -64,6 +64,17 @@ impl BackgroundTask {
         Ok(Self { child, log })
     }
 
+    /// Waits for the task to end, without reporting its result.
+    pub fn finish(mut self) {
+        if let Ok(None) = self.child.try_wait() {
+            println!(
+                "\nWaiting for the background task, whose output is in {}. Ctrl-C stops it.",
+                self.log.display()
+            );
+            let _ = self.child.wait();
+        }
+    }
+
     /// Waits for the task to end and prints its output.
     pub fn wait(mut self) -> XtaskResult {
         println!(
