@@ -184,8 +184,7 @@ fn kafka_servers_that_are_down_do_not_help() {
 fn a_broker_id_does_not_take_another_hosts_name() {
     assert_eq!(lose(&kafka(2), "kafka-1")["verdict"], "fails over");
     assert_eq!(names(&kafka(2).replace("kafka-1", "broker-2"))[..3], ["broker-2", "kafka-2", "kafka-3"]);
-    let lost = |name| lose(&kafka(2).replace("kafka-1", "broker-2"), name)["steps"][0]["lose"][0].take();
-    assert_eq!(["broker-2", "broker-3"].map(lost), ["broker-2", "kafka-3"]);
+    assert_eq!(lose(&kafka(2).replace("kafka-1", "broker-2"), "broker-2")["steps"][0]["lose"][0], "broker-2");
 }
 
 const PATRONI: &str = "| Member | Host | Role | State | Lag in MB |\n| a | db1 | Leader | running | |\n\

@@ -112,13 +112,21 @@ fn a_numbered_name_is_accepted_for_a_node_that_is_named_after_its_host() {
 fn a_numbered_name_in_the_input_keeps_its_meaning() {
     let redis = SENTINEL.replace("elm", "redis-1");
     assert_eq!(resolved(&redis, "redis-1").as_deref(), Some("redis-1"));
-    assert_eq!(resolved(&redis, "redis-2").as_deref(), Some("server-on-redis-1"));
+    assert_eq!(resolved(&redis, "host-2").as_deref(), Some("redis-1"));
     let mysql = REPLICAS.replace("fir", "db-2");
     assert_eq!(resolved(&mysql, "db-2").as_deref(), Some("db-2"));
     // The input does not show which node runs on the machine in the prompt.
     let pasted = format!("root@redis-1:~# cat sentinel.conf\n{SENTINEL}");
     assert_eq!(resolved(&pasted, "redis-1"), None);
     assert_eq!(resolved(&pasted, "redis-2").as_deref(), Some("server-on-elm"));
+}
+
+#[test]
+fn numbered_names_are_refused_if_the_input_numbers_its_hosts_differently() {
+    let mysql = format!("{}hostname db-0", REPLICAS.replace("elm", "db-1").replace("fir", "db-2"));
+    assert_eq!(resolved(&mysql, "db-0,db-1,db-2").as_deref(), Some("db-0"));
+    assert_eq!(resolved(&mysql, "db-1,db-2,db-3"), None);
+    assert_eq!(resolved(&SENTINEL.replace("elm", "redis-1"), "redis-2"), None);
 }
 
 #[test]

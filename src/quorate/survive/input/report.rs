@@ -65,12 +65,17 @@ impl ImportReport {
     }
 
     /// Maps each numbered name to the name that its node or site has in `cluster`. A name that appears in the input is
-    /// omitted, because it may refer to another machine.
+    /// omitted, because it may refer to another machine. If another node or site is named `db-1`, every
+    /// `db-N` is omitted, because a list such as `db-1,db-3` would otherwise mix two numberings.
     pub fn resolve_numbered_names(&self, cluster: &Cluster) -> BTreeMap<String, String> {
-        let numbered = self.numbered_names.iter().map(|(alias, own)| (alias.clone(), cluster.name_of(*own)));
-        // If another node has taken the name `etcd-1`, then `etcd-a` also has the numbered name `etcd-1-2`.
         let names: BTreeSet<&String> =
             cluster.nodes.iter().map(|node| &node.name).chain(&cluster.sites).collect();
+        let stem = |alias: &str| alias.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();
+        let numbered = self.numbered_names.iter().map(|(alias, own)| (alias.clone(), cluster.name_of(*own)));
+        let clashes = numbered.clone().filter(|(alias, name)| alias != name && names.contains(alias));
+        let taken_stems: BTreeSet<String> = clashes.map(|(alias, _)| stem(&alias)).collect();
+        let numbered = numbered.filter(|(alias, _)| !taken_stems.contains(&stem(alias)));
+        // If another node has taken the name `etcd-1`, then `etcd-a` also has the numbered name `etcd-1-2`.
         let displaced = names.iter().filter_map(|taken| {
             let variant = self.placeholder_name(taken);
             (variant != **taken && names.contains(&variant)).then(|| (format!("{taken}-2"), variant))
