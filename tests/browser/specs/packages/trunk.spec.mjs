@@ -2,6 +2,7 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { createServer } from "node:net";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { GALLERY } from "../../support/digests.mjs";
@@ -9,6 +10,15 @@ import { expect, test } from "../../support/page.mjs";
 import { alert, open } from "../../support/steps.mjs";
 
 const ROOT = fileURLToPath(new URL("../../../../", import.meta.url));
+
+/** Returns a port that is not in use. With `--port 0`, Trunk would not report which port it got. */
+async function freePort() {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address();
+  await once(server.close(), "close");
+  return String(port);
+}
 
 /** Returns the address that Trunk prints after its first build, or nothing if the build fails. */
 async function addressOf(trunk) {
@@ -22,7 +32,7 @@ async function addressOf(trunk) {
 test("`trunk serve` opens on a running cluster, and gives the native traces", { tag: ["@full", "@trunk"] }, async ({ page }) => {
   test.slow();
   // The other tests need what is in dist/, and the usual port may be taken.
-  const options = ["--dist", test.info().outputPath("dist"), "--port", "0", "--skip-version-check"];
+  const options = ["--dist", test.info().outputPath("dist"), "--port", await freePort(), "--skip-version-check"];
   const trunk = spawn(process.env.TRUNK ?? "trunk", ["serve", ...options], { cwd: ROOT });
   const closed = once(trunk, "close");
   let output = "";
