@@ -3,7 +3,7 @@
 //! Both sides send objects with `quorate: 1`; `docs/book/en/reference/embedding.md` lists them. Messages from any
 //! other window are ignored.
 
-use super::step::step;
+use super::step::{compute_while, step};
 use super::{set_accent_colour, set_background};
 use crate::controls::icons::{Icon, icon};
 use crate::host::mode::PageMode;
@@ -471,15 +471,10 @@ pub(crate) fn open_full_page(host: &Host, mode: PageMode) {
     }
 }
 
-/// Moves the playhead. A time far from a checkpoint is reached over several tasks, because a hidden iframe gets no
-/// animation frames.
+/// Moves the playhead, and waits until it has arrived.
 async fn seek(host: &Host, at: Time) {
     host.dispatch(Action::SeekPast(at));
-    while host.read(|session| session.is_seek_pending() && session.computing().is_none()) {
-        dom::sleep(0).await;
-        host.tick(0.0, || false);
-        host.refresh();
-    }
+    compute_while(host, Session::is_seek_pending).await;
 }
 
 async fn handle_request(props: &EmbedBarProps, request: EmbedRequest) -> Result<Option<Object>, String> {

@@ -54,10 +54,13 @@ fn play_figure(host: &Host) -> bool {
     waits
 }
 
-/// Computes until the requested run and time are displayed. This is needed because a hidden iframe gets no
-/// animation frames.
+/// Computes until the requested run and time are displayed.
 async fn compute_until_displayed(host: &Host) {
-    let is_behind = |session: &Session| session.computing().is_some() || session.is_seek_pending();
+    compute_while(host, |session| session.computing().is_some() || session.is_seek_pending()).await;
+}
+
+/// Computes in time slices while `is_behind` holds. This is needed because a hidden iframe gets no animation frames.
+pub(super) async fn compute_while(host: &Host, is_behind: fn(&Session) -> bool) {
     while host.read(is_behind) {
         dom::sleep(0).await;
         let started_ms = dom::now_ms();

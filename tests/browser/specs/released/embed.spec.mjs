@@ -213,7 +213,12 @@ test("a figure with `autoplay` plays without being asked", async ({ page, site }
   await expect(page.locator("#autoplay")).toHaveJSProperty("paused", false);
 });
 
-test("a live frame seeks beyond its scenario's duration", async ({ page, site }) => {
+test("a live frame seeks beyond its scenario's duration, however slow the machine is", async ({ page, site }) => {
+  // Every reading of this clock uses up the time that an action may spend on simulating.
+  await page.addInitScript(() => {
+    let now = 0;
+    performance.now = () => (now += 30);
+  });
   await page.goto(`${site}live.html`);
   await heard(page, { event: "ready" });
   const ask = asking(page);
