@@ -1,5 +1,6 @@
 //! A live run grows with the playhead, its faults last until they are ended, and its status is true at every moment.
 
+mod controls;
 mod present;
 mod truth;
 
@@ -56,6 +57,10 @@ fn set(session: &mut Session, parameter: Parameter, value: u64) {
     settle(session);
 }
 
+fn weigh(session: &mut Session, node: u8, weight: u64) {
+    perform(session, LiveIntent::ChangeVotes(vec![(Parameter::Weight(NodeId(node)), weight)], None));
+}
+
 fn status(session: &Session) -> &LiveStatus {
     session.status().expect("a status")
 }
@@ -79,7 +84,7 @@ fn raft_has_a_leader_within_three_seconds_and_writes_consecutive_values() {
     for _ in 0..(3_000.0 / FRAME_MS) as u32 {
         session.tick(FRAME_MS, || true);
     }
-    assert_eq!(status(&session).suggestion, Suggestion::Crash(Some(leader(&session))));
+    assert_eq!(status(&session).suggestions[0], Suggestion::Crash(NodeSet::only(leader(&session))));
     play(&mut session, 1_000);
     assert_eq!(values(&session)[..3], ["a", "b", "c"]);
     let plain = Session::new(Scenario::plain(session.scenario().entry, 5), None);
@@ -136,8 +141,8 @@ fn a_crash_lasts_until_the_restart_and_an_action_after_a_rewind_replaces_the_fut
     act(&mut session, Edit::Crash(first));
     play(&mut session, 2_000);
     assert_eq!(
-        (status(&session).facts.state, status(&session).suggestion),
-        (ServiceState::Serving, Suggestion::Restart(first))
+        (status(&session).facts.state, status(&session).suggestions[0]),
+        (ServiceState::Serving, Suggestion::Restart(NodeSet::only(first)))
     );
     act(&mut session, Edit::Recover(first));
     play(&mut session, 200);
@@ -181,7 +186,8 @@ fn a_what_if_is_compared_up_to_the_playhead_and_keeps_the_live_actions_in_both_r
 fn two_nodes_carry_on_against_three_in_raft_and_then_in_multi_paxos() {
     let mut session = sandbox("raft");
     play(&mut session, 400);
-    set(&mut session, Parameter::Weight(NodeId(0)), 3);
+    weigh(&mut session, 0, 3);
+    play(&mut session, 400);
     cut_off(&mut session, NodeSet::full(2));
     for next in ["multi-paxos", "raft"] {
         play(&mut session, 1_500);
@@ -221,7 +227,10 @@ fn a_link_opens_at_its_moment_and_starting_again_can_be_undone() {
     let opened = live(scenario, at);
     assert_eq!((opened.frame().event, text(&opened)), (session.frame().event, text(&session)));
     perform(&mut session, LiveIntent::StartAgain);
-    assert_eq!((session.frame().at, session.is_edited()), (Time(0), false));
+    assert_eq!(
+        (session.frame().at, session.is_edited(), session.scenario().faults.len()),
+        (Time(0), false, 0)
+    );
     session.apply(Action::Undo);
     settle(&mut session);
     assert_eq!((Some(session.frame().at), text(&session)), (at, text(&opened)));
@@ -245,7 +254,7 @@ fn a_run_stops_before_it_becomes_large() {
 fn paxos_offers_another_proposal_which_learns_the_chosen_value() {
     let mut session = sandbox("paxos");
     play(&mut session, 400);
-    let Suggestion::Propose(node) = status(&session).suggestion else { panic!("{}", text(&session)) };
+    let Suggestion::Propose(node) = status(&session).suggestions[0] else { panic!("{}", text(&session)) };
     act(&mut session, Edit::Write(node, Default::default(), None));
     play(&mut session, 400);
     assert!(text(&session).contains("“b” got the reply “a”"), "{}", text(&session));
@@ -303,7 +312,9 @@ fn mysql_needs_a_promotion() {
     let mut session = sandbox("mysql-semisync");
     play(&mut session, 500);
     act(&mut session, Edit::Crash(NodeId(0)));
-    let Suggestion::Promote(node, timer) = status(&session).suggestion else { panic!("{}", text(&session)) };
+    let Suggestion::Promote(node, timer) = status(&session).suggestions[0] else {
+        panic!("{}", text(&session))
+    };
     act(&mut session, Edit::Timeout(node, timer));
     play(&mut session, 1_500);
     assert_eq!((leader(&session), status(&session).facts.state), (node, ServiceState::Serving));
@@ -311,14 +322,14 @@ fn mysql_needs_a_promotion() {
     play(&mut session, 500);
     assert!(text(&session).contains("can diverge"), "{}", text(&session));
     for _ in 0..2 {
-        let Suggestion::Follow(other, timer) = status(&session).suggestion else {
+        let Suggestion::Follow(other, timer) = status(&session).suggestions[0] else {
             panic!("{}", text(&session))
         };
         act(&mut session, Edit::Timeout(other, timer));
         play(&mut session, 500);
     }
     assert_eq!(status(&session).facts.leaders, NodeSet::only(node));
-    assert!(matches!(status(&session).suggestion, Suggestion::Split(_)));
+    assert!(matches!(status(&session).suggestions[0], Suggestion::Split(_)));
 }
 
 #[test]

@@ -23,6 +23,10 @@ impl Value {
     /// The value that a Byzantine node puts in a forged message or reply. It is displayed as `X`.
     pub const LIE: Self = Self(Self::FIRST_INVENTED_VALUE + 23);
 
+    /// A placeholder in a manual write. The simulator has the first client send its next write instead.
+    #[doc(hidden)]
+    pub const NEXT: Self = Self(u32::MAX);
+
     /// Returns the value that labels a node's own empty blocks: `A` for `S1`, `B` for `S2` and so on, and `Z`, `Y`
     /// and so on for their twins.
     #[must_use]

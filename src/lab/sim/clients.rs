@@ -139,6 +139,8 @@ pub struct Client {
     /// Whether the client may retry a write at another node.
     retries_writes: bool,
     issued_count: u32,
+    /// The sequence numbers of the unfinished writes that the user asked for, outside the client's own pace.
+    extra_writes: Vec<u32>,
     /// The outstanding requests, by sequence number.
     pending: BTreeMap<u32, OutstandingRequest>,
     /// The deadline and sequence number of each outstanding attempt, earliest first. Entries for answered or
@@ -186,6 +188,7 @@ impl Client {
             plan,
             retries_writes,
             issued_count: 0,
+            extra_writes: Vec::new(),
             pending: BTreeMap::new(),
             deadlines: VecDeque::new(),
             queued_timeout_at: None,
@@ -230,15 +233,31 @@ impl Client {
 
     /// Generates and issues the client's next request.
     pub fn issue(&mut self, seed: u64, now: Time) -> OutstandingRequest {
+        let op = self.next_op(seed, false);
+        self.start_request(op, self.next_node, now)
+    }
+
+    /// Issues the client's next write now, whatever its pace and limit.
+    pub(super) fn issue_extra_write(&mut self, seed: u64, node: NodeId, now: Time) -> OutstandingRequest {
+        let op = self.next_op(seed, true);
+        self.extra_writes.push(self.issued_count + 1);
+        self.start_request(op, node, now)
+    }
+
+    /// Returns whether a finished request was an extra write, which must not start another closed loop.
+    pub(super) fn finish_extra_write(&mut self, seq: u32) -> bool {
+        let index = self.extra_writes.iter().position(|extra| *extra == seq);
+        index.map(|index| self.extra_writes.swap_remove(index)).is_some()
+    }
+
+    fn next_op(&mut self, seed: u64, must_write: bool) -> Op {
         let count = self.issued_count + 1;
         let mut stream = RandomStream::of(seed, RandomSource::Client, u32::from(self.id.0), count);
         let dice = stream.below(100) as u8;
         let place = stream.below(u64::from(self.plan.keys.max(1))) as u8;
         let value =
             Value(self.issued_count.wrapping_mul(self.writer_count).wrapping_add(u32::from(self.id.0)));
-        let op = self.choose_op(dice, place, value, &mut stream);
-        let node = self.next_node;
-        self.start_request(op, node, now)
+        self.choose_op(if must_write { u8::MAX } else { dice }, place, value, &mut stream)
     }
 
     /// Chooses a request's operation. `dice` is a random number below 100 that selects its kind, and `place` is the

@@ -12,7 +12,7 @@ use super::record::{Record, RecordDetail};
 use super::recorder::Recorder;
 use crate::model::{
     ActiveConfiguration, CausalContext, ClientId, Command, Lie, LocalTime, NodeId, NodeSet, Op, Outcome,
-    RequestId, Span, SpanRange, Spec, Time, Weight,
+    RequestId, Span, SpanRange, Spec, Time, Value, Weight,
 };
 use crate::quorum::Rule;
 use crate::sim::FaultSpec;
@@ -298,16 +298,14 @@ impl SimCore {
         in_force.next.map_or_else(|| at(in_force.now).clone(), |next| Rule::joint(at(in_force.now), at(next)))
     }
 
-    /// Sends a client request for a planned reconfiguration to `node`.
-    pub(super) fn request_reconfiguration(
-        &mut self,
-        index: u8,
-        node: NodeId,
-        recorder: Option<&mut Recorder>,
-    ) {
-        let manual_client = self.clients.len() - 1;
-        let pending = self.clients[manual_client].start_request(Op::Reweigh { to: index }, node, self.now);
-        self.send_request(manual_client as u16, pending, recorder);
+    /// Sends a request that the user made. The last client exists only for these requests.
+    pub(super) fn send_manual_request(&mut self, op: Op, node: NodeId, recorder: Option<&mut Recorder>) {
+        let (manual_client, seed, now) = (self.clients.len() - 1, self.plan.seed, self.now);
+        let (client, pending) = match op {
+            Op::Write { value: Value::NEXT, .. } => (0, self.clients[0].issue_extra_write(seed, node, now)),
+            _ => (manual_client, self.clients[manual_client].start_request(op, node, now)),
+        };
+        self.send_request(client as u16, pending, recorder);
     }
 
     /// Defers the completion of a write until the node's disk recovers. Returns false if the disk is not stalled.
@@ -463,6 +461,9 @@ impl SimCore {
     /// from the client whose turn is next.
     fn schedule_next_requests(&mut self, id: RequestId) {
         let client = id.client.0;
+        if self.clients[usize::from(client)].finish_extra_write(id.seq) {
+            return;
+        }
         // The last client only sends manual requests, so it never takes a turn.
         let next = (client + 1) % (self.clients.len() as u16 - 1).max(1);
         let takes_turn = |client: u16| self.clients[usize::from(client)].plan().takes_turns();

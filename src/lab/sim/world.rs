@@ -450,10 +450,7 @@ impl<P: Protocol> World<P> {
                         }
                     }
                     ManualAction::Propose { node, op, .. } => {
-                        let manual_client = self.core.clients.len() - 1;
-                        let now = self.core.now;
-                        let pending = self.core.clients[manual_client].start_request(op, node, now);
-                        self.core.send_request(manual_client as u16, pending, recorder.take());
+                        self.core.send_manual_request(op, node, recorder.take());
                     }
                     ManualAction::Drop { .. }
                     | ManualAction::Deliver { .. }

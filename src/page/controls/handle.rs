@@ -65,7 +65,7 @@ pub(crate) struct DragHandleProps {
 
 /// Returns a parameter's value in the focused run, and the range over which it can be dragged.
 fn value_and_range(host: &Host, parameter: Parameter) -> Option<(u64, RangeInclusive<u64>)> {
-    host.parameter_value(parameter).zip(host.read(|session| parameter.range(session.focused().scenario())))
+    host.parameter_value(parameter).zip(parameter.range(&host.scenario_for(parameter)))
 }
 
 /// Sets a scenario parameter to `from + by`, snapping a fault's time to a nearby outcome range. Returns whether the
@@ -142,7 +142,7 @@ pub(crate) fn DragHandle(props: &DragHandleProps) -> Html {
             if event.button() != 0 {
                 return;
             }
-            host.set_live_suspended(true);
+            host.set_live_suspended(!host.is_live_parameter(parameter));
             let Some((value, _)) = value_and_range(&host, parameter) else { return };
             event.stop_propagation();
             capture_pointer(&event);
@@ -220,7 +220,7 @@ fn adjust_by_key(host: &Host, parameter: Parameter, gestures: &GestureIdTracker,
         (_, false) => parameter,
     };
     let Some(is_up) = arrow_key_increases(event) else { return };
-    host.set_live_suspended(true);
+    host.set_live_suspended(!host.is_live_parameter(parameter));
     // Read the value from the session, because the previous key press may not have been rendered yet.
     let Some((value, _)) = value_and_range(host, moved) else { return };
     event.prevent_default();

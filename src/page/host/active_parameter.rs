@@ -2,7 +2,8 @@
 
 use super::Host;
 use quorate::scenario::Parameter;
-use quorate::session::Intent;
+use quorate::scenario::Scenario;
+use quorate::session::{Intent, LiveIntent, Session};
 use quorate::sweep::OutcomeRange;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -40,22 +41,42 @@ impl Host {
         self.refresh();
     }
 
+    /// Returns whether weights and thresholds change from the playhead on. In the Details view, they never do.
+    pub(crate) fn are_votes_live(&self) -> bool {
+        self.is_narrated() && self.read(Session::are_votes_live)
+    }
+
+    /// Returns whether setting a parameter is a live action rather than a what-if.
+    pub(crate) fn is_live_parameter(&self, parameter: Parameter) -> bool {
+        matches!(parameter, Parameter::Weight(_) | Parameter::Threshold(_)) && self.are_votes_live()
+    }
+
+    /// Returns the scenario in which a control finds its parameter.
+    pub(crate) fn scenario_for(&self, parameter: Parameter) -> Rc<Scenario> {
+        match self.is_live_parameter(parameter) {
+            true => self.read(Session::scenario_for_votes),
+            false => self.read(|session| Rc::clone(session.focused().scenario())),
+        }
+    }
+
     /// Returns a parameter's value in the focused run, including edits that are waiting for the editing code to load.
     pub(crate) fn parameter_value(&self, parameter: Parameter) -> Option<u64> {
         let waiting = self.inner.deferred_edits.borrow().iter().rev().find_map(|intent| {
-            if let Intent::Set { parameter: own, value, .. } = intent
-                && *own == parameter
-            {
-                Some(*value)
-            } else {
-                None
-            }
+            let (own, value) = match intent {
+                Intent::Set { parameter, value, .. } => (*parameter, *value),
+                Intent::Live(LiveIntent::ChangeVotes(values, _)) => *values.first()?,
+                _ => return None,
+            };
+            (own == parameter).then_some(value)
         });
-        waiting.or_else(|| self.read(|session| parameter.value(session.focused().scenario())))
+        waiting.or_else(|| parameter.value(&self.scenario_for(parameter)))
     }
 
     /// Sets a parameter. Changes with the same gesture ID are undone together.
     pub(crate) fn set_parameter(&self, parameter: Parameter, value: u64, gesture: Option<u32>) {
-        self.perform(Intent::Set { parameter, value, gesture });
+        self.perform(match self.is_live_parameter(parameter) {
+            true => Intent::Live(LiveIntent::ChangeVotes(vec![(parameter, value)], gesture)),
+            false => Intent::Set { parameter, value, gesture },
+        });
     }
 }

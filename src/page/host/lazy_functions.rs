@@ -27,8 +27,10 @@ pub(crate) struct LazyFunctions {
     pub(crate) render_timeline_outcomes: fn(OutcomesProps) -> Html,
     /// Renders the table that compares the run with its original, and the list of edits.
     pub(crate) render_changes_table: fn(&PanelProps) -> Html,
-    /// Renders the presenter's controls below the caption of a live run.
-    pub(crate) render_presenter_controls: fn(&PanelProps) -> Html,
+    /// Renders the buttons below the status of a live run.
+    pub(crate) render_live_actions: fn(&PanelProps) -> Html,
+    /// Renders the figures and sliders below the weights of a live run.
+    pub(crate) render_live_conditions: fn(&PanelProps) -> Html,
     /// Explains why the edited run differs from the original.
     pub(crate) describe_change_cause: fn(&Host, Lang) -> String,
     /// Renders the outcome bar below a timeline.

@@ -419,13 +419,14 @@ impl Host {
         self.inner.lazy_functions.get().map(|rest| (rest.render_changes_table)(panel)).unwrap_or_default()
     }
 
-    /// Renders the presenter's controls below the caption of a live run.
-    pub(crate) fn render_presenter_controls(&self, panel: &PanelProps) -> Html {
-        self.inner
-            .lazy_functions
-            .get()
-            .map(|rest| (rest.render_presenter_controls)(panel))
-            .unwrap_or_default()
+    /// Renders the buttons below the status of a live run.
+    pub(crate) fn render_live_actions(&self, panel: &PanelProps) -> Html {
+        self.inner.lazy_functions.get().map(|rest| (rest.render_live_actions)(panel)).unwrap_or_default()
+    }
+
+    /// Renders the figures and sliders below the weights of a live run.
+    pub(crate) fn render_live_conditions(&self, panel: &PanelProps) -> Html {
+        self.inner.lazy_functions.get().map(|rest| (rest.render_live_conditions)(panel)).unwrap_or_default()
     }
 
     /// Returns the sentence that explains why the edited run differs from the original.
@@ -638,14 +639,22 @@ impl Host {
         self.inner.is_narrated.get()
     }
 
-    /// Multiplies the time for which each caption is shown by `factor`.
-    pub(crate) fn scale_reading_time(&self, factor: f64) {
-        let pace = (self.inner.reading_time_factor.get() * factor)
-            .clamp(READING_TIME_FACTOR_RANGE.0, READING_TIME_FACTOR_RANGE.1);
+    /// Returns the multiplier for the time that a caption is shown.
+    pub(crate) fn reading_time_factor(&self) -> f64 {
+        self.inner.reading_time_factor.get()
+    }
+
+    pub(crate) fn set_reading_time_factor(&self, factor: f64) {
+        let pace = factor.clamp(READING_TIME_FACTOR_RANGE.0, READING_TIME_FACTOR_RANGE.1);
         self.inner.reading_time_factor.set(pace);
         storage::save_reading_time_factor(pace);
         self.sync_reader_settings();
-        let n = format_number(1.0 / pace, 1);
+    }
+
+    /// Multiplies the time for which each caption is shown by `factor`, and tells the user the new speed.
+    pub(crate) fn scale_reading_time(&self, factor: f64) {
+        self.set_reading_time_factor(self.reading_time_factor() * factor);
+        let n = format_number(1.0 / self.reading_time_factor(), 1);
         self.notify(localize(words::READING_SPEED, self.lang(), &[("n", &n)]));
     }
 

@@ -1,10 +1,11 @@
-//! The controls of a live run.
+//! The menus of the sandbox, and the playback buttons.
 
 use super::perform_on_click;
 use crate::canvas::words::{PAUSE, PLAY, SPEED, TRANSPORT};
 use crate::controls::Picker;
+use crate::controls::icons::{Icon, icon};
 use crate::host::Host;
-use crate::words::START_AGAIN;
+use crate::words::{START_AGAIN, UNDO};
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{Lang, said};
 use quorate::scenario::Scenario;
@@ -30,7 +31,16 @@ pub(crate) fn is_sandbox_open(session: &Session) -> bool {
     session.is_live() && session.interrupted_lesson().is_none()
 }
 
-/// Renders the drop-down lists for the protocol and the cluster size. Returns `None` unless the sandbox is running
+/// Renders the button that plays the protocol's first story, if the sandbox is open. The protocol is assumed to have a
+/// story until its scenarios are loaded.
+pub(crate) fn render_tour_button(host: &Host, class: &'static str, lang: Lang) -> Option<Html> {
+    let entry = host.read(|session| is_sandbox_open(session).then(|| session.scenario().entry))?;
+    (!entry.is_fully_loaded() || !entry.scenarios.is_empty()).then(|| {
+        html! { <button {class} type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::PlayIntroStory))}>{ text!("Tour").get(lang) }</button> }
+    })
+}
+
+/// Renders the drop-down lists for the protocol, the cluster size and the regions. Returns `None` unless the sandbox is running
 /// a protocol from the catalogue.
 pub(crate) fn render_cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
     let (entry, nodes) = host.read(|session| {
@@ -42,6 +52,17 @@ pub(crate) fn render_cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
     let counts = Vec::from_iter(
         (least..=NODES_MAX.max(nodes)).map(|count| AttrValue::from(said!(lang, "{count} nodes", count))),
     );
+    // Sites that were set up in the Details view are neither of the two choices.
+    let has_regions = host.read(|session| {
+        let scenario = session.scenario();
+        let has_regions = scenario.regions_lang().is_some();
+        (scenario.can_have_regions()
+            && (has_regions || scenario.sites.is_empty())
+            && !scenario.has_starting_state())
+        .then_some(has_regions)
+    });
+    let places =
+        Vec::from([text!("One site"), text!("Three regions")].map(|text| AttrValue::from(text.get(lang))));
     let host = host.clone();
     let perform = Callback::from(move |intent| host.perform(Intent::Live(intent)));
     let on_protocol = perform.reform(|index: usize| LiveIntent::SwitchProtocol(&PROTOCOLS[index]));
@@ -50,43 +71,63 @@ pub(crate) fn render_cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
         <div class="cluster-pickers">
             <Picker label={text!("Sandbox protocol").get(lang)} options={protocols} chosen={protocol} on_pick={on_protocol} />
             <Picker label={text!("Number of nodes").get(lang)} options={counts} chosen={nodes - least} on_pick={on_count} />
+            if let Some(has_regions) = has_regions {
+                <Picker label={text!("Where the nodes are").get(lang)} options={places} chosen={usize::from(has_regions)} on_pick={perform.reform(|index| LiveIntent::SetRegions(index == 1))} />
+            }
         </div>
     })
 }
 
-/// Returns the index of the preset closest to the current speed, which the Details view can set to any value.
-fn speed_index(session: &Session) -> usize {
-    let factor =
-        if let Speed::Ratio(ratio) = session.playback().speed { ratio / Speed::LIVE_RATIO } else { 1.0 };
+/// Returns the index of the preset closest to the current speed, which keys and the Details view can set to other values.
+fn speed_index(host: &Host) -> usize {
+    let factor = match host.read(|session| (session.is_live(), session.playback().speed)) {
+        (false, _) => 1.0 / host.reading_time_factor(),
+        (true, Speed::Ratio(ratio)) => ratio / Speed::LIVE_RATIO,
+        (true, Speed::Auto) => 1.0,
+    };
     SPEEDS.windows(2).take_while(|pair| pair[0].0 * pair[1].0 < factor * factor).count()
 }
 
-/// Renders **Pause**, **Step**, the speed menu and **Start again**.
+/// Renders **Pause**, **Step**, the speed menu and **Start again**. In a story, a step leads to the next caption, the
+/// speed is that of the captions, and starting again keeps the edits.
 pub(crate) fn render_playback_controls(host: &Host, lang: Lang) -> Html {
-    let (is_playing, chosen) = host.read(|session| (session.playback().playing, speed_index(session)));
+    let (is_playing, is_live, start) =
+        host.read(|session| (session.playback().playing, session.is_live(), session.scenario().start));
+    let chosen = speed_index(host);
     let on_pick = {
         let host = host.clone();
-        move |index: usize| host.dispatch(Action::SetSpeed(Speed::Ratio(Speed::LIVE_RATIO * SPEEDS[index].0)))
+        move |index: usize| match is_live {
+            true => host.dispatch(Action::SetSpeed(Speed::Ratio(Speed::LIVE_RATIO * SPEEDS[index].0))),
+            false => host.set_reading_time_factor(1.0 / SPEEDS[index].0),
+        }
     };
-    let step = if host.read(Session::is_presented) {
-        Intent::Live(LiveIntent::NextStep)
-    } else {
-        Intent::Act(Action::Step(1))
+    let (step, again) = match (is_live, host.read(Session::is_presented)) {
+        (false, _) => (Intent::Act(Action::Tell(1)), Intent::Act(Action::Seek(start))),
+        (true, true) => (Intent::Live(LiveIntent::NextStep), Intent::Live(LiveIntent::StartAgain)),
+        (true, false) => (Intent::Act(Action::Step(1)), Intent::Live(LiveIntent::StartAgain)),
     };
-    let options = Vec::from(SPEEDS.map(|(_, name)| AttrValue::from(name)));
+    // Nobody reads captions at the highest speed.
+    let speeds = &SPEEDS[..SPEEDS.len() - usize::from(!is_live)];
+    let options = Vec::from_iter(speeds.iter().map(|(_, name)| AttrValue::from(*name)));
+    let can_undo = host.read(|session| session.can_undo_redo().0);
     html! {
         <div class="live-transport" role="group" aria-label={TRANSPORT.get(lang)}>
-            <button id="live-toggle" class={classes!("btn", (!is_playing).then_some("primary"))} type="button" onclick={perform_on_click(host, Intent::Act(Action::Toggle))}>
+            <button id="live-toggle" class={classes!("btn", (is_live && !is_playing).then_some("primary"))} type="button" onclick={perform_on_click(host, Intent::Act(Action::Toggle))}>
                 { if is_playing { PAUSE } else { PLAY }.get(lang) }
             </button>
             <button class="btn" type="button" onclick={perform_on_click(host, step)}>{ text!("Step").get(lang) }</button>
             <Picker label={SPEED.get(lang)} {options} {chosen} {on_pick} />
             // An embed has this button in its own bar.
             if !host.is_embedded() {
-                <button class="btn" type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::StartAgain))}>{ START_AGAIN.get(lang) }</button>
+                <button class="btn" type="button" onclick={perform_on_click(host, again)}>{ START_AGAIN.get(lang) }</button>
             }
-            if !is_playing && can_edit_starting_state(host) {
-                <button class="btn" type="button" onclick={perform_on_click(host, Intent::EditStartingState(StateEditorAction::Open))}>{ text!("Set the state").get(lang) }</button>
+            // A story has this button below its caption.
+            if is_live {
+                <button class="btn icon-only" type="button" aria-label={UNDO.get(lang)} title={UNDO.get(lang)} aria-disabled={(!can_undo).then_some("true")} onclick={perform_on_click(host, Intent::Act(Action::Undo))}>{ icon(Icon::Undo) }</button>
+            }
+            // It keeps its space during playback, so that pausing does not move the timeline.
+            if can_edit_starting_state(host) {
+                <button class={classes!("btn", "set-state", is_playing.then_some("waits"))} type="button" onclick={perform_on_click(host, Intent::EditStartingState(StateEditorAction::Open))}>{ text!("Set the state").get(lang) }</button>
             }
         </div>
     }

@@ -1,18 +1,34 @@
-//! The interface that only a live run has: the protocol and size menus, the playback buttons and the status panel.
+//! The interface that only a live run has: the menus in the header, the status panel and the controls around the
+//! weights. Stories share its playback buttons.
 
 quorate::model::translations!(crate::sandbox);
 
+mod conditions;
 mod controls;
 mod panel;
 mod presenter;
+mod suggestions;
 
-pub(crate) use controls::{is_sandbox_open, open, render_cluster_pickers, render_playback_controls};
+pub(crate) use conditions::render_conditions;
+pub(crate) use controls::{
+    is_sandbox_open, open, render_cluster_pickers, render_playback_controls, render_tour_button,
+};
 pub(crate) use panel::render_panel;
-pub(crate) use presenter::render_presenter_controls;
 
-use crate::host::Host;
+use crate::host::{Host, PanelProps};
 use quorate::session::Intent;
 use yew::prelude::*;
+
+/// Renders the buttons below the status: suggestions in the sandbox, and navigation in an interrupted lesson.
+pub(crate) fn render_live_actions(PanelProps { host, lang, .. }: &PanelProps) -> Html {
+    let card = presenter::render_leader_card(host);
+    match host.read(is_sandbox_open) {
+        true => {
+            html! { <><div class="say-do suggestion">{ suggestions::render_suggestions(host, *lang) }</div>{ card }</> }
+        }
+        false => html! { <div class="detour-do">{ presenter::render_navigation(host, *lang) }{ card }</div> },
+    }
+}
 
 /// Returns a click handler that performs an intent.
 fn perform_on_click(host: &Host, intent: Intent) -> Callback<MouseEvent> {

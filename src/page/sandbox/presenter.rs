@@ -2,11 +2,11 @@
 //! the leader's card.
 
 use super::perform_on_click;
-use crate::host::PanelProps;
+use crate::host::Host;
 use crate::platform::dom;
 use crate::stage::progress;
 use crate::words::{BACK_TO_LESSON, WATCH_BACK, WATCH_NEXT};
-use quorate::model::NodeId;
+use quorate::model::{Lang, NodeId};
 use quorate::session::{Action, Intent, LiveIntent, Session};
 use quorate::sim::Health;
 use yew::prelude::*;
@@ -17,29 +17,25 @@ fn leader_to_show(session: &Session) -> Option<NodeId> {
     let involved = session.live_step().map(|step| step.nodes).unwrap_or_default();
     let leaders = session.frame().nodes.iter().filter(|node| node.leads && node.health != Health::Crashed);
     let leader = leaders.max_by_key(|node| (involved.contains(node.id), node.epoch))?;
-    (session.is_presented() && session.what_changed().is_none()).then_some(leader.id)
+    session.is_presented().then_some(leader.id)
 }
 
-pub(crate) fn render_presenter_controls(PanelProps { host, lang, .. }: &PanelProps) -> Html {
-    let lang = *lang;
-    let card = host
-        .read(|session| progress::render_progress_table(host, session.focused(), leader_to_show(session)?));
-    if host.read(super::is_sandbox_open) {
-        return card.unwrap_or_default();
-    }
+pub(super) fn render_leader_card(host: &Host) -> Option<Html> {
+    host.read(|session| progress::render_progress_table(host, session.focused(), leader_to_show(session)?))
+}
+
+pub(super) fn render_navigation(host: &Host, lang: Lang) -> Html {
     let to_lesson = perform_on_click(host, Intent::Act(Action::Revert)).reform(|event| {
         // This button is about to be removed, so the focus must move.
         dom::focus_soon("go-on".to_owned());
         event
     });
     html! {
-        <div class="detour-do">
-            <span class="going">
-                <button class="btn" type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::PreviousStep))}>{ WATCH_BACK.get(lang) }</button>
-                <button id="go-on" class="go" type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::NextStep))}>{ WATCH_NEXT.get(lang) }</button>
-                <button class="btn" type="button" aria-keyshortcuts="L" onclick={to_lesson}>{ BACK_TO_LESSON.get(lang) }<kbd class="not-phone" aria-hidden="true">{ "L" }</kbd></button>
-            </span>
-            { card }
-        </div>
+        <span class="going">
+            <button class="btn" type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::PreviousStep))}>{ WATCH_BACK.get(lang) }</button>
+            <button id="go-on" class="go" type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::NextStep))}>{ WATCH_NEXT.get(lang) }</button>
+            { super::suggestions::render_write_button(host, lang) }
+            <button class="btn" type="button" aria-keyshortcuts="L" onclick={to_lesson}>{ BACK_TO_LESSON.get(lang) }<kbd class="not-phone" aria-hidden="true">{ "L" }</kbd></button>
+        </span>
     }
 }

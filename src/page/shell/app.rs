@@ -276,7 +276,7 @@ impl Component for App {
         let url_options = page.url_options();
         let lang = initial_lang(url_options);
         let theme = url_options.theme.unwrap_or_else(storage::load_theme);
-        let InitialSession { session, is_from_url, error_message, notify_of_fallback } =
+        let InitialSession { session, is_from_url, is_restored, error_message, notify_of_fallback } =
             ctx.props().opened.take().expect("a session for each page");
         let mode = if url_options.is_embedded {
             url_options.mode
@@ -303,6 +303,9 @@ impl Component for App {
         dom::set_root_attribute("data-theme", storage::theme_name(theme));
         if let Some(error_message) = error_message {
             host.show_error(error_message);
+        }
+        if is_restored {
+            host.notify(words::CLUSTER_RESTORED.get(lang));
         }
         if let Some(explain) = notify_of_fallback {
             url_sync.mark_as_fallback();

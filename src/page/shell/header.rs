@@ -71,6 +71,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
         <header class="top">
             <div class="top-title"><h1>{ words::APP.get(lang) }</h1>{ subject }</div>
             <div class="top-status">{ status }</div>
+            { sandbox::render_tour_button(host, "btn quiet tour", lang).filter(|_| mode == PageMode::Watch) }
             if !is_sandbox {
                 <button class="btn quiet" type="button" onclick={to_sandbox}>{ words::SANDBOX.get(lang) }</button>
             }

@@ -24,6 +24,8 @@ pub(crate) struct InitialSession {
     pub(crate) session: Session,
     /// Whether the URL named this scenario.
     pub(crate) is_from_url: bool,
+    /// Whether this is a sandbox that the user changed during an earlier visit.
+    pub(crate) is_restored: bool,
     pub(crate) error_message: Option<String>,
     /// A function that notifies the user, if this session is a fallback for one that could not be downloaded.
     pub(crate) notify_of_fallback: Option<fn(&Host)>,
@@ -31,7 +33,7 @@ pub(crate) struct InitialSession {
 
 impl InitialSession {
     const fn new(session: Session, is_from_url: bool) -> Self {
-        Self { session, is_from_url, error_message: None, notify_of_fallback: None }
+        Self { session, is_from_url, is_restored: false, error_message: None, notify_of_fallback: None }
     }
 }
 
@@ -207,7 +209,11 @@ pub(crate) async fn open_initial_session(
                 )
                 .await;
             }
-            return resumed(found, original, &link, false, error_message).await;
+            let is_restored = is_live_link(&link) && original.is_some();
+            return Ok(InitialSession {
+                is_restored,
+                ..resumed(found, original, &link, false, error_message).await?
+            });
         }
         Some(SavedSession { parsed_link: Err(error), .. }) => {
             storage::clear_session();

@@ -159,7 +159,7 @@ impl<'a> MenuBuilder<'a> {
             let text = localize(words::FIRE, self.lang, &[("timer", timer.label.get(self.lang))]);
             self.add_if_allowed("by_hand", text, vec![Edit::Timeout(id, code)], false);
         }
-        self.add_manual_action(words::PROPOSE, Edit::Write(id, Key(0), None), false);
+        self.add_manual_action(words::PROPOSE, self.session.edit_to_write(id, Key(0)), false);
     }
 
     /// Adds the actions for the nodes of a site.
@@ -254,7 +254,7 @@ impl<'a> MenuBuilder<'a> {
 
     /// Adds the menu actions that make a client write or read `key` through `node`.
     pub(super) fn add_client_actions(&mut self, node: NodeId, key: Key) {
-        self.add_manual_action(words::WRITE, Edit::Write(node, key, None), false);
+        self.add_manual_action(words::WRITE, self.session.edit_to_write(node, key), false);
         self.add_manual_action(words::READ, Edit::Read(node, key), false);
     }
 }

@@ -62,9 +62,6 @@ pub(crate) struct ClusterDiagramProps {
     /// The tap state and handler, if the figure is interactive.
     #[prop_or_default]
     pub(crate) tapping: Option<FigureInteraction>,
-    /// The playback buttons, if they are shown in the bar below the diagram.
-    #[prop_or_default]
-    pub(crate) controls: Option<Html>,
 }
 
 /// The state and tap handler of an interactive Quorums figure.
@@ -152,21 +149,14 @@ impl DiagramHandlers {
     }
 
     fn step_weight(&self, node: NodeId, more: bool) {
-        let weight = self.host.read(|session| {
-            session
-                .focused()
-                .scenario()
-                .weights
-                .get(node.index())
-                .copied()
-                .filter(|_| uses_weights(session.focused()))
-        });
+        let weight = self.host.parameter_value(Parameter::Weight(node));
+        let weight = weight.filter(|_| self.host.read(|session| uses_weights(session.focused())));
         // A real cluster's votes are edited next to its fault-tolerance table.
         let has_table =
             self.state.borrow().is_narrated && self.host.read(|session| session.scenario().cluster.is_some());
         let Some(weight) = weight.filter(|_| !has_table) else { return };
         let weight = if more { weight.saturating_add(1) } else { weight.saturating_sub(1) };
-        self.host.set_parameter(Parameter::Weight(node), weight.into(), None);
+        self.host.set_parameter(Parameter::Weight(node), weight, None);
     }
 
     /// Opens a menu and pauses playback. A node's menu in the Details view does not pause, so that the user can
@@ -293,7 +283,6 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
             </div>
             <div class="pic-bar" hidden={props.is_figure}>
                 if !told { <p class="pic-reply" role="status">{ host.apply_names(&reply) }</p> }
-                { props.controls.clone() }
                 { bar }
             </div>
             if !told { { host.read(|session| live.caption.view(host, session, side, is_fresh, lang)) } }

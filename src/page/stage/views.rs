@@ -59,16 +59,15 @@ pub(super) fn render_view_bar(
             (Some([words::HOW_QUORUMS, words::HOW_QUORUMS_SHORT]), needs.unwrap_or_default())
         }
         View::Scene | _ => (
-            host.read(|session| match session.scenario().sites.is_empty() || !session.may_rename() {
-                true => session.may_edit("faults").then_some([words::HOW, words::HOW_SHORT]),
-                false => Some([words::HOW_SITES, words::HOW_SITES_SHORT]),
+            host.read(|session| {
+                match session.scenario().sites.is_empty() || !session.may_rename() || session.is_live() {
+                    true => session.may_edit("faults").then_some([words::HOW, words::HOW_SHORT]),
+                    false => Some([words::HOW_SITES, words::HOW_SITES_SHORT]),
+                }
             }),
             Html::default(),
         ),
     };
-    // A live run has its own panel with hints.
-    let hint =
-        hint.filter(|_| !(state.borrow().is_narrated && host.read(quorate::session::Session::is_live)));
     let [long, short] = hint.map(|hint| hint.map(|text| text.get(lang))).unwrap_or_default();
     html! {
         if !is_hidden {
@@ -83,6 +82,8 @@ pub(super) fn render_view_bar(
 fn render_threshold_steppers(host: &Host, side: Side, lang: Lang) -> Html {
     let (scenario, may) = host
         .read(|session| (Rc::clone(run_on_side(session, side).scenario()), session.may_edit("thresholds")));
+    let scenario =
+        if host.are_votes_live() { host.scenario_for(Parameter::Threshold(None)) } else { scenario };
     let total = scenario.weights.iter().copied().map(u32::from).sum();
     let phases = scenario.spec().phases.iter().zip(&scenario.thresholds).enumerate();
     let steppers = phases.filter(|_| may && scenario.quorums.is_none() && scenario.cluster.is_none()).map(

@@ -12,10 +12,10 @@ use crate::platform::dom;
 use crate::words::format_time;
 use quorate::draw::{Shape, fault_box_label, fault_label_width, round};
 use quorate::explain::impairment;
-use quorate::model::{Lang, Names, Time};
-use quorate::scenario::Scenario;
+use quorate::model::{Lang, Names, Time, Value, said};
+use quorate::scenario::{NetworkCondition, Scenario};
 use quorate::session::{Action, Session};
-use quorate::sim::FaultSpec;
+use quorate::sim::{FaultSpec, ManualAction};
 use quorate::verdict::{Impairment, ImpairmentKind, RunSummary};
 use quorate::view::{FaultBarRect, Lanes, TimelineFaultBar};
 use std::cell::RefCell;
@@ -29,6 +29,8 @@ const FAULT_ROWS_MAX: usize = 3;
 /// The heights of the compact timeline's three sections (time axis, request outcomes, fault bars) at a font size of
 /// 11 px. The CSS height of `.glance` is their sum.
 const SECTION_HEIGHTS_PX: [f64; 3] = [15.0, 64.0, 53.0];
+/// The same for a live run, whose timeline is slimmer.
+const LIVE_SECTION_HEIGHTS_PX: [f64; 3] = [13.0, 48.0, 36.0];
 /// The maximum height of a row of fault bars, at a font size of 11 px.
 const FAULT_ROW_HEIGHT_PX_MAX: f64 = 24.0;
 const ROW_LABEL_WIDTH_PX: f64 = 62.0;
@@ -89,8 +91,9 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
     let lang = *lang;
     let (field, head) = (use_node_ref(), use_node_ref());
     let ElementSize { width, height, .. } = use_size(&field);
-    let scale = (height / SECTION_HEIGHTS_PX.iter().sum::<f64>()).max(1.0);
-    let [above, outcomes, below] = SECTION_HEIGHTS_PX.map(|height| height * scale);
+    let sections = if host.read(Session::is_live) { LIVE_SECTION_HEIGHTS_PX } else { SECTION_HEIGHTS_PX };
+    let scale = (height / sections.iter().sum::<f64>()).max(1.0);
+    let [above, outcomes, below] = sections.map(|height| height * scale);
     let outcomes = if height < above + outcomes { 0.0 } else { outcomes };
     let (is_scrubbing, shown) = (use_mut_ref(|| false), use_mut_ref(|| (0.0, 0.0)));
     // Do not rescale the axis during a drag.
@@ -117,22 +120,29 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
     use_playhead(host, &head, lanes);
     let scenario = host.read(|session| Rc::clone(session.scenario()));
     let (at, has_pins) = host.read(|session| {
-        let is_own = |action| !session.origin().interventions.contains(action);
+        let is_own = |action| !session.origin().interventions.contains(action) && !is_next_write(action);
+        let shows_change = is_live && scenario.changes.iter().any(|change| change.at <= known);
         let has_lied = scenario.lies.iter().any(|lie| !session.origin().lies.contains(lie));
-        (session.frame().at, has_lied || scenario.interventions.iter().any(is_own))
+        (session.frame().at, has_lied || shows_change || scenario.interventions.iter().any(is_own))
     });
     let listed = listed_faults(host, &scenario, is_live.then(|| (lanes.begin(), known)));
-    let (top, lines) = (above + outcomes, listed.len().min(FAULT_ROWS_MAX) as f64);
+    // A live run's faults mostly follow each other, so they share rows.
+    let rows = if is_live {
+        rows_without_overlap(&scenario, &listed).min(2)
+    } else {
+        listed.len().min(FAULT_ROWS_MAX)
+    };
+    let (top, lines) = (above + outcomes, rows as f64);
     let row = (below / (lines + f64::from(has_pins))).min(FAULT_ROW_HEIGHT_PX_MAX * scale);
-    let windows =
-        host.read(|session| layout_fault_bars(host, session, &listed, &lanes, (top, row), *movable, lang));
-    let mut ground = draw_time_axis(&lanes, end, above, height);
+    let windows = host
+        .read(|session| layout_fault_bars(host, session, &listed, &lanes, (top, row, rows), *movable, lang));
+    let mut ground = draw_time_axis(&lanes, if is_live { lanes.end() } else { end }, above, height);
     ground.push(row_label(text!("Faults").get(lang), top + row / 2.0, &lanes));
     let faults = windows.into_iter().map(|mark| {
         let place = mark.place;
         if *movable {
             let planned = ScenarioFaultRef(Rc::clone(&scenario), place);
-            let label = mark.panes.first().filter(|_| listed.len() <= FAULT_ROWS_MAX).map(|pane| label_rect(pane, &mark.label, &lanes));
+            let label = mark.panes.first().filter(|_| listed.len() <= rows).map(|pane| label_rect(pane, &mark.label, &lanes));
             return html! { <FaultBarView key={place} host={host.clone()} {mark} {planned} {lanes} chosen=true {label} {lang} /> };
         }
         fixed_fault(&mark, scale)
@@ -149,9 +159,10 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
     let has_faults = scenario.faults.iter().any(|planned| planned.enabled);
     let hint = if has_faults { crate::words::STRIP_HINT } else { crate::words::STRIP_NO_FAULT };
     let strip = has_strip.then(|| {
-        let hint =
-            || html! { <div class="strip timed"><p>{ if *movable && !(is_live && listed.is_empty()) { hint.get(lang) } else { "" } }</p></div> };
-        host.render_outcome_bar(OutcomeBarProps { panel: panel.clone(), timeline_layout: lanes }).unwrap_or_else(hint)
+        let hint = || (!is_live).then(|| html! { <div class="strip timed"><p>{ if *movable { hint.get(lang) } else { "" } }</p></div> });
+        let is_what_if = host.active_parameter().parameter.get().is_none_or(|own| !host.is_live_parameter(own));
+        let props = OutcomeBarProps { panel: panel.clone(), timeline_layout: lanes };
+        is_what_if.then(|| host.render_outcome_bar(props)).flatten().or_else(hint)
     });
     let timeline = html! {
         <div class="glance" ref={field} {onpointerdown} {onpointermove} onpointerup={onpointerup.clone()} onpointercancel={onpointerup}>
@@ -176,7 +187,7 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
             </svg>
         </div>
     };
-    html! { <>{ timeline }<div>{ for strip }</div></> }
+    html! { <>{ timeline }<div class="watch-strip">{ for strip.flatten() }</div></> }
 }
 
 /// Moves the playhead in every animation frame, without rendering the component again.
@@ -210,6 +221,18 @@ fn listed_faults(host: &Host, scenario: &Scenario, live_window: Option<(Time, Ti
     Vec::from_iter((0..scenario.faults.len()).filter(|index| {
         dragged == Some(*index) || scenario.fault_spec(*index).as_ref().is_some_and(is_listed)
     }))
+}
+
+/// Returns the largest number of the listed faults that are in effect together.
+fn rows_without_overlap(scenario: &Scenario, listed: &[usize]) -> usize {
+    let faults = Vec::from_iter(listed.iter().filter_map(|index| scenario.fault_spec(*index)));
+    let at_start = |fault: &FaultSpec| faults.iter().filter(|other| other.lasts_at(fault.from)).count();
+    faults.iter().map(at_start).max().unwrap_or(0)
+}
+
+/// Returns whether an action sends the first client's next write. The row of requests already shows these.
+pub(super) fn is_next_write(action: &ManualAction) -> bool {
+    matches!(action, ManualAction::Propose { op, .. } if op.value() == Some(Value::NEXT))
 }
 
 /// Renders a fault that cannot be dragged.
@@ -315,7 +338,7 @@ fn layout_fault_bars(
     session: &Session,
     listed: &[usize],
     lanes: &Lanes,
-    (top, row): (f64, f64),
+    (top, row, rows): (f64, f64, usize),
     movable: bool,
     lang: Lang,
 ) -> Vec<TimelineFaultBar> {
@@ -335,8 +358,9 @@ fn layout_fault_bars(
         let fault = &planned.with_end(planned.until.filter(|until| !session.is_live() || *until <= known));
         let [left, right] =
             [fault.from, fault.until.unwrap_or(known)].map(|at| lanes.x(at.clamp(lanes.begin(), end)));
-        let own = Some(index).filter(|_| listed.len() <= FAULT_ROWS_MAX);
-        let line = own.or(free.iter().position(|free| *free <= left)).unwrap_or(FAULT_ROWS_MAX - 1);
+        let own = Some(index).filter(|_| listed.len() <= rows);
+        let line =
+            own.or(free[..rows].iter().position(|free| *free <= left)).unwrap_or(rows.saturating_sub(1));
         free[line] = free[line].max(right);
         let pane = FaultBarRect {
             x: left,
@@ -346,7 +370,10 @@ fn layout_fault_bars(
         };
         // A narrow bar shows only the first word, so join the list of nodes with non-breaking spaces.
         let kind = Impairment::from_fault(fault, scenario.instances()).kind;
-        let mut label = impairment(kind, lang).replace(", ", ",\u{a0}");
+        let mut label = match NetworkCondition::Delay.value_of(&fault.kind, scenario.instances()) {
+            Some(ms) => said!(lang, "+{ms} ms delay", ms),
+            None => impairment(kind, lang).replace(", ", ",\u{a0}"),
+        };
         if let (ImpairmentKind::CutOff(_), Some((last, _))) = (kind, Names::ids(&label).last()) {
             label = label[..last.end].replace(' ', "\u{a0}") + &label[last.end..];
         }

@@ -71,10 +71,17 @@ pub(crate) fn describe_manual_action(host: &Host, action: &ManualAction, spec: &
                 [("node", &*host.node_name(node)), ("timer", timer), ("by", &by(length)), ("at", &at(when))];
             localize(words::HAND_PUT_OFF, lang, &values)
         }
-        ManualAction::Propose { node, op, at: when } => localize(
-            words::HAND_PROPOSE,
-            lang,
-            &[("node", &host.node_name(node)), ("op", &op.to_string()), ("at", &at(when))],
-        ),
+        ManualAction::Propose { node, op, at: when } => {
+            let op = if super::compact::is_next_write(action) {
+                text!("the next write").get(lang).to_owned()
+            } else {
+                op.to_string()
+            };
+            localize(
+                words::HAND_PROPOSE,
+                lang,
+                &[("node", &host.node_name(node)), ("op", &op), ("at", &at(when))],
+            )
+        }
     }
 }

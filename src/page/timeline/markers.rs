@@ -1,6 +1,7 @@
 //! Timeline markers for manual actions, which can be moved and removed with a pointer or the keyboard. This module
 //! is loaded lazily.
 
+use super::compact::is_next_write;
 use super::faults::remove_focused_item;
 use super::manual_actions::{describe_manual_action, resolve_action_targets};
 use crate::controls::GestureIdTracker;
@@ -9,9 +10,11 @@ use crate::host::sliced::use_time_sliced;
 use crate::host::{ActionMarkersProps, ByAddress, Host, PanelProps};
 use crate::words::{self, localize};
 use quorate::draw::round;
-use quorate::model::{Lang, NodeId, PROMOTE_TIMER_NAME, Time};
-use quorate::session::{Edit, Intent};
-use quorate::sim::{ManualAction, MessageSelector};
+use quorate::model::{Lang, NodeId, PROMOTE_TIMER_NAME, Time, said};
+use quorate::scenario::Scenario;
+use quorate::session::{Edit, Intent, Session};
+use quorate::sim::{ManualAction, MessageSelector, PlannedReconfiguration};
+use quorate::view::names;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -62,6 +65,17 @@ fn marker_label(host: &Host, hand: &ManualAction, node: NodeId, lang: Lang) -> S
     host.apply_names(&localize(text, lang, &[("node", &node.to_string())]))
 }
 
+/// Returns the label of a change of weights. It includes the thresholds if they are not the default ones.
+fn describe_change(scenario: &Scenario, change: &PlannedReconfiguration, lang: Lang) -> String {
+    let (weights, mut thresholds) = (names::weights(&change.rule), change.rule.thresholds());
+    if thresholds == scenario.spec().default_thresholds(change.rule.weights()) {
+        return said!(lang, "weights {weights}", weights);
+    }
+    thresholds.dedup();
+    let needed = Vec::from_iter(thresholds.iter().map(u32::to_string)).join("/");
+    said!(lang, "weights {weights}, quorum {needed}", weights, needed)
+}
+
 #[component]
 fn ActionMarkers(props: &ActionMarkersProps) -> Html {
     let ActionMarkersProps { panel: PanelProps { host, lang, .. }, lanes, line } = props;
@@ -73,7 +87,7 @@ fn ActionMarkers(props: &ActionMarkersProps) -> Html {
     let known = use_mut_ref(|| None);
     // A live run keeps growing, so search it again only if an action refers to a message.
     let has_messages = scenario.interventions.iter().any(|action| action.message().is_some());
-    let begin = move |session: &quorate::session::Session| {
+    let begin = move |session: &Session| {
         if has_messages || !session.is_live() { resolve_action_targets(session) } else { None }
     };
     if let Some(run) = use_time_sliced(host, ByAddress(Rc::clone(&scenario)), begin) {
@@ -83,7 +97,7 @@ fn ActionMarkers(props: &ActionMarkersProps) -> Html {
     let known = known.as_deref().filter(|(_, hits)| hits.len() == scenario.interventions.len());
     let actions = scenario.interventions.iter().enumerate();
     let mut shown: Vec<_> = actions
-        .filter(|(_, hand)| line.is_none() || !lesson.interventions.contains(hand))
+        .filter(|(_, hand)| line.is_none() || !lesson.interventions.contains(hand) && !is_next_write(hand))
         .filter_map(|(place, hand)| {
             let named = known.and_then(|(named, _)| named.interventions[place].message());
             let is_numbered = matches!(hand.message(), Some(MessageSelector::Numbered(_)));
@@ -95,32 +109,54 @@ fn ActionMarkers(props: &ActionMarkersProps) -> Html {
         .collect();
     let known = host.read(super::recent::revealed_until);
     shown.retain(|(.., from, at, _)| lanes.shows(at.0 as f64) && *from.min(at) <= known);
-    let xs: Vec<f64> = shown.iter().map(|(.., at, _)| lanes.x(*at)).collect();
+    let is_listed = |at: Time| lanes.shows(at.0 as f64) && at <= known && host.read(Session::is_live);
+    let changes =
+        Vec::from_iter(scenario.changes.iter().filter(|change| line.is_some() && is_listed(change.at)));
+    let times = shown.iter().map(|(.., at, _)| *at).chain(changes.iter().map(|change| change.at));
+    let xs: Vec<f64> = times.map(|at| lanes.x(at)).collect();
     let room = LABEL_WIDTH_PX * lanes.scale;
+    let is_left = |x: f64| x + room > lanes.width;
+    let has_room = |x: f64| {
+        !xs.iter()
+            .any(|other| if is_left(x) { x - 2.0 * room..x } else { x + 0.01..x + room }.contains(other))
+    };
+    let render_pin = |(x, y): (f64, f64), start_x: f64, label: Option<String>| {
+        html! {
+            <g transform={format!("translate({} {})", round(x), round(y))}>
+                <rect x="-12" y="-12" width="24" height="24" />
+                <path d={format!("M{} 0H-6L0-7 6 0 0 7-6 0", round((start_x - x).min(-6.0)))} />
+                if let Some(label) = label {
+                    <text x={if is_left(x) { "-10" } else { "10" }} text-anchor={is_left(x).then_some("end")}>{ label }</text>
+                }
+            </g>
+        }
+    };
+    let change_pins = changes.iter().map(|change| {
+        let (x, label) = (lanes.x(change.at), describe_change(&scenario, change, *lang));
+        let name = format!("{label} · {}", words::format_time(change.at));
+        html! {
+            <g class="pic-pin change" role="img" aria-label={name.clone()}>
+                <title>{ name }</title>
+                { render_pin((x, line.unwrap_or_default()), x, has_room(x).then_some(label)) }
+            </g>
+        }
+    });
     let pins = shown.iter().zip(&xs).map(|(&(place, hand, node, from, at, is_in_vain), &x)| {
         let mut name = describe_manual_action(host, &hand, scenario.spec(), *lang);
         if is_in_vain {
             name = format!("{name}{}{}", lang.marks().colon, words::HIT_NOTHING.get(*lang));
         }
-        let is_left = x + room > lanes.width;
-        let is_in_way = |other: &f64| if is_left { x - 2.0 * room..x } else { x + 0.01..x + room }.contains(other);
         // If markers coincide, the last one is on top.
         let is_covered = shown.iter().zip(&xs).any(|((other, ..), own)| *other > place && (own - x).abs() <= 0.01);
-        let label = (line.is_some() && !is_covered && !xs.iter().any(is_in_way)).then(|| marker_label(host, &hand, node, *lang));
+        let label = (line.is_some() && !is_covered && has_room(x)).then(|| marker_label(host, &hand, node, *lang));
         let y = line.unwrap_or_else(|| lanes.y(node));
         html! {
             <ActionMarker key={place} host={host.clone()} {place} {hand} {name} {at} {end} {may} pixels={lanes.pixels_per_us()} {is_in_vain}>
-                <g transform={format!("translate({} {})", round(x), round(y))}>
-                    <rect x="-12" y="-12" width="24" height="24" />
-                    <path d={format!("M{} 0H-6L0-7 6 0 0 7-6 0", round((lanes.x(from) - x).min(-6.0)))} />
-                    if let Some(label) = label {
-                        <text x={if is_left { "-10" } else { "10" }} text-anchor={is_left.then_some("end")}>{ label }</text>
-                    }
-                </g>
+                { render_pin((x, y), lanes.x(from), label) }
             </ActionMarker>
         }
     });
-    html! { <g role="group" aria-label={words::HANDS_TITLE.get(*lang)}>{ for pins }{ super::lies::render_markers(host, lanes, *line, *lang) }</g> }
+    html! { <g role="group" aria-label={words::HANDS_TITLE.get(*lang)}><g>{ for pins }</g><g>{ for change_pins }</g>{ super::lies::render_markers(host, lanes, *line, *lang) }</g> }
 }
 
 #[derive(PartialEq, Properties)]

@@ -103,7 +103,8 @@ impl WatchSnapshot {
             has_left_goal: session.goal().is_none()
                 && narration.as_ref().is_some_and(|narration| narration.is_goal),
             has_left_story: has_left_story(session),
-            has_changes_table: session.what_changed().is_some(),
+            has_changes_table: session.what_changed().is_some()
+                && !(session.is_presented() && session.are_actions_live()),
             comparison_in_caption: session.what_changed_for_headline().cloned(),
             cluster_failure_verdict: cluster_result_text(session, lang),
             narration,
@@ -182,21 +183,22 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
     let main = use_scroll_reset(host, &snapshot);
     let (movable, has_votes, has_side) = host.read(|session| {
         let has_side = models_real_cluster(session) || session.scenario().has_script();
-        (session.may_edit("faults"), votes::should_show_votes(host, session), has_side)
+        // An audience's questions are answered from the playhead on, so the past stays as it is.
+        let is_past_fixed = session.is_presented() && session.are_actions_live();
+        (session.may_edit("faults") && !is_past_fixed, votes::should_show_votes(host, session), has_side)
     });
     // Omit the outcome bar if a cluster's table already shows the outcomes, or if a goal about votes needs the space.
     let has_strip = has_controls(host)
-        && (movable || snapshot.goal.is_none())
+        && (movable || snapshot.goal.is_none() && *mode != PageMode::Present)
         && host.read(|session| session.may_change() && !models_real_cluster(session));
     // In a short, wide window, the caption is next to the diagram.
     let is_alone = has_votes && !has_side && !host.is_embedded();
     let is_presented = *mode == PageMode::Present || host.page().url_options().is_slide;
     let has_logs = host.read(|session| session.run().plan().logs.iter().any(|log| !log.is_empty()));
-    // A diagram of an election or of preset logs takes over the timeline's space until the presenter edits the past.
+    // A diagram of an election or of preset logs takes over the timeline's space.
     let is_lecture = is_alone
         && is_presented
         && snapshot.goal.is_none()
-        && !snapshot.has_changes_table
         && host.read(|session| {
             has_logs && sandbox::is_sandbox_open(session)
                 || session.interrupted_lesson().unwrap_or(session).focused().layout().narrates_votes
@@ -219,9 +221,10 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
         html! { <button type="button" aria-pressed={(shows_votes.get() == is_votes).to_string()} {onclick}>{ name.get(lang) }</button> }
     };
     let is_live = host.read(Session::is_live);
-    let has_transport = host.read(sandbox::is_sandbox_open)
-        && !(host.is_embedded() && host.page().url_options().controls == EmbedControls::None);
-    let controls = has_transport.then(|| sandbox::render_playback_controls(host, lang));
+    let has_transport = match host.read(sandbox::is_sandbox_open) {
+        true => !(host.is_embedded() && host.page().url_options().controls == EmbedControls::None),
+        false => is_alone && !is_presented,
+    };
     let onfocusin = {
         let focused = Rc::clone(&focused);
         Callback::from(move |_: FocusEvent| *focused.borrow_mut() = true)
@@ -231,15 +234,18 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
         *focused.borrow_mut() = event.related_target().is_none();
     });
     html! {
-        <main class={classes!("watch-main", is_alone.then_some("alone"), is_lecture.then_some("lecture"), is_inviting.then_some("fresh"), has_logs.then_some("given-logs"), (has_votes && shows_votes.get()).then_some("shows-votes"))} ref={main}>
+        <main class={classes!("watch-main", is_alone.then_some("alone"), is_live.then_some("live"), is_lecture.then_some("lecture"), is_inviting.then_some("fresh"), has_logs.then_some("given-logs"), (has_votes && !is_live && shows_votes.get()).then_some("shows-votes"))} ref={main}>
             <section class="page-stage" aria-label={words::STAGE.get(lang)}>
-                <ClusterDiagram key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} {controls} />
+                <ClusterDiagram key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} />
             </section>
             <section class="say" {onfocusin} {onfocusout}>{ if is_live { sandbox::render_panel(panel) } else { render_caption(props, &snapshot, (*next).as_ref()) } }</section>
-            if has_votes { <div class="watch-tabs">{ tab(words::TIMELINE, false) }{ tab(host.read(votes::title), true) }</div> }
+            if has_votes && !is_live { <div class="watch-tabs">{ tab(words::TIMELINE, false) }{ tab(host.read(votes::title), true) }</div> }
             <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>
-                { render_progress(&snapshot, lang) }
-                <CompactTimeline panel={panel.clone()} {movable} {has_strip} />
+                if has_transport { { sandbox::render_playback_controls(host, lang) } }
+                <div class="watch-track">
+                    { render_progress(&snapshot, lang) }
+                    <CompactTimeline panel={panel.clone()} {movable} {has_strip} />
+                </div>
             </section>
             if has_votes { <VotesPanel ..panel.clone() /> }
         </main>
@@ -558,7 +564,7 @@ fn secondary_buttons(
     });
     let pause = snapshot.playing.then(|| {
         let name = words::WATCH_PAUSE.get(lang);
-        html! { <button key="pause" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Pause)}>{ icon(Icon::Pause) }</button> }
+        html! { <button key="pause" class="btn icon-only pause" type="button" aria-label={name} title={name} onclick={act(Action::Pause)}>{ icon(Icon::Pause) }</button> }
     });
     [undo, before, pause, past, back, replay, on]
 }

@@ -31,7 +31,10 @@ use crate::model::{
     Span, Spec, Text, Time, TopologySupport, Witness,
 };
 use crate::quorum::Rule;
-use crate::sim::{FaultType, Observer, Plan, SimulatedRun, Timeline, WorkloadKind};
+use crate::sim::{
+    FaultType, Observer, Plan, PlannedReconfiguration, ReconfigurationMethod, SimulatedRun, Timeline,
+    WorkloadKind,
+};
 use std::sync::Arc;
 
 // Names from earlier releases.
@@ -88,6 +91,9 @@ pub struct Details {
     /// Whether each node runs a failover agent, such as Patroni, that can be paused independently of its database.
     #[doc(hidden)]
     pub has_agent: bool,
+    /// Whether the protocol can change weights through its log.
+    #[doc(hidden)]
+    pub reconfigures: bool,
     /// Whether the protocol assumes FIFO connections that break when a node crashes.
     pub fifo: bool,
     /// Whether nodes can start with an initial log. See [`Durable::WITH_LOG`].
@@ -119,6 +125,7 @@ impl Details {
         Self {
             takes_logs: P::Durable::WITH_LOG.is_some(),
             has_agent: P::AGENT.is_some(),
+            reconfigures: P::RECONFIGURES,
             ..Self::from_spec(P::SPEC)
         }
     }
@@ -146,6 +153,7 @@ impl Details {
             failover_duration: None,
             extend_deadlines_for_clocks: None,
             has_agent: false,
+            reconfigures: false,
             fifo: false,
             takes_logs: false,
             starting_state_kind: None,
@@ -431,9 +439,15 @@ fn build_configs<P: Protocol>(setup: &Setup<'_>, plan: &Plan) -> (P::Config, Con
         P::plan(&mut config, &changes);
         config
     };
-    let after_manual_change =
-        |rule| Arc::new(config(&Setup { rule, began: Some(setup.rule.weights()), ..*setup }));
-    (config(setup), changes.iter().map(after_manual_change).collect())
+    // A change through the log needs no configuration of its own, and building one takes quadratic time.
+    let unused = std::cell::LazyCell::new(|| Arc::new(config(setup)));
+    let after_change = |(rule, change): (&Rule, &PlannedReconfiguration)| match change.by {
+        ReconfigurationMethod::Hand => {
+            Arc::new(config(&Setup { rule, began: Some(setup.rule.weights()), ..*setup }))
+        }
+        ReconfigurationMethod::Log => Arc::clone(&unused),
+    };
+    (config(setup), changes.iter().zip(&plan.changes).map(after_change).collect())
 }
 
 /// Method names from earlier releases.

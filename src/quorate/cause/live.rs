@@ -1,6 +1,7 @@
 //! Finds a failed round that shows why a live run is not making progress.
 
-use super::run::{RunExplainer, time_to_ms};
+use super::run::RunExplainer;
+use crate::explain::ms;
 use crate::model::Time;
 use crate::rounds::RoundResult;
 use crate::scenario::{LocalizedText, Scenario, words};
@@ -31,8 +32,8 @@ pub(crate) fn closest_failed_round(
     let (end, round, tally) =
         failed.min_by_key(|(end, _, tally)| (tally.count.needed - tally.count.votes, *end))?;
     Some(words!(
-        "at {ms} ms, {node} ended “{title}” with {votes} of the {needed} votes that it needed",
-        ms = time_to_ms(run.record_time(end)),
+        "{node} ended “{title}” after {ms} ms, with {votes} of the {needed} votes that it needed",
+        ms = ms(run.record_time(end) - run.record_time(round.start_record)),
         node = tally.node,
         title = reading.round_title(round),
         votes = tally.count.votes,

@@ -44,7 +44,7 @@ pub const FAULTS_MAX: usize = 200;
 pub const FAULT_END_MAX: Span = Span(DURATION_MAX.0 + 1_000_000);
 /// The maximum number of weight and threshold changes in a scenario. Every pair of changes has a joint quorum rule,
 /// so the cost grows quadratically.
-pub const CHANGES_MAX: usize = 8;
+pub const CHANGES_MAX: usize = 32;
 /// The maximum number of manual actions in a scenario.
 pub const MANUAL_ACTIONS_MAX: usize = 500;
 /// The maximum number of Byzantine lies in a scenario.

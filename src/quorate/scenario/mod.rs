@@ -100,6 +100,8 @@ pub use parameter::Parameter;
 pub use published::PUBLISHED_EXPERIMENTS;
 pub use quorum_notation::QuorumNotation;
 pub use recording::{Legend, Recording};
+#[doc(hidden)]
+pub use sandbox::NetworkCondition;
 pub use series::{SweepSpec, SweepStatistic};
 pub use side_by_side::{Fork, SecondProtocol};
 pub(crate) use sites::{one_expr_per_vote, resolve_node_or_site, site_id_of, site_member};

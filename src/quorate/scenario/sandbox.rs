@@ -2,8 +2,11 @@
 
 use super::{DURATION_MAX, Scenario};
 use crate::catalogue::{self, Entry, Problem};
-use crate::model::{Span, SpanRange, Time};
-use crate::sim::{ClientPlan, Delay, ManualAction, Pace, SimulatedRun, WorkloadKind};
+use crate::model::{Lang, Latency, NodeId, NodeSet, Site, Span, SpanRange, Text, Time};
+use crate::sim::{
+    ClientPlan, Delay, FaultSpec, FaultType, ManualAction, Pace, PlannedReconfiguration, SimulatedRun,
+    WorkloadKind,
+};
 
 /// The suffix that turns a protocol's ID into the name of its sandbox.
 const SANDBOX_ID_SUFFIX: &str = "/sandbox";
@@ -12,6 +15,60 @@ const SEED: u64 = 6;
 /// Links are slow enough to watch, and a round trip still fits into every protocol's default timeouts.
 const LINK_DELAY: Delay = Delay::Uniform { least: 18_000, most: 24_000 };
 const CLIENT_DELAY: Delay = Delay::Constant(10_000);
+
+const REGIONS: [Text; 3] = [text!("East"), text!("West"), text!("Europe")];
+/// Two regions, by index, and the one-way delay between them in ms.
+const REGION_LATENCIES: [([usize; 2], u64); 3] = [([0, 1], 32), ([0, 2], 40), ([1, 2], 70)];
+const PPM_PER_PERCENT: u64 = 10_000;
+
+/// A fault on all links between nodes, which the sandbox sets with a slider.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NetworkCondition {
+    /// The extra delay of every message, in ms.
+    Delay,
+    /// The share of messages that are lost, in percent.
+    Loss,
+}
+
+impl NetworkCondition {
+    /// Returns the largest value. That of the delay exceeds every default election timeout.
+    #[must_use]
+    pub const fn max(self) -> u64 {
+        match self {
+            Self::Delay => 500,
+            Self::Loss => 100,
+        }
+    }
+
+    pub(crate) fn fault(self, value: u64, nodes: usize) -> FaultType {
+        let all = NodeSet::full(nodes);
+        match self {
+            Self::Delay => FaultType::Slow { from: all, to: all, extra: Delay::Constant(Span::ms(value).0) },
+            Self::Loss => FaultType::Loss { ppm: (value * PPM_PER_PERCENT) as u32 },
+        }
+    }
+
+    /// Returns the value that a fault sets in a cluster of this many nodes, or `None` for any other kind of fault.
+    #[must_use]
+    pub fn value_of(self, fault: &FaultType, nodes: usize) -> Option<u64> {
+        match (self, fault) {
+            (Self::Delay, FaultType::Slow { from, to, extra: Delay::Constant(us) }) => {
+                (from.and(*to) == NodeSet::full(nodes)).then(|| us.div_ceil(1_000))
+            }
+            (Self::Loss, FaultType::Loss { ppm }) => Some(u64::from(*ppm).div_ceil(PPM_PER_PERCENT)),
+            _ => None,
+        }
+    }
+
+    /// Returns the sum of the faults that are in effect at a time.
+    #[must_use]
+    pub fn value_at(self, scenario: &Scenario, at: Time) -> u64 {
+        let is_active = |fault: &FaultSpec| fault.enabled && fault.lasts_at(at);
+        let active = scenario.fault_specs().into_iter().filter(is_active);
+        active.filter_map(|fault| self.value_of(&fault.kind, scenario.instances())).sum()
+    }
+}
 
 /// The sandbox with this name, if its protocol is loaded.
 pub(super) fn find_by_name(id: &str) -> Option<Scenario> {
@@ -81,27 +138,86 @@ impl Scenario {
         sandbox
     }
 
-    /// Returns another protocol's sandbox with the same nodes, votes and faults. Returns `None` if there are twins,
+    /// Creates a protocol's sandbox with `nodes` nodes. If the names of the regions have a language, and the sandbox
+    /// [can have regions](Self::can_have_regions), its nodes are spread over three of them.
+    pub(crate) fn sandbox_with(entry: &'static Entry, nodes: usize, regions: Option<Lang>) -> Self {
+        let is_default = nodes == entry.sandbox.weights.len();
+        let sandbox = if is_default { Self::sandbox(entry) } else { Self::sandbox_with_nodes(entry, nodes) };
+        let Some(lang) = regions.filter(|_| sandbox.can_have_regions()) else { return sandbox };
+        let (names, count) = (REGIONS.map(|name| name.get(lang).to_owned()), sandbox.weights.len());
+        let ends = [0, count.div_ceil(3), count - count / 3, count].map(NodeSet::full);
+        let site = |index: usize| Site::new(names[index].clone(), ends[index + 1].minus(ends[index]));
+        let latency = |(between, ms): ([usize; 2], u64)| {
+            Latency::new(between.map(|index| names[index].clone()), SpanRange::exactly(Span::ms(ms)))
+        };
+        let first = NodeId(0);
+        Self {
+            id: String::new(),
+            sites: (0..names.len()).map(site).collect(),
+            latencies: REGION_LATENCIES.map(latency).into(),
+            leader: entry.heeds.leader.then_some(first),
+            // The sandbox's own delays would hide the short links within a region.
+            network: Self::plain(entry, count).network,
+            clients: sandbox
+                .clients
+                .iter()
+                .map(|plan| ClientPlan { target: Some(first), ..plan.clone() })
+                .collect(),
+            ..sandbox
+        }
+    }
+
+    /// Returns whether all nodes have the same job, and there is one for each region.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn can_have_regions(&self) -> bool {
+        self.entry.sandbox.is_symmetric && self.weights.len() >= REGIONS.len()
+    }
+
+    /// Returns the language in which the sites are named, if they are the sandbox's three regions.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn regions_lang(&self) -> Option<Lang> {
+        let has_regions = |lang: &Lang| REGIONS.iter().all(|name| self.site(name.get(*lang)).is_some());
+        Lang::ALL.iter().copied().find(has_regions).filter(|_| self.sites.len() == REGIONS.len())
+    }
+
+    /// Returns another protocol's sandbox with the same nodes, regions, votes and faults. Returns `None` if there are twins,
     /// or if either protocol's nodes are not interchangeable, because the faults would then mean something else.
     pub(crate) fn switch_sandbox_protocol(&self, entry: &'static Entry) -> Option<Self> {
         if !self.entry.sandbox.is_symmetric || !entry.sandbox.is_symmetric || !self.twins.is_empty() {
             return None;
         }
-        let mut other = Self::sandbox_with_nodes(entry, self.weights.len());
-        self.nodes()
-            .for_each(|node| other.set_weight_and_update_thresholds(node, self.weights[node.index()]));
-        // Phases are matched by their order, such as electing and then committing.
-        if self.thresholds.len() == other.thresholds.len() {
-            for phase in (0..self.thresholds.len()).filter(|phase| self.is_threshold_pinned(*phase)) {
-                other.pin_threshold(Some(phase), self.thresholds[phase]);
-            }
-        }
+        let blank =
+            Self { id: String::new(), ..Self::sandbox_with(entry, self.weights.len(), self.regions_lang()) };
+        let carry = |change: &PlannedReconfiguration| PlannedReconfiguration {
+            at: change.at,
+            by: blank.reconfiguration_method(),
+            rule: blank.with_votes_of(&self.starting_with(&change.rule)).votes(),
+        };
+        let mut other =
+            Self { changes: self.changes.iter().map(carry).collect(), ..blank.with_votes_of(self) };
         other.names.clone_from(&self.names);
         if entry.takes_logs && entry.starting_state_kind.is_some() {
             other.logs.clone_from(&self.logs);
         }
         other.set_faults(self.fault_specs());
         Some(other)
+    }
+
+    /// Returns this scenario with the weights and the pinned thresholds of another protocol's scenario.
+    fn with_votes_of(&self, source: &Self) -> Self {
+        let mut own = self.clone();
+        source
+            .nodes()
+            .for_each(|node| own.set_weight_and_update_thresholds(node, source.weights[node.index()]));
+        // Phases are matched by their order, such as electing and then committing.
+        if source.thresholds.len() == own.thresholds.len() {
+            for phase in (0..source.thresholds.len()).filter(|phase| source.is_threshold_pinned(*phase)) {
+                own.pin_threshold(Some(phase), source.thresholds[phase]);
+            }
+        }
+        own
     }
 
     /// Prepares the scenario for a live run by removing the story and claims, which assume that the run ends.
@@ -129,20 +245,26 @@ impl Scenario {
         run
     }
 
-    /// Removes the faults, the manual actions or both from the main run and from the run that it is compared with.
-    pub(crate) fn remove_actions(&mut self, faults: bool, manual: bool) {
-        if faults {
+    /// Removes the faults, changes of weights and manual actions from the main run and from the run that it is compared
+    /// with. Those that are in a locked field stay.
+    pub(crate) fn remove_actions(&mut self, may_edit: impl Fn(&str) -> bool) {
+        if may_edit("changes") {
+            self.changes.clear();
+            self.beside.iter_mut().for_each(|beside| beside.changes.clear());
+        }
+        if may_edit("faults") {
             self.set_faults(Vec::new());
             self.set_fork_faults(Vec::new());
         }
-        if manual {
+        if may_edit("by_hand") {
             self.interventions.clear();
             self.beside.iter_mut().for_each(|beside| beside.interventions.clear());
         }
     }
 
-    /// Removes the faults, repairs and manual actions after a time.
+    /// Removes the faults, repairs, changes of weights and manual actions after a time.
     pub(crate) fn remove_actions_after(&mut self, now: Time) {
+        self.changes.retain(|change| change.at <= now);
         self.edit_faults(|faults| {
             faults.retain(|fault| fault.from <= now);
             faults.iter_mut().for_each(|fault| _ = fault.until.take_if(|until| *until > now));

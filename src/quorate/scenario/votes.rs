@@ -4,7 +4,8 @@
 //! thresholds are recomputed when the weights change.
 
 use super::Scenario;
-use crate::model::{NodeId, Spec};
+use crate::model::{NodeId, Rule, Spec};
+use crate::sim::ReconfigurationMethod;
 use crate::verdict::{MissingQuorumOverlap, QuorumConfiguration};
 
 /// Returns the bit mask of a phase in [`QuorumNotation`](super::QuorumNotation), or 0 after the eighth phase.
@@ -86,6 +87,19 @@ impl Scenario {
             }
         }
         self.weights != before
+    }
+
+    /// Returns the scenario with the weights and thresholds of `votes` from the start, and without later changes.
+    pub(crate) fn starting_with(&self, votes: &Rule) -> Self {
+        let (weights, thresholds) = (votes.weights()[..self.weights.len()].to_vec(), votes.thresholds());
+        let mut changed = Self { weights, thresholds, changes: Vec::new(), ..self.clone() };
+        *changed.as_written.pinned_phases_mut() = 0;
+        changed
+    }
+
+    /// Returns how the protocol changes weights while it runs: through its log if it can, and otherwise by hand.
+    pub(crate) fn reconfiguration_method(&self) -> ReconfigurationMethod {
+        if self.entry.reconfigures { ReconfigurationMethod::Log } else { ReconfigurationMethod::Hand }
     }
 
     /// Returns whether each key has its own replica set, within which quorums are counted.

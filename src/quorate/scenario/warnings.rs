@@ -2,7 +2,7 @@
 
 use super::{LocalizedText, ReaderTask, Scenario, words};
 use crate::model::{Lang, NodeId, Value, join_with_and};
-use crate::sim::{ClientPlan, ManualAction};
+use crate::sim::{ClientPlan, ManualAction, ReconfigurationMethod};
 
 /// The maximum number of nodes that a warning lists.
 const LISTED_MAX: usize = 6;
@@ -18,7 +18,8 @@ impl Scenario {
         if self.recording.is_some() || self.handout.is_some() {
             return Vec::new();
         }
-        let checks: [fn(&Self) -> Option<LocalizedText>; 7] = [
+        let checks: [fn(&Self) -> Option<LocalizedText>; 8] = [
+            Self::warn_unsupported_changes,
             Self::warn_unnamed_nodes,
             Self::warn_nodes_without_site,
             Self::warn_unused_role_name,
@@ -45,6 +46,21 @@ impl Scenario {
                 }
             })
         })
+    }
+
+    fn warn_unsupported_changes(&self) -> Option<LocalizedText> {
+        let of_run = |run: &Self, field: &str| {
+            let index = run.changes.iter().position(|change| change.by == ReconfigurationMethod::Log)?;
+            (run.reconfiguration_method() == ReconfigurationMethod::Hand).then(|| {
+                words!(
+                    "`{field}[{index}]` has no effect, because this protocol cannot change weights through its \
+                     log. To switch all nodes at once, set its `by` to \"hand\".",
+                    field,
+                    index
+                )
+            })
+        };
+        of_run(self, "changes").or_else(|| of_run(&self.swapped()?, "beside.changes"))
     }
 
     fn warn_unnamed_nodes(&self) -> Option<LocalizedText> {
@@ -106,7 +122,7 @@ impl Scenario {
     }
 
     fn warn_default_client_writes(&self) -> Option<LocalizedText> {
-        let writes_word = |action: &ManualAction| matches!(action, ManualAction::Propose { op, .. } if op.value() >= Some(FIRST_THREE_LETTER_VALUE));
+        let writes_word = |action: &ManualAction| matches!(action, ManualAction::Propose { op, .. } if op.value().is_some_and(|value| (FIRST_THREE_LETTER_VALUE..Value::NEXT).contains(&value)));
         let is_default = self.clients == [ClientPlan::default()] && self.vocabulary.clients.is_empty();
         (is_default && self.interventions.iter().any(writes_word)).then(|| {
             words!(

@@ -110,8 +110,7 @@ impl Session {
             // The playhead moves on so that the effect is visible.
             self.playback.target_time = now.at;
         }
-        self.rejected_field =
-            self.editable_fields.as_ref().and_then(|may| before.changed_beside(may, &scenario));
+        self.rejected_field = self.allowed_fields().and_then(|may| before.changed_beside(&may, &scenario));
         if self.rejected_field.is_some() {
             return false;
         }
@@ -146,7 +145,7 @@ impl Session {
         }
         self.commit_scoped_change(scope, scenario, gesture);
         if scope == EditScope::FromPlayhead && self.is_in_present_mode && self.is_live() {
-            self.when_computed(Self::seek_to_latest_fault);
+            self.when_computed(Self::seek_to_latest_action);
         }
         if let Some(last) = self.undo.last_mut() {
             last.side =
@@ -289,8 +288,11 @@ impl Session {
             // The restored scenario is not an attempt at the goal.
             self.active_goal = None;
         }
-        if self.what_changed().is_none() {
-            self.live.iter_mut().for_each(|live| live.scenario_before_edit = None);
+        let is_compared = self.what_changed().is_some();
+        if let Some(live) = &mut self.live {
+            // A what-if that moved the changes of weights to the start ends when they are back.
+            live.scenario_before_edit
+                .take_if(|before| !is_compared || before.changes.len() < scenario.changes.len());
         }
         self.prepare_comparison(
             self.playhead_before_edit.is_some() && self.headline_moment() == Some(self.playback.target_time),

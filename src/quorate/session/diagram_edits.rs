@@ -29,8 +29,16 @@ impl Session {
     pub fn may_edit(&self, field: &str) -> bool {
         let goal = self.reader_goal().and_then(|task| task.goal());
         !self.plays_recording()
-            && self.editable_fields.as_ref().is_none_or(|fields| fields.contains(&field))
+            && self.allowed_fields().is_none_or(|fields| fields.contains(&field))
             && goal.is_none_or(|goal| goal.solution.fields().any(|own| own == field))
+    }
+
+    /// Returns the fields that may be edited, or `None` if all may be. Live changes of votes are stored in `changes`.
+    pub(super) fn allowed_fields(&self) -> Option<Vec<&'static str>> {
+        let mut fields = self.editable_fields.clone()?;
+        let has_votes = fields.iter().any(|field| matches!(*field, "weights" | "thresholds"));
+        fields.extend((has_votes && self.are_actions_live()).then_some("changes"));
+        Some(fields)
     }
 
     /// Returns the edits that repair the cut or slow links between `one` and `other` from the playhead on. Other

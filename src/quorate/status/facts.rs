@@ -4,50 +4,73 @@ use super::{PartitionSides, ServiceState, StatusContext, StatusFacts};
 use crate::catalogue::Problem;
 use crate::model::{NodeId, NodeSet, OutageCause, Span, Time};
 use crate::sim::{Health, NodeFrame, RecordFilter, RecordKind, TimedOutAttempt};
-use crate::verdict::{Connectivity, Impairment, OutagePhase, RequestStatus, RolePeriod, RunResult};
+use crate::verdict::{
+    Connectivity, Impairment, ImpairmentKind, OutagePhase, RequestStatus, RolePeriod, RunResult,
+};
 
 /// A successful request that is older than this no longer shows that the cluster is serving.
 const SUCCESS_AGE_MAX: Span = Span::ms(1_000);
 /// The maximum number of recent requests to examine.
-const EXAMINED_REQUESTS_MAX: usize = 64;
+pub(super) const EXAMINED_REQUESTS_MAX: usize = 64;
 /// The number of consecutive failures after which requests count as failing. A single failure may only mean that
 /// the client asked the wrong node.
 const CONSECUTIVE_FAILURES_MIN: usize = 2;
 /// The number 0.01 in the fixed-point format of averaging nodes.
 const HUNDREDTH: f64 = (crate::model::Mass::UNIT / 100) as f64;
 
+/// How long a slow or lossy network must have served no write before it is blamed for the lack of a leader. A few
+/// elections also fail by chance.
+const LEADERLESS_TIME_MIN: Span = Span::ms(600);
+
 impl StatusContext<'_> {
+    fn has_led(&self) -> bool {
+        self.window.had_earlier_leader
+            || self.summary.leaders.first().is_some_and(|first| first.from.1 <= self.frame.event)
+    }
+
+    pub(super) fn needs_leader(&self) -> bool {
+        // Every script declares a leader role, even if it never uses it.
+        self.run.spec().roles.iter().any(|role| role.is_stable_leader())
+            && (self.has_led() || !self.scenario.has_script())
+    }
+
     pub(super) fn collect_facts(&self) -> StatusFacts {
         let (at, roles) = (self.frame.at, self.run.spec().roles);
         let has_office =
             |node: &NodeFrame| roles.get(usize::from(node.role)).is_some_and(|role| role.is_stable_leader());
         let claimants = self.running_nodes(|node| node.leads && has_office(node));
-        let has_led = self.window.had_earlier_leader
-            || self.summary.leaders.first().is_some_and(|first| first.from.1 <= self.frame.event);
-        // Every script declares a leader role, even if it never uses it.
-        let needs_leader =
-            roles.iter().any(|role| role.is_stable_leader()) && (has_led || !self.scenario.has_script());
+        let needs_leader = self.needs_leader();
         let connectivity = Connectivity::at_time_in_window(self.run, self.window, needs_leader, at);
         let outage =
             self.current_outage().filter(|(_, phase)| needs_leader || phase.cause != OutageCause::NoLeader);
         let (shard, outage) = outage.or_else(|| self.outage_from_connectivity(&connectivity)).unzip();
         let writers: NodeSet = connectivity.writable_nodes().iter().map(|(node, _)| *node).collect();
-        let state = self.state_from_protocol_result().unwrap_or_else(|| {
+        let mut state = self.state_from_protocol_result().unwrap_or_else(|| {
             match outage.map(|phase| phase.cause.electing_as_no_leader()) {
                 Some(OutageCause::Other) => ServiceState::Failing,
                 Some(cause) => ServiceState::Outage(cause),
-                None if needs_leader && !has_led => ServiceState::Starting,
+                None if needs_leader && !self.has_led() => ServiceState::Starting,
                 None => self.state_from_recent_writes(),
             }
         });
         let lacks_quorum = matches!(state, ServiceState::Outage(OutageCause::NoQuorum(_)));
+        let is_electing =
+            matches!(state, ServiceState::Starting | ServiceState::Outage(OutageCause::NoLeader));
+        let is_network_blamed =
+            state == ServiceState::Failing || is_electing && self.has_network_failed_for_long();
+        let network_cause = is_network_blamed.then(|| self.network_degradation(&connectivity)).flatten();
+        let fails_to_elect = is_electing && network_cause.is_some();
+        if fails_to_elect {
+            state = ServiceState::Outage(OutageCause::NoLeader);
+        }
         let is_stale = |node: &NodeFrame| {
             let own =
                 self.summary.shards.iter().copied().find(|shard| shard.contains(node.id)).unwrap_or_default();
             let is_leaderless =
                 shard == Some(own) && (lacks_quorum || state == ServiceState::Outage(OutageCause::NoLeader));
             let successors = writers.or(claimants.and(self.running_nodes(|other| other.epoch > node.epoch)));
-            !writers.contains(node.id) && (is_leaderless || !successors.and(own).is_empty())
+            !writers.contains(node.id)
+                && (is_leaderless || connectivity.lacks_followers(node.id) || !successors.and(own).is_empty())
         };
         let stale_leaders = claimants.and(self.running_nodes(is_stale));
         let is_available =
@@ -78,15 +101,44 @@ impl StatusContext<'_> {
                 .collect(),
             sides,
             in_doubt: in_doubt.and(self.running_nodes(|_| outage.is_some())),
-            failed_round: outage.filter(|_| lacks_quorum).and_then(|phase| {
-                crate::cause::closest_failed_round(
-                    self.scenario,
-                    self.run,
-                    (phase.from.0.max(self.last_disruption_time()), at),
-                )
-            }),
+            failed_round: (lacks_quorum || fails_to_elect)
+                .then(|| {
+                    let since = outage.map_or(Time(0), |phase| phase.from.0).max(self.last_disruption_time());
+                    crate::cause::closest_failed_round(self.scenario, self.run, (since, at))
+                })
+                .flatten(),
+            network_cause,
+            route: (state == ServiceState::Serving)
+                .then(|| self.write_route(&connectivity, claimants.minus(stale_leaders)))
+                .flatten(),
+            figures: self.figures(&connectivity, at),
             violation: self.run.violations().iter().position(|violation| violation.event <= self.frame.event),
         }
+    }
+
+    fn is_network_impaired_at(&self, at: Time) -> bool {
+        let mut active = self.past_faults().filter(|fault| fault.overlaps(at, at));
+        active.any(|fault| matches!(fault.kind, ImpairmentKind::Slow(_) | ImpairmentKind::Lossy(_)))
+    }
+
+    /// Returns whether links were already slow or lossy a while ago, and nothing else has gone wrong or succeeded since.
+    fn has_network_failed_for_long(&self) -> bool {
+        let Some(since) = self.frame.at.0.checked_sub(LEADERLESS_TIME_MIN.0).map(Time) else { return false };
+        let is_recent = |at: Time| since < at && at <= self.frame.at;
+        let is_condition =
+            |fault: &&Impairment| matches!(fault.kind, ImpairmentKind::Slow(_) | ImpairmentKind::Lossy(_));
+        let mut others = self.past_faults().filter(|fault| !is_condition(fault));
+        self.is_network_impaired_at(since)
+            && !others.any(|fault| is_recent(fault.from) || fault.until.is_some_and(is_recent))
+            && !self.summary.requests.iter().any(|request| request.succeeded_at().is_some_and(is_recent))
+    }
+
+    /// Returns the delay or loss that a fault currently adds to the links that writes need.
+    fn network_degradation(&self, connectivity: &Connectivity<'_>) -> Option<OutageCause> {
+        let cause = self
+            .is_network_impaired_at(self.frame.at)
+            .then(|| connectivity.degradation_cause(&self.summary.shards))?;
+        cause.filter(|cause| matches!(cause, OutageCause::SlowLinks(_) | OutageCause::LossyLinks(_)))
     }
 
     /// Returns the sides of the current partition. Returns `None` if the run has twins, because a Byzantine node

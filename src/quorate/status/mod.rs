@@ -9,12 +9,16 @@
 
 crate::model::translations!(crate::status);
 
+pub(crate) mod changes;
 mod facts;
+mod figures;
 pub(crate) mod steps;
 mod suggestion;
 mod tracker;
 mod wording;
 
+pub use changes::ChangeNote;
+pub use figures::{LiveFigures, WriteRoute};
 pub use steps::LiveStep;
 pub use suggestion::Suggestion;
 pub(crate) use tracker::StatusTracker;
@@ -46,6 +50,14 @@ pub enum ServiceState {
     Averaging(Option<i64>),
     /// The violation with this index happens exactly at the playhead.
     Violated(usize),
+}
+
+impl ServiceState {
+    /// Whether requests cannot succeed, or keep failing.
+    #[must_use]
+    pub const fn is_blocked(self) -> bool {
+        matches!(self, Self::Outage(_) | Self::Failing)
+    }
 }
 
 /// The two sides of a partition, only one of which can serve requests.
@@ -85,6 +97,12 @@ pub struct StatusFacts {
     pub is_client_misdirected: bool,
     /// A clause that describes a round that failed to reach a quorum under the current faults.
     pub failed_round: Option<LocalizedText>,
+    /// The slow or lossy links that make elections or requests fail, if they keep failing.
+    pub network_cause: Option<OutageCause>,
+    /// The sites that writes wait for, while they succeed.
+    pub route: Option<WriteRoute>,
+    /// The time of a write and the crashes that the cluster can still survive.
+    pub figures: LiveFigures,
     /// The index of the first violation, if it has happened by now.
     pub violation: Option<usize>,
 }
@@ -99,8 +117,12 @@ pub struct LiveStatus {
     pub headline: LocalizedText,
     /// The sentences below the headline.
     pub detail: LocalizedText,
-    /// The action that the sandbox suggests to the user next, such as crashing the leader.
-    pub suggestion: Suggestion,
+    /// The actions that the sandbox suggests to the user next, such as crashing the leader. The best is first.
+    pub suggestions: Vec<Suggestion>,
+    /// The figures before the latest change of weights or network conditions.
+    pub earlier_figures: Option<LiveFigures>,
+    /// The state of the latest change of weights.
+    pub change_note: Option<ChangeNote>,
 }
 
 /// The inputs from which the status at the playhead is computed.

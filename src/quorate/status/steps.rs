@@ -1,13 +1,16 @@
-//! The steps at which a live run pauses in Present mode: each round's start, replies and result, and each fault or
-//! role change.
+//! The steps at which a live run pauses in Present mode: each round's start, replies and result, each fault or
+//! role change, and the course of each request that the user has sent.
 //!
 //! Captions only use the trace up to the playhead, so they cannot reveal a later step.
 
 use crate::model::picture::Layout;
-use crate::model::{Lang, MessageTone, NodeSet, NoticeLevel, Span, Text, Time, said};
+use crate::model::{Command, Lang, MessageTone, NodeSet, NoticeLevel, Op, Outcome, Span, Text, Time, said};
 use crate::rounds::{MessageRole, Round, RoundMessage, Rounds};
 use crate::scenario::LocalizedText;
-use crate::sim::{Frame, Health, LossReason, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
+use crate::sim::{
+    Frame, Health, LossReason, ManualAction, Operation, Record, RecordDetail, RecordFilter, RecordKind,
+    SimulatedRun,
+};
 use crate::view::scene::wording::SceneFormatter;
 use crate::view::sequence::{SequenceFormatter, window};
 use crate::view::{has_caption, names, record_caption};
@@ -53,6 +56,7 @@ pub(crate) fn steps_in_range(run: &dyn SimulatedRun, events: RangeInclusive<u32>
     let (records, rounds) = (record_range(run, &events), std::cell::OnceCell::new());
     let is_step = |event: &u32| {
         run.violations().iter().any(|violation| violation.event == *event)
+            || user_request(run, *event).is_some()
             || run
                 .trace()
                 .event(*event)
@@ -61,6 +65,54 @@ pub(crate) fn steps_in_range(run: &dyn SimulatedRun, events: RangeInclusive<u32>
                 && is_step(run, rounds.get_or_init(|| rounds_until(run, &records)), *event)
     };
     events.filter(is_step).collect()
+}
+
+/// Returns the record in which a client sends or finishes a request of the user's, with that request. The retries of a
+/// change of weights are left out, because they go on for as long as it waits for a quorum.
+fn user_request(run: &dyn SimulatedRun, event: u32) -> Option<(&Record, Command)> {
+    let (plan, history) = (run.plan(), run.history());
+    run.trace().event(event).iter().find_map(|record| {
+        let (request, is_retry) = match record.detail() {
+            RecordDetail::Call { command, attempt } => (command.request, attempt > 1),
+            RecordDetail::Return { outcome: Outcome::Redirect(_), .. } => return None,
+            RecordDetail::Return { request, .. } => (request, false),
+            _ => return None,
+        };
+        let Operation { command, called, .. } =
+            history.operations()[history.operation_index(request)? as usize];
+        let is_users = match command.op {
+            Op::Reweigh { .. } => !is_retry,
+            _ => plan
+                .interventions
+                .iter()
+                .any(|action| matches!(action, ManualAction::Propose { at, .. } if *at == called)),
+        };
+        is_users.then_some((record, command))
+    })
+}
+
+fn describe_request(words: &SceneFormatter<'_>, record: &Record, op: Op, lang: Lang) -> String {
+    let (node, request) = (record.node, words.request_label(op));
+    match (record.detail(), op) {
+        (RecordDetail::Call { .. }, Op::Reweigh { .. }) => {
+            said!(lang, "A client asks {node} to change the weights.", node)
+        }
+        (RecordDetail::Call { attempt: 1, .. }, _) => {
+            said!(lang, "The client sends “{request}” to {node}.", request, node)
+        }
+        (RecordDetail::Return { outcome: Outcome::Unknown, .. }, _) => {
+            said!(lang, "The client stops waiting, and does not learn the outcome of “{request}”.", request)
+        }
+        (RecordDetail::Return { outcome, .. }, _) => {
+            said!(
+                lang,
+                "The client receives the reply from {node}: {reply}.",
+                node,
+                reply = words.reply_label(outcome)
+            )
+        }
+        _ => said!(lang, "The client has no result yet, so it sends “{request}” to {node}.", request, node),
+    }
 }
 
 fn is_step(run: &dyn SimulatedRun, all: &Rounds, event: u32) -> bool {
@@ -217,6 +269,16 @@ pub(super) fn describe(layout: &Layout, run: &dyn SimulatedRun, frame: &Frame) -
     let Some(event) = step_at_playhead(run, frame) else { return describe_countdown(frame) };
     if run.violations().iter().any(|violation| violation.event == event) {
         return None;
+    }
+    if let Some((record, command)) = user_request(run, event) {
+        let words = |lang| SceneFormatter::new(run, layout, lang);
+        let headline = LocalizedText::each(|lang| describe_request(&words(lang), record, command.op, lang));
+        return Some(LiveStep {
+            event,
+            nodes: NodeSet::only(record.node),
+            headline,
+            detail: LocalizedText::default(),
+        });
     }
     let (records, indices) = (run.trace().event(event), record_range(run, &(event..=event)));
     let all = rounds_until(run, &record_range(run, &(event..=frame.event)));

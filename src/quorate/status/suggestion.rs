@@ -1,19 +1,22 @@
-//! Suggests what to try next in the sandbox: a repair if a fault is active, or otherwise the first experiment that
-//! the user has not tried.
+//! Suggests what to try next in the sandbox.
 
 use super::{ServiceState, StatusContext, StatusFacts};
 use crate::catalogue::Problem;
 use crate::model::{FOLLOW_TIMER_NAME, NodeId, NodeSet, PROMOTE_TIMER_NAME};
+use crate::scenario::CHANGES_MAX;
 use crate::verdict::ImpairmentKind;
 use crate::view::weights_matter;
+
+/// The number of buttons that the panel has for suggestions.
+const SUGGESTIONS_MAX: usize = 2;
 
 /// Something to try in the sandbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Suggestion {
-    /// Crash this leader, or any node.
-    Crash(Option<NodeId>),
-    /// Restart a node that has crashed.
-    Restart(NodeId),
+    /// Crash a node, or the running nodes of a site.
+    Crash(NodeSet),
+    /// Restart a node that has crashed, or all nodes of a site.
+    Restart(NodeSet),
     /// Resume a node that is paused.
     Resume(NodeId),
     /// End the stall of a node's disk.
@@ -26,22 +29,22 @@ pub enum Suggestion {
     Split(NodeSet),
     /// End all network faults.
     Heal,
-    /// Give a node more votes.
-    AddVote(NodeId),
+    /// Raise the weight of a node, or of the running nodes of a site, to this value.
+    AddVotes(NodeSet, u8),
+    /// Remove the change of weights with this index, which the cluster cannot complete.
+    UndoChange(usize),
     /// Propose another value through a node.
     Propose(NodeId),
-    /// Restart the run from time zero, without faults or manual actions.
+    /// Start again from time zero.
     StartAgain,
 }
 
-impl Suggestion {
-    /// The suggested weight for a node. With it, two of five nodes can outvote the other three.
-    pub const SUGGESTED_WEIGHT: u64 = 3;
-}
-
-const fn suggest_repair(fault: ImpairmentKind) -> Option<Suggestion> {
+/// Returns the repair of a fault. `sites` are the sites whose nodes are all down.
+fn suggest_repair(fault: ImpairmentKind, mut sites: impl Iterator<Item = NodeSet>) -> Option<Suggestion> {
     match fault {
-        ImpairmentKind::Down(node) | ImpairmentKind::Unpowered(node) => Some(Suggestion::Restart(node)),
+        ImpairmentKind::Down(node) | ImpairmentKind::Unpowered(node) => {
+            Some(Suggestion::Restart(sites.find(|site| site.contains(node)).unwrap_or(NodeSet::only(node))))
+        }
         ImpairmentKind::Paused(node) | ImpairmentKind::AgentPaused(node) => Some(Suggestion::Resume(node)),
         ImpairmentKind::CutOff(_)
         | ImpairmentKind::Split(_)
@@ -54,43 +57,76 @@ const fn suggest_repair(fault: ImpairmentKind) -> Option<Suggestion> {
 }
 
 impl StatusContext<'_> {
-    pub(super) fn choose_suggestion(&self, facts: &StatusFacts) -> Suggestion {
-        if matches!(facts.state, ServiceState::Violated(_)) {
-            return Suggestion::StartAgain;
-        }
-        if matches!(facts.state, ServiceState::Chosen(_))
+    /// Returns at most two suggestions: a repair if a fault is active, and then experiments.
+    pub(super) fn suggestions(&self, facts: &StatusFacts) -> Vec<Suggestion> {
+        let is_chosen = matches!(facts.state, ServiceState::Chosen(_))
             && facts.new_round_blocker.is_none()
-            && self.scenario.entry.about.solves == [Problem::Value]
-        {
-            return self.next_proposer().map_or(Suggestion::StartAgain, Suggestion::Propose);
-        }
-        if let Some(repair) = self
-            .suggest_manual_failover(facts)
-            .or_else(|| facts.faults.iter().rev().find_map(|fault| suggest_repair(*fault)))
-        {
-            return repair;
-        }
-        if matches!(facts.state, ServiceState::Averaging(Some(_))) {
-            return Suggestion::StartAgain;
-        }
-        let tried = Vec::from_iter(self.past_faults().filter_map(|fault| suggest_repair(fault.kind)));
-        let (leader, voters) = (facts.leaders.iter().next(), self.run.rule().voters());
-        let has_votes = weights_matter(self.run.spec(), self.layout) && self.scenario.quorums.is_none();
-        let heavy =
-            self.scenario.heaviest_node().filter(|node| has_votes && self.scenario.weights[node.index()] > 1);
-        // A partition best demonstrates the effect of changed weights or thresholds.
-        let is_reconfigured = heavy.is_some()
-            || (0..self.scenario.thresholds.len()).any(|phase| self.scenario.is_threshold_pinned(phase));
-        let first = heavy.or(leader).or(voters.iter().next()).filter(|_| voters.len() > 1);
-        match first.filter(|_| is_reconfigured || tried.iter().any(|repair| *repair != Suggestion::Heal)) {
-            Some(first) if !tried.contains(&Suggestion::Heal) => {
-                let others = voters.iter().filter(|node| *node != first);
-                let largest_minority = ((voters.len() - 1) / 2).max(1);
-                Suggestion::Split([first].into_iter().chain(others).take(largest_minority).collect())
-            }
-            Some(first) if has_votes && heavy.is_none() => Suggestion::AddVote(first),
-            Some(_) | None => Suggestion::Crash(leader),
-        }
+            && self.scenario.entry.about.solves == [Problem::Value];
+        let is_over =
+            matches!(facts.state, ServiceState::Violated(_)) || self.scenario.changes.len() >= CHANGES_MAX;
+        let is_averaged = matches!(facts.state, ServiceState::Averaging(Some(_)));
+        let blocking_change = self.pending_change().filter(|_| facts.state.is_blocked());
+        let running = self.running_nodes(|_| true);
+        let lost_sites =
+            self.scenario.sites.iter().map(|site| site.nodes).filter(|nodes| nodes.and(running).is_empty());
+        let urgent = [
+            is_over.then_some(Suggestion::StartAgain),
+            is_chosen.then(|| self.next_proposer().map_or(Suggestion::StartAgain, Suggestion::Propose)),
+            self.suggest_manual_failover(facts).or_else(|| {
+                facts.faults.iter().rev().find_map(|fault| suggest_repair(*fault, lost_sites.clone()))
+            }),
+            blocking_change.map(|(index, _)| Suggestion::UndoChange(index)),
+            (is_averaged && !is_over).then_some(Suggestion::StartAgain),
+        ];
+        urgent.into_iter().flatten().chain(self.experiments(facts)).take(SUGGESTIONS_MAX).collect()
+    }
+
+    /// Returns the experiments that are possible now. Those that the user has tried come last.
+    fn experiments(&self, facts: &StatusFacts) -> impl Iterator<Item = Suggestion> + use<> {
+        let weight = |node: NodeId| self.frame.nodes[node.index()].weight;
+        let running =
+            self.running_nodes(|node| node.weight > 0 || self.scenario.weights.iter().all(|own| *own == 0));
+        let mut voters = Vec::from_iter(running.iter());
+        voters.sort_by_cached_key(|node| {
+            u64::from(u8::MAX - weight(*node)) * 2 + u64::from(!facts.leaders.contains(*node))
+        });
+        let target = facts.leaders.iter().next().or(voters.first().copied());
+        let has_weights = weights_matter(self.run.spec(), self.layout);
+        let is_reweighed = has_weights && voters.first().is_some_and(|heaviest| weight(*heaviest) > 1);
+        let is_partition =
+            |fault: &ImpairmentKind| matches!(fault, ImpairmentKind::CutOff(_) | ImpairmentKind::Split(_));
+        let has_split = self.past_faults().any(|fault| is_partition(&fault.kind));
+        let has_crashed = self.past_faults().any(|fault| matches!(fault.kind, ImpairmentKind::Down(_)));
+        let at_home = facts.route.and_then(|route| {
+            let nodes = self.scenario.sites[route.home].nodes.and(running);
+            let crash = route.is_home_essential.then_some(Suggestion::Crash(nodes));
+            route.helpful_weight.map(|weight| Suggestion::AddVotes(nodes, weight)).or(crash)
+        });
+        let largest_minority = (voters.len().saturating_sub(1) / 2).max(1);
+        let can_split = voters.len() > 1 && !facts.faults.iter().any(is_partition);
+        // During a partition, more votes for the excluded side show what a change of weights can break.
+        let favoured = facts.sides.map_or(target, |sides| sides.excluded.and(running).iter().next());
+        let favoured = favoured.filter(|_| has_weights && !is_reweighed && voters.len() > 2);
+        let mut all = [
+            (at_home, false),
+            // A partition best demonstrates the effect of changed weights.
+            (
+                target.map(|node| Suggestion::Crash(NodeSet::only(node))),
+                has_crashed || is_reweighed || facts.sides.is_some(),
+            ),
+            (
+                can_split.then(|| Suggestion::Split(voters.iter().copied().take(largest_minority).collect())),
+                has_split,
+            ),
+            (
+                favoured.map(|node| {
+                    Suggestion::AddVotes(NodeSet::only(node), (voters.len() - largest_minority) as u8)
+                }),
+                false,
+            ),
+        ];
+        all.sort_by_cached_key(|(_, is_tried)| u64::from(*is_tried));
+        all.into_iter().filter_map(|(suggestion, _)| suggestion)
     }
 
     /// Suggests the next step if failover is manual: promote the replica with the longest log, and then make the

@@ -91,8 +91,14 @@ impl StatusTracker {
         let is_same =
             self.status.as_ref().is_some_and(|old| old.headline == headline && old.detail == detail);
         self.cache_key = key;
-        self.status
-            .replace(LiveStatus { headline, detail, suggestion: now.choose_suggestion(&facts), facts })
-            .filter(|_| !is_same)
+        let status = LiveStatus {
+            headline,
+            detail,
+            suggestions: now.suggestions(&facts),
+            earlier_figures: now.earlier_figures(),
+            change_note: now.change_note(facts.state.is_blocked()),
+            facts,
+        };
+        self.status.replace(status).filter(|_| !is_same)
     }
 }

@@ -1,11 +1,12 @@
 //! Generates the status text from the facts.
 
-use super::{PartitionSides, ServiceState, StatusContext, StatusFacts};
+use super::changes::{ChangeProgress, latest_change};
+use super::{PartitionSides, ServiceState, StatusContext, StatusFacts, WriteRoute};
 use crate::catalogue::Problem;
 use crate::explain::{self, RunFact, listed_with_and, ms, sentence};
-use crate::model::{Lang, NodeSet, Span, Text, said};
-use crate::scenario::{LocalizedText, Scenario};
-use crate::verdict::{ImpairmentKind, RunResult};
+use crate::model::{Lang, NodeSet, OutageCause, Span, Text, said};
+use crate::scenario::{LocalizedText, NetworkCondition, Scenario};
+use crate::verdict::{ImpairmentKind, RequestSummary, RunResult};
 use crate::view;
 
 /// The maximum number of faults to list.
@@ -40,7 +41,7 @@ fn describe_partition(PartitionSides { available, excluded, votes }: PartitionSi
 }
 
 /// Describes the active faults, except those that the description of the partition already covers.
-fn describe_faults(facts: &StatusFacts, lang: Lang) -> Vec<String> {
+fn describe_faults(facts: &StatusFacts, extra_delay_ms: u64, lang: Lang) -> Vec<String> {
     let (mut down, mut paused, mut clauses) = (NodeSet::EMPTY, NodeSet::EMPTY, Vec::new());
     let mut stalled = NodeSet::EMPTY;
     for fault in &facts.faults {
@@ -50,10 +51,19 @@ fn describe_faults(facts: &StatusFacts, lang: Lang) -> Vec<String> {
             paused.insert(*node);
         } else if let ImpairmentKind::DiskStalled(node) = fault {
             stalled.insert(*node);
+        } else if matches!(
+            (fault, facts.network_cause),
+            (ImpairmentKind::Slow(_), Some(OutageCause::SlowLinks(_)))
+                | (ImpairmentKind::Lossy(_), Some(OutageCause::LossyLinks(_)))
+        ) {
+            // The headline gives this fault as the cause.
+        } else if matches!(fault, ImpairmentKind::Slow(_)) && extra_delay_ms > 0 {
+            clauses.push(said!(lang, "messages between nodes take {ms} ms longer", ms = extra_delay_ms));
         } else if facts.sides.is_none() || !matches!(fault, ImpairmentKind::CutOff(_)) {
             clauses.push(explain::impairment(*fault, lang));
         }
     }
+    clauses.dedup();
     if clauses.len() > FAULTS_MAX {
         let count = clauses.drain(FAULTS_MAX - 1..).count();
         clauses.push(said!(lang, "{count} more faults are in effect", count));
@@ -78,8 +88,9 @@ impl StatusContext<'_> {
     /// Returns the status headline and detail text.
     pub(super) fn headline_and_detail(&self, facts: &StatusFacts) -> [LocalizedText; 2] {
         let is_fault_free = self.past_faults().next().is_none()
+            && latest_change(self.scenario, self.frame.at).is_none()
             && facts.violation.is_none()
-            && !matches!(facts.state, ServiceState::Outage(_) | ServiceState::Failing);
+            && !facts.state.is_blocked();
         // An earlier violation matters more than anything that works now.
         let violated = facts
             .violation
@@ -92,7 +103,7 @@ impl StatusContext<'_> {
                 name = own.property.name,
                 ms = ms(Span(own.at.0))
             )),
-            None => introduction(self.scenario, lang).filter(|_| is_fault_free),
+            None => introduction(self.scenario, lang).filter(|_| is_fault_free && facts.route.is_none()),
         };
         let headline = LocalizedText::each(|lang| lead(lang).unwrap_or_else(|| self.headline(facts, lang)));
         let detail = LocalizedText::each(|lang| {
@@ -147,9 +158,20 @@ impl StatusContext<'_> {
             None => clause,
         };
         let but = text!("{leads}, but {clause}");
+        let site = |index: usize| &self.scenario.sites[index].name;
+        if let Some(cause) = facts.network_cause.map(|cause| explain::cause(cause, lang)) {
+            let clause = match facts.state {
+                ServiceState::Failing => {
+                    after_leader(but, said!(lang, "requests time out, because {cause}", cause))
+                }
+                _ => said!(lang, "no lasting leader is elected, because {cause}", cause),
+            };
+            return sentence(clause, lang);
+        }
         let clause = match facts.state {
             ServiceState::Violated(index) => {
-                return view::violation_caption(&self.run.violations()[index], lang).text;
+                let [headline, _] = self.describe_violation(index, lang);
+                return headline;
             }
             ServiceState::Starting => said!(lang, "there is no leader yet"),
             ServiceState::Unconfirmed | ServiceState::Serving
@@ -162,7 +184,11 @@ impl StatusContext<'_> {
                 )
             }
             ServiceState::Unconfirmed => leads.clone().unwrap_or(waiting),
-            ServiceState::Serving => after_leader(text!("{leads}, and {clause}"), succeed),
+            ServiceState::Serving => match facts.route.map(|route| (route.home, route.waits_for)) {
+                Some((_, Some(far))) => said!(lang, "every write waits for {site}", site = site(far)),
+                Some((home, None)) => said!(lang, "writes wait only for {site}", site = site(home)),
+                None => after_leader(text!("{leads}, and {clause}"), succeed),
+            },
             ServiceState::Failing if facts.is_client_misdirected => {
                 after_leader(but, said!(lang, "the client has been asking nodes that are stopped or cut off"))
             }
@@ -170,8 +196,13 @@ impl StatusContext<'_> {
                 after_leader(but, said!(lang, "the latest requests timed out or were rejected"))
             }
             ServiceState::Outage(cause) => {
-                let clause =
-                    said!(lang, "{blocked}, because {cause}", blocked, cause = explain::cause(cause, lang));
+                // One count of votes would not say which of the two rules it is about.
+                let cause = if self.awaits_joint_quorum(facts) {
+                    said!(lang, "there is no quorum")
+                } else {
+                    explain::cause(cause, lang)
+                };
+                let clause = said!(lang, "{blocked}, because {cause}", blocked, cause);
                 match facts.shard {
                     Some(shard) => said!(
                         lang,
@@ -195,12 +226,23 @@ impl StatusContext<'_> {
 
     fn detail_sentences(&self, facts: &StatusFacts, lang: Lang) -> Vec<String> {
         if let ServiceState::Violated(index) = facts.state {
-            let violation = &self.run.violations()[index];
-            let violated = sentence(RunFact::Violation(Some(violation.property)).clause(lang), lang);
-            return vec![violated, sentence(view::violation_caption(violation, lang).small, lang)];
+            let [_, detail] = self.describe_violation(index, lang);
+            return vec![detail];
         }
         let mut clauses = Vec::from_iter(facts.sides.map(|own| describe_partition(own, lang)));
-        clauses.extend(describe_faults(facts, lang));
+        clauses.extend(describe_faults(
+            facts,
+            NetworkCondition::Delay.value_at(self.scenario, self.frame.at),
+            lang,
+        ));
+        clauses.extend(facts.route.and_then(|route| self.describe_cost(route, lang)));
+        if self.awaits_joint_quorum(facts) {
+            clauses.push(said!(
+                lang,
+                "while the weights change, writes need a quorum under both the old and the new ones"
+            ));
+            return clauses.into_iter().map(|clause| sentence(clause, lang)).collect();
+        }
         let stale = [
             text!("{nodes} still believes that it leads, but cannot complete a new request"),
             text!("{nodes} still believe that they lead, but cannot complete a new request"),
@@ -211,6 +253,48 @@ impl StatusContext<'_> {
         clauses.extend(self.describe_losing_proposal(facts, lang).filter(|_| facts.violation.is_none()));
         clauses.extend(facts.new_round_blocker.map(|lack| explain::cause(lack, lang)));
         clauses.into_iter().map(|clause| sentence(clause, lang)).collect()
+    }
+
+    /// Returns the headline and the detail for a violation. If an unsafe change of weights came before it, the harm and
+    /// that change come first, because the user has just made it.
+    fn describe_violation(&self, index: usize, lang: Lang) -> [String; 2] {
+        let violation = &self.run.violations()[index];
+        let caption = view::violation_caption(violation, lang);
+        let violated = sentence(RunFact::Violation(Some(violation.property)).clause(lang), lang);
+        let (headline, detail) = match self.describe_unsafe_change(violation.at, lang) {
+            Some(change) => {
+                (self.describe_lost_writes(lang).unwrap_or(violated), [sentence(change, lang), caption.text])
+            }
+            None => (caption.text, [violated, sentence(caption.small, lang)]),
+        };
+        [headline, detail.join(lang.marks().space)]
+    }
+
+    fn awaits_joint_quorum(&self, facts: &StatusFacts) -> bool {
+        matches!(facts.state, ServiceState::Outage(OutageCause::NoQuorum(_)))
+            && matches!(self.pending_change(), Some((_, ChangeProgress::Logged)))
+    }
+
+    /// Names the acknowledged writes that a violation has lost, if there are any.
+    fn describe_lost_writes(&self, lang: Lang) -> Option<String> {
+        let is_lost =
+            |one: &&RequestSummary| one.is_lost && one.ended_at().is_some_and(|at| at <= self.frame.at);
+        let lost =
+            self.summary.requests.iter().filter(is_lost).filter_map(|one| one.operation.command.op.value());
+        let lost = Vec::from_iter(lost);
+        (!lost.is_empty()).then(|| sentence(RunFact::Lost(lost).clause(lang), lang))
+    }
+
+    /// Says what it costs, or would cost, to make the site that handles the writes a quorum on its own.
+    fn describe_cost(&self, route: WriteRoute, lang: Lang) -> Option<String> {
+        let text = match route.waits_for {
+            Some(_) => route.helpful_weight.map(|_| {
+                text!("more votes for {site} would make it a quorum on its own, but losing it would then stop the cluster")
+            }),
+            // With small thresholds, the other sites may be a quorum too.
+            None => route.is_home_essential.then_some(text!("{site} is a quorum on its own, but losing it now stops the cluster")),
+        };
+        Some(text?.with(lang, &[("site", &self.scenario.sites[route.home].name)]))
     }
 
     /// Describes the outcome of the last proposal, if a different value was chosen.

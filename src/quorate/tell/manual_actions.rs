@@ -1,7 +1,7 @@
 //! Narrates manual actions, such as dropping a message, firing a timer or sending a client request.
 
 use super::{NarrationStep, NarrationSubject};
-use crate::model::{Lang, Span, Time, said};
+use crate::model::{Lang, Span, Time, Value, said};
 use crate::scenario::TOLD_MAX;
 use crate::sim::{
     LossReason, ManualAction, MessageName, MessageSelector, Record, RecordDetail, RecordFilter, RecordKind,
@@ -55,7 +55,9 @@ fn record_index_for_action(action: &ManualAction, run: &dyn SimulatedRun) -> Opt
         ManualAction::Propose { node, at, .. } => (RecordFilter::of(&[RecordKind::Call]).at(node), from(at)),
     };
     let is_match = &mut |_, record: &Record| match (*action, record.detail()) {
-        (ManualAction::Propose { op, .. }, RecordDetail::Call { command, .. }) => command.op == op,
+        (ManualAction::Propose { op, .. }, RecordDetail::Call { command, .. }) => {
+            command.op == op || op.value() == Some(Value::NEXT)
+        }
         _ => trace.message(record, run.spec()) == name,
     };
     trace.first(from..if name.is_some() { usize::MAX } else { from + TOLD_MAX }, &filter, is_match)

@@ -9,6 +9,9 @@ use crate::sim::{
 /// The minimum message loss rate that can explain repeated write timeouts, in parts per million.
 const LOSSY_LINK_PPM_MIN: u32 = 100_000;
 
+/// The maximum number of running nodes for which every combination of crashes is tried.
+const ENUMERATED_NODES_MAX: usize = 9;
+
 /// The state that determines whether a node can acknowledge a write: its role, the nodes that it depends on, and
 /// the peers that it can reach.
 #[derive(Clone)]
@@ -163,6 +166,52 @@ impl<'a> Connectivity<'a> {
         } else {
             OutageCause::NoLeader
         }))
+    }
+
+    /// Returns the connectivity if only `kept` were running.
+    fn restricted_to(&self, kept: NodeSet) -> Self {
+        let mut rest = self.clone();
+        for node in &mut rest.nodes {
+            node.reachable = if kept.contains(node.id) { node.reachable.and(kept) } else { NodeSet::EMPTY };
+        }
+        rest
+    }
+
+    /// Returns whether every shard could write, at least after an election, if only `kept` were running.
+    pub(crate) fn survives_with(&self, kept: NodeSet, shards: &[NodeSet]) -> bool {
+        let rest = self.restricted_to(kept);
+        shards.iter().filter_map(|shard| rest.outage_cause(*shard)).all(|cause| {
+            matches!(cause, OutageCause::NoLeader | OutageCause::Electing | OutageCause::CompetingProposers)
+        })
+    }
+
+    /// Returns how many more crashes the cluster [survives](Self::survives_with), whichever nodes they hit. Returns
+    /// `None` if it cannot write as it is, or if there are too many nodes.
+    pub(crate) fn spare_crashes(&self, shards: &[NodeSet]) -> Option<u32> {
+        let running =
+            Vec::from_iter(self.nodes.iter().filter(|node| !node.reachable.is_empty()).map(|node| node.id));
+        let survives = |crashed: &u32| {
+            let kept = running.iter().enumerate().filter(|(bit, _)| crashed >> bit & 1 == 0);
+            self.survives_with(kept.map(|(_, node)| *node).collect(), shards)
+        };
+        let count = Some(running.len()).filter(|count| *count <= ENUMERATED_NODES_MAX)? as u32;
+        let of_size = |size| (0..1_u32 << count).filter(move |crashed| crashed.count_ones() == size);
+        (0..=count).take_while(|size| of_size(*size).all(|crashed| survives(&crashed))).last()
+    }
+
+    /// Returns whether `node` could acknowledge a write with the help of `helpers` alone.
+    pub(crate) fn can_write_within(&self, node: NodeId, helpers: NodeSet) -> bool {
+        self.restricted_to(helpers).writable_nodes().iter().any(|(writer, _)| *writer == node)
+    }
+
+    /// Returns the running nodes that can exchange messages with `node`, including itself.
+    pub(crate) fn reach_of(&self, node: NodeId) -> NodeSet {
+        self.nodes[node.index()].reachable
+    }
+
+    /// Returns whether a leader reaches too few followers for a quorum.
+    pub(crate) fn lacks_followers(&self, leader: NodeId) -> bool {
+        matches!(self.leader_write_blocker(&self.nodes[leader.index()]), Some(OutageCause::NoQuorum(_)))
     }
 
     /// Returns the nodes that could acknowledge a write, each with the servers that it can reach.

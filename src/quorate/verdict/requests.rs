@@ -40,6 +40,11 @@ pub struct RequestSummary {
 }
 
 impl RequestSummary {
+    /// Summarises a request from its reply alone, without its timeouts or what became of its data.
+    pub(crate) fn of(operation: &Operation) -> Self {
+        summarise_request((operation, None))
+    }
+
     /// Returns whether the request can modify state.
     #[must_use]
     pub const fn is_write(&self) -> bool {

@@ -152,6 +152,31 @@ fn every_way_back_finds_the_lesson_as_it_was_left() {
 }
 
 #[test]
+fn the_steps_follow_a_read_at_a_cut_off_leader_to_its_reply() {
+    let mut session = presented("raft/partitioned-leader", 9);
+    act(&mut session, Edit::Read(NodeId(0), Default::default()));
+    let captions = captions_until(&mut session, "The client receives the reply from S4");
+    assert!(captions[0].starts_with("The client sends “read x” to S1."), "{captions:#?}");
+    assert_eq!(
+        [count(&captions, "from client 1"), count(&captions, "from client 2")],
+        [0, 0],
+        "{captions:#?}"
+    );
+}
+
+#[test]
+fn a_weight_starts_a_detour_and_the_client_can_still_be_told_to_write() {
+    let mut session = lecture();
+    weigh(&mut session, 0, 3);
+    assert!(session.interrupted_lesson().is_some());
+    assert_eq!(caption(&session), "A client asks S4 to change the weights. | ");
+    captions_until(&mut session, "completes the change");
+    let write = session.edit_to_write(LEADER, Default::default());
+    act(&mut session, write);
+    assert_eq!(count(&captions_until(&mut session, "needs 4"), "from client 1"), 1);
+}
+
+#[test]
 fn an_action_is_a_what_if_without_an_audience() {
     let mut session = lecture();
     session.set_presented(false);

@@ -3,18 +3,32 @@
 use super::{FRAME_MS, perform, sandbox, status, text};
 use crate::support::fuzz::{Random, fuzz};
 use quorate::catalogue::PROTOCOLS;
-use quorate::model::{Key, NodeId, NodeSet, Outcome, Span, Time};
+use quorate::model::{Key, NodeId, NodeSet, Op, Outcome, Span, Time};
+use quorate::scenario::{NetworkCondition, Parameter, Planned, Scenario};
 use quorate::session::{Action, Edit, LiveIntent, Session};
-use quorate::sim::{Health, RecordDetail, RecordKind};
+use quorate::sim::{Fault, FaultKind, Health, Progress, RecordDetail, RecordKind};
 use quorate::status::ServiceState;
 use quorate::verdict::ImpairmentKind;
 
-fn random_action(session: &Session, random: &mut Random) -> Vec<Edit> {
+fn random_action(session: &Session, random: &mut Random) -> LiveIntent {
+    let any = NodeId::at(random.below(session.frame().nodes.len()));
+    let is_voter = session.scenario().weights[any.index()] > 0;
+    match random.below(8) {
+        0 | 1 if session.are_votes_live() && is_voter => {
+            LiveIntent::ChangeVotes(vec![(Parameter::Weight(any), 1 + random.below(4) as u64)], None)
+        }
+        2 => LiveIntent::SetNetwork(NetworkCondition::Delay, [0, 20, 150, 400][random.below(4)], None),
+        3 => LiveIntent::SetNetwork(NetworkCondition::Loss, [0, 20, 70, 100][random.below(4)], None),
+        _ => LiveIntent::ApplyEdits(random_edits(session, random)),
+    }
+}
+
+pub(super) fn random_edits(session: &Session, random: &mut Random) -> Vec<Edit> {
     let nodes = &session.frame().nodes;
     let any = NodeId::at(random.below(nodes.len()));
     let leader = status(session).facts.leaders.iter().next().unwrap_or(any);
     let stopped = nodes.iter().find(|node| node.health != Health::Up);
-    match random.below(9) {
+    match random.below(10) {
         0 => vec![Edit::Crash(leader)],
         1 => vec![Edit::Crash(any)],
         2 => vec![Edit::Pause(leader)],
@@ -22,6 +36,7 @@ fn random_action(session: &Session, random: &mut Random) -> Vec<Edit> {
         5 => session.edits_to_repair_network(),
         6 => Vec::from_iter(stopped.map(|node| Edit::Recover(node.id))),
         7 => Vec::from_iter(nodes[any.index()].timer.map(|(code, _)| Edit::Timeout(any, code))),
+        8 => vec![session.edit_to_write(any, Key(0))],
         _ => vec![Edit::Write(any, Key(0), None)],
     }
 }
@@ -69,15 +84,32 @@ fn check(session: &Session, since: Time) -> Result<(), &'static str> {
     let is_result =
         |outcome| !matches!(outcome, Outcome::Unknown | Outcome::Refused) || run.spec().id == "vote";
     let served = Vec::from_iter(replies.filter(|(_, (.., outcome))| is_result(*outcome)));
+    let writes =
+        run.history().operations().iter().filter(|one| !matches!(one.command.op, Op::Reweigh { .. }));
+    let is_success = |outcome| outcome == Outcome::Done;
+    let acknowledged = writes.filter_map(|one| {
+        Some((one.returned.filter(|(at, _, outcome)| *at <= now && is_success(*outcome))?.0, one.called))
+    });
+    let last = acknowledged.clone().map(|(at, _)| at).max();
+    let mut times =
+        acknowledged.filter(|(at, _)| Some(*at) == last).map(|(at, called)| at - called).peekable();
+    let is_last_time = |time| times.peek().is_none() || times.any(|own| own == time);
+    require(
+        facts.figures.write_time.map_or(last.is_none(), is_last_time),
+        "the last write took another time",
+    )?;
     let mut fresh = served.iter().filter(|(called, _)| *called > since).map(|(_, (_, node, _))| *node);
     require(fresh.clone().all(|node| !facts.stale_leaders.contains(node)), "a stale leader serves")?;
     if let Some(sides) = facts.sides {
         require(fresh.clone().all(|node| !sides.excluded.contains(node)), "the excluded side serves")?;
-        let is_apart =
-            |node: NodeId| sides.excluded.minus(session.frame().nodes[node.index()].unreachable).is_empty();
+        let loses_all = facts.faults.contains(&ImpairmentKind::Lossy(1_000_000));
+        let is_apart = |node: NodeId| {
+            loses_all || sides.excluded.minus(session.frame().nodes[node.index()].unreachable).is_empty()
+        };
         require(sides.available.iter().all(is_apart), "the sides are not apart")?;
         let reached = session.frame().nodes.iter().filter(|node| {
-            node.health == Health::Up && sides.available.iter().all(|own| !node.unreachable.contains(own))
+            let reaches = |own| own == node.id || !loses_all && !node.unreachable.contains(own);
+            node.health == Health::Up && sides.available.iter().all(reaches)
         });
         let votes: u32 = reached.map(|node| u32::from(node.weight)).sum();
         require(sides.votes.is_none_or(|(said, _)| said == votes), "the side has other votes")?;
@@ -146,6 +178,41 @@ fn watch(session: &mut Session, ms: u64, log: &mut String) -> Result<(), &'stati
     Ok(())
 }
 
+/// Checks the number of crashes that the cluster is said to survive, by crashing that many of the heaviest running nodes
+/// and waiting for a write. Delay and loss are ended first, because the figure is only about quorums.
+fn check_spare_crashes(session: &Session) -> Result<(), &'static str> {
+    let facts = &status(session).facts;
+    let Some(count) = facts.figures.spare_crashes.filter(|_| facts.violation.is_none()) else {
+        return Ok(());
+    };
+    let (now, mut scenario) = (session.frame().at + Span(1), Scenario::clone(session.scenario()));
+    if scenario.clients.iter().all(|client| client.limit.is_some()) {
+        return Ok(());
+    }
+    let mut running = Vec::from_iter(session.frame().nodes.iter().filter(|node| node.health == Health::Up));
+    running.sort_by_key(|node| std::cmp::Reverse((node.leads, node.weight)));
+    for Planned { fault, .. } in &mut scenario.faults {
+        if matches!(fault.kind, FaultKind::Slow { .. } | FaultKind::Loss { .. }) {
+            fault.until.get_or_insert(now);
+        }
+    }
+    for node in running.iter().take(count as usize) {
+        let fault =
+            Fault { kind: FaultKind::Crash { node: node.id, amnesia: false }, from: now, until: None };
+        scenario.faults.push(Planned { fault, enabled: true });
+    }
+    scenario.duration = Span((now + Span::ms(20_000)).0);
+    let mut run = scenario.run();
+    let has_written = |run: &dyn quorate::sim::SimulatedRun| {
+        let mut later = run.history().operations().iter().filter_map(|one| one.returned);
+        later.any(|(at, _, outcome)| {
+            at > now + Span::ms(1_000) && !matches!(outcome, Outcome::Unknown | Outcome::Redirect(_))
+        })
+    };
+    while !has_written(&*run) && run.advance(1_000) == Progress::Running {}
+    if has_written(&*run) || !run.violations().is_empty() { Ok(()) } else { Err("it survives fewer crashes") }
+}
+
 #[test]
 fn five_random_actions_leave_the_status_of_every_protocol_true_and_readable() {
     fuzz(
@@ -155,14 +222,19 @@ fn five_random_actions_leave_the_status_of_every_protocol_true_and_readable() {
             let mut failures = Vec::new();
             for entry in PROTOCOLS {
                 let (mut session, mut log) = (sandbox(entry.id), format!("{}\n", entry.id));
+                if random.below(3) == 0 {
+                    log += "in regions\n";
+                    perform(&mut session, LiveIntent::SetRegions(true));
+                }
                 let mut result = watch(&mut session, 100 + random.below(600) as u64, &mut log);
                 for _ in 0..5 {
                     let action = std::iter::repeat_with(|| random_action(&session, random))
-                        .find(|edits| !edits.is_empty());
+                        .find(|action| !matches!(action, LiveIntent::ApplyEdits(edits) if edits.is_empty()));
                     result = result.and_then(|()| {
                         log += &format!("{action:?}\n");
-                        perform(&mut session, LiveIntent::ApplyEdits(action.expect("an action")));
-                        watch(&mut session, 20 + random.below(1_400) as u64, &mut log)
+                        perform(&mut session, action.expect("an action"));
+                        watch(&mut session, 20 + random.below(1_400) as u64, &mut log)?;
+                        check_spare_crashes(&session)
                     });
                 }
 

@@ -1,7 +1,7 @@
 //! Applies faults and reconfigurations during a run: crashes, pauses, clock jumps and changes of the quorum rule.
 
 use super::{Replica, World};
-use crate::model::{Durable, NodeId, Protocol, TimerKind};
+use crate::model::{Durable, NodeId, Op, Protocol, TimerKind};
 use crate::sim::change::ReconfigurationMethod;
 use crate::sim::core::SimEvent;
 use crate::sim::host::Health;
@@ -90,7 +90,7 @@ impl<P: Protocol> World<P> {
                         std::cmp::Reverse(*node),
                     )
                 });
-                self.core.request_reconfiguration(which, best.unwrap_or(NodeId(0)), recorder);
+                self.core.send_manual_request(Op::Reweigh { to: which }, best.unwrap_or(NodeId(0)), recorder);
             }
         }
     }

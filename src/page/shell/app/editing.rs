@@ -23,7 +23,8 @@ impl FunctionTable for Hosted {
         render_action_markers: crate::timeline::markers::render_action_markers,
         render_timeline_outcomes: crate::timeline::outcomes::render_outcome_rows,
         render_changes_table: crate::changes::render_table,
-        render_presenter_controls: crate::sandbox::render_presenter_controls,
+        render_live_actions: crate::sandbox::render_live_actions,
+        render_live_conditions: crate::sandbox::render_conditions,
         describe_change_cause: crate::changes::describe_cause,
         render_outcome_bar: crate::timeline::outcome_bar::render_outcome_bar,
         node_that_can_fork_alone: Scenario::node_that_can_fork_alone,
@@ -61,7 +62,14 @@ pub(super) fn register_functions() {
 
 /// Performs an intent, or shows an error that explains why it was rejected.
 fn perform_intent(host: &Host, session: &mut Session, mut intent: Intent) {
-    if let Intent::Set { parameter: Parameter::Weight(node), value, .. } = &mut intent {
+    let set = match &mut intent {
+        Intent::Set { parameter, value, .. } => Some((parameter, value)),
+        Intent::Live(LiveIntent::ChangeVotes(values, _)) => {
+            values.first_mut().map(|(parameter, value)| (parameter, value))
+        }
+        _ => None,
+    };
+    if let Some((Parameter::Weight(node), value)) = set {
         let requested =
             std::mem::replace(value, session.clamp_to_preserve_roles(Parameter::Weight(*node), *value));
         if requested != *value {
@@ -73,12 +81,15 @@ fn perform_intent(host: &Host, session: &mut Session, mut intent: Intent) {
     // Hide the outcome bar, because any other kind of edit would force it to be recomputed.
     if !matches!(
         intent,
-        Intent::Set { .. } | Intent::Unpin | Intent::Act(Action::Undo | Action::Redo | Action::Ask(_))
+        Intent::Set { .. }
+            | Intent::Live(LiveIntent::ChangeVotes(..))
+            | Intent::Unpin
+            | Intent::Act(Action::Undo | Action::Redo | Action::Ask(_))
     ) {
         host.active_parameter().parameter.take();
     }
     let opened = matches!(intent, Intent::Live(_)).then(|| Rc::clone(session.opened()));
-    let restarts = matches!(intent, Intent::Live(LiveIntent::StartAgain));
+    let restarts = matches!(intent, Intent::Live(LiveIntent::StartAgain | LiveIntent::RemoveActions));
     let performed = match full_page_functions() {
         Some(rest) => (rest.perform)(host, session, intent),
         None => session.perform_built_in(intent),

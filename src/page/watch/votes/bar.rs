@@ -1,6 +1,7 @@
-//! Draws the votes of one group of nodes as a bar. Horizontal lengths are percentages of the bar's width.
+//! Draws the votes of one group of nodes as a gauge above a bar. Horizontal lengths are percentages of the bar's width.
 
 use crate::canvas::shapes::{render_memoised, render_shape};
+use crate::controls::GestureIdTracker;
 use crate::controls::handle::DragHandle;
 use crate::host::Host;
 use crate::words::{self, localize};
@@ -8,6 +9,7 @@ use quorate::draw::{Shape, round};
 use quorate::model::{Lang, NodeId, NodeSet, PhaseSpec, Rule};
 use quorate::scenario::Parameter;
 use quorate::view::VotesBarState;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The maximum number of node segments in the votes bar. In larger clusters, the nodes with small weights share one
@@ -16,7 +18,9 @@ const SEGMENTS_MAX: usize = 15;
 /// The segment width of a node with no votes. It shrinks if there are many such nodes.
 const NON_VOTER_WIDTH_PERCENT: f64 = 9.0;
 /// The heights of a threshold's label row and of the bar.
-const LABEL_AND_BAR_HEIGHTS_EM: (f64, f64) = (1.7, 2.4);
+const LABEL_AND_BAR_HEIGHTS_EM: (f64, f64) = (1.5, 2.0);
+/// The height of the gauge, and that of the gap between it and the bar.
+const GAUGE_AND_GAP_HEIGHTS_EM: (f64, f64) = (0.45, 0.4);
 /// The minimum and maximum drag distance that changes a weight by one vote.
 const DRAG_PX_PER_VOTE: (f64, f64) = (3.0, 36.0);
 
@@ -37,6 +41,7 @@ pub(super) struct VotesBarView<'a> {
     pub(super) covers_whole_cluster: bool,
     /// The node whose weight the user is currently adjusting.
     pub(super) focused_node: Option<NodeId>,
+    pub(super) gestures: &'a Rc<GestureIdTracker>,
 }
 
 fn css_percent(share: f64) -> String {
@@ -62,19 +67,17 @@ impl VotesBarView<'_> {
         let most = rule.thresholds().into_iter().fold(total.max(1), u32::max);
         let vote = (100.0 - stub) / f64::from(most);
         let marks = if self.has_per_phase_thresholds { rule.phases() } else { rule.phases().min(1) };
-        let top = LABEL_AND_BAR_HEIGHTS_EM.0 * marks as f64;
-        // Keep each side of a partition together, and put nodes without votes last.
+        let gauge_top = LABEL_AND_BAR_HEIGHTS_EM.0 * marks as f64;
+        let top =
+            gauge_top + if marks > 0 { GAUGE_AND_GAP_HEIGHTS_EM.0 + GAUGE_AND_GAP_HEIGHTS_EM.1 } else { 0.0 };
+        // The segments keep the order of the nodes, except that nodes without votes come last.
         let (mut x, mut starts, mut partition_xs) = (0.0, vec![0.0; rule.nodes()], Vec::new());
-        let sides = self.tally.partition_sides.iter().copied().chain([self.nodes]);
-        let mut left = own.minus(non_voters);
-        for side in sides.map(|side| side.and(own)) {
-            let members = side.and(left);
-            partition_xs.extend((x > 0.0 && !members.is_empty()).then_some(x));
-            for node in members.iter() {
-                starts[node.index()] = x;
-                x += vote * f64::from(rule.weight_of(node).0);
-            }
-            left = left.minus(side);
+        let mut previous_side = None;
+        for node in own.minus(non_voters).iter() {
+            let side = self.tally.partition_sides.iter().position(|side| side.contains(node));
+            partition_xs.extend(previous_side.replace(side).filter(|previous| *previous != side).map(|_| x));
+            starts[node.index()] = x;
+            x += vote * f64::from(rule.weight_of(node).0);
         }
         let narrow = stub / non_voters.len().max(1) as f64;
         non_voters
@@ -87,13 +90,7 @@ impl VotesBarView<'_> {
         let part = |node: NodeId| {
             let (weight, name) = (rule.weight_of(node).0, self.host.node_name(node));
             let wide = width_of(node);
-            let label = if weight == 1 { name.clone() } else { format!("{name} · {weight}") };
-            let shape = self.render_segment(
-                NodeSet::only(node),
-                (starts[node.index()], wide),
-                top,
-                [label, name.clone()],
-            );
+            let shape = self.render_segment(NodeSet::only(node), (starts[node.index()], wide), top, &[name]);
             let (votes, total) = (weight.to_string(), total.to_string());
             let [called, ..] = self.host.weight_control_labels(node, self.lang);
             html! {
@@ -118,7 +115,7 @@ impl VotesBarView<'_> {
                 small,
                 (x, vote * f64::from(rule.weight(small).0)),
                 top,
-                [label, small.len().to_string()],
+                &[label, small.len().to_string()],
             )
         });
         let partition_line = |x: f64| {
@@ -128,17 +125,33 @@ impl VotesBarView<'_> {
             <div>
                 <svg class="votes-bar" width="100%" height={css_em(top + LABEL_AND_BAR_HEIGHTS_EM.1 + 0.3)}>
                     { render_shape(hatch_pattern()) }
+                    <g>if marks > 0 { { self.render_gauge(vote, gauge_top) } }</g>
                     <g>{ for own.iter().map(part) }</g>
                     <g>{ for others.into_iter().chain(partition_xs.into_iter().map(partition_line)) }</g>
-                    <g>{ for (0..marks).filter(|_| total > 0).map(|phase| self.render_threshold(phase, vote, top)) }</g>
+                    <g>{ for (0..marks).filter(|_| total > 0).map(|phase| self.render_threshold(phase, vote, gauge_top)) }</g>
                 </svg>
-                { self.render_steppers(|node| (starts[node.index()], width_of(node))) }
+                { self.render_steppers() }
             </div>
         }
     }
 
+    /// Renders the gauge, which is filled to the votes of the newest quorum in the diagram. `vote` is the width of one vote.
+    fn render_gauge(&self, vote: f64, top: f64) -> Html {
+        let rect = |class: String, votes: u32| {
+            let rect = Shape::new("rect", class).with("y", css_em(top)).with("rx", "3");
+            rect.with("width", css_percent(vote * f64::from(votes)))
+                .with("height", css_em(GAUGE_AND_GAP_HEIGHTS_EM.0))
+        };
+        let counted =
+            self.tally.quorums.last().map(|(members, hue)| {
+                rect(format!("votes-fill hue-{hue}"), self.quorum_rule.weight(*members).0)
+            });
+        let track = rect("votes-box".into(), self.quorum_rule.total().0);
+        render_memoised(Shape::group("votes-gauge", [track].into_iter().chain(counted).collect()))
+    }
+
     /// Renders the segment for a set of nodes, with a coloured stripe for each quorum that includes any of them.
-    fn render_segment(&self, nodes: NodeSet, (x, wide): (f64, f64), top: f64, labels: [String; 2]) -> Html {
+    fn render_segment(&self, nodes: NodeSet, (x, wide): (f64, f64), top: f64, labels: &[String]) -> Html {
         let share = |members: NodeSet| {
             f64::from(self.quorum_rule.weight(members.and(nodes)).0)
                 / f64::from(self.quorum_rule.weight(nodes).0.max(1))
@@ -152,11 +165,11 @@ impl VotesBarView<'_> {
             () => "",
         };
         let room = self.width * wide / 100.0 - 6.0;
-        let fits = |label: &String| {
+        let fits = |label: &&String| {
             label.chars().map(|c| if c.is_ascii() { 7.6 } else { 13.0 }).sum::<f64>() <= room
         };
         let text =
-            Shape { text: labels.into_iter().find(fits).unwrap_or_default(), ..Shape::new("text", "") };
+            Shape { text: labels.iter().find(fits).cloned().unwrap_or_default(), ..Shape::new("text", "") };
         let rect = |class: String, wide: f64, y: f64, high: f64| {
             let rect =
                 Shape::new("rect", class).with("x", css_percent(x)).with("y", css_em(y)).with("rx", "6");
@@ -175,7 +188,7 @@ impl VotesBarView<'_> {
     }
 
     /// Renders the threshold marker of one phase, or the shared marker of all phases.
-    fn render_threshold(&self, phase: usize, vote: f64, top: f64) -> Html {
+    fn render_threshold(&self, phase: usize, vote: f64, gauge_top: f64) -> Html {
         let (needed, word) = (self.quorum_rule.threshold(phase).0, &self.phases[phase]);
         let (x, y) = (vote * f64::from(needed), LABEL_AND_BAR_HEIGHTS_EM.0 * phase as f64);
         let (votes, total) = (needed.to_string(), self.quorum_rule.total().to_string());
@@ -198,7 +211,7 @@ impl VotesBarView<'_> {
         let knob =
             Shape::new("circle", "").with("cx", css_percent(x)).with("cy", css_em(y + 0.8)).with("r", "7");
         let shapes = html! {
-            <>{ render_vertical_line("", x, (y + 0.8, top + LABEL_AND_BAR_HEIGHTS_EM.1 + 0.25)) }{ render_shape(label.with("y", css_em(y + 0.8))) }{ render_shape(knob) }</>
+            <>{ render_vertical_line("", x, (y + 0.8, gauge_top + GAUGE_AND_GAP_HEIGHTS_EM.0 + 0.15)) }{ render_shape(label.with("y", css_em(y + 0.8))) }{ render_shape(knob) }</>
         };
         if word.is_unanimous() || !self.covers_whole_cluster {
             return html! { <g key={phase} class="votes-mark fixed">{ shapes }</g> };

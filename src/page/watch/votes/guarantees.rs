@@ -7,7 +7,7 @@ use crate::words::{self, localize};
 use quorate::model::{Lang, NodeId, NodeSet, Rule, Text};
 use quorate::quorum::crash_tolerance_by_weight;
 use quorate::scenario::Scenario;
-use quorate::session::{Intent, Session};
+use quorate::session::{Intent, LiveIntent, Session};
 use yew::prelude::*;
 
 pub(super) struct QuorumGuarantees {
@@ -83,18 +83,12 @@ pub(super) fn describe_guarantees(host: &Host, scenario: &Scenario, lang: Lang) 
         (true, 1) => words::ALL_MEET,
         (true, _) => words::MEET_IN_GROUPS,
     });
-    let is_brief = essential.is_empty() && survives.is_some() && host.read(Session::is_live);
-    summary(
-        if essential.is_empty() { "good" } else { "warn" },
-        false,
-        (!is_brief)
-            .then_some(meet)
-            .into_iter()
-            .chain(survives)
-            .chain(change)
-            .collect::<Vec<_>>()
-            .join(lang.marks().space),
-    )
+    // This is about a cluster without faults. A live run has a figure for its present state instead.
+    if host.read(Session::is_live) {
+        return summary("", false, String::new());
+    }
+    let sentences = Vec::from_iter([meet].into_iter().chain(survives).chain(change));
+    summary(if essential.is_empty() { "good" } else { "warn" }, false, sentences.join(lang.marks().space))
 }
 
 impl QuorumGuarantees {
@@ -113,17 +107,37 @@ impl QuorumGuarantees {
             // This button is about to disappear. Focus a segment first, in case no threshold marker is focusable.
             dom::focus(".votes-part");
             dom::focus(".votes-mark");
-            host.perform(Intent::Unpin);
+            let live = Intent::Live(LiveIntent::ChangeVotes(Vec::new(), None));
+            host.perform(if host.are_votes_live() { live } else { Intent::Unpin });
         };
         Some(html! { <button class="text-button" type="button" {onclick}>{ text.get(lang) }</button> })
     }
 
     pub(super) fn view(&self, host: &Host, lang: Lang) -> Html {
+        // In Present mode, the steps show what becomes of a change in the log, and the note would give that away.
+        let is_stepping =
+            host.read(|session| session.live_step().is_some() && session.scenario().entry.reconfigures);
+        let note = host
+            .read(|session| session.status()?.change_note.clone())
+            .filter(|_| host.are_votes_live() && !is_stepping);
+        // The note has its own warning about quorums that need not overlap.
+        let own = Some(self.text.as_str())
+            .filter(|_| !(self.can_violate_safety && note.as_ref().is_some_and(|note| note.is_warning)));
+        let sentences =
+            note.iter().map(|note| note.text.get(lang)).chain(own.filter(|text| !text.is_empty()));
+        let text = Vec::from_iter(sentences).join(lang.marks().space);
+        let (text, class) = match &note {
+            Some(note) => (
+                host.apply_names(&text),
+                if note.is_warning && self.css_class.is_empty() { "warn" } else { self.css_class },
+            ),
+            None => (text, self.css_class),
+        };
         // Showing a failure opens another scenario, which a goal or an embed may forbid.
-        let show = (self.can_violate_safety && host.read(Session::may_rename)).then(|| {
+        let show = (self.can_violate_safety && note.is_none() && host.read(Session::may_rename)).then(|| {
             let host = host.clone();
             html! { <button class="btn primary" type="button" onclick={move |_| host.find_counterexample()}>{ words::SHOW_BREAK.get(lang) }</button> }
         });
-        html! { <div class={classes!("votes-outlook", self.css_class)}><p role="status">{ &self.text }</p>{ for show }</div> }
+        html! { <div class={classes!("votes-outlook", class)}><p role="status">{ text }</p>{ for show }</div> }
     }
 }

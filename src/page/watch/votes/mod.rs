@@ -1,11 +1,12 @@
-//! The votes panel: a draggable bar with a segment for each node and a marker for the quorum threshold, and below
-//! it the guarantees that hold in every run.
+//! The votes panel: a gauge with a marker for the quorum threshold, a draggable bar with a segment for each node, and
+//! below them the guarantees that hold in every run. A live run adds its figures and network conditions.
 
 mod bar;
 mod guarantees;
 mod steppers;
 
 use crate::canvas::surface::use_size;
+use crate::controls::GestureIdTracker;
 use crate::host::mode::models_real_cluster;
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::words::{self, localize};
@@ -59,9 +60,12 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
         }
         let has_goal = session.goal().is_some() && session.may_edit("thresholds");
         let has_weights = crate::stage::uses_weights(lab);
-        (Rc::clone(lab.scenario()), Rc::clone(session.origin()), count, has_goal, has_weights)
+        (session.scenario_for_votes(), Rc::clone(session.origin()), count, has_goal, has_weights)
     });
-    let known = use_memo((ByAddress(Rc::clone(&scenario)), lang), |_| {
+    // A live run derives a new scenario for every render, from the one that was last edited.
+    let edited = ByAddress(host.read(|session| Rc::clone(session.scenario_at_last_edit())));
+    let gestures = use_memo((), |()| GestureIdTracker::new(host));
+    let known = use_memo((edited, scenario.votes(), host.read(Session::focus), lang), |_| {
         (scenario.rules(), guarantees::describe_guarantees(host, &scenario, lang))
     });
     // Once the threshold markers are separate, they stay separate even if their values become equal.
@@ -111,6 +115,7 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
             has_per_phase_thresholds: is_split.get() || has_goal,
             covers_whole_cluster: known.0.len() == 1,
             focused_node,
+            gestures: &gestures,
         })
         .collect();
     let nodes = bars.iter().fold(NodeSet::EMPTY, |nodes, bar| nodes.or(bar.nodes));
@@ -122,16 +127,20 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
     let title = host.read(title);
     let deciding = host.render_deciding_setting(props);
     // The element stays even if it has no control, because the layout of the page depends on it.
-    let hidden = !has_bar && scenario.quorums.is_none() && scenario.key_setting_ids().next().is_none();
+    let hidden =
+        !is_live && !has_bar && scenario.quorums.is_none() && scenario.key_setting_ids().next().is_none();
     // Show the summary regardless of the weights, because the buttons would move if it appeared and disappeared.
     let has_outlook =
         deciding.is_none() || known.1.has_verdict() || has_bar && !scenario.thresholds.is_empty();
+    let has_conditions = is_live && host.read(|session| session.what_changed().is_none());
+    let has_head = has_bar || deciding.is_some();
     html! {
         <section {hidden} class={classes!("votes", is_asked.then_some("asked"))} aria-label={title.get(lang)}>
-            <div class="votes-head"><b aria-hidden="true">{ title.get(lang) }</b>{ for known.1.render_reset_button(host, lang).or(split).or(hint) }</div>
+            <div class="votes-head" hidden={is_live && !has_head}><b aria-hidden="true">{ title.get(lang) }</b>{ for known.1.render_reset_button(host, lang).or(split).or(hint) }</div>
             <div class="votes-bars" ref={field}>{ for bars.iter().map(VotesBarView::view) }</div>
             <div class="votes-setting">{ deciding.clone() }</div>
-            if has_outlook { { known.1.view(host, lang) } }
+            if has_outlook && (has_head || !is_live) { { known.1.view(host, lang) } }
+            if has_conditions { <div class="live-conditions">{ host.render_live_conditions(props) }</div> }
         </section>
     }
 }

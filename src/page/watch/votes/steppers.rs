@@ -6,28 +6,22 @@ use crate::controls::stepper::render_step_buttons;
 use quorate::model::NodeId;
 use quorate::quorum::WEIGHT_MAX;
 use quorate::scenario::Parameter;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The width of the pair of minus and plus buttons that change one node's weight.
 const STEPPER_WIDTH_PX: f64 = 52.0;
 
 impl VotesBarView<'_> {
-    /// Renders the buttons for all nodes, or for one node if there is too little room. Node names are shown unless
-    /// every pair of buttons is below its segment. `extent` returns a segment's start and width as percentages of
-    /// the bar.
-    pub(super) fn render_steppers(&self, extent: impl Fn(NodeId) -> (f64, f64)) -> Html {
-        let count = self.nodes.len() as f64;
-        let has_room = count * STEPPER_WIDTH_PX <= self.width;
-        let is_below = |(slot, node): (usize, NodeId)| {
-            let (start, width) = extent(node);
-            (100.0 * (slot as f64 + 0.5) / count - start - width / 2.0).abs() <= width / 4.0
-        };
-        let has_names = !has_room || !self.nodes.iter().enumerate().all(is_below);
+    /// Renders the buttons for all nodes, or for one node if there is too little room.
+    pub(super) fn render_steppers(&self) -> Html {
+        let has_room = self.nodes.len() as f64 * STEPPER_WIDTH_PX <= self.width;
         let chosen = self.focused_node.filter(|node| self.nodes.contains(*node)).or(self.nodes.iter().next());
         let stepper = |node: NodeId| {
             let (host, weight) = (self.host.clone(), self.quorum_rule.weight_of(node).0);
             let ([_, fewer, more], name) =
-                (host.weight_control_labels(node, self.lang), has_names.then(|| host.node_name(node)));
+                (host.weight_control_labels(node, self.lang), host.node_name(node));
+            let gestures = Rc::clone(self.gestures);
             let on_step = Callback::from(move |to: u32| {
                 host.set_active_parameter(Parameter::Weight(node), false);
                 // Read the current value, because an earlier click may not have been rendered yet.
@@ -35,12 +29,13 @@ impl VotesBarView<'_> {
                 host.set_parameter(
                     Parameter::Weight(node),
                     (now + u64::from(to)).saturating_sub(weight.into()),
-                    None,
+                    // Quick presses make one live change. In a what-if, each press has an answer of its own.
+                    host.are_votes_live().then(|| gestures.current_id()),
                 );
             });
             let [fewer, more] =
                 render_step_buttons(weight, 0..=WEIGHT_MAX.into(), [fewer, more], false, &on_step);
-            html! { <div key={node.index()}>{ fewer }{ more }<span aria-hidden="true">{ name }</span></div> }
+            html! { <div key={node.index()}>{ fewer }{ more }<span aria-hidden="true"><span>{ name }</span>{ self.lang.marks().colon }<b>{ weight }</b></span></div> }
         };
         let shown = self.nodes.iter().filter(|node| has_room || Some(*node) == chosen);
         html! { <div class="votes-steps">{ for shown.map(stepper) }</div> }

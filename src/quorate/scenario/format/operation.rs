@@ -12,8 +12,8 @@ variants! {
         write {
             /// The register.
             key: KeyForm.or(Key(0));
-            /// The new value.
-            value: ValueForm;
+            /// The new value. Without it, the first client sends its next write, with its own key and value.
+            value: ValueForm.or_dynamic_default(Value::NEXT);
         }
     }
     [Op::Read { key }] => {

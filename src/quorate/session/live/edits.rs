@@ -1,9 +1,9 @@
 //! The two kinds of edit in a live session. A *live action* happens at the playhead, and replaces everything after it. Any
 //! other edit is a *what-if*, which stops the run and is compared with the scenario before it.
 
-use crate::catalogue::Entry;
+use crate::catalogue::{Entry, PROTOCOLS};
 use crate::model::{NODES_MAX, Time};
-use crate::scenario::{Scenario, read};
+use crate::scenario::{NetworkCondition, Parameter, Scenario, read};
 use crate::session::changes::EditScope;
 use crate::session::reconcile::apply_and_reconcile;
 use crate::session::{Action, Edit, Selection, Session};
@@ -20,8 +20,20 @@ pub enum LiveIntent {
     SwitchProtocol(&'static Entry),
     /// Changes the number of nodes. The sandbox is reset if it is unedited, or if its nodes have different roles.
     SetNodeCount(usize),
-    /// Goes back to time zero, without faults and manual actions.
+    /// Opens the sandbox again, with its nodes in three regions (`true`) or at one site.
+    SetRegions(bool),
+    /// Goes back to the start of a new sandbox with the same protocol, number of nodes and regions. For a scenario that
+    /// somebody has prepared, it is the same as `RemoveActions`.
     StartAgain,
+    /// Goes back to time zero, without faults, changes of weights and manual actions.
+    RemoveActions,
+    /// Sets weights and thresholds from the playhead on. Without any values, the thresholds return to their defaults.
+    /// Changes with the same gesture number are merged.
+    ChangeVotes(Vec<(Parameter, u64)>, Option<u32>),
+    /// Compares the run without any change of weights with a run that has the present weights from the start.
+    ApplyVotesFromStart,
+    /// Sets a condition of all links from the playhead on. Changes with the same gesture number are undone together.
+    SetNetwork(NetworkCondition, u64, Option<u32>),
     /// Plays the protocol's first story.
     PlayIntroStory,
     /// Applies these edits as one live action.
@@ -37,21 +49,27 @@ pub enum LiveIntent {
 
 impl Session {
     pub(in crate::session) fn perform_live(&mut self, intent: LiveIntent) {
-        let (entry, focus) = (self.scenario.entry, self.focused_side);
+        let (entry, focus, regions) = (self.scenario.entry, self.focused_side, self.scenario.regions_lang());
+        let nodes = self.scenario.weights.len();
         match intent {
             LiveIntent::Open(scenario, at) => self.open_scenario(scenario.into_live(), at, true),
             LiveIntent::SwitchProtocol(other) => {
                 let is_touched = self.scenario.weights != entry.sandbox.weights
                     || !self.scenario.faults.is_empty()
+                    || !self.scenario.changes.is_empty()
                     || self.scenario.has_starting_state()
                     || self.is_edited();
                 let carried = self.scenario().switch_sandbox_protocol(other).filter(|_| is_touched);
                 let at = carried
                     .as_ref()
-                    .filter(|carried| !carried.faults.is_empty())
+                    .filter(|carried| !carried.faults.is_empty() || !carried.changes.is_empty())
                     .map(|_| self.playhead_target());
                 let is_setting_state = self.is_state_editor_shown();
-                self.open_scenario(Scenario::sandbox(other), None, true);
+                self.open_scenario(
+                    Scenario::sandbox_with(other, other.sandbox.weights.len(), regions),
+                    None,
+                    true,
+                );
                 self.state_editor.is_open = is_setting_state && other.starting_state_kind.is_some();
                 if let Some(carried) = carried {
                     // Apply it as an edit to the new sandbox, so that it counts as the user's work.
@@ -60,16 +78,28 @@ impl Session {
                 }
             }
             LiveIntent::SetNodeCount(count)
-                if self.is_edited() && entry.sandbox.is_symmetric
+                if self.is_edited() && entry.sandbox.is_symmetric && regions.is_none()
                     || self.is_state_editor_shown()
                     || self.scenario.has_starting_state() =>
             {
                 self.edit(&Edit::Nodes(count), None)
             }
             LiveIntent::SetNodeCount(count) => {
-                self.open_scenario(Scenario::sandbox_with_nodes(entry, count.min(NODES_MAX)), None, true)
+                self.open_scenario(Scenario::sandbox_with(entry, count.min(NODES_MAX), regions), None, true)
             }
-            LiveIntent::StartAgain => self.start_again(),
+            LiveIntent::SetRegions(has_regions) => {
+                let lang = has_regions.then_some(self.narrator.reader.lang);
+                self.open_scenario(Scenario::sandbox_with(entry, nodes, lang), None, true)
+            }
+            LiveIntent::StartAgain if self.is_plain_sandbox() => {
+                self.open_scenario(Scenario::sandbox_with(entry, nodes, regions), None, true)
+            }
+            LiveIntent::ChangeVotes(values, gesture) => self.change_votes(&values, gesture),
+            LiveIntent::ApplyVotesFromStart => self.apply_votes_from_start(),
+            LiveIntent::SetNetwork(condition, value, gesture) => {
+                self.set_network_condition(condition, value, gesture)
+            }
+            LiveIntent::StartAgain | LiveIntent::RemoveActions => self.remove_actions(),
             LiveIntent::PlayIntroStory => {
                 if let Some(story) = entry.scenarios.first().and_then(|(id, _)| read(id)) {
                     self.open(story, None);
@@ -93,9 +123,19 @@ impl Session {
         }
     }
 
-    fn start_again(&mut self) {
+    /// Returns whether the scenario has nothing that the user or an author has prepared and would want to run again.
+    fn is_plain_sandbox(&self) -> bool {
+        let scenario = &self.scenario;
+        self.editable_fields.is_none()
+            && self.interrupted_lesson.is_none()
+            && self.opened_scenario.title.en.is_empty()
+            && PROTOCOLS.contains(scenario.entry)
+            && !scenario.has_starting_state()
+    }
+
+    fn remove_actions(&mut self) {
         let mut fresh = Scenario::clone(&self.scenario);
-        fresh.remove_actions(self.may_edit("faults"), self.may_edit("by_hand"));
+        fresh.remove_actions(|field| self.may_edit(field));
         if fresh != *self.scenario {
             self.push_undo_entry();
             let is_opened = fresh.without_annotations() == self.opened_scenario.without_annotations();
@@ -148,9 +188,13 @@ impl Session {
             .for_each(|detour| detour.interrupted_at = detour.interrupted_at.min(now));
         let truncated = apply_and_reconcile(&edited, Some(self.focused_side), false, |scenario| {
             let (faults, actions) = (scenario.fault_specs(), scenario.interventions.clone());
+            let changes = scenario.changes.clone();
             scenario.remove_actions_after(now);
             scenario.interventions.retain(|action| !self.targets_unsent_message(action));
-            // An embed's author may have locked the faults or the manual actions.
+            // An embed's author may have locked some of these fields.
+            if !self.may_edit("changes") {
+                scenario.changes = changes;
+            }
             if !self.may_edit("faults") {
                 scenario.set_faults(faults);
             }

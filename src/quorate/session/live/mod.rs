@@ -5,10 +5,11 @@
 //! is edited.
 //!
 //! A run grows in steps of 20 ms. It is never finished, so it has no recovery check. An action at the playhead, such as
-//! a crash, removes all later faults, repairs and manual actions, and the run continues. A change to the past, such as
-//! another weight, stops the run. The scenarios before and after that change end at the playhead, and are compared like
+//! a crash or a new weight, removes all later actions, and the run continues. A change to the past, such as moving an
+//! earlier fault, stops the run. The scenarios before and after that change end at the playhead, and are compared like
 //! any others.
 
+mod controls;
 mod edits;
 mod present;
 

@@ -101,21 +101,27 @@ impl Session {
             && due.any(|record| record.kind == RecordKind::Arrive && record.node == node)
     }
 
-    /// Moves the playhead back to the fault or repair that was just added. Other events may share its timestamp,
+    /// Moves the playhead back to the fault, repair or change of weights that was just added. Other events may share its timestamp,
     /// because a resumed node handles all its queued messages at once.
-    pub(in crate::session) fn seek_to_latest_fault(&mut self) {
+    pub(in crate::session) fn seek_to_latest_action(&mut self) {
         let (trace, frame) = (self.run().trace(), self.frame());
         let shown = trace.records()[..trace.records_until(frame.event)].iter().enumerate().rev();
         let mut instant = shown.take_while(|(_, record)| record.at() == frame.at);
-        if let Some((fault, _)) = instant.find(|(_, record)| record.kind == RecordKind::Fault) {
+        if let Some((fault, _)) =
+            instant.find(|(_, record)| matches!(record.kind, RecordKind::Fault | RecordKind::Change))
+        {
             self.move_playhead(RunPosition::Event(trace.event_of(fault)));
         }
     }
 
     /// Replaces the lesson's session with a live session for an accepted action, and returns `edited` as a live
-    /// scenario.
-    pub(in crate::session) fn interrupt_lesson(&mut self, edited: Scenario) -> Scenario {
+    /// scenario. Its clients send no new requests, so that the steps follow the action.
+    pub(in crate::session) fn interrupt_lesson(&mut self, mut edited: Scenario) -> Scenario {
         let interrupted_at = self.playback.target_time;
+        let sent = self.run().history().operations().iter().take_while(|one| one.called <= self.frame().at);
+        for (client, id) in edited.clients.iter_mut().zip(0..) {
+            client.limit = Some(sent.clone().filter(|one| one.command.request.client.0 == id).count() as u32);
+        }
         let mut live = Self::new_uncomputed(
             lesson_to_live_scenario(Scenario::clone(&self.scenario)),
             Some(interrupted_at),

@@ -3,7 +3,7 @@
 use super::wording::SceneFormatter;
 use super::{DETAILED_NODES_MAX, active_quorum_rules};
 use crate::model::{NodeId, NodeSet, Rule, Weight, said};
-use crate::sim::{FaultType, Frame, Health};
+use crate::sim::{Delay, FaultType, Frame, Health};
 
 /// The maximum number of links to draw in a large cluster.
 const LINKS_MAX: usize = 120;
@@ -133,6 +133,15 @@ pub(super) fn visible_links(
             if let FaultType::Slow { from, to, extra } = &fault.kind { Some((from, to, extra)) } else { None }
         })
         .collect();
+    // A label on every link would hide the diagram, so a delay on all of them is drawn on one.
+    let (everywhere, slow): (Vec<_>, Vec<_>) =
+        slow.into_iter().partition(|(from, to, _)| count > 2 && from.and(**to) == NodeSet::full(count));
+    let label = |extra: &Delay| match extra.bounds() {
+        (least, most) if least == most => format!("+{} ms", most.as_ms()),
+        _ => said!(words.lang, "slow"),
+    };
+    let mut common_label =
+        everywhere.first().map(|(.., extra)| said!(words.lang, "all links: {delay}", delay = label(extra)));
     let graph: Vec<NodeSet> = frame.nodes.iter().map(|node| words.run.neighbours(node.id)).collect();
     let is_complete = graph.iter().all(|neighbours| neighbours.len() + 1 == count);
     let state = |from: NodeId, to: NodeId| {
@@ -141,11 +150,7 @@ pub(super) fn visible_links(
         }
         let (.., extra) =
             slow.iter().find(|(senders, receivers, _)| senders.contains(from) && receivers.contains(to))?;
-        let (least, most) = extra.bounds();
-        Some(LinkState::Slow(match least == most {
-            true => format!("+{} ms", most.as_ms()),
-            false => said!(words.lang, "slow"),
-        }))
+        Some(LinkState::Slow(label(extra)))
     };
     let mut links = Vec::new();
     for from in NodeId::all(count) {
@@ -153,9 +158,10 @@ pub(super) fn visible_links(
         let near = graph[from.index()].iter().filter(|to| *to > from);
         for to in near.filter(|to| side.is_none_or(|side| side.nodes.contains(*to))) {
             match (state(from, to), state(to, from)) {
-                (None, None) if is_complete => {}
+                (None, None) if is_complete && common_label.is_none() => {}
                 (None, None) => {
-                    links.push(SceneLink { from, to, state: LinkState::Healthy, is_bidirectional: true })
+                    let state = common_label.take().map_or(LinkState::Healthy, LinkState::Slow);
+                    links.push(SceneLink { from, to, state, is_bidirectional: true })
                 }
                 (Some(there), Some(back)) if there == back => {
                     links.push(SceneLink { from, to, state: there, is_bidirectional: true })

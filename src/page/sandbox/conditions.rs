@@ -1,0 +1,115 @@
+//! What a live run shows below its weights: the two figures, the sliders for the network, and the link to a what-if.
+//! This module is loaded lazily.
+
+use super::perform_on_click;
+use crate::controls::{Slider, SliderScale};
+use crate::host::PanelProps;
+use quorate::model::{Lang, Span, Text, said};
+use quorate::scenario::NetworkCondition;
+use quorate::session::{Intent, LiveIntent, Session};
+use quorate::status::{LiveStatus, ServiceState};
+use std::cmp::Ordering;
+use yew::prelude::*;
+
+/// The text of a figure that has no value.
+const UNKNOWN: &str = "–";
+/// Each slider's condition, name and unit, and the value of one step.
+const SLIDERS: [(NetworkCondition, Text, &str, u64); 2] = [
+    (NetworkCondition::Delay, text!("Extra delay"), " ms", 10),
+    (NetworkCondition::Loss, text!("Message loss"), "%", 5),
+];
+
+/// Renders a figure. `trend` says whether it is better (`Greater`) or worse than it was.
+fn render_figure(name: Text, value: String, earlier: Option<String>, trend: Ordering, lang: Lang) -> Html {
+    let tone = match trend {
+        Ordering::Greater => "good",
+        Ordering::Equal => "",
+        Ordering::Less => "bad",
+    };
+    let earlier = earlier.map(|value| said!(lang, "was {value}", value));
+    html! { <div class={tone}><dt>{ name.get(lang) }</dt><dd><b>{ value }</b>{ " " }<small>{ earlier }</small></dd></div> }
+}
+
+fn render_write_time(status: &LiveStatus, lang: Lang) -> Html {
+    let ms = |time: Span| (time.0 + 500) / 1_000;
+    let (now, earlier) =
+        (status.facts.figures.write_time, status.earlier_figures.and_then(|own| own.write_time));
+    let (value, trend) = match (now, earlier) {
+        _ if status.facts.state.is_blocked() => (said!(lang, "waiting"), Ordering::Less),
+        (None, _) => (UNKNOWN.to_owned(), Ordering::Equal),
+        // Delays are random, so a small difference means nothing.
+        (Some(now), Some(earlier)) if 2 * now.0.max(earlier.0) > 3 * now.0.min(earlier.0) => {
+            (format!("{} ms", ms(now)), earlier.cmp(&now))
+        }
+        (Some(now), _) => (format!("{} ms", ms(now)), Ordering::Equal),
+    };
+    render_figure(text!("Last write"), value, earlier.map(|time| format!("{} ms", ms(time))), trend, lang)
+}
+
+fn render_spare_crashes(status: &LiveStatus, lang: Lang) -> Html {
+    let earlier = status.earlier_figures.and_then(|own| own.spare_crashes);
+    // A quorum that is too slow to elect a leader survives nothing.
+    let now = status.facts.figures.spare_crashes.filter(|_| status.facts.network_cause.is_none());
+    let (value, trend) = match now {
+        None if matches!(status.facts.state, ServiceState::Outage(_)) => {
+            (said!(lang, "nothing"), Ordering::Less)
+        }
+        None => (UNKNOWN.to_owned(), Ordering::Equal),
+        // Some protocols depend on a single node from the start.
+        Some(0) if status.facts.faults.is_empty() && earlier.is_none_or(|count| count == 0) => {
+            (said!(lang, "no crash"), Ordering::Equal)
+        }
+        Some(0) => (said!(lang, "no crash"), Ordering::Less),
+        Some(count) => (
+            if count == 1 { said!(lang, "1 crash") } else { said!(lang, "{count} crashes", count) },
+            earlier.map_or(Ordering::Equal, |earlier| count.cmp(&earlier)),
+        ),
+    };
+    render_figure(text!("Still survives"), value, earlier.map(|count| count.to_string()), trend, lang)
+}
+
+pub(crate) fn render_conditions(PanelProps { host, lang, .. }: &PanelProps) -> Html {
+    let lang = *lang;
+    let figures = host.read(|session| {
+        let status = session.status().filter(|_| !session.scenario().clients.is_empty())?;
+        let has_quorums = session.are_votes_live() && !session.scenario().thresholds.is_empty();
+        Some(html! { <>{ render_write_time(status, lang) }if has_quorums { { render_spare_crashes(status, lang) } }</> })
+    });
+    let slider = |(condition, name, unit, step): (NetworkCondition, Text, &str, u64)| {
+        let value = host
+            .read(|session| condition.value_at(session.scenario_at_last_edit(), session.playhead_target()));
+        let (text, scale) =
+            (format!("{value}{unit}"), SliderScale::Linear { min: 0, max: condition.max() / step });
+        let performer = host.clone();
+        let on_change = move |(steps, gesture): (u64, u32)| {
+            performer.perform(Intent::Live(LiveIntent::SetNetwork(condition, steps * step, Some(gesture))));
+        };
+        html! {
+            <div>
+                <span aria-hidden="true">{ name.get(lang) }</span>
+                <Slider host={host.clone()} label={name.get(lang)} value={value.div_ceil(step)} {scale} text={text.clone()} {on_change} />
+                <span aria-hidden="true">{ text }</span>
+            </div>
+        }
+    };
+    let has_sliders = host.read(|session| session.may_edit("faults"));
+    // In Present mode, the comparison would interrupt the answer to a question.
+    let is_changed = |session: &Session| {
+        !session.is_presented() && session.status().is_some_and(|status| status.change_note.is_some())
+    };
+    let what_if = host.read(|session| is_changed(session) && session.are_votes_live()).then(|| {
+        let onclick = perform_on_click(host, Intent::Live(LiveIntent::ApplyVotesFromStart)).reform(|event| {
+            // This button is about to be removed, so the focus must move.
+            crate::platform::dom::focus_soon("go-on".to_owned());
+            event
+        });
+        html! { <button class="text-button" type="button" {onclick}>{ text!("What if it had been like this from the start?").get(lang) }</button> }
+    });
+    html! {
+        <>
+            <dl class="live-figures">{ figures }</dl>
+            <div class="live-network">{ for SLIDERS.into_iter().filter(|_| has_sliders).map(slider) }</div>
+            <div class="live-what-if">{ what_if }</div>
+        </>
+    }
+}

@@ -1,0 +1,113 @@
+//! The buttons below a live run's status, which carry out its suggestions or send a write. This module is loaded lazily.
+
+use crate::canvas::words::WRITE;
+use crate::host::Host;
+use crate::words::START_AGAIN;
+use quorate::catalogue::Problem;
+use quorate::model::{Key, Lang, NodeSet};
+use quorate::scenario::Parameter;
+use quorate::session::{Edit, Intent, LiveIntent, Session};
+use quorate::sim::Health;
+use quorate::status::Suggestion;
+use yew::prelude::*;
+
+/// Returns the intent that carries out a suggestion. Call it when the button is pressed, because the edits depend on the
+/// playhead.
+fn to_intent(suggestion: Suggestion, host: &Host, session: &Session) -> LiveIntent {
+    LiveIntent::ApplyEdits(match suggestion {
+        Suggestion::Crash(nodes) => nodes.iter().map(Edit::Crash).collect(),
+        Suggestion::Restart(nodes) => nodes.iter().map(Edit::Recover).collect(),
+        Suggestion::Resume(node) => vec![Edit::Recover(node)],
+        Suggestion::Split(side) => session.edits_to_partition(side),
+        Suggestion::Promote(node, timer) | Suggestion::Follow(node, timer) => {
+            vec![Edit::Timeout(node, timer)]
+        }
+        Suggestion::Heal => session.edits_to_repair_network(),
+        Suggestion::RepairDisk(node) => session.repairing_disk(node),
+        Suggestion::Propose(node) => vec![Edit::Write(node, Key(0), None)],
+        Suggestion::UndoChange(index) => vec![Edit::RemoveChange(index)],
+        Suggestion::AddVotes(nodes, weight) => {
+            let weights = &session.scenario_for_votes().weights;
+            let raised =
+                nodes.iter().map(|node| (Parameter::Weight(node), weight.max(weights[node.index()]).into()));
+            return LiveIntent::ChangeVotes(raised.collect(), None);
+        }
+        Suggestion::StartAgain if host.is_embedded() => return LiveIntent::RemoveActions,
+        Suggestion::StartAgain => return LiveIntent::StartAgain,
+    })
+}
+
+/// Returns the label of a suggestion's button, or `None` if the session does not allow it.
+fn label(suggestion: Suggestion, session: &Session, lang: Lang) -> Option<String> {
+    let (one, none) = (NodeSet::only, NodeSet::EMPTY);
+    let (field, nodes, text) = match suggestion {
+        Suggestion::Crash(nodes) => ("faults", nodes, text!("Crash {node}")),
+        Suggestion::Restart(nodes) => ("faults", nodes, text!("Restart {node}")),
+        Suggestion::Resume(node) => ("faults", one(node), text!("Resume {node}")),
+        Suggestion::RepairDisk(node) => ("faults", one(node), text!("Repair the disk on {node}")),
+        Suggestion::Split(_) => ("faults", none, text!("Split the network")),
+        Suggestion::Heal => ("faults", none, text!("Heal the network")),
+        Suggestion::Promote(node, _) => ("by_hand", one(node), text!("Promote {node}")),
+        Suggestion::Follow(node, _) => ("by_hand", one(node), text!("Repoint {node}")),
+        Suggestion::Propose(_) => ("by_hand", none, text!("Propose another value")),
+        Suggestion::AddVotes(..) if !session.are_votes_live() => return None,
+        Suggestion::AddVotes(nodes, _) => ("weights", nodes, text!("Give {node} more votes")),
+        Suggestion::UndoChange(_) => ("changes", none, text!("Undo the change")),
+        Suggestion::StartAgain => return Some(START_AGAIN.get(lang).to_owned()),
+    };
+    let first = nodes.iter().next();
+    let site =
+        session.scenario().sites.iter().find(|site| nodes.len() > 1 && nodes.minus(site.nodes).is_empty());
+    let name = site.map(|site| site.name.clone()).or(first.map(|node| node.to_string())).unwrap_or_default();
+    session.may_edit(field).then(|| text.with(lang, &[("node", &name)]))
+}
+
+/// Renders the button that sends a write, if the clients of this protocol write values.
+pub(super) fn render_write_button(host: &Host, lang: Lang) -> Option<Html> {
+    let is_offered = host.read(|session| {
+        let has_own_requests = matches!(
+            session.scenario().entry.about.solves,
+            [Problem::Average | Problem::Lock | Problem::Value | Problem::Vote, ..]
+        );
+        !has_own_requests && session.may_edit("by_hand")
+    });
+    let host = host.clone();
+    let onclick = move |_| {
+        let edit = host.read(|session| {
+            let (client, nodes) = (session.scenario().clients.first(), session.frame().nodes.iter());
+            let target = client.and_then(|client| client.target);
+            let best = nodes.rev().max_by_key(|node| {
+                (node.health == Health::Up, node.leads.then_some(node.epoch), Some(node.id) == target)
+            });
+            // The client of a transaction always asks its own participant.
+            let fixed = target.filter(|_| {
+                !session.scenario().entry.sandbox.is_symmetric
+                    && !session.first().layout().has_external_promotion
+            });
+            Some(session.edit_to_write(
+                fixed.or(best.map(|node| node.id))?,
+                client.map(|client| client.key).unwrap_or_default(),
+            ))
+        });
+        host.perform(Intent::Live(LiveIntent::ApplyEdits(Vec::from_iter(edit))));
+    };
+    is_offered.then(|| html! { <button key="write" class="btn write" type="button" {onclick}>{ WRITE.get(lang) }</button> })
+}
+
+pub(super) fn render_suggestions(host: &Host, lang: Lang) -> Html {
+    let offered: Vec<(Suggestion, String)> = host.read(|session| {
+        let suggestions = match session.status() {
+            _ if session.has_reached_live_limit() => &[Suggestion::StartAgain][..],
+            status => status.map_or(&[][..], |status| &status.suggestions),
+        };
+        suggestions.iter().filter_map(|own| Some((*own, label(*own, session, lang)?))).collect()
+    });
+    // Each button stays the same element whatever its text, so that it keeps the focus.
+    let buttons = offered.into_iter().enumerate().map(|(place, (suggestion, label))| {
+        let (text, host) = (host.apply_names(&label), host.clone());
+        let onclick = move |_| host.perform(Intent::Live(host.read(|session| to_intent(suggestion, &host, session))));
+        let is_first = place == 0;
+        html! { <button key={place} id={is_first.then_some("go-on")} class={if is_first { "go" } else { "btn" }} type="button" {onclick}>{ text }</button> }
+    });
+    html! { <span class="going">{ for buttons.chain(render_write_button(host, lang)) }</span> }
+}
