@@ -74,7 +74,7 @@ pub(crate) fn render_panel(props: &PanelProps) -> Html {
             </div>
             if is_pending.is_some() {
                 // The cause comes last, because after several faults it is long enough to push the table out of sight.
-                { host.render_changes_table(props) }
+                if !host.read(Session::is_presented) { { host.render_changes_table(props) } }
                 <p class="cause" aria-live="polite">{ tied(&detail) }</p>
                 <div class="say-do suggestion">
                     <span class="going"><button id="go-on" class="go" type="button" onclick={perform_on_click(host, Intent::Act(Action::Play))}>{ text!("Continue").get(lang) }</button></span>

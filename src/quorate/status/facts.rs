@@ -54,10 +54,16 @@ impl StatusContext<'_> {
             }
         });
         let lacks_quorum = matches!(state, ServiceState::Outage(OutageCause::NoQuorum(_)));
+        let is_available =
+            matches!(state, ServiceState::Unconfirmed | ServiceState::Serving | ServiceState::Failing);
+        let sides = self.partition_sides(&connectivity).filter(|_| is_available);
+        let useful = self.running_nodes(|node| sides.is_none_or(|sides| !sides.excluded.contains(node.id)));
+        let is_client_misdirected = state == ServiceState::Failing
+            && self.last_timed_out_node().is_some_and(|node| !useful.contains(node));
         let is_electing =
             matches!(state, ServiceState::Starting | ServiceState::Outage(OutageCause::NoLeader));
-        let is_network_blamed =
-            state == ServiceState::Failing || is_electing && self.has_network_failed_for_long();
+        let is_network_blamed = state == ServiceState::Failing && !is_client_misdirected
+            || is_electing && self.has_network_failed_for_long();
         let network_cause = is_network_blamed.then(|| self.network_degradation(&connectivity)).flatten();
         let fails_to_elect = is_electing && network_cause.is_some();
         if fails_to_elect {
@@ -73,10 +79,6 @@ impl StatusContext<'_> {
                 && (is_leaderless || connectivity.lacks_followers(node.id) || !successors.and(own).is_empty())
         };
         let stale_leaders = claimants.and(self.running_nodes(is_stale));
-        let is_available =
-            matches!(state, ServiceState::Unconfirmed | ServiceState::Serving | ServiceState::Failing);
-        let sides = self.partition_sides(&connectivity).filter(|_| is_available);
-        let useful = self.running_nodes(|node| sides.is_none_or(|sides| !sides.excluded.contains(node.id)));
         let is_blocked = |own: &&RolePeriod| {
             own.from.1 <= self.frame.event && own.until.is_none_or(|(_, event)| event > self.frame.event)
         };
@@ -92,8 +94,7 @@ impl StatusContext<'_> {
                 .iter()
                 .filter(|_| matches!(state, ServiceState::Chosen(_)))
                 .find_map(|shard| connectivity.outage_cause(*shard)),
-            is_client_misdirected: state == ServiceState::Failing
-                && self.last_timed_out_node().is_some_and(|node| !useful.contains(node)),
+            is_client_misdirected,
             faults: self
                 .past_faults()
                 .filter(|fault| fault.overlaps(at, at))

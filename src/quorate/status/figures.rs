@@ -2,11 +2,12 @@
 //! wait for.
 
 use super::StatusContext;
+use super::changes::latest_change;
 use super::facts::EXAMINED_REQUESTS_MAX;
 use crate::model::{NodeId, NodeSet, Op, Site, Span, Time};
 use crate::quorum::WEIGHT_MAX;
 use crate::scenario::Parameter;
-use crate::sim::FaultType;
+use crate::sim::{FaultType, ReconfigurationMethod};
 use crate::verdict::{Connectivity, RequestSummary};
 use crate::view::weights_matter;
 
@@ -59,9 +60,16 @@ impl StatusContext<'_> {
 
     pub(super) fn figures(&self, connectivity: &Connectivity<'_>, at: Time) -> LiveFigures {
         let is_countable = self.has_votes() && self.scenario.twins.is_empty();
+        let count = |connectivity: &Connectivity<'_>| connectivity.spare_crashes(&self.summary.shards);
+        let spare_crashes = is_countable.then(|| match latest_change(self.scenario, at) {
+            // Nodes that still use the old weights will not do so for long.
+            Some((index, change)) if change.by == ReconfigurationMethod::Log => count(connectivity)
+                .min(count(&connectivity.clone().with_rule(&self.run.plan().changes.get(index)?.rule))),
+            Some(_) | None => count(connectivity),
+        });
         LiveFigures {
             write_time: self.last_write(at).map(|(_, time)| time),
-            spare_crashes: is_countable.then(|| connectivity.spare_crashes(&self.summary.shards)).flatten(),
+            spare_crashes: spare_crashes.flatten(),
         }
     }
 

@@ -96,6 +96,12 @@ impl<'a> Connectivity<'a> {
         self
     }
 
+    /// Makes every node use the same quorum rule.
+    pub(crate) fn with_rule(mut self, rule: &'a Rule) -> Self {
+        self.nodes.iter_mut().for_each(|node| node.rule = rule);
+        self
+    }
+
     /// Applies the record of a fault or a change of role.
     pub(super) fn apply(&mut self, record: &Record) {
         let node = &mut self.nodes[record.node.index()];
