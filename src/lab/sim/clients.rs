@@ -237,9 +237,18 @@ impl Client {
         self.start_request(op, self.next_node, now)
     }
 
-    /// Issues the client's next write now, whatever its pace and limit.
-    pub(super) fn issue_extra_write(&mut self, seed: u64, node: NodeId, now: Time) -> OutstandingRequest {
-        let op = self.next_op(seed, true);
+    /// Issues the client's next write now, whatever its pace and limit. A plain write sets `key`.
+    pub(super) fn issue_extra_write(
+        &mut self,
+        seed: u64,
+        key: Key,
+        node: NodeId,
+        now: Time,
+    ) -> OutstandingRequest {
+        let op = match self.next_op(seed, true) {
+            Op::Write { value, .. } => Op::Write { key, value },
+            other => other,
+        };
         self.extra_writes.push(self.issued_count + 1);
         self.start_request(op, node, now)
     }

@@ -4,9 +4,9 @@
 use super::perform_on_click;
 use crate::controls::{Slider, SliderScale};
 use crate::host::PanelProps;
-use quorate::model::{Lang, Span, Text, said};
+use quorate::model::{Lang, OutageCause, Span, Text, said};
 use quorate::scenario::NetworkCondition;
-use quorate::session::{Intent, LiveIntent, Session};
+use quorate::session::{Intent, LiveIntent};
 use quorate::status::{LiveStatus, ServiceState};
 use std::cmp::Ordering;
 use yew::prelude::*;
@@ -50,16 +50,17 @@ fn render_spare_crashes(status: &LiveStatus, lang: Lang) -> Html {
     let earlier = status.earlier_figures.and_then(|own| own.spare_crashes);
     // A quorum that is too slow to elect a leader survives nothing.
     let now = status.facts.figures.spare_crashes.filter(|_| status.facts.network_cause.is_none());
+    let is_electing = status.facts.state == ServiceState::Outage(OutageCause::NoLeader)
+        && status.facts.network_cause.is_none();
+    let is_stopped = status.facts.state.is_blocked() && !is_electing;
     let (value, trend) = match now {
-        None if matches!(status.facts.state, ServiceState::Outage(_)) => {
-            (said!(lang, "nothing"), Ordering::Less)
-        }
+        None if is_stopped => (said!(lang, "nothing"), Ordering::Less),
         None => (UNKNOWN.to_owned(), Ordering::Equal),
         // Some protocols depend on a single node from the start.
         Some(0) if status.facts.faults.is_empty() && earlier.is_none_or(|count| count == 0) => {
-            (said!(lang, "no crash"), Ordering::Equal)
+            (said!(lang, "{count} crashes", count = 0), Ordering::Equal)
         }
-        Some(0) => (said!(lang, "no crash"), Ordering::Less),
+        Some(0) => (said!(lang, "{count} crashes", count = 0), Ordering::Less),
         Some(count) => (
             if count == 1 { said!(lang, "1 crash") } else { said!(lang, "{count} crashes", count) },
             earlier.map_or(Ordering::Equal, |earlier| count.cmp(&earlier)),
@@ -94,10 +95,7 @@ pub(crate) fn render_conditions(PanelProps { host, lang, .. }: &PanelProps) -> H
     };
     let has_sliders = host.read(|session| session.may_edit("faults"));
     // In Present mode, the comparison would interrupt the answer to a question.
-    let is_changed = |session: &Session| {
-        !session.is_presented() && session.status().is_some_and(|status| status.change_note.is_some())
-    };
-    let what_if = host.read(|session| is_changed(session) && session.are_votes_live()).then(|| {
+    let what_if = host.read(|session| session.can_apply_votes_from_start() && !session.is_presented()).then(|| {
         let onclick = perform_on_click(host, Intent::Live(LiveIntent::ApplyVotesFromStart)).reform(|event| {
             // This button is about to be removed, so the focus must move.
             crate::platform::dom::focus_soon("go-on".to_owned());

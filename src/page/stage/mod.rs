@@ -17,6 +17,7 @@ pub(crate) mod views;
 
 use crate::canvas::surface::{ElementSize, use_size};
 use crate::canvas::words;
+use crate::controls::GestureIdTracker;
 use crate::host::url_options;
 use crate::host::{ContextMenuAnchor, Host, PanelProps, SequenceProps, TopologyGesture};
 use crate::platform::dom;
@@ -109,6 +110,7 @@ struct DiagramHandlers {
     host: Host,
     state: Rc<RefCell<DiagramState>>,
     menu_setter: UseStateSetter<Option<OpenMenu>>,
+    gestures: Rc<GestureIdTracker>,
 }
 
 impl DiagramHandlers {
@@ -156,7 +158,8 @@ impl DiagramHandlers {
             self.state.borrow().is_narrated && self.host.read(|session| session.scenario().cluster.is_some());
         let Some(weight) = weight.filter(|_| !has_table) else { return };
         let weight = if more { weight.saturating_add(1) } else { weight.saturating_sub(1) };
-        self.host.set_parameter(Parameter::Weight(node), weight, None);
+        let gesture = self.host.are_votes_live().then(|| self.gestures.current_id());
+        self.host.set_parameter(Parameter::Weight(node), weight, gesture);
     }
 
     /// Opens a menu and pauses playback. A node's menu in the Details view does not pause, so that the user can
@@ -202,7 +205,9 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
     let ElementSize { width, height, font_scale } = use_size(&field);
     let open = use_state_eq(|| None::<OpenMenu>);
     use_painting(props, &live, (width, height));
-    let handlers = DiagramHandlers { host: host.clone(), state: live.clone(), menu_setter: open.setter() };
+    let gestures = use_memo((), |()| GestureIdTracker::new(host));
+    let handlers =
+        DiagramHandlers { host: host.clone(), state: live.clone(), menu_setter: open.setter(), gestures };
     // Keep the callback stable so that unchanged children are not rendered again.
     let on_deed = {
         let handlers = handlers.clone();

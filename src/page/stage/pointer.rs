@@ -152,7 +152,7 @@ impl GestureTracker {
         else {
             return;
         };
-        let DiagramHandlers { host, state, menu_setter } = &self.handlers;
+        let DiagramHandlers { host, state, menu_setter, .. } = &self.handlers;
         if let Some(dropped) = self.node_move_for_drag(from, to) {
             menu_setter.set(None);
             return host.apply_topology_gesture(dropped);
@@ -178,7 +178,7 @@ impl GestureTracker {
         if self.has_dragged.take() {
             return;
         }
-        let DiagramHandlers { host, state, menu_setter } = &self.handlers;
+        let DiagramHandlers { host, state, menu_setter, .. } = &self.handlers;
         // Links are everywhere, and must not keep a tap from closing a menu.
         let has_menu = crate::platform::dom::has_element(".pic-popover");
         if let Some(target) =

@@ -29,7 +29,7 @@ const FAULT_ROWS_MAX: usize = 3;
 /// The heights of the compact timeline's three sections (time axis, request outcomes, fault bars) at a font size of
 /// 11 px. The CSS height of `.glance` is their sum.
 const SECTION_HEIGHTS_PX: [f64; 3] = [15.0, 64.0, 53.0];
-/// The same for a live run, whose timeline is slimmer.
+/// The same for the sandbox, whose timeline is slimmer.
 const LIVE_SECTION_HEIGHTS_PX: [f64; 3] = [13.0, 48.0, 36.0];
 /// The maximum height of a row of fault bars, at a font size of 11 px.
 const FAULT_ROW_HEIGHT_PX_MAX: f64 = 24.0;
@@ -91,7 +91,8 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
     let lang = *lang;
     let (field, head) = (use_node_ref(), use_node_ref());
     let ElementSize { width, height, .. } = use_size(&field);
-    let sections = if host.read(Session::is_live) { LIVE_SECTION_HEIGHTS_PX } else { SECTION_HEIGHTS_PX };
+    let is_sandbox = host.read(|session| session.is_live() && session.interrupted_lesson().is_none());
+    let sections = if is_sandbox { LIVE_SECTION_HEIGHTS_PX } else { SECTION_HEIGHTS_PX };
     let scale = (height / sections.iter().sum::<f64>()).max(1.0);
     let [above, outcomes, below] = sections.map(|height| height * scale);
     let outcomes = if height < above + outcomes { 0.0 } else { outcomes };

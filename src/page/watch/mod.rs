@@ -220,8 +220,8 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
         };
         html! { <button type="button" aria-pressed={(shows_votes.get() == is_votes).to_string()} {onclick}>{ name.get(lang) }</button> }
     };
-    let is_live = host.read(Session::is_live);
-    let has_transport = match host.read(sandbox::is_sandbox_open) {
+    let (is_live, is_sandbox) = host.read(|session| (session.is_live(), sandbox::is_sandbox_open(session)));
+    let has_transport = match is_sandbox {
         true => !(host.is_embedded() && host.page().url_options().controls == EmbedControls::None),
         false => is_alone && !is_presented,
     };
@@ -234,12 +234,12 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
         *focused.borrow_mut() = event.related_target().is_none();
     });
     html! {
-        <main class={classes!("watch-main", is_alone.then_some("alone"), is_live.then_some("live"), is_lecture.then_some("lecture"), is_inviting.then_some("fresh"), has_logs.then_some("given-logs"), (has_votes && !is_live && shows_votes.get()).then_some("shows-votes"))} ref={main}>
+        <main class={classes!("watch-main", is_alone.then_some("alone"), is_sandbox.then_some("live"), is_lecture.then_some("lecture"), is_inviting.then_some("fresh"), has_logs.then_some("given-logs"), (has_votes && !is_sandbox && shows_votes.get()).then_some("shows-votes"))} ref={main}>
             <section class="page-stage" aria-label={words::STAGE.get(lang)}>
                 <ClusterDiagram key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} />
             </section>
             <section class="say" {onfocusin} {onfocusout}>{ if is_live { sandbox::render_panel(panel) } else { render_caption(props, &snapshot, (*next).as_ref()) } }</section>
-            if has_votes && !is_live { <div class="watch-tabs">{ tab(words::TIMELINE, false) }{ tab(host.read(votes::title), true) }</div> }
+            if has_votes && !is_sandbox { <div class="watch-tabs">{ tab(words::TIMELINE, false) }{ tab(host.read(votes::title), true) }</div> }
             <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>
                 if has_transport { { sandbox::render_playback_controls(host, lang) } }
                 <div class="watch-track">

@@ -245,26 +245,20 @@ impl Scenario {
         run
     }
 
-    /// Removes the faults, changes of weights and manual actions from the main run and from the run that it is compared
-    /// with. Those that are in a locked field stay.
-    pub(crate) fn remove_actions(&mut self, may_edit: impl Fn(&str) -> bool) {
-        if may_edit("changes") {
-            self.changes.clear();
-            self.beside.iter_mut().for_each(|beside| beside.changes.clear());
-        }
-        if may_edit("faults") {
+    /// Removes the faults, the manual actions or both from the main run and from the run that it is compared with.
+    pub(crate) fn remove_actions(&mut self, faults: bool, manual: bool) {
+        if faults {
             self.set_faults(Vec::new());
             self.set_fork_faults(Vec::new());
         }
-        if may_edit("by_hand") {
+        if manual {
             self.interventions.clear();
             self.beside.iter_mut().for_each(|beside| beside.interventions.clear());
         }
     }
 
-    /// Removes the faults, repairs, changes of weights and manual actions after a time.
+    /// Removes the faults, repairs and manual actions after a time.
     pub(crate) fn remove_actions_after(&mut self, now: Time) {
-        self.changes.retain(|change| change.at <= now);
         self.edit_faults(|faults| {
             faults.retain(|fault| fault.from <= now);
             faults.iter_mut().for_each(|fault| _ = fault.until.take_if(|until| *until > now));

@@ -29,21 +29,23 @@ fn clamp_span(span: Span, least: Span, most: Span) -> Span {
     span.clamp(least, most)
 }
 
-/// Adapts a weight change to a scenario with the weights `own` and `phases` phases. Nodes that the change does not
+/// Adapts a weight change to a scenario with the weights `own` and the protocol `spec`. Nodes that the change does not
 /// cover keep their weights.
 pub(super) fn clamp_weight_change(
     change: &PlannedReconfiguration,
     own: &[u8],
-    phases: usize,
+    spec: &Spec,
 ) -> PlannedReconfiguration {
     let named = change.rule.weights();
     let rest = own.iter().skip(named.len());
     let weights: Vec<u8> = named.iter().chain(rest).take(own.len()).copied().collect();
-    let total: u32 = weights.iter().copied().map(u32::from).sum();
-    let whole = weights.len() == named.len() && phases == change.rule.phases();
+    let whole = weights.len() == named.len() && spec.phases.len() == change.rule.phases();
     let threshold = |phase: usize| change.rule.threshold(phase).0.clamp(1, THRESHOLD_MAX);
-    let thresholds: Vec<u32> =
-        (0..phases).map(|phase| if whole { threshold(phase) } else { total / 2 + 1 }).collect();
+    let thresholds: Vec<u32> = if whole {
+        (0..spec.phases.len()).map(threshold).collect()
+    } else {
+        spec.default_thresholds(&weights)
+    };
     PlannedReconfiguration {
         at: clamp_time(change.at),
         by: change.by,

@@ -290,15 +290,13 @@ impl Edit {
             Self::AddChange(change) => {
                 let has_room = scenario.changes.len() < CHANGES_MAX;
                 if has_room {
-                    let change =
-                        bounds::clamp_weight_change(change, &scenario.weights, scenario.thresholds.len());
+                    let change = bounds::clamp_weight_change(change, &scenario.weights, scenario.spec());
                     scenario.changes.push(change);
                 }
                 has_room
             }
             Self::SetChange(index, change) => {
-                let change =
-                    bounds::clamp_weight_change(change, &scenario.weights, scenario.thresholds.len());
+                let change = bounds::clamp_weight_change(change, &scenario.weights, scenario.spec());
                 scenario.changes.get_mut(*index).is_some_and(|slot| set_and_report_change(slot, change))
             }
             Self::RemoveChange(index) => {

@@ -6,17 +6,17 @@ use crate::scenario::{NODES_MIN, Scenario, trim_per_node_values};
 
 /// Adapts all weight changes to the current number of nodes and phases.
 fn resize_weight_changes(scenario: &mut Scenario) {
-    let (weights, phases) = (&scenario.weights, scenario.thresholds.len());
+    let (weights, spec) = (&scenario.weights, scenario.spec());
     scenario
         .changes
         .iter_mut()
-        .for_each(|change| *change = bounds::clamp_weight_change(change, weights, phases));
+        .for_each(|change| *change = bounds::clamp_weight_change(change, weights, spec));
     if let Some(beside) = &mut scenario.beside {
-        let phases = beside.thresholds.len();
+        let spec = beside.entry.spec;
         beside
             .changes
             .iter_mut()
-            .for_each(|change| *change = bounds::clamp_weight_change(change, weights, phases));
+            .for_each(|change| *change = bounds::clamp_weight_change(change, weights, spec));
     }
 }
 

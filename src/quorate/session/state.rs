@@ -140,9 +140,12 @@ impl Session {
 
     fn open_state_editor(&mut self) {
         let captured = (!self.scenario.has_starting_state()).then(|| self.logs_at_playhead());
-        let allowed = self.allowed_fields();
+        let (may_heal, may_drop) = (self.may_edit("faults"), self.may_edit("by_hand"));
+        let mut changes = self.scenario.changes.clone();
+        changes.retain(|change| self.is_locked_change(change));
         self.edit_state(|scenario| {
-            scenario.remove_actions(|field| allowed.as_ref().is_none_or(|fields| fields.contains(&field)));
+            scenario.remove_actions(may_heal, may_drop);
+            scenario.changes = changes;
             if let Some(logs) = captured {
                 scenario.logs = logs;
             }

@@ -129,7 +129,9 @@ impl StatusContext<'_> {
         let is_condition =
             |fault: &&Impairment| matches!(fault.kind, ImpairmentKind::Slow(_) | ImpairmentKind::Lossy(_));
         let mut others = self.past_faults().filter(|fault| !is_condition(fault));
-        self.is_network_impaired_at(since)
+        // If failover or timeouts are manual, there may have been no election at all.
+        !(self.layout.has_external_promotion || self.scenario.timers_by_hand)
+            && self.is_network_impaired_at(since)
             && !others.any(|fault| is_recent(fault.from) || fault.until.is_some_and(is_recent))
             && !self.summary.requests.iter().any(|request| request.succeeded_at().is_some_and(is_recent))
     }

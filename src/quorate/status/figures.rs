@@ -2,7 +2,7 @@
 //! wait for.
 
 use super::StatusContext;
-use super::changes::latest_change;
+use super::changes::current_change;
 use super::facts::EXAMINED_REQUESTS_MAX;
 use crate::model::{NodeId, NodeSet, Op, Site, Span, Time};
 use crate::quorum::WEIGHT_MAX;
@@ -61,10 +61,11 @@ impl StatusContext<'_> {
     pub(super) fn figures(&self, connectivity: &Connectivity<'_>, at: Time) -> LiveFigures {
         let is_countable = self.has_votes() && self.scenario.twins.is_empty();
         let count = |connectivity: &Connectivity<'_>| connectivity.spare_crashes(&self.summary.shards);
-        let spare_crashes = is_countable.then(|| match latest_change(self.scenario, at) {
+        let spare_crashes = is_countable.then(|| match current_change(self.scenario, self.run, at) {
             // Nodes that still use the old weights will not do so for long.
-            Some((index, change)) if change.by == ReconfigurationMethod::Log => count(connectivity)
-                .min(count(&connectivity.clone().with_rule(&self.run.plan().changes.get(index)?.rule))),
+            Some(current) if current.change.by == ReconfigurationMethod::Log => count(connectivity).min(
+                count(&connectivity.clone().with_rule(&self.run.plan().changes.get(current.index)?.rule)),
+            ),
             Some(_) | None => count(connectivity),
         });
         LiveFigures {
@@ -73,9 +74,9 @@ impl StatusContext<'_> {
         }
     }
 
-    /// Returns the figures just before the latest changes of weights or network conditions. Returns `None` if there has
+    /// Returns the time just before the latest changes of weights or network conditions. Returns `None` if there has
     /// been another fault or repair since, because the comparison would then mix their effects.
-    pub(super) fn earlier_figures(&self) -> Option<LiveFigures> {
+    pub(super) fn time_before_changes(&self) -> Option<Time> {
         let mut actions = Vec::from_iter(self.scenario.changes.iter().map(|change| (change.at, true)));
         for fault in self.run.faults() {
             let is_condition = matches!(fault.kind, FaultType::Slow { .. } | FaultType::Loss { .. });
@@ -86,8 +87,11 @@ impl StatusContext<'_> {
         actions.sort_by_cached_key(|(at, _)| at.0);
         let changes = actions.into_iter().rev().map_while(|(at, is_change)| is_change.then_some(at));
         let first = changes.reduce(|later, at| if later - at <= SERIES_GAP_MAX { at } else { later })?;
-        let before = Time(first.0.checked_sub(1)?);
-        Some(self.figures(&Connectivity::at_time(self.run, self.needs_leader(), before), before))
+        first.0.checked_sub(1).map(Time)
+    }
+
+    pub(super) fn figures_at(&self, at: Time) -> LiveFigures {
+        self.figures(&Connectivity::at_time(self.run, self.needs_leader(), at), at)
     }
 
     /// Returns the sites that writes depend on. The quorum is gathered by the leader, or else by the node that the client

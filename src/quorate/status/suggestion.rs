@@ -65,7 +65,8 @@ impl StatusContext<'_> {
         let is_over =
             matches!(facts.state, ServiceState::Violated(_)) || self.scenario.changes.len() >= CHANGES_MAX;
         let is_averaged = matches!(facts.state, ServiceState::Averaging(Some(_)));
-        let blocking_change = self.pending_change().filter(|_| facts.state.is_blocked());
+        let blocking_change =
+            self.current_change().filter(|current| current.is_pending && facts.state.is_blocked());
         let running = self.running_nodes(|_| true);
         let lost_sites =
             self.scenario.sites.iter().map(|site| site.nodes).filter(|nodes| nodes.and(running).is_empty());
@@ -75,7 +76,7 @@ impl StatusContext<'_> {
             self.suggest_manual_failover(facts).or_else(|| {
                 facts.faults.iter().rev().find_map(|fault| suggest_repair(*fault, lost_sites.clone()))
             }),
-            blocking_change.map(|(index, _)| Suggestion::UndoChange(index)),
+            blocking_change.map(|current| Suggestion::UndoChange(current.index)),
             (is_averaged && !is_over).then_some(Suggestion::StartAgain),
         ];
         urgent.into_iter().flatten().chain(self.experiments(facts)).take(SUGGESTIONS_MAX).collect()
@@ -131,7 +132,7 @@ impl StatusContext<'_> {
 
     /// Suggests the next step if failover is manual: promote the replica with the longest log, and then make the
     /// others follow it.
-    fn suggest_manual_failover(&self, facts: &StatusFacts) -> Option<Suggestion> {
+    pub(super) fn suggest_manual_failover(&self, facts: &StatusFacts) -> Option<Suggestion> {
         let (nodes, spec) = (&self.frame.nodes, self.run.spec());
         if !self.layout.has_external_promotion
             || nodes.iter().any(|node| self.run.inspect(node.id).log.is_none())

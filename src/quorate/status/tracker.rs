@@ -1,9 +1,10 @@
 //! Caches the summary and status of a live run, and recomputes them only when they may have changed.
 
-use super::{LiveStatus, LiveStep, StatusContext};
+use super::{LiveFigures, LiveStatus, LiveStep, StatusContext};
+use crate::model::Time;
 use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::picture::Layout;
-use crate::scenario::Scenario;
+use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::{Frame, SimulatedRun};
 use crate::verdict::{RecentSummary, RunSummary};
 
@@ -33,6 +34,10 @@ pub(crate) struct StatusTracker {
     /// The event for which the status was computed, and whether a violation happens at that time. It is `None`
     /// after the run is replaced.
     cache_key: Option<(u32, bool)>,
+    /// The figures before the latest changes, with their time.
+    earlier_figures: Option<(Time, LiveFigures)>,
+    /// The index of the current change of weights, with the warning about its quorums.
+    overlap_risk: Option<(usize, Option<LocalizedText>)>,
 }
 
 impl StatusTracker {
@@ -78,7 +83,9 @@ impl StatusTracker {
         run: &dyn SimulatedRun,
         frame: &Frame,
     ) -> Option<LiveStatus> {
-        self.recent_summary.take_if(|_| self.cache_key.is_none());
+        if self.cache_key.is_none() {
+            (self.recent_summary, self.earlier_figures, self.overlap_risk) = Default::default();
+        }
         let recent = self.recent_summary.get_or_insert_default();
         let key = Some((frame.event, run.violations().iter().any(|violation| violation.at == frame.at)));
         if !recent.update(run, frame.at) && self.cache_key == key {
@@ -91,12 +98,20 @@ impl StatusTracker {
         let is_same =
             self.status.as_ref().is_some_and(|old| old.headline == headline && old.detail == detail);
         self.cache_key = key;
+        self.earlier_figures = now.time_before_changes().map(|at| {
+            self.earlier_figures.filter(|(known, _)| *known == at).unwrap_or_else(|| (at, now.figures_at(at)))
+        });
+        self.overlap_risk = now.current_change().map(|current| {
+            let known = self.overlap_risk.take().filter(|(index, _)| *index == current.index);
+            known.unwrap_or_else(|| (current.index, now.describe_overlap_risk(current.change)))
+        });
         let status = LiveStatus {
             headline,
             detail,
             suggestions: now.suggestions(&facts),
-            earlier_figures: now.earlier_figures(),
-            change_note: now.change_note(facts.state.is_blocked()),
+            earlier_figures: self.earlier_figures.map(|(_, figures)| figures),
+            change_note: now
+                .change_note(facts.state, self.overlap_risk.as_ref().and_then(|(_, risk)| risk.as_ref())),
             facts,
         };
         self.status.replace(status).filter(|_| !is_same)

@@ -1,11 +1,11 @@
 //! Generates the status text from the facts.
 
-use super::changes::{ChangeProgress, latest_change};
-use super::{PartitionSides, ServiceState, StatusContext, StatusFacts, WriteRoute};
+use super::{PartitionSides, ServiceState, StatusContext, StatusFacts, Suggestion, WriteRoute};
 use crate::catalogue::Problem;
 use crate::explain::{self, RunFact, listed_with_and, ms, sentence};
-use crate::model::{Lang, NodeSet, OutageCause, Span, Text, said};
+use crate::model::{Lang, NodeSet, OutageCause, Rule, Span, Text, said};
 use crate::scenario::{LocalizedText, NetworkCondition, Scenario};
+use crate::sim::Health;
 use crate::verdict::{ImpairmentKind, RequestSummary, RunResult};
 use crate::view;
 
@@ -88,7 +88,7 @@ impl StatusContext<'_> {
     /// Returns the status headline and detail text.
     pub(super) fn headline_and_detail(&self, facts: &StatusFacts) -> [LocalizedText; 2] {
         let is_fault_free = self.past_faults().next().is_none()
-            && latest_change(self.scenario, self.frame.at).is_none()
+            && self.current_change().is_none()
             && facts.violation.is_none()
             && !facts.state.is_blocked();
         // An earlier violation matters more than anything that works now.
@@ -248,6 +248,12 @@ impl StatusContext<'_> {
             text!("{nodes} still believe that they lead, but cannot complete a new request"),
         ];
         clauses.extend(clause_about_nodes(facts.stale_leaders, stale, lang));
+        clauses.extend(match self.suggest_manual_failover(facts) {
+            Some(Suggestion::Follow(node, _)) => {
+                Some(said!(lang, "{node} does not replicate from the new leader", node))
+            }
+            promotion => promotion.map(|_| said!(lang, "there is no automatic failover")),
+        });
         clauses.extend((!facts.in_doubt.is_empty()).then(|| RunFact::InDoubt(facts.in_doubt).clause(lang)));
         clauses.extend(facts.failed_round.as_ref().map(|round| round.get(lang).to_owned()));
         clauses.extend(self.describe_losing_proposal(facts, lang).filter(|_| facts.violation.is_none()));
@@ -272,7 +278,11 @@ impl StatusContext<'_> {
 
     fn awaits_joint_quorum(&self, facts: &StatusFacts) -> bool {
         matches!(facts.state, ServiceState::Outage(OutageCause::NoQuorum(_)))
-            && matches!(self.pending_change(), Some((_, ChangeProgress::Logged)))
+            && self
+                .frame
+                .nodes
+                .iter()
+                .any(|node| node.health == Health::Up && node.rule.as_ref().and_then(Rule::next).is_some())
     }
 
     /// Names the acknowledged writes that a violation has lost, if there are any.

@@ -130,11 +130,47 @@ fn of_the_changes_made_without_a_quorum_the_last_one_is_kept() {
 }
 
 #[test]
+fn a_change_in_a_cut_off_leaders_log_cannot_overtake_a_later_one() {
+    for pause_ms in [100, 200, 400] {
+        let mut session = sandbox("raft");
+        play(&mut session, 600);
+        let old_leader = leader(&session);
+        cut_off(&mut session, NodeSet::only(old_leader));
+        for weight in [2, 3] {
+            weigh(&mut session, 2, weight);
+            play(&mut session, pause_ms);
+        }
+        play(&mut session, 2_000);
+        assert_eq!((weights(&session)[2], session.frame().nodes[2].weight), (3, 3), "{pause_ms}");
+    }
+}
+
+#[test]
+fn more_nodes_keep_the_byzantine_threshold_of_a_change() {
+    let mut session = sandbox("pbft");
+    play(&mut session, 500);
+    weigh(&mut session, 0, 2);
+    perform(&mut session, LiveIntent::SetNodeCount(7));
+    assert!(session.scenario().changes[0].rule.thresholds().iter().all(|votes| *votes == 6));
+}
+
+#[test]
+fn a_lossy_network_is_not_blamed_where_failover_is_manual() {
+    let mut session = sandbox("mysql-semisync");
+    play(&mut session, 500);
+    perform(&mut session, LiveIntent::SetNetwork(NetworkCondition::Loss, 10, None));
+    act(&mut session, Edit::Crash(NodeId(0)));
+    play(&mut session, 2_000);
+    assert_eq!(status(&session).facts.network_cause, None);
+    assert!(text(&session).contains("no automatic failover"), "{}", text(&session));
+}
+
+#[test]
 fn multi_paxos_loses_writes_to_a_change_during_a_partition_and_raft_waits() {
     let mut session = outvote_during_partition("multi-paxos");
     assert!(!session.playback().playing);
     assert!(text(&session).contains("acknowledged writes are lost"), "{}", text(&session));
-    assert!(text(&session).contains("The change to weights 3 1 1 1 1 at"), "{}", text(&session));
+    assert!(text(&session).contains("This follows the change to weights 3 1 1 1 1 at"), "{}", text(&session));
     assert!(note(&session).contains("the new quorum (S1 and S2) do not overlap"), "{}", note(&session));
     perform(&mut session, LiveIntent::SwitchProtocol(find("raft").expect("a protocol")));
     assert_eq!(session.scenario().changes[0].by, ReconfigurationMethod::Log);
@@ -152,7 +188,11 @@ fn every_violation_after_an_unsafe_change_was_warned_of_and_names_it() {
     for protocol in ["zab", "dynamic-voting"] {
         let session = outvote_during_partition(protocol);
         assert!(status(&session).change_note.as_ref().is_some_and(|note| note.is_warning), "{protocol}");
-        assert!(text(&session).contains("The change to weights 3 1 1 1 1 at"), "{}", text(&session));
+        assert!(
+            text(&session).contains("This follows the change to weights 3 1 1 1 1 at"),
+            "{}",
+            text(&session)
+        );
     }
 }
 
@@ -285,18 +325,22 @@ fn an_action_after_a_rewind_removes_later_changes_and_the_limit_is_reported() {
 
 #[test]
 fn a_session_that_allows_only_weights_changes_them_live() {
-    let mut session = sandbox("raft");
+    let document =
+        r#"{"version": 1, "protocol": "raft", "changes": [{"at": 2000, "weights": [1, 1, 1, 1, 2]}]}"#;
+    let mut session = live(from_json(document).expect("a valid document"), None);
     session.allow(vec!["weights"]);
     play(&mut session, 500);
     weigh(&mut session, 0, 2);
     assert_eq!(
-        (session.take_rejected_field(), session.scenario().changes[0].rule.thresholds()),
+        (session.take_rejected_field(), session.scenario().changes[1].rule.thresholds()),
         (None, vec![3, 3])
     );
     perform(&mut session, LiveIntent::ChangeVotes(vec![(Parameter::Threshold(None), 4)], None));
     assert_eq!(session.take_rejected_field(), Some("thresholds"));
     perform(&mut session, LiveIntent::SetNetwork(NetworkCondition::Loss, 10, None));
     assert_eq!(session.take_rejected_field(), Some("faults"));
+    perform(&mut session, LiveIntent::StartAgain);
+    assert_eq!(session.scenario().changes, session.opened().changes);
 }
 
 #[test]

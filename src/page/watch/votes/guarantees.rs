@@ -57,6 +57,10 @@ pub(super) fn describe_guarantees(host: &Host, scenario: &Scenario, lang: Lang) 
     if forker.is_some() {
         return summary("bad", true, named(words::FORKS_ALONE, forker));
     }
+    // The rest is about a cluster without faults. A live run has a figure for its present state instead.
+    if host.read(Session::is_live) {
+        return summary("", false, String::new());
+    }
     let phases: Vec<usize> = (0..spec.phases.len()).collect();
     let by_votes = rules.iter().filter(|rule| rule.phase_exprs().is_empty());
     let mut essential = NodeSet::EMPTY;
@@ -83,10 +87,6 @@ pub(super) fn describe_guarantees(host: &Host, scenario: &Scenario, lang: Lang) 
         (true, 1) => words::ALL_MEET,
         (true, _) => words::MEET_IN_GROUPS,
     });
-    // This is about a cluster without faults. A live run has a figure for its present state instead.
-    if host.read(Session::is_live) {
-        return summary("", false, String::new());
-    }
     let sentences = Vec::from_iter([meet].into_iter().chain(survives).chain(change));
     summary(if essential.is_empty() { "good" } else { "warn" }, false, sentences.join(lang.marks().space))
 }

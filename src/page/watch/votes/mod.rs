@@ -65,9 +65,10 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
     // A live run derives a new scenario for every render, from the one that was last edited.
     let edited = ByAddress(host.read(|session| Rc::clone(session.scenario_at_last_edit())));
     let gestures = use_memo((), |()| GestureIdTracker::new(host));
-    let known = use_memo((edited, scenario.votes(), host.read(Session::focus), lang), |_| {
-        (scenario.rules(), guarantees::describe_guarantees(host, &scenario, lang))
-    });
+    let known = use_memo(
+        (edited, scenario.votes(), host.read(|session| (session.focus(), session.is_live())), lang),
+        |_| (scenario.rules(), guarantees::describe_guarantees(host, &scenario, lang)),
+    );
     // Once the threshold markers are separate, they stay separate even if their values become equal.
     let is_split = use_memo(ByAddress(Rc::clone(&origin)), |_| std::cell::Cell::new(false));
     let differ = scenario.votes().thresholds().windows(2).any(|pair| pair[0] != pair[1]);
@@ -127,19 +128,20 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
     let title = host.read(title);
     let deciding = host.render_deciding_setting(props);
     // The element stays even if it has no control, because the layout of the page depends on it.
+    let is_sandbox = host.read(crate::sandbox::is_sandbox_open);
     let hidden =
-        !is_live && !has_bar && scenario.quorums.is_none() && scenario.key_setting_ids().next().is_none();
+        !is_sandbox && !has_bar && scenario.quorums.is_none() && scenario.key_setting_ids().next().is_none();
     // Show the summary regardless of the weights, because the buttons would move if it appeared and disappeared.
     let has_outlook =
         deciding.is_none() || known.1.has_verdict() || has_bar && !scenario.thresholds.is_empty();
-    let has_conditions = is_live && host.read(|session| session.what_changed().is_none());
+    let has_conditions = is_sandbox && host.read(|session| session.what_changed().is_none());
     let has_head = has_bar || deciding.is_some();
     html! {
         <section {hidden} class={classes!("votes", is_asked.then_some("asked"))} aria-label={title.get(lang)}>
-            <div class="votes-head" hidden={is_live && !has_head}><b aria-hidden="true">{ title.get(lang) }</b>{ for known.1.render_reset_button(host, lang).or(split).or(hint) }</div>
+            <div class="votes-head" hidden={is_sandbox && !has_head}><b aria-hidden="true">{ title.get(lang) }</b>{ for known.1.render_reset_button(host, lang).or(split).or(hint) }</div>
             <div class="votes-bars" ref={field}>{ for bars.iter().map(VotesBarView::view) }</div>
             <div class="votes-setting">{ deciding.clone() }</div>
-            if has_outlook && (has_head || !is_live) { { known.1.view(host, lang) } }
+            if has_outlook && (has_head || !is_sandbox) { { known.1.view(host, lang) } }
             if has_conditions { <div class="live-conditions">{ host.render_live_conditions(props) }</div> }
         </section>
     }

@@ -35,7 +35,7 @@ impl VotesBarView<'_> {
             });
             let [fewer, more] =
                 render_step_buttons(weight, 0..=WEIGHT_MAX.into(), [fewer, more], false, &on_step);
-            html! { <div key={node.index()}>{ fewer }{ more }<span aria-hidden="true"><span>{ name }</span>{ self.lang.marks().colon }<b>{ weight }</b></span></div> }
+            html! { <div key={node.index()}>{ fewer }{ more }<span aria-hidden="true"><span>{ name }</span>{ ": " }<b>{ weight }</b></span></div> }
         };
         let shown = self.nodes.iter().filter(|node| has_room || Some(*node) == chosen);
         html! { <div class="votes-steps">{ for shown.map(stepper) }</div> }

@@ -12,7 +12,7 @@ variants! {
         write {
             /// The register.
             key: KeyForm.or(Key(0));
-            /// The new value. Without it, the first client sends its next write, with its own key and value.
+            /// The new value. Without it, the first client sends the write, with its next value.
             value: ValueForm.or_dynamic_default(Value::NEXT);
         }
     }

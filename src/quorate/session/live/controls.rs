@@ -6,7 +6,7 @@ use crate::session::changes::EditScope;
 use crate::session::reconcile::apply_and_reconcile;
 use crate::session::{Edit, Session, Speed};
 use crate::sim::{FaultSpec, PlannedReconfiguration, RecordFilter, RecordKind};
-use crate::status::changes::{ChangeProgress, latest_change, progress, rule_in_force};
+use crate::status::changes::current_change;
 use crate::view::weights_matter;
 use std::rc::Rc;
 
@@ -35,22 +35,20 @@ impl Session {
     #[must_use]
     pub fn scenario_for_votes(&self) -> Rc<Scenario> {
         match self.changed_votes().filter(|_| self.are_votes_live()) {
-            Some(votes) => Rc::new(self.scenario.starting_with(&votes)),
+            Some(votes) => Rc::new(self.scenario.starting_with(votes)),
             None if self.are_votes_live() => Rc::clone(&self.scenario),
             None => Rc::clone(self.focused().scenario()),
         }
     }
 
     /// Returns the weights and thresholds at the playhead, or `None` if they have not been changed yet.
-    fn changed_votes(&self) -> Option<Rule> {
-        let (index, change) = latest_change(&self.scenario, self.playback.target_time)?;
-        // The cluster may have refused the change, or have carried out an earlier one after it.
-        let is_answered = self.change_progress(index) == Some(ChangeProgress::Answered);
-        Some(if is_answered { rule_in_force(self.run(), self.frame()) } else { &change.rule }.clone())
+    fn changed_votes(&self) -> Option<&Rule> {
+        Some(&current_change(&self.scenario, self.run(), self.playback.target_time)?.change.rule)
     }
 
-    fn change_progress(&self, index: usize) -> Option<ChangeProgress> {
-        self.computing().is_none().then(|| progress(self.run(), self.frame(), index))?
+    /// Returns whether a change of weights belongs to the author of an embed that restricts edits.
+    pub(in crate::session) fn is_locked_change(&self, change: &PlannedReconfiguration) -> bool {
+        self.editable_fields.is_some() && self.opened_scenario.changes.contains(change)
     }
 
     /// Sets weights and thresholds from the playhead on. Without any `values`, the thresholds return to their defaults.
@@ -60,43 +58,42 @@ impl Session {
             self.rejected_field = Some(field);
             return;
         }
-        let shown = self.scenario_for_votes();
-        let set = |mut scenario: Scenario| {
-            if values.is_empty() {
-                scenario.reset_thresholds();
+        let (shown, follows) = (self.scenario_for_votes(), self.thresholds_follow_weights());
+        let mut wanted = Scenario::clone(&shown);
+        if values.is_empty() {
+            wanted.reset_thresholds();
+        }
+        for (parameter, value) in values {
+            let value = parameter.clamp(&wanted, *value);
+            match (*parameter, follows) {
+                (Parameter::Weight(node), false) => _ = wanted.set_weight(node, value as u8),
+                _ => wanted = parameter.with(&wanted, value).unwrap_or(wanted),
             }
-            for (parameter, value) in values {
-                let value = parameter.clamp(&scenario, *value);
-                match (*parameter, self.thresholds_follow_weights()) {
-                    (Parameter::Weight(node), false) => _ = scenario.set_weight(node, value as u8),
-                    _ => scenario = parameter.with(&scenario, value).unwrap_or(scenario),
-                }
-            }
-            scenario
-        };
-        let wanted = set(Scenario::clone(&shown));
-        if wanted.votes() == shown.votes() {
+        }
+        let (rule, now) = (wanted.votes(), self.playback.target_time);
+        if rule == shown.votes() {
+            return;
+        }
+        let (trace, sends) = (self.run().trace(), RecordFilter::of(&[RecordKind::Send]));
+        if self.changed_votes().is_none()
+            && trace.first(0..trace.after(now), &sends, &mut |_, _| true).is_none()
+        {
+            self.try_edit_with(EditScope::FromPlayhead, gesture, |before, _| {
+                Some(Scenario { duration: before.duration, ..wanted })
+            });
             return;
         }
         let amended = self.change_to_amend(gesture);
-        let (trace, sends) = (self.run().trace(), RecordFilter::of(&[RecordKind::Send]));
-        let is_starting = self.changed_votes().is_none()
-            && trace.first(0..trace.after(self.frame().at), &sends, &mut |_, _| true).is_none();
-        let is_made = self.try_edit_with(EditScope::FromPlayhead, gesture, |before, now| {
-            apply_and_reconcile(before, None, false, |scenario| {
-                if is_starting {
-                    *scenario = Scenario { duration: scenario.duration, ..wanted };
-                    return true;
-                }
-                scenario.changes.retain(|change| change.at <= now.at);
-                let at = amended.map_or(now.at, |index| scenario.changes.remove(index).at);
-                let earlier = latest_change(scenario, at).map(|(_, change)| change.rule.clone());
-                if amended.is_none() || earlier.unwrap_or_else(|| scenario.votes()) != wanted.votes() {
-                    let by = scenario.reconfiguration_method();
-                    scenario.changes.push(PlannedReconfiguration { at, by, rule: wanted.votes() });
-                }
-                scenario.changes.len() <= CHANGES_MAX
-            })
+        let mut changes = self.scenario.changes.clone();
+        let amended_at = amended.map(|index| changes.remove(index).at);
+        changes.retain(|change| change.at <= now || self.is_locked_change(change));
+        let earlier = changes.iter().filter(|change| change.at <= now).max_by_key(|change| change.at);
+        let is_cancelled =
+            amended.is_some() && earlier.map_or(self.scenario.votes(), |change| change.rule.clone()) == rule;
+        let is_made = self.try_edit_with(EditScope::FromPlayhead, gesture, |before, playhead| {
+            let (at, by) = (amended_at.unwrap_or(playhead.at), before.reconfiguration_method());
+            changes.extend((!is_cancelled).then_some(PlannedReconfiguration { at, by, rule }));
+            (changes.len() <= CHANGES_MAX).then(|| Scenario { changes, ..before.clone() })
         });
         if is_made && amended.is_some() {
             self.when_computed(Self::seek_to_skipped_violation);
@@ -104,47 +101,58 @@ impl Session {
     }
 
     /// Returns the index of the change that a new one replaces instead of following it. Besides merging quick steps, this
-    /// keeps two requests from waiting for a leader together, because they could then be carried out in either order.
+    /// keeps two requests from being pending together, because Raft could then carry them out in either order.
     fn change_to_amend(&self, gesture: Option<u32>) -> Option<usize> {
         let now = self.playback.target_time;
-        let (index, change) = latest_change(&self.scenario, now)?;
-        let is_same_gesture = gesture.is_some() && gesture == self.last_gesture_id;
-        let age_max =
-            if is_same_gesture { self.at_playback_speed(AMENDED_CHANGE_AGE_MAX) } else { SIMULTANEOUS };
-        let is_unheard = self.change_progress(index) == Some(ChangeProgress::Requested);
-        // An earlier change that is no longer planned must not shift the index.
-        let is_in_order = self.scenario.changes[..index].iter().all(|earlier| earlier.at <= now);
-        (is_in_order && (now - change.at <= age_max || is_unheard)).then_some(index)
+        let current = current_change(&self.scenario, self.run(), now)?;
+        let is_recent = now - current.change.at <= self.merging_time(gesture, AMENDED_CHANGE_AGE_MAX);
+        ((is_recent || current.is_pending) && !self.is_locked_change(current.change)).then_some(current.index)
     }
 
-    /// Lengthens a span, so that fast playback takes as long to play it as normal playback would.
-    fn at_playback_speed(&self, span: Span) -> Span {
-        let factor = if self.playback.playing { self.playback.ratio / Speed::LIVE_RATIO } else { 1.0 };
-        Span((span.0 as f64 * factor.max(1.0)) as u64)
+    /// Returns how old the result of an edit can be if the next edit replaces it. Within one gesture that is `span`,
+    /// lengthened for fast playback.
+    fn merging_time(&self, gesture: Option<u32>, span: Span) -> Span {
+        if gesture.is_none() || gesture != self.last_gesture_id || !self.playback.playing {
+            return SIMULTANEOUS;
+        }
+        Span((span.0 as f64 * (self.playback.ratio / Speed::LIVE_RATIO).max(1.0)) as u64)
     }
 
-    /// Goes back to the first violation if an amended change has caused it just before the playhead, so that the run
-    /// pauses there.
+    /// Goes back to the first violation if an amended change has caused it before the playhead, so that the run pauses
+    /// there.
     fn seek_to_skipped_violation(&mut self) {
-        let now = self.frame().at;
         let first = self.run().violations().first().map(|violation| violation.at);
-        if let Some(at) =
-            first.filter(|at| *at <= now && now - *at <= self.at_playback_speed(AMENDED_CHANGE_AGE_MAX))
+        if let Some(at) = first.filter(|at| *at <= self.frame().at)
             && self.status().is_some_and(|status| status.facts.violation.is_none())
         {
             self.seek(at);
         }
     }
 
+    /// Returns whether the votes at the playhead differ from those at the start, and may be moved there.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn can_apply_votes_from_start(&self) -> bool {
+        self.is_live()
+            && self.are_votes_live()
+            && self.changed_votes().is_some_and(|votes| *votes != self.scenario.votes())
+            && !self.scenario.changes.iter().any(|change| self.is_locked_change(change))
+    }
+
     /// Starts a what-if in which the votes at the playhead apply from the start. It is compared with the run in which they
     /// were never changed.
     pub(super) fn apply_votes_from_start(&mut self) {
-        let (Some(votes), now) = (self.changed_votes(), self.playback.target_time) else { return };
-        let Some(live) = self.live.as_mut() else { return };
+        let (votes, now) = (
+            self.changed_votes().filter(|_| self.can_apply_votes_from_start()).cloned(),
+            self.playback.target_time,
+        );
+        let (Some(votes), Some(live)) = (votes, self.live.as_mut()) else { return };
         let unchanged = Scenario { changes: Vec::new(), ..Scenario::clone(&self.scenario) };
         live.played_until = now;
         live.scenario_before_edit = Some(live.scenario_for_comparison(&unchanged));
-        self.try_edit_with(EditScope::Parameter, None, |before, _| Some(before.starting_with(&votes)));
+        if !self.try_edit_with(EditScope::Parameter, None, |before, _| Some(before.starting_with(&votes))) {
+            self.live.iter_mut().for_each(|live| live.scenario_before_edit = None);
+        }
     }
 
     /// Sets the extra delay or the message loss on all links, from the playhead on.
@@ -155,7 +163,7 @@ impl Session {
         gesture: Option<u32>,
     ) {
         let (value, side) = (value.min(condition.max()), self.focused_side);
-        let duration_min = self.at_playback_speed(SLIDER_VALUE_DURATION_MIN);
+        let duration_min = self.merging_time(gesture, SLIDER_VALUE_DURATION_MIN);
         self.try_edit_with(EditScope::FromPlayhead, gesture, |before, now| {
             apply_and_reconcile(before, Some(side), false, |scenario| {
                 let (nodes, is_new) = (scenario.instances(), condition.value_at(scenario, now.at) != value);
@@ -188,7 +196,7 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn edit_to_write(&self, node: NodeId, key: Key) -> Edit {
-        let client = self.scenario.clients.first().filter(|client| client.key == key);
+        let client = self.scenario.clients.first();
         let is_next = self.are_actions_live()
             && client.is_some_and(|client| !client.local || client.target == Some(node));
         Edit::Write(node, key, is_next.then_some(Value::NEXT))

@@ -135,7 +135,8 @@ impl Session {
 
     fn remove_actions(&mut self) {
         let mut fresh = Scenario::clone(&self.scenario);
-        fresh.remove_actions(|field| self.may_edit(field));
+        fresh.remove_actions(self.may_edit("faults"), self.may_edit("by_hand"));
+        fresh.changes.retain(|change| self.is_locked_change(change));
         if fresh != *self.scenario {
             self.push_undo_entry();
             let is_opened = fresh.without_annotations() == self.opened_scenario.without_annotations();
@@ -188,13 +189,10 @@ impl Session {
             .for_each(|detour| detour.interrupted_at = detour.interrupted_at.min(now));
         let truncated = apply_and_reconcile(&edited, Some(self.focused_side), false, |scenario| {
             let (faults, actions) = (scenario.fault_specs(), scenario.interventions.clone());
-            let changes = scenario.changes.clone();
+            scenario.changes.retain(|change| change.at <= now || self.is_locked_change(change));
             scenario.remove_actions_after(now);
             scenario.interventions.retain(|action| !self.targets_unsent_message(action));
-            // An embed's author may have locked some of these fields.
-            if !self.may_edit("changes") {
-                scenario.changes = changes;
-            }
+            // An embed's author may have locked the faults or the manual actions.
             if !self.may_edit("faults") {
                 scenario.set_faults(faults);
             }
