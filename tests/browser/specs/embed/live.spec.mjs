@@ -2,7 +2,7 @@
 
 import { frameOf, run, test } from "../../support/article.mjs";
 import { expect } from "../../support/page.mjs";
-import { dialogOf } from "../../support/steps.mjs";
+import { dialogOf, votesOf } from "../../support/steps.mjs";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -85,6 +85,21 @@ test("a live run that opens or restarts out of view waits for the reader", async
   await expect(run(page)).toHaveJSProperty("paused", true);
   await scrollTo(page, "quorate-run");
   await expect(run(page)).toHaveJSProperty("paused", false);
+});
+
+test("a live run that allows only weights changes them from the playhead on", async ({ page, article }) => {
+  await article(live('load="now" at="1000" open="watch" controls="full" edits="weights"'));
+  const frame = frameOf(page);
+  await passes(page, 1_000);
+  await frame.getByRole("button", { name: "Add a vote to S1" }).click();
+  await expect(votesOf(frame, "S1")).toHaveAttribute("aria-valuenow", "2");
+  await expect(frame.getByText("The change is committed in the log.")).toBeVisible();
+  await passes(page, await timeMs(page));
+  await expect(run(page)).toHaveJSProperty("paused", false);
+  await expect.poll(() => page.evaluate(() => window.heard.edit.length)).toBe(1);
+  await expect(frame.getByRole("alert")).toBeEmpty();
+  await expect(frame.getByRole("slider", { name: /^(Extra delay|Message loss)$/ })).toHaveCount(0);
+  await expect(frame.getByRole("button", { name: /^(Crash S\d|Split the network|Write)$/ })).toHaveCount(0);
 });
 
 test("the dialog embeds a live player at the current time, but no live figure", async ({ page }) => {

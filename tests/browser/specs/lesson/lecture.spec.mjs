@@ -1,7 +1,7 @@
 // The lecture on Raft elections, given with a clicker in Present mode.
 
 import { expect, test } from "../../support/page.mjs";
-import { node, traceOf } from "../../support/steps.mjs";
+import { node, traceOf, votesOf } from "../../support/steps.mjs";
 
 const TITLES = [/^The first election/, /^A split vote/, /^Half is not a majority/, /^A leader in the minority/, /^Figure 8/];
 
@@ -80,3 +80,25 @@ test("a live question keeps the layout, goes vote by vote, and returns to the le
   await expect(caption).toHaveText(/^Each heartbeat/);
   await expect(node(page, "S4")).toHaveAccessibleName(/leader/);
 });
+
+for (const [story, steps] of [["first-election", 12], ["in-both", 3]]) {
+  test(`a weight starts a detour whose captions are as large as the prepared ones: ${story}`, async ({ page }) => {
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await page.goto(`./#scenario=raft/${story}&open=present`);
+    await traceOf(page);
+    const caption = page.locator(".say h2");
+    for (let step = 0; step < steps; step += 1) await page.keyboard.press("PageDown");
+    await expect(page.locator(".watch-steps .on")).toHaveCount(steps + 1);
+    const [prepared, size] = await caption.evaluate((caption) => [caption.textContent, getComputedStyle(caption).fontSize]);
+    await page.getByRole("button", { name: "Add a vote to S1" }).click();
+    const back = page.getByRole("button", { name: "Back to the lesson" });
+    await expect(back).toBeInViewport({ ratio: 1 });
+    await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", "2");
+    await expect(caption).toHaveText(/weights/);
+    await expect(caption).toHaveCSS("font-size", size);
+    await expect(page.locator(".changes-table")).toHaveCount(0);
+    await back.click();
+    await expect(caption).toHaveText(prepared);
+    await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", "1");
+  });
+}

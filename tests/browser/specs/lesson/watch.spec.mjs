@@ -30,7 +30,7 @@ test("a story is told whole, every sentence can be read, and then the reader has
   await page.goto("./#scenario=raft/leader-crash");
   await traceOf(page);
   await page.clock.pauseAt(Date.now() + 60_000);
-  await page.getByRole("button", { name: /^Play/ }).click();
+  await page.getByRole("button", { name: /^Play · / }).click();
   // What the page says, and for how many ms each sentence stands.
   const told = new Map();
   const answer = page.getByRole("button", { name: "It survives" });

@@ -39,7 +39,11 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       const page = await visitor({ ...look, reducedMotion: "reduce" });
       await page.goto("./#live=1&t=600");
       await traceOf(page);
+      await expect(page.getByRole("slider", { name: either("Extra delay", "额外延迟") })).toBeVisible();
       await check(page, "as it opens");
+      await page.locator(".votes-steps button").last().click();
+      await expect(page.locator(".pic-pin.change")).toBeVisible();
+      await check(page, "a change of weights");
     });
 
     test("the inspector", { tag: "@full" }, async ({ visitor }) => {

@@ -19,7 +19,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
       const page = await visitor(options);
       await page.goto(address);
       await expect(requests(page)).toBeAttached();
-      if (options.isMobile) await page.getByRole("button", { name: "Votes", exact: true }).tap();
+      if (options.isMobile && what === "story") await page.getByRole("button", { name: "Votes", exact: true }).tap();
       const plus = page.getByRole("button", { name: "Add a vote to S1" });
       await expect(page.getByRole("button", { name: "Add a vote to S5" })).toBeInViewport();
       const [spot, before] = [await middleOf(plus), await boxes(page.locator(".votes-steps button"))];

@@ -1,7 +1,7 @@
 // The sandbox, as a new visitor uses it.
 
 import { expect, test } from "../../support/page.mjs";
-import { middleOf, node, playhead, press, transport } from "../../support/steps.mjs";
+import { addressWith, alert, kept, middleOf, node, playhead, press, tool, transport, votesOf } from "../../support/steps.mjs";
 
 const SCREENS = {
   laptop: { viewport: { width: 1366, height: 660 } },
@@ -12,6 +12,51 @@ const status = (page) => page.locator(".say").getByRole("status");
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const now = async (page) => Number(await playhead(page).getAttribute("aria-valuenow"));
 const hurry = (page) => transport(page).getByRole("combobox").selectOption("4×");
+const picker = (page, name) => page.getByRole("combobox", { name, exact: true });
+const slider = (page, name) => page.getByRole("slider", { name, exact: true });
+const note = (page) => page.getByRole("region", { name: "Votes" }).getByRole("status");
+const figure = (page, name) => page.locator(".live-figures > div", { hasText: name }).getByRole("definition");
+const changes = (page) => page.getByRole("region", { name: "Timeline" }).getByRole("img", { name: /^weights / });
+
+/** Opens the sandbox at four times its speed. Returns the page, and counts from then on how often playback stops. */
+async function visit(visitor, options = SCREENS.laptop) {
+  const page = await visitor({ ...options, reducedMotion: "no-preference" });
+  await page.goto("./");
+  await expect(status(page)).toContainText("S2 leads, and writes succeed");
+  await hurry(page);
+  await page.evaluate(() => {
+    let wasPlaying = true;
+    window.stops = 0;
+    new MutationObserver(() => {
+      const isPlaying = document.querySelector("#live-toggle")?.textContent !== "Play";
+      if (wasPlaying && !isPlaying) window.stops += 1;
+      wasPlaying = isPlaying;
+    }).observe(document.body, { subtree: true, childList: true, characterData: true });
+  });
+  return page;
+}
+
+/** Checks that the run keeps playing for some simulated time, and how often it has stopped since `visit`. */
+async function expectPlaying(page, { stops = 0, forMs = 100 } = {}) {
+  const before = await now(page);
+  await expect.poll(() => now(page)).toBeGreaterThan(before + forMs);
+  expect(await page.evaluate(() => window.stops), "how often playback stopped").toBe(stops);
+  await expect(page.locator(".changes-table")).toHaveCount(0);
+}
+
+/** Opens the sandbox paused, when it has a leader and some writes. */
+async function visitPaused(page) {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#live=1&t=1000");
+  await expect(status(page)).toContainText("S2 leads, and writes succeed");
+}
+
+async function sharedLink(page) {
+  await button(page, "Share").click();
+  const link = await page.getByRole("dialog").getByRole("textbox").inputValue();
+  await page.keyboard.press("Escape");
+  return link;
+}
 
 async function crashLeader(page) {
   await expect(status(page)).toContainText("S2 leads");
@@ -43,6 +88,9 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await expect(status(page)).toContainText("still believes that it leads");
     await button(page, "Heal the network").click();
     await page.getByRole("button", { name: /^Give S\d more votes/ }).click();
+    await expect(note(page)).toHaveText("The change is committed in the log.");
+    await expect(page.locator(".changes-table")).toHaveCount(0);
+    await button(page, "What if it had been like this from the start?").click();
     await expect(page.locator(".changes-table")).toBeVisible();
     await button(page, "Continue").click();
     await expect(page.locator(".changes-table")).toHaveCount(0);
@@ -52,10 +100,11 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     const page = await visitor({ ...options, reducedMotion: "no-preference" });
     await page.goto("./");
     await expect(status(page)).toContainText("S2 leads");
-    if (options.isMobile) await button(page, "Votes").click();
     await button(page, "Add a vote to S1").click();
     await button(page, "Add a vote to S1").click();
-    await expect(status(page)).toHaveAttribute("aria-busy", "false");
+    await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", "3");
+    await expect(note(page)).toHaveText("The change is committed in the log.");
+    await page.locator(".pic-field").scrollIntoViewIfNeeded();
     const [s1, s2, s3, s5] = await Promise.all(["S1", "S2", "S3", "S5"].map((name) => middleOf(node(page, name).locator(".node-body"))));
     await page.mouse.move((s1[0] + s5[0]) / 2, (s1[1] + s5[1]) / 2);
     await page.mouse.down();
@@ -66,30 +115,182 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await expect(page).toHaveTitle(/^Multi-Paxos sandbox/);
     await expect(status(page)).toContainText("2 nodes (S1 and S2) carry on against the other 3");
   });
+
+  test(`weights make writes five times faster, and expose a failure, on a ${screen}`, { tag: screen === "laptop" ? "@smoke" : [] }, async ({ visitor }) => {
+    const page = await visit(visitor, options);
+    const writeMs = async () => parseInt(await figure(page, "Last write").textContent());
+    await picker(page, "Where the nodes are").selectOption("Three regions");
+    await expect(status(page)).toContainText(/Every write waits for West\..*losing it would then stop the cluster/);
+    await expect(figure(page, "Still survives")).toHaveText("2 crashes");
+    await expect(figure(page, "Last write")).toHaveText(/^\d+ ms\s*$/);
+    const slowMs = await writeMs();
+    await button(page, "Give East more votes").click();
+    await expect(status(page)).toContainText("Writes wait only for East");
+    await expect.poll(writeMs).toBeLessThanOrEqual(slowMs / 5);
+    await expect(figure(page, "Last write")).toHaveText(/^\d+ ms was \d{2,} ms$/);
+    await expect(figure(page, "Still survives")).toHaveText("1 crash was 2");
+    await button(page, "Crash East").click();
+    await expect(status(page)).toContainText("no quorum (votes reachable: 3, needed: 4)");
+    await expect(figure(page, "Still survives")).toContainText("nothing");
+    await expectPlaying(page);
+  });
 }
 
-test("with reduced motion the first screen waits, has at most 80 words, and leads to the tour and back", async ({ visitor }) => {
+test("weights let two nodes carry on against three", async ({ visitor }) => {
+  const page = await visit(visitor);
+  for (const votes of ["2", "3"]) {
+    await button(page, "Add a vote to S1").click();
+    await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", votes);
+  }
+  await expect(note(page)).toHaveText("The change is committed in the log.");
+  await button(page, "Split the network").click();
+  await expect(status(page)).toContainText(/writes succeed\..*2 nodes \(S1 and S2\) carry on against the other 3/);
+  await expectPlaying(page);
+});
+
+test("extra delay prevents any leader, and the panel says why", async ({ visitor }) => {
+  const page = await visit(visitor);
+  await slider(page, "Extra delay").press("End");
+  await expect(slider(page, "Extra delay")).toHaveAttribute("aria-valuetext", "500 ms");
+  await expect(status(page)).toContainText(/No lasting leader is elected, because a round trip between nodes takes up to \d+\sms/);
+  await expect(figure(page, "Last write")).toContainText("waiting");
+  await expectPlaying(page);
+});
+
+test("a change of weights during a partition loses writes in Multi-Paxos, but not in Raft", async ({ visitor }) => {
+  const page = await visit(visitor);
+  await picker(page, "Sandbox protocol").selectOption("Multi-Paxos");
+  await expect(page).toHaveTitle(/^Multi-Paxos sandbox/);
+  await expect(status(page)).toContainText("leads, and writes succeed");
+  await button(page, "Split the network").click();
+  await expect(status(page)).toContainText(/writes succeed\..*(cut off|carry on)/);
+  // Only what the majority has acknowledged in the meantime can be lost.
+  await transport(page).getByRole("combobox").selectOption("16×");
+  await expectPlaying(page, { forMs: 1_000 });
+  await page.getByRole("button", { name: /^Give S\d more votes/ }).click();
+  await expect(status(page)).toContainText(/acknowledged writes are lost .*The change to weights 3 1 1 1 1 at/);
+  await expect(note(page)).toHaveText(/^All nodes switched at once\. The old quorum .* do not overlap\.$/);
+  await expect(transport(page).getByRole("button", { name: "Play" })).toBeVisible();
+  await picker(page, "Sandbox protocol").selectOption("Raft");
+  await expect(page).toHaveTitle(/^Raft sandbox/);
+  await expect(note(page)).toHaveText("The change is waiting for a quorum.");
+  await expectPlaying(page, { stops: 1, forMs: 1_000 });
+  await expect(status(page)).not.toContainText(/lost|violated/);
+});
+
+test("Write sends the existing client's next letter", async ({ page }) => {
+  await visitPaused(page);
+  const requests = page.getByRole("img", { name: /^Requests:/ });
+  await expect(requests).toHaveAccessibleName(/^Requests: 5 succeeded;.*“e”/);
+  await button(page, "Write").click();
+  await expect(requests).toHaveAccessibleName(/write “f” at 1000\sms: no reply yet/);
+  await expect(page.locator(".pic-field").getByRole("button", { name: /^client/ })).toHaveText([/write f/]);
+});
+
+test("a weight that is changed by keyboard keeps the focus, and playback continues", async ({ visitor }) => {
+  const page = await visit(visitor);
+  await votesOf(page, "S3").press("ArrowRight");
+  await expect(votesOf(page, "S3")).toHaveAttribute("aria-valuenow", "2");
+  await expect(note(page)).toHaveText("The change is committed in the log.");
+  await expectPlaying(page);
+  await expect(votesOf(page, "S3")).toBeFocused();
+  await expect(page.locator(".votes-steps div > span")).toHaveText(["S1: 1", "S2: 1", "S3: 2", "S4: 1", "S5: 1"]);
+});
+
+test("the link to the what-if hands the focus to Continue", async ({ visitor }) => {
+  const page = await visit(visitor);
+  await votesOf(page, "S3").press("ArrowRight");
+  await button(page, "What if it had been like this from the start?").press("Enter");
+  await expect(page.locator(".changes-table")).toBeVisible();
+  await expect(button(page, "Continue")).toBeFocused();
+});
+
+test("a change of weights is on the timeline and in a shared link, and can be undone", async ({ page, visitor }) => {
+  // The timeline shows only the recent past, so the change would leave it during playback.
+  await visitPaused(page);
+  await button(page, "Add a vote to S1").click();
+  await expect(changes(page)).toHaveAccessibleName(/^weights 2 1 1 1 1 · /);
+  const friend = await visitor({ reducedMotion: "reduce" });
+  await friend.goto(await sharedLink(page));
+  await expect(changes(friend)).toHaveAccessibleName(await changes(page).getAttribute("aria-label"));
+  await expect(votesOf(friend, "S1")).toHaveAttribute("aria-valuenow", "2");
+  await press(friend, "Play");
+  await hurry(friend);
+  await expect(note(friend)).toHaveText("The change is committed in the log.");
+  await press(page, "Undo");
+  await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", "1");
+  await expect(changes(page)).toHaveCount(0);
+});
+
+test("Start again keeps only the choices in the header", async ({ page }) => {
+  await visitPaused(page);
+  const choices = { "Sandbox protocol": "Multi-Paxos", "Number of nodes": "7 nodes", "Where the nodes are": "Three regions" };
+  const chosen = (name) => picker(page, name).locator("option:checked");
+  for (const [name, label] of Object.entries(choices)) {
+    await picker(page, name).selectOption({ label });
+    await expect(chosen(name)).toHaveText(label);
+  }
+  await addressWith(page, ({ sites }) => Boolean(sites));
+  await button(page, "Add a vote to S1").click();
+  for (const name of ["Extra delay", "Message loss"]) await slider(page, name).press("ArrowRight");
+  await node(page, "S3").click();
+  await page.getByRole("dialog").getByRole("button", { name: "Crash", exact: true }).click();
+  await addressWith(page, ({ faults }) => faults?.length === 3);
+  await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", "2");
+  await press(page, "Start again");
+  await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", "1");
+  await expect(slider(page, "Extra delay")).toHaveAttribute("aria-valuetext", "0 ms");
+  await expect(slider(page, "Message loss")).toHaveAttribute("aria-valuetext", "0%");
+  await addressWith(page, ({ sites, faults, changes }) => Boolean(sites) && !faults?.length && !changes?.length);
+  for (const [name, label] of Object.entries(choices)) await expect(chosen(name)).toHaveText(label);
+});
+
+test("a returning visitor is told that their cluster was restored", async ({ page }) => {
+  await visitPaused(page);
+  await button(page, "Add a vote to S1").click();
+  await expect.poll(async () => (await kept(page))?.changes?.length).toBe(1);
+  await expect(alert(page)).toBeEmpty();
+  await page.goto("./");
+  await expect(alert(page)).toContainText("Your cluster from last time was restored.");
+  await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", "2");
+});
+
+test("a phone has the tour among the tools", async ({ visitor }) => {
+  const page = await visitor(SCREENS.phone);
+  await page.goto("./");
+  await tool(page, "Tour");
+  await expect(page).toHaveURL(/#scenario=raft\/in-both/);
+});
+
+test("the first screen has at most 80 words", async ({ visitor }) => {
   const page = await visitor({ ...SCREENS.laptop, reducedMotion: "reduce" });
   await page.goto("./");
   await expect(status(page)).toContainText("no leader yet");
+  // These parts load after the first picture.
+  for (const part of [button(page, "Write"), slider(page, "Message loss")]) await expect(part).toBeVisible();
   const shown = await page.evaluate(words);
   expect(shown.length, shown.join(" ")).toBeLessThanOrEqual(80);
+});
+
+test("with reduced motion the first screen waits, and leads to the tour and back", async ({ visitor }) => {
+  const page = await visitor({ ...SCREENS.laptop, reducedMotion: "reduce" });
+  await page.goto("./");
+  await expect(status(page)).toContainText("no leader yet");
   expect(await now(page)).toBe(0);
   await press(page, "Step");
   await expect.poll(() => now(page)).toBeGreaterThan(0);
   expect(await page.evaluate(() => [location.hash, localStorage.getItem("quorate.session")])).toEqual(["", null]);
-  await button(page, "Take the tour").click();
+  await button(page, "Tour").click();
   await expect(page).toHaveURL(/#scenario=raft\/in-both/);
   await page.goBack();
-  await expect(button(page, "Take the tour")).toBeVisible();
+  await expect(button(page, "Tour")).toBeVisible();
 });
 
 test("a shared link opens at the same moment and carries on, and so does the next visit", async ({ visitor }) => {
   const page = await visitor({ reducedMotion: "no-preference" });
   await page.goto("./#live=1&t=5000");
   await crashLeader(page);
-  await button(page, "Share").click();
-  const link = await page.getByRole("dialog").getByRole("textbox").inputValue();
+  const link = await sharedLink(page);
   const at = Math.floor(new URLSearchParams(new URL(link).hash).get("t"));
   expect(at).toBeGreaterThanOrEqual(5_000);
   const friend = await visitor({ reducedMotion: "reduce" });

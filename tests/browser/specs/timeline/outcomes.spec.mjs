@@ -81,10 +81,12 @@ for (const height of [760, 844]) {
   });
 }
 
-test("Present has both controls", { tag: "@full" }, async ({ page }) => {
-  await page.goto("./#scenario=raft/in-both&open=present");
+test("Present answers a weight with a detour, and has no controls that change the past", { tag: "@full" }, async ({ page }) => {
+  await page.goto("./#scenario=raft/in-both&t=520&open=present");
   await votesOf(page, "S1").press("ArrowRight");
-  for (const part of [table(page), strip(page), page.getByRole("slider", { name: "Crash of S1: start" })]) await expect(part).toBeInViewport();
+  await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", "2");
+  for (const part of [votesOf(page, "S1"), page.getByRole("button", { name: "Back to the lesson" })]) await expect(part).toBeInViewport();
+  for (const part of [table(page), strip(page), page.getByRole("slider", { name: "Crash of S1: start" })]) await expect(part).toHaveCount(0);
 });
 
 test("thousands of requests are a few elements", { tag: "@full" }, async ({ page }) => {
