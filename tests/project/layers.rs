@@ -55,7 +55,19 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("tell", &["model", "sim", "check", "verdict", "explain", "scenario", "diagnosis", "view", "cause"]),
     (
         "status",
-        &["model", "sim", "catalogue", "verdict", "explain", "scenario", "rounds", "view", "cause", "tell"],
+        &[
+            "model",
+            "quorum",
+            "sim",
+            "catalogue",
+            "verdict",
+            "explain",
+            "scenario",
+            "rounds",
+            "view",
+            "cause",
+            "tell",
+        ],
     ),
     ("draw", &["model", "sim", "scenario", "rounds", "view", "figure", "tell"]),
     (

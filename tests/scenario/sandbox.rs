@@ -329,7 +329,7 @@ fn mysql_needs_a_promotion() {
         play(&mut session, 500);
     }
     assert_eq!(status(&session).facts.leaders, NodeSet::only(node));
-    assert!(matches!(status(&session).suggestions[0], Suggestion::Split(_)));
+    assert!(matches!(status(&session).suggestions[..], [Suggestion::Crash(_), Suggestion::Split(_)]));
 }
 
 #[test]

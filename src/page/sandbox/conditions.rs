@@ -26,7 +26,7 @@ fn render_figure(name: Text, value: String, earlier: Option<String>, trend: Orde
         Ordering::Equal => "",
         Ordering::Less => "bad",
     };
-    let earlier = earlier.map(|value| said!(lang, "was {value}", value));
+    let earlier = earlier.map(|value| said!(lang, "(was {value})", value));
     html! { <div class={tone}><dt>{ name.get(lang) }</dt><dd><b>{ value }</b>{ " " }<small>{ earlier }</small></dd></div> }
 }
 
@@ -98,7 +98,7 @@ pub(crate) fn render_conditions(PanelProps { host, lang, .. }: &PanelProps) -> H
     let what_if = host.read(|session| session.can_apply_votes_from_start() && !session.is_presented()).then(|| {
         let onclick = perform_on_click(host, Intent::Live(LiveIntent::ApplyVotesFromStart)).reform(|event| {
             // This button is about to be removed, so the focus must move.
-            crate::platform::dom::focus_soon("go-on".to_owned());
+            crate::platform::dom::focus_soon("live-toggle".to_owned());
             event
         });
         html! { <button class="text-button" type="button" {onclick}>{ text!("What if it had been like this from the start?").get(lang) }</button> }

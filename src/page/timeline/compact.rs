@@ -30,7 +30,7 @@ const FAULT_ROWS_MAX: usize = 3;
 /// 11 px. The CSS height of `.glance` is their sum.
 const SECTION_HEIGHTS_PX: [f64; 3] = [15.0, 64.0, 53.0];
 /// The same for the sandbox, whose timeline is slimmer.
-const LIVE_SECTION_HEIGHTS_PX: [f64; 3] = [13.0, 48.0, 36.0];
+const LIVE_SECTION_HEIGHTS_PX: [f64; 3] = [13.0, 45.0, 46.0];
 /// The maximum height of a row of fault bars, at a font size of 11 px.
 const FAULT_ROW_HEIGHT_PX_MAX: f64 = 24.0;
 const ROW_LABEL_WIDTH_PX: f64 = 62.0;

@@ -10,11 +10,10 @@ use crate::host::sliced::use_time_sliced;
 use crate::host::{ActionMarkersProps, ByAddress, Host, PanelProps};
 use crate::words::{self, localize};
 use quorate::draw::round;
-use quorate::model::{Lang, NodeId, PROMOTE_TIMER_NAME, Time, said};
-use quorate::scenario::Scenario;
+use quorate::model::{Lang, NodeId, PROMOTE_TIMER_NAME, Time};
 use quorate::session::{Edit, Intent, Session};
-use quorate::sim::{ManualAction, MessageSelector, PlannedReconfiguration};
-use quorate::view::names;
+use quorate::sim::{ManualAction, MessageSelector};
+use quorate::status::describe_change;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -63,17 +62,6 @@ fn marker_label(host: &Host, hand: &ManualAction, node: NodeId, lang: Lang) -> S
         ManualAction::Propose { op, .. } => return host.apply_names(&format!("{node}: {op}")),
     };
     host.apply_names(&localize(text, lang, &[("node", &node.to_string())]))
-}
-
-/// Returns the label of a change of weights. It includes the thresholds if they are not the default ones.
-fn describe_change(scenario: &Scenario, change: &PlannedReconfiguration, lang: Lang) -> String {
-    let (weights, mut thresholds) = (names::weights(&change.rule), change.rule.thresholds());
-    if thresholds == scenario.spec().default_thresholds(change.rule.weights()) {
-        return said!(lang, "weights {weights}", weights);
-    }
-    thresholds.dedup();
-    let needed = Vec::from_iter(thresholds.iter().map(u32::to_string)).join("/");
-    said!(lang, "weights {weights}, quorum {needed}", weights, needed)
 }
 
 #[component]

@@ -54,6 +54,22 @@ pub(crate) fn current_change<'a>(
     past.max_by_key(|(since, current)| (current.is_pending, *since)).map(|(_, current)| current)
 }
 
+/// Returns a label with the weights of a change, and its thresholds if they are not the default ones. Nodes that never
+/// had a vote, such as proposers, are left out.
+#[must_use]
+pub fn describe_change(scenario: &Scenario, change: &PlannedReconfiguration, lang: Lang) -> String {
+    let voters =
+        change.rule.weights().iter().zip(&scenario.weights).filter(|(new, old)| **new > 0 || **old > 0);
+    let weights = Vec::from_iter(voters.map(|(new, _)| new.to_string())).join(" ");
+    let mut thresholds = change.rule.thresholds();
+    if thresholds == scenario.spec().default_thresholds(change.rule.weights()) {
+        return said!(lang, "weights {weights}", weights);
+    }
+    thresholds.dedup();
+    let needed = Vec::from_iter(thresholds.iter().map(u32::to_string)).join("/");
+    said!(lang, "weights {weights}, quorum {needed}", weights, needed)
+}
+
 impl StatusContext<'_> {
     pub(super) fn current_change(&self) -> Option<CurrentChange<'_>> {
         current_change(self.scenario, self.run, self.frame.at)
@@ -100,8 +116,8 @@ impl StatusContext<'_> {
         self.scenario.find_disjoint_quorums().is_none().then(|| {
             said!(
                 lang,
-                "this follows the change to weights {weights} at {ms} ms, after which quorums need not overlap",
-                weights = names::weights(&change.rule),
+                "this follows the unsafe change at {ms} ms ({change})",
+                change = describe_change(self.scenario, change, lang),
                 ms = ms(Span(change.at.0))
             )
         })

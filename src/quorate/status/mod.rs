@@ -17,7 +17,7 @@ mod suggestion;
 mod tracker;
 mod wording;
 
-pub use changes::ChangeNote;
+pub use changes::{ChangeNote, describe_change};
 pub use figures::{LiveFigures, WriteRoute};
 pub use steps::LiveStep;
 pub use suggestion::Suggestion;

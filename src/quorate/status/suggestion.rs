@@ -82,52 +82,46 @@ impl StatusContext<'_> {
         urgent.into_iter().flatten().chain(self.experiments(facts)).take(SUGGESTIONS_MAX).collect()
     }
 
-    /// Returns the experiments that are possible now. Those that the user has tried come last.
+    /// Returns the experiments that are possible now, the most instructive first.
     fn experiments(&self, facts: &StatusFacts) -> impl Iterator<Item = Suggestion> + use<> {
         let weight = |node: NodeId| self.frame.nodes[node.index()].weight;
-        let running =
-            self.running_nodes(|node| node.weight > 0 || self.scenario.weights.iter().all(|own| *own == 0));
+        let has_voters = self.scenario.weights.iter().any(|weight| *weight > 0);
+        let running = self.running_nodes(|node| node.weight > 0 || !has_voters);
+        // The heaviest nodes come first, and the leader before its equals.
         let mut voters = Vec::from_iter(running.iter());
         voters.sort_by_cached_key(|node| {
             u64::from(u8::MAX - weight(*node)) * 2 + u64::from(!facts.leaders.contains(*node))
         });
-        let target = facts.leaders.iter().next().or(voters.first().copied());
-        let has_weights = weights_matter(self.run.spec(), self.layout);
-        let is_reweighed = has_weights && voters.first().is_some_and(|heaviest| weight(*heaviest) > 1);
-        let is_partition =
-            |fault: &ImpairmentKind| matches!(fault, ImpairmentKind::CutOff(_) | ImpairmentKind::Split(_));
-        let has_split = self.past_faults().any(|fault| is_partition(&fault.kind));
-        let has_crashed = self.past_faults().any(|fault| matches!(fault.kind, ImpairmentKind::Down(_)));
+        let minority = (voters.len().saturating_sub(1) / 2).max(1);
         let at_home = facts.route.and_then(|route| {
             let nodes = self.scenario.sites[route.home].nodes.and(running);
             let crash = route.is_home_essential.then_some(Suggestion::Crash(nodes));
             route.helpful_weight.map(|weight| Suggestion::AddVotes(nodes, weight)).or(crash)
         });
-        let largest_minority = (voters.len().saturating_sub(1) / 2).max(1);
-        let can_split = voters.len() > 1 && !facts.faults.iter().any(is_partition);
-        // During a partition, more votes for the excluded side show what a change of weights can break.
-        let favoured = facts.sides.map_or(target, |sides| sides.excluded.and(running).iter().next());
-        let favoured = favoured.filter(|_| has_weights && !is_reweighed && voters.len() > 2);
-        let mut all = [
-            (at_home, false),
-            // A partition best demonstrates the effect of changed weights.
-            (
-                target.map(|node| Suggestion::Crash(NodeSet::only(node))),
-                has_crashed || is_reweighed || facts.sides.is_some(),
-            ),
-            (
-                can_split.then(|| Suggestion::Split(voters.iter().copied().take(largest_minority).collect())),
-                has_split,
-            ),
-            (
-                favoured.map(|node| {
-                    Suggestion::AddVotes(NodeSet::only(node), (voters.len() - largest_minority) as u8)
-                }),
-                false,
-            ),
-        ];
-        all.sort_by_cached_key(|(_, is_tried)| u64::from(*is_tried));
-        all.into_iter().filter_map(|(suggestion, _)| suggestion)
+        // Once one side of a partition has acknowledged writes, more votes for the other show what a change can break.
+        let has_equal_votes =
+            weights_matter(self.run.spec(), self.layout) && voters.iter().all(|node| weight(*node) == 1);
+        let sides = facts.sides.filter(|_| facts.state == ServiceState::Serving && has_equal_votes);
+        let outvote = sides.and_then(|sides| {
+            let excluded = sides.excluded.and(running);
+            let weight = (self.run.rule().voters().len() + 2).checked_sub(2 * excluded.len())?;
+            Some(Suggestion::AddVotes(NodeSet::only(excluded.iter().next()?), weight as u8))
+        });
+        let crash = facts
+            .leaders
+            .iter()
+            .chain(voters.iter().copied())
+            .next()
+            .map(NodeSet::only)
+            .map(Suggestion::Crash);
+        let is_split = facts
+            .faults
+            .iter()
+            .any(|fault| matches!(fault, ImpairmentKind::CutOff(_) | ImpairmentKind::Split(_)));
+        let split = (voters.len() > 1 && !is_split)
+            .then(|| Suggestion::Split(voters.into_iter().take(minority).collect()));
+        let has_crash = matches!(at_home, Some(Suggestion::Crash(_)));
+        [outvote, at_home, crash.filter(|_| !has_crash), split].into_iter().flatten()
     }
 
     /// Suggests the next step if failover is manual: promote the replica with the longest log, and then make the

@@ -5,7 +5,7 @@ use crate::catalogue::Problem;
 use crate::explain::{self, RunFact, listed_with_and, ms, sentence};
 use crate::model::{Lang, NodeSet, OutageCause, Rule, Span, Text, said};
 use crate::scenario::{LocalizedText, NetworkCondition, Scenario};
-use crate::sim::Health;
+use crate::sim::NodeFrame;
 use crate::verdict::{ImpairmentKind, RequestSummary, RunResult};
 use crate::view;
 
@@ -197,7 +197,7 @@ impl StatusContext<'_> {
             }
             ServiceState::Outage(cause) => {
                 // One count of votes would not say which of the two rules it is about.
-                let cause = if self.awaits_joint_quorum(facts) {
+                let cause = if self.leader_awaiting_joint_quorum(facts).is_some() {
                     said!(lang, "there is no quorum")
                 } else {
                     explain::cause(cause, lang)
@@ -236,11 +236,20 @@ impl StatusContext<'_> {
             lang,
         ));
         clauses.extend(facts.route.and_then(|route| self.describe_cost(route, lang)));
-        if self.awaits_joint_quorum(facts) {
+        if let Some((node, old, new)) = self.leader_awaiting_joint_quorum(facts) {
+            let reached = self.running_nodes(|other| {
+                !node.unreachable.contains(other.id) && !other.unreachable.contains(node.id)
+            });
             clauses.push(said!(
                 lang,
-                "while the weights change, writes need a quorum under both the old and the new ones"
+                "{node} needs a quorum of both the old and the new votes, and reaches {old} of {old_total} and {new} of {new_total}",
+                node = node.id,
+                old = old.weight(reached),
+                old_total = old.total(),
+                new = new.weight(reached),
+                new_total = new.total()
             ));
+            clauses.extend(facts.violation.is_none().then(|| RunFact::Lost(Vec::new()).clause(lang)));
             return clauses.into_iter().map(|clause| sentence(clause, lang)).collect();
         }
         let stale = [
@@ -255,7 +264,11 @@ impl StatusContext<'_> {
             promotion => promotion.map(|_| said!(lang, "there is no automatic failover")),
         });
         clauses.extend((!facts.in_doubt.is_empty()).then(|| RunFact::InDoubt(facts.in_doubt).clause(lang)));
-        clauses.extend(facts.failed_round.as_ref().map(|round| round.get(lang).to_owned()));
+        let failed_round = facts.failed_round.as_ref().filter(|_| facts.stale_leaders.is_empty());
+        clauses.extend(failed_round.map(|round| match facts.network_cause {
+            Some(_) => said!(lang, "for example, {round}", round = round.get(lang)),
+            None => round.get(lang).to_owned(),
+        }));
         clauses.extend(self.describe_losing_proposal(facts, lang).filter(|_| facts.violation.is_none()));
         clauses.extend(facts.new_round_blocker.map(|lack| explain::cause(lack, lang)));
         clauses.into_iter().map(|clause| sentence(clause, lang)).collect()
@@ -276,13 +289,17 @@ impl StatusContext<'_> {
         [headline, detail.join(lang.marks().space)]
     }
 
-    fn awaits_joint_quorum(&self, facts: &StatusFacts) -> bool {
-        matches!(facts.state, ServiceState::Outage(OutageCause::NoQuorum(_)))
-            && self
-                .frame
-                .nodes
-                .iter()
-                .any(|node| node.health == Health::Up && node.rule.as_ref().and_then(Rule::next).is_some())
+    /// Returns the newest leader with its old and new quorum rule, if it has no quorum in the middle of a change.
+    fn leader_awaiting_joint_quorum(&self, facts: &StatusFacts) -> Option<(&NodeFrame, &Rule, &Rule)> {
+        let leaders = self.frame.nodes.iter().filter(|node| facts.stale_leaders.contains(node.id));
+        let leader = leaders.max_by_key(|node| node.epoch)?;
+        // Loss makes no node unreachable, so the votes would not add up to the outage.
+        let is_lossy = facts.faults.iter().any(|fault| matches!(fault, ImpairmentKind::Lossy(_)));
+        let rule = leader
+            .rule
+            .as_ref()
+            .filter(|_| matches!(facts.state, ServiceState::Outage(OutageCause::NoQuorum(_))) && !is_lossy)?;
+        Some((leader, rule, rule.next()?))
     }
 
     /// Names the acknowledged writes that a violation has lost, if there are any.

@@ -170,7 +170,7 @@ fn multi_paxos_loses_writes_to_a_change_during_a_partition_and_raft_waits() {
     let mut session = outvote_during_partition("multi-paxos");
     assert!(!session.playback().playing);
     assert!(text(&session).contains("acknowledged writes are lost"), "{}", text(&session));
-    assert!(text(&session).contains("This follows the change to weights 3 1 1 1 1 at"), "{}", text(&session));
+    assert!(text(&session).contains("ms (weights 3 1 1 1 1)."), "{}", text(&session));
     assert!(note(&session).contains("the new quorum (S1 and S2) do not overlap"), "{}", note(&session));
     perform(&mut session, LiveIntent::SwitchProtocol(find("raft").expect("a protocol")));
     assert_eq!(session.scenario().changes[0].by, ReconfigurationMethod::Log);
@@ -178,6 +178,11 @@ fn multi_paxos_loses_writes_to_a_change_during_a_partition_and_raft_waits() {
     play(&mut session, 2_000);
     assert!(session.playback().playing && session.run().violations().is_empty());
     assert_eq!(note(&session), "The change is waiting for a quorum.");
+    assert!(
+        text(&session).contains("reaches 3 of 5 and 3 of 7. No acknowledged write is lost."),
+        "{}",
+        text(&session)
+    );
     assert_eq!(status(&session).suggestions, [Suggestion::Heal, Suggestion::UndoChange(0)]);
     act(&mut session, Edit::RemoveChange(0));
     assert_eq!((status(&session).facts.state, weights(&session)), (ServiceState::Serving, vec![1; 5]));
@@ -188,11 +193,7 @@ fn every_violation_after_an_unsafe_change_was_warned_of_and_names_it() {
     for protocol in ["zab", "dynamic-voting"] {
         let session = outvote_during_partition(protocol);
         assert!(status(&session).change_note.as_ref().is_some_and(|note| note.is_warning), "{protocol}");
-        assert!(
-            text(&session).contains("This follows the change to weights 3 1 1 1 1 at"),
-            "{}",
-            text(&session)
-        );
+        assert!(text(&session).contains("ms (weights 3 1 1 1 1)."), "{}", text(&session));
     }
 }
 
@@ -333,7 +334,7 @@ fn a_session_that_allows_only_weights_changes_them_live() {
     weigh(&mut session, 0, 2);
     assert_eq!(
         (session.take_rejected_field(), session.scenario().changes[1].rule.thresholds()),
-        (None, vec![3, 3])
+        (None, vec![4, 4])
     );
     perform(&mut session, LiveIntent::ChangeVotes(vec![(Parameter::Threshold(None), 4)], None));
     assert_eq!(session.take_rejected_field(), Some("thresholds"));

@@ -167,7 +167,7 @@ fn the_steps_follow_a_read_at_a_cut_off_leader_to_its_reply() {
 #[test]
 fn a_weight_starts_a_detour_and_the_client_can_still_be_told_to_write() {
     let mut session = lecture();
-    weigh(&mut session, 0, 3);
+    (2..=3).for_each(|weight| weigh(&mut session, 0, weight));
     assert!(session.interrupted_lesson().is_some());
     assert_eq!(caption(&session), "A client asks S4 to change the weights. | ");
     captions_until(&mut session, "completes the change");

@@ -41,6 +41,8 @@ pub(super) struct VotesBarView<'a> {
     pub(super) covers_whole_cluster: bool,
     /// The node whose weight the user is currently adjusting.
     pub(super) focused_node: Option<NodeId>,
+    /// The leader of a live run. The gauge prefers its votes to those of a hopeless election behind a partition.
+    pub(super) leader: Option<NodeId>,
     pub(super) gestures: &'a Rc<GestureIdTracker>,
 }
 
@@ -142,10 +144,18 @@ impl VotesBarView<'_> {
             rect.with("width", css_percent(vote * f64::from(votes)))
                 .with("height", css_em(GAUGE_AND_GAP_HEIGHTS_EM.0))
         };
+        let is_leaders_side = |members: NodeSet| {
+            let side = self
+                .tally
+                .partition_sides
+                .iter()
+                .find(|side| self.leader.is_some_and(|leader| side.contains(leader)));
+            side.is_none_or(|side| members.minus(*side).is_empty())
+        };
         let counted =
-            self.tally.quorums.last().map(|(members, hue)| {
-                rect(format!("votes-fill hue-{hue}"), self.quorum_rule.weight(*members).0)
-            });
+            self.tally.quorums.iter().rfind(|(members, _)| is_leaders_side(*members)).map(
+                |(members, hue)| rect(format!("votes-fill hue-{hue}"), self.quorum_rule.weight(*members).0),
+            );
         let track = rect("votes-box".into(), self.quorum_rule.total().0);
         render_memoised(Shape::group("votes-gauge", [track].into_iter().chain(counted).collect()))
     }

@@ -57,8 +57,8 @@ pub(super) fn describe_guarantees(host: &Host, scenario: &Scenario, lang: Lang) 
     if forker.is_some() {
         return summary("bad", true, named(words::FORKS_ALONE, forker));
     }
-    // The rest is about a cluster without faults. A live run has a figure for its present state instead.
-    if host.read(Session::is_live) {
+    // The rest is about a cluster without faults. It would mislead where faults are added live.
+    if host.read(Session::are_actions_live) {
         return summary("", false, String::new());
     }
     let phases: Vec<usize> = (0..spec.phases.len()).collect();

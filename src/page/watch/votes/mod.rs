@@ -66,7 +66,7 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
     let edited = ByAddress(host.read(|session| Rc::clone(session.scenario_at_last_edit())));
     let gestures = use_memo((), |()| GestureIdTracker::new(host));
     let known = use_memo(
-        (edited, scenario.votes(), host.read(|session| (session.focus(), session.is_live())), lang),
+        (edited, scenario.votes(), host.read(|session| (session.focus(), session.are_actions_live())), lang),
         |_| (scenario.rules(), guarantees::describe_guarantees(host, &scenario, lang)),
     );
     // Once the threshold markers are separate, they stay separate even if their values become equal.
@@ -102,6 +102,11 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
         Some(Parameter::Weight(node)) => Some(node),
         Some(_) | None => None,
     };
+    let leader = host.read(|session| {
+        let leaders = session.frame().nodes.iter().filter(|node| node.leads);
+        let working = session.status().and_then(|status| status.facts.leaders.iter().next());
+        working.or(leaders.max_by_key(|node| node.epoch).map(|node| node.id)).filter(|_| is_live)
+    });
     let rules = known.0.iter().filter(|_| has_bar);
     let bars: Vec<VotesBarView> = rules
         .zip(0..)
@@ -116,6 +121,7 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
             has_per_phase_thresholds: is_split.get() || has_goal,
             covers_whole_cluster: known.0.len() == 1,
             focused_node,
+            leader,
             gestures: &gestures,
         })
         .collect();
@@ -132,9 +138,13 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
     let hidden =
         !is_sandbox && !has_bar && scenario.quorums.is_none() && scenario.key_setting_ids().next().is_none();
     // Show the summary regardless of the weights, because the buttons would move if it appeared and disappeared.
-    let has_outlook =
-        deciding.is_none() || known.1.has_verdict() || has_bar && !scenario.thresholds.is_empty();
+    let has_outlook = deciding.is_none()
+        || host.are_votes_live()
+        || known.1.has_verdict()
+        || has_bar && !scenario.thresholds.is_empty();
     let has_conditions = is_sandbox && host.read(|session| session.what_changed().is_none());
+    // A comparison needs the room, and any live action would end it.
+    let hidden = hidden || is_sandbox && !has_conditions && host.are_votes_live() && deciding.is_none();
     let has_head = has_bar || deciding.is_some();
     html! {
         <section {hidden} class={classes!("votes", is_asked.then_some("asked"))} aria-label={title.get(lang)}>

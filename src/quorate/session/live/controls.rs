@@ -1,6 +1,6 @@
 //! The live actions of the controls beside the diagram: changes of weights, network conditions and writes.
 
-use crate::model::{Key, NodeId, Rule, Span, Value};
+use crate::model::{Key, NodeId, Rule, Span, Time, Value};
 use crate::scenario::{CHANGES_MAX, FAULTS_MAX, NetworkCondition, Parameter, Scenario};
 use crate::session::changes::EditScope;
 use crate::session::reconcile::apply_and_reconcile;
@@ -58,24 +58,22 @@ impl Session {
             self.rejected_field = Some(field);
             return;
         }
-        let (shown, follows) = (self.scenario_for_votes(), self.thresholds_follow_weights());
+        let shown = self.scenario_for_votes();
         let mut wanted = Scenario::clone(&shown);
         if values.is_empty() {
             wanted.reset_thresholds();
         }
         for (parameter, value) in values {
-            let value = parameter.clamp(&wanted, *value);
-            match (*parameter, follows) {
-                (Parameter::Weight(node), false) => _ = wanted.set_weight(node, value as u8),
-                _ => wanted = parameter.with(&wanted, value).unwrap_or(wanted),
-            }
+            wanted = parameter.with(&wanted, parameter.clamp(&wanted, *value)).unwrap_or(wanted);
         }
         let (rule, now) = (wanted.votes(), self.playback.target_time);
         if rule == shown.votes() {
             return;
         }
         let (trace, sends) = (self.run().trace(), RecordFilter::of(&[RecordKind::Send]));
+        // A majority follows the weights even if an embed locks the starting thresholds, but only in a change.
         if self.changed_votes().is_none()
+            && self.may_edit("thresholds")
             && trace.first(0..trace.after(now), &sends, &mut |_, _| true).is_none()
         {
             self.try_edit_with(EditScope::FromPlayhead, gesture, |before, _| {
@@ -96,7 +94,7 @@ impl Session {
             (changes.len() <= CHANGES_MAX).then(|| Scenario { changes, ..before.clone() })
         });
         if is_made && amended.is_some() {
-            self.when_computed(Self::seek_to_skipped_violation);
+            self.when_computed(move |session| session.seek_after_amendment(now));
         }
     }
 
@@ -118,15 +116,12 @@ impl Session {
         Span((span.0 as f64 * (self.playback.ratio / Speed::LIVE_RATIO).max(1.0)) as u64)
     }
 
-    /// Goes back to the first violation if an amended change has caused it before the playhead, so that the run pauses
-    /// there.
-    fn seek_to_skipped_violation(&mut self) {
-        let first = self.run().violations().first().map(|violation| violation.at);
-        if let Some(at) = first.filter(|at| *at <= self.frame().at)
-            && self.status().is_some_and(|status| status.facts.violation.is_none())
-        {
-            self.seek(at);
-        }
+    /// Puts the playhead back to `now`, because nothing new has happened there. If the amended change has caused a
+    /// violation before then, the playhead goes to that instead, so that the run pauses.
+    fn seek_after_amendment(&mut self, now: Time) {
+        let is_new = self.status().is_some_and(|status| status.facts.violation.is_none());
+        let violated = self.run().violations().first().filter(|_| is_new).map(|violation| violation.at);
+        self.seek(violated.map_or(now, |at| at.min(now)));
     }
 
     /// Returns whether the votes at the playhead differ from those at the start, and may be moved there.

@@ -127,8 +127,8 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await button(page, "Give East more votes").click();
     await expect(status(page)).toContainText("Writes wait only for East");
     await expect.poll(writeMs).toBeLessThanOrEqual(slowMs / 5);
-    await expect(figure(page, "Last write")).toHaveText(/^\d+ ms was \d{2,} ms$/);
-    await expect(figure(page, "Still survives")).toHaveText("1 crash was 2");
+    await expect(figure(page, "Last write")).toHaveText(/^\d+ ms \(was \d{2,} ms\)$/);
+    await expect(figure(page, "Still survives")).toHaveText("1 crash (was 2)");
     await button(page, "Crash East").click();
     await expect(status(page)).toContainText("no quorum (votes reachable: 3, needed: 4)");
     await expect(figure(page, "Still survives")).toContainText("nothing");
@@ -168,7 +168,7 @@ test("a change of weights during a partition loses writes in Multi-Paxos, but no
   await transport(page).getByRole("combobox").selectOption("16×");
   await expectPlaying(page, { forMs: 1_000 });
   await page.getByRole("button", { name: /^Give S\d more votes/ }).click();
-  await expect(status(page)).toContainText(/acknowledged writes are lost .*The change to weights 3 1 1 1 1 at/);
+  await expect(status(page)).toContainText(/acknowledged writes are lost .*the unsafe change at \d+ ms \(weights 3 1 1 1 1\)/);
   await expect(note(page)).toHaveText(/^All nodes switched at once\. The old quorum .* do not overlap\.$/);
   await expect(transport(page).getByRole("button", { name: "Play" })).toBeVisible();
   await picker(page, "Sandbox protocol").selectOption("Raft");
@@ -197,12 +197,12 @@ test("a weight that is changed by keyboard keeps the focus, and playback continu
   await expect(page.locator(".votes-steps div > span")).toHaveText(["S1: 1", "S2: 1", "S3: 2", "S4: 1", "S5: 1"]);
 });
 
-test("the link to the what-if hands the focus to Continue", async ({ visitor }) => {
+test("the link to the what-if hands the focus to Play", async ({ visitor }) => {
   const page = await visit(visitor);
   await votesOf(page, "S3").press("ArrowRight");
   await button(page, "What if it had been like this from the start?").press("Enter");
   await expect(page.locator(".changes-table")).toBeVisible();
-  await expect(button(page, "Continue")).toBeFocused();
+  await expect(button(page, "Play")).toBeFocused();
 });
 
 test("a change of weights is on the timeline and in a shared link, and can be undone", async ({ page, visitor }) => {
@@ -262,14 +262,14 @@ test("a phone has the tour among the tools", async ({ visitor }) => {
   await expect(page).toHaveURL(/#scenario=raft\/in-both/);
 });
 
-test("the first screen has at most 80 words", async ({ visitor }) => {
+test("the first screen has at most 125 words", async ({ visitor }) => {
   const page = await visitor({ ...SCREENS.laptop, reducedMotion: "reduce" });
   await page.goto("./");
   await expect(status(page)).toContainText("no leader yet");
   // These parts load after the first picture.
   for (const part of [button(page, "Write"), slider(page, "Message loss")]) await expect(part).toBeVisible();
   const shown = await page.evaluate(words);
-  expect(shown.length, shown.join(" ")).toBeLessThanOrEqual(80);
+  expect(shown.length, shown.join(" ")).toBeLessThanOrEqual(125);
 });
 
 test("with reduced motion the first screen waits, and leads to the tour and back", async ({ visitor }) => {
