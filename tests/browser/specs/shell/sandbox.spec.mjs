@@ -87,7 +87,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await button(page, "Split the network").click();
     await expect(status(page)).toContainText("still believes that it leads");
     await button(page, "Heal the network").click();
-    await page.getByRole("button", { name: /^Give S\d more votes/ }).click();
+    await button(page, "Add a vote to S1").click();
     await expect(note(page)).toHaveText("The change is committed in the log.");
     await expect(page.locator(".changes-table")).toHaveCount(0);
     await button(page, "What if it had been like this from the start?").click();
@@ -175,7 +175,7 @@ test("a change of weights during a partition loses writes in Multi-Paxos, but no
   await expect(page).toHaveTitle(/^Raft sandbox/);
   await expect(note(page)).toHaveText("The change is waiting for a quorum.");
   await expectPlaying(page, { stops: 1, forMs: 1_000 });
-  await expect(status(page)).not.toContainText(/lost|violated/);
+  await expect(status(page)).toContainText("No acknowledged write is lost.");
 });
 
 test("Write sends the existing client's next letter", async ({ page }) => {

@@ -22,7 +22,7 @@ test("a lecturer splits the network with one swipe, and heals it with a tap", as
   await page.mouse.move((x + other) / 2, bottom, { steps: 4 });
   await page.mouse.up();
   await traceAfter(page, before);
-  await expect(page.getByRole("slider", { name: /S2 and S3.*: start$/ })).toBeVisible();
+  await expect(page.locator(".glance").getByRole("img", { name: /^Partition.*S2 and S3/ })).toBeVisible();
   await expect(page.locator(".sc-side")).toHaveCount(2);
   await wall(page).click();
   await expect(page.locator(".sc-side")).toHaveCount(0);
