@@ -245,10 +245,10 @@ impl Client {
         node: NodeId,
         now: Time,
     ) -> OutstandingRequest {
-        let op = match self.next_op(seed, true) {
-            Op::Write { value, .. } => Op::Write { key, value },
-            other => other,
-        };
+        let mut op = self.next_op(seed, true);
+        if let Op::Write { key: own, .. } = &mut op {
+            *own = key;
+        }
         self.extra_writes.push(self.issued_count + 1);
         self.start_request(op, node, now)
     }

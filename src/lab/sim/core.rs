@@ -301,11 +301,10 @@ impl SimCore {
     /// Sends a request that the user made. The last client exists only for these requests.
     pub(super) fn send_manual_request(&mut self, op: Op, node: NodeId, recorder: Option<&mut Recorder>) {
         let (manual_client, seed, now) = (self.clients.len() - 1, self.plan.seed, self.now);
-        let (client, pending) = match op {
-            Op::Write { key, value: Value::NEXT } => {
-                (0, self.clients[0].issue_extra_write(seed, key, node, now))
-            }
-            _ => (manual_client, self.clients[manual_client].start_request(op, node, now)),
+        let (client, pending) = if let Op::Write { key, value: Value::NEXT } = op {
+            (0, self.clients[0].issue_extra_write(seed, key, node, now))
+        } else {
+            (manual_client, self.clients[manual_client].start_request(op, node, now))
         };
         self.send_request(client as u16, pending, recorder);
     }

@@ -62,10 +62,12 @@ impl Host {
     /// Returns a parameter's value in the focused run, including edits that are waiting for the editing code to load.
     pub(crate) fn parameter_value(&self, parameter: Parameter) -> Option<u64> {
         let waiting = self.inner.deferred_edits.borrow().iter().rev().find_map(|intent| {
-            let (own, value) = match intent {
-                Intent::Set { parameter, value, .. } => (*parameter, *value),
-                Intent::Live(LiveIntent::ChangeVotes(values, _)) => *values.first()?,
-                _ => return None,
+            let (own, value) = if let Intent::Set { parameter, value, .. } = intent {
+                (*parameter, *value)
+            } else if let Intent::Live(LiveIntent::ChangeVotes(values, _)) = intent {
+                *values.first()?
+            } else {
+                return None;
             };
             (own == parameter).then_some(value)
         });

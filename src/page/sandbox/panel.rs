@@ -10,6 +10,9 @@ use quorate::session::{Action, Intent, Session};
 use quorate::status::introduction;
 use yew::prelude::*;
 
+/// Longer headlines use a smaller font, so that the sentences below them stay in view.
+const LONG_HEADLINE_BYTES: usize = 70;
+
 struct StatusPanelContents {
     headline: String,
     detail: String,
@@ -66,7 +69,7 @@ pub(crate) fn render_panel(props: &PanelProps) -> Html {
     let tied = |text: &str| host.read(|session| render_linked_caption(text, session.focused(), lang));
     html! {
         <>
-            <div class={classes!("say-words", is_alarming.then_some("broken"), is_pending.map_or("status", |_| "answer"))}>
+            <div class={classes!("say-words", is_alarming.then_some("broken"), (headline.len() > LONG_HEADLINE_BYTES).then_some("long"), is_pending.map_or("status", |_| "answer"))}>
                 <div role="status" aria-live="polite" aria-atomic="true" aria-busy={is_pending.unwrap_or(false).to_string()}>
                     <h2>{ tied(&with_non_breaking_spaces(&headline)) }</h2>
                     if is_pending.is_none() { <p>{ tied(&detail) }</p> }

@@ -52,6 +52,15 @@ fn label(suggestion: Suggestion, session: &Session, lang: Lang) -> Option<String
         Suggestion::Propose(_) => ("by_hand", none, text!("Propose another value")),
         Suggestion::AddVotes(..) if !session.are_votes_live() => return None,
         Suggestion::AddVotes(nodes, _) => ("weights", nodes, text!("Give {node} more votes")),
+        Suggestion::UndoChange(index)
+            if session
+                .scenario()
+                .changes
+                .get(index)
+                .is_none_or(|change| session.is_locked_change(change)) =>
+        {
+            return None;
+        }
         Suggestion::UndoChange(_) => ("changes", none, text!("Undo the change")),
         Suggestion::StartAgain => return Some(START_AGAIN.get(lang).to_owned()),
     };

@@ -81,6 +81,7 @@ super::words! {
     SANDBOX_KEYWORDS: "sandbox blank empty live playground free play new scratch experiment";
     START_AGAIN: "Start again";
     NO_LONGER_LIVE: "A lesson needs a run that ends, so this run now has a fixed duration.";
+    CHANGE_NEEDS_BOTH: "The change needs a quorum of both the old and the new votes.";
     CLUSTER_RESTORED: "Your cluster from last time was restored. “Start again” resets it.";
     RUN_FULL: "This run has reached its size limit. Start again to keep playing.";
     EMBED_LIVE_FIGURE: "A figure cannot be live. Remove either `vary` or `live`.";

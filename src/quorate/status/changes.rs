@@ -26,6 +26,8 @@ pub struct ChangeNote {
     pub text: LocalizedText,
     /// Whether the change is unsafe, has not taken effect, or is the last one possible.
     pub is_warning: bool,
+    /// Whether the cluster has not completed the change yet.
+    pub is_pending: bool,
 }
 
 /// Returns the last change up to `at` that is still pending, or else the one that took effect last. That need not be the
@@ -73,6 +75,11 @@ pub fn describe_change(scenario: &Scenario, change: &PlannedReconfiguration, lan
 impl StatusContext<'_> {
     pub(super) fn current_change(&self) -> Option<CurrentChange<'_>> {
         current_change(self.scenario, self.run, self.frame.at)
+    }
+
+    /// Returns whether no further change is possible. Those after the playhead do not count, because it would replace them.
+    pub(super) fn has_reached_change_limit(&self) -> bool {
+        self.scenario.changes.iter().filter(|change| change.at <= self.frame.at).count() >= CHANGES_MAX
     }
 
     /// Describes two quorums that would have to overlap but need not, if a change allows any. A change by hand is compared
@@ -133,7 +140,7 @@ impl StatusContext<'_> {
         let (latest, change) = past.max_by_key(|(_, change)| change.at)?;
         let current = self.current_change();
         let (progress, is_late) = match (current.map(|current| current.is_pending), state) {
-            _ if self.scenario.changes.len() >= CHANGES_MAX => {
+            _ if self.has_reached_change_limit() => {
                 (text!("this run has no room for more changes, so start again"), true)
             }
             _ if change.by == ReconfigurationMethod::Hand => (text!("all nodes switched at once"), false),
@@ -151,6 +158,10 @@ impl StatusContext<'_> {
             let clauses = [progress.get(lang)].into_iter().chain(risk.map(|risk| risk.get(lang)));
             Vec::from_iter(clauses.map(|clause| sentence(clause.to_owned(), lang))).join(lang.marks().space)
         });
-        Some(ChangeNote { text, is_warning: is_late || risk.is_some() })
+        Some(ChangeNote {
+            text,
+            is_warning: is_late || risk.is_some(),
+            is_pending: current.is_some_and(|current| current.is_pending),
+        })
     }
 }

@@ -5,7 +5,8 @@ use crate::catalogue::Problem;
 use crate::model::{NodeId, NodeSet, OutageCause, Span, Time};
 use crate::sim::{Health, NodeFrame, RecordFilter, RecordKind, TimedOutAttempt};
 use crate::verdict::{
-    Connectivity, Impairment, ImpairmentKind, OutagePhase, RequestStatus, RolePeriod, RunResult,
+    Connectivity, Impairment, ImpairmentKind, OutagePhase, RequestStatus, RequestSummary, RolePeriod,
+    RunResult,
 };
 
 /// A successful request that is older than this no longer shows that the cluster is serving.
@@ -18,9 +19,12 @@ const CONSECUTIVE_FAILURES_MIN: usize = 2;
 /// The number 0.01 in the fixed-point format of averaging nodes.
 const HUNDREDTH: f64 = (crate::model::Mass::UNIT / 100) as f64;
 
-/// How long a slow or lossy network must have served no write before it is blamed for the lack of a leader. A few
-/// elections also fail by chance.
+/// How long elections must have gone on before a slow or lossy network is blamed. A few also fail by chance.
 const LEADERLESS_TIME_MIN: Span = Span::ms(600);
+
+const fn is_network_condition(fault: &Impairment) -> bool {
+    matches!(fault.kind, ImpairmentKind::Slow(_) | ImpairmentKind::Lossy(_))
+}
 
 impl StatusContext<'_> {
     fn has_led(&self) -> bool {
@@ -118,22 +122,21 @@ impl StatusContext<'_> {
     }
 
     fn is_network_impaired_at(&self, at: Time) -> bool {
-        let mut active = self.past_faults().filter(|fault| fault.overlaps(at, at));
-        active.any(|fault| matches!(fault.kind, ImpairmentKind::Slow(_) | ImpairmentKind::Lossy(_)))
+        self.past_faults().any(|fault| is_network_condition(fault) && fault.overlaps(at, at))
     }
 
-    /// Returns whether links were already slow or lossy a while ago, and nothing else has gone wrong or succeeded since.
+    /// Returns whether the nodes have been trying to elect a leader over slow or lossy links for a while, without a
+    /// successful write or another fault in between.
     fn has_network_failed_for_long(&self) -> bool {
         let Some(since) = self.frame.at.0.checked_sub(LEADERLESS_TIME_MIN.0).map(Time) else { return false };
-        let is_recent = |at: Time| since < at && at <= self.frame.at;
-        let is_condition =
-            |fault: &&Impairment| matches!(fault.kind, ImpairmentKind::Slow(_) | ImpairmentKind::Lossy(_));
-        let mut others = self.past_faults().filter(|fault| !is_condition(fault));
-        // If failover or timeouts are manual, there may have been no election at all.
-        !(self.layout.has_external_promotion || self.scenario.timers_by_hand)
+        let others = self.past_faults().filter(|fault| !is_network_condition(fault));
+        let faults = others.flat_map(|fault| [Some(fault.from), fault.until]);
+        let events = faults.chain(self.summary.requests.iter().map(RequestSummary::succeeded_at)).flatten();
+        let last = events.filter(|at| *at <= self.frame.at).max().unwrap_or_default();
+        let (trace, role_changes) = (self.run.trace(), RecordFilter::of(&[RecordKind::Role]));
+        last < since
             && self.is_network_impaired_at(since)
-            && !others.any(|fault| is_recent(fault.from) || fault.until.is_some_and(is_recent))
-            && !self.summary.requests.iter().any(|request| request.succeeded_at().is_some_and(is_recent))
+            && trace.last(trace.after(last)..trace.after(since), &role_changes, &mut |_, _| true).is_some()
     }
 
     /// Returns the delay or loss that a fault currently adds to the links that writes need.

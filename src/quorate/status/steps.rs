@@ -72,20 +72,23 @@ pub(crate) fn steps_in_range(run: &dyn SimulatedRun, events: RangeInclusive<u32>
 fn user_request(run: &dyn SimulatedRun, event: u32) -> Option<(&Record, Command)> {
     let (plan, history) = (run.plan(), run.history());
     run.trace().event(event).iter().find_map(|record| {
-        let (request, is_retry) = match record.detail() {
-            RecordDetail::Call { command, attempt } => (command.request, attempt > 1),
-            RecordDetail::Return { outcome: Outcome::Redirect(_), .. } => return None,
-            RecordDetail::Return { request, .. } => (request, false),
-            _ => return None,
+        let (request, is_retry) = if let RecordDetail::Call { command, attempt } = record.detail() {
+            (command.request, attempt > 1)
+        } else if let RecordDetail::Return { request, outcome, .. } = record.detail()
+            && !matches!(outcome, Outcome::Redirect(_))
+        {
+            (request, false)
+        } else {
+            return None;
         };
         let Operation { command, called, .. } =
             history.operations()[history.operation_index(request)? as usize];
-        let is_users = match command.op {
-            Op::Reweigh { .. } => !is_retry,
-            _ => plan
-                .interventions
-                .iter()
-                .any(|action| matches!(action, ManualAction::Propose { at, .. } if *at == called)),
+        let is_manual =
+            |action: &ManualAction| matches!(action, ManualAction::Propose { at, .. } if *at == called);
+        let is_users = if let Op::Reweigh { .. } = command.op {
+            !is_retry
+        } else {
+            plan.interventions.iter().any(is_manual)
         };
         is_users.then_some((record, command))
     })

@@ -2,8 +2,7 @@
 
 use super::{ServiceState, StatusContext, StatusFacts};
 use crate::catalogue::Problem;
-use crate::model::{FOLLOW_TIMER_NAME, NodeId, NodeSet, PROMOTE_TIMER_NAME};
-use crate::scenario::CHANGES_MAX;
+use crate::model::{FOLLOW_TIMER_NAME, NodeId, NodeSet, OutageCause, PROMOTE_TIMER_NAME};
 use crate::verdict::ImpairmentKind;
 use crate::view::weights_matter;
 
@@ -62,11 +61,11 @@ impl StatusContext<'_> {
         let is_chosen = matches!(facts.state, ServiceState::Chosen(_))
             && facts.new_round_blocker.is_none()
             && self.scenario.entry.about.solves == [Problem::Value];
-        let is_over =
-            matches!(facts.state, ServiceState::Violated(_)) || self.scenario.changes.len() >= CHANGES_MAX;
+        let is_over = matches!(facts.state, ServiceState::Violated(_)) || self.has_reached_change_limit();
         let is_averaged = matches!(facts.state, ServiceState::Averaging(Some(_)));
-        let blocking_change =
-            self.current_change().filter(|current| current.is_pending && facts.state.is_blocked());
+        let blocking_change = self.current_change().filter(|current| {
+            current.is_pending && matches!(facts.state, ServiceState::Outage(OutageCause::NoQuorum(_)))
+        });
         let running = self.running_nodes(|_| true);
         let lost_sites =
             self.scenario.sites.iter().map(|site| site.nodes).filter(|nodes| nodes.and(running).is_empty());
@@ -79,7 +78,12 @@ impl StatusContext<'_> {
             blocking_change.map(|current| Suggestion::UndoChange(current.index)),
             (is_averaged && !is_over).then_some(Suggestion::StartAgain),
         ];
-        urgent.into_iter().flatten().chain(self.experiments(facts)).take(SUGGESTIONS_MAX).collect()
+        urgent
+            .into_iter()
+            .flatten()
+            .chain(self.experiments(facts).filter(|_| !is_over))
+            .take(SUGGESTIONS_MAX)
+            .collect()
     }
 
     /// Returns the experiments that are possible now, the most instructive first.
@@ -104,7 +108,9 @@ impl StatusContext<'_> {
         let sides = facts.sides.filter(|_| facts.state == ServiceState::Serving && has_equal_votes);
         let outvote = sides.and_then(|sides| {
             let excluded = sides.excluded.and(running);
-            let weight = (self.run.rule().voters().len() + 2).checked_sub(2 * excluded.len())?;
+            let weight = (self.run.rule().voters().len() + 2)
+                .checked_sub(2 * excluded.len())
+                .filter(|weight| *weight > 1)?;
             Some(Suggestion::AddVotes(NodeSet::only(excluded.iter().next()?), weight as u8))
         });
         let crash = facts

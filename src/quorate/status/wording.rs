@@ -160,11 +160,9 @@ impl StatusContext<'_> {
         let but = text!("{leads}, but {clause}");
         let site = |index: usize| &self.scenario.sites[index].name;
         if let Some(cause) = facts.network_cause.map(|cause| explain::cause(cause, lang)) {
-            let clause = match facts.state {
-                ServiceState::Failing => {
-                    after_leader(but, said!(lang, "requests time out, because {cause}", cause))
-                }
-                _ => said!(lang, "no lasting leader is elected, because {cause}", cause),
+            let clause = match facts.state == ServiceState::Failing {
+                true => after_leader(but, said!(lang, "requests time out, because {cause}", cause)),
+                false => said!(lang, "no lasting leader is elected, because {cause}", cause),
             };
             return sentence(clause, lang);
         }
@@ -249,7 +247,7 @@ impl StatusContext<'_> {
                 new = new.weight(reached),
                 new_total = new.total()
             ));
-            clauses.extend(facts.violation.is_none().then(|| RunFact::Lost(Vec::new()).clause(lang)));
+            clauses.extend(facts.violation.is_none().then(|| said!(lang, "safety has held so far")));
             return clauses.into_iter().map(|clause| sentence(clause, lang)).collect();
         }
         let stale = [

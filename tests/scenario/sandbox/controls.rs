@@ -146,12 +146,13 @@ fn a_change_in_a_cut_off_leaders_log_cannot_overtake_a_later_one() {
 }
 
 #[test]
-fn more_nodes_keep_the_byzantine_threshold_of_a_change() {
+fn more_nodes_keep_the_run_going_and_the_byzantine_threshold_of_a_change() {
     let mut session = sandbox("pbft");
     play(&mut session, 500);
     weigh(&mut session, 0, 2);
     perform(&mut session, LiveIntent::SetNodeCount(7));
     assert!(session.scenario().changes[0].rule.thresholds().iter().all(|votes| *votes == 6));
+    assert!(session.playback().playing && session.what_changed().is_none());
 }
 
 #[test]
@@ -163,6 +164,18 @@ fn a_lossy_network_is_not_blamed_where_failover_is_manual() {
     play(&mut session, 2_000);
     assert_eq!(status(&session).facts.network_cause, None);
     assert!(text(&session).contains("no automatic failover"), "{}", text(&session));
+}
+
+#[test]
+fn a_lossy_network_is_not_blamed_before_any_election() {
+    let document =
+        r#"{"version": 1, "protocol": "raft", "leader": "S1", "settings": {"election": [1000, 2000]}}"#;
+    let mut session = live(from_json(document).expect("a valid document"), None);
+    play(&mut session, 500);
+    perform(&mut session, LiveIntent::SetNetwork(NetworkCondition::Loss, 10, None));
+    act(&mut session, Edit::Crash(NodeId(0)));
+    play(&mut session, 800);
+    assert!(status(&session).facts.state.is_blocked() && status(&session).facts.network_cause.is_none());
 }
 
 #[test]
@@ -179,7 +192,7 @@ fn multi_paxos_loses_writes_to_a_change_during_a_partition_and_raft_waits() {
     assert!(session.playback().playing && session.run().violations().is_empty());
     assert_eq!(note(&session), "The change is waiting for a quorum.");
     assert!(
-        text(&session).contains("reaches 3 of 5 and 3 of 7. No acknowledged write is lost."),
+        text(&session).contains("reaches 3 of 5 and 3 of 7. Safety has held so far."),
         "{}",
         text(&session)
     );

@@ -62,12 +62,12 @@ pub(super) fn register_functions() {
 
 /// Performs an intent, or shows an error that explains why it was rejected.
 fn perform_intent(host: &Host, session: &mut Session, mut intent: Intent) {
-    let set = match &mut intent {
-        Intent::Set { parameter, value, .. } => Some((parameter, value)),
-        Intent::Live(LiveIntent::ChangeVotes(values, _)) => {
-            values.first_mut().map(|(parameter, value)| (parameter, value))
-        }
-        _ => None,
+    let set = if let Intent::Set { parameter, value, .. } = &mut intent {
+        Some((parameter, value))
+    } else if let Intent::Live(LiveIntent::ChangeVotes(values, _)) = &mut intent {
+        values.first_mut().map(|(parameter, value)| (parameter, value))
+    } else {
+        None
     };
     if let Some((Parameter::Weight(node), value)) = set {
         let requested =

@@ -114,12 +114,14 @@ impl QuorumGuarantees {
     }
 
     pub(super) fn view(&self, host: &Host, lang: Lang) -> Html {
-        // In Present mode, the steps show what becomes of a change in the log, and the note would give that away.
-        let is_stepping =
-            host.read(|session| session.live_step().is_some() && session.scenario().entry.reconfigures);
-        let note = host
-            .read(|session| session.status()?.change_note.clone())
-            .filter(|_| host.are_votes_live() && !is_stepping);
+        let mut note =
+            host.read(|session| session.status()?.change_note.clone()).filter(|_| host.are_votes_live());
+        // In Present mode, the steps show what becomes of a pending change, so the note must not give that away.
+        if let Some(note) =
+            note.as_mut().filter(|note| note.is_pending && host.read(|session| session.live_step().is_some()))
+        {
+            (note.text, note.is_warning) = (words::CHANGE_NEEDS_BOTH.into(), false);
+        }
         // The note has its own warning about quorums that need not overlap.
         let own = Some(self.text.as_str())
             .filter(|_| !(self.can_violate_safety && note.as_ref().is_some_and(|note| note.is_warning)));

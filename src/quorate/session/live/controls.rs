@@ -47,7 +47,9 @@ impl Session {
     }
 
     /// Returns whether a change of weights belongs to the author of an embed that restricts edits.
-    pub(in crate::session) fn is_locked_change(&self, change: &PlannedReconfiguration) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_locked_change(&self, change: &PlannedReconfiguration) -> bool {
         self.editable_fields.is_some() && self.opened_scenario.changes.contains(change)
     }
 
@@ -84,6 +86,7 @@ impl Session {
         let amended = self.change_to_amend(gesture);
         let mut changes = self.scenario.changes.clone();
         let amended_at = amended.map(|index| changes.remove(index).at);
+        // The changes that this action discards do not count towards the limit.
         changes.retain(|change| change.at <= now || self.is_locked_change(change));
         let earlier = changes.iter().filter(|change| change.at <= now).max_by_key(|change| change.at);
         let is_cancelled =
@@ -116,8 +119,8 @@ impl Session {
         Span((span.0 as f64 * (self.playback.ratio / Speed::LIVE_RATIO).max(1.0)) as u64)
     }
 
-    /// Puts the playhead back to `now`, because nothing new has happened there. If the amended change has caused a
-    /// violation before then, the playhead goes to that instead, so that the run pauses.
+    /// Puts the playhead back to `now`, because the action lies at the time of the amended change. If the run now has
+    /// a violation before then, the playhead goes to that instead, so that it pauses.
     fn seek_after_amendment(&mut self, now: Time) {
         let is_new = self.status().is_some_and(|status| status.facts.violation.is_none());
         let violated = self.run().violations().first().filter(|_| is_new).map(|violation| violation.at);

@@ -18,7 +18,8 @@ pub enum LiveIntent {
     Open(Box<Scenario>, Option<Time>),
     /// Opens another protocol's sandbox. The weights, faults and playhead position carry over where possible.
     SwitchProtocol(&'static Entry),
-    /// Changes the number of nodes. The sandbox is reset if it is unedited, or if its nodes have different roles.
+    /// Changes the number of nodes. The sandbox is reset if it is unedited, has regions or has nodes with different
+    /// roles.
     SetNodeCount(usize),
     /// Opens the sandbox again, with its nodes in three regions (`true`) or at one site.
     SetRegions(bool),
@@ -82,7 +83,10 @@ impl Session {
                     || self.is_state_editor_shown()
                     || self.scenario.has_starting_state() =>
             {
-                self.edit(&Edit::Nodes(count), None)
+                self.edit(&Edit::Nodes(count), None);
+                // As after a change of protocol, the run carries on without a comparison.
+                self.extend_runs_past(self.seekable_end());
+                self.suspend(false);
             }
             LiveIntent::SetNodeCount(count) => {
                 self.open_scenario(Scenario::sandbox_with(entry, count.min(NODES_MAX), regions), None, true)
