@@ -56,15 +56,13 @@ fn render_spare_crashes(status: &LiveStatus, lang: Lang) -> Html {
     let (value, trend) = match now {
         None if is_stopped => (said!(lang, "nothing"), Ordering::Less),
         None => (UNKNOWN.to_owned(), Ordering::Equal),
-        // Some protocols depend on a single node from the start.
-        Some(0) if status.facts.faults.is_empty() && earlier.is_none_or(|count| count == 0) => {
-            (said!(lang, "{count} crashes", count = 0), Ordering::Equal)
+        Some(count) => {
+            let value =
+                if count == 1 { said!(lang, "1 crash") } else { said!(lang, "{count} crashes", count) };
+            // Without a fault, 0 is no warning, because some protocols depend on a single node from the start.
+            let is_exhausted = count == 0 && !status.facts.faults.is_empty();
+            (value, if is_exhausted { Ordering::Less } else { count.cmp(&earlier.unwrap_or(count)) })
         }
-        Some(0) => (said!(lang, "{count} crashes", count = 0), Ordering::Less),
-        Some(count) => (
-            if count == 1 { said!(lang, "1 crash") } else { said!(lang, "{count} crashes", count) },
-            earlier.map_or(Ordering::Equal, |earlier| count.cmp(&earlier)),
-        ),
     };
     render_figure(text!("Still survives"), value, earlier.map(|count| count.to_string()), trend, lang)
 }

@@ -188,7 +188,7 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
             </svg>
         </div>
     };
-    html! { <>{ timeline }<div class="watch-strip">{ for strip.flatten() }</div></> }
+    html! { <>{ timeline }<div>{ for strip.flatten() }</div></> }
 }
 
 /// Moves the playhead in every animation frame, without rendering the component again.

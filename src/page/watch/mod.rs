@@ -103,13 +103,17 @@ impl WatchSnapshot {
             has_left_goal: session.goal().is_none()
                 && narration.as_ref().is_some_and(|narration| narration.is_goal),
             has_left_story: has_left_story(session),
-            has_changes_table: session.what_changed().is_some()
-                && !(session.is_presented() && session.are_actions_live()),
+            has_changes_table: session.what_changed().is_some() && !is_past_fixed(session),
             comparison_in_caption: session.what_changed_for_headline().cloned(),
             cluster_failure_verdict: cluster_result_text(session, lang),
             narration,
         }
     }
+}
+
+/// Whether the view offers no way to change the past. In Present mode, questions are answered from the playhead on.
+fn is_past_fixed(session: &Session) -> bool {
+    session.is_presented() && session.are_actions_live()
 }
 
 /// Whether an edit outside a goal has turned the story into a variant.
@@ -183,9 +187,11 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
     let main = use_scroll_reset(host, &snapshot);
     let (movable, has_votes, has_side) = host.read(|session| {
         let has_side = models_real_cluster(session) || session.scenario().has_script();
-        // An audience's questions are answered from the playhead on, so the past stays as it is.
-        let is_past_fixed = session.is_presented() && session.are_actions_live();
-        (session.may_edit("faults") && !is_past_fixed, votes::should_show_votes(host, session), has_side)
+        (
+            session.may_edit("faults") && !is_past_fixed(session),
+            votes::should_show_votes(host, session),
+            has_side,
+        )
     });
     // Omit the outcome bar if a cluster's table already shows the outcomes, or if a goal about votes needs the space.
     let has_strip = has_controls(host)

@@ -41,7 +41,7 @@ pub(super) struct VotesBarView<'a> {
     pub(super) covers_whole_cluster: bool,
     /// The node whose weight the user is currently adjusting.
     pub(super) focused_node: Option<NodeId>,
-    /// The leader of a live run. The gauge prefers its votes to those of a hopeless election behind a partition.
+    /// The leader of a live run. During a partition, the gauge counts only the votes on its side.
     pub(super) leader: Option<NodeId>,
     pub(super) gestures: &'a Rc<GestureIdTracker>,
 }
@@ -137,7 +137,8 @@ impl VotesBarView<'_> {
         }
     }
 
-    /// Renders the gauge, which is filled to the votes of the newest quorum in the diagram. `vote` is the width of one vote.
+    /// Renders the gauge, which shows the votes of the diagram's newest quorum on the leader's side of any partition.
+    /// `vote` is the width of one vote.
     fn render_gauge(&self, vote: f64, top: f64) -> Html {
         let rect = |class: String, votes: u32| {
             let rect = Shape::new("rect", class).with("y", css_em(top)).with("rx", "3");

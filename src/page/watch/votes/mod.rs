@@ -62,7 +62,7 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
         let has_weights = crate::stage::uses_weights(lab);
         (session.scenario_for_votes(), Rc::clone(session.origin()), count, has_goal, has_weights)
     });
-    // A live run derives a new scenario for every render, from the one that was last edited.
+    // After a live change of weights, `scenario` is a new copy in every render, so its address cannot be the memo's key.
     let edited = ByAddress(host.read(|session| Rc::clone(session.scenario_at_last_edit())));
     let gestures = use_memo((), |()| GestureIdTracker::new(host));
     let known = use_memo(
@@ -133,18 +133,20 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
     let is_asked = has_goal || is_asked && host.read(|session| session.may_edit("weights"));
     let title = host.read(title);
     let deciding = host.render_deciding_setting(props);
-    // The element stays even if it has no control, because the layout of the page depends on it.
     let is_sandbox = host.read(crate::sandbox::is_sandbox_open);
-    let hidden =
-        !is_sandbox && !has_bar && scenario.quorums.is_none() && scenario.key_setting_ids().next().is_none();
+    let has_conditions = is_sandbox && host.read(|session| session.what_changed().is_none());
+    // The element stays even if it is hidden, because the layout of the page depends on it.
+    let hidden = if is_sandbox {
+        // A comparison needs the room, and any live action would end it.
+        !has_conditions && host.are_votes_live() && deciding.is_none()
+    } else {
+        !has_bar && scenario.quorums.is_none() && scenario.key_setting_ids().next().is_none()
+    };
     // Show the summary regardless of the weights, because the buttons would move if it appeared and disappeared.
     let has_outlook = deciding.is_none()
         || host.are_votes_live()
         || known.1.has_verdict()
         || has_bar && !scenario.thresholds.is_empty();
-    let has_conditions = is_sandbox && host.read(|session| session.what_changed().is_none());
-    // A comparison needs the room, and any live action would end it.
-    let hidden = hidden || is_sandbox && !has_conditions && host.are_votes_live() && deciding.is_none();
     let has_head = has_bar || deciding.is_some();
     html! {
         <section {hidden} class={classes!("votes", is_asked.then_some("asked"))} aria-label={title.get(lang)}>
