@@ -361,11 +361,13 @@ impl<P: Protocol> Effect<P> {
 #[derive(Clone, Debug)]
 pub struct Effects<P: Protocol> {
     list: Vec<Effect<P>>,
+    /// The arguments of the step's calls to [`StepContext::report_signatures`].
+    pub(crate) signatures: Vec<(SignedVote, NodeSet)>,
 }
 
 impl<P: Protocol> Default for Effects<P> {
     fn default() -> Self {
-        Self { list: Vec::new() }
+        Self { list: Vec::new(), signatures: Vec::new() }
     }
 }
 
@@ -401,6 +403,7 @@ impl<P: Protocol> Effects<P> {
 
     /// Removes all effects, in order, and keeps the allocated memory.
     pub fn drain(&mut self) -> impl Iterator<Item = Effect<P>> + '_ {
+        self.signatures.clear();
         self.list.drain(..)
     }
 }
@@ -425,6 +428,13 @@ impl<P: Protocol> StepContext<'_, P> {
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn because(&mut self, rule: impl Into<Fact>) {
         self.out.push(Effect::Because(rule.into()));
+    }
+
+    /// Reports that the node now holds these signatures of a vote. The trace cannot show this, because nodes relay
+    /// signatures in bulk.
+    #[doc(hidden)]
+    pub fn report_signatures(&mut self, vote: SignedVote, signers: NodeSet) {
+        self.out.signatures.push((vote, signers));
     }
 
     /// Sends a message to one node.

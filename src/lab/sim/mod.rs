@@ -64,7 +64,7 @@ pub use record::{LossReason, Record, RecordDetail, RecordKind, TimerNoEffectReas
 pub use record_filter::RecordFilter;
 pub use recorder::Recorder;
 #[doc(hidden)]
-pub use recorder::WritePathChange;
+pub use recorder::{HeldSignature, WritePathChange};
 pub use released_faults::{Fault, FaultKind};
 pub(crate) use suspicion::FAILURES_MAX;
 pub use timeline::{EVENTS_MAX, Progress, RunPosition, SimulatedRun, Timeline};

@@ -6,9 +6,11 @@ use super::observe::{Nodes, ObservedClientEvent, Observer};
 use super::record::{Record, RecordDetail};
 use super::trace::Trace;
 use crate::model::{
-    ActiveConfiguration, Command, Entry, Fact, Index, NodeId, Outcome, RequestId, Rule, StateCell, Time,
-    WritePath,
+    ActiveConfiguration, Command, Entry, Fact, Fingerprint, Index, NodeId, NodeSet, Outcome, RequestId, Rule,
+    SignedVote, StateCell, Time, WritePath,
 };
+use std::hash::{BuildHasher as _, BuildHasherDefault};
+use std::num::NonZeroU32;
 
 /// A change in what a node needs in order to acknowledge a write. These changes are stored separately from the trace.
 #[derive(Clone, Debug)]
@@ -26,6 +28,20 @@ pub struct WritePathChange {
     /// The fencing token of the lock that the node believes it holds, and the true time at which its own clock will
     /// show that the lease has expired.
     pub lock_token_and_expiry: Option<(u32, Time)>,
+}
+
+/// A signature that a node has made or received. Signatures are stored separately from the trace.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct HeldSignature {
+    /// The event in which the node obtained the signature.
+    pub event: u32,
+    /// The vote's slot, round and phase.
+    pub step: (Index, u32, u8),
+    /// A hash of the command voted for, or `None` for a nil vote.
+    pub command: Option<NonZeroU32>,
+    /// The signer's identity.
+    pub signer: NodeId,
 }
 
 /// Records a run.
@@ -47,6 +63,8 @@ pub struct Recorder {
     pub(super) write_path_changes: Vec<WritePathChange>,
     /// Each node's state as last recorded in `write_path_changes`.
     pub(super) current_write_paths: Vec<WritePathState>,
+    /// Each node's signatures, sorted by slot.
+    pub(super) signatures: Vec<Vec<HeldSignature>>,
 }
 
 /// The state that is compared after every step to detect a [`WritePathChange`].
@@ -104,6 +122,23 @@ impl Recorder {
             rule,
             lock_token_and_expiry: now.lock_token_and_expiry,
         });
+    }
+
+    /// Records the signatures that a node has obtained in the current event.
+    pub(super) fn record_signatures(&mut self, node: NodeId, votes: &[(SignedVote, NodeSet)]) {
+        if self.trace.is_none() {
+            return;
+        }
+        self.signatures.resize_with(self.signatures.len().max(node.index() + 1), Vec::new);
+        let (held, event) = (&mut self.signatures[node.index()], self.current_event);
+        for (vote, signers) in votes {
+            let hash = |command| BuildHasherDefault::<Fingerprint>::default().hash_one(command) as u32;
+            let (step, command) = (vote.step(), vote.command.map(|command| NonZeroU32::MIN | hash(command)));
+            let place = held.iter().rposition(|known| known.step.0 <= vote.slot).map_or(0, |last| last + 1);
+            signers
+                .iter()
+                .for_each(|signer| held.insert(place, HeldSignature { event, step, command, signer }));
+        }
     }
 
     /// Records that a message arrives.

@@ -13,7 +13,7 @@ use super::memo::RunResultCache;
 use super::message_name::MessageName;
 use super::observe::{CompletedQuorum, Nodes, Observer};
 use super::plan::Plan;
-use super::recorder::{Recorder, WritePathChange};
+use super::recorder::{HeldSignature, Recorder, WritePathChange};
 use super::trace::Trace;
 use super::world::{ContinuedWorld, LatestRunState, RunContinuation, World};
 use crate::model::picture::Card;
@@ -202,6 +202,12 @@ pub trait SimulatedRun {
     /// system has none.
     #[doc(hidden)]
     fn write_paths(&self) -> &[WritePathChange] {
+        &[]
+    }
+
+    /// Returns the signatures that a node has obtained so far, sorted by slot.
+    #[doc(hidden)]
+    fn signatures(&self, _node: NodeId) -> &[HeldSignature] {
         &[]
     }
 
@@ -650,6 +656,10 @@ impl<P: Protocol> SimulatedRun for Timeline<P> {
 
     fn write_paths(&self) -> &[WritePathChange] {
         &self.recorder.write_path_changes
+    }
+
+    fn signatures(&self, node: NodeId) -> &[HeldSignature] {
+        self.recorder.signatures.get(node.index()).map_or(&[], Vec::as_slice)
     }
 
     fn erased_cells(&self) -> &[StateCell] {

@@ -1,6 +1,6 @@
 //! The signed votes that a node holds.
 
-use crate::model::{Index, NodeId, NodeSet, Phase, SignedVote};
+use crate::model::{Index, NodeId, NodeSet, Phase, Protocol, SignedVote, StepContext};
 
 /// A vote, and the nodes that have signed it.
 pub type VoteWithSigners = (SignedVote, NodeSet);
@@ -14,29 +14,38 @@ const VOTES_MAX: usize = 8_192;
 pub struct VoteStore(Vec<VoteWithSigners>);
 
 impl VoteStore {
-    /// Adds a signature. Returns whether it is new.
-    pub fn add(&mut self, vote: SignedVote, signer: NodeId) -> bool {
-        // Most signatures are for one of the latest votes.
-        match self.0.iter_mut().rev().take(4).find(|(known, _)| *known == vote) {
-            Some((_, signers)) => signers.insert(signer),
-            None => self.merge(&[(vote, NodeSet::only(signer))]) > 0,
-        }
+    /// Adds and reports a signature. Returns whether it is new.
+    pub fn add<P: Protocol>(
+        &mut self,
+        ctx: &mut StepContext<'_, P>,
+        vote: SignedVote,
+        signer: NodeId,
+    ) -> bool {
+        self.merge(ctx, &[(vote, NodeSet::only(signer))]) > 0
     }
 
-    /// Merges votes and their signers into the store, and returns the number of signatures that were new.
-    pub fn merge(&mut self, tallies: &[VoteWithSigners]) -> u32 {
-        let add = |(vote, signers): &VoteWithSigners| {
-            let found = self.0.binary_search_by(|(known, _)| known.cmp(vote));
-            let place = found.unwrap_or_else(|place| {
-                self.0.insert(place, (*vote, NodeSet::EMPTY));
-                place
-            });
-            let known = &mut self.0[place].1;
-            let new = signers.minus(*known).len() as u32;
-            *known = known.or(*signers);
-            new
-        };
-        tallies.iter().map(add).sum()
+    /// Adds votes with their signers, reports the signatures that are new, and returns their number.
+    pub fn merge<P: Protocol>(&mut self, ctx: &mut StepContext<'_, P>, tallies: &[VoteWithSigners]) -> u32 {
+        let new = tallies.iter().map(|(vote, signers)| (*vote, self.insert(*vote, *signers)));
+        let new = new.filter(|(_, signers)| !signers.is_empty());
+        new.fold(0, |count, (vote, signers)| {
+            ctx.report_signatures(vote, signers);
+            count + signers.len() as u32
+        })
+    }
+
+    /// Adds signers of a vote without reporting them, and returns those that are new.
+    pub fn insert(&mut self, vote: SignedVote, signers: NodeSet) -> NodeSet {
+        // Most signatures are for one of the latest votes.
+        let recent = (0..self.0.len()).rev().take(4).find(|place| self.0[*place].0 == vote);
+        let found = recent.map_or_else(|| self.0.binary_search_by(|(known, _)| known.cmp(&vote)), Ok);
+        let place = found.unwrap_or_else(|place| {
+            self.0.insert(place, (vote, NodeSet::EMPTY));
+            place
+        });
+        let known = self.0[place].1;
+        self.0[place].1 = known.or(signers);
+        signers.minus(known)
     }
 
     /// Returns the votes for all slots after `slot`.

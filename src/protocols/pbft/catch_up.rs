@@ -112,9 +112,10 @@ impl Pbft {
         let Status { view, change, executed, stable, mark, votes, request } = status;
         self.set_stable_checkpoint(ctx, *stable);
         self.count_checkpoint(ctx, from, *mark);
-        let count = self
-            .votes
-            .merge(&votes[votes.partition_point(|(vote, _)| vote.slot <= self.disk.stable_checkpoint)..]);
+        let count = self.votes.merge(
+            ctx,
+            &votes[votes.partition_point(|(vote, _)| vote.slot <= self.disk.stable_checkpoint)..],
+        );
         ctx.because(if count > 0 { Why::LearnVotes { from, count } } else { Why::HearStatus { from } });
         if *executed < self.last_executed() {
             ctx.because(Why::SendTransfer { to: from, first: *executed + 1 });

@@ -143,10 +143,10 @@ impl Protocol for Pbft {
             disk,
         };
         for vote in &node.disk.signed_votes {
-            node.votes.add(*vote, ctx.me);
+            node.votes.add(ctx, *vote, ctx.me);
         }
         if node.disk.is_changing_view {
-            node.view_changes.insert(ctx.me, node.view_change_message());
+            node.add_view_change(ctx, ctx.me, node.view_change_message());
         } else {
             node.apply_new_view(ctx);
         }

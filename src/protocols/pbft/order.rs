@@ -39,7 +39,7 @@ impl Pbft {
         {
             return ctx.because(Why::IgnoredOutside { from, n });
         }
-        if !self.votes.add(vote, from) {
+        if !self.votes.add(ctx, vote, from) {
             return ctx.because(Why::IgnoredDouble { from });
         }
         let is_rival = |own: SignedVote| own.round == view && own.command != vote.command;
@@ -140,7 +140,7 @@ impl Pbft {
         command: Command,
     ) -> SignedVote {
         let vote = SignedVote::new(n, self.disk.view, phase as u8, Some(command));
-        self.votes.add(vote, ctx.me);
+        self.votes.add(ctx, vote, ctx.me);
         ctx.persist(&mut self.disk, Write::Sign(vote));
         vote
     }

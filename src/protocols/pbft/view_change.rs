@@ -45,7 +45,7 @@ impl Pbft {
         self.is_primary = ctx.config.primary(view) == ctx.me;
         self.failed_views += 1;
         self.stop_view_timer(ctx);
-        self.view_changes.insert(ctx.me, self.view_change_message());
+        self.add_view_change(ctx, ctx.me, self.view_change_message());
         ctx.broadcast(ctx.config.others(ctx.me), self.view_change_message());
     }
 
@@ -61,6 +61,13 @@ impl Pbft {
             return ctx.because(Why::NothingNew { from });
         }
         ctx.because(Why::CountViewChange { from, view });
+        self.add_view_change(ctx, from, change);
+    }
+
+    /// Stores a replica's view-change message, which is its vote for that view.
+    pub(super) fn add_view_change(&mut self, ctx: &mut StepContext<'_>, from: NodeId, change: ViewChange) {
+        let vote = SignedVote::new(Index(0), change.view, VIEW_CHANGE as u8, Some(Command::NOOP));
+        ctx.report_signatures(vote, NodeSet::only(from));
         self.view_changes.insert(from, change);
     }
 
@@ -132,7 +139,7 @@ impl Pbft {
             let stable = self.disk.stable_checkpoint;
             for (n, command) in new_view.carried_over_requests(ctx.config).filter(|(n, _)| *n > stable) {
                 let given = SignedVote::new(n, new_view.view, PREPARE as u8, Some(command));
-                self.votes.add(given, ctx.config.primary(new_view.view));
+                self.votes.add(ctx, given, ctx.config.primary(new_view.view));
                 if self.own_vote(n, PREPARE).is_none() {
                     self.prepare(ctx, n, command);
                 }

@@ -60,7 +60,7 @@ impl Tendermint {
             ctx.because(Why::HearAhead { from, height: *height });
             self.request_blocks(ctx, from);
         } else {
-            let count = self.votes.merge(votes);
+            let count = self.votes.merge(ctx, votes);
             ctx.because(if count > 0 { Why::LearnVotes { from, count } } else { Why::NothingNew { from } });
         }
         if let Some(request) = *request {

@@ -269,7 +269,7 @@ impl Tendermint {
             return ctx.because(Why::StartBlank { height });
         }
         ctx.because(Why::Resume { height, round: last.round });
-        self.votes.merge(&self.disk.received_votes);
+        self.votes.merge(ctx, &self.disk.received_votes);
         self.lock = self.disk.signed_votes.iter().rfind(|vote| vote.lock == VoteLock::Taken).copied();
         self.enter_round(ctx, last.round);
         self.step = match usize::from(last.phase) {

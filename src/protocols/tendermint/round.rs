@@ -19,7 +19,7 @@ impl Tendermint {
         if height > self.height() {
             ctx.because(Why::HearAhead { from, height });
             if height - self.height() <= HEIGHTS_AHEAD_MAX {
-                self.votes.add(vote, from);
+                self.votes.add(ctx, vote, from);
             }
             // A vote for the next height often overtakes the last precommits. One for a later height does not.
             if height > self.height() + 1 {
@@ -28,7 +28,7 @@ impl Tendermint {
             return;
         }
         let stake = ctx.config.rule.weight_of(from);
-        match (self.votes.add(vote, from), usize::from(vote.phase)) {
+        match (self.votes.add(ctx, vote, from), usize::from(vote.phase)) {
             (true, PREVOTE) => ctx.because(Why::CountPrevote { from, round, stake }),
             (true, PRECOMMIT) => ctx.because(Why::CountPrecommit { from, round, stake }),
             (true, _) => ctx.because(Why::HearProposal { from, round }),
@@ -259,7 +259,7 @@ impl Tendermint {
         lock: VoteLock,
     ) -> SignedVote {
         let vote = SignedVote::new(self.height(), self.round, phase, block).with(lock);
-        self.votes.add(vote, ctx.me);
+        self.votes.add(ctx, vote, ctx.me);
         ctx.persist(&mut self.disk, Write::Sign { vote, seen: self.votes.votes_at(vote.slot).into() });
         ctx.broadcast(ctx.config.others(ctx.me), Signed { vote });
         vote

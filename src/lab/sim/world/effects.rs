@@ -77,8 +77,11 @@ impl<P: Protocol> Executor<P> for NodeExecutor<'_, P> {
 
 impl<P: Protocol> World<P> {
     /// Applies the effects of the step that a node has just taken.
-    pub(super) fn apply_effects(&mut self, node: NodeId, recorder: Option<&mut Recorder>) {
+    pub(super) fn apply_effects(&mut self, node: NodeId, mut recorder: Option<&mut Recorder>) {
         let mut effects = std::mem::take(&mut self.effects);
+        if let Some(recorder) = recorder.as_deref_mut().filter(|_| !effects.signatures.is_empty()) {
+            recorder.record_signatures(node, &effects.signatures);
+        }
         carry_out(&mut self.executor_for(node, recorder), &mut effects);
         self.effects = effects;
     }

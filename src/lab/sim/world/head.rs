@@ -102,6 +102,7 @@ impl<'a> LatestRunState<'a> {
             state_lost_with_disks,
             write_path_changes,
             current_write_paths,
+            signatures,
         } = &*other.recorder;
         *self.recorder = Recorder {
             trace: trace.clone(),
@@ -112,6 +113,7 @@ impl<'a> LatestRunState<'a> {
             state_lost_with_disks: state_lost_with_disks.clone(),
             write_path_changes: write_path_changes.clone(),
             current_write_paths: current_write_paths.clone(),
+            signatures: signatures.clone(),
         };
         // A topology also holds the times of some faults, such as power failures.
         if plan.rule != theirs.rule {

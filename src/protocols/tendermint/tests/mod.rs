@@ -197,7 +197,7 @@ fn each_invariant_can_fail() {
     }
     fn sign(node: &mut Tendermint, vote: SignedVote) {
         node.disk.signed_votes.push(vote);
-        node.votes.add(vote, s(4));
+        node.votes.insert(vote, crate::model::NodeSet::only(s(4)));
     }
     assert_corruptions_detected(
         locked().node(s(4)),
