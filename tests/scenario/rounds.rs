@@ -1,7 +1,7 @@
 //! The rounds of a run agree with its trace, its quorum rule and the quorums that the simulator saw.
 
 use crate::support::fuzz::{Random, fuzz};
-use crate::support::runs::any_configured_run;
+use crate::support::runs::{any_configured_run, node};
 use quorate::ask::Run;
 use quorate::catalogue::{PROTOCOLS, find};
 use quorate::model::rounds::{RequiredReplies, RoundKind};
@@ -10,6 +10,8 @@ use quorate::rounds::{MessageRole, Round, RoundResult, Rounds, VoterResponse};
 use quorate::scenario::{Scenario, from_json};
 use quorate::sim::{LossReason, RecordDetail, RecordKind, RunPosition, SimulatedRun};
 use serde_json::{Value, json};
+use std::cell::Cell;
+use std::collections::BTreeSet;
 
 /// A scenario of any protocol with faults, random weights, and at times a slow disk or a lossy network.
 fn any_run(random: &mut Random) -> String {
@@ -215,4 +217,122 @@ fn a_candidate_outside_the_nearest_quorum_still_has_its_own_vote() {
     let all = Rounds::from_records(&*Run::of(&scenario).cluster, 0..usize::MAX);
     let count = &all.rounds[0].tallies[0].count;
     assert_eq!((count.votes, count.needed), (1, 3));
+}
+
+/// A scenario of any protocol that also has, at times, a stalled disk, a twin, long delays or a flaw that does
+/// not miscount votes.
+fn any_hard_run(random: &mut Random) -> String {
+    let mut document: Value = serde_json::from_str(&any_run(random)).expect("JSON");
+    let nodes = from_json(&document.to_string()).expect("a scenario").weights.len();
+    let (from, mut faults) = (random.below(700), document["faults"].as_array().expect("faults").clone());
+    faults.push(
+        json!({"disk_stall": node(random, nodes), "from": from, "until": from + 1 + random.below(900)}),
+    );
+    let flaws = find(document["protocol"].as_str().expect("an id")).expect("a protocol").spec.flaws;
+    let flaw = flaws.get(random.below(2 * flaws.len())).map(|flaw| flaw.id);
+    let miscounts = |id: &&str| ["counts-twice", "counts-heads", "simple-majority"].contains(id);
+    let extras = [
+        ("flaws", json!(Vec::from_iter(flaw.filter(|id| !miscounts(id))))),
+        ("faults", json!(faults)),
+        ("liars", json!([{"twin": node(random, nodes)}])),
+        ("network", json!({"delay": {"uniform": [1, 20 + random.below(200)]}})),
+    ];
+    for (field, value) in extras {
+        let mut changed = document.clone();
+        changed[field] = value;
+        // Patroni asserts that one process at a time holds the lease, which a twin of the primary makes untrue.
+        let is_possible = field != "liars" || document["protocol"] != "postgresql-patroni";
+        if is_possible && from_json(&changed.to_string()).is_ok() && random.below(2) == 0 {
+            document = changed;
+        }
+    }
+    document.to_string()
+}
+
+/// Returns a record in which a node acts on a quorum of broadcast votes without winning a tally. A node that has
+/// restarted may act on the same quorum again.
+fn unmatched_quorum(run: &dyn SimulatedRun, all: &Rounds) -> Option<usize> {
+    let (spec, records) = (run.spec(), run.trace().records());
+    let kinds = spec.rounds.iter().flat_map(|table| table.kinds);
+    let broadcast = kinds.filter(|kind| kind.is_all_to_all && kind.granting_replies.is_empty());
+    let rules: Vec<_> = broadcast.flat_map(|kind| kind.quorum_reached_rules).collect();
+    let won =
+        all.rounds.iter().flat_map(|round| &round.tallies).filter(|tally| tally.result == RoundResult::Won);
+    let ends: BTreeSet<_> = won.filter_map(|tally| tally.end_record).collect();
+    all.records.clone().find(|place| {
+        let record = &records[*place];
+        record.rule().is_some_and(|rule| rules.contains(&&spec.rules[usize::from(rule.code)].name))
+            && !ends.contains(place)
+            && !records[..*place].iter().any(|own| (own.kind, own.node) == (RecordKind::Crash, record.node))
+    })
+}
+
+#[test]
+fn every_tally_agrees_with_its_answers_in_any_window() {
+    let checked = Cell::new(0);
+    fuzz(1_000, any_hard_run, |text, random| {
+        let scenario = from_json(text).expect("a scenario");
+        let run = Run::of(&scenario).cluster;
+        let trace = run.trace();
+        let mut boundary = || trace.records_until(random.below(trace.events() as usize) as u32);
+        let (one, other) = (boundary(), boundary());
+        for window in [0..usize::MAX, 0..one, one.min(other)..one.max(other)] {
+            let all = Rounds::from_records(&*run, window.clone());
+            for (round, tally) in
+                all.rounds.iter().flat_map(|round| round.tallies.iter().map(move |own| (round, own)))
+            {
+                let violated = all.violated_invariant(round, tally, &*run);
+                assert_eq!(violated, None, "in {window:?}, from record {}: {tally:?}", round.start_record);
+                checked.set(checked.get() + 1);
+            }
+            assert_eq!(unmatched_quorum(&*run, &all), None, "in {window:?}");
+        }
+    });
+    println!("{} tallies", checked.get());
+}
+
+/// Returns the tallies that represent the rounds of a request, as their result, voters, votes and needed votes.
+fn shown_tallies(text: &str, request: &str) -> Vec<String> {
+    let run = Run::of(&from_json(text).expect("a scenario")).cluster;
+    let all = Rounds::from_records(&*run, 0..usize::MAX);
+    let rounds = all.rounds.iter().filter(|round| round.kind.is_some_and(|kind| kind.requests[0] == request));
+    let describe = |round: &Round| {
+        let Some(tally) = round.tally() else { return "no tally".to_owned() };
+        assert_eq!(all.violated_invariant(round, tally, &*run), None, "{tally:?}");
+        let count = &tally.count;
+        format!("{} {:?} {}/{}", tally.result.name(), count.granted_by, count.votes, count.needed)
+    };
+    rounds.map(describe).collect()
+}
+
+#[test]
+fn votes_learned_from_a_status_message_name_their_signers() {
+    let text = r#"{"version": 1, "network": {"delay": 10}, "protocol": "pbft", "nodes": 4, "duration": 300,
+        "clients": [{"start": 20, "limit": 1, "target": "S1"}],
+        "faults": [{"crash": "S4", "from": 1}, {"crash": "S3", "from": 15, "until": 60}]}"#;
+    assert_eq!(shown_tallies(text, "Prepare"), ["won {S1, S2, S3} 3/3"]);
+}
+
+#[test]
+fn a_vote_that_the_candidate_ignores_after_a_stale_refusal_is_not_counted() {
+    let text = r#"{"version": 1, "network": {"delay": 10}, "protocol": "raft", "nodes": 3, "duration": 140,
+        "clients": [], "faults": [{"crash": "S3", "from": 1}],
+        "by_hand": [{"timeout": "S1", "timer": "Election", "at": 20}, {"timeout": "S1", "timer": "Election", "at": 30},
+            {"delay": {"from": "S1", "to": "S2", "kind": "RequestVote"}, "by": 15},
+            {"delay": {"from": "S2", "to": "S1", "kind": "VoteGranted"}, "by": 15}]}"#;
+    assert_eq!(shown_tallies(text, "RequestVote"), ["abandoned {S1} 1/2", "open {S1} 1/2"]);
+}
+
+#[test]
+fn a_round_whose_voters_are_not_asked_yet_has_no_tally() {
+    let text = r#"{"version": 1, "network": {"delay": 10}, "protocol": "dynamic-voting", "nodes": 3, "duration": 900,
+        "clients": [], "faults": [{"disk_stall": "S1", "from": 300}, {"crash": "S3", "from": 400}]}"#;
+    assert_eq!(shown_tallies(text, "Gather").last().expect("a round"), "no tally");
+}
+
+#[test]
+fn a_lone_validator_counts_its_own_nil_prevote() {
+    let text = r#"{"version": 1, "protocol": "tendermint", "weights": [2, 1], "duration": 4000,
+        "faults": [{"partition": [["S2"]], "from": 1000}]}"#;
+    assert_eq!(shown_tallies(text, "Prevote").last().expect("a round"), "open {S1} 2/3");
 }

@@ -550,7 +550,7 @@ impl RoundsWindow<'_> {
             total = count.total,
             needed = count.needed
         );
-        // Votes relayed by other nodes are not recorded in the round.
+        // The voters of a primary component, or of a flawed node, may not add up to the votes that it acts on.
         let are_known =
             count.granted_by.iter().map(|node| count.weight_of(node)).sum::<u32>() >= count.needed;
         let clause = if are_known {

@@ -2,9 +2,9 @@
 
 use super::declarations::NamedArgs;
 use super::reader::RoundReader;
-use super::{MessageRole, RoundResult};
+use super::{MessageRole, Round, RoundResult};
 use crate::model::rounds::{RequiredReplies, RoundKind};
-use crate::model::{NodeId, NodeSet, Phase, Rule, WritePath};
+use crate::model::{NodeId, NodeSet, OutageCause, Phase, Rule, WritePath};
 
 /// The votes that a node has received and needs in a round.
 #[derive(Clone, Debug, Default)]
@@ -22,19 +22,27 @@ pub struct VoteCount {
     pub total: u32,
     /// The rule that gives the voters their weights; `None` if each has one vote.
     pub weights: Option<Rule>,
+    /// The weight that each counted reply has added, if nodes can vote on behalf of a key's owners.
+    weights_by_reply: Vec<(NodeId, u32)>,
 }
 
 impl VoteCount {
     /// Returns the number of votes that a voter has.
     #[must_use]
     pub fn weight_of(&self, node: NodeId) -> u32 {
-        self.weights.as_ref().map_or(1, |rule| rule.weight_of(node).0)
+        let Some(rule) = &self.weights else { return 1 };
+        let node = rule.identity(node);
+        let replies = self.weights_by_reply.iter().filter(|(voter, _)| *voter == node);
+        replies
+            .map(|(_, weight)| *weight)
+            .reduce(|sum, weight| sum + weight)
+            .unwrap_or(rule.weight_of(node).0)
     }
 
     /// Creates a count in which each voter has one vote.
     fn unweighted(granted_by: NodeSet, voters: NodeSet, needed: u32) -> Self {
         let (granted_by, total) = (granted_by.and(voters), needed.max(voters.len() as u32));
-        Self { granted_by, voters, votes: granted_by.len() as u32, needed, total, weights: None }
+        Self { granted_by, voters, votes: granted_by.len() as u32, needed, total, ..Self::default() }
     }
 
     /// Counts the weighted votes of the `counted` nodes under a quorum rule. `granted_by` holds the nodes that
@@ -58,11 +66,45 @@ impl VoteCount {
             needed: needed.0 + others,
             total,
             weights: Some(weights),
+            weights_by_reply: Vec::new(),
         }
     }
 }
 
-impl RoundReader<'_> {
+impl<'a> RoundReader<'a> {
+    /// Returns the quorum rule of an entry in the run's `write_paths`, or the initial rule for `None`.
+    pub(super) fn quorum_rule(&self, path: Option<usize>) -> &'a Rule {
+        path.map_or(self.run.rule(), |place| &self.run.write_paths()[place].rule)
+    }
+
+    /// Returns the signers of the value that a node has acted on, or else of the value with the most votes. Returns
+    /// `None` if the votes are not signed.
+    fn counted_signers(
+        &self,
+        round: &Round,
+        node: NodeId,
+        rule: &Rule,
+        result: RoundResult,
+        end: Option<usize>,
+    ) -> Option<NodeSet> {
+        let (kind, place) = (round.kind?, end.unwrap_or(self.found_rounds.records.end - 1));
+        if result == RoundResult::Won {
+            return Some(self.signed_quorum(kind, node, place)?.signers);
+        }
+        let RequiredReplies::Quorum(phase) = kind.required_replies else { return None };
+        // A node that has voted nil counts the nil votes until they are a quorum, which rejects the round.
+        let counts_nil = |signers: NodeSet| {
+            signers.contains(rule.identity(node))
+                && result != RoundResult::Refused
+                && !rule.is_quorum(phase, signers)
+        };
+        let values = self.signed_values(kind, node, round.key, place).into_iter();
+        let signers = values.map(|value| {
+            if value.is_nil && !counts_nil(value.signers) { NodeSet::EMPTY } else { value.signers }
+        });
+        signers.max_by_key(|signers| (rule.weight(*signers), signers.contains(rule.identity(node))))
+    }
+
     /// Returns which other nodes `node` needs in order to acknowledge a write, before the current event or, if
     /// `is_after` is set, after it.
     fn write_path(&self, node: NodeId, is_after: bool) -> WritePath {
@@ -101,24 +143,33 @@ impl RoundReader<'_> {
         } else {
             own.tallies[place].write_path_index
         };
-        let rule = path.map_or(self.run.rule(), |place| &self.run.write_paths()[place].rule);
-        let by_value = own.tallies[place].voters_by_value.iter().map(|(_, voters)| *voters);
-        let yes = by_value.max_by_key(|voters| rule.weight(*voters)).unwrap_or_default();
+        let rule = self.quorum_rule(path);
+        let mut yes = own.tallies[place].voters;
+        if let Some(signers) = self.counted_signers(own, node, rule, result, end) {
+            yes = rule.instances(signers, node, &|signer| !yes.contains(signer));
+        }
+        // A twin and its original share one vote.
+        yes = yes.minus(
+            rule.twins().filter(|(original, _)| yes.contains(*original)).map(|(_, twin)| twin).collect(),
+        );
         let mut count = self.count_votes(round, node, kind, rule, yes, result);
-        if kind.counts_own_vote
-            && kind.vote_count_arg.is_none()
-            && result == RoundResult::Won
-            && count.votes < count.needed
+        let lacks_own_vote = count.voters.minus(rule.identities(yes)).contains(rule.identity(node));
+        if matches!((kind.required_replies, result), (RequiredReplies::Quorum(_), RoundResult::Open))
+            && !kind.is_all_to_all
+            && kind.log_args.is_none()
+            && lacks_own_vote
+            && count.votes >= count.needed
         {
-            // The node has counted its own vote, although the vote is not on disk yet.
-            count = self.count_votes(round, node, kind, rule, yes.or(NodeSet::only(node)), result);
+            // A Raft candidate also needs its own vote, which counts once it is on disk.
+            count.needed = count.votes + count.weight_of(node);
         }
         let reported = |name| NamedArgs::from_rule(self.spec, self.trace.records()[end?].rule()?).get(name);
-        if let Some(votes) = kind.vote_count_arg.and_then(reported).filter(|_| result == RoundResult::Won) {
-            // The node's own vote is not sent if it leads, and is sent later if its disk is slow.
-            if votes > count.votes && !yes.contains(node) {
-                count.granted_by.insert(node);
-            }
+        if let Some(votes) = kind
+            .vote_count_arg
+            .and_then(reported)
+            .filter(|_| result == RoundResult::Won && count.votes < count.needed)
+        {
+            // A flaw may make a node count a vote twice.
             count.votes = votes;
         }
         if let Some((votes, total)) = reported("votes")
@@ -166,14 +217,30 @@ impl RoundReader<'_> {
                 VoteCount::from_rule(rule, phase, granted_by, granted_by, NodeSet::full(rule.originals()))
             }
             RequiredReplies::KeyOwnerQuorum(phase) => {
-                let counted = messages.clone().filter(|(_, message)| message.is_counted);
-                let counted = counted.map(|(id, message)| owner(id, message.from)).collect();
+                let tally = self.found_rounds.rounds[round].tallies.iter().filter(|tally| tally.node == node);
+                let (weights, mut represented) = (rule.votes(phase), NodeSet::EMPTY);
+                // A fallback node has the weight of its owner, which counts only once.
+                let weigh = |&(voter, owner)| {
+                    let owner = rule.identity(owner);
+                    (
+                        rule.identity(voter),
+                        if represented.insert(owner) { weights.weight_of(owner).0 } else { 0 },
+                    )
+                };
+                let weights_by_reply = tally.flat_map(|tally| &tally.owners).map(weigh).collect();
                 let owners: NodeSet = asked().map(|(id, message)| owner(id, message.to)).collect();
                 // The requests may still be waiting for a disk write.
                 let among = if owners.is_empty() { rule.voters() } else { owners };
-                VoteCount::from_rule(rule, phase, granted_by, counted, among)
+                VoteCount {
+                    weights_by_reply,
+                    ..VoteCount::from_rule(rule, phase, granted_by, represented, among)
+                }
             }
             RequiredReplies::Everyone | RequiredReplies::PrimaryComponent => {
+                if asked().next().is_none() && matches!(result, RoundResult::Open | RoundResult::Abandoned) {
+                    // The voters are unknown while the requests wait for a disk write.
+                    return VoteCount::default();
+                }
                 let voters = granted_by.or(asked().map(|(_, message)| message.to).collect());
                 // A twin and its original share one vote.
                 let voters = rule.identities(voters);
@@ -192,7 +259,13 @@ impl RoundReader<'_> {
                     let counted = granted_by.and(path.required_replicas.0);
                     VoteCount::unweighted(counted, replicas, path.required_replicas.1.into())
                 } else {
-                    VoteCount::unweighted(granted_by, all, all.len() as u32)
+                    let minimum = match path.blocked_by {
+                        Some(OutageCause::TooFewInSync { needed, .. }) if result == RoundResult::Open => {
+                            needed
+                        }
+                        Some(_) | None => 0,
+                    };
+                    VoteCount::unweighted(granted_by, all, minimum.max(all.len() as u32))
                 }
             }
         }

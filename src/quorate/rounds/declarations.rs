@@ -47,11 +47,6 @@ impl NamedArgs {
         self.get_with_kind(name).map(|(_, word)| word)
     }
 
-    /// Returns the first argument that is a client value.
-    pub(super) fn client_value(self) -> Option<u32> {
-        self.0.iter().zip(self.1.args).find(|((_, kind), _)| *kind == ArgKind::Value).map(|(_, word)| word)
-    }
-
     pub(super) fn round_key(self, kind: &RoundKind) -> RoundKeyValues {
         std::array::from_fn(|place| self.get(kind.identifying_args.get(place)?))
     }

@@ -78,8 +78,13 @@ impl RoundReader<'_> {
             self.found_rounds.messages[request].end_record = Some(cause);
             request
         });
-        let part =
-            if request.is_some() { self.classify_reply(record.sends()?) } else { MessageRole::Request };
+        // The request of a declared reply may precede the range.
+        let declared = self.declarations.message_roles(record.sends()?).first().map(|(_, part)| *part);
+        let part = if request.is_some() {
+            self.classify_reply(record.sends()?)
+        } else {
+            declared.unwrap_or(MessageRole::Request)
+        };
         let message = self.add_message(sent, part, request);
         self.found_rounds.messages[message].end_record = Some(self.event_records.start);
         Some(message)
@@ -142,13 +147,10 @@ impl RoundReader<'_> {
         let subject = facts.round_key(kind);
         if kind.is_all_to_all {
             let round = self.get_or_add_all_to_all_round(kind, subject, send_record);
-            if kind.counts_own_vote {
-                let value = facts.client_value().filter(|_| {
-                    self.message_tone(self.found_rounds.messages[message].contents) != MessageTone::No
-                });
-                let is_vote = value.is_some()
-                    || self.message_tone(self.found_rounds.messages[message].contents) == MessageTone::Plain;
-                self.add_own_vote(round, from, is_vote.then_some(value.unwrap_or(0)));
+            if kind.counts_own_vote
+                && let Some(tally) = self.get_or_add_tally(round, from)
+            {
+                tally.voters.insert(from);
             }
             return Some(round);
         }
@@ -189,7 +191,7 @@ impl RoundReader<'_> {
                 is_copy || !is_repeated
             };
             let has_voted =
-                |round: &usize| rounds[*round].tallies.iter().any(|tally| tally.voters().contains(to));
+                |round: &usize| rounds[*round].tallies.iter().any(|tally| tally.voters.contains(to));
             let mut starting = node
                 .recent_rounds
                 .iter()

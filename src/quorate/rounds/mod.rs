@@ -4,9 +4,10 @@
 //! Each protocol [declares](crate::model::rounds) which of its messages and rules form a round. This layer contains
 //! no protocol logic. It counts a vote or marks a round as won only when the trace shows that the requester did so.
 //!
-//! Rounds are computed on demand from a window of the trace, so the simulator does no work for them. A flawed protocol
-//! shows the tally that its node really acted on. `tests/scenario/rounds.rs` compares the results with the quorum rule
-//! and with the quorums that the simulator finds in the nodes' state.
+//! Rounds are computed on demand from a window of the trace, and from the write paths and signatures that are stored
+//! beside it. A flawed protocol shows the tally that its node really acted on. `tests/scenario/rounds.rs` checks the
+//! `invariant`, and compares the results with the quorum rule and with the quorums that the simulator finds in the
+//! nodes' state.
 //!
 //! | what | file |
 //! |---|---|
@@ -15,13 +16,17 @@
 //! | the round of each message | `messages` |
 //! | the rules that open, count and end rounds | `tallies` |
 //! | the votes that an asker has and needs | `count` |
+//! | the votes that Byzantine protocols sign and relay | `signatures` |
 //! | what became of each voter's answer | `answers` |
+//! | how a tally agrees with its answers | `invariant` |
 
 mod answers;
 mod count;
 mod declarations;
+mod invariant;
 mod messages;
 mod reader;
+mod signatures;
 mod tallies;
 
 pub use answers::VoterResponse;
@@ -88,9 +93,10 @@ pub struct Tally {
     pub end_record: Option<usize>,
     /// The votes at the end of the round, or so far.
     pub count: VoteCount,
-    /// Each value that received votes, with the nodes that voted for it. Only Byzantine nodes cause more than one
-    /// entry.
-    voters_by_value: Vec<(u32, NodeSet)>,
+    /// The nodes whose votes the trace shows so far, for any value.
+    voters: NodeSet,
+    /// If nodes can vote on behalf of a key's owners, each counted voter with its owner.
+    owners: Vec<(NodeId, NodeId)>,
     /// The index of the entry in [`SimulatedRun::write_paths`] whose quorum rule the node last used to count.
     write_path_index: Option<usize>,
 }

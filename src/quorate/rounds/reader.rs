@@ -111,6 +111,7 @@ impl<'a> RoundReader<'a> {
                 self.finalize_tally(round, node, RoundResult::Open, None);
             }
         }
+        self.found_rounds.drop_tallies_without_count();
         self.found_rounds
     }
 

@@ -2,27 +2,9 @@
 
 use super::declarations::{NamedArgs, RuleEffect, keys_match};
 use super::reader::{RECENT_ROUNDS_MAX, RoleState, RoundReader, push_bounded};
-use super::{MessageRole, RoundKeyValues, RoundResult, Tally, VoteCount};
+use super::{MessageRole, RoundKeyValues, RoundMessage, RoundResult, Tally, VoteCount};
 use crate::model::rounds::{RequiredReplies, RoundEndCondition, RoundKind};
 use crate::model::{Fact, MessageTone, NodeId, NodeSet};
-
-impl Tally {
-    /// The nodes that have voted for any value.
-    pub(super) fn voters(&self) -> NodeSet {
-        self.voters_by_value.iter().fold(NodeSet::EMPTY, |all, (_, voters)| all.or(*voters))
-    }
-
-    /// Adds a vote, and returns whether it is new.
-    fn add_vote(&mut self, voter: NodeId, value: u32) -> bool {
-        match self.voters_by_value.iter_mut().find(|(own, _)| *own == value) {
-            Some((_, voters)) => voters.insert(voter),
-            None => {
-                self.voters_by_value.push((value, NodeSet::only(voter)));
-                true
-            }
-        }
-    }
-}
 
 impl RoundReader<'_> {
     pub(super) fn on_rule(&mut self, place: usize, node: NodeId, rule: Fact) {
@@ -58,7 +40,18 @@ impl RoundReader<'_> {
                     }
                 }
                 RuleEffect::WinsRound | RuleEffect::LosesRound => {
-                    let Some(round) = self.find_round_for_rule(kind, node, facts, place) else { continue };
+                    if self.arriving_send_record().is_some_and(|sent| sent < self.found_rounds.records.start)
+                    {
+                        self.get_or_add_arriving_message();
+                    }
+                    let signed =
+                        self.signed_quorum(kind, node, place).filter(|_| act == RuleEffect::WinsRound);
+                    let round =
+                        signed.map(|quorum| self.get_or_add_all_to_all_round(kind, quorum.key, place));
+                    let Some(round) = round.or_else(|| self.find_round_for_rule(kind, node, facts, place))
+                    else {
+                        continue;
+                    };
                     self.count_arriving_vote(round, node);
                     self.end_round(
                         round,
@@ -84,13 +77,13 @@ impl RoundReader<'_> {
         self.found_rounds.rounds[round].requesters = NodeSet::only(node);
         push_bounded(&mut self.nodes[node.index()].recent_rounds, round, RECENT_ROUNDS_MAX);
         if let Some(tally) = self.get_or_add_tally(round, node).filter(|_| kind.counts_own_vote) {
-            tally.add_vote(node, 0);
+            tally.voters.insert(node);
         }
         round
     }
 
     /// Returns a node's tally in a round, creating it if necessary, or `None` if the round counts no votes.
-    fn get_or_add_tally(&mut self, round: usize, node: NodeId) -> Option<&mut Tally> {
+    pub(super) fn get_or_add_tally(&mut self, round: usize, node: NodeId) -> Option<&mut Tally> {
         let (own, write_path_index) =
             (&mut self.found_rounds.rounds[round], self.nodes[node.index()].write_path_index);
         own.kind.filter(|kind| kind.required_replies != RequiredReplies::Nothing)?;
@@ -101,7 +94,8 @@ impl RoundReader<'_> {
                 result,
                 end_record: None,
                 count,
-                voters_by_value: Vec::new(),
+                voters: NodeSet::EMPTY,
+                owners: Vec::new(),
                 write_path_index,
             });
             self.nodes[node.index()].open_rounds.push_back(round);
@@ -121,13 +115,6 @@ impl RoundReader<'_> {
     fn drop_tally(&mut self, round: usize, node: NodeId) {
         self.found_rounds.rounds[round].tallies.clear();
         self.nodes[node.index()].open_rounds.retain(|other| *other != round);
-    }
-
-    /// Starts a node's tally when it broadcasts its own vote, and counts the vote unless it is nil.
-    pub(super) fn add_own_vote(&mut self, round: usize, node: NodeId, value: Option<u32>) {
-        if let Some(tally) = self.get_or_add_tally(round, node).filter(|tally| tally.end_record.is_none()) {
-            value.into_iter().for_each(|value| _ = tally.add_vote(node, value));
-        }
     }
 
     /// Returns the index of the round that a fired protocol rule refers to. This is the round of the message that
@@ -202,42 +189,37 @@ impl RoundReader<'_> {
         let message = self.found_rounds.messages[trigger];
         let is_own_kind =
             self.declarations.message_roles(message.contents).iter().any(|(own, _)| std::ptr::eq(*own, kind));
-        let value = if kind.granting_replies.is_empty() {
+        let is_counted = self.event_rules().any(|rule| self.is_vote_counting_rule(rule, kind));
+        let is_vote = if kind.granting_replies.is_empty() {
             let is_nil = self
                 .spec
                 .messages
                 .get(usize::from(message.contents.code))
                 .is_some_and(|word| word.tone == MessageTone::No);
-            let mut rules =
-                self.trace.records()[self.event_records.clone()].iter().filter_map(|record| record.rule());
-            let counts =
-                |rule: &Fact| self.is_vote_counting_rule(NamedArgs::from_rule(self.spec, *rule), kind);
-            let rule = if kind.vote_count_arg.is_some() { rules.next() } else { rules.find(counts) };
-            // A message of another kind is a vote only if a rule counts it. Where the rules report their votes, that must be
-            // the first rule of the event, because later ones count the node's own.
-            let is_vote = message.round == Some(round) || !is_own_kind && rule.as_ref().is_some_and(counts);
-            (is_vote && !is_nil).then(|| self.message_facts(trigger).client_value().unwrap_or(0))
+            // A message of another kind, such as a pre-prepare, is a vote only if a rule counts it.
+            let is_vote = message.round == Some(round) || !is_own_kind && is_counted;
+            is_vote && !is_nil
         } else {
             // A flaw may make a node count a refusal.
-            let mut rules =
-                self.trace.records()[self.event_records.clone()].iter().filter_map(|record| record.rule());
-            let is_counted =
-                rules.any(|rule| self.is_vote_counting_rule(NamedArgs::from_rule(self.spec, rule), kind));
             let is_grant = |(own, part): &(&RoundKind, MessageRole)| {
                 std::ptr::eq(*own, kind)
                     && (*part == MessageRole::Grant || *part == MessageRole::Refusal && is_counted)
             };
-            self.declarations.message_roles(message.contents).iter().any(is_grant).then_some(0)
+            self.declarations.message_roles(message.contents).iter().any(is_grant)
         };
-        let value = value.filter(|_| !self.ignores_vote_after_rejection(round, node, message.from));
+        let is_vote = is_vote && !self.ignores_vote(kind, round, node, message.from);
         let path = self.nodes[node.index()].write_path_index;
+        let owner = self.message_facts(trigger).get("for").map_or(message.from, |owner| NodeId(owner as u8));
         let Some(tally) = self.get_or_add_tally(round, node) else { return };
         // A node that takes over a round keeps the replies, even though it had abandoned the round.
         let is_kept =
             kind.is_all_to_all && !kind.granting_replies.is_empty() && tally.result != RoundResult::Won;
-        if let Some(value) = value.filter(|_| tally.end_record.is_none() || is_kept) {
+        if is_vote && (tally.end_record.is_none() || is_kept) {
             tally.write_path_index = path;
-            if tally.add_vote(message.from, value) {
+            if matches!(kind.required_replies, RequiredReplies::KeyOwnerQuorum(_)) {
+                tally.owners.push((message.from, owner));
+            }
+            if tally.voters.insert(message.from) {
                 let own = &mut self.found_rounds.messages[trigger];
                 own.is_counted = true;
                 own.role = if own.role == MessageRole::Refusal { MessageRole::Grant } else { own.role };
@@ -246,23 +228,41 @@ impl RoundReader<'_> {
         }
     }
 
-    /// Returns whether a node ignores a vote because the voter rejected it earlier. This is detected by the node's
-    /// reported weight not increasing.
-    fn ignores_vote_after_rejection(&self, round: usize, node: NodeId, voter: NodeId) -> bool {
-        let (own, records) =
-            (&self.found_rounds.rounds[round], &self.trace.records()[self.event_records.clone()]);
-        let reported =
-            records.iter().find_map(|record| NamedArgs::from_rule(self.spec, record.rule()?).get("weight"));
-        let known = own
-            .tallies
-            .iter()
-            .find(|tally| tally.node == node)
-            .map(|tally| self.run.rule().weight(tally.voters()).0);
-        let is_refusal = |id: &usize| {
-            let message = &self.found_rounds.messages[*id];
-            (message.from, message.role) == (voter, MessageRole::Refusal) && message.end_record.is_some()
+    /// Returns whether a node ignores a vote because the voter has already rejected it, possibly in reply to an
+    /// earlier round or as another instance of a Byzantine node.
+    fn ignores_vote(&self, kind: &RoundKind, round: usize, node: NodeId, voter: NodeId) -> bool {
+        let (own, rule) =
+            (&self.found_rounds.rounds[round], self.quorum_rule(self.nodes[node.index()].write_path_index));
+        let tally = own.tallies.iter().find(|tally| tally.node == node);
+        let (Some(tally), RequiredReplies::Quorum(phase)) = (tally, kind.required_replies) else {
+            return false;
         };
-        reported.is_some() && reported == known && own.messages.iter().any(is_refusal)
+        let Some(counting) = self.event_rules().find(|rule| self.is_vote_counting_rule(*rule, kind)) else {
+            return false;
+        };
+        let weight = |voters| rule.count(phase, voters).0.0;
+        let is_twins_refusal = |message: &RoundMessage| {
+            (message.role, message.to, rule.identity(message.from))
+                == (MessageRole::Refusal, node, rule.identity(voter))
+                && message.from != voter
+                && message.end_record.is_some()
+                && message.loss_reason(self.trace).is_none()
+        };
+        match counting.get("weight") {
+            Some(reported) => {
+                reported == weight(tally.voters) && reported != weight(tally.voters.or(NodeSet::only(voter)))
+            }
+            None => {
+                !kind.round_failed_rules.is_empty()
+                    && own.messages.iter().any(|id| is_twins_refusal(&self.found_rounds.messages[*id]))
+            }
+        }
+    }
+
+    /// Returns the protocol rules that fire in the current event.
+    fn event_rules(&self) -> impl Iterator<Item = NamedArgs> {
+        let records = self.trace.records()[self.event_records.clone()].iter();
+        records.filter_map(|record| Some(NamedArgs::from_rule(self.spec, record.rule()?)))
     }
 
     /// Counts a follower's acknowledgement as a vote in every open replication round up to the acknowledged log index.
@@ -272,11 +272,17 @@ impl RoundReader<'_> {
         let asked_at = self.arriving_message().and_then(|trigger| {
             Some(self.found_rounds.messages[self.found_rounds.messages[trigger].request?].send_record)
         });
+        // The request may be unknown, but the reply covers at least the entries that it commits.
+        let wins = |rule: &NamedArgs| {
+            kind.quorum_reached_rules.contains(&self.spec.rules[usize::from(rule.code())].name)
+        };
+        let committed = self.event_rules().filter(wins).filter_map(|rule| rule.log_index(kind)).max();
         let is_covered = |round: &usize| {
             let own = &self.found_rounds.rounds[*round];
-            rule.log_index(kind).map_or(asked_at.is_some_and(|sent| own.start_record < sent), |index| {
-                own.log_index <= Some(index)
-            })
+            match rule.log_index(kind) {
+                Some(index) => own.log_index <= Some(index),
+                None => asked_at.is_some_and(|sent| own.start_record < sent) || own.log_index <= committed,
+            }
         };
         let open = self.nodes[node.index()]
             .open_rounds
@@ -288,7 +294,7 @@ impl RoundReader<'_> {
             let path = self.nodes[node.index()].write_path_index;
             let Some(tally) = self.get_or_add_tally(round, node) else { continue };
             tally.write_path_index = path;
-            last = if tally.add_vote(voter, 0) { Some(round) } else { last };
+            last = if tally.voters.insert(voter) { Some(round) } else { last };
         }
         if let Some((round, trigger)) =
             last.and_then(|round| Some((round, self.get_or_add_arriving_message()?)))
