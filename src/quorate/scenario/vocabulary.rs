@@ -25,6 +25,8 @@ pub struct CustomNames {
 pub(super) struct Terminology {
     pub leader: LocalizedText,
     pub follower: LocalizedText,
+    pub holder: LocalizedText,
+    pub epoch: LocalizedText,
     pub manual_client: String,
     pub keep: Vec<String>,
 }
@@ -171,12 +173,13 @@ impl Scenario {
         (!list.is_empty()).then(|| said!(lang, "The trace uses IDs instead of names: {list}.", list))
     }
 
-    /// Returns the roles that `words.leader` and `words.follower` rename.
-    pub(super) fn renamable_roles(&self) -> [Option<&'static RoleSpec>; 2] {
+    /// Returns the roles that `words.leader`, `words.follower` and `words.holder` rename.
+    pub(super) fn renamable_roles(&self) -> [Option<&'static RoleSpec>; 3] {
         let roles = || self.spec().roles.iter();
         [
             roles().find(|role| role.is_stable_leader() || role.id == "leader"),
             roles().find(|role| FOLLOWER_ROLE_IDS.contains(&role.id)),
+            roles().find(|role| role.id == "holder"),
         ]
     }
 }
@@ -217,9 +220,17 @@ pub(super) fn aliases(run: &Scenario, lang: Lang) -> Vec<Alias> {
         add(AliasScope::GeneratedText, &format!("c{number}"), name);
     }
     // Sentences that all protocols share say “leader”, whatever the role is called.
-    let [leader, follower] = run.renamable_roles().map(|role| role.map(|role| role.name));
+    let [leader, follower, holder] = run.renamable_roles().map(|role| role.map(|role| role.name));
     let shared: Option<Text> = leader.and(Some(text!("leader")));
-    for (own, word) in [(leader, &terms.leader), (shared, &terms.leader), (follower, &terms.follower)] {
+    let epoch = Some(run.spec().epoch.name).filter(|name| !name.en.is_empty());
+    let renamed = [
+        (leader, &terms.leader),
+        (shared, &terms.leader),
+        (follower, &terms.follower),
+        (holder, &terms.holder),
+        (epoch, &terms.epoch),
+    ];
+    for (own, word) in renamed {
         let Some(own) = own.filter(|_| !word.get(lang).is_empty()) else { continue };
         for (phrase, shown) in noun_forms(own.get(lang)).iter().zip(&noun_forms(word.get(lang))) {
             add(AliasScope::GeneratedText, phrase, shown);

@@ -95,7 +95,7 @@ impl Scenario {
 
     fn warn_unused_role_name(&self) -> Option<LocalizedText> {
         let terms = &self.vocabulary.terminology;
-        let mut all = [("leader", &terms.leader), ("follower", &terms.follower)]
+        let mut all = [("leader", &terms.leader), ("follower", &terms.follower), ("holder", &terms.holder)]
             .into_iter()
             .zip(self.renamable_roles());
         let ((field, _), _) =

@@ -12,11 +12,15 @@ pub(super) const LISTED_MAX: usize = 20;
 object! {
     /// An author's words.
     pub(in crate::scenario) struct TerminologyForm: Terminology, |fields, run|
-    [Terminology { leader, follower, manual_client, keep }] => {
+    [Terminology { leader, follower, holder, epoch, manual_client, keep }] => {
         /// The word for the leader, such as `primary`.
         leader: RoleNameForm.or_dynamic_default(LocalizedText::default());
         /// The word for a node that follows the leader, such as `secondary`.
         follower: RoleNameForm.or_dynamic_default(LocalizedText::default());
+        /// The word for a client that holds a lock, such as `master`.
+        holder: RoleNameForm.or_dynamic_default(LocalizedText::default());
+        /// The word for the protocol's terms, ballots or views, such as `epoch`.
+        epoch: RoleNameForm.or_dynamic_default(LocalizedText::default());
         /// The name of the client that sends the requests in `by_hand`.
         manual_client: ClientNameForm.or_dynamic_default(String::new());
         /// Phrases in your own sentences, such as `Amazon S3`, in which node IDs are not replaced by names.
