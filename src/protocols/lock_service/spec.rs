@@ -36,7 +36,7 @@ pub const SPEC: Spec = Spec {
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
     byzantine: None,
-    rounds: &[&locking::rounds::ROUNDS, &raft::rounds::ROUNDS],
+    rounds: &[&locking::rounds::ROUNDS, &locking::rounds::TOKEN_NOTES, &raft::rounds::ROUNDS],
 };
 
 const RULE_DESCRIPTIONS: &[RuleSpec] = &joined_rules::<{ locking::Why::WORDS.len() + raft::Why::WORDS.len() }>(

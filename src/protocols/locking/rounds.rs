@@ -8,6 +8,13 @@ pub(crate) const ROUNDS: RoundTable = RoundTable {
         (&["Hold"], text!("holds the lock for {left} ms")),
         (&["TooLate", "LoseLease"], text!("sees its lease expire")),
         (&["WriteLate"], text!("unaware that its lease has expired")),
+    ],
+};
+
+/// The annotations for a lock whose grants have fencing tokens.
+pub(crate) const TOKEN_NOTES: RoundTable = RoundTable {
+    kinds: &[],
+    rule_notes: &[
         (&["Let"], text!("accepts token {token}")),
         (&["RefuseToken"], text!("has seen token {highest}")),
         (&["LetOld"], text!("accepts stale token {token}")),

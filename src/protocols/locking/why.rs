@@ -65,7 +65,7 @@ reasons! {
         LeaseOver { token: u32 } Step "Gray and Cheriton 1989 §2",
         /// {me} has received no reply from the storage server, so it retries.
         AskStorage {} Routine "Kleppmann 2016, Protecting a resource with a lock",
-        /// {me} accepts {from}'s request with token {token}.
+        /// {me} accepts {from}'s request.
         Let { from: NodeId, token: u32 } Step "Kleppmann 2016, Making the lock safe with fencing",
         /// Because the flaw is enabled, {me} accepts {from}'s request with the stale token {token}, although
         /// it has already seen token {highest}.

@@ -16,5 +16,5 @@ pub(super) const ROUNDS: RoundTable = RoundTable {
         round_abandoned_rules: &["GiveUpAttempt", "DoneMeanwhile"],
         ..RoundKind::new(text!("Acquire the lock"), &["Acquire"])
     }],
-    rule_notes: &[(&["GiveUpAttempt"], text!("times out"))],
+    rule_notes: &[(&["GiveUpAttempt"], text!("times out")), (&["Let"], text!("accepts the request"))],
 };

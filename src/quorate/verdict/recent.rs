@@ -80,8 +80,9 @@ impl RunSummary {
             one
         };
         let tenures = |all: &[RolePeriod]| {
-            let shown =
-                all.iter().filter(|own| own.from.0 <= now && own.until.is_none_or(|(at, _)| at >= from));
+            let shown = all.iter().filter(|own| {
+                own.from.0 <= now && own.until.is_none_or(|(at, _)| own.lease_end.unwrap_or(at) >= from)
+            });
             shown.map(|own| RolePeriod { until: own.until.filter(|(at, _)| *at <= now), ..*own }).collect()
         };
         let outage = |outage: &Outage| Outage {

@@ -2,7 +2,7 @@
 
 use super::{Outage, SummaryWindow};
 use crate::model::{NodeId, OutageCause, RoleSpec, Time};
-use crate::sim::{RecordDetail, RecordKind, SimulatedRun};
+use crate::sim::{Record, RecordDetail, RecordKind, SimulatedRun};
 
 /// A period during which a node is a leader, holds a lock or is in doubt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,6 +16,9 @@ pub struct RolePeriod {
     pub from: (Time, u32),
     /// The time and event number at which the period ends, or `None` if it lasts until the end of the run.
     pub until: Option<(Time, u32)>,
+    /// For a lock holder that has crashed, the time until which its lease keeps the lock from the next holder.
+    #[doc(hidden)]
+    pub lease_end: Option<Time>,
 }
 
 /// The time and event at which a node takes a role in an epoch (`Some`) or loses it (`None`).
@@ -81,7 +84,18 @@ pub(super) fn lock_holder_periods(run: &dyn SimulatedRun, window: &SummaryWindow
     for (node, expiry) in NodeId::all(expiries.len()).zip(expiries) {
         changes.extend(expiry.filter(|at| *at < run.computed()).map(|at| expired(node, at)));
     }
-    periods_from_transitions(changes, run, window)
+    let mut periods = periods_from_transitions(changes, run, window);
+    for index in 0..periods.len() {
+        let RolePeriod { node, until: Some((at, event)), .. } = periods[index] else { continue };
+        let is_crash = |record: &Record| record.kind == RecordKind::Crash && record.node == node;
+        if run.trace().event(event).iter().any(is_crash) {
+            let last = run.write_paths().iter().rfind(|change| change.node == node && change.event < event);
+            let next = periods.get(index + 1).map_or(Time(u64::MAX), |next| next.from.0);
+            periods[index].lease_end =
+                last.and_then(|last| Some(last.lock_token_and_expiry?.1.min(next).max(at)));
+        }
+    }
+    periods
 }
 
 /// Converts role transitions into periods. A crash ends a period, and a new epoch starts a new period.
@@ -110,7 +124,13 @@ fn periods_from_transitions(
             periods[own].until = Some(now);
         }
         *own = epoch.map(|_| periods.len());
-        periods.extend(epoch.map(|epoch| RolePeriod { node, epoch, from: now, until: None }));
+        periods.extend(epoch.map(|epoch| RolePeriod {
+            node,
+            epoch,
+            from: now,
+            until: None,
+            lease_end: None,
+        }));
     }
     periods
 }

@@ -86,7 +86,8 @@ impl OutcomeRowPainter<'_> {
     ) -> Vec<PeriodBar> {
         let (mut bars, mut last) = (Vec::<PeriodBar>::new(), 0.0);
         for tenure in all {
-            let (from, until) = (tenure.from.0, tenure.until.map_or(end, |(at, _)| at.min(end)));
+            let (from, until) =
+                (tenure.from.0, tenure.until.map_or(end, |(at, _)| tenure.lease_end.unwrap_or(at).min(end)));
             if !self.is_wide_enough_to_draw((from, until), &mut last) {
                 continue;
             }
