@@ -4,6 +4,8 @@
 
 const TURN = (2 * Math.PI) / 5;
 const MARGIN = 12;
+/** The smallest number of pixels per unit, at which the smallest text is 12 px high. */
+const UNIT = 12 / 11;
 /** The servers on their ring, from 0 to 1 on each axis. */
 const RING = [0, 1, 2, 3, 4].map((place) => [
   (1 + Math.sin(place * TURN) / Math.sin(TURN)) / 2,
@@ -15,18 +17,18 @@ function circles(size, main, isTight, scale, isSqueezed) {
   const [cross, room] = [1 - main, size[1 - main] - 2 * MARGIN];
   const font = Math.max((isTight ? 13.5 : 15) * scale, 11);
   const shrunk = (tight, wide, letters) => Math.max((isTight ? tight : wide) * scale, letters * font);
-  const [radius, slot, client] = [shrunk(25, 34, 1.6), shrunk(44, 50, 2.8), shrunk(96, 112, 6.6)];
-  const [above, below] = [20 * scale, (isTight ? 1.45 : 2.4) * font];
+  const [radius, slot, client] = [shrunk(25, 34, 2.1), shrunk(44, 50, 2.8), shrunk(96, 112, 6.6)];
+  const [above, below] = [20 * scale, 1.45 * font];
   const cell = [2 * radius + 30 * scale, 2 * radius + above + below];
   const span = [0, 0];
   span[cross] = Math.min(isSqueezed ? 150 : 400, room - cell[cross]);
   const pairs = RING.flatMap((one, place) => RING.slice(0, place).map((other) => one.map((at, axis) => Math.abs(at - other[axis]))));
   const least = Math.max(0, ...pairs.filter((far) => far[cross] * span[cross] < 0.999 * cell[cross]).map((far) => cell[main] / far[main]));
-  span[main] = isSqueezed ? least : Math.max(least, span[cross] * [0.8, 0.55][main]);
+  span[main] = isSqueezed ? least : Math.max(least, span[cross] * [0.8, 0.3][main]);
   const want = Math.max(span[cross] * [1.35, 1][main], least * 1.7) - span[main];
   // What stands before and after the ring, with the gap: its least length, and what it would like more.
   const before = main || isSqueezed ? [0, 0] : [client + 20 * scale, 110 - 20 * scale];
-  const after = main ? [6 * scale + 12.45 * font, 64 - 6 * scale] : [30 * scale + 3.7 * font + (isSqueezed ? 4 : 5) * slot, 90 - 30 * scale + 4 * slot];
+  const after = main ? [6 * scale + 13.65 * font, 64 - 6 * scale] : [30 * scale + 3.7 * font + (isSqueezed ? 4 : 5) * slot, 90 - 30 * scale + 4 * slot];
   const spare = size[main] - 2 * MARGIN - before[0] - span[main] - cell[main] - after[0];
   if (span[cross] < 0 || spare < 0 || (!main && size[1] < 12.95 * font)) return null;
   const wanted = before[1] + want + after[1];
@@ -38,8 +40,9 @@ function circles(size, main, isTight, scale, isSqueezed) {
   return RING.map(circle).join("");
 }
 
-function picture({ clientWidth: width, clientHeight: height }) {
-  const letters = Math.min(Math.max(parseFloat(getComputedStyle(document.documentElement).fontSize) / 13, 1), 2);
+function picture({ clientWidth, clientHeight }) {
+  const [width, height] = [clientWidth / UNIT, clientHeight / UNIT];
+  const letters = Math.max(Math.min(parseFloat(getComputedStyle(document.documentElement).fontSize) / 13, 2) / UNIT, 1);
   const isTight = width < 560 || height < 330 * letters;
   const downTo = (main, least, isSqueezed) => {
     for (let zoom = isSqueezed ? least : width < 560 && height < 330 ? 0.92 : letters; zoom >= least; zoom *= 0.96) {

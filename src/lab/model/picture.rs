@@ -61,6 +61,15 @@ pub struct Layout {
     /// Whether the scenario's narration has a step that describes a node granting its vote.
     #[doc(hidden)]
     pub narrates_votes: bool,
+    /// Whether a node's epoch is the transaction that its role is about.
+    #[doc(hidden)]
+    pub has_transaction_epochs: bool,
+    /// Whether a new leader may add empty entries to the log, which the legend then explains.
+    #[doc(hidden)]
+    pub has_empty_entries: bool,
+    /// What the cluster waits for while its leader or coordinator is down, as the end of a sentence.
+    #[doc(hidden)]
+    pub takeover: Option<Text>,
     /// The word for a server's epoch, if it differs from the one in the [`Spec`].
     pub epoch: Option<Text>,
     /// The way in which logs are drawn.
@@ -280,6 +289,13 @@ impl Layout {
         Self { has_numbers: true, ..self }
     }
 
+    /// Sets what the cluster waits for while its leader or coordinator is down.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn takeover(self, text: Text) -> Self {
+        Self { takeover: Some(text), ..self }
+    }
+
     /// Sets the word that the diagram uses for a server's epoch.
     #[must_use]
     pub fn epoch(self, name: Text) -> Self {
@@ -424,6 +440,9 @@ pub struct NodeCardRow {
     /// in the refused state, the read had no snapshot.
     #[doc(hidden)]
     pub snapshot_chip_index: Option<usize>,
+    /// Whether a live run shows the row only in the node's menu.
+    #[doc(hidden)]
+    pub is_detail: bool,
 }
 
 impl Card {
@@ -434,17 +453,20 @@ impl Card {
             chips: chips.into_iter().collect(),
             bar: None,
             snapshot_chip_index: None,
+            is_detail: false,
         });
+    }
+
+    /// Marks the last row as one that rarely decides what happens next.
+    #[doc(hidden)]
+    pub fn mark_as_detail(&mut self) {
+        self.rows.last_mut().into_iter().for_each(|row| row.is_detail = true);
     }
 
     /// Adds a row with a progress bar that is filled to `share`, from 0 to 1.
     pub fn bar(&mut self, label: Text, chip: Option<Chip>, share: f64) {
-        self.rows.push(NodeCardRow {
-            label,
-            chips: chip.into_iter().collect(),
-            bar: Some(share),
-            snapshot_chip_index: None,
-        });
+        self.row(label, chip);
+        self.rows.last_mut().into_iter().for_each(|row| row.bar = Some(share));
     }
 }
 

@@ -56,7 +56,7 @@ crate::words::words! {
     CLOCKS_VECTOR: "Vector clocks";
     NEEDS_FEWER: "{phase}: decrease the threshold";
     NEEDS_MORE: "{phase}: increase the threshold";
-    PAUSE_NODE: "Pause";
+    PAUSE_NODE: "Pause node";
     RESUME: "Resume";
     ISOLATE: "Isolate";
     REJOIN: "Reconnect";

@@ -10,6 +10,9 @@ pub(crate) struct PickerProps {
     pub(crate) id: Option<AttrValue>,
     pub(crate) label: AttrValue,
     pub(crate) options: Vec<AttrValue>,
+    /// The heading above each option, if the options are grouped.
+    #[prop_or_default]
+    pub(crate) groups: Vec<&'static str>,
     pub(crate) chosen: usize,
     pub(crate) on_pick: Callback<usize>,
     #[prop_or_default]
@@ -42,9 +45,12 @@ pub(crate) fn Picker(props: &PickerProps) -> Html {
     let option = |(place, name): (usize, &AttrValue)| {
         html! { <option key={place} value={place.to_string()} selected={place == props.chosen}>{ name.clone() }</option> }
     };
+    let mut options = props.options.iter().enumerate().map(option);
+    let group = |same: &[&'static str]| html! { <optgroup key={same[0]} label={same[0]}>{ for options.by_ref().take(same.len()) }</optgroup> };
+    let groups = Vec::from_iter(props.groups.chunk_by(PartialEq::eq).map(group));
     html! {
         <select ref={node} id={props.id.clone()} class={classes!("picker", props.class.clone())} aria-label={props.label.clone()} {onchange}>
-            { for props.options.iter().enumerate().map(option) }
+            { for groups.into_iter().chain(options) }
         </select>
     }
 }

@@ -72,6 +72,8 @@ pub(crate) struct ContextMenuAnchor {
     /// The target's bounding box: left, top, width and height.
     pub(crate) target_bounds: [f64; 4],
     pub(crate) diagram_size: (f64, f64),
+    /// The bounds of the nodes, which the menu avoids.
+    pub(crate) node_bounds: Vec<[f64; 4]>,
     /// The groups of the current network partition.
     pub(crate) partition_groups: Vec<NodeSet>,
     /// Whether the run is narrated, in which case the menu's explanation is collapsed.

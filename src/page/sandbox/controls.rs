@@ -6,10 +6,11 @@ use crate::controls::Picker;
 use crate::controls::icons::{Icon, icon};
 use crate::host::Host;
 use crate::words::{START_AGAIN, UNDO};
-use quorate::catalogue::{Entry, PROTOCOLS};
-use quorate::model::{Lang, said};
+use quorate::catalogue::{Entry, PROTOCOLS, Problem};
+use quorate::model::{CompactSort as _, Lang, Text, said};
 use quorate::scenario::Scenario;
 use quorate::session::{Action, Intent, LiveIntent, Session, Speed, StateEditorAction};
+use std::cell::Cell;
 use yew::prelude::*;
 
 /// The playback speeds, as multiples of the normal speed, with their labels.
@@ -22,6 +23,7 @@ const NODES_MAX: usize = 9;
 /// the catalogue.
 pub(crate) fn open(host: &Host, entry: &Entry) {
     let entry = PROTOCOLS.iter().find(|listed| *listed == entry).unwrap_or(&PROTOCOLS[0]);
+    host.shared_state::<Tour>().0.set(None);
     host.perform(Intent::Live(LiveIntent::Open(Box::new(Scenario::sandbox(entry)), None)));
     host.show_watch_view();
 }
@@ -33,21 +35,84 @@ pub(crate) fn is_sandbox_open(session: &Session) -> bool {
 
 /// Renders the button that plays the protocol's first story, if the sandbox is open. The protocol is assumed to have a
 /// story until its scenarios are loaded.
-pub(crate) fn render_tour_button(host: &Host, class: &'static str, lang: Lang) -> Option<Html> {
+pub(crate) fn render_tour_button(host: &Host, lang: Lang) -> Option<Html> {
     let entry = host.read(|session| is_sandbox_open(session).then(|| session.scenario().entry))?;
     (!entry.is_fully_loaded() || !entry.scenarios.is_empty()).then(|| {
-        html! { <button {class} type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::PlayIntroStory))}>{ text!("Tour").get(lang) }</button> }
+        let host = host.clone();
+        let onclick = move |_| {
+            host.shared_state::<Tour>().0.set(Some(entry));
+            host.perform(Intent::Live(LiveIntent::PlayIntroStory));
+        };
+        html! { <button class="btn quiet" type="button" {onclick}>{ text!("Tour").get(lang) }</button> }
     })
 }
 
+/// The protocol whose tour the user has started from its sandbox.
+#[derive(Default)]
+struct Tour(Cell<Option<&'static Entry>>);
+
+/// Returns the label and the click handler of the button that ends the tour, if the open story is the tour.
+pub(crate) fn end_of_tour_action(host: &Host, lang: Lang) -> Option<(String, Callback<MouseEvent>)> {
+    let entry = host.shared_state::<Tour>().0.get()?;
+    let is_tour =
+        host.read(|session| entry.scenarios.first().is_some_and(|(id, _)| *id == session.origin().id));
+    let host = host.clone();
+    is_tour.then(|| (said!(lang, "Try it in the sandbox"), Callback::from(move |_| open(&host, entry))))
+}
+
+/// Renders the button that opens the editor of the starting state. Unless the open sandbox has such an editor, the button
+/// first opens one that has.
+pub(crate) fn render_state_button(host: &Host, lang: Lang) -> Html {
+    let host = host.clone();
+    let onclick = move |_| {
+        let (entry, is_open) = host.read(|session| (session.scenario().entry, is_sandbox_open(session)));
+        let fitting = std::iter::once(entry)
+            .chain(PROTOCOLS)
+            .find(|own| own.is_fully_loaded() && own.starting_state_kind.is_some());
+        if let Some(other) = fitting.filter(|own| !is_open || *own != entry) {
+            open(&host, other);
+            if other != entry {
+                host.notify(said!(
+                    lang,
+                    "{entry} has no state editor, so this is the {other} sandbox.",
+                    entry = entry.name,
+                    other = other.name
+                ));
+            }
+        }
+        host.show_watch_view();
+        host.perform(Intent::EditStartingState(StateEditorAction::Open));
+    };
+    html! { <button class="btn" type="button" {onclick}>{ text!("Set the state").get(lang) }</button> }
+}
+
+/// Returns the heading under which the menu lists a protocol, and the position of that heading.
+fn protocol_group(entry: &Entry) -> (u8, Text) {
+    match entry.main_problem {
+        _ if entry.guest_path().is_some() => (0, text!("Your protocols")),
+        Some(Problem::Log) => (1, text!("Replicated logs")),
+        Some(Problem::Value | Problem::Register | Problem::Available) => {
+            (2, text!("Single values and registers"))
+        }
+        Some(Problem::Commit) => (3, text!("Transactions")),
+        Some(Problem::Lock) => (4, text!("Locks")),
+        Some(Problem::Backup) => (5, text!("A primary and its replicas")),
+        Some(Problem::Vote | Problem::Average) | None => (6, text!("Votes and averages")),
+    }
+}
+
 /// Renders the drop-down lists for the protocol, the cluster size and the regions. Returns `None` unless the sandbox is running
-/// a protocol from the catalogue.
+/// a protocol from the catalogue, outside an embed.
 pub(crate) fn render_cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
     let (entry, nodes) = host.read(|session| {
-        is_sandbox_open(session).then(|| (session.scenario().entry, session.scenario().weights.len()))
+        (is_sandbox_open(session) && !host.is_embedded())
+            .then(|| (session.scenario().entry, session.scenario().weights.len()))
     })?;
-    let protocol = PROTOCOLS.iter().position(|listed| listed == entry)?;
-    let protocols = Vec::from_iter(PROTOCOLS.iter().map(|entry| AttrValue::from(entry.name.get(lang))));
+    let mut listed = Vec::from_iter(PROTOCOLS);
+    listed.compact_sort_by_key(|entry| protocol_group(entry).0);
+    let protocol = listed.iter().position(|listed| *listed == entry)?;
+    let protocols = Vec::from_iter(listed.iter().map(|entry| AttrValue::from(entry.name.get(lang))));
+    let groups = Vec::from_iter(listed.iter().map(|entry| protocol_group(entry).1.get(lang)));
     let least = entry.sandbox.min_nodes.max(2).min(nodes);
     let counts = Vec::from_iter(
         (least..=NODES_MAX.max(nodes)).map(|count| AttrValue::from(said!(lang, "{count} nodes", count))),
@@ -65,11 +130,11 @@ pub(crate) fn render_cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
         Vec::from([text!("One site"), text!("Three regions")].map(|text| AttrValue::from(text.get(lang))));
     let host = host.clone();
     let perform = Callback::from(move |intent| host.perform(Intent::Live(intent)));
-    let on_protocol = perform.reform(|index: usize| LiveIntent::SwitchProtocol(&PROTOCOLS[index]));
+    let on_protocol = perform.reform(move |index: usize| LiveIntent::SwitchProtocol(listed[index]));
     let on_count = perform.reform(move |index: usize| LiveIntent::SetNodeCount(least + index));
     Some(html! {
         <div class="cluster-pickers">
-            <Picker label={text!("Sandbox protocol").get(lang)} options={protocols} chosen={protocol} on_pick={on_protocol} />
+            <Picker label={text!("Sandbox protocol").get(lang)} options={protocols} {groups} chosen={protocol} on_pick={on_protocol} />
             <Picker label={text!("Number of nodes").get(lang)} options={counts} chosen={nodes - least} on_pick={on_count} />
             if let Some(has_regions) = has_regions {
                 <Picker label={text!("Where the nodes are").get(lang)} options={places} chosen={usize::from(has_regions)} on_pick={perform.reform(|index| LiveIntent::SetRegions(index == 1))} />
@@ -125,20 +190,8 @@ pub(crate) fn render_playback_controls(host: &Host, lang: Lang) -> Html {
             if is_live {
                 <button class="btn icon-only" type="button" aria-label={UNDO.get(lang)} title={UNDO.get(lang)} aria-disabled={(!can_undo).then_some("true")} onclick={perform_on_click(host, Intent::Act(Action::Undo))}>{ icon(Icon::Undo) }</button>
             }
-            // It keeps its space during playback, so that pausing does not move the timeline.
-            if can_edit_starting_state(host) {
-                <button class={classes!("btn", "set-state", is_playing.then_some("waits"))} type="button" onclick={perform_on_click(host, Intent::EditStartingState(StateEditorAction::Open))}>{ text!("Set the state").get(lang) }</button>
-            }
+            // An embed has no Tools menu. It loads the editor only if its scenario has a starting state.
+            if host.is_embedded() && is_live && host.read(|session| session.opened().has_starting_state() && session.scenario().entry.starting_state_kind.is_some()) { { render_state_button(host, lang) } }
         </div>
     }
-}
-
-/// Returns whether the starting state can be edited. An embed loads that editor only if its scenario has a starting
-/// state.
-fn can_edit_starting_state(host: &Host) -> bool {
-    host.read(|session| {
-        is_sandbox_open(session)
-            && session.scenario().entry.starting_state_kind.is_some()
-            && (!host.is_embedded() || session.opened().has_starting_state())
-    })
 }

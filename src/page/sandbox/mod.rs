@@ -1,4 +1,4 @@
-//! The interface that only a live run has: the menus in the header, the status panel and the controls around the
+//! The interface that only a live run has: the menus above the diagram, the status panel and the controls around the
 //! weights. Stories share its playback buttons.
 
 quorate::model::translations!(crate::sandbox);
@@ -11,7 +11,8 @@ mod suggestions;
 
 pub(crate) use conditions::render_conditions;
 pub(crate) use controls::{
-    is_sandbox_open, open, render_cluster_pickers, render_playback_controls, render_tour_button,
+    end_of_tour_action, is_sandbox_open, open, render_cluster_pickers, render_playback_controls,
+    render_state_button, render_tour_button,
 };
 pub(crate) use panel::render_panel;
 

@@ -2,7 +2,7 @@
 //! same whether or not the Details view is open.
 
 use crate::class::words::HAND_IN;
-use crate::controls::{LangButton, Menu};
+use crate::controls::{LangButton, Menu, book};
 use crate::host::mode::PageMode;
 use crate::host::{ClassroomDialog, DialogKind, PanelProps};
 use crate::sandbox;
@@ -57,9 +57,11 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
     } else {
         (words::SHARE, DialogKind::Share)
     };
-    // The Details view has its own controls for the protocol and the nodes.
-    let pickers = sandbox::render_cluster_pickers(host, lang).filter(|_| !is_open);
-    let subject = pickers.unwrap_or_else(|| html! { <p title={title.clone()}>{ &title }</p> });
+    let subject =
+        match is_sandbox && !is_open && host.read(|session| session.opened().title.get(lang).is_empty()) {
+            true => html! { <p class="intro">{ words::INTRO.get(lang) }</p> },
+            false => html! { <p title={title.clone()}>{ &title }</p> },
+        };
     let to_sandbox = {
         let host = host.clone();
         move |_| {
@@ -71,7 +73,10 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
         <header class="top">
             <div class="top-title"><h1>{ words::APP.get(lang) }</h1>{ subject }</div>
             <div class="top-status">{ status }</div>
-            { sandbox::render_tour_button(host, "btn quiet tour", lang).filter(|_| mode == PageMode::Watch) }
+            if is_sandbox && mode == PageMode::Watch {
+                { sandbox::render_tour_button(host, lang) }
+                { book::render_essay_link("btn quiet essay", lang) }
+            }
             if !is_sandbox {
                 <button class="btn quiet" type="button" onclick={to_sandbox}>{ words::SANDBOX.get(lang) }</button>
             }

@@ -51,12 +51,13 @@ pub(super) fn ToolsMenu(props: &ToolsMenuProps) -> Html {
         event.stop_propagation();
         next
     });
+    let search = if props.is_simulated { SearchKind::FindCounterexample } else { SearchKind::CheckHistory };
     html! {
         <>
             <div class={(!host.is_narrated()).then_some("phone-only")}>{ for back }</div>
-            <div>{ for SearchKind::ALL.into_iter().filter_map(|kind| dialog(kind.display_name(), DialogKind::Search(kind))) }</div>
             <div>
-                { crate::sandbox::render_tour_button(host, "btn tour", lang) }
+                { dialog(words::ANALYSES, DialogKind::Search(search)) }
+                { crate::sandbox::render_state_button(host, lang) }
                 { item(words::MODE_PRESENT, props.on_mode.reform(|_| PageMode::Present)) }
                 { dialog(words::lesson::LESSON, DialogKind::LessonEditor) }
             </div>

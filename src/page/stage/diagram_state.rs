@@ -14,6 +14,8 @@ use quorate::model::{Lang, NodeSet};
 use quorate::scenario::{Scenario, View};
 use quorate::session::{DisplayedRun, Selection, Session, Side};
 use quorate::tell::NarrationSubject;
+use quorate::view::CurrentRound;
+use std::rc::Rc;
 use yew::NodeRef;
 
 /// The minimum interval between renders of the nodes during playback.
@@ -43,6 +45,7 @@ struct SceneKey {
     size: (f64, f64),
     view: View,
     highlighted_nodes: NodeSet,
+    counted: Option<(NodeSet, u8)>,
 }
 
 /// The diagram state that persists between animation frames.
@@ -76,6 +79,9 @@ pub(super) struct DiagramState {
     /// The scenario that was open at the last render.
     opened_scenario: std::rc::Weak<Scenario>,
     highlights: NarrationHighlights,
+    annotated_event: Option<u32>,
+    /// The round that the caption line tells.
+    pub(super) round: Option<Rc<CurrentRound>>,
     size: (f64, f64),
     /// The page's font size relative to that of a desktop screen.
     font_scale: f64,
@@ -98,6 +104,23 @@ pub(super) fn run_on_side(session: &Session, side: Side) -> &DisplayedRun {
 /// Returns whether the nodes' weights affect the run, either as voting weights or as initial values.
 pub(crate) fn uses_weights(lab: &DisplayedRun) -> bool {
     quorate::view::weights_matter(lab.run().spec(), lab.layout()) || lab.layout().has_numbers
+}
+
+/// Returns the event at which the scene has annotations: a step of a story or of a presentation, or the event at which
+/// a goal, a violation or an embedded run stands still.
+fn annotated_event(host: &Host, session: &Session, is_narrated: bool, lang: Lang) -> Option<u32> {
+    let is_exhibit = matches!(session.selection(), Selection::Violation(_))
+        || (host.is_embedded() || is_narrated && session.goal().is_some()) && !session.is_live();
+    if is_exhibit && !session.playback().playing || session.live_step().is_some() {
+        return Some(session.frame().event);
+    }
+    (is_narrated && !session.is_live()).then(|| Some(session.telling(lang)?.stop.event))?
+}
+
+/// Returns the nodes that have a halo in the focused run's scene, and its hue, or `None` if that scene is annotated.
+pub(crate) fn counted_nodes(host: &Host, session: &Session, lang: Lang) -> Option<(NodeSet, u8)> {
+    (annotated_event(host, session, host.is_narrated(), lang) != Some(session.frame().event))
+        .then(|| session.focused().current_round(lang).map(|round| round.counted).unwrap_or_default())
 }
 
 impl DiagramState {
@@ -145,7 +168,7 @@ impl DiagramState {
         lang: Lang,
     ) {
         self.has_shown_partition &= size == self.size;
-        let last = std::mem::replace(&mut self.opened_scenario, std::rc::Rc::downgrade(session.opened()));
+        let last = std::mem::replace(&mut self.opened_scenario, Rc::downgrade(session.opened()));
         if !last.ptr_eq(&self.opened_scenario) {
             self.narrates_votes = session.opened().layout().narrates_votes;
         }
@@ -215,9 +238,17 @@ impl DiagramState {
             host.load_editing_code();
         }
         (self.highlights, self.view) = (story, view);
+        self.annotated_event = annotated_event(host, session, self.is_narrated, lang);
         self.update_drawing(host, session);
         self.has_shown_partition |= !self.diagram.sides().is_empty();
         self.dirty_and_render_time = (false, dom::now_ms());
+    }
+
+    pub(super) fn is_annotated(&self, session: &Session) -> bool {
+        let is_focused = session.lab(self.side).is_none() || session.focus() == self.side;
+        self.is_figure
+            || self.view != View::Scene
+            || is_focused && self.annotated_event == Some(session.frame().event)
     }
 
     pub(super) fn draw_inputs<'a>(&self, session: &'a Session) -> DiagramInput<'a> {
@@ -229,7 +260,10 @@ impl DiagramState {
         if let Some(tapping) = &self.figure_interaction {
             (sight.down, sight.toggled_quorum_members) = (tapping.toggled_nodes, tapping.picked_groups);
         }
-        sight.shows_heartbeats = session.is_live();
+        (sight.is_live, sight.is_playing) = (session.is_live(), session.playback().playing);
+        sight.prefers_reduced_motion = self.prefers_reduced_motion;
+        sight.counted = (!self.is_annotated(session))
+            .then(|| self.round.as_ref().map(|round| round.counted).unwrap_or_default());
         sight.shows_voters |= self.is_presented || self.narrates_votes;
         sight.has_steppers =
             !self.is_figure && !self.has_votes_bar && session.may_edit("weights") && uses_weights(lab);
@@ -266,7 +300,11 @@ impl DiagramState {
                 .map(|draw| draw(&self.draw_inputs(session)));
             return drawing.is_some_and(|drawing| self.diagram.show_drawing(drawing));
         }
-        let is_new = is_drawn && self.update_scene(host, session);
+        let round = (!self.is_figure && self.view == View::Scene)
+            .then(|| run_on_side(session, self.side).current_round(self.lang))
+            .flatten();
+        let has_new_round = std::mem::replace(&mut self.round, round) != self.round;
+        let is_new = has_new_round | (is_drawn && self.update_scene(host, session));
         is_new | (!self.is_narrated && self.caption.update(host, session, self.side, self.lang))
     }
 
@@ -274,7 +312,7 @@ impl DiagramState {
     /// often than it can be rendered. The messages and timers on the canvas move without it.
     fn update_scene(&mut self, host: &Host, session: &Session) -> bool {
         let (input, now) = (self.draw_inputs(session), dom::now_ms());
-        let DiagramInput { run, frame, size, view, shown, .. } = input;
+        let DiagramInput { run, frame, size, view, shown, counted, .. } = input;
         let key = SceneKey {
             run: run_cache_key(session, run),
             event: frame.event,
@@ -282,6 +320,7 @@ impl DiagramState {
             size,
             view,
             highlighted_nodes: shown,
+            counted,
         };
         let (known, built_at) = &self.last_scene_build;
         if session.playback().playing && key == *known && now - built_at < RENDER_INTERVAL_MS {

@@ -22,7 +22,7 @@ use crate::host::url_options;
 use crate::host::{ContextMenuAnchor, Host, PanelProps, SequenceProps, TopologyGesture};
 use crate::platform::dom;
 use diagram_state::DiagramState;
-pub(crate) use diagram_state::uses_weights;
+pub(crate) use diagram_state::{counted_nodes, uses_weights};
 use pointer::PointerListeners;
 use quorate::draw::{DiagramInput, Drawing, InteractiveItem, TapTarget};
 use quorate::model::{Lang, NodeId, NodeSet};
@@ -60,6 +60,9 @@ pub(crate) struct ClusterDiagramProps {
     /// Whether the figure illustrates the overlap of two quorums.
     #[prop_or_default]
     pub(crate) shows_overlap: bool,
+    /// The menus that begin the bar with the view switcher, which is then above the diagram.
+    #[prop_or_default]
+    pub(crate) menus: Option<Html>,
     /// The tap state and handler, if the figure is interactive.
     #[prop_or_default]
     pub(crate) tapping: Option<FigureInteraction>,
@@ -240,25 +243,40 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
     }
     use_resume_on_close(host, open.is_some());
     let menu = area.and_then(|area| context_menu(props, &live, &open, area, (width, height), &on_deed));
+    // A live run has a line for its round. Elsewhere, the round takes the place of a hint, unless a story is playing.
+    let is_annotated = host.read(|session| live.borrow().is_annotated(session));
+    let has_round_line = told && host.read(Session::is_live);
+    let round = live
+        .borrow()
+        .round
+        .clone()
+        .filter(|round| !round.title.is_empty())
+        .map(|round| html! { <><b>{ &round.title }</b>{ &round.progress }</> });
     let bar = views::render_view_bar(
         host,
         &live,
         lang,
+        round.clone().filter(|_| !(has_round_line || is_annotated || is_fresh || told && is_playing)),
         is_fresh && told && host.read(|session| session.what_changed_for_headline().is_none()),
     );
     let sequence = sequence_view(props, &live, (width, height));
     let live = live.borrow();
     let drawing = live.diagram.drawing();
     let is_inert = props.is_figure && props.tapping.is_none();
-    let (things, spoken) = targets_and_descriptions(props, drawing, is_playing, is_inert);
+    let (things, spoken) = targets_and_descriptions(props, drawing, is_inert);
     let label = props.tapping.as_ref().map_or(words::NODES.get(lang), |tapping| &tapping.hint).to_owned();
     let zoom = drawing.zoom.max(0.01);
     let view_box = format!("0 0 {:.2} {:.2}", width / zoom, height / zoom);
     let is_scene = live.view == View::Scene;
-    let class =
-        classes!("pic-field", live.has_shown_partition.then_some("parting"), is_scene.then_some("swiped"));
+    let class = classes!(
+        "pic-field",
+        live.has_shown_partition.then_some("parting"),
+        is_scene.then_some("swiped"),
+        (!is_annotated).then_some("moving")
+    );
     html! {
         <div class={classes!("pic-stage", told.then_some("told"))}>
+            if props.menus.is_some() { <div class="pic-bar">{ props.menus.clone() }{ bar.clone() }</div> }
             <div class="pic-room">
                 <div
                     {class}
@@ -286,10 +304,13 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
                 if is_fresh && side == Side::First && !told && is_scene { { play_button(host, lang) } }
                 <div class="pic-over">{ for menu }</div>
             </div>
-            <div class="pic-bar" hidden={props.is_figure}>
-                if !told { <p class="pic-reply" role="status">{ host.apply_names(&reply) }</p> }
-                { bar }
-            </div>
+            if has_round_line && is_scene { <p class="pic-round">{ round }</p> }
+            if props.menus.is_none() {
+                <div class="pic-bar" hidden={props.is_figure}>
+                    if !told { <p class="pic-reply" role="status">{ host.apply_names(&reply) }</p> }
+                    { bar }
+                </div>
+            }
             if !told { { host.read(|session| live.caption.view(host, session, side, is_fresh, lang)) } }
             if !told { { host.render_goal(&PanelProps { host: host.clone(), version: props.version, lang }, true) } }
         </div>
@@ -382,6 +403,14 @@ fn context_menu(
         run_side,
         target_bounds,
         diagram_size,
+        node_bounds: host.read(|session| {
+            session
+                .frame()
+                .nodes
+                .iter()
+                .filter_map(|node| state.borrow().bounding_box(session, TapTarget::Node(node.id)))
+                .collect()
+        }),
         partition_groups: state.borrow().diagram.sides(),
         is_narrated,
         opened_by_keyboard: return_focus_to.is_some(),
@@ -417,12 +446,9 @@ fn sequence_view(
 fn targets_and_descriptions(
     props: &ClusterDiagramProps,
     drawing: &Drawing,
-    is_playing: bool,
     is_inert: bool,
 ) -> (Vec<InteractiveItem>, Html) {
-    // Messages are not selectable during playback because they appear and disappear too quickly.
-    let things =
-        drawing.things.iter().filter(|thing| !is_playing || !matches!(thing.target, TapTarget::Message(_)));
+    let things = drawing.things.iter();
     let is_left_out = |thing: &&InteractiveItem| {
         props.tapping.is_some() && matches!(thing.target, TapTarget::Wall | TapTarget::Link(..))
     };

@@ -17,7 +17,7 @@ use quorate::session::{Action, DisplayedRun, Intent, Session};
 use quorate::sim::{Health, NodeFrame};
 use quorate::tell::ExplanationTopic;
 use quorate::view::sequence::{MessageDetails, describe_event_rules};
-use quorate::view::{names, weights_matter};
+use quorate::view::{names, node_details, weights_matter};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -66,12 +66,14 @@ pub(crate) fn render_menu(host: &Host, place: &ContextMenuAnchor) -> Html {
         let text = if node.is_some() { words::MORE } else { words::ONE_WAY };
         folded(text, html! { <><div class="pic-popover-list">{ for rare }</div>{ for own }</> })
     });
+    let details = host.read(|session| render_details(host, session, place, lang));
     html! {
         <Popover place={place.clone()} {title} {lang}>
             <small>{ host.apply_names(&subtitle) }</small>
-            { host.read(|session| render_details(host, session, place, lang)) }
+            { details.clone().filter(|_| node.is_none()) }
             <div class="pic-popover-list">{ for buttons(false) }</div>
             { node.and_then(|node| render_weight_stepper(host, node, lang)) }
+            { details.filter(|_| node.is_some()) }
             { placed }
             { explanation.map(|explanation| if place.is_narrated { folded(words::WHY, explanation) } else { explanation }) }
             { more }
@@ -85,7 +87,10 @@ fn render_details(host: &Host, session: &Session, place: &ContextMenuAnchor, lan
     let lab = session.lab(place.run_side)?;
     let run = lab.run();
     if let TapTarget::Node(node) = place.target {
-        return super::progress::render_progress_table(host, lab, node);
+        let rows = if session.is_live() { node_details(lab.layout(), run, node, lang) } else { Vec::new() };
+        let rows = (!rows.is_empty())
+            .then(|| html! { <p class="pic-why">{ rows.join(lang.marks().semicolon) }</p> });
+        return Some(html! { <>{ super::progress::render_progress_table(host, lab, node) }{ rows }</> });
     }
     if let TapTarget::Reply(event) = place.target {
         let rules = describe_event_rules(run, event, lang).into_iter().map(|(sentence, source)| {
@@ -327,29 +332,36 @@ struct PopoverProps {
     children: Html,
 }
 
-/// Returns the top left corner for a menu of the given size. The menu is placed next to its subject, as far from
-/// the diagram's centre as possible.
+/// Returns the top left corner for a menu of the given size. The menu covers as little of the nodes as possible, and
+/// is otherwise as close to its subject as possible.
 fn menu_position(place: &ContextMenuAnchor, (wide, high): (f64, f64)) -> (f64, f64) {
     let ([left, top, width, height], size) = (place.target_bounds, place.diagram_size);
-    let (x, y) = (left + (width - wide) / 2.0, top + (height - high) / 2.0);
     let within = |at: f64, long: f64, all: f64| {
         at.clamp(MENU_MARGIN_PX, (all - long - MENU_MARGIN_PX).max(MENU_MARGIN_PX))
     };
-    let corners = [
-        (left + width + MENU_MARGIN_PX, y),
-        (left - wide - MENU_MARGIN_PX, y),
-        (x, top + height + MENU_MARGIN_PX),
-        (x, top - high - MENU_MARGIN_PX),
-    ];
-    let cost = |(x, y): &(f64, f64)| {
+    let (x, y) = (left + (width - wide) / 2.0, top + (height - high) / 2.0);
+    let beside = |[left, top, width, height]: &[f64; 4]| {
+        [
+            (left + width + MENU_MARGIN_PX, y),
+            (left - wide - MENU_MARGIN_PX, y),
+            (x, top + height + MENU_MARGIN_PX),
+            (x, top - high - MENU_MARGIN_PX),
+        ]
+    };
+    let cost = |own: &(f64, f64)| {
         let shared = |at: f64, long: f64, from: f64, length: f64| {
             ((at + long).min(from + length) - at.max(from)).max(0.0)
         };
-        let covered = shared(*x, wide, left, width) * shared(*y, high, top, height);
-        covered * 100.0 - (x + (wide - size.0) / 2.0).hypot(y + (high - size.1) / 2.0)
+        let covered = |[left, top, width, height]: &[f64; 4]| {
+            shared(own.0, wide, *left, *width) * shared(own.1, high, *top, *height)
+        };
+        100.0 * covered(&place.target_bounds)
+            + place.node_bounds.iter().map(covered).sum::<f64>()
+            + (own.0 - x).hypot(own.1 - y)
     };
+    let corners = place.node_bounds.iter().chain([&place.target_bounds]).flat_map(beside);
     let corners = corners.map(|(x, y)| (within(x, wide, size.0), within(y, high, size.1)));
-    corners.into_iter().min_by(|one, other| cost(one).total_cmp(&cost(other))).unwrap_or_default()
+    corners.min_by(|one, other| cost(one).total_cmp(&cost(other))).unwrap_or_default()
 }
 
 #[component]

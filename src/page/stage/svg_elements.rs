@@ -1,6 +1,6 @@
 //! Renders a drawing as SVG elements. Every tappable element is also focusable and has a name for screen readers.
 
-use crate::canvas::shapes::{render_memoised, render_shapes};
+use crate::canvas::shapes::{render_memoised, render_shape};
 use quorate::draw::{InteractiveItem, Shape, TapTarget};
 use quorate::model::NodeId;
 use wasm_bindgen::JsCast as _;
@@ -67,9 +67,10 @@ fn accessible_name(node: &Shape, description: &str) -> String {
     collect_texts(node, &mut texts);
     let mut name = String::new();
     for (index, text) in texts.into_iter().enumerate() {
-        // Each row of a card begins with a left-aligned label.
+        // Each row of a card begins with a left-aligned label. Checkers would take a Chinese comma for a letter.
         if index > 0 {
-            name += if index == 1 || text.class.ends_with("start") { comma } else { " " };
+            name +=
+                if comma.is_ascii() && (index == 1 || text.class.ends_with("start")) { comma } else { " " };
         }
         name += &text.text;
     }
@@ -133,6 +134,7 @@ fn ShapeButton(props: &ShapeButtonProps) -> Html {
         event.stop_propagation();
         UserAction::Tap(target, None)
     });
+    let is_named = matches!(target, TapTarget::Node(_) | TapTarget::Client(_));
     let is_toggle = matches!(target, TapTarget::Node(_) | TapTarget::Round(_) | TapTarget::Step(_));
     html! {
         <g
@@ -143,13 +145,14 @@ fn ShapeButton(props: &ShapeButtonProps) -> Html {
             role={if matches!(target, TapTarget::GroupCheckbox(..)) { "checkbox" } else { "button" }}
             aria-checked={attribute(shape, "aria-checked")}
             tabindex={if *is_stop { "0" } else { "-1" }}
-            aria-label={if node.is_some() { accessible_name(shape, name) } else { name.clone() }}
+            aria-label={if is_named { accessible_name(shape, name) } else { name.clone() }}
             aria-pressed={is_chosen.filter(|_| is_toggle).map(|is_chosen| is_chosen.to_string())}
             {onkeydown}
             onclick={tap.clone()}
             oncontextmenu={tap}
         >
-            { render_shapes(shape.inside.clone()) }
+            // Without the spaces, the texts would run together for checkers and voice control.
+            { for shape.inside.iter().flat_map(|inner| [render_shape(inner.clone())].into_iter().chain(is_named.then(|| " ".into()))) }
         </g>
     }
 }

@@ -26,11 +26,12 @@ const LOGICAL_CLOCK_OPTIONS: [(Clocks, Text); 3] = [
 ];
 
 /// Renders the view switcher bar below the diagram. It is left empty if `is_hidden`, which is the case before a
-/// story begins.
+/// story begins. A `round` replaces the longer hint.
 pub(super) fn render_view_bar(
     host: &Host,
     state: &Rc<RefCell<DiagramState>>,
     lang: Lang,
+    round: Option<Html>,
     is_hidden: bool,
 ) -> Html {
     let (view, clocks) = (state.borrow().view, state.borrow().clocks);
@@ -71,7 +72,7 @@ pub(super) fn render_view_bar(
     let [long, short] = hint.map(|hint| hint.map(|text| text.get(lang))).unwrap_or_default();
     html! {
         if !is_hidden {
-            <p class="pic-how"><span>{ long }</span><span>{ short }</span></p>
+            <p class={classes!("pic-how", round.is_some().then_some("round"))}><span>{ round.unwrap_or_else(|| long.into()) }</span><span>{ short }</span></p>
             { controls }
             <div class="pic-views" role="group" aria-label={words::VIEW.get(lang)}>{ for tabs }</div>
         }

@@ -104,6 +104,7 @@ pub(crate) fn StateEditor(props: &PanelProps) -> Html {
     html! {
         <main class="state-main">
             <section class="state-sheet" aria-label={title}>
+                { crate::sandbox::render_cluster_pickers(&props.host, props.lang) }
                 <text_input::StateTextForm ..editor.clone() />
                 <div class="state-tables">
                     if editor.scenario().entry.takes_logs { <logs::LogGrid ..editor.clone() /> }

@@ -231,6 +231,7 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
         true => !(host.is_embedded() && host.page().url_options().controls == EmbedControls::None),
         false => is_alone && !is_presented,
     };
+    let menus = sandbox::render_cluster_pickers(host, lang);
     let onfocusin = {
         let focused = Rc::clone(&focused);
         Callback::from(move |_: FocusEvent| *focused.borrow_mut() = true)
@@ -242,7 +243,7 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
     html! {
         <main class={classes!("watch-main", is_alone.then_some("alone"), is_sandbox.then_some("live"), is_lecture.then_some("lecture"), is_inviting.then_some("fresh"), has_logs.then_some("given-logs"), (has_votes && !is_sandbox && shows_votes.get()).then_some("shows-votes"))} ref={main}>
             <section class="page-stage" aria-label={words::STAGE.get(lang)}>
-                <ClusterDiagram key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} />
+                <ClusterDiagram key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} {menus} />
             </section>
             <section class="say" {onfocusin} {onfocusout}>{ if is_live { sandbox::render_panel(panel) } else { render_caption(props, &snapshot, (*next).as_ref()) } }</section>
             if has_votes && !is_sandbox { <div class="watch-tabs">{ tab(words::TIMELINE, false) }{ tab(host.read(votes::title), true) }</div> }
@@ -478,6 +479,10 @@ fn primary_action(
     let (host, lang, headlined) = (&props.panel.host, props.panel.lang, snapshot.headline());
     let button =
         |label: quorate::model::Text, action| (label.get(lang).to_owned(), act_on_click(host, action));
+    let is_over = !snapshot.playing && headlined.is_none() && host.read(is_lesson_over);
+    if let Some(action) = sandbox::end_of_tour_action(host, lang).filter(|_| is_over) {
+        return action;
+    }
     match &snapshot.goal {
         None if snapshot.cluster_failure_verdict.is_some() || headlined.is_some() => {
             let (host, from) =
@@ -530,6 +535,9 @@ fn secondary_buttons(
     let (headlined, is_last) = (snapshot.headline(), snapshot.is_last_step());
     let on = if snapshot.has_left_goal && !is_last {
         Some((words::WATCH_NEXT.get(lang).to_owned(), act(Action::Tell(1))))
+    } else if snapshot.has_left_goal {
+        sandbox::end_of_tour_action(host, lang)
+            .or_else(|| next.map(|next| next_lesson_action(host, next, lang)))
     } else {
         next.filter(|_| snapshot.goal.is_none()).map(|next| next_lesson_action(host, next, lang))
     };

@@ -47,6 +47,8 @@ super::words! {
     AND_BEHIND: "{text}; {n} nodes lagging";
     AND_OTHERS: "{text} (+{n})";
     SCENARIOS: "Scenarios";
+    INTRO: "Break a consensus cluster and see what it survives.";
+    ANALYSES: "Analyse runs";
     BOOK: "Book";
     ESSAY: "Why quorums work";
     ESSAY_LEAD: "New to quorums? Read the interactive introduction:";

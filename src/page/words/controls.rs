@@ -10,6 +10,7 @@ super::words! {
     ONE_FEWER: "Decrease {what}";
     ONE_MORE: "Increase {what}";
     VOTES_SHARE: "{n} of {total}";
+    VOTES_SHARE_OF_KEY: "{n} of a key’s {total}";
     VOTES_OTHERS: "{n} more nodes";
     QUORUM: "Quorum";
     QUORUM_OF: "Quorum: {phase}";

@@ -33,4 +33,5 @@ pub(super) fn fill_card(node: &CasPaxos, card: &mut Card) {
             None => Chip::of(expected).pending(),
         });
     card.row(text!("expects"), comparison);
+    card.mark_as_detail();
 }

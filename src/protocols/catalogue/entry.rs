@@ -27,6 +27,9 @@ pub struct Entry {
     pub id: &'static str,
     /// The protocol's display name.
     pub name: Text,
+    /// The first problem that the protocol solves. Unlike the other details, it is known before the protocol is loaded.
+    #[doc(hidden)]
+    pub main_problem: Option<super::Problem>,
     preloaded: Option<ProtocolImpl>,
     lazily_loaded: OnceLock<ProtocolImpl>,
     pub(super) third_party: Option<ThirdPartyProtocol>,
@@ -66,6 +69,7 @@ impl Entry {
         Self {
             id: protocol.details.spec.id,
             name: protocol.details.spec.name,
+            main_problem: protocol.details.about.solves.first().copied(),
             preloaded: if is_preloaded { Some(protocol) } else { None },
             lazily_loaded: OnceLock::new(),
             third_party: None,

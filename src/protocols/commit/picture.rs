@@ -34,7 +34,19 @@ pub(super) fn layout(config: &Config) -> Layout {
         TWO_PHASE_PARTICIPANT_STAGES
     };
     let participants = NodeGroup::new(config.managers, NodeShape::Card).titled(text!("participants"));
-    let (layout, participants) = (Layout::default().labels(LABELS), participants.stepping(steps));
+    let (mut layout, participants) = (Layout::default().labels(LABELS), participants.stepping(steps));
+    layout.has_transaction_epochs = true;
+    layout.takeover = Some(match config.kind {
+        CommitProtocolKind::TwoPhase => {
+            text!("a participant that is in doubt keeps its lock until it learns the decision.")
+        }
+        CommitProtocolKind::ThreePhase => {
+            text!("a participant that is in doubt times out, and takes over as the coordinator.")
+        }
+        CommitProtocolKind::Paxos => {
+            text!("a participant that is in doubt times out, and asks another acceptor to take over.")
+        }
+    });
     match config.kind {
         CommitProtocolKind::TwoPhase | CommitProtocolKind::ThreePhase => {
             let coordinator = NodeGroup::new(
@@ -73,6 +85,7 @@ pub(super) fn fill_card(node: &Node, config: &Config, card: &mut Card) {
         if config.kind == CommitProtocolKind::ThreePhase {
             let replaced = Chip::of(config.initial_coordinator()).coloured(node.inspect().epoch);
             card.row(text!("replaces"), node.replaces_coordinator(config).then_some(replaced));
+            card.mark_as_detail();
         }
         return;
     }

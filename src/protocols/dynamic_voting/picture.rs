@@ -14,8 +14,10 @@ const LABELS: &[MessageLabelTemplate] = &[
 ];
 
 pub(super) fn layout(config: &Config) -> Layout {
-    let mut layout =
-        Layout::cards(config.electorate.all_nodes().len()).labels(LABELS).logs(LogDisplay::Hidden);
+    let mut layout = Layout::cards(config.electorate.all_nodes().len())
+        .labels(LABELS)
+        .logs(LogDisplay::Hidden)
+        .takeover(text!("waiting for a majority of the last group to form a new one."));
     layout.tie_breaking_voter_count = config.electorate.tie_breaking_node_count();
     layout
 }
@@ -27,6 +29,7 @@ pub(super) fn fill_card(node: &DynamicVoting, config: &Config, card: &mut Card) 
     }
     card.row(text!("group"), Some(members_chip(&history.last_primary)));
     card.row(text!("attempt"), history.attempts.last().map(|attempt| members_chip(attempt).pending()));
+    card.mark_as_detail();
     let so_far =
         |present: NodeSet| votes_chip(electorate.count_votes(&history.last_primary, present)).pending();
     let (label, chip) = match node.membership.map(|seat| (seat.stage, seat.members)) {
@@ -48,6 +51,7 @@ pub(super) fn fill_card(node: &DynamicVoting, config: &Config, card: &mut Card) 
     card.row(label, Some(chip));
     let value = node.store.kv.get(Key(0)).map(Chip::of);
     card.row(text!("value"), if node.store.holds_data { value } else { Some(Chip::of(text!("no data"))) });
+    card.mark_as_detail();
 }
 
 fn members_chip(component: &Component) -> Chip {

@@ -13,8 +13,7 @@ const LABELS: &[MessageLabelTemplate] = &[
 ];
 
 pub(super) fn layout() -> Layout {
-    Layout::default()
-        .labels(LABELS)
-        .quorum(PREPARE, text!("promised {by}"))
-        .quorum(ACCEPT, text!("accepted {value}"))
+    let mut layout = Layout::default();
+    layout.has_empty_entries = true;
+    layout.labels(LABELS).quorum(PREPARE, text!("promised {by}")).quorum(ACCEPT, text!("accepted {value}"))
 }

@@ -12,7 +12,9 @@ const LABELS: &[MessageLabelTemplate] = &[
 ];
 
 pub(super) fn layout() -> Layout {
-    let layout = Layout::default().labels(LABELS);
+    let layout = Layout::default()
+        .labels(LABELS)
+        .takeover(text!("the backups wait for a request to time out, and then change the view."));
     layout.quorum(PREPARE, text!("prepares for {value}")).quorum(COMMIT, text!("commits for {value}"))
 }
 

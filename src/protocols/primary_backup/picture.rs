@@ -10,5 +10,8 @@ const MESSAGE_LABELS: &[MessageLabelTemplate] = &[
 ];
 
 pub(super) fn layout() -> Layout {
-    Layout::default().labels(MESSAGE_LABELS).quorum(ACKNOWLEDGE, text!("stored {value}"))
+    Layout::default()
+        .labels(MESSAGE_LABELS)
+        .takeover(text!("waiting for a backup to time out and take over, without a vote."))
+        .quorum(ACKNOWLEDGE, text!("stored {value}"))
 }

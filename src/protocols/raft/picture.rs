@@ -13,7 +13,9 @@ const MESSAGE_LABELS: &[MessageLabelTemplate] = &[
 ];
 
 pub(crate) fn layout() -> Layout {
-    Layout::default()
+    let mut layout = Layout::default();
+    layout.has_empty_entries = true;
+    layout
         .labels(MESSAGE_LABELS)
         .quorum(ELECT, text!("voted for {by}"))
         .quorum(COMMIT, text!("stored {value}"))

@@ -17,6 +17,7 @@ const MESSAGE_LABELS: &[MessageLabelTemplate] = &[
 pub(super) fn layout() -> Layout {
     Layout::default()
         .labels(MESSAGE_LABELS)
+        .takeover(text!("waiting for the servers to elect one and synchronise with it."))
         .logs(LogDisplay::Counters)
         .quorum(DISCOVER, text!("elect a leader"))
         .quorum(SYNC, text!("in sync with {by}"))

@@ -1,13 +1,16 @@
 //! A scenario's run and its displayed frame. A session displays one run, or two side by side.
 
 use super::WORK_PER_SLICE;
+use crate::model::Lang;
 use crate::model::picture::Layout;
 use crate::model::{NoticeLevel, Time};
 use crate::scenario::Scenario;
 use crate::sim::{Frame, Progress, Record, RecordFilter, RecordKind, RunPosition, SimulatedRun, Trace};
 use crate::tell::{quorum_completed_by, replayed_events_max};
 use crate::verdict::{RunSummary, RunVerdict, ServiceStatus};
+use crate::view::CurrentRound;
 use crate::view::{TallyRing, VerdictBadge};
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// Identifies one of the two side-by-side runs.
@@ -31,6 +34,8 @@ pub struct DisplayedRun {
     layout: Rc<Layout>,
     /// Whether the newest run is live and can be extended.
     is_extendable: bool,
+    /// The current round, with the event and the language that it was described for.
+    round: RefCell<Option<(u32, Lang, Rc<CurrentRound>)>>,
 }
 
 /// Starts a scenario's run. If `horizon` is given, the run initially ends there and can be extended.
@@ -61,6 +66,7 @@ impl DisplayedRun {
             progress: Progress::Running,
             pending_run: None,
             frame: Frame::default(),
+            round: RefCell::default(),
         };
         displayed.refresh_frame();
         displayed
@@ -88,6 +94,19 @@ impl DisplayedRun {
     #[must_use]
     pub const fn frame(&self) -> &Frame {
         &self.frame
+    }
+
+    /// Returns the round at the playhead, which is described once for each event. It is `None` until the page has
+    /// loaded the code for rounds.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn current_round(&self, lang: Lang) -> Option<Rc<CurrentRound>> {
+        let (event, mut known) = (self.frame.event, self.round.borrow_mut());
+        if known.as_ref().is_none_or(|known| (known.0, known.1) != (event, lang)) {
+            *known =
+                Some((event, lang, Rc::new(CurrentRound::at(&self.layout, self.run(), &self.frame, lang)?)));
+        }
+        known.as_ref().map(|(.., round)| Rc::clone(round))
     }
 
     /// Returns the verdict for the part of the displayed run that has been computed.
@@ -144,6 +163,7 @@ impl DisplayedRun {
             None => ComputeStatus::Finished,
             Some(pending) => {
                 self.run = pending;
+                self.round.take();
                 ComputeStatus::RunReplaced
             }
         }
@@ -175,6 +195,7 @@ impl DisplayedRun {
         let alike = run.spec().id == self.run.spec().id && run.rule().nodes() == self.run.rule().nodes();
         self.layout = Rc::new(scenario.layout());
         self.scenario = scenario;
+        self.round.take();
         if keep_old_run && alike {
             self.pending_run = Some(run);
             return false;

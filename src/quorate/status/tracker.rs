@@ -25,6 +25,7 @@ static STATUS_FUNCTIONS: LazyTable<StatusFunctions> = LazyTable::empty();
 /// Registers the status functions in a build whose wasm is split into parts.
 pub fn fill() {
     STATUS_FUNCTIONS.register();
+    crate::view::register_round_describer();
 }
 
 #[derive(Default)]

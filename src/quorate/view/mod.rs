@@ -6,6 +6,7 @@
 //! | colour of a term or ballot | [`hue`] |
 //! | progress of a quorum | [`TallyRing`] |
 //! | nodes, logs, quorums and messages at a moment | `scene`, which [`crate::draw::ClusterDiagram`] draws |
+//! | the round at a moment, in a line | `CurrentRound` |
 //! | rounds and messages in order | `sequence`, which it also draws |
 //! | role and health of each node over time | [`LaneHistory`] |
 //! | effect of a change on the run | [`ComparableSummary`] |
@@ -33,6 +34,7 @@ mod checks;
 pub(crate) mod commands;
 #[cfg_attr(not(test), deprecated = "use `draw::ClusterDiagram`")]
 mod compat;
+mod current_round;
 mod fault_bars;
 mod flights;
 mod gist;
@@ -66,6 +68,9 @@ pub(crate) use caption::{has_caption, missed_deadline_caption, partition_sides};
 pub use checks::{CheckStatus, StatusStyle, lagging_nodes, property_result_time};
 #[allow(deprecated, reason = "they keep their paths")]
 pub use compat::*;
+#[doc(hidden)]
+pub use current_round::CurrentRound;
+pub(crate) use current_round::register_round_describer;
 pub use fault_bars::{FaultBarRect, TimelineFaultBar, fault_bars, fault_windows};
 pub(crate) use flights::message_hue;
 pub use flights::{
@@ -83,6 +88,8 @@ pub use operations::{
     BARS_MAX, ClientLane, LinearizationPoints, OperationBar, OperationLanes, OperationState, operation_lanes,
     operation_lanes_with_literals, operations_window,
 };
+#[doc(hidden)]
+pub use scene::actors::node_details;
 #[doc(hidden)]
 pub use scene::count::{VotesBarState, weights_matter};
 pub use stored_data::{StoredItem, StoredItemGroup, StoredItemRow, StoredVersion, stored_data_table};

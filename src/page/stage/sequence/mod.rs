@@ -279,6 +279,7 @@ fn context_menu(
         run_side: *side,
         target_bounds: area,
         diagram_size: *size,
+        node_bounds: Vec::new(),
         partition_groups: sides,
         is_narrated: *told,
         opened_by_keyboard: by_key,

@@ -202,8 +202,16 @@ impl VotesBarView<'_> {
     fn render_threshold(&self, phase: usize, vote: f64, gauge_top: f64) -> Html {
         let (needed, word) = (self.quorum_rule.threshold(phase).0, &self.phases[phase]);
         let (x, y) = (vote * f64::from(needed), LABEL_AND_BAR_HEIGHTS_EM.0 * phase as f64);
-        let (votes, total) = (needed.to_string(), self.quorum_rule.total().to_string());
-        let text = localize(words::VOTES_SHARE, self.lang, &[("n", &votes), ("total", &total)]);
+        // A key may be stored on only some of the nodes.
+        let all = self.quorum_rule.total();
+        let copies =
+            self.host.read(|session| session.focused().layout().copies).filter(|copies| *copies != all);
+        let (votes, total) = (needed.to_string(), copies.unwrap_or(all).to_string());
+        let text = localize(
+            if copies.is_some() { words::VOTES_SHARE_OF_KEY } else { words::VOTES_SHARE },
+            self.lang,
+            &[("n", &votes), ("total", &total)],
+        );
         let (name, short) = match self.has_per_phase_thresholds {
             true => {
                 (localize(words::QUORUM_OF, self.lang, &[("phase", word.name.get(self.lang))]), word.name)

@@ -51,8 +51,13 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
             .map(|changed| changed.view)
             .or(host.selected_view())
             .unwrap_or_default();
-        let mut count =
-            VotesBarState::from_frame(lab.layout(), lab.run(), lab.frame(), view == View::Quorums);
+        let mut count = VotesBarState::from_frame(
+            lab.layout(),
+            lab.run(),
+            lab.frame(),
+            view == View::Quorums,
+            crate::stage::counted_nodes(host, session, lang),
+        );
         if let Some((voters, hue)) = host.shared_state::<crate::stage::SelectedRoundVoters>().0.get() {
             // Hide crashes and partitions, because they refer to the playhead rather than to the selected round.
             count = VotesBarState::default();

@@ -7,13 +7,15 @@ use crate::model::picture::{Card, Chip, Layout, NodeGroup, NodeShape};
 
 pub(super) fn layout(config: &Config<Set>) -> Layout {
     shared::layout(config)
+        .takeover(text!("waiting for the controller to appoint a new one."))
         .group(NodeGroup::new(config.controllers, NodeShape::Card).named(text!("Controller")))
 }
 
 pub(super) fn fill_card(node: &Kafka, config: &Config<Set>, card: &mut Card) {
     match &node.0 {
         Node::Broker(broker) => {
-            shared::fill_server_card(card, &broker.replica, shared::unflushed_chip(&broker.replica))
+            shared::fill_server_card(card, &broker.replica, shared::unflushed_chip(&broker.replica));
+            card.mark_as_detail();
         }
         Node::Controller(controller) => {
             let partition = controller.partition();

@@ -8,7 +8,9 @@ use crate::model::picture::{Card, Chip, Layout};
 
 pub(super) fn layout(config: &Config<Set>) -> Layout {
     // MySQL has no epochs to show.
-    shared::layout(config).epoch(Text::same(""))
+    shared::layout(config)
+        .takeover(text!("waiting for an operator to promote a replica."))
+        .epoch(Text::same(""))
 }
 
 pub(super) fn fill_card(node: &MySql, config: &Config<Set>, card: &mut Card) {

@@ -9,6 +9,7 @@ use crate::model::{Arg, Text};
 
 pub(super) fn layout(config: &Config<Set>) -> Layout {
     shared::layout(config)
+        .takeover(text!("waiting for a standby to take the lease in etcd, which must expire first."))
         .epoch(text!("timeline"))
         .group(NodeGroup::new(config.controllers, NodeShape::Storage).named(Text::same("etcd")))
 }
@@ -23,6 +24,7 @@ pub(super) fn fill_card(node: &Patroni, config: &Config<Set>, card: &mut Card) {
                 false => Chip::of(0_u32).worded(text!("does not wait")).pending(),
             };
             shared::fill_server_card(card, &member.replica, member.replica.primary().map(|_| chip));
+            card.mark_as_detail();
             card.refuses_own_promotion = member.is_far_behind(config);
         }
         Node::Store(store) => {

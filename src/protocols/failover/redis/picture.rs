@@ -8,17 +8,17 @@ use crate::model::picture::{Card, Chip, Layout, NodeGroup, NodeShape};
 
 pub(super) fn layout(config: &Config<Set>) -> Layout {
     shared::layout(config)
+        .takeover(text!("waiting for the sentinels to agree that it is down and promote a replica."))
         .group(NodeGroup::new(config.controllers, NodeShape::Card).named(text!("Sentinel {n}")))
 }
 
 pub(super) fn fill_card(node: &Redis, config: &Config<Set>, now: LocalTime, card: &mut Card) {
     match &node.0 {
-        Node::Server(server) => shared::fill_server_card(
-            card,
-            server,
-            shared::unflushed_chip(server)
-                .filter(|_| !config.settings.appendonly && server.primary().is_some()),
-        ),
+        Node::Server(server) => {
+            let is_at_risk = !config.settings.appendonly && server.primary().is_some();
+            shared::fill_server_card(card, server, shared::unflushed_chip(server).filter(|_| is_at_risk));
+            card.mark_as_detail();
+        }
         Node::Sentinel(sentinel) => {
             let primary =
                 Chip::of(sentinel.primary_and_epoch().node()).coloured(sentinel.primary_and_epoch());

@@ -15,6 +15,8 @@ use crate::view::scene::geometry::{FONT_SIZE_MIN, Rect, ellipsize, estimate_text
 use crate::view::scene::positions::NAME_MAX;
 use crate::view::scene::wording::{CAS_ARROW, ChipFill, FormattedChip};
 
+const LEGEND_LINE_HEIGHT_EM: f64 = 1.45;
+
 impl DrawingBuilder<'_> {
     pub(super) fn draw_side_panel(&mut self) -> Shape {
         let Some(area) = self.positions.side_panel else {
@@ -23,8 +25,7 @@ impl DrawingBuilder<'_> {
                 LAZY_PAINTERS.get().map(|late| (late.annotate_log_tails)(self)).unwrap_or_default(),
             );
         };
-        self.label_placer.reserve_label(Rect { w: area.w + 6.0, ..area });
-        Shape::group(
+        let shape = Shape::group(
             "sc-aside",
             match &self.scene.side_panel {
                 SceneSidePanel::Nothing => Vec::new(),
@@ -39,7 +40,9 @@ impl DrawingBuilder<'_> {
                     .map(|late| (late.draw_stakes)(self, stakes, &area))
                     .unwrap_or_default(),
             },
-        )
+        );
+        self.label_placer.reserve_label(Rect { w: area.w + 6.0, ..area });
+        shape
     }
 
     /// Adds screen-reader text for the log entries shown next to each node. In an embedded figure, also returns the
@@ -79,7 +82,7 @@ impl DrawingBuilder<'_> {
             .min(96.0)
             .max(longest.min(NAME_MAX) * FONT_SIZE_MIN * 0.95);
         let left = area.left() + names + font * 0.9;
-        let slots = || table.rows.iter().flat_map(|row| row.slots.iter().zip(table.first_index..));
+        let slots = || table.rows.iter().flat_map(|row| row.slots.iter().zip(table.indices()));
         let has_changes = slots()
             .any(|(slot, _)| matches!(slot, SceneLogCell::Entry(tag, _) if tag.text.contains(CAS_ARROW)));
         let wide = sizes.log_slot.0 * if has_changes { 1.45 } else { 1.0 };
@@ -104,32 +107,62 @@ impl DrawingBuilder<'_> {
         let end = table.last_index + u32::from(columns > 2 && !self.scene.is_figure);
         let first = if table.last_index <= columns { 1 } else { end + 1 - columns }.max(table.first_index);
         let pitch = ((area.right() - left) / f64::from(columns)).min(wide * 1.25);
-        let x = |index: u32| left + (f64::from(index - first) + 0.5) * pitch;
+        // A conflict that would scroll out of view stays in the first column.
+        let pinned = table.conflict_index.filter(|index| *index < first && columns > 2);
+        let shown = || pinned.into_iter().chain(first + u32::from(pinned.is_some())..first + columns);
+        let x = |index: u32| left + (f64::from(index.saturating_sub(first)) + 0.5) * pitch;
         let [head, foot] = [font * if self.positions.is_compact { 1.6 } else { 1.85 }; 2];
+        let is_at_bottom = self.scene.is_live && area.bottom() + 2.0 * font > self.positions.size.1;
+        let area = &if is_at_bottom {
+            Rect { y: area.y - 0.6 * font, h: area.h - 1.2 * font, ..*area }
+        } else {
+            *area
+        };
         let high = (area.h - head - foot) / table.rows.len() as f64;
         let top = area.top() + head / 2.0 - 2.0;
         let mut shapes = vec![text("dim bold start", (area.left(), top), font, said!(lang, "log"))];
         shapes.extend(
-            (first..first + columns)
+            shown()
                 .filter(|_| table.is_aligned_by_index)
                 .map(|index| text("dim", (x(index), top), font - 2.5, index.to_string())),
         );
+        let gap = [area.top(), area.bottom() - foot].map(|y| (left + pitch, y));
+        shapes.extend(pinned.map(|_| Shape::path("sc-axis mean", polyline_path(gap))));
         for (row, place) in table.rows.iter().zip(0_u8..) {
             let y = area.top() + head + (f64::from(place) + 0.5) * high;
             let name =
                 fitted_text("bold start", (area.left(), y), font + 1.0, names, self.node_name(row.node));
             let mut inside = vec![with_highlight_keys(name, &row.node.to_string())];
-            for index in first..first + columns {
+            for index in shown() {
                 let cell = Rect::from_centre(
                     (x(index), y),
                     (pitch - 5.0 * sizes.scale, high - (high * 0.16).max(3.0)),
                 );
-                let slot =
-                    row.slots.get((index - table.first_index) as usize).unwrap_or(&SceneLogCell::Empty);
+                let slot = table
+                    .indices()
+                    .position(|own| own == index)
+                    .and_then(|slot| row.slots.get(slot))
+                    .unwrap_or(&SceneLogCell::Empty);
                 inside.push(match slot {
                     // If a log ends before the first visible column, show its last index.
                     SceneLogCell::Empty if index == first && row.last_index + 1 < first => {
                         text("dim", cell.centre(), font - 3.0, format!("‹ {}", row.last_index))
+                    }
+                    // Likewise if it goes on beyond the table.
+                    SceneLogCell::Empty
+                        if table.is_aligned_by_index
+                            && (table.last_index + 1..=row.last_index).contains(&index) =>
+                    {
+                        text(
+                            "dim",
+                            cell.centre(),
+                            font - 3.0,
+                            if index == table.last_index + 1 {
+                                format!("{} ›", row.last_index)
+                            } else {
+                                String::new()
+                            },
+                        )
                     }
                     SceneLogCell::Empty
                     | SceneLogCell::Hole
@@ -139,7 +172,10 @@ impl DrawingBuilder<'_> {
                 });
             }
             shapes.push(Shape::group(if row.is_down { "sc-log down" } else { "sc-log" }, inside));
-            self.describe_log(row, first - table.first_index);
+            self.describe_log(
+                row,
+                if pinned.is_some() { 0 } else { table.indices().take_while(|index| *index < first).count() },
+            );
         }
         let stored = self.scene.quorums.shown.iter().filter_map(|quorum| quorum.slot);
         // A hole blocks all later entries, so outline its column instead.
@@ -147,19 +183,17 @@ impl DrawingBuilder<'_> {
             .find(|(slot, index)| **slot == SceneLogCell::Hole && *index >= first)
             .map(|(_, index)| index);
         let framed = stored.filter(|_| hole.is_none()).chain(hole);
-        for index in framed.filter(|index| (first..first + columns).contains(index)) {
+        for index in framed.filter(|index| shown().any(|own| own == *index)) {
             let column = Rect::from_centre(
                 (x(index), area.y + (head - foot) / 2.0),
                 (pitch + 1.0, area.h - head - foot + 3.0),
             );
             shapes.push(rect("sc-column", &column, 10.0));
         }
-        if table.last_index > 0 {
-            shapes.extend(self.draw_legend(
-                table,
-                &Rect::from_centre((area.x, area.bottom() - foot / 2.0 + 3.0), (area.w, foot)),
-            ));
-        }
+        shapes.extend(self.draw_legend(
+            table,
+            &Rect::from_centre((area.x, area.bottom() - foot / 2.0 + 3.0), (area.w, foot)),
+        ));
         shapes
     }
 
@@ -208,52 +242,60 @@ impl DrawingBuilder<'_> {
         }
     }
 
-    /// Draws the legend that explains filled and dashed entries and their subscripts.
-    fn draw_legend(&self, table: &SceneLogTable, area: &Rect) -> Vec<Shape> {
+    /// Draws the legend that explains the entries. It does not depend on them, so that it never changes. Keys that do
+    /// not fit go on further lines if there is room, and are otherwise omitted.
+    fn draw_legend(&mut self, table: &SceneLogTable, area: &Rect) -> Vec<Shape> {
         let lang = self.formatter.lang;
         let epoch = if self.formatter.layout.logs == LogDisplay::Counters {
             "zxid"
         } else {
             self.formatter.spec.epoch.name.get(lang)
         };
+        let epoch = self.formatter.names.apply(epoch);
         let number = match table.has_initial_logs {
             true => said!(lang, "number: {epoch}", epoch),
             false => said!(lang, "subscript: {epoch}", epoch),
         };
-        let is_pale =
-            |slot: &SceneLogCell| matches!(slot, SceneLogCell::Entry(tag, _) if tag.fill == ChipFill::Pale);
-        let solid = (said!(lang, "committed"), Some("solid"));
-        let dashed = (said!(lang, "uncommitted"), Some("dashed"));
-        // Keys that do not fit are omitted. Pale entries are harder to guess than dashed ones, so they come first.
-        let usual = match table.rows.iter().flat_map(|row| &row.slots).any(is_pale) {
-            true => vec![solid, (said!(lang, "committed elsewhere"), Some("pale")), dashed],
-            false => vec![solid, dashed, (number, None)],
+        let usual = [
+            Some((said!(lang, "committed"), Some("solid"))),
+            Some((said!(lang, "uncommitted"), Some("dashed"))),
+            Some((said!(lang, "committed elsewhere"), Some("pale"))),
+            (self.formatter.layout.has_empty_entries && !table.has_initial_logs)
+                .then(|| (said!(lang, "∅ a new leader’s empty entry"), None)),
+            Some((number, None)),
+        ];
+        let keys = match table.legend_items.is_empty() {
+            true => usual.into_iter().flatten().collect(),
+            false => table.legend_items.clone(),
         };
-        let keys = if table.legend_items.is_empty() { usual } else { table.legend_items.clone() };
-        let all: String = keys.iter().map(|(words, _)| words.as_str()).collect();
-        // Latin text of regular weight is narrower than the estimate, but Chinese characters are not.
-        let narrowing = if all.chars().any(|letter| letter >= '\u{2e80}') { 1.0 } else { 0.92 };
-        let font = fitting_font_size(&all, self.positions.sizes.font - 2.0, (area.w - 76.0) / narrowing);
-        let (mut shapes, mut x) = (Vec::new(), area.left());
+        let font = (self.positions.sizes.font - 3.0).max(FONT_SIZE_MIN);
+        let (mut shapes, mut x, mut y) = (Vec::new(), area.left(), area.y);
         for (words, class) in keys {
-            if !text_fits(&words, self.positions.size.0 - x - if class.is_some() { 20.0 } else { 0.0 }) {
-                continue;
+            // Latin text of regular weight is narrower than the estimate, but Chinese characters are not.
+            let narrowing = if words.chars().any(|letter| letter >= '\u{2e80}') { 1.0 } else { 0.92 };
+            let swatch = if class.is_some() { 20.0 } else { 0.0 };
+            let wide = swatch + estimate_text_width(&words, font) * narrowing;
+            let next = Rect { y: y + font * LEGEND_LINE_HEIGHT_EM, h: font, ..*area };
+            if x + wide > area.right() + 8.0
+                && x > area.left()
+                && next.bottom() < self.positions.size.1
+                && self.label_placer.is_free(&next)
+            {
+                self.label_placer.reserve_label(next);
+                (x, y) = (area.left(), next.y);
             }
-            if let Some(class) = class {
-                shapes.push(Shape::group(
-                    format!("sc-chip hue-0 {class}"),
-                    vec![rect("", &Rect::from_centre((x + 8.0, area.y), (15.0, 12.0)), 3.0)],
-                ));
-                x += 20.0;
+            if x + wide <= self.positions.size.0 {
+                let sample = rect("", &Rect::from_centre((x + 8.0, y), (15.0, 12.0)), 3.0);
+                shapes
+                    .extend(class.map(|class| Shape::group(format!("sc-chip hue-0 {class}"), vec![sample])));
+                shapes.push(text("dim start", (x + swatch, y), font, words));
+                x += wide + 10.0;
             }
-            let wide = estimate_text_width(&words, font) * narrowing;
-            shapes.push(text("dim start", (x, area.y), font, words));
-            x += wide + 7.0;
         }
         shapes
     }
 
-    fn describe_log(&mut self, row: &LogRow, skipped: u32) {
+    fn describe_log(&mut self, row: &LogRow, skipped: usize) {
         let (lang, node) = (self.formatter.lang, self.node_name(row.node));
         let entry = |slot: &SceneLogCell| match slot {
             SceneLogCell::Empty | SceneLogCell::LostWrite | SceneLogCell::Compacted => None,
@@ -261,7 +303,7 @@ impl DrawingBuilder<'_> {
             SceneLogCell::Entry(tag, _) if tag.fill != ChipFill::Dashed => Some(tag.text.clone()),
             SceneLogCell::Entry(tag, _) => Some(said!(lang, "{entry} (not committed)", entry = tag.text)),
         };
-        let entries: Vec<String> = row.slots.iter().skip(skipped as usize).filter_map(entry).collect();
+        let entries: Vec<String> = row.slots.iter().skip(skipped).filter_map(entry).collect();
         if !entries.is_empty() {
             let (entries, last) = (entries.join(lang.marks().list), row.last_index);
             self.drawing.spoken.push(said!(
@@ -289,9 +331,10 @@ impl DrawingBuilder<'_> {
             tags.remove(0);
         }
         table.rows.iter().for_each(|row| self.describe_log(row, 0));
-        std::iter::once(text("dim start", (row.left(), row.y), font, label))
-            .chain(draw_chips(&tags, &rest, 1.0, font))
-            .collect()
+        vec![
+            text("dim start", (row.left(), row.y), font, label),
+            Shape::group("sc-tail", draw_chips(&tags, &rest, 1.0, font)),
+        ]
     }
 
     fn draw_chosen_value(&mut self, value: Option<&FormattedChip>, area: &Rect) -> Vec<Shape> {

@@ -37,6 +37,16 @@ impl DrawingBuilder<'_> {
         rect(class, &area, if self.positions.is_round(node) { area.h } else { 22.0 })
     }
 
+    /// Draws a halo around each node whose vote the current round has counted.
+    pub(super) fn draw_counted_halos(&self) -> Shape {
+        let (nodes, hue) = self.scene.counted;
+        let halo = |node| {
+            let area = self.positions.node_bounds(node).expanded(self.halo_width(node).min(13.0));
+            rect("", &area, if self.positions.is_round(node) { area.h } else { 22.0 })
+        };
+        Shape::group(format!("sc-counted hue-{hue}"), nodes.iter().map(halo).collect())
+    }
+
     /// Draws the outline of a node's halo, with gaps for the node's labels.
     fn draw_halo_outline(&self, class: &str, node: NodeId) -> Shape {
         if !self.positions.is_round(node) || self.positions.uses_plain_circles {

@@ -48,11 +48,12 @@ impl DrawingBuilder<'_> {
                 (area.x, area.bottom() - sizes.box_padding / 2.0 - high / 2.0),
                 (area.w - 2.0 * sizes.box_padding, high),
             );
-            let lines: Vec<&FormattedCardRow> = visible_rows(
-                &group.footer_rows,
-                self.positions.card_rows_max - usize::from(group.log.is_some()),
-            )
-            .collect();
+            let lines: Vec<&FormattedCardRow> = self
+                .visible_rows(
+                    &group.footer_rows,
+                    self.positions.card_rows_max - usize::from(group.log.is_some()),
+                )
+                .collect();
             for line in lines.into_iter().rev() {
                 shapes.extend(self.draw_card_row(line, &row));
                 self.label_placer.reserve_label(row);
@@ -155,7 +156,7 @@ impl DrawingBuilder<'_> {
         let (is_shown, scale) =
             (actor.has_vote_dots && !self.positions.uses_plain_circles, self.positions.sizes.scale.max(0.75));
         // Rotate the dots upwards so that they do not cover the epoch.
-        let turn = if self.scene.shows_epochs_and_votes { 0.5 } else { 0.0 };
+        let turn = if self.has_epoch_inside(actor) { 0.5 } else { 0.0 };
         (0..if is_shown { actor.weight } else { 0 }).map(move |pip| {
             let along = (f64::from(pip) - f64::from(actor.weight - 1) / 2.0) * 10.0 * scale;
             let (sin, cos) = libm::sincos(along / (own.h / 2.0) - turn);
@@ -167,25 +168,31 @@ impl DrawingBuilder<'_> {
         })
     }
 
+    pub(super) fn has_epoch_inside(&self, actor: &SceneNode) -> bool {
+        (self.scene.is_live || self.scene.shows_epochs_and_votes) && actor.epoch.is_some()
+    }
+
     fn draw_server(&self, actor: &SceneNode, own: &Rect) -> Vec<Shape> {
         let font = self.positions.sizes.font;
         let mut shapes = vec![rect("node-body", own, own.h)];
         // If the vote count does not fit, the node's size and dots still show its weight.
-        let (votes, class, size) = match self.scene.shows_epochs_and_votes {
-            true => (&actor.epoch, "node-epoch bold", font),
+        let has_epoch = self.has_epoch_inside(actor);
+        let (votes, class, size) = match has_epoch {
+            true if self.scene.shows_epochs_and_votes => (&actor.epoch, "node-epoch bold", font),
+            true => (&actor.epoch, "node-votes", font - 1.5),
             false => (&actor.config_label, "node-votes", font - 2.5),
         };
         let votes = votes.as_ref().filter(|_| !self.positions.uses_plain_circles);
         let votes = votes.map(|votes| {
             let duty = votes.split([',', '，']).next().unwrap_or(votes);
-            let number = votes.rsplit(' ').next().filter(|_| self.scene.shows_epochs_and_votes);
+            let number = votes.rsplit(' ').next().filter(|_| has_epoch);
             [votes, number.unwrap_or(duty)]
                 .into_iter()
                 .find(|votes| text_fits(votes, own.w * 0.95))
                 .unwrap_or_default()
         });
         let votes = votes.filter(|votes| !votes.is_empty());
-        let lift = if self.scene.shows_epochs_and_votes { 2.0 } else { 0.0 };
+        let lift = if has_epoch { 2.0 } else { 0.0 };
         let at = (0.0, if votes.is_some() { -(own.h * 0.12).max(6.0) - lift } else { 0.0 });
         if self.positions.uses_plain_circles {
             let number = actor.name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
@@ -197,22 +204,7 @@ impl DrawingBuilder<'_> {
         let at = (0.0, (own.h * 0.19).max(7.0) - lift);
         shapes
             .extend(votes.map(|votes| text(class, at, fitting_font_size(votes, size, own.w * 0.88), votes)));
-        if actor.has_leader_crown {
-            let scale = own.h / 72.0;
-            let points = [
-                (-14.0, 0.0),
-                (-14.0, -17.0),
-                (-7.0, -10.0),
-                (0.0, -21.0),
-                (7.0, -10.0),
-                (14.0, -17.0),
-                (14.0, 0.0),
-            ];
-            shapes.push(Shape::path(
-                "node-crown",
-                polyline_path(points.map(|(x, y)| (x * scale, own.top() + (y - 4.0) * scale))) + "z",
-            ));
-        }
+        shapes.extend(actor.has_leader_crown.then(|| crown((0.0, own.top()), own.h / 72.0)));
         shapes
     }
 
@@ -270,6 +262,9 @@ impl DrawingBuilder<'_> {
             shapes.push(person_icon((x + sizes.font * 0.55, line), sizes.font * 0.03));
             x += figure;
         }
+        if actor.has_leader_crown && self.scene.is_live {
+            shapes.push(crown((0.0, own.top()), sizes.font / 18.0));
+        }
         let name = ellipsize(&actor.name, FONT_SIZE_MIN, inner.right() - x + 4.0);
         let size = fitting_font_size(&name, font, inner.right() - x);
         let used = x + estimate_text_width(&name, size) + 8.0;
@@ -317,7 +312,7 @@ impl DrawingBuilder<'_> {
     /// Adds a card's rows and their progress bars to `shapes`, from `y` downwards. `inner` is the card's content area.
     fn draw_card_rows(&self, actor: &SceneNode, inner: &Rect, mut y: f64, shapes: &mut Vec<Shape>) {
         let sizes = self.positions.sizes;
-        for line in visible_rows(
+        for line in self.visible_rows(
             &actor.card_rows,
             self.positions.card_rows_max.saturating_sub(actor.step_progress.is_some().into()),
         ) {
@@ -366,12 +361,20 @@ impl DrawingBuilder<'_> {
             return draw_chips(&line.tags, row, f64::from(u8::from(!line.label.is_empty())), font);
         };
         let wanted = estimate_text_width(label, font) * 0.9 + 5.0 + chips_width(&line.tags, font).max(12.0);
-        let size = (font * (row.w / wanted).min(1.0)).max(FONT_SIZE_MIN);
+        // In a live run, a label keeps its size whatever the values beside it are.
+        let shrinking = if self.scene.is_live { 0.85 } else { (row.w / wanted).min(1.0) };
+        let size = (font * shrinking).max(FONT_SIZE_MIN);
+        let taken = if self.scene.is_live { estimate_text_width(label, size) * 0.9 } else { 0.0 };
         let mut shapes = vec![text("dim start", (row.left(), row.y), size, label)];
         if line.tags.is_empty() {
             shapes.push(text("dim end", (row.right() - 4.0, row.y), size, "–"));
         }
-        shapes.extend(draw_chips(&line.tags, row, 1.0, size));
+        shapes.extend(draw_chips(
+            &line.tags,
+            &Rect { x: row.x + taken / 2.0, w: row.w - taken, ..*row },
+            1.0,
+            size,
+        ));
         shapes
     }
 
@@ -442,17 +445,32 @@ impl DrawingBuilder<'_> {
     pub(super) fn node_name(&self, node: NodeId) -> &str {
         &self.scene.nodes[node.index()].name
     }
+
+    /// Selects up to `limit` rows to show on a node's card. Empty rows are dropped first, unless the run is live and its
+    /// rows must not move. Then rows are dropped from the end.
+    fn visible_rows<'a>(
+        &self,
+        lines: &'a [FormattedCardRow],
+        limit: usize,
+    ) -> impl Iterator<Item = &'a FormattedCardRow> + use<'a> {
+        let mut surplus = if self.scene.is_live { 0 } else { lines.len().saturating_sub(limit) };
+        let stays = move |line: &&FormattedCardRow| {
+            let goes = surplus > 0 && line.tags.is_empty();
+            surplus -= usize::from(goes);
+            !goes
+        };
+        lines.iter().filter(stays).take(limit)
+    }
 }
 
-/// Selects up to `limit` rows to show on a node's card. Empty rows are dropped first, then rows from the end.
-fn visible_rows(lines: &[FormattedCardRow], limit: usize) -> impl Iterator<Item = &FormattedCardRow> {
-    let mut surplus = lines.len().saturating_sub(limit);
-    let stays = move |line: &&FormattedCardRow| {
-        let goes = surplus > 0 && line.tags.is_empty();
-        surplus -= usize::from(goes);
-        !goes
-    };
-    lines.iter().filter(stays).take(limit)
+/// Draws a leader's crown just above a point. It is 21 units high at scale 1.
+fn crown((x, y): Point, scale: f64) -> Shape {
+    let points =
+        [(-14.0, 0.0), (-14.0, -17.0), (-7.0, -10.0), (0.0, -21.0), (7.0, -10.0), (14.0, -17.0), (14.0, 0.0)];
+    Shape::path(
+        "node-crown",
+        polyline_path(points.map(|(dx, dy)| (x + dx * scale, y + (dy - 4.0) * scale))) + "z",
+    )
 }
 
 /// Draws a head-and-shoulders icon, 42 units high at scale 1.

@@ -65,7 +65,8 @@ impl DrawingBuilder<'_> {
             .filter_map(FormattedCardRow::accessible_text)
             .collect();
         tags.retain(|_| !keeps_rows);
-        let epoch = actor.epoch.as_ref().filter(|_| !self.positions.is_compact);
+        let epoch =
+            actor.epoch.as_ref().filter(|_| !self.positions.is_compact && !self.has_epoch_inside(actor));
         let lines = [
             (actor.role.as_ref(), class),
             (epoch, "rimmed dim"),
@@ -73,7 +74,9 @@ impl DrawingBuilder<'_> {
             (rows.last(), "rimmed"),
         ];
         let lines = || lines.iter().filter_map(|(words, class)| Some(((*words)?, *class)));
-        let size_of = |words: &str| fitting_font_size(words, font, body.w + 80.0);
+        let is_fixed = self.scene.is_live && !is_voter;
+        let size_of =
+            |words: &str| fitting_font_size(words, font, body.w + if is_fixed { 30.0 } else { 80.0 });
         let bare = lines().fold((0.0, 0.0), |(wide, high), (words, _)| {
             (estimate_text_width(words, size_of(words)).max(wide), high + font * LINE_HEIGHT_EM)
         });
@@ -81,6 +84,8 @@ impl DrawingBuilder<'_> {
             chips_width(&tags, font).min(body.w + 100.0),
             if tags.is_empty() { 0.0 } else { font * CHIP_ROW_HEIGHT_EM },
         );
+        // In a live run, roles and chips come and go, so each has a line of its own.
+        let bare = if is_fixed && !tags.is_empty() { (bare.0, font * LINE_HEIGHT_EM) } else { bare };
         let full = (bare.0.max(row.0), bare.1 + row.1);
         if self.positions.uses_plain_circles && !keeps_rows || full.1 == 0.0 {
             return None;
@@ -90,8 +95,8 @@ impl DrawingBuilder<'_> {
         let outwards = ((body.w + full.0) / 2.0 + 4.0).copysign(body.x + 1.0 - self.positions.size.0 / 2.0);
         let centre = if keeps_rows { (body.x + outwards, body.y) } else { (body.x, top + full.1 / 2.0) };
         let area = Rect::from_centre(centre, full).clamped_to(&self.positions.bounds());
-        // A vote label stays next to its server, even if it covers part of a partition line.
-        let stays = is_voter && self.label_placer.is_free(&area.expanded(-1.0));
+        // A vote label or a live run's label stays next to its server, even if it covers part of a partition line.
+        let stays = is_fixed || is_voter && self.label_placer.is_free(&area.expanded(-1.0));
         let (form, LabelPlacement { area, callout }) =
             if stays || self.label_placer.is_free_of_shapes_and_borders(&area.expanded(-1.0)) {
                 self.label_placer.reserve_label(area);
@@ -103,8 +108,14 @@ impl DrawingBuilder<'_> {
         let (x, mut y, mut shapes) = (area.x - body.x, area.top() - body.y, Vec::new());
         shapes.extend(callout.map(|ends| callout_line(ends.map(|(x, y)| (x - body.x, y - body.y)))));
         if form == 0 {
-            shapes.extend(draw_chips(&tags, &Rect::from_centre((x, y + row.1 / 2.0), row), 0.5, font));
-            y += row.1;
+            let offset = if is_fixed { bare.1 } else { 0.0 };
+            shapes.extend(draw_chips(
+                &tags,
+                &Rect::from_centre((x, y + offset + row.1 / 2.0), row),
+                0.5,
+                font,
+            ));
+            y += if is_fixed { 0.0 } else { row.1 };
         }
         for (words, class) in lines() {
             shapes.push(text(class, (x, y + font * LINE_HEIGHT_EM / 2.0), size_of(words), words));

@@ -24,7 +24,7 @@ pub struct DiagramMention {
 #[must_use]
 pub fn find_mentions(sentence: &str, sight: &DiagramInput) -> Vec<DiagramMention> {
     let words = SceneFormatter::new(sight.run, sight.layout, sight.lang);
-    let scene = Scene::from_frame(&words, sight.frame, true, None);
+    let scene = Scene::from_frame(&words, sight.frame, true);
     let mut mentions: Vec<DiagramMention> = Vec::new();
     for (actor, node) in scene.nodes.iter().zip(NodeId::all(scene.nodes.len())) {
         let places = sentence.match_indices(&actor.name).map(|(start, name)| start..start + name.len());

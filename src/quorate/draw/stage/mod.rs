@@ -1,5 +1,8 @@
 //! The cluster diagram. Draws a point in a run as a scene, a sequence diagram or a quorum view, and hit-tests the
 //! result. The playground, `quorate render`, posters and thumbnails all use this module.
+//!
+//! A scene that stands still, such as a story's step or an image, is *annotated*: quorums are bands with labels, and
+//! messages are arrows whose labels are placed where there is room. In any other scene, only messages and timers move.
 
 mod arrows;
 mod aside;
@@ -48,6 +51,8 @@ struct LazyPainters {
     draw_quorum_row: fn(&SceneFormatter, &Scene, Point) -> Option<PlacedDrawing>,
     draw_sites: fn(&mut DrawingBuilder) -> (Vec<Shape>, Vec<InteractiveItem>),
     draw_partition: fn(&mut DrawingBuilder) -> (Shape, Shape),
+    draw_quorums: fn(&mut DrawingBuilder) -> (Shape, Shape),
+    lay_out_arrows: fn(&mut MessageLayer, &MessageLayer, bool, LabelPlacer, Time),
     draw_stakes: fn(&mut DrawingBuilder, &StakePanel, &Rect) -> Vec<Shape>,
     draw_value_chart: fn(&mut DrawingBuilder, &ValueSeries, usize, &Rect) -> Vec<Shape>,
     annotate_log_tails: fn(&mut DrawingBuilder) -> Vec<Shape>,
@@ -59,6 +64,8 @@ impl FunctionTable for LazyPainters {
         draw_quorum_row: quorum_row::draw,
         draw_sites: |sheet| sheet.draw_sites(),
         draw_partition: |sheet| sheet.draw_partition(),
+        draw_quorums: |sheet| sheet.draw_quorums(),
+        lay_out_arrows: MessageLayer::lay_out,
         draw_stakes: |sheet, stakes, area| sheet.draw_stakes(stakes, area),
         draw_value_chart: |sheet, lines, changes, area| sheet.draw_value_chart(lines, changes, area),
         annotate_log_tails: |sheet| sheet.annotate_log_tails(),
@@ -81,6 +88,7 @@ static SEQUENCE_PAINTER: LazyTable<SequencePainter> = LazyTable::empty();
 #[doc(hidden)]
 pub fn fill() {
     SEQUENCE_PAINTER.register();
+    crate::view::register_round_describer();
     register_scene_painters();
 }
 
@@ -145,9 +153,19 @@ pub struct DiagramInput<'a> {
     /// Whether a narrated scene shows each server's epoch and vote. Defaults to whether the story narrates votes.
     #[doc(hidden)]
     pub shows_voters: bool,
-    /// Whether a narrated scene shows heartbeats.
+    /// Whether the run is live. Its scene shows heartbeats and each server's epoch, even if it is narrated.
     #[doc(hidden)]
-    pub shows_heartbeats: bool,
+    pub is_live: bool,
+    /// For a scene without annotations, the nodes whose votes the current round has counted, and their hue. It is
+    /// `None` for an annotated scene.
+    #[doc(hidden)]
+    pub counted: Option<(NodeSet, u8)>,
+    /// Whether the run is playing. Messages then come and go too quickly to get the focus.
+    #[doc(hidden)]
+    pub is_playing: bool,
+    /// Whether messages stay halfway along their paths, which is then where they get the focus.
+    #[doc(hidden)]
+    pub prefers_reduced_motion: bool,
     /// The logical clocks to show in [`View::Sequence`].
     pub clocks: Clocks,
     /// The step in the sequence view whose causal past is highlighted.
@@ -220,7 +238,10 @@ impl<'a> DiagramInput<'a> {
             has_logs_beside: false,
             is_figure: false,
             shows_quorum_overlap: false,
-            shows_heartbeats: false,
+            is_live: false,
+            counted: None,
+            is_playing: false,
+            prefers_reduced_motion: false,
             shows_voters: layout.narrates_votes,
             clocks,
             step,
@@ -324,31 +345,20 @@ impl ClusterDiagram {
             (true, true) => QuorumViewMode::Overlap,
             (true, false) => QuorumViewMode::FaultTolerance,
         };
-        let mut scene = match is_quorum_view {
+        let scene = match is_quorum_view {
             true => Scene::quorums_only(
                 &words,
                 sight.frame,
                 sight.down,
                 sight.toggled_quorum_members.map_or(subject, QuorumViewMode::EditableGroups),
             ),
-            false => Scene::from_frame(&words, sight.frame, sight.is_told, sight.violation),
+            false => build_scene(&words, sight),
         };
         let painters = LAZY_PAINTERS.get().filter(|_| sight.is_figure && is_quorum_view);
         if let Some((places, drawing)) =
             painters.and_then(|painters| (painters.draw_quorum_row)(&words, &scene, sight.size))
         {
             return self.replace_drawing(places, drawing);
-        }
-        if sight.is_figure && !is_quorum_view {
-            scene.simplify(&words, sight.frame);
-        } else if sight.shows_voters && sight.is_told && !is_quorum_view {
-            scene.add_epochs_and_votes(&words, sight.frame);
-        }
-        if sight.has_votes_beside {
-            scene.replace_stake_bars_with_quorums();
-        }
-        if sight.has_logs_beside && matches!(scene.side_panel, SceneSidePanel::Logs(_)) {
-            (scene.side_panel, scene.log_tails) = (SceneSidePanel::Nothing, Vec::new());
         }
         let has_steppers = is_quorum_view && sight.has_steppers;
         let needs = LayoutInput::from_scene(&scene, sight.size, sight.zoom, has_steppers);
@@ -369,8 +379,16 @@ impl ClusterDiagram {
             (self.scene, self.highlights) = (scene, marks);
             self.draw(&words, has_steppers, sight.frame.at);
         }
-        self.arrows.lay_out(&old, is_new, self.label_placer.clone(), sight.frame.at);
-        let messages: Vec<InteractiveItem> = self.arrows.focusable_items(&words).collect();
+        if let Some(painters) = LAZY_PAINTERS.get().filter(|_| self.arrows.is_annotated) {
+            (painters.lay_out_arrows)(
+                &mut self.arrows,
+                &old,
+                is_new,
+                self.label_placer.clone(),
+                sight.frame.at,
+            );
+        }
+        let messages = if sight.is_playing { Vec::new() } else { self.arrows.focusable_items(&words, sight) };
         let have_moved = self.drawing.things[self.static_item_count..] != messages;
         self.drawing.things.truncate(self.static_item_count);
         self.drawing.things.extend(messages);
@@ -410,17 +428,20 @@ impl ClusterDiagram {
                 .partition_line
                 .iter()
                 .for_each(|ends| builder.label_placer.add_line((*ends).into(), COVER_BORDER_COST, None));
-            self.arrows.register_obstacles(&mut builder.label_placer, now);
+            if self.arrows.is_annotated {
+                self.arrows.register_obstacles(&mut builder.label_placer, now);
+            }
             let notes = builder.draw_server_labels(has_steppers);
-            let (sides, verdicts) = match LAZY_PAINTERS.get() {
-                Some(painters) => (painters.draw_partition)(&mut builder),
-                None => (Shape::group("", Vec::new()), Shape::group("", Vec::new())),
+            let [(sides, verdicts), (quorums, captions)] = match LAZY_PAINTERS.get() {
+                Some(painters) => {
+                    [painters.draw_partition, painters.draw_quorums].map(|draw| draw(&mut builder))
+                }
+                None => [(); 2].map(|()| (Shape::group("", Vec::new()), Shape::group("", Vec::new()))),
             };
-            let (quorums, captions) = builder.draw_quorums();
             let (links, delays) = builder.draw_links();
             builder.drawing.things.extend(site_items);
             groups.inside.extend(sites);
-            builder.drawing.under = vec![groups, sides, quorums, links, aside];
+            builder.drawing.under = vec![groups, sides, quorums, builder.draw_counted_halos(), links, aside];
             builder.drawing.over = vec![notes, verdicts, captions, delays];
         }
         let DrawingBuilder { mut label_placer, drawing, .. } = builder;
@@ -439,7 +460,7 @@ impl ClusterDiagram {
     /// `set`. If `is_still` is set for reduced motion, messages are drawn halfway along their paths.
     pub fn paint(&self, pen: &mut impl Pen, sight: &DiagramInput, is_still: bool) {
         if sight.view == View::Scene && self.positions.node_shapes.len() == sight.frame.nodes.len() {
-            self.arrows.paint(pen, sight, &self.positions, is_still);
+            self.arrows.paint(pen, sight, &self.positions, &self.label_placer, is_still);
         }
     }
 
@@ -569,6 +590,36 @@ impl ClusterDiagram {
     pub fn sides(&self) -> Vec<NodeSet> {
         self.scene.partition_sides.iter().map(|side| side.nodes).collect()
     }
+}
+
+/// Builds the scene of [`View::Scene`].
+fn build_scene(words: &SceneFormatter, sight: &DiagramInput) -> Scene {
+    let (frame, is_annotated) = (sight.frame, sight.counted.is_none());
+    let mut scene = Scene::from_frame(words, frame, sight.is_told);
+    if is_annotated {
+        scene.annotate(words, frame, sight.violation);
+    }
+    if sight.is_figure {
+        scene.simplify(words, frame);
+    } else if sight.shows_voters && sight.is_told {
+        scene.add_votes(words, frame);
+    }
+    if sight.is_live || scene.shows_epochs_and_votes {
+        scene.add_epochs(words, frame);
+    }
+    if sight.has_votes_beside {
+        scene.replace_stake_bars_with_quorums();
+    }
+    if sight.is_live {
+        scene.make_live(words, frame);
+    }
+    if sight.has_logs_beside && matches!(scene.side_panel, SceneSidePanel::Logs(_)) {
+        (scene.side_panel, scene.log_tails) = (SceneSidePanel::Nothing, Vec::new());
+    }
+    if let Some(counted) = sight.counted {
+        (scene.quorums, scene.counted) = (Default::default(), counted);
+    }
+    scene
 }
 
 impl Drawing {

@@ -3,9 +3,9 @@
 use super::super::{HUES, names};
 use super::DETAILED_NODES_MAX;
 use super::wording::{FormattedChip, SceneFormatter};
-use crate::model::picture::{Card, Chip, LogDisplay, NodeShape};
-use crate::model::{ArgKind, DEFAULT_PRIORITY, NodeId, RoleSpec, Text, said};
-use crate::sim::{Frame, Health, NodeFrame, RecordFilter, RecordKind};
+use crate::model::picture::{Card, Chip, Layout, LogDisplay, NodeShape};
+use crate::model::{ArgKind, DEFAULT_PRIORITY, Lang, NodeId, RoleSpec, Text, said};
+use crate::sim::{Frame, Health, NodeFrame, RecordFilter, RecordKind, SimulatedRun};
 
 /// The maximum number of stored values shown on a node's card (its state box in the diagram) if the protocol does
 /// not define the card.
@@ -50,13 +50,14 @@ pub(crate) struct SceneNode {
 }
 
 /// A row of a node's card, formatted for display.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct FormattedCardRow {
     pub label: String,
     pub tags: Vec<FormattedChip>,
     pub progress_bar: Option<f64>,
     /// The index in `tags` at which the marker for a read snapshot is drawn, if any.
     pub snapshot_cut_index: Option<usize>,
+    pub is_detail: bool,
 }
 
 impl FormattedCardRow {
@@ -123,8 +124,7 @@ pub(super) fn build_nodes(words: &SceneFormatter, frame: &Frame, is_narrated: bo
                     .then(|| said!(lang, "{votes} votes", votes = node.weight))
             }),
             role: disk.or_else(|| {
-                (stands_out || !is_narrated || is_mixed || step.is_some())
-                    .then(|| words.names.apply(names::role(spec, node, lang)))
+                (stands_out || !is_narrated || is_mixed || step.is_some()).then(|| role_label(words, node))
             }),
             epoch: words
                 .epoch_label(node.epoch)
@@ -134,6 +134,48 @@ pub(super) fn build_nodes(words: &SceneFormatter, frame: &Frame, is_narrated: bo
         }
     };
     frame.nodes.iter().map(scene_node).collect()
+}
+
+/// Returns a node's role or health. The role of a transaction's participant names the transaction, because the others
+/// may be at a different one.
+fn role_label(words: &SceneFormatter, node: &NodeFrame) -> String {
+    let role = words.names.apply(names::role(words.spec, node, words.lang));
+    match words.layout.has_transaction_epochs && node.epoch != 0 && node.health == Health::Up {
+        true => format!("{role} T{}", crate::model::Ballot::from_bits(node.epoch).round()),
+        false => role,
+    }
+}
+
+/// Returns the rows of a node's card that a live run leaves out of its diagram.
+#[must_use]
+pub fn node_details(layout: &Layout, run: &dyn SimulatedRun, node: NodeId, lang: Lang) -> Vec<String> {
+    let rows = format_card_rows(&SceneFormatter::new(run, layout, lang), node);
+    rows.iter().filter(|row| row.is_detail).filter_map(FormattedCardRow::accessible_text).collect()
+}
+
+/// Shows a server's epoch in place of its config label, which joins the role. Vote dots already show small weights.
+pub(super) fn move_epoch_into_circle(words: &SceneFormatter, node: &NodeFrame, actor: &mut SceneNode) {
+    // Where replicas are promoted from outside, their epochs decide nothing.
+    actor.epoch = words.any_epoch_label(node.epoch).filter(|_| !words.layout.has_external_promotion);
+    let is_needed = !actor.has_vote_dots || node_config_label(words, node).is_some();
+    if let Some(label) = actor.config_label.as_ref().filter(|_| is_needed && actor.epoch.is_some()) {
+        actor.role = Some(actor.role.as_ref().map_or(label.clone(), |role| format!("{role} · {label}")));
+    }
+}
+
+/// Returns the colour of the votes that a node collects.
+pub(crate) fn counting_hue(words: &SceneFormatter, frame: &Frame, node: NodeId) -> u8 {
+    let own = &frame.nodes[node.index()];
+    // Clients count their epochs separately.
+    match words
+        .layout
+        .groups
+        .iter()
+        .any(|group| group.body == NodeShape::Client && group.nodes.contains(node))
+    {
+        true => super::super::hue(ArgKind::Number, u32::from(node.0)),
+        false => rival_hue(words, frame, own).unwrap_or(words.epoch_hue(own.epoch).max(1)),
+    }
 }
 
 /// Returns a distinct colour for a candidate whose epoch already has a leader or an earlier candidate.
@@ -169,7 +211,7 @@ pub(super) fn rival_hue(words: &SceneFormatter, frame: &Frame, node: &NodeFrame)
 }
 
 /// Returns a label for a twin, a Byzantine node, an arbiter or a node with a custom priority.
-pub(super) fn node_config_label(words: &SceneFormatter, node: &NodeFrame) -> Option<String> {
+fn node_config_label(words: &SceneFormatter, node: &NodeFrame) -> Option<String> {
     let (rule, lang) = (&words.run.plan().rule, words.lang);
     let topology = rule.topology();
     let duty = match topology.priority(node.id) {
@@ -197,6 +239,7 @@ fn format_card_rows(words: &SceneFormatter, node: NodeId) -> Vec<FormattedCardRo
         // Round the value so that tiny changes do not cause a redraw.
         progress_bar: row.bar.map(|share| (share.clamp(0.0, 1.0) * 100.0).round() / 100.0),
         snapshot_cut_index: row.snapshot_chip_index,
+        is_detail: row.is_detail,
     };
     card.rows.iter().take(ROWS_MAX).map(line).collect()
 }

@@ -4,13 +4,21 @@
 use super::DETAILED_NODES_MAX;
 use super::wording::{ChipFill, EMPTY_SYMBOL, FormattedChip, SceneFormatter};
 use crate::model::picture::{Chip, GroupFrame as Framed, LogDisplay};
-use crate::model::{Arg, Command, Entry, Index, Inspection, Log, NodeId, NodeSet, Op, Term, said};
+use crate::model::{
+    Arg, Command, Entry, Index, Inspection, Log, NodeId, NodeSet, Op, Span, Term, Time, said,
+};
 use crate::sim::{Frame, Health, RecordDetail, RecordFilter, RecordKind};
 
 /// The maximum number of columns in the log table.
 pub(crate) const LOG_COLUMNS_MAX: u32 = 14;
+/// The maximum number of entries that the table shows beyond the end of the newest leader's log.
+const ENTRIES_PAST_LEADER_MAX: u32 = 3;
 /// The maximum number of entries shown below a node when there is no room for the log table.
 const LOG_TAIL_ENTRIES_MAX: usize = 3;
+/// The maximum number of uncommitted entries per log that are compared with the other logs.
+const SCANNED_UNCOMMITTED_MAX: usize = 64;
+/// How long an index stays in view after its entry was overwritten.
+const OVERWRITE_LINGER_TIME: Span = Span::ms(150);
 /// The maximum number of value changes plotted per node. The earliest are kept, because the values still differ then.
 const PLOTTED_CHANGES_MAX: usize = 24;
 
@@ -30,9 +38,12 @@ pub(crate) enum SceneSidePanel {
 /// A table of the most recent entries in the nodes' logs.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SceneLogTable {
-    /// The log index of the first column.
+    /// The range of the most recent log indices.
     pub first_index: u32,
     pub last_index: u32,
+    /// The first index at which two logs have different entries. It stays in view until just after one of them is
+    /// overwritten.
+    pub conflict_index: Option<u32>,
     pub rows: Vec<LogRow>,
     /// Whether the scenario specifies initial logs. If so, the table focuses on their terms and shows all columns.
     pub has_initial_logs: bool,
@@ -40,6 +51,14 @@ pub(crate) struct SceneLogTable {
     pub is_aligned_by_index: bool,
     /// The labels of a custom legend, each with the CSS class of its swatch. Empty for the default legend.
     pub legend_items: Vec<(String, Option<&'static str>)>,
+}
+
+impl SceneLogTable {
+    /// Returns the log index of each slot in a row.
+    pub(crate) fn indices(&self) -> impl Iterator<Item = u32> + Clone + use<> {
+        let conflict = self.conflict_index.filter(|index| *index < self.first_index);
+        conflict.into_iter().chain(self.first_index..=self.last_index)
+    }
 }
 
 /// One node's row in the log table.
@@ -88,7 +107,14 @@ pub(super) fn build_side_panel(words: &SceneFormatter, frame: &Frame) -> SceneSi
 
 /// Builds the log table for `nodes`, or returns `None` if they have no logs or the layout hides logs.
 pub(super) fn log_table(words: &SceneFormatter, frame: &Frame, nodes: NodeSet) -> Option<SceneLogTable> {
-    log_table_until(words, frame, nodes, u32::MAX)
+    // A replaced leader may go on appending, which must not push the entries of its successor out of view.
+    let leaders =
+        frame.nodes.iter().filter(|node| nodes.contains(node.id) && node.leads && !has_initial_logs(words));
+    let committed = nodes.iter().map(|node| frame.nodes[node.index()].commit).max().unwrap_or(0);
+    let until = leaders
+        .max_by_key(|node| (node.epoch, node.last))
+        .map(|leader| leader.last.max(committed) + ENTRIES_PAST_LEADER_MAX);
+    log_table_until(words, frame, nodes, until.unwrap_or(u32::MAX))
 }
 
 /// Builds the log table for `nodes` with only the entries up to the log index `until`. Returns `None` if there are
@@ -103,24 +129,63 @@ pub(super) fn log_table_until(
     let last_index =
         nodes().map(|node| node.last.min(until)).max().filter(|_| words.layout.logs != LogDisplay::Hidden)?;
     let first_index = last_index.saturating_sub(LOG_COLUMNS_MAX) + 1;
-    let furthest = nodes().max_by_key(|node| node.commit).map(|node| words.run.inspect(node.id))?;
-    let row = |node: &crate::sim::NodeFrame| {
-        let seen = words.run.inspect(node.id);
-        let log = seen.log?;
-        let slots = (first_index..=last_index)
-            .map(|index| log_cell(words, node.id, [&seen, &furthest], log, Index(index)))
-            .collect();
-        Some(LogRow { node: node.id, is_down: node.health == Health::Crashed, last_index: node.last, slots })
-    };
-    let rows: Vec<LogRow> = nodes().filter_map(row).collect();
-    (!rows.is_empty()).then_some(SceneLogTable {
+    let inspections = Vec::from_iter(nodes().map(|node| words.run.inspect(node.id)));
+    let furthest = inspections.iter().max_by_key(|seen| seen.commit)?;
+    let mut table = SceneLogTable {
         first_index,
         last_index,
-        rows,
+        conflict_index: first_conflict(&inspections, furthest)
+            .or_else(|| just_overwritten(words, frame))
+            .filter(|index| *index <= last_index),
+        rows: Vec::new(),
         has_initial_logs: has_initial_logs(words),
         is_aligned_by_index: true,
         legend_items: Vec::new(),
-    })
+    };
+    for (node, seen) in nodes().zip(&inspections) {
+        let Some(log) = seen.log else { continue };
+        let slots = table
+            .indices()
+            .map(|index| log_cell(words, node.id, [seen, furthest], log, Index(index)))
+            .collect();
+        table.rows.push(LogRow {
+            node: node.id,
+            is_down: node.health == Health::Crashed,
+            last_index: node.last,
+            slots,
+        });
+    }
+    (!table.rows.is_empty()).then_some(table)
+}
+
+/// Returns the first index at which a node has an uncommitted entry that differs from that of the `furthest` node.
+fn first_conflict(inspections: &[Inspection], furthest: &Inspection) -> Option<u32> {
+    let own_conflict = |seen: &Inspection| {
+        let differs = |index: &Index| {
+            seen.held(*index)
+                .zip(furthest.held(*index))
+                .is_some_and(|(own, other)| own.command != other.command)
+        };
+        (seen.commit + 1).through(seen.last_held()).take(SCANNED_UNCOMMITTED_MAX).find(differs)
+    };
+    inspections.iter().filter_map(own_conflict).min().map(|index| index.0)
+}
+
+/// Returns the index at which a node has just lost an entry. The protocol's notes on its rules name it as `{~index}`.
+fn just_overwritten(words: &SceneFormatter, frame: &Frame) -> Option<u32> {
+    let (spec, trace) = (words.spec, words.run.trace());
+    let mut notes = spec.rounds.iter().flat_map(|table| table.rule_notes);
+    let (rules, name) =
+        notes.find_map(|(rules, note)| Some((rules, note.en.split_once("{~")?.1.split_once('}')?.0)))?;
+    let code = spec.rules.iter().position(|rule| rules.contains(&rule.name))? as u8;
+    let recent = trace.after(Time(frame.at.0.saturating_sub(OVERWRITE_LINGER_TIME.0)));
+    let end = trace.records_until(frame.event);
+    let record = trace.last(
+        recent.min(end)..end,
+        &RecordFilter::of(&[]).and(RecordKind::Because, code),
+        &mut |_, _| true,
+    )?;
+    Some(crate::rounds::rule_arg(spec, trace.records()[record].rule()?, name)?.1)
 }
 
 fn has_initial_logs(words: &SceneFormatter) -> bool {

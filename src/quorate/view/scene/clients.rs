@@ -46,13 +46,15 @@ pub(crate) struct SceneClientMessage {
 }
 
 /// Builds the display state of the clients. If there are too many, keeps those with the most recent requests.
-pub(super) fn build_clients(words: &SceneFormatter, frame: &Frame) -> Vec<SceneClient> {
+pub(crate) fn build_clients(words: &SceneFormatter, frame: &Frame) -> Vec<SceneClient> {
     let (operations, trace) = (words.run.history().operations(), words.run.trace());
     let asked = operations.partition_point(|operation| operation.called <= frame.at);
     let (past, future) = operations.split_at(asked);
     let near = past.iter().rev().take(SCANNED_RECORDS_MAX).chain(future.iter().take(SCANNED_RECORDS_MAX));
     let planned = (0..words.run.plan().clients.len() as u16).map(ClientId);
     let mut ids: Vec<ClientId> = Vec::new();
+    // A change of weights is requested by a client of its own, which would only be in the way once it is done.
+    let near = near.filter(|operation| !matches!(operation.command.op, Op::Reweigh { .. }));
     for id in near.map(|operation| operation.command.request.client).chain(planned) {
         if ids.len() < CLIENTS_MAX && !ids.contains(&id) {
             ids.push(id);

@@ -28,8 +28,15 @@ pub struct VotesBarState {
 
 impl VotesBarState {
     /// Computes the voting state for the scene at `frame`, or for the quorums-only diagram if `is_quorum_view` is set.
+    /// If the scene has no annotations, `counted` holds the nodes that have a halo, and its hue.
     #[must_use]
-    pub fn from_frame(layout: &Layout, run: &dyn SimulatedRun, frame: &Frame, is_quorum_view: bool) -> Self {
+    pub fn from_frame(
+        layout: &Layout,
+        run: &dyn SimulatedRun,
+        frame: &Frame,
+        is_quorum_view: bool,
+        counted: Option<(NodeSet, u8)>,
+    ) -> Self {
         let words = SceneFormatter::new(run, layout, Lang::default());
         let shown = |all: quorums::SceneQuorums| {
             all.shown.iter().map(|quorum| (run.rule().identities(quorum.members), quorum.hue)).collect()
@@ -43,12 +50,15 @@ impl VotesBarState {
             };
         }
         let sides = network::partition_sides(&words, frame);
-        let quorums = match LAZY_BUILDERS.get().filter(|_| words.spec.byzantine.is_some()) {
-            Some(builders) => (builders.build_stakes)(&words, frame).quorums,
-            None => quorums::build_quorums(&words, frame, &sides, NodeSet::EMPTY, None),
+        let quorums = match LAZY_BUILDERS.get().filter(|_| counted.is_none()) {
+            Some(builders) if words.spec.byzantine.is_some() => {
+                shown((builders.build_stakes)(&words, frame).quorums)
+            }
+            Some(builders) => shown((builders.build_quorums)(&words, frame, &sides, NodeSet::EMPTY, None)),
+            None => Vec::from_iter(counted.map(|(nodes, hue)| (run.rule().identities(nodes), hue))),
         };
         Self {
-            quorums: shown(quorums),
+            quorums,
             down: frame
                 .nodes
                 .iter()

@@ -13,16 +13,17 @@ pub(super) fn mark_diverged_entries(words: &SceneFormatter, frame: &Frame, scene
     let SceneSidePanel::Logs(table) = &mut scene.side_panel else { return };
     let Some(furthest) = frame.nodes.iter().max_by_key(|node| node.commit) else { return };
     let (lang, committed, mut caption) = (words.lang, words.run.inspect(furthest.id), None);
+    let indices = table.indices();
     for row in &mut table.rows {
         let seen = words.run.inspect(row.node);
         let conflict = |index: Index| {
             let (own, other) = (seen.held(index)?, committed.held(index)?);
             (own != other).then_some((index, own, other))
         };
-        let first = Index(table.first_index).through(committed.commit).find_map(conflict);
+        let first = indices.clone().map(Index).filter(|index| *index <= committed.commit).find_map(conflict);
         // A conflict between two committed entries is a violation, which is drawn separately.
         let Some((index, own, other)) = first.filter(|(index, ..)| *index > seen.commit) else { continue };
-        for slot in row.slots.iter_mut().skip((index.0 - table.first_index) as usize) {
+        for (slot, _) in row.slots.iter_mut().zip(indices.clone()).filter(|(_, own)| *own >= index.0) {
             if let SceneLogCell::Entry(tag, _) = slot {
                 tag.fill = ChipFill::Refused;
             }

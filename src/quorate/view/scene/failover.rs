@@ -177,6 +177,14 @@ fn write_holders_and_promotable_nodes(
     quorums
 }
 
+/// Says that no replica can take over from a primary that is down, if that is so.
+pub(crate) fn promotion_obstacle(words: &SceneFormatter, frame: &Frame) -> Option<String> {
+    let servers = NodeId::all(frame.nodes.len()).filter(|node| words.run.inspect(*node).log.is_some());
+    (words.layout.has_external_promotion
+        && promotable_replicas(words, frame, servers.collect(), None).is_empty())
+    .then(|| said!(words.lang, "no node can be promoted") + words.lang.marks().stop)
+}
+
 /// Explains why the primary lacks a write, if the reason is known.
 fn explain_missing_write(
     words: &SceneFormatter,
@@ -328,10 +336,12 @@ fn style_log_entries(words: &SceneFormatter, table: &mut SceneLogTable, replicat
         replication.is_missing_on_primary(write)
             && summary.as_deref().is_none_or(|summary| is_lost(write, summary))
     };
+    let indices = table.indices();
     for row in &mut table.rows {
-        let kept = (log_ends[row.node.index()].0 + 1).saturating_sub(table.first_index);
-        row.slots.iter_mut().skip(kept as usize).for_each(|slot| *slot = SceneLogCell::Empty);
-        for (slot, index) in row.slots.iter_mut().zip(table.first_index..) {
+        for (slot, index) in row.slots.iter_mut().zip(indices.clone()) {
+            if index > log_ends[row.node.index()].0 {
+                *slot = SceneLogCell::Empty;
+            }
             if *slot == SceneLogCell::Empty
                 && replication.primary.is_some_and(|primary| primary.id == row.node)
                 && writes.iter().any(|write| write.slot.0 == index && will_be_lost(write))

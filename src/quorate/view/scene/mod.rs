@@ -8,10 +8,10 @@
 //! | what | file |
 //! |---|---|
 //! | nodes and their cards | `actors` |
-//! | each server's epoch and vote | `voters` |
+//! | each server's vote | `voters` |
 //! | clients and their requests | `clients`, `snapshots` |
 //! | logs, aligned by index; the chosen value; levels | `aside` |
-//! | quorums of the run; the quorums alone | `quorums`; `quorum_view`, `survivors` |
+//! | annotations: quorums of the run; the quorums alone | `quorums`; `quorum_view`, `survivors` |
 //! | who holds a write, and who may be promoted | `failover` |
 //! | logs that conflict with the committed one | `divergence` |
 //! | the votes for a bar beside the picture | `count` |
@@ -47,9 +47,11 @@ use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::picture::{GroupFrame as Framed, LogDisplay, NodeGroup, NodeShape};
 use crate::model::{NodeId, NodeSet, Rule};
 use crate::sim::{Frame, NodeFrame};
+pub(crate) use actors::counting_hue;
 use actors::{FormattedCardRow, SceneNode};
 use aside::{SceneLogTable, SceneSidePanel};
 use clients::SceneClient;
+pub(crate) use failover::promotion_obstacle;
 pub(crate) use figure::has_one_threshold;
 use network::{PartitionSide, SceneLink};
 pub(crate) use quorum_view::{QuorumViewMode, user_selected_groups};
@@ -65,6 +67,7 @@ struct LazySceneBuilders {
     build_sites: fn(&SceneFormatter, &Frame, &[PartitionSide], &mut Vec<SceneLink>) -> sites::SitesAndLinks,
     lay_out_sites: fn(&positions::LayoutInput) -> Option<positions::ScenePositions>,
     build_stakes: fn(&SceneFormatter, &Frame) -> stakes::StakePanel,
+    build_quorums: fn(&SceneFormatter, &Frame, &[PartitionSide], NodeSet, Option<usize>) -> SceneQuorums,
     add_failover: fn(&SceneFormatter, &Frame, bool, &mut Scene),
     mark_diverged_entries: fn(&SceneFormatter, &Frame, &mut Scene),
     value_chart: fn(&SceneFormatter, &Frame) -> aside::SceneSidePanel,
@@ -73,7 +76,7 @@ struct LazySceneBuilders {
     add_snapshot: fn(&SceneFormatter, &Frame, &mut Scene),
     build_quorum_view: fn(&SceneFormatter, &Frame, NodeSet, QuorumViewMode) -> Scene,
     add_log_tails: fn(&SceneFormatter, &Frame, &mut Scene),
-    add_epochs_and_votes: fn(&SceneFormatter, &Frame, &mut Scene),
+    add_votes: fn(&SceneFormatter, &Frame, &mut Scene),
     simplify_to_figure: fn(&SceneFormatter, &Frame, &mut Scene),
 }
 
@@ -82,6 +85,7 @@ impl FunctionTable for LazySceneBuilders {
         build_sites: sites::build_sites,
         lay_out_sites: site_layout::lay_out_sites,
         build_stakes: stakes::build_stake_panel,
+        build_quorums: quorums::build_quorums,
         add_failover: failover::add_failover_annotations,
         mark_diverged_entries: divergence::mark_diverged_entries,
         value_chart: aside::value_chart,
@@ -90,7 +94,7 @@ impl FunctionTable for LazySceneBuilders {
         add_snapshot: snapshots::add_snapshot_reads,
         build_quorum_view: quorum_view::build_quorum_view,
         add_log_tails: aside::add_log_tails,
-        add_epochs_and_votes: voters::add_epochs_and_votes,
+        add_votes: voters::add_votes,
         simplify_to_figure: figure::simplify,
     };
 }
@@ -122,6 +126,10 @@ pub(crate) struct Scene {
     pub is_figure: bool,
     /// Whether each server has its epoch in its circle and its vote below it.
     pub shows_epochs_and_votes: bool,
+    /// Whether the scene is of a live run, in which each server has its epoch in its circle.
+    pub is_live: bool,
+    /// The nodes whose votes the current round has counted, and the hue of their halos.
+    pub counted: (NodeSet, u8),
 }
 
 /// A group of nodes from the layout, with its title and footer.
@@ -136,13 +144,7 @@ pub(crate) struct SceneGroup {
 
 impl Scene {
     /// Builds the scene for a frame. If `is_narrated` is set, details that a story would not mention are omitted.
-    /// `violation` is the index of a violation whose quorums should be shown.
-    pub(crate) fn from_frame(
-        words: &SceneFormatter,
-        frame: &Frame,
-        is_narrated: bool,
-        violation: Option<usize>,
-    ) -> Self {
+    pub(crate) fn from_frame(words: &SceneFormatter, frame: &Frame, is_narrated: bool) -> Self {
         let mut nodes = actors::build_nodes(words, frame, is_narrated);
         let scene_group = |(place, group): (usize, &NodeGroup)| {
             let mut scene_group = SceneGroup::without_footer(words, place, group.clone());
@@ -165,21 +167,16 @@ impl Scene {
             .get()
             .map(|builders| (builders.build_sites)(words, frame, &partition_sides, &mut links))
             .unwrap_or_default();
-        let down = sites.iter().filter(|site| site.is_down);
-        let lost = down.fold(NodeSet::EMPTY, |lost, site| lost.or(site.site.nodes));
         let mut scene = Self {
             clients: if has_client_icons { clients::build_clients(words, frame) } else { Vec::new() },
             side_panel: aside::build_side_panel(words, frame),
-            quorums: quorums::build_quorums(words, frame, &partition_sides, lost, violation),
             links,
             sites,
             site_links,
             nodes,
             groups,
             partition_sides,
-            log_tails: Vec::new(),
-            is_figure: false,
-            shows_epochs_and_votes: false,
+            ..Self::default()
         };
         if let Some(builders) = LAZY_BUILDERS.get().filter(|_| words.layout.has_external_promotion) {
             (builders.add_failover)(words, frame, is_narrated, &mut scene);
@@ -199,6 +196,37 @@ impl Scene {
         scene
     }
 
+    /// Adds the bands of the quorums and their labels. `violation` is the index of a violation whose quorums should be
+    /// shown.
+    pub(crate) fn annotate(&mut self, words: &SceneFormatter, frame: &Frame, violation: Option<usize>) {
+        let Some(builders) = LAZY_BUILDERS.get().filter(|_| !words.layout.has_external_promotion) else {
+            return;
+        };
+        let down = self.sites.iter().filter(|site| site.is_down);
+        let lost = down.fold(NodeSet::EMPTY, |lost, site| lost.or(site.site.nodes));
+        let earlier = std::mem::take(&mut self.quorums);
+        self.quorums = (builders.build_quorums)(words, frame, &self.partition_sides, lost, violation);
+        self.quorums.shown.extend(earlier.shown);
+        self.quorums.notes.extend(earlier.notes);
+        self.quorums.explanation = earlier.explanation;
+    }
+
+    /// Puts each server's epoch into its circle. A crashed server keeps its last epoch.
+    pub(crate) fn add_epochs(&mut self, words: &SceneFormatter, frame: &Frame) {
+        // A script may have no use for epochs.
+        if words.spec.id == crate::script::ID
+            && !self.shows_epochs_and_votes
+            && frame.nodes.iter().all(|node| node.epoch == 0)
+        {
+            return;
+        }
+        for group in self.groups.iter().filter(|own| own.group.body == NodeShape::Server) {
+            for node in group.group.nodes.iter().map(|node| &frame.nodes[node.index()]) {
+                actors::move_epoch_into_circle(words, node, &mut self.nodes[node.id.index()]);
+            }
+        }
+    }
+
     /// Simplifies the scene for use as a small figure.
     pub(crate) fn simplify(&mut self, words: &SceneFormatter, frame: &Frame) {
         if let Some(builders) = LAZY_BUILDERS.get() {
@@ -206,10 +234,10 @@ impl Scene {
         }
     }
 
-    /// Shows each server's epoch and vote.
-    pub(crate) fn add_epochs_and_votes(&mut self, words: &SceneFormatter, frame: &Frame) {
+    /// Shows each server's vote.
+    pub(crate) fn add_votes(&mut self, words: &SceneFormatter, frame: &Frame) {
         if let Some(builders) = LAZY_BUILDERS.get() {
-            (builders.add_epochs_and_votes)(words, frame, self);
+            (builders.add_votes)(words, frame, self);
         }
     }
 
@@ -220,6 +248,20 @@ impl Scene {
             && stakes.evidence.is_none()
         {
             (self.quorums, self.side_panel) = (std::mem::take(&mut stakes.quorums), SceneSidePanel::Nothing);
+        }
+    }
+
+    /// Keeps the facts that a live run needs. Logs that would scroll below the nodes of a Byzantine protocol go into a
+    /// table, if the side panel is free.
+    pub(crate) fn make_live(&mut self, words: &SceneFormatter, frame: &Frame) {
+        self.is_live = true;
+        self.nodes.iter_mut().for_each(|node| node.card_rows.retain(|row| !row.is_detail));
+        let is_free = words.spec.byzantine.is_some() && self.side_panel == SceneSidePanel::Nothing;
+        let table = (is_free && frame.nodes.len() <= DETAILED_NODES_MAX)
+            .then(|| aside::log_table(words, frame, NodeSet::full(frame.nodes.len())));
+        if let Some(table) = table.flatten() {
+            self.side_panel = SceneSidePanel::Logs(table);
+            self.nodes.iter_mut().for_each(|node| node.card_rows.clear());
         }
     }
 }

@@ -35,6 +35,7 @@ pub(super) const ZOOM_STEP: f64 = 0.96;
 const AXIS_SWITCH_ZOOM_GAIN: f64 = 1.3;
 /// The minimum width of the log table, in slots, if the scenario specifies initial logs.
 const INITIAL_LOG_SLOTS_MIN: u8 = 9;
+const LIVE_FONT_SIZE_MIN_PX: f64 = 12.0;
 /// The margin at each edge of the diagram.
 const MARGIN: f64 = 12.0;
 
@@ -143,6 +144,7 @@ pub(crate) struct LayoutInput {
     pub(super) has_cut_site_links: bool,
     pub(super) is_figure: bool,
     pub(super) shows_epochs_and_votes: bool,
+    pub(super) is_live: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -229,6 +231,11 @@ impl LayoutBlock {
     }
 }
 
+/// Returns the smallest zoom. A live run has no captions to help the reader, so its smallest text is larger.
+fn pixels_per_unit_min(is_live: bool) -> f64 {
+    if is_live { LIVE_FONT_SIZE_MIN_PX / FONT_SIZE_MIN } else { 1.0 }
+}
+
 impl LayoutInput {
     /// Collects the layout input for a diagram of `size` pixels. If `has_steppers` is set, each server has buttons
     /// below it.
@@ -251,9 +258,10 @@ impl LayoutInput {
                 footer_rows: scene_group.footer_rows.len() + usize::from(scene_group.log.is_some()),
             }
         };
+        let unit = pixels_per_unit_min(scene.is_live);
         Self {
-            size,
-            zoom_max,
+            size: (size.0 / unit, size.1 / unit),
+            zoom_max: (zoom_max / unit).max(zoom_max.min(1.0)),
             groups: scene.groups.iter().map(group).collect(),
             name_widths_and_weights: scene
                 .nodes
@@ -288,6 +296,7 @@ impl LayoutInput {
             has_cut_site_links: scene.site_links.iter().any(|link| link.is_cut && !link.has_partition_line),
             is_figure: scene.is_figure,
             shows_epochs_and_votes: scene.shows_epochs_and_votes,
+            is_live: scene.is_live,
         }
     }
 
@@ -302,6 +311,16 @@ impl LayoutInput {
             LAZY_BUILDERS.get().filter(|_| positions.node_shapes.len() == self.name_widths_and_weights.len())
         {
             (builders.lay_out_partition)(&mut positions, self);
+        }
+        let unit = pixels_per_unit_min(self.is_live);
+        positions.zoom *= unit;
+        // In a low frame, the logs matter more than a live run's larger text and circles.
+        let lacks_logs = self.sites.is_empty() && self.side_panel.is_some() && positions.side_panel.is_none();
+        if self.is_live && self.size.1 < SHORT_HEIGHT_PX && lacks_logs {
+            let size = (self.size.0 * unit, self.size.1 * unit);
+            let smaller = Self { is_live: false, size, zoom_max: self.zoom_max * unit, ..self.clone() }
+                .compute_positions();
+            positions = if smaller.side_panel.is_some() { smaller } else { positions };
         }
         positions
     }
@@ -335,10 +354,22 @@ impl LayoutInput {
         let with_given_logs = || self.has_initial_logs().then(|| fit(true, None))?;
         detailed(true)
             .or_else(|| self.lay_out_squeezed_ring())
+            .or_else(|| {
+                self.with_equal_sizes()?.lay_out_by_groups().filter(|equal| equal.side_panel.is_some())
+            })
             .or_else(|| with_given_logs().filter(|positions| positions.sizes.scale >= READABLE_SCALE_MIN))
             .or_else(|| is_spare.then(|| detailed(false))?)
             .or_else(|| has_bars.then(|| fit(true, None))?)
             .or_else(|| fit(false, None))
+    }
+
+    /// Returns this input with nodes that do not grow with their weights, if that may make room for the logs.
+    fn with_equal_sizes(&self) -> Option<Self> {
+        let mut equal = self.clone();
+        equal.name_widths_and_weights.iter_mut().for_each(|(_, weight)| *weight = 1);
+        Some(equal).filter(|equal| {
+            equal != self && !self.is_figure && matches!(self.side_panel, Some((SidePanelKind::Logs(_), _)))
+        })
     }
 
     fn has_initial_logs(&self) -> bool {
@@ -407,6 +438,8 @@ impl LayoutInput {
             // A circle holds two lines, and a log entry shows its epoch.
             sizes.radius = sizes.font * if self.size.0 < NARROW_WIDTH_PX { 1.9 } else { 2.2 };
             sizes.log_slot.1 = sizes.log_slot.1.max(REGULAR_SIZES.log_slot.1 * scale);
+        } else if self.is_live {
+            sizes.radius = sizes.radius.max(sizes.font * 2.1);
         }
         if is_compact && self.size.0 >= NARROW_WIDTH_PX {
             sizes.card_width *= 1.08;
@@ -533,7 +566,7 @@ impl LayoutInput {
                 };
                 (wide.max(2.0 * sizes.radius), 2.0 * sizes.radius)
             } else if body == NodeShape::Server {
-                let most = if self.shows_epochs_and_votes {
+                let most = if self.shows_epochs_and_votes || self.is_live {
                     1.15
                 } else if self.is_figure {
                     1.75
@@ -562,7 +595,7 @@ impl LayoutInput {
             (true, _) if is_named => (9.0 * scale, 2.0 * scale, 4.0 * scale),
             (true, _) => (2.0 * scale, 2.0 * scale, 4.0 * scale),
             (false, true) => {
-                let lines = if positions.is_compact { 1.45 } else { 2.4 }
+                let lines = if positions.is_compact || self.is_live { 1.45 } else { 2.4 }
                     + if rows > 0 || has_chips { 1.9 } else { 0.0 };
                 (20.0 * scale, lines * sizes.font, 30.0 * scale)
             }
@@ -621,7 +654,7 @@ impl LayoutInput {
         span[cross] = Some(wanted(cross).min(across)).filter(|span| *span >= 0.0)?;
         let least =
             pattern::min_span_without_overlap(&points, cell, main, span[cross], places.uses_plain_circles)?;
-        let aspect = [0.8, if self.may_flatten_ring(detail) { 0.3 } else { 0.55 }][main];
+        let aspect = [0.8, if self.may_flatten_ring(detail) || self.is_live { 0.3 } else { 0.55 }][main];
         span[main] = if is_ring && !is_squeezed { least.max(span[cross] * aspect) } else { least };
         let roomy = if is_ring { (span[cross] * [1.35, 1.0][main]).max(least * 1.7) } else { wanted(main) };
         let gap = match (main, places.uses_plain_circles) {
@@ -673,7 +706,9 @@ pub(super) fn side_panel_block(
             ([surplus * 2.0 * FONT_SIZE_MIN + 3.7 * font + f64::from(slots) * slot.0, height], 4.0 * slot.0)
         }
         (SidePanelKind::Logs(_), _) => {
-            ([room.min(60.0 + 12.0 * slot.0), 3.2 * font + rows * low], rows * 8.0)
+            // The legend of a live run has a second line.
+            let legend = if input.is_live { 1.2 * font } else { 0.0 };
+            ([room.min(60.0 + 12.0 * slot.0), 3.2 * font + rows * low + legend], rows * 8.0)
         }
         (SidePanelKind::ChosenValue, 0) => ([8.5 * font, 96.0], 0.0),
         (SidePanelKind::ChosenValue, _) => ([220.0, 2.4 * font], 0.0),

@@ -1,15 +1,13 @@
-//! Adds each server's epoch and vote to a scene, so that an audience can follow an election.
+//! Adds each server's vote to a scene, so that an audience can follow an election.
 
-use super::actors::{FormattedCardRow, node_config_label};
+use super::actors::FormattedCardRow;
 use super::wording::{ChipFill, FormattedChip, SceneFormatter};
 use super::{DETAILED_NODES_MAX, Scene};
 use crate::model::{NodeId, said};
 use crate::sim::Frame;
-use crate::view::names;
 
-/// Shows each server's epoch and vote if the protocol has one vote per epoch. A crashed server keeps its last epoch
-/// and vote.
-pub(super) fn add_epochs_and_votes(words: &SceneFormatter, frame: &Frame, scene: &mut Scene) {
+/// Shows each server's vote if the protocol has one vote per epoch. A crashed server keeps its last vote.
+pub(super) fn add_votes(words: &SceneFormatter, frame: &Frame, scene: &mut Scene) {
     if words.layout.vote_rule.is_none() || frame.nodes.len() > DETAILED_NODES_MAX {
         return;
     }
@@ -37,21 +35,6 @@ pub(super) fn add_epochs_and_votes(words: &SceneFormatter, frame: &Frame, scene:
         };
         let actor = &mut scene.nodes[node.id.index()];
         actor.accessible_name = [actor.accessible_name.as_str(), &vote.text].join(lang.marks().comma);
-        actor.card_rows = vec![FormattedCardRow {
-            label: String::new(),
-            tags: vec![vote],
-            progress_bar: None,
-            snapshot_cut_index: None,
-        }];
-        actor.epoch = Some(names::epoch(words.spec, epoch, lang));
-        // The epoch replaces the config label or weight inside the circle, so move that label to the role. Vote
-        // dots already show small weights.
-        if let Some(votes) = actor
-            .config_label
-            .as_ref()
-            .filter(|_| !actor.has_vote_dots || node_config_label(words, node).is_some())
-        {
-            actor.role = Some(actor.role.as_ref().map_or(votes.clone(), |role| format!("{role} · {votes}")));
-        }
+        actor.card_rows = vec![FormattedCardRow { tags: vec![vote], ..FormattedCardRow::default() }];
     }
 }

@@ -3,8 +3,8 @@
 use super::super::{hue, names};
 use crate::model::picture::{Chip, GroupFrame, Layout};
 use crate::model::{
-    Arg, ArgKind, Ballot, CellState, Command, Fact, Index, Lang, Names, NodeId, Op, Outcome, Spec, Term,
-    Text, Value, fill_template, said, write_arg,
+    Arg, ArgKind, Ballot, CellState, Command, Fact, Index, Lang, Names, NodeId, NodeSet, Op, Outcome, Spec,
+    Term, Text, Value, fill_template, join_with_and, said, write_arg,
 };
 use crate::sim::{RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 use std::collections::BTreeMap;
@@ -101,6 +101,16 @@ impl<'a> SceneFormatter<'a> {
         self.names.apply(&out)
     }
 
+    /// Lists nodes by name, or counts them if there are many.
+    pub(crate) fn format_nodes(&self, nodes: NodeSet) -> String {
+        match nodes.len() {
+            0..=names::LISTED_MAX => {
+                join_with_and(&Vec::from_iter(nodes.iter().map(|node| self.names.of(node))), self.lang)
+            }
+            count => said!(self.lang, "{count} nodes", count),
+        }
+    }
+
     /// The number of an epoch: `2`.
     pub(crate) fn epoch_number(&self, epoch: u32) -> String {
         self.format_arg(Arg::Packed(self.spec.epoch.kind, epoch))
@@ -109,9 +119,14 @@ impl<'a> SceneFormatter<'a> {
     /// Formats an epoch, such as `term 2`. Returns `None` before the first epoch or if the protocol's epochs have
     /// no name.
     pub(crate) fn epoch_label(&self, epoch: u32) -> Option<String> {
+        self.any_epoch_label(epoch).filter(|_| epoch != 0)
+    }
+
+    /// Like `epoch_label`, but also formats the initial epoch.
+    pub(crate) fn any_epoch_label(&self, epoch: u32) -> Option<String> {
         let name = self.layout.epoch.unwrap_or(self.spec.epoch.name);
-        (epoch != 0 && !name.en.is_empty())
-            .then(|| format!("{} {}", name.get(self.lang), self.epoch_number(epoch)))
+        (!name.en.is_empty())
+            .then(|| format!("{} {}", self.names.apply(name.get(self.lang)), self.epoch_number(epoch)))
     }
 
     pub(crate) const fn epoch_hue(&self, epoch: u32) -> u8 {

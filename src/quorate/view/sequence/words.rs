@@ -1,11 +1,8 @@
 //! Formats the headings, labels and notes of a sequence diagram.
 
 use crate::model::picture::NodeShape;
-use crate::model::{
-    Arg, ArgKind, ClientId, Fact, Index, MessageTone, NodeId, NodeSet, Op, RequestId, join_with_and, said,
-};
+use crate::model::{Arg, ArgKind, ClientId, Fact, Index, MessageTone, NodeId, NodeSet, Op, RequestId, said};
 use crate::rounds::{Round, RoundMessage, RoundResult, Rounds, VoterResponse, message_arg, rule_arg};
-use crate::view::names::LISTED_MAX;
 use crate::view::scene::wording::{EMPTY_SYMBOL, SceneFormatter};
 
 pub(crate) struct SequenceFormatter<'a> {
@@ -44,7 +41,7 @@ impl<'a> SequenceFormatter<'a> {
     }
 
     /// The entry that a round replicates, without its index.
-    fn round_entry_label(&self, round: &Round) -> Option<String> {
+    pub(crate) fn round_entry_label(&self, round: &Round) -> Option<String> {
         let (requester, index, run) = (round.requester()?, round.log_index?, self.formatter.run);
         let number = |name| Some(rule_arg(self.formatter.spec, round.opening_rule?, name)?.1);
         let request = number("client").zip(number("seq")).and_then(|(client, seq)| {
@@ -199,12 +196,7 @@ impl<'a> SequenceFormatter<'a> {
     /// Describes a round in full sentences, for screen readers.
     pub(super) fn describe_round(&self, round: &Round, title: &str) -> String {
         let (words, lang) = (self.formatter, self.formatter.lang);
-        let format_nodes = |nodes: NodeSet| match nodes.len() {
-            0..=LISTED_MAX => {
-                join_with_and(&nodes.iter().map(|node| words.names.of(node)).collect::<Vec<_>>(), lang)
-            }
-            count => said!(lang, "{count} nodes", count),
-        };
+        let format_nodes = |nodes| words.format_nodes(nodes);
         let (askers, ms) = (
             format_nodes(round.requesters),
             words.run.trace().records()[round.start_record].at().as_ms().round(),

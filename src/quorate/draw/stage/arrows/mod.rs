@@ -1,8 +1,9 @@
-//! Draws the messages of a scene. Each message is an arrow with a dot moving along it, and identical messages share
-//! one stationary label. The message that caused the current event is highlighted. Heartbeats are drawn only as
-//! dots, as are other messages when there are too many.
+//! Draws the messages of a scene. In an annotated scene, each message is an arrow with a dot moving along it, identical
+//! messages share one stationary label, and the message that caused the current event is highlighted. Otherwise, each
+//! message carries its own label. Heartbeats are drawn only as dots, as are other messages when there are too many.
 
 mod labels;
+mod moving;
 mod routes;
 
 use super::primitives::{arrowhead, rect};
@@ -10,9 +11,9 @@ use super::room::{COVER_LINE_COST, LabelPlacement, LabelPlacer};
 use super::{DiagramInput, InteractiveItem, TapTarget};
 use crate::draw::{Colour, Pen, Shape, StrokeStyle, TextStyle};
 use crate::model::{Fact, MessageTone, NodeId, Span, Time, said};
-use crate::sim::{Health, InFlightMessage, LossReason, MessageName, Record, RecordDetail, RecordKind};
+use crate::sim::{Frame, Health, InFlightMessage, LossReason, MessageName, Record, RecordDetail, RecordKind};
 use crate::view::scene::clients::SceneClientMessage;
-use crate::view::scene::geometry::{FONT_SIZE_MIN, Point, Rect, direction, distance};
+use crate::view::scene::geometry::{FONT_SIZE_MIN, Point, Rect, direction, distance, estimate_text_width};
 use crate::view::scene::positions::ScenePositions;
 use crate::view::scene::wording::{EMPTY_SYMBOL, SceneFormatter};
 use crate::view::scene::{Scene, aside::SceneSidePanel};
@@ -28,6 +29,8 @@ const DISJOINT_QUORUM_ARROWS_MAX: usize = 4;
 const DOTS_MAX: usize = 3_000;
 /// The fraction of an arrow that should remain visible between labels.
 const VISIBLE_FRACTION_MIN: f64 = 0.55;
+/// The width from which a moving label is replaced by the message's short label.
+const MOVING_LABEL_WIDTH_MAX_EM: f64 = 7.5;
 /// The fraction of its path after which a lost message's arrow ends.
 const LOST_ARROW_FRACTION: f64 = 2.0 / 3.0;
 /// Client messages usually have no delay, so a request is animated for this long before it is made, and a reply for
@@ -49,6 +52,8 @@ pub(in crate::draw) struct MessageArrow {
     font_size: f64,
     is_reply: bool,
     is_lost: bool,
+    /// Whether the message is a client's request to a node that is not running.
+    is_unanswerable: bool,
     /// Whether the arrow is dimmed because the caption refers to neither of its nodes.
     is_faint: bool,
     /// Whether the label is attached to another message's label on the same line, instead of to the line itself.
@@ -75,6 +80,7 @@ enum MessageMotion {
 #[derive(Default)]
 pub(super) struct MessageLayer {
     pub arrows: Vec<MessageArrow>,
+    pub is_annotated: bool,
     /// Whether messages sent at exactly the current time are hidden, so that the viewer first sees the quorum that
     /// caused them.
     hides_just_sent: bool,
@@ -96,11 +102,12 @@ impl MessageLayer {
         if places.node_shapes.len() != frame.nodes.len() {
             return;
         }
-        self.explains_elections = scene.shows_epochs_and_votes;
+        (self.is_annotated, self.explains_elections) =
+            (sight.counted.is_none(), scene.shows_epochs_and_votes);
         self.hides_just_sent = sight.is_told
             && scene.quorums.is_just_completed
             && matches!(scene.side_panel, SceneSidePanel::Logs(_) | SceneSidePanel::ChosenValue(_));
-        let font_size = (places.sizes.font - 1.0).max(FONT_SIZE_MIN);
+        let font_size = (places.sizes.font - if self.is_annotated { 1.0 } else { 3.0 }).max(FONT_SIZE_MIN);
         let message = Self::arrow_builder(words, sight, scene, places, font_size);
         let notable_flights = || {
             frame.flights.iter().filter(|flight| message_colour(spec, &flight.brief) != MessageColour::Grey)
@@ -146,7 +153,7 @@ impl MessageLayer {
             let figure = Rect { w: area.w * 0.6, ..*area };
             let errands = [(&client.last_message, false), (&client.next_request, true)].into_iter();
             all.extend(errands.filter_map(|(client_message, is_next)| {
-                Some(self::client_arrow(places, &figure, client_message.as_ref()?, is_next, font_size))
+                Some(self::client_arrow(frame, places, &figure, client_message.as_ref()?, is_next, font_size))
             }));
         }
         let is_drawn = |flight: &&InFlightMessage| {
@@ -195,6 +202,15 @@ impl MessageLayer {
                 matches!(&scene.side_panel, SceneSidePanel::Logs(table) if !table.is_aligned_by_index);
             let text =
                 if hides_empty { text.trim_end_matches(EMPTY_SYMBOL).trim_end().to_owned() } else { text };
+            // A label that moves must leave room to see it move.
+            let is_long =
+                sight.counted.is_some() && estimate_text_width(&text, 1.0) > MOVING_LABEL_WIDTH_MAX_EM;
+            let short = spec
+                .messages
+                .get(usize::from(fact.code))
+                .filter(|_| is_long)
+                .map(|word| words.names.apply(word.label.get(words.lang)));
+            let text = short.filter(|short| short.len() < text.len()).unwrap_or(text);
             let is_lost = matches!(
                 motion,
                 MessageMotion::Dropped | MessageMotion::InFlight(InFlightMessage { lost: Some(_), .. })
@@ -217,6 +233,7 @@ impl MessageLayer {
                 font_size,
                 is_reply: matches!(tone, Some(MessageTone::Yes | MessageTone::No)),
                 is_lost,
+                is_unanswerable: false,
                 visible_during,
                 motion,
             }
@@ -289,7 +306,7 @@ impl MessageLayer {
         frame.flights.iter().filter_map(move |flight| {
             let ink = message_colour(spec, &flight.brief);
             let is_dot = if ink == MessageColour::Grey {
-                !sight.is_told || sight.shows_heartbeats || self.explains_elections
+                !sight.is_told || sight.is_live || self.explains_elections
             } else {
                 self.is_crowded
             };
@@ -310,12 +327,22 @@ impl MessageLayer {
         pen: &mut impl Pen,
         sight: &DiagramInput,
         places: &ScenePositions,
+        room: &LabelPlacer,
         is_still: bool,
     ) {
         if !sight.is_figure {
-            draw_timers(pen, sight, places, self.explains_elections && !places.uses_plain_circles);
+            draw_timers(
+                pen,
+                sight,
+                places,
+                (self.explains_elections || sight.is_live) && !places.uses_plain_circles,
+            );
         }
-        let dots: Vec<_> = self.dots(sight, places, is_still).collect();
+        // Without annotations, messages are in front of the nodes, whose text a passing dot must not cover.
+        let bodies =
+            if self.is_annotated || places.uses_plain_circles { &[][..] } else { &places.node_shapes };
+        let is_clear = |at: Point| bodies.iter().all(|(body, _)| !body.expanded(-6.0).contains(at));
+        let dots: Vec<_> = self.dots(sight, places, is_still).filter(|(.., at)| is_clear(*at)).collect();
         for index in 0..MessageColour::COUNT {
             let mut own = dots.iter().filter(|(_, ink, _)| ink.index() == index).peekable();
             let Some((_, ink, _)) = own.peek().copied() else { continue };
@@ -331,6 +358,9 @@ impl MessageLayer {
             pen.fill((*ink).into(), if *ink == MessageColour::Grey { 0.6 } else { 1.0 });
         }
         let now = sight.frame.at;
+        if !self.is_annotated {
+            return self.paint_moving(pen, sight, room, is_still);
+        }
         let seen = || self.arrows.iter().filter(|arrow| arrow.is_visible(now));
         for arrow in seen() {
             arrow.draw_line(pen);
@@ -339,9 +369,7 @@ impl MessageLayer {
                 .into_iter()
                 .for_each(|share| arrow.draw_dot(pen, arrow.curve.at(share)));
         }
-        seen().for_each(|arrow| {
-            arrow.draw_label(pen, arrow.message_name().is_some_and(|name| sight.message == Some(name)))
-        });
+        seen().for_each(|arrow| arrow.draw_label(pen, arrow.is_selected(sight)));
     }
 
     /// Returns the message whose label or dot is at `point`.
@@ -353,10 +381,11 @@ impl MessageLayer {
         point: Point,
         reach: f64,
     ) -> Option<MessageName> {
-        let labelled = self
-            .arrows
-            .iter()
-            .find(|arrow| arrow.label.is_some_and(|label| label.area.expanded(2.0).contains(point)));
+        let is_hit = |arrow: &&MessageArrow| {
+            self.label_area(arrow, sight.frame.at, is_still)
+                .is_some_and(|area| area.expanded(2.0).contains(point))
+        };
+        let labelled = self.arrows.iter().find(is_hit);
         let heads = self.arrows.iter().filter_map(|arrow| {
             Some((arrow.message_name()?, arrow.curve.at(arrow.dot_progress(sight.frame.at, is_still)?)))
         });
@@ -380,21 +409,38 @@ impl MessageLayer {
                 .find(|(own, ..)| *own == name)
                 .map(|(.., at)| Rect::from_centre(at, (16.0, 16.0)))
         };
-        arrow.map(MessageArrow::label_bounds).or_else(dot)
+        arrow.map(|arrow| self.label_bounds(arrow, sight)).or_else(dot)
+    }
+
+    fn label_area(&self, arrow: &MessageArrow, now: Time, is_still: bool) -> Option<Rect> {
+        match self.is_annotated {
+            true => arrow.label.map(|label| label.area),
+            false => arrow.moving_label(now, is_still).map(|(_, area)| area),
+        }
+    }
+
+    fn label_bounds(&self, arrow: &MessageArrow, sight: &DiagramInput) -> Rect {
+        self.label_area(arrow, sight.frame.at, sight.prefers_reduced_motion)
+            .unwrap_or_else(|| Rect::from_centre(arrow.curve.at(0.5), (16.0, 16.0)))
     }
 
     /// Returns a keyboard-focusable item for each arrow of a message in flight.
-    pub(super) fn focusable_items(&self, words: &SceneFormatter) -> impl Iterator<Item = InteractiveItem> {
-        self.arrows.iter().filter_map(|arrow| {
+    pub(super) fn focusable_items(
+        &self,
+        words: &SceneFormatter,
+        sight: &DiagramInput,
+    ) -> Vec<InteractiveItem> {
+        let items = self.arrows.iter().filter_map(|arrow| {
             let message = arrow.message_name()?;
             let [from, to] = [message.from, message.to].map(|node| words.names.of(node));
             let name = said!(words.lang, "Message from {from} to {to}: {text}", from, to, text = arrow.text);
             let shape = Shape::group(
                 "sc-message",
-                vec![rect("node-focus", &arrow.label_bounds().expanded(2.0), 8.0)],
+                vec![rect("node-focus", &self.label_bounds(arrow, sight).expanded(2.0), 8.0)],
             );
             Some(InteractiveItem { target: TapTarget::Message(message), name, shape })
-        })
+        });
+        items.collect()
     }
 }
 
@@ -407,8 +453,8 @@ impl MessageArrow {
         if self.is_faint { 0.4 } else { 1.0 }
     }
 
-    fn label_bounds(&self) -> Rect {
-        self.label.map_or_else(|| Rect::from_centre(self.curve.at(0.5), (16.0, 16.0)), |label| label.area)
+    fn is_selected(&self, sight: &DiagramInput) -> bool {
+        self.message_name().is_some_and(|name| sight.message == Some(name))
     }
 
     /// Cuts gaps in the curve where it crosses labels. If that would hide too much, bends the curve so that more of
@@ -464,7 +510,9 @@ impl MessageArrow {
             }
             MessageMotion::Arrived | MessageMotion::Dropped => None,
         }?;
-        Some(share.max(self.visible_ranges.first()?.0).min(self.visible_ranges.last()?.1))
+        let ends = self.visible_ranges.first().zip(self.visible_ranges.last());
+        let (from, until) = ends.map_or((0.0, self.end_fraction()), |(first, last)| (first.0, last.1));
+        Some(share.max(from).min(until))
     }
 
     /// Draws the line, with a head, or with a cross if the message is lost.
@@ -483,15 +531,10 @@ impl MessageArrow {
             }
         };
         pen.stroke(StrokeStyle(self.colour.into(), wide, opacity, true));
-        pen.begin();
         if self.is_lost {
-            let (x, y) = path.end;
-            for side in [-5.5, 5.5] {
-                pen.move_to((x - 5.5, y - side));
-                pen.line_to((x + 5.5, y + side));
-            }
-            pen.stroke(StrokeStyle(Colour::BAD, 2.4, 1.0, true));
+            draw_cross(pen, path.end);
         } else {
+            pen.begin();
             let [tip, one, other] = arrowhead(path.control, path.end);
             pen.move_to(tip);
             pen.line_to(one);
@@ -506,7 +549,6 @@ impl MessageArrow {
         pen.fill(self.colour.into(), self.opacity());
     }
 
-    /// Draws the label, which is filled for a request and outlined for a reply.
     pub(in crate::draw) fn draw_label(&self, pen: &mut impl Pen, is_chosen: bool) {
         let Some(LabelPlacement { area, callout }) = self.label else { return };
         if let Some([from, to]) = callout {
@@ -515,6 +557,11 @@ impl MessageArrow {
             pen.line_to(to);
             pen.stroke(StrokeStyle(self.colour.into(), 1.0, 1.0, true));
         }
+        self.draw_chip(pen, area, is_chosen);
+    }
+
+    /// Draws the label's text on a chip, which is filled for a request and outlined for a reply.
+    fn draw_chip(&self, pen: &mut impl Pen, area: Rect, is_chosen: bool) {
         let mut tile = |area: Rect, colour: Colour| {
             pen.begin();
             pen.tile(
@@ -541,8 +588,19 @@ impl MessageArrow {
     }
 }
 
+/// Marks the point at which a message is lost.
+fn draw_cross(pen: &mut impl Pen, (x, y): Point) {
+    pen.begin();
+    for side in [-5.5, 5.5] {
+        pen.move_to((x - 5.5, y - side));
+        pen.line_to((x + 5.5, y + side));
+    }
+    pen.stroke(StrokeStyle(Colour::BAD, 2.4, 1.0, true));
+}
+
 /// Creates the arrow for a client's last message or its next request.
 fn client_arrow(
+    frame: &Frame,
     places: &ScenePositions,
     client: &Rect,
     client_message: &SceneClientMessage,
@@ -569,6 +627,9 @@ fn client_arrow(
         font_size,
         is_reply,
         is_lost,
+        is_unanswerable: !is_reply
+            && !is_lost
+            && frame.nodes.get(node.index()).is_some_and(|node| node.health != Health::Up),
         is_faint: false,
         is_in_caption: false,
         visible_during: (sent, until),
@@ -576,27 +637,31 @@ fn client_arrow(
     }
 }
 
-/// Draws the remaining time of each server's timer as an arc around the server. If `stand_out` is set, the arcs are
-/// bolder and candidates get one too.
+/// Draws the remaining time of each server's timer as an arc around the server. In a live run, a failover
+/// controller has a line below it. If `stand_out` is set, the arcs are bolder and candidates get one too.
 fn draw_timers(pen: &mut impl Pen, sight: &DiagramInput, places: &ScenePositions, stand_out: bool) {
     let mut any = false;
     for node in sight.frame.nodes.iter().filter(|node| {
         node.health == Health::Up && if stand_out { !node.leads } else { node.gathering.is_none() }
     }) {
         let body = places.node_bounds(node.id);
-        let Some((_, timer)) = node.timer.filter(|_| places.is_round(node.id) && body.w == body.h) else {
-            continue;
-        };
+        let is_circle = places.is_round(node.id) && body.w == body.h;
+        let is_controller = sight.is_live && sight.layout.has_external_promotion;
+        let Some((_, timer)) = node.timer.filter(|_| is_circle || is_controller) else { continue };
         if !std::mem::replace(&mut any, true) {
             pen.begin();
         }
         let left =
             (timer.fires_at - sight.frame.at).0 as f64 / (timer.fires_at - timer.set_at).0.max(1) as f64;
-        pen.arc(
-            body.centre(),
-            body.w / 2.0 + if places.uses_plain_circles { 2.5 } else { 4.0 } * places.sizes.scale,
-            left.clamp(0.0, 1.0),
-        );
+        let (left, gap) =
+            (left.clamp(0.0, 1.0), if places.uses_plain_circles { 2.5 } else { 4.0 } * places.sizes.scale);
+        if is_circle {
+            pen.arc(body.centre(), body.w / 2.0 + gap, left);
+        } else {
+            let start = (body.left() + body.w * 0.1, body.bottom() + gap);
+            pen.move_to(start);
+            pen.line_to((start.0 + body.w * 0.8 * left, start.1));
+        }
     }
     if any {
         let (wide, opacity) = if stand_out { (3.5, 0.65) } else { (2.5, 0.35) };
