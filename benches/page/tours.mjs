@@ -20,7 +20,7 @@ const dialog = (name, use = computed) => async (page) => {
 
 const download = (name) => (page) => Promise.all([page.waitForEvent("download"), click(page, name)]);
 
-const search = (kind) => dialog("Find a counterexample", async (page) => {
+const search = (kind) => dialog("Analyse runs", async (page) => {
   await click(page, kind, "dialog button");
   await click(page, "Start");
   await rest(page);
@@ -98,7 +98,7 @@ const type = (selector, text) => async (page) => {
 };
 const searchTrace = (text) => type(".trace .claim-form input", text);
 
-const manyValues = dialog("Find a counterexample", async (page) => {
+const manyValues = dialog("Analyse runs", async (page) => {
   await click(page, "Parameter sweep", "dialog button");
   await type(".sweep-row input[type=text]", "faults[0]=0..2000/400")(page);
   await type(".sweep-row input[type=number]", "5")(page);

@@ -385,3 +385,40 @@ fn only_a_wrong_snapshot_read_is_said_to_miss_a_write() {
         );
     }
 }
+
+#[test]
+fn participants_name_their_transactions() {
+    let document = r#"{"version": 1, "protocol": "three-phase-commit", "nodes": 3, "seed": 6, "duration": 1500,
+        "network": {"delay": {"uniform": [18, 24]}, "clients": 10}, "faults": [{"crash": "S1", "from": 558}],
+        "clients": [{"start": 40, "think": 100, "target": "S2", "asks": "pair", "retry": 500}]}"#;
+    let scenario = from_json(document).expect("a scenario");
+    let (_, texts) =
+        drawn(&scenario, &mut *Run::of(&scenario).cluster, RunPosition::Time(Time::ms(1_065)), |_| {});
+    assert!(
+        ["aborted T3", "committed T2"].iter().all(|role| texts.iter().any(|text| text == role)),
+        "{texts:?}"
+    );
+}
+
+#[test]
+fn pictures_use_the_words_of_their_protocol_and_story() {
+    let texts = |id: &str, view: View| {
+        let scenario = find(id).expect("a story");
+        let end = RunPosition::Time(Time(scenario.duration.0));
+        drawn(scenario, &mut *Run::of(scenario).cluster, end, |sight| sight.view = view).1.join("\n")
+    };
+    let unfenced = texts("majority-lock/pause", View::Sequence);
+    assert!(unfenced.contains("accepts the request") && !unfenced.contains("token"), "{unfenced}");
+    assert!(texts("lock-service/gfs", View::Scene).contains("master"));
+    let hdfs = [View::Scene, View::Sequence].map(|view| texts("multi-paxos/hdfs", view)).concat();
+    assert!(hdfs.contains("epoch") && !hdfs.contains("ballot"), "{hdfs}");
+}
+
+#[test]
+fn a_lock_outlives_its_crashed_holder() {
+    let run = Run::of(find("lock-service/gfs").expect("a story")).cluster;
+    let summary = quorate::verdict::RunSummary::of(&*run);
+    let [first, second] = summary.lock_holders[..] else { panic!("two holders") };
+    assert!(first.lease_end.is_some_and(|end| Time::ms(800) < end && end <= second.from.0), "{first:?}");
+    assert_eq!(second.lease_end, None);
+}

@@ -288,7 +288,7 @@ fn every_tally_agrees_with_its_answers_in_any_window() {
             assert_eq!(unmatched_quorum(&*run, &all), None, "in {window:?}");
         }
     });
-    println!("{} tallies", checked.get());
+    assert!(checked.get() > 20_000, "only {} tallies", checked.get());
 }
 
 /// Returns the tallies that represent the rounds of a request, as their result, voters, votes and needed votes.

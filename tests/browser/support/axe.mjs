@@ -9,15 +9,15 @@ import { settled } from "./steps.mjs";
 const builder = createRequire(import.meta.url).resolve("@axe-core/playwright");
 const AXE = readFileSync(createRequire(builder).resolve("axe-core/axe.min.js"), "utf8");
 
-/** No violation, serious or not: in the whole page, or in a part of it that alone has changed. */
-export async function check(page, view, part) {
+/** No violation, serious or not: in the whole page, or in a part of it that alone has changed. `runOnly` replaces axe's default rules. */
+export async function check(page, view, part, runOnly) {
   // What an action changes is rendered in the next frame, and axe does not wait for it.
   if (part) await expect(page.locator(part).first()).toBeAttached();
   await settled(page);
   if (await page.evaluate(() => !window.axe)) await page.evaluate(AXE);
-  const violations = await page.evaluate(async (part) => {
-    return (await window.axe.run(part ?? document, { resultTypes: ["violations"] })).violations;
-  }, part);
+  const violations = await page.evaluate(async ([part, runOnly]) => {
+    return (await window.axe.run(part ?? document, { resultTypes: ["violations"], runOnly })).violations;
+  }, [part, runOnly]);
   const lines = violations.flatMap(({ id, nodes }) => nodes.map(({ target, failureSummary }) => {
     const how = failureSummary.split("\n").at(1)?.trim();
     return `${id}: ${target.join(" ")}: ${how}`;

@@ -69,7 +69,7 @@ const ERRANDS = {
     await pick(page, /^(Side by side|并排)$/, of);
   },
   "starts a search and leaves it": async (page) => {
-    await press(page, /^(Find a counterexample|寻找反例)$/);
+    await press(page, /^(Analyse runs|分析运行)$/);
     await press(page, /^(Start|开始)$/);
     await page.keyboard.press("Escape");
   },

@@ -140,8 +140,15 @@ export async function gallery(page, title) {
   await card.click();
 }
 
-/** Presses a button in the list of the tools. */
+/** The tabs of the dialog that "Analyse runs" opens. */
+export const ANALYSES = ["Find a counterexample", "Explore every state", "Check a history", "Compare protocols", "Parameter sweep"];
+
+/** Presses a button in the list of the tools, or opens one of the analyses. */
 export async function tool(page, name) {
+  if (ANALYSES.includes(name)) {
+    await tool(page, "Analyse runs");
+    return page.getByRole("group", { name: "Search type" }).getByRole("button", { name }).click();
+  }
   const list = page.getByRole("group", { name: /^(Tools|工具)$/ });
   if (!(await list.isVisible())) await page.getByRole("button", { name: /^(Tools|工具)$/ }).click();
   await list.getByRole("button", { name, exact: true }).click();

@@ -46,6 +46,12 @@ export function first() {
   return files;
 }
 
+/** Returns a function that matches the address of every wasm part that `index.html` does not preload. */
+export function laterParts() {
+  const preloaded = [...first().keys()];
+  return ({ pathname }) => /snippets\/.*\.wasm$/.test(pathname) && !preloaded.some((file) => pathname.endsWith(file));
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const files = [...first()].sort((one, other) => other[1] - one[1]);
   const row = (name, weight) => console.log(`${weight.toFixed(1).padStart(7)} KB  ${name}`);

@@ -83,7 +83,7 @@ test("the right quorum size is labelled on a phone", async ({ page, article }) =
   await expect(frameOf(page).locator(".figure-control").getByText("works", { exact: true }).filter({ visible: true })).toHaveCount(1);
 });
 
-for (const [folder, title, manual, other] of [["book/", "Why quorums work", "Manual", "book/zh/"], ["book/zh/", "法定人数为什么有效", "手册", "book/"]]) {
+for (const [folder, title, manual, other] of [["book/", "Why quorums work", "Book", "book/zh/"], ["book/zh/", "法定人数为什么有效", "手册", "book/"]]) {
   test(`${folder}quorums.html is a page of its own, with a preview`, FULL, async ({ page, baseURL }, info) => {
     const site = info.outputPath("site");
     cpSync(DIST, site, { recursive: true });

@@ -35,7 +35,9 @@ test("a dropped recording of etcd plays, cannot be changed, and keeps the work b
 
   await expect(setup(page).getByRole("spinbutton")).toHaveCount(0);
   await page.getByRole("button", { name: "Tools" }).click();
-  await expect(page.getByRole("button", { name: /^(Find a counterexample|Check a history|Lesson)/ })).toHaveText(["Check a history"]);
+  await expect(page.getByRole("button", { name: /^(Analyse runs|Lesson)/ })).toHaveText(["Analyse runs"]);
+  await page.getByRole("button", { name: "Analyse runs" }).click();
+  await expect(page.getByRole("dialog", { name: "Check a history" })).toBeVisible();
   await page.keyboard.press("Escape");
   await faults(page).press("Delete");
   await expect(alert(page)).toContainText("A recording cannot be changed.");

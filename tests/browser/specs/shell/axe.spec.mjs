@@ -118,7 +118,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
     /** The dialog of the searches, at one of its kinds; a way to its buttons. */
     const searches = async (page, ...kind) => {
       await open(page, "./#scenario=paxos/unsafe-thresholds");
-      await tool(page, either("Find a counterexample", "寻找反例"));
+      await tool(page, either("Analyse runs", "分析运行"));
       const inside = (en, zh) => page.getByRole("dialog").getByRole("button", { name: either(en, zh) });
       await inside(...kind).click();
       return inside;

@@ -1,13 +1,7 @@
 // What is seen before the wasm is there, how much the first picture takes, and how the rest follows.
 
 import { expect, test } from "../../support/page.mjs";
-import { FIRST_LOAD_KB_MAX, first, gzip } from "../../support/weight.mjs";
-
-/** Returns a function that matches the address of every wasm part that `index.html` does not preload. */
-function laterParts() {
-  const preloaded = [...first().keys()];
-  return ({ pathname }) => /snippets\/.*\.wasm$/.test(pathname) && !preloaded.some((file) => pathname.endsWith(file));
-}
+import { FIRST_LOAD_KB_MAX, gzip, laterParts } from "../../support/weight.mjs";
 
 /** Where things are that stand in both pictures, and what they say. */
 function look() {

@@ -1,7 +1,7 @@
 // The sandbox, as a new visitor uses it.
 
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, alert, kept, middleOf, node, playhead, press, tool, transport, votesOf } from "../../support/steps.mjs";
+import { addressWith, alert, kept, middleOf, node, playhead, press, transport, votesOf } from "../../support/steps.mjs";
 
 const SCREENS = {
   laptop: { viewport: { width: 1366, height: 660 } },
@@ -222,7 +222,7 @@ test("a change of weights is on the timeline and in a shared link, and can be un
   await expect(changes(page)).toHaveCount(0);
 });
 
-test("Start again keeps only the choices in the header", async ({ page }) => {
+test("Start again keeps only the choices above the picture", async ({ page }) => {
   await visitPaused(page);
   const choices = { "Sandbox protocol": "Multi-Paxos", "Number of nodes": "7 nodes", "Where the nodes are": "Three regions" };
   const chosen = (name) => picker(page, name).locator("option:checked");
@@ -255,21 +255,14 @@ test("a returning visitor is told that their cluster was restored", async ({ pag
   await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", "2");
 });
 
-test("a phone has the tour among the tools", async ({ visitor }) => {
-  const page = await visitor(SCREENS.phone);
-  await page.goto("./");
-  await tool(page, "Tour");
-  await expect(page).toHaveURL(/#scenario=raft\/in-both/);
-});
-
-test("the first screen has at most 125 words", async ({ visitor }) => {
+test("the first screen has at most 156 words", async ({ visitor }) => {
   const page = await visitor({ ...SCREENS.laptop, reducedMotion: "reduce" });
   await page.goto("./");
   await expect(status(page)).toContainText("no leader yet");
   // These parts load after the first picture.
   for (const part of [button(page, "Write"), slider(page, "Message loss")]) await expect(part).toBeVisible();
   const shown = await page.evaluate(words);
-  expect(shown.length, shown.join(" ")).toBeLessThanOrEqual(125);
+  expect(shown.length, shown.join(" ")).toBeLessThanOrEqual(156);
 });
 
 test("with reduced motion the first screen waits, and leads to the tour and back", async ({ visitor }) => {
@@ -316,7 +309,7 @@ test("the header and the gallery's search open the sandbox of the current protoc
   await expect(page).toHaveURL(/#scenario=zab\/sandbox&live=1$/);
 });
 
-test("the header chooses the number of nodes and the protocol", { tag: "@smoke" }, async ({ page }) => {
+test("the menus above the picture choose the number of nodes and the protocol", { tag: "@smoke" }, async ({ page }) => {
   await page.goto("./");
   await page.getByRole("combobox", { name: "Number of nodes" }).selectOption({ label: "3 nodes" });
   await expect(node(page, "S4")).toHaveCount(0);

@@ -2,6 +2,7 @@
 
 import { frameOf, test } from "../../support/article.mjs";
 import { expect } from "../../support/page.mjs";
+import { tool } from "../../support/steps.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const cell = (page, name) => page.getByLabel(name, { exact: true });
@@ -12,7 +13,7 @@ const DECREASING = JSON.stringify({ version: 1, protocol: "raft", logs: { S1: [1
 async function stage(page, protocol, state) {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`./#scenario=${protocol}/sandbox&live=1`);
-  await button(page, "Set the state").click();
+  await tool(page, "Set the state");
   await expect(text(page)).toBeFocused();
   await page.keyboard.type(`${state}\n`);
 }

@@ -1,9 +1,8 @@
 // The workbench shows its tools, and each of them starts with something useful.
 
 import { expect, test } from "../../support/page.mjs";
-import { caption, dialogOf, expectTrace, inspector, linkTo, open, setup, timeOf, tool, traceAfter, transport } from "../../support/steps.mjs";
+import { ANALYSES, caption, dialogOf, expectTrace, inspector, linkTo, open, setup, timeOf, tool, traceAfter, transport } from "../../support/steps.mjs";
 
-const TOOLS = ["Find a counterexample", "Explore every state", "Check a history", "Compare protocols", "Parameter sweep"];
 const header = (page, name) => page.getByRole("banner").getByRole("button", { name, exact: true });
 const dialog = (page) => page.getByRole("dialog");
 const inDialog = (page, name) => dialog(page).getByRole("button", { name, exact: true });
@@ -15,7 +14,7 @@ for (const width of [1024, 1440]) {
     const page = await visitor({ viewport: { width, height: 768 } });
     await open(page, "./#scenario=raft/votes-without-log");
     await header(page, "Tools").click();
-    for (const name of [...TOOLS, "Share", "Details", "Present", "Keyboard shortcuts"]) {
+    for (const name of ["Analyse runs", "Set the state", "Share", "Details", "Present", "Keyboard shortcuts"]) {
       await expect(header(page, name)).toBeInViewport({ ratio: 1 });
     }
     await expect(setup(page).getByRole("heading", { name: "Flaws" })).toBeInViewport();
@@ -32,7 +31,7 @@ for (const width of [390, 1440]) {
     await tool(page, "Parameter sweep");
     const tabs = dialog(page).getByRole("group", { name: "Search type" });
     const place = await tabs.boundingBox();
-    for (const name of TOOLS) {
+    for (const name of ANALYSES) {
       await tabs.getByRole("button", { name }).click();
       await expect(page.getByRole("dialog", { name })).toBeVisible();
       expect(await tabs.boundingBox(), name).toEqual(place);

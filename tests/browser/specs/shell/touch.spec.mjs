@@ -15,7 +15,7 @@ test("a tap on a node offers what can be done to it, and a crash works", async (
   expect(box.x + box.width).toBeLessThanOrEqual(390);
   await list.getByRole("button", { name: "Crash" }).tap();
   await traceAfter(page, before);
-  await expect(node(page, "S1")).toHaveAccessibleName(/^S1, 3 votes, crashed/);
+  await expect(node(page, "S1")).toHaveAccessibleName(/^S1, crashed, term 1, 3 votes/);
   await expect(list).toHaveCount(0);
 
   await node(page, "S1").tap();

@@ -38,10 +38,10 @@ test("messages glide", async ({ visitor }) => {
   expect((await moments(await visitor())).size).toBe(3);
 });
 
-/** How far the dots of S1's requests for votes are from the middle of its way to S2 just after it has asked, in px. */
+/** How far the labels or dots of S1's requests for votes are from the middle of its way to S2 just after it has asked, in px. */
 async function farFromHalfWay(page) {
   await page.addInitScript(() => {
-    const { arc, clearRect } = CanvasRenderingContext2D.prototype;
+    const { arc, clearRect, fillText } = CanvasRenderingContext2D.prototype;
     CanvasRenderingContext2D.prototype.clearRect = function (...args) {
       this.canvas.dots = [];
       clearRect.apply(this, args);
@@ -49,6 +49,10 @@ async function farFromHalfWay(page) {
     CanvasRenderingContext2D.prototype.arc = function (x, y, radius, ...args) {
       if (radius === 5) this.canvas.dots?.push(this.getTransform().transformPoint({ x, y }).toJSON());
       arc.call(this, x, y, radius, ...args);
+    };
+    CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
+      if (text.startsWith("vote?")) this.canvas.dots?.push(this.getTransform().transformPoint({ x, y }).toJSON());
+      fillText.call(this, text, x, y);
     };
   });
   await page.setViewportSize({ width: 1440, height: 1000 });
