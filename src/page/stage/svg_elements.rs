@@ -69,12 +69,11 @@ fn accessible_name(node: &Shape, description: &str) -> String {
     for (index, text) in texts.into_iter().enumerate() {
         // Each row of a card begins with a left-aligned label. Checkers would take a Chinese comma for a letter.
         if index > 0 {
-            name +=
-                if comma.is_ascii() && (index == 1 || text.class.ends_with("start")) { comma } else { " " };
+            name += if index == 1 || text.class.ends_with("start") { ", " } else { " " };
         }
         name += &text.text;
     }
-    let visible = format!(" {} ", name.replace(comma, " "));
+    let visible = format!(" {} ", name.replace(", ", " "));
     for part in description.split(comma).filter(|part| !visible.contains(&format!(" {part} "))) {
         if !name.is_empty() {
             name += comma;

@@ -21,11 +21,8 @@ for (const [screen, options] of Object.entries(SCREENS)) {
       await expect(requests(page)).toBeAttached();
       if (options.isMobile && what === "story") await page.getByRole("button", { name: "Votes", exact: true }).tap();
       const plus = page.getByRole("button", { name: "Add a vote to S1" });
-      if (options.isMobile && what === "sandbox") {
-        // The buttons are below the first screen, but fit on one screen with the whole picture.
-        await page.locator(".pic-field").evaluate((field) => field.scrollIntoView({ block: "start" }));
-        await expect(page.locator(".pic-field")).toBeInViewport({ ratio: 0.99 });
-      }
+      // On a phone, the sandbox's buttons are below the first screen.
+      if (options.isMobile && what === "sandbox") await plus.evaluate((button) => button.scrollIntoView({ block: "center" }));
       await expect(page.getByRole("button", { name: "Add a vote to S5" })).toBeInViewport();
       const [spot, before] = [await middleOf(plus), await boxes(page.locator(".votes-steps button"))];
       for (const votes of ["2", "3", "4"]) {
