@@ -1,7 +1,7 @@
 // What is seen before the wasm is there, how much the first picture takes, and how the rest follows.
 
 import { expect, test } from "../../support/page.mjs";
-import { FIRST_LOAD_KB_MAX, gzip, laterParts } from "../../support/weight.mjs";
+import { FIRST_LOAD_KB_MAX, first, gzip, laterParts } from "../../support/weight.mjs";
 
 /** Where things are that stand in both pictures, and what they say. */
 function look() {
@@ -48,7 +48,9 @@ test("the first picture takes no more than its limit", { tag: "@full" }, async (
   page.on("response", (response) => answers.push(response));
   // What the page fetches ahead is none of it: the picture comes without.
   await page.route(laterParts(), () => {});
-  await page.goto("./");
+  const needed = [...first().keys()];
+  await page.route(({ pathname }) => pathname.endsWith(".css") && !needed.some((file) => pathname.endsWith(file)), () => {});
+  await page.goto("./", { waitUntil: "commit" });
   await expect(page.locator("[data-trace] .node-name")).toHaveCount(5);
   const sizes = await Promise.all(
     answers.map(async (answer) => [new URL(answer.url()).pathname.split("/").pop(), gzip(await answer.body()).length / 1000]),
