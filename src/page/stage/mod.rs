@@ -243,8 +243,8 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
     }
     use_resume_on_close(host, open.is_some());
     let menu = area.and_then(|area| context_menu(props, &live, &open, area, (width, height), &on_deed));
-    // A live run has a line for its round. Elsewhere, the round takes the place of a hint, unless a story is playing.
     let is_annotated = host.read(|session| live.borrow().is_annotated(session));
+    // A live run has a line for its round. Elsewhere, the round takes the place of a hint, unless a story is playing.
     let has_round_line = told && host.read(Session::is_live);
     let round = live
         .borrow()

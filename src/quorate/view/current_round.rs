@@ -55,7 +55,7 @@ fn describe(words: &SceneFormatter, frame: &Frame) -> CurrentRound {
         Some(kind) => kind.round_start_rules.is_empty() || round.opening_rule.is_some(),
         None => words.spec.rounds.is_empty(),
     });
-    // A mere announcement gives way to any other round.
+    // Prefer rounds that count votes or replicate an entry, and of those the one that began or ended last.
     let latest = whole.clone().max_by_key(|round| {
         let end = round.tally().and_then(|tally| tally.end_record).unwrap_or(0);
         (round.tally().is_some() || round.log_index.is_some(), round.start_record.max(end))
@@ -74,7 +74,7 @@ fn describe(words: &SceneFormatter, frame: &Frame) -> CurrentRound {
         (None, Some((title, progress)), _) => (title, progress, Default::default()),
         (None, None, None) => return CurrentRound::default(),
     };
-    // A heading may have a colon of its own.
+    // The title ends with a colon, so any colon within it becomes a comma.
     let marks = words.lang.marks();
     let title =
         title.replace(marks.colon, marks.comma) + if progress.is_empty() { marks.stop } else { marks.colon };

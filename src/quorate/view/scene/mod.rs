@@ -204,11 +204,11 @@ impl Scene {
         };
         let down = self.sites.iter().filter(|site| site.is_down);
         let lost = down.fold(NodeSet::EMPTY, |lost, site| lost.or(site.site.nodes));
-        let earlier = std::mem::take(&mut self.quorums);
+        // Keep the labels of diverged logs and of missed writes.
+        let SceneQuorums { shown, notes, .. } = std::mem::take(&mut self.quorums);
         self.quorums = (builders.build_quorums)(words, frame, &self.partition_sides, lost, violation);
-        self.quorums.shown.extend(earlier.shown);
-        self.quorums.notes.extend(earlier.notes);
-        self.quorums.explanation = earlier.explanation;
+        self.quorums.shown.extend(shown);
+        self.quorums.notes.extend(notes);
     }
 
     /// Puts each server's epoch into its circle. A crashed server keeps its last epoch.
