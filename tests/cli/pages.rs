@@ -474,3 +474,16 @@ fn the_claim_of_a_caption_is_checked_at_every_value_of_its_range() {
     assert_eq!((code, lines.len()), (1, 1), "{lines:?}");
     assert!(lines[0].starts_with("broken a.md:3:") && lines[0].contains("`thresholds=5`"), "{lines:?}");
 }
+
+#[test]
+fn since_after_at_is_a_warning() {
+    let page =
+        "\n<quorate-run open=\"sequence\" since=\"100\" at=\"50\" scenario=\"paxos/adopts\"></quorate-run>";
+    let folder = site("since-after-at", &[("page.html", page)]);
+    let (code, _, warnings) = verified(&folder, "page.html");
+    assert_eq!(code, 0);
+    assert!(
+        warnings.iter().any(|line| line.contains("page.html:2:") && line.contains("`since` is 100 ms")),
+        "{warnings:?}"
+    );
+}

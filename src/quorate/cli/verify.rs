@@ -2,7 +2,8 @@
 
 use super::folder::{self, FolderEntryKind};
 use super::pages::load::{
-    EmbeddedRunError, build_figure, field_offset, invalid_attributes, load_scenario, locate_error,
+    EmbeddedRunError, build_figure, empty_range_warning, field_offset, invalid_attributes, load_scenario,
+    locate_error,
 };
 use super::pages::{EmbeddedRun, EmbeddedScenarioSource, PageFormat, SourceMappedText};
 use super::recognise::{InputFileKind, suggest_other_subcommand};
@@ -240,6 +241,14 @@ impl<W: Write> Verifier<'_, W> {
                                 offset: attribute.offset,
                                 message: error.sentence(self.lang),
                             },
+                        );
+                    }
+                    if let Some((offset, warning)) = empty_range_warning(&run.attributes) {
+                        let (line, column) = line_and_column(&page, offset);
+                        source::print_warning(
+                            &format!("{}:{line}:{column}", path.display()),
+                            &warning,
+                            self.lang,
                         );
                     }
                     let figure = match build_figure(&run.attributes, &scenario, self.lang).transpose() {

@@ -6,7 +6,7 @@ use crate::figure::Figure;
 use crate::model::{Lang, said};
 use crate::scenario::{
     DOCUMENT_MAX, DURATION_MAX, EDITABLE_FIELDS, FoundInput, InputError, LocalizedText, Scenario, View,
-    syntax_hints,
+    syntax_hints, words,
 };
 use crate::survive::{from_address, from_json, from_link};
 use crate::view::sequence::unknown_message_error;
@@ -187,6 +187,19 @@ pub(crate) fn build_figure(
             message: message.get(lang).to_owned(),
         }),
     )
+}
+
+/// Warns if `since` is after `at`. Returns the offset of `since` with the warning.
+pub(crate) fn empty_range_warning(attributes: &[Attribute]) -> Option<(usize, LocalizedText)> {
+    let time = |name: &str| {
+        let attribute = attributes.iter().find(|attribute| attribute.name == name)?;
+        Some((attribute.offset, attribute.value.parse::<f64>().ok()?))
+    };
+    let ((offset, since), (_, at)) = time("since").zip(time("at")).filter(|(since, at)| since.1 > at.1)?;
+    Some((
+        offset,
+        words!("`since` is {since} ms, which is after `at`, {at} ms, so the diagram is empty.", since, at),
+    ))
 }
 
 /// Returns the attributes that have invalid values, each with its error.
