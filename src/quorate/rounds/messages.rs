@@ -348,7 +348,10 @@ impl RoundReader<'_> {
             && self.spec.message_kind(before.contents.code) == self.spec.message_kind(own.contents.code)
             && records[own.send_record].at() - records[before.send_record].at() <= BROADCAST_GAP_MAX
             && !before.round.is_some_and(is_tallied);
-        if !is_alike || before.round.is_none() && before.to == own.to {
+        // The connections of a process that crashes are reset, which is not a request.
+        let is_reset =
+            records[self.event_records.clone()].iter().any(|record| record.kind == RecordKind::Crash);
+        if !is_alike || is_reset || before.round.is_none() && before.to == own.to {
             return;
         }
         let round = before.round.unwrap_or_else(|| {
