@@ -261,7 +261,12 @@ impl StatementBuilder<'_> {
                 .summary
                 .witness
                 .as_ref()
-                .map(|witness| shorten_witness(LocalizedText::each(|lang| witness.sentence(lang))));
+                .map(|witness| LocalizedText::each(|lang| witness.sentence(lang)));
+            // The evidence for a stale read begins with the write, which says nothing on its own.
+            let witness = witness.map(|witness| match stale {
+                Some((stale, _)) if witness.en.chars().count() > WITNESS_CHARS_MAX => stale,
+                Some(_) | None => shorten_witness(witness),
+            });
             let witness = witness
                 .filter(|text| rivals.is_none() && text.get(Lang::En).chars().count() <= WITNESS_CHARS_MAX);
             (words!("violation"), (witness.unwrap_or(violated), at))
