@@ -10,7 +10,7 @@ use crate::check::{
     TimelyReplies,
 };
 use crate::locking::{max_hold_time_us, max_lock_wait_us};
-use crate::model::{Protocol, Span};
+use crate::model::{Protocol, SettingValue, Span, SpanRange};
 use crate::raft::{COMMIT, ELECT};
 
 impl Listed for LockService {
@@ -105,7 +105,13 @@ impl Listed for LockService {
             "no-margin",
         ],
         keywords: "Chubby ZooKeeper etcd distributed lock fencing token 分布式锁",
-        sandbox: SandboxDefaults::asymmetric(&[1, 1, 1, 0, 0, 0], 4),
+        // A grant takes two round trips in the sandbox, so the default interval would resend every request.
+        sandbox:
+            SandboxDefaults::asymmetric(&[1, 1, 1, 0, 0, 0], 4).with_settings(
+                const {
+                    &[("retry", SettingValue::Range(SpanRange { least: Span::ms(120), most: Span::ms(160) }))]
+                },
+            ),
         ..Details::of::<Self>()
     };
 }
