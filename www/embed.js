@@ -26,11 +26,13 @@
     button:focus-visible { outline: 3px solid; outline-offset: 2px; }
     :host { --quorate-bars: 355px; --quorate-room: calc(clamp(clamp(360px, 50%, 450px), (560px - 100%) * 999, 470px) + var(--quorate-bars)); }
     :host(:is([open=stage], [open=sequence], [open=quorums])) { --quorate-bars: 164px; }
+    :host(:is([open=sequence], [since], [hide])) iframe { max-height: 100%; }
     :host([open=lanes]) { --quorate-room: 300px; }
     :host(:is([vary], [load=visible])) { contain: layout; }
     :host(:is([vary], [load=visible]))::before { content: ""; float: left; padding-top: var(--quorate-room); }
-    :host([vary])::before { padding-top: clamp(400px, (480px - 100%) * 999, 440px); }
-    :host([vary]) :is(div, iframe) { position: absolute; width: 100%; height: 100% !important; padding: 0; border: 0; border-radius: 0; }
+    :host([vary])::before { padding-top: var(--quorate-figure, clamp(400px, (480px - 100%) * 999, 440px)); }
+    :host([vary]) :is(div, iframe) { position: absolute; top: 0; width: 100%; height: 100% !important; padding: 0; border: 0; border-radius: 0; }
+    :host([vary]:is([open=sequence], [since], [hide])) div:has(slot) { position: static; height: auto !important; max-height: 100%; padding-bottom: 90px; }
     :host([vary]) div:not([hidden]) + iframe { opacity: 0; }
     :host([fit]) { height: 480px; contain: strict; }
     :host([fit]) iframe { width: calc(100% / var(--quorate-scale, 1)); height: calc(100% / var(--quorate-scale, 1)) !important; scale: var(--quorate-scale); transform-origin: 0 0; }
@@ -82,6 +84,8 @@
   class QuorateRun extends HTMLElement {
     static observedAttributes = "scenario src lang at open controls edits keys theme load vary label since hide live autoplay".split(" ");
     #root = this.attachShadow({ mode: "open" });
+    /** Holds the height that a sequence figure has asked for. */
+    #figureSheet = new CSSStyleSheet();
     #given;
     #frame;
     #state = {};
@@ -97,7 +101,7 @@
     }, { rootMargin: "50%" });
 
     connectedCallback() {
-      this.#root.adoptedStyleSheets = [sheet];
+      this.#root.adoptedStyleSheets = [sheet, this.#figureSheet];
       runs.add(this);
       // The poster takes up its room while the rest of the page is parsed.
       this.#root.replaceChildren(this.#poster(make("slot")));
@@ -225,6 +229,7 @@
     async #open() {
       const frame = make("iframe", { allow: "fullscreen" });
       this.#frame = frame;
+      this.#figureSheet.replaceSync("");
       const file = this.#given ? "" : this.getAttribute("src");
       let source = this.#source();
       const fail = (error) => this.#frame === frame && this.#offerRetry(error);
@@ -265,6 +270,7 @@
       frame.onload = frame.onerror = () => wait(3000);
       // Offline, Firefox fires no event.
       wait(30000);
+      if (open === "sequence" && this.#root.querySelector("slot")) frame.style.height = `${Math.max(this.offsetHeight, 480)}px`;
       if (!this.#isFigure()) this.#root.querySelector("div")?.setAttribute("hidden", "");
       this.#root.append(frame);
     }
@@ -288,13 +294,17 @@
       const frame = this.#frame;
       if (!frame || source !== frame.contentWindow || data?.quorate !== 1) return;
       frame.heard = true;
-      const { event, id, error, height, asleep, unloaded } = data;
+      const { event, id, error, asleep, unloaded } = data;
       if (unloaded) return this.#offerRetry(error);
       const { at } = this.#state;
       // To the page, a run that sleeps (see sleep.js) has been ready all the time.
       const isWaking = frame.wasReady && !frame.ready;
       if (asleep) frame.ready = frame.look = false;
+      // Only a poster reserves the room for a long sequence diagram. Without one, the text below would jump.
+      const grows = data.usualHeight && this.#root.querySelector("slot");
+      const height = grows ? data.height : (data.usualHeight ?? data.height);
       if (height) frame.style.height = `${height + 2}px`;
+      if (grows) this.#figureSheet.replaceSync(`:host { --quorate-figure: ${Number(height)}px; }`);
       Object.assign(this.#state, data);
       const [, resolve, reject] = this.#asks.get(id) ?? [];
       this.#asks.delete(id);

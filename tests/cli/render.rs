@@ -368,3 +368,91 @@ fn since_and_hide_choose_the_part_of_a_sequence_diagram() {
             .contains("only applies to the Sequence view")
     );
 }
+
+/// The texts of the sequence diagram of a scenario with these fields, one to a line.
+fn sequence_texts(name: &str, fields: &str, options: &str) -> String {
+    let scenario = file(name, &format!(r#"{{"version": 1, "network": {{"delay": 10}}, {fields}}}"#));
+    let args =
+        [&[&scenario, "--view", "sequence"][..], &options.split_whitespace().collect::<Vec<_>>()].concat();
+    texts(&Document::parse(&rendered(&args)).expect("well-formed XML"), "text").join("\n")
+}
+
+#[test]
+fn a_figure_and_an_image_draw_everything_between_since_and_at() {
+    let fields = r#""protocol": "paxos", "duration": 250, "clients": [], "weights": [0, 0, 1, 1, 1],
+        "settings": {"proposers": 2}, "faults": [{"cut": {"from": ["S1"], "to": ["S4", "S5"]}, "from": 31}, {"crash": "S1", "from": 45}],
+        "by_hand": [{"propose": "S1", "write": {"value": "pizza"}, "at": 10}, {"propose": "S2", "write": {"value": "sushi"}, "at": 80}],
+        "story": [{"when": {"at": 70}, "say": "Nobody knows yet."}]"#;
+    for width in [700, 360] {
+        let [image, figure] = ["", "--vary none"].map(|vary| {
+            sequence_texts("render-range.json", fields, &format!("--since 0 --at 135 --width {width} {vary}"))
+        });
+        assert_eq!(image, figure);
+        assert!(
+            ["Prepare 1", "Accept 2", "Nobody knows yet.", "is chosen."]
+                .iter()
+                .all(|text| image.contains(text)),
+            "{image}"
+        );
+    }
+}
+
+#[test]
+fn a_stale_replica_answers_with_its_own_value() {
+    let fields = r#""protocol": "version-store", "nodes": 3, "duration": 260, "faults": [{"crash": "S3", "from": 50, "until": 120}],
+        "settings": {"retry": 2000, "sloppy": false, "anti_entropy": false},
+        "clients": [{"start": 10, "think": 50, "limit": 2, "target": "S1", "values": ["old.jpg", "new.jpg"]},
+            {"start": 150, "limit": 1, "target": "S2", "reads": 100}]"#;
+    let drawn = sequence_texts("render-repair.json", fields, "--since 140 --at 200");
+    assert_eq!(["has new.jpg", "has old.jpg"].map(|text| drawn.matches(text).count()), [2, 1], "{drawn}");
+}
+
+#[test]
+fn a_stale_read_and_a_lost_write_are_not_green() {
+    let fields = r#""protocol": "mysql-semisync", "nodes": 2, "duration": 400, "clients": [],
+        "faults": [{"cut": {"from": ["S1"], "to": ["S2"]}, "from": 140}, {"crash": "S1", "from": 175}],
+        "by_hand": [{"propose": "S1", "write": {"value": "old"}, "at": 100}, {"propose": "S1", "write": {"value": "new"}, "at": 150},
+            {"timeout": "S2", "timer": "Promote", "at": 210}, {"propose": "S2", "read": {}, "at": 240}]"#;
+    let drawn = sequence_texts("render-stale.json", fields, "--since 90 --at 250");
+    assert!(drawn.contains("ok (later lost)") && drawn.contains("got old (stale)"), "{drawn}");
+}
+
+#[test]
+fn a_sequence_diagram_ends_with_the_reply_to_the_client() {
+    let fields = r#""protocol": "caspaxos", "weights": [0, 1, 1, 1], "duration": 100, "faults": [{"crash": "S3", "from": 15}],
+        "clients": [{"start": 10, "limit": 1, "target": "S1"}]"#;
+    let drawn = sequence_texts("render-reply.json", fields, "");
+    assert!(drawn.lines().any(|text| text.starts_with("ok")) && !drawn.contains("in flight"), "{drawn}");
+}
+
+#[test]
+fn since_without_at_shows_what_follows() {
+    let fields = r#""protocol": "raft", "nodes": 3, "leader": "S1", "duration": 2000, "start": 200, "faults": [{"crash": "S1", "from": 1000}]"#;
+    let drawn = sequence_texts("render-since.json", fields, "--since 900");
+    assert!(drawn.contains("crashed") && drawn.contains("Election, term 2"), "{drawn}");
+}
+
+#[test]
+fn a_long_range_keeps_its_ends_and_its_main_events() {
+    let fields = r#""protocol": "raft", "nodes": 3, "leader": "S1", "duration": 9000, "clients": [{"every": 50}],
+        "faults": [{"crash": "S1", "from": 4000}]"#;
+    let drawn = sequence_texts("render-long.json", fields, "--since 1000 --at 8000");
+    assert!(["crashed at 4000 ms", "Election, term 2"].iter().all(|text| drawn.contains(text)), "{drawn}");
+    assert!(drawn.matches("are omitted").count() >= 2 && drawn.matches("Append").count() < 12, "{drawn}");
+    assert!(!drawn.contains("Later messages"), "{drawn}");
+}
+
+#[test]
+fn a_closing_sentence_is_about_what_the_diagram_shows() {
+    let cases: [(&[&str], [&str; 2]); 2] = [
+        (
+            &["lock-service/fencing", "--since", "0", "--at", "1400"],
+            ["rejected: 33 is stale", "rejected token 33"],
+        ),
+        (&["raft/local-reads", "--view", "sequence"], ["(stale)", "read is stale."]),
+    ];
+    for (args, wanted) in cases {
+        let drawn = texts(&Document::parse(&rendered(args)).expect("well-formed XML"), "text").join(" ");
+        assert!(wanted.iter().all(|text| drawn.contains(text)), "{drawn}");
+    }
+}

@@ -34,6 +34,7 @@ mod schema;
 mod second_opinions;
 mod sequence;
 mod sequence_figures;
+mod sequence_whole;
 mod session;
 mod sites;
 mod small_diagrams;

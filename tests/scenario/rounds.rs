@@ -49,7 +49,7 @@ fn placeholders(text: &str) -> impl Iterator<Item = &str> {
     text.split('{')
         .skip(1)
         .filter_map(|rest| rest.split('}').next())
-        .map(|name| name.trim_start_matches(['@', '~']))
+        .map(|name| name.trim_start_matches(['@', '~', '#']))
 }
 
 #[test]

@@ -3,7 +3,8 @@
 use crate::support::fuzz::fuzz;
 use crate::support::runs::any_configured_run;
 use quorate::ask::Run;
-use quorate::draw::{DiagramInput, SequenceDrawing, Shape, TapTarget};
+use quorate::draw::{DiagramInput, SequenceDrawing, SequenceExcerpt, Shape, StillSequence, TapTarget};
+use quorate::figure::Figure;
 use quorate::model::{Lang, Time};
 use quorate::scenario::{Scenario, View, find, from_json, gallery};
 use quorate::sim::{Frame, RunPosition, SimulatedRun};
@@ -61,9 +62,21 @@ pub(super) fn texts_of(shapes: &[Shape]) -> Vec<(String, [f64; 4])> {
 }
 
 fn texts(sequence: &SequenceDrawing, sight: &DiagramInput) -> Vec<(String, [f64; 4])> {
-    let mut shapes = sequence.draw(sight, f64::MIN..f64::MAX).under;
-    shapes.extend((!sequence.wraps()).then(|| sequence.draw_lane_names()));
+    let mut shapes = sequence.draw_complete(sight).under;
+    shapes.push(sequence.draw_lane_names());
     texts_of(&shapes)
+}
+
+/// The diagram of an image that ends at the displayed time.
+pub(super) fn still(scenario: &Scenario, sight: &DiagramInput, since: Option<Time>) -> SequenceDrawing {
+    let (figure, excerpt) = (
+        Figure::still_sequence(scenario, Some(sight.frame.at)),
+        SequenceExcerpt { since, hidden_messages: "" },
+    );
+    let (still, mut sight) =
+        (StillSequence::new(&figure, scenario, sight.run, sight.frame.at, excerpt), *sight);
+    sight.size.1 = still.preferred_height(&sight);
+    still.lay_out(&sight)
 }
 
 fn words(sequence: &SequenceDrawing, sight: &DiagramInput) -> Vec<String> {
@@ -84,8 +97,8 @@ pub(super) fn covered(all: &[(String, [f64; 4])]) -> Vec<String> {
 }
 
 /// The same in the page and in a file.
-fn overlaps(sight: &DiagramInput) -> Vec<String> {
-    let both = [SequenceDrawing::new_scrolling(sight, None), SequenceDrawing::new_auto_height(sight)];
+fn overlaps(scenario: &Scenario, sight: &DiagramInput) -> Vec<String> {
+    let both = [SequenceDrawing::new_scrolling(sight, None), still(scenario, sight, None)];
     let pairs = both.iter().flat_map(|sequence| covered(&texts(sequence, sight)));
     pairs.map(|pair| format!("{pair} in {:?}", sight.size)).collect()
 }
@@ -103,7 +116,9 @@ fn no_text_covers_another_in_any_story() {
             seen(scenario, &mut *run, moment, |mut sight| {
                 for look in [WIDE, NARROW].into_iter().zip(langs) {
                     (sight.size, sight.lang) = look;
-                    found.extend(overlaps(&sight).iter().map(|pair| format!("{}: {pair}", scenario.id)));
+                    found.extend(
+                        overlaps(scenario, &sight).iter().map(|pair| format!("{}: {pair}", scenario.id)),
+                    );
                 }
             });
         }
@@ -118,7 +133,7 @@ fn no_text_covers_another_in_random_runs() {
         scenario.duration = quorate::model::Span::ms(1_000);
         at(&scenario, random.below(1_000) as u64, |mut sight| {
             sight.size = *random.pick(&[WIDE, NARROW]);
-            assert_eq!(overlaps(&sight), [""; 0]);
+            assert_eq!(overlaps(&scenario, &sight), [""; 0]);
         });
     });
 }
@@ -126,9 +141,8 @@ fn no_text_covers_another_in_random_runs() {
 #[test]
 fn a_file_shows_the_whole_exchange_and_nothing_after_its_moment() {
     let drawn = |ms| {
-        at(find("paxos/adopts").expect("a story"), ms, |sight| {
-            words(&SequenceDrawing::new_auto_height(&sight), &sight)
-        })
+        let scenario = find("paxos/adopts").expect("a story");
+        at(scenario, ms, |sight| words(&still(scenario, &sight, None), &sight))
     };
     let has = |texts: &[String], text: &str| texts.iter().any(|own| own.starts_with(text));
     let (before, after) = (drawn(90), drawn(120));
@@ -161,8 +175,9 @@ fn a_long_run_can_be_scrolled_back_to_its_start_without_a_gap() {
 fn a_hundred_voters_share_lanes() {
     let document = r#"{"version": 1, "protocol": "raft", "nodes": 101, "duration": 100, "clients": [],
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 10}], "network": {"delay": 10}}"#;
-    at(&from_json(document).expect("a scenario"), 35, |sight| {
-        let drawn = words(&SequenceDrawing::new_auto_height(&sight), &sight);
+    let scenario = from_json(document).expect("a scenario");
+    at(&scenario, 35, |sight| {
+        let drawn = words(&still(&scenario, &sight, None), &sight);
         for text in ["S1", "100 nodes", "51 of 101 ✓"] {
             assert!(drawn.iter().any(|own| own == text), "{text}: {drawn:?}");
         }
@@ -194,4 +209,76 @@ fn a_crash_lands_in_the_gap_to_which_it_is_moved() {
             "{now:?}"
         );
     }
+}
+
+#[test]
+fn a_heading_at_the_edge_of_the_viewport_is_whole_or_hidden() {
+    at(find("raft/in-both").expect("a story"), 560, |mut sight| {
+        for (size, axis) in [(WIDE, 0), (NARROW, 1)] {
+            sight.size = size;
+            let (sequence, mut shown) = (SequenceDrawing::new_scrolling(&sight, None), 0);
+            for start in (0..900).step_by(7).map(f64::from) {
+                for (text, area) in texts_of(&[sequence.draw_headings(start..start + 300.0)]) {
+                    assert!(
+                        start - 1.0 <= area[axis] && area[axis + 2] <= start + 305.0,
+                        "“{text}” at {start}"
+                    );
+                    shown += 1;
+                }
+            }
+            assert!(shown > 100, "{size:?}");
+        }
+    });
+}
+
+#[test]
+fn finished_rounds_keep_their_shapes_while_the_run_goes_on() {
+    let document =
+        r#"{"version": 1, "protocol": "raft", "nodes": 15, "leader": "S1", "clients": [{"every": 50}]}"#;
+    let scenario = from_json(document).expect("a scenario");
+    let [before, after] = [800, 900].map(|ms| {
+        at(&scenario, ms, |sight| {
+            SequenceDrawing::new_scrolling(&sight, Some(0)).draw(&sight, 0.0..1_200.0).under
+        })
+    });
+    let tiles = |layers: &[Shape]| layers.iter().flat_map(|layer| layer.inside.clone()).collect::<Vec<_>>();
+    let (before, after) = (tiles(&before), tiles(&after));
+    let changed = before.iter().filter(|tile| !after.contains(tile)).count();
+    assert!(
+        before.len() > 20 && changed == 1,
+        "only the lanes grow, but {changed} of {} tiles differ",
+        before.len()
+    );
+}
+
+fn sandbox_words(protocol: &str, ms: u64) -> Vec<String> {
+    let document = format!("scenario={protocol}/sandbox");
+    let (scenario, _) = quorate::scenario::from_link(&document).expect("a link").expect("a sandbox");
+    at(&scenario, ms, |sight| words(&SequenceDrawing::new_scrolling(&sight, None), &sight))
+}
+
+#[test]
+fn the_sandboxes_say_what_each_node_does() {
+    let cases: [(&str, u64, &[&str], &str); 5] = [
+        ("pbft", 380, &["forwards it", "3 of 4 each ✓"], "needs"),
+        ("paxos-commit", 200, &["has S4’s vote", "accepts", "decides to commit"], "outcome"),
+        ("lock-service", 500, &["wants to write a", "granted · token 1", "accepts token 1"], "Append"),
+        ("average", 200, &["9", "4.667", "4.778"], "repeat"),
+        ("zab", 200, &["votes for S5"], "votes for S4"),
+    ];
+    for (protocol, ms, wanted, unwanted) in cases {
+        let drawn = sandbox_words(protocol, ms);
+        assert!(wanted.iter().all(|text| drawn.iter().any(|own| own == text)), "{protocol}: {drawn:?}");
+        assert!(drawn.iter().all(|own| !own.contains(unwanted)), "{protocol}: {drawn:?}");
+    }
+}
+
+#[test]
+fn a_crashed_primary_sends_no_round() {
+    let scenario = find("redis-sentinel/quick-restart").expect("a story");
+    at(scenario, 600, |sight| {
+        let drawn = words(&SequenceDrawing::new_scrolling(&sight, None), &sight);
+        assert!(drawn.iter().any(|text| text == "crashed"), "{drawn:?}");
+        assert!(drawn.iter().all(|text| !text.to_lowercase().contains("reset")), "{drawn:?}");
+    });
 }

@@ -17,7 +17,8 @@ pub struct RoundTable {
     /// The kinds of round. A broadcast of any other message forms a round without a tally.
     pub kinds: &'static [RoundKind],
     /// The notes that sequence diagrams show, each with the names of the protocol rules that it annotates. See
-    /// [`RoundKind::heading`] for the placeholders.
+    /// [`RoundKind::heading`] for the placeholders. In addition, `{#fact}` expands to that number of versions of a `key`, which
+    /// the node reports in its reply, or to the value if there is only one.
     pub rule_notes: &'static [(NameList, Text)],
 }
 

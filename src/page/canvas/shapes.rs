@@ -19,6 +19,16 @@ pub(crate) fn render_memoised(shape: Shape) -> Html {
     html! { <MemoisedShape shape={Rc::new(shape)} /> }
 }
 
+/// Renders a group whose children each have a `data-key`. A child that stays the same is skipped, even if earlier
+/// ones are removed.
+pub(crate) fn render_keyed(group: Shape) -> Html {
+    let child = |shape: Shape| {
+        let key = shape.attributes.iter().find(|(name, _)| *name == "data-key").map(|(_, key)| key.clone());
+        html! { <MemoisedShape key={key.unwrap_or_default()} shape={Rc::new(shape)} /> }
+    };
+    html! { <g>{ for group.inside.into_iter().map(child) }</g> }
+}
+
 #[derive(PartialEq, Properties)]
 struct MemoisedShapeProps {
     shape: Rc<Shape>,

@@ -76,21 +76,36 @@ pub(crate) fn use_size(node: &NodeRef) -> ElementSize {
         let watch = node.cast::<Element>().and_then(|element| {
             let observed = element.clone();
             // The observer makes its first call before the next frame is painted.
-            let closure: Closure<dyn FnMut()> = Closure::new(move || {
+            SizeObserver::new(&element, move || {
                 let (width, height) = (observed.client_width().into(), observed.client_height().into());
                 set.set(ElementSize { width, height, font_scale: root_font_scale() });
-            });
-            let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
-            observer.observe(&element);
-            Some((observer, closure))
+            })
         });
-        move || {
-            if let Some((observer, _closure)) = watch {
-                observer.disconnect();
-            }
-        }
+        move || drop(watch)
     });
     *size
+}
+
+/// Calls a function when the size of an element has changed, between the page's layout and its painting. It stops when
+/// dropped.
+pub(crate) struct SizeObserver {
+    observer: ResizeObserver,
+    _closure: Closure<dyn FnMut()>,
+}
+
+impl SizeObserver {
+    pub(crate) fn new(element: &Element, handler: impl FnMut() + 'static) -> Option<Self> {
+        let closure = Closure::new(handler);
+        let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
+        observer.observe(element);
+        Some(Self { observer, _closure: closure })
+    }
+}
+
+impl Drop for SizeObserver {
+    fn drop(&mut self) {
+        self.observer.disconnect();
+    }
 }
 
 /// An event listener that may prevent the browser's default action. It is removed when dropped.

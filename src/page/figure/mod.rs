@@ -87,7 +87,10 @@ fn EmbeddedFigure(EmbeddedFigureProps { panel, trace, children }: &EmbeddedFigur
     let (sentence, tone) = match (&statement, caption.filter(|_| is_on_the_way)) {
         (_, Some(caption)) => (caption, ""),
         // Playback has not reached the moment that the sentence describes, so label it as the outcome.
-        (Some(statement), None) if at < statement.at && !statement.sentence.get(lang).is_empty() => {
+        (Some(statement), None)
+            if (at < statement.at || state.ends_before_outcome.get())
+                && !statement.sentence.get(lang).is_empty() =>
+        {
             (said!(lang, "Outcome: {sentence}", sentence = statement.sentence.get(lang)), "")
         }
         (Some(statement), None) => (statement.sentence.get(lang).to_owned(), statement.tone),
@@ -107,7 +110,7 @@ fn EmbeddedFigure(EmbeddedFigureProps { panel, trace, children }: &EmbeddedFigur
     let (label, picker) = control.unzip();
     let whole = words::EMBED_WHOLE.get(lang);
     html! {
-        <main class="figure" aria-busy={(statement.is_none() || ranges.is_none()).to_string()} data-trace={trace.clone()}>
+        <main class={classes!("figure", (state.view == EmbedView::Sequence).then_some("is-sequence"))} aria-busy={(statement.is_none() || ranges.is_none()).to_string()} data-trace={trace.clone()}>
             <div class="figure-picture">
                 if state.view != EmbedView::Timeline { <ClusterDiagram host={host.clone()} {version} {lang} told=true is_figure=true shows_overlap={state.figure.shows_quorum_overlap()} tapping={tapping.clone()} /> }
                 if let Some(tapping) = &tapping { <p class={classes!("figure-hint", (!tapping.toggled_nodes.is_empty()).then_some("is-tapped"))} aria-hidden="true">{ &tapping.hint }</p> }

@@ -5,13 +5,13 @@ use crate::host::mode::fragment_field;
 use crate::host::url_options::{EmbedView, query_params, sequence_excerpt};
 use crate::host::{Host, Page};
 use crate::platform::dom::{self, Timeout};
-use crate::stage::FigurePainter;
-use quorate::draw::SequenceFigure;
+use crate::stage::{CurrentStill, Still};
+use quorate::draw::{FigureSamples, StillSequence};
 use quorate::figure::{Figure, OutcomeStatement};
 use quorate::model::Time;
 use quorate::scenario::{LocalizedText, Scenario};
 use quorate::session::{Action, Session, Speed};
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
 /// The wall-clock duration of a figure's playback if its scenario has no story, in ms.
@@ -34,8 +34,10 @@ pub(super) struct FigureState {
     /// The sentence that describes the run's outcome, once it is computed. Playback stops at the time that it
     /// describes.
     outcome_statement: RefCell<Option<OutcomeStatement>>,
-    /// The diagram of the run in the Sequence view.
-    sequence_diagram: RefCell<Option<Rc<RefCell<SequenceFigure>>>>,
+    /// The sequence diagrams of the control's values, which determine the figure's orientation and height.
+    sequence_samples: OnceCell<Option<Rc<FigureSamples>>>,
+    /// Whether the sentence covers events after the end of the sequence diagram.
+    pub(super) ends_before_outcome: Cell<bool>,
     was_playing: Cell<bool>,
     url_update_timer: Cell<Option<Timeout>>,
 }
@@ -75,13 +77,14 @@ pub(super) fn open_figure(
         is_autoplay,
         is_autoplay_pending,
         selected_value_index: Cell::new(index),
-        sequence_diagram: RefCell::default(),
+        sequence_samples: OnceCell::new(),
+        ends_before_outcome: Cell::new(false),
         tapped_nodes: Cell::new(TappedNodes::from_url_fragment()),
         outcome_statement,
         was_playing,
         url_update_timer,
     };
-    page.state::<FigurePainter>().0.take();
+
     page.state::<CurrentFigure>().0.replace(Some(Rc::new(state)));
     Ok(first)
 }
@@ -103,11 +106,9 @@ pub(super) fn play(host: &Host) {
         state.schedule_url_update();
     }
     if host.read(|session| state.target_time_if_reached(session)).is_some() {
-        let start = state
-            .sequence_diagram
-            .borrow()
-            .as_ref()
-            .map_or(Time(0), |sequence| sequence.borrow().start_time());
+        let start = host
+            .read(|session| CurrentStill::get(host, session))
+            .map_or(Time(0), |still| still.sequence.start_time());
         host.dispatch(Action::Seek(start));
         let has_caption = host.read(|session| {
             session.playback().speed == Speed::Auto
@@ -139,7 +140,7 @@ impl FigureState {
     /// Selects a value of the control and shows its run.
     pub(super) fn select_value(&self, host: &Host, index: usize) {
         self.selected_value_index.set(index);
-        host.shared_state::<FigurePainter>().0.take();
+
         let at = self.outcome_statement.take().map(|before| before.at);
         host.dispatch(Action::Pause);
         let scenario = self.figure.scenario(index);
@@ -181,6 +182,8 @@ impl FigureState {
             statement = self.figure.apply_caption(self.selected_value_index(), statement);
             if self.view == EmbedView::Sequence {
                 let sequence = super::SEQUENCE_FUNCTIONS.get().expect("the part is fetched with its figure");
+                self.ends_before_outcome
+                    .set(host.read(|session| self.figure.ends_before(&statement, session.run())));
                 statement.at = (sequence.prepare)(self, host, statement.at);
             }
             statement.at = self.figure.moment().unwrap_or(statement.at).min(end);
@@ -199,23 +202,20 @@ impl FigureState {
     /// Prepares the Sequence view to illustrate the time `about`, and returns the time at which the diagram is
     /// complete.
     pub(super) fn prepare_sequence(&self, host: &Host, about: Time) -> Time {
-        let sequence = host.read(|session| {
-            let at = self.figure.moment().map(|at| at.min(session.run().computed()));
-            SequenceFigure::new(
-                &self.figure,
-                session.scenario(),
-                session.run(),
-                (about, at),
-                sequence_excerpt(),
-            )
+        let (mut sequence, scenario) = host.read(|session| {
+            let scenario = Rc::clone(session.scenario());
+            (StillSequence::new(&self.figure, &scenario, session.run(), about, sequence_excerpt()), scenario)
         });
-        let (moment, sequence) = (sequence.end_time(), Rc::new(RefCell::new(sequence)));
-        self.sequence_diagram.replace(Some(Rc::clone(&sequence)));
-        host.shared_state::<FigurePainter>()
-            .0
-            .replace(Some(Box::new(move |sight| sequence.borrow_mut().draw(sight))));
-        host.repaint();
-        moment
+        let samples = || FigureSamples::new(&self.figure, sequence_excerpt()).map(Rc::new);
+        sequence.samples.clone_from(self.sequence_samples.get_or_init(samples));
+        let end = sequence.end_time();
+        host.shared_state::<CurrentStill>().0.replace(Some(Rc::new(Still {
+            sequence,
+            scenario,
+            closing_sentence: None,
+        })));
+        host.refresh();
+        end
     }
 
     /// Returns the time at which the figure's playback stops, or `None` if the playhead has not reached it.
@@ -241,9 +241,9 @@ impl FigureState {
         self.was_playing.set(session.playback().playing);
         // If there are no captions to wait for, the sequence diagram chooses the playback speed.
         if let (true, Speed::Ratio(ratio)) = (session.playback().playing, session.playback().speed)
-            && let Some(sequence) = &*self.sequence_diagram.borrow()
+            && let Some(still) = CurrentStill::get(host, session)
         {
-            let wanted = sequence.borrow().playback_speed(session.frame().at);
+            let wanted = still.sequence.playback_speed(session.frame().at);
             if wanted != ratio {
                 host.dispatch(Action::SetSpeed(Speed::Ratio(wanted)));
             }

@@ -94,8 +94,7 @@ pub(crate) struct SequenceProps {
     pub(crate) side: Side,
     /// Whether the run is narrated.
     pub(crate) told: bool,
-    /// Whether to show only the current message exchange, wrapped onto rows as in an exported image.
-    pub(crate) wraps: bool,
+
     /// The diagram's width and height.
     pub(crate) size: (f64, f64),
     /// Returns the inputs for drawing the diagram at the playhead.

@@ -110,7 +110,11 @@ impl CaptionState {
         side: Side,
         is_fresh: bool,
         lang: Lang,
+        closing_sentence: Option<String>,
     ) -> Html {
+        if let Some(sentence) = closing_sentence {
+            return html! { <div class="pic-caption" role="status" aria-live="polite" aria-atomic="true"><p>{ sentence }</p></div> };
+        }
         let Caption { text, small, alert, mood, .. } = &self.caption;
         let class = match mood {
             CaptionKind::Telling => "pic-caption",

@@ -141,7 +141,7 @@ impl DiagramState {
 
     /// Returns whether the [Sequence view](super::sequence) replaces the cluster diagram.
     pub(super) fn shows_sequence_view(&self) -> bool {
-        self.view == View::Sequence && !self.is_figure
+        self.view == View::Sequence
     }
 
     /// Returns the selection if it applies to this diagram. Selected messages and violations apply only to the
@@ -291,15 +291,6 @@ impl DiagramState {
             (self.diagram, self.last_scene_build) = Default::default();
         }
         let is_drawn = self.size.0 > 0.0 && self.size.1 > 0.0 && !self.shows_sequence_view();
-        if is_drawn && self.view == View::Sequence {
-            let drawing = host
-                .shared_state::<super::FigurePainter>()
-                .0
-                .borrow()
-                .as_ref()
-                .map(|draw| draw(&self.draw_inputs(session)));
-            return drawing.is_some_and(|drawing| self.diagram.show_drawing(drawing));
-        }
         let round = (!self.is_figure && self.view == View::Scene)
             .then(|| run_on_side(session, self.side).current_round(self.lang))
             .flatten();

@@ -18,15 +18,15 @@ pub(crate) mod views;
 use crate::canvas::surface::{ElementSize, use_size};
 use crate::canvas::words;
 use crate::controls::GestureIdTracker;
-use crate::host::url_options;
+
 use crate::host::{ContextMenuAnchor, Host, PanelProps, SequenceProps, TopologyGesture};
 use crate::platform::dom;
 use diagram_state::DiagramState;
 pub(crate) use diagram_state::{counted_nodes, uses_weights};
 use pointer::PointerListeners;
-use quorate::draw::{DiagramInput, Drawing, InteractiveItem, TapTarget};
+use quorate::draw::{Drawing, InteractiveItem, StillSequence, TapTarget};
 use quorate::model::{Lang, NodeId, NodeSet};
-use quorate::scenario::{Parameter, View};
+use quorate::scenario::{LocalizedText, Parameter, Scenario, View};
 use quorate::session::{Action, Selection, Session, Side};
 use quorate::tell::ExplanationTopic;
 use std::cell::{Cell, RefCell};
@@ -89,15 +89,32 @@ pub(crate) struct SelectedRoundVoters(pub(crate) Cell<Option<(NodeSet, u8)>>);
 #[derive(Default)]
 pub(crate) struct RoundToSelect(pub(crate) Cell<Option<usize>>);
 
-/// The height that an embedded Sequence view needs to show its whole exchange, in px.
+/// The height that an embedded Sequence view needs to show its whole diagram, in px.
 #[derive(Default)]
 pub(crate) struct SequenceViewHeight(pub(crate) Cell<i32>);
 
-/// Draws the Sequence view of a figure, once its run is computed.
+/// The still diagram that the Sequence view of a figure or an embed shows, once its run is computed.
 #[derive(Default)]
-pub(crate) struct FigurePainter(pub(crate) RefCell<Option<Box<DrawFn>>>);
+pub(crate) struct CurrentStill(pub(crate) RefCell<Option<Rc<Still>>>);
 
-type DrawFn = dyn Fn(&DiagramInput) -> Drawing;
+/// A still sequence diagram in the page.
+pub(crate) struct Still {
+    pub(crate) sequence: StillSequence,
+    /// The scenario whose run is drawn.
+    pub(crate) scenario: Rc<Scenario>,
+    /// The sentence that replaces the caption while the diagram is complete. A figure has its own.
+    pub(crate) closing_sentence: Option<LocalizedText>,
+}
+
+impl CurrentStill {
+    /// Returns the still diagram, if it is of the session's current run.
+    pub(crate) fn get(host: &Host, session: &Session) -> Option<Rc<Still>> {
+        let still = host.shared_state::<Self>().0.borrow().clone();
+        still.filter(|still| {
+            Rc::ptr_eq(&still.scenario, session.scenario()) && session.lab(Side::Second).is_none()
+        })
+    }
+}
 
 /// An open menu.
 #[derive(Clone, Debug, PartialEq)]
@@ -311,7 +328,7 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
                     { bar }
                 </div>
             }
-            if !told { { host.read(|session| live.caption.view(host, session, side, is_fresh, lang)) } }
+            if !told { { host.read(|session| live.caption.view(host, session, side, is_fresh, lang, closing_sentence(host, session, &live, lang))) } }
             if !told { { host.render_goal(&PanelProps { host: host.clone(), version: props.version, lang }, true) } }
         </div>
     }
@@ -419,6 +436,14 @@ fn context_menu(
     }))
 }
 
+/// Returns the closing sentence of an embed's sequence diagram, if the playhead is at its end.
+fn closing_sentence(host: &Host, session: &Session, state: &DiagramState, lang: Lang) -> Option<String> {
+    let still = CurrentStill::get(host, session).filter(|_| state.shows_sequence_view())?;
+    let sentence =
+        still.closing_sentence.as_ref().filter(|_| session.frame().at == still.sequence.end_time())?;
+    Some(sentence.get(lang).to_owned())
+}
+
 /// Renders the Sequence view if it is selected and its size is known.
 fn sequence_view(
     props: &ClusterDiagramProps,
@@ -427,15 +452,12 @@ fn sequence_view(
 ) -> Option<Html> {
     let ClusterDiagramProps { ref host, lang, side, told, .. } = *props;
     (state.borrow().shows_sequence_view() && size.0 > 0.0).then(|| {
-        let wraps =
-            host.is_embedded() && host.page().url_options().view == Some(url_options::EmbedView::Sequence);
         let state = Rc::clone(state);
         host.render_sequence_view(SequenceProps {
             host: host.clone(),
             lang,
             side,
             told,
-            wraps,
             size,
             sight: Rc::new(move |session| state.borrow().draw_inputs(session)),
         })

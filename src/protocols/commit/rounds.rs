@@ -73,7 +73,7 @@ pub(super) const PAXOS: RoundTable = RoundTable {
             ..RoundKind::new(text!("Take over T{tx}, ballot {ballot}"), &["Phase1a"])
         },
     ],
-    rule_notes: &[],
+    rule_notes: &[(&["HoldVote"], text!("has {from}’s vote")), (&["Accept"], text!("accepts"))],
 };
 
 /// The sequence diagram annotations that the three protocols share.
@@ -81,6 +81,7 @@ pub(super) const SHARED_DIAGRAM_ANNOTATIONS: RoundTable = RoundTable {
     kinds: &[],
     rule_notes: &[
         (&["Begin", "VoteYes"], text!("votes yes")),
+        (&["Redirect"], text!("redirects to {to}")),
         (&["VoteNo"], text!("votes no")),
         (&["LockWaits"], text!("waits for a lock")),
         (&["LockDies"], text!("lock conflict")),

@@ -104,7 +104,7 @@ messages! {
         Self::Held(Held { seq }) => Held "held" No { token: 0_u32, seq },
         Self::Released(Released { seq, done: true }) => Released "ok" Plain { token: 0_u32, seq },
         Self::Released(Released { seq, done: false }) => NotYours "not yours" No { token: 0_u32, seq },
-        Self::Redirect(Redirect { seq, to }) => Redirect "ask" No { token: 0_u32, seq, to },
+        Self::Redirect(Redirect { seq, to }) => Redirect "redirect" No { token: 0_u32, seq, to },
         Self::Open(Open { token: 0, .. }) => Read "read?" Plain { token: 0_u32 },
         Self::Open(Open { token, .. }) => Open "open" Plain { token },
         Self::Opened(Opened { token, value, .. }) => Opened "value" Plain { token, value },

@@ -77,7 +77,7 @@ const LABELS: &[MessageLabelTemplate] = &[
 
 /// The message labels that take precedence if grants have fencing tokens.
 pub(crate) const TOKEN_LABELS: &[MessageLabelTemplate] = &[
-    MessageLabelTemplate::new("Granted", text!("granted · {token}")),
+    MessageLabelTemplate::new("Granted", text!("granted · token {token}")),
     MessageLabelTemplate::new("Open", text!("read · token {token}")),
     MessageLabelTemplate::new("Write", text!("write {value} · token {token}")),
     MessageLabelTemplate::new("Refused", text!("rejected: {token} is stale")),

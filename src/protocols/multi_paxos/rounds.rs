@@ -30,7 +30,7 @@ pub(super) const ROUNDS: RoundTable = RoundTable {
     ],
     rule_notes: &[
         (&["Prepare"], text!("times out")),
-        (&["PromiseReporting"], text!("has {reported} slots")),
+        (&["PromiseReporting"], text!("reports {reported} commands")),
         (&["Refuse"], text!("promised {promised}")),
         (&["RefuseBound"], text!("bound by a lease")),
         (&["StepDown", "MakeRoom"], text!("steps down")),

@@ -47,6 +47,7 @@ pub(super) const ROUNDS: RoundTable = RoundTable {
     ],
     rule_notes: &[
         (&["Suspect", "GiveUpView"], text!("times out")),
+        (&["PassRequest"], text!("forwards it")),
         (&["RefuseSecond"], text!("has another request")),
         (&["CatchUp"], text!("catches up")),
     ],

@@ -31,9 +31,8 @@ pub(super) const ROUNDS: RoundTable = RoundTable {
         (&["Conflict"], text!("keeps both versions")),
         (&["Overrule"], text!("discards a version")),
         (&["Keep", "Replace"], text!("stores {value}")),
-        (&["TellVersions"], text!("has {count} versions")),
+        (&["TellVersions", "TellHeld", "TellNames"], text!("has {#count}")),
         (&["ReadOne"], text!("{value} is newest")),
-        (&["Repair"], text!("repairs {keeper}")),
         (&["GiveUp"], text!("gives up")),
     ],
 };

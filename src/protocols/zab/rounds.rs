@@ -52,6 +52,7 @@ pub(super) const ROUNDS: RoundTable = RoundTable {
     ],
     rule_notes: &[
         (&["LoseLeader"], text!("times out")),
+        (&["EnterRound", "ChangeVoteEpoch", "ChangeVoteLonger", "ChangeVoteId"], text!("votes for {leader}")),
         (&["Elected"], text!("elected with {weight} votes")),
         (&["GiveUp", "GiveUpEarly", "Outranked"], text!("steps down")),
         (&["RefuseOldEpoch"], text!("promised epoch {accepted}")),

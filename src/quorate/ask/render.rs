@@ -110,12 +110,13 @@ impl RenderSelection<'_> {
         let statement =
             figure.apply_caption(figure.initial_index(), figure.describe_outcome(&scenario, &*run));
 
+        let sentence = figure.closing_sentence(&statement, &*run);
         Ok(picture.draw_figure(
             &scenario,
             &mut *run,
-            (statement.at, self.at.or(self.link_time), self.excerpt),
+            (statement.at, self.excerpt),
             &figure,
-            statement.sentence.get(picture.lang),
+            sentence.get(picture.lang),
         ))
     }
 }

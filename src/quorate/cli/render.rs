@@ -51,7 +51,7 @@ pub(crate) struct RenderArgs {
     /// The diagram view. Defaults to the view that the story selects at that time, or to the Scene view.
     #[arg(long, value_enum, conflicts_with = "from")]
     view: Option<ViewArg>,
-    /// Begin the sequence diagram at this time, in ms. By default it shows the exchange that leads to --at.
+    /// Begin the sequence diagram at this time, in ms. By default it begins after the cluster's start-up.
     /// Implies --view sequence.
     #[arg(long, value_name = "MS", value_parser = time::parse_ms, allow_negative_numbers = true, conflicts_with = "from")]
     since: Option<f64>,
@@ -87,7 +87,7 @@ enum PictureContentArg {
 enum ViewArg {
     /// The nodes with their state.
     Scene,
-    /// A sequence diagram of the rounds that lead to the selected time.
+    /// A sequence diagram of the rounds from --since to --at, with the story's notes and a closing sentence.
     Sequence,
     /// Only the quorums.
     Quorums,

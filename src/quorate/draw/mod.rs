@@ -51,7 +51,7 @@ pub use stage::{
     TapTarget, fill, find_mentions, register_scene_painters,
 };
 #[doc(hidden)]
-pub use stage::{CrashPosition, SequenceDrawing, SequenceExcerpt, SequenceFigure};
+pub use stage::{CrashPosition, FigureSamples, SequenceDrawing, SequenceExcerpt, StillSequence};
 pub use svg::Theme;
 pub(crate) use svg::escape_xml as xml_escaped;
 

@@ -2,14 +2,17 @@
 //! text description.
 
 use super::animation::{NAME_PLACEHOLDER, SvgAnimation};
+use super::poster::draw_diagram;
 use super::svg::{SvgPen, SvgWriter, Theme, escape_xml};
 use super::{
-    ClusterDiagram, DiagramInput, LaneRenderer, SequenceExcerpt, Shape, custom_lane_label, fault_box,
-    fault_box_label, hatches, name_size, round, stop_sign_path, ticks, violation_flag_path, violation_line,
+    ClusterDiagram, DiagramInput, LaneRenderer, SequenceExcerpt, Shape, StillSequence, custom_lane_label,
+    fault_box, fault_box_label, hatches, name_size, round, stop_sign_path, ticks, violation_flag_path,
+    violation_line,
 };
+use crate::figure::Figure;
 use crate::model::picture::Layout;
 use crate::model::{Fingerprint, Lang, Time};
-use crate::scenario::{Scenario, View};
+use crate::scenario::{LocalizedText, Scenario, View};
 use crate::sim::{Frame, InFlightMessage, RunPosition, SimulatedRun};
 use crate::tell::{Narration, NarrationStep};
 use crate::view::{self, Caption, CaptionMode, LaneHistory, Lanes, TallyRing, TimelineFaultBar};
@@ -21,7 +24,7 @@ const LANDSCAPE_HEIGHT_RATIO: f64 = 0.56;
 /// The width below which a diagram uses portrait orientation, and its height-to-width ratio in that case.
 const PORTRAIT_WIDTH_AND_RATIO: (f64, f64) = (560.0, 1.2);
 /// The width at which a diagram has zoom 1.
-const UNZOOMED_WIDTH_PX: f64 = 1_000.0;
+pub(super) const UNZOOMED_WIDTH_PX: f64 = 1_000.0;
 /// The maximum number of nodes for which the timeline's lanes are drawn tall enough for labels.
 const TALL_LANES_MAX: usize = 11;
 
@@ -93,24 +96,32 @@ impl Picture {
     /// Like [`draw_with`](Self::draw_with), but uses `view` instead of the view that the story selects.
     #[must_use]
     pub fn draw_as(&self, subject: &PictureSubject, history: LaneHistory, view: View) -> String {
-        self.draw_excerpt(subject, history, view, SequenceExcerpt::default())
+        let still = (view == View::Sequence).then(|| {
+            let figure = Figure::still_sequence(subject.scenario, Some(subject.frame.at));
+            let (still, sentence) = StillSequence::with_sentence(
+                &figure,
+                subject.scenario,
+                subject.run,
+                SequenceExcerpt::default(),
+            );
+            // The outcome would give away the answer to a story's question.
+            let is_told =
+                self.narration_step(subject).is_some_and(|stop| stop.said.story_step_index().is_some());
+            (still, if is_told { LocalizedText::default() } else { sentence })
+        });
+        self.draw_view(subject, history, view, still)
     }
 
-    /// Like [`draw_as`](Self::draw_as), but `excerpt` selects the part of the run that a sequence diagram shows.
-    pub(super) fn draw_excerpt(
+    /// Like [`draw_as`](Self::draw_as), but takes the sequence diagram and its closing sentence ready-made.
+    pub(super) fn draw_view(
         &self,
         subject: &PictureSubject,
         history: LaneHistory,
         view: View,
-        excerpt: SequenceExcerpt,
+        still: Option<(StillSequence, LocalizedText)>,
     ) -> String {
-        let (layout, mut stage) = (subject.scenario.layout(), ClusterDiagram::default());
-        let mut sight = DiagramInput {
-            view,
-            excerpt,
-            has_auto_height: true,
-            ..self.diagram_input(&layout, subject.run, subject.frame)
-        };
+        let (layout, (still, sentence)) = (subject.scenario.layout(), still.unzip());
+        let mut sight = DiagramInput { view, ..self.diagram_input(&layout, subject.run, subject.frame) };
         sight.shown = self
             .narration_step(subject)
             .map(|stop| stop.highlighted_nodes(subject.scenario, subject.run))
@@ -118,17 +129,11 @@ impl Picture {
         sight.blames_shown_nodes =
             self.narration_step(subject).is_some_and(|stop| stop.blames_highlighted_nodes(sight.shown));
         sight.message = subject.stop.and_then(|stop| stop.anchor_message(subject.scenario, subject.frame));
-        stage.set(&sight);
-        let description = self.accessible_description(subject, &stage.drawing().spoken);
-        let height = stage.drawing().height.unwrap_or(self.diagram_height());
-        self.render_svg(
-            subject,
-            history,
-            None,
-            (stage.still_image(&sight), height),
-            &self.title(subject),
-            &description,
-        )
+        let (diagram, spoken) = draw_diagram(&sight, still.as_ref());
+        let sentence = sentence.as_ref().map_or("", |sentence| sentence.get(self.lang));
+        let description = [&self.accessible_description(subject, &spoken), sentence].join("\n");
+        let diagram = self.add_sentence(diagram, sentence);
+        self.render_svg(subject, history, None, diagram, &self.title(subject), description.trim_end())
     }
 
     /// Renders part of a run as an animated SVG file. Viewers who prefer reduced motion see the current position of

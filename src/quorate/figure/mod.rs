@@ -8,7 +8,7 @@
 //! |---|---|
 //! | Scene | The usual pipeline, after `view/scene/figure.rs` has simplified the scene |
 //! | Quorums | `figure::QuorumPicture`, which also gives the sentence, so that both follow the reader's taps |
-//! | Sequence | `draw::SequenceFigure`, which chooses the rounds that fit and places the story's notes |
+//! | Sequence | `draw::StillSequence`, which also draws images and embeds |
 
 crate::model::translations!(crate::figure);
 
@@ -28,7 +28,7 @@ pub use statement::OutcomeStatement;
 
 use crate::model::Time;
 use crate::scenario::{LocalizedText, Parameter, Scenario, View, words};
-use crate::sim::SimulatedRun;
+use crate::sim::{RecordFilter, RecordKind, SimulatedRun};
 
 /// An interactive figure for documentation, made of a scenario and an optional control with which the reader
 /// changes one of its fields.
@@ -58,6 +58,46 @@ impl Figure {
             (vary.trim() != "none").then(|| FigureControl::new(&base_scenario, vary)).transpose()?;
         let caption_index_by_value = captions::assign_to_values(&base_scenario.captions, control.as_ref())?;
         Ok(Self { base_scenario, control, caption_index_by_value, view, requested_time: None })
+    }
+
+    /// Makes the figure that an image or an embed of the Sequence view shows. It has no control and no captions, and
+    /// ends at the time `at`, if given.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn still_sequence(scenario: &Scenario, at: Option<Time>) -> Self {
+        let base_scenario = Scenario { cluster: None, captions: Vec::new(), ..scenario.clone() };
+        Self {
+            base_scenario,
+            control: None,
+            caption_index_by_value: vec![None],
+            view: View::Sequence,
+            requested_time: at,
+        }
+    }
+
+    /// Returns whether a statement covers events after the time at which a sequence diagram must end.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ends_before(&self, statement: &OutcomeStatement, run: &dyn SimulatedRun) -> bool {
+        use RecordKind::{Call, Change, Fault, Return, Role};
+        let (trace, filter) = (run.trace(), RecordFilter::of(&[Call, Return, Fault, Change, Role]));
+        self.requested_time.filter(|at| self.view == View::Sequence && *at < statement.at).is_some_and(|at| {
+            trace.first(trace.after(at)..trace.records().len(), &filter, &mut |_, _| true).is_some()
+                || run.violations().iter().any(|violation| violation.at > at)
+        })
+    }
+
+    /// Returns the sentence below a still picture, which says so if it is about more than the picture shows.
+    pub(crate) fn closing_sentence(
+        &self,
+        statement: &OutcomeStatement,
+        run: &dyn SimulatedRun,
+    ) -> LocalizedText {
+        let sentence = statement.sentence.clone();
+        match self.ends_before(statement, run) && sentence != LocalizedText::default() {
+            true => words!("Outcome of the whole run: {sentence}", sentence),
+            false => sentence,
+        }
     }
 
     /// Returns the figure's control, or `None` if `vary` is `none`.

@@ -54,7 +54,7 @@ fn draw_poster(
     let sentence = statement.as_ref().map_or(&scenario.title, |statement| &statement.sentence).get(lang);
     let svg = match figure.zip(statement.as_ref()) {
         Some((figure, statement)) => {
-            picture.draw_figure(scenario, run, (statement.at, None, Default::default()), figure, sentence)
+            picture.draw_figure(scenario, run, (statement.at, Default::default()), figure, sentence)
         }
         None => picture.draw_poster(scenario, run, at, opening.view, Default::default()),
     };

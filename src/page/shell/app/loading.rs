@@ -50,6 +50,7 @@ later! {
         super::player::register_functions();
         FIGURE_FUNCTIONS.register();
         SEQUENCE_FUNCTIONS.register();
+        sequence::SEQUENCE_VIEW.register();
     }
 }
 

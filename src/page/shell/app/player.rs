@@ -84,7 +84,7 @@ const READ_ONLY_FUNCTIONS: Hosted = Hosted {
             session.open(*scenario, at);
         }
     },
-    render_sequence_view: |_| Html::default(),
+    render_sequence_view: super::sequence::render_if_loaded,
     render_action_markers: |_| Html::default(),
     render_timeline_outcomes: |props| (figure::timeline_functions().render_outcome_rows)(props),
     caption_for_frame: |_, _, _, _| Default::default(),

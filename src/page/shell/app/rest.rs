@@ -20,6 +20,7 @@ use crate::platform::parts::{self, Missing, later};
 use crate::script;
 use crate::setup::SetupPanel;
 use crate::shell::address::UrlSync;
+use crate::shell::embed::EmbeddedStill;
 use crate::shell::files::open_files;
 use crate::shell::header::TOOLS_BUTTON_ID;
 use crate::shell::keys::KeysHelp;
@@ -515,10 +516,12 @@ fn view_embedded_part(app: &App, ctx: &Context<App>, view: EmbedView, top: Html)
         "embed",
         format!("view-{}", view.initial_diagram_view().map_or(view, |_| EmbedView::Diagram).name()),
         format!("controls-{}", controls.name()),
+        (view == EmbedView::Sequence).then_some("opens-sequence"),
         fixed
     );
     html! {
         <main {class} data-trace={app.trace_digest()}>
+            if view == EmbedView::Sequence { <EmbeddedStill ..panel.clone() /> }
             { top }
             <section class={classes!("page-stage", (!stage).then_some("away"))} aria-label={words::STAGE.get(panel.lang)}>
                 if stage { <RunDiagrams panel={panel.clone()} /> }

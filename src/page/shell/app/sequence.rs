@@ -8,13 +8,13 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// Renders the Sequence view.
-struct RenderSequenceView(fn(SequenceProps) -> Html);
+pub(super) struct RenderSequenceView(fn(SequenceProps) -> Html);
 
 impl FunctionTable for RenderSequenceView {
     const TABLE: &'static Self = &Self(crate::stage::sequence::render_sequence_view);
 }
 
-static SEQUENCE_VIEW: LazyTable<RenderSequenceView> = LazyTable::empty();
+pub(super) static SEQUENCE_VIEW: LazyTable<RenderSequenceView> = LazyTable::empty();
 
 /// Registers the Sequence view and the editing code that it needs. Only lazily loaded code may call this.
 pub(super) fn register_functions() {
@@ -31,6 +31,11 @@ later! {
     sequence: fn open() -> () {
         register_functions();
     }
+}
+
+/// Renders the Sequence view of a figure, whose own part contains it.
+pub(super) fn render_if_loaded(props: SequenceProps) -> Html {
+    SEQUENCE_VIEW.get().map(|view| view.0(props)).unwrap_or_default()
 }
 
 /// Renders the Sequence view, or fetches it first.

@@ -1,6 +1,7 @@
 //! Embedding in another page: opens the run that the URL names, and adopts the parent page's colours.
 
 mod parent_page;
+mod sequence;
 mod step;
 
 use crate::host::Page;
@@ -15,6 +16,7 @@ pub(crate) use parent_page::{EmbedBar, open_full_page};
 use quorate::model::Lang;
 use quorate::scenario::EDITABLE_FIELDS;
 use quorate::view::sequence::unknown_message_error;
+pub(crate) use sequence::EmbeddedStill;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -362,7 +362,7 @@ pub(super) fn EmbedErrorView(props: &EmbedErrorViewProps) -> Html {
     use_effect_with(props.why.clone(), move |why| {
         post_event("error", error_reply(why));
         inbox.deferred_reply_ids.take().iter().for_each(|id| send_reply(id, error_reply(why)));
-        request_height(element_height(".embed-refusal p") + 40);
+        request_height(element_height(".embed-refusal p") + 40, None);
     });
     let UrlOptions { lang, theme, .. } = props.page.url_options();
     let lang = lang.unwrap_or_default();
@@ -395,6 +395,8 @@ struct EventReporter {
     time_update_timer: Option<Timeout>,
     /// The width of the frame, and the height that was requested for it.
     frame_size: (i32, i32),
+    /// The height of the sequence diagram for which that was requested.
+    sequence_height: i32,
 }
 
 /// The bar above an embedded run: its title, a button to restart it, and a link to the whole page.
@@ -422,12 +424,11 @@ pub(crate) fn EmbedBar(props: &EmbedBarProps) -> Html {
             let mut reporter = reporter.borrow_mut();
             host.read(|session| {
                 reporter.report_changes(&host, session, lang, &update);
-                if !asked.is_figure {
-                    reporter.update_frame_height(
-                        asked,
-                        session.scenario().instances(),
-                        host.shared_state::<SequenceViewHeight>().0.get(),
-                    );
+                let sequence = host.shared_state::<SequenceViewHeight>().0.get();
+                // A still diagram keeps the room of its poster until its own height is known.
+                let is_still = asked.view == Some(EmbedView::Sequence) && super::sequence::has_still(session);
+                if sequence > 0 || !asked.is_figure && !is_still {
+                    reporter.update_frame_height(asked, session.scenario().instances(), sequence);
                 }
             });
         });
@@ -610,20 +611,26 @@ impl EventReporter {
         }
     }
 
-    /// Requests a height for the frame. It only grows while the width stays the same, so that the text below
-    /// does not jump.
+    /// Requests a height for the frame. It only grows while the width and the sequence diagram stay the same, so
+    /// that the text below does not jump.
     fn update_frame_height(&mut self, asked: UrlOptions, nodes: usize, sequence: i32) {
         let (width, height) = desired_frame_size(asked, nodes, sequence);
-        if width != self.frame_size.0 || height > self.frame_size.1 {
+        let is_other_diagram = std::mem::replace(&mut self.sequence_height, sequence) != sequence;
+        if width != self.frame_size.0 || height > self.frame_size.1 || is_other_diagram {
             self.frame_size = (width, height);
-            request_height(height);
+            // A page that has reserved no room for a long sequence diagram may keep the usual height instead.
+            request_height(
+                height,
+                (asked.view == Some(EmbedView::Sequence)).then(|| desired_frame_size(asked, nodes, 0).1),
+            );
         }
     }
 }
 
-/// Requests a height for the frame, in px.
-fn request_height(height: i32) {
+/// Requests a height for the frame, in px. `usual` is a smaller height at which the run can scroll.
+fn request_height(height: i32, usual: Option<i32>) {
     let fields = Object::new();
+    usual.into_iter().for_each(|usual| set_field(&fields, "usualHeight", &usual.into()));
     set_field(&fields, "height", &height.into());
     post_event("height", fields);
 }
@@ -641,13 +648,10 @@ const STACKED_RUN_HEIGHT_PX: i32 = 620;
 /// that the run stays visible.
 const SIDE_TABLE_HEIGHT_PX_MAX: i32 = 680;
 
-/// The maximum height requested for a sequence diagram. A taller diagram scrolls.
-const SEQUENCE_HEIGHT_PX_MAX: i32 = 1_100;
-
 /// Returns the iframe's width and the height that the run needs. `sequence` is the height of the sequence diagram.
 fn desired_frame_size(asked: UrlOptions, nodes: usize, sequence: i32) -> (i32, i32) {
     let root = dom::document().and_then(|document| document.document_element());
-    let width = root.map_or(0, |root| root.client_width());
+    let (width, height) = root.map_or((0, 0), |root| (root.client_width(), root.client_height()));
     let caption = if width < 560 { 120 } else { 70 };
     // In a narrow iframe, the diagram uses a portrait layout.
     let stage = if width < 560 { 430 } else { (width / 2).clamp(360, 450) };
@@ -660,12 +664,13 @@ fn desired_frame_size(asked: UrlOptions, nodes: usize, sequence: i32) -> (i32, i
                 + element_height(".votes")
                 + if width < 800 { element_height(".state-answers") } else { 0 }
         }
-        (Some(EmbedView::Sequence), _) => {
-            caption
-                + stage.max(sequence.min(SEQUENCE_HEIGHT_PX_MAX) + element_height(".pic-bar") + 12)
-                + transport
+        // Everything around the diagram keeps its height when the frame grows.
+        (Some(EmbedView::Sequence), _) if sequence > 0 => {
+            return (width, height - element_height(".pic-field") + sequence + 1);
         }
-        (Some(EmbedView::Diagram | EmbedView::Quorums), _) => caption + stage + transport,
+        (Some(EmbedView::Diagram | EmbedView::Quorums | EmbedView::Sequence), _) => {
+            caption + stage + transport
+        }
         (Some(EmbedView::Timeline), _) => lanes + transport,
         (Some(EmbedView::DiagramAndTimeline), _) => caption + stage + lanes + transport,
         // As in `script.css`, the code is below the run in a narrow frame.

@@ -1,21 +1,22 @@
 //! The Sequence view: a scrollable sequence diagram that follows the playhead, with menus for messages and replies.
 //! This module is loaded lazily.
 //!
-//! Only a few hundred requests are laid out at a time, so the cost does not depend on the length of the run.
+//! The playground lays out a few hundred requests at a time, so the cost does not depend on the length of the run.
+//! Figures and embeds show their [still diagram](super::Still) in the same view.
 
 mod crashes;
 mod viewport;
 
-use super::svg_elements::{InteractiveShapes, UserAction, render_layers};
+use super::svg_elements::{InteractiveShapes, UserAction};
 use super::{OpenMenu, SelectedRoundVoters, SequenceViewHeight};
-use crate::canvas::shapes::render_memoised;
-use crate::canvas::surface::NonPassiveListener;
+use crate::canvas::shapes::{render_keyed, render_memoised};
+use crate::canvas::surface::{NonPassiveListener, SizeObserver};
 use crate::canvas::words;
 use crate::controls::icons::{Icon, icon};
-use crate::host::{ContextMenuAnchor, Host, SequenceProps};
+use crate::host::{ByAddress, ContextMenuAnchor, Host, SequenceProps};
 use crate::platform::dom;
 use crashes::CrashSlider;
-use quorate::draw::{SequenceDrawing, TapTarget};
+use quorate::draw::{Drawing, SequenceDrawing, TapTarget};
 use quorate::model::Text;
 use quorate::session::{Action, Selection, Session};
 use quorate::tell::ExplanationTopic;
@@ -82,7 +83,8 @@ impl SequenceHandlers {
     fn message_at(&self, event: &MouseEvent) -> Option<TapTarget> {
         let (viewport, props) = (self.viewport.borrow(), self.props.borrow());
         props.host.read(|session| {
-            viewport.sequence()?.message_at(&props.draw_context(session), viewport.pointer_position(event)?)
+            let sight = Some(props.draw_context(session)).filter(|sight| !sight.is_figure)?;
+            viewport.sequence()?.message_at(&sight, viewport.pointer_position(event)?)
         })
     }
 
@@ -120,7 +122,6 @@ fn SequenceView(props: &SequenceProps) -> Html {
         menu_setter: open.setter(),
         rerender: use_force_update(),
     };
-    use_painting_and_scrolling(&hands);
     let on_deed = {
         let hands = hands.clone();
         use_callback((), move |action, ()| {
@@ -147,6 +148,7 @@ fn SequenceView(props: &SequenceProps) -> Html {
             session.may_edit("faults") && !session.plays_recording() && !session.playback().playing;
         (area, strip.sequence().filter(|_| may_move).map(|sequence| sequence.crash_markers()), selection)
     });
+    use_painting_and_scrolling(&hands);
     let strip = strip.borrow();
     use_shared_layout(host, &strip);
     if open.is_some() && area.is_none() {
@@ -179,25 +181,28 @@ fn SequenceView(props: &SequenceProps) -> Html {
     });
     let class = classes!(
         "sq-view",
-        strip.is_vertical().then_some("vertical"),
-        sequence.is_vertical().then_some("upright")
+        sequence.is_vertical().then_some("vertical"),
+        strip.scrolls().then_some("scrolls")
     );
+    // Without focusable shapes, the keyboard needs the scroller itself.
+    let is_tab_stop = sequence.overflows() && drawing.things.is_empty();
     let scale = format!("scale({zoom:.4})");
     html! {
         <>
             <div {class} ref={strip.container.clone()} {onkeydown}>
-                <div class="sq-scroller" ref={strip.scroller.clone()} tabindex="-1" {onscroll} {onclick} {onmousemove}>
+                <div class="sq-scroller" ref={strip.scroller.clone()} tabindex={if is_tab_stop { "0" } else { "-1" }} role={is_tab_stop.then_some("region")} aria-label={is_tab_stop.then(|| words::VIEW_SEQUENCE.get(*lang))} {onscroll} {onclick} {onmousemove}>
                     <svg class="pic-nodes" ref={strip.svg.clone()} width={format!("{wide:.0}")} height={format!("{high:.0}")} role="group" aria-label={words::SEQUENCE.get(*lang)}>
                         <g transform={scale.clone()}>
-                            <g aria-hidden="true">{ render_layers(&drawing.under) }</g>
+                            <g aria-hidden="true">
+                                <Layers drawing={ByAddress(Rc::clone(drawing))} />
+                                { render_keyed(sequence.draw_headings(strip.visible_range())) }
+                            </g>
                             <InteractiveShapes things={drawing.things.clone()} {chosen} stop={strip.tab_stop()} {on_deed} />
                         </g>
                         <g>{ for crashes }</g>
                     </svg>
                 </div>
-                if !sequence.wraps() {
-                    <svg class="sq-names" aria-hidden="true"><g transform={scale.clone()}>{ render_memoised(sequence.draw_lane_names()) }</g></svg>
-                }
+                <svg class="sq-names" aria-hidden="true"><g transform={scale.clone()}>{ render_memoised(sequence.draw_lane_names()) }</g></svg>
                 { render_footer(&hands, &strip, sequence, scale) }
                 <ol class="unseen" aria-label={words::ROUNDS.get(*lang)}>
                     { for drawing.spoken.iter().map(|line| html! { <li>{ line }</li> }) }
@@ -206,6 +211,17 @@ fn SequenceView(props: &SequenceProps) -> Html {
             <div class="pic-over">{ for menu }</div>
         </>
     }
+}
+
+#[derive(PartialEq, Properties)]
+struct LayersProps {
+    drawing: ByAddress<Drawing>,
+}
+
+/// The layers of a drawing. Only the tiles that have changed are rendered again.
+#[component]
+fn Layers(LayersProps { drawing }: &LayersProps) -> Html {
+    drawing.0.under.iter().cloned().map(render_keyed).collect()
 }
 
 /// Renders the legend and, if the diagram scrolls, the buttons that jump to either end. `scale` is an SVG transform.
@@ -218,7 +234,7 @@ fn render_footer(
     html! {
         <div class="sq-foot">
             <svg aria-hidden="true"><g transform={scale}>{ render_memoised(sequence.draw_legend()) }</g></svg>
-            if !sequence.wraps() {
+            if viewport.scrolls() {
                 { jump_button(hands, words::SCROLL_TO_START, Icon::SkipToFirst, viewport.is_at_start(), false) }
                 { jump_button(hands, words::SCROLL_TO_NOW, Icon::SkipToLast, viewport.follows_playhead(), true) }
             }
@@ -231,16 +247,21 @@ fn render_footer(
 fn use_painting_and_scrolling(hands: &SequenceHandlers) {
     let viewport = Rc::clone(&hands.viewport);
     let hands = hands.clone();
-    use_effect_with((), move |()| {
+    // The elements exist only once there is a layout, which a figure waits for.
+    let has_layout = hands.viewport.borrow().sequence().is_some();
+    use_effect_with(has_layout, move |_| {
         let (host, scroller) = (hands.host(), hands.viewport.borrow().scroller.cast::<Element>());
         let painting = hands.clone();
         let painter = host
             .on_paint(Rc::new(move |_: &Session| painting.update_viewport(SequenceViewport::needs_layout)));
+        let (viewport, svg) = (Rc::clone(&hands.viewport), hands.viewport.borrow().svg.cast::<Element>());
+        let growth = svg
+            .and_then(|svg| SizeObserver::new(&svg, move || viewport.borrow_mut().apply_scroll_position()));
         let on_wheel =
             move |event: Event| event.dyn_ref().into_iter().for_each(|event| hands.on_wheel(event));
         let wheel = scroller.map(|scroller| NonPassiveListener::new(&scroller, "wheel", on_wheel));
         move || {
-            drop((painter, wheel));
+            drop((painter, growth, wheel));
             host.shared_state::<SelectedRoundVoters>().0.take();
             host.refresh();
         }
@@ -251,11 +272,13 @@ fn use_painting_and_scrolling(hands: &SequenceHandlers) {
 /// Shares the votes of the selected round and the diagram's preferred height with the other panels.
 #[hook]
 fn use_shared_layout(host: &Host, viewport: &SequenceViewport) {
-    let (votes, wanted) = (viewport.selected_round_voters(), viewport.initial_height_px);
+    let (votes, wanted) = (viewport.selected_round_voters(), viewport.preferred_height.1);
     let host = host.clone();
     use_effect_with((votes, wanted), move |_| {
         host.shared_state::<SelectedRoundVoters>().0.set(votes);
-        host.shared_state::<SequenceViewHeight>().0.set(wanted);
+        if wanted > 0 {
+            host.shared_state::<SequenceViewHeight>().0.set(wanted);
+        }
         host.refresh();
     });
 }

@@ -20,7 +20,7 @@ mod versions;
 
 pub(super) use arrows::MessageArrow;
 pub use mentions::{DiagramMention, find_mentions};
-pub use sequence::{CrashPosition, SequenceDrawing, SequenceFigure};
+pub use sequence::{CrashPosition, FigureSamples, SequenceDrawing, StillSequence};
 
 use super::{Pen, Shape, round};
 use crate::model::late::{FunctionTable, LazyTable};
@@ -176,15 +176,16 @@ pub struct DiagramInput<'a> {
     /// The part of the run that the sequence view shows.
     #[doc(hidden)]
     pub excerpt: SequenceExcerpt<'a>,
-    /// Whether the sequence view may grow as tall as it needs, as it does in a standalone file.
-    pub(super) has_auto_height: bool,
+    /// Whether time runs downwards in the sequence view even if the picture is wide.
+    #[doc(hidden)]
+    pub is_sequence_vertical: bool,
 }
 
 /// The part of a run that a sequence diagram shows.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SequenceExcerpt<'a> {
-    /// The start time, or `None` to start with the message exchange that leads to the displayed time.
+    /// The start time, or `None` to start after the cluster's start-up.
     pub since: Option<Time>,
     /// The comma-separated names of the messages to omit.
     pub hidden_messages: &'a str,
@@ -247,7 +248,7 @@ impl<'a> DiagramInput<'a> {
             step,
             selected: None,
             excerpt: SequenceExcerpt::default(),
-            has_auto_height: false,
+            is_sequence_vertical: false,
         }
     }
 }
@@ -312,8 +313,6 @@ pub struct Drawing {
     pub over: Vec<Shape>,
     /// Sentences that describe the layers for screen readers.
     pub spoken: Vec<String>,
-    /// The drawing's height in pixels, if it was allowed to grow.
-    pub(super) height: Option<f64>,
 }
 
 /// The diagram of a run. It persists between frames, so that nodes and labels keep their positions.
@@ -393,12 +392,6 @@ impl ClusterDiagram {
         self.drawing.things.truncate(self.static_item_count);
         self.drawing.things.extend(messages);
         is_new || have_moved
-    }
-
-    /// Shows the drawing of a [`SequenceFigure`]. Returns whether it differs from the one before.
-    #[doc(hidden)]
-    pub fn show_drawing(&mut self, drawing: Drawing) -> bool {
-        self.replace_drawing(ScenePositions::default(), drawing)
     }
 
     /// Replaces the drawing and discards all state from the previous one. Returns whether the drawing changed.

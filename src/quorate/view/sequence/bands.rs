@@ -157,11 +157,12 @@ impl SequenceBuilder<'_> {
         let hue = self.hues.request_hue(node, epoch);
         if is_notable && !self.is_folded(place) {
             let step = self.find_or_push_step(lane, place);
-            self.append_note(
-                step,
-                self.formatter.names.apply(word.name.get(self.formatter.lang)),
-                SequenceColour::Hue(hue),
-            );
+            let (role, own) =
+                (self.formatter.names.apply(word.name.get(self.formatter.lang)), &self.diagram.steps[step]);
+            // The name of the role alone reads as an event only at the end of the round that wins it.
+            let is_sudden = leads && (own.incoming_arrows.is_empty() || own.note.is_some());
+            let text = if is_sudden { said!(self.formatter.lang, "becomes {role}", role) } else { role };
+            self.append_note(step, text, SequenceColour::Hue(hue));
         }
         let is_leading = self
             .diagram

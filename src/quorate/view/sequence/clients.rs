@@ -2,13 +2,21 @@
 
 use super::steps::SequenceBuilder;
 use super::{ArrowStyle, SequenceArrow, SequenceColour, StepOrdering};
-use crate::model::{NodeSet, Outcome, RequestId, said};
+use crate::check::guarantees::Staleness;
+use crate::model::{NodeSet, Op, Outcome, RequestId, said};
 use crate::rounds::VoterResponse;
-use crate::sim::{Record, RecordDetail, RecordFilter, RecordKind};
-use crate::verdict::is_violating_reply;
+use crate::sim::{Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
+use crate::verdict::{RunSummary, is_violating_reply};
 
 /// The maximum number of records to search for a request's arrival.
 const ARRIVAL_SEARCH_RECORDS_MAX: usize = 20_000;
+
+/// Returns the writes of a finished run that were acknowledged and then lost.
+pub(crate) fn lost_writes(run: &dyn SimulatedRun) -> Vec<RequestId> {
+    let summary = (run.computed() >= run.end()).then(|| RunSummary::of(run));
+    let lost = summary.iter().flat_map(|summary| &summary.requests).filter(|request| request.is_lost);
+    lost.map(|request| request.operation.command.request).collect()
+}
 
 impl SequenceBuilder<'_> {
     /// Returns the index of the record at which the request sent in `call` arrives or is lost, or `None` if it is
@@ -54,13 +62,21 @@ impl SequenceBuilder<'_> {
         }
     }
 
-    /// The event in which a repeated request arrives or is lost, if the node neither sends nor decides anything for it.
+    /// The event in which a repeated request arrives or is lost, if the node does not answer, send or decide
+    /// anything for it.
     pub(super) fn ineffective_retry_event(&self, call: &Record, arrival: usize) -> Option<u32> {
-        let is_retry = matches!(call.detail(), RecordDetail::Call { attempt: 2.., .. });
+        let RecordDetail::Call { attempt: 2.., command } = call.detail() else { return None };
+        let history = self.formatter.run.history();
+        let returned = history
+            .operation_index(command.request)
+            .and_then(|index| history.operations()[index as usize].returned);
+        let is_answered = returned.is_some_and(|(at, _, outcome)| {
+            outcome != Outcome::Unknown && at - call.at() < self.idle_threshold
+        });
         let (event, own) = (self.trace.event_of(arrival), self.trace.records()[arrival].kind);
         let has_effect = |record: &Record| !matches!(record.kind, RecordKind::Because | RecordKind::Unheard);
         let is_fruitless = own != RecordKind::Call && !self.trace.event(event).iter().any(has_effect);
-        (is_retry && is_fruitless && !self.scope.shows_every_event).then_some(event)
+        (!is_answered && is_fruitless && !self.scope.shows_every_event).then_some(event)
     }
 
     pub(super) fn on_request_arrival(&mut self, place: usize, call: usize) {
@@ -126,17 +142,20 @@ impl SequenceBuilder<'_> {
         if let RecordDetail::Call { command, attempt } = detail {
             let Some(client) = self.lanes.client_lane(command.request.client) else { return };
             let step = self.push_step(client, place, StepOrdering::Global);
-            let text = if attempt > 1 {
-                said!(self.formatter.lang, "retry")
-            } else {
-                self.formatter.request_label(command.op)
+            let previous =
+                self.request_arrows.keys().next_back().map(|call| self.trace.records()[*call].detail());
+            let mut request = self.formatter.request_label(command.op);
+            if matches!(command.op, Op::Pair { .. }) {
+                request = said!(self.formatter.lang, "transaction: {request}", request);
+            }
+            let text = match previous {
+                Some(RecordDetail::Call { command: last, .. }) if attempt > 1 && last == command => {
+                    said!(self.formatter.lang, "retry")
+                }
+                _ if attempt > 1 => said!(self.formatter.lang, "retry: {request}", request),
+                _ => request,
             };
-            let is_known = self.pending_requests.iter().any(|(known, _)| *known == command.request);
-            self.append_note(
-                step,
-                if is_known { text } else { self.formatter.request_label(command.op) },
-                SequenceColour::Hue(0),
-            );
+            self.append_note(step, text, SequenceColour::Hue(0));
             self.add_pending_request(command.request);
             let arrow = self.add_client_arrow(step, lane);
             self.request_arrows.insert(place, arrow);
@@ -171,14 +190,24 @@ impl SequenceBuilder<'_> {
         let (run, lang) = (self.formatter.run, self.formatter.lang);
         let waited = self.pending_requests.iter().position(|(known, _)| *known == request);
         let mut repliers = waited.map(|place| self.pending_requests.remove(place).1).unwrap_or_default();
-        let operation = run
-            .history()
-            .operation_index(request)
-            .and_then(|place| run.history().operations().get(place as usize));
+        let (index, operations) = (run.history().operation_index(request), run.history().operations());
+        let operation = index.and_then(|index| operations.get(index as usize));
+        let stale_reads = || {
+            let reads = Staleness::of(operations, run.computed()).into_iter();
+            reads.filter(|read| read.versions > 0).map(|read| read.read).collect()
+        };
+        let is_stale = outcome.found().is_some()
+            && index.is_some_and(|index| self.stale_reads.get_or_init(stale_reads).contains(&index));
+        let is_lost = outcome.is_yes() && self.scope.lost_writes.contains(&request);
         let is_wrong = operation
             .is_some_and(|own| run.violations().iter().any(|violation| is_violating_reply(own, violation)));
-        let colour = if outcome.is_yes() && !is_wrong { SequenceColour::Good } else { SequenceColour::Bad };
-        let text = if outcome == Outcome::Done {
+        let is_failure = is_wrong || is_stale || is_lost;
+        let colour = if outcome.is_yes() && !is_failure { SequenceColour::Good } else { SequenceColour::Bad };
+        let text = if is_lost {
+            said!(lang, "ok (later lost)")
+        } else if is_stale {
+            said!(lang, "got {value} (stale)", value = self.formatter.reply_label(outcome))
+        } else if outcome == Outcome::Done {
             said!(lang, "ok")
         } else if outcome == Outcome::Unknown {
             said!(lang, "outcome unknown")
@@ -207,6 +236,7 @@ impl SequenceBuilder<'_> {
             if repliers.is_empty() { StepOrdering::Global } else { StepOrdering::WithinLane },
         );
         self.append_note(step, text, colour);
+        self.diagram.steps[step].is_failure = is_failure;
         for from in repliers {
             let arrow = self.add_client_arrow(from, client);
             self.connect_arrow(arrow, step);

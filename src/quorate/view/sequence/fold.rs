@@ -1,16 +1,20 @@
-//! Collapses (folds) rounds that repeat what the diagram has already shown since the last fault or successful request.
+//! Collapses (folds) rounds that repeat what the diagram has already shown since the last fault or successful request,
+//! and the parts that an outline cuts.
 
 use super::SequenceScope;
 use super::selection::MessageSelection;
 use super::window::event_start;
-use crate::model::{Lang, NoticeLevel, said};
-use crate::rounds::{MessageRole, RoundResult, Rounds};
+use crate::model::{ArgKind, Lang, NoticeLevel, said};
+use crate::rounds::{MessageRole, RoundMessage, RoundResult, Rounds};
 use crate::sim::{RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 use std::ops::Range;
 
 /// The minimum number of repeated voting rounds that the sequence diagram collapses into one line. For messages
 /// outside rounds, the minimum is twice as high.
 const FOLDED_ROUNDS_MIN: usize = 3;
+
+/// Rounds that exchange numbers repeat each other once these differ by less than this many thousandths.
+const NUMBER_RESOLUTION: u32 = 50;
 
 /// A collapsed range of the trace and the text that replaces it.
 pub(super) struct FoldedRange {
@@ -21,7 +25,7 @@ pub(super) struct FoldedRange {
 /// The key by which diagram items are compared to detect repetitions.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum RepetitionKey {
-    /// A voting round, identified by its request type, its result, its vote count (0 if it was won) and the bit set
+    /// A voting round, identified by its request type, its result, its vote count (0 if it was won) or the number that it sends, and the bit set
     /// of its requesters (0 unless it was won).
     Round(Option<u8>, Option<RoundResult>, u32, u128),
     /// A message outside any round: its code, its sender, and whether it is lost.
@@ -51,6 +55,16 @@ pub(super) fn fold_repetitions(
         }
     }
     folds.extend(collapse_middle_repetitions(run, &items[first..], lang));
+    for cut in &scope.outline.cuts {
+        let is_cut =
+            |message: &&RoundMessage| cut.contains(&message.send_record) && message.from != message.to;
+        let [from, to] = [cut.start, cut.end].map(|record| run.trace().records()[record].at());
+        let of_clients = run.trace().select(cut.clone(), &[RecordKind::Call, RecordKind::Return], &[]).len();
+        let (messages, ms) =
+            (all.messages.iter().filter(is_cut).count() + of_clients, (to - from).as_ms().round());
+        let text = said!(lang, "{messages} messages in {ms} ms are omitted", messages, ms);
+        folds.push(FoldedRange { records: cut.clone(), text });
+    }
     let is_folded = |record: usize| folds.iter().any(|fold| fold.records.contains(&record));
     for (round, is_drawn) in all.rounds.iter().zip(&mut selection.is_round_drawn) {
         *is_drawn &= !is_folded(round.start_record);
@@ -76,7 +90,14 @@ fn repetition_keys(
         let result = tally.map(|tally| tally.result);
         let (votes, requesters) = match result {
             Some(RoundResult::Won) => (0, if round.is_all_to_all() { 0 } else { round.requesters.bits() }),
-            Some(_) | None => (tally.map_or(0, |tally| tally.count.votes), 0),
+            Some(_) => (tally.map_or(0, |tally| tally.count.votes), 0),
+            None => {
+                let number = round.request.and_then(|request| {
+                    let args = spec.messages.get(usize::from(request.code))?.args.iter().zip(request.args);
+                    args.into_iter().find(|((_, kind), _)| *kind == ArgKind::Milli)
+                });
+                (number.map_or(0, |(_, number)| number / NUMBER_RESOLUTION), 0)
+            }
         };
         items.push((round.start_record, RepetitionKey::Round(code, result, votes, requesters)));
         events.push(trace.event_of(round.start_record));
@@ -122,6 +143,8 @@ fn repetition_keys(
             .filter(|record| records.contains(record))
             .map(|record| (record, RepetitionKey::Reset)),
     );
+    items.retain(|(record, _)| !scope.outline.cuts.iter().any(|cut| cut.contains(record)));
+    items.extend(scope.outline.cuts.iter().map(|cut| (cut.start, RepetitionKey::Reset)));
     items.sort_by_cached_key(|(record, _)| *record as u64);
     items
 }

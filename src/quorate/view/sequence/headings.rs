@@ -64,7 +64,9 @@ impl SequenceBuilder<'_> {
         if self.diagram.steps[step].heading.is_some() || self.diagram.steps[step].label.is_some() {
             step = self.push_step(lane, place, StepOrdering::WithinLane);
         }
-        let (hue, tally) = (self.round_hue(round, node), round.tally());
+        // The inquiries of a blocked node are grey, because a colour would suggest progress.
+        let hue = if self.diagram.steps[step].is_failure { 0 } else { self.round_hue(round, node) };
+        let tally = round.tally();
         let has_replies = round.kind.is_some_and(|kind| !kind.granting_replies.is_empty())
             || round
                 .messages
@@ -76,7 +78,7 @@ impl SequenceBuilder<'_> {
         self.diagram.steps[step].heading = Some(self.diagram.headings.len());
         self.diagram.headings.push(RoundHeading {
             start_record: round.start_record,
-            summary: self.texts.tally_summary(round),
+            summary: self.texts.heading_summary(round),
             accessible_text,
             title,
             tally: tally.map(heading_tally),
@@ -86,6 +88,7 @@ impl SequenceBuilder<'_> {
             lane_range: (lane, lane),
             is_on_far_side: self.lanes.all[lane].is_on_far_side,
             has_replies,
+            is_all_to_all: round.has_broadcast_votes(),
         });
         let own = &mut self.diagram.steps[step];
         own.note
@@ -121,7 +124,7 @@ impl SequenceBuilder<'_> {
 fn heading_tally(tally: &Tally) -> HeadingTally {
     let count = &tally.count;
     let weight = |node| count.weight_of(node);
-    let voters = count.voters.and(count.granted_by).iter().chain(count.voters.minus(count.granted_by).iter());
+    let voters = count.granted_by.iter().chain(count.voters.minus(count.granted_by).iter());
     let mut voter_weights: Vec<u32> = voters.map(weight).collect();
     // The requester may report votes that cannot be attributed to individual voters.
     if voter_weights.iter().sum::<u32>() != count.total {
@@ -137,22 +140,6 @@ fn heading_tally(tally: &Tally) -> HeadingTally {
 }
 
 impl Diagram {
-    /// Adds the requester's name to the titles of nearby rounds that would otherwise be identical.
-    pub(super) fn disambiguate_titles(&mut self, colon: &str) {
-        let lane = |heading: &RoundHeading| self.steps[heading.step_range.0].lane;
-        let is_rival = |(place, own): (usize, &RoundHeading)| {
-            let mut near = self.headings[place.saturating_sub(4)..].iter().take(9);
-            own.tally.is_some()
-                && near
-                    .any(|other| other.title == own.title && lane(other) != lane(own) && other.hue != own.hue)
-        };
-        let rivals: Vec<bool> = self.headings.iter().enumerate().map(is_rival).collect();
-        for (heading, _) in self.headings.iter_mut().zip(rivals).filter(|(_, is_rival)| *is_rival) {
-            heading.title =
-                format!("{}{colon}{}", self.lanes[self.steps[heading.step_range.0].lane].name, heading.title);
-        }
-    }
-
     /// If rounds from two requesters overlap, moves the heading of the round in the later lane to the opposite side.
     pub(super) fn choose_heading_sides(&mut self) {
         if self.lanes.iter().any(|lane| lane.is_on_far_side) {

@@ -2,7 +2,7 @@
 
 use super::selection::MessageSelection;
 use super::{SequenceLane, SequenceScope};
-use crate::model::picture::NodeShape;
+use crate::model::picture::{Layout, NodeShape};
 use crate::model::{ClientId, Fingerprint, NodeId, NodeSet, said};
 use crate::rounds::{MessageRole, RoundResult, Rounds};
 use crate::sim::{RecordFilter, RecordKind};
@@ -123,6 +123,11 @@ impl LaneAssignment {
     }
 }
 
+/// Whether the clients of a protocol's servers are nodes, as those of a lock service are.
+pub(crate) fn has_client_nodes(layout: &Layout) -> bool {
+    layout.groups.iter().any(|group| group.body == NodeShape::Client)
+}
+
 /// The nodes that the protocol's layout sets apart as proposers, or as clients of its servers.
 fn dedicated_requesters(words: &SceneFormatter) -> NodeSet {
     let voters = words.run.rule().voters();
@@ -140,7 +145,7 @@ fn update_digest(digest: &mut u64, word: u64) {
 }
 
 /// Divides nodes into at most `room` lanes. Requesters get their own lanes, and other nodes share a lane if they
-/// respond in the same way.
+/// have the same faults and receive the same requests.
 fn merge_similar_nodes(
     words: &SceneFormatter,
     all: &Rounds,
@@ -166,19 +171,12 @@ fn merge_similar_nodes(
         }
     }
     for round in drawn().filter(|round| round.requester().is_none_or(|requester| own.contains(requester))) {
-        let (mut lost, mut refused) = (NodeSet::EMPTY, NodeSet::EMPTY);
-        for message in round.messages.iter().map(|message| &all.messages[*message]) {
-            if message.role == MessageRole::Request && message.loss_reason(trace).is_some() {
-                lost.insert(message.to);
-            } else if message.role == MessageRole::Refusal {
-                refused.insert(message.from);
-            }
-        }
-        for node in lost.or(refused).iter() {
-            update_digest(
-                &mut history[node.index()],
-                2 * round.start_record as u64 + u64::from(lost.contains(node)),
-            );
+        // Refusals do not split a lane, because a few happen in most rounds and the lanes would keep changing.
+        let requests = round.messages.iter().map(|message| &all.messages[*message]);
+        let lost = requests
+            .filter(|message| message.role == MessageRole::Request && message.loss_reason(trace).is_some());
+        for node in lost.map(|message| message.to).collect::<NodeSet>().iter() {
+            update_digest(&mut history[node.index()], round.start_record as u64);
         }
     }
     let mut groups: Vec<(u64, NodeSet)> = Vec::new();

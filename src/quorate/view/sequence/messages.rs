@@ -7,6 +7,7 @@ use super::{
 use crate::model::rounds::RequiredReplies;
 use crate::model::{CompactSort, MessageTone, NodeId, NodeSet, said};
 use crate::rounds::{MessageRole, Round, RoundMessage, RoundResult, VoterResponse, acknowledges};
+use crate::sim::RecordKind;
 use crate::view::message_hue;
 use std::collections::BTreeMap;
 
@@ -21,6 +22,13 @@ impl<'a> SequenceBuilder<'a> {
     /// Whether a message is a vote that every node sends to every other.
     fn is_broadcast_vote(&self, message: &RoundMessage) -> bool {
         self.message_round(message).is_some_and(Round::has_broadcast_votes)
+    }
+
+    /// Whether a vote without a tally makes its receiver send something.
+    fn is_answered_at_once(&self, vote: &RoundMessage) -> bool {
+        let arrival = vote.end_record.map_or(&[][..], |end| self.trace.event(self.trace.event_of(end)));
+        self.message_round(vote).is_some_and(|round| round.tallies.is_empty())
+            && arrival.iter().any(|record| record.sends().is_some())
     }
 
     fn is_negative_vote(&self, message: &RoundMessage) -> bool {
@@ -121,11 +129,16 @@ impl<'a> SequenceBuilder<'a> {
         }
         let event = self.trace.event_of(place);
         if is_first_vote {
-            let note = ColouredText { text: String::new(), colour };
+            let text = self.diagram.steps[step].note.take().map(|note| note.text).unwrap_or_default();
+            let note = ColouredText { text, colour };
             self.diagram.steps[step].own_vote = Some(LaneMark { kind: MarkKind::CountedVote, note, event });
-        } else if let Some(text) = round
-            .filter(|_| self.is_broadcast_vote(&message))
-            .and_then(|round| self.texts.vote_label(round, &message))
+        } else if let Some(round) = round.filter(|_| self.is_broadcast_vote(&message))
+            // Without a tally, the sender's note says what it sends. On its lane, it keeps the senders side by side.
+            && let Some(text) = self.texts.vote_label(round, &message).or_else(|| {
+                let own = &mut self.diagram.steps[step];
+                let is_restart = matches!(self.trace.records()[own.record].kind, RecordKind::Boot | RecordKind::Resume);
+ own.note.take_if(|_| round.tallies.is_empty() && own.own_vote.is_none() && !is_restart).map(|note| note.text)
+            })
         {
             self.diagram.steps[step].own_vote.get_or_insert(LaneMark {
                 kind: MarkKind::OtherResponse,
@@ -136,14 +149,16 @@ impl<'a> SequenceBuilder<'a> {
         let is_tallied = round.is_some_and(|round| round.tally().is_some());
         let style = match message.role {
             _ if message.loss_reason(self.trace).is_some() => ArrowStyle::Faint,
-            MessageRole::Refusal => ArrowStyle::Refusal,
+            MessageRole::Refusal if round.is_some() => ArrowStyle::Refusal,
             MessageRole::Request if !self.is_broadcast_vote(&message) => ArrowStyle::Request,
             MessageRole::Grant | MessageRole::Request
                 if is_tallied && !message.is_counted && message.end_record.is_some() =>
             {
                 ArrowStyle::Faint
             }
-            MessageRole::Grant | MessageRole::Request | MessageRole::Copy => ArrowStyle::Reply,
+            MessageRole::Grant | MessageRole::Refusal | MessageRole::Request | MessageRole::Copy => {
+                ArrowStyle::Reply
+            }
         };
         let heading = message.round.and_then(|round| self.heading_index_by_round[round]);
         self.diagram.steps[step].has_outgoing_arrow = true;
@@ -200,7 +215,10 @@ impl<'a> SequenceBuilder<'a> {
                 shares,
                 self.merged_receivers[id],
             )
-        } else if self.is_broadcast_vote(&message) && !self.scope.shows_every_event {
+        } else if self.is_broadcast_vote(&message)
+            && !self.scope.shows_every_event
+            && !self.is_answered_at_once(&message)
+        {
             // All votes that contribute to a node's result end at one mark, so that a phase takes only one column.
             let tally = self
                 .message_round(&message)
@@ -281,7 +299,7 @@ impl<'a> SequenceBuilder<'a> {
     fn response_mark(&self, id: usize) -> Option<LaneMark> {
         let (request, run) = (&self.rounds.messages[id], self.formatter.run);
         let (round, event) = (self.message_round(request), self.trace.event_of(request.end_record?));
-        let has_note = self.texts.has_note(event);
+        let has_note = super::words::has_note(run, event);
         let reply =
             self.selection.replies[id].map(|reply| &self.rounds.messages[reply]).filter(|_| round.is_some());
         let is_declared = round
@@ -293,10 +311,15 @@ impl<'a> SequenceBuilder<'a> {
                 let label = || self.texts.message_label(reply).trim_end_matches(" ✗").to_owned();
                 (MarkKind::Refusal, if has_note { String::new() } else { label() })
             }
+            // Nobody counts the replies to asynchronous replication.
+            Some((reply, round)) if is_declared && round.tallies.is_empty() && round.log_index.is_some() => (
+                MarkKind::OtherResponse,
+                if has_note { String::new() } else { self.texts.ack_label(round, reply) },
+            ),
             Some((reply, round)) if is_declared => {
                 let kind = if reply.is_counted { MarkKind::CountedVote } else { MarkKind::UncountedVote };
                 let is_partial = !reply.is_counted && !acknowledges(reply, round, run);
-                (kind, if is_partial { self.texts.partial_ack_label(round, reply) } else { String::new() })
+                (kind, if is_partial { self.texts.ack_label(round, reply) } else { String::new() })
             }
             Some((reply, _)) => (
                 MarkKind::OtherResponse,
@@ -312,7 +335,8 @@ impl<'a> SequenceBuilder<'a> {
                     .unwrap_or_default(),
             ),
         };
-        let colour = if kind == MarkKind::Refusal {
+        let is_outdated = reply.zip(round).is_some_and(|(reply, round)| self.texts.is_outdated(round, reply));
+        let colour = if kind == MarkKind::Refusal || is_outdated {
             SequenceColour::Bad
         } else {
             SequenceColour::Hue(self.arrow_hue(request))

@@ -14,13 +14,13 @@
 //! | headings and their colours | `headings` |
 //! | texts; the contents of menus | `words`; `details` |
 //! | logical clocks and causes | `clocks` |
-//! | the times in a figure; the part that it shows | `times`; `excerpts`, `outline` |
+//! | the times in a still diagram; the main events of a long one | `times`; `outline` |
 
 mod bands;
 mod clients;
 mod clocks;
 mod details;
-pub(crate) mod excerpts;
+
 mod fold;
 mod headings;
 mod lanes;
@@ -32,12 +32,15 @@ mod times;
 pub(crate) mod window;
 mod words;
 
+pub(crate) use clients::lost_writes;
 pub use details::{MessageDetails, describe_event_rules};
+pub(crate) use lanes::has_client_nodes;
 pub(crate) use outline::Outline;
+pub(crate) use selection::split_names;
 pub use selection::unknown_message_error;
 pub(crate) use words::SequenceFormatter;
 
-use crate::model::{NodeSet, Time};
+use crate::model::{NodeSet, RequestId, Text, Time};
 use crate::rounds::{RoundResult, Rounds};
 use crate::sim::Trace;
 use std::ops::Range;
@@ -59,8 +62,10 @@ pub(crate) struct SequenceScope<'a> {
     pub shows_every_event: bool,
     /// Whether to omit requests that were resent only because the reply was slow.
     pub omits_resent_requests: bool,
-    /// The key events to keep if the diagram is condensed, or `None` for a full diagram.
-    pub outline: Option<&'a Outline>,
+    /// What is left out of a long diagram.
+    pub outline: &'a Outline,
+    /// The writes that were acknowledged and later lost.
+    pub lost_writes: &'a [RequestId],
     /// The story author's notes and their positions.
     pub notes: Vec<(NoteAnchor, String)>,
 }
@@ -89,6 +94,10 @@ impl NoteAnchor {
 /// A story author's note in a sequence diagram.
 #[derive(Debug)]
 pub(crate) struct StoryNote {
+    pub text: String,
+    /// The time at which the note's message is sent, or the note's own time.
+    pub time: Time,
+    /// The text, wrapped to the width of the note's box.
     pub lines: Vec<String>,
     /// The index of the divider step that reserves space for the note.
     pub divider_step: usize,
@@ -105,11 +114,8 @@ pub(crate) struct Diagram {
     pub headings: Vec<RoundHeading>,
     pub bands: Vec<NodeStateBand>,
     pub notes: Vec<StoryNote>,
-    /// Whether the diagram omits retried requests that had no effect.
-    pub omits_retries: bool,
-    /// Whether the diagram is a [brief](Outline::is_brief) summary of the key events, with flatter arrows and no
-    /// idle-time markers.
-    pub is_brief: bool,
+    /// The names of the kinds of message that occur in the diagram's range, but are not drawn.
+    pub omissions: Vec<Text>,
 }
 
 /// The lane of a client, a node, or several nodes that respond in the same way.
@@ -134,10 +140,8 @@ pub(crate) struct SequenceStep {
     pub event: u32,
     pub at: Time,
     pub order: StepOrdering,
-    /// Whether all earlier exchanges have finished, so that a new exchange can begin here.
-    pub is_quiescent: bool,
-    /// Whether the node is blocked at this step, waiting for an outcome that it does not know.
-    pub is_blocked: bool,
+    /// Whether the node is blocked at this step, or the client gets a reply that is stale, wrong or later undone.
+    pub is_failure: bool,
     /// The indices in the diagram's `arrows` of the messages that end at this step.
     pub incoming_arrows: Vec<usize>,
     /// Whether an arrow begins here.
@@ -274,6 +278,8 @@ pub(crate) struct RoundHeading {
     pub is_on_far_side: bool,
     /// Whether the round's requests get replies, which take a second hop.
     pub has_replies: bool,
+    /// Whether every node sends its vote to every other.
+    pub is_all_to_all: bool,
     /// A full description of the round for screen readers.
     pub accessible_text: String,
 }
@@ -311,9 +317,11 @@ impl SequenceStep {
         self.note.is_some() || !self.clock.is_empty()
     }
 
-    /// Returns whether the diagram can wrap to a new row at this step without splitting an exchange of messages.
-    pub(crate) fn can_start_row(&self) -> bool {
-        self.heading.is_some() || self.order == StepOrdering::Global
+    /// Returns whether an exchange of messages begins here, because of a client or a timer.
+    pub(crate) fn begins_exchange(&self) -> bool {
+        self.order == StepOrdering::Global
+            && self.incoming_arrows.is_empty()
+            && (self.has_outgoing_arrow || self.heading.is_some())
     }
 }
 
@@ -325,15 +333,5 @@ impl Diagram {
         scope: &SequenceScope,
     ) -> Self {
         steps::SequenceBuilder::new(words, rounds, scope).build()
-    }
-
-    /// Returns the step at which the diagram's final exchange of messages begins.
-    pub(crate) fn last_exchange_start(&self) -> usize {
-        let last_round =
-            self.headings.iter().rev().find(|heading| heading.tally.is_some()).or(self.headings.last());
-        let last = last_round
-            .map(|heading| heading.step_range.0)
-            .or(self.arrows.last().map(|arrow| arrow.from_step));
-        self.steps[..last.map_or(0, |last| last + 1)].iter().rposition(|step| step.is_quiescent).unwrap_or(0)
     }
 }

@@ -1,124 +1,219 @@
-//! Selects the main events of a run for a figure, if they are too far apart to fit in one [excerpt](super::excerpts).
+//! Selects the main events of a still diagram that would otherwise be long.
 
-use super::steps::IN_DOUBT_RULE_NAME;
 use super::window::event_start;
-use super::{Diagram, NoteAnchor, SequenceStep};
-use crate::model::NodeId;
-use crate::rounds::{MessageRole, RoundMessage, Rounds};
-use crate::sim::{RecordFilter, RecordKind, SimulatedRun};
+use super::words::has_note;
+use super::{Diagram, Divider, MarkKind, NoteAnchor, SequenceColour, SequenceStep, has_client_nodes};
+use crate::model::Op;
+use crate::rounds::{MessageRole, RoundMessage, RoundResult, Rounds};
+use crate::sim::SimulatedRun;
+use crate::view::scene::wording::SceneFormatter;
 use std::ops::Range;
 
-/// The events that a condensed diagram keeps in addition to faults, roles, violations and the author's notes.
-#[derive(Clone)]
+/// The number of [message hops](Diagram::hops) above which a diagram shows only its main events, and the number
+/// at which it stops adding optional ones.
+const HOPS_MAX: usize = 24;
+const OUTLINE_HOPS: usize = 12;
+/// A shorter part is drawn, because the line that replaces it would save no room.
+const CUT_HOPS_MIN: usize = 3;
+
+/// What a long diagram leaves out. Faults, violations and the author's notes always stay.
+#[derive(Default, PartialEq)]
 pub(crate) struct Outline {
-    pub records: Range<usize>,
-    /// The trace record index up to which the diagram shows everything. From there on, it shows only the key events.
-    pub first_condensed_record: usize,
-    /// The send records of the messages to keep after `first_condensed_record`.
-    pub kept_messages: Vec<usize>,
-    pub labelled_events: Vec<u32>,
-    /// Whether to save space by omitting idle-time markers and drawing flatter arrows.
-    pub is_brief: bool,
+    /// The ranges of trace records that are each replaced by one line.
+    pub cuts: Vec<Range<usize>>,
+    /// The send records of the only messages to draw, or `None` to draw all that are outside the cuts.
+    pub kept_messages: Option<Vec<usize>>,
 }
 
 impl Outline {
-    /// Outlines a run up to the point at which nodes block permanently, omitting their unsuccessful inquiries.
-    pub(crate) fn from_blocked_run(run: &dyn SimulatedRun, records: &Range<usize>) -> Option<Self> {
-        let (trace, mut blocked) = (run.trace(), Vec::new());
-        let rule = run.spec().rules.iter().position(|rule| rule.name == IN_DOUBT_RULE_NAME)? as u8;
-        // The trace is read because a diagram may have folded a node's first inquiry.
-        for node in NodeId::all(run.rule().nodes()) {
-            let role = trace.last(
-                0..trace.records().len(),
-                &RecordFilter::of(&[RecordKind::Role]).at(node),
-                &mut |_, _| true,
-            );
-            let since = role.unwrap_or(0).max(records.start).min(records.end);
-            let waits = RecordFilter::of(&[]).and(RecordKind::Because, rule).at(node);
-            blocked.extend(trace.first(since..records.end, &waits, &mut |_, _| true));
-        }
+    /// Outlines `diagram`, which shows all of `records`. `required` lists records that must stay, and the first is
+    /// the diagram's subject. Also returns the range from the first to the last record that stays.
+    pub(crate) fn new(
+        diagram: &Diagram,
+        words: &SceneFormatter,
+        all: &Rounds,
+        records: Range<usize>,
+        required: &[usize],
+        notes: &[NoteAnchor],
+    ) -> (Self, Range<usize>) {
+        let (run, hops) = (words.run, diagram.hops(&records));
+        let contest = (hops > OUTLINE_HOPS && has_client_nodes(words.layout))
+            .then(|| competing_requests(diagram, run, all))
+            .flatten();
+        let Some(mut kept) = contest else {
+            return match hops > HOPS_MAX {
+                true => Self::from_exchanges(diagram, run, records, required),
+                false => (Self::default(), records),
+            };
+        };
+        let is_noted =
+            |own: &&RoundMessage| notes.iter().any(|note| note.send_record == Some(own.send_record));
+        kept.extend(all.messages.iter().filter(is_noted));
+        kept.extend(kept.iter().filter_map(|own| Some(&all.messages[own.request?])).collect::<Vec<_>>());
+        let ends = kept.iter().flat_map(|own| [own.send_record, own.end_record.unwrap_or(own.send_record)]);
+        let ends = ends.chain(notes.iter().map(|note| note.preceding_record(run.trace())));
         let (first, last) =
-            blocked.iter().min().zip(blocked.iter().max()).filter(|_| run.violations().is_empty())?;
-        Some(Self {
-            records: records.start..trace.records_until(trace.event_of(*last)),
-            first_condensed_record: event_start(run, *first),
-            kept_messages: Vec::new(),
-            labelled_events: blocked.iter().map(|record| trace.event_of(*record)).collect(),
-            is_brief: true,
-        })
+            ends.fold((records.end, records.start), |(first, last), end| (first.min(end), last.max(end)));
+        let end = run.trace().records_until(run.trace().event_of(last));
+        let kept_messages = Some(kept.iter().map(|own| own.send_record).collect());
+        (
+            Self { kept_messages, ..Self::default() },
+            event_start(run, first).max(records.start)..end.min(records.end),
+        )
     }
 
-    /// Outlines a conflict between two requests with different epochs (such as lock tokens). It keeps the request
-    /// that `answer` responds to, the last earlier request from a competitor, and the grants of both epochs.
-    pub(crate) fn from_competing_requests(
+    /// Keeps the exchanges of messages that contain a required record or show a failure. While there is room, it adds
+    /// those with a fault or a new leader, and then their neighbours.
+    fn from_exchanges(
         diagram: &Diagram,
         run: &dyn SimulatedRun,
-        all: &Rounds,
-        answer: &SequenceStep,
-    ) -> Option<Self> {
-        let is_drawn = |own: &&RoundMessage| {
-            diagram.arrows.iter().any(|arrow| arrow.send_record == Some(own.send_record))
-        };
-        let drawn = || all.messages.iter().filter(is_drawn);
-        let epoch = |own: &RoundMessage| own.contents.args[0];
-        let last = drawn().find(|own| own.end_record == Some(answer.record))?;
-        let rival = drawn().rfind(|own| {
-            let is_earlier = own.end_record.is_some_and(|end| end < answer.record)
-                && own.loss_reason(run.trace()).is_none();
-            is_earlier && own.to == last.to && own.from != last.from && epoch(own) != epoch(last)
-        })?;
-        let grant = |used: &RoundMessage| {
-            let mut earlier =
-                drawn().filter(|own| own.role == MessageRole::Grant && own.send_record < used.send_record);
-            earlier.find(|own| own.to == used.from && epoch(own) == epoch(used))
-        };
-        let asked = |own: &RoundMessage| {
-            own.request.map_or(own.send_record, |request| all.messages[request].send_record)
-        };
-        let mut kept = vec![grant(last)?, grant(rival)?, rival, last];
-        kept.extend(drawn().find(|own| own.role == MessageRole::Refusal && asked(own) == last.send_record));
-        let (start, end) =
-            (kept.iter().map(|own| asked(own)).min()?, kept.iter().filter_map(|own| own.end_record).max()?);
-        let trace = run.trace();
-        Some(Self {
-            records: event_start(run, start)..trace.records_until(trace.event_of(end)),
-            first_condensed_record: 0,
-            kept_messages: kept.iter().map(|own| own.send_record).collect(),
-            labelled_events: vec![trace.event_of(rival.end_record?), trace.event_of(answer.record)],
-            is_brief: true,
-        })
-    }
-
-    /// Extends the outline to include the time or message that an author's note refers to.
-    pub(crate) fn add_note(&mut self, run: &dyn SimulatedRun, all: &Rounds, note: NoteAnchor) {
-        let record = note.preceding_record(run.trace());
-        // A reply is only drawn if its request is within the records.
-        let request = all
-            .messages
-            .iter()
-            .find(|own| Some(own.send_record) == note.send_record)
-            .and_then(|own| own.request);
-        let first =
-            request.map(|request| all.messages[request].send_record).or(note.send_record).unwrap_or(record);
-        self.records = self.records.start.min(event_start(run, first))..self.records.end.max(record + 1);
-        self.kept_messages.extend(note.send_record);
-    }
-
-    /// Returns a more detailed outline, which adds the request for each reply and the labels at both ends of each
-    /// message.
-    pub(crate) fn detailed(&self, run: &dyn SimulatedRun, all: &Rounds) -> Self {
-        let mut own = Self { is_brief: false, ..self.clone() };
-        for message in all.messages.iter().filter(|message| self.kept_messages.contains(&message.send_record))
-        {
-            own.kept_messages.extend(message.request.map(|request| all.messages[request].send_record));
-            own.labelled_events.extend(
-                message
-                    .end_record
-                    .into_iter()
-                    .chain([message.send_record])
-                    .map(|end| run.trace().event_of(end)),
-            );
+        records: Range<usize>,
+        required: &[usize],
+    ) -> (Self, Range<usize>) {
+        let steps = &diagram.steps;
+        // A round that everyone takes part in, or that is won, is not cut in two unless such rounds never pause.
+        let (mut bounds, mut round_end, mut rounds) = (Vec::new(), 0, 0);
+        for (index, step) in steps.iter().enumerate() {
+            if step.begins_exchange() && (index > round_end || index == 0 || 2 * rounds >= OUTLINE_HOPS) {
+                bounds.push(event_start(run, step.record));
+                rounds = 0;
+            }
+            if let Some(round) = step.heading.map(|own| &diagram.headings[own]) {
+                let is_won = round.tally.as_ref().is_some_and(|tally| tally.result == RoundResult::Won);
+                round_end = round_end.max(if is_won || round.is_all_to_all { round.step_range.1 } else { 0 });
+                rounds += 1;
+            }
         }
-        own
+        bounds.dedup();
+        bounds.splice(..bounds.len().min(1), [records.start]);
+        bounds.push(records.end);
+        let count = bounds.len() - 1;
+        let exchange = |record: usize| bounds[1..count].partition_point(|bound| *bound <= record);
+
+        let first_failures = (0..diagram.lanes.len())
+            .filter_map(|lane| steps.iter().find(|step| step.lane == lane && step.is_failure))
+            .chain(steps.iter().find(|step| step.divider == Some(Divider::Violation)));
+        let notes = diagram.notes.iter().flat_map(|note| {
+            let sender = note.target_arrow.map(|arrow| diagram.arrows[arrow].from_step);
+            [note.divider_step].into_iter().chain(sender).map(|step| &steps[step])
+        });
+        let mut wanted: Vec<usize> = first_failures.chain(notes).map(|step| step.record).collect();
+        wanted.extend(required);
+        // The last write before a wrong reply is the one that the reply should have shown.
+        let wrong = steps.iter().find(|step| step.is_failure && diagram.lanes[step.lane].nodes.is_empty());
+        let write = wrong.and_then(|wrong| {
+            let writes =
+                run.history().operations().iter().filter(|own| matches!(own.command.op, Op::Write { .. }));
+            writes
+                .filter_map(|own| Some([own.called, own.returned?.0]))
+                .rfind(|[_, returned]| *returned <= wrong.at)
+        });
+        wanted.extend(
+            write
+                .into_iter()
+                .flatten()
+                .map(|at| run.trace().after(at) - 1)
+                .filter(|record| records.contains(record)),
+        );
+        let required_count = wanted.len();
+
+        let changes = diagram.bands.iter().flat_map(|band| band.from.into_iter().chain(band.until));
+        let mut changes: Vec<usize> = changes.map(|step| steps[step].record).collect();
+        changes
+            .extend(steps.iter().filter(|step| step.divider == Some(Divider::Fault)).map(|step| step.record));
+        changes.sort_by_cached_key(|record| record.abs_diff(required[0]) as u64);
+        // The next reply to a client shows that the cluster works after a change.
+        let next_reply = |after: usize| steps.iter().find(|step| step.record >= after && step.is_success());
+        let events = [required[0]].into_iter().chain(changes);
+        wanted.extend(
+            events.flat_map(|record| [record].into_iter().chain(next_reply(record).map(|step| step.record))),
+        );
+
+        let mut wanted: Vec<usize> = wanted.into_iter().map(exchange).collect();
+        let neighbours = wanted.iter().flat_map(|own| [(own + 1).min(count - 1), own.saturating_sub(1)]);
+        wanted.extend(neighbours.collect::<Vec<_>>());
+        let (mut is_kept, mut hops) = (vec![false; count], 0);
+        for (rank, own) in wanted.into_iter().enumerate() {
+            if !is_kept[own] && (rank < required_count || hops < OUTLINE_HOPS) {
+                is_kept[own] = true;
+                hops += diagram.hops(&(bounds[own]..bounds[own + 1]));
+            }
+        }
+        let mut kept: Vec<usize> = (0..count).filter(|own| is_kept[*own]).collect();
+        // The fault that precedes everything else explains it.
+        let is_fault = |step: &&SequenceStep| {
+            step.divider == Some(Divider::Fault)
+                || step.mark.as_ref().is_some_and(|mark| matches!(mark.kind, MarkKind::Fault(Some(_))))
+        };
+        let cause = steps.iter().filter(is_fault).rfind(|step| step.record < bounds[kept[0]]);
+        kept.splice(..0, cause.map(|step| exchange(step.record)));
+        let gaps = kept.windows(2).map(|pair| bounds[pair[0] + 1]..bounds[pair[1]]);
+        let cuts = gaps.filter(|gap| diagram.hops(gap) >= CUT_HOPS_MIN).collect();
+        (Self { cuts, ..Self::default() }, bounds[kept[0]]..bounds[kept[kept.len() - 1] + 1])
     }
+}
+
+impl SequenceStep {
+    /// Whether a client gets a successful reply here.
+    fn is_success(&self) -> bool {
+        self.note.as_ref().is_some_and(|note| note.colour == SequenceColour::Good)
+    }
+}
+
+impl Diagram {
+    /// Estimates the length of a part of the diagram. A round takes two hops, and any other message takes one.
+    fn hops(&self, records: &Range<usize>) -> usize {
+        let steps = self.steps.iter().filter(|step| records.contains(&step.record));
+        let is_client =
+            |step: &SequenceStep| step.divider.is_none() && self.lanes[step.lane].nodes.is_empty();
+        steps
+            .map(|step| {
+                2 * usize::from(step.heading.is_some()) + usize::from(step.label.is_some() || is_client(step))
+            })
+            .sum()
+    }
+}
+
+/// Finds the first request that a rule refused, or that broke a property, after a competitor's request with a later epoch, such
+/// as a lock's token. Returns both requests, the grants of both epochs and the refusal.
+fn competing_requests<'a>(
+    diagram: &Diagram,
+    run: &dyn SimulatedRun,
+    all: &'a Rounds,
+) -> Option<Vec<&'a RoundMessage>> {
+    let trace = run.trace();
+    let drawn: Vec<usize> = diagram.arrows.iter().filter_map(|arrow| arrow.send_record).collect();
+    let arrived = all
+        .messages
+        .iter()
+        .filter(|own| own.round.is_none() && own.end_record.is_some() && own.loss_reason(trace).is_none());
+    let loose: Vec<&RoundMessage> =
+        arrived.filter(|own| drawn.binary_search(&own.send_record).is_ok()).collect();
+    let epoch = |own: &RoundMessage| own.contents.args[0];
+    let refusal = |request: &RoundMessage| {
+        let answers = |own: &RoundMessage| {
+            own.request.is_some_and(|asked| all.messages[asked].send_record == request.send_record)
+        };
+        all.messages.iter().find(|own| own.role == MessageRole::Refusal && answers(own))
+    };
+    let contest = |last: &&'a RoundMessage| {
+        let grant = |used: &RoundMessage| {
+            let mut earlier = loose.iter().take_while(|own| own.send_record < used.send_record);
+            earlier.find(|own| {
+                own.role == MessageRole::Grant && own.to == used.from && epoch(own) == epoch(used)
+            })
+        };
+        let rival = loose
+            .iter()
+            .rfind(|own| own.end_record < last.end_record && own.to == last.to && own.from != last.from)?;
+        let kept = [*grant(last)?, grant(rival)?, rival, last];
+        (epoch(rival) > epoch(last)).then(|| kept.into_iter().chain(refusal(last)).collect())
+    };
+    let is_failure = |own: &&&RoundMessage| match run.violations().first() {
+        Some(violation) => own.end_record.is_some_and(|end| trace.records()[end].at() == violation.at),
+        None => {
+            own.end_record.is_some_and(|end| has_note(run, trace.event_of(end))) && refusal(own).is_some()
+        }
+    };
+    loose.iter().filter(is_failure).find_map(contest)
 }

@@ -1,11 +1,19 @@
-//! Chooses the messages that a diagram draws.
+//! Chooses the messages that a diagram draws, and names the kinds that it omits.
 
-use super::SequenceScope;
-use crate::model::{InternedText, Lang, Spec, said};
-use crate::rounds::{MessageRole, RoundMessage, RoundResult, Rounds};
-use crate::sim::{RecordKind, SimulatedRun};
+use super::words::has_note;
+use super::{SequenceScope, has_client_nodes};
+use crate::model::picture::Layout;
+use crate::model::{Fact, InternedText, Lang, MessageTone, Span, Spec, Text, said};
+use crate::rounds::{MessageRole, Round, RoundMessage, RoundResult, Rounds};
+use crate::sim::{Record, RecordFilter, RecordKind, SimulatedRun};
 
-fn split_names(list: &str) -> impl Iterator<Item = &str> {
+pub(super) const RETRIES: Text = text!("some retries");
+const LATE_REPLIES: Text = text!("replies to earlier requests");
+/// A service's log replication is drawn once it has taken this long, because it then explains a missing reply.
+const STALLED_REPLICATION: Span = Span::ms(250);
+
+/// Splits a list of message names at its commas.
+pub(crate) fn split_names(list: &str) -> impl Iterator<Item = &str> {
     list.split(',').map(str::trim).filter(|name| !name.is_empty())
 }
 
@@ -30,10 +38,12 @@ pub(super) struct MessageSelection {
     pub is_message_drawn: Vec<bool>,
     /// The index of the reply to each request. If there are several replies, the counted reply is preferred.
     pub replies: Vec<Option<usize>>,
+    /// The names of the kinds of message that are omitted.
+    pub omissions: Vec<Text>,
 }
 
 impl MessageSelection {
-    pub(super) fn new(run: &dyn SimulatedRun, all: &Rounds, scope: &SequenceScope) -> Self {
+    pub(super) fn new(run: &dyn SimulatedRun, layout: &Layout, all: &Rounds, scope: &SequenceScope) -> Self {
         let (spec, trace, start) = (run.spec(), run.trace(), scope.records.start);
         let hidden: Vec<bool> = spec
             .messages
@@ -59,20 +69,63 @@ impl MessageSelection {
                 replies[request] = Some(place);
             }
         }
-        let is_drawn = |message: &RoundMessage| {
-            let request = message.request.map(|request| &all.messages[request]);
-            scope.records.contains(&message.send_record)
-                && scope.outline.is_none_or(|own| {
-                    message.send_record < own.first_condensed_record
-                        || own.kept_messages.contains(&message.send_record)
-                })
-                && !is_hidden(message)
-                && request.is_none_or(|request| {
-                    !is_hidden(request) && (request.send_record >= start || message.is_counted)
-                })
-                && (message.role != MessageRole::Copy || decides(message))
+        // If the clients are nodes, the diagram is about their messages, and not about how the servers agree.
+        let is_service =
+            has_client_nodes(layout) && scope.hidden_messages.trim().is_empty() && !scope.shows_every_event;
+        let is_internal = |round: &Round| {
+            let length =
+                || trace.records()[all.last_record(round)].at() - trace.records()[round.start_record].at();
+            let is_healthy = |result| {
+                result == RoundResult::Won || result == RoundResult::Open && length() < STALLED_REPLICATION
+            };
+            is_service
+                && round.log_index.is_some()
+                && round.tally().is_none_or(|tally| is_healthy(tally.result))
         };
-        let messages: Vec<bool> = all.messages.iter().map(is_drawn).collect();
+        let has_leader = spec.roles.iter().any(|role| role.is_stable_leader());
+        let routine = if has_leader { text!("routine heartbeats") } else { text!("routine messages") };
+        let is_routine = |message: Fact| {
+            spec.messages.get(usize::from(message.code)).is_some_and(|word| word.tone == MessageTone::Routine)
+        };
+        let is_superseded = superseded_votes(run, all, scope);
+        let omission = |place: usize, message: &RoundMessage| {
+            let sending = trace.event(trace.event_of(message.send_record));
+            let is_noted = scope.notes.iter().any(|(note, _)| note.send_record == Some(message.send_record));
+            let is_late = message.request.is_some_and(|request| all.messages[request].send_record < start);
+            if scope.outline.kept_messages.as_ref().is_some_and(|kept| !kept.contains(&message.send_record)) {
+                Some(text!("all but the main events"))
+            } else if is_noted {
+                None
+            } else if message.round.is_some_and(|round| is_internal(&all.rounds[round])) {
+                Some(text!("the servers’ log replication"))
+            } else if is_late && !message.is_counted {
+                Some(LATE_REPLIES)
+            } else if message.role == MessageRole::Copy && !decides(message) {
+                Some(text!("copies for learners"))
+            } else if !has_leader
+                && message.round.is_none()
+                && is_routine(message.contents)
+                && sending.iter().filter_map(Record::sends).any(|other| !is_routine(other))
+            {
+                // It only repeats to a bystander what the same event announces to the others.
+                Some(routine)
+            } else if sending.iter().any(|own| own.kind == RecordKind::Crash) {
+                Some(text!("connection resets"))
+            } else {
+                is_superseded[place].then_some(text!("votes that change nothing"))
+            }
+        };
+        let (mut messages, mut omissions) = (vec![false; all.messages.len()], Vec::new());
+        for (place, message) in all.messages.iter().enumerate() {
+            let is_hidden =
+                is_hidden(message) || message.request.is_some_and(|own| is_hidden(&all.messages[own]));
+            if scope.records.contains(&message.send_record) && !is_hidden {
+                let omission = omission(place, message);
+                messages[place] = omission.is_none();
+                omissions
+                    .extend(omission.filter(|name| message.from != message.to && !omissions.contains(name)));
+            }
+        }
         let is_round_drawn = all.rounds.iter().map(|round| {
             let mut own = round.messages.iter().map(|message| (messages[*message], &all.messages[*message]));
             let is_asked =
@@ -83,25 +136,42 @@ impl MessageSelection {
                 && !split_names(scope.hidden_messages)
                     .any(|own| name.is_some_and(|name| name.eq_ignore_ascii_case(own)));
             let begins = scope.records.contains(&round.start_record)
-                && scope.outline.is_none_or(|own| round.start_record < own.first_condensed_record);
+                && scope.outline.kept_messages.is_none()
+                && !is_internal(round);
             has_arrow && is_asked || begins && (is_asked || is_unsent)
         });
         let is_round_drawn: Vec<bool> = is_round_drawn.collect();
-        let of_rounds = messages.iter().zip(&all.messages);
-        let messages = of_rounds
-            .map(|(is_drawn, message)| *is_drawn && message.round.is_none_or(|round| is_round_drawn[round]));
-        Self { is_message_drawn: messages.collect(), is_round_drawn, replies }
+        let mut own = Self { is_message_drawn: messages, is_round_drawn, replies, omissions };
+        for (place, message) in all.messages.iter().enumerate() {
+            let round =
+                message.round.filter(|round| !own.is_round_drawn[*round]).map(|round| &all.rounds[round]);
+            if round.is_some()
+                && std::mem::take(&mut own.is_message_drawn[place])
+                && round.is_some_and(|round| round.start_record < start)
+            {
+                own.name_omission(LATE_REPLIES);
+            }
+        }
+        // The rounds contain every message except for the routine ones, such as heartbeats, and their replies.
+        let mut listed =
+            all.messages.iter().filter(|message| scope.records.contains(&message.send_record)).count();
+        let unlisted =
+            trace.first(scope.records.clone(), &RecordFilter::of(&[RecordKind::Send]), &mut |_, _| {
+                listed.checked_sub(1).map(|rest| listed = rest).is_none()
+            });
+        if unlisted.is_some() {
+            own.name_omission(routine);
+        }
+        own
     }
 
-    /// Omits each resent request and its reply if the vote for the original request is already in flight. Returns
-    /// whether anything was omitted.
-    pub(super) fn omit_resent(
-        &mut self,
-        run: &dyn SimulatedRun,
-        all: &Rounds,
-        scope: &SequenceScope,
-    ) -> bool {
-        let (mut votes, mut has_any) = (Vec::<(&RoundMessage, &RoundMessage)>::new(), false);
+    pub(super) fn name_omission(&mut self, name: Text) {
+        self.omissions.extend((!self.omissions.contains(&name)).then_some(name));
+    }
+
+    /// Omits each resent request and its reply if the vote for the original request is already in flight.
+    pub(super) fn omit_resent(&mut self, run: &dyn SimulatedRun, all: &Rounds, scope: &SequenceScope) {
+        let mut votes = Vec::<(&RoundMessage, &RoundMessage)>::new();
         for (place, own) in
             all.messages.iter().enumerate().filter(|(_, own)| own.role == MessageRole::Request)
         {
@@ -116,7 +186,9 @@ impl MessageSelection {
                 .iter()
                 .any(|(first, _)| (first.from, first.to, first.contents) == (own.from, own.to, own.contents));
             if is_resent && !matters(own) && !reply.is_some_and(matters) {
-                has_any |= self.is_message_drawn[place];
+                if self.is_message_drawn[place] {
+                    self.name_omission(RETRIES);
+                }
                 [place]
                     .into_iter()
                     .chain(self.replies[place])
@@ -127,6 +199,38 @@ impl MessageSelection {
                 votes.push((own, vote));
             }
         }
-        has_any
     }
+}
+
+/// Returns a flag for each message, which is set for most votes of an election in which nodes change their votes and
+/// broadcast them again. For each node, the vote that last changed its mind stays, and so does its answer to it.
+fn superseded_votes(run: &dyn SimulatedRun, all: &Rounds, scope: &SequenceScope) -> Vec<bool> {
+    let (trace, mut is_superseded) = (run.trace(), vec![false; all.messages.len()]);
+    let is_election = |round: &&Round| round.has_broadcast_votes() && round.tallies.is_empty();
+    for round in all.rounds.iter().filter(is_election).filter(|_| !scope.shows_every_event) {
+        let votes = || round.messages.iter().map(|place| (*place, &all.messages[*place]));
+        // For each node, the last event in which a vote made it vote again, for a reason that the diagram notes.
+        let mut changes: Vec<(Record, u32)> = Vec::new();
+        for (_, vote) in votes().rev() {
+            let event = trace.event_of(vote.send_record);
+            let cause = trace.event(event)[0];
+            if cause.kind == RecordKind::Arrive
+                && changes.iter().all(|(known, _)| known.node != vote.from)
+                && has_note(run, event)
+            {
+                changes.push((cause, event));
+            }
+        }
+        for (place, vote) in votes().filter(|_| !changes.is_empty()) {
+            let sent_in = trace.event_of(vote.send_record);
+            let decides = changes.iter().any(|(cause, event)| {
+                cause.sent() == Some(vote.send_record) || sent_in == *event && vote.to == cause.peer
+            });
+            // The lost votes of a node that never changes its mind show whom it cannot reach.
+            let is_unheard =
+                vote.loss_reason(trace).is_some() && changes.iter().all(|(cause, _)| cause.node != vote.from);
+            is_superseded[place] = !decides && !is_unheard;
+        }
+    }
+    is_superseded
 }

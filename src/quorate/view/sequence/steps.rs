@@ -3,7 +3,7 @@
 use super::fold::{FoldedRange, fold_repetitions};
 use super::headings::RoundHues;
 use super::lanes::LaneAssignment;
-use super::selection::MessageSelection;
+use super::selection::{MessageSelection, RETRIES};
 use super::words::SequenceFormatter;
 use super::{
     ColouredText, Diagram, Divider, NoteAnchor, SequenceColour, SequenceScope, SequenceStep, StepOrdering,
@@ -14,6 +14,7 @@ use crate::rounds::{MessageRole, RoundResult, Rounds};
 use crate::sim::{FaultSpec, FaultType, LossReason, Record, RecordDetail, RecordFilter, RecordKind, Trace};
 use crate::view::names;
 use crate::view::scene::wording::SceneFormatter;
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 /// The minimum idle time to omit from the diagram, as a duration and as a multiple of the median message delay. The
@@ -21,7 +22,7 @@ use std::collections::BTreeMap;
 const OMITTED_IDLE_TIME_MIN: (Span, u64) = (Span::ms(25), 4);
 /// The name of the protocol rule that fires when a participant in an atomic commit protocol keeps waiting for the
 /// outcome.
-pub(super) const IN_DOUBT_RULE_NAME: &str = "InDoubt";
+const IN_DOUBT_RULE_NAME: &str = "InDoubt";
 
 /// An item to add to the diagram. Items for the same record are drawn in the order of these variants.
 #[derive(Clone, Copy)]
@@ -58,7 +59,7 @@ pub(super) struct SequenceBuilder<'a> {
     /// The last step on each lane.
     pub last_step_by_lane: Vec<Option<usize>>,
     last_step_time: Time,
-    idle_threshold: Span,
+    pub idle_threshold: Span,
     /// For each message in `rounds`, the index of its arrow in the diagram, if it is drawn. `arrival_steps` and
     /// `merged_receivers` are also indexed by message.
     pub arrow_index_by_message: Vec<Option<usize>>,
@@ -76,9 +77,8 @@ pub(super) struct SequenceBuilder<'a> {
     pub request_arrows: BTreeMap<usize, usize>,
     /// The requests that have no reply yet, each with the steps of the nodes that have executed it.
     pub pending_requests: Vec<(RequestId, Vec<usize>)>,
-    /// The number of rounds that are still collecting votes.
-    open_rounds: usize,
-    last_round_failed: bool,
+    /// The indices in the history of the reads that missed an earlier write. They are computed on first use.
+    pub stale_reads: OnceCell<Vec<u32>>,
     /// The nodes that are down or paused.
     pub stopped_nodes: NodeSet,
     pub roles: Vec<Option<(u8, bool)>>,
@@ -94,8 +94,10 @@ impl<'a> SequenceBuilder<'a> {
         scope: &'a SequenceScope<'a>,
     ) -> Self {
         let (run, trace) = (formatter.run, formatter.run.trace());
-        let mut selection = MessageSelection::new(run, rounds, scope);
-        let omits_retries = scope.omits_resent_requests && selection.omit_resent(run, rounds, scope);
+        let mut selection = MessageSelection::new(run, formatter.layout, rounds, scope);
+        if scope.omits_resent_requests {
+            selection.omit_resent(run, rounds, scope);
+        }
         let folds = match scope.shows_every_event {
             true => Vec::new(),
             false => fold_repetitions(run, rounds, scope, &mut selection, formatter.lang),
@@ -113,19 +115,9 @@ impl<'a> SequenceBuilder<'a> {
         let idle_threshold = OMITTED_IDLE_TIME_MIN
             .0
             .max(Span(OMITTED_IDLE_TIME_MIN.1 * delays.get(delays.len() / 2).copied().unwrap_or(0)));
-        let is_brief = scope.outline.is_some_and(|outline| outline.is_brief);
-        let diagram = Diagram { omits_retries, is_brief, ..Diagram::default() };
-        let (
-            last_step_time,
-            deferred_arrows,
-            shared_steps,
-            request_arrows,
-            pending_requests,
-            open_rounds,
-            last_round_failed,
-            stopped_nodes,
-            self_request_event,
-        ) = Default::default();
+        // The gaps that the omitted messages leave between the main events are not worth a line each.
+        let idle_threshold =
+            Span(idle_threshold.0 * if scope.outline.kept_messages.is_some() { 4 } else { 1 });
         Self {
             formatter,
             trace,
@@ -143,16 +135,15 @@ impl<'a> SequenceBuilder<'a> {
             lanes,
             folds,
             idle_threshold,
-            diagram,
-            last_step_time,
-            deferred_arrows,
-            shared_steps,
-            request_arrows,
-            pending_requests,
-            open_rounds,
-            last_round_failed,
-            stopped_nodes,
-            self_request_event,
+            diagram: Diagram::default(),
+            last_step_time: Time(0),
+            deferred_arrows: BTreeMap::new(),
+            shared_steps: BTreeMap::new(),
+            request_arrows: BTreeMap::new(),
+            pending_requests: Vec::new(),
+            stale_reads: OnceCell::new(),
+            stopped_nodes: NodeSet::EMPTY,
+            self_request_event: None,
         }
     }
 
@@ -169,10 +160,7 @@ impl<'a> SequenceBuilder<'a> {
                 SequenceItem::MessageEnd(message) => self.on_arrival_or_loss(place, message),
                 SequenceItem::TallyEnd(round, node) => self.on_tally_end(place, round, node),
                 SequenceItem::OtherRecord => self.on_record(place, record),
-                SequenceItem::RoundStart(round) => {
-                    self.on_round_start(place, round);
-                    self.open_rounds += usize::from(self.rounds.rounds[round].tally().is_some());
-                }
+                SequenceItem::RoundStart(round) => self.on_round_start(place, round),
                 SequenceItem::MessageSent(message) => self.on_sent(place, message),
                 SequenceItem::Note(note) => self.on_note(place, note),
                 SequenceItem::Violation(violation) => {
@@ -181,15 +169,16 @@ impl<'a> SequenceBuilder<'a> {
                     self.push_divider(
                         place,
                         Divider::Violation,
-                        said!(self.formatter.lang, "violated: {property}", property),
+                        said!(self.formatter.lang, "violated: “{property}”", property),
                     );
                 }
             }
         }
         self.diagram.lanes = std::mem::take(&mut self.lanes.all);
+        self.diagram.omissions = self.selection.omissions;
         self.diagram.omit_repeated_reasons();
         self.diagram.choose_heading_sides();
-        self.diagram.disambiguate_titles(self.formatter.lang.marks().colon);
+
         self.diagram
     }
 
@@ -234,14 +223,19 @@ impl<'a> SequenceBuilder<'a> {
             );
         }
         let filter = self.item_record_filter();
+        // Among the main events, only those that send or receive a message have notes.
+        let main_events = self
+            .scope
+            .outline
+            .kept_messages
+            .as_ref()
+            .map(|_| all.iter().map(|(record, ..)| self.trace.event_of(*record)).collect());
         let (mut last_arrivals, mut omitted) = (vec![0; self.roles.len()], Vec::new());
         self.trace.first(records.clone(), &filter, &mut |place, record| {
             let is_of_client = matches!(record.kind, Call | Return | Unheard);
-            let is_minor = self.scope.outline.is_some_and(|own| {
-                place >= own.first_condensed_record
-                    && (is_of_client
-                        || record.kind == RecordKind::Because
-                            && !own.labelled_events.contains(&self.trace.event_of(place)))
+            let is_minor = main_events.as_ref().is_some_and(|events: &Vec<u32>| {
+                is_of_client
+                    || record.kind == RecordKind::Because && !events.contains(&self.trace.event_of(place))
             });
             if !is_minor && (!is_of_client || !self.is_folded(place)) {
                 let arrival = (record.kind == Call)
@@ -276,7 +270,9 @@ impl<'a> SequenceBuilder<'a> {
         }
         // The rounds may have been read beyond the end of the diagram.
         all.retain(|(record, ..)| *record < records.end);
-        self.diagram.omits_retries |= !omitted.is_empty();
+        if !omitted.is_empty() {
+            self.selection.name_omission(RETRIES);
+        }
         all.sort_by_cached_key(|(record, rank, _)| (*record as u64) << 3 | rank);
         all.into_iter().map(|(record, _, item)| (record, item)).collect()
     }
@@ -318,25 +314,14 @@ impl<'a> SequenceBuilder<'a> {
         let is_after_cut =
             self.diagram.steps.last().is_some_and(|last| last.divider == Some(Divider::Omission))
                 || self.diagram.steps.iter().all(|step| step.divider.is_some());
-        let is_quiescent = order == StepOrdering::Global
-            && self.open_rounds == 0
-            && !self.last_round_failed
-            && self.pending_requests.is_empty();
-        if at - self.last_step_time >= self.idle_threshold && !is_after_cut && !self.diagram.is_brief {
+
+        if at - self.last_step_time >= self.idle_threshold && !is_after_cut {
             let text =
                 said!(self.formatter.lang, "+{ms} ms", ms = (at - self.last_step_time).as_ms().round());
             self.push_divider(record, Divider::Omission, text);
         }
         self.last_step_time = at;
-        self.diagram.steps.push(SequenceStep {
-            lane,
-            record,
-            event,
-            at,
-            order,
-            is_quiescent,
-            ..SequenceStep::default()
-        });
+        self.diagram.steps.push(SequenceStep { lane, record, event, at, order, ..SequenceStep::default() });
         if order != StepOrdering::Unconstrained {
             self.last_step_by_lane[lane] = Some(self.diagram.steps.len() - 1);
         }
@@ -355,13 +340,15 @@ impl<'a> SequenceBuilder<'a> {
     }
 
     fn on_note(&mut self, record: usize, note: usize) {
-        let (NoteAnchor { at, send_record }, text) = self.scope.notes[note].clone();
+        let (anchor @ NoteAnchor { at, send_record }, text) = self.scope.notes[note].clone();
         let target_arrow = send_record.and_then(|_| {
             self.diagram.arrows.iter().position(|target_arrow| target_arrow.send_record == send_record)
         });
         let (event, divider) = (self.trace.event_of(record), Some(Divider::Note(self.diagram.notes.len())));
         self.diagram.notes.push(StoryNote {
-            lines: vec![text],
+            text,
+            time: anchor.start_time(self.trace),
+            lines: Vec::new(),
             divider_step: self.diagram.steps.len(),
             target_arrow,
         });
@@ -422,10 +409,7 @@ impl<'a> SequenceBuilder<'a> {
     fn on_tally_end(&mut self, place: usize, round: usize, node: NodeId) {
         let own = &self.rounds.rounds[round];
         let Some(tally) = own.tallies.iter().find(|tally| tally.node == node) else { return };
-        if own.tally().is_some_and(|first| first.node == node) {
-            (self.open_rounds, self.last_round_failed) =
-                (self.open_rounds.saturating_sub(1), tally.result != RoundResult::Won);
-        }
+
         if matches!(tally.result, RoundResult::Won | RoundResult::Refused) {
             self.on_tally_result(place, round, node, tally.result);
         }
@@ -514,7 +498,7 @@ impl<'a> SequenceBuilder<'a> {
         let step = is_own.unwrap_or_else(|| self.find_or_push_step(lane, place));
         let (is_merged, comma) = (self.lanes.has_multiple_nodes(lane), self.formatter.lang.marks().comma);
         let own = &mut self.diagram.steps[step];
-        own.is_blocked |= self.formatter.spec.rules[usize::from(rule.code)].name == IN_DOUBT_RULE_NAME;
+        own.is_failure |= self.formatter.spec.rules[usize::from(rule.code)].name == IN_DOUBT_RULE_NAME;
         let mark = if is_own.is_some() { own.own_vote.as_mut() } else { own.mark.as_mut() };
         match mark.filter(|mark| mark.event == event) {
             Some(mark) if is_merged || mark.note.text == text => {}
@@ -522,7 +506,7 @@ impl<'a> SequenceBuilder<'a> {
             Some(mark) => mark.note.text = format!("{}{comma}{text}", mark.note.text),
             None => {
                 let colour = own.incoming_arrows.last().map(|arrow| self.diagram.arrows[*arrow].colour);
-                let colour = own.is_blocked.then_some(SequenceColour::Bad).or(colour);
+                let colour = own.is_failure.then_some(SequenceColour::Bad).or(colour);
                 self.append_note(step, text, colour.unwrap_or(SequenceColour::Hue(0)));
             }
         }

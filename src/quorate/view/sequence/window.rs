@@ -1,7 +1,7 @@
 //! Splits the trace of a long run into pages for the sequence diagram. Pages are measured in requests, because
 //! replies and heartbeats can far outnumber them.
 
-use crate::model::MessageTone;
+use crate::model::{MessageTone, Time};
 use crate::rounds::Rounds;
 use crate::sim::{RecordFilter, RecordKind, SimulatedRun};
 use std::ops::Range;
@@ -35,6 +35,11 @@ fn requests_per_page(run: &dyn SimulatedRun) -> usize {
     PAGE_REQUESTS_MIN.max(if is_all_to_all { 3 * nodes * nodes } else { 12 * nodes })
 }
 
+/// Returns the index of the first trace record at or after time `at`.
+pub(crate) fn first_record(run: &dyn SimulatedRun, at: Time) -> usize {
+    at.0.checked_sub(1).map_or(0, |before| run.trace().after(Time(before)))
+}
+
 /// The first record of the event that a record belongs to.
 pub(crate) fn event_start(run: &dyn SimulatedRun, record: usize) -> usize {
     run.trace().records_until(run.trace().event_of(record).saturating_sub(1))
@@ -60,9 +65,9 @@ pub(crate) fn page_forward(run: &dyn SimulatedRun, from: usize, pages: f64, end:
     found.map(|record| event_start(run, record)).filter(|record| *record > from)
 }
 
-/// Whether any request comes before a record.
-pub(crate) fn has_earlier_request(run: &dyn SimulatedRun, record: usize) -> bool {
-    run.trace().last(0..record, &request_filter(run), &mut |_, _| true).is_some()
+/// Whether any request is sent in a range of records.
+pub(crate) fn has_request(run: &dyn SimulatedRun, records: Range<usize>) -> bool {
+    run.trace().last(records, &request_filter(run), &mut |_, _| true).is_some()
 }
 
 /// Returns the rounds that overlap a range of records. It starts reading earlier to find rounds that are already in

@@ -1,9 +1,21 @@
 //! Formats the headings, labels and notes of a sequence diagram.
 
-use crate::model::picture::NodeShape;
+use super::has_client_nodes;
 use crate::model::{Arg, ArgKind, ClientId, Fact, Index, MessageTone, NodeId, NodeSet, Op, RequestId, said};
-use crate::rounds::{Round, RoundMessage, RoundResult, Rounds, VoterResponse, message_arg, rule_arg};
+use crate::rounds::{
+    MessageRole, Round, RoundMessage, RoundResult, Rounds, VoterResponse, message_arg, rule_arg,
+};
+use crate::sim::{RecordFilter, RecordKind, SimulatedRun};
 use crate::view::scene::wording::{EMPTY_SYMBOL, SceneFormatter};
+
+/// The number of recent rounds that are searched for the entry that a message announces.
+const ANNOUNCED_ROUNDS_MAX: usize = 64;
+
+/// Returns whether any protocol rule that fired in `event` defines a short note for the sequence diagram.
+pub(super) fn has_note(run: &dyn SimulatedRun, event: u32) -> bool {
+    let mut rules = run.trace().event(event).iter().filter_map(|record| record.rule());
+    rules.any(|rule| run.spec().rule_note(run.spec().rules[usize::from(rule.code)].name).is_some())
+}
 
 pub(crate) struct SequenceFormatter<'a> {
     formatter: &'a SceneFormatter<'a>,
@@ -48,8 +60,7 @@ impl<'a> SequenceFormatter<'a> {
             run.history().operation_index(RequestId { client: ClientId(client.checked_sub(1)? as u16), seq })
         });
         // A service built on a log numbers its own requests, independently of the run's clients.
-        let has_own_requests =
-            self.formatter.layout.groups.iter().any(|group| group.body == NodeShape::Client);
+        let has_own_requests = has_client_nodes(self.formatter.layout);
         let operation = request.and_then(|place| run.history().operations().get(place as usize));
         let asked = operation.filter(|own| !has_own_requests && !matches!(own.command.op, Op::Pair { .. }));
         let epoch = round.request.map(|request| request.args[0]).or(number("term"));
@@ -102,8 +113,12 @@ impl<'a> SequenceFormatter<'a> {
         let (words, first) =
             (self.formatter, round.messages.first().map(|message| &self.rounds.messages[*message]));
         let Some(kind) = round.kind else {
-            let label =
-                first.map(|first| words.message_label(first.from, &first.contents)).unwrap_or_default();
+            let label = first
+                .map(|first| {
+                    self.announcement_label(first)
+                        .unwrap_or_else(|| words.message_label(first.from, &first.contents))
+                })
+                .unwrap_or_default();
             let epoch = first
                 .filter(|_| words.spec.rounds.is_empty())
                 .and_then(|first| words.epoch_label(first.contents.args[0]));
@@ -120,6 +135,26 @@ impl<'a> SequenceFormatter<'a> {
             "value" if round.is_all_to_all() => self.distinct_vote_values(round).join(" / "),
             _ => self.format_arg(self.round_argument(round, name)).unwrap_or_else(|| "…".to_owned()),
         })
+    }
+
+    /// Labels a message that announces the entry which its sender has just committed, if it has only the entry's number.
+    fn announcement_label(&self, message: &RoundMessage) -> Option<String> {
+        let (trace, word) = (
+            self.formatter.run.trace(),
+            self.formatter.spec.messages.get(usize::from(message.contents.code))?,
+        );
+        let (_, counter) = message_arg(self.formatter.spec, message.contents, "counter")?;
+        let earlier = &self.rounds.rounds[..message.round?];
+        let is_just_won = |round: &&Round| {
+            round.log_index == Some(counter)
+                && round
+                    .tally()
+                    .and_then(|tally| tally.end_record)
+                    .is_some_and(|end| trace.event_of(end) == trace.event_of(message.send_record))
+        };
+        let entry =
+            self.round_entry_label(earlier.iter().rev().take(ANNOUNCED_ROUNDS_MAX).find(is_just_won)?)?;
+        Some(format!("{} {entry}", word.label.get(self.formatter.lang)))
     }
 
     /// The value that a vote is for.
@@ -152,11 +187,45 @@ impl<'a> SequenceFormatter<'a> {
         })
     }
 
+    /// The summary in a round's heading. If votes were cast but never arrived, it says that the tally is only what the
+    /// requester heard.
+    pub(super) fn heading_summary(&self, round: &Round) -> String {
+        let is_unheard = |place: &usize| {
+            let message = &self.rounds.messages[*place];
+            message.role == MessageRole::Grant && message.loss_reason(self.formatter.run.trace()).is_some()
+        };
+        let (tally, is_abandoned) = (
+            self.tally_summary(round),
+            round.tally().is_some_and(|own| own.result == RoundResult::Abandoned),
+        );
+        if is_abandoned && round.messages.iter().any(is_unheard) {
+            said!(self.formatter.lang, "heard {tally}", tally)
+        } else {
+            tally
+        }
+    }
+
+    /// Returns whether a reply to a read has an older version than a reply that its round has counted.
+    pub(super) fn is_outdated(&self, round: &Round, reply: &RoundMessage) -> bool {
+        let version = |own: &RoundMessage| {
+            let arg = ["version", "tag"]
+                .into_iter()
+                .find_map(|name| message_arg(self.formatter.spec, own.contents, name));
+            arg.filter(|_| own.contents.code == reply.contents.code).map(|(_, version)| version)
+        };
+        version(reply).is_some()
+            && round
+                .messages
+                .iter()
+                .map(|own| &self.rounds.messages[*own])
+                .any(|own| own.is_counted && version(own) > version(reply))
+    }
+
     /// The tally of a round in a few words, or why it has none.
     pub(crate) fn tally_summary(&self, round: &Round) -> String {
         let lang = self.formatter.lang;
         let Some(tally) = round.tally() else {
-            return round.log_index.map(|_| said!(lang, "asynchronous: no votes")).unwrap_or_default();
+            return round.log_index.map(|_| said!(lang, "asynchronous")).unwrap_or_default();
         };
         let (votes, needed, total) = (tally.count.votes, tally.count.needed, tally.count.total);
         let is_late = |(_, answer, _): &&(NodeId, VoterResponse, bool)| *answer == VoterResponse::Late;
@@ -170,7 +239,7 @@ impl<'a> SequenceFormatter<'a> {
         };
         match tally.result {
             RoundResult::Won if round.has_broadcast_votes() => {
-                said!(lang, "needs {needed} of {total} ✓", needed, total)
+                said!(lang, "{needed} of {total} each ✓", needed, total)
             }
             RoundResult::Refused | RoundResult::Abandoned if late() > 0 => {
                 said!(
@@ -273,8 +342,8 @@ impl<'a> SequenceFormatter<'a> {
         (differs || self.is_falsified(request)).then(|| self.message_label(request))
     }
 
-    /// Labels a reply that acknowledges an earlier entry than the one that its round replicates.
-    pub(super) fn partial_ack_label(&self, round: &Round, reply: &RoundMessage) -> String {
+    /// Labels a reply with the entry that it acknowledges.
+    pub(super) fn ack_label(&self, round: &Round, reply: &RoundMessage) -> String {
         let names = round.kind.and_then(|kind| kind.log_args).map_or(&[][..], |log| log.reply_index_args);
         let index = names.iter().find_map(|name| message_arg(self.formatter.spec, reply.contents, name));
         let entry = index.map(|(_, index)| self.entry_label_at(reply.to, reply.contents.args[0], index));
@@ -296,17 +365,11 @@ impl<'a> SequenceFormatter<'a> {
             Some(value) => {
                 said!(self.formatter.lang, "wants {value}", value = self.formatter.format_value(value))
             }
+            None if has_client_nodes(self.formatter.layout) => {
+                said!(self.formatter.lang, "wants to {request}", request = self.formatter.request_label(op))
+            }
             None => self.formatter.request_label(op),
         }
-    }
-
-    /// Returns whether any protocol rule that fired in `event` defines a short note for the sequence diagram.
-    pub(super) fn has_note(&self, event: u32) -> bool {
-        let (spec, records) = (self.formatter.spec, self.formatter.run.trace().event(event));
-        records
-            .iter()
-            .filter_map(|record| record.rule())
-            .any(|rule| spec.rule_note(spec.rules[usize::from(rule.code)].name).is_some())
     }
 
     /// Formats the short note that the sequence diagram shows when `node` applies a protocol rule. `place` is the
@@ -323,7 +386,7 @@ impl<'a> SequenceFormatter<'a> {
         let epoch = message.map_or(self.formatter.run.inspect(node).epoch, |(_, fact)| fact.args[0]);
         Some(self.formatter.fill_template(note, &|name| match (
             name.chars().next(),
-            rule_arg(spec, rule, name.trim_start_matches(['@', '~'])),
+            rule_arg(spec, rule, name.trim_start_matches(['@', '~', '#'])),
         ) {
             (Some('@'), Some((_, index))) => self.entry_label_at(owner, epoch, index),
             (Some('~'), Some((_, index))) => self.lost_entry_label(
@@ -331,7 +394,30 @@ impl<'a> SequenceFormatter<'a> {
                 place,
                 message.and_then(|(sender, _)| self.formatter.past_entry_label(sender, epoch, index)),
             ),
+            (Some('#'), Some((_, count))) => self.held_versions_label(rule, place, count),
             (_, fact) => self.format_arg(fact).unwrap_or_default(),
         }))
+    }
+
+    /// Describes the versions of a key that a node reports in the event of the record `place`. The trace has only the
+    /// ID of the newest version there, so its value is taken from the rule by which any node stored it.
+    fn held_versions_label(&self, rule: Fact, place: usize, count: u32) -> String {
+        let (spec, trace, lang) = (self.formatter.spec, self.formatter.run.trace(), self.formatter.lang);
+
+        let reply = trace.records()[place..].iter().find_map(|record| record.sends());
+        let version = reply.and_then(|reply| message_arg(spec, reply, "version"));
+        let mut value = None;
+        let filter = RecordFilter::of(&[RecordKind::Because]);
+        trace.last(0..place * usize::from(count == 1), &filter, &mut |_, record| {
+            let arg = |name| rule_arg(spec, record.rule()?, name);
+            value = arg("value")
+                .filter(|_| arg("version") == version && arg("key") == rule_arg(spec, rule, "key"));
+            value.is_some()
+        });
+        match (count, self.format_arg(value)) {
+            (0, _) => said!(lang, "nothing"),
+            (_, Some(value)) => value,
+            (_, None) => said!(lang, "{count} versions", count),
+        }
     }
 }

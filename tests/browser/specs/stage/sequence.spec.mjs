@@ -1,13 +1,19 @@
 // The Sequence view follows the playhead, scrolls back, and is a control.
 
 import { check } from "../../support/axe.mjs";
+import { installClock, runClockUntil } from "../../support/clock.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, middleOf, traceAfter, traceOf } from "../../support/steps.mjs";
+import { linkTo, middleOf, press, settled, timeOf, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const diagram = (page) => page.getByRole("group", { name: /^Sequence diagram/ });
 const thing = (page, name) => diagram(page).getByRole("button", { name });
 const rounds = (page) => page.getByRole("list", { name: "Rounds" }).getByRole("listitem");
 const menu = (page) => page.locator(".pic-popover");
+const scroller = (page) => page.locator(".sq-scroller");
+
+/** A round's heading: its title and its tally. */
+const HEADING = "g[class^=hue-][data-key]";
+const BUSY = { version: 1, protocol: "raft", leader: "S1", duration: 10000, clients: [{ start: 40, think: 20 }] };
 
 /** S2 asks the coordinator S1, which crashes before the vote of S3 arrives. */
 const BLOCKED = {
@@ -101,6 +107,101 @@ test("a long run scrolls back to its start, and returns to the playhead", async 
   await expect(thing(page, /^Append/).last()).toBeInViewport();
 });
 
+// A run of `shortRun` ms is longer than the view, but not so long that playback moves the start of the layout.
+for (const [direction, viewport, shortRun] of [
+  ["to the right", { width: 1440, height: 900 }, 185],
+  ["downwards", { width: 390, height: 844 }, 110],
+]) {
+  test.describe(`when time runs ${direction}`, () => {
+    test.use({ viewport });
+    const isVertical = direction === "downwards";
+    const side = isVertical ? "top" : "left";
+
+    /** Returns the number of headings in the view, and the text of those that an edge or the lane names cut. */
+    const headings = (page) =>
+      scroller(page).evaluate((view, [selector, isVertical]) => {
+        const [from, to] = isVertical ? ["top", "bottom"] : ["left", "right"];
+        const [start, end] = [document.querySelector(".sq-names"), view].map((part) => part.getBoundingClientRect()[to]);
+        const all = [...view.querySelectorAll(selector)].map((heading) => ({ text: heading.textContent, box: heading.getBoundingClientRect() }));
+        const seen = all.filter(({ box }) => start < box[to] && box[from] < end);
+        // A heading's box has a few pixels of padding.
+        const cut = seen.filter(({ box }) => box[from] < start - 4 || end + 4 < box[to]);
+        return { hasAny: seen.length > 0, cut: cut.map(({ text }) => text) };
+      }, [HEADING, isVertical]);
+
+    const distanceToEnd = (page) =>
+      scroller(page).evaluate((view) => Math.max(view.scrollWidth - view.clientWidth - view.scrollLeft, view.scrollHeight - view.clientHeight - view.scrollTop));
+    const scrollBy = (page, distance) => scroller(page).evaluate((view, by) => view.scrollBy(by), { [side]: distance });
+    const latestRound = (page) => rounds(page).last().textContent().then((text) => text.split(",")[0]);
+
+    test("no heading is cut at the edge of the view", async ({ page }) => {
+      await show(page, `${linkTo(BUSY)}&t=1000&open=workbench`);
+      await expect(diagram(page).locator(HEADING).first()).toBeAttached();
+      for (let step = 0; step < 12; step++) {
+        await expect.poll(() => headings(page)).toEqual({ hasAny: true, cut: [] });
+        await scrollBy(page, -17);
+        await settled(page);
+      }
+      expect(await distanceToEnd(page)).toBeGreaterThan(200);
+    });
+
+    test("playback stays scrolled to the present, but not after the reader has scrolled back", async ({ page }) => {
+      await show(page, `${linkTo(BUSY)}&t=1000&open=workbench`);
+      // The automatic speed would reach the end of this uneventful run within seconds.
+      // The slider's middle is a tenth of real time. A narrow page hides the slider, so it cannot be filled.
+      await page.locator(".pic-speed").evaluate((slider) => {
+        slider.value = "100";
+        slider.dispatchEvent(new Event("input", { bubbles: true }));
+      });
+      await expect(page.locator(".pic-ratio")).toHaveText("1 : 10");
+      await expect(page.locator(".sq-view.vertical")).toHaveCount(Number(isVertical));
+      await press(page, "Play");
+      for (let step = 0; step < 2; step++) {
+        const before = await latestRound(page);
+        await expect.poll(() => latestRound(page)).not.toBe(before);
+        await expect.poll(() => distanceToEnd(page)).toBeLessThan(2);
+      }
+
+      const now = page.getByRole("button", { name: "Scroll to the present" });
+      await expect(now).toBeDisabled();
+      await scrollBy(page, -150);
+      await expect(now).toBeEnabled();
+      await settled(page);
+      const title = diagram(page).locator(`${HEADING} > text`).first();
+      const place = async () => [await title.textContent(), await title.boundingBox()];
+      const [before, time] = [await place(), await timeOf(page)];
+      await expect.poll(() => timeOf(page)).toBeGreaterThan(time + 100);
+      expect(await place()).toEqual(before);
+      expect(await distanceToEnd(page)).toBeGreaterThan(200);
+      await now.click();
+      await expect.poll(() => distanceToEnd(page)).toBeLessThan(2);
+    });
+
+    test("playback keeps the elements of a finished round", async ({ page }) => {
+      await installClock(page);
+      await show(page, `${linkTo({ ...BUSY, duration: shortRun })}&t=${shortRun - 20}&open=workbench`);
+      await expect(rounds(page).filter({ hasText: "Won" }).last()).toBeAttached();
+      const finished = await scroller(page).evaluateHandle((view, isVertical) => {
+        const middle = (shape, { x, y, width, height } = shape.getBBox()) => (isVertical ? y + height / 2 : x + width / 2);
+        const box = [...view.querySelectorAll(".sq-round")].at(-2);
+        const { x, y, width, height } = box.getBBox();
+        const [start, end] = isVertical ? [y, y + height] : [x, x + width];
+        const arrows = [...view.querySelectorAll(".sq-arrow")].filter((arrow) => start < middle(arrow) && middle(arrow) < end);
+        return [box, ...arrows].map((element) => ({ element, html: element.outerHTML }));
+      }, isVertical);
+      expect(await finished.evaluate((all) => all.length)).toBeGreaterThan(4);
+      const position = () => scroller(page).evaluate((view) => view.scrollLeft + view.scrollTop);
+      const before = await position();
+      await press(page, "Play");
+      await runClockUntil(page, async () => (await timeOf(page)) === shortRun);
+      await expect.poll(position).toBeGreaterThan(before);
+      await settled(page);
+      const changed = await finished.evaluate((all) => all.filter(({ element, html }) => !element.isConnected || element.outerHTML !== html).map(({ html }) => html));
+      expect(changed).toEqual([]);
+    });
+  });
+}
+
 test("an embed shows the exchange from `since` on, without the messages in `hide`", { tag: "@smoke" }, async ({ page }) => {
   const embed = (query) => page.goto(`./?embed&${query}#scenario=raft/in-both&t=560&open=sequence`);
   await embed("since=450&hide=AppendEntries");
@@ -110,4 +211,14 @@ test("an embed shows the exchange from `since` on, without the messages in `hide
   await expect(page.getByRole("alert")).toContainText("Cannot hide Append");
   await embed("since=soon");
   await expect(page.getByRole("alert")).toContainText("`since` must be a time in ms");
+});
+
+test("a tap on a vote pauses a live run and opens its card", async ({ page }) => {
+  await page.goto("./#scenario=raft/sandbox&live=1&t=1000");
+  await page.getByRole("group", { name: "View" }).getByRole("button", { name: "Sequence" }).click();
+  const votes = thing(page, /says yes, and is counted/);
+  await expect(votes.last()).toBeAttached();
+  // The vote moves while the run plays, so the pointer could miss it.
+  await votes.last().dispatchEvent("click");
+  await expect(menu(page)).toBeVisible();
 });

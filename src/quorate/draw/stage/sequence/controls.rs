@@ -60,6 +60,11 @@ impl SequenceDrawing {
         trace.message(trace.records().get(arrow.send_record?)?, sight.run.spec())
     }
 
+    fn arrow_in_image(&self, arrow: &SequenceArrow) -> [Point; 2] {
+        <[Point; 2]>::from(self.arrow_endpoints(arrow))
+            .map(|(along, across)| self.geometry.xy_from_axes(along, across))
+    }
+
     /// Returns the bounds in the image of the sequence diagram step with this index.
     fn step_area(&self, step: usize) -> Rect {
         let (own, place) = (&self.diagram.steps[step], &self.layout.steps[step]);
@@ -67,7 +72,7 @@ impl SequenceDrawing {
             (place.departure, self.geometry.lane_offset(own.lane)),
             (2.0 * MARKER_RADIUS, 2.0 * MARKER_RADIUS),
         );
-        self.image_rect(
+        self.geometry.image_rect(
             &place
                 .marker
                 .or(place.own_vote_marker)
@@ -96,11 +101,11 @@ impl SequenceDrawing {
         arrows.sort_by_cached_key(|arrow| arrow.from_step as u64);
         let mut arrows = arrows.into_iter().peekable();
         for (index, (step, place)) in diagram.steps.iter().zip(&self.layout.steps).enumerate() {
-            let is_seen = visible.contains(&place.departure);
+            let is_seen = visible.contains(&place.departure) && self.has_happened(index);
             if let Some((heading, area)) =
                 step.heading.map(|own| &diagram.headings[own]).zip(place.heading).filter(|_| is_seen)
             {
-                let shape = rect("node-focus", &self.image_rect(&area), 6.0);
+                let shape = rect("node-focus", &self.geometry.image_rect(&area), 6.0);
                 add(
                     TapTarget::Round(heading.start_record),
                     heading.accessible_text.clone(),
@@ -150,7 +155,7 @@ impl SequenceDrawing {
                 let sent = arrow
                     .send_record
                     .and_then(|sent| sight.run.trace().records().get(sent))
-                    .filter(|_| is_seen && messages < FOCUSABLE_MESSAGES_MAX);
+                    .filter(|_| is_seen && !sight.is_playing && messages < FOCUSABLE_MESSAGES_MAX);
                 let Some(((record, fact), name)) =
                     sent.and_then(|sent| Some((sent, sent.sends()?))).zip(self.message_name(sight, arrow))
                 else {
@@ -160,9 +165,7 @@ impl SequenceDrawing {
                     words.message_label(record.node, &fact),
                     [name.from, name.to].map(|node| words.names.of(node)),
                 );
-                let (start, end) = self.arrow_endpoints(arrow);
-                let shape =
-                    Shape::path("sc-reach", self.geometry.wrap_line(start, end).map(polyline_path).collect());
+                let shape = Shape::path("sc-reach", polyline_path(self.arrow_in_image(arrow)));
                 let spoken = said!(lang, "Message from {from} to {to}: {text}", from, to, text);
                 add(TapTarget::Message(name), spoken, format!("m{}", name.packed()), "sq-message", shape);
                 messages += 1;
@@ -171,34 +174,33 @@ impl SequenceDrawing {
         things
     }
 
-    /// Returns the nearest message within tapping distance of a point on the unwrapped diagram, given in pixels.
+    /// Returns the nearest message within tapping distance of a point, given in pixels.
     #[must_use]
     pub fn message_at(&self, sight: &DiagramInput, (x, y): (f64, f64)) -> Option<TapTarget> {
         let point = (x / self.zoom, y / self.zoom);
-        let distances = self.diagram.arrows.iter().filter(|arrow| arrow.send_record.is_some()).map(|arrow| {
-            let (from, to) = self.arrow_endpoints(arrow);
-            (
-                self.geometry
-                    .wrap_line(from, to)
-                    .map(|[from, to]| distance_to_segment(point, from, to))
-                    .fold(f64::MAX, f64::min),
-                arrow,
-            )
-        });
+        let distances = self
+            .diagram
+            .arrows
+            .iter()
+            .filter(|arrow| arrow.send_record.is_some() && self.has_happened(arrow.from_step))
+            .map(|arrow| {
+                let [from, to] = self.arrow_in_image(arrow);
+                (distance_to_segment(point, from, to), arrow)
+            });
         let nearest = distances
             .filter(|(far, _)| far * self.zoom <= TAP_RADIUS_PX)
             .min_by(|one, other| one.0.total_cmp(&other.0));
         self.message_name(sight, nearest?.1).map(TapTarget::Message)
     }
 
-    /// Returns the bounds of a message or reply on the unwrapped diagram in pixels, as left, top, width and height.
+    /// Returns the bounds of a message or reply in pixels, as left, top, width and height.
     #[must_use]
     pub fn target_bounds(&self, sight: &DiagramInput, target: TapTarget) -> Option<[f64; 4]> {
         let area = if let TapTarget::Message(name) = target {
-            let (from, to) = self.arrow_endpoints(
+            let [from, to] = self.arrow_in_image(
                 self.diagram.arrows.iter().rfind(|arrow| self.message_name(sight, arrow) == Some(name))?,
             );
-            let [from, to] = self.geometry.wrap_line(from, to).next()?;
+
             Rect::from_centre(
                 lerp_point(from, to, 0.5),
                 ((to.0 - from.0).abs().min(120.0), (to.1 - from.1).abs().min(120.0)),
@@ -227,7 +229,13 @@ impl SequenceDrawing {
             let MarkKind::Fault(Some(fault)) = step.mark.as_ref()?.kind else { return None };
             Some((fault, self.in_pixels(&self.step_area(index))))
         };
-        self.diagram.steps.iter().enumerate().filter_map(crash).collect()
+        self.diagram
+            .steps
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| self.has_happened(*index))
+            .filter_map(crash)
+            .collect()
     }
 
     /// Returns the positions to which a crash can be moved, which are before, between and after the messages on its
@@ -297,7 +305,7 @@ impl SequenceDrawing {
                 (None, Some((_, message))) => said!(lang, "{ms} ms, before “{message}”", ms, message),
                 (None, None) => said!(lang, "{ms} ms", ms),
             };
-            let (x, y): Point = self.geometry.image_point(along, self.geometry.lane_offset(lane));
+            let (x, y): Point = self.geometry.xy_from_axes(along, self.geometry.lane_offset(lane));
             positions.push(CrashPosition {
                 point: (x * self.zoom, y * self.zoom),
                 at,

@@ -11,26 +11,31 @@ use super::frame::{
 use super::marks::{self, VOTES_BAR_WIDTH};
 use crate::view::scene::geometry::{Rect, estimate_text_width};
 use crate::view::sequence::{
-    ArrowStyle, Diagram, Divider, LaneMark, MarkKind, RoundHeading, SequenceArrow, SequenceStep, StepOrdering,
+    ArrowStyle, Diagram, Divider, LaneMark, MarkKind, RoundHeading, SequenceArrow, SequenceStep,
+    StepOrdering, StoryNote,
 };
 
 /// The candidate lengths of an arrow along the time axis. The longest one with which the diagram fits is used.
 const ARROW_LENGTHS: [f64; 4] = [76.0, 58.0, 44.0, 32.0];
 /// The length of an arrow along the time axis in a vertical diagram.
 const VERTICAL_ARROW_LENGTH: f64 = 32.0;
+/// The length along the time axis of a phase in which every node sends to every other, in a vertical diagram.
+const ALL_TO_ALL_LENGTH: f64 = 64.0;
 const CLIENT_ARROW_LENGTH: f64 = 16.0;
-/// The arrow length to use when space is short.
-const TIGHT_ARROW_LENGTH: f64 = 18.0;
-/// A message arrow's length along the time axis when a vertical diagram of only the main events still does not fit.
-const FLAT_ARROW_LENGTH: f64 = 8.0;
+/// The empty space after the last step.
+pub(super) const END_MARGIN: f64 = 8.0;
 /// The resolution of the skyline, which tracks the space that is already occupied, and the minimum distance between
 /// two labels.
 const SKYLINE_CELL_SIZE: f64 = 1.0;
 const LABEL_GAP: f64 = 4.0;
+/// The same along the time axis of a vertical diagram, where an arrow must show between two stacked markers.
+const VERTICAL_LABEL_GAP: f64 = 7.0;
+/// The space before an event that begins something new in a vertical diagram.
+const VERTICAL_PAUSE: f64 = 14.0;
 /// The padding on each side of a label, so that two labels do not read as one.
 const LABEL_PADDING: f64 = 3.5;
 
-/// The positions of a step's parts on the unwrapped diagram. In each area, `x` is along the time axis and `y` is
+/// The positions of a step's parts. In each area, `x` is along the time axis and `y` is
 /// across it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StepLayout {
@@ -62,6 +67,12 @@ impl StepLayout {
             (self.arrival + by, self.departure + by, self.heading_start + by);
     }
 
+    /// Moves the step's heading and what it sends along the time axis. What it receives stays.
+    fn delay_sending(&mut self, by: f64) {
+        self.label.iter_mut().chain(&mut self.own_vote_marker).for_each(|area| area.x += by);
+        (self.departure, self.heading_start) = (self.departure + by, self.heading_start + by);
+    }
+
     fn end(&mut self) -> f64 {
         let leave = self.departure;
         self.areas_mut().map(|area| area.right()).fold(leave, f64::max)
@@ -70,48 +81,26 @@ impl StepLayout {
 
 pub(super) struct SequenceLayout {
     pub steps: Vec<StepLayout>,
-    /// The positions of the current time and of the end of the unwrapped diagram.
+    /// The positions of the current time and of the end of the diagram.
     pub now_position: f64,
     pub end: f64,
-    pub row_count: usize,
 }
 
 impl SequenceLayout {
     pub(super) fn compute(diagram: &Diagram, geometry: &SequenceGeometry) -> Self {
         if geometry.is_vertical {
-            let placed = |arrow_length| {
-                let mut layout = StepPlacer::new(diagram, geometry, arrow_length).place_all();
-                (0..diagram.headings.len())
-                    .for_each(|heading| layout.insert_heading_gap(diagram, geometry, heading));
-                layout
-            };
-            let fitting = |arrow_length| {
-                Some(placed(arrow_length))
-                    .filter(|layout| layout.end <= geometry.lane_start + geometry.row_length)
-            };
-            return fitting(VERTICAL_ARROW_LENGTH).unwrap_or_else(|| match diagram.is_brief {
-                true => fitting(TIGHT_ARROW_LENGTH).unwrap_or_else(|| placed(FLAT_ARROW_LENGTH)),
-                false => placed(TIGHT_ARROW_LENGTH),
-            });
+            let mut layout = StepPlacer::new(diagram, geometry, VERTICAL_ARROW_LENGTH).place_all();
+            (0..diagram.headings.len())
+                .for_each(|heading| layout.insert_heading_gap(diagram, geometry, heading));
+            return layout;
         }
-        let mut best = StepPlacer::new(diagram, geometry, ARROW_LENGTHS[ARROW_LENGTHS.len() - 1]).place_all();
-        // Steep arrows are easier to follow than a second row.
-        let tight =
-            (best.row_count == 2).then(|| StepPlacer::new(diagram, geometry, TIGHT_ARROW_LENGTH).place_all());
-        if let Some(tight) = tight.filter(|tight| tight.row_count == 1) {
-            return tight;
-        }
-        for arrow_length in ARROW_LENGTHS.into_iter().rev().skip(1) {
-            let room =
-                if geometry.wraps { geometry.row_start(best.row_count) } else { geometry.viewport_end };
-            let wider =
-                (best.end <= room).then(|| StepPlacer::new(diagram, geometry, arrow_length).place_all());
-            match wider.filter(|wider| wider.end <= room) {
-                Some(wider) => best = wider,
-                None => break,
-            }
-        }
-        best
+        let mut shortest_first = ARROW_LENGTHS
+            .into_iter()
+            .rev()
+            .map(|length| StepPlacer::new(diagram, geometry, length).place_all());
+        let fits = |layout: &Self| layout.end <= geometry.viewport_end;
+        let shortest = shortest_first.next().expect("there are several lengths");
+        if fits(&shortest) { shortest_first.take_while(fits).last().unwrap_or(shortest) } else { shortest }
     }
 
     /// Inserts space for a heading across all lanes of a vertical diagram. This is done after the steps are placed,
@@ -157,7 +146,7 @@ impl SequenceLayout {
         }
         let place = &mut self.steps[own];
         (place.heading_start, place.heading) =
-            (top + 2.0, Some(Rect::from_corners((top, 2.0), (bottom, geometry.row_size_across_lanes - 2.0))));
+            (top + 2.0, Some(Rect::from_corners((top, 2.0), (bottom, geometry.breadth - 2.0))));
         (self.now_position, self.end) = (self.now_position + by, self.end + by);
     }
 }
@@ -178,113 +167,70 @@ struct StepPlacer<'a> {
     arrow_length: f64,
     placed_steps: Vec<StepLayout>,
     skyline: Vec<f64>,
+    /// For each round, the first step at which one of its messages ends.
+    first_arrivals: Vec<usize>,
     /// For each lane, the position at which its last step ends and whether that step has a marker or dot.
     lane_ends: Vec<(f64, bool)>,
     /// The earliest position along the time axis at which the next diagram step may be placed, and the furthest
     /// position of any step so far.
     position_min: f64,
     furthest_step_position: f64,
-    /// The row of the wrapped diagram that is being filled, as (row index, index of its first step).
-    current_row: (usize, usize),
 }
 
 impl<'a> StepPlacer<'a> {
     fn new(diagram: &'a Diagram, geometry: &'a SequenceGeometry, arrow_length: f64) -> Self {
-        let (skyline, lane_ends) = (
-            vec![0.0; (geometry.row_size_across_lanes / SKYLINE_CELL_SIZE) as usize + 1],
-            vec![(0.0, false); diagram.lanes.len()],
-        );
-        let (placed_steps, position_min, furthest_step_position, current_row) = Default::default();
-        let mut placer = Self {
+        let (start, mut first_arrivals) = (geometry.lane_start, vec![usize::MAX; diagram.headings.len()]);
+        for (round, step) in diagram.arrows.iter().filter_map(|arrow| arrow.heading.zip(arrow.to_step)) {
+            first_arrivals[round] = first_arrivals[round].min(step);
+        }
+        Self {
             diagram,
+            first_arrivals,
             geometry,
             arrow_length,
-            placed_steps,
-            skyline,
-            lane_ends,
-            position_min,
-            furthest_step_position,
-            current_row,
-        };
-        placer.begin_row(0, 0);
-        placer
-    }
-
-    fn begin_row(&mut self, row: usize, step: usize) {
-        let start = self.geometry.row_start(row);
-        self.skyline.fill(start - LABEL_GAP + 1.0);
-        self.lane_ends.fill((start, false));
-        (self.position_min, self.furthest_step_position, self.current_row) =
-            (start + 12.0, start, (row, step));
+            placed_steps: Vec::new(),
+            skyline: vec![start - LABEL_GAP + 1.0; (geometry.breadth / SKYLINE_CELL_SIZE) as usize + 1],
+            lane_ends: vec![(start, false); diagram.lanes.len()],
+            position_min: start + 12.0,
+            furthest_step_position: start,
+        }
     }
 
     fn place_all(mut self) -> SequenceLayout {
-        let (steps, geometry) = (&self.diagram.steps, self.geometry);
-        // The position in the previous row at which the messages to a row's first step arrive.
-        let mut arrival = None;
-        while let Some(step) = steps.get(self.placed_steps.len()) {
-            let (index, mut place) = (self.placed_steps.len(), self.place_step(step));
-            let limit = geometry.row_start(self.current_row.0 + 1);
-            if geometry.wraps && place.end() > limit - 2.0 && index > self.current_row.1 {
-                let first = self.choose_row_break(index);
-                self.placed_steps.truncate(first);
-                let causes = steps[first]
-                    .incoming_arrows
-                    .iter()
-                    .map(|arrow| self.earliest_arrival(&self.diagram.arrows[*arrow]));
-                let is_split = steps[first].mark.is_none() && steps[first].has_outgoing_arrow;
-                arrival = causes.reduce(f64::max).filter(|_| is_split).map(|at| at.min(limit - 3.0));
-                self.begin_row(self.current_row.0 + 1, first);
-                continue;
-            }
+        for step in &self.diagram.steps {
+            let mut place = self.place_step(step);
             self.reserve(step, &mut place);
-            place.arrival = arrival.take().unwrap_or(place.arrival);
             self.placed_steps.push(place);
+            if let (Some(Divider::Note(note)), true) = (step.divider, self.geometry.is_vertical) {
+                self.send_below_note(&self.diagram.notes[note]);
+            }
         }
         let is_flying = self.diagram.arrows.iter().any(|arrow| arrow.to_step.is_none());
-        let now = self.furthest_step_position + if is_flying { self.arrow_length * 0.8 } else { 10.0 };
-        let end = self.skyline.iter().copied().fold(now, f64::max) + 10.0;
-        let limit = if geometry.wraps { geometry.row_start(self.current_row.0 + 1) - 0.5 } else { f64::MAX };
-        SequenceLayout {
-            steps: self.placed_steps,
-            now_position: now.min(limit),
-            end: end.min(limit),
-            row_count: self.current_row.0 + 1,
-        }
+        let now_position =
+            self.furthest_step_position + if is_flying { self.arrow_length * 0.8 } else { 10.0 };
+        let end = self.skyline.iter().copied().fold(now_position, f64::max) + END_MARGIN + 2.0;
+        SequenceLayout { steps: self.placed_steps, now_position, end }
     }
 
-    /// Chooses the first step of the next row when the step at `index` does not fit. Prefers a late break that cuts
-    /// few arrows.
-    fn choose_row_break(&self, index: usize) -> usize {
-        let (steps, start) = (&self.diagram.steps, self.geometry.row_start(self.current_row.0));
-        let cost = |first: &usize| {
-            let ends_here = steps[*first].mark.is_none()
-                && steps[*first].has_outgoing_arrow
-                && steps[*first]
-                    .incoming_arrows
-                    .iter()
-                    .all(|arrow| self.diagram.arrows[*arrow].style != ArrowStyle::Client);
-            let crosses = |arrow: &&SequenceArrow| {
-                arrow.from_step < *first
-                    && arrow.to_step.is_some_and(|to| to > *first || to == *first && !ends_here)
-            };
-            let unused = self
-                .placed_steps
-                .get(*first)
-                .map_or(0.0, |place| 1.0 - (place.start - start) / self.geometry.row_length);
-            let cut = self.diagram.arrows.iter().filter(crosses).map(|arrow| match arrow.style {
-                ArrowStyle::Faint => 0.3,
-                ArrowStyle::Client => 4.0,
-                ArrowStyle::Request => 1.5,
-                ArrowStyle::Reply | ArrowStyle::Refusal => 1.0,
-            });
-            ((cut.sum::<f64>().min(9.0)
-                + 5.0 * unused
-                + 24.0 * unused * unused
-                + if steps[*first].can_start_row() { 0.0 } else { 4.0 })
-                * 100.0) as u64
+    /// Moves what the receiver of a note's message sends next below the note's box, which would otherwise cover it.
+    fn send_below_note(&mut self, note: &StoryNote) {
+        let arrows = &self.diagram.arrows;
+        let receiver =
+            note.target_arrow.and_then(|arrow| arrows[arrow].to_step).filter(|to| *to < note.divider_step);
+        let is_unplaced = |to: &usize| {
+            let mut sent = arrows.iter().filter(|arrow| arrow.from_step == *to).peekable();
+            sent.peek().is_some() && sent.all(|arrow| arrow.to_step.is_none_or(|end| end > note.divider_step))
         };
-        (self.current_row.1 + 1..=index).rev().min_by_key(cost).unwrap_or(index)
+        let Some(receiver) = receiver.filter(is_unplaced) else { return };
+        let (step, mut place) = (&self.diagram.steps[receiver], self.placed_steps[receiver].clone());
+        let first = step
+            .heading
+            .map(|_| place.heading_start)
+            .or(place.label.or(place.own_vote_marker).map(|area| area.left()));
+        place.delay_sending(self.position_min - 2.0 - first.unwrap_or(place.departure));
+        let position_min = self.position_min;
+        self.reserve(step, &mut place);
+        (self.placed_steps[receiver], self.position_min) = (place, position_min);
     }
 
     /// The earliest position at which an arrow can end.
@@ -301,6 +247,14 @@ impl<'a> StepPlacer<'a> {
             self.arrow_length
         };
         let from = &self.placed_steps[arrow.from_step];
+        if let Some(round) =
+            arrow.heading.map(|own| &self.diagram.headings[own]).filter(|round| round.is_all_to_all)
+            && self.geometry.is_vertical
+            && round.step_range.0 <= arrow.from_step
+        {
+            return (from.departure + least)
+                .max(self.placed_steps[round.step_range.0].heading_start + ALL_TO_ALL_LENGTH);
+        }
         // The messages of a round fill the width of its heading.
         let fill = heading.filter(|heading| heading.step_range.0 <= arrow.from_step).map_or(0.0, |heading| {
             let share = if heading.has_replies { 0.45 } else { 1.0 };
@@ -323,7 +277,7 @@ impl<'a> StepPlacer<'a> {
 
     /// Returns how far an area must move along the time axis so that it overlaps nothing that is already placed.
     fn shift_to_clear(&self, area: &Rect) -> f64 {
-        let gap = if self.geometry.is_vertical { 1.0 } else { LABEL_GAP };
+        let gap = if self.geometry.is_vertical { VERTICAL_LABEL_GAP } else { LABEL_GAP };
         self.skyline[self.skyline_cells(area)]
             .iter()
             .map(|taken| taken + gap - area.left())
@@ -363,14 +317,43 @@ impl<'a> StepPlacer<'a> {
         } else {
             0.0
         };
+        let is_later = self
+            .placed_steps
+            .len()
+            .checked_sub(1)
+            .map(|last| &self.diagram.steps[last])
+            .is_some_and(|last| last.divider.is_none() && last.at < step.at);
+        let pause = if self.geometry.is_vertical && is_later && step.incoming_arrows.is_empty() {
+            VERTICAL_PAUSE
+        } else {
+            0.0
+        };
         let own = match step.order {
-            StepOrdering::Global => self.furthest_step_position.max(last + before + spacing),
+            StepOrdering::Global => (self.furthest_step_position + pause).max(last + before + spacing),
             StepOrdering::WithinLane => last + before + spacing,
             StepOrdering::Unconstrained => 0.0,
         };
         let causes =
             step.incoming_arrows.iter().map(|arrow| self.earliest_arrival(&self.diagram.arrows[*arrow]));
         place.shift(causes.fold(own.max(self.position_min), f64::max));
+        // A heading across the lanes leaves the previous round its room, so that concurrent rounds do not tangle. That
+        // room would stay empty if this round overtakes the other.
+
+        let previous = step.heading.filter(|own| {
+            self.geometry.is_vertical && *own > 0 && self.first_arrivals[own - 1] < self.first_arrivals[*own]
+        });
+        if let Some(round) = previous.map(|own| &self.diagram.headings[own - 1])
+ // A heading may be added to a step that precedes the previous heading's.
+ && let Some(opening) = self.placed_steps.get(round.step_range.0)
+        {
+            let hops = if round.has_replies { 2.0 } else { 1.0 };
+            let end = opening.departure + hops * self.arrow_length + MARKER_RADIUS;
+            let by = (end - place.heading_start).max(0.0);
+            match step.incoming_arrows.is_empty() {
+                true => place.shift(if by > 0.0 { by + place.heading_start - place.arrival } else { 0.0 }),
+                false => place.delay_sending(by),
+            }
+        }
         // A label delays only its own outgoing message, not the incoming ones.
         let label = place.label.take_if(|_| !self.geometry.is_vertical);
         let clearance = place.areas_mut().map(|area| self.shift_to_clear(area)).fold(0.0, f64::max);
@@ -399,12 +382,12 @@ impl<'a> StepPlacer<'a> {
                     lane + short(side) * self.geometry.lane_spacing * 0.4,
                 );
                 Rect::from_centre(
-                    (LINE_HEIGHT / 2.0, self.geometry.clamp_to_row(across, wide)),
+                    (LINE_HEIGHT / 2.0, self.geometry.clamp_across(across, wide)),
                     (LINE_HEIGHT + 11.0, wide),
                 )
             }
             (_, false) => Rect::from_centre((wide / 2.0 - high / 2.0, lane), (wide, high)),
-            (_, true) => Rect::from_centre((0.0, self.geometry.clamp_to_row(lane, wide)), (high, wide)),
+            (_, true) => Rect::from_centre((0.0, self.geometry.clamp_across(lane, wide)), (high, wide)),
         }
     }
 
@@ -475,15 +458,15 @@ impl<'a> StepPlacer<'a> {
             marker: step.mark.as_ref().map(|mark| self.marker_area(step, mark)),
             ..StepLayout::default()
         };
-        let mut top = place
-            .marker
-            .map_or(if step.incoming_arrows.is_empty() { 0.0 } else { 5.0 }, |mark| mark.right() + 1.0);
+        let mut top = place.marker.map_or(
+            if step.incoming_arrows.is_empty() && step.has_outgoing_arrow { 0.0 } else { 5.0 },
+            |mark| mark.right() + 1.0,
+        );
         let mut row = |high: f64, wide: f64, across: f64| {
             top += high + 1.0;
-            Rect::from_centre((top - 1.0 - high / 2.0, geometry.clamp_to_row(across, wide)), (high, wide))
+            Rect::from_centre((top - 1.0 - high / 2.0, geometry.clamp_across(across, wide)), (high, wide))
         };
-        let fitted =
-            |text: &str| estimate_text_width(text, SMALL_FONT_SIZE).min(geometry.row_size_across_lanes - 4.0);
+        let fitted = |text: &str| estimate_text_width(text, SMALL_FONT_SIZE).min(geometry.breadth - 4.0);
         place.note = step.text().map(|text| row(LINE_HEIGHT, fitted(&text), lane));
         place.heading_start = step.heading.map_or(0.0, |_| row(0.0, 0.0, lane).x + 0.5);
         place.label = step.label.as_ref().map(|(label, to)| {
@@ -508,7 +491,7 @@ impl<'a> StepPlacer<'a> {
             (geometry.lane_offset(0), geometry.lane_offset(self.diagram.lanes.len().saturating_sub(1)));
         // A cut also goes after the headings, so that it does not run through their boxes.
         let crossed = match (geometry.is_vertical, divider) {
-            (true, _) => (0.0, geometry.row_size_across_lanes),
+            (true, _) => (0.0, geometry.breadth),
             // A note about a message takes no space along the time axis.
             (false, Divider::Note(note)) if self.diagram.notes[note].target_arrow.is_some() => {
                 let at = self.furthest_step_position.max(self.position_min);
@@ -532,8 +515,8 @@ impl<'a> StepPlacer<'a> {
         let wide = regular_text_width(&text, SMALL_FONT_SIZE) + 2.0 * LABEL_PADDING;
         let note = match geometry.is_vertical {
             true => Rect::from_centre(
-                (0.0, geometry.row_size_across_lanes / 2.0),
-                (LINE_HEIGHT, wide.min(geometry.row_size_across_lanes - 4.0)),
+                (0.0, geometry.breadth / 2.0),
+                (LINE_HEIGHT, wide.min(geometry.breadth - 4.0)),
             ),
             false => {
                 Rect::from_centre(((wide / 2.0 - 24.0).max(0.0), geometry.footer_centre), (wide, LINE_HEIGHT))
@@ -543,11 +526,10 @@ impl<'a> StepPlacer<'a> {
         place.shift(self.furthest_step_position.max(self.position_min - 12.0) + thickness / 2.0 + 7.0);
         let clearance = place.areas_mut().map(|area| self.shift_to_clear(area)).fold(0.0, f64::max);
         place.shift(clearance);
-        // A violation often ends a row, so its long text uses the free room before it.
+        // A violation often ends the diagram, so its long text uses the free room before it.
         if let Some(note) = &mut place.note
             && divider == Divider::Violation
             && !geometry.is_vertical
-            && geometry.row_length.is_finite()
         {
             note.x -= (wide - 48.0).max(0.0);
             note.x += self.shift_to_clear(note);

@@ -1,13 +1,14 @@
 //! The legend below a sequence diagram, which explains its markers and says what is omitted.
 
 use super::super::primitives::text;
-use super::super::{Clocks, DiagramInput, TapTarget};
+use super::super::{DiagramInput, TapTarget};
 use super::frame::regular_text_width;
 use super::marks;
 use crate::draw::Shape;
-use crate::model::{MessageTone, said};
+use crate::draw::caption::wrap_lines;
+use crate::model::{Lang, Time, said};
 use crate::view::scene::geometry::{FONT_SIZE_MIN, Point, Rect, ellipsize};
-use crate::view::sequence::{ColouredText, Diagram, LaneMark, MarkKind, SequenceColour};
+use crate::view::sequence::{ColouredText, Diagram, LaneMark, MarkKind, SequenceColour, split_names};
 
 /// The height of a line, and the width reserved for a marker before its text.
 const LINE_HEIGHT: f64 = 17.0;
@@ -18,21 +19,49 @@ const HEIGHT_MIN: f64 = 26.0;
 pub(super) struct SequenceLegend {
     /// Each item's position (the middle of its left edge), optional marker and text.
     items: Vec<(Point, Option<MarkKind>, String)>,
+    has_hint: bool,
+}
+
+/// Explains the dashed arrows and the thick lanes that a diagram has.
+pub(super) fn explain_lines(diagram: &Diagram, lang: Lang) -> impl Iterator<Item = String> {
+    let flying =
+        diagram.arrows.iter().any(|arrow| arrow.to_step.is_none()).then(|| said!(lang, "Dashed: in flight."));
+    let leading =
+        diagram.bands.iter().any(|band| band.hue.is_some()).then(|| said!(lang, "Thick lane: leader."));
+    flying.into_iter().chain(leading)
+}
+
+/// Says that the messages before `since`, or else before a diagram's first step, are not shown.
+pub(super) fn earlier_messages(diagram: &Diagram, since: Option<Time>, lang: Lang) -> Option<String> {
+    let ms = since.or(diagram.steps.first().map(|first| first.at))?.as_ms().floor();
+    Some(said!(lang, "Earlier messages (before {ms} ms) are not shown.", ms))
+}
+
+/// Names the kinds of message that a diagram omits, if there are any.
+pub(super) fn omitted_messages(diagram: &Diagram, lang: Lang) -> Option<String> {
+    let names: Vec<&str> = diagram.omissions.iter().map(|name| name.get(lang)).collect();
+    (!names.is_empty()).then(|| said!(lang, "Omitted: {names}.", names = names.join(lang.marks().list)))
 }
 
 impl SequenceLegend {
-    /// Lays out a diagram's legend. `omitted` is a sentence about the part of the run that is not shown.
+    /// Lays out a diagram's legend: a `hint` that stands out, the markers that it uses, its hidden messages, and then `sentences`.
     pub(super) fn new(
         diagram: &Diagram,
         sight: &DiagramInput,
-        omitted: Option<String>,
-        has_clocks: bool,
+        hint: Option<String>,
+        mut sentences: Vec<String>,
         width: f64,
     ) -> Self {
-        let (lang, mut items) = (sight.lang, Vec::new());
+        let (lang, has_hint) = (sight.lang, hint.is_some());
+        let mut items = Vec::from_iter(hint.map(|hint| (None, hint)));
         let marks = || diagram.steps.iter().flat_map(|step| step.mark.iter().chain(&step.own_vote));
+        // Where every node counts the votes itself, a tick marks the end of its count.
+        let is_all_to_all = diagram.headings.iter().any(|round| round.is_all_to_all && round.tally.is_some());
         for (kind, words) in [
-            (MarkKind::CountedVote, text!("vote counted")),
+            (
+                MarkKind::CountedVote,
+                if is_all_to_all { text!("has enough votes") } else { text!("vote counted") },
+            ),
             (MarkKind::UncountedVote, text!("yes, not counted")),
             (MarkKind::Refusal, text!("refusal")),
             (MarkKind::ReceiverDown, text!("never received")),
@@ -43,71 +72,33 @@ impl SequenceLegend {
             });
             items.extend(is_used.then(|| (Some(kind), words.get(lang).to_owned())));
         }
-        let mut add_sentence = |sentence: String| items.push((None, sentence));
-        // Only static diagrams get these items, because the playground's layout would jump if the legend changed
-        // during playback.
-        if sight.has_auto_height && diagram.arrows.iter().any(|arrow| arrow.to_step.is_none()) {
-            add_sentence(said!(lang, "Dashed: in flight."));
+        let hidden: Vec<&str> = split_names(sight.excerpt.hidden_messages).collect();
+        items.extend(
+            (!hidden.is_empty())
+                .then(|| (None, said!(lang, "Hidden: {names}.", names = hidden.join(lang.marks().list)))),
+        );
+        if diagram.steps.is_empty() {
+            sentences.insert(0, said!(lang, "No messages to show."));
+        } else if matches!(sight.selected, Some(TapTarget::Step(_) | TapTarget::Reply(_)))
+            || sight.step.is_some()
+        {
+            sentences = vec![said!(lang, "Highlighted: what led to this event.")];
         }
-        if sight.has_auto_height && diagram.bands.iter().any(|band| band.hue.is_some()) {
-            add_sentence(said!(lang, "Thick lane: leader."));
-        }
-        omitted.into_iter().for_each(&mut add_sentence);
-        if !sight.excerpt.hidden_messages.trim().is_empty() {
-            let names: Vec<&str> = sight
-                .excerpt
-                .hidden_messages
-                .split(',')
-                .map(str::trim)
-                .filter(|name| !name.is_empty())
-                .collect();
-            add_sentence(said!(lang, "Hidden: {names}.", names = names.join(lang.marks().list)));
-        }
-        let omits_heartbeats = !crate::view::sequence::window::shows_heartbeats(sight.run)
-            && sight.run.spec().messages.iter().any(|word| word.tone == MessageTone::Routine);
-        match sight.clocks {
-            _ if diagram.steps.is_empty() => add_sentence(said!(lang, "No messages so far.")),
-            _ if matches!(sight.selected, Some(TapTarget::Step(_) | TapTarget::Reply(_)))
-                || sight.step.is_some() =>
-            {
-                add_sentence(said!(lang, "Highlighted: what led to this event."));
-            }
-            Clocks::None if sight.is_figure && diagram.omits_retries => {
-                add_sentence(said!(lang, "Repeated messages omitted."))
-            }
-            Clocks::None if sight.is_figure => {}
-            Clocks::None if diagram.omits_retries && !omits_heartbeats => {
-                add_sentence(said!(lang, "Not to scale; some retries omitted."))
-            }
-            Clocks::None if diagram.omits_retries => {
-                add_sentence(said!(lang, "Not to scale; heartbeats and some retries omitted."))
-            }
-            Clocks::None if omits_heartbeats => {
-                add_sentence(said!(lang, "Not to scale; heartbeats omitted."))
-            }
-            Clocks::None => add_sentence(said!(lang, "Not to scale.")),
-            Clocks::Lamport if has_clocks => {
-                add_sentence(said!(lang, "Lamport clocks (heartbeats not counted)."))
-            }
-            Clocks::Vector if has_clocks => {
-                add_sentence(said!(lang, "Vector clocks, in lane order (heartbeats not counted)."))
-            }
-            Clocks::Lamport | Clocks::Vector => {
-                add_sentence(said!(lang, "Logical clocks need a short run, shown from its start."))
-            }
-        }
+        let lines =
+            sentences.iter().flat_map(|sentence| wrap_lines(sentence, (width - 10.0) / FONT_SIZE_MIN / 0.88));
+        items.extend(lines.map(|line| (None, line)));
         let (mut x, mut y) = (8.0, HEIGHT_MIN / 2.0);
         let place = |(kind, words): (Option<MarkKind>, String)| {
             let words = ellipsize(&words, FONT_SIZE_MIN * 0.88, width - 10.0);
             let wide = regular_text_width(&words, FONT_SIZE_MIN) * 0.96
                 + if kind.is_some() { MARKER_WIDTH } else { 0.0 };
-            if x > 8.0 && x + wide > width - 2.0 {
+            if x > 8.0 && x + wide > width - 10.0 {
                 (x, y) = (8.0, y + LINE_HEIGHT);
             }
             x += wide + 12.0;
             ((x - wide - 12.0, y), kind, words)
         };
-        Self { items: items.into_iter().map(place).collect() }
+        Self { items: items.into_iter().map(place).collect(), has_hint }
     }
 
     pub(super) fn height(&self) -> f64 {
@@ -132,7 +123,7 @@ impl SequenceLegend {
                 );
             }
             shapes.push(text(
-                "start dim",
+                if self.has_hint && shapes.is_empty() { "start sq-hint" } else { "start dim" },
                 (x + if kind.is_some() { MARKER_WIDTH } else { 0.0 }, *y),
                 FONT_SIZE_MIN,
                 words,

@@ -1,7 +1,7 @@
-//! Draws a [sequence diagram](crate::view::sequence). Time runs to the right, or downwards in a narrow picture.
+//! Draws a [sequence diagram](crate::view::sequence) as one strip, along which time runs to the right or downwards.
 //!
-//! The diagram is first laid out unwrapped, as one long row. The playground scrolls along it, while files and
-//! figures wrap it onto several rows.
+//! Images, figures and embeds show a [`StillSequence`] whole. The playground scrolls along a window of the run, and
+//! a panel of a story shows as much of that window's end as fits.
 //!
 //! Each text is placed beyond all earlier texts at its height, so texts cannot overlap.
 //!
@@ -12,53 +12,39 @@
 //! | shapes | `paint`, `marks` |
 //! | the key below the diagram | `legend` |
 //! | what can be tapped or dragged | `controls` |
-//! | the diagram of a figure; the writer's notes in it | `figure`; `notes` |
+//! | the part of the run in a still diagram; its orientation and height; the writer's notes | `still`; `heights`; `notes` |
 
 mod controls;
-mod figure;
 mod frame;
+mod heights;
 mod layout;
 mod legend;
 mod marks;
 mod notes;
 mod paint;
+mod still;
 
 pub use controls::CrashPosition;
-pub use figure::SequenceFigure;
+pub use heights::FigureSamples;
+pub use still::StillSequence;
 
 use super::{Clocks, DiagramInput, Drawing};
 use crate::draw::Shape;
 use crate::model::{Time, said};
 use crate::rounds::Rounds;
 use crate::view::scene::wording::SceneFormatter;
-use crate::view::sequence::{Diagram, SequenceScope, window};
+use crate::view::sequence::{Diagram, Outline, SequenceScope, window};
 use frame::SequenceGeometry;
 use layout::SequenceLayout;
 use legend::SequenceLegend;
 use std::ops::Range;
 
-/// Below this width the diagram is vertical, provided that the image is tall enough.
+/// Below this width, time runs downwards in the playground.
 const VERTICAL_WIDTH_MAX: f64 = 560.0;
-/// The maximum number of rows in an exported sequence diagram, as (with an automatic start time, with a specified
-/// start time).
-const ROWS_MAX: (usize, usize) = (4, 40);
-/// The height that counts as one row in a vertical diagram.
-const VERTICAL_ROW_LENGTH: f64 = 420.0;
-/// The width reserved next to the legend for the playground's buttons.
+/// The width reserved next to the legend for the buttons of a diagram that scrolls.
 const BUTTONS_WIDTH: f64 = 70.0;
-/// The maximum amount of the trace to include in an exported diagram with a specified start time, measured in pages
-/// of request messages.
-const PAGES_MAX: f64 = 4.0;
-
-/// How a diagram handles a message exchange that does not fit in the image.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum OverflowMode {
-    Scrolls,
-    /// The diagram wraps onto as many rows as it needs.
-    Grows,
-    /// The diagram wraps onto as many rows as fit, and says what it omits.
-    Truncates,
-}
+/// The number of pages of requests in a window with logical clocks.
+const PAGES_WITH_CLOCKS: f64 = 4.0;
 
 /// A sequence diagram that has been laid out and is ready to draw.
 pub struct SequenceDrawing {
@@ -69,46 +55,44 @@ pub struct SequenceDrawing {
     zoom: f64,
     /// The range of indices of the trace records that the diagram shows.
     records: Range<usize>,
-    /// The range of records that may be drawn, which ends at the displayed time.
+    /// The range of records that the diagram can scroll to.
     drawable_records: Range<usize>,
-    /// The playback time while a figure is playing. Later steps are not drawn yet.
-    playback_time: Option<Time>,
+    /// The time up to which a still diagram is uncovered, or `None` if all of it is drawn.
+    pub playback_time: Option<Time>,
 }
 
-/// Draws the message exchange that leads to the displayed time, for a file.
+/// Draws as many of the last messages before the displayed time as fit in a picture of a fixed size.
 pub(super) fn draw(words: &SceneFormatter, sight: &DiagramInput) -> Drawing {
-    SequenceDrawing::new_wrapped(words, sight).draw_complete(sight)
-}
-
-/// Places the lanes and steps in an image of the given size, excluding the legend.
-fn arrange(
-    diagram: &Diagram,
-    is_vertical: bool,
-    size: (f64, f64),
-    overflow: OverflowMode,
-) -> (SequenceGeometry, SequenceLayout) {
-    let mut geometry = SequenceGeometry::new(diagram, is_vertical, size, overflow, 1);
-    let mut layout = SequenceLayout::compute(diagram, &geometry);
-    if overflow == OverflowMode::Truncates && layout.row_count > 1 {
-        let rows = layout.row_count.min(SequenceGeometry::rows_max(diagram, size.1));
-        geometry = SequenceGeometry::new(diagram, is_vertical, size, overflow, rows);
-        layout = SequenceLayout::compute(diagram, &geometry);
+    let limits = drawable_record_range(sight);
+    let mut start = window::page_backward(sight.run, limits.end, pages_per_scroll(sight)).max(limits.start);
+    let rounds = window::rounds_to_draw(sight.run, &(start..limits.end), sight.clocks != Clocks::None);
+    loop {
+        let sequence = SequenceDrawing::new_window(words, sight, &rounds, start..limits.end, false);
+        let SequenceDrawing { diagram: Diagram { steps, .. }, layout, geometry, .. } = &sequence;
+        let room = geometry.viewport_end - geometry.lane_start - 30.0;
+        let mut later = steps
+            .iter()
+            .zip(&layout.steps)
+            .filter(|(step, place)| step.event > steps[0].event && layout.end - place.start <= room);
+        let first =
+            later.clone().find(|(step, _)| step.heading.is_some() || step.begins_exchange()).or(later.next());
+        match first.filter(|_| sequence.overflows()) {
+            Some((step, _)) => start = window::event_start(sight.run, step.record).max(start + 1),
+            None => return sequence.draw_complete(sight),
+        }
     }
-    (geometry, layout)
 }
 
-/// Returns the range of records from the start of the excerpt to the displayed time.
+/// Returns the range of records from `since` to the displayed time.
 fn drawable_record_range(sight: &DiagramInput) -> Range<usize> {
-    let trace = sight.run.trace();
-    let now = trace.records_until(sight.frame.event);
-    let before = sight.excerpt.since.and_then(|since| since.0.checked_sub(1));
-    before.map_or(0, |before| trace.after(Time(before))).min(now)..now
+    let now = sight.run.trace().records_until(sight.frame.event);
+    sight.excerpt.since.map_or(0, |since| window::first_record(sight.run, since)).min(now)..now
 }
 
 /// Returns the number of pages of requests by which the scrolling window advances. It is larger with logical
 /// clocks, because they are counted from the start of the run.
 fn pages_per_scroll(sight: &DiagramInput) -> f64 {
-    if sight.clocks == Clocks::None { 1.0 } else { PAGES_MAX }
+    if sight.clocks == Clocks::None { 1.0 } else { PAGES_WITH_CLOCKS }
 }
 
 impl SequenceDrawing {
@@ -129,113 +113,32 @@ impl SequenceDrawing {
             ..window::page_forward(run, start, 2.0 * pages_per_scroll(sight), limits.end)
                 .unwrap_or(limits.end);
         let rounds = window::rounds_to_draw(run, &records, sight.clocks != Clocks::None);
-        Self::new(&words, sight, &rounds, records, OverflowMode::Scrolls)
+        Self::new_window(&words, sight, &rounds, records, true)
     }
 
-    /// Creates a diagram for an embed, which grows to fit its content as it does in a file.
-    #[must_use]
-    pub fn new_auto_height(sight: &DiagramInput) -> Self {
-        Self::new_wrapped(
-            &SceneFormatter::new(sight.run, sight.layout, sight.lang),
-            &DiagramInput { has_auto_height: true, ..*sight },
-        )
-    }
-
-    /// Creates a diagram of the exchange that leads to the displayed time, preceded by as much earlier context as
-    /// fits in one row.
-    fn new_wrapped(words: &SceneFormatter, sight: &DiagramInput) -> Self {
-        let (limits, is_given) =
-            (drawable_record_range(sight), sight.excerpt.since.is_some() || sight.clocks != Clocks::None);
-        let start = window::page_backward(sight.run, limits.end, if is_given { PAGES_MAX } else { 1.0 })
-            .max(limits.start);
-        let rounds = window::rounds_to_draw(sight.run, &(start..limits.end), sight.clocks != Clocks::None);
-        let overflow = if sight.has_auto_height { OverflowMode::Grows } else { OverflowMode::Truncates };
-        let mut sequence = Self::new(words, sight, &rounds, start..limits.end, overflow);
-        if !is_given {
-            let exchange = sequence.diagram.last_exchange_start();
-            let fits = |step: &usize| {
-                sequence.diagram.steps[*step].is_quiescent
-                    && sequence.length_from_step(*step) <= sequence.row_length()
-            };
-            let first = (0..exchange).find(fits).unwrap_or(exchange);
-            if sequence.diagram.steps[..first].iter().any(|step| step.is_send_or_receive()) {
-                sequence = sequence.starting_at_step(words, sight, &rounds, first, overflow);
-            }
-        }
-        loop {
-            let rows = match overflow {
-                OverflowMode::Grows if is_given => ROWS_MAX.1,
-                OverflowMode::Grows => ROWS_MAX.0,
-                OverflowMode::Truncates | OverflowMode::Scrolls => sequence.geometry.rows_max,
-            };
-            let room = rows as f64 * sequence.row_length();
-            let steps = &sequence.diagram.steps;
-            let is_later = |step: &usize| {
-                steps[*step].event > steps[0].event && sequence.length_from_step(*step) <= room - 30.0
-            };
-            let is_start = |step: &usize| steps[*step].can_start_row();
-            let first =
-                (0..steps.len()).filter(is_later).find(is_start).or_else(|| (0..steps.len()).find(is_later));
-            match first.filter(|_| sequence.layout.end - sequence.geometry.lane_start > room) {
-                Some(first) => sequence = sequence.starting_at_step(words, sight, &rounds, first, overflow),
-                None => return sequence,
-            }
-        }
-    }
-
-    /// Rebuilds the diagram so that it starts at a later step.
-    fn starting_at_step(
-        &self,
-        words: &SceneFormatter,
-        sight: &DiagramInput,
-        rounds: &Rounds,
-        first: usize,
-        overflow: OverflowMode,
-    ) -> Self {
-        let start =
-            window::event_start(sight.run, self.diagram.steps[first].record).max(self.records.start + 1);
-        Self::new(words, sight, rounds, start..self.records.end, overflow)
-    }
-
-    /// Returns the length of the unwrapped diagram from `step` to the end.
-    fn length_from_step(&self, step: usize) -> f64 {
-        self.layout.end - self.layout.steps[step].start
-    }
-
-    /// Returns the length of one row along the time axis.
-    fn row_length(&self) -> f64 {
-        if self.geometry.is_vertical && self.geometry.row_length.is_infinite() {
-            VERTICAL_ROW_LENGTH
-        } else {
-            self.geometry.row_length
-        }
-    }
-
-    fn new(
+    /// Lays out a window of the run for a viewport or, unless it `scrolls`, for a picture of a fixed size.
+    fn new_window(
         words: &SceneFormatter,
         sight: &DiagramInput,
         rounds: &Rounds,
         records: Range<usize>,
-        overflow: OverflowMode,
+        scrolls: bool,
     ) -> Self {
         let (width, height) = sight.size;
         let is_vertical =
-            width < VERTICAL_WIDTH_MAX && (overflow != OverflowMode::Truncates || height > width);
-        let has_earlier = window::has_earlier_request(sight.run, records.start);
+            sight.is_sequence_vertical || width < VERTICAL_WIDTH_MAX && (scrolls || height > width);
+        let has_earlier = window::has_request(sight.run, 0..records.start);
         let wants_clocks = sight.clocks != Clocks::None && !has_earlier;
         let scope = SequenceScope {
             records: records.clone(),
             hidden_messages: sight.excerpt.hidden_messages,
-            lanes_max: SequenceGeometry::lanes_max(
-                is_vertical,
-                width,
-                if overflow == OverflowMode::Grows { f64::MAX } else { height },
-            ),
-            omits_idle_nodes: overflow != OverflowMode::Scrolls && sight.clocks == Clocks::None,
+            lanes_max: SequenceGeometry::lanes_max(is_vertical, width, height),
+            omits_idle_nodes: !scrolls && sight.clocks == Clocks::None,
             required_nodes: sight.shown,
             shows_every_event: wants_clocks,
             omits_resent_requests: false,
-            outline: None,
+            outline: &Outline::default(),
+            lost_writes: &[],
             notes: Vec::new(),
         };
         let mut diagram = Diagram::build(words, rounds, &scope);
@@ -245,38 +148,46 @@ impl SequenceDrawing {
         }
         let drawable_records = drawable_record_range(sight);
         // The page loads earlier messages as the reader scrolls back to them.
-        let is_cut =
-            has_earlier && (overflow != OverflowMode::Scrolls || records.start <= drawable_records.start);
-        let omitted = diagram.steps.first().filter(|_| is_cut).map(|first| {
-            said!(
+        let is_cut = has_earlier && (!scrolls || records.start <= drawable_records.start);
+        let mut sentences = Vec::from_iter(
+            legend::earlier_messages(
+                &diagram,
+                sight.excerpt.since.filter(|_| records.start == drawable_records.start),
                 sight.lang,
-                "Earlier messages (before {ms} ms) are not shown.",
-                ms = first.at.as_ms().floor()
             )
-        });
-        let buttons = if overflow == OverflowMode::Scrolls { BUTTONS_WIDTH } else { 0.0 };
-        let legend =
-            |width: f64| SequenceLegend::new(&diagram, sight, omitted.clone(), has_clocks, width - buttons);
-        let zoom = match overflow {
-            OverflowMode::Grows => sight.zoom,
-            OverflowMode::Truncates | OverflowMode::Scrolls => {
-                SequenceGeometry::zoom_to_fit(&diagram, is_vertical, sight, legend(width).height())
+            .filter(|_| is_cut),
+        );
+        // This sentence does not depend on the messages, because the lanes would jump if the legend's height changed.
+        sentences.push(match sight.clocks {
+            Clocks::None => said!(sight.lang, "Not to scale; minor messages omitted."),
+            Clocks::Lamport if has_clocks => said!(sight.lang, "Lamport clocks (heartbeats not counted)."),
+            Clocks::Vector if has_clocks => {
+                said!(sight.lang, "Vector clocks, in lane order (heartbeats not counted).")
             }
-        };
+            Clocks::Lamport | Clocks::Vector => {
+                said!(sight.lang, "Logical clocks need a short run, shown from its start.")
+            }
+        });
+        let buttons = if scrolls { BUTTONS_WIDTH } else { 0.0 };
+        let legend =
+            |width: f64| SequenceLegend::new(&diagram, sight, None, sentences.clone(), width - buttons);
+        let zoom = SequenceGeometry::zoom_to_fit(&diagram, is_vertical, sight, legend(width).height());
         let legend = legend(width / zoom);
-        let size = (width / zoom, height / zoom - legend.height());
-        let (geometry, layout) = arrange(&diagram, is_vertical, size, overflow);
+        let geometry =
+            SequenceGeometry::new(&diagram, is_vertical, width / zoom, Some(height / zoom - legend.height()));
+        let layout = SequenceLayout::compute(&diagram, &geometry);
         Self { diagram, geometry, layout, legend, zoom, records, drawable_records, playback_time: None }
     }
 
-    /// Draws the whole diagram, including the lane names and the legend.
-    fn draw_complete(&self, sight: &DiagramInput) -> Drawing {
+    /// Draws the whole diagram, including the headings, the lane names and the legend.
+    #[must_use]
+    pub fn draw_complete(&self, sight: &DiagramInput) -> Drawing {
         let mut drawing = self.draw(sight, f64::MIN..f64::MAX);
-        drawing.over.extend((!self.wraps()).then(|| self.draw_lane_names()));
-        drawing.over.push(super::translated(self.draw_legend(), (0.0, self.legend_top())));
-        drawing.height = sight
-            .has_auto_height
-            .then(|| ((self.legend_top() + self.legend.height() + 4.0) * self.zoom).ceil());
+        drawing.under.push(self.draw_headings(f64::MIN..f64::MAX));
+        drawing.over = vec![
+            self.draw_lane_names(),
+            super::translated(self.draw_legend(), (0.0, self.size().1 / self.zoom)),
+        ];
         drawing
     }
 
@@ -290,10 +201,20 @@ impl SequenceDrawing {
         self.geometry.is_vertical
     }
 
-    /// Returns whether the diagram wraps onto rows, each of which repeats the lane names.
+    /// Returns whether the diagram is longer than its viewport. The margin after the last step may be cut off.
     #[must_use]
-    pub const fn wraps(&self) -> bool {
-        self.geometry.wraps
+    pub fn overflows(&self) -> bool {
+        self.layout.end - layout::END_MARGIN > self.geometry.viewport_end
+    }
+
+    /// Returns the position along the time axis, in pixels, up to which the diagram is uncovered.
+    #[must_use]
+    pub fn present_position(&self) -> f64 {
+        let past = self.layout.steps.iter().enumerate().filter(|(step, _)| self.has_happened(*step));
+        // The margin is for the messages that the last step has sent.
+        self.playback_time
+            .map_or(self.layout.end, |_| past.map(|(_, place)| place.departure + 44.0).fold(0.0, f64::max))
+            * self.zoom
     }
 
     /// Returns the number of pixels per drawing unit.
@@ -305,13 +226,8 @@ impl SequenceDrawing {
     /// Returns the diagram's width and height in pixels, excluding the legend.
     #[must_use]
     pub fn size(&self) -> (f64, f64) {
-        let (width, height) = match self.geometry.wraps {
-            true => (self.geometry.viewport_end, self.legend_top()),
-            false => self.geometry.xy_from_axes(
-                self.layout.end.max(self.geometry.viewport_end),
-                self.geometry.row_size_across_lanes,
-            ),
-        };
+        let length = if self.overflows() { self.layout.end } else { self.geometry.viewport_end };
+        let (width, height) = self.geometry.xy_from_axes(length, self.geometry.breadth);
         (width * self.zoom, height * self.zoom)
     }
 
@@ -333,16 +249,6 @@ impl SequenceDrawing {
         self.legend.height() * self.zoom
     }
 
-    fn legend_top(&self) -> f64 {
-        match self.geometry.is_vertical {
-            true if self.geometry.row_length.is_finite() => self.geometry.viewport_end,
-            true => self.layout.end,
-            false => {
-                self.geometry.row_size_across_lanes * self.layout.row_count.max(self.geometry.rows_max) as f64
-            }
-        }
-    }
-
     /// Returns the index of the first trace record in the diagram.
     #[must_use]
     pub const fn first_record(&self) -> usize {
@@ -359,9 +265,7 @@ impl SequenceDrawing {
     #[must_use]
     pub fn previous_window_start(&self, sight: &DiagramInput) -> Option<usize> {
         let start = self.records.start;
-        let exists = !self.wraps()
-            && start > self.drawable_records.start
-            && window::has_earlier_request(sight.run, start);
+        let exists = window::has_request(sight.run, self.drawable_records.start..start);
         exists.then(|| window::page_backward(sight.run, start, pages_per_scroll(sight)))
     }
 
@@ -377,8 +281,17 @@ impl SequenceDrawing {
         .filter(|_| self.has_later_records())
     }
 
+    /// Returns the first record of the last exchange of messages that begins before `position`, in pixels.
+    #[must_use]
+    pub fn exchange_before(&self, sight: &DiagramInput, position: f64) -> Option<usize> {
+        let mut steps = self.diagram.steps.iter().zip(&self.layout.steps);
+        let (step, _) =
+            steps.rfind(|(step, place)| step.begins_exchange() && place.start * self.zoom < position)?;
+        Some(window::event_start(sight.run, step.record))
+    }
+
     /// Returns the record and position of the first step at or after `position`. Positions are in pixels along the
-    /// unwrapped diagram.
+    /// time axis.
     #[must_use]
     pub fn record_at(&self, position: f64) -> Option<(usize, f64)> {
         let mut steps = self.diagram.steps.iter().zip(&self.layout.steps);

@@ -20,7 +20,7 @@ pub(super) const BOX_WIDTH_RANGE: (f64, f64) = (130.0, 420.0);
 pub(super) fn wrap(diagram: &mut Diagram, width: f64, columns: usize) {
     let room = ((width - BOX_GAP) / columns.max(1) as f64).min(BOX_WIDTH_RANGE.1) - BOX_GAP - 2.0 * PADDING.0;
     for note in &mut diagram.notes {
-        note.lines = wrap_lines(&note.lines.concat(), room / FONT_SIZE / 0.9);
+        note.lines = wrap_lines(&note.text, room / FONT_SIZE / 0.9);
     }
 }
 
@@ -39,7 +39,7 @@ pub(super) fn row_height(diagram: &Diagram) -> f64 {
 }
 
 impl SequenceDrawing {
-    /// Returns the point on the unwrapped diagram that a note refers to. This is on its message's arrow, or at its
+    /// Returns the point that a note refers to, along and across the time axis. This is on its message's arrow, or at its
     /// time on the first lane.
     fn note_anchor(&self, note: &StoryNote) -> Point {
         let ends = note.target_arrow.map(|arrow| self.arrow_endpoints(&self.diagram.arrows[arrow]));
@@ -48,10 +48,15 @@ impl SequenceDrawing {
         // intermediate lane.
         ends.map_or(time, |(from, to)| {
             let half = self.geometry.lane_spacing / 2.0 / (to.1 - from.1).abs();
-            // A flat arrow ends under the receiver's marker, so put its anchor near the sender.
-            let is_flat = self.geometry.is_vertical && self.diagram.is_brief;
-            lerp_point(from, to, if is_flat { half.min(0.5) } else { (1.0 - half).max(0.5) })
+            lerp_point(from, to, (1.0 - half).max(0.5))
         })
+    }
+
+    /// Returns the positions across the time axis of the arrows that pass a position along it.
+    fn arrows_at(&self, along: f64) -> impl Iterator<Item = f64> {
+        let ends = self.diagram.arrows.iter().map(|arrow| self.arrow_endpoints(arrow));
+        ends.filter(move |(from, to)| from.0 < along && along < to.0)
+            .map(move |(from, to)| lerp_point(from, to, (along - from.0) / (to.0 - from.0)).1)
     }
 
     /// Returns each note with its anchor and box, in image coordinates.
@@ -60,37 +65,39 @@ impl SequenceDrawing {
         let mut notes: Vec<_> =
             self.diagram.notes.iter().map(|note| (note, self.note_anchor(note))).collect();
         notes.sort_by_cached_key(|(_, anchor)| anchor.0 as u64);
-        for row in notes.chunk_by(|one, other| frame.row_of(one.1.0) == frame.row_of(other.1.0)) {
-            let (mut left, mut rest) =
-                (BOX_GAP, row.iter().map(|(note, _)| box_size(note).0 + BOX_GAP).sum::<f64>());
-            for (note, (time, across)) in row.iter().copied() {
-                let (anchor, (wide, high)) = (frame.image_point(time, across), box_size(note));
-                let centre = if frame.is_vertical {
-                    let x =
-                        if note.target_arrow.is_some() { across } else { frame.row_size_across_lanes / 2.0 };
-                    (frame.clamp_to_row(x, wide), self.layout.steps[note.divider_step].arrival)
-                } else {
-                    let own = (anchor.0 - wide / 2.0).min(frame.viewport_end - rest).max(left);
-                    (left, rest) = (own + wide + BOX_GAP, rest - wide - BOX_GAP);
-                    (own + wide / 2.0, frame.image_point(time, frame.notes_offset).1 + high / 2.0)
-                };
-                boxes.push((note, anchor, Rect::from_centre(centre, (wide, high))));
-            }
+
+        let (mut left, mut rest) =
+            (BOX_GAP, notes.iter().map(|(note, _)| box_size(note).0 + BOX_GAP).sum::<f64>());
+        for (note, (time, across)) in notes {
+            let (anchor, (wide, high)) = (frame.xy_from_axes(time, across), box_size(note));
+            let centre = if frame.is_vertical {
+                let y = self.layout.steps[note.divider_step].arrival;
+                let x = if note.target_arrow.is_some() { across } else { frame.breadth / 2.0 };
+                let places = [0.0, -40.0, 40.0, -80.0, 80.0, -160.0, 160.0]
+                    .map(|shift| frame.clamp_across(x + shift, wide));
+                let crossings =
+                    |x: &f64| self.arrows_at(y).filter(|across| (across - x).abs() < wide / 2.0).count();
+                (places.into_iter().min_by_key(crossings).unwrap_or(x), y)
+            } else {
+                let own = (anchor.0 - wide / 2.0).min(self.size().0 / self.zoom - rest).max(left);
+                (left, rest) = (own + wide + BOX_GAP, rest - wide - BOX_GAP);
+                (own + wide / 2.0, frame.notes_offset + high / 2.0)
+            };
+            boxes.push((note, anchor, Rect::from_centre(centre, (wide, high))));
         }
         boxes
     }
 
-    /// Draws the notes. Returns the callout lines, which go behind all text, and the boxes.
+    /// Draws the notes. Returns the callout lines and boxes, which go behind the arrows, and the texts.
     pub(super) fn draw_notes(&self) -> (Vec<Shape>, Vec<Shape>) {
         let draw = |(note, anchor, area): (&StoryNote, Point, Rect)| {
             let end = area.nearest_point(anchor);
             let line = match (self.geometry.is_vertical, note.target_arrow) {
-                (true, None) => polyline_path([(0.0, area.y), (self.geometry.row_size_across_lanes, area.y)]),
+                (true, None) => polyline_path([(0.0, area.y), (self.geometry.breadth, area.y)]),
                 (true, Some(_)) => polyline_path([anchor, end]),
                 (false, _) => polyline_path([anchor, (anchor.0, end.1 - 8.0), end]),
             };
-            let mut shapes = vec![rect("", &area, 4.0)];
-            shapes.extend(note.target_arrow.map(|_| Shape::circle("", anchor, 3.0)));
+            let mut shapes = Vec::from_iter(note.target_arrow.map(|_| Shape::circle("", anchor, 2.0)));
             for (index, words) in note.lines.iter().enumerate() {
                 shapes.push(text(
                     "",
@@ -99,7 +106,10 @@ impl SequenceDrawing {
                     words,
                 ));
             }
-            (Shape::path("sq-callout", line), Shape::group("sq-story", shapes))
+            (
+                Shape::group("", vec![Shape::path("sq-callout", line), rect("sq-story-box", &area, 4.0)]),
+                Shape::group("sq-story", shapes),
+            )
         };
         self.note_boxes()
             .into_iter()

@@ -9,6 +9,7 @@ use super::frame::{
 use super::layout::{StepLayout, heading_width};
 use super::marks::{self, VOTES_BAR_WIDTH, colour_class};
 use crate::draw::Shape;
+use crate::model::said;
 use crate::view::scene::geometry::{
     FONT_SIZE_MIN, Point, Rect, direction, distance, estimate_text_width, lerp_point,
 };
@@ -16,6 +17,9 @@ use crate::view::sequence::{
     ArrowStyle, ColouredText, Divider, MarkKind, RoundHeading, SequenceArrow, SequenceStep,
 };
 use std::ops::Range;
+
+/// The length of a tile along the time axis.
+const TILE_LENGTH: f64 = 120.0;
 
 /// The part of the diagram that is highlighted while the rest is dimmed.
 pub(super) enum HighlightedPart {
@@ -31,36 +35,39 @@ fn dim_if(is_dimmed: bool, shape: Shape) -> Shape {
     if is_dimmed { Shape::group("outside", vec![shape]) } else { shape }
 }
 
+/// The shapes of one layer, each with its position along the time axis.
+type Layer = Vec<(f64, Shape)>;
+
+/// Groups the shapes of a layer into tiles, each of which has its number as its `data-key`.
+fn tiled(layer: Layer) -> Shape {
+    let mut tiles: Vec<(u32, Vec<Shape>)> = Vec::new();
+    for (position, shape) in layer {
+        let number = (position / TILE_LENGTH) as u32;
+        match tiles.binary_search_by_key(&number, |(own, _)| *own) {
+            Ok(index) => tiles[index].1.push(shape),
+            Err(index) => tiles.insert(index, (number, vec![shape])),
+        }
+    }
+    let tile = |(number, shapes): (u32, _)| Shape::group("", shapes).with("data-key", number.to_string());
+    Shape::group("", tiles.into_iter().map(tile).collect())
+}
+
 impl SequenceDrawing {
-    /// Draws the `visible` range of the unwrapped diagram, given in pixels. The legend is drawn separately, as are
-    /// the lane names unless the diagram wraps.
+    /// Draws the `visible` range of the time axis, given in pixels. The headings, the lane names and the legend are
+    /// drawn separately. Each layer consists of tiles, which stay the same once their rounds have finished.
     #[must_use]
     pub fn draw(&self, sight: &DiagramInput, visible: Range<f64>) -> Drawing {
         let (diagram, places) = (&self.diagram, &self.layout.steps);
-        let visible = if self.wraps() {
-            f64::MIN..f64::MAX
-        } else {
-            visible.start / self.zoom..visible.end / self.zoom
-        };
+        let visible =
+            (visible.start / self.zoom / TILE_LENGTH).floor() * TILE_LENGTH..visible.end / self.zoom;
         let is_seen = |from: f64, to: f64| from <= visible.end && visible.start <= to;
         let focus = self.focus(sight);
-        let boxes = diagram
-            .headings
-            .iter()
-            .enumerate()
-            .map(|(index, heading)| (index, heading, self.round_time_extent(index)));
-        let (mut backgrounds, mut over) = (Vec::new(), Vec::new());
-        for (index, heading, along) in boxes.filter(|(_, heading, along)| {
-            is_seen(along.0, along.1) && self.has_happened(heading.step_range.0)
-        }) {
+        let mut backgrounds = Layer::new();
+        for (index, heading, along) in self.round_boxes().filter(|(.., along)| is_seen(along.0, along.1)) {
             let is_chosen = matches!(focus, HighlightedPart::Round(own) if own == index);
-            // A sliver in the next row would look like a round without a heading.
-            let areas = self.geometry.wrap_rect(along, self.round_lane_extent(heading)).enumerate();
-            let areas =
-                areas.filter(|(row, area)| *row == 0 || area.w > 2.0 * VOTES_BAR_WIDTH).map(|(_, area)| area);
+            let area = rect("", &self.geometry.rect_between(along, self.round_lane_extent(heading)), 6.0);
             let class = format!("sq-round hue-{}{}", heading.hue, if is_chosen { " chosen" } else { "" });
-            backgrounds.push(Shape::group(class, areas.map(|area| rect("", &area, 6.0)).collect()));
-            over.extend(places[heading.step_range.0].heading.map(|area| self.draw_heading(heading, &area)));
+            backgrounds.push((along.0, Shape::group(class, vec![area])));
         }
         let mut arrows = Vec::new();
         for arrow in diagram.arrows.iter().filter(|arrow| self.has_happened(arrow.from_step)) {
@@ -71,37 +78,88 @@ impl SequenceDrawing {
                 HighlightedPart::Round(round) => arrow.heading != Some(*round),
             };
             let is_chosen = sight.message.is_some() && self.message_name(sight, arrow) == sight.message;
-            arrows
-                .extend(is_seen(from.0, to.0).then(|| dim_if(is_dimmed, self.draw_arrow(arrow, is_chosen))));
+            arrows.extend(
+                is_seen(from.0, to.0).then(|| (from.0, dim_if(is_dimmed, self.draw_arrow(arrow, is_chosen)))),
+            );
         }
-        let (mut dividers, mut marks) = (Vec::new(), Vec::new());
+        let (mut dividers, mut marks) = (Layer::new(), Layer::new());
         for (index, (step, place)) in diagram.steps.iter().zip(places).enumerate() {
             if !is_seen(place.start, place.departure + 300.0) || !self.has_happened(index) {
                 continue;
             }
             let is_dimmed = matches!(&focus, HighlightedPart::CausalPast(past) if !past[index]);
             match step.divider {
-                // The divider's text lies among the lanes, so draw it on top of the arrows.
-                Some(divider @ Divider::Violation) if self.geometry.is_vertical => {
-                    over.push(self.draw_divider(step, place, divider))
+                // In a vertical diagram, the divider's text lies among the lanes, so it goes on top of the arrows.
+                Some(divider) => {
+                    let layer = if self.geometry.is_vertical && divider != Divider::Omission {
+                        &mut marks
+                    } else {
+                        &mut dividers
+                    };
+                    layer.push((place.arrival, self.draw_divider(step, place, divider)));
                 }
-                Some(divider) => dividers.push(self.draw_divider(step, place, divider)),
-                None => marks
-                    .extend(self.draw_step(step, place).into_iter().map(|shape| dim_if(is_dimmed, shape))),
+                None => marks.extend(
+                    self.draw_step(step, place)
+                        .into_iter()
+                        .map(|shape| (place.arrival, dim_if(is_dimmed, shape))),
+                ),
             }
         }
-        over.extend(self.wraps().then(|| self.draw_lane_names()));
         let (callouts, notes) = self.draw_notes();
-        backgrounds.extend(callouts);
-        over.extend(notes);
-        let layers = [backgrounds, vec![self.draw_lanes(sight.is_figure)], dividers, arrows, marks, over];
+        let untiled = |shapes: Vec<Shape>| shapes.into_iter().map(|shape| (0.0, shape)).collect();
+        let layers = [
+            backgrounds,
+            untiled(self.draw_lanes()),
+            untiled(callouts),
+            dividers,
+            arrows,
+            marks,
+            untiled(notes),
+        ];
+        let rounds = diagram.headings.iter().filter(|heading| self.has_happened(heading.step_range.0));
+        let notes = diagram.notes.iter().map(|note| {
+            said!(
+                sight.lang,
+                "Note at {time} ms: {note}",
+                time = note.time.as_ms().round(),
+                note = note.text.as_str()
+            )
+        });
         Drawing {
             zoom: self.zoom,
-            under: layers.into_iter().map(|shapes| Shape::group("", shapes)).collect(),
-            things: self.interactive_items(sight, &visible),
-            spoken: diagram.headings.iter().map(|heading| heading.accessible_text.clone()).collect(),
+            under: layers.map(tiled).into(),
+            things: if sight.is_figure { Vec::new() } else { self.interactive_items(sight, &visible) },
+            spoken: rounds.map(|heading| heading.accessible_text.clone()).chain(notes).collect(),
             ..Drawing::default()
         }
+    }
+
+    /// Returns the index, the heading and the extent along the time axis of each round that has begun.
+    fn round_boxes(&self) -> impl Iterator<Item = (usize, &RoundHeading, Point)> {
+        let headings = self.diagram.headings.iter().enumerate();
+        headings
+            .filter(|(_, heading)| self.has_happened(heading.step_range.0))
+            .map(|(index, heading)| (index, heading, self.round_time_extent(index)))
+    }
+
+    /// Draws the headings that lie wholly in the `visible` range of the time axis, given in pixels. In a horizontal
+    /// diagram, a heading slides along its round's box to stay there.
+    #[must_use]
+    pub fn draw_headings(&self, visible: Range<f64>) -> Shape {
+        let (start, end) = (visible.start / self.zoom, visible.end / self.zoom);
+        let draw = |(_, heading, along): (usize, &RoundHeading, Point)| {
+            let mut area = self.layout.steps[heading.step_range.0].heading?;
+            let slack = if self.geometry.is_vertical { 0.0 } else { (along.1 - area.right()).max(0.0) };
+            area.x += (start - area.left()).clamp(0.0, slack);
+            let is_whole = start - 4.0 <= area.left() && area.right() <= end + 4.0;
+            is_whole.then(|| {
+                self.draw_heading(heading, &area).with(
+                    "data-key",
+                    heading.start_record.to_string() + "-" + &heading.step_range.0.to_string(),
+                )
+            })
+        };
+        Shape::group("", self.round_boxes().filter_map(draw).collect())
     }
 
     fn focus(&self, sight: &DiagramInput) -> HighlightedPart {
@@ -117,15 +175,6 @@ impl SequenceDrawing {
                 .map(|step| HighlightedPart::CausalPast(self.diagram.causal_past(step)))
         };
         round.map(HighlightedPart::Round).or_else(step).unwrap_or(HighlightedPart::Everything)
-    }
-
-    /// Converts an area on the unwrapped diagram to image coordinates.
-    pub(super) fn image_rect(&self, area: &Rect) -> Rect {
-        let row = self.geometry.row_of(area.left() + 1.0);
-        Rect::from_centre(
-            self.geometry.point_in_row(row, area.x, area.y),
-            self.geometry.xy_from_axes(area.w, area.h),
-        )
     }
 
     /// Returns the start and end of a round's box along the time axis.
@@ -144,19 +193,14 @@ impl SequenceDrawing {
             .iter()
             .find(is_next)
             .map(|next| places[next.step_range.0].heading_start - 2.0);
-        let row_end = if self.geometry.wraps {
-            self.geometry.row_start(self.geometry.row_of(last.arrival.max(start)) + 1) - 0.5
-        } else {
-            end
-        };
-        (start, next.filter(|next| *next >= least - 2.0).unwrap_or(end).min(end).min(row_end))
+        (start, next.filter(|next| *next >= least - 2.0).unwrap_or(end).min(end))
     }
 
     /// Returns the start and end of a round's box across the time axis.
     fn round_lane_extent(&self, heading: &RoundHeading) -> Point {
         let (geometry, margin) = (&self.geometry, MARKER_RADIUS + 5.0);
         match (geometry.is_vertical, heading.is_on_far_side) {
-            (true, _) => (2.0, geometry.row_size_across_lanes - 2.0),
+            (true, _) => (2.0, geometry.breadth - 2.0),
             (false, false) => {
                 (geometry.heading_offsets[0], geometry.lane_offset(heading.lane_range.1) + margin)
             }
@@ -168,9 +212,14 @@ impl SequenceDrawing {
     }
 
     fn draw_heading(&self, heading: &RoundHeading, area: &Rect) -> Shape {
-        let (area, tally) = (self.image_rect(area), heading.tally.as_ref());
+        let (area, tally) = (self.geometry.image_rect(area), heading.tally.as_ref());
+        // On a phone, a long title needs the room of the votes bar.
+        let texts = estimate_text_width(&heading.title, FONT_SIZE_MIN)
+            + estimate_text_width(&heading.summary, SMALL_FONT_SIZE);
+        let bar = tally.filter(|_| !self.geometry.is_vertical || texts + VOTES_BAR_WIDTH + 25.0 <= area.w);
+        let bar_width = bar.map_or(0.0, |_| VOTES_BAR_WIDTH + 6.0);
         let summary = if tally.is_some() {
-            VOTES_BAR_WIDTH + 6.0 + estimate_text_width(&heading.summary, SMALL_FONT_SIZE)
+            bar_width + estimate_text_width(&heading.summary, SMALL_FONT_SIZE)
         } else {
             regular_text_width(&heading.summary, SMALL_FONT_SIZE)
         };
@@ -178,7 +227,7 @@ impl SequenceDrawing {
         let (title, room, second) = if self.geometry.is_vertical {
             let area = Rect { y: area.y + 1.0, h: HEADING_HEIGHTS.1 - 1.0, ..area };
             shapes.push(rect("sq-title", &area, 6.0));
-            ((left, area.y), area.w - summary - 16.0, (area.right() - summary - 3.0, area.y))
+            ((left, area.y), area.w - summary - 19.0, (area.right() - summary - 6.0, area.y))
         } else {
             ((left, area.top() + 11.0), f64::MAX, (left, area.top() + 27.0))
         };
@@ -186,8 +235,8 @@ impl SequenceDrawing {
         if self.has_happened(heading.step_range.1)
             && self.playback_time.is_none_or(|now| heading.until <= Some(now))
         {
-            shapes.extend(tally.into_iter().flat_map(|tally| marks::draw_votes_bar(tally, second)));
-            let at = (second.0 + if tally.is_some() { VOTES_BAR_WIDTH + 6.0 } else { 0.0 }, second.1);
+            shapes.extend(bar.into_iter().flat_map(|tally| marks::draw_votes_bar(tally, second)));
+            let at = (second.0 + bar_width, second.1);
             shapes.extend(
                 (!heading.summary.is_empty())
                     .then(|| text(marks::tally_class(tally), at, SMALL_FONT_SIZE, &heading.summary)),
@@ -197,23 +246,18 @@ impl SequenceDrawing {
     }
 
     /// Draws the lanes, with bands for the periods in which a node is the leader or is down.
-    fn draw_lanes(&self, is_figure: bool) -> Shape {
+    fn draw_lanes(&self) -> Vec<Shape> {
         let (geometry, layout, mut shapes) = (&self.geometry, &self.layout, Vec::new());
-        let end = if geometry.wraps {
-            geometry.row_start(layout.row_count) - 0.5
-        } else {
-            layout.end.max(geometry.viewport_end)
-        };
+        let end = if self.overflows() { layout.end } else { geometry.viewport_end };
         for lane in 0..self.diagram.lanes.len() {
             let across = geometry.lane_offset(lane);
             let class = if self.diagram.lanes[lane].nodes.len() > 1 { "sq-lane merged" } else { "sq-lane" };
             shapes.push(Shape::path(
                 class,
-                geometry.wrap_line((geometry.lane_start, across), (end, across)).map(polyline_path).collect(),
+                polyline_path([geometry.lane_start, end].map(|along| geometry.xy_from_axes(along, across))),
             ));
         }
-        // A figure has no playhead, so a band that ended before its lane would look like a recovery.
-        let open_end = if is_figure { end } else { layout.end };
+
         let past = layout.steps.iter().enumerate().filter(|(step, _)| self.has_happened(*step));
         let present = self
             .playback_time
@@ -222,38 +266,35 @@ impl SequenceDrawing {
             self.diagram.bands.iter().filter(|band| band.from.is_none_or(|step| self.has_happened(step)))
         {
             let from = band.from.map_or(geometry.lane_start, |step| layout.steps[step].arrival);
-            let until = band.until.map_or(open_end, |step| layout.steps[step].arrival).min(present);
+            // A band that ended before its lane would look like a recovery.
+            let until = band.until.map_or(end, |step| layout.steps[step].arrival).min(present);
             let (half, class) =
                 band.hue.map_or((6.0, "sq-down".to_owned()), |hue| (2.0, format!("sq-leads hue-{hue}")));
             let across = geometry.lane_offset(band.lane);
-            shapes.extend(
-                geometry
-                    .wrap_rect((from, until), (across - half, across + half))
-                    .map(|area| rect(&class, &area, 2.0)),
-            );
+            shapes.push(rect(
+                &class,
+                &geometry.rect_between((from, until), (across - half, across + half)),
+                2.0,
+            ));
         }
-        Shape::group("", shapes)
+        shapes
     }
 
-    /// Draws the lane names in every row.
+    /// Draws the lane names.
     #[must_use]
     pub fn draw_lane_names(&self) -> Shape {
         let (geometry, lanes, mut shapes) = (&self.geometry, &self.diagram.lanes, Vec::new());
-        let is_staggered = lanes
-            .iter()
-            .any(|lane| estimate_text_width(&lane.name, FONT_SIZE_MIN) > geometry.lane_spacing - 2.0);
-        for (row, (index, lane)) in
-            (0..self.layout.row_count).flat_map(|row| lanes.iter().enumerate().map(move |lane| (row, lane)))
-        {
-            let across = geometry.lane_offset(index) + geometry.row_size_across_lanes * row as f64;
+        let is_staggered = geometry.is_staggered;
+        for (index, lane) in lanes.iter().enumerate() {
+            let across = geometry.lane_offset(index);
             let class = if lane.nodes.is_empty() { "dim" } else { "bold" };
             let has_votes = !lane.votes_label.is_empty()
                 && (geometry.is_vertical || geometry.lane_spacing >= 2.0 * LINE_HEIGHT + 2.0);
             let (name, votes) = if geometry.is_vertical {
                 let room =
-                    if is_staggered { 1.9 * geometry.lane_spacing } else { geometry.lane_spacing - 2.0 };
+                    if is_staggered { 1.9 * geometry.lane_spacing } else { geometry.lane_spacing - 8.0 };
                 let x =
-                    geometry.clamp_to_row(across, estimate_text_width(&lane.name, FONT_SIZE_MIN).min(room));
+                    geometry.clamp_across(across, estimate_text_width(&lane.name, FONT_SIZE_MIN).min(room));
                 let y = 12.0 + if is_staggered && index % 2 == 1 { LINE_HEIGHT } else { 0.0 };
                 let name = fitted_text(
                     class,
@@ -286,7 +327,7 @@ impl SequenceDrawing {
         Shape::group("", shapes)
     }
 
-    /// Returns an arrow's endpoints on the unwrapped diagram.
+    /// Returns an arrow's endpoints, along and across the time axis.
     pub(super) fn arrow_endpoints(&self, arrow: &SequenceArrow) -> (Point, Point) {
         let (steps, places, geometry) = (&self.diagram.steps, &self.layout.steps, &self.geometry);
         let from = (places[arrow.from_step].departure, geometry.lane_offset(steps[arrow.from_step].lane));
@@ -337,19 +378,19 @@ impl SequenceDrawing {
         } else {
             2.5
         };
-        let mut segments: Vec<[Point; 2]> = self.geometry.wrap_line(from, to).collect();
-        let mut shapes = Vec::new();
-        if let Some([from, to]) = segments.last_mut() {
-            let ((x, y), short) = (direction(*from, *to), short.min(distance(*from, *to)));
-            let tip = (to.0 - short * x, to.1 - short * y);
-            let corner = |side: f64| (tip.0 - 7.0 * x + side * y, tip.1 - 7.0 * y - side * x);
-            shapes.extend(
-                (!is_lost)
-                    .then(|| Shape::path("sq-head", polyline_path([tip, corner(2.8), corner(-2.8)]) + "z")),
-            );
-            *to = if is_lost { tip } else { (tip.0 - 3.0 * x, tip.1 - 3.0 * y) };
-        }
-        shapes.push(Shape::path("sq-line", segments.into_iter().map(polyline_path).collect()));
+        let [from, to] = [from, to].map(|(along, across)| self.geometry.xy_from_axes(along, across));
+        let (x, y) = direction(from, to);
+        // In a vertical diagram, a marker with a text is centred on its lane, and would hide the arrow's head.
+        let pill = step.and_then(|(_, place)| place.marker).filter(|_| self.geometry.is_vertical && !is_lost);
+        let to_edge = pill.map_or(0.0, |pill| (pill.h / 2.0 / x.abs()).min(pill.w / 2.0 / y.abs()));
+        let short = short.max(to_edge).min(distance(from, to));
+        let tip = (to.0 - short * x, to.1 - short * y);
+        let corner = |side: f64| (tip.0 - 7.0 * x + side * y, tip.1 - 7.0 * y - side * x);
+        let mut shapes = Vec::from_iter(
+            (!is_lost).then(|| Shape::path("sq-head", polyline_path([tip, corner(2.8), corner(-2.8)]) + "z")),
+        );
+        let end = if is_lost { tip } else { (tip.0 - 3.0 * x, tip.1 - 3.0 * y) };
+        shapes.push(Shape::path("sq-line", polyline_path([from, end])));
         let style = match arrow.style {
             _ if is_chosen => "chosen",
             _ if arrow.to_step.is_none() => "flying",
@@ -362,7 +403,7 @@ impl SequenceDrawing {
     }
 
     fn draw_note_text(&self, note: &ColouredText, words: &str, area: &Rect) -> Shape {
-        let area = self.image_rect(area);
+        let area = self.geometry.image_rect(area);
         fitted_text(
             &format!("bold hued sq-note {}", colour_class(note.colour)),
             area.centre(),
@@ -387,7 +428,7 @@ impl SequenceDrawing {
                 .iter()
                 .find(|arrow| std::ptr::eq(&self.diagram.steps[arrow.from_step], step));
             let colour = colour.map(|arrow| colour_class(arrow.colour)).unwrap_or_else(|| "hue-0".to_owned());
-            let at = self.geometry.image_point(
+            let at = self.geometry.xy_from_axes(
                 if step.has_outgoing_arrow { place.departure } else { place.arrival },
                 self.geometry.lane_offset(step.lane),
             );
@@ -395,7 +436,7 @@ impl SequenceDrawing {
         }
         for (mark, area) in [(&step.mark, place.marker), (&step.own_vote, place.own_vote_marker)] {
             shapes.extend(mark.as_ref().zip(area).map(|(mark, area)| {
-                marks::draw_marker(mark, &self.image_rect(&area), self.geometry.is_vertical)
+                marks::draw_marker(mark, &self.geometry.image_rect(&area), self.geometry.is_vertical)
             }));
         }
         let plain =
@@ -418,26 +459,25 @@ impl SequenceDrawing {
     fn draw_divider(&self, step: &SequenceStep, place: &StepLayout, divider: Divider) -> Shape {
         let (geometry, at) = (&self.geometry, place.arrival);
         let ends = match geometry.is_vertical {
-            true => (0.0, geometry.row_size_across_lanes),
+            true => (0.0, geometry.breadth),
             false => (geometry.lane_offset(0) - 14.0, geometry.footer_centre - LINE_HEIGHT / 2.0 - 1.0),
         };
         let line = |class, along: f64| {
             Shape::path(
                 class,
-                polyline_path([geometry.image_point(along, ends.0), geometry.image_point(along, ends.1)]),
+                polyline_path([geometry.xy_from_axes(along, ends.0), geometry.xy_from_axes(along, ends.1)]),
             )
         };
         let mut shapes = match divider {
             Divider::Omission => {
-                let gap =
-                    geometry.wrap_rect((at - 3.0, at + 3.0), ends).map(|area| rect("sq-gap", &area, 0.0));
-                gap.chain([line("sq-cut", at - 3.0), line("sq-cut", at + 3.0)]).collect()
+                let gap = rect("sq-gap", &geometry.rect_between((at - 3.0, at + 3.0), ends), 0.0);
+                vec![gap, line("sq-cut", at - 3.0), line("sq-cut", at + 3.0)]
             }
             Divider::Note(_) => Vec::new(),
             Divider::Fault => vec![line("sq-fault", at)],
             Divider::Violation => vec![line("sq-violation", at)],
         };
-        if let Some((words, area)) = step.text().zip(place.note.map(|area| self.image_rect(&area))) {
+        if let Some((words, area)) = step.text().zip(place.note.map(|area| self.geometry.image_rect(&area))) {
             shapes.extend(geometry.is_vertical.then(|| rect("sq-gap", &area.expanded(2.0), 0.0)));
             let class = if divider == Divider::Omission { "dim" } else { "bad" };
             shapes.push(fitted_text(class, area.centre(), SMALL_FONT_SIZE, area.w / 0.9 + 0.1, &words));
