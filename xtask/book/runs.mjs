@@ -23,12 +23,15 @@ export function figure(source, attributes, home) {
   const view = ["sequence", "quorums"].includes(attributes.open) ? ["--view", attributes.open] : [];
   const varied = attributes.vary ? ["--vary", attributes.vary, ...(attributes.at ? ["--at", attributes.at] : [])] : [];
   const excerpt = ["since", "hide"].filter((name) => attributes[name]).flatMap((name) => [`--${name}`, attributes[name]]);
-  // At this width, time runs to the right as it does in the embed.
-  const width = attributes.open === "sequence" && !attributes.vary ? "700" : "440";
-  const poster = quorate(["render", link, ...view, ...varied, ...excerpt, "--ground", "none", "--width", width, "--lang", LANG]);
+  const render = (width) => quorate(["render", link, ...view, ...varied, ...excerpt, "--ground", "none", "--width", width, "--lang", LANG]);
+  // A sequence diagram's poster reserves its height, which depends on the width of the column.
+  const isSequence = attributes.open === "sequence";
+  const poster = render(isSequence ? "700" : "440");
+  const image = (alt) => `<img alt="${alt}" src="${dataAddress("image/svg+xml", poster)}">`;
+  const picture = (alt) => `<picture><source media="(max-width: 599px)" srcset="${dataAddress("image/svg+xml", render("360"))}">${image(alt)}</picture>`;
   const opens = (view, label) => `<a href="${escaped(`${home}${link}&open=${view}`)}" target="_blank">${say(label)}</a>`;
   const written = Object.entries({ ...attributes, scenario: source }).map(([name, value]) => `${name}="${escaped(value)}"`);
-  const element = (alt) => `<quorate-run ${written.join(" ")}><img alt="${alt}" src="${dataAddress("image/svg+xml", poster)}"></quorate-run>`;
+  const element = (alt) => `<quorate-run ${written.join(" ")}>${isSequence ? picture(alt) : image(alt)}</quorate-run>`;
   // With `vary`, the run has its own sentence and link. The poster's description is already escaped, except for quotes.
   if (attributes.vary) return `<figure>${element(poster.match(/<desc[^>]*>([^<]*)/)?.[1].replaceAll('"', "&quot;") ?? escaped(titleOf(source)))}</figure>\n`;
   return [

@@ -28,6 +28,8 @@ DEFAULT_SANDBOX = "raft/sandbox"
 #: The duration of a scenario that states none.
 DEFAULT_DURATION_MS = 3000
 POSTER_WIDTH_PX = 480
+# The poster of a sequence diagram reserves its height, so it is drawn as wide as a usual column of text.
+SEQUENCE_POSTER_WIDTH_PX = 700
 #: The arguments of `quorate render` for the values of `open` that do not show the story's scene.
 POSTER_ARGUMENTS = {
     "lanes": ["--show", "lanes"],
@@ -134,14 +136,16 @@ class Run:
     def poster(self, lang: str) -> str:
         """Draws the written scenario as SVG. `lang` is the language of the page, such as `zh_CN`."""
         is_chinese = self.attributes.get("lang", lang).lower().startswith("zh")
-        arguments = ["--width", str(POSTER_WIDTH_PX), "--lang", "zh" if is_chinese else "en"]
         view = self.attributes.get("open", "")
+        is_sequence = view == "sequence" or not view and any(map(self.attributes.get, ("since", "hide")))
+        width = SEQUENCE_POSTER_WIDTH_PX if is_sequence else POSTER_WIDTH_PX
+        arguments = ["--width", str(width), "--lang", "zh" if is_chinese else "en"]
         if vary := self.attributes.get("vary"):
             arguments += ["--vary", vary, "--ground", "none"]
         if not vary or view in ("quorums", "sequence"):
             arguments += POSTER_ARGUMENTS.get(view, [])
         for name in ("since", "hide"):
-            if (value := self.attributes.get(name)) and view in ("", "sequence"):
+            if (value := self.attributes.get(name)) and is_sequence:
                 arguments += [f"--{name}={value}"]
         if at := self.attributes.get("at"):
             arguments += ["--at", at]
@@ -171,6 +175,6 @@ def image(svg: str, address: str) -> str:
     root = ElementTree.fromstring(svg)
     alt = ". ".join(filter(None, (root.findtext("{*}title"), root.findtext("{*}desc"))))
     # The height reserves the poster's room before it has loaded.
-    height = round(POSTER_WIDTH_PX * float(root.attrib["height"]) / float(root.attrib["width"]))
-    size = f'width="{POSTER_WIDTH_PX}" height="{height}" style="height: auto"'
+    width, height = (round(float(root.attrib[name])) for name in ("width", "height"))
+    size = f'width="{width}" height="{height}" style="height: auto"'
     return f'<img src="{escape(address)}" alt="{escape(alt)}" {size}>'
