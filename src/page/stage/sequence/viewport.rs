@@ -7,7 +7,7 @@ use crate::stage::diagram_state::run_on_side;
 use crate::stage::{CurrentStill, RoundToSelect, Still};
 use quorate::draw::{Clocks, DiagramInput, Drawing, SequenceDrawing, TapTarget};
 use quorate::model::{Lang, NodeSet, Time};
-use quorate::session::{Session, Side};
+use quorate::session::Session;
 use quorate::sim::MessageName;
 use std::ops::Range;
 use std::rc::Rc;
@@ -33,6 +33,8 @@ const ROUND_HEADING_PX: f64 = 60.0;
 #[derive(PartialEq)]
 struct LayoutInputs {
     scenario: ByAddress,
+    /// The scenario as of the last edit. It stays the same while a live run grows or pauses.
+    edit: ByAddress,
     /// Whether the layout is that of the run's still diagram.
     is_still: bool,
     /// The event at the playhead, or `None` if the layout does not depend on it.
@@ -151,16 +153,14 @@ impl SequenceViewport {
         let DiagramInput { frame, size, zoom, lang, clocks, shown, .. } = props.draw_context(session);
         let ends_earlier =
             self.sequence().is_some_and(SequenceDrawing::has_later_records) && self.first_record.is_some();
-        // Pausing a live run gives its scenario a new duration, but it is still the same run.
-        let scenario = match session.is_live() && props.side == Side::First {
-            true => session.scenario_at_last_edit(),
-            false => run_on_side(session, props.side).scenario(),
-        };
-        let (scenario, event) = (ByAddress(Rc::clone(scenario)), frame.event);
+        let scenario = run_on_side(session, props.side).scenario();
+        let edit = if session.is_live() { session.scenario_at_last_edit() } else { scenario };
+        let ([scenario, edit], event) = ([scenario, edit].map(|own| ByAddress(Rc::clone(own))), frame.event);
         let is_still = shown_still(session, props).is_some();
         let (first_record, selected) = (self.first_record.filter(|_| !is_still), self.selected);
         LayoutInputs {
             scenario,
+            edit,
             is_still,
             playhead_event: (!ends_earlier && !is_still).then_some(event),
             first_record,
@@ -224,7 +224,7 @@ impl SequenceViewport {
         }
         let known = self.cached_layout.as_ref().map(|(known, _)| known);
         let inputs = self.layout_inputs(session, props);
-        let is_other_run = known.is_none_or(|known| known.scenario != inputs.scenario);
+        let is_other_run = known.is_none_or(|known| known.edit != inputs.edit);
         self.selected = self.selected.filter(|_| !is_other_run);
         let wanted_round = (props.side == session.focus())
             .then(|| props.host.shared_state::<RoundToSelect>().0.take())
@@ -235,7 +235,9 @@ impl SequenceViewport {
         let inputs = self.layout_inputs(session, props);
         (sight.selected, sight.is_sequence_vertical) = (self.selected, self.is_still_vertical);
         let is_due = |known: &LayoutInputs| {
-            !is_throttled || (known.first_record, known.is_still) != (inputs.first_record, inputs.is_still)
+            !is_throttled
+                || (&known.scenario, known.first_record, known.is_still)
+                    != (&inputs.scenario, inputs.first_record, inputs.is_still)
         };
         if is_other_run || known.is_some_and(|known| *known != inputs && is_due(known)) {
             let began = dom::now_ms();

@@ -157,8 +157,11 @@ impl SequenceDrawing {
             )
             .filter(|_| is_cut),
         );
-        // This sentence does not depend on the messages, because the lanes would jump if the legend's height changed.
+        // This sentence does not list the omitted messages, because the lanes would jump if the legend's height changed.
         sentences.push(match sight.clocks {
+            Clocks::None if window::shows_heartbeats(sight.run) && diagram.omissions.is_empty() => {
+                said!(sight.lang, "Not to scale.")
+            }
             Clocks::None => said!(sight.lang, "Not to scale; minor messages omitted."),
             Clocks::Lamport if has_clocks => said!(sight.lang, "Lamport clocks (heartbeats not counted)."),
             Clocks::Vector if has_clocks => {
