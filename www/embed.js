@@ -26,14 +26,16 @@
     button:focus-visible { outline: 3px solid; outline-offset: 2px; }
     :host { --quorate-bars: 355px; --quorate-room: calc(clamp(clamp(360px, 50%, 450px), (560px - 100%) * 999, 470px) + var(--quorate-bars)); }
     :host(:is([open=stage], [open=sequence], [open=quorums])) { --quorate-bars: 164px; }
-    :host(:is([open=sequence], [since], [hide])) iframe { max-height: 100%; }
     :host([open=lanes]) { --quorate-room: 300px; }
     :host(:is([vary], [load=visible])) { contain: layout; }
     :host(:is([vary], [load=visible]))::before { content: ""; float: left; padding-top: var(--quorate-room); }
-    :host([vary])::before { padding-top: var(--quorate-figure, clamp(400px, (480px - 100%) * 999, 440px)); }
-    :host([vary]) :is(div, iframe) { position: absolute; top: 0; width: 100%; height: 100% !important; padding: 0; border: 0; border-radius: 0; }
-    :host([vary]:is([open=sequence], [since], [hide])) div:has(slot) { position: static; height: auto !important; max-height: 100%; padding-bottom: 90px; }
+    :host([vary])::before { padding-top: clamp(400px, (480px - 100%) * 999, 440px); }
+    :host([vary]) :is(div, iframe) { position: absolute; width: 100%; height: 100%; top: 0; padding: 0; border: 0; border-radius: 0; }
     :host([vary]) div:not([hidden]) + iframe { opacity: 0; }
+    /* A sequence figure is as tall as its poster, and then as tall as its frame has asked to be. */
+    :host([open=sequence]) div:has(slot), :host([vary]) [hidden] + [style*=height] { position: static; }
+    :host([vary]):has([hidden] + [style*=height])::before { padding: 0; }
+    :host([open=sequence]) iframe { max-height: 100%; }
     :host([fit]) { height: 480px; contain: strict; }
     :host([fit]) iframe { width: calc(100% / var(--quorate-scale, 1)); height: calc(100% / var(--quorate-scale, 1)) !important; scale: var(--quorate-scale); transform-origin: 0 0; }
     :host(:is([vary], [fit])) div { height: 100%; grid-template-rows: minmax(0, 1fr); align-items: center; }
@@ -55,8 +57,8 @@
     const [r, g, b, alpha = 1] = ground.match(/[\d.]+/g)?.map(Number) ?? [0, 0, 0, 0];
     if (at && alpha < 0.5) return standing(element, at.parentElement ?? at.getRootNode().host ?? null);
     const light = /^(ok)?l/.test(ground) ? r : r * 0.3 + g * 0.59 + b * 0.11;
-    const white = { r: 255, l: 100 }[ground[0]] ?? 1;
-    return { theme: light < white / 2 ? "dark" : "light", ground };
+    const middle = { r: 127.5, l: 50 }[ground[0]] ?? 0.5;
+    return { theme: light < middle ? "dark" : "light", ground };
   }
 
   function whenRead(act) {
@@ -82,10 +84,8 @@
   let asked = 0;
 
   class QuorateRun extends HTMLElement {
-    static observedAttributes = "scenario src lang at open controls edits keys theme load vary label since hide live autoplay".split(" ");
+    static observedAttributes = "scenario src lang at open theme load vary live autoplay controls edits keys label since hide".split(" ");
     #root = this.attachShadow({ mode: "open" });
-    /** Holds the height that a sequence figure has asked for. */
-    #figureSheet = new CSSStyleSheet();
     #given;
     #frame;
     #state = {};
@@ -101,7 +101,7 @@
     }, { rootMargin: "50%" });
 
     connectedCallback() {
-      this.#root.adoptedStyleSheets = [sheet, this.#figureSheet];
+      this.#root.adoptedStyleSheets = [sheet];
       runs.add(this);
       // The poster takes up its room while the rest of the page is parsed.
       this.#root.replaceChildren(this.#poster(make("slot")));
@@ -229,14 +229,13 @@
     async #open() {
       const frame = make("iframe", { allow: "fullscreen" });
       this.#frame = frame;
-      this.#figureSheet.replaceSync("");
       const file = this.#given ? "" : this.getAttribute("src");
       let source = this.#source();
       const fail = (error) => this.#frame === frame && this.#offerRetry(error);
       try {
         if (file) {
           const answer = await fetch(file);
-          if (!answer.ok) fail((answer.status === 404 ? "A file is missing: " : "Network error or missing file: ") + `${file}: ${answer.status}`);
+          if (!answer.ok) fail((answer.status === 404 ? "A file is missing: " : "Network error or missing file: ") + file + ": " + answer.status);
           source = (await answer.text()).trim();
         }
       } catch {
@@ -258,7 +257,7 @@
       const open = this.getAttribute("open") || (this.getAttribute("since") || this.getAttribute("hide") ? "sequence" : "watch");
       const hash = new URLSearchParams({ [/^{/.test(source) ? "json" : "scenario"]: source, open });
       // slides.js sets `slide`.
-      for (const name of "controls edits keys slide label since hide".split(" ")) {
+      for (const name of "slide controls edits keys label since hide".split(" ")) {
         if (this.getAttribute(name)) query.set(name, this.getAttribute(name));
       }
       if (this.#isFigure()) query.set("vary", this.getAttribute("vary"));
@@ -270,7 +269,6 @@
       frame.onload = frame.onerror = () => wait(3000);
       // Offline, Firefox fires no event.
       wait(30000);
-      if (open === "sequence" && this.#root.querySelector("slot")) frame.style.height = `${Math.max(this.offsetHeight, 480)}px`;
       if (!this.#isFigure()) this.#root.querySelector("div")?.setAttribute("hidden", "");
       this.#root.append(frame);
     }
@@ -301,10 +299,8 @@
       const isWaking = frame.wasReady && !frame.ready;
       if (asleep) frame.ready = frame.look = false;
       // Only a poster reserves the room for a long sequence diagram. Without one, the text below would jump.
-      const grows = data.usualHeight && this.#root.querySelector("slot");
-      const height = grows ? data.height : (data.usualHeight ?? data.height);
+      const height = this.#root.querySelector("slot") ? data.height : (data.usualHeight ?? data.height);
       if (height) frame.style.height = `${height + 2}px`;
-      if (grows) this.#figureSheet.replaceSync(`:host { --quorate-figure: ${Number(height)}px; }`);
       Object.assign(this.#state, data);
       const [, resolve, reject] = this.#asks.get(id) ?? [];
       this.#asks.delete(id);

@@ -3,6 +3,7 @@
 // Beside it come offline.js, which keeps it for when there is no network, and quorate.html, which is all of it in one file.
 
 import { buildSync, transformSync } from "esbuild";
+import { minify_sync } from "terser";
 import { createHash } from "node:crypto";
 import { copyFileSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
@@ -41,7 +42,11 @@ function minifyEmbed(dist) {
   const shorter = (css) => transformSync(css, { loader: "css", minify: true }).code.trim();
   const contents = readFileSync(outfile, "utf8").replace(/(?<=replaceSync\(`)[^`]*/, shorter);
   // esbuild shortens a bundle more than a single file. With "esm", it adds no wrapper to the script's own.
-  buildSync({ stdin: { contents }, outfile, bundle: true, format: "esm", minify: true, charset: "ascii" });
+  const [bundle] = buildSync({ stdin: { contents }, write: false, bundle: true, format: "esm", minify: true }).outputFiles;
+  // Every host page downloads this file, and Terser's output compresses better. The properties are the script's own.
+  const mangle = { properties: { regex: /^(hear|heard|ready|wasReady)$/, builtins: true } };
+  const { code } = minify_sync(bundle.text, { ecma: 2022, compress: { passes: 3 }, mangle, format: { ascii_only: true } });
+  writeFileSync(outfile, code);
 }
 
 /** Names scripts after what is in them, as Trunk does with the rest: none meets one of another version. */

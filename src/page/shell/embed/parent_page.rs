@@ -359,10 +359,13 @@ pub(super) fn EmbedErrorView(props: &EmbedErrorViewProps) -> Html {
         })
     });
     let inbox = props.page.state::<PendingRequests>();
+    let is_figure = props.page.url_options().is_figure;
     use_effect_with(props.why.clone(), move |why| {
         post_event("error", error_reply(why));
         inbox.deferred_reply_ids.take().iter().for_each(|id| send_reply(id, error_reply(why)));
-        request_height(element_height(".embed-refusal p") + 40, None);
+        if !is_figure {
+            request_height(element_height(".embed-refusal p") + 40, None);
+        }
     });
     let UrlOptions { lang, theme, .. } = props.page.url_options();
     let lang = lang.unwrap_or_default();
@@ -619,10 +622,9 @@ impl EventReporter {
         if width != self.frame_size.0 || height > self.frame_size.1 || is_other_diagram {
             self.frame_size = (width, height);
             // A page that has reserved no room for a long sequence diagram may keep the usual height instead.
-            request_height(
-                height,
-                (asked.view == Some(EmbedView::Sequence)).then(|| desired_frame_size(asked, nodes, 0).1),
-            );
+            // A figure has none, because it fills whatever frame it is given.
+            let usual = || if asked.is_figure { 0 } else { desired_frame_size(asked, nodes, 0).1 };
+            request_height(height, (asked.view == Some(EmbedView::Sequence)).then(usual));
         }
     }
 }

@@ -207,7 +207,7 @@ test("an embed with `since` opens with what follows, and first plays from the be
   await expect(frame.getByRole("listitem").filter({ hasText: /^Prepare/ })).toHaveCount(2);
   await expectWhole(page);
   await expect(frame.getByRole("listitem").first()).toContainText("Prepare T2");
-  await expect(scroller(page).getByText("ok after 42 ms")).toHaveCount(2);
+  await expect(scroller(page).getByText("ok", { exact: true })).toHaveCount(2);
   await expect(frame.locator(".pic-caption")).toHaveText("Transactions commit.");
   await expect(run(page)).toHaveJSProperty("currentTime", 0.156);
 

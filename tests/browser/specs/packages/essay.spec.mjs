@@ -19,8 +19,9 @@ const RANGE_PIXELS_MIN = 1000;
 const figuresIn = (lang) => readFileSync(join(BOOK, lang, "quorums.md"), "utf8").match(/<quorate-run .*vary=.*/g);
 const ready = (frame) => expect(frame.locator("main.figure")).toHaveAttribute("aria-busy", "false");
 
-/** Shows one figure, with the size that it has in the essay. */
-function show(article, figure) {
+/** Shows one figure, with the size that it has in the essay. There, a sequence diagram has a poster, and so it grows. */
+function show(article, source) {
+  const figure = source.includes('open="sequence"') ? source.replace("</quorate-run>", "<b>Poster</b>$&") : source;
   const head = `<link rel="stylesheet" href="theme/css/general.css">`;
   return article(`<div class="essay"><main><figure>${figure}</figure></main></div>`, { head, folder: BOOK });
 }
