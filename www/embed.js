@@ -16,7 +16,7 @@
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
     :host { display: block; flex: auto; margin: 1em 0; column-rule-color: Canvas; background: none !important; box-shadow: none !important; }
-    iframe { display: block; width: 100%; height: 480px; }
+    iframe { display: block; width: 100%; max-height: 100%; height: 480px; }
     div, iframe { box-sizing: border-box; border: 1px solid color-mix(in srgb, currentColor 22%, transparent); border-radius: 10px; }
     div { display: grid; justify-items: center; gap: 10px; padding: 16px; overflow: hidden; cursor: pointer; }
     ::slotted(*) { max-width: 100%; max-height: 100%; object-fit: contain; }
@@ -30,14 +30,13 @@
     :host(:is([vary], [load=visible])) { contain: layout; }
     :host(:is([vary], [load=visible]))::before { content: ""; float: left; padding-top: var(--quorate-room); }
     :host([vary])::before { padding-top: clamp(400px, (480px - 100%) * 999, 440px); }
-    :host([vary]) :is(div, iframe) { position: absolute; width: 100%; height: 100%; top: 0; padding: 0; border: 0; border-radius: 0; }
+    :host([vary]) :is(div, iframe) { position: absolute; width: 100%; top: 0; height: 100%; padding: 0; border: 0; border-radius: 0; }
     :host([vary]) div:not([hidden]) + iframe { opacity: 0; }
     /* A sequence figure is as tall as its poster, and then as tall as its frame has asked to be. */
     :host([open=sequence]) div:has(slot), :host([vary]) [hidden] + [style*=height] { position: static; }
     :host([vary]):has([hidden] + [style*=height])::before { padding: 0; }
-    :host([open=sequence]) iframe { max-height: 100%; }
     :host([fit]) { height: 480px; contain: strict; }
-    :host([fit]) iframe { width: calc(100% / var(--quorate-scale, 1)); height: calc(100% / var(--quorate-scale, 1)) !important; scale: var(--quorate-scale); transform-origin: 0 0; }
+    :host([fit]) iframe { width: calc(100% / var(--quorate-scale, 1)); height: calc(100% / var(--quorate-scale, 1)) !important; max-height: none; scale: var(--quorate-scale); transform-origin: 0 0; }
     :host(:is([vary], [fit])) div { height: 100%; grid-template-rows: minmax(0, 1fr); align-items: center; }
     :host([hidden]), [hidden] { display: none; }
     @media screen { :host(:not([vary], [fit])) div:not(:has(slot, [role])) { padding: calc(var(--quorate-room) / 2 - 40px) 16px; } }

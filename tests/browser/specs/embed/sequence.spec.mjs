@@ -116,6 +116,18 @@ for (const width of [700, 360]) {
   });
 }
 
+test("a figure that `since` makes a sequence diagram keeps its CSS height", async ({ page, article }) => {
+  await article(sequence('vary="none" since="1" style="height: 350px"', transactions(3), POSTER).replace('open="sequence"', ""), { head });
+  await expect(frameOf(page).locator(".sq-key")).toContainText(SCROLL_HINT);
+  expect(await heightOf(run(page).locator("iframe"))).toBe(350);
+});
+
+test("a sequence embed that is scaled down fills its box", async ({ page, article }) => {
+  await article(sequence('load="now" fit style="height: 400px; --quorate-scale: 0.5"', transactions(3), POSTER), { head });
+  await expect(scroller(page)).toBeVisible();
+  expect((await run(page).locator("iframe").boundingBox()).height).toBe(400);
+});
+
 for (const [name, attributes, poster, height] of [
   ["a figure without a poster", 'vary="none"', "", 400],
   ["a figure with a CSS height", 'vary="none" style="height: 350px"', POSTER, 350],
