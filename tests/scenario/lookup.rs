@@ -166,11 +166,11 @@ fn the_weighted_vote_is_a_quorum_protocol() {
 }
 
 #[test]
-fn a_heading_of_the_book_is_found_by_its_title_or_its_opening() {
+fn a_heading_of_the_book_is_found_by_its_title_topics_or_opening() {
     let book = quorate::lookup::BookIndex::parse(
-        "misreadings.html\tWhat common articles get wrong\t\tShort introductions leave things out.\n\
-         state.html#share\tShare it\tStage an exam question\tSend the link.\n\
-         state.html\tStage an exam question\t\tType the logs.",
+        "misreadings.html\tWhat common articles get wrong\t\tShort introductions leave things out.\tinterview, common mistakes\n\
+         state.html#share\tShare it\tStage an exam question\tSend the link.\t\n\
+         state.html\tStage an exam question\t\tType the logs.\t",
     );
     let found =
         |query| Vec::from_iter(book.search_texts(query).into_iter().map(|heading| heading.address.as_str()));
@@ -179,5 +179,14 @@ fn a_heading_of_the_book_is_found_by_its_title_or_its_opening() {
     assert_eq!(found("link"), ["state.html#share"]);
     assert_eq!(book.search_titles("link").len(), 0);
     assert_eq!(found("link for students"), ["state.html#share"]);
+    assert_eq!(
+        book.search_titles("questions that come up in a job interview")[0].address,
+        "misreadings.html"
+    );
+    assert_eq!(
+        book.search_titles("share of the votes").len(),
+        0,
+        "a section's title is too general to come first"
+    );
     assert_eq!(found("banana"), [""; 0]);
 }

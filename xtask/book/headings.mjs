@@ -1,4 +1,5 @@
 // Lists the headings of a built book in its `headings.txt`, for the playground's search: see src/quorate/lookup/book.rs.
+// A comment `<!-- search: PHRASE, PHRASE -->` on the line after a heading lists what else readers call its topic.
 // Usage: node headings.mjs FOLDER
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -6,6 +7,10 @@ import { join } from "node:path";
 
 /** The most characters of a section's first paragraph that are searched. */
 const OPENING_CHARS_MAX = 200;
+/** The most sections that may share a title and still be listed. */
+const REPEATS_MAX = 4;
+/** A heading, the comment that may follow it, and its first paragraph. */
+const SECTION = /<h([1-3]) id="([^"]*)">(.*?)<\/h\1>(?:\s*<!-- search: ([^]*?) -->)?(?:(?:(?!<h\d)[^])*?<p>([^]*?)<\/p>)?/g;
 /** @type {Record<string, string>} */
 const ENTITIES = { amp: "&", gt: ">", lt: "<", quot: '"' };
 
@@ -14,12 +19,18 @@ const textOf = (html) => html.replace(/<[^>]*>/g, "").replace(/&(\w+);/g, (whole
 
 const folder = process.argv[2];
 const pages = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".html")).sort();
-const lines = pages.flatMap((page) => {
-  const headings = [...readFileSync(join(folder, page), "utf8").matchAll(/<h([1-3]) id="([^"]*)">(.*?)<\/h\1>(?:(?:(?!<h\d)[^])*?<p>([^]*?)<\/p>)?/g)];
-  // The names of fields and commands, such as `node`, would crowd out the topics.
-  return headings.filter(([, , , title]) => !/^[a-z][\w.-]*$/.test(textOf(title))).map(([, level, id, title, opening = ""]) => {
-    const [anchor, chapter] = level === "1" ? ["", ""] : [`#${id}`, textOf(headings[0][3])];
-    return [page.replaceAll("\\", "/") + anchor, textOf(title), chapter, textOf(opening).slice(0, OPENING_CHARS_MAX)].join("\t");
-  });
+/** This page repeats the title of every protocol's chapter. */
+const searched = pages.filter((page) => page !== join("reference", "protocols.html"));
+const sections = searched.flatMap((page) => {
+  const headings = [...readFileSync(join(folder, page), "utf8").matchAll(SECTION)];
+  return headings.map(([, level, id, title, topics = "", opening = ""]) => ({
+    address: page.replaceAll("\\", "/") + (level === "1" ? "" : `#${id}`),
+    title: textOf(title),
+    chapter: level === "1" ? "" : textOf(headings[0][3]),
+    opening: textOf(opening).slice(0, OPENING_CHARS_MAX),
+    topics: textOf(topics),
+  }));
 });
-writeFileSync(join(folder, "headings.txt"), lines.join("\n"));
+// The names of fields and commands, such as `node`, and recurring titles, such as "Sources", would crowd out the topics.
+const specific = sections.filter(({ title }) => !/^[a-z][\w.-]*$/.test(title) && sections.filter((other) => other.title === title).length <= REPEATS_MAX);
+writeFileSync(join(folder, "headings.txt"), specific.map((section) => Object.values(section).join("\t")).join("\n"));

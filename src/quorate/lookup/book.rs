@@ -1,8 +1,11 @@
 //! Searches the headings of the book, which `xtask/book/headings.mjs` lists when the book is built.
 
 use super::corpus::{DESCRIPTION_WEIGHT, DETAIL_WEIGHT, TITLE_WEIGHT, TOPIC_WEIGHT};
-use super::index::Index;
+use super::index::{Index, LABEL_WEIGHT_MIN};
 use super::query::Query;
+
+/// A section's title, such as "Messages", says too little without its chapter to count as a label.
+const SECTION_WEIGHT: f64 = LABEL_WEIGHT_MIN - 0.5;
 
 /// A chapter or a section of the book.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,25 +21,31 @@ pub struct BookHeading {
 /// The searchable headings of the book in one language.
 pub struct BookIndex {
     headings: Vec<BookHeading>,
+    /// The titles and topics.
     titles: Index,
-    /// The titles together with their chapters and opening texts.
+    /// The same, together with their chapters and opening texts.
     texts: Index,
 }
 
 impl BookIndex {
-    /// Reads one heading per line: its address, title, chapter and opening text, separated by tabs.
+    /// Reads one heading per line: its address, title, chapter, opening text and comma-separated topics, separated by
+    /// tabs.
     #[must_use]
     pub fn parse(list: &str) -> Self {
         let (mut headings, mut titles, mut texts) = (Vec::new(), Index::default(), Index::default());
         for line in list.lines() {
-            let [address, title, chapter, opening] = Vec::from_iter(line.split('\t'))[..] else { continue };
-            let title_weight = if chapter.is_empty() { TOPIC_WEIGHT } else { TITLE_WEIGHT };
+            let [address, title, chapter, opening, topics] = Vec::from_iter(line.split('\t'))[..] else {
+                continue;
+            };
+            let title_weight = if chapter.is_empty() { TITLE_WEIGHT } else { SECTION_WEIGHT };
             for (text, weight) in
-                [(title, title_weight), (chapter, DESCRIPTION_WEIGHT), (opening, DETAIL_WEIGHT)]
+                topics.split(',').map(|topic| (topic, TOPIC_WEIGHT)).chain([(title, title_weight)])
             {
+                titles.add(text, &[(headings.len(), weight)]);
                 texts.add(text, &[(headings.len(), weight)]);
             }
-            titles.add(title, &[(headings.len(), title_weight)]);
+            texts.add(chapter, &[(headings.len(), DESCRIPTION_WEIGHT)]);
+            texts.add(opening, &[(headings.len(), DETAIL_WEIGHT)]);
             headings.push(BookHeading {
                 address: address.into(),
                 title: title.into(),
@@ -46,7 +55,7 @@ impl BookIndex {
         Self { headings, titles, texts }
     }
 
-    /// Returns the headings whose titles match a query, best match first.
+    /// Returns the headings whose titles or topics match a query, best match first.
     #[must_use]
     pub fn search_titles(&self, query: &str) -> Vec<&BookHeading> {
         self.ranked(&self.titles, &Query::parse(query, &self.texts.words))

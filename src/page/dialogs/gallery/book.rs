@@ -21,7 +21,7 @@ pub(super) struct BookResultsProps {
 }
 
 /// Lists the headings that match a query, if the book is served with the page. They come before the other results
-/// only if their titles match.
+/// only if their titles or topics match.
 #[component]
 pub(super) fn BookResults(BookResultsProps { query, lang, children }: &BookResultsProps) -> Html {
     let (index, base) = (use_state(|| None::<Rc<BookIndex>>), book::base_url(*lang));

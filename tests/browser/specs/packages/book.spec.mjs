@@ -61,6 +61,7 @@ test("the page links to the book only where there is one", { tag: "@full" }, asy
 for (const [folder, query, title] of [
   ["book/", "misconceptions", "What common articles get wrong"],
   ["book/", "exam", "Stage an exam question"],
+  ["book/", "where do I start as a beginner", "Introduction"],
   ["book/zh/", "误区", "常见误解"],
   ["book/zh/", "考试", "搭建一道考题"],
 ]) {
