@@ -1,6 +1,7 @@
 //! The models of locks, file systems and transactions in the linearizability checkers, against the machines
 //! that protocols replicate: the models accept what a machine answers, and reject what it never would.
 
+use crate::support::runs::finished;
 use quorate::catalogue::find;
 use quorate::check::linear::{ClientHistoryChecker, Model, OnlineVerdict};
 use quorate::machines::{Machine, MachineKind, MachineSetup};
@@ -10,7 +11,7 @@ use quorate::model::{
 };
 use quorate::scenario::{Planned, Scenario};
 use quorate::sim::{
-    ClientPlan, Clock, Delay, Fault, FaultKind, Pace, Progress, SimulatedRun, WorkloadKind, random_faults,
+    ClientPlan, Clock, Delay, Fault, FaultKind, Pace, SimulatedRun, WorkloadKind, random_faults,
 };
 
 /// A deterministic random source.
@@ -317,12 +318,6 @@ fn stormy(protocol: &str, machine: u8, asks: WorkloadKind, seed: u64) -> Scenari
         .map(|fault| Planned { fault, enabled: true })
         .collect();
     scenario
-}
-
-fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
-    let mut run = scenario.run();
-    while run.advance(10_000) == Progress::Running {}
-    run
 }
 
 fn fate(run: &dyn SimulatedRun) -> PropertyStatus {

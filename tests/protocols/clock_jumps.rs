@@ -1,16 +1,11 @@
 //! Clocks that jump: only properties that depend on clocks break.
 
+use crate::support::runs::finished;
 use crate::support::systems;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{NodeId, NodeSet, Span, Time};
 use quorate::scenario::{Planned, Scenario};
-use quorate::sim::{ClientPlan, Fault, FaultKind, Progress, RandomSource, RandomStream, SimulatedRun};
-
-fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
-    let mut run = scenario.run();
-    while run.advance(10_000) == Progress::Running {}
-    run
-}
+use quorate::sim::{ClientPlan, Fault, FaultKind, RandomSource, RandomStream};
 
 fn jump(nodes: NodeSet, by_ms: i32, from: u64, until: Option<u64>) -> Planned {
     let kind = FaultKind::Jump { nodes, by_ms };

@@ -3,14 +3,14 @@
 use super::answers::{more, story};
 use super::parameters::{S1, headline, reply, set, told};
 use crate::support::fuzz::{Random, fuzz};
-use crate::support::runs::{any_run, fault};
+use crate::support::runs::{any_run, fault, finished};
 use quorate::cause::VotesBar;
 use quorate::explain::{ChangeEffect, RunFact, facts};
 use quorate::model::{Lang, NodeId, OutageCause, Time};
 use quorate::rounds::VoterResponse;
 use quorate::scenario::{Parameter, Scenario, find, from_json};
 use quorate::session::{Action, Edit, Intent, Session};
-use quorate::sim::{Fault, FaultKind, Progress, SimulatedRun};
+use quorate::sim::{Fault, FaultKind, Progress};
 use quorate::task::{CompareRequest, Task, TaskRequest};
 use quorate::tell::Narration;
 use quorate::verdict::{RunOutcome, RunSummary, ServiceStatus};
@@ -20,12 +20,6 @@ use std::sync::Arc;
 pub(super) fn scenario(mut document: Value) -> Scenario {
     document["version"] = json!(1);
     from_json(&document.to_string()).expect("a scenario")
-}
-
-fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
-    let mut run = scenario.run();
-    while run.advance(100_000) == Progress::Running {}
-    run
 }
 
 fn summary(document: Value) -> Arc<RunSummary> {

@@ -1,6 +1,7 @@
 //! The gallery: the claims of every scenario are true, every flaw has a scenario, and the texts are right.
 
 use crate::support::folders::{all_files, listed};
+use crate::support::runs::finished;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, NodeId, PropertySpec, SettingValue, Span, SpanRange, Time};
 use quorate::quorum::{Rule, find_disjoint_quorums, verdict};
@@ -8,7 +9,7 @@ use quorate::scenario::{
     Claim, EventPattern, Scenario, find, from_json, from_link, gallery, replay, to_json, to_json_pretty,
     to_link,
 };
-use quorate::sim::{FaultKind, Progress, ReconfigurationMethod, Record, RecordKind, SimulatedRun};
+use quorate::sim::{FaultKind, ReconfigurationMethod, Record, RecordKind, SimulatedRun};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -17,12 +18,6 @@ use std::path::{Path, PathBuf};
 const EVENTS_MAX: u32 = 20_000;
 /// The longest title that fits a line of a menu, in characters.
 const TITLE_MAX: usize = 40;
-
-fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
-    let mut run = scenario.run();
-    while run.advance(10_000) == Progress::Running {}
-    run
-}
 
 fn broken(run: &dyn SimulatedRun) -> Vec<&'static str> {
     run.violations().iter().map(|violation| violation.property.id).collect()

@@ -1,20 +1,15 @@
 //! Stories: their sentences are true, and their goals are reached by the intended solution and not by wrong
 //! ones.
 
+use crate::support::runs::finished;
 use quorate::model::Time;
 use quorate::scenario::{
     LocalizedText, ReaderTask, Scenario, StoryChecker, StoryStep, find, from_json, gallery, grade_goals,
     locate_story_steps, replay, to_json,
 };
-use quorate::sim::{Progress, RunPosition, SimulatedRun};
+use quorate::sim::RunPosition;
 use quorate::tell::{Narration, NarrationSubject};
 use serde_json::{Value, json};
-
-fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
-    let mut run = scenario.run();
-    while run.advance(10_000) == Progress::Running {}
-    run
-}
 
 fn minute() -> &'static Scenario {
     find("raft/leader-crash").expect("a scenario of the gallery")

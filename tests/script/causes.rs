@@ -1,6 +1,6 @@
 //! A failure names the step that went wrong, the rule that it breaks and the line of the script.
 
-use super::node::finished;
+use crate::support::runs::finished;
 use quorate::course::{EXERCISES, Test, TestFailure};
 use quorate::model::Lang;
 use quorate::scenario::{Scenario, from_json};

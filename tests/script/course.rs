@@ -462,7 +462,7 @@ fn a_forgotten_vote_is_told_step_by_step_and_the_solution_mends_its_run() {
     let count = |part| told.iter().filter(|sentence| sentence.contains(part)).count();
     let parts = [" sends “vote", " crashes", "although it voted for", "becomes the leader"];
     assert_eq!(parts.map(count), [1, 1, 1, 2], "{told:#?}");
-    let ended = super::node::finished(&run);
+    let ended = crate::support::runs::finished(&run);
     let leaders = run.nodes().filter(|node| ended.inspect_last(*node).is_some_and(|seen| seen.leads));
     assert_eq!(leaders.count(), 2, "the last picture has both");
     let mended = run.with_script(source(&solution)).expect("a scenario");

@@ -1,6 +1,7 @@
 //! The driver freezes entries, so as not to write them again. No script can tell that from writing the whole disk.
 
-use super::node::{finished, lines, scenario};
+use super::node::{lines, scenario};
+use crate::support::runs::finished;
 use quorate::model::{NodeId, Time};
 use quorate::sim::RunPosition;
 use serde_json::json;

@@ -1,7 +1,7 @@
 //! A failure marks a line only if that line broke the rule, and not if its node acted correctly on a false message.
 
 use super::causes::{code, failure_of, mutant, narration, scenario};
-use super::node::finished;
+use crate::support::runs::finished;
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
 use quorate::tell::faulty_event_and_line;

@@ -1,9 +1,10 @@
 //! The interface of a scripted node.
 
+use crate::support::runs::finished;
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{Scenario, from_json, to_json};
 use quorate::script::{defect, line_of};
-use quorate::sim::{Progress, RunPosition, SimulatedRun};
+use quorate::sim::{RunPosition, SimulatedRun};
 use serde_json::{Value, json};
 
 /// Three nodes for 200 ms, without clients. Its document is read again as it is written.
@@ -16,12 +17,6 @@ pub fn scenario(source: &str, more: Value) -> Scenario {
     let scenario = from_json(&document.to_string()).unwrap_or_else(|refusal| panic!("{refusal}"));
     assert_eq!(from_json(&to_json(&scenario)).as_ref(), Ok(&scenario));
     scenario
-}
-
-pub fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
-    let mut run = scenario.run();
-    while run.advance(10_000) == Progress::Running {}
-    run
 }
 
 fn run(source: &str, more: Value) -> Box<dyn SimulatedRun> {

@@ -1,6 +1,7 @@
 //! Scripts with liars, edits, goals, comparisons and pictures.
 
-use super::node::{finished, lines, scenario};
+use super::node::{lines, scenario};
+use crate::support::runs::finished;
 use quorate::ask;
 use quorate::model::Time;
 use quorate::scenario::{Scenario, from_json, grade_goals, to_json};

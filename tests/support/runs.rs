@@ -1,13 +1,21 @@
-//! Random scenarios of every protocol.
+//! Finished runs, and random scenarios of every protocol.
 
 use super::fuzz::Random;
 use super::systems;
 use quorate::catalogue::PROTOCOLS;
-use quorate::scenario::from_json;
+use quorate::scenario::{Scenario, from_json};
+use quorate::sim::{Progress, SimulatedRun};
 use serde_json::{Value, json};
 
 /// The time from which no generated scenario changes, in ms.
 pub const CALM: usize = 900;
+
+/// Simulates a scenario to its end.
+pub fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
+    let mut run = scenario.run();
+    while run.advance(10_000) == Progress::Running {}
+    run
+}
 
 pub fn node(random: &mut Random, nodes: usize) -> String {
     format!("S{}", 1 + random.below(nodes))

@@ -2,10 +2,10 @@
 
 mod oracle;
 
+use crate::support::runs::finished;
 use quorate::model::{NodeId, NodeSet};
 use quorate::scenario::{Scenario, from_json, replay};
 use quorate::search::{FailingSchedule, Finder, FinderStatus, Options, Schedules, Shrinker};
-use quorate::sim::{Progress, SimulatedRun};
 use serde_json::{Value, json};
 
 const BOTH: [&str; 2] = ["tendermint", "pbft"];
@@ -13,12 +13,6 @@ const BOTH: [&str; 2] = ["tendermint", "pbft"];
 fn read(protocol: &str, mut document: Value) -> Scenario {
     (document["version"], document["protocol"]) = (json!(1), json!(protocol));
     from_json(&document.to_string()).unwrap_or_else(|refusal| panic!("{document}: {refusal}"))
-}
-
-fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
-    let mut run = scenario.run();
-    while run.advance(10_000) == Progress::Running {}
-    run
 }
 
 fn found(around: &Scenario, schedules: u64, property: Option<&'static str>) -> Option<FailingSchedule> {

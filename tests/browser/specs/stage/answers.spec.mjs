@@ -1,7 +1,7 @@
 // What is seen answers: why it is so, one click away, and what a change has come to.
 
 import { expect, test } from "../../support/page.mjs";
-import { expectTrace, inspector, node, open, stage, tab, traceAfter, traceOf } from "../../support/steps.mjs";
+import { expectTrace, inspector, node, open, tab, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const asked = (page, name) => page.getByRole("dialog", { name, exact: true });
 

@@ -1,5 +1,5 @@
 import { GALLERY } from "../../support/digests.mjs";
-import { expect, test } from "../../support/page.mjs";
+import { test } from "../../support/page.mjs";
 import { expectTrace, open } from "../../support/steps.mjs";
 
 test("every scenario of the gallery gives the trace here that it gives natively", { tag: "@smoke" }, async ({ page }) => {
