@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 /// The minimum weight of a label, which is a passage that names an item or its topic.
 pub(super) const LABEL_WEIGHT_MIN: f64 = 6.0;
 /// The fraction of a query that an item's fully matched names, titles or topics must cover for the item to be
-/// listed when the rest of the query does not match. If no item reaches it, those that come closest are listed.
+/// listed when the rest of the query does not match.
 const LABEL_COVERAGE_MIN: f64 = 0.33;
 /// The fraction of the best score that an item needs if it matches only part of the query.
 const PARTIAL_MATCH_SCORE_RATIO_MIN: f64 = 0.6;
@@ -69,18 +69,18 @@ impl Index {
             size * libm::log(4.0 + items as f64 / (4 + matching) as f64)
         };
         let importance: Vec<f64> = query.token_sizes_in_words.iter().enumerate().map(importance).collect();
-        let named =
-            |units: &Vec<QueryWordMatch>| query_coverage(query, |unit| units[unit].matches_full_label);
-        let least_named = matches.iter().map(named).fold(f64::MIN_POSITIVE, f64::max).min(LABEL_COVERAGE_MIN);
         let score = |units: &Vec<QueryWordMatch>| {
             let covered = query_coverage(query, |unit| units[unit].strength > 0.0);
+            let named = if query.allows_partial_match {
+                covered
+            } else {
+                query_coverage(query, |unit| units[unit].matches_full_label)
+            };
             let sum: f64 = units.iter().zip(&importance).map(|(unit, factor)| unit.strength * factor).sum();
             if covered >= 1.0 {
                 (sum, FULL_MATCH_SCORE_RATIO_MIN)
             } else {
-                let is_listed = named(units) >= least_named
-                    || query.allows_partial_match && covered >= LABEL_COVERAGE_MIN;
-                (if is_listed { sum * covered } else { 0.0 }, PARTIAL_MATCH_SCORE_RATIO_MIN)
+                (if named >= LABEL_COVERAGE_MIN { sum * covered } else { 0.0 }, PARTIAL_MATCH_SCORE_RATIO_MIN)
             }
         };
         let scores: Vec<_> = matches.iter().map(score).collect();
