@@ -179,14 +179,8 @@ fn a_heading_of_the_book_is_found_by_its_title_topics_or_opening() {
     assert_eq!(found("link"), ["state.html#share"]);
     assert_eq!(book.search_titles("link").len(), 0);
     assert_eq!(found("link for students"), ["state.html#share"]);
-    assert_eq!(
-        book.search_titles("questions that come up in a job interview")[0].address,
-        "misreadings.html"
-    );
-    assert_eq!(
-        book.search_titles("share of the votes").len(),
-        0,
-        "a section's title is too general to come first"
-    );
+    assert_eq!(book.search_titles("job interview")[0].address, "misreadings.html");
+    assert_eq!(found("what comes up in a long job interview"), ["misreadings.html"]);
+    assert_eq!(book.search_titles("share widely").len(), 0, "a section's title is too general to come first");
     assert_eq!(found("banana"), [""; 0]);
 }

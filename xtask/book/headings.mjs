@@ -1,5 +1,4 @@
 // Lists the headings of a built book in its `headings.txt`, for the playground's search: see src/quorate/lookup/book.rs.
-// A comment `<!-- search: PHRASE, PHRASE -->` on the line after a heading lists what else readers call its topic.
 // Usage: node headings.mjs FOLDER
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -8,7 +7,7 @@ import { join } from "node:path";
 /** The most characters of a section's first paragraph that are searched. */
 const OPENING_CHARS_MAX = 200;
 /** The most sections that may share a title and still be listed. */
-const REPEATS_MAX = 4;
+const REPEATS_MAX = 3;
 /** A heading, the comment that may follow it, and its first paragraph. */
 const SECTION = /<h([1-3]) id="([^"]*)">(.*?)<\/h\1>(?:\s*<!-- search: ([^]*?) -->)?(?:(?:(?!<h\d)[^])*?<p>([^]*?)<\/p>)?/g;
 /** @type {Record<string, string>} */
@@ -32,5 +31,9 @@ const sections = searched.flatMap((page) => {
   }));
 });
 // The names of fields and commands, such as `node`, and recurring titles, such as "Sources", would crowd out the topics.
-const specific = sections.filter(({ title }) => !/^[a-z][\w.-]*$/.test(title) && sections.filter((other) => other.title === title).length <= REPEATS_MAX);
-writeFileSync(join(folder, "headings.txt"), specific.map((section) => Object.values(section).join("\t")).join("\n"));
+const specific = sections.filter(({ title, chapter, topics }) => {
+  const isGeneral = /^[a-z][\w.-]*$/.test(title) || sections.filter((other) => other.title === title).length > REPEATS_MAX;
+  return !isGeneral || !chapter || topics;
+});
+const lines = specific.map(({ address, title, chapter, opening, topics }) => [address, title, chapter, opening, topics].join("\t"));
+writeFileSync(join(folder, "headings.txt"), lines.join("\n"));

@@ -1,7 +1,7 @@
 //! Searches the headings of the book, which `xtask/book/headings.mjs` lists when the book is built.
 
 use super::corpus::{DESCRIPTION_WEIGHT, DETAIL_WEIGHT, TITLE_WEIGHT, TOPIC_WEIGHT};
-use super::index::{Index, LABEL_WEIGHT_MIN};
+use super::index::{Index, LABEL_WEIGHT_MIN, PartialMatch};
 use super::query::Query;
 
 /// A section's title, such as "Messages", says too little without its chapter to count as a label.
@@ -58,20 +58,18 @@ impl BookIndex {
     /// Returns the headings whose titles or topics match a query, best match first.
     #[must_use]
     pub fn search_titles(&self, query: &str) -> Vec<&BookHeading> {
-        self.ranked(&self.titles, &Query::parse(query, &self.texts.words))
+        self.ranked(&self.titles, query, PartialMatch::Good)
     }
 
     /// Also searches the opening texts. If nothing matches the whole query, the best part of it counts.
     #[must_use]
     pub fn search_texts(&self, query: &str) -> Vec<&BookHeading> {
-        let mut query = Query::parse(query, &self.texts.words);
-        let found = self.ranked(&self.texts, &query);
-        query.allows_partial_match = true;
-        if found.is_empty() { self.ranked(&self.texts, &query) } else { found }
+        let found = self.ranked(&self.texts, query, PartialMatch::Good);
+        if found.is_empty() { self.ranked(&self.texts, query, PartialMatch::Unlabelled) } else { found }
     }
 
-    fn ranked(&self, index: &Index, query: &Query) -> Vec<&BookHeading> {
-        let scores = index.scores(query, self.headings.len());
+    fn ranked(&self, index: &Index, query: &str, partial: PartialMatch) -> Vec<&BookHeading> {
+        let scores = index.scores(&Query::parse(query, &self.texts.words), self.headings.len(), partial);
         let mut found = Vec::from_iter(self.headings.iter().zip(scores).filter(|(_, score)| *score > 0.0));
         found.sort_by(|one, other| other.1.total_cmp(&one.1));
         found.into_iter().map(|(heading, _)| heading).collect()

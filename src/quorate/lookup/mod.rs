@@ -21,7 +21,7 @@ use crate::scenario::{Scenario, exercises, gallery};
 use crate::survive::{CLUSTER_PRESETS, ClusterPreset, PRESET_NAME_PREFIX};
 #[doc(hidden)]
 pub use book::{BookHeading, BookIndex};
-use index::Index;
+use index::{Index, PartialMatch};
 pub use notes::search_notes;
 use query::Query;
 use std::sync::OnceLock;
@@ -86,7 +86,11 @@ pub fn search(query: &str, lang: Lang) -> Vec<SearchItem> {
         return Vec::new();
     }
     let index = INDEX.get_or_init(corpus::build_index);
-    let scores = index.scores(&Query::parse(&query, &index.words), items.len());
+    let parsed = Query::parse(&query, &index.words);
+    let mut scores = index.scores(&parsed, items.len(), PartialMatch::Good);
+    if scores.iter().all(|score| *score <= 0.0) {
+        scores = index.scores(&parsed, items.len(), PartialMatch::Weak);
+    }
     let is_name = query.contains('/') && items.iter().any(|item| item.name.contains(&query));
     let nearest: Vec<_> = notes::unsupported_protocols_in(&query).map(|(nearest, _)| nearest).collect();
     let figures = text::cited_figures(&query);

@@ -34,8 +34,6 @@ pub(super) struct Query {
     /// The length in words of each token of the query, which is 1 for a word and 0.5 for a Chinese character.
     pub token_sizes_in_words: Vec<f64>,
     pub candidate_terms: Vec<CandidateTerm>,
-    /// Whether an item that matches only part of the query is listed even if none of its labels matches in full.
-    pub allows_partial_match: bool,
 }
 
 impl Query {

@@ -133,7 +133,7 @@ fn render_search_results(props: &GalleryProps, query: &str, found: &[SearchItem]
             <BookResults query={query.clone()} {lang}>
                 <div>{ sandbox }</div>
                 <div>{ shelves(true) }</div>
-                <p role="status" hidden={has_shelf && scenarios.is_empty()}>{ count }</p>
+                <p role="status" class={scenarios.is_empty().then_some("gallery-none")} hidden={has_shelf && scenarios.is_empty()}>{ count }</p>
                 <div>{ nearest }</div>
                 <ul class="gallery-cards">{ for scenarios.iter().map(|it| render_scenario_card(props, it.title.get(lang), it, it)) }</ul>
                 <div>{ shelves(false) }</div>

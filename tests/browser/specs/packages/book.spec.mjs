@@ -62,6 +62,7 @@ for (const [folder, query, title] of [
   ["book/", "misconceptions", "What common articles get wrong"],
   ["book/", "exam", "Stage an exam question"],
   ["book/", "where do I start as a beginner", "Introduction"],
+  ["book/zh/", "怎么单步执行", "控制播放"],
   ["book/zh/", "误区", "常见误解"],
   ["book/zh/", "考试", "搭建一道考题"],
 ]) {
@@ -73,6 +74,20 @@ for (const [folder, query, title] of [
     await expect(first).toHaveText(title);
     expect(page.url()).not.toContain("search=");
     const [chapter] = await Promise.all([page.context().waitForEvent("page"), first.click()]);
-    await expect(chapter.locator("h1")).toHaveText(title);
+    await expect(chapter.getByRole("heading", { name: title })).toBeInViewport();
   });
 }
+
+test("the search does not take a term of the field for a control of the playground", { tag: "@full" }, async ({ page }) => {
+  await page.goto("./?search=playback");
+  await expect(page.getByRole("navigation", { name: "In the book" }).getByRole("link").first()).toHaveText("Control playback");
+  await expect(page.getByText("No scenario matches")).toBeHidden();
+  const field = page.getByRole("dialog").getByRole("searchbox");
+  const place = await field.boundingBox();
+  for (const query of ["GC pause breaks the lock", "install snapshot", "new leader"]) {
+    await field.fill(query);
+    await expect(page.locator(".gallery-cards").first()).toBeVisible();
+    await expect(page.locator(".gallery-book").first(), "no heading comes before the scenarios").toBeHidden();
+    expect(await field.boundingBox()).toEqual(place);
+  }
+});
