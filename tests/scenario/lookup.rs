@@ -161,6 +161,13 @@ fn lamport_clocks_lead_to_the_sequence_view() {
 }
 
 #[test]
+fn the_chinese_names_for_consensus_do_not_mean_consistency() {
+    for query in ["一致性协议", "一致性算法"] {
+        assert_eq!(names(query, Lang::Zh), names("consensus", Lang::Zh), "{query}");
+    }
+}
+
+#[test]
 fn the_weighted_vote_is_a_quorum_protocol() {
     assert!(names("Quorum协议", Lang::Zh).iter().take(3).any(|name| name.starts_with("vote/")));
 }

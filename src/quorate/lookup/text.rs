@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 /// Marks the words that are ignored in `synonyms.list`.
 const STOP_WORD_MARKER: &str = "-";
 /// The length of the longest Chinese word in `synonyms.list`, in characters.
-const SYNONYM_CHARS_MAX: usize = 4;
+const SYNONYM_CHARS_MAX: usize = 5;
 
 /// Maps the stem of each word in `synonyms.list` to the word that replaces it.
 static SYNONYMS: LazyLock<BTreeMap<String, &str>> = LazyLock::new(|| {
