@@ -279,6 +279,26 @@ fn classes_keep_their_grades() {
     }
 }
 
+/// A handout's link, and the key under which its release stored a student's work on it.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct WorkKey {
+    lesson: String,
+    student: String,
+    key: String,
+    handout: String,
+}
+
+#[test]
+fn smoke_handouts_keep_the_keys_of_their_students_work() {
+    for file in frozen("keys.jsonl") {
+        for WorkKey { lesson, student, key, handout } in values(&text(&file)) {
+            let (handout, _) = from_link(&handout).ok().flatten().expect("a handout");
+            assert_eq!(StudentWork::key(&handout.signed(&student)), key, "{lesson}");
+        }
+    }
+}
+
 /// The key is a hash of the handout as it is written today.
 #[test]
 fn stored_work_is_found_by_its_handout() {
