@@ -167,3 +167,20 @@ test("a reader's last answer to a question is recalled", async ({ page }) => {
   await page.getByRole("button", { name: /^Play · / }).press("PageDown");
   await expect(page.getByText("Last time, you answered “Yes”.")).toBeVisible();
 });
+
+test("a sandbox comes back with its change of weights, its write and its crash", async ({ page }) => {
+  const items = JSON.parse(frozen("93f41aef/sandbox.json"));
+  await revisit(page, items);
+  expect(documentIn(page.url())).toMatchObject(documentIn(items["quorate.session"]));
+  expect(fieldsOf(page.url()).live).toBe("1");
+});
+
+test("a student's answer comes back on a handout that names three of its five nodes", async ({ page }) => {
+  const { handout } = frozen("93f41aef/keys.jsonl").trim().split("\n").map((line) => JSON.parse(line)).find(({ lesson }) => lesson === "own.three-names.json");
+  await revisit(page, JSON.parse(frozen("93f41aef/storage.json")), `./${handout}`);
+  const dialog = page.getByRole("dialog");
+  await dialog.getByRole("textbox", { name: "Your name" }).fill("Ann Lee");
+  await dialog.getByRole("button", { name: "Begin", exact: true }).click();
+  await page.locator("header").getByRole("button", { name: "Submit", exact: true }).click();
+  await expect(dialog.getByRole("listitem").last().locator("small")).toHaveText("answered");
+});
