@@ -138,8 +138,8 @@ interface Both<Of> { read: Of; write: Of }
  * 255 votes for a node, read the answer as `StakeQuorums`. */
 export interface Quorums {
   id?: string;
-  /** The fields of the question that are unknown, and had no effect; absent if there are none. */
-  ignored?: string[];
+  /** Passed if the system is `valid`, and no verdict if that is too costly to compute. */
+  judgement: Judgement;
   /** By the name of a field: why it was not computed. Absent if the answer is complete. */
   left_out?: Record<string, string>;
   nodes: string[];
@@ -387,6 +387,8 @@ export interface SweepProgress {
 export interface Swept {
   /** Whether a claim is false in some run. */
   broken: boolean;
+  /** Of the claims, or `null` without any. There is no verdict if no claim is false, but a run is undecided. */
+  judgement: Judgement | null;
   rows: SweepRow[];
   lines?: SweepLine[];
   /** The checks that were left out in some run. */
@@ -430,6 +432,8 @@ export interface SweepLine extends Omit<Figures, "protocol" | keyof Availability
   /** Its number, from 0, and the number of runs in all shards. */
   point: number;
   of: number;
+  /** A fingerprint that all shards of a sweep share. */
+  sweep: string;
   vary: Record<string, unknown>;
   /** Above 2⁵³ as a text. */
   seed: number | string;
@@ -476,6 +480,8 @@ export interface FindProgress {
 }
 
 export interface Searched {
+  /** Failed if a counterexample is found. Otherwise there is no verdict if no schedule was tried or a check gave up. */
+  judgement: Judgement;
   /** The number of schedules, and of those in which a check gave up. */
   tried: number;
   undecided: number;

@@ -265,9 +265,7 @@ fn smoke_quorum_answers_every_good_line_and_tells_every_bad_one() {
     let rows: Vec<&str> = input.lines().collect();
     let expected: Vec<String> = [rows[0], rows[2], rows[5]]
         .iter()
-        .map(|row| {
-            quorate::quorum::spec::RuleQuery::parse(row).expect("a row").report().expect("small").to_string()
-        })
+        .map(|row| quorate::ask::quorum(row).expect("a row").to_string())
         .collect();
     assert_eq!(text.lines().collect::<Vec<_>>(), expected);
     assert_eq!(code(&output), 2);
@@ -275,7 +273,7 @@ fn smoke_quorum_answers_every_good_line_and_tells_every_bad_one() {
     let told: Vec<&str> = told.lines().collect();
     assert_eq!(
         told[0],
-        "quorate: standard input:4: threshold.n: expected a whole number from 1 to 1000, found 0"
+        "quorate: standard input:4: threshold.n: expected a whole number from 1 to 1000, found 0."
     );
     assert!(
         told.len() == 2 && told[1].starts_with("quorate: standard input:5: line: expected a JSON object"),
@@ -455,7 +453,7 @@ fn smoke_explore_counts_and_shows_the_shortest_violation() {
     assert_eq!((code, &told["distinct"]), (0, &80.into()));
 
     let (code, told) = explored(&["paxos-commit", "--memory", "2", "--lang", "zh"]);
-    assert_eq!((code, &told["result"]), (4, &"out-of-memory".into()));
+    assert_eq!((code, &told["result"]), (2, &"out-of-memory".into()));
     assert!(told["message"].as_str().is_some_and(|text| text.contains("内存")));
 }
 
@@ -463,7 +461,7 @@ fn smoke_explore_counts_and_shows_the_shortest_violation() {
 fn explore_says_what_bounds_leave_out() {
     let bounds = ["--timeouts", "1", "--requests", "0", "--in-flight", "1"];
     let (code, told) = explored(&[&["raft/first-election"][..], &bounds].concat());
-    assert_eq!((code, &told["result"]), (0, &"bounded".into()));
+    assert_eq!((code, &told["result"]), (2, &"bounded".into()));
     assert_eq!((&told["distinct"], told["outside"].as_u64().is_some_and(|n| n > 0)), (&1.into(), true));
     let properties = told["properties"].as_array().expect("properties");
     assert!(!properties.is_empty() && properties.iter().all(|one| one["holds"].is_null()), "{told}");

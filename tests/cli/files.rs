@@ -116,19 +116,19 @@ fn a_refusal_names_its_cause() {
 }
 
 #[test]
-fn quorum_reads_indented_objects_and_names_unknown_fields() {
-    let text = "{\n  \"threshold\": {\"n\": 3, \"r\": 4, \"w\": 2}\n}\n\n{\n  \"spec\":\n  {\"majority\": {\"n\": 3}},\n}\n\
-                {\"spec\": {\"expr\": \"reads=a*b writes=Dual\"}, \"zones\": 2}\n";
+fn quorum_reads_indented_objects_and_refuses_unknown_fields() {
+    let text = "{\n  \"threshold\": {\"n\": 3, \"r\": 4, \"w\": 2}\n}\n\n{\n  \"spec\":\n  {\"majority\": {\"n\" 3}}\n}\n\
+                {\"spec\": {\"expr\": \"reads=a*b writes=Dual\"}}\n{\"majority\": {\"n\": 3}, \"zones\": 2}\n";
     let (code, out, errors) = with_file(&["quorum"], "indented.json", text);
     let valid: Vec<bool> = out.lines().map(|line| line.contains("\"valid\":true")).collect();
     assert_eq!((code, valid), (2, vec![false, true]), "{out}");
     assert_eq!(
         errors,
-        "quorate: indented.json:5: line: expected a JSON object, found a trailing comma at line 4 column 1\n\
-         quorate: indented.json:9: warning: ignoring unknown fields: `zones`\n"
+        "quorate: indented.json:5: line: expected a JSON object, found expected `:` at line 3 column 21.\n\
+         quorate: indented.json:10: zones: expected only a system, `id`, `title`, `nodes`, `node_params` and \
+         `strategy`, found this unknown field.\n"
     );
-    let answer = quorate::ask::quorum("\u{feff}{\"majority\": {\"n\": 3}, \"zones\": 2}").expect("an answer");
-    assert_eq!(answer["ignored"], serde_json::json!(["zones"]));
+    assert!(quorate::ask::quorum("\u{feff}{\"majority\": {\"n\": 3}}").is_ok());
 }
 
 #[test]
@@ -456,7 +456,12 @@ fn an_exploration_names_what_it_leaves_out() {
     assert_eq!(explored("")["left_out"], serde_json::json!([]));
     let result = explored(r#", "liars": [{"twin": "S2"}], "faults": [{"crash": "S3", "from": 5}]"#);
     assert_eq!(result["left_out"], serde_json::json!(["liars", "faults"]));
-    assert!(result["message"].as_str().expect("a sentence").ends_with("scenario: `liars`, `faults`."));
+    let message = result["message"].as_str().expect("a sentence");
+    assert!(
+        message.ends_with(
+            "scenario: `liars`. To cover the scenario's crashes, raise the bound on crashes to 1."
+        )
+    );
 }
 
 #[test]

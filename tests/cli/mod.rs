@@ -7,6 +7,7 @@ mod files;
 mod find;
 mod installed;
 mod interrupt;
+mod judgements;
 mod links;
 mod orientation;
 mod outputs;

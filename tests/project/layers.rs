@@ -29,7 +29,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("survive", &["model", "quorum", "sim", "verdict", "catalogue", "scenario"]),
     ("lookup", &["model", "catalogue", "scenario", "survive"]),
     ("history", &["model", "sim", "check", "verdict", "catalogue", "scenario"]),
-    ("search", &["model", "quorum", "sim", "check", "explore", "catalogue", "scenario"]),
+    ("search", &["model", "quorum", "sim", "check", "explore", "catalogue", "verdict", "scenario"]),
     ("compare", &["model", "quorum", "sim", "check", "verdict", "catalogue", "scenario"]),
     ("sweep", &["model", "sim", "check", "verdict", "explain", "scenario", "search", "compare"]),
     (
@@ -41,6 +41,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "check",
             "explore",
             "catalogue",
+            "verdict",
             "scenario",
             "history",
             "search",

@@ -43,7 +43,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The newest first.
-const RELEASES: [&str; 7] = ["93f41aef", "65f35789", "01fed926", "b030bc42", "ea51be13", "3aeb9aff", "788d53ce"];
+const RELEASES: [&str; 7] =
+    ["93f41aef", "65f35789", "01fed926", "b030bc42", "ea51be13", "3aeb9aff", "788d53ce"];
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")

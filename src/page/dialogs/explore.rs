@@ -19,6 +19,7 @@ use quorate::task::{
     BOUNDS, ExploreReport, ExploreRequest, ExploreStatus, ExploreTarget, ExploredProperty, TaskReport,
     TaskRequest, default_bounds,
 };
+use quorate::verdict::Judgement;
 use yew::prelude::*;
 
 /// The model checker's memory limits that the user can choose from, in MB.
@@ -141,8 +142,6 @@ pub(crate) fn ExploreTab(props: &SearchProps) -> Html {
         let switch = change.reform(ExploreFormEdit::UseSymmetry);
         html! { <Toggle label={texts::SYMMETRY.get(lang)} help={words::capitalize(what.get(lang))} on={form.uses_symmetry} on_switch={switch} /> }
     });
-    let has_byzantine_nodes =
-        form.model_index == 0 && props.panel.host.read(|session| !session.run().rule().liars().is_empty());
     let sizes = MEMORY_LIMITS_MB.map(|mb| AttrValue::from(format!("{mb} MB"))).to_vec();
     html! {
         <div class="search-body">
@@ -153,7 +152,6 @@ pub(crate) fn ExploreTab(props: &SearchProps) -> Html {
                     <Picker label={texts::EXPLORE_WHAT.get(lang)} options={names} chosen={form.model_index} on_pick={change.reform(ExploreFormEdit::SelectModel)} />
                 </div>
                 <p class="hint">{ summary.get(lang) }{ " " }<cite>{ source }</cite></p>
-                if has_byzantine_nodes { <p class="search-said later">{ texts::EXPLORE_HONEST.get(lang) }</p> }
                 { render_fields(&form, &change, lang) }
                 <div>{ symmetry }</div>
                 <Toggle label={texts::GO_ON.get(lang)} on={form.continues_after_violation} on_switch={change.reform(ExploreFormEdit::ContinueAfterViolation)} />
@@ -164,7 +162,7 @@ pub(crate) fn ExploreTab(props: &SearchProps) -> Html {
                     { if is_running { cancel_button(props, SearchKind::ExploreStates) } else { render_icon_button(lang, texts::FIND_START, Icon::Search, true, start) } }
                 </div>
             </div>
-            <div>{ search.map(|search| render_status(props, &search, has_byzantine_nodes)) }</div>
+            <div>{ search.map(|search| render_status(props, &search)) }</div>
         </div>
     }
 }
@@ -264,7 +262,7 @@ fn render_fields(form: &ExploreForm, change: &Callback<ExploreFormEdit>, lang: L
 }
 
 /// Renders the progress or the result of the search.
-fn render_status(props: &SearchProps, search: &BackgroundSearch, has_byzantine_nodes: bool) -> Html {
+fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
     let lang = props.panel.lang;
     if let Some(why) = error_message(search, lang) {
         return html! { <p class="trouble" role="alert">{ why }</p> };
@@ -280,17 +278,10 @@ fn render_status(props: &SearchProps, search: &BackgroundSearch, has_byzantine_n
             report.sentence.get(lang)
         }
     };
-    let class = match (report.is_bad(), report.reached) {
-        (true, _) => "bad",
-        (false, ExploreStatus::Complete) if !has_byzantine_nodes => "good",
-        (
-            false,
-            ExploreStatus::Complete
-            | ExploreStatus::Going
-            | ExploreStatus::Bounded
-            | ExploreStatus::OutOfMemory
-            | ExploreStatus::Violated,
-        ) => "later",
+    let class = match report.judgement {
+        Judgement::Passed => "good",
+        Judgement::Failed => "bad",
+        Judgement::NoVerdict => "later",
     };
     html! {
         <div class="search-state">

@@ -87,7 +87,6 @@ super::words! {
     EXPLORE_LEAD: "Explores every state that is reachable within the bounds you set, breadth-first. The results apply only within those bounds. If a property is violated, you get the shortest counterexample.";
     EXPLORE_WHAT: "Model to explore";
     EXPLORE_OWN: "Current setup: {protocol}, {n} nodes";
-    EXPLORE_HONEST: "The explorer does not model Byzantine nodes, so its results apply only if every node is honest.";
     EXPLORE_OWN_ABOUT: "Explores the same code that the simulator runs, with the current weights and settings. Messages can arrive in any order, and timeouts can fire at any time. Message loss, duplication and crashes are limited by the bounds you set.";
     SYMMETRY: "Symmetry reduction (merge states that differ only in naming)";
     GO_ON: "Continue after a violation";

@@ -9,6 +9,7 @@ use crate::model::{Fingerprint, Lang, NodeSet, PropertyKind};
 use crate::scenario::{LocalizedText, Scenario, read_seed, to_json, to_link};
 use crate::search::{FailingSchedule, Finder, FinderStatus, Options, Shard, Shrinker, count_notable_events};
 use crate::sim::{Progress, SimulatedRun};
+use crate::verdict::Judgement;
 use serde_json::{Value, json};
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
@@ -190,7 +191,7 @@ impl FindJob {
         let Self { query, finder, .. } = self;
         let (spent, coverage) = (self.search_time.as_secs_f64(), finder.coverage());
         let never: Vec<&str> = coverage.unfired_rules().map(|rule| rule.name).collect();
-        json!({
+        let mut report = json!({
             "tried": finder.tried(),
             "undecided": finder.undecided(),
             "unchecked": super::sweep::SkippedCheck::from_checks(finder.skipped_checks()),
@@ -201,8 +202,24 @@ impl FindJob {
             "shard": format!("{}/{}", query.shard.index, query.shard.count),
             "coverage": { "rules": coverage.rules(), "fired": coverage.fired(), "never": never },
             "found": self.counterexample().map(|(found, interesting)| counterexample_to_json(found, interesting, query.lang)),
-        })
+        });
+        add_judgement(&mut report);
+        report
     }
+}
+
+/// Judges the report of a search, or the merged reports of its shards, and adds the `judgement` to it.
+pub(crate) fn add_judgement(report: &mut Value) -> Judgement {
+    let is_cut_short = report["interrupted"] == true || report["missing"].is_array();
+    let judgement = if !report["found"].is_null() {
+        Judgement::Failed
+    } else if is_cut_short || report["tried"] == 0 || report["undecided"] != 0 {
+        Judgement::NoVerdict
+    } else {
+        Judgement::Passed
+    };
+    report["judgement"] = json!(judgement);
+    judgement
 }
 
 impl IncrementalJob for FindJob {

@@ -47,6 +47,7 @@ use crate::scenario::{
 };
 use crate::sim::{Progress, SimulatedRun};
 use crate::survive::{from_json, from_link};
+use crate::verdict::Judgement;
 use serde_json::{Map, Value, json};
 
 // Names from earlier releases.
@@ -228,17 +229,23 @@ pub fn verify(scenario: &Scenario) -> Value {
     claims.chain(scenario.warnings().into_iter().map(warning)).collect()
 }
 
-/// Analyses a quorum system: see [`crate::quorum::spec`]. Unknown fields are listed under `ignored`.
+/// Analyses a quorum system: see [`crate::quorum::spec`]. The `judgement` passes if the system is `valid`.
 ///
 /// # Errors
-/// Fails if the text is not a quorum system, or if the system is too large to analyse.
+/// Fails if the text is not a quorum system, has an unknown field, or is too large to analyse.
 pub fn quorum(system: &str) -> Result<Value, ApiError> {
-    let (row, ignored) = parse_quorum_query(system)?;
-    let mut report = row.report()?;
-    if !ignored.is_empty() {
-        report["ignored"] = ignored.into();
-    }
+    let mut report = parse_quorum_query(system)?.report()?;
+    report["judgement"] = json!(judge_quorum_report(&report));
     Ok(report)
+}
+
+/// Judges the analysis of a quorum system, which lacks `valid` if that is too costly to compute.
+pub(crate) fn judge_quorum_report(report: &Value) -> Judgement {
+    match report["valid"].as_bool() {
+        Some(true) => Judgement::Passed,
+        Some(false) => Judgement::Failed,
+        None => Judgement::NoVerdict,
+    }
 }
 
 /// Reports which failures a real cluster survives. See [`crate::survive::answer`].
@@ -249,8 +256,8 @@ pub fn survive(cluster: &str, options: &str) -> Result<Value, ApiError> {
     Ok(crate::survive::answer(cluster, options)?)
 }
 
-/// Parses a query about a quorum system. Also returns the names of the ignored fields.
-pub(crate) fn parse_quorum_query(text: &str) -> Result<(QuorumQuery, Vec<String>), SpecError> {
+/// Parses a query about a quorum system.
+pub(crate) fn parse_quorum_query(text: &str) -> Result<QuorumQuery, SpecError> {
     let text = text.trim_start_matches('\u{feff}');
     let value = serde_json::from_str(text).map_err(|error| {
         let (line, column) = (error.line(), error.column());
@@ -259,7 +266,15 @@ pub(crate) fn parse_quorum_query(text: &str) -> Result<(QuorumQuery, Vec<String>
         let found = slip.unwrap_or_else(|| error.to_string());
         SpecError { path: String::new(), expected: "a JSON object".into(), found }
     })?;
-    Ok((QuorumQuery::parse(text)?, spec::ignored_keys(&value)))
+    let query = QuorumQuery::parse(text)?;
+    match spec::ignored_keys(&value).into_iter().next() {
+        None => Ok(query),
+        Some(path) => Err(SpecError {
+            path,
+            expected: "only a system, `id`, `title`, `nodes`, `node_params` and `strategy`".into(),
+            found: "this unknown field".into(),
+        }),
+    }
 }
 
 /// Runs a scenario with several protocols and returns the metrics ([`figures`]) of each run. The option `protocols`

@@ -14,6 +14,7 @@ use crate::sweep::{
     Axis, GroupAccumulator, MeasuredRun, RandomizedField, RunOutcome, Sample, Sweep, SweepGroup, SweepMetric,
     TimedInterval, group_key,
 };
+use crate::verdict::Judgement;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -81,10 +82,17 @@ pub(crate) struct SweepRunJson {
     /// The total number of runs in the sweep, across all its shards.
     #[serde(default)]
     pub of: u64,
+    /// The [`Sweep::fingerprint`]. Stored lines may lack it.
+    #[serde(default)]
+    pub sweep: String,
 }
 
 impl SweepRunJson {
-    pub(crate) fn new((sample, verdict, availability): MeasuredRun, sweep: &Sweep) -> Self {
+    pub(crate) fn new(
+        (sample, verdict, availability): MeasuredRun,
+        sweep: &Sweep,
+        fingerprint: &str,
+    ) -> Self {
         let behind = verdict.lagging_nodes.iter().map(|node| node.to_string()).collect();
         Self {
             sample,
@@ -92,6 +100,7 @@ impl SweepRunJson {
             behind,
             unchecked: SkippedCheck::from_checks(&verdict.skipped_checks),
             of: sweep.run_count(),
+            sweep: fingerprint.to_owned(),
         }
     }
 }
@@ -117,7 +126,7 @@ impl SkippedCheck {
 /// `quorate sweep`: `vary`, `draw`, `seeds`, `from`, `to`, `claims`, `shard` and `lines`. `vary` and `draw` are
 /// written as in a scenario file's `sweep`.
 ///
-/// The result contains `rows` (one for each combination of values), `broken` (whether a claim failed) and, on
+/// The result contains `rows` (one for each combination of values), `broken` (whether a claim failed), `judgement` and, on
 /// request, `lines` (one for each run). The job's progress reports the number of `runs` and how many are `done`.
 ///
 /// # Errors
@@ -155,6 +164,8 @@ pub fn sweep(text: &str, options: &str) -> Result<Job, ApiError> {
     let ((results_by_combination, lagging_run_counts, skipped_checks), per_run_results) =
         (Default::default(), has_lines.then(Vec::new));
     Ok(Job(Box::new(SweepJob {
+        fingerprint: sweep.fingerprint(),
+        judgement: None,
         sweep,
         published_results,
         shard,
@@ -220,6 +231,9 @@ fn read_claim(place: &JsonCursor<'_>, scenario: &Scenario) -> Result<Claim, Inpu
 /// A sweep in progress. It aggregates the results, and keeps those of individual runs only on request.
 struct SweepJob {
     sweep: Sweep,
+    fingerprint: String,
+    /// The judgement of the claims in the runs so far, if there are claims.
+    judgement: Option<Judgement>,
     published_results: PublishedResults,
     shard: Shard,
     runs_done: u64,
@@ -258,7 +272,9 @@ impl IncrementalJob for SweepJob {
         let line = SweepRunJson::new(
             self.sweep.measure(point, run.parameter_values, run.seed, &*run.cluster),
             &self.sweep,
+            &self.fingerprint,
         );
+        self.judgement = line.sample.judge(self.judgement);
         if let Some(lines) = &mut self.per_run_results {
             lines.push(json!(line));
         }
@@ -277,6 +293,7 @@ impl IncrementalJob for SweepJob {
 
     fn answer(self: Box<Self>) -> Value {
         let Self {
+            judgement,
             published_results,
             results_by_combination,
             lagging_run_counts,
@@ -291,6 +308,7 @@ impl IncrementalJob for SweepJob {
         });
         let mut answer =
             json!({ "broken": results_by_combination.iter().any(|group| group.broken > Some(0)) });
+        answer["judgement"] = json!(judgement);
         answer["rows"] = rows.collect();
         if !skipped_checks.is_empty() {
             answer["unchecked"] = json!(skipped_checks);

@@ -2,13 +2,14 @@
 
 use super::progress::ProgressTicker;
 use super::readable::{self, OutputFormatArgs};
-use super::{CliError, EXIT_CHECK_FAILED, EXIT_OUT_OF_MEMORY, print_diagnostic, source};
+use super::{CliError, source};
 use crate::explore::{
     Bounds, Constants, Expect, ExplorationStatus, ExploreError, Explorer, Limits, MODELS, Specification,
     model,
 };
 use crate::model::{Lang, said};
-use crate::{scenario, search};
+use crate::scenario;
+use crate::search::{self, Unexplored};
 use clap::Args;
 use serde_json::{Map, Value, json};
 use std::fmt::Write as _;
@@ -28,8 +29,8 @@ const SUCCESSORS_PER_SLICE: u64 = 1 << 16;
 #[derive(Args)]
 pub(crate) struct ExploreArgs {
     /// A specification from the list below, or a scenario (a file, `-` for standard input, a gallery name or
-    /// a link). For a scenario, its protocol and settings are explored. The result lists anything that was
-    /// not modelled, such as Byzantine nodes.
+    /// a link). For a scenario, its protocol and settings are explored, and the bounds replace its
+    /// requests and delays. The bounds must allow its crashes and duplicated messages.
     model: String,
     /// The specification's constants, as comma-separated name=value pairs.
     #[arg(long, default_value = "", hide_default_value = true, help_heading = SPECIFICATION_HELP_HEADING)]
@@ -118,8 +119,7 @@ pub(crate) fn explore(arguments: &ExploreArgs, lang: Lang, out: &mut impl Write)
         None => return explore_protocol(arguments, limits, lang, report, out),
     };
     run(&mut explorer, lang, &mut report);
-    add_results(&mut explorer, None, lang, &mut report);
-    print_report(&explorer, report, arguments.output, lang, out)
+    print_report(&mut explorer, &Unexplored::default(), report, arguments.output, lang, out)
 }
 
 fn specification_explorer(
@@ -131,10 +131,10 @@ fn specification_explorer(
 ) -> Result<Explorer, CliError> {
     let refused = |error: ExploreError| CliError::Input(error.sentence(lang));
     if arguments.bounds() != DEFAULT_BOUNDS {
-        print_diagnostic(&said!(
+        return Err(CliError::Input(said!(
             lang,
-            "warning: bounds apply only to protocols. Use --constants for a specification."
-        ));
+            "Bounds such as --crashes apply only to a scenario. Use --constants for a specification."
+        )));
     }
     let quorums: Vec<&str> = arguments.quorums.iter().map(String::as_str).collect();
     let constants = Constants::read(model, &arguments.constants, &quorums).map_err(refused)?;
@@ -191,8 +191,8 @@ fn explore_protocol(
     );
     let mut explorer = search::explorer(&scenario, bounds, limits);
     run(&mut explorer, lang, &mut report);
-    add_results(&mut explorer, Some(&scenario), lang, &mut report);
-    report.insert("left_out".into(), scenario::fields_ignored_by_explorer(&scenario).into());
+    let unexplored = Unexplored::of(&scenario, bounds);
+    report.insert("left_out".into(), unexplored.fields().into());
     match search::shortest_counterexample(&mut explorer, &scenario) {
         Some(Ok(made)) => {
             let document = serde_json::from_str(&scenario::to_json(&made)).unwrap_or(Value::Null);
@@ -205,28 +205,22 @@ fn explore_protocol(
         }
         None => {}
     }
-    print_report(&explorer, report, arguments.output, lang, out)
+    print_report(&mut explorer, &unexplored, report, arguments.output, lang, out)
 }
 
 fn print_report(
-    explorer: &Explorer,
-    report: Map<String, Value>,
+    explorer: &mut Explorer,
+    unexplored: &Unexplored,
+    mut report: Map<String, Value>,
     output: OutputFormatArgs,
     lang: Lang,
     out: &mut impl Write,
 ) -> Result<u8, CliError> {
+    add_results(explorer, unexplored, lang, &mut report);
+    let judgement = unexplored.judge(explorer);
+    report.insert("judgement".into(), json!(judgement));
     output.print(&Value::Object(report), readable::format_explore_result, lang, out)?;
-    Ok(match (explorer.violation(), explorer.progress()) {
-        (Some(_), _) => EXIT_CHECK_FAILED,
-        (None, ExplorationStatus::OutOfMemory) => EXIT_OUT_OF_MEMORY,
-        (
-            None,
-            ExplorationStatus::Running
-            | ExplorationStatus::Complete
-            | ExplorationStatus::Bounded
-            | ExplorationStatus::Violated,
-        ) => 0,
-    })
+    Ok(judgement.exit_code())
 }
 
 /// Runs the exploration to its end and reports its speed.
@@ -246,7 +240,7 @@ fn run(explorer: &mut Explorer, lang: Lang, report: &mut Map<String, Value>) {
 /// Adds the state counts, the property results and any violation to the report.
 fn add_results(
     explorer: &mut Explorer,
-    scenario: Option<&scenario::Scenario>,
+    unexplored: &Unexplored,
     lang: Lang,
     report: &mut Map<String, Value>,
 ) {
@@ -256,14 +250,15 @@ fn add_results(
     report.insert("depth".into(), counts.depth.into());
     report.insert("bytes".into(), explorer.bytes().into());
     report.insert("outside".into(), counts.outside.into());
-    let (result, all) = match explorer.progress() {
-        ExplorationStatus::Complete => ("complete", true),
-        ExplorationStatus::Bounded => ("bounded", false),
-        ExplorationStatus::OutOfMemory => ("out-of-memory", false),
-        ExplorationStatus::Running | ExplorationStatus::Violated => ("violated", false),
+    let all = unexplored.is_exhausted(explorer);
+    let result = match explorer.progress() {
+        ExplorationStatus::Complete if all => "complete",
+        ExplorationStatus::Complete | ExplorationStatus::Bounded => "bounded",
+        ExplorationStatus::OutOfMemory => "out-of-memory",
+        ExplorationStatus::Running | ExplorationStatus::Violated => "violated",
     };
     report.insert("result".into(), result.into());
-    report.insert("message".into(), search::describe_exploration(explorer, scenario, lang).into());
+    report.insert("message".into(), unexplored.describe(explorer, lang).into());
     let properties = explorer.properties().iter().enumerate().map(|(place, property)| {
         let seen = explorer.found().iter().any(|found| found.property == place);
         // While states remain unexplored, a property that has held so far may still be violated.

@@ -4,16 +4,16 @@ use super::interrupt::SignalGuard;
 use super::merged::merge_reports;
 use super::progress::{ProgressTicker, with_progress};
 use super::readable::{self, OutputFormatArgs};
-use super::{
-    CliError, EXIT_CHECK_FAILED, EXIT_OUTPUT_ERROR, ignore_broken_pipe, output, print_diagnostic, source,
-};
-use crate::ask::find::{FindJob, FindOptions, SECONDS_MAX, flaw_ids, safety_property_ids};
+use super::{CliError, EXIT_OUTPUT_ERROR, output, print_diagnostic, source};
+use crate::ask::find::{FindJob, FindOptions, SECONDS_MAX, add_judgement, flaw_ids, safety_property_ids};
 use crate::ask::job::{SHARD_SYNTAX_HINT, parse_shard};
 use crate::model::{Lang, said};
 use crate::scenario;
 use crate::search::Shard;
 use crate::search::{Finder, as_test};
+use crate::verdict::Judgement;
 use clap::Args;
+use serde_json::Value;
 use std::io::Write;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
@@ -93,15 +93,7 @@ impl FindArgs {
     /// Searches, and prints the result as a JSON object.
     pub(crate) fn execute(self, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
         let Some(name) = &self.scenario else {
-            let object = merge_reports(&self.merge, lang)?;
-            ignore_broken_pipe(self.output.print(&object, readable::format_find_result, lang, out))?;
-            if object["found"].is_null() && object["interrupted"] == true {
-                return Err(CliError::Input(said!(
-                    lang,
-                    "A shard was interrupted, so the search is incomplete."
-                )));
-            }
-            return Ok(if object["found"].is_null() { 0 } else { EXIT_CHECK_FAILED });
+            return self.print(merge_reports(&self.merge, lang)?, lang, out);
         };
         let (mut scenario, _) = source::load_scenario(name, lang)?;
         output::check_paths(
@@ -149,25 +141,25 @@ impl FindArgs {
         if interrupted {
             report["interrupted"] = true.into();
         }
-        // The exit code matters even if nobody reads the output.
-        ignore_broken_pipe(
-            self.output.print(&report, readable::format_find_result, lang, out).and_then(|()| out.flush()),
-        )?;
+        let code = self.print(report, lang, out)?;
         if interrupted {
-            print_diagnostic(&match job.counterexample() {
-                Some(_) => said!(lang, "interrupted. The counterexample may not be minimal."),
-                None => said!(
-                    lang,
-                    "interrupted after {tried} schedules, so the search is incomplete.",
-                    tried = job.finder().tried()
-                ),
-            });
+            if job.counterexample().is_some() {
+                print_diagnostic(&said!(lang, "interrupted. The counterexample may not be minimal."));
+            }
             return Ok(interrupt.reraise());
         }
-        if !is_saved {
-            return Ok(EXIT_OUTPUT_ERROR);
+        Ok(if is_saved { code } else { EXIT_OUTPUT_ERROR })
+    }
+
+    /// Judges and prints a report, and returns the exit code.
+    fn print(&self, mut report: Value, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
+        let judgement = add_judgement(&mut report);
+        self.output.print(&report, readable::format_find_result, lang, out)?;
+        out.flush()?;
+        if judgement == Judgement::NoVerdict {
+            print_diagnostic(&readable::describe_incomplete_search(&report, lang));
         }
-        Ok(if job.counterexample().is_some() { EXIT_CHECK_FAILED } else { 0 })
+        Ok(judgement.exit_code())
     }
 }
 

@@ -1,10 +1,10 @@
 //! Defers Ctrl-C and other termination signals, so that a subcommand can stop its nodes or print partial results.
 
-use super::terminal::EscapingWriter;
+use super::terminal::{EscapingWriter, is_stdout_closed};
 use signal_hook::consts::{SIGINT, SIGTERM, TERM_SIGNALS};
 use signal_hook::flag;
 use std::ffi::c_int;
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, Write};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst};
 use std::thread;
@@ -80,25 +80,20 @@ impl SignalGuard {
 
 struct StderrFallbackWriter<'a, W>(&'a SignalGuard, W);
 
-impl<W> StderrFallbackWriter<'_, W> {
-    /// Returns whether an error means that Ctrl-C killed the pipe's reader. Connection resets count too, because
-    /// some programs use sockets as pipes.
-    fn is_reader_interrupted(&self, error: &io::Error) -> bool {
-        self.0.is_caught() && matches!(error.kind(), ErrorKind::BrokenPipe | ErrorKind::ConnectionReset)
-    }
-}
-
 impl<W: Write> Write for StderrFallbackWriter<'_, W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        match self.1.write_all(bytes).and_then(|()| if self.0.is_caught() { self.1.flush() } else { Ok(()) })
-        {
-            Err(error) if self.is_reader_interrupted(&error) => EscapingWriter(io::stderr()).write(bytes),
-            written => written.map(|()| bytes.len()),
+        self.1.write_all(bytes)?;
+        if self.0.is_caught() {
+            self.1.flush()?;
+            if is_stdout_closed() {
+                return EscapingWriter(io::stderr()).write(bytes);
+            }
         }
+        Ok(bytes.len())
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        self.1.flush().or_else(|error| if self.is_reader_interrupted(&error) { Ok(()) } else { Err(error) })
+        self.1.flush()
     }
 }
 

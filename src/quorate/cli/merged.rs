@@ -1,10 +1,14 @@
-//! `quorate find --merge`: merges the reports from the shards of a search.
+//! `--merge`: merges the results from the shards of a search or a sweep.
 
 use super::{CliError, input};
+use crate::ask::sweep::SweepRunJson;
 use crate::model::{Lang, said};
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+
+/// The number of missing shards that a report names.
+const MISSING_SHARDS_MAX: usize = 100;
 
 /// Merges shard reports into one report. It keeps the counterexample with the lowest schedule number, which a
 /// single process would also have found first.
@@ -17,7 +21,42 @@ pub(crate) fn merge_reports(files: &[PathBuf], lang: Lang) -> Result<Value, CliE
             merged.add(line).map_err(|why| why.to_cli_error(file, number, lang))?;
         }
     }
+    if merged.merged_shard_ids.is_empty() {
+        return Err(CliError::Input(said!(lang, "The files contain no report.")));
+    }
     Ok(merged.into_json())
+}
+
+/// Reads the files that `quorate sweep --lines` wrote. A run that a repeated job wrote again counts once.
+pub(crate) fn merge_sweep_runs(files: &[PathBuf], lang: Lang) -> Result<Vec<SweepRunJson>, CliError> {
+    let mut runs = BTreeMap::<u64, SweepRunJson>::new();
+    for file in files {
+        let name = input::display_name(file);
+        for (number, line) in
+            input::numbered_lines(&input::read_with_size_limit(file, input::SWEEP_MAX_MB, lang)?)
+        {
+            let Ok(run) = serde_json::from_str::<SweepRunJson>(line) else {
+                return Err(CliError::Input(said!(
+                    lang,
+                    "{name}:{number}: expected a line of output from `quorate sweep --lines`.",
+                    name,
+                    number
+                )));
+            };
+            let is_same_sweep =
+                runs.values().next().is_none_or(|known| (&known.sweep, known.of) == (&run.sweep, run.of));
+            if !is_same_sweep || runs.get(&run.sample.point).is_some_and(|known| known.sample != run.sample) {
+                return Err(CliError::Input(said!(
+                    lang,
+                    "{name}:{number}: this run belongs to a different sweep from the earlier lines.",
+                    name,
+                    number
+                )));
+            }
+            runs.insert(run.sample.point, run);
+        }
+    }
+    Ok(runs.into_values().collect())
 }
 
 #[derive(Default)]
@@ -108,8 +147,11 @@ impl MergedReport {
         let of = self.merged_shard_ids.first().map_or(1, |(_, of)| *of);
         let names: Vec<String> =
             self.merged_shard_ids.iter().map(|(index, of)| format!("{index}/{of}")).collect();
+        let missing = (0..of).filter(|index| !self.merged_shard_ids.contains(&(*index, of)));
+        let missing: Vec<String> =
+            missing.take(MISSING_SHARDS_MAX).map(|index| format!("{index}/{of}")).collect();
         // If all shards are present, report the search as unsharded.
-        let shard = if names.len() as u64 == of { "0/1".to_owned() } else { names.join(", ") };
+        let shard = if missing.is_empty() { "0/1".to_owned() } else { names.join(", ") };
         let never = self.uncovered_rules.unwrap_or_default();
         let (search, seed) = self.fingerprint_and_seed.unwrap_or_default();
         let mut report = json!({
@@ -124,6 +166,9 @@ impl MergedReport {
             "coverage": { "rules": self.protocol_rule_count, "fired": self.protocol_rule_count - never.len() as u64, "never": never },
             "found": self.first_counterexample.map(|(_, found)| found),
         });
+        if !missing.is_empty() {
+            report["missing"] = missing.into();
+        }
         if self.is_interrupted {
             report["interrupted"] = true.into();
         }

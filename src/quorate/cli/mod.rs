@@ -32,6 +32,7 @@ mod quorum;
 mod readable;
 mod recognise;
 mod render;
+mod scenario_quorums;
 mod serve;
 mod site;
 mod source;
@@ -59,7 +60,7 @@ use std::io::{self, BufWriter, Write};
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use terminal::{EscapingWriter, escape_controls};
+use terminal::{EscapingWriter, Stdout, escape_controls};
 
 // Names from earlier releases.
 #[doc(hidden)]
@@ -75,11 +76,10 @@ Where supported, -o or --out sets the output file, and --json prints the result 
 The check, exec, explore, find and quorum subcommands always print JSON when output is piped.
 
 Exit codes:
-  0    success (run and verify may still report property violations on standard error)
-  1    a claim or test failed, a history is not linearizable, or a counterexample was found
-  2    an argument, a file, a link or a line of input is invalid
+  0    passed: everything was checked and nothing is wrong (run and tell do not judge a run)
+  1    failed: a claim, test or property is violated, or a counterexample was found
+  2    no verdict: the input is invalid or ambiguous, or a part of it could not be checked
   3    the output could not be written
-  4    a search reached its memory limit
   130  interrupted by Ctrl-C (143 for SIGTERM); find and sweep print partial results first
 
 Examples:
@@ -181,10 +181,13 @@ enum Command {
     ///
     /// Reads JSON objects, which may span several lines, and prints one result for each. An object is either
     /// a quorum system, or a wrapper with the system in "spec", an optional "id" and optional node names in
-    /// "nodes". Invalid objects are reported on standard error and skipped. Unknown fields produce a warning.
+    /// "nodes". The exit code is 1 if a system is invalid, because it has no quorum or its reads can miss its
+    /// writes. An object that is malformed or has an unknown field is reported on standard error.
     ///
-    /// For a scenario, prints one result for each pair of phases whose quorums must overlap. The "phases"
-    /// field shows which phase is treated as the read phase and which as the write phase.
+    /// For a scenario, prints one result for each pair of phases whose quorums must overlap, at the start and
+    /// after each change of weights. The "phases" field shows which phase is treated as the read phase and
+    /// which as the write phase. The quorums are also invalid if they can share only Byzantine nodes, or if a
+    /// change by hand makes old and new quorums disjoint. A scenario with a flaw gets no verdict.
     #[command(after_long_help = quorum::HELP)]
     Quorum {
         /// Files, names of gallery scenarios, links, or `-` for standard input, which is the default. The maximum
@@ -202,7 +205,8 @@ enum Command {
     ///
     /// When output is piped, prints a JSON object with the number of states, the depth, the speed, the result
     /// for each property, and the steps of the shortest counterexample. The exit code is 1 if a property is
-    /// violated, and 4 if the memory limit is reached first.
+    /// violated. There is no verdict if the search reaches the memory limit, skips states because of
+    /// --in-flight, or cannot model a part of the scenario.
     #[command(after_help = explore::help())]
     Explore(explore::ExploreArgs),
     /// Check a history of client operations from any system for linearizability.
@@ -214,7 +218,8 @@ enum Command {
     ///
     /// Runs the scenario repeatedly with different faults and timings. When output is piped, prints a JSON
     /// object with the number of schedules tried, the speed, the protocol rules not covered, and the
-    /// counterexample (or null). The exit code is 1 if a counterexample was found.
+    /// counterexample (or null). The exit code is 1 if a counterexample was found. Otherwise there is no
+    /// verdict if a shard is missing, no schedule was tried or a check gave up.
     Find(find::FindArgs),
     /// Run a scenario under several protocols and compare the results.
     Compare(compare::CompareArgs),
@@ -335,8 +340,6 @@ const EXIT_CHECK_FAILED: u8 = 1;
 pub const EXIT_BAD_INPUT: u8 = 2;
 /// Exit code if the output could not be written.
 const EXIT_OUTPUT_ERROR: u8 = 3;
-/// Exit code if a search reached its memory limit.
-const EXIT_OUT_OF_MEMORY: u8 = 4;
 
 /// Returns the `clap` definition of the shared subcommands, to which another program can add its own.
 #[must_use]
@@ -353,7 +356,7 @@ pub fn execute(arguments: &ArgMatches) -> ExitCode {
 
 /// Runs a subcommand with buffered standard output, prints any error and returns the exit code.
 fn run_subcommand(
-    work: impl FnOnce(&mut EscapingWriter<BufWriter<io::StdoutLock<'static>>>) -> Result<u8, CliError>,
+    work: impl FnOnce(&mut EscapingWriter<BufWriter<Stdout>>) -> Result<u8, CliError>,
 ) -> ExitCode {
     #[cfg(not(target_arch = "wasm32"))]
     crate::script::sandbox::on_stall(|| {
@@ -363,13 +366,11 @@ fn run_subcommand(
         );
         std::process::exit(EXIT_BAD_INPUT.into());
     });
-    let mut out = EscapingWriter(BufWriter::new(io::stdout().lock()));
+    let mut out = EscapingWriter(BufWriter::new(Stdout(io::stdout().lock())));
     let done = work(&mut out);
-    let done = done.and_then(|code| ignore_broken_pipe(out.flush()).map(|()| code));
+    let done = done.and_then(|code| out.flush().map(|()| code).map_err(CliError::Output));
     match done {
         Ok(code) => ExitCode::from(code),
-        // The reader of the pipe has stopped reading, as in `| head`, and there is nothing left to do.
-        Err(CliError::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(failure) => {
             print_diagnostic(&failure);
             ExitCode::from(match failure {
@@ -514,7 +515,7 @@ fn run_and_print_trace(
     }
     if let Some(format) = format.and_then(Format::trace_format) {
         let (mut export, mut piece, mut has_more) = (Export::new(format, lang), String::new(), true);
-        while has_more && printed.is_ok() {
+        while has_more && printed.is_ok() && !terminal::is_stdout_closed() {
             has_more = export.write(trace, scenario.spec(), RECORDS_PER_WRITE, &mut piece);
             printed = out.write_all(piece.as_bytes());
             piece.clear();

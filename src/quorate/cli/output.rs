@@ -173,8 +173,8 @@ fn append(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let handle = file.try_clone().and_then(Handle::from_file).ok();
     // A second descriptor has its own offset, so later output would overwrite these bytes.
     if handle.is_some() && handle == Handle::stdout().ok() {
-        let written = io::stdout().write_all(bytes).and_then(|()| io::stdout().flush());
-        written.or_else(|error| if error.kind() == ErrorKind::BrokenPipe { Ok(()) } else { Err(error) })
+        let mut out = super::Stdout(io::stdout().lock());
+        out.write_all(bytes).and_then(|()| out.flush())
     } else if handle.is_some() && handle == Handle::stderr().ok() {
         io::stderr().write_all(bytes)
     } else {

@@ -3,13 +3,13 @@
 use super::progress::with_progress;
 use super::readable::{self, OutputFormatArgs};
 use super::recognise::InputFileKind;
-use super::{CliError, EXIT_BAD_INPUT, input, print_diagnostic, source};
+use super::{CliError, EXIT_BAD_INPUT, input, print_diagnostic, scenario_quorums, source};
 use crate::ask;
-use crate::model::{Lang, NodeId, Rule, said};
-use crate::quorum::spec::RuleQuery;
+use crate::model::{Lang, said};
 use crate::scenario::{self, Scenario};
+use crate::verdict::Judgement;
 use serde::de::IgnoredAny;
-use serde_json::{Deserializer, Map, Value, json};
+use serde_json::Deserializer;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
@@ -101,22 +101,13 @@ fn analyse_file(
             let analysing = |seconds| {
                 said!(lang, "{name}:{number}: analysing ({seconds} s elapsed)", name, number, seconds)
             };
-            match with_progress(analysing, || analyse_query(query.trim())) {
-                Ok((answer, ignored)) => {
+            match with_progress(analysing, || ask::quorum(query.trim())) {
+                Ok(answer) => {
                     output.print(&answer, readable::format_quorum_result, lang, out)?;
-                    if !ignored.is_empty() {
-                        let fields = format!("`{}`", ignored.join("`, `"));
-                        print_diagnostic(&said!(
-                            lang,
-                            "{name}:{number}: warning: ignoring unknown fields: {fields}",
-                            name,
-                            number,
-                            fields
-                        ));
-                    }
+                    code = code.max(ask::judge_quorum_report(&answer).exit_code());
                 }
                 Err(error) => {
-                    print_diagnostic(&format!("{name}:{number}: {error}"));
+                    print_diagnostic(&format!("{name}:{number}: {}", error.sentence));
                     code = EXIT_BAD_INPUT;
                 }
             }
@@ -139,8 +130,7 @@ fn has_valid_query(mut text: &str) -> bool {
     false
 }
 
-/// Analyses a scenario's quorums. Prints one result for each pair of protocol phases whose quorums must overlap, in
-/// each group of nodes that has its own quorums.
+/// Analyses a scenario's quorums, and prints the results.
 fn analyse_scenario(
     name: &str,
     scenario: &Scenario,
@@ -149,99 +139,18 @@ fn analyse_scenario(
     out: &mut impl Write,
 ) -> Result<u8, CliError> {
     source::print_warnings(name, scenario, lang);
-    if let Some(why) = crate::survive::reason_not_simulated(scenario) {
-        return Err(CliError::Input(format!("{name}: {}", why.get(lang))));
-    } else if scenario.has_per_key_replicas() {
-        return Err(CliError::Input(said!(
-            lang,
-            "{name}: each key has its own replicas and quorums. To analyse them, describe them as a \
-             `threshold` or `weighted` system.",
-            name
-        )));
-    }
-    let (spec, names) = (scenario.spec(), scenario.names(lang));
-    let Some(last) = spec.phases.len().checked_sub(1) else {
-        return Err(CliError::Input(said!(
-            lang,
-            "{name}: this protocol has no fixed quorums to analyse.",
-            name
-        )));
-    };
-    let mut pairs: Vec<_> = spec.must_meet.iter().map(|pair| [pair.a, pair.b]).collect();
-    pairs.sort_by_key(|[read, write]| read == write);
-    if pairs.is_empty() {
-        // If the protocol guarantees no overlap, treat its first phase as the read and its last phase as the write.
-        pairs.push([0, last]);
-    }
-    for rule in scenario.rules() {
-        let nodes: Vec<_> = (0..rule.nodes()).map(|place| names.of(NodeId::at(place))).collect();
-        for pair in &pairs {
-            let analysing = |seconds| said!(lang, "{name}: analysing ({seconds} s elapsed)", name, seconds);
-            let mut answer = with_progress(analysing, || analyse_phase_pair(&rule, *pair, &nodes))
-                .map_err(|why| CliError::Input(format!("{name}: {why}")))?;
+    let mut overall = Judgement::Passed;
+    for scenario in std::iter::once(scenario).chain(&scenario.swapped()) {
+        let analysing = |seconds| said!(lang, "{name}: analysing ({seconds} s elapsed)", name, seconds);
+        let results = with_progress(analysing, || scenario_quorums::analyse(scenario, lang))
+            .map_err(|why| CliError::Input(format!("{name}: {why}")))?;
+        for (judgement, mut answer) in results {
             answer["id"] = name.into();
-            answer["phases"] = json!({ "read": spec.phases[pair[0]].id, "write": spec.phases[pair[1]].id });
             output.print(&answer, readable::format_quorum_result, lang, out)?;
+            overall = overall.max(judgement);
         }
     }
-    out.flush()?;
-    if !scenario.changes.is_empty() {
-        print_diagnostic(&said!(
-            lang,
-            "{name}: warning: only the initial quorums are analysed. The scenario's `changes` are ignored.",
-            name
-        ));
-    }
-    if spec.must_meet.is_empty() {
-        print_diagnostic(&said!(
-            lang,
-            "{name}: warning: this protocol does not guarantee that these quorums overlap.",
-            name
-        ));
-    }
-    if scenario.settings.flaws().next().is_some() {
-        print_diagnostic(&said!(
-            lang,
-            "{name}: warning: a flaw is enabled, so the run may use different quorums from those shown \
-             here.",
-            name
-        ));
-    }
-    if spec.byzantine.is_some() {
-        print_diagnostic(&said!(
-            lang,
-            "{name}: warning: with Byzantine nodes, quorums must also overlap in an honest node. This \
-             analysis does not check that.",
-            name
-        ));
-    }
-    Ok(0)
-}
-
-/// Analyses two protocol phases of a quorum rule. `pair` holds the indices of the phases to treat as the read and
-/// the write.
-fn analyse_phase_pair(
-    rule: &Rule,
-    pair: [usize; 2],
-    nodes: &[String],
-) -> Result<Value, crate::quorum::QuorumAnalysisError> {
-    let others = pair.map(|phase| rule.phase_expr(phase).cloned());
-    let is_mixed = others[0].is_some() != others[1].is_some();
-    let rule = Rule::new(rule.weights(), &pair.map(|phase| rule.threshold(phase).0)).with(others.into());
-    let mut answer =
-        RuleQuery { asked: Map::new(), rule, nodes: nodes.to_vec(), costs: None, wish: None }.report()?;
-    if is_mixed && let Some(fields) = answer.as_object_mut() {
-        // Vote thresholds are meaningless for a phase that has a custom quorum expression.
-        fields.retain(|field, _| !matches!(field.as_str(), "r" | "w") && !field.ends_with("rule_holds"));
-    }
-    Ok(answer)
-}
-
-/// Parses and analyses one JSON description of a quorum system. Returns the analysis and the names of the unknown
-/// fields that were ignored.
-fn analyse_query(query: &str) -> Result<(Value, Vec<String>), Box<dyn std::error::Error>> {
-    let (row, ignored) = ask::parse_quorum_query(query)?;
-    Ok((row.report()?, ignored))
+    Ok(overall.exit_code())
 }
 
 /// Returns the length in bytes of the first query or blank line, up to the end of a line. A query may span several

@@ -1,8 +1,9 @@
 //! Formats the JSON results of subcommands as human-readable text for a terminal.
 
 use crate::model::{Lang, Text, said};
+use crate::verdict::Judgement;
 use clap::Args;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::io::{self, IsTerminal, Write};
 
 /// The maximum number of items, such as nodes or quorums, to print from a list.
@@ -93,12 +94,11 @@ pub(super) fn format_check_result(result: &Value, lang: Lang) -> Vec<String> {
 /// Formats the result of `quorate find`.
 pub(super) fn format_find_result(result: &Value, lang: Lang) -> Vec<String> {
     let (found, coverage) = (&result["found"], &result["coverage"]);
-    let [tried, seconds, undecided] =
-        ["tried", "seconds", "undecided"].map(|name| format_value(&result[name]));
+    let [tried, seconds] = ["tried", "seconds"].map(|name| format_value(&result[name]));
     let [fired, rules] = ["fired", "rules"].map(|name| format_value(&coverage[name]));
     let mut lines = Vec::new();
-    if found.is_null() && result["interrupted"] == true {
-        lines.push(said!(lang, "The search stopped early without finding a counterexample."));
+    if found.is_null() && result["judgement"] == json!(Judgement::NoVerdict) {
+        lines.push(said!(lang, "No verdict. The search found no counterexample, but it is incomplete."));
     } else if found.is_null() {
         lines.push(said!(lang, "No counterexample was found. This does not prove that none exists."));
     } else {
@@ -113,9 +113,6 @@ pub(super) fn format_find_result(result: &Value, lang: Lang) -> Vec<String> {
         fired,
         rules
     ));
-    if undecided != "0" {
-        lines.push(said!(lang, "A check was inconclusive in {undecided} of the schedules.", undecided));
-    }
     let unchecked = array_items(&result["unchecked"]).iter();
     let unchecked = unchecked.filter_map(|check| check["property"].as_str().zip(check["why"].as_str()));
     lines.extend(crate::verdict::describe_skipped_checks(unchecked, lang));
@@ -128,6 +125,21 @@ pub(super) fn format_find_result(result: &Value, lang: Lang) -> Vec<String> {
     }
     lines.extend(playback_hint(&found["link"], lang));
     lines
+}
+
+/// Says why a search without a counterexample has no verdict.
+pub(super) fn describe_incomplete_search(result: &Value, lang: Lang) -> String {
+    let (tried, undecided) = (&result["tried"], &result["undecided"]);
+    if result["missing"].is_array() {
+        let shards = format_list(&result["missing"], format_value);
+        said!(lang, "The search is incomplete, because these shards are missing: {shards}.", shards)
+    } else if result["interrupted"] == true {
+        said!(lang, "interrupted after {tried} schedules, so the search is incomplete.", tried)
+    } else if *undecided != 0 {
+        said!(lang, "A check was inconclusive in {undecided} of the schedules.", undecided)
+    } else {
+        said!(lang, "No schedule was tried. Raise --schedules or --seconds.")
+    }
 }
 
 fn playback_hint(link: &Value, lang: Lang) -> Option<String> {
@@ -170,7 +182,12 @@ pub(super) fn format_explore_result(result: &Value, lang: Lang) -> Vec<String> {
 
 /// Formats the result of `quorate quorum`.
 pub(super) fn format_quorum_result(result: &Value, lang: Lang) -> Vec<String> {
+    let reason = result["reason"].as_str().unwrap_or_default();
     let verdict = match (result["valid"].as_bool(), array_items(&result["witness"])) {
+        _ if result["judgement"] == json!(Judgement::NoVerdict) && !reason.is_empty() => {
+            said!(lang, "No verdict. {reason}", reason)
+        }
+        _ if !reason.is_empty() => reason.to_owned(),
         (Some(true), _) => said!(lang, "Every read quorum overlaps every write quorum."),
         (_, [read, write]) => said!(
             lang,
@@ -192,6 +209,8 @@ pub(super) fn format_quorum_result(result: &Value, lang: Lang) -> Vec<String> {
     let known = |pointer: &str| result.pointer(pointer).filter(|value| !value.is_null());
     let rounded = |value: &Value| value.as_f64().map(|number| format!("{number:.4}"));
     let yes = |value: &Value| if *value == true { said!(lang, "yes") } else { said!(lang, "no") };
+    add(text!("protocol"), known("/protocol").map(format_value));
+    add(text!("after the change at (ms)"), known("/at").map(format_value));
     add(text!("read phase"), known("/phases/read").map(format_value));
     add(text!("write phase"), known("/phases/write").map(format_value));
     add(text!("nodes"), Some(array_items(&result["nodes"]).len().to_string()));

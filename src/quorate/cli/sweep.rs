@@ -2,10 +2,10 @@
 
 use super::find::parse_shard_arg;
 use super::interrupt::SignalGuard;
+use super::merged::merge_sweep_runs;
 use super::progress::PROGRESS_INTERVAL;
-use super::{
-    CliError, EXIT_CHECK_FAILED, ignore_broken_pipe, input, outcome_ranges, print_diagnostic, source, table,
-};
+use super::terminal::is_stdout_closed;
+use super::{CliError, outcome_ranges, print_diagnostic, source, table};
 use crate::ask::csv;
 use crate::ask::sweep::{SweepOverrides, SweepRunJson};
 use crate::model::{Lang, said};
@@ -16,11 +16,12 @@ use crate::sweep::{
     Axis, MeasuredRun, RandomizedField, RunOutcome, Sweep, SweepGroup, SweepMetric, TimedInterval,
     group_samples,
 };
+use crate::verdict::Judgement;
 use crate::verdict::describe_skipped_checks;
 use clap::Args;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::io::{self, IsTerminal, Write};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::sync_channel;
 use std::thread;
@@ -58,7 +59,8 @@ out (`timed_out`).
 the two events, and treats it as infinite if the --to event never happens.
 
 Claims given with --claim are checked in every run. Without --claim, the scenario's own claims are \
-checked if it defines a `sweep`. The exit code is 1 if a claim fails in any run.
+checked if it defines a `sweep`. The exit code is 1 if a claim fails in any run. There is no verdict if a run \
+is undecided, or if --merge gets an incomplete sweep or lines from different sweeps.
 
 With --stretches, a single fault time, weight or threshold is varied over FROM..TO. Each output line \
 describes a range of values whose runs have the same kind of outcome. It contains the first and last \
@@ -122,7 +124,7 @@ pub(crate) struct Arguments {
     #[arg(long, conflicts_with_all = ["draw", "seeds", "to", "claim", "mean", "shard", "csv", "merge"])]
     stretches: bool,
     /// Merge the --lines output of one or more shards and print the table. The maximum file size is 512 MB.
-    #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["scenario", "vary", "draw", "seeds", "to", "claim", "lines"])]
+    #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["scenario", "vary", "draw", "seeds", "to", "claim", "lines", "shard"])]
     merge: Vec<PathBuf>,
 }
 
@@ -141,12 +143,8 @@ impl Arguments {
         if !interrupt.is_caught() {
             return done;
         }
-        match done {
-            // Ctrl-C also kills the reader of a pipe. The broken pipe must not make the command exit successfully.
-            Err(CliError::Output(error)) => ignore_broken_pipe(Err(error))?,
-            Err(failure @ CliError::Input(_)) => return Err(failure),
-            Ok(_) => ignore_broken_pipe(out.flush())?,
-        }
+        done?;
+        out.flush()?;
         print_diagnostic(&said!(
             lang,
             "interrupted. The result is incomplete and includes only the runs that had finished."
@@ -161,13 +159,10 @@ impl Arguments {
         lang: Lang,
         out: &mut impl Write,
     ) -> Result<u8, CliError> {
-        let (mut lines, mut published) = (Vec::new(), Vec::new());
-        let mut all = 0;
-        for file in &self.merge {
-            all = all.max(read_shard_file(file, lang, &mut lines)?);
-        }
-        let merged = lines.iter().map(|line| line.sample.point).collect::<BTreeSet<_>>().len() as u64;
-        let mut is_broken = lines.iter().any(|line| line.sample.broken == Some(true));
+        let (mut lines, mut published) = (merge_sweep_runs(&self.merge, lang)?, Vec::new());
+        let (merged, all) = (lines.len() as u64, lines.first().map_or(0, |line| line.of));
+        let mut judgement = lines.iter().fold(None, |earlier, line| line.sample.judge(earlier));
+        let mut is_abandoned = false;
         if let Some((name, scenario, interrupt)) = swept {
             let prepared = self.parse_overrides(scenario, lang)?.apply(scenario);
             let sweep;
@@ -175,15 +170,17 @@ impl Arguments {
             if let Some(objection) = sweep.scenario(0).ok().and_then(|(_, first)| first.settings_warning()) {
                 print_diagnostic(&format_args!("{name}: {}", objection.sentence(lang)));
             }
+            let fingerprint = sweep.fingerprint();
             self.run_shard(&sweep, interrupt, lang, |measured| {
-                let line = SweepRunJson::new(measured, &sweep);
-                is_broken |= line.sample.broken == Some(true);
+                let line = SweepRunJson::new(measured, &sweep, &fingerprint);
+                judgement = line.sample.judge(judgement);
                 if self.lines {
                     writeln!(out, "{}", serde_json::json!(line))?;
                 } else {
                     lines.push(line);
                 }
-                Ok(())
+                is_abandoned = is_stdout_closed() && !interrupt.is_caught();
+                Ok(!is_abandoned)
             })?;
         }
         if !self.lines {
@@ -208,7 +205,18 @@ impl Arguments {
                 all
             )));
         }
-        Ok(if is_broken { EXIT_CHECK_FAILED } else { 0 })
+        if judgement == Some(Judgement::NoVerdict) {
+            print_diagnostic(&said!(
+                lang,
+                "A run was cut short or a check gave up, so the claims have no verdict."
+            ));
+        }
+        Ok(match judgement {
+            None => 0,
+            // The runs that were left out might have broken a claim.
+            Some(Judgement::Passed) if is_abandoned => Judgement::NoVerdict.exit_code(),
+            Some(judgement) => judgement.exit_code(),
+        })
     }
 
     fn print_table(
@@ -226,7 +234,7 @@ impl Arguments {
         if self.csv {
             for row in rows {
                 let cells: Vec<String> = row.iter().map(|cell| csv::escape_cell(cell)).collect();
-                ignore_broken_pipe(writeln!(out, "{}", cells.join(",")))?;
+                writeln!(out, "{}", cells.join(","))?;
             }
             return Ok(());
         }
@@ -257,13 +265,13 @@ impl Arguments {
         })
     }
 
-    /// Simulates the shard's runs on all cores and passes the results to `take` in order.
+    /// Simulates the shard's runs on all cores and passes the results to `take` in order, until it returns false.
     fn run_shard(
         &self,
         sweep: &Sweep,
         interrupt: &SignalGuard,
         lang: Lang,
-        mut take: impl FnMut(MeasuredRun) -> Result<(), CliError>,
+        mut take: impl FnMut(MeasuredRun) -> Result<bool, CliError>,
     ) -> Result<(), CliError> {
         let count = sweep.run_count_in_shard(self.shard);
         let next = AtomicU64::new(0);
@@ -276,7 +284,7 @@ impl Arguments {
                 thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn_scoped(scope, move || {
                     while !interrupt.is_caught() {
                         let number = next.fetch_add(1, Ordering::Relaxed);
-                        // Sending fails after an error, because the receiver has been dropped.
+                        // Sending fails if the sweep ends early, because the receiver has been dropped.
                         if number >= count
                             || sender
                                 .send((number, sweep.run_with_verdict(self.shard.schedule(number))))
@@ -292,7 +300,9 @@ impl Arguments {
             for (number, sample) in receiver {
                 early.insert(number, sample);
                 while let Some(sample) = early.remove(&done) {
-                    take(sample.map_err(|error| CliError::invalid_scenario("--vary", &error, lang))?)?;
+                    if !take(sample.map_err(|error| CliError::invalid_scenario("--vary", &error, lang))?)? {
+                        return Ok(());
+                    }
                     done += 1;
                 }
                 estimate.report_progress(done, lang);
@@ -348,27 +358,6 @@ impl ProgressReporter {
             let _ = writeln!(io::stderr(), "{line}");
         }
     }
-}
-
-/// Parses a file written by `quorate sweep --lines` and appends its runs to `lines`. Returns the total number of
-/// runs in all shards of the sweep.
-fn read_shard_file(file: &Path, lang: Lang, lines: &mut Vec<SweepRunJson>) -> Result<u64, CliError> {
-    let (name, mut all) = (input::display_name(file), 0);
-    for (number, line) in
-        input::numbered_lines(&input::read_with_size_limit(file, input::SWEEP_MAX_MB, lang)?)
-    {
-        let line: SweepRunJson = serde_json::from_str(line).map_err(|_| {
-            CliError::Input(said!(
-                lang,
-                "{name}:{number}: expected a line of output from `quorate sweep --lines`.",
-                name,
-                number
-            ))
-        })?;
-        all = all.max(line.of);
-        lines.push(line);
-    }
-    Ok(all)
 }
 
 /// Returns the names of the varied fields, and a function that formats a group's values for those fields.

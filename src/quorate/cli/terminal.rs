@@ -1,9 +1,12 @@
-//! Escapes control characters, so that text from files and arguments cannot control the terminal.
+//! Standard output. Control characters are escaped, so that text from files and arguments cannot control the terminal.
 
 use crate::model;
 use std::borrow::Cow;
 use std::fmt::Write as _;
-use std::io::{self, Write};
+use std::io::{self, ErrorKind, Write};
+use std::sync::atomic::{AtomicBool, Ordering};
+
+static IS_STDOUT_CLOSED: AtomicBool = AtomicBool::new(false);
 
 /// Escapes control characters and bidirectional overrides in the form `\u001b`, which preserves their meaning
 /// inside a JSON string. Line feeds and tabs are not escaped.
@@ -63,5 +66,37 @@ impl<W: Write> Write for EscapingWriter<W> {
 
     fn flush(&mut self) -> io::Result<()> {
         self.0.flush()
+    }
+}
+
+/// Returns whether the reader of standard output has gone, so that work which only prints can stop.
+pub(super) fn is_stdout_closed() -> bool {
+    IS_STDOUT_CLOSED.load(Ordering::Relaxed)
+}
+
+/// Standard output, which discards its text once the reader has gone, as in `| head`. A command therefore still reaches
+/// its own exit code.
+pub(super) struct Stdout(pub(super) io::StdoutLock<'static>);
+
+impl Stdout {
+    fn unless_closed(&mut self, write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> io::Result<()> {
+        match write(&mut self.0) {
+            // Some programs use sockets as pipes.
+            Err(error) if matches!(error.kind(), ErrorKind::BrokenPipe | ErrorKind::ConnectionReset) => {
+                IS_STDOUT_CLOSED.store(true, Ordering::Relaxed);
+                Ok(())
+            }
+            written => written,
+        }
+    }
+}
+
+impl Write for Stdout {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.unless_closed(|out| out.write_all(bytes)).map(|()| bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.unless_closed(|out| out.flush())
     }
 }

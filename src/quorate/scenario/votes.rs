@@ -4,8 +4,9 @@
 //! thresholds are recomputed when the weights change.
 
 use super::Scenario;
-use crate::model::{NodeId, Rule, Spec};
-use crate::sim::ReconfigurationMethod;
+use crate::model::{NodeId, NodeSet, Rule, Spec};
+use crate::quorum::find_disjoint_quorums;
+use crate::sim::{PlannedReconfiguration, ReconfigurationMethod};
 use crate::verdict::{MissingQuorumOverlap, QuorumConfiguration};
 
 /// Returns the bit mask of a phase in [`QuorumNotation`](super::QuorumNotation), or 0 after the eighth phase.
@@ -95,6 +96,27 @@ impl Scenario {
         let mut changed = Self { weights, thresholds, changes: Vec::new(), ..self.clone() };
         *changed.as_written.pinned_phases_mut() = 0;
         changed
+    }
+
+    /// Returns an old and a new quorum that must overlap but are disjoint after a change by hand. The change is compared
+    /// with every earlier rule, because a value that one of them chose must outlast them all.
+    pub(crate) fn disjoint_across_change(&self, change: &PlannedReconfiguration) -> Option<[NodeSet; 2]> {
+        if change.by != ReconfigurationMethod::Hand {
+            return None;
+        }
+        let new = self.starting_with(&change.rule).rules();
+        let pairs = self.spec().must_meet.iter().flat_map(|pair| [(pair.a, pair.b), (pair.b, pair.a)]);
+        let earlier = self.changes.iter().rev().filter(|other| other.at < change.at);
+        let earlier = earlier.map(|other| self.starting_with(&other.rule).rules());
+        earlier
+            .chain(std::iter::once_with(|| self.rules()))
+            .find_map(|old| {
+                let mut groups = old.iter().zip(&new);
+                groups.find_map(|(old, new)| {
+                    pairs.clone().find_map(|(a, b)| find_disjoint_quorums(old, a, new, b))
+                })
+            })
+            .map(Into::into)
     }
 
     /// Returns how the protocol changes weights while it runs: through its log if it can, and otherwise by hand.

@@ -74,27 +74,6 @@ pub fn explorer(scenario: &Scenario, bounds: Bounds, limits: Limits) -> Explorer
     Explorer::new(Box::new(system), limits)
 }
 
-/// Describes the explorer's results so far, and the parts of the scenario that it ignores.
-pub(crate) fn describe_exploration(explorer: &Explorer, scenario: Option<&Scenario>, lang: Lang) -> String {
-    let (mut found, marks) = (explorer.sentence(lang), lang.marks());
-    if scenario.is_some_and(|scenario| scenario.entry.failover_duration.is_some()) {
-        let caveat = said!(
-            lang,
-            "The explorer does not model time or operator actions, so it misses failovers that a random \
-             search can find."
-        );
-        found = [found, caveat].join(marks.space);
-    }
-    let fields = scenario.map(crate::scenario::fields_ignored_by_explorer).unwrap_or_default();
-    if fields.is_empty() {
-        return found;
-    }
-    let fields: Vec<String> = fields.iter().map(|field| format!("`{field}`")).collect();
-    let fields = fields.join(marks.list);
-    let without = said!(lang, "The explorer ignores these parts of the scenario: {fields}.", fields);
-    [found, without].join(marks.space)
-}
-
 /// Returns the shortest run that violates a property as a scenario, or `None` if no violation was found. The result
 /// is simulated to confirm the violation. `scenario` must be the scenario from which the explorer was created.
 ///
@@ -260,21 +239,4 @@ fn scenario_from_choices(
 
 fn is_crash_of(kind: &FaultType, node: NodeId) -> bool {
     matches!(kind, FaultType::Crash { node: down, .. } if *down == node)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_explorer_says_that_it_misses_failovers_where_there_are_any() {
-        for (id, promotes) in [("kafka", true), ("raft", false)] {
-            let scenario = Scenario::plain(catalogue::find(id).expect("a protocol"), 3);
-            let explorer = explorer(&scenario, Bounds::USUAL, Limits::default());
-            assert_eq!(
-                describe_exploration(&explorer, Some(&scenario), Lang::En).contains("misses failovers"),
-                promotes
-            );
-        }
-    }
 }

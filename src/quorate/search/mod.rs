@@ -19,6 +19,7 @@ crate::model::translations!(crate::search);
 mod as_test;
 mod byzantine;
 mod explorer_replay;
+mod explorer_scope;
 mod extras;
 mod failovers;
 mod find;
@@ -36,8 +37,8 @@ mod trial_run;
 mod turns;
 
 pub use as_test::as_test;
-pub(crate) use explorer_replay::describe_exploration;
 pub use explorer_replay::{PathReplayError, explorer, scenario_reaching_state, shortest_counterexample};
+pub(crate) use explorer_scope::Unexplored;
 pub use find::{Coverage, FailingSchedule, Finder, FinderStatus, Options, Shard};
 pub(crate) use mutations::with_events_delayed;
 pub use schedule::Schedules;

@@ -1,8 +1,7 @@
 //! Follows the changes of weights in a live run: how far each one has come, and whether it can break safety.
 
 use super::{ServiceState, StatusContext};
-use crate::model::{Lang, NodeSet, Op, OutageCause, Outcome, Rule, Span, Time, said};
-use crate::quorum::find_disjoint_quorums;
+use crate::model::{Lang, Op, OutageCause, Outcome, Span, Time, said};
 use crate::scenario::{CHANGES_MAX, LocalizedText, Scenario, words};
 use crate::sim::{PlannedReconfiguration, ReconfigurationMethod, SimulatedRun};
 use crate::wording::{ms, sentence, votes};
@@ -81,29 +80,18 @@ impl StatusContext<'_> {
         self.scenario.changes.iter().filter(|change| change.at <= self.frame.at).count() >= CHANGES_MAX
     }
 
-    /// Describes two quorums that would have to overlap but need not, if a change allows any. A change by hand is compared
-    /// with every earlier rule, because a value that one of them chose must outlast them all.
+    /// Describes two quorums that would have to overlap but need not, if a change allows any.
     pub(super) fn describe_overlap_risk(&self, change: &PlannedReconfiguration) -> Option<LocalizedText> {
         let (spec, is_by_hand) = (self.run.spec(), change.by == ReconfigurationMethod::Hand);
         if spec.phases.is_empty() {
             // Such a protocol counts votes among the members of its last quorum, so there are no fixed quorums to compare.
             return is_by_hand.then(|| words!("an old and a new quorum need not overlap"));
         }
-        let pairs = spec.must_meet.iter().flat_map(|pair| [(pair.a, pair.b), (pair.b, pair.a)]);
-        let new = self.scenario.starting_with(&change.rule).rules();
-        let disjoint_from = |old: &[Rule], describe: fn([NodeSet; 2], Lang) -> String| {
-            let mut groups = old.iter().zip(&new);
-            let (one, other) = groups.find_map(|(old, new)| {
-                pairs.clone().find_map(|(a, b)| find_disjoint_quorums(old, a, new, b))
-            })?;
-            Some(LocalizedText::each(|lang| describe([one, other], lang)))
-        };
-        let earlier = self.scenario.changes.iter().rev().filter(|other| other.at < change.at);
-        let earlier = earlier.map(|other| self.scenario.starting_with(&other.rule).rules());
-        let mut earlier =
-            earlier.chain(std::iter::once_with(|| self.scenario.rules())).take_while(|_| is_by_hand);
-        disjoint_from(&new, votes::disjoint)
-            .or_else(|| earlier.find_map(|old| disjoint_from(&old, votes::disjoint_across_change)))
+        if let Some(missing) = self.scenario.starting_with(&change.rule).find_disjoint_quorums() {
+            return Some(LocalizedText::each(|lang| votes::disjoint(missing.quorums, lang)));
+        }
+        let quorums = self.scenario.disjoint_across_change(change)?;
+        Some(LocalizedText::each(|lang| votes::disjoint_across_change(quorums, lang)))
     }
 
     /// Names the last unsafe change before a violation, unless the quorums were unsafe from the start.

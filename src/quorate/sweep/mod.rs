@@ -38,15 +38,16 @@ pub use ranges::{OutcomeRange, RangeSearch};
 use axis::invalid_axis_error;
 
 use crate::compare::{Availability, RunMetrics};
-use crate::model::{Op, Time};
+use crate::model::{Fingerprint, Op, Time};
 use crate::scenario::{
     Claim, FoundInput, InputError, LocalizedText, Scenario, SweepSpec, from_json, to_json, words,
 };
 use crate::search::Shard;
 use crate::sim::{Progress, Record, RecordKind, SimulatedRun};
-use crate::verdict::{RunSummary, RunVerdict};
+use crate::verdict::{Judgement, RunSummary, RunVerdict};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
+use std::hash::Hasher;
 use std::sync::Mutex;
 
 // Names from earlier releases.
@@ -106,6 +107,18 @@ pub struct Sample {
     /// The run's metrics, which are the same as those in a protocol comparison.
     #[serde(flatten)]
     pub figures: RunMetrics,
+}
+
+impl Sample {
+    /// Adds this run to the judgement of the `earlier` runs' claims, which is `None` if there are no claims. One run that
+    /// breaks a claim decides the sweep.
+    pub(crate) fn judge(&self, earlier: Option<Judgement>) -> Option<Judgement> {
+        let is_undecided = self.outcome == RunOutcome::Undecided || self.figures.cut_short;
+        if earlier == Some(Judgement::Failed) || self.broken? && !is_undecided {
+            return Some(Judgement::Failed);
+        }
+        earlier.max(Some(if is_undecided { Judgement::NoVerdict } else { Judgement::Passed }))
+    }
 }
 
 /// Everything that a sweep reports about one run.
@@ -295,6 +308,30 @@ impl Sweep {
     pub fn run_count(&self) -> u64 {
         let values = self.axes.iter().map(|axis| axis.values.len() as u64);
         values.fold(self.seeds_per_combination, u64::saturating_mul)
+    }
+
+    /// Returns a hash of all that determines the runs and their measurements, by which shards recognise each other.
+    pub(crate) fn fingerprint(&self) -> String {
+        let Self {
+            scenario_json,
+            axes,
+            randomized_fields,
+            seeds_per_combination,
+            timed_interval,
+            claims,
+            ..
+        } = self;
+        let options = (
+            axes,
+            randomized_fields,
+            seeds_per_combination,
+            timed_interval,
+            claims,
+            &self.uncounted_messages,
+        );
+        let mut hash = Fingerprint::after(0);
+        hash.write(format!("{scenario_json}{options:?}").as_bytes());
+        format!("{:016x}", hash.finish())
     }
 
     /// The number of runs in shard I of N, which has the runs I, I + N, I + 2N and so on.

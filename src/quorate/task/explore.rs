@@ -7,7 +7,8 @@ use crate::explore::{
 };
 use crate::model::{Lang, Text};
 use crate::scenario::{LocalizedText, Scenario, from_json, to_json};
-use crate::search;
+use crate::search::{self, Unexplored};
+use crate::verdict::Judgement;
 use serde::{Deserialize, Serialize};
 
 /// A request to explore a state space.
@@ -87,6 +88,8 @@ pub enum ExploreStatus {
 pub struct ExploreReport {
     /// Whether the exploration is still running, or why it ended.
     pub reached: ExploreStatus,
+    /// The judgement so far.
+    pub judgement: Judgement,
     /// A sentence that explains the status.
     pub sentence: LocalizedText,
     /// The number of distinct states found.
@@ -137,14 +140,6 @@ pub struct CounterexampleStep {
     pub state: LocalizedText,
 }
 
-impl ExploreReport {
-    /// Whether a property is violated.
-    #[must_use]
-    pub fn is_bad(&self) -> bool {
-        self.properties.iter().any(|property| property.seen && !property.sometimes)
-    }
-}
-
 /// The number of successor states computed in each time slice.
 const SUCCESSORS_PER_SLICE: u64 = 20_000;
 
@@ -153,6 +148,7 @@ struct ExploreTask {
     explorer: Explorer,
     /// The scenario whose protocol is explored; `None` for a specification.
     scenario: Option<Scenario>,
+    unexplored: Unexplored,
     memory_bytes_max: u64,
     counterexample: Vec<CounterexampleStep>,
     /// The counterexample as a scenario document, or the reason why it cannot be converted.
@@ -166,22 +162,24 @@ struct ExploreTask {
 pub(super) fn start_task(request: &ExploreRequest) -> Result<Box<dyn TimeSlicedComputation>, LocalizedText> {
     let memory = usize::try_from(u64::from(request.memory_mb) << 20).unwrap_or(usize::MAX);
     let limits = Limits { memory, symmetry: request.symmetry, go_on: request.go_on };
-    let (explorer, scenario) = match &request.what {
+    let (explorer, unexplored, scenario) = match &request.what {
         ExploreTarget::Model { model, constants, quorums } => {
             let explorer = build_specification(model, constants, quorums)
                 .and_then(|system| Explorer::begin(system, limits))
                 .map_err(|why| LocalizedText::each(|lang| why.sentence(lang)))?;
-            (explorer, None)
+            (explorer, Unexplored::default(), None)
         }
         ExploreTarget::Scenario { document, bounds } => {
             let scenario = from_json(document).map_err(super::localize_error)?;
-            (search::explorer(&scenario, bounds_from_array(*bounds), limits), Some(scenario))
+            let bounds = bounds_from_array(*bounds);
+            (search::explorer(&scenario, bounds, limits), Unexplored::of(&scenario, bounds), Some(scenario))
         }
     };
     let (counterexample, counterexample_json) = (Vec::new(), None);
     Ok(Box::new(ExploreTask {
         explorer,
         scenario,
+        unexplored,
         memory_bytes_max: memory as u64,
         counterexample,
         counterexample_json,
@@ -246,16 +244,15 @@ impl TimeSlicedComputation for ExploreTask {
         });
         let reached = match explorer.progress() {
             ExplorationStatus::Running => ExploreStatus::Going,
-            ExplorationStatus::Complete => ExploreStatus::Complete,
-            ExplorationStatus::Bounded => ExploreStatus::Bounded,
+            ExplorationStatus::Complete if self.unexplored.is_exhausted(explorer) => ExploreStatus::Complete,
+            ExplorationStatus::Complete | ExplorationStatus::Bounded => ExploreStatus::Bounded,
             ExplorationStatus::Violated => ExploreStatus::Violated,
             ExplorationStatus::OutOfMemory => ExploreStatus::OutOfMemory,
         };
         TaskReport::Explore(ExploreReport {
             reached,
-            sentence: LocalizedText::each(|lang| {
-                search::describe_exploration(explorer, self.scenario.as_ref(), lang)
-            }),
+            judgement: self.unexplored.judge(explorer),
+            sentence: LocalizedText::each(|lang| self.unexplored.describe(explorer, lang)),
             distinct: counts.distinct,
             generated: counts.generated,
             depth: counts.depth,
@@ -301,7 +298,7 @@ mod tests {
             panic!("a result")
         };
         assert_eq!((report.reached, report.distinct, report.depth), (ExploreStatus::Complete, 288, 11));
-        assert_eq!((report.is_bad(), report.waiting, report.path.len()), (false, 0, 0));
+        assert_eq!((report.judgement, report.waiting, report.path.len()), (Judgement::Passed, 0, 0));
     }
 
     #[test]
@@ -312,7 +309,7 @@ mod tests {
         let what = model("fpaxos", "acceptors=2,ballots=3", &["q1={{a1},{a2}}", "q2={{a1},{a2}}"]);
         let TaskReport::Explore(report) = run(what, 64) else { panic!("a result") };
         assert_eq!(report.reached, ExploreStatus::Violated);
-        assert!(report.is_bad() && report.document.is_none());
+        assert!(report.judgement == Judgement::Failed && report.document.is_none());
         assert!(report.path.len() > 2 && report.path[0].action.en.is_empty());
         assert!(report.path[1..].iter().all(|line| !line.action.zh.is_empty() && !line.state.en.is_empty()));
     }

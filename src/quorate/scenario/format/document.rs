@@ -120,7 +120,7 @@ document! {
     /// The point in time shown when the scenario opens.
     "start" [ANNOTATION]: TIME_FORM => start;
     /// The links between nodes, and between clients and nodes.
-    "network" [GOAL_EDITABLE USED_BY_EXEC]: NetworkForm => network;
+    "network" [GOAL_EDITABLE USED_BY_EXEC USED_BY_EXPLORER]: NetworkForm => network;
     /// The disk write latency.
     "disk" [GOAL_EDITABLE]: DistributionForm => disk;
     /// Clock offset and drift, keyed by node.
@@ -135,13 +135,13 @@ document! {
     /// requests.
     "consecutive_values" [USED_BY_EXPLORER]: BoolForm => consecutive_values;
     /// The clients. Defaults to one client with default settings.
-    "clients" [GOAL_EDITABLE USED_BY_EXEC]: ListForm(LazyForm(ClientForm, |late| late.read_client), 0, CLIENTS_MAX), by named_clients and set_named_clients;
+    "clients" [GOAL_EDITABLE USED_BY_EXEC USED_BY_EXPLORER]: ListForm(LazyForm(ClientForm, |late| late.read_client), 0, CLIENTS_MAX), by named_clients and set_named_clients;
     /// The faults.
-    "faults" [GOAL_EDITABLE USED_BY_EXEC]: FAULTS_FORM, by fault_specs and set_faults;
+    "faults" [GOAL_EDITABLE USED_BY_EXEC USED_BY_EXPLORER]: FAULTS_FORM, by fault_specs and set_faults;
     /// Changes of weights and thresholds during the run.
     "changes" [PER_PROTOCOL RARE]: ListForm(ReconfigurationForm, 0, CHANGES_MAX) => changes;
     /// Manual actions on individual messages and nodes.
-    "by_hand" [GOAL_EDITABLE PER_PROTOCOL]: ListForm(ManualActionForm, 0, MANUAL_ACTIONS_MAX) => interventions;
+    "by_hand" [GOAL_EDITABLE PER_PROTOCOL USED_BY_EXPLORER]: ListForm(ManualActionForm, 0, MANUAL_ACTIONS_MAX) => interventions;
     /// Claims about the run, which are checked by tests.
     "claims" [PER_PROTOCOL ANNOTATION]: ScenarioClaimsForm => claims;
     /// A second protocol to run under the same conditions. Specify its name, or an object with its

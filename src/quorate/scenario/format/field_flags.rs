@@ -32,5 +32,5 @@ pub(in crate::scenario) const CLUSTER_MODEL: FieldFlags = 1 << 9;
 /// Marks a scenario field that `quorate exec` honours when it runs an external program.
 pub(in crate::scenario) const USED_BY_EXEC: FieldFlags = 1 << 10;
 /// Marks a scenario field that the state-space explorer either applies or covers by exploring every behaviour that
-/// it could affect.
+/// it could affect. `search::Unexplored` finds the faults and duplicates that are not covered.
 pub(in crate::scenario) const USED_BY_EXPLORER: FieldFlags = 1 << 11;

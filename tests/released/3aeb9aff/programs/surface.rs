@@ -3550,9 +3550,7 @@ fn _2573() where CompareReport: Send + Sync + Clone + std::fmt::Debug + PartialE
 fn _2574() { is::<&[(Text, u8)]>(&quorate::task::BOUNDS) }
 fn _2575(a: ExploreOrder) { _ = ExploreOrder { what: any::<quorate::task::What>(), symmetry: any::<bool>(), go_on: any::<bool>(), memory_mb: any::<u32>() } }
 fn _2576() where ExploreOrder: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + serde::Serialize {}
-fn _2577(a: ExploreReport) { _ = ExploreReport { reached: any::<quorate::task::Reached>(), sentence: any::<Words>(), distinct: any::<u64>(), generated: any::<u64>(), depth: any::<u32>(), waiting: any::<u64>(), outside: any::<u64>(), bytes: any::<u64>(), bytes_max: any::<u64>(), properties: any::<Vec<Judged>>(), path: any::<Vec<quorate::task::Line>>(), document: any::<Option<String>>(), note: any::<Option<Words>>() } }
 fn _2578() where ExploreReport: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
-fn _2579(a: &ExploreReport) { is::<bool>(ExploreReport::is_bad(a)) }
 fn _2580(a: Judged) { _ = Judged { name: any::<Words>(), statement: any::<Words>(), sometimes: any::<bool>(), seen: any::<bool>() } }
 fn _2581() where Judged: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
 fn _2582(a: quorate::task::Line) { _ = quorate::task::Line { action: any::<Words>(), state: any::<Words>() } }

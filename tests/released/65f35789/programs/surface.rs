@@ -1966,7 +1966,6 @@ fn _3057(a: CompareRequest) { _ = CompareRequest { document: any::<String>(), pr
 fn _3058() where CompareRequest: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
 fn _3076(a: CounterexampleStep) { _ = CounterexampleStep { action: any::<LocalizedText>(), state: any::<LocalizedText>() } }
 fn _3077() where CounterexampleStep: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + serde::Serialize {}
-fn _3078(a: ExploreReport) { _ = ExploreReport { reached: any::<ExploreStatus>(), sentence: any::<LocalizedText>(), distinct: any::<u64>(), generated: any::<u64>(), depth: any::<u32>(), waiting: any::<u64>(), outside: any::<u64>(), bytes: any::<u64>(), bytes_max: any::<u64>(), properties: any::<Vec<ExploredProperty>>(), path: any::<Vec<CounterexampleStep>>(), document: any::<Option<String>>(), note: any::<Option<LocalizedText>>() } }
 fn _3081(a: ExploreRequest) { _ = ExploreRequest { what: any::<ExploreTarget>(), symmetry: any::<bool>(), go_on: any::<bool>(), memory_mb: any::<u32>() } }
 fn _3082() where ExploreRequest: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + serde::Serialize {}
 fn _3083(a: ExploreStatus) { match a { ExploreStatus::Going => {} ExploreStatus::Complete => {} ExploreStatus::Bounded => {} ExploreStatus::Violated => {} ExploreStatus::OutOfMemory => {} } }

@@ -1,0 +1,105 @@
+//! Decides what an exploration shows about a scenario, of which the explorer may model only a part.
+
+use crate::explore::{Bounds, ExplorationStatus, Explorer};
+use crate::model::{Lang, said};
+use crate::scenario::{Scenario, fields_ignored_by_explorer};
+use crate::sim::{FaultType, ManualAction, Shutdown};
+use crate::verdict::Judgement;
+
+/// The behaviour of a scenario that an exploration does not cover. The default, for a specification, is none.
+#[derive(Default)]
+pub(crate) struct Unexplored {
+    /// The fields that the explorer cannot model.
+    fields: Vec<&'static str>,
+    /// The number of crashes in the scenario, if the bounds allow fewer.
+    crashes: Option<usize>,
+    /// The field that duplicates messages, if the bounds allow no duplicates.
+    duplicates: Option<&'static str>,
+    /// Whether failovers depend on time or on an operator.
+    failovers: bool,
+}
+
+impl Unexplored {
+    /// Compares a scenario with the bounds. Delays, pauses, partitions and lost messages are always covered, because
+    /// the explorer may deliver any message arbitrarily late. The bounds replace the scenario's requests and timers.
+    pub(crate) fn of(scenario: &Scenario, bounds: Bounds) -> Self {
+        let (mut fields, mut crashes, mut is_fault_unmodelled) =
+            (fields_ignored_by_explorer(scenario), 0, false);
+        for fault in scenario.fault_specs() {
+            match fault.kind {
+                FaultType::Crash { amnesia, shutdown, .. } => {
+                    crashes += 1;
+                    is_fault_unmodelled |= amnesia || shutdown == Shutdown::Clean;
+                }
+                FaultType::AgentPause { .. } | FaultType::DiskStall { .. } | FaultType::Jump { .. } => {
+                    is_fault_unmodelled = true;
+                }
+                FaultType::Pause { .. }
+                | FaultType::Partition { .. }
+                | FaultType::Cut { .. }
+                | FaultType::Slow { .. }
+                | FaultType::Loss { .. } => {}
+            }
+        }
+        fields.extend(is_fault_unmodelled.then_some("faults"));
+        let by_hand =
+            scenario.interventions.iter().any(|action| matches!(action, ManualAction::Duplicate { .. }));
+        let duplicates =
+            (scenario.network.duplicate_ppm > 0).then_some("network").or(by_hand.then_some("by_hand"));
+        Self {
+            fields,
+            crashes: (crashes > bounds.crashes.into()).then_some(crashes),
+            duplicates: duplicates.filter(|_| bounds.duplicates == 0),
+            failovers: scenario.entry.failover_duration.is_some(),
+        }
+    }
+
+    /// Returns the scenario's fields that are not fully explored.
+    #[cfg(feature = "cli")]
+    pub(crate) fn fields(&self) -> Vec<&'static str> {
+        let mut fields = self.fields.clone();
+        fields.extend(self.crashes.map(|_| "faults").filter(|field| !self.fields.contains(field)));
+        fields.extend(self.duplicates);
+        fields
+    }
+
+    /// Returns whether the explorer has visited every state that the specification or the scenario can reach.
+    pub(crate) fn is_exhausted(&self, explorer: &Explorer) -> bool {
+        explorer.progress() == ExplorationStatus::Complete && self.gaps(Lang::En).next().is_none()
+    }
+
+    /// Judges an exploration.
+    pub(crate) fn judge(&self, explorer: &Explorer) -> Judgement {
+        match explorer.violation() {
+            Some(_) => Judgement::Failed,
+            None if self.is_exhausted(explorer) => Judgement::Passed,
+            None => Judgement::NoVerdict,
+        }
+    }
+
+    /// Describes the explorer's results so far, and what keeps them from being a verdict.
+    pub(crate) fn describe(&self, explorer: &Explorer, lang: Lang) -> String {
+        let gaps = self.gaps(lang).filter(|_| explorer.violation().is_none());
+        Vec::from_iter(std::iter::once(explorer.sentence(lang)).chain(gaps)).join(lang.marks().space)
+    }
+
+    fn gaps(&self, lang: Lang) -> impl Iterator<Item = String> {
+        let fields =
+            Vec::from_iter(self.fields.iter().map(|field| format!("`{field}`"))).join(lang.marks().list);
+        let gaps = [
+            (!fields.is_empty()).then(|| {
+                said!(lang, "There is no verdict, because the explorer cannot model these parts of the scenario: {fields}.", fields)
+            }),
+            self.crashes.map(|count| {
+                said!(lang, "To cover the scenario's crashes, raise the bound on crashes to {count}.", count)
+            }),
+            self.duplicates.map(|_| {
+                said!(lang, "To cover the scenario's duplicated messages, raise the bound on duplicates.")
+            }),
+            self.failovers.then(|| {
+                said!(lang, "There is no verdict, because the explorer does not model time or operator actions, and so misses failovers.")
+            }),
+        ];
+        gaps.into_iter().flatten()
+    }
+}
