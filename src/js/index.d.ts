@@ -31,6 +31,8 @@ export interface Run {
   digest: string;
   /** Whether it stopped before its end, because it grew too large. */
   cut_short: boolean;
+  /** Present if an error stopped a script, so that the trace is not that of its protocol. */
+  script_error?: string;
   trace: Event[];
 }
 
@@ -74,12 +76,15 @@ interface OfMessage {
 export type Fact = number | boolean | string | null;
 export type Facts = Record<string, Fact>;
 
-/** Runs a scenario and says of each of its claims, and of what its story says, whether it came true. */
+/** Runs a scenario, and checks its claims, its story and the guarantees that no claim mentions. It passes, as in
+ * `quorate verify`, if every entry is `ok`. */
 export function verify(scenario: Source): Promise<Verified[]>;
 
 export interface Verified {
+  /** Whether `judgement` is `"passed"`. */
   ok: boolean;
-  /** Marks a warning, such as fewer `names` than nodes. `ok` is then true, and both texts contain the warning. */
+  judgement: "passed" | "failed" | "no-verdict";
+  /** Marks a reason for no verdict that concerns the whole scenario, such as a skipped check. Both texts contain it. */
   warning?: true;
   claim: Record<Lang, string>;
   /** What happened. */

@@ -165,9 +165,9 @@ pub async fn run(text: String, options: String) -> Result<Object, JsValue> {
     }
     let fields =
         [("digest", run.digest().into()), ("cut_short", run.cut_short.into()), ("trace", trace.into())];
-    Object::from_entries(
-        &fields.map(|(name, value)| Array::of2(&name.into(), &value)).into_iter().collect::<Array>(),
-    )
+    let error = run.defect().map(|defect| ("script_error", JsValue::from(defect.witness.sentence(lang))));
+    let entries = fields.into_iter().chain(error).map(|(name, value)| Array::of2(&name.into(), &value));
+    Object::from_entries(&entries.collect::<Array>())
 }
 
 /// Analyses a quorum system. See [`ask::quorum`].

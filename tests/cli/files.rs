@@ -411,20 +411,87 @@ fn a_refusal_has_a_reason_and_names_its_limit() {
 }
 
 #[test]
-fn a_violation_that_no_claim_counts_is_named_and_keeps_the_exit_code() {
-    let lesson = find(LESSON).expect("a lesson");
-    let bare = quorate::scenario::Scenario { claims: Vec::new(), story: Vec::new(), ..lesson.clone() };
+fn a_run_with_claims_fails_for_each_violation_that_no_claim_expects() {
+    let flawed = find("raft/two-leaders").expect("a scenario");
+    let bare = quorate::scenario::Scenario { claims: Vec::new(), story: Vec::new(), ..flawed.clone() };
     let bare = quorate::scenario::to_json(&bare);
-    for command in ["run", "verify"] {
-        let (code, _, errors) = with_file(&[command], "violated.json", &bare);
-        assert!(
-            code == 0 && errors.contains("violated.json: ") && errors.contains(" is violated at "),
-            "{errors}"
+    let (code, _, errors) = with_file(&["run"], "violated.json", &bare);
+    assert!(code == 0 && errors.contains("violated.json: Election Safety is violated at "), "{errors}");
+    let (code, output, _) = with_file(&["verify"], "violated.json", &bare);
+    assert!(code == 0 && output.starts_with("violated.json: nothing was claimed, but "), "{output}");
+    for (claims, unexpected) in [
+        (r#"{"role": "leader"}"#, &["election-safety", "log-matching", "state-machine-safety"][..]),
+        (r#"{"violated": "election-safety"}, {"violated": "state-machine-safety"}"#, &["log-matching"]),
+        (r#"{"violated": "anything", "by": 250}"#, &["log-matching", "state-machine-safety"]),
+        (r#"{"violated": "anything"}"#, &[]),
+    ] {
+        let claimed = bare.replacen('{', &format!(r#"{{"claims": [{claims}], "#), 1);
+        let (code, output, errors) = with_file(&["verify"], "violated.json", claimed);
+        let broken = output.lines().filter(|line| line.starts_with("broken violated.json:1: ")).count();
+        assert_eq!(
+            (code, broken, errors.as_str()),
+            (i32::from(broken > 0), unexpected.len(), ""),
+            "{output}"
         );
-        assert_eq!(with_file(&[command], "violated.json", RUN).2, "");
+        assert!(unexpected.iter().all(|property| output.contains(property)), "{output}");
+        assert_eq!(output.starts_with("ok "), unexpected.is_empty(), "{output}");
     }
-    let claimed = bare.replacen('{', r#"{"claims": [{"violated": "anything"}], "#, 1);
-    assert_eq!(with_file(&["verify"], "violated.json", claimed).2, "");
+}
+
+#[test]
+fn a_run_that_reaches_a_limit_names_it_and_has_no_verdict() {
+    let flood = |start: u32| {
+        let clients = vec![format!(r#"{{"window": 1000, "start": {start}}}"#); 32].join(", ");
+        format!(r#"{{"version": 1, "protocol": "raft", "clients": [{clients}], "claims": ["clean"]}}"#)
+    };
+    for (start, can_end_earlier) in [(0, false), (50, true)] {
+        let (code, _, errors) = with_file(&["run", "--digest"], "flood.json", flood(start));
+        assert!(code == 2 && errors.contains("were pending at once"), "{errors}");
+        assert_eq!(errors.contains("--until"), can_end_earlier, "{errors}");
+    }
+    assert_eq!(with_file(&["run", "--digest", "--until", "40"], "flood.json", flood(50)).0, 0);
+    let (code, _, errors) = with_file(&["render", "--at", "900"], "flood.json", flood(0));
+    assert!(code == 2 && errors.contains("were pending at once"), "{errors}");
+    let (code, output, _) = with_file(&["verify"], "flood.json", flood(0));
+    assert!(code == 2 && output.lines().all(|line| line.starts_with("no verdict ")), "{output}");
+    assert!(output.contains("inconclusive: the run stopped at ") && output.contains("pending"), "{output}");
+}
+
+#[test]
+fn a_missed_deadline_with_manual_timers_has_no_verdict_unless_a_claim_counts_it() {
+    let run = |claim| {
+        format!(
+            r#"{{"version": 1, "protocol": "raft", "timers": "by-hand", "duration": 9000, "claims": [{claim}]}}"#
+        )
+    };
+    let (code, output, _) = with_file(&["verify"], "manual.json", run(r#""clean""#));
+    assert!(code == 2 && output.starts_with("no verdict manual.json: Not checked: "), "{output}");
+    assert_eq!(with_file(&["verify"], "manual.json", run(r#"{"stuck": "anything"}"#)).0, 0);
+}
+
+#[test]
+fn a_script_that_stops_ends_run_with_2_and_one_that_serves_nobody_fails_its_test() {
+    let (code, _, errors) =
+        with_file(&["run", "--digest"], "throws.js", "export function start(node) { node.no(); }");
+    assert!(code == 2 && errors.contains("TypeError"), "{errors}");
+    for script in [
+        "export function start() {}",
+        "export function request(node, id) { node.reply(id, { refused: true }); }",
+    ] {
+        assert_eq!(with_file(&["run", "--digest"], "silent.js", script).0, 0);
+        let (code, output, _) = with_file(&["test", "--json"], "silent.js", script);
+        let report: serde_json::Value = serde_json::from_str(&output).expect("JSON");
+        assert_eq!((code, &report["judgement"]), (1, &"failed".into()), "{output}");
+        assert!(output.contains("The cluster is stuck"), "{output}");
+    }
+}
+
+#[test]
+fn a_figure_file_has_no_raw_control_characters() {
+    let run =
+        r#"{"version": 1, "protocol": "raft", "nodes": 1, "duration": 100, "title": "a\u009b2J\u202eb"}"#;
+    let (code, output, _) = with_file(&["render", "--html", "--vary", "none"], "controls.json", run);
+    assert!(code == 0 && output.contains(r"a\u009b2J\u202eb") && !output.contains(['\u{9b}', '\u{202e}']));
 }
 
 #[test]
@@ -484,10 +551,10 @@ fn is_skipped(text: &str, label: &str) -> bool {
 #[test]
 fn a_check_that_is_skipped_for_a_liar_is_named() {
     let run = r#"{"version": 1, "protocol": "multi-paxos", "nodes": 3, "duration": 500, "liars": [{"twin": "S3"}]}"#;
-    for command in ["verify", "run"] {
-        let (code, _, errors) = with_file(&[command], "skipped.json", run);
-        assert!(code == 0 && is_skipped(&errors, "Not checked: "), "{command}: {errors}");
-    }
+    let (code, _, errors) = with_file(&["run"], "skipped.json", run);
+    assert!(code == 0 && is_skipped(&errors, "Not checked: "), "{errors}");
+    let (code, output, _) = with_file(&["verify"], "skipped.json", run);
+    assert!(code == 2 && is_skipped(&output, "no verdict skipped.json: Not checked: "), "{output}");
     let (_, output, _) = with_file(&["compare", "--protocols", "abd"], "skipped.json", run);
     assert!(is_skipped(&output, "abd: Not checked: "), "{output}");
 }
@@ -496,8 +563,8 @@ fn a_check_that_is_skipped_for_a_liar_is_named() {
 fn verify_names_what_is_skipped_in_the_run_beside() {
     let run = r#"{"version": 1, "protocol": "pbft", "nodes": 4, "duration": 500, "liars": [{"twin": "S3"}],
         "beside": {"protocol": "multi-paxos"}}"#;
-    let (code, _, errors) = with_file(&["verify"], "skipped-beside.json", run);
-    assert!(code == 0 && is_skipped(&errors, "`beside`: Not checked: "), "{errors}");
+    let (code, output, _) = with_file(&["verify"], "skipped-beside.json", run);
+    assert!(code == 2 && is_skipped(&output, "`beside`: Not checked: "), "{output}");
 }
 
 #[test]

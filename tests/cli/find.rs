@@ -1,7 +1,7 @@
 //! `quorate find`, run as from a shell or an array job.
 #![cfg(feature = "cli")]
 
-use quorate::scenario::{find, from_json, from_link, replay, to_json_pretty};
+use quorate::scenario::{Scenario, find, from_json, from_link, to_json_pretty};
 use quorate::search::as_test;
 use serde_json::{Value, json};
 use std::fmt::Write;
@@ -34,6 +34,12 @@ fn place(name: &str) -> String {
     PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name).display().to_string()
 }
 
+/// Asserts that a counterexample has one true claim for each of its violations.
+fn assert_claims_its_violations(scenario: &Scenario) {
+    assert_eq!(scenario.verify().judgement(), quorate::verdict::Judgement::Passed);
+    assert_eq!(scenario.claims.len(), quorate::ask::Run::of(scenario).cluster.violations().len());
+}
+
 #[test]
 fn smoke_a_failure_is_told_with_its_scenario_and_its_link() {
     let (out, test) = (place("found.json"), place("found.rs"));
@@ -47,7 +53,7 @@ fn smoke_a_failure_is_told_with_its_scenario_and_its_link() {
     assert_eq!(told["tried"].as_u64(), found["schedule"].as_u64().map(|schedule| schedule + 1));
     assert!(told["coverage"]["fired"].as_u64() <= told["coverage"]["rules"].as_u64());
     let scenario = from_json(&found["scenario"].to_string()).expect("a document");
-    assert!(replay(&scenario).iter().all(|kept| kept.ok) && scenario.claims.len() == 1);
+    assert_claims_its_violations(&scenario);
     assert!(found["interesting"].as_u64().is_some_and(|events| (1..=25).contains(&events)));
     let linked = from_link(found["link"].as_str().expect("a link")).expect("a link").expect("a scenario");
     assert_eq!(linked.0, scenario);
@@ -123,7 +129,7 @@ fn what_was_found_stays_as_it_is_where_it_is_to() {
     assert_eq!(small["found"]["schedule"], large["found"]["schedule"]);
     assert!(small["found"]["interesting"].as_u64() < large["found"]["interesting"].as_u64());
     let scenario = from_json(&large["found"]["scenario"].to_string()).expect("a document");
-    assert!(replay(&scenario).iter().all(|kept| kept.ok) && scenario.claims.len() == 1);
+    assert_claims_its_violations(&scenario);
 }
 
 #[test]

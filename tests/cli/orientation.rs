@@ -84,9 +84,14 @@ fn a_file_of_another_kind_gets_one_sentence_with_its_subcommand() {
             "cluster.json",
             r#"{"system": "etcd", "nodes": [{"name": "a"}]}"#,
             "survive",
-            [&others[..], &["test"]].concat(),
+            [&others[..], &["test", "verify"]].concat(),
         ),
-        ("zoo.cfg", "server.1=a:2888:3888\nserver.2=b:2888:3888\n", "survive", others.to_vec()),
+        (
+            "zoo.cfg",
+            "server.1=a:2888:3888\nserver.2=b:2888:3888\n",
+            "survive",
+            [&others[..], &["verify"]].concat(),
+        ),
         ("history.edn", "{:process 0, :type :invoke, :f :read, :value nil}\n", "check", all.clone()),
         ("history.jsonl", r#"{"process": 0, "type": "invoke", "f": "read"}"#, "check", all.clone()),
         ("history.txt", "0 :invoke :read nil\n0 :ok :read 2\n", "check", all.clone()),
@@ -108,10 +113,11 @@ fn a_file_of_another_kind_gets_one_sentence_with_its_subcommand() {
         }
     }
     assert_eq!(wrong, [""; 0]);
-    for (name, right) in [("zoo.cfg", "`quorate survive`"), ("node.js", "`quorate test`")] {
-        let (_, output, errors) = ran(&here, &format!("verify {name}"));
-        assert!(output.contains(name) && errors.contains(right), "it is still replayed: {output}{errors}");
-    }
+    let (_, output, errors) = ran(&here, "verify node.js");
+    assert!(
+        output.contains("node.js") && errors.contains("`quorate test`"),
+        "it is replayed: {output}{errors}"
+    );
     fs::write(here.join("link.txt"), "#scenario=raft/leader-crash\n").expect("a file");
     assert!(ran(&here, "check link.txt").2.contains("`quorate run LINK`"));
     for line in ["check raft/leader-crash", "survive #scenario=raft/leader-crash", "check run.json --lang zh"]
@@ -189,8 +195,8 @@ fn commands_warn_once_about_unnamed_nodes_and_a_broken_story() {
         assert_eq!((code, count("names"), count("story[0].when")), (0, 1, 1), "{command}: {errors}");
     }
     let (code, out, errors) = ran(&here, "verify told.json");
-    assert!(code == 0 && out.ends_with(", with warnings\n"), "{out}");
-    assert!(errors.starts_with("quorate: warning: told.json:2: `names`"), "{errors}");
+    assert_eq!((code, out.lines().count(), errors.as_str()), (2, 1, ""), "{out}");
+    assert!(out.starts_with("no verdict told.json:2: `names`"), "{out}");
 }
 
 #[test]

@@ -87,11 +87,9 @@ fn a_block_is_found_however_its_host_writes_it() {
         "<Tabs>\n````md\n```quorate\n@\n```\n````\n</Tabs>",
         "<Note>Short</Note>\n\n    ```quorate\n    @",
     ] {
-        assert_eq!(
-            fine("other.md", &other.replace('@', "{")),
-            ["warning: other.md: no runs found"],
-            "{other}"
-        );
+        let (code, lines, _) =
+            verified(&site("other", &[("other.md", &other.replace('@', "{"))]), "other.md");
+        assert_eq!((code, lines), (2, vec!["no verdict other.md: no runs found".to_owned()]), "{other}");
     }
 }
 
@@ -359,7 +357,7 @@ fn a_folder_is_read_as_a_whole() {
     );
     fs::write(folder.join("docs/binary.md"), [0xff, 0x00, 0xfe].repeat(10_000)).expect("the file is written");
     let (code, lines, errors) = verified(&folder, "docs");
-    assert_eq!((code, errors), (0, Vec::new()));
+    assert_eq!((code, errors), (2, Vec::new()));
     assert_eq!(
         lines,
         [
@@ -367,13 +365,13 @@ fn a_folder_is_read_as_a_whole() {
             "ok docs/index.md:1: 1 claim",
             "ok docs/runs/one.json: 1 claim",
             "ok docs/zebra.md:1: /runs/one.json: 1 claim",
-            "docs/zebra.md:2: not checked: the scenario file is on another server",
+            "no verdict docs/zebra.md:2: the scenario file is on another server",
             "skipped (hidden or ignored by git): docs/.hidden",
             "checked 4 runs in 6 files: 0 broken; could not check docs/zebra.md:2",
         ]
     );
     let (code, lines, _) = verified(&site("empty", &[("src/main.c", "int main;")]), "src");
-    assert_eq!((code, lines), (0, vec!["warning: src: no runs found".to_owned()]));
+    assert_eq!((code, lines), (2, vec!["no verdict src: no runs found".to_owned()]));
 }
 
 #[test]
@@ -390,16 +388,17 @@ fn a_folder_does_not_pass_by_leaving_out_a_scenario() {
         ("a.json", "version: 1\nprotocol: raft\n".to_owned(), 2),
         ("a.ipynb", "{\"cells\": [,]}".to_owned(), 2),
         ("a.json", "{\"strict\": true, /* not ours */}".to_owned(), 0),
-        ("a.yaml", "version: 1\nprotocol: raft\n".to_owned(), 0),
-        ("a.vue", "<quorate-run scenario=\"no\">".to_owned(), 0),
+        ("a.json", "{\"claims\": [".to_owned(), 2),
+        ("a.yaml", "version: 1\nprotocol: raft\n".to_owned(), 2),
+        ("a.vue", "<quorate-run scenario=\"no\">".to_owned(), 2),
     ] {
         let folder = site("skipping", &[(&format!("docs/{file}"), &text), ("docs/good.json", RUN)]);
         let (exit, lines, errors) = verified(&folder, "docs");
         assert_eq!(exit, code, "{file}: {lines:?} {errors:?}");
-        let end = if code == 1 {
-            "2 files: 1 broken".to_owned()
-        } else {
-            format!("0 broken; could not check docs/{file}")
+        let end = match code {
+            0 => "1 file: 0 broken".to_owned(),
+            1 => "2 files: 1 broken".to_owned(),
+            _ => format!("0 broken; could not check docs/{file}"),
         };
         assert!(lines.last().is_some_and(|last| last.ends_with(&end)), "{file}: {lines:?}");
     }
@@ -476,20 +475,15 @@ fn the_claim_of_a_caption_is_checked_at_every_value_of_its_range() {
 }
 
 #[test]
-fn since_after_at_is_a_warning() {
+fn since_after_at_is_refused() {
     let page =
         "\n<quorate-run open=\"sequence\" since=\"100\" at=\"50\" scenario=\"paxos/adopts\"></quorate-run>";
-    let folder = site("since-after-at", &[("page.html", page)]);
-    let (code, _, warnings) = verified(&folder, "page.html");
-    assert_eq!(code, 0);
-    assert!(
-        warnings.iter().any(|line| line.contains("page.html:2:") && line.contains("`since` is 100 ms")),
-        "{warnings:?}"
-    );
+    let error = refused("since.html", page);
+    assert!(error.contains("since.html:2:") && error.contains("`since` is 100 ms"), "{error}");
 }
 
 #[test]
-fn an_unknown_option_is_a_warning() {
+fn an_unknown_option_is_refused() {
     let pages = [
         ("page.md", format!("```quorate varry=\"nodes=3..5\" title=\"Raft\"\n{RUN}\n```"), "varry"),
         ("page.md", format!("```quorate vary=none autoply\n{RUN}\n```"), "autoply"),
@@ -501,26 +495,67 @@ fn an_unknown_option_is_a_warning() {
         ),
     ];
     for (file, page, name) in pages {
-        let (code, _, errors) = verified(&site("unknown-option", &[(file, &page)]), file);
-        assert_eq!((code, errors.len()), (0, 1), "{page}: {errors:?}");
+        let (code, lines, errors) = verified(&site("unknown-option", &[(file, &page)]), file);
+        assert_eq!((code, lines.len(), errors.len()), (2, 0, 1), "{page}: {lines:?} {errors:?}");
         assert!(errors[0].contains(&format!("`{name}` is not an option")), "{errors:?}");
     }
 }
 
 #[test]
-fn a_claim_over_a_long_range_is_sampled_up_to_its_last_value() {
+fn a_claim_over_a_long_range_is_checked_at_every_value_or_has_no_verdict() {
+    let checked = |last: u32, claim: &str| {
+        let page = format!(
+            r#"```quorate vary="faults[0].from=0..{last}"
+{{"version": 1, "protocol": "raft", "nodes": 1, "clients": [], "duration": 60000, "faults": [{{"crash": "S1", "from": 0}}],
+"captions": [{{"claims": [{claim}]}}]}}
+```"#
+        );
+        let (code, lines, _) = verified(&site("long-range", &[("page.md", &page)]), "page.md");
+        (code, lines.concat())
+    };
+    assert_eq!(checked(100, r#""clean""#), (0, "ok page.md:1: 1 claim".to_owned()));
+    let (code, line) = checked(100, r#"{"fault": "crash", "from": 40.5, "by": 41.5, "at_most": 0}"#);
+    assert!(code == 1 && line.contains("`faults[0].from=41`"), "{line}");
+    let (code, line) = checked(59_000, r#""clean""#);
+    assert!(code == 2 && line.starts_with("no verdict page.md:3: `captions[0]` has 59001 values"), "{line}");
+}
+
+#[test]
+fn the_claims_of_captions_need_a_page_with_their_figure() {
+    let run = r#"{"version": 1, "protocol": "raft", "duration": 900, "captions": [{"claims": ["clean"]}]}"#;
+    let page = |vary: &str| format!(r#"<quorate-run src="a.json" {vary}></quorate-run>"#);
+    let folder = site(
+        "captions",
+        &[
+            ("figure/a.json", run),
+            ("figure/b.html", &page("vary=none")),
+            ("plain/a.json", run),
+            ("plain/b.html", &page("")),
+        ],
+    );
+    assert_eq!(verified(&folder, "figure").0, 0);
+    for argument in ["figure/a.json", "plain/b.html", "plain"] {
+        let (code, lines, _) = verified(&folder, argument);
+        assert!(
+            code == 2 && lines[0].starts_with("no verdict ") && lines[0].contains("`captions`"),
+            "{lines:?}"
+        );
+        assert!(!lines.iter().any(|line| line.starts_with("ok")), "{lines:?}");
+    }
+}
+
+#[test]
+fn a_caption_with_claims_must_expect_the_violations_at_its_values() {
     let page = |claim: &str| {
         format!(
-            r#"```quorate vary="faults[0].from=1000..59000"
-{{"version": 1, "protocol": "raft", "nodes": 3, "duration": 60000, "faults": [{{"crash": "S2", "from": 1000}}],
-"captions": [{{"values": "1000..59000", "say": "Safe.", "claims": [{claim}]}}]}}
+            r#"```quorate vary="faults[0].until=401,1100"
+{{"version": 1, "protocol": "primary-backup", "seed": 6, "duration": 1600,
+ "faults": [{{"partition": [["S1", "S2"]], "from": 400, "until": 401}}], "captions": [{{"claims": [{claim}]}}]}}
 ```"#
         )
     };
-    let (code, _, errors) = verified(&site("sampled", &[("page.md", &page(r#""clean""#))]), "page.md");
-    assert_eq!((code, errors.len()), (0, 1), "{errors:?}");
-    assert!(errors[0].contains("were sampled: 25 of its 58001 values"), "{errors:?}");
-    let early = page(r#"{"role": "leader", "from": 1000, "by": 59000}"#);
-    let (code, lines, _) = verified(&site("sampled", &[("page.md", &early)]), "page.md");
-    assert!(code == 1 && lines[0].contains("faults[0].from=59000"), "{lines:?}");
+    let (code, lines, _) =
+        verified(&site("unexpected", &[("a.md", &page(r#"{"role": "primary"}"#))]), "a.md");
+    assert!(code == 1 && lines[0].contains("`faults[0].until=1100`, it is violated at "), "{lines:?}");
+    fine("expected.md", &page(r#"{"violated": "anything", "at_most": 9}"#));
 }

@@ -24,7 +24,18 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("wording", &["model", "sim", "verdict", "explain"]),
     (
         "scenario",
-        &["model", "quorum", "machines", "protocols", "sim", "check", "catalogue", "script", "verdict"],
+        &[
+            "model",
+            "quorum",
+            "machines",
+            "protocols",
+            "sim",
+            "check",
+            "catalogue",
+            "script",
+            "verdict",
+            "wording",
+        ],
     ),
     ("survive", &["model", "quorum", "sim", "verdict", "catalogue", "scenario"]),
     ("lookup", &["model", "catalogue", "scenario", "survive"]),
@@ -110,7 +121,7 @@ const LAYERS: &[(&str, &[&str])] = &[
         ],
     ),
     ("course", &["model", "sim", "script", "verdict", "scenario", "search", "diagnosis"]),
-    ("class", &["model", "scenario", "draw", "ask", "course"]),
+    ("class", &["model", "verdict", "scenario", "draw", "ask", "course"]),
     (
         "session",
         &[

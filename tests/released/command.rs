@@ -34,6 +34,11 @@ fn called(release: &Path, args: &[impl AsRef<str>]) -> Output {
     command.args(args.iter().map(AsRef::as_ref)).current_dir(release).output().expect("the command runs")
 }
 
+/// The inputs that `verify` used to pass, with the right exit code. The flawed run violates a property that it does not
+/// claim, and the other scenario has a warning.
+const CORRECTED_VERIFICATIONS: [(&str, i32); 2] =
+    [("documents/own.flaw.json", 1), ("inputs/warning.json", 2)];
+
 /// Collects the types at each path below a value. `*` stands for the items of a list.
 fn collect_types(value: &Value, path: String, types: &mut BTreeMap<String, BTreeSet<&str>>) {
     let name = match value {
@@ -99,6 +104,9 @@ fn calls_keep_their_exit_codes_fields_and_columns() {
             }
             let ended = called(file.parent().expect("a release"), &args);
             let [output, errors] = [&ended.stdout, &ended.stderr].map(|bytes| String::from_utf8_lossy(bytes));
+            let is_verified = |input: &str| args[0] == "verify" && args.iter().any(|arg| arg == input);
+            let corrected = CORRECTED_VERIFICATIONS.iter().find(|(input, _)| is_verified(input));
+            let exit = corrected.map_or(exit, |(_, exit)| *exit);
             assert_eq!(ended.status.code(), Some(exit), "{args:?}: {errors}");
             if !fields.is_empty() {
                 assert_eq!(changed_fields(&fields, &output), [""; 0], "{args:?}");

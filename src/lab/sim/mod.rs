@@ -67,7 +67,9 @@ pub use recorder::Recorder;
 pub use recorder::{HeldSignature, WritePathChange};
 pub use released_faults::{Fault, FaultKind};
 pub(crate) use suspicion::FAILURES_MAX;
-pub use timeline::{EVENTS_MAX, Progress, RunPosition, SimulatedRun, Timeline};
+pub use timeline::{
+    EVENTS_MAX, PENDING_WORK_ITEMS_MAX, Progress, RECORDS_MAX, RunPosition, SimulatedRun, Timeline,
+};
 pub use trace::Trace;
 #[doc(hidden)]
 pub use transit::TransitOutcome;

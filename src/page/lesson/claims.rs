@@ -11,25 +11,54 @@ use quorate::session::{Action, Edit, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
+#[derive(PartialEq)]
+struct ClaimResults {
+    /// The result of each claim.
+    claimed: Vec<ClaimResult>,
+    /// The violations for which `quorate verify` fails, each with the claim that would expect it.
+    unexpected: Vec<(Claim, ClaimResult)>,
+}
+
 /// Returns the focused scenario and, once they are computed, the results of its claims (assertions about the run).
-/// They are rechecked only if the claims or the run change.
+/// They are rechecked only if the claims, the story's triggers or the run change.
 #[hook]
-fn use_claim_results(props: &PanelProps) -> (ByAddress, Option<Rc<Vec<ClaimResult>>>) {
+fn use_claim_results(props: &PanelProps) -> (ByAddress, Option<Rc<ClaimResults>>) {
     let (scenario, run) = props
         .host
         .read(|session| (Rc::clone(session.focused().scenario()), run_cache_key(session, session.run())));
-    let result: Option<Rc<Vec<ClaimResult>>> =
-        use_time_sliced(&props.host, (scenario.claims.clone(), run), |session| {
-            let claims = session.focused().scenario().claims.clone();
-            let mut counter = OccurrenceIndex::new(&claims, session.run());
+    let triggers = Vec::from_iter(scenario.story.iter().map(|step| step.cue));
+    let result: Option<Rc<ClaimResults>> =
+        use_time_sliced(&props.host, (scenario.claims.clone(), triggers, run), |session| {
+            let scenario = Rc::clone(session.focused().scenario());
+            let mut counter = OccurrenceIndex::new(&scenario.claims, session.run());
             Some(Box::new(move |session: &Session| {
                 let run = session.run();
-                counter
-                    .advance(run)
-                    .then(|| claims.iter().map(|claim| claim.check_by(&counter, run)).collect())
+                counter.advance(run).then(|| ClaimResults {
+                    claimed: scenario.claims.iter().map(|claim| claim.check_by(&counter, run)).collect(),
+                    unexpected: scenario.unexpected_violations(run, &[]),
+                })
             }))
         });
     (ByAddress(scenario), result)
+}
+
+/// Renders the violations that no claim expects, each with the result of `button` for the missing claim.
+fn render_unexpected(
+    results: Option<&ClaimResults>,
+    lang: Lang,
+    button: impl Fn(&Claim, &str) -> Html,
+) -> Vec<Html> {
+    let line = |(claim, result): &(Claim, ClaimResult)| {
+        let text = result.text.get(lang);
+        html! {
+            <li key={text} class="check claim bad">
+                { icon(Icon::Cross) }
+                <span>{ text }<small>{ localize(words::CLAIM_BROKEN, lang, &[("why", result.reason.get(lang))]) }</small></span>
+                { button(claim, text) }
+            </li>
+        }
+    };
+    results.iter().flat_map(|results| &results.unexpected).map(line).collect()
 }
 
 /// Renders a claim's description and its result.
@@ -43,6 +72,9 @@ fn render_claim(
     let (class, mark, state) = match result {
         None => ("open", Icon::Clock, words::CLAIM_OPEN.get(lang).to_owned()),
         Some(ClaimResult { ok: true, .. }) => ("good", Icon::Check, words::CLAIM_KEPT.get(lang).to_owned()),
+        Some(ClaimResult { is_inconclusive: true, reason, .. }) => {
+            ("unknown", Icon::Dash, reason.get(lang).to_owned())
+        }
         Some(ClaimResult { reason, .. }) => {
             ("bad", Icon::Cross, localize(words::CLAIM_BROKEN, lang, &[("why", reason.get(lang))]))
         }
@@ -64,9 +96,10 @@ pub(crate) fn ClaimList(props: &PanelProps) -> Html {
     let lang = props.lang;
     let (scenario, result) = use_claim_results(props);
     let lines = scenario.0.claims.iter().enumerate().map(|(place, claim)| {
-        let result = result.as_ref().and_then(|result| result.get(place));
+        let result = result.as_ref().and_then(|result| result.claimed.get(place));
         render_claim(claim, result, &scenario, lang, html! { <span /> })
     });
+    let lines = lines.chain(render_unexpected(result.as_deref(), lang, |_, _| html! { <span /> }));
     let show = {
         let host = props.host.clone();
         Callback::from(move |_: MouseEvent| host.show_lesson_editor(None))
@@ -124,8 +157,19 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
                 { button(words::CLAIM_REMOVE, &text, Icon::Trash, remove) }
             </span>
         };
-        render_claim(claim, result.as_ref().and_then(|result| result.get(at)), &scenario, lang, buttons)
+        render_claim(
+            claim,
+            result.as_ref().and_then(|result| result.claimed.get(at)),
+            &scenario,
+            lang,
+            buttons,
+        )
     });
+    let lines = lines.chain(render_unexpected(result.as_deref(), lang, |claim, text| {
+        let add = set_claims([&scenario.0.claims[..], &[*claim]].concat());
+        let add = button(words::CLAIM_ADD, text, Icon::Plus, Callback::from(move |_: MouseEvent| add()));
+        html! { <span class="claim-buttons">{ add }</span> }
+    }));
     let oninput = {
         let typed = typed.clone();
         Callback::from(move |event: InputEvent| typed.set(input_value(&event)))

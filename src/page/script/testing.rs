@@ -13,6 +13,7 @@ use quorate::course::{Exercise, TestCheck, TestReport, exercise_of};
 use quorate::model::{Lang, Time};
 use quorate::scenario::{Scenario, from_json, to_json};
 use quorate::session::{Action, Session};
+use quorate::verdict::Judgement;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
@@ -68,8 +69,8 @@ impl CodeTest {
     }
 
     fn is_passed(&self) -> bool {
-        let is_clean = self.checks().iter().all(|check| check.passed == Some(true));
-        self.status == SearchStatus::Done && self.failing_scenario_json().is_none() && is_clean
+        self.status == SearchStatus::Done
+            && self.report.as_ref().is_some_and(|report| report.judgement() == Judgement::Passed)
     }
 
     /// Whether the code is the reference solution. Comments are ignored, because they vary by language and release.

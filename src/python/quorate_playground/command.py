@@ -1,13 +1,11 @@
 """Finds and runs the command `quorate`."""
 
 import os
-import re
 import shutil
 import subprocess
 import sysconfig
 from collections import deque
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
 from functools import cache
 from importlib import metadata
 from pathlib import Path
@@ -20,18 +18,8 @@ class QuorateError(Exception):
     """A run is invalid or stale, or the command failed. The message has a line for each problem."""
 
 
-@dataclass(frozen=True)
-class Diagnostic:
-    """What `quorate verify` says about a valid run."""
-
-    #: Such as `guide.md:12`.
-    place: str
-    text: str
-    #: A warning is about a likely mistake. Anything else is a note, such as a violation that the run is meant to show.
-    is_warning: bool
-
-    def __str__(self) -> str:
-        return f"{self.place}: {self.text}"
+class NoVerdictError(QuorateError):
+    """Nothing is invalid or stale, but a run is ambiguous or could not be checked completely."""
 
 
 @cache
@@ -49,28 +37,19 @@ def executable() -> str:
     return str(Path(found).resolve())
 
 
-def quorate(*arguments: str | Path, stdin: str = "") -> str:
+def quorate(*arguments: str | Path, stdin: str = "", cwd: Path | None = None) -> str:
     """Runs the command and returns its standard output. Raises `QuorateError` if it fails."""
-    return _run(*arguments, stdin=stdin).stdout
-
-
-def verify(page: str, cwd: Path | None = None) -> list[Diagnostic]:
-    """Checks the runs of a page. Raises `QuorateError` if one is invalid or stale."""
-    pattern = rf"(?m)^quorate: (warning: )?(?:({re.escape(page)}(?::\d+)*): )?(.*)"
-    found = re.findall(pattern, _run("verify", page, cwd=cwd).stderr)
-    return [Diagnostic(place or page, text, bool(warning)) for warning, place, text in found]
-
-
-def _run(*arguments: str | Path, stdin: str = "", cwd: Path | None = None) -> subprocess.CompletedProcess[str]:
     done = subprocess.run(
         [executable(), *arguments], input=stdin, cwd=cwd, capture_output=True, encoding="utf-8", errors="replace"
     )
     if done.returncode != 0:
-        # `verify` prints broken claims on standard output, among the runs that are fine.
-        broken = [line for line in done.stdout.splitlines() if line.startswith("broken ")]
-        problems = "\n".join(broken + done.stderr.splitlines())
-        raise QuorateError(problems or f"`quorate {arguments[0]}` failed with exit code {done.returncode}.")
-    return done
+        # `verify` prints its findings on standard output, among the runs that are fine.
+        findings = [line for line in done.stdout.splitlines() if line.startswith(("broken ", "no verdict "))]
+        problems = findings + done.stderr.splitlines()
+        if problems and all(line.startswith("no verdict ") for line in problems):
+            raise NoVerdictError("\n".join(problems))
+        raise QuorateError("\n".join(problems) or f"`quorate {arguments[0]}` failed with exit code {done.returncode}.")
+    return done.stdout
 
 
 def start(*arguments: str | Path, stdout: int, stderr: int) -> subprocess.Popen[str]:

@@ -2,6 +2,7 @@
 
 import logging
 import posixpath
+from contextlib import suppress
 from pathlib import Path
 from urllib.parse import unquote
 
@@ -14,7 +15,7 @@ from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.pages import Page
 from mkdocs.utils import get_relative_url
 
-from .command import Diagnostic, QuorateError, verify, write_page
+from .command import NoVerdictError, QuorateError, quorate, write_page
 from .fences import Fences
 from .page import Element, elements, place, rewrite, store
 
@@ -39,11 +40,11 @@ class QuoratePlugin(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
         if not elements(html):
             return html
         try:
-            # The source gives exact lines. What it includes from other files is checked run by run.
-            reported = verify(page.file.abs_src_path) if page.file.abs_src_path else []
-            for diagnostic in reported:
-                _log(diagnostic)
-            return rewrite(html, lambda element: _start_tag(element, page, config, files, reported))
+            # The source gives exact lines, but lacks what it includes from other files. The verdict comes run by run.
+            if page.file.abs_src_path:
+                with suppress(NoVerdictError):
+                    quorate("verify", page.file.abs_src_path)
+            return rewrite(html, lambda element: _start_tag(element, page, config, files))
         except QuorateError as error:
             self._problems.append(str(error))
             return html
@@ -69,15 +70,9 @@ class QuoratePlugin(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
             raise PluginError(str(error)) from None
 
 
-def _log(diagnostic: Diagnostic) -> None:
-    logger.log(logging.WARNING if diagnostic.is_warning else logging.INFO, "%s", diagnostic)
-
-
-def _start_tag(element: Element, page: Page, config: MkDocsConfig, files: Files, reported: list[Diagnostic]) -> str:
+def _start_tag(element: Element, page: Page, config: MkDocsConfig, files: Files) -> str:
     """Checks a run. Returns its start tag, with addresses as the built page needs them, followed by its poster."""
     run, document = element.run, None
-    if run.is_remote:
-        return element.tag
     where = place(Path(page.file.abs_src_path or page.file.src_uri), element.tag)
     if run.path:
         file = _published(run.path, page, files)
@@ -86,9 +81,7 @@ def _start_tag(element: Element, page: Page, config: MkDocsConfig, files: Files,
         run, document = run.with_attributes(src=file.url_relative_to(page.file)), Path(file.abs_src_path)
     if poster := _published(unquote(run.attributes.get("poster", "")), page, files):
         run = run.with_attributes(poster=poster.url_relative_to(page.file))
-    for diagnostic in run.verify(where, document):
-        if not any(earlier.text.endswith(diagnostic.text) for earlier in reported):
-            _log(diagnostic)
+    run.verify(where, document)
 
     def publish(text: str, suffix: str) -> str:
         return get_relative_url(store(Path(config.site_dir), POSTERS, text, suffix), page.url)

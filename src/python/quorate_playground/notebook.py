@@ -13,7 +13,7 @@ from html import escape
 from pathlib import Path
 from urllib.parse import quote, urlencode
 
-from .command import QuorateError, pass_on, start
+from .command import NoVerdictError, QuorateError, pass_on, start
 from .run import FLAGS, OPTIONS, Run
 
 RUN_HEIGHT_PX = 560
@@ -118,9 +118,11 @@ def show(scenario: str | Mapping[str, object] | os.PathLike[str], **options: str
         run, source = Run(attributes).with_document(Path(scenario)), f"{Path(scenario)}: "
     else:
         run = Run.of(scenario, attributes)
-    for diagnostic in run.verify("show()"):
-        if diagnostic.is_warning:
-            warnings.warn(source + diagnostic.text, stacklevel=2)
+    try:
+        run.verify("show()")
+    except NoVerdictError as error:
+        # Showing a run claims nothing about it.
+        warnings.warn(source + str(error), stacklevel=2)
     height = FIGURE_HEIGHT_PX if "vary" in options else RUN_HEIGHT_PX
     if figure_file := run.figure_file("en"):
         # Otherwise, the simulator would take over in the browser's language.

@@ -29,7 +29,7 @@ class Element:
         `document` is the file that `src` names. `publish` takes a text and a suffix, and returns the file's address.
         """
         written = run.with_document(document) if document else run
-        # A figure works without its file. `verify` only warns about some that cannot be drawn (`since` after `at`).
+        # A figure works without its file.
         with suppress(QuorateError):
             if "poster" not in run.attributes and (html := written.figure_file(lang)):
                 run = run.with_attributes(poster=publish(html, ".html"))

@@ -9,7 +9,7 @@ from pathlib import Path
 from urllib.parse import unquote, urlsplit
 from xml.etree import ElementTree
 
-from .command import Diagnostic, QuorateError, quorate, verify
+from .command import QuorateError, quorate
 
 #: The attributes of `<quorate-run>` that need no value.
 FLAGS = ("autoplay", "live")
@@ -46,7 +46,7 @@ POSTER_ARGUMENTS = {
 def fence_options(info: str) -> dict[str, str]:
     """The attributes in the text after a fence, such as `quorate vary="nodes=1..7" open=quorums`.
 
-    Unknown names are kept, so that `quorate verify` warns about them.
+    Unknown names are kept, so that `quorate verify` reports them.
     """
     words = BARE_WORD.findall(OPTION.sub("", info))
     options = {word: "" for word in words if word not in (*VALUED, "quorate")}
@@ -126,27 +126,24 @@ class Run:
         script = f'<script type="application/json">{text}</script>' if text else ""
         return f"<div>{self.start_tag()}{script}</quorate-run></div>"
 
-    def verify(self, place: str, file: Path | None = None) -> list[Diagnostic]:
+    def verify(self, place: str, file: Path | None = None) -> None:
         """Checks the scenario, story, claims and attributes. `file` is the document that `src` names.
 
-        Returns warnings and notes, or raises `QuorateError`, with `place` (such as `guide.rst:12`) in each line.
+        Raises `QuorateError` unless the run passes, with `place` (such as `guide.rst:12`) in each line.
         """
-        if self.is_remote:
-            return []
         try:
             run = self.with_document(file) if file else self
         except QuorateError as error:
             raise QuorateError(f"{place}: {error}") from None
-        if not run.scenario:
+        if not run.scenario and not run.is_remote:
             raise QuorateError(f"{place}: this run has no scenario.")
         name = f"{place}: {file}" if file else place
         with tempfile.TemporaryDirectory() as folder:
             Path(folder, "run.html").write_text(run.html(), encoding="utf-8")
             try:
-                found = verify("run.html", cwd=Path(folder))
+                quorate("verify", "run.html", cwd=Path(folder))
             except QuorateError as error:
-                raise QuorateError(re.sub(r"run\.html(:\d+)*", lambda _: name, str(error))) from None
-        return [replace(diagnostic, place=name) for diagnostic in found]
+                raise type(error)(re.sub(r"run\.html(:\d+)*", lambda _: name, str(error))) from None
 
     def poster(self, lang: str) -> str:
         """Draws the written scenario as SVG. `lang` is the language of the page, such as `zh_CN`."""

@@ -145,11 +145,7 @@ def _verify_runs(app: Sphinx, env: BuildEnvironment) -> None:
     for _, runs in sorted(_noted(env).items()):
         for noted in runs:
             try:
-                for diagnostic in noted.run.verify(noted.place, _document(app, noted.run)):
-                    if diagnostic.is_warning:
-                        logger.warning("%s", diagnostic.text, location=diagnostic.place, type="quorate")
-                    else:
-                        logger.info("%s", diagnostic)
+                noted.run.verify(noted.place, _document(app, noted.run))
             except QuorateError as error:
                 _fail(app, error)
 

@@ -36,14 +36,15 @@ pub use render::render;
 pub use sweep::sweep;
 
 use crate::catalogue::Entry;
+use crate::check::{Property, WellBehaved};
 use crate::compare::{Comparison, RunMetrics};
 use crate::history::{BadHistory, recording};
-use crate::model::{Lang, Span, Time};
+use crate::model::{Lang, Span, Time, Violation};
 use crate::quorum::QuorumAnalysisError;
 use crate::quorum::spec::{self, QuorumQuery, SpecError};
 use crate::scenario::{
-    DURATION_MAX, DURATION_MIN, Fields, InputError, JsonCursor, Scenario, fragment_of, parse, read_seed,
-    replay, syntax_hints,
+    ClaimResult, DURATION_MAX, DURATION_MIN, Fields, InputError, JsonCursor, LocalizedText, Scenario,
+    fragment_of, parse, read_seed, syntax_hints,
 };
 use crate::sim::{Progress, SimulatedRun};
 use crate::survive::{from_json, from_link};
@@ -185,6 +186,12 @@ impl Run {
         }
     }
 
+    /// Returns the error that stopped a node's own code, after which the trace is not that of the protocol.
+    #[must_use]
+    pub fn defect(&self) -> Option<&Violation> {
+        self.cluster.violations().iter().find(|violation| violation.property == WellBehaved::default().word())
+    }
+
     /// Returns the hash of the trace. Equal runs have the same hash on every machine.
     #[must_use]
     pub fn digest(&self) -> String {
@@ -216,16 +223,20 @@ pub fn run(scenario: &Scenario, options: &str) -> Result<(Run, Lang), ApiError> 
     Ok((Run::of(&scenario), lang))
 }
 
-/// Runs a scenario and checks its claims (assertions about the run) and its narrated story. Returns the results and
-/// the scenario's warnings as JSON, in English and Chinese.
+/// Runs a scenario and checks its claims (assertions about the run), its story and its guarantees. Returns the results
+/// of [`Scenario::verify`] as JSON, in English and Chinese. The scenario passes if every result does.
 #[must_use]
 pub fn verify(scenario: &Scenario) -> Value {
-    let checked = replay(scenario);
-    let claims = checked
-        .iter()
-        .map(|checked| json!({ "ok": checked.ok, "claim": checked.text, "reason": checked.reason }));
-    let warning = |why| json!({ "ok": true, "warning": true, "claim": why, "reason": why });
-    claims.chain(scenario.warnings().into_iter().map(warning)).collect()
+    let to_json = |(_, result): (_, ClaimResult)| {
+        let (judgement, ClaimResult { ok, text, reason, .. }) = (result.judgement(), result);
+        match text == LocalizedText::default() {
+            true => {
+                json!({ "ok": ok, "judgement": judgement, "warning": true, "claim": reason, "reason": reason })
+            }
+            false => json!({ "ok": ok, "judgement": judgement, "claim": text, "reason": reason }),
+        }
+    };
+    scenario.verify().results.into_iter().map(to_json).collect()
 }
 
 /// Analyses a quorum system: see [`crate::quorum::spec`]. Unknown fields are listed under `ignored`.

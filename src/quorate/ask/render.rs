@@ -77,22 +77,25 @@ impl RenderSelection<'_> {
 
     /// Runs the scenario and draws it as a still image or an animation. Returns `None` if the animation's time
     /// range is empty or does not contain `at`.
-    pub(crate) fn draw(&self, picture: &Picture, scenario: &Scenario) -> Option<String> {
-        let mut run = Run::of(scenario).cluster;
+    /// Fails if the run reaches a size limit before the time to draw.
+    pub(crate) fn draw(
+        &self,
+        picture: &Picture,
+        scenario: &Scenario,
+    ) -> Result<Option<String>, LocalizedText> {
+        let Run { cluster: mut run, cut_short } = Run::of(scenario);
+        let asked = self.at.or(self.link_time);
+        if cut_short && self.animation_range.map(|(_, until)| until).or(asked) > Some(run.computed()) {
+            return Err(crate::scenario::describe_size_limit(&*run));
+        }
         let Some((from, until)) = self.animation_range else {
-            return Some(picture.draw_poster(
-                scenario,
-                &mut *run,
-                self.at.or(self.link_time),
-                self.view(),
-                self.excerpt,
-            ));
+            return Ok(Some(picture.draw_poster(scenario, &mut *run, asked, self.view(), self.excerpt)));
         };
         let (at, end) = (self.at.unwrap_or(from), until.min(run.end()));
-        (from <= at && at <= until && from < end).then(|| {
+        Ok((from <= at && at <= until && from < end).then(|| {
             run.seek(RunPosition::Time(at));
             picture.film(scenario, &mut *run, from, end)
-        })
+        }))
     }
 
     /// Makes the figure with the attribute `vary`.
@@ -200,7 +203,7 @@ pub fn render(text: &str, options: &str) -> Result<String, ApiError> {
             .draw_figure(&picture, &scenario, vary.read_string(VARY_OPTION_CHARS_MAX)?)
             .map_err(|why| refused("options.vary", why));
     }
-    shot.draw(&picture, &scenario).ok_or_else(|| {
+    shot.draw(&picture, &scenario).map_err(|why| refused("", why))?.ok_or_else(|| {
         let is_outside = animation_range
             .zip(at)
             .is_some_and(|((from, until), at)| from < until && !(from..=until).contains(&at));

@@ -4,6 +4,7 @@
 use super::grades::{Attempt, Person};
 use crate::course::{Exercise, TestReport, exercise_of};
 use crate::scenario::{LocalizedText, Scenario, from_json, from_link, to_link};
+use crate::verdict::Judgement;
 
 /// Returns the exercise named in a scenario's script, or `None` if the scenario's story has its own tasks.
 #[doc(hidden)]
@@ -22,15 +23,11 @@ pub fn is_assignable(lesson: &Scenario) -> bool {
 /// Converts a finished test's report to an attempt, whose link opens the failing run if there is one. Returns
 /// `None` if the test was inconclusive.
 pub(super) fn attempt_from_report(tested: &Scenario, report: &TestReport) -> Option<Attempt> {
-    let Some(failure) = &report.failure else {
-        let is_passed = report.checks.iter().all(|check| check.passed == Some(true));
-        return is_passed.then(|| Attempt { is_reached: true, link: to_link(tested, None) });
-    };
-    if failure.is_undecided {
-        return None;
-    }
-    let failed = from_json(&failure.document).ok();
-    Some(Attempt { is_reached: false, link: to_link(failed.as_ref().unwrap_or(tested), None) })
+    let failed = report.failure.as_ref().and_then(|failure| from_json(&failure.document).ok());
+    (report.judgement() != Judgement::NoVerdict).then(|| Attempt {
+        is_reached: report.judgement() == Judgement::Passed,
+        link: to_link(failed.as_ref().unwrap_or(tested), None),
+    })
 }
 
 /// The names of the checks that failed, or the cause if the test could not start.

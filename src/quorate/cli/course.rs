@@ -2,7 +2,7 @@
 
 use super::progress::ProgressTicker;
 use super::recognise::InputFileKind;
-use super::{CliError, EXIT_CHECK_FAILED, ignore_broken_pipe, output, source};
+use super::{CliError, ignore_broken_pipe, output, source};
 use crate::course::{EXERCISES, TestReport, exercise_of, parallel_test};
 use crate::model::{InternedText, Lang, said};
 use clap::Args;
@@ -79,7 +79,9 @@ pub(super) fn test_script(options: &TestOptions, lang: Lang, out: &mut impl Writ
     let is_saved = (report.failure.as_ref())
         .is_none_or(|failure| output::save(options.out.as_deref(), || failure.document.clone()));
     ignore_broken_pipe(if options.json {
-        writeln!(out, "{}", serde_json::json!(report))
+        let mut object = serde_json::json!(report);
+        object["judgement"] = serde_json::json!(report.judgement());
+        writeln!(out, "{object}")
     } else {
         print_report(&report, scenario.script().unwrap_or_default(), lang, out)
     })?;
@@ -88,11 +90,7 @@ pub(super) fn test_script(options: &TestOptions, lang: Lang, out: &mut impl Writ
             said!(lang, "The code does not specify an exercise, so no exercise requirements were tested.");
         ignore_broken_pipe(writeln!(out, "{note}"))?;
     }
-    let Some(failure) = report.failure else { return Ok(0) };
-    if !is_saved {
-        return Ok(super::EXIT_OUTPUT_ERROR);
-    }
-    Ok(if failure.is_undecided { super::EXIT_BAD_INPUT } else { EXIT_CHECK_FAILED })
+    Ok(if is_saved { report.judgement().exit_code() } else { super::EXIT_OUTPUT_ERROR })
 }
 
 fn progress_message(report: &TestReport, lang: Lang) -> String {

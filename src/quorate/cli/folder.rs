@@ -108,15 +108,14 @@ pub(super) fn classify_json(text: &str) -> Option<FolderEntryKind> {
         let is_ours =
             words.iter().any(|word| is_protocol(word)) || DISTINCTIVE_SCENARIO_FIELDS.into_iter().any(has);
         let is_scenario = has("version") && has("protocol") || (has("version") || has("protocol")) && is_ours;
-        return Some(if text.len() > PARSED_FILE_BYTES_MAX {
-            FolderEntryKind::Uncheckable(text!("the file is too large to be a scenario"))
+        // Other tools have their own dialects of JSON, and large data files.
+        if text.len() > PARSED_FILE_BYTES_MAX {
+            return None;
         } else if is_scenario {
-            FolderEntryKind::Scenario
-        } else {
-            FolderEntryKind::Uncheckable(text!(
-                "the file is not valid JSON and does not look like a scenario"
-            ))
-        });
+            return Some(FolderEntryKind::Scenario);
+        }
+        let why = text!("the file has fields of a scenario, but is not valid JSON");
+        return DISTINCTIVE_SCENARIO_FIELDS.into_iter().any(has).then_some(FolderEntryKind::Uncheckable(why));
     };
     let fields = value.get(0).unwrap_or(&value).as_object()?;
     let get = |name: &str| {

@@ -38,9 +38,9 @@ enum QuorateOnlyCommand {
     /// Test a node written in JavaScript, and minimise any counterexample.
     ///
     /// A line such as `// exercise: election` selects that exercise's test scenarios. Without such a line,
-    /// the code is tested in its own scenario. Random fault schedules are tried next. The exit code is 0 if
-    /// all tests pass, 1 if a test fails, and 2 if the result is inconclusive because the script reached the
-    /// wall-clock time limit.
+    /// the code is tested in its own scenario, where its clients must get replies once all faults have ended.
+    /// Random fault schedules are tried next. The exit code is 0 if all tests pass, 1 if a test fails, and 2 if
+    /// there is no verdict, because a check gave up or the script reached the wall-clock time limit.
     Test(course::TestOptions),
     /// Grade the links that students submitted for a lesson.
     ///

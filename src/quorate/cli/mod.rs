@@ -116,8 +116,9 @@ struct Cli {
 enum Command {
     /// Run a scenario and print its trace, one event per line.
     ///
-    /// The lines match the playground's event list and do not depend on --lang. Property violations and
-    /// script errors are reported on standard error, but the exit code is still 0.
+    /// The lines match the playground's event list and do not depend on --lang. This command does not judge
+    /// the run, so it reports property violations on standard error and exits with 0. The exit code is 2 if an
+    /// error stops a script, or if the run reaches a size limit.
     Run {
         /// A scenario file or a recording, `-` for standard input, the name of a gallery scenario, or a link.
         scenario: String,
@@ -152,9 +153,10 @@ enum Command {
     },
     /// Replay scenarios, or runs embedded in documentation, and check their claims.
     ///
-    /// Prints one line for each failed claim, and one for each scenario whose claims all hold. The exit code
-    /// is 1 if a claim fails or a script has an error that no claim expects. Other property violations that
-    /// no claim covers are reported on standard error and do not affect the exit code.
+    /// Prints one line for each scenario that passes (`ok`), each failure (`broken`) and each reason for
+    /// `no verdict`. The exit code is 1 if a claim fails, if a script has an error that no claim expects, or if a
+    /// run with claims loses a write or violates a safety property that no claim expects. It is 2 if an input
+    /// is invalid or ambiguous, has no runs, or could not be checked completely.
     ///
     /// In Markdown and HTML files, this command checks `quorate` code blocks, <quorate-run> elements, and
     /// frames and links that open a scenario. In a folder, it checks all pages and scenario files, except
@@ -525,9 +527,8 @@ fn run_and_print_trace(
         printed = writeln!(out, "{}", run.digest());
     }
     let printed = printed.and_then(|()| out.flush());
-    let defect = crate::script::defect(&*run.cluster).map(|(_, defect)| defect.property);
     for violation in run.cluster.violations() {
-        let is_defect = defect == Some(violation.property);
+        let is_defect = run.defect().is_some_and(|defect| defect.property == violation.property);
         let what =
             if is_defect { violation.witness.sentence(lang) } else { describe_violation(violation, lang) };
         // Use the real node names for a recording.
@@ -547,25 +548,13 @@ fn run_and_print_trace(
         print_diagnostic(&format_args!("{name}: {sentence}"));
     }
     // Propagate write errors only now, so that violations are reported even if the pipe was closed, as by `| head`.
-    printed?;
+    ignore_broken_pipe(printed)?;
     if run.cut_short {
-        let at = run.cluster.computed();
-        if run.cluster.is_overgrown() && scenario.script().is_none() {
-            return Err(CliError::Input(said!(
-                lang,
-                "{name}: the run stopped at {at} ms because a node's state grew too large (for example, \
-                 256 siblings for one key). Use --until to end the run earlier.",
-                name,
-                at
-            )));
-        }
-        return Err(CliError::Input(said!(
-            lang,
-            "{name}: the run reached the event limit and stopped at {at} ms. Use --until to end the run \
-             earlier.",
-            name,
-            at
-        )));
+        let why = scenario::describe_size_limit(&*run.cluster);
+        return Err(CliError::Input(match run.cluster.computed() > Time(DURATION_MIN.0) {
+            true => said!(lang, "{name}: {why} Use --until to end the run earlier.", name, why),
+            false => format!("{name}: {}", why.get(lang)),
+        }));
     }
-    Ok(0)
+    Ok(if run.defect().is_some() { EXIT_BAD_INPUT } else { 0 })
 }

@@ -179,7 +179,7 @@ impl RenderArgs {
             }
             Some(vary) => Some(shot.draw_figure(&picture, &scenario, vary).map_err(refused)?),
             None if is_story => Some(draw_story(&picture, &scenario, self.panels).map_err(refused)?),
-            None => shot.draw(&picture, &scenario),
+            None => shot.draw(&picture, &scenario).map_err(refused)?,
         };
         let text = text.ok_or_else(|| {
             CliError::Input(said!(

@@ -1,27 +1,7 @@
 //! Escapes control characters, so that text from files and arguments cannot control the terminal.
 
-use crate::model;
-use std::borrow::Cow;
-use std::fmt::Write as _;
+pub(super) use crate::scenario::escape_controls;
 use std::io::{self, Write};
-
-/// Escapes control characters and bidirectional overrides in the form `\u001b`, which preserves their meaning
-/// inside a JSON string. Line feeds and tabs are not escaped.
-pub(crate) fn escape_controls(text: &str) -> Cow<'_, str> {
-    if !text.contains(is_control) {
-        return Cow::Borrowed(text);
-    }
-    let mut shown = String::with_capacity(text.len());
-    for letter in text.chars() {
-        if is_control(letter) {
-            // Writing to a String cannot fail.
-            let _ = write!(shown, "\\u{:04x}", u32::from(letter));
-        } else {
-            shown.push(letter);
-        }
-    }
-    Cow::Owned(shown)
-}
 
 /// Parses the arguments of a program that extends [`command`](super::command), with help and options as in `quorate`.
 #[doc(hidden)]
@@ -46,10 +26,6 @@ pub(super) fn parse_or_exit(command: clap::Command) -> clap::ArgMatches {
             }
         }
     })
-}
-
-fn is_control(letter: char) -> bool {
-    model::is_control(letter) && !matches!(letter, '\n' | '\t')
 }
 
 /// A writer that applies [`escape_controls`] to its text. Each write must consist of whole characters.

@@ -2,41 +2,55 @@
 
 use super::folder::{self, FolderEntryKind};
 use super::pages::load::{
-    EmbeddedRunError, attribute_warnings, build_figure, field_offset, invalid_attributes, load_scenario,
-    locate_error,
+    EmbeddedRunError, attribute_errors, build_figure, field_offset, load_scenario, locate_error,
 };
 use super::pages::{EmbeddedRun, EmbeddedScenarioSource, PageFormat, SourceMappedText};
 use super::recognise::{InputFileKind, suggest_other_subcommand};
-use super::{
-    CliError, EXIT_BAD_INPUT, EXIT_CHECK_FAILED, describe_skipped_checks, describe_violation,
-    ignore_broken_pipe, input, print_diagnostic, source,
-};
+use super::{CliError, ignore_broken_pipe, input, print_diagnostic, source};
 use crate::figure::Figure;
-use crate::model::{Lang, said};
-use crate::scenario::{DOCUMENT_MAX, Scenario, gallery, replay_with};
-use crate::verdict::RunSummary;
-use crate::wording;
+use crate::model::{Lang, Text, said};
+use crate::scenario::{CAPTIONS_FIELD, DOCUMENT_MAX, Scenario, Verification, gallery};
+use crate::verdict::Judgement;
+use std::collections::BTreeMap;
 use std::io::Write;
 use std::path::Path;
 
 /// The maximum size in MB of a documentation page to verify, which is enough for any handwritten page.
 const PAGE_MAX_MB: usize = 16;
 
-/// Checks each argument, or the gallery if there are no arguments. Prints one line per failed claim and one per
-/// passing scenario. Ends with a summary if a folder was checked or something was skipped.
+/// Checks each argument, or the gallery if there are no arguments. Prints one line per passing scenario, and one per
+/// reason why a scenario does not pass. Ends with a summary if a folder was checked or something was skipped.
 pub(crate) fn verify(words: &[String], lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
-    let mut verifier =
-        Verifier { lang, out, exit_code: 0, is_gallery: words.is_empty(), stats: VerifyStats::default() };
-    if verifier.is_gallery {
-        for (id, scenario) in gallery() {
-            verifier.check_scenario(scenario, None, |_| (*id).to_owned())?;
-        }
+    let mut verifier = Verifier {
+        lang,
+        out,
+        judgement: Judgement::Passed,
+        stats: VerifyStats::default(),
+        figure_scenarios: Vec::new(),
+        awaiting_figure: Vec::new(),
+    };
+    for (id, scenario) in gallery().iter().filter(|_| words.is_empty()) {
+        verifier.check_scenario(scenario, None, |_| (*id).to_owned())?;
     }
     for argument in words {
         verifier.check_argument(argument)?;
     }
+    for mut checked in std::mem::take(&mut verifier.awaiting_figure) {
+        if verifier.figure_scenarios.contains(&checked.scenario) {
+            checked.verification.results.retain(|(field, _)| field.as_deref() != Some(CAPTIONS_FIELD));
+        }
+        verifier.report(checked)?;
+    }
     verifier.print_summary()?;
-    Ok(verifier.exit_code)
+    Ok(verifier.judgement.exit_code())
+}
+
+/// A verified scenario, with the locations to print for it and for the fields of its results.
+struct CheckedScenario {
+    scenario: Scenario,
+    verification: Verification,
+    name: String,
+    field_names: BTreeMap<Option<String>, String>,
 }
 
 /// Counts of the checked files and runs, and the names of the skipped ones.
@@ -56,10 +70,12 @@ struct VerifyStats {
 struct Verifier<'a, W> {
     lang: Lang,
     out: &'a mut W,
-    exit_code: u8,
-    /// Whether the whole gallery is being checked. Its lessons violate properties on purpose.
-    is_gallery: bool,
+    judgement: Judgement,
     stats: VerifyStats,
+    /// The scenarios whose captions have been checked in a figure.
+    figure_scenarios: Vec<Scenario>,
+    /// The scenarios with claims in their captions, which a figure on a later page may still check.
+    awaiting_figure: Vec<CheckedScenario>,
 }
 
 impl<W: Write> Verifier<'_, W> {
@@ -68,21 +84,22 @@ impl<W: Write> Verifier<'_, W> {
         ignore_broken_pipe(writeln!(self.out, "{}", line.replace('\n', " ")))
     }
 
-    fn report_bad_input(&mut self, why: &CliError) {
-        print_diagnostic(why);
-        self.exit_code = EXIT_BAD_INPUT;
+    /// Records that a file or a run was not checked completely.
+    fn withhold_verdict(&mut self, name: String) {
+        self.judgement = Judgement::NoVerdict;
+        self.stats.unchecked_names.push(name);
     }
 
     /// Reports an input error and records the whole file or run as unchecked.
     fn reject_input(&mut self, name: String, why: &CliError) {
-        self.report_bad_input(why);
-        self.stats.unchecked_names.push(name);
+        print_diagnostic(why);
+        self.withhold_verdict(name);
     }
 
-    /// Reports an input that may be valid but cannot be checked locally.
-    fn report_skipped(&mut self, name: String, why: &str) -> Result<(), CliError> {
-        self.print_line(&said!(self.lang, "{name}: not checked: {why}", name, why))?;
-        self.stats.unchecked_names.push(name);
+    /// Reports an input that may be valid but cannot be checked.
+    fn report_skipped(&mut self, name: String, why: Text) -> Result<(), CliError> {
+        self.print_line(&said!(self.lang, "no verdict {name}: {why}", name, why))?;
+        self.withhold_verdict(name);
         Ok(())
     }
 
@@ -105,7 +122,7 @@ impl<W: Write> Verifier<'_, W> {
         }
         let checked =
             said!(lang, "checked {runs} runs in {files} files: {broken} broken", runs, files, broken);
-        if !unchecked_names.is_empty() && (has_checked_folder || runs > 0) {
+        if !unchecked_names.is_empty() && runs > 0 {
             self.print_line(&said!(
                 lang,
                 "{checked}; could not check {list}",
@@ -120,15 +137,23 @@ impl<W: Write> Verifier<'_, W> {
 
     fn check_argument(&mut self, argument: &str) -> Result<(), CliError> {
         let path = Path::new(argument);
+        let found = |stats: &VerifyStats| stats.run_count + stats.unchecked_names.len();
+        let before = found(&self.stats) + self.awaiting_figure.len();
         if path.is_dir() && crate::scenario::read(argument).is_none() {
-            return self.check_folder(path);
+            self.check_folder(path)?;
+        } else if let Some(format) = PageFormat::from_path(path).filter(|_| path.is_file()) {
+            self.check_page(path, format)?;
+        } else {
+            self.check_scenario_argument(argument)?;
         }
-        if let Some(format) = PageFormat::from_path(path).filter(|_| path.is_file()) {
-            if self.check_page(path, format)? == Some(0) {
-                self.warn_no_runs(path)?;
-            }
-            return Ok(());
+        if found(&self.stats) + self.awaiting_figure.len() == before {
+            self.report_skipped(argument.to_owned(), text!("no runs found"))?;
         }
+        Ok(())
+    }
+
+    fn check_scenario_argument(&mut self, argument: &str) -> Result<(), CliError> {
+        let path = Path::new(argument);
         let is_file = path.is_file() && crate::scenario::read(argument).is_none();
         if is_file && !source::is_script(path) {
             return self.check_scenario_file(path);
@@ -146,11 +171,6 @@ impl<W: Write> Verifier<'_, W> {
         Ok(())
     }
 
-    fn warn_no_runs(&mut self, path: &Path) -> Result<(), CliError> {
-        let path = path.display();
-        self.print_line(&said!(self.lang, "warning: {path}: no runs found", path))
-    }
-
     fn check_scenario_file(&mut self, path: &Path) -> Result<(), CliError> {
         let name = path.display().to_string();
         let text = match input::read(path, DOCUMENT_MAX, self.lang) {
@@ -163,8 +183,10 @@ impl<W: Write> Verifier<'_, W> {
         self.stats.file_count += 1;
         let read = crate::survive::from_json(&text);
         if read.is_ok() && crate::survive::is_cluster(&text) {
-            // A cluster file opens as a run without claims, which always passes.
-            print_diagnostic(&InputFileKind::Cluster.wrong_subcommand_error(&name, self.lang));
+            // A cluster file opens as a run without claims, which says nothing about the cluster.
+            let failure = InputFileKind::Cluster.wrong_subcommand_error(&name, self.lang);
+            self.reject_input(name, &failure);
+            return Ok(());
         }
         match read {
             Ok(scenario) => self.check_scenario(&scenario, None, |field| match field {
@@ -173,15 +195,14 @@ impl<W: Write> Verifier<'_, W> {
             }),
             Err(error) => {
                 let own = [InputFileKind::Scenario, InputFileKind::Lesson, InputFileKind::Cluster];
-                match suggest_other_subcommand(path, &text, &own, self.lang) {
-                    Some(failure) => self.report_bad_input(&failure),
-                    None => self.report_error_at(
+                let failure = suggest_other_subcommand(path, &text, &own, self.lang).unwrap_or_else(|| {
+                    error_at(
                         path,
                         &text,
                         &locate_error(&SourceMappedText::from(text.as_str()), &error, self.lang),
-                    ),
-                }
-                self.stats.unchecked_names.push(name);
+                    )
+                });
+                self.reject_input(name, &failure);
                 Ok(())
             }
         }
@@ -189,112 +210,55 @@ impl<W: Write> Verifier<'_, W> {
 
     /// Verifies the documentation pages and scenario files in a folder.
     fn check_folder(&mut self, folder: &Path) -> Result<(), CliError> {
-        let found = |tally: &VerifyStats| tally.run_count + tally.unchecked_names.len();
-        let before = found(&self.stats);
         self.stats.has_checked_folder = true;
         for (path, kind) in folder::classify_files(folder, self.lang) {
             let name = path.display().to_string();
             match kind {
-                FolderEntryKind::Page(format) => _ = self.check_page(&path, format)?,
+                FolderEntryKind::Page(format) => self.check_page(&path, format)?,
                 FolderEntryKind::Scenario => self.check_scenario_file(&path)?,
-                FolderEntryKind::Uncheckable(why) => self.report_skipped(name, why.get(self.lang))?,
+                FolderEntryKind::Uncheckable(why) => self.report_skipped(name, why)?,
                 FolderEntryKind::Unreadable(why) => self.reject_input(name, &CliError::Input(why)),
                 FolderEntryKind::Ignored => self.stats.ignored_paths.push(name),
             }
         }
-        if found(&self.stats) == before { self.warn_no_runs(folder) } else { Ok(()) }
+        Ok(())
     }
 
-    /// Checks the runs embedded in a page and returns their number, or `None` if the page cannot be read.
-    fn check_page(&mut self, path: &Path, format: PageFormat) -> Result<Option<usize>, CliError> {
+    /// Checks the runs embedded in a page.
+    fn check_page(&mut self, path: &Path, format: PageFormat) -> Result<(), CliError> {
         let (page, runs) = match read_page(path, format, self.lang) {
             Ok(read) => read,
             Err(failure) => {
                 self.reject_input(path.display().to_string(), &failure);
-                return Ok(None);
+                return Ok(());
             }
         };
         self.stats.file_count += 1;
         let is_mkdocs = format == PageFormat::Markdown && is_in_mkdocs_site(path);
         for run in &runs {
-            let (line, _) = line_and_column(&page, run.offset);
-            let name = format!("{}:{line}", path.display());
-            if is_mkdocs && run.is_broken_by_mkdocs {
-                let why = text!(
-                    "MkDocs moves the scenario out of this element. Wrap the element in a `<div>` to \
-                     prevent this."
-                )
-                .get(self.lang);
-                self.report_error_at(
-                    path,
-                    &page,
-                    &EmbeddedRunError { offset: run.offset, message: why.to_owned() },
-                );
-                self.stats.unchecked_names.push(name);
-                continue;
-            }
-            match load_scenario(run, path, self.lang) {
-                Ok(Some(scenario)) => {
-                    for (attribute, error) in invalid_attributes(&run.attributes, &scenario) {
-                        self.report_error_at(
-                            path,
-                            &page,
-                            &EmbeddedRunError {
-                                offset: attribute.offset,
-                                message: error.sentence(self.lang),
-                            },
-                        );
-                    }
-                    for (offset, warning) in attribute_warnings(run) {
-                        let (line, column) = line_and_column(&page, offset);
-                        source::print_warning(
-                            &format!("{}:{line}:{column}", path.display()),
-                            &warning,
-                            self.lang,
-                        );
-                    }
-                    let figure = match build_figure(&run.attributes, &scenario, self.lang).transpose() {
-                        Ok(figure) => figure,
-                        Err(wrong) => {
-                            self.report_error_at(path, &page, &wrong);
-                            self.stats.unchecked_names.push(name);
-                            continue;
-                        }
-                    };
-                    if let Some(warning) = figure.as_ref().and_then(Figure::warning) {
-                        source::print_warning(&name, &warning, self.lang);
-                    }
-                    self.check_scenario(&scenario, figure.as_ref(), |field| match (&run.source, field) {
-                        (EmbeddedScenarioSource::Inline(text), Some(field)) if !field.is_empty() => {
-                            let place = text.source_offset(field_offset(&text.text, field));
-                            format!("{}:{}", path.display(), line_and_column(&page, place).0)
-                        }
-                        (EmbeddedScenarioSource::File(file), _) => format!("{name}: {file}"),
-                        (EmbeddedScenarioSource::Inline(_) | EmbeddedScenarioSource::Link(_), _) => {
-                            name.clone()
-                        }
-                    })?;
-                }
+            let name = format!("{}:{}", path.display(), line_and_column(&page, run.offset).0);
+            let (scenario, figure) = match load_run(run, path, is_mkdocs, self.lang) {
+                Ok(Some(loaded)) => loaded,
                 Ok(None) => {
-                    self.report_skipped(name, text!("the scenario file is on another server").get(self.lang))?
+                    self.report_skipped(name, text!("the scenario file is on another server"))?;
+                    continue;
                 }
-                Err(wrong) => {
-                    self.report_error_at(path, &page, &wrong);
-                    self.stats.unchecked_names.push(name);
+                Err(errors) => {
+                    errors.iter().for_each(|error| print_diagnostic(&error_at(path, &page, error)));
+                    self.withhold_verdict(name);
+                    continue;
                 }
-            }
+            };
+            self.check_scenario(&scenario, figure.as_ref(), |field| match (&run.source, field) {
+                (EmbeddedScenarioSource::Inline(text), Some(field)) => {
+                    let place = text.source_offset(field_offset(&text.text, field));
+                    format!("{}:{}", path.display(), line_and_column(&page, place).0)
+                }
+                (EmbeddedScenarioSource::File(file), _) => format!("{name}: {file}"),
+                (EmbeddedScenarioSource::Inline(_) | EmbeddedScenarioSource::Link(_), _) => name.clone(),
+            })?;
         }
-        Ok(Some(runs.len()))
-    }
-
-    fn report_error_at(
-        &mut self,
-        path: &Path,
-        page: &str,
-        EmbeddedRunError { offset: place, message: why }: &EmbeddedRunError,
-    ) {
-        let (line, column) = line_and_column(page, *place);
-        self.report_bad_input(&CliError::Input(format!("{}:{line}:{column}: {why}", path.display())));
+        Ok(())
     }
 
     /// Checks a scenario and the figure that shows it. `name` returns the location to print for a field of the
@@ -305,64 +269,81 @@ impl<W: Write> Verifier<'_, W> {
         figure: Option<&Figure>,
         name: impl Fn(Option<&str>) -> String,
     ) -> Result<(), CliError> {
-        let names = scenario.custom_names(self.lang);
-        let (lang, mut warnings, mut is_beside) = (self.lang, Vec::new(), false);
-        warnings.extend(scenario.settings_warning().map(|objection| objection.sentence(lang)));
-        let checked = figure.map(Figure::scenario_to_verify);
-        let mut failure = None;
-        let mut kept = replay_with(checked.as_ref().unwrap_or(scenario), &mut |run, unclaimed| {
-            if scenario.claims.is_empty() && failure.is_none() {
-                failure = wording::verdict::failure(&RunSummary::of(run), lang);
-            }
-            let unclaimed = unclaimed
-                .iter()
-                .filter(|violation| !figure.is_some_and(|figure| figure.claims_violation(violation)));
-            let said = unclaimed
-                .map(|violation| describe_violation(violation, lang))
-                .chain(describe_skipped_checks(run, lang));
-            warnings.extend(said.map(|said| if is_beside { format!("`beside`: {said}") } else { said }));
-            is_beside = true;
-        });
-        if let Some(figure) = figure {
-            kept.extend(figure.check_claims(&mut |note| warnings.push(note.get(lang).to_owned())));
+        let verification = figure.map_or_else(|| scenario.verify(), |figure| figure.verify(scenario));
+        self.figure_scenarios.extend(figure.map(|_| scenario.clone()));
+        let problems = verification.results.iter().filter(|(_, result)| !result.ok);
+        let field_names =
+            BTreeMap::from_iter(problems.map(|(field, _)| (field.clone(), name(field.as_deref()))));
+        let needs_figure = field_names.contains_key(&Some(CAPTIONS_FIELD.to_owned()));
+        let checked =
+            CheckedScenario { scenario: scenario.clone(), verification, name: name(None), field_names };
+        if needs_figure {
+            self.awaiting_figure.push(checked);
+            return Ok(());
         }
-        self.stats.run_count += 1;
-        self.stats.failed_run_count += usize::from(kept.iter().any(|(_, kept)| !kept.ok));
-        for (field, broken) in kept.iter().filter(|(_, kept)| !kept.ok) {
-            self.exit_code = self.exit_code.max(EXIT_CHECK_FAILED);
-            let name = name(Some(field.as_deref().unwrap_or_default()));
-            let [text, reason] =
-                [&broken.text, &broken.reason].map(|words| names.apply(words.get(self.lang)));
-            self.print_line(&said!(self.lang, "broken {name}: {text} — {reason}", name, text, reason))?;
-        }
-        let differences = scenario.warnings();
-        if kept.iter().all(|(_, kept)| kept.ok) {
-            let (name, count) = (name(None), kept.len());
-            let mut ok = match failure.map(|failure| names.apply(&failure)) {
-                _ if count > 0 => said!(lang, "ok {name}: {count} claims", name, count),
-                Some(verdict) => said!(lang, "{name}: nothing was claimed, but {verdict}", name, verdict),
-                None => said!(lang, "ok {name}: nothing was claimed, and no failure was found", name),
-            };
-            if figure.is_none() && !scenario.captions.is_empty() {
-                ok = said!(lang, "{ok} (`captions` are only checked in a page that sets `vary`)", ok);
-            }
-            self.print_line(&if differences.is_empty() {
-                ok
-            } else {
-                said!(lang, "{ok}, with warnings", ok)
+        self.report(checked)
+    }
+
+    fn report(&mut self, checked: CheckedScenario) -> Result<(), CliError> {
+        let CheckedScenario { scenario, verification, name, field_names } = checked;
+        let (lang, names) = (self.lang, scenario.custom_names(self.lang));
+        for (field, result) in verification.results.iter().filter(|(_, result)| !result.ok) {
+            let name = &field_names[field];
+            let [text, reason] = [&result.text, &result.reason].map(|words| names.apply(words.get(lang)));
+            self.print_line(&match result.is_inconclusive {
+                false => said!(lang, "broken {name}: {text} — {reason}", name, text, reason),
+                // A doubt quotes the author's own IDs and names.
+                true if text.is_empty() => said!(lang, "no verdict {name}: {why}", name, why = result.reason),
+                true => said!(lang, "no verdict {name}: {text} — {reason}", name, text, reason),
             })?;
         }
-        for why in &differences {
-            ignore_broken_pipe(self.out.flush())?;
-            // The first backticked word in a warning is the field name.
-            source::print_warning(&name(why.en.split('`').nth(1)), why, lang);
-        }
-        for warning in warnings.into_iter().filter(|_| !self.is_gallery) {
-            ignore_broken_pipe(self.out.flush())?;
-            print_diagnostic(&format_args!("{}: {}", name(None), names.apply(&warning)));
+        let (judgement, count) = (verification.judgement(), verification.results.len());
+        self.judgement = self.judgement.max(judgement);
+        self.stats.run_count += usize::from(judgement != Judgement::NoVerdict);
+        match judgement {
+            Judgement::NoVerdict => self.withhold_verdict(name),
+            Judgement::Failed => self.stats.failed_run_count += 1,
+            Judgement::Passed => self.print_line(&match verification.unclaimed_failure {
+                Some(failure) => {
+                    let verdict = names.apply(failure.get(lang));
+                    said!(lang, "{name}: nothing was claimed, but {verdict}", name, verdict)
+                }
+                None if count > 0 => said!(lang, "ok {name}: {count} claims", name, count),
+                None => said!(lang, "ok {name}: nothing was claimed, and no failure was found", name),
+            })?,
         }
         Ok(())
     }
+}
+
+/// Loads the scenario of an embedded run, and the figure that shows it. Returns `None` if it is not available locally.
+fn load_run(
+    run: &EmbeddedRun,
+    page: &Path,
+    is_mkdocs: bool,
+    lang: Lang,
+) -> Result<Option<(Scenario, Option<Figure>)>, Vec<EmbeddedRunError>> {
+    if is_mkdocs && run.is_broken_by_mkdocs {
+        let message = said!(
+            lang,
+            "MkDocs moves the scenario out of this element. Wrap the element in a `<div>` to prevent this."
+        );
+        return Err(vec![EmbeddedRunError { offset: run.offset, message }]);
+    }
+    let Some(scenario) = load_scenario(run, page, lang).map_err(|error| vec![error])? else {
+        return Ok(None);
+    };
+    let errors = attribute_errors(run, &scenario, lang);
+    if !errors.is_empty() {
+        return Err(errors);
+    }
+    let figure = build_figure(&run.attributes, &scenario, lang).transpose().map_err(|error| vec![error])?;
+    Ok(Some((scenario, figure)))
+}
+
+fn error_at(path: &Path, page: &str, EmbeddedRunError { offset, message }: &EmbeddedRunError) -> CliError {
+    let (line, column) = line_and_column(page, *offset);
+    CliError::Input(format!("{}:{line}:{column}: {message}", path.display()))
 }
 
 /// Whether a page belongs to a site that MkDocs builds.

@@ -12,9 +12,10 @@ use crate::script::replay::{EVENTS_MAX, INTERPRETER_STEPS_MAX};
 use crate::script::sandbox;
 use crate::search::truncate_scenario;
 use crate::sim::Progress;
+use crate::verdict::Judgement;
 use serde::{Deserialize, Serialize};
 
-/// The progress and the result of testing a student's script. A finished test has passed if it has no failure.
+/// The progress and the result of testing a student's script.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TestReport {
@@ -29,6 +30,18 @@ pub struct TestReport {
     pub is_shrinking: bool,
     /// The minimised run in which the script fails. It is `None` if the test has passed or is unfinished.
     pub failure: Option<TestFailure>,
+}
+
+impl TestReport {
+    /// Returns the result of the test. An unfinished test has no verdict.
+    #[must_use]
+    pub fn judgement(&self) -> Judgement {
+        match &self.failure {
+            Some(failure) if !failure.is_undecided => Judgement::Failed,
+            None if self.checks.iter().all(|check| check.passed == Some(true)) => Judgement::Passed,
+            Some(_) | None => Judgement::NoVerdict,
+        }
+    }
 }
 
 /// One requirement that a test checks, and its result.
@@ -53,7 +66,7 @@ pub struct TestFailure {
     pub property: Option<String>,
     /// The time of the failure, in µs.
     pub at_us: u64,
-    /// Whether the script was only stopped by a wall-clock limit, so that it neither passed nor failed.
+    /// Whether a wall-clock limit stopped the script or a check gave up, so that it neither passed nor failed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_undecided: bool,
     /// The 1-based line of the script at which the incorrect step takes effect, if known.
@@ -80,6 +93,10 @@ impl TestFailure {
             *at,
         );
         annotated.claims.push(Claim::once(EventPattern::Violated(Some(property))));
+        // A run with an error in the script can take as long as the limits allow.
+        if crate::script::defect_line(witness).is_none() {
+            annotated = annotated.with_all_violations_claimed();
+        }
         Self {
             sentence,
             document: to_json(&annotated),
@@ -109,6 +126,14 @@ impl TestFailure {
             is_undecided: false,
             line: None,
         }
+    }
+
+    /// Creates the result for a run in which a check gave up.
+    pub(super) fn inconclusive(scenario: &Scenario, sentence: LocalizedText) -> Self {
+        let at = Time(scenario.duration.0);
+        let document =
+            to_json(&annotate_failed_scenario(scenario, &words!("Test inconclusive"), &sentence, at));
+        Self { sentence, document, property: None, at_us: at.0, is_undecided: true, line: None }
     }
 
     /// Creates the failure of a run that breaks one of Raft's rules, and ends that run at the wrong step.

@@ -65,6 +65,8 @@ pub(super) enum EndCondition {
     OneLeader,
     /// Every node has committed all entries that were committed by the last reply, including any no-op entries.
     AllCommitted,
+    /// The cluster serves its clients, or does so if the run continues.
+    Serving,
 }
 
 impl SuiteFile {
@@ -178,8 +180,8 @@ impl Suite {
         Ok(suite)
     }
 
-    /// Returns the suite for a script that names no exercise. It checks the scenario itself and random schedules
-    /// based on it.
+    /// Returns the suite for a script that names no exercise. It checks the scenario itself, that its clients are
+    /// served, and random schedules based on it.
     fn without_exercise(scenario: &Scenario) -> Self {
         let mut own = Scenario {
             title: words!("The current scenario passes"),
@@ -187,8 +189,18 @@ impl Suite {
         };
         // A scenario saved from an earlier failure claims a violation, which fixed code no longer causes.
         own.claims.retain(|claim| !matches!(claim.what, EventPattern::Violated(_)));
+        // No protocol survives every permanent fault, and nothing is retried while timers only fire manually.
+        let mut healed = Scenario {
+            title: words!("Clients get replies once all faults have ended"),
+            timers_by_hand: false,
+            ..own.without_annotations()
+        };
+        healed.edit_faults(|faults| faults.retain(|fault| fault.until.is_some()));
+        healed.interventions.retain(|action| matches!(action, ManualAction::Propose { .. }));
+        let has_requests = !healed.clients.is_empty() || !healed.interventions.is_empty();
+        let serving = TestRequirement { end_condition: Some(EndCondition::Serving), ..healed.into() };
         Self {
-            checks: vec![own.clone().into()],
+            checks: std::iter::once(own.clone().into()).chain(has_requests.then_some(serving)).collect(),
             base_scenarios: vec![own],
             random_schedule_count: SCHEDULES_WITHOUT_EXERCISE,
             ..Self::default()

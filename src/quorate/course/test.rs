@@ -49,6 +49,8 @@ pub struct Test {
     has_hidden_step: bool,
     /// The first run with too many events. Any other failure is shown rather than this.
     flood: Option<TestFailure>,
+    /// The first run in which a check gave up. Any failure is shown rather than this.
+    inconclusive: Option<TestFailure>,
     /// The runs of the present check, once it has missed a deadline.
     retrial: Option<Retrial>,
     /// What is added to every seed.
@@ -111,6 +113,7 @@ impl Test {
             has_checked_rules: false,
             has_hidden_step: false,
             flood: None,
+            inconclusive: None,
             retrial: None,
             seed: u64::from(seed) << 32,
             steps: 0,
@@ -248,9 +251,13 @@ impl Test {
         match verdict {
             TrialVerdict::Abandoned if !is_search => return,
             TrialVerdict::Passed | TrialVerdict::Abandoned => {
-                if !is_search || tried == total {
+                if !is_search || tried == total && self.inconclusive.is_none() {
                     checks[place].passed.get_or_insert(true);
                 }
+                return;
+            }
+            TrialVerdict::Inconclusive(why) => {
+                self.inconclusive.get_or_insert(why);
                 return;
             }
             TrialVerdict::Violated(found) => {
@@ -297,7 +304,7 @@ impl Test {
         if let Some(found) = &self.shortest {
             return Stage::Shrinking(Box::new(Shrinker::new(found)));
         }
-        self.report.failure = self.unmet.take().or(self.flood.take());
+        self.report.failure = self.unmet.take().or(self.flood.take()).or(self.inconclusive.take());
         Stage::Done
     }
 

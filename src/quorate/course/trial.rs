@@ -8,6 +8,7 @@ use crate::scenario::{Claim, ClaimResult, EventPattern, OccurrenceIndex, Scenari
 use crate::script::replay::Recording;
 use crate::search::FailingSchedule;
 use crate::sim::{Progress, RecordKind, SimulatedRun};
+use crate::verdict::ServiceStatus;
 
 /// The amount of simulation work to do before yielding to the caller, in the unit of [`SimulatedRun::advance`].
 pub(super) const WORK_PER_SLICE: u32 = 1_024;
@@ -29,6 +30,8 @@ pub(super) enum TrialVerdict {
     MissedDeadline(TestFailure),
     /// The run has too many events. That is often a symptom of a mistake that another run shows better.
     TooManyEvents(TestFailure),
+    /// The run ended without a failure, but one of its checks gave up.
+    Inconclusive(TestFailure),
     /// The run was stopped before it could pass or fail.
     Abandoned,
     /// A node's script was stopped. This ends the test, because each further run could take as long as the limits
@@ -107,7 +110,9 @@ impl Trial {
             }
         }
         if progress == Progress::Done {
-            return Some(self.final_verdict());
+            let verdict = self.final_verdict();
+            let is_required = matches!(verdict, TrialVerdict::Passed) && !may_exceed_limits;
+            return self.check_conclusive().filter(|_| is_required).or(Some(verdict));
         }
         let is_flooded = progress == Progress::TooLong || self.is_exercise && self.event_count() > EVENTS_MAX;
         if may_exceed_limits && (is_flooded || self.bytes_sent() > BACKLOG_BYTES_MAX) {
@@ -156,6 +161,7 @@ impl Trial {
                 return self.check_claims().unwrap_or(TrialVerdict::Passed);
             }
             Some(EndCondition::AllCommitted) => self.require_all_entries_committed(),
+            Some(EndCondition::Serving) => return self.check_service(),
             None => {}
         }
         if let Some((why, at)) = wrong_reply(&self.requirement.scenario, &*self.run) {
@@ -166,6 +172,34 @@ impl Trial {
             ));
         }
         self.check_rejections().or_else(|| self.check_claims()).unwrap_or(TrialVerdict::Passed)
+    }
+
+    /// Returns the verdict for a run in which the check of a property gave up.
+    fn check_conclusive(&self) -> Option<TrialVerdict> {
+        let period = self.run.undecided().first()?;
+        let (name, why) = (period.property.name, period.why);
+        let why =
+            words!("The test is inconclusive: “{name}” could not be checked, because {why}.", name, why);
+        Some(TrialVerdict::Inconclusive(TestFailure::inconclusive(self.scenario(), why)))
+    }
+
+    fn check_service(&self) -> TrialVerdict {
+        ServiceStatus::register_recovery_check();
+        match ServiceStatus::of(&*self.run) {
+            ServiceStatus::Serving => TrialVerdict::Passed,
+            ServiceStatus::Stuck => {
+                let why = words!(
+                    "The cluster is stuck: its clients get no successful replies, even if the run continues. If the \
+                     protocol serves no requests, set the scenario's `clients` to []."
+                );
+                TrialVerdict::RequirementUnmet(TestFailure::from_check(self.scenario(), why, self.run.end()))
+            }
+            ServiceStatus::Undecided | ServiceStatus::Untested => {
+                let why =
+                    words!("The test is inconclusive: it is not known whether the clients get replies.");
+                TrialVerdict::Inconclusive(TestFailure::inconclusive(self.scenario(), why))
+            }
+        }
     }
 
     /// Returns the verdict for a run that has waited in vain for an election since a given time.

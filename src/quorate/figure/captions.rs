@@ -1,11 +1,9 @@
-//! Matches the author's captions to the values of a figure's control, and checks their claims.
+//! Matches the author's captions to the values of a figure's control.
 
 use super::control::{FigureControl, format_unquoted};
 use super::field::parse_switch;
 use super::{Figure, OutcomeStatement};
 use crate::model::Lang;
-#[cfg(feature = "cli")]
-use crate::scenario::{ClaimResult, Scenario, replay};
 use crate::scenario::{FigureCaption, LocalizedText, as_ms, excerpt_for_error, parse_ms, words};
 use serde_json::Value;
 
@@ -166,57 +164,5 @@ impl Figure {
     #[must_use]
     pub fn switched_on_index(&self) -> usize {
         usize::from(self.value_text(0, Lang::En) != "on")
-    }
-
-    /// Whether the caption of the initial value has a claim about a violation.
-    #[cfg(feature = "cli")]
-    pub(crate) fn claims_violation(&self, violation: &crate::model::Violation) -> bool {
-        self.caption(self.initial_index())
-            .is_some_and(|caption| caption.claims.iter().any(|claim| claim.covers_violation(violation)))
-    }
-
-    /// Checks each caption's claims for all of the caption's values. Returns each claim's field path and result. A
-    /// failure reports the first value for which the claim is false. A long range is sampled, including both ends,
-    /// and `note` is told so.
-    #[cfg(feature = "cli")]
-    pub(crate) fn check_claims(
-        &self,
-        note: &mut dyn FnMut(LocalizedText),
-    ) -> Vec<(Option<String>, ClaimResult)> {
-        let samples = self.affordable_run_count();
-        let mut all = Vec::new();
-        for (number, caption) in
-            self.base_scenario.captions.iter().enumerate().filter(|(_, own)| !own.claims.is_empty())
-        {
-            let mut results: Vec<ClaimResult> = Vec::new();
-            let is_covered = |index: &usize| self.caption_index_by_value[*index] == Some(number);
-            let indices = Vec::from_iter((0..self.caption_index_by_value.len()).filter(is_covered));
-            let count = indices.len();
-            if count > samples {
-                note(words!(
-                    "the claims of `captions[{number}]` were sampled: {samples} of its {count} values were checked.",
-                    number,
-                    samples,
-                    count
-                ));
-            }
-            for index in super::evenly_spaced(count, samples).map(|sample| indices[sample]) {
-                let scenario =
-                    Scenario { claims: caption.claims.clone(), ..self.scenario(index).without_annotations() };
-                for (claim, mut result) in replay(&scenario).into_iter().enumerate() {
-                    if let Some(control) = self.control() {
-                        let setting = format!("{}={}", control.sweep_axis.path, control.value(index));
-                        result.reason = words!("with `{setting}`, {reason}", setting, reason = result.reason);
-                    }
-                    match results.get_mut(claim) {
-                        Some(known) if known.ok => *known = result,
-                        Some(_) => {}
-                        None => results.push(result),
-                    }
-                }
-            }
-            all.extend((0..).map(|claim| Some(format!("captions[{number}].claims[{claim}]"))).zip(results));
-        }
-        all
     }
 }

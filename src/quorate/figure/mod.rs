@@ -19,6 +19,8 @@ mod field;
 mod notes;
 mod quorums;
 mod statement;
+#[cfg(feature = "cli")]
+mod verify;
 
 pub use bar::{OutcomeBarSearch, OutcomeBarSegment};
 #[doc(hidden)]

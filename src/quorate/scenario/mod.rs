@@ -47,11 +47,13 @@ pub use crate::verdict::MissingQuorumOverlap;
 pub use captions::FigureCaption;
 pub use claims::claim::{Claim, ClaimBound, DecisionScope, EventPattern, FaultSelector};
 pub use claims::occurrences::OccurrenceIndex;
-#[cfg(feature = "cli")]
-pub(crate) use claims::replay::replay_with;
+pub(crate) use claims::replay::describe_size_limit;
 pub use claims::replay::{ClaimResult, replay};
 pub(crate) use claims::review::grade_untrusted_copy;
 pub use claims::review::{StoryCheckResult, StoryChecker, StoryProblem, check_story, grade_goals, is_short};
+#[cfg(feature = "cli")]
+pub(crate) use claims::verify::CAPTIONS_FIELD;
+pub use claims::verify::Verification;
 pub use compat::*;
 #[doc(hidden)]
 pub use deviation::ScenarioDifference;
@@ -112,8 +114,8 @@ pub use story::{Goal, Question, ReaderTask, Solution, StoryStep, StoryTrigger};
 pub use tours::GalleryTour;
 #[doc(hidden)]
 pub use vocabulary::CustomNames;
-pub use words::LocalizedText;
 pub(crate) use words::words;
+pub use words::{LocalizedText, escape_controls};
 
 use crate::catalogue::{self, Entry};
 use crate::model::{

@@ -1,6 +1,8 @@
 //! Localised text that is created at run time.
 
-use crate::model::{Lang, LocalizedDisplay, Text, languages};
+use crate::model::{Lang, LocalizedDisplay, Text, is_control, languages};
+use std::borrow::Cow;
+use std::fmt::Write as _;
 
 macro_rules! declare {
     ([] $($lang:ident $code:ident $tag:literal $short:literal $label:literal $marks:ident;)+) => {
@@ -82,6 +84,26 @@ macro_rules! words {
     };
 }
 pub(crate) use words;
+
+/// Escapes control characters and bidirectional overrides in the form `\u001b`, which preserves their meaning
+/// inside a JSON string. Line feeds and tabs are not escaped.
+#[must_use]
+pub fn escape_controls(text: &str) -> Cow<'_, str> {
+    let is_control = |letter| is_control(letter) && !matches!(letter, '\n' | '\t');
+    if !text.contains(is_control) {
+        return Cow::Borrowed(text);
+    }
+    let mut shown = String::with_capacity(text.len());
+    for letter in text.chars() {
+        if is_control(letter) {
+            // Writing to a String cannot fail.
+            let _ = write!(shown, "\\u{:04x}", u32::from(letter));
+        } else {
+            shown.push(letter);
+        }
+    }
+    Cow::Owned(shown)
+}
 
 impl From<Text> for LocalizedText {
     fn from(text: Text) -> Self {

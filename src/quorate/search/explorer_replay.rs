@@ -113,6 +113,7 @@ pub fn shortest_counterexample(
         let broken = EventPattern::Violated(Some(property));
         let claim = Claim { what: broken, from: Time(0), by: None, at_least: 1, at_most: None };
         confirm_violation(Scenario { title, claims: vec![claim], ..replay }, property)
+            .map(Scenario::with_all_violations_claimed)
     }))
 }
 

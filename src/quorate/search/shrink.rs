@@ -255,7 +255,7 @@ impl Shrinker {
     }
 }
 
-/// Returns the scenario with a title, a description and a claim about the violation.
+/// Returns the scenario with a title, a description and claims about its violations.
 pub(super) fn describe_counterexample(scenario: &Scenario, violation: &Violation, schedule: u64) -> Scenario {
     let word = violation.property;
     let short = |words: LocalizedText, most: usize| {
@@ -275,6 +275,7 @@ pub(super) fn describe_counterexample(scenario: &Scenario, violation: &Violation
         claims: vec![Claim::once(EventPattern::Violated(Some(word)))],
         ..scenario.without_annotations()
     }
+    .with_all_violations_claimed()
 }
 
 /// Counts each client's requests up to `until`. The last entry counts manual requests.

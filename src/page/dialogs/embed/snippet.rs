@@ -81,7 +81,7 @@ impl EmbedSnippet<'_> {
                 String::new(),
                 format!(
                     "  <script type=\"application/json\">{}</script>\n",
-                    self.scenario_json.replace('<', "\\u003c")
+                    quorate::scenario::escape_controls(&self.scenario_json).replace('<', "\\u003c")
                 ),
             ),
         };

@@ -6,7 +6,7 @@ use crate::figure::Figure;
 use crate::model::{Lang, said};
 use crate::scenario::{
     DOCUMENT_MAX, DURATION_MAX, EDITABLE_FIELDS, FoundInput, InputError, LocalizedText, Scenario, View,
-    syntax_hints, words,
+    syntax_hints,
 };
 use crate::survive::{from_address, from_json, from_link};
 use crate::view::sequence::unknown_message_error;
@@ -200,8 +200,8 @@ pub(super) fn is_option(name: &str) -> bool {
     OPTIONS.split(' ').any(|option| option == name)
 }
 
-/// Returns the warnings about a run's attributes, each with its offset.
-pub(crate) fn attribute_warnings(run: &EmbeddedRun) -> Vec<(usize, LocalizedText)> {
+/// Returns an error for each attribute of a run that is unknown or has an invalid value.
+pub(crate) fn attribute_errors(run: &EmbeddedRun, scenario: &Scenario, lang: Lang) -> Vec<EmbeddedRunError> {
     // An address may have parameters of the playground or of its host.
     let is_foreign = |name: &str| {
         matches!(run.source, EmbeddedScenarioSource::Link(_))
@@ -210,28 +210,37 @@ pub(crate) fn attribute_warnings(run: &EmbeddedRun) -> Vec<(usize, LocalizedText
             || FOREIGN_ATTRIBUTES.split(' ').any(|foreign| foreign.eq_ignore_ascii_case(name))
     };
     let unknown = run.attributes.iter().filter(|own| !is_option(&own.name) && !is_foreign(&own.name));
-    let warning = |Attribute { name, offset, .. }: &Attribute| {
+    let unknown = unknown.map(|Attribute { name, offset, .. }| {
         let list = OPTIONS.replace(' ', ", ");
-        (*offset, words!("`{name}` is not an option, so it is ignored. The options are: {list}.", name, list))
-    };
-    unknown.map(warning).chain(empty_range_warning(&run.attributes)).collect()
+        let message = said!(lang, "`{name}` is not an option. The options are: {list}.", name, list);
+        EmbeddedRunError { offset: *offset, message }
+    });
+    let invalid = invalid_attributes(&run.attributes, scenario).into_iter();
+    let invalid = invalid.map(|(attribute, error)| EmbeddedRunError {
+        offset: attribute.offset,
+        message: error.sentence(lang),
+    });
+    unknown.chain(invalid).chain(empty_range_error(&run.attributes, lang)).collect()
 }
 
-/// Warns if `since` is after `at`. Returns the offset of `since` with the warning.
-fn empty_range_warning(attributes: &[Attribute]) -> Option<(usize, LocalizedText)> {
+/// Returns an error if `since` is after `at`.
+fn empty_range_error(attributes: &[Attribute], lang: Lang) -> Option<EmbeddedRunError> {
     let time = |name: &str| {
         let attribute = attributes.iter().find(|attribute| attribute.name == name)?;
         Some((attribute.offset, attribute.value.parse::<f64>().ok()?))
     };
     let ((offset, since), (_, at)) = time("since").zip(time("at")).filter(|(since, at)| since.1 > at.1)?;
-    Some((
-        offset,
-        words!("`since` is {since} ms, which is after `at`, {at} ms, so the diagram is empty.", since, at),
-    ))
+    let message = said!(
+        lang,
+        "`since` is {since} ms, which is after `at`, {at} ms, so the diagram is empty.",
+        since,
+        at
+    );
+    Some(EmbeddedRunError { offset, message })
 }
 
 /// Returns the attributes that have invalid values, each with its error.
-pub(crate) fn invalid_attributes<'a>(
+fn invalid_attributes<'a>(
     attributes: &'a [Attribute],
     scenario: &Scenario,
 ) -> Vec<(&'a Attribute, InputError)> {

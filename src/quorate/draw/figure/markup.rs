@@ -7,7 +7,7 @@ use crate::draw::svg::escape_xml as escape;
 use crate::draw::{Picture, PictureContent, Shape, Theme};
 use crate::figure::Figure;
 use crate::model::{Lang, Time, said};
-use crate::scenario::View;
+use crate::scenario::{View, escape_controls};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -92,9 +92,9 @@ fn states_json(file: &FigureFile) -> String {
             "slots": state.slots(file.figure, file.options.lang).map(|slot| compress(&slot)),
         })
     }));
-    // A writer's text must not end the script element, or begin a comment in it.
+    // A writer's text must not end the script element, begin a comment in it, or control a terminal.
     let json = json!({ "first": file.figure.initial_index(), "parts": parts, "states": states }).to_string();
-    json.replace("</s", "\\u003c/s").replace("</S", "\\u003c/S").replace("<!", "\\u003c!")
+    escape_controls(&json).replace("</s", "\\u003c/s").replace("</S", "\\u003c/S").replace("<!", "\\u003c!")
 }
 
 /// Returns a slider, a switch or a row of buttons.

@@ -4,7 +4,8 @@ use super::claim::{Claim, DecisionScope, EventPattern};
 use super::occurrences::{Occurrence, OccurrenceIndex};
 use super::replay::ClaimResult;
 use super::wording::{describe_inconclusive_check, describe_occurrences, sites};
-use crate::model::{InconclusivePeriod, NodeId, PropertySpec, Time, Violation, Witness};
+use crate::model::{InconclusivePeriod, NodeId, PropertySpec, Span, Time, Violation, Witness};
+use crate::scenario::format::reader::format_ms;
 use crate::scenario::story::Goal;
 use crate::scenario::{LocalizedText, words};
 use crate::sim::SimulatedRun;
@@ -70,14 +71,24 @@ impl Claim {
     #[must_use]
     pub fn check_by(&self, index: &OccurrenceIndex, run: &dyn SimulatedRun) -> ClaimResult {
         let (hits, text) = (index.occurrences_in_window(self, run), self.text_at(run.spec(), sites(run)));
-        match self.evaluate(hits, run) {
-            Err(doubt) => ClaimResult { ok: false, text, reason: describe_inconclusive_check(doubt) },
+        let count = hits.len() as u32;
+        let is_final = self.at_most.map_or(count >= self.at_least, |most| count > most);
+        let doubt = match self.evaluate(hits, run) {
+            Err(doubt) => describe_inconclusive_check(doubt),
+            Ok(_) if !is_final && run.computed() < self.by.unwrap_or(run.end()).min(run.end()) => {
+                words!("inconclusive: the run stopped at {at} ms", at = format_ms(Span(run.computed().0)))
+            }
             Ok(ok) => {
                 let mut witnesses = self.what.witnesses(run).into_iter();
                 let first = witnesses.find(|(at, ..)| hits.first().is_some_and(|(first, ..)| first == at));
-                ClaimResult { ok, text, reason: describe_occurrences(hits, first.map(|(.., why)| why)) }
+                return ClaimResult::decided(
+                    ok,
+                    text,
+                    describe_occurrences(hits, first.map(|(.., why)| why)),
+                );
             }
-        }
+        };
+        ClaimResult { text, ..ClaimResult::doubt(doubt) }
     }
 
     /// Returns whether the claim holds in a finished run. An inconclusive result counts as false.

@@ -6,4 +6,5 @@ pub(super) mod manual_effects;
 pub(super) mod occurrences;
 pub(super) mod replay;
 pub(super) mod review;
+pub(super) mod verify;
 mod wording;

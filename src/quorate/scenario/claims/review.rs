@@ -178,7 +178,7 @@ fn collect_results(
                 reason: LocalizedText| {
         let place = beat.map_or_else(|| format!("`{field}`"), |beat| format!("`story[{beat}].{field}`"));
         let text = words!("{place}: {expected}", place, expected);
-        StoryCheckResult { beat, trouble, kept: ClaimResult { ok: trouble.is_none(), text, reason } }
+        StoryCheckResult { beat, trouble, kept: ClaimResult::decided(trouble.is_none(), text, reason) }
     };
     let unless = |is_so: bool, trouble: StoryProblem| (!is_so).then_some(trouble);
     let mut checked = Vec::new();

@@ -70,7 +70,9 @@ plain("every scenario of the gallery gives the trace that the command and the pa
 plain("a script gives the command's trace, and its claims are verified", { tag: "@full" }, async () => {
   const endless = { version: 1, protocol: "script", script: "export function start() { for (;;); }", claims: ["clean"] };
   expect(await verify(endless)).toMatchObject([{ ok: false, reason: { en: expect.stringContaining("infinite loop") } }]);
-  for (const scenario of [endless, "script/reads-solved"]) {
+  expect((await run(endless)).script_error).toContain("infinite loop");
+  expect(await run("script/reads-solved")).not.toHaveProperty("script_error");
+  for (const scenario of [{ ...endless, script: "export function start() {}" }, "script/reads-solved"]) {
     expect((await run(scenario)).digest).toBe(command("run", scenario, "--digest").trim());
   }
 });
@@ -111,9 +113,18 @@ plain("a claim that is not kept is told, with what happened", { tag: "@full" }, 
   expect(clean.ok).toBe(true);
   expect(broken).toEqual({
     ok: false,
+    judgement: "failed",
     claim: { en: "a node becomes “leader”: at least once by 0 ms.", zh: expect.stringContaining("领导者") },
     reason: { en: "it did not happen", zh: expect.any(String) },
   });
+});
+
+plain("an unexpected violation fails, and a skipped check has no verdict", { tag: "@full" }, async () => {
+  const judgements = async (scenario) => [...new Set((await verify({ version: 1, ...scenario })).map(({ ok, judgement }) => `${ok} ${judgement}`))];
+  const faults = [{ partition: [["S1", "S2"]], from: 400, until: 1100 }];
+  const split = { protocol: "primary-backup", seed: 6, duration: 1600, faults, claims: [{ role: "primary" }] };
+  expect(await judgements(split)).toEqual(["true passed", "false failed"]);
+  expect(await judgements({ protocol: "multi-paxos", nodes: 3, duration: 500, liars: [{ twin: "S3" }] })).toEqual(["false no-verdict"]);
 });
 
 plain("quorums are questioned, and great numbers are texts", { tag: "@full" }, async () => {

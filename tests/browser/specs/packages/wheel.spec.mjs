@@ -139,23 +139,21 @@ for (const [tool, make, file] of [["MkDocs", mkdocs, "docs/index.md"], ["Sphinx"
   });
 }
 
-/** A valid scenario that gets a warning, and a run whose violation only gets a note. */
+/** A valid scenario that gets no verdict, and a run that claims its violations. */
 const DOUBTFUL = '{"version": 1, "protocol": "raft", "names": ["a"]}';
 const VIOLATING = "raft/two-leaders";
 const fence = (scenario, attributes = "") => `\n\`\`\`quorate ${attributes}\n${scenario}\n\`\`\`\n`;
 
-for (const [tool, make, file, strict, lenient, warning] of [
-  ["MkDocs", mkdocs, "docs/index.md", "--strict", "--no-strict", /WARNING .*index\.md:8: `names` covers/],
-  ["Sphinx", sphinx, "guide/myst.md", "--fail-on-warning", "--quiet", /myst\.md:18: WARNING: `names` covers/],
+for (const [tool, make, file, strict, lenient, cause] of [
+  ["MkDocs", mkdocs, "docs/index.md", "--strict", "--no-strict", /no verdict .*index\.md(:\d+)?: `names`/],
+  ["Sphinx", sphinx, "guide/myst.md", "--fail-on-warning", "--quiet", /no verdict .*myst\.md:18: `names`/],
 ]) {
-  test(`${tool} passes on a warning once, and only a strict build fails`, TAGS, () => {
+  test(`${tool} fails for a run that gets no verdict`, TAGS, () => {
     const site = make();
     site.append(file, fence(VIOLATING));
     expect(site.build(strict)).toMatchObject({ status: 0 });
     site.append(file, fence(DOUBTFUL));
-    const { status, output } = site.build(lenient);
-    expect([status, output.match(/`names` covers/g).length]).toEqual([0, 1]);
-    expectFailure(site.build(strict), warning);
+    expectFailure(site.build(lenient), cause);
   });
 }
 
@@ -205,15 +203,13 @@ for (const [tool, make, file, path] of [["MkDocs", mkdocs, "docs/index.md", ""],
     }
   });
 
-  test(`${tool} warns once about each unknown option`, TAGS, () => {
+  test(`${tool} fails and names each unknown option once`, TAGS, () => {
     const site = make();
     site.append(file, fence("raft/first-election", 'varry=none autopaly title="A run" linenums=1 src=nowhere.json'));
     site.append(file, '\n<quorate-run scenario="raft/first-election" lable="Size" class="wide"></quorate-run>\n');
-    // This figure cannot be drawn, which is no reason to fail when it has its own poster.
-    site.append(file, '\n<quorate-run scenario="raft/first-election" vary="none" since="500" at="100">My own poster</quorate-run>\n');
     const { status, output } = site.build(tool === "MkDocs" ? "--no-strict" : "--quiet");
     const names = [...output.matchAll(/\.md:\d+.*?`(\w+)` is not an option/g)].map(([, name]) => name);
-    expect([status, names.sort()]).toEqual([0, ["autopaly", "lable", "varry"]]);
+    expect([status, names.sort()]).toEqual([1, ["autopaly", "lable", "varry"]]);
   });
 }
 
@@ -256,7 +252,7 @@ test("a notebook's figure loads the simulator only to play, and works without it
 test("`show` warns at its caller's line, and passes `autoplay` on", TAGS, () => {
   const code = `from quorate_playground import show\nprint(show(${DOUBTFUL}, vary="none", autoplay=True).address)`;
   const { status, output } = python(["-c", code]);
-  expect(output).toContain("<string>:2: UserWarning: `names` covers");
+  expect(output).toContain("<string>:2: UserWarning: no verdict show(): `names`");
   expect(output).toContain("&autoplay=1#");
   expect(status).toBe(0);
 });

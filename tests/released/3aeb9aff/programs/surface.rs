@@ -3234,7 +3234,6 @@ fn _2257(a: Recording) { is::<&Legend>(&a.legend) }
 fn _2258() where Recording: Send + Sync + PartialEq + std::fmt::Debug {}
 fn _2259(a: quorate::scenario::Checked) { _ = quorate::scenario::Checked { beat: any::<Option<usize>>(), trouble: any::<Option<Trouble>>(), kept: any::<quorate::scenario::Kept>() } }
 fn _2260() where quorate::scenario::Checked: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq {}
-fn _2261(a: quorate::scenario::Kept) { _ = quorate::scenario::Kept { ok: any::<bool>(), text: any::<Words>(), reason: any::<Words>() } }
 fn _2262() where quorate::scenario::Kept: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq {}
 fn _2263(a: &Scenario, b: &dyn Cluster) { is::<Review>(Review::new(a, b)) }
 fn _2264(a: &Scenario) { is::<Option<(Review, Box<dyn Cluster>)>>(Review::quick(a)) }

@@ -1684,7 +1684,6 @@ fn _2530() where OccurrenceIndex: Send + Sync + std::fmt::Debug {}
 fn _2531(a: &[Claim], b: &dyn SimulatedRun) { is::<OccurrenceIndex>(OccurrenceIndex::new(a, b)) }
 fn _2532(a: &[Claim], b: &dyn SimulatedRun) { is::<OccurrenceIndex>(OccurrenceIndex::of(a, b)) }
 fn _2533(a: &mut OccurrenceIndex, b: &dyn SimulatedRun) { is::<bool>(OccurrenceIndex::advance(a, b)) }
-fn _2534(a: ClaimResult) { _ = ClaimResult { ok: any::<bool>(), text: any::<LocalizedText>(), reason: any::<LocalizedText>() } }
 fn _2535() where ClaimResult: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq {}
 fn _2536(a: &Scenario) { is::<Vec<ClaimResult>>(quorate::scenario::replay(a)) }
 fn _2537(a: StoryCheckResult) { _ = StoryCheckResult { beat: any::<Option<usize>>(), trouble: any::<Option<StoryProblem>>(), kept: any::<ClaimResult>() } }
