@@ -76,8 +76,7 @@ impl RenderSelection<'_> {
     }
 
     /// Runs the scenario and draws it as a still image or an animation. Returns `None` if the animation's time
-    /// range is empty or does not contain `at`.
-    /// Fails if the run reaches a size limit before the time to draw.
+    /// range is empty or does not contain `at`. Fails if the run reaches a size limit before the time to draw.
     pub(crate) fn draw(
         &self,
         picture: &Picture,
