@@ -615,6 +615,9 @@ export interface Conditions {
 }
 
 export interface AfterLosses extends Counted, Conditions {
+  /** `passed` if the cluster is certain to accept writes and to lose none, `failed` if it stops or can lose
+   * acknowledged writes, and `no-verdict` if the input does not determine the result. */
+  judgement: "passed" | "failed" | "no-verdict";
   /** The addresses of each node, if the input shows any. Steps accept them in place of names. */
   addresses?: Record<string, string[]>;
   system: string;

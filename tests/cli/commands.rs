@@ -571,14 +571,14 @@ fn a_specification_is_named_in_any_letter_case() {
 }
 
 #[test]
-fn smoke_survive_reads_several_files_and_fails_while_a_fact_is_unknown() {
+fn smoke_survive_reads_several_files_and_gives_no_verdict_while_a_fact_is_unknown() {
     let sentinel = file(
         "survive-sentinel.conf",
         "bind 192.0.2.1\nsentinel monitor cart 192.0.2.1 6379 1\nsentinel known-replica cart 192.0.2.2 6379\n\
          sentinel known-sentinel cart 192.0.2.2 26379 a2\n",
     );
     let unknown = ran(&["survive", &sentinel, "--lose", "redis-2"]);
-    assert!(code(&unknown) == 1 && out(&unknown).contains("* Likely, unless"), "{}", out(&unknown));
+    assert!(code(&unknown) == 2 && out(&unknown).contains("* Likely, unless"), "{}", out(&unknown));
     for (minimum, exit, verdict) in [(0, 0, "keeps writing"), (1, 1, "accepts no writes")] {
         let redis = file("survive-redis.conf", &format!("port 6379\nmin-replicas-to-write {minimum}\n"));
         let known = ran(&["survive", &sentinel, &redis, "--lose", "redis-2"]);
@@ -589,7 +589,7 @@ fn smoke_survive_reads_several_files_and_fails_while_a_fact_is_unknown() {
         );
     }
     let cluster = br#"{"system": "galera", "nodes": [{"name": "a"}, {"name": "b"}], "assumptions": ["unused-for-data:x"]}"#;
-    assert_eq!(code(&fed(&["survive", "-", "--stop", "b"], cluster)), 1);
+    assert_eq!(code(&fed(&["survive", "-", "--stop", "b"], cluster)), 2);
 }
 
 #[test]

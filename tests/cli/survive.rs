@@ -44,7 +44,7 @@ fn options_accept_the_numbered_name_of_a_node_that_is_named_after_its_host() {
     let replicas = "Server_Id Host Port Source_Id\n2 elm 3306 1\n3 fir 3306 1\n";
     let numbered = survive(replicas, &["--site", "east=db-1,db-2", "--site", "west=db-3", "--stop", "db-2"]);
     let named = survive(replicas, &["--site", "east=db-1,elm", "--site", "west=fir", "--stop", "elm"]);
-    assert_ne!(named.0, 2);
+    assert!(named.1.starts_with("After a clean stop of elm: "), "{}", named.1);
     assert_eq!(numbered, named);
 }
 
@@ -84,4 +84,24 @@ fn a_new_replica_gets_its_own_machine() {
         !added.arbiter && others.iter().all(|node| node.arbiter || node.site != added.site),
         "{advice:?}"
     );
+}
+
+#[test]
+fn the_exit_code_is_the_judgement() {
+    let unread = format!("{ENSEMBLE}The fourth server is down.\n");
+    for (input, lost, exit) in [(ENSEMBLE, "zk1", 0), (ENSEMBLE, "zk1,zk2", 1), (&unread, "zk1,zk2", 2)] {
+        let (code, text) = survive(input, &["--lose", lost]);
+        assert_eq!((code, text.contains("There is no verdict")), (exit, exit == 2), "{text}");
+    }
+}
+
+#[test]
+fn typed_addresses_name_a_failure_but_are_not_saved() {
+    let input = r#"{"system": "etcd", "nodes": [{"name": "10.1.2.3"}, {"name": "10.1.2.4"}, {"name": "c"}]}"#;
+    let (exit, text) = survive(input, &["--lose", "10.1.2.3"]);
+    assert!(exit == 0 && text.contains("10.1.2.3: keeps writing"), "{text}");
+    for print in [&["--cluster"][..], &["--advised"], &["--run", "--lose", "10.1.2.3"]] {
+        let (exit, text) = survive(input, &[print, &["--site", "10.1.2.0/24=c"]].concat());
+        assert!(exit == 0 && text.contains("node-2") && !text.contains("10.1."), "{text}");
+    }
 }

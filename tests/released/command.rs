@@ -29,6 +29,16 @@ struct Call {
 /// history in EDN must now say.
 const CORRECTED: (&str, [&str; 2]) = ("inputs/knossos.edn", ["--initial", "0"]);
 
+/// The arguments of `survive` whose exit code was wrong, and the right code.
+const CORRECTED_SURVIVE: [(&str, i32); 4] = [
+    // The failover can lose acknowledged writes.
+    ("inputs/cluster.redis.json --lose a", 1),
+    // These depend on the semi-synchronous settings, on the replicas' priorities and on power failures.
+    ("inputs/mysql.txt --lose oak --json", 2),
+    ("inputs/sentinel.conf --lose cache-a.example:6379..", 2),
+    ("inputs/zoo.cfg --lose a --json", 2),
+];
+
 fn called(release: &Path, args: &[impl AsRef<str>]) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
     command.args(args.iter().map(AsRef::as_ref)).current_dir(release).output().expect("the command runs")
@@ -99,7 +109,8 @@ fn calls_keep_their_exit_codes_fields_and_columns() {
             }
             let ended = called(file.parent().expect("a release"), &args);
             let [output, errors] = [&ended.stdout, &ended.stderr].map(|bytes| String::from_utf8_lossy(bytes));
-            assert_eq!(ended.status.code(), Some(exit), "{args:?}: {errors}");
+            let corrected = CORRECTED_SURVIVE.iter().find(|(own, _)| *own == args[1..].join(" "));
+            assert_eq!(ended.status.code(), Some(corrected.map_or(exit, |own| own.1)), "{args:?}: {errors}");
             if !fields.is_empty() {
                 assert_eq!(changed_fields(&fields, &output), [""; 0], "{args:?}");
             }

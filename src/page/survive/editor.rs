@@ -1,5 +1,6 @@
 //! The form that edits a real cluster: its system, its nodes and the system's options.
 
+use super::source::name_for_address;
 use super::{SharedAnalysis, replace_cluster, words};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{NumberBox, Picker, TextBox, Toggle};
@@ -40,7 +41,10 @@ impl ClusterEditorProps {
         edit: fn(&mut Cluster, usize, &str),
     ) -> Html {
         let name = format!("{}: {}", self.known.0.cluster.nodes[index].name, label.get(self.lang));
-        let on_change = self.edit_callback(move |cluster, text: String| edit(cluster, index, text.trim()));
+        let host = self.host.clone();
+        let on_change = self.edit_callback(move |cluster, text: String| {
+            edit(cluster, index, &name_for_address(&host, text.trim()))
+        });
         let list = (label == words::SITE).then_some("survive-sites");
         html! { <td><TextBox class="number" label={name} {list} {value} {on_change} /></td> }
     }

@@ -63,6 +63,7 @@ fn open_cluster(host: &Host, cluster: &Cluster, is_imported: bool) {
     host.is_cluster_imported().set(is_imported && !skips_site_prompt);
     host.import_notes().take();
     host.imported_node_names().take();
+    source::remember_private_names(host, cluster);
     let run = cluster.initial_scenario(None);
     let at = initial_playhead_time(&run);
     host.dispatch(Action::Open(Box::new(run), Some(at)));
@@ -72,6 +73,7 @@ fn open_cluster(host: &Host, cluster: &Cluster, is_imported: bool) {
 fn replace_cluster(host: &Host, cluster: &Cluster) {
     // The import notes describe the unedited cluster. Those that affect a result remain as assumptions.
     host.import_notes().take();
+    source::remember_private_names(host, cluster);
     host.perform(Intent::SetCluster(Box::new(cluster.clone())));
 }
 

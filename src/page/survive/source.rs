@@ -35,7 +35,7 @@ fn show_import_result(host: &Host, imported: Result<ImportedCluster, InputError>
         Ok(imported) => {
             open_cluster(host, &imported.cluster, true);
             host.show_watch_view();
-            host.imported_node_names().replace(imported.names_by_address());
+            host.imported_node_names().borrow_mut().extend(imported.names_by_address());
             host.import_notes().replace(imported.notes);
             true
         }
@@ -46,10 +46,25 @@ fn show_import_result(host: &Host, imported: Result<ImportedCluster, InputError>
     }
 }
 
+/// Remembers, in memory only, the names that replace the cluster's addresses in its scenario.
+pub(super) fn remember_private_names(host: &Host, cluster: &Cluster) {
+    let mut known = host.imported_node_names().borrow_mut();
+    for (address, name) in cluster.redacted().1 {
+        known.retain(|(other, names)| *other != address && !names.contains(&name));
+        known.push((address, vec![name]));
+    }
+}
+
+/// Returns the name that replaces an address, so that typing the address again means the same host, rack or site.
+pub(super) fn name_for_address(host: &Host, text: &str) -> String {
+    let known = host.imported_node_names().borrow();
+    let name = known.iter().find(|(address, _)| address == text).and_then(|(_, names)| names.first());
+    name.map_or(text, String::as_str).to_owned()
+}
+
 /// Renders the names that were assigned to each imported address, omitting names that are no longer in use.
 pub(super) fn render_address_names(host: &Host, cluster: &Cluster, lang: Lang) -> Html {
-    let exists =
-        |name: &String| cluster.sites.contains(name) || cluster.nodes.iter().any(|node| node.name == *name);
+    let exists = |name: &String| cluster.names().any(|own| own == name);
     let mut groups = host.imported_node_names().borrow().clone();
     groups.iter_mut().for_each(|(_, names)| names.retain(exists));
     groups.retain(|(_, names)| !names.is_empty());

@@ -21,7 +21,7 @@ crate::words::words! {
     READY: "Ready-made clusters…";
     PASTE: "Paste your own";
     PASTE_HELP: "Use this to review a design, not to handle an incident. Paste all the files and output that describe one cluster: zoo.cfg, corosync.conf, genesis.json, sentinel.conf and redis.conf, SENTINEL masters, INFO replication, patronictl list and show-config, patroni.yml, etcdctl member list, kafka-topics --describe and server.properties, MySQL’s SHOW VARIABLES, rs.conf(), pvecm status, or consul operator raft list-peers. Nothing leaves the browser, and links never include addresses or passwords.";
-    ADDRESSES: "Addresses in the last import (not saved or shared):";
+    ADDRESSES: "Addresses (not saved or shared):";
     PASTED: "Your configuration";
     READ: "Read it";
     FILE: "Open files";

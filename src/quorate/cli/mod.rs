@@ -196,7 +196,8 @@ enum Command {
     /// Report which node, site and link failures a real cluster can survive.
     ///
     /// This is a tool for design reviews, not for incidents. It prints the weakest cases first. With --lose or
-    /// --stop, the exit code is 0 if the cluster is certain to accept writes, and 1 otherwise.
+    /// --stop, the exit code is 0 if the cluster is certain to accept writes and to lose none, 1 if it stops or can
+    /// lose acknowledged writes, and 2 if there is no verdict.
     Survive(survive::Options),
     /// Explore every reachable state of a specification or a protocol.
     ///

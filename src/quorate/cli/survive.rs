@@ -1,12 +1,12 @@
 //! `quorate survive`: reports which failures a real cluster tolerates.
 
 use super::recognise::{InputFileKind, reject_scenario_argument, suggest_other_subcommand};
-use super::{CliError, EXIT_CHECK_FAILED, ignore_broken_pipe, input, print_diagnostic};
+use super::{CliError, ignore_broken_pipe, input, print_diagnostic};
 use crate::model::{Lang, said};
 use crate::scenario::{self, InputError};
 use crate::survive::{
     CLUSTER_PRESETS, Cluster, FailureStep, ImportedCluster, STEPS_MAX, import_files, unconfirmed_assumptions,
-    with_notes,
+    with_notes, without_logins,
 };
 use clap::{Arg, ArgAction, ArgMatches, Args, Command, FromArgMatches};
 use std::io::Write;
@@ -71,8 +71,9 @@ impl Args for FailureStepArgs {
                 "Fail these nodes, racks, sites or links at the same time. An address from the input \
                  names a node or, without a port, its whole machine. Write east..west for a link, or \
                  db-1.. to isolate a primary. Each additional --lose or --stop is applied after the \
-                 cluster has settled. The exit code is 0 if the cluster is guaranteed to accept writes, \
-                 and 1 if it is not or if the result depends on an unknown fact",
+                 cluster has settled. The exit code is 0 if the cluster is certain to accept writes and \
+                 to lose none, 1 if it stops or can lose acknowledged writes, and 2 if the input does not \
+                 determine the result",
             ))
             .arg(step("stop").help("Like --lose, but the nodes shut down cleanly"))
     }
@@ -122,7 +123,6 @@ pub(crate) fn execute(options: Options, lang: Lang, out: &mut impl Write) -> Res
     };
     options.site.iter().try_for_each(|site| imported.assign_site(site)).map_err(unknown)?;
     let cluster = &imported.cluster;
-    cluster.check().map_err(refused)?;
     if options.steps.0.len() > STEPS_MAX {
         return Err(CliError::Input(said!(
             lang,
@@ -152,7 +152,7 @@ pub(crate) fn execute(options: Options, lang: Lang, out: &mut impl Write) -> Res
     }
     ignore_broken_pipe(out.write_all(text.as_bytes()))?;
     let is_asked = options.run.is_none() && !steps.is_empty();
-    Ok(if is_asked && !cluster.is_certain_to_survive(&steps) { EXIT_CHECK_FAILED } else { 0 })
+    Ok(if is_asked { cluster.judge(&steps).exit_code() } else { 0 })
 }
 
 /// Lists the name assigned to each address, or returns `None` if all nodes are named after their hosts.
@@ -181,7 +181,7 @@ fn read_file_or_example(file: &Path, lang: Lang) -> Result<String, CliError> {
         return Ok(ready.document.to_owned());
     }
     reject_scenario_argument(file, lang)?;
-    let name = input::display_name(file);
+    let name = without_logins(&input::display_name(file));
     if file != Path::new("-") && matches!(file.try_exists(), Ok(false)) {
         let list = CLUSTER_PRESETS.iter().map(|ready| ready.id).collect::<Vec<_>>().join(lang.marks().list);
         return Err(CliError::Input(said!(

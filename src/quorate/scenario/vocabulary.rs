@@ -58,6 +58,15 @@ impl Scenario {
         self.names.iter().skip(node.index() + 1).any(|name| NodeId::parse(name) == Some(node))
     }
 
+    /// Keeps a phrase such as “Amazon S3” in a generated `text` as it is, instead of showing the name of node S3.
+    pub(crate) fn keep_node_ids_in_text(&mut self) {
+        let names = self.names(Lang::En);
+        let is_renamed = |node: &NodeId| names.of(*node) != node.to_string();
+        let is_used = |node: &NodeId| crate::model::Names::ids(&self.text.en).any(|(_, own)| own == *node);
+        let ids = self.nodes().filter(is_renamed).filter(is_used).map(|node| node.to_string());
+        self.vocabulary.terminology.keep = ids.collect();
+    }
+
     pub(super) fn terminology(&self) -> Terminology {
         self.vocabulary.terminology.clone()
     }

@@ -3,6 +3,7 @@
 use crate::model::Lang;
 use crate::scenario::{InputError, JsonCursor, parse, words};
 use crate::survive::import::{ImportedCluster, import};
+use crate::survive::model::private::conceal_name;
 use crate::survive::model::{FailureStep, NODES_MAX, STEPS_MAX};
 use serde_json::{Value, json};
 
@@ -26,7 +27,7 @@ pub fn answer(text: &str, options: &str) -> Result<Value, InputError> {
             let steps = steps.read_list(0, STEPS_MAX)?;
             let steps = steps
                 .iter()
-                .map(|step| parse_failure_step(&imported, step))
+                .map(|step| parse_failure_step(&imported, step).map_err(conceal_name))
                 .collect::<Result<Vec<_>, _>>()?;
             cluster.outcome_after_steps_json(&steps, lang)?
         }

@@ -15,7 +15,8 @@
 //! | `table` | Rows, weaknesses and advice. Each piece of advice is checked against the recomputed table |
 //! | `import`, `runs` | Format recognition; the scenario for a row |
 //!
-//! Addresses stay in `ImportedCluster`, outside the cluster, so that no link or saved file contains them.
+//! The addresses of imported nodes stay in `ImportedCluster`. Any others are removed by [`Cluster::redacted`], through
+//! which a cluster passes whenever it becomes a cluster file or a scenario.
 //!
 //! An importer marks each line that it understands, and common code reports the others. Whatever the importer has to
 //! assume is stored in the cluster as a `Fact`. `model::analysis` puts each question to the other clusters that the
@@ -61,6 +62,8 @@ pub(crate) use links::from_link;
 pub(crate) use links::preset_scenario;
 pub use links::{from_address, from_json};
 pub use model::analysis::Assumption;
+#[cfg(feature = "cli")]
+pub(crate) use model::private::without_logins;
 pub use model::{
     Answer, Attribute, Cluster, ClusterCapabilities, FailedComponent, FailureStep, InterSiteLatency, Member,
     NAME_MAX, NODES_MAX, OptionKind, OptionSpec, RACKS_MAX, SITES_MAX, STEPS_MAX, System,

@@ -3,6 +3,7 @@
 use crate::scenario::{InputError, LocalizedText};
 use crate::survive::input::addresses::{NodeAddress, find_matching, parse_host_and_port, parse_port};
 use crate::survive::input::hosts::{is_same_host, normalized_host};
+use crate::survive::model::private::conceal_name;
 use crate::survive::model::{Cluster, FailureStep, LINK_SEPARATORS};
 use std::collections::BTreeMap;
 
@@ -55,14 +56,17 @@ impl ImportedCluster {
 
     /// Like [`Cluster::parse_failure_step`], but also accepts addresses and numbered names.
     pub(crate) fn parse_failure_step(&self, names: &str, clean: bool) -> Result<FailureStep, InputError> {
-        self.cluster.parse_failure_step(&self.resolve_addresses(names, |own| &own.machine), clean)
+        self.cluster
+            .parse_failure_step(&self.resolve_addresses(names, |own| &own.machine), clean)
+            .map_err(conceal_name)
     }
 
     /// Like [`Cluster::assign_site`], but also accepts addresses and numbered names.
     #[cfg(feature = "cli")]
     pub(crate) fn assign_site(&mut self, assignment: &str) -> Result<(), InputError> {
         let (site, names) = assignment.split_at(assignment.find('=').map_or(assignment.len(), |at| at + 1));
-        self.cluster.assign_site(&[site, &self.resolve_addresses(names, |own| &own.node)].concat())
+        let assignment = [site, &self.resolve_addresses(names, |own| &own.node)].concat();
+        self.cluster.assign_site(&assignment).and_then(|()| self.cluster.check()).map_err(conceal_name)
     }
 
     /// Replaces the addresses and numbered names in a comma-separated list with names. `name_for_host` chooses the

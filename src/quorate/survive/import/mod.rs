@@ -1,7 +1,7 @@
 //! Reads a [`Cluster`] from the files that operators already have. Each system's descriptor lists its formats.
 //!
 //! The format is recognised by content. Every line is accounted for by an importer, reported in a note, or rejected.
-//! Clusters, notes and errors contain no addresses or passwords from the input.
+//! Notes and errors contain no addresses or passwords from the input.
 
 crate::model::translations!(crate::survive::import);
 
@@ -16,9 +16,7 @@ use crate::scenario::{FencedText, InputError, LocalizedText, words};
 use crate::survive::input::files::CombinedInput;
 use crate::survive::input::source::{InputLine, file_error};
 use crate::survive::input::unread::{self, UnreadLineKind};
-use crate::survive::input::{
-    FormatDetector, ImportReport, InputFormat, addresses, json, names, source, wraps,
-};
+use crate::survive::input::{FormatDetector, ImportReport, InputFormat, addresses, json, source, wraps};
 use crate::survive::model::profile::ReplicationDesign;
 use crate::survive::model::{Cluster, System};
 pub use imported::ImportedCluster;
@@ -268,13 +266,9 @@ fn unknown_format_error(text: &str) -> InputError {
     {
         return error;
     }
-    // A lone word, or anything after the first word, may be a password.
-    let first = source::non_blank_lines(text).next().map(|line| line.text.split_once([' ', '\t', '=', ':']));
-    let found = match first.map(|parts| names::redact_name(parts?.0)) {
-        None => words!("empty text"),
-        Some(None) => words!("text in an unknown format"),
-        Some(Some(word)) => words!("text that begins with {start}", start = source::quote_excerpt(&word)),
-    };
+    // Any word of an unknown text may be a password.
+    let found =
+        if text.trim().is_empty() { words!("empty text") } else { words!("text in an unknown format") };
     file_error(describe_supported_formats(), found)
 }
 

@@ -215,11 +215,12 @@ fn no_mutation_panics() {
 }
 
 #[test]
-fn an_unknown_text_is_quoted_without_its_password() {
-    assert!(!import("hunter2").unwrap_err().to_string().contains("hunter2"));
-    for text in ["ssl.key.password=hunter2\nacks=1", "user default on >hunter2\nport 6379"] {
+fn an_unknown_text_is_not_quoted() {
+    for text in
+        ["hunter2", "hunter2==", "ssl.key.password=hunter2\nacks=1", "user default on >hunter2\nport 6379"]
+    {
         let said = import(text).unwrap_err().to_string();
-        assert!(said.contains("begins with") && !said.contains("hunter2"), "{said}");
+        assert!(said.contains("unknown format") && !said.contains("hunter2"), "{said}");
     }
 }
 

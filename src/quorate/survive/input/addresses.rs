@@ -1,4 +1,4 @@
-//! The addresses of imported nodes. They are kept outside the cluster, so that no link or saved file contains them.
+//! The addresses of imported nodes. They are kept outside the cluster, and are accepted in place of names.
 
 use super::ImportReport;
 use super::hosts::{is_same_host, normalized_host, strip_scheme_and_credentials};

@@ -1,20 +1,12 @@
-//! Chooses node and site names that do not reveal addresses.
-//!
-//! Addresses are detected by pattern. To protect privacy, a harmless name that looks like an address is also replaced.
+//! Names imported nodes and sites after their hosts, or by number.
 
 use super::source::is_invisible;
+use crate::survive::model::private::{has_ipv4, redact_word};
 use crate::survive::model::{Member, NAME_MAX};
 use std::collections::{BTreeMap, BTreeSet};
-use std::net::Ipv6Addr;
 
 /// The maximum length of a name in characters, leaving room for a suffix that distinguishes duplicates.
 const LENGTH_MAX: usize = NAME_MAX - 6;
-
-/// A sequence of at least this many hexadecimal digits is treated as an ID. An IPv4 address in hexadecimal has 8.
-const HEX_ID_LENGTH_MIN: usize = 8;
-
-/// A word of at least this length is treated as a key or a Bech32 address.
-const KEY_LENGTH_MIN: usize = 32;
 
 /// Replaces each node's raw name from the file (a name, host, URL or empty string) with its final name. If the
 /// redacted name is empty or a duplicate, the node is called `numbered(index)`.
@@ -66,38 +58,6 @@ pub(in crate::survive) fn redact_name(name: &str) -> Option<String> {
     let name = words.map(redact_word).collect::<Option<Vec<_>>>()?.join(" ");
     let name = name.chars().take(LENGTH_MAX).collect::<String>().trim_end().to_owned();
     (name.contains(char::is_alphabetic) && name != "localhost" && !has_ipv4(&name)).then_some(name)
-}
-
-/// Removes the scheme, domain, port and path from a word. Returns `None` if the word is an IP address, an ID or a key.
-fn redact_word(word: &str) -> Option<&str> {
-    let (is_url, host) = word.split_once("://").map_or((false, word), |(_, rest)| (true, rest));
-    let is_key = |run: &str| run.len() >= KEY_LENGTH_MIN;
-    if has_ipv4(host)
-        || host.matches(':').count() > 1
-        || is_url && host.contains('@')
-        || host.split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '+' | '/' | '=')).any(is_key)
-    {
-        return None;
-    }
-    let host = host.strip_prefix("www.").unwrap_or(host);
-    let has_domain = host.split('.').skip(1).any(|label| label.starts_with(char::is_alphabetic));
-    let ends = |c| c == ':' || is_url && c == '/' || has_domain && matches!(c, '.' | '@');
-    let label = host.split(ends).next()?;
-    let is_id = |run: &str| run.len() >= HEX_ID_LENGTH_MIN && run.contains(|c: char| c.is_ascii_digit());
-    let is_ipv6 = |rest: &str| rest.replace('-', ":").parse::<Ipv6Addr>().is_ok();
-    let mut tails = label.match_indices('-').take(8).map(|(at, _)| &label[at + 1..]);
-    let is_address =
-        label.split(|c: char| !c.is_ascii_hexdigit()).any(is_id) || is_ipv6(label) || tails.any(is_ipv6);
-    (!is_address).then_some(label)
-}
-
-/// Whether three octets follow each other, as in `10.0.0.1`, `ip-10-0-0-1` and `node_168_1_20`.
-fn has_ipv4(text: &str) -> bool {
-    text.split(|c: char| !c.is_ascii_digit() && !matches!(c, '.' | '-' | '_' | ' ')).any(|run| {
-        let octets: Vec<bool> =
-            run.split(['.', '-', '_', ' ']).map(|part| part.parse::<u8>().is_ok()).collect();
-        octets.windows(3).any(|three| three == [true; 3])
-    })
 }
 
 #[cfg(test)]

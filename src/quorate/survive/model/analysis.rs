@@ -26,11 +26,11 @@ pub struct Assumption {
 }
 
 /// A cluster that the imported input could also describe, if some of the import's assumptions are false.
-struct AlternativeCluster {
+pub(super) struct AlternativeCluster {
     /// The assumptions that are false for this cluster.
     false_assumptions: AssumptionMask,
-    cluster: Cluster,
-    rule: Box<dyn AvailabilityRule>,
+    pub cluster: Cluster,
+    pub rule: Box<dyn AvailabilityRule>,
 }
 
 /// A cluster's availability after one sequence of failures, with an explanation and the assumptions that it depends on.
@@ -91,16 +91,11 @@ impl<'a> ClusterAnalysis<'a> {
     }
 
     pub fn assumptions(&self) -> Vec<Assumption> {
-        let listed = self
-            .open_assumptions
-            .iter()
-            .map(|own| Assumption { id: Some(own.id.into()), text: own.describe() });
-        let (mut implied, unplaced) =
-            (self.rule.assumptions(self.cluster), self.cluster.nodes_at_site(None).count());
-        if (1..self.cluster.nodes.len()).contains(&unplaced) {
-            implied
-                .push(words!("Nodes without a site are assumed to be unaffected by site and link failures."));
-        }
+        let listed = self.open_assumptions.iter().map(|own| Assumption {
+            id: self.cluster.assumptions.iter().find(|id| *id == own.id).cloned(),
+            text: own.describe(),
+        });
+        let implied = self.rule.assumptions(self.cluster);
         listed.chain(implied.into_iter().map(|text| Assumption { id: None, text })).collect()
     }
 
@@ -129,7 +124,7 @@ impl<'a> ClusterAnalysis<'a> {
 
     /// Returns the assumptions that could change a result: those whose affected results satisfy `applies`, and
     /// those that are false in an alternative cluster for which `disagrees` returns true.
-    fn find_decisive_assumptions(
+    pub(super) fn find_decisive_assumptions(
         &self,
         applies: &dyn Fn(AffectedResults) -> bool,
         disagrees: &dyn Fn(&AlternativeCluster) -> bool,
@@ -154,10 +149,12 @@ impl<'a> ClusterAnalysis<'a> {
         let writes = |verdict: AvailabilityVerdict| verdict.capabilities(self.cluster.system).writes;
         let applies = |scope| match scope {
             _ if !verdict.accepts_writes() || steps.is_empty() => false,
-            AffectedResults::Nothing | AffectedResults::Durability => false,
+            AffectedResults::Nothing | AffectedResults::Durability | AffectedResults::FailoverDurability => {
+                false
+            }
             AffectedResults::Failovers => self.rule.has_failed_over(steps),
             AffectedResults::AvailabilityIf(test) => test(self.cluster, steps),
-            AffectedResults::Everything => true,
+            AffectedResults::Survival | AffectedResults::Everything => true,
         };
         self.find_decisive_assumptions(&applies, &|other| {
             writes(other.rule.evaluate(steps).verdict) != writes(verdict)
@@ -167,7 +164,14 @@ impl<'a> ClusterAnalysis<'a> {
     /// Whether some assumption could affect writes after failures that the table does not list.
     pub fn has_availability_assumptions(&self) -> bool {
         self.find_decisive_assumptions(
-            &|scope| !matches!(scope, AffectedResults::Nothing | AffectedResults::Durability),
+            &|scope| {
+                !matches!(
+                    scope,
+                    AffectedResults::Nothing
+                        | AffectedResults::Durability
+                        | AffectedResults::FailoverDurability
+                )
+            },
             &|_| true,
         ) != 0
     }
@@ -181,7 +185,13 @@ impl<'a> ClusterAnalysis<'a> {
         {
             return 0;
         }
-        let applies = |scope| matches!(scope, AffectedResults::Durability | AffectedResults::Everything);
+        let applies = |scope| match scope {
+            AffectedResults::Nothing | AffectedResults::Failovers | AffectedResults::AvailabilityIf(_) => {
+                false
+            }
+            AffectedResults::FailoverDurability => self.rule.has_failed_over(steps),
+            AffectedResults::Durability | AffectedResults::Survival | AffectedResults::Everything => true,
+        };
         self.find_decisive_assumptions(&applies, &|other| !is_safe(&other.cluster, other.rule.as_ref()))
     }
 
@@ -299,7 +309,7 @@ fn with_asterisk(verdict: &LocalizedText) -> LocalizedText {
 }
 
 impl Cluster {
-    fn rule_if_down_nodes_run(&self) -> Option<Box<dyn AvailabilityRule>> {
+    pub(super) fn rule_if_down_nodes_run(&self) -> Option<Box<dyn AvailabilityRule>> {
         // Without partitions, the first running server is the primary, which must stay the same.
         let primary = self.nodes.iter().position(|node| node.started && !node.arbiter)?;
         let can_return = |at: usize| at > primary || self.nodes[at].arbiter || !self.partitions.is_empty();
@@ -308,14 +318,5 @@ impl Cluster {
         );
         let applies = self.system.has_external_failover() && !down.is_empty();
         applies.then(|| self.with_modified_nodes(&down, |node| node.started = true))?.build_rule().ok()
-    }
-
-    /// Whether the cluster accepts writes after these steps, and no assumption could change what happens to them.
-    #[cfg(feature = "cli")]
-    pub(crate) fn is_certain_to_survive(&self, steps: &[FailureStep]) -> bool {
-        ClusterAnalysis::from_cluster(self).is_ok_and(|analysis| {
-            analysis.assess(steps).outcome.writes == Answer::Yes
-                && (1..=steps.len()).all(|count| analysis.durability_assumptions(&steps[..count]) == 0)
-        })
     }
 }

@@ -184,7 +184,7 @@ impl Cluster {
     fn check_option_names(&self) -> Result<(), InputError> {
         let (system, known) = (self.system.name(), self.system.options());
         let unknown = self.options.iter().find(|(name, _)| known.iter().all(|option| option.id != *name));
-        let Some((name, value)) = unknown else { return Ok(()) };
+        let Some((name, _)) = unknown else { return Ok(()) };
         let names: Vec<String> = known.iter().map(|option| format!("`{}`", option.id)).collect();
         let list = LocalizedText::each(|lang| names.join(lang.marks().list));
         let expected = match known {
@@ -195,11 +195,13 @@ impl Cluster {
                 list
             ),
         };
-        Err(invalid_value_error(&format!("options.{}", excerpt_for_error(name)), value.clone(), expected))
+        // The option may be a password of any type.
+        let found = FoundInput::Value(words!("a value"));
+        Err(InputError { path: format!("options.{}", excerpt_for_error(name)), expected, found })
     }
 }
 
-pub(super) fn check_name(name: &str, path: impl FnOnce() -> String) -> Result<(), InputError> {
+pub(in crate::survive) fn check_name(name: &str, path: impl FnOnce() -> String) -> Result<(), InputError> {
     // Unicode characters that reverse the text direction would let a name disguise the verdict next to it.
     let is_hidden =
         |c: char| c.is_control() || matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');

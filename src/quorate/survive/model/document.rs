@@ -2,6 +2,7 @@
 
 use super::facts::ASSUMPTIONS_MAX;
 use super::partitions::{PARTITIONS_MAX, TopicPartition};
+use super::private::conceal_string;
 use super::{Cluster, InterSiteLatency, Member, NAME_MAX, OptionKind, SITES_MAX, System};
 use crate::model::Span;
 use crate::quorum::Stake;
@@ -40,8 +41,12 @@ impl Cluster {
     /// Builds a cluster from the parsed JSON of a cluster file.
     ///
     /// # Errors
-    /// If a field is unknown or invalid, or [`Cluster::check`] fails.
+    /// If a field is unknown or invalid, or [`Cluster::check`] fails. The error quotes no string from the file.
     pub fn from_value(value: &Value) -> Result<Self, InputError> {
+        Self::read(value).map_err(conceal_string)
+    }
+
+    fn read(value: &Value) -> Result<Self, InputError> {
         let fields = JsonCursor::root(value).read_fields(FIELDS)?;
         fields.get("version").as_ref().map(check_version).transpose()?;
         let mut cluster = Self::new(parse_system(&fields.required("system"))?, Vec::new());
@@ -75,9 +80,13 @@ impl Cluster {
         cluster.check().map(|()| cluster)
     }
 
-    /// Serialises the cluster to JSON, omitting fields that have their default values.
+    /// Serialises the [redacted](Cluster::redacted) cluster to JSON, omitting fields that have their default values.
     #[must_use]
     pub fn to_value(&self) -> Value {
+        self.redacted().0.write()
+    }
+
+    fn write(&self) -> Value {
         let nodes: Vec<Value> = self.nodes.iter().map(|node| self.node_to_json(node)).collect();
         let latency = |latency: &InterSiteLatency| {
             let between = latency.between.map(|site| self.sites.get(site));

@@ -142,10 +142,9 @@ impl Cluster {
         stem.map_or_else(|| "node-".into(), |stem| stem.chars().take(NAME_MAX - 4).collect())
     }
 
-    /// Returns `stem` followed by the lowest number that makes the name unique among nodes, hosts, sites and racks.
+    /// Returns `stem` followed by the lowest number that makes the name unique in the cluster.
     pub(in crate::survive) fn fresh_name(&self, stem: &str) -> String {
-        let taken = || self.nodes.iter().flat_map(|node| [&node.name, &node.rack, &node.host]);
-        let is_free = |name: &String| taken().chain(&self.sites).all(|own| own != name);
+        let is_free = |name: &String| self.names().all(|own| own != name);
         (1..u32::MAX).map(|number| format!("{stem}{number}")).find(is_free).unwrap_or_default()
     }
 

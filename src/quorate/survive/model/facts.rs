@@ -4,28 +4,35 @@
 //! `unused:oraclePath`.
 
 use super::check::{check_name, invalid_value_error};
-use super::{Cluster, FailureStep, Member, phrases};
+use super::{Cluster, FailedComponent, FailureStep, Member, phrases};
 use crate::scenario::{InputError, JsonCursor, LocalizedText, words};
 use serde_json::Value;
 
-/// The maximum number of assumptions for a cluster, so that any set of them fits in an [`AssumptionMask`].
-pub(in crate::survive) const ASSUMPTIONS_MAX: usize = AssumptionMask::BITS as usize;
+/// The maximum number of assumptions that a cluster lists. With [`NODE_SITES`], they fit in an [`AssumptionMask`].
+pub(in crate::survive) const ASSUMPTIONS_MAX: usize = 64;
+
+/// The maximum number of ways to place the nodes without a site that are each evaluated.
+const PLACEMENTS_MAX: usize = 32;
 
 /// A set of assumptions, with a bit for each.
-pub(in crate::survive) type AssumptionMask = u64;
+pub(in crate::survive) type AssumptionMask = u128;
 
-/// The favourable results that a false assumption could invalidate. It is used if the rule cannot compute the effect.
+/// The results that a false assumption could invalidate. It is used if the rule cannot compute the effect.
 #[derive(Clone, Copy)]
 pub(in crate::survive) enum AffectedResults {
     Nothing,
     /// A false assumption could invalidate the conclusion that no acknowledged write is lost.
     Durability,
+    /// Like `Durability`, but only if the primary is replaced.
+    FailoverDurability,
     /// A false assumption could invalidate the conclusion that a new primary accepts writes.
     Failovers,
     /// A false assumption could invalidate the conclusion that writes are accepted, after failure steps that
     /// satisfy this predicate.
     AvailabilityIf(fn(&Cluster, &[FailureStep]) -> bool),
-    /// A false assumption could invalidate conclusions about both availability and durability.
+    /// A false assumption could invalidate favourable conclusions about both availability and durability.
+    Survival,
+    /// The input may describe another cluster altogether, so not even a failure is certain.
     Everything,
 }
 
@@ -150,7 +157,7 @@ pub(in crate::survive) const LAST_MEMBER_LIST_IS_CURRENT: AssumptionKind =
         .with_assumption_text(|_| {
             words!("The input has several different member lists. The last one is assumed to be current.")
         })
-        .always_shown();
+        .with_affected_results(AffectedResults::Everything);
 /// Some voters, but not all, have the same address.
 pub(in crate::survive) const SOME_VOTERS_SHARE_ADDRESS: AssumptionKind = AssumptionKind::named("shared-address", |_| words!("whether voters share a machine"))
     .with_assumption_text(|_| {
@@ -158,7 +165,7 @@ pub(in crate::survive) const SOME_VOTERS_SHARE_ADDRESS: AssumptionKind = Assumpt
             "Some voters have the same address, but are assumed to fail independently. If they share a machine, put them in one site and check the loss of that site, then confirm this assumption."
         )
     })
-    .with_affected_results(AffectedResults::Everything);
+    .with_affected_results(AffectedResults::Survival);
 /// All voters have the same address, as in a test cluster or a redacted list.
 pub(in crate::survive) const ALL_VOTERS_SHARE_ADDRESS: AssumptionKind = AssumptionKind::named("one-address", SOME_VOTERS_SHARE_ADDRESS.name)
     .with_assumption_text(|_| {
@@ -166,7 +173,7 @@ pub(in crate::survive) const ALL_VOTERS_SHARE_ADDRESS: AssumptionKind = Assumpti
         "All voters have the same address, but are assumed to fail independently. If they share a machine, losing it stops the cluster."
         )
     })
-    .always_shown();
+    .with_affected_results(AffectedResults::Survival);
 
 /// The input suggests that a member is down or stale, but does not identify the member. Each system uses its own ID
 /// for this assumption.
@@ -175,13 +182,50 @@ pub(in crate::survive) const UNIDENTIFIED_UNHEALTHY_VOTER: AssumptionKind =
         .with_assumption_text(|_| {
             words!("The input suggests that a voter is down, but it is assumed to be running.")
         })
-        .with_affected_results(AffectedResults::Everything);
+        .with_affected_results(AffectedResults::Survival);
 /// The assumption that no node loses power, made when a setting lets writes be acknowledged before they are on
 /// disk. The subject is the setting's name.
 pub(in crate::survive) const UNSYNCED_WRITES: AssumptionKind =
     AssumptionKind::named("unsynced", |name| words!("power failures ({name})", name))
         .with_assumption_text(|_| words!("The results assume that no node loses power."))
         .with_affected_results(AffectedResults::Durability);
+
+/// The assumption about nodes that have no site in a cluster with sites. It follows from the nodes, so a cluster does
+/// not list it.
+const NODE_SITES: AssumptionKind =
+    AssumptionKind::named("node-sites", |_| words!("the nodes without a site"))
+        .with_assumption_text(|_| {
+            words!("Nodes without a site are assumed to be outside the listed sites. Give each node a site.")
+        })
+        .unresolved_while(|cluster, _| {
+            !cluster.sites.is_empty() && cluster.nodes_at_site(None).next().is_some()
+        })
+        .with_alternatives(with_each_placement)
+        .with_affected_results(AffectedResults::AvailabilityIf(|cluster, steps| {
+            let mut losses = steps.iter().flat_map(|step| &step.losses);
+            let is_regional =
+                losses.any(|loss| matches!(loss, FailedComponent::Site(_) | FailedComponent::Link(..)));
+            (is_regional || cluster.system.has_token_ring()) && placement_count(cluster).is_none()
+        }));
+
+/// Returns the number of ways to give every node a site, unless there are too many to evaluate.
+fn placement_count(cluster: &Cluster) -> Option<usize> {
+    let count = cluster.sites.len().checked_pow(cluster.nodes_at_site(None).count() as u32);
+    count.filter(|count| *count <= PLACEMENTS_MAX)
+}
+
+fn with_each_placement(cluster: &Cluster, _: &str) -> Vec<Cluster> {
+    // Each digit of the placement's number is the site of one node.
+    let placed = |mut number: usize| {
+        let mut other = cluster.clone();
+        for node in cluster.nodes_at_site(None) {
+            other.nodes[node].site = Some(number % cluster.sites.len());
+            number /= cluster.sites.len();
+        }
+        other
+    };
+    (0..placement_count(cluster).unwrap_or(0)).map(placed).collect()
+}
 
 /// The kinds of assumption that apply to every system.
 const COMMON_ASSUMPTIONS: &[AssumptionKind] = &[
@@ -198,7 +242,7 @@ const COMMON_ASSUMPTIONS: &[AssumptionKind] = &[
     ALL_VOTERS_SHARE_ADDRESS,
 ];
 
-/// One entry of [`Cluster::assumptions`].
+/// An entry of [`Cluster::assumptions`], or [`NODE_SITES`].
 #[derive(Clone, Copy)]
 pub(in crate::survive) struct ActiveAssumption<'a> {
     pub id: &'a str,
@@ -235,7 +279,8 @@ impl Cluster {
                 subject,
             })
         });
-        all.filter(|own| (own.kind.is_unresolved)(self, own.subject)).collect()
+        let implied = ActiveAssumption { id: NODE_SITES.id, kind: &NODE_SITES, subject: "" };
+        all.chain([implied]).filter(|own| (own.kind.is_unresolved)(self, own.subject)).collect()
     }
 
     /// Returns the IDs of the assumptions that still apply if the cluster is switched to another system.

@@ -12,13 +12,16 @@ pub(super) mod facts;
 pub(super) mod failure_state;
 pub(super) mod finding;
 mod hosts;
+mod judgement;
 mod loss;
 mod node_edits;
 pub(super) mod options;
 pub(super) mod partitions;
 pub(super) mod phrases;
 mod premise;
+pub(super) mod private;
 pub(super) mod profile;
+mod redaction;
 pub(super) mod rule;
 mod system;
 

@@ -38,10 +38,15 @@ impl Cluster {
     /// Builds a scenario in which `steps` happen while `leader` leads. By default, a failing node leads, because
     /// that is the worse case. In Redis, MySQL, Patroni and Kafka, the first server always leads. If a single step
     /// can lose an acknowledged write, the run loses one. All of the cluster's assumptions are taken to hold.
+    /// The scenario uses the [redacted](Cluster::redacted) names.
     ///
     /// # Errors
     /// Returns a sentence that explains why the steps cannot be simulated.
     pub fn run(&self, steps: &[FailureStep], leader: Option<usize>) -> Result<Scenario, LocalizedText> {
+        self.redacted().0.build_run(steps, leader)
+    }
+
+    fn build_run(&self, steps: &[FailureStep], leader: Option<usize>) -> Result<Scenario, LocalizedText> {
         self.check().map_err(localize_error)?;
         if self.nodes.len() > NODES_MAX {
             return Err(words!(
@@ -72,6 +77,7 @@ impl Cluster {
         if let Some(answer) = self.describe_result(steps) {
             run.text = models::append_caveats(answer, self, &mapping, &run, steps);
         }
+        run.keep_node_ids_in_text();
         run.cluster = Some(Arc::new(self.to_value()));
         run.normalize_topology();
         run.order_sites_by_nodes();

@@ -85,6 +85,11 @@ impl Cluster {
             value
         };
         answer["steps"] = steps.iter().enumerate().map(step).collect();
+        let (judgement, doubts) = analysis.judge(steps);
+        let doubts = doubts | analysis.assess(steps).decisive_assumptions;
+        answer["judgement"] = json!(judgement);
+        answer["unless"] = json!(analysis.assumption_footnote(doubts).as_ref().map(|own| own.get(lang)));
+        answer["depends_on"] = json!(analysis.assumption_ids(doubts));
         answer["system"] = json!(self.system.id());
         answer["rule"] = json!(analysis.rule.describe().get(lang));
         answer["premise"] = json!(self.describe_assumed_health().get(lang));

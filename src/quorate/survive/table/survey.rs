@@ -10,6 +10,7 @@ use crate::survive::model::durability::describe_recovery_risk;
 use crate::survive::model::facts::AssumptionMask;
 use crate::survive::model::finding::AvailabilityVerdict;
 use crate::survive::model::{Answer, Cluster, ClusterCapabilities, FailureStep, phrases};
+use crate::verdict::Judgement;
 
 /// A section of the failure table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -118,8 +119,8 @@ impl FailureTableRow {
             Answer::Yes if is_split_brain || durability.loses_writes == Answer::Yes => {
                 RowSeverity::LosesWrites
             }
-            Answer::Yes if doubts != 0 => RowSeverity::LikelyHarmless,
-            Answer::Yes => RowSeverity::Harmless,
+            Answer::Yes if analysis.judge(&steps).0 == Judgement::Passed => RowSeverity::Harmless,
+            Answer::Yes => RowSeverity::LikelyHarmless,
         };
         let holders = rule.lost_write_holders(&steps).filter(|_| cluster.system.elects_leader());
         Self {
@@ -270,9 +271,11 @@ impl Cluster {
             .iter()
             .filter(|row| row.group == FailureCategory::Nodes && row.outcome.writes != Answer::Yes)
             .flat_map(|row| &row.steps);
+        // A node's site matters to crashes only if it determines which replicas the node stores.
+        let may_affect_crashes = !self.assumptions.is_empty() || self.system.has_token_ring();
         let certain = doubtful
             .map(|step| step.losses.len().saturating_sub(1))
-            .chain(depends_on_assumptions.then_some(2));
+            .chain((depends_on_assumptions && may_affect_crashes).then_some(2));
         let crashes_tolerated = weak.crashes_tolerated().map(|most| certain.fold(most, usize::min));
         FaultToleranceReport {
             rule: rule.describe(),

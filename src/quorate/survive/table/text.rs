@@ -7,6 +7,7 @@ use crate::scenario::{InputError, LocalizedText, words};
 use crate::survive::model::analysis::ClusterAnalysis;
 use crate::survive::model::durability::describe_recovery_risk;
 use crate::survive::model::{Answer, Cluster, FailureStep, System};
+use crate::verdict::Judgement;
 use std::ops::RangeInclusive;
 
 /// The columns and lines of the terminal that the summary should fit.
@@ -47,6 +48,16 @@ impl Cluster {
         lines.extend(analysis.assumption_footnote(doubts));
         lines.extend(analysis.warnings());
         lines.push(self.describe_assumed_health());
+        lines.extend(match analysis.judge(steps) {
+            (Judgement::Passed | Judgement::Failed, _) => None,
+            (Judgement::NoVerdict, 0) => {
+                Some(words!("There is no verdict, because the input does not determine the result."))
+            }
+            (Judgement::NoVerdict, doubts) => Some(words!(
+                "There is no verdict, because the result depends on {facts}.",
+                facts = analysis.assumption_names(doubts)
+            )),
+        });
         let notes = if is_full { format_bullet_list(&analysis.notes(), lang) } else { String::new() };
         Ok(format_paragraph(&lines, lang) + &notes)
     }

@@ -46,7 +46,9 @@ pub fn writes(cluster: &Cluster, steps: &[FailureStep]) -> Answer {
         System::Corosync => corosync(&worlds),
         System::Cassandra | System::ScyllaDb => last.cassandra(),
         // Their second opinion is the runs of their own protocols.
-        System::Redis | System::MySql | System::Patroni | System::Kafka => cluster.after(steps).writes,
+        System::Redis | System::MySql | System::Patroni | System::Kafka => {
+            cluster.assumed_outcome(steps).writes
+        }
         System::CometBft => {
             yes_if(last.sides(&last.up).iter().any(|side| 3 * last.votes(side) > 2 * last.votes(&last.all())))
         }

@@ -145,7 +145,7 @@ fn each_rule_answers_as_the_plain_one() {
         for count in [0, 1, 1, 2, 2, 3, 4] {
             let steps: Vec<FailureStep> = (0..count).map(|_| dice.step(&cluster)).collect();
             assert_eq!(
-                cluster.after(&steps).writes,
+                cluster.assumed_outcome(&steps).writes,
                 writes(&cluster, &steps),
                 "{} {steps:?}",
                 cluster.to_value()
@@ -159,7 +159,10 @@ fn the_table_has_every_case_once_and_in_a_row_with_its_answer() {
     for cluster in clusters(25) {
         let (survey, mut cases) = (cluster.survey(), Vec::new());
         for row in &survey.rows {
-            assert_eq!(row.outcome.writes, writes(&cluster, &row.steps), "{} {row:?}", cluster.to_value());
+            // The plain rules take a node without a site to be outside all sites.
+            let assumed = writes(&cluster, &row.steps);
+            let is_open = row.outcome.writes == Answer::Depends && row.depends_on == ["node-sites"];
+            assert!(row.outcome.writes == assumed || is_open, "{} {row:?}", cluster.to_value());
             for case in &row.covered_failures {
                 let losses = case.map(|unit| {
                     cluster
@@ -167,7 +170,7 @@ fn the_table_has_every_case_once_and_in_a_row_with_its_answer() {
                         .expect("a name")
                 });
                 let answer = writes(&cluster, &[FailureStep::lose(losses.concat())]);
-                assert_eq!(row.outcome.writes, answer, "{} {row:?}", cluster.to_value());
+                assert_eq!(assumed, answer, "{} {row:?}", cluster.to_value());
                 let rule = cluster.validate_and_build_rule().expect("a rule");
                 let loses = rule.lost_write_holders(&[FailureStep::lose(losses.concat())]).is_some();
                 assert_eq!(row.loses_writes == Answer::Yes, loses, "{} {row:?}", cluster.to_value());
@@ -219,7 +222,13 @@ fn unavailable(cluster: &Cluster) -> f64 {
 fn the_figures_are_those_of_an_enumeration_and_advice_makes_none_worse() {
     for cluster in clusters(25) {
         let (survey, document) = (cluster.survey(), cluster.to_value());
-        assert_eq!(survey.crashes_tolerated, fewest_fatal(&cluster).checked_sub(1), "{document}");
+        let tolerated = fewest_fatal(&cluster).checked_sub(1);
+        // In another data centre, a node without a site would store other replicas.
+        let is_open = cluster.system.has_token_ring() && survey.assumptions_footnote.is_some();
+        assert!(
+            survey.crashes_tolerated == tolerated || is_open && survey.crashes_tolerated < tolerated,
+            "{document}"
+        );
         assert!(
             survey.downtime_fraction.is_none_or(|share| (share - unavailable(&cluster)).abs() < 1e-12),
             "{document}"

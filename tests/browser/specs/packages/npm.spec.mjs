@@ -123,7 +123,7 @@ plain("quorums are questioned, and great numbers are texts", { tag: "@full" }, a
 });
 
 plain("a cluster is asked what it survives", { tag: "@full" }, async () => {
-  expect(await survive(TWO_SITES, { steps: [{ lose: ["fra"] }] })).toMatchObject({ writes: "no", have: 1, need: 2 });
+  expect(await survive(TWO_SITES, { steps: [{ lose: ["fra"] }] })).toMatchObject({ judgement: "failed", writes: "no", have: 1, need: 2 });
   expect((await survive(TWO_SITES)).advice.cluster.nodes).toHaveLength(3);
   const whale = { system: "cometbft", nodes: [{ name: "a", votes: "1152921504606846975" }] };
   expect((await survive(whale)).need).toBe("768614336404564651");

@@ -70,6 +70,19 @@ test("a pasted file is asked for its sites, and its addresses get into no link",
   expect([document.includes('"zookeeper"'), document.includes("10.20")]).toEqual([true, false]);
 });
 
+test("a typed address gets into no link, and names the same host again", async ({ page }) => {
+  const nodes = [{ name: "a", host: "10.20.30.1" }, { name: "b" }, { name: "c" }, { name: "k", arbiter: true }];
+  await page.goto("./#scenario=cluster/two-sites");
+  await button(page, "Paste your own").click();
+  await page.getByLabel("Your configuration").fill(JSON.stringify({ system: "kafka", nodes }));
+  await button(page, "Read it").click();
+  await expect(table(page).locator(".survive-addresses")).toContainText("10.20.30.1 = host-1");
+  await button(page, "Nodes and settings").click();
+  await table(page).getByLabel("b: Host").fill("10.20.30.1");
+  await table(page).getByLabel("b: Host").press("Enter");
+  await addressWith(page, (run) => run.cluster?.nodes[1].host === "host-1" && !JSON.stringify(run).includes("10.20"));
+});
+
 test("in any scenario, a site is made by dragging, named, and crashed as a whole", async ({ page }) => {
   await page.goto(`./${linkTo({ version: 1, protocol: "raft", nodes: 3, duration: 1500 })}&t=600&open=workbench`);
   const before = await traceOf(page);

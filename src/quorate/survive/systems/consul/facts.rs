@@ -21,7 +21,11 @@ pub(super) const NON_VOTERS_NOT_PROMOTED: AssumptionKind =
         .with_assumption_text(|_| {
             words!("Non-voters are assumed to remain so, although autopilot promotes stable new servers.")
         })
-        .unresolved_while(|cluster, _| cluster.nodes.iter().any(|node| node.learner));
+        .unresolved_while(|cluster, _| cluster.nodes.iter().any(|node| node.learner))
+        .with_alternatives(|cluster, _| {
+            let all = Vec::from_iter(0..cluster.nodes.len());
+            vec![cluster.with_modified_nodes(&all, |node| node.learner = false)]
+        });
 
 pub(super) const LAGGING_VOTER: AssumptionKind = AssumptionKind {
     id: "lagging-voter",

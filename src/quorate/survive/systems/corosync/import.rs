@@ -103,13 +103,24 @@ fn entries_of_last_file<'a>(
 ) -> Vec<ConfigEntry<'a>> {
     let lists: Vec<_> = (0..entries.len()).filter(|at| entries[*at].path == "nodelist").collect();
     let [.., earlier, last] = lists[..] else { return entries };
-    report_replaced_list(entries[last].line.number, entries[earlier].line.number, report);
-    let mut seen = BTreeSet::new();
-    let is_repeated = |(at, entry): (usize, &ConfigEntry<'_>)| {
-        entry.value.is_none() && !entry.path.contains('.') && !seen.insert(entry.path.clone()) && at > earlier
-    };
-    let start = entries.iter().enumerate().position(is_repeated).unwrap_or(last);
-    entries.split_off(start)
+    let lines = [last, earlier].map(|at| entries[at].line.number);
+    let (mut seen, mut start) = (BTreeSet::new(), 0);
+    for (at, entry) in entries[..=last].iter().enumerate() {
+        let is_section = entry.value.is_none() && !entry.path.contains('.');
+        if is_section && !seen.insert(&entry.path) && seen.iter().any(|path| *path == "nodelist") {
+            (seen, start) = (BTreeSet::from([&entry.path]), at);
+        }
+    }
+    let file = entries.split_off(start);
+    // Every node has a copy of the same file.
+    let is_same = |(a, b): (&ConfigEntry<'_>, &ConfigEntry<'_>)| (&a.path, a.value) == (&b.path, b.value);
+    if !entries
+        .chunks(file.len())
+        .all(|other| other.len() == file.len() && other.iter().zip(&file).all(is_same))
+    {
+        report_replaced_list(lines[0], lines[1], report);
+    }
+    file
 }
 
 impl ConfigEntry<'_> {

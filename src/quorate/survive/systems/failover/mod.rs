@@ -19,7 +19,7 @@ use crate::scenario::{LocalizedText, words};
 use crate::survive::model::durability::DurabilityFix;
 use crate::survive::model::facts::{AffectedResults, AssumptionKind};
 use crate::survive::model::finding::{AvailabilityVerdict, ClauseFormatter, QuorumCount};
-use crate::survive::model::{FailedComponent, Member, phrases};
+use crate::survive::model::{Member, phrases};
 use serde_json::Value;
 
 /// The system-specific part of the failover rule.
@@ -182,20 +182,9 @@ pub(super) fn describe_undetermined_primary(_: LocalizedText, _: QuorumCount) ->
     words!("Some nodes cannot reach each other, so timing decides whether a stable primary is elected")
 }
 
+/// An ID that only saved cluster files contain. The analysis considers every node without a site by itself.
 pub(super) const CONTROLLER_SITES: AssumptionKind =
-    AssumptionKind::named("controller-sites", |_| words!("the sites of the quorum members"))
-        .with_assumption_text(|_| {
-            words!("Quorum members without a site are assumed to be outside the servers' sites.")
-        })
-        .unresolved_while(|cluster, _| {
-            !cluster.sites.is_empty() && cluster.nodes_at_site(None).any(|node| cluster.nodes[node].arbiter)
-        })
-        .with_affected_results(AffectedResults::AvailabilityIf(|_, steps| {
-            steps
-                .iter()
-                .flat_map(|step| &step.losses)
-                .any(|loss| matches!(loss, FailedComponent::Site(_) | FailedComponent::Link(..)))
-        }));
+    AssumptionKind::named("controller-sites", phrases::untranslated).unresolved_while(|_, _| false);
 
 /// The assumption that the last value applies when the input has several values for a setting. The subject is the
 /// setting's name.

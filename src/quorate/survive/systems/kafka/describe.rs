@@ -4,14 +4,15 @@
 //! treated like any other replica outside the ISR.
 
 use super::facts;
-use crate::scenario::{InputError, LocalizedText, words};
+use crate::scenario::{InputError, words};
 use crate::survive::input::ImportReport;
 use crate::survive::input::settings::redacted_line_error;
 use crate::survive::input::source::{InputLine, non_blank_lines};
-use crate::survive::model::facts::UNMODELLED_SETTING;
+use crate::survive::model::facts::{LAST_MEMBER_LIST_IS_CURRENT, UNMODELLED_SETTING};
 use std::collections::BTreeMap;
 
 /// The output line that describes one partition.
+#[derive(PartialEq)]
 pub(super) struct PartitionRow {
     pub number: u32,
     pub leader: Option<u64>,
@@ -104,8 +105,9 @@ pub(super) fn parse_topics<'a>(
     Ok(topics)
 }
 
-fn duplicate_description_note(line: InputLine<'_>) -> LocalizedText {
-    words!("Line {line}: this replaces an earlier description.", line = line.number)
+fn report_replaced_description(line: InputLine<'_>, report: &mut ImportReport) {
+    report.record_assumption(&LAST_MEMBER_LIST_IS_CURRENT, "");
+    report.notes.push(words!("Line {line}: this replaces an earlier description.", line = line.number));
 }
 
 fn add_header<'a>(
@@ -113,9 +115,10 @@ fn add_header<'a>(
     line: InputLine<'a>,
     report: &mut ImportReport,
 ) -> Result<(), InputError> {
-    topic.header = Some(line);
-    if !std::mem::take(&mut topic.partitions).is_empty() {
-        report.notes.push(duplicate_description_note(line));
+    let earlier = topic.header.replace(line);
+    if earlier.is_some_and(|own| own.text.split_whitespace().ne(line.text.split_whitespace())) {
+        topic.partitions.clear();
+        report_replaced_description(line, report);
     }
     // The values of `cleanup.policy` and of the throttled replicas also contain commas.
     let is_truncated = |item: &str| !item.contains(['=', ':']) && !matches!(item, "compact" | "delete");
@@ -140,9 +143,10 @@ fn add_row(topic: &mut Topic<'_>, line: InputLine<'_>, report: &mut ImportReport
         report.record_assumption(&UNMODELLED_SETTING, "Observers");
     }
     match topic.partitions.binary_search_by_key(&row.number, |known| known.number) {
+        Ok(index) if topic.partitions[index] == row => {}
         Ok(index) => {
             topic.partitions[index] = row;
-            report.notes.push(duplicate_description_note(line));
+            report_replaced_description(line, report);
         }
         Err(index) => topic.partitions.insert(index, row),
     }

@@ -80,7 +80,7 @@ pub(super) const UNLISTED_PARTITIONS: AssumptionKind =
             words!("Any unlisted partitions are assumed to be no weaker than the listed ones.")
         })
         .resolved_by_command(DESCRIBE_TOPICS_COMMAND)
-        .with_affected_results(AffectedResults::Everything);
+        .with_affected_results(AffectedResults::Survival);
 
 pub(super) const REASSIGNMENT_IN_PROGRESS: AssumptionKind =
     AssumptionKind::named("reassignment", |_| words!("a reassignment in progress"))
@@ -137,7 +137,8 @@ pub(super) const INTERNAL_TOPICS: AssumptionKind =
         .with_assumption_text(|_| {
             words!("An undescribed internal topic has under 3 replicas, so its clients may stop sooner.")
         })
-        .always_shown();
+        .resolved_by_command(DESCRIBE_TOPICS_COMMAND)
+        .with_affected_results(AFFECTS_AVAILABILITY);
 
 pub(super) const CONTROLLER_HOSTS: AssumptionKind = AssumptionKind::named("controller-hosts", DEDICATED_CONTROLLERS.name)
     .with_assumption_text(|_| {

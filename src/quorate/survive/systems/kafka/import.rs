@@ -5,9 +5,10 @@ use super::rule::{ACKS, INTERNAL_TOPIC_NAMES, MIN_ISR, UNCLEAN_ELECTION};
 use super::servers::{self, KafkaProcess};
 use super::{NODES_MAX, ensemble, facts};
 use crate::scenario::{DOCUMENT_MAX, InputError, words};
+use crate::survive::input::ImportReport;
 use crate::survive::input::settings::parse_option_value;
 use crate::survive::input::source::{InputLine, file_error, non_blank_lines};
-use crate::survive::input::{ImportReport, names};
+use crate::survive::model::check::check_name;
 use crate::survive::model::facts::{UNMODELLED_FAILOVER_SETTING, UNMODELLED_SETTING};
 use crate::survive::model::partitions::{PARTITIONS_MAX, TopicPartition};
 use crate::survive::model::{Cluster, System};
@@ -261,16 +262,14 @@ fn distinct_partitions(
     let name = |id: &u64| node(id).name.clone();
     let (mut all, mut seen) = (Vec::new(), BTreeSet::new());
     for (index, (topic, options)) in topics.iter().zip(settings).enumerate() {
-        // The dots in a topic's name do not separate a host from its domain.
-        let dotless = topic.name.replace('.', "-");
-        let is_public = names::redact_name(&dotless) == Some(dotless);
+        let is_valid = check_name(topic.name, String::new).is_ok();
         let is_internal = INTERNAL_TOPIC_NAMES.contains(&topic.name);
         for row in &topic.partitions {
             let is_lagging = |id: &&u64| node(id).started && !row.isr.contains(id);
             let lagging: Vec<String> = row.replicas.iter().filter(is_lagging).map(name).collect();
             if seen.insert(format!("{:?}", (&row.replicas, row.leader, &lagging, options, is_internal))) {
                 all.push(TopicPartition {
-                    topic: if is_public { topic.name.to_owned() } else { format!("topic-{}", index + 1) },
+                    topic: if is_valid { topic.name.to_owned() } else { format!("topic-{}", index + 1) },
                     number: row.number,
                     replicas: row.replicas.iter().map(name).collect(),
                     leader: row.leader.as_ref().map(name),

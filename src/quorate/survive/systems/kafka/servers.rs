@@ -7,7 +7,6 @@ use crate::survive::input::hosts::{self, HostKind, host_kind};
 use crate::survive::input::source::non_blank_lines;
 use crate::survive::input::{ImportReport, names};
 use crate::survive::model::{Cluster, FailedComponent, Member, SITES_MAX, System};
-use crate::survive::systems::failover::CONTROLLER_SITES;
 use crate::survive::systems::kraft::import::{PUBLIC_ID_MAX, Voter};
 use crate::survive::systems::kraft::properties::KafkaProperty;
 use std::collections::BTreeSet;
@@ -144,7 +143,6 @@ pub(super) fn build_cluster(
     for (fact, applies) in [
         (&facts::DEDICATED_CONTROLLERS, has_no_quorum),
         (&facts::CONTROLLER_HOSTS, has_separate && !are_known),
-        (&CONTROLLER_SITES, has_separate || has_no_quorum),
         (&facts::BROKER_HOSTS, brokers.len() > 1 && lacks_address),
         (&facts::RACKS_IGNORED, !has_racks && known.iter().any(|own| own.rack.is_some())),
     ] {

@@ -102,7 +102,8 @@ pub(super) const VARIABLE: AssumptionKind = AssumptionKind::named("variable", fu
 pub(super) const CONFLICTING_VARIABLE: AssumptionKind =
     AssumptionKind { name: full_variable_name, ..failover::CONFLICTING_SETTING };
 
-/// The caveat that a variable delays writing commits to disk. The subject is the variable's name.
+/// The assumption that a failed source does not restart, made if a variable delays writing commits to disk.
+/// The subject is the variable's name.
 pub(super) const DELAYED_FLUSH: AssumptionKind =
     AssumptionKind::named("delayed-flush", phrases::untranslated)
         .with_assumption_text(|name| {
@@ -111,7 +112,8 @@ pub(super) const DELAYED_FLUSH: AssumptionKind =
                 name
             )
         })
-        .always_shown();
+        .always_shown()
+        .with_affected_results(AffectedResults::FailoverDurability);
 
 pub(super) const SEPARATE_HOSTS: AssumptionKind =
     AssumptionKind::named("separate-hosts", |_| words!("the servers’ hosts")).with_assumption_text(|_| {

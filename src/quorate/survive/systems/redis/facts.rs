@@ -20,6 +20,7 @@ pub(super) const ALL: &[AssumptionKind] = &[
     MIN_REPLICAS_TO_WRITE,
     CONFLICTING_OPTION_VALUE,
     AMBIGUOUS_PRIMARY,
+    ONE_PRIMARY,
     UNIDENTIFIED_BROKEN_LINK,
     DISCONNECTED_REPLICA,
     CONNECTIONS_ALLOWED,
@@ -140,12 +141,19 @@ pub(super) const AMBIGUOUS_PRIMARY: AssumptionKind =
         })
         .with_affected_results(AffectedResults::Everything);
 
+pub(super) const ONE_PRIMARY: AssumptionKind =
+    AssumptionKind::named("other-primaries", |_| words!("the other monitored primaries"))
+        .with_assumption_text(|_| {
+            words!("Only the first monitored primary is analysed. Paste the lines of one primary at a time.")
+        })
+        .with_affected_results(AffectedResults::Everything);
+
 pub(super) const UNIDENTIFIED_BROKEN_LINK: AssumptionKind =
     AssumptionKind::named("replica-link", |_| words!("which replica is disconnected"))
         .with_assumption_text(|_| {
             words!("`INFO` shows that a replica is disconnected, but does not identify it.")
         })
-        .with_affected_results(AffectedResults::Everything);
+        .with_affected_results(AffectedResults::Survival);
 
 /// The assumption that a running replica counts as down because it has lost its link to the primary. Its argument
 /// is the replica's name.

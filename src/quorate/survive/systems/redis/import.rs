@@ -283,7 +283,8 @@ impl<'a> RedisParser<'a> {
             }
         }
         if let Some(line) = self.other_primary_line {
-            self.report.notes.push(words!("Line {line} refers to another primary, which is ignored.", line));
+            self.report.record_assumption(&facts::ONE_PRIMARY, "");
+            self.report.notes.push(words!("Line {line} refers to another primary.", line));
         }
         if last("save").is_some_and(|save| save.value().is_empty())
             && self.options.get("appendonly").is_none_or(|is_on| *is_on == false)

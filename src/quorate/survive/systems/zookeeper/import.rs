@@ -165,6 +165,13 @@ fn keep_last_ensemble<'a>(mut properties: Vec<Property<'a>>, report: &mut Import
         seen.insert(&property.key);
         if property.key.starts_with("server.") {
             let server = parse_server(property).ok().map(|node| (node.name, node.learner));
+            // A server may list itself as `0.0.0.0`, and the other files then show its host.
+            let server = server.map(|(host, is_observer)| {
+                let others = properties.iter().filter(|other| other.key == property.key);
+                let mut all =
+                    [host].into_iter().chain(others.filter_map(|own| Some(parse_server(own).ok()?.name)));
+                (all.find(|host| !hosts::normalized_host(host).is_empty()), is_observer)
+            });
             chosen = start;
             lists.push(property.line, (&property.key, server));
         }

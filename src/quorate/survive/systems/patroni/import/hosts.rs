@@ -10,7 +10,6 @@ use crate::survive::input::{ImportReport, hosts, names};
 use crate::survive::model::facts::UNMODELLED_SETTING;
 use crate::survive::model::{FailedComponent, Member};
 use crate::survive::systems::etcd;
-use crate::survive::systems::failover::CONTROLLER_SITES;
 use crate::survive::systems::patroni::facts;
 
 /// The settings that contain addresses of the configuration store.
@@ -170,9 +169,6 @@ pub(super) fn add_store_and_assign_hosts(
         } else {
             report.record_assumption(&facts::SEPARATE_HOSTS, "");
         }
-    }
-    if nodes.len() == rows.len() || nodes.iter().any(|node| node.arbiter && node.host.is_empty()) {
-        report.record_assumption(&CONTROLLER_SITES, "");
     }
     Ok(())
 }

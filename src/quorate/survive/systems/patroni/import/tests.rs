@@ -201,6 +201,8 @@ fn failsafe_mode_is_offered_and_needs_every_member() {
     for site in ["x=a", "y=b"] {
         cluster.assign_site(site).expect("a site");
     }
+    cluster.sites.push("z".into());
+    cluster.nodes.iter_mut().for_each(|node| node.site = node.site.or(Some(2)));
     let cluster = cluster.with_option("failsafe_mode", true);
     // A standby that has stopped replicating is still a member, and falls further and further behind.
     for (losses, verdict) in [("b e1,e2", "keeps writing"), ("x..y e1,e2", "stops"), ("x..y a,c", "may stop")]
