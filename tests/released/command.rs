@@ -29,15 +29,34 @@ struct Call {
 /// history in EDN must now say.
 const CORRECTED: (&str, [&str; 2]) = ("inputs/knossos.edn", ["--initial", "0"]);
 
+/// The calls whose exit code was wrong, by how they begin, with the right code.
+const CORRECTED_EXIT_CODES: &[(&str, i32)] = &[
+    // `own.flaw.json` violates a property that it does not claim.
+    ("verify documents/own.stall.json documents/own.flaw.json", 1),
+    // The scenario is ambiguous.
+    ("verify inputs/warning.json", 2),
+    // No operation succeeds, so nothing is tested.
+    ("check inputs/failed.jsonl", 2),
+    // The failover can lose acknowledged writes.
+    ("survive inputs/cluster.redis.json --lose a", 1),
+    // These depend on the semi-synchronous settings, on the replicas' priorities and on power failures.
+    ("survive inputs/mysql.txt --lose oak --json", 2),
+    ("survive inputs/sentinel.conf --lose cache-a.example:6379..", 2),
+    ("survive inputs/zoo.cfg --lose a --json", 2),
+    // These contain a system whose quorums are disjoint or impossible.
+    ("quorum inputs/systems.jsonl", 1),
+    ("quorum inputs/unreachable.jsonl", 1),
+    // These reach the memory limit.
+    ("explore documents/kafka.watermark.json", 2),
+    ("explore paxos --constants acceptors=5,values=2,ballots=3 --memory 1", 2),
+    // The scenario has a crash, which the bounds exclude.
+    ("explore paxos/forgets-promise --crashes 0", 2),
+];
+
 fn called(release: &Path, args: &[impl AsRef<str>]) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
     command.args(args.iter().map(AsRef::as_ref)).current_dir(release).output().expect("the command runs")
 }
-
-/// The inputs that `verify` used to pass, with the right exit code. The flawed run violates a property that it does not
-/// claim, and the other scenario has a warning.
-const CORRECTED_VERIFICATIONS: [(&str, i32); 2] =
-    [("documents/own.flaw.json", 1), ("inputs/warning.json", 2)];
 
 /// Collects the types at each path below a value. `*` stands for the items of a list.
 fn collect_types(value: &Value, path: String, types: &mut BTreeMap<String, BTreeSet<&str>>) {
@@ -104,10 +123,9 @@ fn calls_keep_their_exit_codes_fields_and_columns() {
             }
             let ended = called(file.parent().expect("a release"), &args);
             let [output, errors] = [&ended.stdout, &ended.stderr].map(|bytes| String::from_utf8_lossy(bytes));
-            let is_verified = |input: &str| args[0] == "verify" && args.iter().any(|arg| arg == input);
-            let corrected = CORRECTED_VERIFICATIONS.iter().find(|(input, _)| is_verified(input));
-            let exit = corrected.map_or(exit, |(_, exit)| *exit);
-            assert_eq!(ended.status.code(), Some(exit), "{args:?}: {errors}");
+            let line = args.join(" ");
+            let corrected = CORRECTED_EXIT_CODES.iter().find(|(start, _)| line.starts_with(start));
+            assert_eq!(ended.status.code(), Some(corrected.map_or(exit, |(_, exit)| *exit)), "{line}: {errors}");
             if !fields.is_empty() {
                 assert_eq!(changed_fields(&fields, &output), [""; 0], "{args:?}");
             }
