@@ -46,6 +46,8 @@ const CORRECTED_EXIT_CODES: &[(&str, i32)] = &[
     // These contain a system whose quorums are disjoint or impossible.
     ("quorum inputs/systems.jsonl", 1),
     ("quorum inputs/unreachable.jsonl", 1),
+    // A system has an unknown field.
+    ("quorum inputs/stakes.jsonl", 2),
     // These reach the memory limit.
     ("explore documents/kafka.watermark.json", 2),
     ("explore paxos --constants acceptors=5,values=2,ballots=3 --memory 1", 2),
