@@ -80,12 +80,12 @@ pub use names::{Alias, AliasScope};
 pub use operation::{ClientId, ClientOperation, Command, Key, Op, Outcome, RequestId, Value};
 pub use prediction::PredictedMetric;
 pub use property_status::{InconclusivePeriod, MissedDeadline, PropertyKind, PropertyResult, PropertyStatus};
-#[doc(hidden)]
-pub use protocol::FailoverAgentInputFilter;
 pub use protocol::{
     ActiveConfiguration, Durable, Effect, Effects, Input, LegacyMessageNumbering, Message, Protocol, Setup,
     StepContext, TimerKind, WithLog,
 };
+#[doc(hidden)]
+pub use protocol::{DiskInputFilter, FailoverAgentInputFilter};
 pub use rule::{Phase, Rule, WEIGHT_MAX};
 pub use settings::{
     ChoiceSpec, LINKED_NODES, Setting, SettingGroup, SettingKind, SettingValue, Settings, link_bit,

@@ -121,6 +121,11 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     #[doc(hidden)]
     const AGENT: Option<FailoverAgentInputFilter<Self>> = None;
 
+    /// Selects the inputs that a node cannot handle while its disk is stalled, even if it is
+    /// [diskless](Protocol::diskless_nodes) otherwise.
+    #[doc(hidden)]
+    const DISK_INPUTS: Option<DiskInputFilter<Self>> = None;
+
     /// Informs an instance, after each start, that it is the twin of a Byzantine node. It still follows the
     /// protocol, but may choose differently from the original wherever the protocol allows a choice.
     fn become_twin(&mut self, _ctx: &mut StepContext<'_, Self>) {}
@@ -144,7 +149,7 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
         false
     }
 
-    /// Returns the nodes that never wait for their disk in a real system, so that a disk stall does not affect them.
+    /// Returns the nodes that keep their data in memory in a real system, so that a disk stall does not delay their writes.
     #[doc(hidden)]
     fn diskless_nodes(_config: &Self::Config) -> NodeSet {
         NodeSet::EMPTY
@@ -224,6 +229,18 @@ pub struct FailoverAgentInputFilter<P: Protocol> {
     pub handles_message: fn(&P::Message) -> bool,
     /// Returns whether a timer belongs to the node's failover agent instead of its database process.
     pub handles_timer: fn(P::Timer) -> bool,
+}
+
+/// Selects the inputs that are delayed until a node's disk stall ends.
+#[doc(hidden)]
+#[derive(Debug)]
+pub struct DiskInputFilter<P: Protocol> {
+    /// Returns whether the node's only thread syncs a file for a message, so that all later inputs wait as well.
+    pub blocks_node: fn(&P::Message) -> bool,
+    /// Returns whether a timer writes a file in the background, so that only the timer waits.
+    pub writes_in_background: fn(&P::Config, P::Timer) -> bool,
+    /// Returns whether a clean shutdown writes a file, so that a stall turns it into an ordinary crash.
+    pub writes_on_shutdown: fn(&P::Config) -> bool,
 }
 
 /// How a message counts in the numbering of release 788d53ce, which old scenario files use to refer to messages.

@@ -135,7 +135,7 @@ pub struct ActiveFaults {
     crashed: NodeSet,
     paused: NodeSet,
     stalled_disks: NodeSet,
-    /// The nodes on which a disk stall has no effect.
+    /// The nodes whose writes a disk stall does not delay.
     pub(super) diskless_nodes: NodeSet,
 }
 
@@ -201,7 +201,6 @@ impl ActiveFaults {
                 FaultType::Loss { ppm } => self.loss_ppm = self.loss_ppm.saturating_add(*ppm).min(1_000_000),
                 FaultType::Crash { node, .. } => _ = self.crashed.insert(*node),
                 FaultType::Pause { node } => _ = self.paused.insert(*node),
-                FaultType::DiskStall { node } if self.diskless_nodes.contains(*node) => {}
                 FaultType::DiskStall { node } => _ = self.stalled_disks.insert(*node),
                 FaultType::AgentPause { .. } | FaultType::Jump { .. } => {}
             }
@@ -239,10 +238,17 @@ impl ActiveFaults {
             .map(|(.., delay)| delay)
     }
 
-    /// Returns the nodes whose disks are stalled.
+    /// Returns the nodes whose writes wait for a stalled disk.
     #[doc(hidden)]
     #[must_use]
     pub const fn stalled_disks(&self) -> NodeSet {
+        self.stalled_disks.minus(self.diskless_nodes)
+    }
+
+    /// Returns the nodes whose disks are stalled, including those that keep their data in memory.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn all_stalled_disks(&self) -> NodeSet {
         self.stalled_disks
     }
 

@@ -43,7 +43,7 @@ pub(super) struct SimulatedHost<E> {
     pub(super) timers: Vec<Timer>,
     /// The number of active faults that pause only the node's failover agent.
     pub(super) active_agent_pauses: u16,
-    /// The input that arrived while the node or its failover agent was paused.
+    /// The input that arrived while the node or its failover agent was paused, or that waits for a stalled disk.
     pub(super) paused_inputs: Vec<E>,
     pub(super) disk_writes_started: u32,
 }

@@ -378,7 +378,9 @@ impl<P: Protocol> World<P> {
 
     fn handle_event(&mut self, event: SimEvent, mut recorder: Option<&mut Recorder>) {
         if let Some(node) = self.target_node(&event)
-            && (self.health(node) == Health::Paused || self.is_for_paused_failover_agent(node, event))
+            && (self.health(node) == Health::Paused
+                || self.is_for_paused_failover_agent(node, event)
+                || self.waits_for_stalled_disk(node, event))
         {
             self.core.hosts[node.index()].paused_inputs.push(event);
             return;

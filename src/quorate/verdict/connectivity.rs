@@ -168,10 +168,14 @@ impl<'a> Connectivity<'a> {
         {
             return cause;
         }
+        // Even a server that keeps its data in memory has to record its promotion on disk.
+        let stalled_in_memory = self.faults.all_stalled_disks().minus(self.faults.stalled_disks());
+        let unpromotable = stalled_in_memory.and(servers.clone().map(|node| node.id).collect());
         let as_successor = |node: &NodeWriteStatus<'_>| {
             self.write_blocker(node, node.reachable, u8::MAX)
                 .or(node.lacks_controllers().then_some(OutageCause::ControllerUnreachable))
                 .or_else(|| node.blocking_controller_disks(self.faults.stalled_disks()))
+                .or(unpromotable.contains(node.id).then_some(OutageCause::DiskStalled(unpromotable)))
         };
         // A node that only asks for pre-votes has not left the epoch of a leader that is still running.
         let leader_epoch = servers.clone().filter(|node| node.is_leader).map(|leader| leader.epoch).max();

@@ -228,7 +228,7 @@ fn describe_fault_in_run(
             said!(lang, "One network fault ends, but the network is still partitioned.")
         }
         (FaultType::DiskStall { node }, true) if run.diskless_nodes().contains(*node) => {
-            said!(lang, "The disk on {node} stalls, but {node} does not wait for it.", node)
+            said!(lang, "The disk on {node} stalls, but {node} keeps its data in memory.", node)
         }
         (FaultType::DiskStall { node }, false)
             if run.faults().iter().any(|other| other.stalls_disk(*node, record.at())) =>

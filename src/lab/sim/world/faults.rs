@@ -50,7 +50,12 @@ impl<P: Protocol> World<P> {
                 }
             }
             FaultType::Pause { node } => self.resume(node, recorder),
-            FaultType::DiskStall { node } => self.maybe_resume_disk(node),
+            FaultType::DiskStall { node } => {
+                self.maybe_resume_disk(node);
+                if P::DISK_INPUTS.is_some() && !opens && self.health(node) == Health::Up {
+                    self.replay_backlog(node);
+                }
+            }
             FaultType::Partition { .. }
             | FaultType::Cut { .. }
             | FaultType::Slow { .. }
@@ -121,7 +126,10 @@ impl<P: Protocol> World<P> {
         shutdown: Shutdown,
         mut recorder: Option<&mut Recorder>,
     ) {
-        let is_clean = shutdown == Shutdown::Clean && self.health(node) == Health::Up;
+        let is_stalled = self.core.active_faults.all_stalled_disks().contains(node);
+        let hangs =
+            is_stalled && P::DISK_INPUTS.is_some_and(|inputs| (inputs.writes_on_shutdown)(&self.config));
+        let is_clean = shutdown == Shutdown::Clean && self.health(node) == Health::Up && !hangs;
         if is_clean {
             self.step_without_input(node, P::leave, recorder.as_deref_mut());
             while self.replicas[node.index()].pending_writes.sync() {
@@ -216,7 +224,23 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Requeues the events that were deferred during a pause.
+    /// Returns whether an event must wait because it needs the node's stalled disk, or because an earlier message has
+    /// blocked the node on that disk.
+    pub(super) fn waits_for_stalled_disk(&self, node: NodeId, event: SimEvent) -> bool {
+        let Some(inputs) = P::DISK_INPUTS else { return false };
+        if !self.core.active_faults.all_stalled_disks().contains(node) || self.health(node) != Health::Up {
+            return false;
+        }
+        let blocks_node = |event: &SimEvent| {
+            matches!(event, SimEvent::MessageArrives { slot }
+                if self.in_flight_messages[*slot as usize].as_ref().is_some_and(inputs.blocks_node))
+        };
+        let is_background_write = |timer| (inputs.writes_in_background)(&self.config, timer);
+        self.core.hosts[node.index()].paused_inputs.iter().chain([&event]).any(blocks_node)
+            || matches!(event, SimEvent::Timer { code, .. } if P::Timer::from_code(code).is_some_and(is_background_write))
+    }
+
+    /// Requeues the events that were deferred during a pause or a disk stall.
     fn replay_backlog(&mut self, node: NodeId) {
         let now = self.core.now;
         for event in std::mem::take(&mut self.core.hosts[node.index()].paused_inputs) {

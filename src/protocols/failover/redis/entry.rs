@@ -9,7 +9,6 @@ use crate::failover::entry::{
     setting_too_large_warning, wrong_unit_warning,
 };
 use crate::model::{Protocol, SettingValue, Setup, Span, TopologySupport, Witness};
-use crate::sim::{FaultSpec, FaultType};
 
 impl Listed for Redis {
     const DETAILS: Details = Details {
@@ -56,17 +55,6 @@ impl Listed for Redis {
             Span(set.down_after.0 + set.ticks_to_span(4).0)
         }),
         setup_warning: Some(setup_warning),
-        stall_warning: Some(|plan, settings, stall| {
-            let config = Redis::configure(&Setup::new(&plan.rule, settings));
-            let stops_during_stall = |fault: &FaultSpec| {
-                matches!(fault.kind, FaultType::Crash { node, .. }
-                    if Redis::diskless_nodes(&config).contains(node) && stall.stalls_disk(node, fault.from))
-            };
-            (config.settings.save && plan.fault_specs().iter().any(stops_during_stall)).then_some(text!(
-                "stall",
-                "A real Redis server cannot finish a snapshot during the stall, so it may restart with older data."
-            ))
-        }),
         per_write_settings: &["wait", "wait-timeout"],
         heeds: TopologySupport::NONE.with_leader().with_priorities(),
         scenarios: scenarios!["redis-sentinel/" in "../scenarios/redis-sentinel/": "wait", "quick-restart"],

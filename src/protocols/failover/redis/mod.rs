@@ -7,9 +7,15 @@
 //! Sentinels tell each other their configuration directly, and not through the servers as well. A server that follows
 //! the wrong primary is corrected after eight beats, as one that wrongly leads is; Redis waits for `failover-timeout`.
 //!
+//! A sentinel sends `REPLICAOF` in one transaction with `CONFIG REWRITE`, which syncs the configuration file on the
+//! server's only thread. So a server whose disk is stalled hangs on that message until the disk recovers, with or without
+//! `appendonly`, and the sentinel aborts the failover. A snapshot that is due during a stall is taken when the stall ends,
+//! and the snapshot of a clean shutdown is not taken.
+//!
 //! # References
 //!
-//! - Redis, *High availability with Redis Sentinel*, and `sentinel.c` and `replication.c`.
+//! - Redis, *High availability with Redis Sentinel*, and `sentinel.c` (`sentinelSendSlaveOf`), `config.c`
+//!   (`rewriteConfigOverwriteFile`) and `replication.c`.
 //! - K. Kingsbury, *Jepsen: Redis*, 2013.
 
 crate::model::translations!(crate::failover::redis);
@@ -27,8 +33,8 @@ use super::disk::Disk;
 use super::replica::{Replica, redirect_or_reject};
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Ballot, Command, Input, Inspection, Key, LocalTime, NodeId, NodeSet, OutageCause, Protocol, Setup,
-    Span, Spec, WritePath,
+    self, Ballot, Command, DiskInputFilter, Input, Inspection, Key, LocalTime, NodeId, NodeSet, OutageCause,
+    Protocol, Setup, Span, Spec, WritePath,
 };
 use sentinel::Sentinel;
 use spec::{Message, Office, SPEC, Set, Timer};
@@ -96,6 +102,11 @@ impl Protocol for Redis {
         if let Node::Server(server) = &node.0 {
             server.reset_connections(turn);
         }
+    });
+    const DISK_INPUTS: Option<DiskInputFilter<Self>> = Some(DiskInputFilter {
+        blocks_node: |message| matches!(message, Message::ReplicaOf(_)),
+        writes_in_background: |config, timer| timer == Timer::Save && !config.settings.appendonly,
+        writes_on_shutdown: |config| config.settings.save,
     });
 
     fn configure(setup: &Setup<'_>) -> Config<Set> {
