@@ -4,7 +4,7 @@ use super::causes::{assert_has, scenario};
 use super::parameters::told;
 use quorate::ask::Run;
 use quorate::catalogue::PROTOCOLS;
-use quorate::model::{NodeId, Time};
+use quorate::model::{NodeId, Span, Time};
 use quorate::rounds::{Rounds, VoterResponse};
 use quorate::scenario::{Scenario, from_link, to_link};
 use quorate::search::Schedules;
@@ -213,6 +213,100 @@ fn a_stalled_leader_behaves_as_in_the_real_system() {
     }
 }
 
+/// Returns the times in ms of the records of a kind.
+fn times(kind: RecordKind, scenario: &Scenario) -> Vec<u64> {
+    Run::of(scenario).cluster.trace().of_kind(kind).map(|(_, record)| record.at().0 / 1_000).collect()
+}
+
+#[test]
+fn redis_cannot_promote_a_replica_whose_disk_is_stalled() {
+    for settings in [json!({}), json!({"save": false}), json!({"appendonly": true})] {
+        let crash = json!({"crash": "S1", "from": 500});
+        let with = |faults: &[Value]| Scenario {
+            duration: Span::ms(6_000),
+            ..system("redis-sentinel", settings.clone(), faults)
+        };
+        let first_write =
+            |scenario: &Scenario| times(RecordKind::Decide, scenario).into_iter().find(|ms| *ms > 500);
+        let both = with(&[stall("S2", 490, 3_500), stall("S3", 490, 3_500), crash.clone()]);
+        assert!(first_write(&both).is_some_and(|ms| ms >= 3_500), "{settings}");
+        let run = Run::of(&both).cluster;
+        let mut promotions = run
+            .trace()
+            .records()
+            .iter()
+            .filter(|record| matches!(record.detail(), RecordDetail::Role { leads: true, .. }));
+        assert!(
+            !promotions.any(|record| record.node != NodeId(0) && record.at() < Time::ms(3_500)),
+            "{settings}"
+        );
+        assert_eq!(RunSummary::of(&*run).outages[0].cause().id(), "disk-stalled", "{settings}");
+        assert_eq!(both.warnings(), [], "{settings}");
+        // The sentinels prefer S2. When it hangs, the next failover promotes S3.
+        let one = with(&[stall("S2", 490, 5_900), crash]);
+        assert!(first_write(&one).is_some_and(|ms| ms < 3_500), "{settings}");
+    }
+}
+
+#[test]
+fn redis_finishes_no_snapshot_during_a_stall() {
+    // With these timeouts, a snapshot is due after 3 s.
+    for (stall_end, clean, keeps_data) in
+        [(2_900, false, true), (3_100, false, true), (3_300, false, false), (3_300, true, false)]
+    {
+        let scenario = scenario(json!({
+            "protocol": "redis-sentinel", "nodes": 4, "duration": 3400, "network": {"delay": 1},
+            "settings": {"down-after-milliseconds": 30}, "clients": [{"think": 10}],
+            "faults": [stall("S1", 2_800, stall_end), {"crash": "S1", "from": 3_200, "until": 3_399, "clean": clean}],
+        }));
+        let run = Run::of(&scenario).cluster;
+        let entries = run.inspect_last(NodeId(0)).and_then(|node| node.log).expect("a log").last_index().0;
+        assert_eq!(entries > 100, keeps_data, "until {stall_end}: {entries} entries");
+        assert_eq!(scenario.warnings(), []);
+    }
+}
+
+#[test]
+fn a_consistent_read_waits_only_behind_a_write_of_a_leader_that_hangs() {
+    for (mode, reads, has_write, waits) in [
+        ("hangs", "read-index", true, true),
+        ("hangs", "log", true, true),
+        ("hangs", "read-index", false, false),
+        ("hangs", "lease", true, false),
+        ("continues", "read-index", true, false),
+    ] {
+        let write = has_write.then(|| json!({"propose": "S1", "write": {"value": "a"}, "at": 400}));
+        let actions =
+            Vec::from_iter(write.into_iter().chain([json!({"propose": "S1", "read": {}, "at": 450})]));
+        let run = Run::of(&scenario(json!({
+            "protocol": "raft", "nodes": 3, "leader": "S1", "duration": 2000, "network": {"delay": 10}, "clients": [],
+            "settings": {"stalled-leader": mode, "reads": reads}, "faults": [stall("S1", 300, 1_200)], "by_hand": actions,
+        })))
+        .cluster;
+        let (answered, ..) =
+            run.history().operations().last().and_then(|read| read.returned).expect("a reply");
+        let expected = if waits { 1_200..1_300 } else { 450..550 };
+        assert!(expected.contains(&(answered.0 / 1_000)), "{mode}, {reads}: {answered:?}");
+    }
+}
+
+#[test]
+fn stalled_followers_do_not_depose_a_leader_that_hangs() {
+    // The votes leave at 5 ms, and the leader's first entry arrives at 15 ms.
+    for (mode, from, is_deposed) in [("hangs", 600, false), ("hangs", 10, false), ("continues", 600, true)] {
+        let settings = json!({"stalled-leader": mode, "checkquorum": true, "prevote": from > 10});
+        let scenario = system("raft", settings, &[stall("S2", from, 2_400), stall("S3", from, 2_400)]);
+        assert_eq!(
+            times(RecordKind::Role, &scenario).iter().any(|ms| *ms > 100),
+            is_deposed,
+            "{mode} from {from}"
+        );
+        let decisions = times(RecordKind::Decide, &scenario);
+        assert!(!decisions.iter().any(|ms| (from + 100..2_400).contains(ms)), "{mode} from {from}");
+        assert!(decisions.iter().any(|ms| *ms >= 2_400), "{mode} from {from}");
+    }
+}
+
 #[test]
 fn a_zab_leader_continues_with_the_disks_of_its_followers() {
     let run = Run::of(&scenario(json!({
@@ -267,15 +361,16 @@ fn a_stall_that_differs_from_the_real_system_gives_a_warning() {
     let crash = |from: u64| json!({"crash": "S1", "from": from});
     let semi_sync = json!({"rpl_semi_sync_source_enabled": true, "rpl_semi_sync_source_timeout": 300});
     for (protocol, settings, until, difference) in [
-        ("redis-sentinel", json!({}), 1_200, "snapshot"),
         ("postgresql-patroni", json!({}), 1_200, "failover"),
-        ("mysql-semisync", semi_sync, 950, "asynchronous"),
+        ("mysql-semisync", semi_sync.clone(), 950, "asynchronous"),
     ] {
         let warnings =
             |until| system(protocol, settings.clone(), &[stall("S1", 600, until), crash(1_000)]).warnings();
         assert_has(&warnings(until)[0].en, difference);
         assert_eq!(warnings(800), [], "{protocol}");
     }
+    let in_a_row = system("mysql-semisync", semi_sync, &[stall("S1", 600, 800), stall("S1", 800, 1_000)]);
+    assert_has(&in_a_row.warnings()[0].en, "asynchronous");
 }
 
 #[test]

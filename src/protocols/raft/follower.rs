@@ -1,5 +1,6 @@
 //! The follower role, which replicates the leader's log.
 
+use super::spec::StalledLeader;
 use super::{AppendEntries, Appended, Entries, Raft, Rejected, Role, Server, StepContext, Timer, Why, Write};
 use crate::model::{EntryId, Index, NodeId};
 use std::borrow::Cow;
@@ -65,12 +66,14 @@ impl Follower {
         let AppendEntries { term, mut prev, acknowledged, commit, ref entries, round } = *append;
         let mut entries = Cow::Borrowed(entries);
         let (beat, sent) = (entries.is_empty(), prev.index + entries.len());
+        // hashicorp/raft answers heartbeats outside the loop that waits for the disk (`processHeartbeat`).
+        let repeats = beat && acknowledged && ctx.config.stalled_leader == StalledLeader::Hangs;
         let (log, base) = (&server.durable.log, server.durable.log.base());
         if prev.index < base.index {
             // The snapshot replaces committed entries, which are the same in every log.
             if sent <= base.index {
                 ctx.because(Why::HaveAlready { leader, last: sent });
-                ctx.send(leader, Appended { term, matched: sent, beat, round });
+                ctx.send(leader, Appended { term, matched: sent, beat, repeats, round });
                 return;
             }
             entries = Cow::Owned(Entries::of(&entries.as_slice()[(base.index - prev.index) as usize..]));
@@ -93,7 +96,7 @@ impl Follower {
         // The flaw: a message only waits for earlier writes, so this one does not wait for the new entries.
         let acks_early = ctx.config.newer_flaws.acks_before_durable && !beat;
         if acks_early {
-            ctx.send(leader, Appended { term, matched: sent, beat, round });
+            ctx.send(leader, Appended { term, matched: sent, beat, repeats, round });
         }
         let matched = if beat {
             ctx.because(Why::HearHeartbeat { leader, term });
@@ -111,7 +114,7 @@ impl Follower {
             self.apply_buffered_appends(server, ctx, leader, sent)
         };
         if !acks_early || matched > sent {
-            ctx.send(leader, Appended { term, matched, beat, round });
+            ctx.send(leader, Appended { term, matched, beat, repeats, round });
         }
         // Commits only entries that this append has verified (Figure 2): later entries may differ.
         let commit = commit.min(matched);

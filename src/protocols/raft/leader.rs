@@ -2,14 +2,14 @@
 
 use super::members::{PendingConfigChange, target_config};
 use super::reads::HeartbeatRounds;
-use super::spec::LogBacktracking;
+use super::spec::{LogBacktracking, StalledLeader};
 use super::transfer::Transfer;
 use super::{
     AppendEntries, Appended, COMMIT, Config, ELECT, Entries, InstallSnapshot, Raft, Rejected, Role, Server,
     StepContext, Timer, Why, Write,
 };
 use crate::machines::{LogClock, Sessions};
-use crate::model::{Command, Entry, EntryId, Index, NodeId, NodeSet, Op, Outcome, RequestId};
+use crate::model::{Command, Entry, EntryId, Index, LocalTime, NodeId, NodeSet, Op, Outcome, RequestId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow::{self, Break, Continue};
 use std::sync::Arc;
@@ -39,6 +39,11 @@ pub struct Leader {
     in_flight_limit: Vec<u32>,
     /// The servers that have answered since the last check (CheckQuorum).
     recently_active: NodeSet,
+    /// With `stalled-leader: hangs`, the servers that may not have this term on disk, because they have neither voted
+    /// for the leader nor acknowledged an append. Empty otherwise.
+    may_lack_term: NodeSet,
+    /// When each server last acknowledged an append or a heartbeat. Empty unless the configuration can change.
+    pub(super) last_ack_at: Vec<Option<LocalTime>>,
     /// The IDs of the requests in the leader's log, used to detect retries.
     logged_requests: Sessions,
     /// The requests from earlier terms that clients have retried in this term.
@@ -60,10 +65,10 @@ pub struct Leader {
 }
 
 impl Raft {
-    /// Becomes the leader, appends a no-op and starts probing the followers' logs.
-    pub(super) fn become_leader(&mut self, ctx: &mut StepContext<'_>) {
+    /// Becomes the leader with the votes of `voters`, appends a no-op and starts probing the followers' logs.
+    pub(super) fn become_leader(&mut self, ctx: &mut StepContext<'_>, voters: NodeSet) {
         let server = &mut self.server;
-        let mut leader = Leader::new(server, ctx.config);
+        let mut leader = Leader::new(server, ctx.config, voters);
         start_leader_timers(ctx);
         leader.append_noop(server, ctx);
         for to in leader.probing.iter() {
@@ -77,7 +82,7 @@ impl Raft {
 
     /// Becomes the leader of a term that was won before the run began. The first heartbeats probe the followers' logs.
     pub(super) fn resume_leading(&mut self, ctx: &mut StepContext<'_>) {
-        let mut leader = Leader::new(&self.server, ctx.config);
+        let mut leader = Leader::new(&self.server, ctx.config, NodeSet::only(ctx.me));
         leader.match_index[ctx.me.index()] = self.server.durable.log.last_index();
         start_leader_timers(ctx);
         self.role = Role::Leader(leader);
@@ -93,7 +98,7 @@ fn start_leader_timers(ctx: &mut StepContext<'_>) {
 }
 
 impl Leader {
-    fn new(server: &Server, config: &Config) -> Self {
+    fn new(server: &Server, config: &Config, voters: NodeSet) -> Self {
         let (nodes, log) = (config.rule.nodes(), &server.durable.log);
         let first = |node| if config.arbiters.contains(node) { Index(1) } else { log.last_index() + 1 };
         Self {
@@ -103,6 +108,11 @@ impl Leader {
             in_flight_limit: vec![IN_FLIGHT_ENTRIES_MAX; nodes],
             probing: config.others(server.me).collect::<NodeSet>().minus(config.arbiters),
             recently_active: NodeSet::EMPTY,
+            may_lack_term: match config.stalled_leader {
+                StalledLeader::Hangs => config.servers.minus(voters),
+                StalledLeader::Continues | StalledLeader::Replaced => NodeSet::EMPTY,
+            },
+            last_ack_at: vec![None; if config.changes > 0 { nodes } else { 0 }],
             logged_requests: server.machine.sessions().and_logged(log, server.commit_index + 1),
             retried_requests: BTreeSet::new(),
             clock: LogClock::default(),
@@ -179,7 +189,7 @@ impl Leader {
         server.config_history.record_entry(ctx.config, index, &entry);
         // The entry counts for the leader only when it is on the leader's disk, like for any other server
         // (dissertation §10.2.1).
-        ctx.send(ctx.me, Appended { term, matched: index, beat: false, round: 0 });
+        ctx.send(ctx.me, Appended { term, matched: index, beat: false, repeats: false, round: 0 });
         let probing = self.probing;
         for to in ctx.config.others(ctx.me).filter(|to| !probing.contains(*to)) {
             self.send_new_entries(server, ctx, to);
@@ -194,10 +204,18 @@ impl Leader {
         from: NodeId,
         answer: &Appended,
     ) -> ControlFlow<()> {
+        self.may_lack_term.remove(from);
+        let has_returned = ctx.config.changes > 0 && self.record_ack_time(ctx, from);
         self.update_match_index(server, ctx, from, answer)?;
+        if has_returned {
+            self.maybe_begin_change(server, ctx);
+        }
         if self.read_rounds.tracks_acks() {
             self.on_round_ack(server, ctx, from, answer.round);
-            self.maybe_begin_round(server, ctx);
+            // Reads get their turn after each of the leader's own writes, so a stream of writes cannot starve them.
+            if from == ctx.me || !self.hangs_on_disk(server, ctx.config) {
+                self.maybe_begin_round(server, ctx);
+            }
         }
         Continue(())
     }
@@ -354,12 +372,17 @@ impl Leader {
         }
         let (peer, first) = (to.index(), server.durable.log.first_index());
         let probing = self.probing.contains(to);
-        if probing && self.next_index[peer] < first {
-            self.probe(server, ctx, to);
-            return;
-        }
         let next = if probing { self.next_index[peer] } else { self.match_index[peer] + 1 };
-        self.send_append(server, ctx, to, next.max(first), 0);
+        let is_probe = next.max(first) > self.match_index[peer] + 1;
+        if is_probe && ctx.config.stalled_leader == StalledLeader::Hangs && !self.may_lack_term.contains(to) {
+            // The reply to a probe waits for the disk. A heartbeat of hashicorp/raft names no entry, and does not wait.
+            self.send_append(server, ctx, to, Index(1), 0);
+        }
+        if probing && next < first {
+            self.probe(server, ctx, to);
+        } else {
+            self.send_append(server, ctx, to, next.max(first), 0);
+        }
     }
 
     /// Sends up to `max_entries` entries starting at `first`, and returns how many were sent.
@@ -383,8 +406,8 @@ impl Leader {
             ),
         };
         let prev = EntryId { term: log.term(index).unwrap_or_default(), index };
-        let (term, acknowledged, round) =
-            (durable.term, index <= self.match_index(to), self.read_rounds.current_round());
+        let acknowledged = index <= self.match_index(to) && !self.may_lack_term.contains(to);
+        let (term, round) = (durable.term, self.read_rounds.current_round());
         ctx.send(to, AppendEntries { term, prev, acknowledged, commit: *commit_index, entries, round });
         count
     }

@@ -4,6 +4,10 @@
 //! log, committed or not, and is reverted if it is truncated. After the first entry, decisions need quorums of both
 //! the old and the new configuration. Once that entry is committed, the leader appends a second entry, after which
 //! the new configuration is sufficient.
+//!
+//! A learner gets a vote only if it has caught up and is available (dissertation §4.2.1). Its match index alone, which
+//! etcd's `isLearnerReady` compares, stays current in an idle cluster even if the learner is down. So the learner must
+//! also have replied within the last election timeout, which is the dissertation's limit for the last round.
 
 use super::{Config, Durable, Leader, Server, StepContext, Why};
 use crate::model::{
@@ -259,8 +263,26 @@ impl Leader {
         let new = target.voters().minus(server.quorum_rule(ctx.config).voters());
         let (commit, _) =
             *self.pending_change.as_mut()?.catch_up_goal.get_or_insert((server.commit_index, ctx.now));
-        let learner = new.iter().find(|node| self.match_index(*node) < commit)?;
+        let learner =
+            new.iter().find(|node| self.match_index(*node) < commit || !self.is_available(ctx, *node))?;
         Some(Why::AwaitLearner { to: to.into(), learner, matched: self.match_index(learner), commit })
+    }
+
+    /// Returns whether a server has acknowledged an append or a heartbeat within the minimum election timeout. A time
+    /// in the future does not count, because it means that the clock was set back.
+    fn is_available(&self, ctx: &StepContext<'_>, node: NodeId) -> bool {
+        let last_ack_at = self.last_ack_at.get(node.index()).copied().flatten();
+        node == ctx.me
+            || last_ack_at.is_some_and(|at| (at..at + ctx.config.set.election.least).contains(&ctx.now))
+    }
+
+    /// Records the time of a server's acknowledgement. Returns whether the server was unavailable until now.
+    pub(super) fn record_ack_time(&mut self, ctx: &StepContext<'_>, from: NodeId) -> bool {
+        let was_available = self.is_available(ctx, from);
+        if let Some(at) = self.last_ack_at.get_mut(from.index()) {
+            *at = Some(ctx.now);
+        }
+        !was_available
     }
 
     /// Begins the pending configuration change if nothing blocks it.

@@ -96,7 +96,8 @@ variants! {
             term: Term,
             /// The leader's entry before these.
             prev: EntryId,
-            /// Whether the receiver has acknowledged that entry to the sender before.
+            /// Whether the receiver has acknowledged that entry to the sender before. With `stalled-leader: hangs`, it
+            /// must also have voted or replied in this term.
             acknowledged: bool,
             /// The last index that the leader knows to be committed.
             commit: Index,
@@ -113,6 +114,9 @@ variants! {
             matched: Index,
             /// Whether it answers a heartbeat.
             beat: bool,
+            /// Whether it only repeats an acknowledgement that the leader has already received, so that it need not
+            /// wait for the disk.
+            repeats: bool,
             /// The round of the message that it answers.
             round: u32,
         },
@@ -193,7 +197,8 @@ impl MessageTrait for Message {
             Self::Voted(voted) => voted.granted,
             // Heartbeat replies and rejections also wait for the disk. A leader's lease may depend on them, and a
             // server respects the lease after a restart only if it has a term on disk.
-            Self::Appended(_) | Self::Rejected(_) => true,
+            Self::Appended(answer) => !answer.repeats,
+            Self::Rejected(_) => true,
             // Candidates and leaders send without waiting for the disk. Their own votes and acknowledgements are
             // messages to themselves, which wait for the disk like those of other servers.
             Self::PreVote(_)

@@ -36,8 +36,8 @@
 //! - *Weights and thresholds* change by joint consensus: an entry of the log names the next configuration,
 //!   which is in force as soon as it is appended. There is only one change at a time, and none before an
 //!   entry of the leader's own term is committed. A learner is a server without weight, which gets the log
-//!   but never stands for election; it has to catch up before it gets a vote. If all quorums of the old and
-//!   the new configuration intersect, one step is enough, if the settings allow it.
+//!   but never stands for election; it gets a vote only if it is available and has caught up. If all quorums
+//!   of the old and the new configuration intersect, one step is enough, if the settings allow it.
 //! - *Reads* go through the log, or wait for a round of heartbeats (ReadIndex), or rely on such a round for a
 //!   while (lease). In the last case, servers that hear a leader vote for no other server, also after a
 //!   restart.
@@ -48,6 +48,7 @@
 //!   stands for election in the same term again. Therefore no server leads before its own vote is on disk.
 //!   And a vote counts only if the candidate's log still ends as it did when it asked, because entries that
 //!   were not on disk are lost as well. The setting `stalled-leader` makes more messages wait, which only delays them.
+//!   With `hangs`, however, most replies to heartbeats do not wait.
 //! - *A hand-over* of the leadership begins when a user lets the timer `Transfer` run out.
 //!
 //! # Code
@@ -80,6 +81,10 @@
 //! - *An acknowledged entry* is on disk before the acknowledgement is sent. Only a leader of a later term
 //!   removes it, if it conflicts with the leader's log. The acknowledgement counts only for the leader of its
 //!   term.
+//! - *A heartbeat reply that does not wait for the disk* (`stalled-leader: hangs`) acknowledges nothing new. The
+//!   leader allows it only for an index that the follower has acknowledged, and only after a vote or an
+//!   acknowledgement in this term, so the index and the term were on disk before the heartbeat left. Only the leader
+//!   of that term counts the reply. It stays true if it is late, doubled or from before a restart.
 //! - *A lease* depends on servers that vote for no other server, and do not stand for election, for the
 //!   shortest election time-out after they have heard the leader. They measure this time by their own clocks,
 //!   whatever timer runs out and whatever term they are in, and wait for the same time after a restart. The
@@ -106,7 +111,8 @@
 //! # What is left out
 //!
 //! A snapshot is sent in one piece and is taken at once. Catching up is not measured in rounds: a learner may
-//! vote when it has the entries that were committed when the change could have begun. After ten election
+//! vote when it has the entries that were committed when the change could have begun, and has replied
+//! within an election time-out. So a learner that has only just failed still gets its vote. After ten election
 //! time-outs the change is refused. This refusal is in no log: the leader that gave it repeats it for every
 //! late retry of the request. But if such a retry reaches the next leader, that leader may make the change.
 //! Clients' sessions never expire.
@@ -118,6 +124,7 @@
 //! - D. Ongaro, *Consensus: Bridging Theory and Practice*, Stanford, 2014: §3.10 (handing over), §4.1 to
 //!   §4.3 (changes), §4.2.3 and §6.2 (CheckQuorum), §6.4 (reads), §9.6 (PreVote).
 //! - D. Ongaro, *bug in single-server membership changes*, raft-dev, July 2015.
+//! - HashiCorp, *raft*: `raft.go`, `replication.go` and `net_transport.go`, for `stalled-leader: hangs`.
 //! - H. Howard, D. Malkhi, A. Spiegelman, *Flexible Paxos*, OPODIS 2016: separate quorums for each phase.
 
 crate::model::translations!(crate::raft);

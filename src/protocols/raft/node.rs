@@ -334,7 +334,8 @@ impl Raft {
             }
             (Role::Candidate(candidate), Message::Voted(answer)) => {
                 if candidate.on_voted(server, ctx, from, answer) {
-                    self.become_leader(ctx);
+                    let voters = candidate.votes.yes();
+                    self.become_leader(ctx, voters);
                 }
             }
             (_, Message::PreVoted(_) | Message::Voted(_)) => {

@@ -2,7 +2,12 @@
 //! by a round of heartbeats (ReadIndex), or by a lease from an earlier round.
 //!
 //! Committed entries are applied at once here, so a read is answered as soon as its round is confirmed.
+//!
+//! In hashicorp/raft, `leaderLoop` both stores entries (`dispatchLogs`) and starts rounds (`verifyLeader`). So with
+//! `stalled-leader: hangs`, no round starts for a read while a write waits for the disk. A lease does not need that
+//! loop, like Consul's default reads.
 
+use super::spec::StalledLeader;
 use super::{COMMIT, Config, Leader, Server, StepContext, Why};
 use crate::model::{LocalTime, NodeId, Op, RequestId};
 
@@ -129,9 +134,17 @@ impl Leader {
             } else {
                 Why::HoldReadForTerm { client, seq, term }
             });
-            self.maybe_begin_round(server, ctx);
+            if !self.hangs_on_disk(server, ctx.config) {
+                self.maybe_begin_round(server, ctx);
+            }
         }
         true
+    }
+
+    /// Returns whether the leader cannot start a round for a read, because it waits for its own write.
+    pub(super) fn hangs_on_disk(&self, server: &Server, config: &Config) -> bool {
+        config.stalled_leader == StalledLeader::Hangs
+            && self.match_index(server.me) < server.durable.log.last_index()
     }
 
     /// Starts a heartbeat round if reads are pending and no round is in progress.
@@ -147,7 +160,8 @@ impl Leader {
     /// Makes the next periodic heartbeats start a new round of leadership confirmation, if a read is pending or a
     /// lease has to be renewed.
     pub(super) fn begin_round_with_heartbeat(&mut self, server: &Server, ctx: &StepContext<'_>) {
-        let wanted = ctx.config.reads == LeaderReadMode::Lease || !self.read_rounds.pending_reads.is_empty();
+        let wanted = ctx.config.reads == LeaderReadMode::Lease
+            || !self.read_rounds.pending_reads.is_empty() && !self.hangs_on_disk(server, ctx.config);
         if wanted && server.has_committed_in_term() {
             self.read_rounds.begin(ctx.now, ctx.me);
         }
@@ -185,6 +199,8 @@ impl Leader {
             }
             outcome.is_none()
         });
-        self.maybe_begin_round(server, ctx);
+        if !self.hangs_on_disk(server, ctx.config) {
+            self.maybe_begin_round(server, ctx);
+        }
     }
 }

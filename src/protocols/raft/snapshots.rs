@@ -60,6 +60,6 @@ impl Follower {
             ctx.persist(&mut server.durable, Write::Snapshot(snapshot));
             server.config_history = ConfigHistory::from_durable(&server.durable, ctx.config);
         }
-        ctx.send(leader, Appended { term, matched: index, beat: false, round: 0 });
+        ctx.send(leader, Appended { term, matched: index, beat: false, repeats: false, round: 0 });
     }
 }

@@ -178,8 +178,8 @@ reasons! {
         /// {me} postpones the change to configuration {to} until it commits an entry in term {term}, because
         /// there may be an earlier change that it has not seen.
         AwaitOwnCommit { to: u32, term: Term } Notable "Raft dissertation §4.1, as corrected in 2015",
-        /// {me} postpones the change to configuration {to} until learner {learner} catches up. The learner is
-        /// at index {matched}, and the commit index is {commit}.
+        /// {me} postpones the change to configuration {to} until learner {learner} is reachable and up to
+        /// date. The learner was last at index {matched}, and it must reach index {commit}.
         AwaitLearner { to: u32, learner: NodeId, matched: Index, commit: Index } Step "Raft dissertation §4.2.1",
         /// {me} appends the joint configuration at index {index} in term {term}. It now needs a quorum in
         /// both the old configuration and configuration {to}.
@@ -279,8 +279,8 @@ reasons! {
         /// {me} abandons the pending change to configuration {to}, which is not in its log yet, because
         /// configuration {other} has been requested instead.
         GiveWay { to: u32, other: u32 } Step "Raft dissertation §4.2.1",
-        /// {me} rejects the change to configuration {to} because learner {learner} did not catch up within
-        /// ten election timeouts.
+        /// {me} rejects the change to configuration {to} because learner {learner} is still unreachable or
+        /// behind after ten election timeouts.
         GiveUpLearner { to: u32, learner: NodeId } Notable "Raft dissertation §4.2.1",
         /// {me} is still the leader, so it does not vote for {candidate} in term {term}.
         KeepOffice { candidate: NodeId, term: Term } Notable "Raft dissertation §4.2.3",

@@ -115,3 +115,31 @@ fn a_leader_counts_itself_when_the_entry_is_on_its_disk() {
     settle(&mut rig, &[s(1), s(2), s(3), s(5)]);
     assert!(leads(&rig, s(1)) && rig.inspect(s(1)).commit == Index(4));
 }
+
+#[test]
+fn a_heartbeat_reply_that_does_not_wait_acknowledges_only_what_is_on_disk() {
+    let mut rig = cluster(3, |settings| settings.set("stalled-leader", SettingValue::Choice(1))).slow_disks();
+    // S3 never completes a write, so it does not even have the term on disk.
+    rig.timeout(s(1), Timer::Election);
+    for _ in 0..6 {
+        rig.deliver_all();
+        rig.complete_write(s(1));
+        rig.complete_write(s(2));
+    }
+    // S2 receives the second entry, but does not write it.
+    rig.request(s(1), write(7));
+    rig.complete_write(s(1));
+    rig.deliver_all();
+    for _ in 0..4 {
+        rig.timeout(s(1), Timer::Heartbeat);
+        rig.deliver_where(|parcel| parcel.to != s(1));
+        assert_eq!(rig.in_flight_names(s(3), s(1)), [] as [&str; 0]);
+        let reply = rig.take_message(s(2), s(1));
+        assert!(matches!(reply, Message::Appended(Appended { matched: Index(1), .. })), "{reply:?}");
+        rig.inject(s(2), s(1), reply.clone());
+        rig.inject(s(2), s(1), reply);
+        rig.deliver_all();
+    }
+    assert_eq!((terms(&rig, s(2)).len(), rig.disk(s(2)).log.last_index()), (2, Index(1)));
+    assert_eq!(rig.inspect(s(1)).commit, Index(1));
+}

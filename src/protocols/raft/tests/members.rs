@@ -78,7 +78,7 @@ fn a_server_that_never_catches_up_stands_in_the_way_of_no_other_change() {
 /// The client has asked twice when the leader gives up the change. Its second request has no effect any more.
 #[test]
 fn a_change_that_was_refused_is_not_made() {
-    let short = SettingValue::Range(SpanRange { least: Span::ms(1), most: Span::ms(1) });
+    let short = SettingValue::Range(SpanRange { least: Span::ms(20), most: Span::ms(20) });
     let later = [Rule::new(&[1, 1, 1, 1], &[3, 3])];
     let mut rig =
         Rig::<Raft>::with_planned_configs(&[1, 1, 1, 0], &[2, 2], &later, |set| set.set("election", short))
@@ -91,7 +91,7 @@ fn a_change_that_was_refused_is_not_made() {
     let id = rig.request(s(1), Op::Reweigh { to: 0 });
     assert_eq!(rig.times_fired(s(1), "AwaitLearner"), 1);
     // Time passes.
-    (0..12).for_each(|_| beat(&mut rig, s(1)));
+    (0..60).for_each(|_| beat(&mut rig, s(1)));
     for _ in 0..2 {
         rig.request_as(s(1), id, Op::Reweigh { to: 0 });
         assert_eq!(rig.reply(id), Some(Outcome::Refused));

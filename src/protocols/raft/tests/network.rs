@@ -120,7 +120,10 @@ fn a_delayed_append_truncates_nothing_that_came_after_it() {
         rig.inject(s(1), s(2), late);
         // The answer acknowledges the entries of the append, not the whole log.
         let answer = rig.take_message(s(2), s(1));
-        assert_eq!(answer, Appended { term: Term(1), matched: Index(2), beat: false, round: 0 }.into());
+        assert_eq!(
+            answer,
+            Appended { term: Term(1), matched: Index(2), beat: false, repeats: false, round: 0 }.into()
+        );
         assert_eq!(terms(&rig, s(2)).len(), if flawed { 2 } else { 3 });
         rig.crash(s(1));
         rig.timeout(s(3), Timer::Election);
@@ -156,7 +159,7 @@ fn answers_of_the_past_are_seen_and_ignored() {
     let (term, round) = (Term(1), 0);
     let old: [Message; 3] = [
         Voted { term, granted: true, last: entry(0, 0) }.into(),
-        Appended { term, matched: Index(1), beat: false, round }.into(),
+        Appended { term, matched: Index(1), beat: false, repeats: false, round }.into(),
         Rejected { term, prev_index: Index(3), acknowledged: false, hint: entry(1, 1), round }.into(),
     ];
     rig.timeout(s(2), Timer::Election);
@@ -169,7 +172,11 @@ fn answers_of_the_past_are_seen_and_ignored() {
     rig.inject(s(3), s(2), Voted { term: Term(2), granted: true, last: entry(0, 0) });
     assert!(rig.times_fired(s(2), "IgnoreLateVote") > 0);
     let before = rig.times_fired(s(1), "IgnoreAnswer");
-    rig.inject(s(3), s(1), Appended { term: Term(2), matched: Index(1), beat: true, round: 0 });
+    rig.inject(
+        s(3),
+        s(1),
+        Appended { term: Term(2), matched: Index(1), beat: true, repeats: false, round: 0 },
+    );
     assert_eq!(rig.times_fired(s(1), "IgnoreAnswer"), before + 1);
     // A leader of an earlier term is told the present term.
     let (term, entries) = (Term(1), Entries::None);

@@ -134,7 +134,7 @@ fn late_answers(term: Term) -> [Message; 4] {
     [
         PreVoted { term, granted: false }.into(),
         Voted { term, granted: false, last }.into(),
-        Appended { term, matched: Index(0), beat: false, round }.into(),
+        Appended { term, matched: Index(0), beat: false, repeats: false, round }.into(),
         Rejected { term, prev_index: Index(0), acknowledged: false, hint: last, round }.into(),
     ]
 }

@@ -1,10 +1,10 @@
 //! The time that a cluster is without a leader, against published measurements: Figure 16 of the Raft paper
-//! (extended version), and the wide-area simulation in Ongaro's dissertation.
+//! (extended version), and the wide-area simulation in Ongaro's dissertation. Also, when a learner gets its vote.
 //!
 //! `cargo test --test all raft:: -- --nocapture --test-threads 1` prints our figures beside theirs.
 
 use quorate::model::NodeId;
-use quorate::scenario::{Scenario, from_json};
+use quorate::scenario::{Scenario, from_json, replay};
 use quorate::sim::{Progress, Record, RecordKind};
 use serde_json::{Value, json};
 
@@ -156,4 +156,39 @@ fn equal_time_outs_elect_nobody() {
 fn over_a_wide_area_with_one_server_failed() {
     let curve = Curve { name: "wide area", median: 423.3, mean: 468.6, tenth: 563.0 };
     compare(&curve, WIDE_AREA, 10.0, over_a_wide_area);
+}
+
+#[test]
+fn a_learner_gets_a_vote_only_while_it_is_available() {
+    let down = |until: u64| json!({"crash": "S4", "from": 300, "until": until});
+    let cut_off = json!({"partition": [["S4"]], "from": 300});
+    let paused = json!({"pause": "S4", "from": 300});
+    let new_leader = json!({"crash": "S1", "from": 600, "until": 1_200});
+    // Nothing is written, so the learner's log stays complete. Each row says when it gets its vote, if ever.
+    for (faults, begins) in [
+        (vec![], Some(1_500)),
+        (vec![down(1_000)], Some(1_500)),
+        (vec![down(2_000)], Some(2_000)),
+        (vec![down(4_500)], None),
+        (vec![cut_off], None),
+        (vec![paused], None),
+        (vec![down(4_500), new_leader], None),
+    ] {
+        for (method, rule) in [("joint", "BeginJoint"), ("single", "BeginAtOnce")] {
+            let claims = match begins {
+                Some(at) => json!([{"rule": rule, "from": at, "by": at + 100}, {"rule": "FinishChange"}]),
+                None => {
+                    json!([{"rule": rule, "at_most": 0}, {"rule": "GiveUpLearner"}])
+                }
+            };
+            let document = json!({
+                "version": 1, "protocol": "raft", "weights": [1, 1, 1, 0], "leader": "S1", "duration": 5000,
+                "network": {"delay": 10}, "clients": [], "settings": {"change": method}, "faults": faults,
+                "changes": [{"at": 1500, "by": "log", "weights": [1, 1, 1, 1]}], "claims": claims,
+            });
+            for claim in replay(&from_json(&document.to_string()).expect("a scenario")) {
+                assert!(claim.ok, "{faults:?}, {method}: {} {}", claim.text.en, claim.reason.en);
+            }
+        }
+    }
 }

@@ -34,8 +34,8 @@ fn every_message_has_its_word() {
         (append(Entries::of(&[own])), "AppendEntries"),
         (append(Entries::of(&[own, own])), "AppendEntries"),
         (append(Entries::of(&[])), "Heartbeat"),
-        (Appended { term, matched: Index(3), beat: false, round }.into(), "Appended"),
-        (Appended { term, matched: Index(3), beat: true, round }.into(), "HeartbeatHeard"),
+        (Appended { term, matched: Index(3), beat: false, repeats: false, round }.into(), "Appended"),
+        (Appended { term, matched: Index(3), beat: true, repeats: false, round }.into(), "HeartbeatHeard"),
         (
             Rejected { term, prev_index: Index(3), acknowledged: false, hint: entry(2, 2), round }.into(),
             "Rejected",

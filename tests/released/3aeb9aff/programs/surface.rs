@@ -2308,7 +2308,6 @@ fn _1331(a: quorate_protocols::raft::Step) { _ = quorate_protocols::raft::Step {
 fn _1332() where quorate_protocols::raft::Step: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash {}
 fn _1333(a: AppendEntries) { _ = AppendEntries { term: any::<Term>(), prev: any::<EntryId>(), acknowledged: any::<bool>(), commit: any::<Index>(), entries: any::<Entries>(), round: any::<u32>() } }
 fn _1334() where AppendEntries: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
-fn _1335(a: Appended) { _ = Appended { term: any::<Term>(), matched: any::<Index>(), beat: any::<bool>(), round: any::<u32>() } }
 fn _1336() where Appended: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
 fn _1337(a: Entries) { match a { Entries::None => {} Entries::One { 0: a } => { is::<Entry>(a) } Entries::Many { 0: a } => { is::<std::sync::Arc<[Entry]>>(a) } } }
 fn _1338() where Entries: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
