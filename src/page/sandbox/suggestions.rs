@@ -61,7 +61,7 @@ fn label(suggestion: Suggestion, session: &Session, lang: Lang) -> Option<String
         {
             return None;
         }
-        Suggestion::UndoChange(_) => ("changes", none, text!("Undo the change")),
+        Suggestion::UndoChange(_) => ("changes", none, text!("Rewind and undo")),
         Suggestion::StartAgain => return Some(START_AGAIN.get(lang).to_owned()),
     };
     let first = nodes.iter().next();

@@ -30,7 +30,8 @@ pub enum Suggestion {
     Heal,
     /// Raise the weight of a node, or of the running nodes of a site, to this value.
     AddVotes(NodeSet, u8),
-    /// Remove the change of weights with this index, which the cluster cannot complete.
+    /// Remove the change of weights with this index, which the cluster cannot complete. This rewinds time, so it is
+    /// not a repair.
     UndoChange(usize),
     /// Propose another value through a node.
     Propose(NodeId),
@@ -63,9 +64,6 @@ impl StatusContext<'_> {
             && self.scenario.entry.about.solves == [Problem::Value];
         let is_over = matches!(facts.state, ServiceState::Violated(_)) || self.has_reached_change_limit();
         let is_averaged = matches!(facts.state, ServiceState::Averaging(Some(_)));
-        let blocking_change = self.current_change().filter(|current| {
-            current.is_pending && matches!(facts.state, ServiceState::Outage(OutageCause::NoQuorum(_)))
-        });
         let running = self.running_nodes(|_| true);
         let lost_sites =
             self.scenario.sites.iter().map(|site| site.nodes).filter(|nodes| nodes.and(running).is_empty());
@@ -75,7 +73,7 @@ impl StatusContext<'_> {
             self.suggest_manual_failover(facts).or_else(|| {
                 facts.faults.iter().rev().find_map(|fault| suggest_repair(*fault, lost_sites.clone()))
             }),
-            blocking_change.map(|current| Suggestion::UndoChange(current.index)),
+            self.blocking_change(facts).map(Suggestion::UndoChange),
             (is_averaged && !is_over).then_some(Suggestion::StartAgain),
         ];
         urgent
@@ -84,6 +82,14 @@ impl StatusContext<'_> {
             .chain(self.experiments(facts).filter(|_| !is_over))
             .take(SUGGESTIONS_MAX)
             .collect()
+    }
+
+    /// Returns the index of the change of weights that cannot complete because there is no quorum.
+    pub(super) fn blocking_change(&self, facts: &StatusFacts) -> Option<usize> {
+        let lacks_quorum = matches!(facts.state, ServiceState::Outage(OutageCause::NoQuorum(_)));
+        self.current_change()
+            .filter(|current| current.is_pending && lacks_quorum)
+            .map(|current| current.index)
     }
 
     /// Returns the experiments that are possible now, the most instructive first.

@@ -210,7 +210,12 @@ impl StatusContext<'_> {
             let [_, detail] = self.describe_violation(index, lang);
             return vec![detail];
         }
-        let mut clauses = Vec::from_iter(facts.sides.map(|own| describe_partition(own, lang)));
+        // This comes first, because a phone shows only the first lines beside the button that undoes the change.
+        let mut clauses = Vec::from_iter(
+            self.blocking_change(facts)
+                .map(|_| said!(lang, "undoing the change rewinds time, but a real cluster would stay down")),
+        );
+        clauses.extend(facts.sides.map(|own| describe_partition(own, lang)));
         clauses.extend(describe_faults(
             facts,
             NetworkCondition::Delay.value_at(self.scenario, self.frame.at),

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::support::fuzz::fuzz;
-use quorate::model::Key;
+use quorate::model::{Key, Lang};
 use quorate::scenario::{CHANGES_MAX, NetworkCondition};
 use quorate::sim::{ReconfigurationMethod, Record};
 
@@ -197,8 +197,12 @@ fn multi_paxos_loses_writes_to_a_change_during_a_partition_and_raft_waits() {
         text(&session)
     );
     assert_eq!(status(&session).suggestions, [Suggestion::Heal, Suggestion::UndoChange(0)]);
+    let detail = &status(&session).detail;
+    assert!(detail.en.starts_with("Undoing the change rewinds time, but a real cluster would stay down."));
+    assert!(detail.get(Lang::Zh).starts_with("撤销变更相当于让时间倒流"));
     act(&mut session, Edit::RemoveChange(0));
     assert_eq!((status(&session).facts.state, weights(&session)), (ServiceState::Serving, vec![1; 5]));
+    assert!(!text(&session).contains("rewinds"));
 }
 
 #[test]
