@@ -365,7 +365,11 @@ pub fn figures() {
     for file in files.flatten() {
         let Ok(bytes) = std::fs::read(file.path()) else { continue };
         let start = Instant::now();
-        let Ok(history) = quorate::history::read(&bytes, None, None) else { continue };
+        let mut options = quorate::history::Options::default();
+        if file.file_name().to_string_lossy().starts_with("knossos") {
+            options.nil_reads = quorate::history::NilReads::Any;
+        }
+        let Ok(history) = quorate::history::read_with(&bytes, &options) else { continue };
         let _ = history.check(Budget::default());
         let ms = start.elapsed().as_secs_f64() * 1e3;
         (count, all) = (count + 1, all + ms);

@@ -201,6 +201,10 @@ export interface Operation {
   f: string;
   value?: unknown;
   key?: number | string;
+  /** When it happened. If the times contradict the order of the list, both orders must give the same verdict. */
+  time?: number | string;
+  /** Your own data, which is not checked. An unknown field is an error. */
+  meta?: unknown;
 }
 
 export interface CheckOptions {
@@ -210,10 +214,15 @@ export interface CheckOptions {
   model?: "register" | "cas-register" | "kv" | "queue" | "stack" | "set" | "lock" | "mutex" | "once" | "counter";
   /** The value with which each register or counter starts; by default a register starts at `null`. */
   initial?: unknown;
+  /** What a read that returns `null` means: that there was no value (the default), or any value, as in Knossos. */
+  nil_reads?: "nil" | "any";
   lang?: Lang;
 }
 
 export interface Checked {
+  /** Whether the history passed. It passes only if all of it was checked, and a reply tested something. */
+  judgement: "passed" | "failed" | "no-verdict";
+  /** A history that tests nothing is linearizable too, so use `judgement` in tests. */
   verdict: "linearizable" | "not linearizable" | "not decided";
   format: string;
   model: string;
@@ -222,7 +231,7 @@ export interface Checked {
   keys: number;
   /** How many states the search has looked at. */
   configurations: number;
-  /** Why it is not linearizable, or which operations are undecided. */
+  /** Why it is not linearizable, or why there is no verdict. */
   sentence?: string;
   /** The operation at which no order goes on. */
   stuck?: CheckedOperation;
@@ -235,7 +244,7 @@ export interface Checked {
   initial?: string;
   /** What the verdict takes for granted, and whether another initial value would change it. */
   assumed?: string;
-  /** Present if the history is linearizable, but no operation in it succeeded. */
+  /** The same as `sentence` if there is no verdict, unless the reason is that the search reached a limit. */
   warning?: string;
 }
 

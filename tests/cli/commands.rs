@@ -417,6 +417,9 @@ fn smoke_check_tells_linearizable_histories_from_others() {
         out(&output).contains("With an initial value of 0 (--initial 0), the history would be linearizable.")
     );
     assert_eq!(code(&fed(&["check", "-", "--format", "jsonl"], edn.as_bytes())), 2);
+    // The wildcard hides the lost write, and leaves no reply that tests anything.
+    let output = ran(&["check", &stale, "--nil-reads", "any"]);
+    assert!(code(&output) == 2 && out(&output).contains(r#""judgement":"no-verdict""#), "{}", out(&output));
     let output = ran(&["check", &fine, "--model", "tree"]);
     assert!(
         code(&output) == 2 && err(&output).contains("expected one of register, cas-register"),

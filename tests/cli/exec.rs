@@ -20,6 +20,9 @@ read -r line; say c0 '"type":"init_ok","in_reply_to":1'
 case $line in *'"node_id":"n1"'*) ;; *) exec cat >/dev/null;; esac
 "#;
 
+/// The reason why a run has no verdict if its clients only write.
+const UNTESTED: &str = "No reply showed a written value";
+
 /// A folder with a scenario, in which the command runs.
 struct Folder(PathBuf);
 
@@ -168,7 +171,7 @@ fn a_message_within_a_site_is_not_delayed_like_one_between_cities() {
     });
     let folder = Folder::new("sites", scenario);
     let script = r#"read -r line; for n in n2 n3 n4; do say $n ''; done; answer '"type":"write_ok"'; cat"#;
-    folder.shell(script).is(0, "ignored when running an external program: protocol.");
+    folder.shell(script).is(2, UNTESTED);
     let delay_us =
         |event: &Value| Some((event["arrives"].as_f64()? - event["at"].as_f64()? - 60_000.0) * 1e3);
     let delays: Vec<f64> = folder.events().iter().filter_map(delay_us).map(f64::round).collect();
@@ -189,7 +192,6 @@ fn stopped(name: &str, mut faults: Value, on_term: &str, warm_up: &str) -> (Fold
     );
     let options = ["exec", "s.json", "--timeout", "120000", "--warm-up", warm_up, "--", "sh", "-c", &script];
     let errors = folder.run(&options).is(2, "No operation succeeded").errors.clone();
-    assert!(errors.contains("ignored when running an external program: protocol."), "{errors}");
     (folder, errors)
 }
 
@@ -237,32 +239,69 @@ fn a_clean_stop_waits_for_the_program_behind_a_wrapper() {
 }
 
 #[test]
-fn every_written_field_is_applied_or_named() {
-    let scenario = json!({
+fn what_cannot_be_applied_is_refused() {
+    let fields = json!({
         "title": "Lies", "liars": [{"twin": "S2"}], "lies": [{"answers": "S2"}], "flaws": ["local-reads"], "seed": 2,
-        "start": 5, "network": {"delays": {"AppendEntries": 3}}, "faults": [{"jump": {"by": 5}, "from": 0}],
-        "clients": [{"limit": 0, "asks": "lock"}],
+        "start": 5, "network": {"delays": {"AppendEntries": 3}}, "disk": 5, "clients": [{"limit": 0, "asks": "lock"}],
     });
-    let names = "asks, flaws, jump, liars, lies, network.delays, protocol, start, title";
-    Folder::new("unapplied", scenario)
-        .shell("cat")
-        .is(2, &format!("ignored when running an external program: {names}."));
+    for (scenario, names) in [
+        (fields, "`asks`, `disk`, `flaws`, `liars`, `lies`, `network.delays`"),
+        (json!({"faults": [{"jump": {"by": 5}, "from": 0}]}), "`jump`"),
+        (json!({"faults": [{"disk_stall": "S1", "from": 0}]}), "`disk_stall`"),
+        (json!({"faults": [{"crash": "S1", "power_cut": true, "from": 0}]}), "`power_cut`"),
+        (json!({"claims": [{"violated": "linearizable", "at_most": 0}]}), "`claims`"),
+    ] {
+        Folder::new("unapplied", scenario).shell("cat").is(2, &format!("the scenario uses {names}, which"));
+    }
+    let folder = Folder::new("uninjected", json!({"faults": [{"crash": "S1", "from": 2_000}]}));
+    for (options, cause) in [
+        ("s.json --time-limit 2", "the `crash` fault at 2000 ms would not be injected"),
+        ("--nodes 1 --nemesis partition", "cannot be partitioned"),
+        ("--nemesis partition --nemesis-interval 0.01 --time-limit 600", "would exceed the limit"),
+        ("--nemesis-interval 1", "requires --nemesis"),
+        ("--concurrency 20n", "asks for 60 clients"),
+        ("raft/first-election", "cannot start ./missing"),
+    ] {
+        folder.run(&Vec::from_iter(format!("exec {options} -- ./missing").split(' '))).is(2, cause);
+    }
 }
 
 #[test]
-fn a_stalled_disk_is_refused() {
-    let scenario = json!({"faults": [{"disk_stall": "S1", "from": 0}]});
-    Folder::new("stall", scenario).shell("cat").is(2, "cannot stall the disk of an external program");
+fn a_run_in_which_no_write_is_read_has_no_verdict() {
+    let mut other_key = client("S2", 100, 2);
+    other_key["key"] = "y".into();
+    let writer = client("S1", 0, 2);
+    for clients in
+        [json!([writer, client("S2", 0, 2)]), json!([client("S1", 100, 2)]), json!([writer, other_key])]
+    {
+        let ended =
+            Folder::new("unread", json!({"clients": clients})).exec(&["python3", "-c", &python("pass")]);
+        assert_eq!(ended.is(2, UNTESTED).answer["judgement"], "no-verdict");
+    }
+}
+
+#[test]
+fn an_earlier_recording_is_replaced_only_if_it_is_named() {
+    let (folder, node) = (Folder::new("earlier", json!({})), python("pass"));
+    let run = |note| {
+        let ended = folder.exec(&["python3", "-c", &node]);
+        assert!(!ended.is(1, note).errors.contains("inconclusive"), "{}", ended.errors);
+        folder.read("quorate-exec.jsonl")
+    };
+    let recordings = [run(""), run("kept as quorate-exec.1.jsonl"), run("kept as quorate-exec.2.jsonl")];
+    let names = ["quorate-exec.1.jsonl", "quorate-exec.2.jsonl", "quorate-exec.jsonl"];
+    assert_eq!(names.map(|name| folder.read(name)), recordings);
+    let options = ["exec", "s.json", "-o", names[2], "--timeout", "120000", "--", "python3", "-c", &node];
+    folder.run(&options).is(1, "");
+    assert!(folder.read(names[2]) != recordings[2] && !folder.0.join("quorate-exec.3.jsonl").exists());
 }
 
 #[test]
 fn a_paused_node_answers_when_it_resumes() {
     let faults = json!([{"pause": "S1", "from": 0, "until": 400}]);
-    let folder = Folder::new("pause", json!({"faults": faults, "clients": [client("S1", 0, 1)], "disk": 5}));
+    let folder = Folder::new("pause", json!({"faults": faults, "clients": [client("S1", 0, 1)]}));
     let ended = folder.shell(r#"read -r line; answer '"type":"write_ok"'; cat"#);
-    ended
-        .is(0, "ignored when running an external program: disk, protocol.")
-        .is(0, "did not send both reads and writes");
+    ended.is(2, UNTESTED);
     assert_eq!(folder.types().replace(" invoke", ""), "pause resume ok");
 }
 
@@ -281,7 +320,7 @@ fn an_error_without_a_code_leaves_the_outcome_unknown() {
     let folder = Folder::new("codeless", json!({"clients": [client("S1", 0, 2)]}));
     let ended =
         folder.shell(r#"for type in error write_ok; do read -r line; answer '"type":"'$type'"'; done; cat"#);
-    ended.is(0, "n1 sent an error without an integer");
+    ended.is(2, "n1 sent an error without an integer");
     assert_eq!(folder.types(), "invoke info invoke ok");
 }
 
@@ -393,17 +432,18 @@ fn a_picture_shows_the_real_value_and_a_wrong_one_in_red() {
 
 #[test]
 fn the_node_that_answers_a_forwarded_request_is_recorded() {
-    let folder = Folder::new("forwarded", json!({"clients": [client("S1", 0, 1)]}));
+    let folder = Folder::new("forwarded", json!({"clients": [client("S1", 0, 1), client("S2", 100, 1)]}));
     let forwards = python(
         r#"message["dest"] == "n1" and (print(json.dumps(dict(message, dest="n2")), flush=True), sys.stdin.read())"#,
     );
     folder.exec(&["python3", "-c", &forwards]).is(0, "try --nemesis partition");
-    assert_eq!(folder.events().last().unwrap()["node"], "n2");
+    assert_eq!(folder.events().iter().find(|event| event["type"] == "ok").unwrap()["node"], "n2");
 }
 
 #[test]
 fn the_nemesis_partitions_and_the_rate_spaces_requests() {
-    let folder = Folder::new("nemesis", json!({"clients": [client("S1", 0, 1_000)]}));
+    let folder =
+        Folder::new("nemesis", json!({"clients": [client("S1", 0, 1_000), client("S1", 100, 1_000)]}));
     let options =
         "exec s.json --nemesis partition --nemesis-interval 0.2 --time-limit 2 --rate 10 --timeout 120000 --";
     let node = python("pass");
@@ -445,7 +485,7 @@ fn any_messages_fit_into_the_recording() {
     let folder = Folder::new("kinds", json!({"clients": [client("S1", 0, 1)], "network": {"delay": 60_000}}));
     let script = r#"read -r line; for n in $(seq 2100); do say n2 '"term":-1,"":1,"type":"{'$n'"'; done
         answer '"type":"write_ok"'; cat"#;
-    folder.shell(script).is(0, "1100 messages or faults were omitted");
+    folder.shell(script).is(2, "1100 messages or faults were omitted");
     assert_eq!(folder.types().matches("send").count(), 1_000);
 }
 
@@ -518,7 +558,7 @@ fn every_delivered_message_has_a_unique_id_and_its_original_body() {
         echo '{{"id":0,"src":"n1","dest":"n1","body":{body}}}'; say lin-tso '"type":"ts","msg_id":1'
         head -n 2 >> got; answer '"type":"write_ok"'; cat"#
     );
-    folder.shell(&script).is(0, "");
+    folder.shell(&script).is(2, UNTESTED);
     let got = folder.read("got");
     let ids = got.lines().map(|line| line.parse::<Value>().unwrap()["id"].as_u64().unwrap());
     assert!(BTreeSet::from_iter(ids).len() == 4 && got.contains(body), "{got}");
@@ -529,10 +569,10 @@ fn concurrency_sets_the_number_of_clients() {
     let folder = Folder::new("concurrency", json!({}));
     // Each client sends its first request at the start. The first one to arrive ends the run.
     let script = HANDSHAKE.replace("exec cat >/dev/null", ":") + "read -r line";
-    for (value, clients, warning) in [("1", 1, ""), ("4n", 12, ""), ("20n", 32, "asks for 60 clients")] {
+    for (value, clients) in [("1", 1), ("4n", 12), ("32", 32)] {
         folder
             .run(&["exec", "--concurrency", value, "--timeout", "120000", "--", "sh", "-c", &script])
-            .is(2, warning);
+            .is(2, "");
         let names = BTreeSet::from_iter(folder.events().iter().map(|event| event["process"].to_string()));
         assert_eq!(names.len(), clients);
     }
@@ -548,7 +588,7 @@ fn concurrency_sets_the_number_of_clients() {
 fn the_verdict_is_printed_if_the_recording_cannot_be_written() {
     let folder = Folder::new("unwritable", json!({"clients": [client("S1", 0, 1)]}));
     let ended = folder.shell(r#"read -r line; mkdir quorate-exec.jsonl; answer '"type":"write_ok"'; cat"#);
-    assert_eq!(ended.is(3, "quorate-exec.jsonl: ").answer["verdict"], "linearizable");
+    assert_eq!(ended.is(3, "quorate-exec.jsonl: ").answer["outcomes"]["succeeded"], 1);
     assert!(!ended.errors.contains("to play the recording"));
 }
 

@@ -55,7 +55,9 @@ fn every_command_reads_a_file_however_it_was_saved() {
     let recording = "{\"recording\": 1, \"system\": \"Toy\", \"nodes\": [\"é\", \"b\"]}\n\
                      {\"at\": 1, \"type\": \"send\", \"from\": \"é\", \"to\": \"b\", \"message\": \"Café\", \"arrives\": 3}\n";
     let history = "{\"process\": 0, \"type\": \"invoke\", \"f\": \"write\", \"value\": \"é\"}\n\
-                   {\"process\": 0, \"type\": \"ok\", \"f\": \"write\", \"value\": \"é\"}\n";
+                   {\"process\": 0, \"type\": \"ok\", \"f\": \"write\", \"value\": \"é\"}\n\
+                   {\"process\": 0, \"type\": \"invoke\", \"f\": \"read\"}\n\
+                   {\"process\": 0, \"type\": \"ok\", \"f\": \"read\", \"value\": \"é\"}\n";
     let (_, swept, _) = with_file(&["sweep", "--vary", "seed=1,2", "--lines"], "swept.json", RUN);
     let (_, found, _) = with_file(&["find", "--schedules", "2"], "found.json", RUN);
     for (args, name, text, wanted) in [

@@ -53,9 +53,15 @@ impl Folder {
 fn no_output_overwrites_an_input_under_any_name() {
     let folder = Folder::new("inputs");
     folder.shell("quorate unlink node.js > in; mkdir sub; ln -s in soft; ln in hard", 0, "");
-    let before = folder.read("in");
+    let mut before = folder.read("in");
     for command in ["find --out", "find --test", "test --out", "render --out", "exec --out"] {
         let program = if command.starts_with("exec") { "-- true" } else { "" };
+        if !program.is_empty() {
+            // `exec` cannot run a script.
+            assert_eq!(folder.read("in"), before);
+            folder.shell(r#"echo '{"version": 1, "protocol": "raft"}' > in"#, 0, "");
+            before = folder.read("in");
+        }
         for files in
             ["in in", "sub/../in ./in", "soft in", "in soft", "hard in", "in - < in", "in /dev/stdin < in"]
         {

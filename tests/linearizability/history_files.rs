@@ -63,7 +63,7 @@ fn what_a_register_holds_first_and_what_nil_is() {
     assert!(!is_linearizable(&edn(&zero)), "as in Knossos");
     let nil = ["0 invoke write 2", "0 ok write 2", "0 invoke read nil", "0 ok read nil"];
     assert!(!is_linearizable(&etcd(&nil)), "nothing was read");
-    assert!(is_linearizable(&edn(&nil)), "what was read is not known");
+    assert!(!is_linearizable(&edn(&nil)), "in any format");
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! Histories as Jepsen, Maelstrom and elle-cli write them, and what the verdict says about them.
 
 use quorate::ask;
-use quorate::task::{CheckRequest, HistoryCheckStatus, Task, TaskReport, TaskRequest, is_history};
+use quorate::task::{CheckRequest, Task, TaskReport, TaskRequest, is_history};
+use quorate::verdict::Judgement;
 use serde_json::{Value, json};
 
 /// The process, type, operation and value of a line such as `0 invoke read nil`.
@@ -83,7 +84,10 @@ fn registers_start_at_nil_and_the_verdict_says_where_that_matters() {
     assert_eq!(assumed(&[zero], json!({"initial": "0"})).0, Some(2));
     assert_eq!(assumed(&[write, zero], json!({})), (Some(4), String::new()));
     let blind = "A read that returns nil matches any value, as in Knossos.";
-    assert_eq!(assumed(&[write, ("read", "nil", "nil")], json!({})), (None, blind.to_owned()));
+    assert_eq!(
+        assumed(&[write, ("read", "nil", "nil"), ("read", "nil", "4")], json!({"nil_reads": "any"})),
+        (None, blind.to_owned())
+    );
 }
 
 #[test]
@@ -94,13 +98,14 @@ fn the_page_takes_an_initial_value_and_tells_the_same() {
         let TaskReport::Check(report) = task.report() else { panic!("a verdict") };
         report
     };
-    let order = CheckRequest { text: edn(&serial(&[("read", "nil", "0")])), format: None, model: None };
+    let order = CheckRequest { text: edn(&serial(&[("read", "nil", "0")])), ..CheckRequest::default() };
     let from_nil = report(order.clone());
-    assert_eq!(from_nil.answer, HistoryCheckStatus::NotOrderable);
+    assert_eq!(from_nil.judgement, Some(Judgement::Failed));
     assert!(from_nil.sentence.en.ends_with("the history would be linearizable."), "{from_nil:?}");
-    assert_eq!(report(order.clone().with_initial("0")).answer, HistoryCheckStatus::Orderable);
-    let named = report(CheckRequest { model: Some("register".into()), ..order }.with_initial("0"));
-    assert_eq!((named.answer, named.model.en.as_str()), (HistoryCheckStatus::Orderable, "register"));
+    let order = CheckRequest { initial: Some("0".into()), ..order };
+    assert_eq!(report(order.clone()).judgement, Some(Judgement::Passed));
+    let named = report(CheckRequest { model: Some("register".into()), ..order });
+    assert_eq!((named.judgement, named.model.en.as_str()), (Some(Judgement::Passed), "register"));
 }
 
 #[test]
@@ -230,7 +235,7 @@ fn what_would_be_misread_is_refused() {
     }
     let text =
         objects(&["0 invoke read nil", "0 ok read 1"]).join("\n").replace("\"value\": 1", "\"result\": 1");
-    assert_eq!(refused(&text), "Line 2: expected the field `value`, found the field `result`.");
+    assert!(refused(&text).starts_with("Line 2: the unknown field `result`"));
     let mixed = edn(&serial(&[("read", "[1 nil]", "[1 nil]"), ("write", "3", "3")]));
     assert_eq!(refused(&mixed), "Line 3: expected a key and a value, as in the other calls, found `3`.");
 }
@@ -382,13 +387,14 @@ fn a_last_line_that_may_be_cut_off_is_named() {
     let lines = ["0 invoke write 407", "0 ok write 407", "1 invoke read nil", "1 ok read 407"];
     for prefix in ["", "INFO  jepsen.util - ", "INFO [2024-01-01] jepsen worker 1 - jepsen.print "] {
         let text = log(prefix, &lines);
-        let assumed =
-            |text: &str| checked(text)["assumed"].as_str().expect("a sentence").contains("truncated");
-        assert!(assumed(&text[..text.len() - 2]));
-        let said = |text: &str| checked(text)["sentence"].as_str().expect("a sentence").to_owned();
-        assert!(said(&text[..text.len() - 2]).starts_with("Assuming that line 4 is not truncated: "));
-        assert!(!said(&text.replace("read\t407", "read\t40")).contains("truncated"));
-        assert!(!assumed(text.trim_end()) && !assumed(&text.replace("read\t407", "read\t40")));
+        let cut = checked(&text[..text.len() - 2]);
+        assert_eq!(cut["judgement"], "no-verdict");
+        assert!(cut["sentence"].to_string().contains("line 4, which may be truncated"), "{cut}");
+        let wrong = |value: &str| text.replace("read\t407\n", &format!("read\t{value}"));
+        assert_eq!(
+            ["407", "40\n", "5"].map(|value| wrong_line(&checked(&wrong(value)))),
+            [None, Some(4), Some(4)]
+        );
         assert!(refused(&text[..text.len() - 7]).ends_with("so it may be truncated."));
     }
     let text = objects(&lines).join("\n");
@@ -432,12 +438,10 @@ fn a_list_that_is_only_read_is_compared_with_the_initial_value() {
 }
 
 #[test]
-fn a_field_has_any_letter_case_and_an_unknown_one_is_named_with_a_failure() {
+fn a_field_has_any_letter_case() {
     let operations = [("write", "1 :KEY 1", "1"), ("write", "2 :KEY 2", "2"), ("read", "nil :KEY 1", "1")];
     let text = edn(&serial(&operations)).replace(":value", ":Value");
     assert_eq!(wrong_line(&checked(&text)), None);
-    let merged = checked(&text.replace(":KEY", ":register"));
-    assert!(merged["assumed"].as_str().expect("a sentence").contains("The field `register` is ignored"));
     let text = r#"{"Process": 0, "Type": "invoke", "F": "read"} {"Process": 0, "Type": "ok", "F": "read", "Value": 3}"#;
     assert!(is_history(text) && wrong_line(&checked(text)).is_some());
 }

@@ -1,4 +1,4 @@
-//! Histories that are damaged, reformatted, or from a test that never worked.
+//! Histories that are damaged or reformatted.
 
 use quorate::ask::check;
 use quorate::history::read;
@@ -11,25 +11,6 @@ fn event(kind: &str, f: &str, value: Value) -> Value {
 
 fn refused(text: &str) -> String {
     read(text.as_bytes(), None, None).expect_err(text).to_string()
-}
-
-#[test]
-fn a_history_in_which_nothing_succeeded_has_a_warning() {
-    for (f, value, kind, reply, warns) in [
-        ("write", json!(1), "info", json!(1), true),
-        ("write", json!(1), "fail", json!(1), true),
-        ("cas", json!([1, 2]), "differs", json!([1, 2]), true),
-        ("write", json!(1), "ok", json!(1), false),
-        ("read", json!(null), "ok", json!(null), false),
-        ("contains", json!(1), "ok", json!(false), false),
-    ] {
-        let text = format!("{}\n{}", event("invoke", f, value), event(kind, f, reply));
-        let answer = check(&text, "{}").expect("a history");
-        assert_eq!(answer["verdict"], "linearizable");
-        let warning =
-            answer["warning"].as_str().map(|own| own.starts_with("No operation succeeded (0 of 1)"));
-        assert_eq!(warning, warns.then_some(true), "{text}");
-    }
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod guarantees;
 mod history_files;
 mod items;
 mod jepsen;
+mod judgements;
 mod long;
 mod machines;
 mod mistakes;

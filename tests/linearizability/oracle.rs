@@ -3,7 +3,7 @@
 
 use crate::support::oracles;
 use quorate::check::linear::{Budget, LinearizabilityVerdict};
-use quorate::history::{Format, Options, read_with};
+use quorate::history::{Format, NilReads, Options, read_with};
 use std::fs;
 use std::time::{Duration, Instant};
 
@@ -20,9 +20,13 @@ fn verdicts_are_those_of_the_authors() {
         assert_eq!(Format::sniff(&String::from_utf8_lossy(&bytes)), Some(format), "{id}");
         let start = Instant::now();
         let is_from_zero = row["model"].as_str().is_some_and(|model| model.ends_with("init 0"));
-        let options = if is_from_zero { Options::default().with_initial("0") } else { Options::default() };
+        let mut options =
+            if is_from_zero { Options::default().with_initial("0") } else { Options::default() };
+        if id.starts_with("knossos") {
+            options.nil_reads = NilReads::Any;
+        }
         let history = read_with(&bytes, &options).unwrap_or_else(|error| panic!("{id}: {error}"));
-        let checked = history.check(Budget::default());
+        let checked = history.examine(Budget::default()).checked;
         let took = start.elapsed();
         let linearizable = match &checked.verdict {
             LinearizabilityVerdict::Linearizable { .. } => true,

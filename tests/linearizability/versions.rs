@@ -17,8 +17,7 @@ fn a_stale_version_is_found_even_if_its_value_is_current() {
         ]))
     };
     assert_eq!(wrong_line(&history("[2 8]")), None);
-    assert_eq!(wrong_line(&history("[nil nil]")), None);
-    for read in ["[1 8]", "[2 9]", "[3 8]", "[9000000000000 8]"] {
+    for read in ["[nil nil]", "[1 8]", "[2 9]", "[3 8]", "[9000000000000 8]"] {
         assert_eq!(wrong_line(&history(read)), Some(6), "{read}");
     }
     assert_eq!(
@@ -30,23 +29,17 @@ fn a_stale_version_is_found_even_if_its_value_is_current() {
 }
 
 #[test]
-fn a_read_of_nil_precedes_every_write_where_nil_means_nothing() {
+fn a_read_of_nil_precedes_every_write() {
     let write = ["0 invoke write [nil 1]", "0 ok write [1 1]"];
     let read = ["1 invoke read [nil nil]", "1 ok read [nil nil]"];
-    let stale = [write, read].concat();
     for (lines, wrong) in [
-        (stale.clone(), Some(4)),
+        ([write, read].concat(), Some(4)),
         ([read, write].concat(), None),
         (vec![write[0], read[0], write[1], read[1]], None),
     ] {
-        for text in [objects(&lines).join("\n"), log("INFO  jepsen.util - ", &lines)] {
+        for text in [edn(&lines), objects(&lines).join("\n"), log("INFO  jepsen.util - ", &lines)] {
             assert_eq!(wrong_line(&checked(&text)), wrong, "{text}");
         }
-    }
-    for text in [edn(&stale), format!("[{}]", objects(&stale).join(","))] {
-        let answer = checked(&text);
-        assert_eq!(wrong_line(&answer), None);
-        assert!(answer["assumed"].as_str().expect("a sentence").contains("nil matches any value"));
     }
 }
 

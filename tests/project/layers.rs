@@ -41,6 +41,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "check",
             "explore",
             "catalogue",
+            "verdict",
             "scenario",
             "history",
             "search",

@@ -29,6 +29,9 @@ struct Call {
 /// history in EDN must now say.
 const CORRECTED: (&str, [&str; 2]) = ("inputs/knossos.edn", ["--initial", "0"]);
 
+/// The inputs that used to pass although they tested nothing, and get no verdict. No operation in `failed.jsonl` succeeds.
+const CORRECTED_TO_NO_VERDICT: [&str; 1] = ["inputs/failed.jsonl"];
+
 fn called(release: &Path, args: &[impl AsRef<str>]) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
     command.args(args.iter().map(AsRef::as_ref)).current_dir(release).output().expect("the command runs")
@@ -97,6 +100,8 @@ fn calls_keep_their_exit_codes_fields_and_columns() {
             if args.iter().any(|arg| arg == CORRECTED.0) {
                 args.extend(CORRECTED.1.map(str::to_owned));
             }
+            let exit =
+                if args.iter().any(|arg| CORRECTED_TO_NO_VERDICT.contains(&arg.as_str())) { 2 } else { exit };
             let ended = called(file.parent().expect("a release"), &args);
             let [output, errors] = [&ended.stdout, &ended.stderr].map(|bytes| String::from_utf8_lossy(bytes));
             assert_eq!(ended.status.code(), Some(exit), "{args:?}: {errors}");

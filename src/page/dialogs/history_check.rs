@@ -11,12 +11,11 @@ use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_sear
 use crate::platform::files;
 use crate::words::{self, localize, search as texts};
 use quorate::check::linear::Model;
-use quorate::history::{BYTES_MAX, Format};
+use quorate::history::{BYTES_MAX, Format, NilReads};
 use quorate::model::{Lang, Text};
 use quorate::scenario::LocalizedText;
-use quorate::task::{
-    CheckReport, CheckRequest, HistoryCheckStatus, HistoryOperationBar, TaskReport, TaskRequest,
-};
+use quorate::task::{CheckReport, CheckRequest, HistoryOperationBar, TaskReport, TaskRequest};
+use quorate::verdict::Judgement;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -46,6 +45,7 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
     let format = use_state(|| 0usize);
     let model = use_state(|| 0usize);
     let initial = use_state(|| 0usize);
+    let nil_reads = use_state(|| 0usize);
     let unreadable = use_state(|| false);
     let search = props.searches.get(SearchKind::CheckHistory);
     let open = {
@@ -54,16 +54,22 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
         let format = format.checked_sub(1).and_then(|index| Format::ALL.get(index)).map(|one| one.name());
         let model = model.checked_sub(1).and_then(|index| Model::ALL.get(index)).map(|one| one.name());
         let initial = initial.checked_sub(1).and_then(|index| INITIAL_VALUE_OPTIONS.get(index)).copied();
+        let [format, model, initial] = [format, model, initial].map(|name| name.map(str::to_owned));
+        let request = CheckRequest {
+            text: String::new(),
+            format,
+            model,
+            initial,
+            nil_reads: NilReads::ALL[*nil_reads],
+        };
         Callback::from(move |event: Event| {
             let input = event.target().and_then(|target| target.dyn_into::<web_sys::HtmlInputElement>().ok());
             let Some(input) = input else { return };
             let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
             unreadable.set(is_too_large(&file));
             if !is_too_large(&file) {
-                let searches = searches.clone();
-                files::convert_to_utf8(&file, move |file| {
-                    searches.start_history_check(&file, format, model, initial)
-                });
+                let (searches, request) = (searches.clone(), request.clone());
+                files::convert_to_utf8(&file, move |file| searches.start_history_check(&file, request));
             }
             // Clear the input, so that the same file can be chosen again with another model.
             input.set_value("");
@@ -76,6 +82,9 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
     let formats = options(&mut Format::ALL.into_iter().map(Format::name));
     let models = options(&mut Model::ALL.into_iter().map(|model| model.text().get(lang)));
     let initials = options(&mut INITIAL_VALUE_OPTIONS.into_iter());
+    let meanings = [texts::NIL_IS_NO_VALUE, texts::NIL_IS_ANY_VALUE]
+        .map(|text| AttrValue::from(text.get(lang)))
+        .to_vec();
     let pick = |state: &UseStateHandle<usize>| {
         let state = state.clone();
         Callback::from(move |index| state.set(index))
@@ -84,7 +93,7 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
         let (searches, unreadable) = (props.searches.clone(), unreadable.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             unreadable.set(false);
-            let order = TaskRequest::Check(CheckRequest { text: text.to_owned(), format: None, model: None });
+            let order = TaskRequest::Check(CheckRequest { text: text.to_owned(), ..CheckRequest::default() });
             searches.start(
                 SearchKind::CheckHistory,
                 order,
@@ -109,6 +118,10 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
                     <span class="row">
                         <span class="row-label">{ texts::INITIAL_VALUE.get(lang) }</span>
                         <Picker label={texts::INITIAL_VALUE.get(lang)} options={initials} chosen={*initial} on_pick={pick(&initial)} />
+                    </span>
+                    <span class="row">
+                        <span class="row-label">{ texts::NIL_READS.get(lang) }</span>
+                        <Picker label={texts::NIL_READS.get(lang)} options={meanings} chosen={*nil_reads} on_pick={pick(&nil_reads)} />
                     </span>
                     <label class="btn file primary">
                         { icon(Icon::Upload) }
@@ -138,9 +151,7 @@ fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
         return html! { <p class="trouble" role="alert">{ why }</p> };
     }
     match search.report.as_deref() {
-        Some(TaskReport::Check(report)) if report.answer != HistoryCheckStatus::Pending => {
-            render_result(search, report, lang)
-        }
+        Some(TaskReport::Check(report)) if report.judgement.is_some() => render_result(search, report, lang),
         Some(_) | None if search.status == SearchStatus::Running => html! {
             <div class="search-state">
                 { screen_reader_status(texts::CHECKING.get(lang)) }
@@ -153,15 +164,10 @@ fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
 }
 
 fn render_result(search: &BackgroundSearch, report: &CheckReport, lang: Lang) -> Html {
-    let (class, mark, verdict) = match report.answer {
-        HistoryCheckStatus::Orderable if report.is_vacuous() => {
-            ("later", Icon::Help, texts::NOTHING_SUCCEEDED)
-        }
-        HistoryCheckStatus::Pending | HistoryCheckStatus::Orderable => {
-            ("good", Icon::Check, words::LINEARIZABLE)
-        }
-        HistoryCheckStatus::NotOrderable => ("bad", Icon::Cross, texts::NOT_LINEARIZABLE),
-        HistoryCheckStatus::Unknown => ("later", Icon::Help, texts::NOT_DECIDED),
+    let (class, mark, verdict) = match report.judgement {
+        Some(Judgement::Passed) => ("good", Icon::Check, words::LINEARIZABLE),
+        Some(Judgement::Failed) => ("bad", Icon::Cross, texts::NOT_LINEARIZABLE),
+        Some(Judgement::NoVerdict) | None => ("later", Icon::Help, texts::NOT_DECIDED),
     };
     let sentence = report.sentence.get(lang).to_owned();
     let list = vec![

@@ -14,6 +14,7 @@ use crate::platform::dom;
 use crate::words::{self, localize, search as texts};
 use quorate::model::{Lang, Text};
 use quorate::task::TaskReport;
+use quorate::verdict::Judgement;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -249,11 +250,13 @@ fn outcome_class_and_label(search: &BackgroundSearch, lang: Lang) -> (&'static s
         Some(TaskReport::Find(find)) if find.found.is_some() => ("bad", texts::CHIP_FOUND),
         Some(TaskReport::Find(_)) => ("good", texts::CHIP_NOT_FOUND),
         Some(TaskReport::Explore(explore)) if explore.is_bad() => ("bad", texts::CHIP_FOUND),
-        Some(TaskReport::Check(check)) if check.is_vacuous() => ("bad", texts::CHIP_NO_SUCCESS),
-        Some(TaskReport::Check(check)) if !check.is_good() => ("bad", texts::CHIP_NO_ORDER),
         Some(TaskReport::Compare(_)) => ("good", words::compare::COMPARED),
         Some(TaskReport::Explore(_)) => ("good", texts::CHIP_NOT_FOUND),
-        Some(TaskReport::Check(_)) => ("good", texts::CHIP_ORDER),
+        Some(TaskReport::Check(check)) => match check.judgement {
+            Some(Judgement::Passed) => ("good", texts::CHIP_ORDER),
+            Some(Judgement::Failed) => ("bad", texts::CHIP_NO_ORDER),
+            Some(Judgement::NoVerdict) | None => ("bad", texts::NOT_DECIDED),
+        },
         Some(TaskReport::Sweep(_)) => ("good", words::sweep::RAN),
         Some(
             TaskReport::WhatIf(_) | TaskReport::Systems(_) | TaskReport::Strategy(_) | TaskReport::Refused(_),

@@ -103,19 +103,10 @@ impl Searches {
     }
 
     /// Starts checking the history in a file. Only the worker reads the file, because it may be large.
-    pub(crate) fn start_history_check(
-        &self,
-        file: &web_sys::File,
-        format: Option<&str>,
-        model: Option<&str>,
-        initial: Option<&str>,
-    ) {
-        let (format, model) = (format.map(str::to_owned), model.map(str::to_owned));
-        let request = CheckRequest { text: String::new(), format, model };
-        let request = TaskRequest::Check(initial.into_iter().fold(request, CheckRequest::with_initial));
+    pub(crate) fn start_history_check(&self, file: &web_sys::File, request: CheckRequest) {
         self.start_with_file(
             SearchKind::CheckHistory,
-            request,
+            TaskRequest::Check(request),
             Some(file),
             LocalizedText::new(file.name(), ""),
         );

@@ -67,6 +67,9 @@ super::words! {
     FORMAT: "Format";
     OBJECT: "Model";
     INITIAL_VALUE: "Initial value";
+    NIL_READS: "A read of nil";
+    NIL_IS_NO_VALUE: "found no value";
+    NIL_IS_ANY_VALUE: "matches any value";
     AUTO_DETECT: "auto-detect";
     OPEN_HISTORY: "Open a history…";
     SAMPLES: "Or try a sample:";
@@ -74,8 +77,6 @@ super::words! {
     SAMPLE_BAD: "A stale read (not linearizable)";
     CHECKING: "Checking linearizability…";
     NOT_LINEARIZABLE: "Not linearizable";
-    NOTHING_SUCCEEDED: "Linearizable, but nothing succeeded";
-    CHIP_NO_SUCCESS: "Nothing succeeded";
     NOT_DECIDED: "Inconclusive";
     OPERATION_COUNT: "operations";
     KEY_COUNT: "keys";

@@ -1,10 +1,8 @@
 //! Checks a client history for linearizability and reports the verdict as JSON.
 
 use super::{ApiError, JsonCursor, parse, read_choice_option, read_lang_option};
-use crate::check::linear::{
-    HistoryNames, LinearizabilityReport, LinearizabilityVerdict, LinearizabilityViolation, describe_call,
-};
-use crate::history::{self, Findings, Format, History, Options};
+use crate::check::linear::{HistoryNames, LinearizabilityVerdict, LinearizabilityViolation, describe_call};
+use crate::history::{self, Findings, Format, History, NilReads, Options};
 use crate::model::Lang;
 use serde_json::{Value, json};
 
@@ -12,14 +10,19 @@ use serde_json::{Value, json};
 const CONFLICTING_OPERATIONS_MAX: usize = 1_000;
 
 /// Checks whether a history of clients is linearizable: see [`findings`]. Options: the `format` of the text,
-/// the `model` of the object that the clients used, its `initial` value, and `lang`.
+/// the `model` of the object that the clients used, its `initial` value, `nil_reads` and `lang`.
 ///
 /// # Errors
 /// Fails if the text is not a history, or if an option is unknown or invalid.
 pub fn check(text: &str, options: &str) -> Result<Value, ApiError> {
     let given = parse(options)?;
-    let fields =
-        JsonCursor::with_path("options", &given).read_fields(&["format", "model", "initial", "lang"])?;
+    let fields = JsonCursor::with_path("options", &given).read_fields(&[
+        "format",
+        "model",
+        "initial",
+        "nil_reads",
+        "lang",
+    ])?;
     let lang = read_lang_option(&fields)?;
     let models = Options::models();
     let model = read_choice_option(&fields, "model", &models)?;
@@ -27,19 +30,14 @@ pub fn check(text: &str, options: &str) -> Result<Value, ApiError> {
         model.and_then(|place| Options::default().with_model(models[place])).unwrap_or_default();
     options.format = read_choice_option(&fields, "format", &Format::NAMES)?
         .and_then(|place| Format::named(Format::NAMES[place]));
+    options.nil_reads =
+        NilReads::ALL[read_choice_option(&fields, "nil_reads", &NilReads::NAMES)?.unwrap_or(0)];
     if let Some(initial) = given.get("initial") {
         options = options.with_initial(&initial.to_string());
     }
     let history = history::read_with(text.as_bytes(), &options)
         .map_err(|bad| ApiError::from_history_error(&bad, lang))?;
     Ok(findings(&history, &history.examine(history.budget()), lang))
-}
-
-/// Returns the verdict on a history as JSON. If the history is not linearizable, the result includes the operations
-/// that cannot be ordered and an explanation. Use [`findings`] to report the other failing keys too.
-#[must_use]
-pub fn verdict(history: &History, checked: &LinearizabilityReport, lang: Lang) -> Value {
-    findings(history, &checked.clone().into(), lang)
 }
 
 /// Returns the verdict on a history, and its assumptions, as JSON. If the history is not linearizable, the result
@@ -64,6 +62,7 @@ pub fn findings(history: &History, findings: &Findings, lang: Lang) -> Value {
     let mut answer = json!({
         "format": history.format_name(),
         "model": history.model_names().0,
+        "judgement": findings.judgement(),
         "verdict": match checked.verdict {
             LinearizabilityVerdict::Linearizable { .. } => "linearizable",
             LinearizabilityVerdict::Not(_) => "not linearizable",
@@ -91,7 +90,7 @@ pub fn findings(history: &History, findings: &Findings, lang: Lang) -> Value {
     }
     let texts = [
         ("sentence", history.explanation(findings, history, lang)),
-        ("warning", history.no_success_warning(findings, lang)),
+        ("warning", findings.doubt.as_ref().map(|doubt| doubt.get(lang).to_owned())),
         ("initial", history.initial()),
         ("assumed", history.describe_assumptions(findings, lang)),
     ];

@@ -29,7 +29,7 @@ pub(crate) mod sweep;
 
 pub use export::{Export, Format as TraceFormat};
 pub use find::find;
-pub use history::{check, findings, verdict};
+pub use history::{check, findings};
 pub use job::Job;
 pub use link::link;
 pub use render::render;

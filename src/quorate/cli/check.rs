@@ -7,11 +7,12 @@ use super::progress::with_progress;
 use super::quorum::report_input_error;
 use super::readable::{self, OutputFormatArgs};
 use super::recognise::{InputFileKind, reject_scenario_argument, suggest_other_subcommand};
-use super::{CliError, EXIT_BAD_INPUT, EXIT_CHECK_FAILED, input, print_diagnostic, source};
+use super::{CliError, input, print_diagnostic, source};
 use crate::ask;
-use crate::check::linear::{Budget, Limit, LinearizabilityVerdict};
-use crate::history::{self, BYTES_MAX, Format, Options};
+use crate::check::linear::{Budget, Limit};
+use crate::history::{self, BYTES_MAX, Format, NilReads, Options};
 use crate::model::{Lang, said};
+use crate::verdict::Judgement;
 use clap::Args;
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -22,12 +23,12 @@ use std::time::Instant;
 #[command(after_help = "\
 Formats:
   knossos  {:process 0, :type :invoke, :f :cas, :value [3 4]}
-           Used in history.edn. `:fail` means that the operation did not take effect. A read that
-           returns nil matches any value. A value may be [key value].
+           Used in history.edn. `:fail` means that the operation did not take effect. A value may
+           be [key value].
   jepsen   0  :invoke  :cas  [3 4]
            Used in history.txt, jepsen.log and console output. Interpreted like knossos.
   etcd     INFO  jepsen.util - 0  :invoke  :cas  [3 4]
-           Used in old logs. `:fail :cas` means that the comparison failed, and nil means no value.
+           Used in old logs. `:fail :cas` means that the comparison failed.
   jsonl    {\"process\": 0, \"type\": \"invoke\", \"f\": \"cas\", \"value\": [3, 4]}
            The type is invoke, ok, differs, fail or info. \"key\" is optional. An optional first line
            sets the model and initial value: {\"model\": \"cas-register\", \"initial\": 0}
@@ -46,9 +47,11 @@ Models and their operations:
   once          write, read (a register that can be written once)
 
 Exit codes:
-  0  every history is linearizable (with a warning if no operation succeeded)
-  1  at least one history is not linearizable
-  2  a file is not a history, or the check reached the --budget or --memory limit
+  0  passed: every history is linearizable
+  1  failed: at least one history is not linearizable
+  2  no verdict: a file is not a history or has an unknown field, no reply tested anything, the
+     verdict depends on times that contradict the order of the lines, or the check reached the
+     --budget or --memory limit
 
 Examples:
   quorate check store/latest/history.edn
@@ -69,6 +72,10 @@ pub(crate) struct CheckArgs {
     /// starts at nil.
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
+    /// What a read that returns nil means: `nil` if there was no value, or `any` if it matches any value, as in
+    /// Knossos. With `any`, a lost write can go unnoticed.
+    #[arg(long, value_name = "MEANING", default_value = "nil", value_parser = parse_nil_reads)]
+    nil_reads: NilReads,
     /// Give up after this many search steps, where each step tries to linearize one operation. The default is
     /// 8000000, or 100 per operation in the history if that is larger.
     #[arg(long, value_name = "N")]
@@ -88,6 +95,11 @@ fn parse_model(name: &str) -> Result<Options, String> {
     Options::default().with_model(name).ok_or_else(|| expected_one_of(&Options::models()))
 }
 
+fn parse_nil_reads(name: &str) -> Result<NilReads, String> {
+    let index = NilReads::NAMES.iter().position(|known| *known == name);
+    index.map(|index| NilReads::ALL[index]).ok_or_else(|| expected_one_of(&NilReads::NAMES))
+}
+
 fn expected_one_of(names: &[&str]) -> String {
     format!("expected one of {}", names.join(", "))
 }
@@ -95,7 +107,7 @@ fn expected_one_of(names: &[&str]) -> String {
 /// Checks files, with one line of output for each. A file that cannot be read is reported and skipped.
 pub(crate) fn check_histories(args: &CheckArgs, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
     let mut options = args.model.clone().unwrap_or_default();
-    options.format = args.format;
+    (options.format, options.nil_reads) = (args.format, args.nil_reads);
     if let Some(initial) = &args.initial {
         options = options.with_initial(initial);
     }
@@ -136,21 +148,16 @@ fn check_history(
     let budget = Budget { looks, words: args.memory.saturating_mul(1 << 17) };
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let findings = with_progress(checking, || history.examine_parallel(cores, budget));
-    let checked = &findings.checked;
     let ms = start.elapsed().as_secs_f64() * 1e3;
     let mut answer = ask::findings(&history, &findings, lang);
     answer["file"] = name.as_str().into();
     answer["ms"] = ((ms * 1e3).round() / 1e3).into();
     args.output.print(&answer, readable::format_check_result, lang, out)?;
-    Ok(match checked.verdict {
-        LinearizabilityVerdict::Linearizable { .. } => 0,
-        LinearizabilityVerdict::Not(_) => EXIT_CHECK_FAILED,
-        LinearizabilityVerdict::Undecided => {
-            let sentence = history.sentence(checked, lang).unwrap_or_default();
-            print_diagnostic(&inconclusive_message(&name, checked.limit, &sentence, lang));
-            EXIT_BAD_INPUT
-        }
-    })
+    if findings.judgement() == Judgement::NoVerdict && findings.doubt.is_none() {
+        let sentence = history.sentence(&findings.checked, lang).unwrap_or_default();
+        print_diagnostic(&inconclusive_message(&name, findings.checked.limit, &sentence, lang));
+    }
+    Ok(findings.judgement().exit_code())
 }
 
 fn inconclusive_message(name: &str, limit: Option<Limit>, sentence: &str, lang: Lang) -> String {

@@ -60,12 +60,9 @@ fn indented(lines: impl IntoIterator<Item = String>) -> impl Iterator<Item = Str
 
 /// Formats the result of `quorate check`.
 pub(super) fn format_check_result(result: &Value, lang: Lang) -> Vec<String> {
-    let verdict = match result["verdict"].as_str() {
-        Some("linearizable") if result["warning"].is_string() => {
-            said!(lang, "linearizable, but nothing succeeded")
-        }
-        Some("linearizable") => said!(lang, "linearizable"),
-        Some("not linearizable") => said!(lang, "NOT linearizable"),
+    let verdict = match result["judgement"].as_str() {
+        Some("passed") => said!(lang, "linearizable"),
+        Some("failed") => said!(lang, "NOT linearizable"),
         _ => said!(lang, "inconclusive"),
     };
     let [file, model, operations, keys] =
@@ -79,9 +76,8 @@ pub(super) fn format_check_result(result: &Value, lang: Lang) -> Vec<String> {
         operations,
         keys
     )];
-    let sentences = ["warning", "sentence", "assumed"]
-        .into_iter()
-        .filter_map(|name| result[name].as_str().map(str::to_owned));
+    let sentences =
+        ["sentence", "assumed"].into_iter().filter_map(|name| result[name].as_str().map(str::to_owned));
     let failed =
         Value::from_iter(array_items(&result["failures"]).iter().map(|failure| failure["key"].clone()));
     let keys = (array_items(&failed).len() > 1)

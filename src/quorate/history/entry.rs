@@ -5,7 +5,8 @@
 //! second. The file is therefore scanned up to the first such call, which determines the layout of all events.
 
 use super::builder::{EventValue, HistoryBuilder, HistoryEventType, OperationName, ParsedEvent};
-use super::error::{BadHistory, expected};
+use super::error::{BadHistory, expected, quoted};
+use super::fields::Stamps;
 use super::options::Options;
 use super::value::Value;
 use crate::check::linear::Model;
@@ -26,15 +27,27 @@ pub(super) struct RawEvent<'a> {
     pub(super) key: Option<&'a Value<'a>>,
     /// The node that received the request or sent the reply.
     pub(super) node: Option<&'a str>,
+    pub(super) stamps: Stamps<'a>,
     /// The name of the first unrecognised field.
     pub(super) unknown_field: Option<&'a str>,
     pub(super) value: &'a Value<'a>,
 }
 
 /// The operation name that Jepsen uses for transactions.
-const TXN: &str = "txn";
+pub(super) const TXN: &str = "txn";
 
 impl RawEvent<'_> {
+    /// Rejects an unknown field, because it might hold the event's key, value or time.
+    pub(super) fn check_fields(&self) -> Result<(), BadHistory> {
+        let Some(field) = self.unknown_field.filter(|_| self.kind.is_checked()) else { return Ok(()) };
+        let why = words!(
+            "the unknown field {field} could change the verdict. Rename it to `key`, `value` or `time` if it \
+             holds one of these, and otherwise remove it or move it into `meta`",
+            field = quoted(field)
+        );
+        Err(BadHistory::at_line(self.line, why))
+    }
+
     /// Converts a single-step transaction, `[[:r key value]]` or `[[:w key value]]`, to a read or a write. Other
     /// operations, and failures that do not repeat their step, are returned unchanged.
     fn unwrap_txn(self) -> Result<Self, BadHistory> {
@@ -152,9 +165,7 @@ impl ValueLayout {
         entry: RawEvent<'a>,
         builder: &mut HistoryBuilder,
     ) -> Result<ParsedEvent<'a>, BadHistory> {
-        let is_txn = entry.name == TXN;
-        let RawEvent { line, process, kind, name, key, node, unknown_field, value } =
-            if is_txn { entry.unwrap_txn()? } else { entry };
+        let RawEvent { line, process, kind, name, key, node, value, .. } = entry.unwrap_txn()?;
         if let Some(node) = node {
             builder.record_node(line, node);
         }
@@ -178,9 +189,6 @@ impl ValueLayout {
             true => split_version(line, kind, operation, value)?,
             false => (None, value),
         };
-        if let (HistoryEventType::Invoke, None, Some(field)) = (kind, key, unknown_field) {
-            builder.record_unknown_field(field);
-        }
         let given = match (operation, value, value.as_pair()) {
             (OperationName::Cas, _, Some((expect, value))) => {
                 EventValue::CasPair(expect.text_unless_nil(), value.text_unless_nil())
@@ -198,7 +206,6 @@ impl ValueLayout {
             key: key.and_then(Value::text_unless_nil),
             value: given,
             version,
-            is_txn,
         })
     }
 }

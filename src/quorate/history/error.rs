@@ -1,6 +1,6 @@
 //! The error for an invalid history file, with a line number and a localised message.
 
-use crate::model::{Lang, Text, said};
+use crate::model::{Lang, said};
 use crate::scenario::{LocalizedText, excerpt, words};
 use std::fmt;
 
@@ -54,8 +54,11 @@ impl fmt::Display for BadHistory {
 impl std::error::Error for BadHistory {}
 
 /// Creates an "expected X, found Y" error for a line.
-pub(super) fn expected(line: u32, what: Text, found: &str) -> BadHistory {
-    BadHistory::at_line(line, words!("expected {what}, found {found}", what, found = quoted(found)))
+pub(super) fn expected(line: u32, what: impl Into<LocalizedText>, found: &str) -> BadHistory {
+    BadHistory::at_line(
+        line,
+        words!("expected {what}, found {found}", what = what.into(), found = quoted(found)),
+    )
 }
 
 /// Returns the beginning of `text` in backticks.

@@ -1,20 +1,28 @@
 //! Extracts an event's fields from a map in a single pass.
 
-use super::builder::{HistoryEventType, OperationName};
-use super::error::{BadHistory, quoted};
 use super::value::Value;
-use crate::scenario::words;
 
-/// The names of the fields that are used.
-pub(super) const FIELD_NAMES: [&str; 6] = ["process", "type", "f", "key", "value", "node"];
-/// The known but unused fields of Jepsen's events and of recordings.
-const IGNORED_FIELDS: [&str; 8] = ["time", "index", "error", "at", "from", "to", "message", "arrives"];
+/// The names of the fields that are used. The first six hold the operation, and the others its position.
+pub(super) const FIELD_NAMES: [&str; 10] =
+    ["process", "type", "f", "key", "value", "node", "time", "index", "at", "timestamp"];
+/// The fields that can [contradict](super::order) the order of the lines.
+pub(super) const ORDER_FIELDS: &[&str] = FIELD_NAMES.split_at(6).1;
+/// The fields that cannot affect the verdict: Jepsen's own, and those that describe an event or a file to its reader.
+const DESCRIPTIVE_FIELDS: [&str; 10] =
+    ["error", "exception", "debug", "final?", "message", "comment", "note", "latency", "duration", "meta"];
+
+/// The values of an event's [`ORDER_FIELDS`].
+pub(super) type Stamps<'a> = [Option<&'a Value<'a>>; ORDER_FIELDS.len()];
+
+/// Whether the name is one of `known`, or that of a field that cannot affect the verdict. Case is ignored.
+pub(super) fn is_accepted(name: &str, known: &[&str]) -> bool {
+    known.iter().chain(&DESCRIPTIVE_FIELDS).any(|known| known.eq_ignore_ascii_case(name))
+}
 
 /// Returns the index of a name in [`FIELD_NAMES`], ignoring case. The first unknown name is stored in `unknown`.
 pub(super) fn field_index<'a>(name: &'a str, unknown: &mut Option<&'a str>) -> Option<usize> {
-    let is_same = |known: &&str| known.eq_ignore_ascii_case(name);
-    let index = FIELD_NAMES.iter().position(is_same);
-    if index.is_none() && unknown.is_none() && !IGNORED_FIELDS.iter().any(is_same) {
+    let index = FIELD_NAMES.iter().position(|known| known.eq_ignore_ascii_case(name));
+    if index.is_none() && unknown.is_none() && !is_accepted(name, &[]) {
         *unknown = Some(name);
     }
     index
@@ -29,7 +37,8 @@ pub(super) struct EventFields<'a> {
     pub(super) key: Option<&'a Value<'a>>,
     pub(super) node: Option<&'a Value<'a>>,
     value: Option<&'a Value<'a>>,
-    /// The name of the first field that neither Jepsen's events nor recordings use.
+    pub(super) stamps: Stamps<'a>,
+    /// The name of the first field whose meaning is unknown.
     pub(super) unknown_field: Option<&'a str>,
 }
 
@@ -54,36 +63,13 @@ impl<'a> EventFields<'a> {
         field: impl Fn(usize) -> Option<&'a Value<'a>>,
         unknown_field: Option<&'a str>,
     ) -> Self {
-        let [process, kind, operation, key, value, node] = std::array::from_fn(field);
-        Self { process, kind, operation, key, node, value, unknown_field }
+        let [process, kind, operation, key, value, node, stamps @ ..]: [_; FIELD_NAMES.len()] =
+            std::array::from_fn(field);
+        Self { process, kind, operation, key, node, value, stamps, unknown_field }
     }
 
-    /// Returns the event's value, or nil if it has none. Fails if the operation needs a value and an unknown field
-    /// might contain it.
-    #[inline]
-    pub(super) fn value(
-        &self,
-        line: u32,
-        kind: HistoryEventType,
-        name: &str,
-    ) -> Result<&'a Value<'a>, BadHistory> {
-        if let Some(value) = self.value {
-            return Ok(value);
-        }
-        let is_needed = matches!(
-            (kind, OperationName::from_name(name)),
-            (HistoryEventType::Invoke, Some(OperationName::Write))
-                | (
-                    HistoryEventType::Ok,
-                    Some(OperationName::Read | OperationName::Dequeue | OperationName::Pop)
-                )
-        );
-        match self.unknown_field.filter(|_| is_needed) {
-            Some(other) => Err(BadHistory::at_line(
-                line,
-                words!("expected the field `value`, found the field {found}", found = quoted(other)),
-            )),
-            None => Ok(&Value::Nil),
-        }
+    /// Returns the event's value, or nil if it has none.
+    pub(super) fn value(&self) -> &'a Value<'a> {
+        self.value.unwrap_or(&Value::Nil)
     }
 }

@@ -2,21 +2,20 @@
 
 use super::reasons::written_value;
 use super::totals::CumulativeObject;
-use super::{History, run_to_completion};
+use super::{Format, History, JEPSEN_FORMAT_NAME, run_to_completion};
 use crate::check::linear::{
     Budget, Call, Datum, HistoryNames, LinearizabilityCheck, LinearizabilityReport, LinearizabilityVerdict,
     LinearizabilityViolation, Model, Object, ObjectOperation, ObjectResponse, Texts, check,
 };
-use crate::model::{Lang, Text, said};
+use crate::model::{Lang, said};
+use crate::scenario::LocalizedText;
+use crate::verdict::Judgement;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// The maximum number of keys that a message lists, and that are rechecked with another initial value if the
 /// history is linearizable.
 const KEYS_MAX: usize = 10;
-
-/// The first words of [`History::no_success_warning`].
-pub(crate) const NO_SUCCESS_WARNING_PREFIX: Text = text!("No operation succeeded");
 
 /// The result of checking a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,6 +28,8 @@ pub struct Findings {
     /// The result of rechecking the history with the other common initial register value (0 or nil), if that
     /// changes the result.
     pub other_start: Option<AlternativeInitialValue>,
+    /// Why the history neither passes nor fails, unless the reason is that the search reached a limit.
+    pub doubt: Option<LocalizedText>,
 }
 
 /// The result if registers start at 0 instead of nil, or at nil instead of another value.
@@ -42,15 +43,23 @@ pub struct AlternativeInitialValue {
     pub stuck: Option<u32>,
 }
 
-/// Creates findings from the verdict alone, without further checks.
-impl From<LinearizabilityReport> for Findings {
-    fn from(checked: LinearizabilityReport) -> Self {
-        let failures = if let LinearizabilityVerdict::Not(failure) = &checked.verdict {
-            vec![failure.clone()]
-        } else {
-            Vec::new()
-        };
-        Self { checked, failures, other_start: None }
+impl Findings {
+    /// Returns whether the history passed.
+    #[must_use]
+    pub const fn judgement(&self) -> Judgement {
+        match self.checked.verdict {
+            LinearizabilityVerdict::Linearizable { .. } if self.doubt.is_none() => Judgement::Passed,
+            LinearizabilityVerdict::Not(_) => Judgement::Failed,
+            LinearizabilityVerdict::Linearizable { .. } | LinearizabilityVerdict::Undecided => {
+                Judgement::NoVerdict
+            }
+        }
+    }
+
+    /// Returns findings that withhold the verdict of a search, for the given reason.
+    pub(crate) fn withheld(checked: LinearizabilityReport, doubt: LocalizedText) -> Self {
+        let checked = LinearizabilityReport { verdict: LinearizabilityVerdict::Undecided, ..checked };
+        Self { checked, failures: Vec::new(), other_start: None, doubt: Some(doubt) }
     }
 }
 
@@ -82,9 +91,9 @@ impl History {
     fn finish_check(&self, mut checking: LinearizabilityCheck, budget: Budget) -> Findings {
         let checked = run_to_completion(&mut checking);
         let failures = self.first_failures(&checking);
-        // The check of the other initial value may need as much memory again.
+        // Each further check may need as much memory again.
         drop(checking);
-        Findings { other_start: self.check_alternative_initial(&checked.verdict, budget), checked, failures }
+        self.judge(checked, failures, budget)
     }
 
     /// Like `examine`, but collects the findings of a check that the caller ran incrementally.
@@ -95,8 +104,22 @@ impl History {
         checking: &LinearizabilityCheck,
         budget: Budget,
     ) -> Findings {
-        let failures = self.first_failures(checking);
-        Findings { other_start: self.check_alternative_initial(&checked.verdict, budget), checked, failures }
+        self.judge(checked, self.first_failures(checking), budget)
+    }
+
+    fn judge(
+        &self,
+        checked: LinearizabilityReport,
+        failures: Vec<LinearizabilityViolation>,
+        budget: Budget,
+    ) -> Findings {
+        if let Some(doubt) = self.doubt(&checked.verdict, budget) {
+            return Findings::withheld(checked, doubt);
+        }
+        let other_start = self.check_alternative_initial(&checked.verdict, budget);
+        let is_linearizable = matches!(checked.verdict, LinearizabilityVerdict::Linearizable { .. });
+        let doubt = is_linearizable.then(|| self.nothing_tested()).flatten();
+        Findings { checked, failures, other_start, doubt }
     }
 
     /// Returns the first linearizability violation on each key, in chronological order.
@@ -193,21 +216,19 @@ impl History {
         stuck(&keys).filter(|stuck| *stuck != now).map(|stuck| AlternativeInitialValue { initial, stuck })
     }
 
-    /// Explains why and on which keys the history is not linearizable, or where the check was inconclusive. Returns
-    /// `None` if it is linearizable.
+    /// Explains why and on which keys the history is not linearizable, or why there is no verdict. Returns `None`
+    /// if it passed.
     #[must_use]
     pub fn explanation(&self, findings: &Findings, names: &dyn HistoryNames, lang: Lang) -> Option<String> {
+        if let Some(doubt) = &findings.doubt {
+            return Some(doubt.get(lang).to_owned());
+        }
         let mut first = self.describe_verdict(names, &findings.checked, lang)?;
         if let LinearizabilityVerdict::Not(failure) = &findings.checked.verdict
             && let Some(node) = self.node_for_call(failure.stuck).filter(|_| failure.is_exact)
         {
             let source = said!(lang, "The first non-linearizable reply came from {node}.", node);
             first = [first, source].join(lang.marks().space);
-        }
-        if let Some(line) =
-            findings.failures.first().and_then(|failure| self.truncated_reply_line(failure.stuck))
-        {
-            first = said!(lang, "Assuming that line {line} is not truncated: {first}", line, first);
         }
         let others = findings.failures.get(1..).unwrap_or_default();
         let keys: Vec<String> =
@@ -219,29 +240,6 @@ impl History {
             _ => said!(lang, "Other non-linearizable keys: {keys} and {more} more.", keys, more),
         };
         Some([first, also].join(lang.marks().space))
-    }
-
-    /// A warning if the history is linearizable, but no operation in it succeeded.
-    pub(crate) fn no_success_warning(&self, findings: &Findings, lang: Lang) -> Option<String> {
-        // For a set, `Differs` is the successful reply `false`.
-        let is_success = |(_, answer)| answer != ObjectResponse::Differs || self.object.model() == Model::Set;
-        let is_vacuous = matches!(findings.checked.verdict, LinearizabilityVerdict::Linearizable { .. })
-            && !self.calls.iter().any(|call| call.returned.is_some_and(is_success));
-        let (start, count) =
-            (NO_SUCCESS_WARNING_PREFIX.get(lang), self.calls.len() + self.failed_calls.len());
-        is_vacuous.then(|| {
-            said!(
-                lang,
-                "{start} (0 of {count}), so this history does not show that the system works.",
-                start,
-                count
-            )
-        })
-    }
-
-    /// Returns the line of a call's reply if the file ends in the middle of that line.
-    fn truncated_reply_line(&self, call: u32) -> Option<u32> {
-        self.lines[call as usize].1.filter(|line| Some(*line) == self.unterminated_line)
     }
 
     /// Describes the assumptions behind the verdict, and whether another initial value would change it. Returns
@@ -277,6 +275,17 @@ impl History {
         if self.calls.iter().any(is_blind) {
             sentences.push(said!(lang, "A read that returns nil matches any value, as in Knossos."));
         }
+        let is_nil_read = |failure: &LinearizabilityViolation| {
+            let Call { doing, returned, .. } = self.calls[failure.stuck as usize];
+            matches!((doing, returned), (ObjectOperation::Read, Some((_, ObjectResponse::Value(Datum::NIL)))))
+        };
+        let may_be_for_knossos = self.format == Format::Knossos || self.format_name == JEPSEN_FORMAT_NAME;
+        if may_be_for_knossos && findings.failures.first().is_some_and(is_nil_read) {
+            sentences.push(said!(
+                lang,
+                "If the test records nil for a read whose result is unknown, use --nil-reads any."
+            ));
+        }
         let fails = !findings.failures.is_empty();
         if let Some(CumulativeObject::Versioned(_)) = self.special_checker {
             sentences.push(said!(lang, "Versions start at 0, and each write increments the version by one."));
@@ -285,22 +294,6 @@ impl History {
                 lang,
                 "This check requires every read to be up to date. Jepsen's set and counter checkers are \
                  less strict."
-            ));
-        }
-        if let Some(field) = self.ignored_field.as_ref().filter(|_| fails) {
-            sentences.push(said!(
-                lang,
-                "The field {field} is ignored. If it contains the key, rename it to `key`.",
-                field
-            ));
-        }
-        if let Some(line) =
-            findings.failures.iter().find_map(|failure| self.truncated_reply_line(failure.stuck))
-        {
-            sentences.push(said!(
-                lang,
-                "The file ends in the middle of line {line}, so the reply on that line may be truncated.",
-                line
             ));
         }
         (!sentences.is_empty()).then(|| sentences.join(lang.marks().space))

@@ -4,9 +4,10 @@
 use super::builder::HistoryEventType;
 use super::entry::{EventSink, RawEvent};
 use super::error::{BadHistory, expected, quoted};
-use super::fields::EventFields;
+use super::fields::{EventFields, is_accepted};
 use super::flat::FlatObjectParser;
 use super::options::Options;
+use super::recording;
 use super::value::Value;
 use crate::model::Text;
 use crate::scenario::words;
@@ -106,6 +107,16 @@ fn parse_header(text: &str) -> Result<Option<(u32, Value<'_>)>, BadHistory> {
 pub(super) fn merge_header_options(text: &str, given: &Options) -> Result<Options, BadHistory> {
     let mut options = given.clone();
     let Some((line, head)) = parse_header(text)? else { return Ok(options) };
+    let known: &[&str] =
+        if head.get("recording").is_some() { &recording::HEADER_FIELDS } else { &["model", "initial"] };
+    let mut names = head.fields().iter().filter_map(|(name, _)| name.as_name());
+    if let Some(name) = names.find(|name| !is_accepted(name, known)) {
+        return Err(expected(
+            line,
+            text!("an event with `type`, or a header with only `model` and `initial`"),
+            name,
+        ));
+    }
     head.get("initial").map_or(Ok(()), |initial| super::keys::check_unique_recursively(line, initial))?;
     if let Some(name) = head.get("model") {
         let named = name.as_name().and_then(|name| given.clone().with_model(name));
@@ -175,6 +186,7 @@ pub(super) fn parse_client_event<'a>(
         key: fields.key,
         node: fields.node.and_then(Value::as_name),
         unknown_field: fields.unknown_field,
-        value: fields.value(line, kind, name)?,
+        stamps: fields.stamps,
+        value: fields.value(),
     })
 }

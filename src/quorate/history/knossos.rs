@@ -2,9 +2,9 @@
 //! may be wrapped in a list.
 
 use super::Format;
-use super::builder::HistoryEventType;
+use super::builder::{HistoryEventType, OperationName};
 use super::edn::EdnReader;
-use super::entry::{EventSink, RawEvent};
+use super::entry::{EventSink, RawEvent, TXN};
 use super::error::{BadHistory, expected, quoted};
 use super::fields::EventFields;
 use super::value::Value;
@@ -19,6 +19,11 @@ pub(super) fn parse_events(text: &str, sink: EventSink<'_>) -> Result<(), BadHis
         }
     }
     Ok(())
+}
+
+/// Whether a process that is named by a keyword is a client. The others, such as `:nemesis`, inject faults.
+pub(super) fn is_client(process: &str, operation: &str) -> bool {
+    process != "nemesis" && (operation == TXN || OperationName::from_name(operation).is_some())
 }
 
 /// Parses an event; `None` if it does not belong to a client.
@@ -41,7 +46,7 @@ pub(super) fn parse<'a>(line: u32, event: &'a Value<'a>) -> Result<Option<RawEve
     let process = match process {
         Value::Integer(number) => &**number,
         Value::Atom(name) | Value::Text(name) => name.trim_start_matches('\''),
-        // `:nemesis` is the process that injects faults.
+        Value::Keyword(name) if is_client(name, function.as_name().unwrap_or_default()) => name,
         Value::Keyword(_) => return Ok(None),
         Value::Nil | Value::List(_) | Value::Set(_) | Value::Map(_) => {
             return Err(expected(line, text!("a process number"), &process.canonical_text()));
@@ -55,7 +60,14 @@ pub(super) fn parse<'a>(line: u32, event: &'a Value<'a>) -> Result<Option<RawEve
     let name = function
         .as_name()
         .ok_or_else(|| expected(line, text!("an operation name"), &function.canonical_text()))?;
-    let value = items.get(3).map_or_else(|| fields.value(line, kind, name), Ok)?;
+    // Only the error of an unsuccessful operation may follow the value.
+    if items.len() > 4 && kind.is_checked() {
+        return Err(expected(
+            line,
+            text!("only a process, a type, an operation and a value"),
+            &event.canonical_text(),
+        ));
+    }
     Ok(Some(RawEvent {
         line,
         process,
@@ -64,6 +76,7 @@ pub(super) fn parse<'a>(line: u32, event: &'a Value<'a>) -> Result<Option<RawEve
         key: fields.key,
         node: None,
         unknown_field: fields.unknown_field,
-        value,
+        stamps: fields.stamps,
+        value: items.get(3).unwrap_or(fields.value()),
     }))
 }

@@ -72,8 +72,8 @@ pub(super) fn parse_events(text: &str, sink: EventSink<'_>) -> Result<(), BadHis
             continue;
         };
         has_begun = true;
-        // `:nemesis` is the process that injects faults.
-        if event.starts_with(':') {
+        let keyword = |index| event.split_ascii_whitespace().nth(index)?.strip_prefix(':');
+        if keyword(0).is_some_and(|process| !knossos::is_client(process, keyword(2).unwrap_or_default())) {
             may_continue = true;
             sink(None)?;
             continue;

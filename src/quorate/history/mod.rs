@@ -1,13 +1,12 @@
 //! Parses and checks histories from other systems. A history lists the clients' calls and the replies.
 //!
 //! History formats look alike but differ in meaning. In the output of Jepsen, Maelstrom and elle-cli, a failed
-//! operation did not take effect, and a read that returns `nil` matches any value, as in Knossos. In the old etcd
-//! logs, a failed compare-and-set found another value. In those logs and in Quorate's own format, `nil` means that
-//! there was no value. Each [`Format`] therefore has its own parser, which produces raw events. A shared builder
-//! converts these into the calls that [`crate::check::linear`] checks.
+//! operation did not take effect. In the old etcd logs, a failed compare-and-set found another value. Each [`Format`]
+//! therefore has its own parser, which produces raw events. A shared builder converts these into the calls that
+//! [`crate::check::linear`] checks.
 //!
-//! Registers start at nil, unless the [`Options`] say otherwise. Values are compared structurally, so `1` differs
-//! from `"1"`, and the order within a set or map does not matter.
+//! Registers start at nil, and a read of nil found no value, unless the [`Options`] say otherwise. Values are
+//! compared structurally, so `1` differs from `"1"`, and the order within a set or map does not matter.
 //!
 //! Transactions with more than one step are not supported.
 //!
@@ -37,13 +36,16 @@
 //! - If an `add` returns its own value and a `read` returns a list, the object is a grow-only set. If a `read`
 //!   returns a number, the object is a counter.
 //! - `node` optionally names the node that received the request or sent the reply. It is mentioned in the verdict.
-//! - Other fields, such as `time`, are ignored, and field names are case-insensitive. The lines are taken to be in
-//!   chronological order.
+//! - The lines are in chronological order. If a field such as `time` contradicts them, both orders must give the same
+//!   verdict.
+//! - Field names are case-insensitive. Descriptive fields such as `error` and `meta` are accepted. Any other field is
+//!   an error, except in a `fail` or `info` event.
 //! - A [`recording`] is also a valid history. Its lines without `process` or `f` are skipped.
 
 crate::model::translations!(crate::history);
 
 mod builder;
+mod doubt;
 mod edn;
 mod entry;
 mod error;
@@ -57,6 +59,7 @@ mod keys;
 mod knossos;
 mod log;
 mod options;
+mod order;
 mod reasons;
 pub mod recording;
 mod totals;
@@ -66,12 +69,12 @@ use crate::scenario::words;
 pub use error::BadHistory;
 pub use export::to_jsonl;
 pub(crate) use fence::strip_fence;
-pub(crate) use findings::NO_SUCCESS_WARNING_PREFIX;
 pub use findings::{AlternativeInitialValue, Findings};
-pub use options::Options;
+pub use options::{NilReads, Options};
 
 use builder::HistoryBuilder;
 use entry::{EventParser, ValueLayout};
+use order::{FieldOrder, OrderWatcher};
 use totals::CumulativeObject;
 
 use crate::check::linear::moments::Event;
@@ -191,14 +194,14 @@ pub struct History {
     failed_calls: Vec<(Call, u32)>,
     /// The kind of object, if it needs a specialised checker. A counter uses [`Model::Set`] as its model.
     special_checker: Option<CumulativeObject>,
-    /// The name of the first unrecognised field in the file's events, which may have been intended as `key`.
-    ignored_field: Option<String>,
+    /// The other orders that fields such as `time` give to the events.
+    field_orders: Vec<FieldOrder>,
     /// The number of a log's last line, if that line has no line break.
     unterminated_line: Option<u32>,
 }
 
 impl History {
-    /// Checks whether the history is linearizable.
+    /// Searches for a linearization. Use [`History::examine`] to learn whether the history passes.
     #[must_use]
     pub fn check(&self, budget: Budget) -> LinearizabilityReport {
         run_to_completion(&mut self.start_check(budget))
@@ -238,9 +241,13 @@ impl History {
     /// Starts a linearizability check that the caller advances incrementally.
     #[must_use]
     pub fn start_check(&self, budget: Budget) -> LinearizabilityCheck {
+        self.start_check_of(&self.calls, budget)
+    }
+
+    fn start_check_of(&self, calls: &[Call], budget: Budget) -> LinearizabilityCheck {
         match &self.special_checker {
-            Some(total) => total.check_history(&self.object, &self.calls, budget),
-            None => LinearizabilityCheck::new(&self.object, &self.calls, budget),
+            Some(total) => total.check_history(&self.object, calls, budget),
+            None => LinearizabilityCheck::new(&self.object, calls, budget),
         }
     }
 
@@ -419,7 +426,8 @@ pub(crate) fn read_text(text: &str, options: &Options) -> Result<History, BadHis
     // In the other formats, a bracket shows that an event is complete.
     let unterminated_line =
         (format == Format::Etcd && !text.ends_with('\n')).then(|| text.lines().count() as u32);
-    let history = load_events(text, first, entries, is_jepsen, &options)
+    let mut watcher = OrderWatcher::default();
+    let history = load_events(text, first, entries, is_jepsen, &options, &mut watcher)
         .and_then(|builder| builder.finish(format, &options));
     let history = history.map_err(|bad| {
         if unterminated_line.is_some() && bad.line == unterminated_line {
@@ -430,7 +438,7 @@ pub(crate) fn read_text(text: &str, options: &Options) -> Result<History, BadHis
     })?;
     let format_name =
         if format == Format::Etcd && is_jepsen { JEPSEN_FORMAT_NAME } else { history.format_name };
-    Ok(History { format_name, unterminated_line, ..history })
+    Ok(History { format_name, field_orders: watcher.finish(text, entries)?, unterminated_line, ..history })
 }
 
 /// Parses all events in `text` and adds them to a new builder. `first` is the first line of the text.
@@ -440,16 +448,19 @@ fn load_events(
     entries: EventParser,
     is_jepsen: bool,
     options: &Options,
+    watcher: &mut OrderWatcher,
 ) -> Result<HistoryBuilder, BadHistory> {
     let layout = if recording::is_recording(first) {
         ValueLayout::default()
     } else {
         ValueLayout::detect(text, entries, options)?
     };
-    let mut builder = HistoryBuilder::new(is_jepsen);
+    let mut builder = HistoryBuilder::new(is_jepsen, options.nil_reads);
     entries(text, &mut |entry| {
         match entry {
             Some(entry) => {
+                entry.check_fields()?;
+                watcher.observe(&entry)?;
                 keys::check_unique_recursively(entry.line, entry.value)?;
                 entry.key.map_or(Ok(()), |key| keys::check_unique_recursively(entry.line, key))?;
                 layout.interpret(entry, &mut builder).and_then(|event| builder.add_event(&event))?;

@@ -4,8 +4,26 @@ use super::Format;
 use super::edn::EdnReader;
 use super::value::Value;
 use crate::check::linear::Model;
+use serde::{Deserialize, Serialize};
 
 pub(super) const COUNTER_MODEL_NAME: &str = "counter";
+
+/// What a successful read that returns nil says about the object.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum NilReads {
+    /// The object had no value.
+    #[default]
+    Nil,
+    /// Nothing. The read matches any value, as in Knossos.
+    Any,
+}
+
+impl NilReads {
+    /// All meanings, the default first.
+    pub const ALL: [Self; 2] = [Self::Nil, Self::Any];
+    /// The names that select them.
+    pub const NAMES: [&'static str; 2] = ["nil", "any"];
+}
 
 /// How to read a history. By default, everything is inferred from the file.
 ///
@@ -21,6 +39,8 @@ pub(super) const COUNTER_MODEL_NAME: &str = "counter";
 pub struct Options {
     /// The format of the file.
     pub format: Option<Format>,
+    /// The meaning of a read that returns nil.
+    pub nil_reads: NilReads,
     pub(super) model: Option<Model>,
     /// Whether the model is a counter, which is parsed like a set.
     pub(super) is_counter: bool,

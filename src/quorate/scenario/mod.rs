@@ -63,7 +63,7 @@ pub use error::{FoundInput, InputError};
 pub(crate) use faults::preempt_clean_shutdowns;
 pub(crate) use format::conditions::trim_per_node_values;
 #[cfg(feature = "cli")]
-pub(crate) use format::document::fields_ignored_by_exec;
+pub(crate) use format::document::fields_unsupported_by_exec;
 pub(crate) use format::document::read_seed;
 pub use format::document::{
     DEFAULT_NODE_COUNT, EDITABLE_FIELDS, from_json, register_readers, to_json, to_json_pretty,

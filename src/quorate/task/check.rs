@@ -6,68 +6,43 @@ use crate::check::linear::{
     Datum, HistoryNames, LinearizabilityCheck, LinearizabilityVerdict, LinearizabilityViolation,
     describe_call,
 };
-use crate::history::{self, Findings, Format, History, Options};
+use crate::history::{self, Findings, Format, History, NilReads, Options};
 use crate::model::Lang;
 use crate::scenario::{LocalizedText, excerpt_for_error};
+use crate::verdict::Judgement;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// A request to check a history for linearizability.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct CheckRequest {
     /// The text of the history's file.
     pub text: String,
     /// The name of the file format, or `None` to detect it from the text.
     pub format: Option<String>,
     /// The name of the object model, such as a register, or `None` to choose it from the format and the operations.
-    /// [`CheckRequest::with_initial`] appends the initial value to this name.
     pub model: Option<String>,
+    /// The object's initial value. See [`Options::with_initial`].
+    pub initial: Option<String>,
+    /// The meaning of a read that returns nil.
+    pub nil_reads: NilReads,
 }
-
-/// Separates the model's name, which may be empty, from the initial value.
-const INITIAL_VALUE_SEPARATOR: &str = " from ";
 
 impl CheckRequest {
-    /// Sets the object's initial value. See [`Options::with_initial`].
-    #[must_use]
-    pub fn with_initial(self, initial: &str) -> Self {
-        Self { model: Some([self.model_and_initial().0, INITIAL_VALUE_SEPARATOR, initial].concat()), ..self }
-    }
-
-    fn model_and_initial(&self) -> (&str, Option<&str>) {
-        let model = self.model.as_deref().unwrap_or_default();
-        model
-            .split_once(INITIAL_VALUE_SEPARATOR)
-            .map_or((model, None), |(model, initial)| (model, Some(initial)))
-    }
-
     fn options(&self) -> Options {
-        let (model, initial) = self.model_and_initial();
-        let mut options = Options::default().with_model(model).unwrap_or_default();
+        let mut options =
+            self.model.as_ref().and_then(|name| Options::default().with_model(name)).unwrap_or_default();
         options.format = self.format.as_deref().and_then(Format::named);
-        initial.into_iter().fold(options, Options::with_initial)
+        options.nil_reads = self.nil_reads;
+        self.initial.as_deref().into_iter().fold(options, Options::with_initial)
     }
-}
-
-/// The result of a linearizability check.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum HistoryCheckStatus {
-    /// The check is not finished.
-    #[default]
-    Pending,
-    /// The history is linearizable.
-    Orderable,
-    /// The history is not linearizable.
-    NotOrderable,
-    /// The search was abandoned because it exceeded its budget.
-    Unknown,
 }
 
 /// The result of checking a history, or the current state of an unfinished check.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct CheckReport {
-    /// Whether the history is linearizable, or whether the check is unfinished or inconclusive.
-    pub answer: HistoryCheckStatus,
+    /// Whether the history passed, or `None` if the check is unfinished.
+    pub judgement: Option<Judgement>,
     /// The name of the format that was used to parse the text.
     pub format: String,
     /// The display name of the object model, such as a register, against which the history is checked.
@@ -85,25 +60,6 @@ pub struct CheckReport {
     pub bars: Vec<HistoryOperationBar>,
     /// Number of operations that are not drawn.
     pub hidden: u32,
-}
-
-impl CheckReport {
-    /// Returns whether the history is trivially linearizable because no operation succeeded. This is derived from
-    /// `sentence`, because adding a field would break the public API.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_vacuous(&self) -> bool {
-        self.sentence.get(Lang::En).starts_with(history::NO_SUCCESS_WARNING_PREFIX.get(Lang::En))
-    }
-
-    /// Returns whether the history is linearizable or the check is still running.
-    #[must_use]
-    pub const fn is_good(&self) -> bool {
-        match self.answer {
-            HistoryCheckStatus::Orderable | HistoryCheckStatus::Pending => true,
-            HistoryCheckStatus::NotOrderable | HistoryCheckStatus::Unknown => false,
-        }
-    }
 }
 
 /// An operation, drawn as a bar from its invocation to its response.
@@ -266,23 +222,18 @@ fn final_report(history: &History, findings: &Findings) -> CheckReport {
     let checked = &findings.checked;
     let sentence = |lang: Lang| {
         let sentences = [
-            history.no_success_warning(findings, lang),
             history.explanation(findings, &TruncatedNames(history), lang),
             history.describe_assumptions(findings, lang),
         ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(lang.marks().space)
     };
-    let (answer, bars) = match &checked.verdict {
-        LinearizabilityVerdict::Linearizable { order, .. } => {
-            (HistoryCheckStatus::Orderable, layout_bars(history, order, None))
-        }
-        LinearizabilityVerdict::Not(failure) => {
-            (HistoryCheckStatus::NotOrderable, layout_bars(history, &failure.prefix, Some(failure)))
-        }
-        LinearizabilityVerdict::Undecided => (HistoryCheckStatus::Unknown, layout_bars(history, &[], None)),
+    let bars = match &checked.verdict {
+        LinearizabilityVerdict::Linearizable { order, .. } => layout_bars(history, order, None),
+        LinearizabilityVerdict::Not(failure) => layout_bars(history, &failure.prefix, Some(failure)),
+        LinearizabilityVerdict::Undecided => layout_bars(history, &[], None),
     };
     CheckReport {
-        answer,
+        judgement: Some(findings.judgement()),
         keys: checked.keys,
         configurations: checked.configurations,
         sentence: LocalizedText::each(sentence),
@@ -398,7 +349,7 @@ mod tests {
     use crate::task::{Task, TaskRequest, TaskUpdate, crossed};
 
     fn checked(text: &str) -> TaskReport {
-        let order = TaskRequest::Check(CheckRequest { text: text.into(), format: None, model: None });
+        let order = TaskRequest::Check(CheckRequest { text: text.into(), ..CheckRequest::default() });
         let mut task = Task::new(&crossed(&order));
         while task.advance() {}
         let said = TaskUpdate { report: task.report(), goes_on: false, ms: 0 };
@@ -437,7 +388,7 @@ mod tests {
             line(1, "ok", "read", "null"),
         ];
         let TaskReport::Check(report) = checked(&text.concat()) else { panic!("a verdict") };
-        assert_eq!((report.answer, report.operations, report.keys), (HistoryCheckStatus::NotOrderable, 3, 1));
+        assert_eq!((report.judgement, report.operations, report.keys), (Some(Judgement::Failed), 3, 1));
         assert!(!report.sentence.en.is_empty() && !report.sentence.zh.is_empty());
         let read = &report.bars[1];
         assert!(read.stuck && read.until == Some(4) && read.from == 2, "{read:?}");
@@ -456,7 +407,7 @@ mod tests {
             line(1, "ok", "write", "2"),
         ];
         let TaskReport::Check(report) = checked(&text.concat()) else { panic!("a verdict") };
-        assert_eq!((report.answer, report.hidden), (HistoryCheckStatus::Orderable, 0));
+        assert_eq!((report.judgement, report.hidden), (Some(Judgement::Passed), 0));
         for bar in &report.bars {
             let point = bar.point.expect("each has its place");
             assert!(

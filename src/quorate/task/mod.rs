@@ -8,7 +8,7 @@
 //! ```
 //! use quorate::task::{CheckRequest, TaskRequest, TaskReport, Task};
 //! let text = r#"{"process":0,"type":"invoke","f":"write","value":1}"#;
-//! let order = TaskRequest::Check(CheckRequest { text: text.into(), format: None, model: None });
+//! let order = TaskRequest::Check(CheckRequest { text: text.into(), ..CheckRequest::default() });
 //! let mut task = Task::new(&order);
 //! while task.advance() {}
 //! assert!(matches!(task.report(), TaskReport::Check(_) | TaskReport::Refused(_)));
@@ -26,7 +26,7 @@ mod strategy;
 mod sweep;
 mod systems;
 
-pub use check::{CheckReport, CheckRequest, HistoryCheckStatus, HistoryOperationBar, is_history};
+pub use check::{CheckReport, CheckRequest, HistoryOperationBar, is_history};
 pub use compare::{CompareReport, CompareRequest};
 #[allow(deprecated, reason = "they keep their paths")]
 pub use compat::{Fate, Tone, Varied, WhatIfOrder, WhatIfReport, stretches, tones, worst};
@@ -48,12 +48,11 @@ pub use self::{
     CheckRequest as CheckOrder, CompareRequest as CompareOrder, CounterexampleSize as Size,
     CounterexampleStep as Line, ExploreRequest as ExploreOrder, ExploreStatus as Reached,
     ExploreTarget as What, ExploredProperty as Judged, FindPhase as Stage, FindRequest as FindOrder,
-    FoundCounterexample as Found, HistoryCheckStatus as Answer, HistoryOperationBar as Bar,
-    OptimalStrategy as Best, OptimalStrategyRequest as StrategyOrder, QuorumSystemCost as Cost,
-    QuorumSystemsRequest as SystemsOrder, QuorumUsage as Turns, ReproducedResult as Repeated,
-    SweepRequest as SweepOrder, TaskReport as Report, TaskRequest as Order, TaskUpdate as Said,
-    comparable_quorum_systems as systems, default_bounds as usual_bounds, scenario_for_run as opened,
-    workload_phases as asked_phases,
+    FoundCounterexample as Found, HistoryOperationBar as Bar, OptimalStrategy as Best,
+    OptimalStrategyRequest as StrategyOrder, QuorumSystemCost as Cost, QuorumSystemsRequest as SystemsOrder,
+    QuorumUsage as Turns, ReproducedResult as Repeated, SweepRequest as SweepOrder, TaskReport as Report,
+    TaskRequest as Order, TaskUpdate as Said, comparable_quorum_systems as systems,
+    default_bounds as usual_bounds, scenario_for_run as opened, workload_phases as asked_phases,
 };
 
 /// A request for a long-running computation.

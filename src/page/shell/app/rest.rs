@@ -370,7 +370,7 @@ fn on_host_request(app: &mut App, request: ShellRequest) {
         }
         ShellRequest::OpenFiles(files) => open_files(&app.host, &files),
         ShellRequest::CheckHistoryFile(file) => {
-            app.searches.start_history_check(&file, None, None, None);
+            app.searches.start_history_check(&file, quorate::task::CheckRequest::default());
             app.open_dialog = Some(DialogKind::Search(SearchKind::CheckHistory));
         }
         ShellRequest::LoadEditingCode

@@ -90,6 +90,11 @@ impl ClientPool {
         self.request_schedule.peek().map(|Reverse((at, _))| self.next_request_allowed_at.max(*at))
     }
 
+    /// Returns whether a client would send another request before the given time.
+    pub fn has_requests_before(&self, end: Time) -> bool {
+        self.next_request_time().is_some_and(|at| at < end) && !self.clients.iter().all(Client::is_finished)
+    }
+
     /// Returns whether the Maelstrom client with index `lane` has ever sent a request with this `msg_id`.
     pub fn has_sent(&self, lane: usize, msg_id: u64) -> bool {
         self.msg_ids.get(lane).is_some_and(|latest| (1..=*latest).contains(&msg_id))

@@ -1,5 +1,5 @@
-//! Builds the configuration of `quorate exec` from its options and the parts of a scenario that apply to real
-//! processes.
+//! Builds the configuration of `quorate exec` from its options and its scenario. Anything that cannot be applied to
+//! real processes is an error, because the run would pass without testing it.
 
 use super::wire::NodeRoster;
 use super::{ExecArgs, Nemesis, group, nemesis};
@@ -7,9 +7,10 @@ use crate::catalogue::PROTOCOLS;
 use crate::cli::{CliError, checked_span, print_diagnostic, source};
 use crate::model::{Lang, NodeId, Span, SpanRange, Time, said};
 use crate::scenario::{
-    CLIENTS_MAX, DURATION_MAX, DURATION_MIN, FAULTS_MAX, Scenario, fields_ignored_by_exec,
+    CLIENTS_MAX, DURATION_MAX, DURATION_MIN, FAULTS_MAX, Scenario, fields_unsupported_by_exec, find,
 };
 use crate::sim::{ClientPlan, FaultType, Pace, Plan, Shutdown, WorkloadKind};
+use std::collections::BTreeSet;
 use std::hash::{BuildHasher, RandomState};
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -54,7 +55,7 @@ pub(super) struct ExecConfig {
 }
 
 impl ExecConfig {
-    /// Builds the configuration from the options and the scenario, and warns about any settings that are ignored.
+    /// Builds the configuration from the options and the scenario.
     pub fn from_options(options: &ExecArgs, lang: Lang) -> Result<Self, CliError> {
         let mut scenario = load_scenario(options, lang)?;
         let length = |option, ms| checked_span(option, ms, DURATION_MIN..=DURATION_MAX, lang);
@@ -74,30 +75,40 @@ impl ExecConfig {
             // Without a scenario to provide the seed, each run uses different partitions.
             let seed =
                 if options.scenario.is_some() { scenario.seed } else { RandomState::new().hash_one(0) };
-            add_partitions(&mut scenario, duration, interval, seed, lang);
+            add_partitions(&mut scenario, duration, interval, seed, lang)?;
+        } else if options.nemesis_interval.is_some() {
+            return Err(CliError::Input(said!(lang, "--nemesis-interval requires --nemesis partition.")));
+        }
+        if let Some(late) =
+            scenario.fault_specs().iter().find(|fault| fault.enabled && fault.from.0 >= duration.0)
+        {
+            return Err(CliError::Input(said!(
+                lang,
+                "the `{kind}` fault at {from} ms would not be injected, because the run ends at {end} ms. \
+                 Remove the fault, or make the run longer.",
+                kind = late.kind.name(),
+                from = late.from.as_ms(),
+                end = duration.as_ms()
+            )));
         }
         let unresponsive_timeout = Duration::from_micros(length("--timeout", options.timeout)?.0);
         let warm_up =
             checked_span("--warm-up", options.warm_up, Span(0)..=Span(DURATION_MAX.0 - duration.0), lang)?;
         scenario.edit_faults(|faults| {
-            faults.retain(|entry| unsupported_fault_name(&entry.kind).is_none());
             for fault in faults {
                 *fault = fault.moved_to(fault.from + warm_up);
-                if unapplied_flag(&fault.kind).is_some() {
-                    fault.kind.simplify();
-                }
             }
         });
         let (nodes, mut plan) = (scenario.weights.len(), scenario.plan());
         let asked = options.concurrency.map(|concurrency| concurrency.client_count(nodes));
         if plan.clients.is_empty() || plan.clients == [ClientPlan::default()] {
             if let Some(count) = asked.filter(|count| *count > CLIENTS_MAX) {
-                print_diagnostic(&said!(
+                return Err(CliError::Input(said!(
                     lang,
-                    "warning: --concurrency asks for {count} clients, but the run is limited to {CLIENTS_MAX}.",
+                    "--concurrency asks for {count} clients, but at most {CLIENTS_MAX} can run.",
                     count,
                     CLIENTS_MAX
-                ));
+                )));
             }
             plan.clients = default_clients(nodes, asked);
         } else if asked.is_some_and(|count| count != plan.clients.len()) {
@@ -118,8 +129,6 @@ impl ExecConfig {
         let retry = DEFAULT_REQUEST_TIMEOUT.max(Span(5 * plan.round_trip().0));
         for client in &mut plan.clients {
             client.start = client.start + warm_up;
-            client.asks = WorkloadKind::Registers;
-            client.target = client.target.filter(|node| node.index() < nodes);
             if client.retry == ClientPlan::default().retry {
                 client.retry = retry;
             }
@@ -163,23 +172,31 @@ fn seconds_to_span(option: &str, number: f64, lang: Lang) -> Result<Span, CliErr
     Ok(Span((check_range(option, number, range, lang)? * 1e6).round() as u64))
 }
 
-fn add_partitions(scenario: &mut Scenario, duration: Span, interval: Span, seed: u64, lang: Lang) {
+fn add_partitions(
+    scenario: &mut Scenario,
+    duration: Span,
+    interval: Span,
+    seed: u64,
+    lang: Lang,
+) -> Result<(), CliError> {
     let nodes = scenario.weights.len();
     let mut partitions = nemesis::random_partitions(nodes, duration, interval, seed);
     scenario.edit_faults(|faults| {
         let room = FAULTS_MAX.saturating_sub(faults.len());
         faults.extend(partitions.by_ref().take(room));
     });
-    if nodes == 1 {
-        print_diagnostic(&said!(lang, "warning: a single-node cluster cannot be partitioned."));
+    let why = if nodes == 1 {
+        said!(lang, "a single-node cluster cannot be partitioned. Add nodes, or omit --nemesis.")
     } else if partitions.next().is_some() {
-        print_diagnostic(&said!(
+        said!(
             lang,
-            "warning: no more partitions are injected after the limit of {FAULTS_MAX} faults is reached. \
-             Increase --nemesis-interval.",
+            "the partitions would exceed the limit of {FAULTS_MAX} faults. Increase --nemesis-interval.",
             FAULTS_MAX
-        ));
-    }
+        )
+    } else {
+        return Ok(());
+    };
+    Err(CliError::Input(why))
 }
 
 fn load_scenario(options: &ExecArgs, lang: Lang) -> Result<Scenario, CliError> {
@@ -198,24 +215,24 @@ fn load_scenario(options: &ExecArgs, lang: Lang) -> Result<Scenario, CliError> {
             count
         )));
     }
-    if scenario.plan().fault_specs().iter().any(|fault| matches!(fault.kind, FaultType::DiskStall { .. })) {
+    let mut fields = unsupported_fields(&scenario);
+    // The claims of a gallery scenario describe the built-in protocol. Other claims may be meant for the program.
+    fields.extend((!scenario.claims.is_empty() && find(name).is_none()).then_some("claims"));
+    if !fields.is_empty() {
+        let fields = Vec::from_iter(fields.iter().map(|field| format!("`{field}`"))).join(lang.marks().list);
         return Err(CliError::Input(said!(
             lang,
-            "cannot stall the disk of an external program, so remove `disk_stall` from the scenario."
+            "the scenario uses {fields}, which cannot be applied to an external program. Run a copy of the \
+             scenario without {fields}.",
+            fields
         )));
     }
-    let fields = ignored_fields(&scenario).join(", ");
-    print_diagnostic(&said!(
-        lang,
-        "these scenario fields are ignored when running an external program: {fields}.",
-        fields
-    ));
     Ok(scenario)
 }
 
 /// Returns the default clients, which are spread over all nodes and share their keys.
 fn default_clients(nodes: usize, asked: Option<usize>) -> Vec<ClientPlan> {
-    let count = asked.unwrap_or(nodes.max(6)).min(CLIENTS_MAX);
+    let count = asked.unwrap_or(nodes.clamp(6, CLIENTS_MAX));
     // The check is inconclusive if too many operations on one key overlap.
     let keys = if asked.is_some() { (count as u8 / 2).max(3) } else { 3 };
     let client = |index| ClientPlan {
@@ -229,32 +246,30 @@ fn default_clients(nodes: usize, asked: Option<usize>) -> Vec<ClientPlan> {
     (0..count).map(client).collect()
 }
 
-fn unsupported_fault_name(kind: &FaultType) -> Option<&'static str> {
-    let is_unpaused = kind.is_pause() && !group::CAN_PAUSE;
-    matches!(kind, FaultType::Jump { .. }).then_some("jump").or(is_unpaused.then_some("pause"))
-}
-
-/// Returns the document flag that cannot be applied to a real process. The fault then happens without it.
-fn unapplied_flag(kind: &FaultType) -> Option<&'static str> {
-    match kind.shutdown() {
-        Some(Shutdown::Clean) => (!group::CAN_TERMINATE).then_some("clean"),
-        Some(Shutdown::PowerLoss) => Some("power_cut"),
-        Some(Shutdown::Killed) | None => matches!(kind, FaultType::AgentPause { .. }).then_some("agent"),
+/// Returns the JSON field that makes a fault impossible to inject into a real process.
+fn unsupported_fault_field(kind: &FaultType) -> Option<&'static str> {
+    match kind {
+        FaultType::Crash { shutdown: Shutdown::Clean, .. } => (!group::CAN_TERMINATE).then_some("clean"),
+        FaultType::Crash { shutdown: Shutdown::PowerLoss, .. } => Some("power_cut"),
+        FaultType::Pause { .. } => (!group::CAN_PAUSE).then_some(kind.name()),
+        FaultType::AgentPause { .. } => Some("agent"),
+        FaultType::DiskStall { .. } | FaultType::Jump { .. } => Some(kind.name()),
+        FaultType::Crash { shutdown: Shutdown::Killed, .. }
+        | FaultType::Partition { .. }
+        | FaultType::Cut { .. }
+        | FaultType::Slow { .. }
+        | FaultType::Loss { .. } => None,
     }
 }
 
-/// Returns the names of the scenario fields and fault kinds that `exec` ignores.
-fn ignored_fields(scenario: &Scenario) -> Vec<&'static str> {
-    let mut names = fields_ignored_by_exec(scenario);
+/// Returns the names of the scenario's fields and faults that `exec` cannot apply.
+fn unsupported_fields(scenario: &Scenario) -> BTreeSet<&'static str> {
+    let mut names = BTreeSet::from_iter(fields_unsupported_by_exec(scenario));
     names.extend((!scenario.network.own.is_empty()).then_some("network.delays"));
     names.extend(
         scenario.clients.iter().any(|client| client.asks != WorkloadKind::Registers).then_some("asks"),
     );
-    for fault in scenario.fault_specs().iter().filter(|fault| fault.enabled) {
-        names.extend(unsupported_fault_name(&fault.kind));
-        names.extend(unapplied_flag(&fault.kind));
-    }
-    names.sort_unstable();
-    names.dedup();
+    let faults = scenario.fault_specs().into_iter().filter(|fault| fault.enabled);
+    names.extend(faults.filter_map(|fault| unsupported_fault_field(&fault.kind)));
     names
 }

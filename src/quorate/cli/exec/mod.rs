@@ -32,7 +32,7 @@ use process::Launcher;
 use router::Router;
 use std::ffi::OsString;
 use std::io::Write;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// The arguments of `quorate exec`.
 #[derive(Args)]
@@ -41,10 +41,11 @@ The QUORATE_DATA environment variable gives each node a folder that persists acr
 A clean shutdown sends SIGTERM to the node, and kills it if it has not exited after 5 s.
 
 Exit codes:
-  0  the history is linearizable
-  1  the history is not linearizable
-  2  an argument is invalid, or the run is inconclusive (a node misbehaved, the program does not
-     implement lin-kv, or no operation succeeded)
+  0  passed: the history is linearizable
+  1  failed: the history is not linearizable
+  2  no verdict: an argument is invalid, the scenario asks for something that cannot be applied to
+     real processes, a node misbehaved, the program does not implement lin-kv, no reply showed a
+     written value, or the run reached a limit
   3  the recording could not be written
 
 Examples:
@@ -60,9 +61,9 @@ pub(super) struct ExecArgs {
     #[arg(last = true, required = true)]
     program: Vec<OsString>,
     /// Where to write the recording. An existing file is overwritten only if it is a recording made by this
-    /// command.
-    #[arg(short, long, value_name = "FILE", default_value = "quorate-exec.jsonl")]
-    out: PathBuf,
+    /// command. The default is quorate-exec.jsonl, and an earlier recording of that name is renamed and kept.
+    #[arg(short, long, value_name = "FILE")]
+    out: Option<PathBuf>,
     /// The number of nodes, if there is no scenario. They are named n1, n2, …
     #[arg(long, value_name = "N", conflicts_with = "scenario", value_parser = value_parser!(u8).range(1..=NODES_MAX as i64))]
     nodes: Option<u8>,
@@ -81,8 +82,8 @@ pub(super) struct ExecArgs {
     /// Accepted for compatibility with Maelstrom command lines. Only lin-kv is supported.
     #[arg(short, long, hide = true, default_value = "lin-kv")]
     workload: String,
-    /// The number of clients, such as 10, or a multiple of the number of nodes, such as 2n. At most 32 clients
-    /// run. If a scenario defines clients, it must have the same number.
+    /// The number of clients, such as 10, or a multiple of the number of nodes, such as 2n. The maximum is 32.
+    /// If a scenario defines clients, it must have the same number.
     #[arg(long, value_name = "N", value_parser = Concurrency::parse, allow_negative_numbers = true)]
     concurrency: Option<Concurrency>,
     /// The target number of requests per second across all clients. The actual rate is lower if replies are
@@ -107,6 +108,12 @@ pub(super) struct ExecArgs {
     logs: Option<PathBuf>,
     #[command(flatten)]
     output: OutputFormatArgs,
+}
+
+impl ExecArgs {
+    fn recording_path(&self) -> &Path {
+        self.out.as_deref().unwrap_or(Path::new("quorate-exec.jsonl"))
+    }
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -142,12 +149,12 @@ pub(super) fn exec(options: &ExecArgs, lang: Lang, out: &mut impl Write) -> Resu
     let interrupted = interrupt.exit_code();
     drop(interrupt);
     let is_saved =
-        run.recording.as_ref().is_none_or(|recording| output::save_recording(&options.out, recording, lang));
+        run.recording.as_ref().is_none_or(|recording| output::save_recording(options, recording, lang));
     let code = if let Some(code) = interrupted {
         print_diagnostic(&said!(lang, "interrupted. All nodes have been stopped."));
         code
     } else {
-        report::print_verdict(&run, &conditions, options, lang, out)?
+        report::print_verdict(&run, &conditions, options, lang, out)?.exit_code()
     };
     if !is_saved {
         return Ok(interrupted.unwrap_or(EXIT_OUTPUT_ERROR));
@@ -156,7 +163,7 @@ pub(super) fn exec(options: &ExecArgs, lang: Lang, out: &mut impl Write) -> Resu
         print_diagnostic(&said!(
             lang,
             "to play the recording: quorate serve {file}",
-            file = options.out.display()
+            file = options.recording_path().display()
         ));
     }
     Ok(code)

@@ -7,7 +7,7 @@ use crate::cli::{CliError, output, print_diagnostic};
 use crate::model::{Lang, said};
 use serde_json::Value;
 use std::fs::{self, File};
-use std::io::{BufRead, BufReader, Read};
+use std::io::{self, BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 
 /// An upper bound on the length of the first line of a recording written by `quorate exec`.
@@ -24,10 +24,10 @@ pub(super) fn check_output_paths(options: &ExecArgs, roster: NodeRoster, lang: L
         output::create_folder(folder)?;
         logs.extend(roster.ids().map(|id| log_path(folder, &roster.name(id))));
     }
-    let mut outputs = vec![("--out", Some(options.out.as_path()))];
+    let mut outputs = vec![("--out", Some(options.recording_path()))];
     outputs.extend(logs.iter().map(|log| ("--logs", Some(log.as_path()))));
     output::check_paths(&inputs, &outputs, lang)?;
-    check_safe_to_overwrite(&options.out, lang)
+    check_safe_to_overwrite(options.recording_path(), lang)
 }
 
 pub(super) fn log_path(folder: &Path, node: &str) -> PathBuf {
@@ -35,9 +35,24 @@ pub(super) fn log_path(folder: &Path, node: &str) -> PathBuf {
 }
 
 /// Writes the recording. On failure, reports the error and returns false.
-pub(super) fn save_recording(path: &Path, recording: &str, lang: Lang) -> bool {
-    let written = check_safe_to_overwrite(path, lang).and_then(|()| output::write(path, recording));
+pub(super) fn save_recording(options: &ExecArgs, recording: &str, lang: Lang) -> bool {
+    let path = options.recording_path();
+    let written = check_safe_to_overwrite(path, lang).and_then(|()| {
+        if options.out.is_none() && output::would_replace_file(path) {
+            keep_earlier_recording(path, lang).map_err(|error| output::write_error(path, &error))?;
+        }
+        output::write(path, recording)
+    });
     written.inspect_err(|failure| print_diagnostic(failure)).is_ok()
+}
+
+/// Gives a recording the first free numbered name, because its run cannot be reproduced.
+fn keep_earlier_recording(path: &Path, lang: Lang) -> io::Result<()> {
+    let mut names = (1..=u32::MAX).map(|number| path.with_extension(format!("{number}.jsonl")));
+    let free = names.find(|name| name.symlink_metadata().is_err()).ok_or(io::ErrorKind::AlreadyExists)?;
+    fs::rename(path, &free)?;
+    print_diagnostic(&said!(lang, "the earlier recording is kept as {file}.", file = free.display()));
+    Ok(())
 }
 
 /// Fails if writing to `path` would overwrite anything other than an earlier recording.

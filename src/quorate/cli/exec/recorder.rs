@@ -10,7 +10,7 @@ use crate::scenario::{DURATION_MAX, FAULTS_MAX};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
-/// The title that identifies a recording from `quorate exec`, which a later run may overwrite.
+/// The title that identifies a recording from `quorate exec`, which a later run may rename or, with `--out`, overwrite.
 pub(super) const RECORDING_TITLE: &str = "quorate exec";
 const MESSAGES_MAX: usize = LINES_MAX / 2;
 /// The maximum number of client operations. Each takes two lines of the recording.

@@ -2,16 +2,16 @@
 
 use super::ExecArgs;
 use super::config::ExecConfig;
+use super::recorder::OPERATIONS_MAX;
 use super::wire::{Completion, RegisterOperation};
 use super::workload::WorkloadDetector;
 use crate::ask;
-use crate::check::linear::LinearizabilityVerdict;
 use crate::cli::progress::with_progress;
-use crate::cli::{
-    CliError, EXIT_BAD_INPUT, EXIT_CHECK_FAILED, ignore_broken_pipe, print_diagnostic, readable,
-};
-use crate::history;
+use crate::cli::{CliError, ignore_broken_pipe, print_diagnostic, readable};
+use crate::history::{self, Findings, History};
 use crate::model::{Lang, NodeId, said};
+use crate::scenario::LocalizedText;
+use crate::verdict::Judgement;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -24,6 +24,8 @@ pub(super) struct ExecResult {
     pub workload: WorkloadDetector,
     /// The number of faults that have begun.
     pub faults_started: usize,
+    /// Whether requests or faults were left out because the run reached its limit of operations.
+    pub is_cut_short: bool,
     /// The node whose misbehaviour aborted the run, the error message, and the node's last lines of output.
     pub misbehaviour: Option<(NodeId, String, String)>,
     pub warnings: Vec<String>,
@@ -37,12 +39,20 @@ pub(super) struct OperationCounts {
     unknown: u64,
     /// For each kind of operation that was tried, whether one succeeded.
     has_succeeded_by_kind: BTreeMap<&'static str, bool>,
+    /// Whether a read returned a value or a compare-and-set succeeded. All keys start empty, so only these replies
+    /// show what happened to a write.
+    has_seen_written_value: bool,
 }
 
 impl OperationCounts {
     pub fn record(&mut self, call: RegisterOperation, completion: &Completion) {
         *self.has_succeeded_by_kind.entry(call.name()).or_default() |=
             matches!(completion, Completion::Ok(_));
+        self.has_seen_written_value |= match (call, completion) {
+            (RegisterOperation::Read, Completion::Ok(value)) => !value.is_null(),
+            (RegisterOperation::Cas(..), Completion::Ok(_)) => true,
+            _ => false,
+        };
         match completion {
             Completion::Ok(_) => self.succeeded += 1,
             Completion::CasMismatch | Completion::Fail => self.failed += 1,
@@ -59,10 +69,17 @@ impl OperationCounts {
                  leader, use --warm-up."
             ));
         }
-        let kind = ["read", "write"]
-            .into_iter()
-            .find(|kind| self.has_succeeded_by_kind.get(kind) == Some(&false))?;
-        Some(said!(lang, "No `{kind}` operation succeeded, so the run is inconclusive.", kind))
+        let has_always_failed = |kind: &&str| self.has_succeeded_by_kind.get(kind) == Some(&false);
+        if let Some(kind) = ["read", "write"].into_iter().find(has_always_failed) {
+            return Some(said!(lang, "No `{kind}` operation succeeded, so the run is inconclusive.", kind));
+        }
+        (!self.has_seen_written_value).then(|| {
+            said!(
+                lang,
+                "No reply showed a written value, so the run is inconclusive. The clients must read the keys \
+                 that they write, so adjust their `reads` and `key` settings."
+            )
+        })
     }
 }
 
@@ -74,8 +91,17 @@ fn explain_inconclusive_run(run: &ExecResult, conditions: &ExecConfig, lang: Lan
     let mut sentences = Vec::new();
     if let Some((_, sentence, _)) = &run.misbehaviour {
         sentences.push(sentence.clone());
+    } else if let Some(reason) = run.operation_counts.inconclusive_reason(lang) {
+        sentences.push(reason);
     } else {
-        sentences.push(run.operation_counts.inconclusive_reason(lang)?);
+        return run.is_cut_short.then(|| {
+            said!(
+                lang,
+                "The run ended early at the limit of {OPERATIONS_MAX} operations, so it is inconclusive. \
+                 Lower --rate, or make the run shorter.",
+                OPERATIONS_MAX
+            )
+        });
     }
     if !run.operation_counts.has_succeeded_by_kind.is_empty() {
         sentences.extend(run.workload.wrong_workload_hint(lang));
@@ -91,68 +117,60 @@ fn explain_inconclusive_run(run: &ExecResult, conditions: &ExecConfig, lang: Lan
     Some(sentences.join("\n  "))
 }
 
-/// Prints the warnings and the verdict, and returns the exit code.
+/// Prints the warnings and the verdict, and returns the judgement.
 pub(super) fn print_verdict(
     run: &ExecResult,
     conditions: &ExecConfig,
     options: &ExecArgs,
     lang: Lang,
     out: &mut impl Write,
-) -> Result<u8, CliError> {
+) -> Result<Judgement, CliError> {
     run.warnings.iter().for_each(|warning| print_diagnostic(warning));
-    let (tally, name) = (&run.operation_counts, options.out.display().to_string());
+    let (tally, name) = (&run.operation_counts, options.recording_path().display().to_string());
     let doubt = explain_inconclusive_run(run, conditions, lang);
-    if let Some(doubt) = &doubt {
-        print_diagnostic(&format!(
-            "{doubt}{}",
-            run.misbehaviour.as_ref().map_or("", |(.., last_lines)| last_lines)
-        ));
-    }
-    let Some(recording) = run.recording.as_ref().filter(|_| !tally.has_succeeded_by_kind.is_empty()) else {
-        return Ok(EXIT_BAD_INPUT);
+    let print_doubt = |doubt: &String| {
+        let last_lines = run.misbehaviour.as_ref().map_or("", |(.., last_lines)| last_lines);
+        print_diagnostic(&format!("{doubt}{last_lines}"));
     };
-    if tally.has_succeeded_by_kind.len() == 1 && doubt.is_none() {
-        print_diagnostic(&said!(
-            lang,
-            "warning: the clients did not send both reads and writes, so the check is unlikely to find \
-             bugs. Adjust their `reads` setting."
-        ));
-    }
-    let (mut answer, mut code) = check_recording(recording, &name, lang)?;
-    let mut removed_fields = vec!["assumed"];
+    let Some(recording) = run.recording.as_ref().filter(|_| !tally.has_succeeded_by_kind.is_empty()) else {
+        doubt.inspect(print_doubt);
+        return Ok(Judgement::NoVerdict);
+    };
+    let (history, mut findings) = check_recording(recording, &name, lang)?;
     // If nothing was stored, `read` may belong to a different workload, so its result does not prove a violation.
-    if let Some(doubt) = doubt.filter(|_| code == 0 || !run.workload.has_stored_value) {
-        let doubt = doubt.replace("\n  ", lang.marks().space);
-        (answer["verdict"], answer["sentence"], code) = ("not decided".into(), doubt.into(), EXIT_BAD_INPUT);
-        removed_fields.extend(["stuck", "unordered", "longest_prefix", "failures"]);
+    let is_violated = findings.judgement() == Judgement::Failed && run.workload.has_stored_value;
+    if let Some(doubt) = doubt.filter(|_| !is_violated || run.misbehaviour.is_some()).inspect(print_doubt)
+        && !is_violated
+    {
+        let doubt = LocalizedText::only(lang, doubt.replace("\n  ", lang.marks().space));
+        findings = Findings::withheld(findings.checked, doubt);
     }
-    // Always remove `assumed`, because all keys are known to start empty.
-    if let Some(fields) = answer.as_object_mut() {
-        fields.retain(|name, _| !removed_fields.contains(&name.as_str()));
-    }
+    let (mut answer, judgement) = (ask::findings(&history, &findings, lang), findings.judgement());
+    // Nothing is assumed, because all keys are known to start empty.
+    answer.as_object_mut().and_then(|fields| fields.remove("assumed"));
     answer["file"] = name.into();
     answer["faults"] = run.faults_started.into();
     answer["outcomes"] =
         json!({ "succeeded": tally.succeeded, "failed": tally.failed, "unknown": tally.unknown });
     ignore_broken_pipe(options.output.print(&answer, format_report, lang, out).and_then(|()| out.flush()))?;
-    if code == EXIT_CHECK_FAILED && run.misbehaviour.is_none() {
+    if judgement == Judgement::Failed && run.misbehaviour.is_none() {
         run.workload.wrong_workload_hint(lang).inspect(|suspicion| print_diagnostic(suspicion));
     }
     let network = &conditions.plan.network;
     let was_fault_free = run.faults_started == 0 && network.loss_ppm == 0 && network.duplicate_ppm == 0;
-    if was_fault_free && code == 0 && conditions.roster.size > 1 {
+    if was_fault_free && judgement == Judgement::Passed && conditions.roster.size > 1 {
         print_diagnostic(&said!(
             lang,
             "this run had no faults. Many bugs appear only when faults occur, so try --nemesis partition."
         ));
-    } else if was_fault_free && code != EXIT_BAD_INPUT {
+    } else if was_fault_free && judgement != Judgement::NoVerdict {
         print_diagnostic(&said!(lang, "this run had no faults."));
     }
-    Ok(code)
+    Ok(judgement)
 }
 
-/// Checks the recording for linearizability, and returns the same JSON and exit code as `quorate check`.
-fn check_recording(recording: &str, name: &str, lang: Lang) -> Result<(Value, u8), CliError> {
+/// Checks the recording for linearizability, as `quorate check` does.
+fn check_recording(recording: &str, name: &str, lang: Lang) -> Result<(History, Findings), CliError> {
     let history = history::read_with(recording.as_bytes(), &history::Options::default())
         .map_err(|error| CliError::Input(format!("{name}: {}", error.sentence(lang))))?;
     let count = history.calls.len();
@@ -160,20 +178,14 @@ fn check_recording(recording: &str, name: &str, lang: Lang) -> Result<(Value, u8
         said!(lang, "{name}: checking {count} operations ({seconds} s elapsed)", name, count, seconds)
     };
     let findings = with_progress(checking, || history.examine(history.budget()));
-    let code = match findings.checked.verdict {
-        LinearizabilityVerdict::Linearizable { .. } => 0,
-        LinearizabilityVerdict::Not(_) => EXIT_CHECK_FAILED,
-        LinearizabilityVerdict::Undecided => {
-            print_diagnostic(&said!(
-                lang,
-                "{name}: the check reached its limit and is inconclusive. Run `quorate check` with higher \
-                 limits.",
-                name
-            ));
-            EXIT_BAD_INPUT
-        }
-    };
-    Ok((ask::findings(&history, &findings, lang), code))
+    if findings.judgement() == Judgement::NoVerdict && findings.doubt.is_none() {
+        print_diagnostic(&said!(
+            lang,
+            "{name}: the check reached its limit and is inconclusive. Run `quorate check` with higher limits.",
+            name
+        ));
+    }
+    Ok((history, findings))
 }
 
 fn format_report(answer: &Value, lang: Lang) -> Vec<String> {

@@ -48,19 +48,15 @@ impl HistoryBuilder {
         let mut initial = match (&options.initial, &special_checker) {
             (None | Some(None), Some(CumulativeObject::Counter)) => Some("0"),
             (Some(initial), _) => initial.as_deref(),
-            // In Porcupine's maps, every key starts as the empty string.
-            (None, _) => (self.is_map && format == Format::Knossos).then_some(""),
+            // In Porcupine's maps, every key starts as the empty string, so no read returns nil.
+            (None, _) => (self.is_map && format == Format::Knossos && !self.has_nil_read()).then_some(""),
         };
         match (initial, &special_checker) {
             (_, Some(CumulativeObject::Counter)) => self.validate_counter(initial.unwrap_or_default())?,
-            (Some(list), _)
-                if matches!(model, Model::Set | Model::Queue | Model::Stack)
-                    && list.starts_with(['[', '#'])
-                    && !["[]", "#{}"].contains(&list) =>
-            {
+            (Some(value), _) if !model.takes(ObjectOperation::Read) && !["[]", "#{}"].contains(&value) => {
                 return Err(BadHistory::for_whole_file(words!(
-                    "A set, queue or stack always starts empty. Add its initial elements as operations in \
-                     the history"
+                    "A set, queue or stack always starts empty, and a lock starts free. Instead of an initial \
+                     value, add operations to the start of the history"
                 )));
             }
             _ if !model.takes(ObjectOperation::Read) => initial = None,
@@ -108,7 +104,7 @@ impl HistoryBuilder {
             node_lines: self.node_by_line,
             failed_calls,
             special_checker,
-            ignored_field: self.first_unknown_field,
+            field_orders: Vec::new(),
             unterminated_line: None,
         })
     }
@@ -117,11 +113,15 @@ impl HistoryBuilder {
         functions.iter().any(|function| self.seen_operation_bits & (1 << *function as u16) != 0)
     }
 
+    fn has_nil_read(&self) -> bool {
+        self.draft_calls.iter().any(|draft| matches!(draft.read_result(), Some((Datum::NIL, _))))
+    }
+
     fn infer_model(&self, format: Format) -> Model {
         if !self.set_read_results.is_empty() {
             return Model::Set;
         }
-        let is_own = format == Format::Jsonl && !self.is_nil_read_unknown;
+        let is_own = format == Format::Jsonl && !self.is_jepsen;
         if self.is_map {
             Model::Kv
         } else if self.has_any_operation(&[OperationName::Enqueue, OperationName::Dequeue]) {
@@ -135,7 +135,7 @@ impl HistoryBuilder {
         ]) {
             Model::Set
         } else if self.has_any_operation(&[OperationName::Acquire, OperationName::Release]) {
-            if self.is_nil_read_unknown { Model::Mutex } else { Model::Lock }
+            if self.is_jepsen { Model::Mutex } else { Model::Lock }
         } else if is_own && self.key_names.len() > 1 {
             Model::Kv
         } else if self.has_any_operation(&[OperationName::Cas]) || !is_own {

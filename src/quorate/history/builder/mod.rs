@@ -2,8 +2,8 @@
 
 mod finish;
 
-use super::OPERATIONS_MAX;
 use super::error::{BadHistory, quoted};
+use super::{NilReads, OPERATIONS_MAX};
 use crate::check::linear::{Call, Datum, ObjectOperation, ObjectResponse, Texts};
 use crate::scenario::words;
 use std::borrow::Cow;
@@ -24,6 +24,11 @@ pub(super) enum HistoryEventType {
 }
 
 impl HistoryEventType {
+    /// Whether more than the event's type is checked. The rest of a `fail` or `info` event cannot affect the verdict.
+    pub(super) const fn is_checked(self) -> bool {
+        !matches!(self, Self::Fail | Self::Info)
+    }
+
     pub(super) fn from_name(name: &str) -> Option<Self> {
         Some(match name {
             "invoke" => Self::Invoke,
@@ -119,8 +124,6 @@ pub(super) struct ParsedEvent<'a> {
     pub(super) value: EventValue<'a>,
     /// The register version that a reply reports.
     pub(super) version: Option<u64>,
-    /// Whether the event is a transaction, in which reading nil means that the key is absent.
-    pub(super) is_txn: bool,
 }
 
 /// A client operation in a history that is still being parsed, with the line numbers of its invocation and response.
@@ -167,6 +170,7 @@ fn non_bool_result_error(line: u32, function: OperationName) -> BadHistory {
 }
 
 /// Builds a history by pairing each invocation event with its response.
+#[derive(Default)]
 pub(super) struct HistoryBuilder {
     value_strings: Texts,
     process_names: Texts,
@@ -181,8 +185,9 @@ pub(super) struct HistoryBuilder {
     pending_call_by_process: Vec<Option<usize>>,
     /// The number of events so far, which serves as the time.
     logical_clock: u64,
-    /// Whether a read that returns `nil` has an unknown result.
-    is_nil_read_unknown: bool,
+    /// Whether the file is in one of Jepsen's formats, which affects the model that is inferred.
+    is_jepsen: bool,
+    nil_reads: NilReads,
     /// Whether the history uses `get`, `put` or `append`, which suggests a key-value store.
     is_map: bool,
     /// The sorted IDs of the values that each read of a set returned, keyed by the index of the draft call.
@@ -192,29 +197,11 @@ pub(super) struct HistoryBuilder {
     /// The first line on which the response to an `add` repeats the added value or has no value, as in Jepsen
     /// histories.
     first_echoed_add_line: Option<u32>,
-    /// The first unrecognised field in a call without a key.
-    first_unknown_field: Option<String>,
 }
 
 impl HistoryBuilder {
-    pub(super) fn new(is_nil_read_unknown: bool) -> Self {
-        Self {
-            value_strings: Texts::default(),
-            process_names: Texts::default(),
-            key_names: Texts::default(),
-            node_names: Texts::default(),
-            node_by_line: Vec::new(),
-            draft_calls: Vec::new(),
-            seen_operation_bits: 0,
-            pending_call_by_process: Vec::new(),
-            logical_clock: 0,
-            is_nil_read_unknown,
-            is_map: false,
-            set_read_results: BTreeMap::new(),
-            register_versions: BTreeMap::new(),
-            first_echoed_add_line: None,
-            first_unknown_field: None,
-        }
+    pub(super) fn new(is_jepsen: bool, nil_reads: NilReads) -> Self {
+        Self { is_jepsen, nil_reads, ..Self::default() }
     }
 
     /// Parses an operation's name, and records whether the name implies a key-value map.
@@ -233,11 +220,6 @@ impl HistoryBuilder {
     pub(super) fn pending_operation(&self, process: &str) -> Option<OperationName> {
         let draft_index = (*self.pending_call_by_process.get(self.process_names.find(process)? as usize)?)?;
         Some(self.draft_calls[draft_index].operation)
-    }
-
-    /// Records an unrecognised field, which may have been intended as the key.
-    pub(super) fn record_unknown_field(&mut self, field: &str) {
-        self.first_unknown_field.get_or_insert_with(|| quoted(field));
     }
 
     /// Records the node that an input line names.
@@ -491,7 +473,7 @@ impl HistoryBuilder {
                     OperationName::Read | OperationName::Write | OperationName::Dequeue | OperationName::Pop,
                     EventValue::One(value),
                 ) => ObjectResponse::Value(self.intern_value(value)),
-                (OperationName::Read, _) if !self.is_nil_read_unknown || event.is_txn => {
+                (OperationName::Read, _) if self.nil_reads == NilReads::Nil => {
                     ObjectResponse::Value(Datum::NIL)
                 }
                 (OperationName::Dequeue | OperationName::Pop, _) => ObjectResponse::Value(Datum::NIL),

@@ -28,7 +28,7 @@ impl ClientEventParser {
     pub(super) fn new() -> Self {
         let (client_names, keys, values) = Default::default();
         Self {
-            validator: HistoryBuilder::new(false),
+            validator: HistoryBuilder::default(),
             client_names,
             keys,
             values,

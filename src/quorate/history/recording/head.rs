@@ -8,7 +8,7 @@ use crate::scenario::{NAME_MAX, TITLE_MAX, shadows_node_id, words};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-const HEADER_FIELDS: [&str; 8] =
+pub(in crate::history) const HEADER_FIELDS: [&str; 8] =
     ["recording", "system", "title", "nodes", "epoch", "leaders", "candidates", "boxes"];
 
 /// The description of the recorded system.

@@ -18,6 +18,7 @@ mod names;
 mod player;
 mod reader;
 
+pub(super) use head::HEADER_FIELDS;
 pub use reader::Reader;
 #[cfg(feature = "cli")]
 pub(crate) use {

@@ -182,12 +182,13 @@ pub(in crate::scenario) fn fields_without_flags(marks: FieldFlags) -> impl Itera
     FIELDS.iter().zip(MARKS).filter(move |(_, own)| *own & marks == 0).map(|(name, _)| *name)
 }
 
-/// Returns the fields that the scenario sets but `quorate exec` ignores.
+/// Returns the fields that affect the scenario's run, but that `quorate exec` cannot apply. The program replaces the
+/// protocol, which every scenario names.
 #[cfg(feature = "cli")]
-pub(crate) fn fields_ignored_by_exec(run: &Scenario) -> Vec<&'static str> {
+pub(crate) fn fields_unsupported_by_exec(run: &Scenario) -> Vec<&'static str> {
     let plain = Scenario::plain(run.entry, run.weights.len());
-    fields_without_flags(USED_BY_EXEC)
-        .filter(|name| is_required(name) || is_written(name, run, &plain))
+    fields_without_flags(USED_BY_EXEC | REQUIRED | ANNOTATION | DISPLAY_ONLY)
+        .filter(|name| is_written(name, run, &plain))
         .collect()
 }
 

@@ -64,6 +64,15 @@ test("a register starts at nil, unless another start is chosen", { tag: "@full" 
   await expect(dialog(page).locator(".card")).toContainText("The initial value is assumed to be 0.");
 });
 
+test("a read of nil matches any value only if that is chosen", async ({ quorate: page }) => {
+  const lost = `${FINE}\n${lines([1, "invoke", "read"], [1, "ok", "read", null])}`;
+  await choose(page, lost);
+  await expect(dialog(page).locator(".card")).toContainText("Not linearizable");
+  await dialog(page).getByLabel("A read of nil").selectOption({ label: "matches any value" });
+  await dialog(page).getByLabel("Open a history…").setInputFiles({ name: "h", mimeType: "text/plain", buffer: Buffer.from(lost) });
+  await expect(dialog(page).locator(".card.good")).toContainText("matches any value, as in Knossos");
+});
+
 test("a bad history is refused in one sentence, and the session stays", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/two-leaders");
   await choose(page, lines([0, "ok", "write", 1]));
@@ -84,6 +93,6 @@ test("a bad history is refused in one sentence, and the session stays", { tag: "
 test("an indented history in which nothing succeeded is not shown as a pass", async ({ quorate: page }) => {
   const event = (type) => JSON.stringify({ process: 0, type, f: "write", value: 1 }, null, 2);
   await drop(page, "run.json", ["invoke", "info"].map(event).join("\n"));
-  await expect(dialog(page)).toContainText("Linearizable, but nothing succeeded");
+  await expect(dialog(page).locator(".card")).toContainText("Inconclusive");
   await expect(dialog(page)).toContainText("No operation succeeded (0 of 1)");
 });

@@ -137,9 +137,9 @@ plain("a history is judged as a text and as a list of operations", { tag: "@full
     { process: 1, type: "ok", f: "read", value: 2 },
   ];
   const judged = await check(history);
-  expect(judged).toMatchObject({ verdict: "not linearizable", operations: 2, stuck: { process: "P1", lines: [3, 4] } });
+  expect(judged).toMatchObject({ judgement: "failed", verdict: "not linearizable", operations: 2, stuck: { process: "P1", lines: [3, 4] } });
   expect(await check(history.map((operation) => JSON.stringify(operation)).join("\n"))).toEqual(judged);
-  expect(await check(history.slice(0, 2), { model: "kv" })).toMatchObject({ verdict: "linearizable", model: "kv" });
+  expect(await check(history.slice(0, 2), { model: "kv" })).toMatchObject({ judgement: "no-verdict", model: "kv" });
 });
 
 plain("protocols are compared under the same conditions", { tag: "@full" }, async () => {

@@ -877,7 +877,6 @@ use quorate::sweep::Figure as _;
 use quorate::sweep::POINTS_MAX as _;
 use quorate::sweep::Clock as _;
 use quorate::sweep::Outcome as _;
-use quorate::task::Answer as _;
 use quorate::task::BOUNDS as _;
 use quorate::task::Line as _;
 use quorate::task::Reached as _;
@@ -3030,7 +3029,6 @@ fn _2053(a: &Scenario, b: &str) { is::<Result<(Run, Lang), Wrong>>(quorate::ask:
 fn _2054(a: &Scenario) { is::<serde_json::Value>(quorate::ask::verify(a)) }
 fn _2055(a: &str) { is::<Result<serde_json::Value, Wrong>>(quorate::ask::quorum(a)) }
 fn _2056(a: &str, b: &str) { is::<Result<serde_json::Value, Wrong>>(quorate::ask::check(a, b)) }
-fn _2057(a: &quorate::history::History, b: &Checked, c: Lang) { is::<serde_json::Value>(quorate::ask::verdict(a, b, c)) }
 fn _2058(a: &Scenario, b: &str) { is::<Result<serde_json::Value, Wrong>>(quorate::ask::compare(a, b)) }
 fn _2059(a: &str, b: &quorate::compare::Figures) { is::<serde_json::Value>(quorate::ask::figures(a, b)) }
 fn _2060() { is::<&str>(quorate::cli::www::INDEX) }
@@ -3533,15 +3531,10 @@ fn _2556(a: Sweep, b: Vec<Claim>) { is::<Result<Sweep, quorate::scenario::Refusa
 fn _2557(a: &Sweep) { is::<u64>(Sweep::points(a)) }
 fn _2558(a: &Sweep, b: u64) { is::<Result<(serde_json::Map<String, serde_json::Value>, Scenario), quorate::scenario::Refusal>>(Sweep::scenario(a, b)) }
 fn _2559(a: &Sweep, b: u64) { is::<Result<Sample, quorate::scenario::Refusal>>(Sweep::run(a, b)) }
-fn _2560(a: quorate::task::Answer) { match a { quorate::task::Answer::Pending => {} quorate::task::Answer::Orderable => {} quorate::task::Answer::NotOrderable => {} quorate::task::Answer::Unknown => {} } }
-fn _2561() where quorate::task::Answer: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + serde::Serialize {}
 fn _2562(a: Bar) { _ = Bar { process: any::<String>(), row: any::<u16>(), label: any::<Words>(), from: any::<u32>(), until: any::<Option<u32>>(), point: any::<Option<u32>>(), stuck: any::<bool>() } }
 fn _2563() where Bar: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
-fn _2564(a: CheckOrder) { _ = CheckOrder { text: any::<String>(), format: any::<Option<String>>(), model: any::<Option<String>>() } }
 fn _2565() where CheckOrder: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
-fn _2566(a: CheckReport) { _ = CheckReport { answer: any::<quorate::task::Answer>(), format: any::<String>(), model: any::<Words>(), operations: any::<u32>(), keys: any::<u32>(), configurations: any::<u64>(), sentence: any::<Words>(), bars: any::<Vec<Bar>>(), hidden: any::<u32>() } }
 fn _2567() where CheckReport: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + serde::Serialize {}
-const fn _2568(a: &CheckReport) { is::<bool>(CheckReport::is_good(a)) }
 fn _2569(a: &str) { is::<bool>(quorate::task::is_history(a)) }
 fn _2570(a: CompareOrder) { _ = CompareOrder { document: any::<String>(), protocols: any::<Vec<String>>() } }
 fn _2571() where CompareOrder: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}

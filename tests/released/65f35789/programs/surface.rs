@@ -590,7 +590,6 @@ use quorate::sweep::Sample;
 use quorate::sweep::Sweep;
 use quorate::task::CheckReport;
 use quorate::task::CheckRequest;
-use quorate::task::HistoryCheckStatus;
 use quorate::task::HistoryOperationBar;
 use quorate::task::CompareReport;
 use quorate::task::CompareRequest;
@@ -1526,7 +1525,6 @@ fn _2243() { is::<&'static [TimerSpec]>(quorate_protocols::zab::Timer::WORDS) }
 fn _2246() { is::<&'static [RuleSpec]>(quorate_protocols::zab::Why::WORDS) }
 fn _2253(a: &str, b: &str) { is::<Result<Job, ApiError>>(quorate::ask::find(a, b)) }
 fn _2254(a: &str, b: &str) { is::<Result<serde_json::Value, ApiError>>(quorate::ask::check(a, b)) }
-fn _2256(a: &quorate::history::History, b: &LinearizabilityReport, c: Lang) { is::<serde_json::Value>(quorate::ask::verdict(a, b, c)) }
 fn _2257(a: &mut Job, b: std::time::Duration) { is::<Result<bool, ApiError>>(Job::advance(a, b)) }
 fn _2260(a: &str, b: &str) { is::<Result<String, ApiError>>(quorate::ask::link(a, b)) }
 fn _2261(a: &str, b: &str) { is::<Result<String, ApiError>>(quorate::ask::render(a, b)) }
@@ -1648,7 +1646,6 @@ fn _2464(a: BadHistory) { _ = BadHistory { line: any::<Option<u32>>(), why: any:
 fn _2468(a: AlternativeInitialValue) { is::<&&'static str>(&a.initial); is::<&Option<u32>>(&a.stuck) }
 fn _2469() where AlternativeInitialValue: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq {}
 fn _2470(a: Findings) { is::<&LinearizabilityReport>(&a.checked); is::<&Vec<LinearizabilityViolation>>(&a.failures); is::<&Option<AlternativeInitialValue>>(&a.other_start) }
-fn _2471() where Findings: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + From<LinearizabilityReport> {}
 fn _2487() where quorate::history::History: Send + Sync + Clone + std::fmt::Debug + HistoryNames {}
 fn _2490(a: &quorate::history::History, b: LinearizabilityReport, c: &LinearizabilityCheck, d: Budget) { is::<Findings>(quorate::history::History::findings(a, b, c, d)) }
 fn _2492(a: &quorate::history::History, b: &Findings, c: &dyn HistoryNames, d: Lang) { is::<Option<String>>(quorate::history::History::explanation(a, b, c, d)) }
@@ -1953,12 +1950,7 @@ fn _3040(a: Sweep, b: Vec<Claim>) { is::<Result<Sweep, InputError>>(Sweep::with_
 fn _3041(a: &Sweep) { is::<u64>(Sweep::run_count(a)) }
 fn _3042(a: &Sweep, b: u64) { is::<Result<(serde_json::Map<String, serde_json::Value>, Scenario), InputError>>(Sweep::scenario(a, b)) }
 fn _3043(a: &Sweep, b: u64) { is::<Result<Sample, InputError>>(Sweep::run(a, b)) }
-fn _3044(a: CheckReport) { _ = CheckReport { answer: any::<HistoryCheckStatus>(), format: any::<String>(), model: any::<LocalizedText>(), operations: any::<u32>(), keys: any::<u32>(), configurations: any::<u64>(), sentence: any::<LocalizedText>(), bars: any::<Vec<HistoryOperationBar>>(), hidden: any::<u32>() } }
-fn _3047(a: CheckRequest) { _ = CheckRequest { text: any::<String>(), format: any::<Option<String>>(), model: any::<Option<String>>() } }
 fn _3048() where CheckRequest: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
-fn _3049(a: CheckRequest, b: &str) { is::<CheckRequest>(CheckRequest::with_initial(a, b)) }
-fn _3050(a: HistoryCheckStatus) { match a { HistoryCheckStatus::Pending => {} HistoryCheckStatus::Orderable => {} HistoryCheckStatus::NotOrderable => {} HistoryCheckStatus::Unknown => {} } }
-fn _3051() where HistoryCheckStatus: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + serde::Serialize {}
 fn _3052(a: HistoryOperationBar) { _ = HistoryOperationBar { process: any::<String>(), row: any::<u16>(), label: any::<LocalizedText>(), from: any::<u32>(), until: any::<Option<u32>>(), point: any::<Option<u32>>(), stuck: any::<bool>() } }
 fn _3053() where HistoryOperationBar: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
 fn _3055(a: CompareReport) { _ = CompareReport { part: any::<u16>(), rows: any::<Vec<(String, Option<RunMetrics>)>>() } }

@@ -980,7 +980,6 @@ fn _2434(a: Tie) { is::<&std::ops::Range<usize>>(&a.range); is::<&String>(&a.key
 fn _2435() where Tie: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq {}
 fn _2436(a: &str, b: &Sight<'_>) { is::<Vec<Tie>>(quorate::draw::tied(a, b)) }
 fn _2458(a: Findings) { is::<&Checked>(&a.checked); is::<&Vec<Failure>>(&a.failures); is::<&Option<OtherStart>>(&a.other_start) }
-fn _2459() where Findings: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + From<Checked> {}
 fn _2460(a: OtherStart) { is::<&&'static str>(&a.initial); is::<&Option<u32>>(&a.stuck) }
 fn _2461() where OtherStart: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq {}
 fn _2462(a: Options) { is::<&Option<Format>>(&a.format) }
@@ -1159,7 +1158,6 @@ fn _2987() where OptionWord: Send + Sync + Clone + Copy + std::fmt::Debug + Part
 fn _2988() { is::<usize>(quorate::survive::RACKS_MAX) }
 fn _2989() { is::<usize>(quorate::survive::SITES_MAX) }
 fn _2990() { is::<usize>(quorate::survive::STEPS_MAX) }
-fn _3030(a: CheckOrder, b: &str) { is::<CheckOrder>(CheckOrder::with_initial(a, b)) }
 fn _3116(a: Cause) { is::<&usize>(&a.record) }
 fn _3117() where Cause: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _3118(a: Cause, b: &dyn Cluster, c: Lang) { is::<Option<String>>(Cause::input(a, b, c)) }

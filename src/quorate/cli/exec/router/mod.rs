@@ -125,6 +125,9 @@ impl<'a> Router<'a> {
         for request in Vec::from_iter(self.clients.pending()) {
             self.on_timeout(request);
         }
+        let has_unsent_requests = self.clients.has_requests_before(self.config.end);
+        let is_cut_short = self.clients.requests_issued == OPERATIONS_MAX
+            && (has_unsent_requests || self.pending_fault_events > 0);
         let mut warnings = self.warnings();
         if misbehaviour.is_none() && self.workload.mismatch_message(self.lang).is_none() {
             warnings.extend(self.config.roster.ids().filter_map(|id| self.unavailable_node_warning(id)));
@@ -134,6 +137,7 @@ impl<'a> Router<'a> {
             operation_counts: self.operation_counts,
             workload: self.workload,
             faults_started: self.faults_begun,
+            is_cut_short,
             misbehaviour,
             warnings,
         })
@@ -268,14 +272,6 @@ impl<'a> Router<'a> {
     fn warnings(&self) -> Vec<String> {
         let (lang, count) = (self.lang, self.recorder.omitted_events);
         let warnings = [
-            (self.clients.requests_issued == OPERATIONS_MAX).then(|| {
-                said!(
-                    lang,
-                    "warning: the run ended early because it reached the limit of {OPERATIONS_MAX} \
-                     operations.",
-                    OPERATIONS_MAX
-                )
-            }),
             (count > 0).then(|| {
                 said!(
                     lang,
