@@ -249,14 +249,17 @@ fn outcome_class_and_label(search: &BackgroundSearch, lang: Lang) -> (&'static s
         _ if search.status == SearchStatus::Failed => ("bad", texts::CHIP_FAILED),
         Some(TaskReport::Find(find)) if find.found.is_some() => ("bad", texts::CHIP_FOUND),
         Some(TaskReport::Find(_)) => ("good", texts::CHIP_NOT_FOUND),
-        Some(TaskReport::Explore(explore)) if explore.judgement == Judgement::Failed => {
-            ("bad", texts::CHIP_FOUND)
-        }
-        Some(TaskReport::Check(check)) if check.is_vacuous() => ("bad", texts::CHIP_NO_SUCCESS),
-        Some(TaskReport::Check(check)) if !check.is_good() => ("bad", texts::CHIP_NO_ORDER),
+        Some(TaskReport::Explore(explore)) => match explore.judgement {
+            Judgement::Passed => ("good", texts::CHIP_NOT_FOUND),
+            Judgement::Failed => ("bad", texts::CHIP_FOUND),
+            Judgement::NoVerdict => ("bad", texts::NOT_DECIDED),
+        },
         Some(TaskReport::Compare(_)) => ("good", words::compare::COMPARED),
-        Some(TaskReport::Explore(_)) => ("good", texts::CHIP_NOT_FOUND),
-        Some(TaskReport::Check(_)) => ("good", texts::CHIP_ORDER),
+        Some(TaskReport::Check(check)) => match check.judgement {
+            Some(Judgement::Passed) => ("good", texts::CHIP_ORDER),
+            Some(Judgement::Failed) => ("bad", texts::CHIP_NO_ORDER),
+            Some(Judgement::NoVerdict) | None => ("bad", texts::NOT_DECIDED),
+        },
         Some(TaskReport::Sweep(_)) => ("good", words::sweep::RAN),
         Some(
             TaskReport::WhatIf(_) | TaskReport::Systems(_) | TaskReport::Strategy(_) | TaskReport::Refused(_),
