@@ -248,6 +248,7 @@ fn outcome_class_and_label(search: &BackgroundSearch, lang: Lang) -> (&'static s
     let (class, text) = match search.report.as_deref() {
         _ if search.status == SearchStatus::Failed => ("bad", texts::CHIP_FAILED),
         Some(TaskReport::Find(find)) if find.found.is_some() => ("bad", texts::CHIP_FOUND),
+        Some(TaskReport::Find(find)) if find.undecided > 0 => ("bad", texts::NOT_DECIDED),
         Some(TaskReport::Find(_)) => ("good", texts::CHIP_NOT_FOUND),
         Some(TaskReport::Explore(explore)) => match explore.judgement {
             Judgement::Passed => ("good", texts::CHIP_NOT_FOUND),
