@@ -7,6 +7,7 @@ use quorate::scenario::{
     LocalizedText, ReaderTask, Scenario, find, from_json, from_link, gallery, goal_link_params, lesson_of,
     replay, to_json, to_link,
 };
+use quorate::verdict::Judgement;
 
 const SITE: &str = "https://example.org/";
 
@@ -71,7 +72,7 @@ fn the_table_has_goals_answers_identical_work_and_each_run() {
     let rows = [
         ("Ann", link(false, "Ann", all, Some(right()))),
         ("Bob", link(false, "Bob", 1, Some(wrong))),
-        ("=Cy", link(false, "Ann", all, Some(right()))),
+        ("=Cy", link(false, "Cyrus", all, Some(right()))),
         ("Di", link(false, "Di", 0, None)),
         ("Ed", "I lost it".to_owned()),
     ];
@@ -85,7 +86,7 @@ fn the_table_has_goals_answers_identical_work_and_each_run() {
         |of: fn(&quorate::class::Person) -> Option<usize>| grades.people.iter().map(of).collect::<Vec<_>>();
     assert_eq!(of_each(|person| person.answers[0]), [Some(right()), Some(wrong), Some(right()), None, None]);
     assert_eq!(of_each(|person| person.group), [Some(1), None, Some(1), None, None]);
-    assert_eq!(grades.people[2].signed, "Ann");
+    assert_eq!(grades.people[2].signed, "Cyrus");
     assert_eq!((grades.problems.len(), grades.problems[0].line), (1, 6));
 
     let run = &grades.people[1].attempts[0].as_ref().expect("an attempt").link;
@@ -99,7 +100,7 @@ fn the_table_has_goals_answers_identical_work_and_each_run() {
     let csv = grades.csv(Lang::En);
     let lines: Vec<&str> = csv.lines().collect();
     assert!(lines[0].starts_with("\u{feff}name,id,name in the link,goal 1,"), "{csv}");
-    assert!(lines[2].starts_with("Bob,,,1,0,") && lines[3].starts_with("\"'=Cy\",,Ann,1,1,"), "{csv}");
+    assert!(lines[2].starts_with("Bob,,,1,0,") && lines[3].starts_with("\"'=Cy\",,Cyrus,1,1,"), "{csv}");
     assert!(lines[1].ends_with(&format!(",{},1,", all + lesson().questions().count())), "{csv}");
 }
 
@@ -180,7 +181,7 @@ fn a_student_has_one_vote_on_what_was_handed_out_however_many_links_they_paste()
         [(true, link(false, "Ann", 1, None)), (false, link(true, "Cy", 1, None)), (false, of_other)]
     {
         let (ann, bob) = (link(varies, "Ann", 1, None), link(varies, "Bob", 1, None));
-        let list = format!("Ann,{ann}\nBob,{bob}\nCy,{odd} {odd} {odd}\nCy,{odd}\n");
+        let list = format!("name,id,link\nAnn,1,{ann}\nBob,2,{bob}\nCy,3,{odd} {odd} {odd}\nCy,3,{odd}\n");
         let grades =
             Grading::new(lesson().clone(), "list", &list).expect("a list").with_lesson_inference().finish();
         assert_eq!((grades.source, &reached(&grades)[..2]), (LessonSource::Given, &[Some(1); 2][..]));
@@ -233,7 +234,8 @@ fn the_first_answer_and_a_reached_goal_stay() {
     assert_eq!(stored, before, "also if another tab has stored them");
     let brief = StudentWork::unpacked(&done.packed_within(0)).expect("work");
     assert!(brief != done && brief.score(&copy) == done.score(&copy) && done.score(&copy) > 0.0);
-    let list = format!("Ann,{}\nAnn,{}", link(false, "Ann", 0, None), link(false, "Ann", 1, Some(right())));
+    let (first, second) = (link(false, "Ann", 0, None), link(false, "Ann", 1, Some(right())));
+    let list = format!("name,id,link\nAnn,7,{first}\nAnn,7,{second}");
     let person = &grades(&list).people[0];
     assert_eq!((person.answers[0], person.goals_reached().next()), (None, Some(true)));
 }
@@ -256,7 +258,7 @@ fn names(grades: &Grades) -> Vec<&str> {
 
 #[test]
 fn no_row_is_joined_to_the_link_above_it() {
-    let (none, one) = (link(false, "Ann", 0, None), link(false, "Bob", 1, None));
+    let (none, one) = (link(false, "Al", 0, None), link(false, "Bob", 1, None));
     let bare = format!("{SITE}{}", to_link(lesson(), None));
     for name in ["Q&A", "AT&T lab", "x=y", "&co", "P=NP&co", "7", "Wolfeschlegelsteinhausenbergerdorff"] {
         for (above, gap) in [(&none, ","), (&none, " "), (&bare, ";"), (&format!("{bare}&t=1"), "\t")] {
@@ -285,7 +287,7 @@ fn a_link_may_be_wrapped_within_its_fields() {
     let run = to_link(&lesson().solved(goal).expect("a scenario"), None);
     let attempt =
         format!("{SITE}{run}&t=100&open=workbench{}", goal_link_params(&to_link(lesson(), None), beat));
-    for (link, goals, letters) in [(attempt, 1, 50), (link(false, "Ann", 0, None), 0, 9)] {
+    for (link, goals, letters) in [(attempt, 1, 50), (link(false, "Al", 0, None), 0, 9)] {
         let fields = link.find('&').expect("a field");
         let places = fields - 3..fields + letters;
         let rows = |place| format!("Ann {place},{}\n{}\nQ&A {place}\n", &link[..place], &link[place..]);
@@ -305,16 +307,21 @@ fn a_submission_time_does_not_suggest_a_second_student() {
 #[test]
 fn two_students_never_become_one_in_silence() {
     let (ida, max) = (link(false, "Ida", 0, None), link(false, "Max", 1, None));
-    for list in [format!("Ida {ida} Max {max}"), format!("Ida,{max}\nIda,{ida}")] {
+    for (list, marks, why) in [
+        (format!("Ida {ida} Max {max}"), &[None][..], "“Max” may be another student"),
+        (format!("Ida,{max} {ida}"), &[Some(0)], "under the name “Max”"),
+        (format!("Ida,{max}\nMax,{max}"), &[None, Some(1)], "only counts for that student"),
+        (format!("Ida,{max}\nMax,"), &[None, None], "only counts for that student"),
+        (format!("email,link\na@b.org,{max}\nc@b.org,{max}"), &[None, None], "several students submitted"),
+        (format!("Max,{}\nMax,{max}", link(false, "Max", 0, None)), &[Some(0), Some(1)], "graded separately"),
+        (format!("name,id,link\nIda,7,{ida}\n,7,{max}"), &[Some(0), Some(1)], "graded separately"),
+    ] {
         let grades = grades(&list);
-        assert_eq!((reached(&grades), grades.problems.len()), (vec![Some(0)], 1));
-        assert!(grades.problems[0].why.en.contains("under the name “Max”"));
+        assert_eq!((reached(&grades).as_slice(), grades.judgement()), (marks, Judgement::NoVerdict), "{why}");
+        assert!(grades.problems[0].why.en.contains(why), "{:?}", grades.problems);
     }
-    let merged = grades(&format!("name,email,link\nIda,a@b.org,{ida}\nIda Berg,a@b.org,{ida}"));
-    assert_eq!(merged.problems.iter().map(|problem| problem.line).collect::<Vec<_>>(), [3]);
-    assert!(
-        grades(&format!("name,id,link\nIda Berg,7,{ida}\nberg ida,7,{ida}\n,7,{ida}")).problems.is_empty()
-    );
+    let merged = grades(&format!("name,id,link\nIda Berg,7,{ida}\nberg ida,7,{ida}"));
+    assert_eq!((reached(&merged), merged.judgement()), (vec![Some(0)], Judgement::Passed));
     for id in ["N/A", "-", "000", "无"] {
         let grades = grades(&format!("name,id,link\nIda,{id},{ida}\n,{id},{max}"));
         assert_eq!((names(&grades), reached(&grades)), (vec!["Ida", "Max"], vec![Some(0), Some(1)]), "{id}");
@@ -368,7 +375,8 @@ fn an_exercise_is_graded_by_its_test() {
         ("Flo", code_link("Flo", &right.replace("// exercise:", "//"))),
         ("Gus", code_link("", wrong)),
     ];
-    let list = rows.map(|(name, link)| format!("{name},{link}\n")).concat();
+    let list = rows.map(|(name, link)| format!("{name},{name}@example.org,{link}\n")).concat();
+    let list = format!("name,email,link\n{list}");
     let grades =
         Grading::new(lesson().clone(), "list", &list).expect("a list").with_lesson_inference().finish();
     assert_eq!((grades.source, &grades.lesson.title), (LessonSource::Links, &skeleton.title));
@@ -386,7 +394,6 @@ fn an_exercise_is_graded_by_its_test() {
     assert!(failure.title.en.starts_with("Test failed") && failure.script() == Some(wrong));
     assert_eq!(failure.handout.map(|handout| handout.student).as_deref(), Some("Bob"));
     assert!(grades.people[0].failed_checks.is_empty() && !grades.people[1].failed_checks.is_empty());
-    assert!(grades.csv(Lang::En).contains("lines 1, 2 were graded as one student"));
     assert!(grades.csv(Lang::En).contains(",test,points of 1,"));
 }
 

@@ -17,48 +17,51 @@ async function loaded() {
   return core;
 }
 
-/** The bytes of a file by which its encoding is recognised. A cut is made at a character of ASCII, and so within no other. */
-function head(bytes) {
-  const most = 1 << 20;
-  return bytes.length <= most ? bytes : bytes.subarray(0, bytes.subarray(0, most).findLastIndex((byte) => byte < 128) + 1);
-}
-
-/** As the core takes it: JSON, or a text, which may be the bytes of a file. Bytes need the core to be loaded. */
+/** As the core takes it: JSON, or a text. */
 function text(value) {
-  if (value instanceof Uint8Array) return text(new TextDecoder(core.encoding(head(value))).decode(value));
   return typeof value === "string" ? value.replace(/\r(?!\n)/g, "\n") : `${JSON.stringify(value)}`;
 }
 
+/**
+ * Like `text`, for an input that may be the bytes of a file.
+ * @param {unknown} value
+ * @param {{ lang?: string }} [options] The language helps to guess the encoding.
+ * @returns {Promise<string>}
+ */
+async function input(value, options) {
+  return value instanceof Uint8Array ? (await loaded()).decode(value, String(options?.lang)) : text(value);
+}
+
 export async function run(scenario, options = {}) {
-  return (await loaded()).run(text(scenario), text(options));
+  return (await loaded()).run(await input(scenario, options), text(options));
 }
 
 export async function verify(scenario) {
-  return (await loaded()).call("verify", text(scenario), "");
+  return (await loaded()).call("verify", await input(scenario), "");
 }
 
 export async function quorum(system) {
-  return (await loaded()).quorum(text(system));
+  return (await loaded()).quorum(await input(system));
 }
 
 export async function survive(cluster, options = {}) {
-  return (await loaded()).call("survive", text(cluster), text(options));
+  return (await loaded()).call("survive", await input(cluster, options), text(options));
 }
 
 export async function check(history, options = {}) {
-  return (await loaded()).call("check", Array.isArray(history) ? history.map(text).join("\n") : text(history), text(options));
+  return (await loaded()).call("check", Array.isArray(history) ? history.map(text).join("\n") : await input(history, options), text(options));
 }
 
 export async function compare(scenario, options = {}) {
-  return (await loaded()).call("compare", text(scenario), text(options));
+  return (await loaded()).call("compare", await input(scenario, options), text(options));
 }
 
 export async function link(scenario, options = {}) {
-  return (await loaded()).call("link", text(scenario), text(options));
+  return (await loaded()).call("link", await input(scenario, options), text(options));
 }
 
 export async function render(scenario, options = {}) {
-  return (await loaded()).call("render", text(scenario), text(options));
+  return (await loaded()).call("render", await input(scenario, options), text(options));
 }
 
 export async function sweep(scenario, options = {}) {
@@ -95,7 +98,7 @@ async function carryOut(name, scenario, options) {
   signal?.throwIfAborted();
   // JSON leaves functions out, so a misspelt `onProgress` would go unnoticed.
   const written = JSON.stringify(options, (_, value) => (typeof value === "function" ? null : value));
-  const job = await (await loaded()).call(name, text(scenario), written);
+  const job = await (await loaded()).call(name, await input(scenario, options), written);
   const begun = performance.now();
   try {
     for (let goesOn = true; goesOn; ) {

@@ -10,6 +10,7 @@ mod script;
 use js_sys::{Array, Error, JSON, Object, Reflect};
 use quorate::ask::{self, ApiError};
 use quorate::catalogue;
+use quorate::model::Lang;
 use quorate::scenario::{self, Scenario, from_json};
 use serde::Serialize;
 use serde_json::Value;
@@ -110,6 +111,19 @@ fn open_find() -> Result<ScenarioApiFn<ask::Job>, SplitLoaderError> {
     Ok(ask::find)
 }
 
+type DecodeFn = fn(Vec<u8>, &str) -> Result<JsValue, JsValue>;
+
+#[wasm_split(text, fallible)]
+fn open_text() -> Result<DecodeFn, SplitLoaderError> {
+    Ok(|bytes, lang| {
+        let lang = Lang::of(lang).unwrap_or(Lang::En);
+        let decoded = scenario::decode_text("input", bytes, lang).map_err(|why| {
+            to_js_error(ApiError { path: String::new(), sentence: why.get(lang).to_owned() })
+        })?;
+        Ok(decoded.text.into())
+    })
+}
+
 /// Converts a failure to fetch a lazily loaded wasm file into a JavaScript error.
 fn require_loaded<T>(fetched: Result<T, SplitLoaderError>) -> Result<T, JsValue> {
     Ok(fetched.map_err(|_| Error::new("Could not load one of Quorate's WebAssembly modules."))?)
@@ -146,10 +160,10 @@ fn stringify_large_integers(value: &mut Value) {
     }
 }
 
-/// Returns the name of the text encoding of a file's bytes. See [`scenario::encoding_of`].
+/// Decodes the bytes of a file. See [`scenario::decode_text`].
 #[wasm_bindgen]
-pub fn encoding(bytes: &[u8]) -> String {
-    scenario::encoding_of(bytes).to_owned()
+pub async fn decode(bytes: Vec<u8>, lang: String) -> Result<JsValue, JsValue> {
+    require_loaded(open_text().await)?(bytes, &lang)
 }
 
 /// Simulates a scenario and returns its trace and digest. See [`ask::run`].

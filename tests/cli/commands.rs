@@ -173,7 +173,7 @@ fn smoke_a_class_is_graded_in_a_line_a_person() {
     let base = "https://example.org/quorate/";
     let other = to_link(&Scenario { seed: 99, ..lesson.clone() }, None);
     let class = format!(
-        "name,link\n# Monday's group\n\"Doe, \"\"Jo\"\"\",{base}{}\nAnna,hello\n\"Doe, \"\"Jo\"\"\",{}\n{}\nBo\t{other}\n",
+        "name,link\n# Monday's group\n\"Doe, \"\"Jo\"\"\",{base}{},{}\nAnna,hello\n\n{}\nBo\t{other}\n",
         links[0],
         links[1],
         to_link(lesson, None)

@@ -29,7 +29,6 @@ fn saved(text: &str) -> Vec<Vec<u8>> {
         text.replace('\n', "\r").into_bytes(),
         marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
         marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-        text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
         text.chars().map(|letter| u8::try_from(letter).expect("a Latin letter")).collect(),
     ]
 }
@@ -82,6 +81,61 @@ fn every_command_reads_a_file_however_it_was_saved() {
         for (way, bytes) in saved(&text).into_iter().enumerate() {
             let (code, out, errors) = with_file(args, name, bytes);
             assert!(code == 0 && out.contains(wanted), "{args:?}, way {way}: {out}{errors}");
+        }
+    }
+}
+
+#[test]
+fn names_are_read_as_excel_saves_them_and_the_guess_is_named() {
+    use encoding_rs::{BIG5, GBK, SHIFT_JIS, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252};
+    let [link, _] = answers();
+    for (encoding, langs, names) in [
+        (WINDOWS_1250, &["en"][..], &["Łukasz Wiśniewski", "Małgorzata Dąbrowska", "Paweł Żak"][..]),
+        (SHIFT_JIS, &["en"], &["山田太郎", "佐藤さくら", "高橋健"]),
+        (BIG5, &["en"], &["陳怡君", "林志明", "黃淑芬"]),
+        (GBK, &["en", "zh"], &["张三", "王喆", "欧阳娜娜"]),
+        (GBK, &["zh"], &["李四"]),
+        (WINDOWS_1251, &["en"], &["Иван Петров", "Мария Смирнова"]),
+        (WINDOWS_1252, &["en", "zh"], &["Müller", "Søren", "José Conceição", "François"]),
+    ] {
+        let list: String = names.iter().map(|name| format!("{name};{link}\r\n")).collect();
+        let marks: String = names.iter().map(|name| format!("✓·· {name}\n")).collect();
+        for lang in langs {
+            let bytes = encoding.encode(&format!("name;link\r\n{list}")).0.into_owned();
+            let (code, out, errors) = with_file(&["grade", "--lang", lang, LESSON], "excel.csv", bytes);
+            assert_eq!((code, out.as_str()), (0, marks.as_str()), "{lang}");
+            assert!(errors.contains(encoding.name()) && errors.lines().count() == 1, "{errors}");
+        }
+    }
+    let marked = format!("\u{feff}Żak,{link}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+    assert_eq!(
+        with_file(&["grade", LESSON], "excel.csv", marked),
+        (0, "✓·· Żak\n".to_owned(), String::new())
+    );
+}
+
+#[test]
+fn a_file_that_cannot_be_decoded_is_refused() {
+    for (bytes, cause) in [
+        (RUN.encode_utf16().flat_map(u16::to_le_bytes).collect(), "UTF-16 without a byte order mark"),
+        ("{}".encode_utf16().flat_map(u16::to_be_bytes).collect(), "UTF-16 without a byte order mark"),
+        (b"\xef\xbb\xbfM\xfcller".to_vec(), "a mix of encodings"),
+    ] {
+        for command in [&["run"][..], &["check"], &["grade", LESSON]] {
+            let (code, _, errors) = with_file(command, "undecodable.txt", &bytes);
+            assert!(code == 2 && errors.contains(cause) && errors.lines().count() == 1, "{errors}");
+        }
+    }
+}
+
+#[test]
+fn the_size_limit_applies_to_the_text_whatever_its_encoding() {
+    let most = quorate::scenario::DOCUMENT_MAX;
+    for (length, code) in [(most, 0), (most + 1, 2), (3 * most, 2)] {
+        let text = format!("\u{feff}{}", RUN.replace('é', "e") + &" ".repeat(length + 1 - RUN.len()));
+        for bytes in [text.encode_utf16().flat_map(u16::to_le_bytes).collect(), text.into_bytes()] {
+            let (found, _, errors) = with_file(&["verify"], "padded.json", bytes);
+            assert_eq!((found, errors.contains("at most 256 KB")), (code, code == 2), "{length}: {errors}");
         }
     }
 }
@@ -142,21 +196,30 @@ fn a_class_list_is_read_as_it_is_exported() {
         "name;link\r\nAnn;<1>\r\n;\r\nAnn;<2>\r\nBo;<1>\r\n",
         "sep=;\nWeek 3;;\n;;\nStudent;Link;Comment\nAnn;<1>;late, sorry\nAnn;<2>;\nBo;<1>;see https://example.org/\n",
         "Timestamp,Who are you?,Your run\n9:00,Ann,<1>\n9:05,Ann,<2>\n9:06,Bo,<1>\n",
+        "Name,Link,Student feedback\nAnn,\"<1>\n<2>\",Fun\nBo,<1>,\n",
+        ",Name,Link\n0,Ann,<1> <2>\n1,Bo,<1>\n",
+        "Name,Email,Link\nAnn,a@x.org,<1>\nBo,b@x.org,<1>\nAnn,a@x.org,<1> <2>\n",
         "link\tname\n<1>\tAnn\n<2>\tAnn\n<1>\tBo\n",
         "<1>,Ann\n<2>,Ann\n<1>,Bo\n",
-        "2026-03-01 9:00,Ann,<1>,late\n2026-03-01 9:05,Ann,<2>,\n2026-03-01 9:06,Bo,<1>,\n",
+        "2026-03-01 9:00,Ann,<1>,\n2026-03-01 9:05,Ann,<2>,\n2026-03-01 9:06,Bo,<1>,\n",
         "Timestamp,Email Address,Your name,Goal 1,Goal 2,Comment\n\
          3/1/2026 9:00,ann@example.org,Ann,<1>,,\"hard,\nreally\"\n\
          3/1/2026 9:05,Ann@example.org,ann,,<2>,\n3/1/2026 9:06,bo@example.org,Bo,<1>,,\n",
-        "ID,Start time,Email,Name,Your name,Paste your link\n1,9:00,anonymous,,Ann,<1>\n2,9:05,anonymous,,Ann,\"<1>\n<2>\"\n\
+        "ID,Start time,Email,Name,Your name,Paste your link\n1,9:00,anonymous,,Ann,<1>\n2,9:05,anonymous,,Ann,\"<2>\n\"\n\
          3,9:06,anonymous,,Bo,<1>\n",
         "序号,提交时间,学号,1、你的姓名,2、答案链接\n1,9:00,2601,Ann,<1>\n2,9:05,2601,Ann,<2>\n3,9:06,2602,Bo,<1>\n",
     ] {
         let (code, marks, errors) = graded("exported.csv", list);
         assert_eq!((code, marks.as_str()), (0, "✓✓· Ann\n✓·· Bo\n"), "{list}");
-        let warnings: Vec<bool> = errors.lines().map(|line| line.contains(": Ann: lines ")).collect();
-        let has_two_rows = list.matches("Ann").count() > 1;
-        assert_eq!(warnings, vec![true; has_two_rows.into()], "{list}{errors}");
+        let is_merged_by_name = list.matches("Ann").count() > 1 && !list.contains(['@', '学']);
+        let notes = [
+            (list.contains("Week 3"), "“Week 3”, was read as a title"),
+            (is_merged_by_name, ": Ann: lines "),
+        ];
+        let notes: Vec<&str> =
+            notes.into_iter().filter_map(|(is_due, note)| is_due.then_some(note)).collect();
+        assert!(errors.lines().count() == notes.len(), "{list}{errors}");
+        assert!(notes.iter().all(|note| errors.contains(note)), "{list}{errors}");
     }
 }
 
@@ -197,7 +260,7 @@ fn a_sweep_counts_the_runs_that_leave_a_node_behind() {
 fn students_are_graded_apart_in_adjacent_lists_and_beside_a_quiz_name() {
     for list in [
         "Name,Link,Name,Link\nAnn,<1>,Bo,<2>\n",
-        "Monday;;;Tuesday;\nStudent A;Run;;Student B;Run\nAnn;<1>;;;\n;;;Bo;<2>\n",
+        "Student A;Run;;Student B;Run\nAnn;<1>;;;\n;;;Bo;<2>\n",
         "Link 1,Name 1,Link 2,Name 2\n<1>,Ann,<2>,Bo\n",
         "学号,姓名,链接,学号,姓名,链接\n1,Ann,<1>,2,Bo,<2>\n",
         "Quiz name,FullName,Link\nWeek 3,Ann,<1>\nWeek 3,Bo,<2>\n",
@@ -208,25 +271,57 @@ fn students_are_graded_apart_in_adjacent_lists_and_beside_a_quiz_name() {
 }
 
 #[test]
-fn links_that_are_graded_as_one_student_are_reported() {
-    for (list, warning) in [
-        ("Wei,<1>\nBo,<1>\nWei,<2>\n", ":1: Wei: lines 1, 3 were graded as one student"),
-        ("Lab name,Who,Link\nRaft,Ann,<1>\nRaft,Bo,<2>\n", ":2: Raft: lines 2, 3 were graded as one student"),
-        ("Email,Who,Link\nt@x.org,Ann,<1>\nt@x.org,Bo,<2>\n", "the same ID, “t@x.org”"),
-        ("Ann,<1>,Bo,<2>\n", "If “Bo” is another student"),
-        ("Name,Link,Student,Link\nAnn,<1>,Bo,\n", "If “Bo” is another student"),
-        ("Name 1,Name 2,Link 1,Link 2\nAnn,Bo,<1>,\n", "If “Bo” is another student"),
-        ("Name,Partner,Link,Partner link\nAnn,Bo,<1>,<2>\n", "If “Bo” is another student"),
-        ("Ann,Bo,<1>,<2>\n", "If “Bo” is another student"),
-        ("Ann,,Bo,<2>\n", "If “Bo” is another student"),
-        ("Ann,<1>,Bo,\nCy,<1>,Di,<2>\n", "If “Bo” is another student"),
-        ("Ann: <1> Bo: <2>\n", "If “Bo” is another student"),
-        ("Name,Link,Partner,Link\nAnn,<1>,Bo,<2>\n", "If “Bo” is another student"),
-        ("Name,Link,Partner,Link\nCy,<1>,,\nAnn,,Bo,<2>\n", "If “Bo” is another student"),
-        ("Name 1,Name 2,Link 1,Link 2\nAnn,Bo,<1>,<2>\n", "If “Bo” is another student"),
+fn rows_that_may_be_two_students_are_graded_separately_and_get_no_verdict() {
+    for (list, marks) in [
+        ("Wei,<1>\nBo,<1>\nWei,<2>\n", "✓·· Wei\n✓·· Bo\n·✓· Wei\n"),
+        ("Wei,<1>\nWei,<1>\n", "✓·· Wei\n✓·· Wei\n"),
+        ("Wei,<1> <2>\nWei,<2>\n", "✓✓· Wei\n·✓· Wei\n"),
+        ("Wei,<1>\nWei,\n", "✓·· Wei\n??? Wei\n"),
+        ("Name,Class,Link\nWei,A,<1>\nWei,B,<2>\n", "✓·· Wei\n·✓· Wei\n"),
+        ("Lab name,Who,Link\nRaft,Ann,<1>\nRaft,Bo,<2>\n", "✓·· Raft\n·✓· Raft\n"),
+        ("Email,Who,Link\nt@x,Ann,<1>\nt@x,Bo,<2>\n", "✓·· t@x (t@x)\n·✓· t@x (t@x)\n"),
+        ("Name,Email,Link\nLi,t@x,<1>\nLi Na,t@x,<2>\n", "✓·· Li\n·✓· Li Na\n"),
+        ("Name,Email,Link\nLi,t@x,<1>\nLi,t@x,<2>\nBo,t@x,<1>\n", "✓·· Li (t@x)\n·✓· Li (t@x)\n✓·· Bo\n"),
     ] {
-        let (code, _, errors) = graded("merged.csv", list);
-        assert!(code == 0 && errors.contains(warning), "{list}{errors}");
+        let (code, out, errors) = graded("namesakes.csv", list);
+        assert_eq!((code, out.as_str()), (2, marks), "{list}");
+        assert!(errors.contains("may be the same student, but was graded separately"), "{list}{errors}");
+    }
+}
+
+#[test]
+fn a_second_student_in_a_row_is_named_and_gives_nobody_a_point() {
+    for (list, marks) in [
+        ("Ann,<1>,Bo,<2>\n", "??? Ann\n"),
+        ("Ann: <1> Bo: <2>\n", "??? Ann\n"),
+        ("Ann,Bo,<1>,<2>\n", "??? Ann, Bo\n"),
+        ("Ann,,Bo,<2>\n", "??? Ann, Bo\n"),
+        ("Ann,Bo: <2>\n", "??? Ann\n"),
+        ("<1>,Bo,<2>\n", "??? Bo\n"),
+        ("Ann,absent,Bo,<2>\nCy,<1>\n", "??? Ann, absent, Bo\n✓·· Cy\n"),
+        ("Name,Link\nAnn,,Bo,<2>\n", "??? Ann, Bo\n"),
+        ("Name 1,Name 2,Link\nAnn,Bo,<1>\n", "??? Ann\n"),
+        ("Name 1,Name 2,Link 1,Link 2\nAnn,Bo,<1>,\n", "??? Ann\n"),
+        ("Name,Partner,Link,Partner link\nAnn,Bo,<1>,<2>\n", "??? Ann\n"),
+        ("Name,Link,Bo (partner)\nAnn,<1>,<2>\n", "??? Ann\n"),
+        ("Name,Link,Partner,Link\nAnn,<1>,Bo,<2>\n", "??? Ann\n"),
+        ("Name,Link,Partner,Link\nCy,<1>,,\nAnn,,Bo,<2>\n", "✓·· Cy\n??? Ann\n"),
+        ("Name,Ann,Bo\nLink,<1>,<2>\n", "??? Link\n"),
+        // The only link follows the first name.
+        ("Ann,<1>,Bo,\nCy,<2>,Di,\n", "✓·· Ann\n·✓· Cy\n"),
+        ("Ann <1> Bo\n", "✓·· Ann\n"),
+        ("Name,Link\nAnn,<1>,Bo\n", "✓·· Ann\n"),
+        ("Name,Link,,\nAnn,<1>,,Bo\n", "✓·· Ann\n"),
+        ("Name,Link,Student,Link\nAnn,<1>,Bo,\n", "✓·· Ann\n"),
+        ("Name,Link,Friend,Their link\nAnn,<1>,Bo,\n", "✓·· Ann\n"),
+        ("Name,Link,Name\nAnn,<1>,Bo\n", "✓·· Ann\n"),
+        ("Username,Link,Username\nAnn,<1>,Bo\n", "✓·· Ann\n"),
+        ("Name,Link,Group members\nAnn,<1>,Bo\n", "✓·· Ann\n"),
+    ] {
+        let (code, out, errors) = graded("pairs.csv", list);
+        assert_eq!((code, out.as_str()), (2, marks), "{list}");
+        let names_bo = |line: &str| line.contains("“Bo") && line.contains("may be another student");
+        assert!(errors.lines().any(names_bo), "{list}{errors}");
     }
 }
 
@@ -288,6 +383,8 @@ fn people_are_neither_merged_nor_lost() {
             "Ann,https://example.org/ann\nexample.org/#scenario=primary-backup/split-brain\n",
             "??? Ann\n··· 2\n",
         ),
+        ("Cy,\nDi,sent by email\nAnn,<1>\n", "??? Cy\n??? Di\n✓·· Ann\n"),
+        ("Cy,,student is ill\nAnn,<1>\n", "??? Cy\n✓·· Ann\n"),
         ("Cy,I have lost my link\nAnn,<1>\nDi\nEd,,late\n", "??? Cy\n✓·· Ann\n??? Di\n??? Ed\n"),
     ] {
         assert_eq!(graded("people.csv", list).1, marks, "{list}");

@@ -110,7 +110,7 @@ const LAYERS: &[(&str, &[&str])] = &[
         ],
     ),
     ("course", &["model", "sim", "script", "verdict", "scenario", "search", "diagnosis"]),
-    ("class", &["model", "scenario", "draw", "ask", "course"]),
+    ("class", &["model", "verdict", "scenario", "draw", "ask", "course"]),
     (
         "session",
         &[
@@ -193,7 +193,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "draw",
         ],
     ),
-    ("js", &["catalogue", "script", "scenario", "draw", "ask"]),
+    ("js", &["model", "catalogue", "script", "scenario", "draw", "ask"]),
 ];
 
 /// The layers that are separate packages and see the library as another crate.

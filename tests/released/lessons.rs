@@ -66,6 +66,11 @@ fn rows(name: &str, links: &[String]) -> String {
     links.iter().map(|link| format!("{name},https://example.org/{link}\n")).collect()
 }
 
+/// One row with all links of a student. Links that do not name their goal are not merged across rows.
+fn row(name: &str, links: &[String]) -> String {
+    format!("{name},{}\n", links.join(" "))
+}
+
 fn marks(grades: &Grades) -> Vec<Vec<bool>> {
     grades.people.iter().map(|person| person.goals_reached().collect()).collect()
 }
@@ -98,10 +103,10 @@ fn editions_are_the_released_lessons_that_have_changed() {
 fn the_solutions_of_a_released_lesson_reach_all_its_goals() {
     for (_, lesson) in lessons().into_iter().filter(|(_, lesson)| lesson.goals().next().is_some()) {
         let named = solutions(&lesson);
-        let bare = named.iter().filter_map(|link| Some(link.split_once('&')?.0.to_owned())).collect();
-        for links in [named, bare] {
-            let grades = grades(today(&lesson.id), &rows("Ann", &links));
-            assert_eq!(marks(&grades), [vec![true; links.len()]], "{}: {:?}", lesson.id, grades.problems);
+        let bare: Vec<_> = named.iter().filter_map(|link| Some(link.split_once('&')?.0.to_owned())).collect();
+        for list in [rows("Ann", &named), row("Ann", &bare)] {
+            let grades = grades(today(&lesson.id), &list);
+            assert_eq!(marks(&grades), [vec![true; named.len()]], "{}: {:?}", lesson.id, grades.problems);
         }
     }
 }
@@ -226,7 +231,7 @@ fn attempts_that_only_todays_lesson_allows_outvote_one_answer_to_a_removed_goal(
     let own = [bare(solutions(lesson).last().expect("a goal")), to_link(&missed, None)];
     let removed = [bare(&solutions(&released("average/five-numbers"))[0])];
     assert_eq!(grades(lesson, &rows("Cy", &removed)).source, LessonSource::Edition);
-    let list = [rows("Ann", &own), rows("Bo", &own), rows("Cy", &removed)].concat();
+    let list = [row("Ann", &own), row("Bo", &own), row("Cy", &removed)].concat();
     assert_eq!(grades(lesson, &list).source, LessonSource::Given);
 }
 

@@ -4,14 +4,17 @@ use super::{ClassDialogProps, current_lesson, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::sliced::run_time_sliced;
 use crate::host::{ClassroomDialog, DialogKind, Host};
+use crate::platform::dom;
 use crate::platform::worker::WorkerHandle;
-use crate::platform::{dom, files};
 use crate::script::{self, words::TEST};
-use crate::words::{UNREADABLE, localize};
-use quorate::class::{Attempt, Grades, Grading, LessonSource, Person, assigned_exercise, is_assignable};
+use crate::words::localize;
+use quorate::class::{
+    Attempt, Grades, Grading, GradingProblem, LessonSource, Person, assigned_exercise, is_assignable,
+};
 use quorate::course::TestReport;
 use quorate::model::{Lang, Text};
-use quorate::scenario::{LocalizedText, Question, Scenario, to_json};
+use quorate::scenario::{DecodedText, LocalizedText, Question, Scenario, to_json};
+use quorate::verdict::Judgement;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -28,25 +31,16 @@ const SCRIPT_TEST_POLLS_MAX: usize = 12_000;
 
 /// The most recently opened class list: a unique ID, the file name and the file contents.
 #[derive(Default)]
-struct OpenedClassList(RefCell<(u32, String, String)>);
+struct OpenedClassList(RefCell<(u32, String, DecodedText)>);
 
-/// Shows the grades of a class list, which must be in UTF-8.
-pub(crate) fn open_class_list(host: &Host, file: &web_sys::File) {
-    let (host, name, lang) = (host.clone(), file.name(), host.lang());
-    if file.size() as usize > CLASS_LIST_BYTES_MAX {
+/// Shows the grades of the class list in the file `name`.
+pub(crate) fn open_class_list(host: &Host, name: String, list: DecodedText) {
+    if list.text.len() > CLASS_LIST_BYTES_MAX {
         let most = (CLASS_LIST_BYTES_MAX >> 20).to_string();
-        return host.show_error(localize(words::TOO_LARGE, lang, &[("name", &name), ("most", &most)]));
+        return host.show_error(localize(words::TOO_LARGE, host.lang(), &[("name", &name), ("most", &most)]));
     }
-    files::read_text(file, move |text| match text {
-        None => host.show_error(UNREADABLE.get(lang)),
-        Some(text) if files::is_archive(&text) => {
-            host.show_error(localize(words::ARCHIVE, lang, &[("name", &name)]))
-        }
-        Some(text) => {
-            host.shared_state::<OpenedClassList>().0.replace((host.new_gesture_id(), name, text));
-            host.show_dialog(DialogKind::Classroom(ClassroomDialog::Grades));
-        }
-    });
+    host.shared_state::<OpenedClassList>().0.replace((host.new_gesture_id(), name, list));
+    host.show_dialog(DialogKind::Classroom(ClassroomDialog::Grades));
 }
 
 enum GradingState {
@@ -61,8 +55,8 @@ async fn grade_class_list(host: Host, state: UseStateSetter<GradingState>, is_wa
     let lesson = (*host.read(current_lesson)).clone();
     let grading = {
         let list = host.shared_state::<OpenedClassList>();
-        let (_, name, text) = &*list.0.borrow();
-        Grading::new(lesson, name, text)
+        let (_, name, list) = &*list.0.borrow();
+        Grading::from_file(lesson, name, list)
     };
     let mut grading = match grading {
         Ok(grading) => grading.with_lesson_inference(),
@@ -143,7 +137,7 @@ fn numbered_label(text: Text, index: usize, lang: Lang) -> String {
 }
 
 fn render_report(grades: &Rc<Grades>, lang: Lang) -> Html {
-    let Grades { lesson, people, problems, warnings, .. } = &**grades;
+    let Grades { lesson, people, problems, warnings, notes, .. } = &**grades;
     let save = {
         let grades = Rc::clone(grades);
         Callback::from(move |_: MouseEvent| {
@@ -192,23 +186,28 @@ fn render_report(grades: &Rc<Grades>, lang: Lang) -> Html {
             </section>
         }
     });
-    let problems = problems.iter().chain(warnings).map(|problem| {
+    let located = |problem: &GradingProblem| {
         let values =
             [("line", &*problem.line.to_string()), ("name", &problem.name), ("why", problem.why.get(lang))];
-        html! { <li>{ localize(words::PROBLEM, lang, &values) }</li> }
-    });
+        localize(words::PROBLEM, lang, &values)
+    };
+    let notes = notes.iter().map(|note| note.get(lang).to_owned()).chain(warnings.iter().map(located));
     html! {
         <div>
             <div class="class-head">
                 <p class="lead" role="status">
                     { localize(words::GRADED, lang, &[("title", title), ("n", &n), ("all", &all)]) }{ lang.marks().space }
                     { source.map(|(_, text)| text.get(lang)) }
+                    if grades.judgement() != Judgement::Passed { <b class="bad">{ words::INCOMPLETE.get(lang) }</b> }
                 </p>
                 <button class="btn primary" type="button" onclick={save}>{ icon(Icon::Download) }{ words::SAVE_CSV.get(lang) }</button>
             </div>
             { render_grade_table(grades, lang) }
+            <ul class="class-problems">
+                { for problems.iter().map(|problem| html! { <li class="bad">{ located(problem) }</li> }) }
+                { for notes.map(|note| html! { <li>{ note }</li> }) }
+            </ul>
             <p class="hint">{ if is_exercise { words::TESTS_HELP } else { words::TABLE_HELP }.get(lang) }</p>
-            <ul class="class-problems">{ for problems }</ul>
             <div class="class-summary">{ for goals.chain(questions).chain(test) }</div>
         </div>
     }

@@ -68,7 +68,12 @@ pub(super) fn HandOutDialogBody(props: &ClassDialogProps) -> Html {
         Callback::from(move |event: Event| {
             let files = event.target_unchecked_into::<HtmlInputElement>().files();
             if let (Some(file), host) = (files.and_then(|files| files.get(0)), host.clone()) {
-                files::convert_to_utf8(&file, move |file| open_class_list(&host, &file));
+                spawn_local(async move {
+                    match files::read_text(&file, lang).await {
+                        Ok(list) => open_class_list(&host, file.name(), list),
+                        Err(why) => host.show_error(why),
+                    }
+                });
             }
         })
     };

@@ -42,11 +42,11 @@ crate::words::words! {
     NO_CREDIT: "Your learning platform opened this lesson in review or no-credit mode, so your score will not change.";
     NO_LMS: "Your score could not be sent because the learning platform is not responding. Reopen the lesson from your course, or press “Submit” and send the link to your teacher.";
     TOO_LARGE: "{name} is too large. A class list must be at most {most} MB.";
-    ARCHIVE: "{name} is a workbook or an archive. Export the sheet as CSV, or extract the archive first.";
     GRADING: "Grading";
     ROWS_GRADED: "Graded {n} of {all} submissions…";
     NO_LESSON: "None of the links in this list contains a lesson. Open the lesson first, then open the list.";
     GRADED: "“{title}”: graded {n} of {all} students.";
+    INCOMPLETE: "These grades are not final. Fix the problems below the table, then open the file again.";
     BY_LINKS: "Most submissions are for a different lesson than the one that is open, so that lesson is used for grading.";
     BY_EDITION: "The submissions are for an earlier version of this lesson, so they are graded against that version’s goals.";
     SAVE_CSV: "Save as CSV";

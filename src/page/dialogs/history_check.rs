@@ -11,7 +11,7 @@ use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_sear
 use crate::platform::files;
 use crate::words::{self, localize, search as texts};
 use quorate::check::linear::Model;
-use quorate::history::{BYTES_MAX, Format};
+use quorate::history::Format;
 use quorate::model::{Lang, Text};
 use quorate::scenario::LocalizedText;
 use quorate::task::{
@@ -19,6 +19,7 @@ use quorate::task::{
 };
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The minimum width of one unit on the history chart's time axis, in px.
@@ -46,7 +47,7 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
     let format = use_state(|| 0usize);
     let model = use_state(|| 0usize);
     let initial = use_state(|| 0usize);
-    let unreadable = use_state(|| false);
+    let unreadable = use_state(|| None::<String>);
     let search = props.searches.get(SearchKind::CheckHistory);
     let open = {
         let (searches, unreadable) = (props.searches.clone(), unreadable.clone());
@@ -58,13 +59,15 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
             let input = event.target().and_then(|target| target.dyn_into::<web_sys::HtmlInputElement>().ok());
             let Some(input) = input else { return };
             let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
-            unreadable.set(is_too_large(&file));
-            if !is_too_large(&file) {
-                let searches = searches.clone();
-                files::convert_to_utf8(&file, move |file| {
-                    searches.start_history_check(&file, format, model, initial)
-                });
-            }
+            let (searches, unreadable) = (searches.clone(), unreadable.clone());
+            spawn_local(async move {
+                let read = files::read_text(&file, lang).await;
+                if let Ok(read) = &read {
+                    let file = files::utf8_file(&file.name(), &read.text);
+                    searches.start_history_check(&file, format, model, initial);
+                }
+                unreadable.set(read.err());
+            });
             // Clear the input, so that the same file can be chosen again with another model.
             input.set_value("");
         })
@@ -83,7 +86,7 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
     let sample = |(name, text): (Text, &'static str)| {
         let (searches, unreadable) = (props.searches.clone(), unreadable.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
-            unreadable.set(false);
+            unreadable.set(None);
             let order = TaskRequest::Check(CheckRequest { text: text.to_owned(), format: None, model: None });
             searches.start(
                 SearchKind::CheckHistory,
@@ -121,15 +124,10 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
                 <span class="hint">{ texts::SAMPLES.get(lang) }</span>
                 <div class="buttons">{ for SAMPLE_HISTORIES.map(sample) }</div>
             </div>
-            <div>{ unreadable.then(|| html! { <p class="trouble" role="alert">{ words::UNREADABLE.get(lang) }</p> }) }</div>
+            <div>{ unreadable.as_ref().map(|why| html! { <p class="trouble" role="alert">{ why }</p> }) }</div>
             <div>{ search.map(|search| render_status(props, &search)) }</div>
         </div>
     }
-}
-
-/// Returns whether a file exceeds the size limit for histories.
-pub(crate) fn is_too_large(file: &web_sys::File) -> bool {
-    file.size() > BYTES_MAX as f64
 }
 
 fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {

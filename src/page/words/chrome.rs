@@ -155,7 +155,7 @@ super::words! {
     SAVE_PICTURE: "Save image";
     NO_PICTURE: "Could not create the image because part of the page failed to load. Try again.";
     DROP_HERE: "Drop a scenario, recording or history file here";
-    UNREADABLE: "This file could not be read. It is either damaged or larger than 64 MB.";
+    UNREADABLE: "This file could not be read. It is either damaged or larger than 256 MB.";
     STORED_BAD: "Your last scenario could not be restored, so the default scenario was opened. {why}";
     NOT_OPENED: "Failed to open. {why}";
 

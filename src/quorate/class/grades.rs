@@ -1,9 +1,10 @@
 //! The grades of a class, and their export as CSV.
 
-use super::assigned_exercise;
+use super::{assigned_exercise, is_assignable};
 use crate::ask::csv::escape_cell;
 use crate::model::{Lang, said};
 use crate::scenario::{LocalizedText, Scenario};
+use crate::verdict::Judgement;
 
 /// The results of grading a class.
 #[derive(Clone, Debug, PartialEq)]
@@ -15,10 +16,12 @@ pub struct Grades {
     pub source: LessonSource,
     /// The students, in the order of the class list.
     pub people: Vec<Person>,
-    /// The submissions that could not be graded, in the order of the class list.
+    /// The submissions that could not be graded or attributed to one student, in the order of the class list.
     pub problems: Vec<GradingProblem>,
-    /// Warnings about submissions that were graded as one student's work, but could belong to several students.
+    /// Notes about rows that were graded as one student's work because they have the same name.
     pub warnings: Vec<GradingProblem>,
+    /// Notes about how the file was read. Each starts with its name.
+    pub notes: Vec<LocalizedText>,
 }
 
 /// How the lesson used for grading was chosen.
@@ -103,6 +106,16 @@ impl Person {
 }
 
 impl Grades {
+    /// Passes if all of every student's work was graded, whatever the marks. Grading never fails.
+    #[must_use]
+    pub fn judgement(&self) -> Judgement {
+        let is_graded = !self.people.is_empty() && self.people.iter().all(|person| person.is_graded);
+        match is_graded && self.problems.is_empty() && is_assignable(&self.lesson) {
+            true => Judgement::Passed,
+            false => Judgement::NoVerdict,
+        }
+    }
+
     /// Returns the number of goals. A programming exercise has a single goal, which is to pass its test.
     #[doc(hidden)]
     #[must_use]

@@ -8,7 +8,9 @@ use super::names::is_same_name;
 use super::submission::{Submission, has_same_tasks, normalise_attempt};
 use crate::course::{TestReport, run_isolated_test, scenario_of};
 use crate::model::Lang;
-use crate::scenario::{LocalizedText, Scenario, goal_link_params, grade_untrusted_copy, to_link, words};
+use crate::scenario::{
+    DecodedText, LocalizedText, Scenario, goal_link_params, grade_untrusted_copy, to_link, words,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Grades a class list incrementally. All submitted links are parsed first, because they may determine which lesson
@@ -49,6 +51,8 @@ pub struct Grading {
 struct SubmissionRow {
     student_index: usize,
     links: Vec<Result<Submission, LocalizedText>>,
+    /// The line of an earlier row that may or may not be the same student's, and is graded separately.
+    namesake_line: Option<usize>,
 }
 
 impl Grading {
@@ -57,12 +61,15 @@ impl Grading {
     /// # Errors
     /// Fails if the list is empty or cannot be parsed. The message starts with the file name `name`.
     pub fn new(lesson: Scenario, name: &str, list: &str) -> Result<Self, LocalizedText> {
-        let entries = list::parse_entries(list).map_err(|list::UnclosedQuoteError { line }| {
+        let (title, entries) = list::parse_entries(list).map_err(|list::UnclosedQuoteError { line }| {
             words!("{name}:{line}: missing closing quotation mark.", name, line)
         })?;
         if entries.is_empty() {
             return Err(words!("{name}: the list contains no students.", name));
         }
+        let skipped = (!title.is_empty()).then(|| {
+            words!("{name}: the text above the header, “{title}”, was read as a title.", name, title)
+        });
         Ok(Self {
             entries,
             rows: Vec::new(),
@@ -83,8 +90,24 @@ impl Grading {
                 people: Vec::new(),
                 problems: Vec::new(),
                 warnings: Vec::new(),
+                notes: Vec::from_iter(skipped),
             },
         })
+    }
+
+    /// Like [`Self::new`], but the grades also name the encoding of the file if it was guessed.
+    #[doc(hidden)]
+    pub fn from_file(lesson: Scenario, name: &str, list: &DecodedText) -> Result<Self, LocalizedText> {
+        let mut grading = Self::new(lesson, name, &list.text)?;
+        grading.grades.notes.extend(list.guessed_encoding.map(|encoding| {
+            words!(
+                "{name}: the encoding was guessed to be {encoding}. If any names look wrong, save the file as \
+                 UTF-8.",
+                name,
+                encoding
+            )
+        }));
+        Ok(grading)
     }
 
     /// Grades against the lesson in the submitted links instead, if more students worked on it than on the supplied
@@ -191,13 +214,45 @@ impl Grading {
             entry.is_anonymous = false;
         }
         let entry = &self.entries[index];
-        let known =
-            self.first_entry_by_student.iter().position(|first| self.entries[*first].is_same_student(entry));
-        let student_index = known.unwrap_or_else(|| {
-            self.first_entry_by_student.push(index);
-            self.first_entry_by_student.len() - 1
-        });
-        self.rows.push(SubmissionRow { student_index, links });
+        let namesake = self.entries[..index].iter().rposition(|other| other.may_be_same_student(entry));
+        let (student_index, namesake_line) = match namesake {
+            Some(earlier) if self.is_same_student(earlier, index, &links) => {
+                (self.rows[earlier].student_index, None)
+            }
+            Some(_) | None => {
+                self.first_entry_by_student.push(index);
+                (
+                    self.first_entry_by_student.len() - 1,
+                    namesake.map(|earlier| self.entries[earlier].line_number),
+                )
+            }
+        };
+        self.rows.push(SubmissionRow { student_index, links, namesake_line });
+    }
+
+    /// Returns whether a row with these links belongs to the student of an earlier row with a matching name and ID.
+    /// Without an ID, that is only so if consecutive rows hold one student's attempts at different goals.
+    fn is_same_student(
+        &self,
+        earlier: usize,
+        index: usize,
+        links: &[Result<Submission, LocalizedText>],
+    ) -> bool {
+        let (other, entry) = (&self.entries[earlier], &self.entries[index]);
+        if !entry.agrees_with(other) {
+            return false;
+        }
+        if !entry.id.is_empty() {
+            return !self.entries.iter().any(|third| entry.shares_id_with_other_student(third));
+        }
+        let own = self.rows.iter().filter(|row| row.student_index == self.rows[earlier].student_index);
+        let is_for_new_goal = |link: &Submission| {
+            let mut known = own.clone().flat_map(|row| &row.links);
+            known.all(|known| known.as_ref().is_ok_and(|known| known.is_for_other_goal_than(link)))
+        };
+        earlier + 1 == index
+            && !(links.is_empty() || self.rows[earlier].links.is_empty())
+            && links.iter().all(|link| link.as_ref().is_ok_and(is_for_new_goal))
     }
 
     fn choose_lesson(&mut self) {
@@ -262,8 +317,10 @@ impl Grading {
         if self.rows[index].links.is_empty() {
             problems.push(words!("the link is missing."));
         }
-        for link in 0..self.rows[index].links.len() {
-            problems.extend(self.grade_link(index, link).err());
+        if self.entries[index].owns_links {
+            for link in 0..self.rows[index].links.len() {
+                problems.extend(self.grade_link(index, link).err());
+            }
         }
         let (entry, person) = (&self.entries[index], self.rows[index].student_index);
         if self.first_entry_by_student[person] == index
@@ -274,52 +331,38 @@ impl Grading {
                  separate list and grade that list against the lesson in the gallery."
             ));
         }
-        let mut earlier =
-            self.rows.iter().zip(&self.entries).take(index).filter(|(row, _)| row.student_index == person);
-        if let Some((_, other)) = earlier.find(|(_, other)| other.has_other_name_than(entry)) {
-            problems.push(words!(
-                "this row was merged with “{name}” on line {line} because they have the same ID. Use the \
-                 same name in both rows, or different IDs.",
-                name = other.name.as_str(),
-                line = other.line_number
-            ));
-        }
+        problems.extend(entry.stray_texts.iter().map(|text| {
+            words!(
+                "“{text}” may be another student, and was not graded. Give each student a separate row, and \
+                 put any other text in a column with the header “Comment”.",
+                text
+            )
+        }));
+        problems.extend(self.rows[index].namesake_line.map(|line| {
+            words!(
+                "line {line} may be the same student, but was graded separately. Delete the outdated row, or \
+                 give each student one name and a unique “Student ID”.",
+                line
+            )
+        }));
         let problem = |why| GradingProblem { line: entry.line_number, name: entry.name.clone(), person, why };
         self.grades.problems.extend(problems.into_iter().map(problem));
-        let warnings = [self.merged_rows_warning(index), self.merged_links_warning(index)];
-        self.grades.warnings.extend(warnings.into_iter().flatten().map(problem));
+        self.grades.warnings.extend(self.merged_rows_note(index).map(problem));
     }
 
-    /// Returns a warning for a student's first row if several rows were merged. Even rows with the same ID get a
-    /// warning, because a whole group may share an ID.
-    fn merged_rows_warning(&self, index: usize) -> Option<LocalizedText> {
-        let person = Some(self.rows[index].student_index)
-            .filter(|person| self.first_entry_by_student[*person] == index)?;
+    /// Returns a note for a student's first row if several rows without an ID were merged.
+    fn merged_rows_note(&self, index: usize) -> Option<LocalizedText> {
+        let person = self.rows[index].student_index;
         let rows = self.rows.iter().zip(&self.entries).filter(|(row, _)| row.student_index == person);
         let lines: Vec<String> = rows.map(|(_, entry)| entry.line_number.to_string()).collect();
-        let lines = (lines.len() > 1).then(|| lines.join(", "))?;
-        Some(match self.entries[index].id.as_str() {
-            "" => words!(
-                "lines {lines} were graded as one student because they have the same name. If they are \
-                 different students, add a “Student ID” column.",
-                lines = lines.as_str()
-            ),
-            id => words!(
-                "lines {lines} were graded as one student because they have the same ID, “{id}”.",
-                lines = lines.as_str(),
-                id
-            ),
+        let is_first = self.first_entry_by_student[person] == index;
+        (is_first && lines.len() > 1 && self.entries[index].id.is_empty()).then(|| {
+            words!(
+                "lines {lines} were graded as one student because they have the same name and attempt \
+                 different goals. If they are different students, add a “Student ID” column.",
+                lines = lines.join(", ")
+            )
         })
-    }
-
-    /// Returns a warning if a row may contain two students.
-    fn merged_links_warning(&self, index: usize) -> Option<LocalizedText> {
-        let text = self.entries[index].possible_partner_name.as_deref()?;
-        Some(words!(
-            "all links in this row were graded as one student. If “{text}” is another student, move that \
-             student to a separate row.",
-            text
-        ))
     }
 
     /// Of the names with which a student's links are signed, returns the first that best matches the class list.
@@ -428,7 +471,7 @@ impl Grading {
         Ok(())
     }
 
-    /// Records the name in a submission if it differs from the student's, and rejects another student's personalised copy.
+    /// Records the name in a submission if it differs from the student's, and rejects another student's work.
     fn check_signer(&mut self, index: usize, link: usize) -> Result<(), LocalizedText> {
         let (entry, row) = (&self.entries[index], &self.rows[index]);
         let submission = row.links[link].as_ref().map_err(LocalizedText::clone)?;
@@ -440,28 +483,25 @@ impl Grading {
             if !student.is_empty() {
                 person.signed.clone_from(student);
             }
-            let has_it = |other: &SubmissionRow| {
-                other
-                    .links
-                    .iter()
-                    .flatten()
-                    .filter_map(Submission::handout)
-                    .any(|own| own.student == *student)
-            };
-            if handout.varies && !entry.matches_signed_name(student) {
+            let rows = self.rows.iter().zip(&self.entries);
+            let mut claimants = rows.filter(|(other, other_entry)| {
+                other.student_index != row.student_index && other_entry.matches_signed_name(student)
+            });
+            // Unless the copy is personalised, a name that fits nobody in the list is the student's nickname.
+            if !entry.matches_signed_name(student)
+                && (handout.varies || claimants.clone().any(|(_, other)| other.has_name()))
+            {
                 return Err(words!(
                     "this submission was made under the name “{student}” and only counts for that student.",
                     student
                 ));
             }
-            let mut others = self
-                .rows
-                .iter()
-                .zip(&self.entries)
-                .filter(|(other, _)| other.student_index != row.student_index);
-            if handout.varies
-                && others.any(|(other, entry)| has_it(other) && entry.matches_signed_name(student))
-            {
+            let has_it = |(other, other_entry): (&SubmissionRow, &ClassListEntry)| {
+                let mut handouts = other.links.iter().flatten().filter_map(Submission::handout);
+                handouts.any(|own| own.student == *student)
+                    && (handout.varies || other_entry.links.contains(&entry.links[link]))
+            };
+            if claimants.any(has_it) {
                 return Err(words!(
                     "several students submitted work under the name “{student}”. It only counts for the \
                      student whose name matches exactly.",

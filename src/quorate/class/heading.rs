@@ -13,19 +13,25 @@ pub(super) enum ClassListColumn {
     /// in a form export.
     AmbiguousId,
     Time,
+    /// A second student's name, ID or link.
+    Partner,
+    /// Free text.
+    Comment,
     Other,
 }
 
 /// The header keywords that identify each kind of column, in order of precedence. Chinese keywords also match
 /// within a longer word.
-const HEADER_KEYWORDS: [(ClassListColumn, &str); 8] = [
+const HEADER_KEYWORDS: [(ClassListColumn, &str); 10] = [
+    (ClassListColumn::Partner, "partner partners teammate teammates members 搭档 队友 同伴 组员 成员"),
     (ClassListColumn::Email, "email mail courriel correo 邮箱 邮件"),
     (ClassListColumn::Link, "link links url address answer submission lien enlace 链接 地址 网址"),
     (ClassListColumn::Time, "time timestamp date zeitstempel horodateur 时间 日期"),
     (
-        ClassListColumn::Other,
-        "file group team course class lesson assignment teacher comment comments 班级 课程",
+        ClassListColumn::Comment,
+        "comment comments note notes remark remarks feedback explanation explain 备注 说明 留言",
     ),
+    (ClassListColumn::Other, "file group team course class lesson assignment teacher 班级 课程"),
     (ClassListColumn::StudentId, "username userid studentid login account matrikelnummer 学号 账号"),
     (ClassListColumn::AmbiguousId, "id number no"),
     (
@@ -39,13 +45,6 @@ const HEADER_KEYWORDS: [(ClassListColumn, &str); 8] = [
 const NON_STUDENT_KEYWORDS: &str =
     "quiz test exam exercise homework task activity form survey section 测验 考试 作业 问卷";
 
-/// Header keywords for a column that holds a second student.
-const PARTNER_KEYWORDS: &str = "partner partners teammate teammates 搭档 队友 同伴 组员";
-
-/// Header keywords for a free-text column.
-const COMMENT_KEYWORDS: &str =
-    "comment comments note notes remark remarks feedback explanation explain 备注 说明 留言";
-
 /// Whether a heading contains one of these space-separated words.
 fn contains_keyword(header: &str, words: &str) -> bool {
     let header = header.to_lowercase();
@@ -53,18 +52,6 @@ fn contains_keyword(header: &str, words: &str) -> bool {
         header.split(|letter: char| !letter.is_alphabetic()).any(|own| own == word)
             || word.starts_with(|first| first >= '\u{2e80}') && header.contains(word)
     })
-}
-
-/// Whether a column identifies the student's partner.
-pub(super) fn is_partner_column(header: &str) -> bool {
-    contains_keyword(header, PARTNER_KEYWORDS)
-        && ClassListColumn::from_header(header) != ClassListColumn::Link
-}
-
-/// Whether a column holds comments or times, and therefore no names.
-pub(super) fn is_comment_or_time_column(header: &str) -> bool {
-    contains_keyword(header, COMMENT_KEYWORDS)
-        || ClassListColumn::from_header(header) == ClassListColumn::Time
 }
 
 impl ClassListColumn {
@@ -82,7 +69,8 @@ impl ClassListColumn {
         }
         match HEADER_KEYWORDS.iter().find(|(_, words)| has(words)).map(|(column, _)| *column) {
             Some(Self::AmbiguousId) if has("student") => Self::StudentId,
-            Some(Self::AmbiguousId) if has("name") => Self::Name,
+            Some(Self::AmbiguousId | Self::Comment) if has("name 姓名") => Self::Name,
+            Some(Self::Link) if has("explain explanation") => Self::Comment,
             column => column.unwrap_or(Self::Other),
         }
     }
@@ -119,15 +107,17 @@ pub(super) fn side_by_side_list_starts(
 }
 
 /// Counts the cells of a row that are recognised headers. Returns 0 if the row could be a student's, such as
-/// `Ann,I have lost my link`.
-pub(super) fn header_score(cells: &[String]) -> usize {
-    let indicates_header = |cell: &String| match ClassListColumn::from_header(cell) {
-        ClassListColumn::Name | ClassListColumn::Email | ClassListColumn::StudentId => !cell.contains('@'),
-        ClassListColumn::Link | ClassListColumn::Time => cell.split_whitespace().count() == 1,
-        ClassListColumn::AmbiguousId | ClassListColumn::Other => false,
+/// `Ann,I have lost my link` or `Ann,sent by email`. `link_column` is the column of the list's first link.
+pub(super) fn header_score(cells: &[String], link_column: Option<usize>) -> usize {
+    use ClassListColumn::{AmbiguousId, Comment, Email, Link, Name, Other, Partner, StudentId, Time};
+    let indicates_header = |(column, cell): (usize, &String)| match ClassListColumn::from_header(cell) {
+        Name | Email | StudentId => !cell.contains('@') && (column == 0 || Some(column) != link_column),
+        Link | Time => cell.split_whitespace().count() == 1,
+        AmbiguousId | Partner | Comment | Other => false,
     };
     let known =
-        cells.iter().filter(|cell| ClassListColumn::from_header(cell) != ClassListColumn::Other).count();
-    let is_personal = cells.iter().any(|cell| cell.contains('@') && !cell.contains(' '));
-    if cells.iter().any(indicates_header) && !is_personal { known } else { 0 }
+        cells.iter().filter(|cell| !matches!(ClassListColumn::from_header(cell), Comment | Other)).count();
+    let is_personal = cells.iter().any(|cell| cell.contains('@') && !cell.contains(' '))
+        || link_column.and_then(|column| cells.get(column)).is_some_and(String::is_empty);
+    if cells.iter().enumerate().any(indicates_header) && !is_personal { known } else { 0 }
 }

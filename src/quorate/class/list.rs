@@ -1,13 +1,11 @@
 //! Parses a class list, which is either lines of `name,link` or a table exported from a spreadsheet or form.
 
-use super::heading::{
-    ClassListColumn, header_score, is_comment_or_time_column, is_partner_column, normalise_header,
-    side_by_side_list_starts,
-};
+use super::heading::{ClassListColumn, header_score, normalise_header, side_by_side_list_starts};
 use super::links::{extract_links, is_scenario_link, join_wrapped_links};
 use super::names::{is_same_name, is_similar_name};
 use csv::{ReaderBuilder, StringRecord};
-use std::collections::{BTreeMap, BTreeSet};
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 /// The separators of columns; the first is the default.
 const SEPARATORS: [u8; 4] = *b",;\t|";
@@ -29,17 +27,19 @@ pub(super) struct ClassListEntry {
     entered_name: String,
     /// The email address or student number that distinguishes students with the same name. May be empty.
     pub(super) id: String,
-    /// Whether several students entered this ID, such as their teacher's email address.
-    is_id_shared: bool,
+    /// The words in the columns of unknown meaning, such as a class, which may tell students apart.
+    details: Vec<String>,
     /// The scenario links in the row or, if there are none, any text in the link column.
     pub(super) links: Vec<String>,
-    /// Text in the row that may be the name of a second student.
-    pub(super) possible_partner_name: Option<String>,
+    /// The texts in the row that its layout does not explain. Each may be the name of another student.
+    pub(super) stray_texts: Vec<String>,
+    /// Whether the links are this student's, even if the stray texts name other students.
+    pub(super) owns_links: bool,
 }
 
 impl ClassListEntry {
     /// Whether the list gives a name, and not only an address or a number.
-    fn has_name(&self) -> bool {
+    pub(super) fn has_name(&self) -> bool {
         self.name != self.id && !self.name.contains('@') && self.name.contains(char::is_alphabetic)
     }
 
@@ -50,21 +50,27 @@ impl ClassListEntry {
             || is_similar_name(student, &self.entered_name)
     }
 
-    /// Returns whether both entries have a name and the names differ.
-    pub(super) fn has_other_name_than(&self, other: &Self) -> bool {
-        self.has_name() && other.has_name() && !is_same_name(&self.name, &other.name)
-    }
-
-    /// Returns whether two entries belong to the same student. If they have the same ID and no other student uses
-    /// it, a name may be shortened or missing.
-    pub(super) fn is_same_student(&self, other: &Self) -> bool {
+    /// Returns whether nothing shows that two entries belong to different students. With the same ID, a name may be
+    /// shortened or missing.
+    pub(super) fn may_be_same_student(&self, other: &Self) -> bool {
         if self.is_anonymous || other.is_anonymous || !self.id.eq_ignore_ascii_case(&other.id) {
             false
         } else if self.id.is_empty() {
             self.name == other.name
         } else {
-            !self.is_id_shared || self.name != self.id && is_same_name(&self.name, &other.name)
+            !self.has_name() || other.matches_signed_name(&self.name)
         }
+    }
+
+    /// Returns whether two entries have the same name and, unless they have both a name and an ID, the same details.
+    pub(super) fn agrees_with(&self, other: &Self) -> bool {
+        is_same_name(&self.name, &other.name)
+            && (self.has_name() && !self.id.is_empty() || self.details == other.details)
+    }
+
+    /// Returns whether an entry with another name has the same ID, such as the teacher's email address.
+    pub(super) fn shares_id_with_other_student(&self, other: &Self) -> bool {
+        self.id.eq_ignore_ascii_case(&other.id) && !is_same_name(&self.name, &other.name)
     }
 }
 
@@ -79,6 +85,14 @@ struct CsvRow {
     has_unclosed_quote: bool,
 }
 
+/// A piece of text in a row that is not a link.
+struct RowText {
+    column: usize,
+    /// The number of scenario links before it in the row.
+    links_before: usize,
+    text: String,
+}
+
 impl CsvRow {
     /// The first column with a link to a scenario.
     fn link_column(&self) -> Option<usize> {
@@ -91,16 +105,22 @@ impl CsvRow {
         cells.iter().any(|cell| !cell.is_empty() && !is_time(cell)).then_some(Self { cells, ..*self })
     }
 
-    /// Returns the first text between two of the row's links, ignoring labels such as "goal 2".
-    fn text_between_links(&self, links: &[String]) -> Option<String> {
-        let text = self.cells.join(" ");
-        let mut rest = text.split_once(links.first()?.as_str())?.1;
-        links[1..].iter().find_map(|link| {
-            let (between, after) = rest.split_once(link.as_str())?;
-            rest = after;
-            let between = between.trim_matches(|letter: char| !letter.is_alphanumeric());
-            (!between.is_empty() && !is_link_label(between)).then(|| collapse_whitespace(between))
-        })
+    /// Returns the texts around the row's links, except for punctuation, times and labels such as "goal 2".
+    fn texts(&self) -> Vec<RowText> {
+        let (mut texts, mut links_before) = (Vec::new(), 0);
+        for (column, cell) in self.cells.iter().enumerate() {
+            let mut rest = cell.as_str();
+            for link in extract_links(cell).1.into_iter().map(Some).chain([None]) {
+                let (text, after) = link.and_then(|link| rest.split_once(link)).unwrap_or((rest, ""));
+                let text = collapse_whitespace(text.trim_matches(|letter: char| !letter.is_alphanumeric()));
+                if !text.is_empty() && !is_time(&text) && !is_link_label(&text) {
+                    texts.push(RowText { column, links_before, text });
+                }
+                links_before += usize::from(link.is_some_and(is_scenario_link));
+                rest = after;
+            }
+        }
+        texts
     }
 
     /// Returns whether the row has several cells and its first link starts a cell, which suggests that the
@@ -111,8 +131,9 @@ impl CsvRow {
     }
 }
 
-/// Parses a class list, skipping titles, headers, blank rows and comments that start with `# `.
-pub(super) fn parse_entries(text: &str) -> Result<Vec<ClassListEntry>, UnclosedQuoteError> {
+/// Parses a class list, skipping headers, blank rows and comments that start with `# `. Returns the text above the
+/// header, and the entries.
+pub(super) fn parse_entries(text: &str) -> Result<(String, Vec<ClassListEntry>), UnclosedQuoteError> {
     let is_note = |line: &str| {
         line.starts_with("# ") || line.starts_with("```") || line.trim_matches('"').starts_with("sep=")
     };
@@ -121,23 +142,25 @@ pub(super) fn parse_entries(text: &str) -> Result<Vec<ClassListEntry>, UnclosedQ
     let text = join_wrapped_links(&lines.join("\n").replace("&amp;", "&"));
     let tables = SEPARATORS.iter().rev().map(|separator| parse_rows(&text, *separator));
     let separated = |rows: &Vec<CsvRow>| rows.iter().filter(|row| row.has_link_at_cell_start()).count();
-    let heads = |rows: &Vec<CsvRow>| rows.first().map_or(0, |row| header_score(&row.cells));
+    let heads = |rows: &Vec<CsvRow>| rows.first().map_or(0, |row| header_score(&row.cells, None));
     let rows = tables.max_by_key(|rows| (separated(rows), heads(rows))).unwrap_or_default();
     if let Some(row) = rows.iter().find(|row| row.has_unclosed_quote) {
         return Err(UnclosedQuoteError { line: row.line });
     }
     let above = rows.iter().take_while(|row| row.link_column().is_none());
-    let headings = above.enumerate().map(|(index, row)| (header_score(&row.cells), std::cmp::Reverse(index)));
-    let (heading, rows) = match headings.max().filter(|(likeness, _)| *likeness > 0) {
-        Some((_, index)) => (rows[index.0].cells.as_slice(), &rows[index.0 + 1..]),
-        None => (&[][..], rows.as_slice()),
+    let link_column = rows.iter().find_map(CsvRow::link_column);
+    let headings =
+        above.enumerate().map(|(index, row)| (header_score(&row.cells, link_column), Reverse(index)));
+    let (title, heading, rows) = match headings.max().filter(|(likeness, _)| *likeness > 0) {
+        Some((_, Reverse(index))) => (&rows[..index], rows[index].cells.as_slice(), &rows[index + 1..]),
+        None => (&[][..], &[][..], rows.as_slice()),
     };
-    let mut entries = match side_by_side_list_starts(heading, |column| has_links(rows, column)) {
+    let entries = match side_by_side_list_starts(heading, |column| has_links(rows, column)) {
         Some(starts) => parse_side_by_side_lists(heading, rows, &starts),
         None => parse_single_list(heading, rows),
     };
-    mark_shared_ids(&mut entries);
-    Ok(entries)
+    let title: Vec<String> = title.iter().map(|row| collapse_whitespace(&row.cells.join(" "))).collect();
+    Ok((title.join(" / "), entries))
 }
 
 fn has_links(rows: &[CsvRow], column: usize) -> bool {
@@ -147,6 +170,8 @@ fn has_links(rows: &[CsvRow], column: usize) -> bool {
 }
 
 fn is_link_label(text: &str) -> bool {
+    // On its own, "My" is a name.
+    let text = ["my ", "My ", "我的"].iter().find_map(|my| text.strip_prefix(my)).unwrap_or(text);
     let mut words = text.split(|letter: char| !letter.is_alphabetic()).filter(|word| !word.is_empty());
     text.contains(char::is_alphabetic)
         && words.all(|word| LINK_LABELS.split(' ').any(|label| label.eq_ignore_ascii_case(word)))
@@ -164,7 +189,7 @@ fn parse_side_by_side_lists(heading: &[String], rows: &[CsvRow], starts: &[usize
 
 /// Parses the rows of one list. `heading` is empty if the list has no header.
 fn parse_single_list(heading: &[String], rows: &[CsvRow]) -> Vec<ClassListEntry> {
-    let columns: Vec<ClassListColumn> =
+    let mut columns: Vec<ClassListColumn> =
         heading.iter().map(|head| ClassListColumn::from_header(head)).collect();
     let headed = columns.iter().position(|column| *column == ClassListColumn::Link);
     let link_column = headed.or_else(|| rows.iter().find_map(CsvRow::link_column));
@@ -178,29 +203,56 @@ fn parse_single_list(heading: &[String], rows: &[CsvRow]) -> Vec<ClassListEntry>
         link_columns
             .extend((0..row.cells.len()).filter(|column| has_links(std::slice::from_ref(row), *column)));
     }
-    // An empty "Link 2" next to "Link 1" is a column for links, but "Submission time" is not.
+    // "Link 2" next to "Link 1" is a column for links, as is an empty "Their link", but "Submission time" is not.
     let link_stems: BTreeSet<_> = link_columns
         .iter()
         .filter_map(|column| heading.get(*column))
         .map(|head| normalise_header(head))
         .collect();
     link_columns.extend((0..columns.len()).filter(|column| {
-        columns[*column] == ClassListColumn::Link && link_stems.contains(&normalise_header(&heading[*column]))
+        let is_empty = rows.iter().all(|row| row.cells.get(*column).is_none_or(String::is_empty));
+        columns[*column] == ClassListColumn::Link
+            && (is_empty || link_stems.contains(&normalise_header(&heading[*column])))
     }));
-    let mut stems = BTreeSet::new();
-    let second_name_column = (0..columns.len()).find(|column| {
-        columns[*column] == ClassListColumn::Name && !stems.insert(normalise_header(&heading[*column]))
-    });
+    // Microsoft Forms exports the name of the signed-in account after two timestamps and the email address.
+    let form = [ClassListColumn::Time, ClassListColumn::Time, ClassListColumn::Email, ClassListColumn::Name];
+    let account_column =
+        columns.windows(form.len()).position(|columns| columns == form).map(|index| index + form.len() - 1);
+    mark_partner_columns(&mut columns, heading, &link_columns, account_column);
     let table = ClassListLayout {
+        heading,
         columns,
         id_column_with_one_zero,
         link_column,
         link_columns,
-        second_name_column,
-        partner_column: heading.iter().position(|head| is_partner_column(head)),
-        is_comment_or_time_column: heading.iter().map(|head| is_comment_or_time_column(head)).collect(),
+        account_column,
     };
     rows.iter().filter(|row| row.cells != heading).map(|row| table.parse_entry(row)).collect()
+}
+
+/// Marks the columns that belong to a second student: a repeated name column, and any column that links separate from
+/// an earlier one with the same meaning.
+fn mark_partner_columns(
+    columns: &mut [ClassListColumn],
+    heading: &[String],
+    link_columns: &BTreeSet<usize>,
+    account_column: Option<usize>,
+) {
+    use ClassListColumn::{Comment, Link, Name, Partner, Time};
+    let stems: Vec<String> = heading.iter().map(|head| normalise_header(head)).collect();
+    for index in (0..columns.len()).rev().filter(|index| !link_columns.contains(index)) {
+        let is_repeated = |earlier: usize| {
+            let is_apart = link_columns.range(earlier..index).next().is_some();
+            match (columns[earlier], columns[index]) {
+                (_, Comment | Link | Time) => false,
+                (Name, Name) => is_apart || stems[earlier] == stems[index],
+                _ => is_apart && stems[earlier] == stems[index],
+            }
+        };
+        if (0..index).filter(|earlier| Some(*earlier) != account_column).any(is_repeated) {
+            columns[index] = Partner;
+        }
+    }
 }
 
 /// Names anonymous entries after their line numbers. If other students are identified by numbers, adds enough `#`
@@ -215,19 +267,6 @@ pub(super) fn name_anonymous_entries(entries: &mut [ClassListEntry]) {
     let marks = "#".repeat(marks.max().unwrap_or(0));
     for entry in entries.iter_mut().filter(|entry| entry.is_anonymous) {
         entry.name = format!("{marks}{}", entry.line_number);
-    }
-}
-
-fn mark_shared_ids(entries: &mut [ClassListEntry]) {
-    let mut by_id: BTreeMap<String, Vec<&mut ClassListEntry>> = BTreeMap::new();
-    for entry in entries.iter_mut().filter(|entry| !entry.id.is_empty()) {
-        by_id.entry(entry.id.to_ascii_lowercase()).or_default().push(entry);
-    }
-    for group in by_id.into_values() {
-        let names = group.iter().filter(|entry| entry.name != entry.id).map(|entry| &entry.name);
-        let is_shared =
-            names.clone().any(|one| names.clone().any(|other| one != other && !is_similar_name(one, other)));
-        group.into_iter().for_each(|entry| entry.is_id_shared = is_shared);
     }
 }
 
@@ -263,7 +302,8 @@ fn has_stray_quote(raw_row: &str, separator: u8) -> bool {
     raw_row.matches('"').count() % 2 == 1 || after_closing.any(goes_on)
 }
 
-struct ClassListLayout {
+struct ClassListLayout<'a> {
+    heading: &'a [String],
     /// The kind of each column. Empty if the list has no header.
     columns: Vec<ClassListColumn>,
     /// The index of a student ID column that is zero in exactly one row. A zero means "no ID", but a unique zero
@@ -273,14 +313,11 @@ struct ClassListLayout {
     link_column: Option<usize>,
     /// The columns that have a link in any row, or a heading for links.
     link_columns: BTreeSet<usize>,
-    partner_column: Option<usize>,
-    /// Whether each column holds comments or times.
-    is_comment_or_time_column: Vec<bool>,
-    /// A column that repeats the heading of an earlier name column.
-    second_name_column: Option<usize>,
+    /// The column with the name of the signed-in account.
+    account_column: Option<usize>,
 }
 
-impl ClassListLayout {
+impl ClassListLayout<'_> {
     fn parse_entry(&self, row: &CsvRow) -> ClassListEntry {
         let found = row.cells.iter().flat_map(|cell| extract_links(cell).1);
         let mut links: Vec<String> = found.filter(|link| is_scenario_link(link)).map(str::to_owned).collect();
@@ -311,103 +348,103 @@ impl ClassListLayout {
             .next()
             .unwrap_or_default();
         let entered_name = under(ClassListColumn::Name).collect::<Vec<_>>().join(", ");
-        let names = [self.account_name(row), entered_name.clone(), id.clone()];
+        let account_name = self.account_column.and_then(|column| row.cells.get(column));
+        let account_name = account_name.map(|cell| text_before_link(cell)).unwrap_or_default();
+        let names = [account_name, entered_name.clone(), id.clone()];
         let name = names.into_iter().find(|name| !name.is_empty());
         let zero = self
             .id_column_with_one_zero
             .and_then(|column| row.cells.get(column))
             .filter(|cell| is_zero(cell));
-        let name = name.or_else(|| zero.cloned()).or_else(|| name_next_to_link(&cells, column));
+        let name = name.or_else(|| zero.cloned());
+        let guessed = if name.is_none() { name_next_to_link(&cells, column) } else { Vec::new() };
+        let name = name.or_else(|| (!guessed.is_empty()).then(|| guessed.join(", ")));
         let (is_anonymous, name) = (name.is_none(), name.unwrap_or_else(|| row.line.to_string()));
-        let possible_partner_name =
-            if is_moved { row.text_between_links(&links) } else { self.find_partner_name(row, &links) };
-        let possible_partner_name = possible_partner_name
-            .or_else(|| self.find_partner_name_without_header(&row.cells, column, &links));
+        let own: Vec<String> =
+            under(ClassListColumn::Name).chain([entered_name.clone(), id.clone()]).collect();
+        let mut strays = self.stray_texts(row, is_moved, &own, &guessed);
+        // Text in place of a link is reported as an invalid link.
+        strays.retain(|stray| stray.column != column || row.link_column().is_some());
+        let follows_the_only_link = |stray: &RowText| stray.links_before == 1 && links.len() == 1;
         ClassListEntry {
             line_number: row.line,
             name,
             is_anonymous,
             entered_name,
             id,
-            is_id_shared: false,
+            details: under(ClassListColumn::Other).filter(|text| is_name_like(text)).collect(),
+            owns_links: strays.iter().all(follows_the_only_link),
+            stray_texts: strays.into_iter().map(|stray| stray.text).collect(),
             links,
-            possible_partner_name,
         }
     }
 
-    /// Finds text in a row that may name a second student, whether or not that student has a link.
-    fn find_partner_name(&self, row: &CsvRow, links: &[String]) -> Option<String> {
-        let mut row = CsvRow { cells: row.cells.clone(), ..*row };
-        for (cell, _) in row
-            .cells
-            .iter_mut()
-            .zip(&self.is_comment_or_time_column)
-            .filter(|(_, is_annotation)| **is_annotation)
-        {
-            *cell = extract_links(cell).1.join(" ");
-        }
-        let text = |column: usize| row.cells.get(column).map(|cell| text_before_link(cell));
-        let own = self.columns.iter().position(|column| *column == ClassListColumn::Name).and_then(text);
-        let is_other = |name: &String| !own.as_ref().is_some_and(|own| is_same_name(own, name));
-        let repeated = self.second_name_column.filter(|_| self.link_columns.len() > 1 || links.len() > 1);
-        let (first, last) = (*self.link_columns.first()?, *self.link_columns.last()?);
-        let between = (first..last.min(row.cells.len())).filter(|column| !self.link_columns.contains(column));
-        let mut names = self.partner_column.into_iter().chain(repeated).chain(between).filter_map(text);
-        names
-            .find(|name| !is_placeholder(name) && !is_link_label(name) && is_other(name))
-            .or_else(|| row.text_between_links(links))
-    }
-
-    /// In a list without a header, returns the second of two names before the link, if the row has several links or
-    /// an empty cell where a link could be.
-    fn find_partner_name_without_header(
-        &self,
-        cells: &[String],
-        column: usize,
-        links: &[String],
-    ) -> Option<String> {
-        let is_name = |text: &String| {
-            text.contains(char::is_alphabetic)
-                && !text.contains('@')
-                && !is_time(text)
-                && !is_link_label(text)
+    /// Returns the texts in a row that may name another student, whether or not that student has a link. `own` holds
+    /// the student's name and ID according to the header, and `guessed` the parts of a name that was guessed instead.
+    fn stray_texts(&self, row: &CsvRow, is_moved: bool, own: &[String], guessed: &[String]) -> Vec<RowText> {
+        let links = row.cells.iter().flat_map(|cell| extract_links(cell).1);
+        let link_count = links.filter(|link| is_scenario_link(link)).count();
+        // `Doe,Jo,LINK` is one student, but `Ann,,Bo,LINK` and `Ann,Bo,LINK,LINK` may be two.
+        let mut before_link = row.cells.iter().take(row.link_column().unwrap_or(0)).skip(1);
+        let may_be_two = link_count > 1 || before_link.any(|cell| !cell.contains(char::is_alphanumeric));
+        let first_name = guessed.iter().find(|part| is_name_like(part));
+        let is_stray = |RowText { column, links_before, text }: &RowText| {
+            let is_headed = !is_moved && self.heading.get(*column).is_some_and(|head| !head.is_empty());
+            let kind = is_headed.then(|| self.columns[*column]);
+            let is_between_links = (1..link_count).contains(links_before)
+                || !is_moved
+                    && !self.link_columns.contains(column)
+                    && self.link_columns.first() < Some(column)
+                    && Some(column) < self.link_columns.last();
+            let is_in_name = guessed.iter().any(|part| {
+                is_same_name(part, text) && (!may_be_two || !is_name_like(part) || Some(part) == first_name)
+            });
+            let is_own = own.iter().any(|own| is_same_name(own, text)) || is_in_name && !is_between_links;
+            !is_own
+                && match kind {
+                    Some(ClassListColumn::Comment | ClassListColumn::Time) => false,
+                    Some(kind) => {
+                        !is_placeholder(text) && (is_between_links || kind == ClassListColumn::Partner)
+                    }
+                    // A number before the links only counts the rows.
+                    None => text.contains(char::is_alphabetic) || Some(*column) > self.link_column,
+                }
         };
-        let second = cells.iter().take(column).map(|cell| text_before_link(cell)).filter(is_name).nth(1);
-        second.filter(|_| {
-            self.columns.is_empty()
-                && (links.len() > 1 || cells.iter().take(column).skip(1).any(String::is_empty))
-        })
-    }
-
-    /// Returns the name of the signed-in account, or an empty string. Microsoft Forms exports it after two
-    /// timestamps and the email address.
-    fn account_name(&self, row: &CsvRow) -> String {
-        let own =
-            [ClassListColumn::Time, ClassListColumn::Time, ClassListColumn::Email, ClassListColumn::Name];
-        let index = self.columns.windows(own.len()).position(|columns| columns == own);
-        index
-            .and_then(|index| row.cells.get(index + own.len() - 1))
-            .map_or_else(String::new, |cell| text_before_link(cell))
+        let mut strays: Vec<RowText> = row.texts().into_iter().filter(is_stray).collect();
+        // Only the header may say whose link it is: a partner's, or in a row such as `Link,LINK,LINK`, anyone's.
+        let is_transposed = own.first().is_some_and(|name| is_link_label(name));
+        let partner_link = self.link_columns.iter().skip(1).find(|column| {
+            self.columns.get(**column).is_some_and(|kind| is_transposed || *kind == ClassListColumn::Partner)
+                && has_links(std::slice::from_ref(row), **column)
+        });
+        if let Some(&column) = partner_link.filter(|_| strays.is_empty()) {
+            strays.push(RowText { column, links_before: 0, text: self.heading[column].clone() });
+        }
+        strays
     }
 }
 
-/// Guesses the student's name when no header identifies it. Uses the text before the link or, failing that, the
-/// first cell after it.
-fn name_next_to_link(cells: &[String], column: usize) -> Option<String> {
+/// Guesses the parts of the student's name when no header identifies it. Uses the texts before the link or, failing
+/// that, the first cell after it.
+fn name_next_to_link(cells: &[String], column: usize) -> Vec<String> {
     let is_name = |cell: &String| !cell.is_empty() && !is_time(cell);
-    let mut before: Vec<String> =
+    let mut parts: Vec<String> =
         cells.iter().take(column).map(|cell| text_before_link(cell)).filter(is_name).collect();
     // The text before the link continues the name in `Doe, Jo LINK`, but not in `Ann,my answer: LINK`.
     if let Some((text, links)) = cells.get(column).map(|cell| extract_links(cell))
         && !links.is_empty()
-        && (before.is_empty() || !text.contains([':', '：']))
+        && (parts.is_empty() || !text.contains([':', '：']))
     {
-        before.extend(Some(text_before_link(&cells[column])).filter(is_name));
+        parts.extend(Some(text_before_link(&cells[column])).filter(is_name));
     }
-    if before.is_empty() {
-        return cells.iter().skip(column + 1).map(|cell| text_before_link(cell)).find(is_name);
+    if parts.is_empty() {
+        parts.extend(cells.iter().skip(column + 1).map(|cell| text_before_link(cell)).find(is_name));
     }
-    Some(before.join(", "))
+    parts
+}
+
+fn is_name_like(text: &str) -> bool {
+    text.contains(char::is_alphabetic) && !text.contains('@') && !is_time(text) && !is_link_label(text)
 }
 
 /// Whether a cell stands for a missing id, such as `n/a`, `-` or `000`.

@@ -64,6 +64,12 @@ impl Submission {
         matches!(self.content, SubmissionContent::Attempt(..)) && self.handout().is_none()
     }
 
+    /// Returns whether both submissions are single attempts, and are meant for different goals.
+    pub(super) fn is_for_other_goal_than(&self, other: &Self) -> bool {
+        use SubmissionContent::Attempt;
+        matches!((&self.content, &other.content), (Attempt(Some(one), _), Attempt(Some(other), _)) if one != other)
+    }
+
     /// Returns the student's answer to the question of a story step, or `Some(None)` if they revealed the answer
     /// instead.
     pub(super) fn answer(&self, story_step: usize) -> Option<Option<usize>> {

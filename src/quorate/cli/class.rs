@@ -3,7 +3,7 @@
 use super::interrupt::SignalGuard;
 use super::progress::ProgressTicker;
 use super::recognise::{InputFileKind, suggest_other_subcommand};
-use super::{CliError, EXIT_BAD_INPUT, input, print_diagnostic, source};
+use super::{CliError, input, print_diagnostic, source};
 use crate::ask::csv::quoted;
 use crate::class::{Grades, Grading, GradingProblem, LessonSource, Person};
 use crate::course::run_isolated_test;
@@ -23,6 +23,7 @@ const INTERRUPT_POLL_INTERVAL: Duration = Duration::from_millis(50);
 #[derive(Args)]
 #[command(after_help = "\
 Prints one line per student, with a symbol for each goal: ✓ reached, · not reached, ? no link could be graded.
+Exits with 0 if everyone was graded, whatever the marks, and with 2 if any row needs your attention.
 Ctrl-C prints the grades so far.
 
 Examples:
@@ -86,9 +87,9 @@ pub(crate) fn grade(
         // Only warn, because grading needs just the field names of a solution.
         print_diagnostic(&CliError::Input(format!("{word}: {}", error.sentence(lang))));
     }
-    let (list, text) =
-        (input::display_name(file), input::read_with_size_limit(file, input::LIST_MAX_MB, lang)?);
-    let mut grading = Grading::new(lesson, &list, &text);
+    let (list, read) =
+        (input::display_name(file), input::decode_with_size_limit(file, input::LIST_MAX_MB, lang)?);
+    let mut grading = Grading::from_file(lesson, &list, &read);
     let interrupt = SignalGuard::catch_once()?;
     if let Ok(grading) = &mut grading {
         grade_with_progress(grading, &interrupt, lang)?;
@@ -96,8 +97,12 @@ pub(crate) fn grade(
     let grades = grading.map(Grading::into_grades);
     if !interrupt.is_caught()
         && !grades.as_ref().is_ok_and(|grades| grades.people.iter().any(|person| person.is_graded))
-        && let Some(error) =
-            suggest_other_subcommand(file, &text, &[InputFileKind::Link, InputFileKind::SubmissionList], lang)
+        && let Some(error) = suggest_other_subcommand(
+            file,
+            &read.text,
+            &[InputFileKind::Link, InputFileKind::SubmissionList],
+            lang,
+        )
     {
         return Err(error);
     }
@@ -153,7 +158,7 @@ fn print_grades(
     lang: Lang,
     out: &mut impl Write,
 ) -> Result<u8, CliError> {
-    let Grades { lesson, source, people, problems, warnings } = grades;
+    let Grades { lesson, source, people, problems, warnings, notes } = grades;
     let (has_goals, has_questions) = (grades.goal_count() > 0, lesson.questions().next().is_some());
     let has_answers = people.iter().flat_map(|person| &person.answers).any(Option::is_some);
     if format != GradeFormat::Table && has_questions && (has_answers || !has_goals) {
@@ -175,6 +180,7 @@ fn print_grades(
             id = lesson.id
         ));
     }
+    notes.iter().for_each(|note| print_diagnostic(&note.get(lang)));
     for GradingProblem { line, name, why, .. } in warnings.iter().chain(problems) {
         print_diagnostic(&format!("{list}:{line}: {name}: {}", why.get(lang)));
     }
@@ -182,7 +188,7 @@ fn print_grades(
         GradeFormat::GoalSymbols | GradeFormat::Csv => print_goals(people, format, lang, out)?,
         GradeFormat::Table => grades.csv(lang).lines().try_for_each(|row| writeln!(out, "{row}"))?,
     }
-    Ok(if problems.is_empty() { 0 } else { EXIT_BAD_INPUT })
+    Ok(grades.judgement().exit_code())
 }
 
 fn print_goals(

@@ -1,88 +1,93 @@
-//! Detects the encoding of a text file. The CLI, the page and the npm package each do their own decoding.
+//! Turns the bytes of a file into text, for the CLI, the playground and the npm package.
 
-/// The number of bytes from which an encoding other than UTF-8 is guessed.
-const SAMPLE_BYTES: usize = 64 << 10;
+use super::{LocalizedText, words};
+use crate::model::{Lang, Text};
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use encoding_rs::Encoding;
 
-/// The encoding of a text file, as a label for `TextDecoder`: `utf-8`, `utf-16le`, `utf-16be`, `gbk` or
-/// `windows-1252`. The last two are guesses.
+/// The magic bytes of file formats that users mistake for plain text, each with a description.
+const UNSUPPORTED_FILE_SIGNATURES: [(&[u8], Text); 7] = [
+    (b"PK\x03\x04", text!("a workbook, an office document or a ZIP archive")),
+    (b"\xd0\xcf\x11\xe0", text!("a workbook or an office document")),
+    (b"\x1f\x8b", text!("a gzip archive")),
+    (b"%PDF-", text!("a PDF document")),
+    (b"{\\rtf", text!("rich text (RTF)")),
+    (b"\xff\xfe\0\0", text!("UTF-32")),
+    (b"\0\0\xfe\xff", text!("UTF-32")),
+];
+
+/// The number of leading characters among which a NUL shows that a file is not text.
+const BINARY_SNIFF_CHARS: usize = 256;
+
+/// The text of a file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DecodedText {
+    /// The text without a byte order mark. Each lone `\r` is replaced with `\n`.
+    pub text: String,
+    /// The name of the encoding, if the file is not UTF-8 and has no byte order mark.
+    pub guessed_encoding: Option<&'static str>,
+}
+
+/// Decodes a file. The user's language helps to guess the encoding. The tables for this are large, so only a lazily
+/// loaded wasm part may call this function.
 ///
-/// ```
-/// use quorate::scenario::encoding_of;
-/// assert_eq!(encoding_of("Müller, 张三".as_bytes()), "utf-8");
-/// assert_eq!(encoding_of(b"\xff\xfe{\0}\0"), "utf-16le");
-/// assert_eq!(encoding_of(b"M\xfcller"), "windows-1252");
-/// assert_eq!(encoding_of(b"\xd5\xc5\xc8\xfd"), "gbk");
-/// ```
-#[must_use]
-pub fn encoding_of(bytes: &[u8]) -> &'static str {
-    // In UTF-16, one byte of each ASCII character is 0.
-    let head = &bytes[..bytes.len().min(SAMPLE_BYTES)];
-    let has_zeros = |place: usize| {
-        let is_ascii = |unit: &&[u8]| unit[place] == 0 && unit[1 - place] != 0;
-        head.chunks_exact(2).filter(is_ascii).count() * 4 > head.len()
+/// # Errors
+/// Fails if the file is not plain text. The message starts with the file name `name`.
+pub fn decode_text(name: &str, bytes: Vec<u8>, lang: Lang) -> Result<DecodedText, LocalizedText> {
+    let refusal = |what: Text| {
+        words!(
+            "{name}: this file is {what}. Save it as UTF-8 plain text, or as CSV if it is a table.",
+            name,
+            what
+        )
     };
-    match bytes {
-        [0xef, 0xbb, 0xbf, ..] => "utf-8",
-        [0xff, 0xfe, ..] => "utf-16le",
-        [0xfe, 0xff, ..] => "utf-16be",
-        _ if has_zeros(1) => "utf-16le",
-        _ if has_zeros(0) => "utf-16be",
-        _ if std::str::from_utf8(bytes).is_ok() => "utf-8",
-        _ if looks_like_gbk(non_ascii_sample(bytes)) => "gbk",
-        _ => "windows-1252",
+    if let Some((_, what)) = UNSUPPORTED_FILE_SIGNATURES.iter().find(|(start, _)| bytes.starts_with(start)) {
+        return Err(refusal(*what));
     }
+    // UTF-8 is not copied, as a history may be large.
+    let (mut text, guessed_encoding) = match String::from_utf8(bytes) {
+        Ok(text) => (text, None),
+        Err(error) => {
+            let bytes = error.as_bytes();
+            let marked = Encoding::for_bom(bytes).map(|(encoding, _)| encoding);
+            let encoding = marked.unwrap_or_else(|| guess_encoding(bytes, lang));
+            let text = encoding.decode_without_bom_handling_and_without_replacement(bytes);
+            let text = text.ok_or_else(|| refusal(text!("damaged, or a mix of encodings")))?;
+            (text.into_owned(), marked.is_none().then(|| encoding.name()))
+        }
+    };
+    if text.trim_end_matches('\0').chars().take(BINARY_SNIFF_CHARS).any(|letter| letter == '\0') {
+        return Err(refusal(text!("binary data, or UTF-16 without a byte order mark")));
+    }
+    if text.starts_with('\u{feff}') {
+        text.remove(0);
+    }
+    Ok(DecodedText { text: normalise_line_endings(text), guessed_encoding })
+}
+
+fn guess_encoding(bytes: &[u8], lang: Lang) -> &'static Encoding {
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(bytes, true);
+    // The detector takes its hint as a top-level domain. English is no hint, as it is used everywhere.
+    detector.guess((lang == Lang::Zh).then_some(b"cn"), Utf8Detection::Deny)
+}
+
+fn normalise_line_endings(text: String) -> String {
+    let is_alone = |(place, _): (usize, &str)| text.as_bytes().get(place + 1) != Some(&b'\n');
+    if !has_byte(&text, b'\r') || !text.match_indices('\r').any(is_alone) {
+        return text;
+    }
+    let mut bytes = text.into_bytes();
+    for place in 0..bytes.len() {
+        if bytes[place] == b'\r' && bytes.get(place + 1) != Some(&b'\n') {
+            bytes[place] = b'\n';
+        }
+    }
+    String::from_utf8(bytes).expect("only ASCII was replaced")
 }
 
 /// Whether a text contains a byte. Testing whole blocks lets the compiler use vector
 /// instructions, which matters for large histories.
 pub(crate) fn has_byte(text: &str, wanted: u8) -> bool {
     text.as_bytes().chunks(4_096).any(|block| block.iter().fold(false, |has, byte| has | (*byte == wanted)))
-}
-
-/// Returns a sample of a file that starts just before its first non-ASCII byte.
-pub(crate) fn non_ascii_sample(bytes: &[u8]) -> &[u8] {
-    let start = bytes.iter().position(|byte| !byte.is_ascii()).unwrap_or(0).saturating_sub(32);
-    &bytes[start..bytes.len().min(start + SAMPLE_BYTES)]
-}
-
-/// Returns whether the non-ASCII bytes form GBK pairs, and enough of them are not next to Latin letters. Accented
-/// letters usually are.
-fn looks_like_gbk(bytes: &[u8]) -> bool {
-    let is_letter = |place: usize| bytes.get(place).is_some_and(u8::is_ascii_alphabetic);
-    let (mut apart, mut beside, mut place) = (0, 0, 0);
-    while place < bytes.len() {
-        if bytes[place].is_ascii() {
-            place += 1;
-            continue;
-        }
-        match bytes.get(place + 1) {
-            Some(..0x40) => return false,
-            Some(0x80..) if !is_letter(place.wrapping_sub(1)) && !is_letter(place + 2) => apart += 1,
-            _ => beside += 1,
-        }
-        place += 2;
-    }
-    apart > 0 && apart * 2 >= beside
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn short_names_tell_their_encoding() {
-        for (bytes, encoding) in [
-            (&b"Jo\xe3o Concei\xe7\xe3o,x"[..], "windows-1252"),
-            (b"Jos\xe9", "windows-1252"),
-            (b"\xc5sa \x96 \xd8rn", "windows-1252"),
-            (b"\xcd\xf5\x86\xb4,x", "gbk"),
-            (b"\xca\xb9\xd3\xc3Raft", "gbk"),
-            (b"{\0}\0", "utf-16le"),
-            (b"\0{\0}", "utf-16be"),
-            (b"a\0\0\0\0\0\0\0", "utf-8"),
-            (b"", "utf-8"),
-        ] {
-            assert_eq!(encoding_of(bytes), encoding, "{bytes:?}");
-        }
-    }
 }

@@ -55,10 +55,9 @@ pub use claims::review::{StoryCheckResult, StoryChecker, StoryProblem, check_sto
 pub use compat::*;
 #[doc(hidden)]
 pub use deviation::ScenarioDifference;
-pub use encoding::encoding_of;
 pub(crate) use encoding::has_byte;
-#[cfg(feature = "cli")]
-pub(crate) use encoding::non_ascii_sample;
+#[doc(hidden)]
+pub use encoding::{DecodedText, decode_text};
 pub use error::{FoundInput, InputError};
 pub(crate) use faults::preempt_clean_shutdowns;
 pub(crate) use format::conditions::trim_per_node_values;

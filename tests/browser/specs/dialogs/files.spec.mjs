@@ -61,7 +61,7 @@ test("a file that is none is refused in a sentence that names the place", { tag:
   await expect(alert(page).getByRole("paragraph")).toHaveCount(1);
   expect(await traceOf(page)).toBe(before);
 
-  await load(page, "\u0000\u0001 no text at all");
+  await load(page, "\u0001 no text at all");
   await expect(alert(page)).toContainText("Failed to open. The input must be");
   expect(await traceOf(page)).toBe(before);
 });
@@ -73,10 +73,13 @@ test("a file is opened however it was saved", { tag: "@full" }, async ({ quorate
     ["Wide", Buffer.from(`\ufeff${around("Wide").join("")}`, "utf16le")],
     ["Café", legacy([0x43, 0x61, 0x66, 0xe9])],
     ["张三", legacy([0xd5, 0xc5, 0xc8, 0xfd])],
+    ["さくら", legacy([0x82, 0xb3, 0x82, 0xad, 0x82, 0xe7])],
   ]) {
     await load(page, bytes);
     await expect(page).toHaveTitle(`${title} · Quorate`);
   }
+  await load(page, Buffer.from(around("Unmarked").join(""), "utf16le"));
+  await expect(alert(page)).toContainText("scenario.json: this file is binary data, or UTF-16 without a byte order mark.");
   await load(page, `{"version": 1, "protocol": "raft",}`);
   await expect(alert(page)).toContainText("but got a trailing comma");
 });

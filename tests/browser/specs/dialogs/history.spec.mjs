@@ -68,8 +68,10 @@ test("a bad history is refused in one sentence, and the session stays", { tag: "
   const before = await open(page, "./#scenario=raft/two-leaders");
   await choose(page, lines([0, "ok", "write", 1]));
   await expect(dialog(page).getByRole("alert")).toContainText(/^Line 1: /);
-  await dialog(page).getByLabel("Open a history…").setInputFiles({ name: "h", mimeType: "text/plain", buffer: Buffer.from("\u0000nothing") });
+  await dialog(page).getByLabel("Open a history…").setInputFiles({ name: "h", mimeType: "text/plain", buffer: Buffer.from("\u0001nothing") });
   await expect(dialog(page).getByRole("alert")).toContainText("expected a history");
+  await dialog(page).getByLabel("Open a history…").setInputFiles({ name: "h", mimeType: "text/plain", buffer: Buffer.from("[{}]", "utf16le") });
+  await expect(dialog(page).getByRole("alert").first()).toContainText("UTF-16 without a byte order mark");
   await page.keyboard.press("Escape");
   expect(await traceOf(page)).toBe(before);
 

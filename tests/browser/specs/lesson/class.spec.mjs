@@ -111,6 +111,7 @@ test("a class's links become a table of grades", { tag: "@full" }, async ({ page
   await drop(page, "form.csv", `Timestamp,Name,Link\n1/2/2026 9:00,"Lee, Ann",${ann}\n1/2/2026 9:01,<b>Bob,${bob}\n1/2/2026 9:02,Cy,${ann}\n`);
   const grades = page.getByRole("dialog", { name: "Grades" });
   await expect(grades.getByRole("status")).toContainText("“Votes & <leaders>”: graded 2 of 3 students.");
+  await expect(grades.getByRole("status")).toContainText("These grades are not final.");
   await expect(grades.locator("tbody tr")).toHaveText(["Lee, Ann2✓B ✓", "<b>Bob0✗A ✗", "Cysubmitted as “Ann Lee”???"]);
   await expect(grades).toContainText("Line 4, Cy: this submission was made under the name “Ann Lee”");
   await expect(grades.locator(".class-bars").last().getByRole("listitem")).toHaveText(["A. Yes1", "B. No ✓1", "no answer0"]);
@@ -124,7 +125,19 @@ test("a class's links become a table of grades", { tag: "@full" }, async ({ page
 
   await button(grades, "Close").click();
   await drop(page, "form.xlsx", "PK\x03\x04");
-  await expect(alert(page)).toContainText("form.xlsx is a workbook or an archive.");
+  await expect(alert(page)).toContainText("form.xlsx: this file is a workbook");
+});
+
+test("a list in a legacy encoding keeps its names, and the guess is named", async ({ page }) => {
+  await open(page, "./#scenario=raft/leader-crash");
+  await button(page, "Share").click();
+  const row = (name) => `${name};https://example.org/#scenario=raft/leader-crash\r\n`;
+  const buffer = Buffer.from(row("\xa3ukasz Wi\x9cniewski") + row("Ma\xb3gorzata D\xb9browska"), "latin1");
+  await dialog(page).getByLabel("Open a file…").setInputFiles({ name: "excel.csv", mimeType: "text/csv", buffer });
+  const grades = page.getByRole("dialog", { name: "Grades" });
+  await expect(grades.getByRole("rowheader")).toHaveText(["Łukasz Wiśniewski", "Małgorzata Dąbrowska"]);
+  await expect(grades).toContainText("excel.csv: the encoding was guessed to be windows-1250.");
+  await expect(grades.getByRole("status")).toHaveText(/graded 2 of 2 students\.\s*$/);
 });
 
 test("answers belong to their student, and viewing a submission stores nothing", async ({ page, visitor }) => {

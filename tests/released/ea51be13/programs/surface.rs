@@ -1006,7 +1006,6 @@ fn _2576() where Staging: Send + Sync + Clone + std::fmt::Debug + Default + Part
 fn _2577(a: View) { match a { View::Scene => {} View::Sequence => {} View::Quorums => {} _ => {} } }
 fn _2578() where View: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _2579() { is::<&[(&'static str, View)]>(&View::NAMED) }
-fn _2585(a: &[u8]) { is::<&'static str>(quorate::scenario::encoding_of(a)) }
 fn _2593(a: Handout) { is::<&bool>(&a.varies); is::<&NodeSet>(&a.renames); is::<&String>(&a.student) }
 fn _2594() where Handout: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _2612(a: &quorate::scenario::Question, b: usize) { is::<bool>(quorate::scenario::Question::is_right(a, b)) }
