@@ -103,8 +103,8 @@ plain("the bytes of a file are read however it was saved", { tag: "@full" }, asy
   for (const saved of [`\ufeff${text}`, Buffer.from(`\ufeff${text}`, "utf16le"), Buffer.from(text, "latin1")]) {
     expect((await run(saved)).digest).toBe(digest);
   }
-  const polish = Buffer.from(text.replace("Café", "Ma\xb3gorzata D\xb9browska"), "latin1");
-  expect(await link(polish)).toBe(await link({ ...SCENARIO, title: "Małgorzata Dąbrowska" }));
+  const polish = Buffer.from(text.replace("Café", "\xa3ukasz Wi\x9cniewski"), "latin1");
+  expect(await link(polish)).toBe(await link({ ...SCENARIO, title: "Łukasz Wiśniewski" }));
   await expect(run(Buffer.from(text, "utf16le"))).rejects.toThrow("UTF-16 without a byte order mark");
   await expect(run(text.replace(/}$/, ",}"))).rejects.toThrow("trailing comma");
 });
