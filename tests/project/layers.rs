@@ -205,7 +205,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "draw",
         ],
     ),
-    ("js", &["catalogue", "script", "scenario", "draw", "ask"]),
+    ("js", &["model", "catalogue", "script", "scenario", "draw", "ask"]),
 ];
 
 /// The layers that are separate packages and see the library as another crate.
