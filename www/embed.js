@@ -50,6 +50,13 @@
     @media screen { :host(:not([vary], [fit])) div:not(:has(slot, [role])) { padding: calc(var(--quorate-room) / 2 - 40px) 16px; } }
     @media print { :host(:not([vary]))::before { padding: 0; } button, :has(slot) + iframe, .drawn:has(+ div slot), :host([fit]) iframe { display: none; } :has(slot), :host([fit]) div { display: grid !important; } }`);
 
+  /** Whether a text is JSON, which may begin with a comment. @param {string} text */
+  const isDocument = (text) => /^({|[/#][^]*{)/.test(text);
+
+  /** Removes comments and trailing commas, as src/quorate/scenario/format/comments.rs does. @param {string} text */
+  const standardJson = (text) =>
+    text.replace(/("(?:\\.|[^"\\])*")|(?:\/\/|#).*|\/\*[^]*?\*\//g, "$1").replace(/("(?:\\.|[^"\\])*")|,(?=\s*[}\]])/g, "$1");
+
   /** An element: strict policies refuse markup as text. */
   function make(name, attributes, ...children) {
     const element = document.createElement(name);
@@ -223,7 +230,7 @@
 
     /** Shows the writer's poster, or else the title of a scenario or its name in the gallery. */
     #show(source) {
-      const title = /^{/.test(source) ? JSON.parse(source).title : source;
+      const title = isDocument(source) ? JSON.parse(standardJson(source)).title : source;
       const name = this.title || (title?.[this.#asked().lang] ?? title?.en ?? title?.zh ?? title) || this.getAttribute("label");
       const own = [...this.childNodes].some(({ nodeName, data }) => !/script|comment/i.test(nodeName) && data?.trim() !== "");
       this.#name = name || "Quorate";
@@ -235,7 +242,7 @@
       const shown = this.#root.querySelector("p:not([role])");
       if (!file || shown?.textContent !== "Quorate") return;
       const source = (await (await fetch(file)).text()).trim();
-      if (/^{/.test(source) && shown.isConnected && !this.#frame) this.#show(source);
+      if (isDocument(source) && shown.isConnected && !this.#frame) this.#show(source);
     }
 
     /** Shows the poster, or goes on to the run if there was one. */
@@ -321,7 +328,7 @@
         return setTimeout(() => fail(silence(make("a", { href: file }).href) + file), 100);
       }
       if (this.#frame !== frame) return;
-      if (!source || (file && !/^{/.test(source))) return this.#refuse(file ? `src=${file}` : "<quorate-run>");
+      if (!source || (file && !isDocument(source))) return this.#refuse(file ? `src=${file}` : "<quorate-run>");
       try {
         this.#show(source);
       } catch {
@@ -333,7 +340,7 @@
       // A retry has a new address, because after a redeploy the cached page names files that are gone.
       const query = new URLSearchParams({ embed: this.#failedAt ?? "", ...look });
       const open = this.getAttribute("open") || (this.getAttribute("since") || this.getAttribute("hide") ? "sequence" : "watch");
-      const hash = new URLSearchParams({ [/^{/.test(source) ? "json" : "scenario"]: source, open });
+      const hash = new URLSearchParams({ [isDocument(source) ? "json" : "scenario"]: source, open });
       // slides.js sets `slide`.
       for (const name of "slide controls edits keys label since hide".split(" ")) {
         if (this.getAttribute(name)) query.set(name, this.getAttribute(name));
@@ -463,7 +470,10 @@
         const value = (index > 2 && (own(found) || own(block))) || read(script.dataset[name] ?? asks.get(name));
         if (value) run.setAttribute(name, value);
       });
-      run.scenario = (block.querySelector("code, pre") ?? block).textContent;
+      // Docusaurus breaks lines with `<br>`, and a comment must end with its line.
+      const code = (block.querySelector("code, pre") ?? block).cloneNode(true);
+      code.querySelectorAll("br").forEach((end) => end.replaceWith("\n"));
+      run.scenario = code.textContent;
       if (block.matches("div")) {
         const root = block.attachShadow({ mode: "open" });
         root.adoptedStyleSheets = [sheet];

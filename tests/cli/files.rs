@@ -89,8 +89,8 @@ fn every_command_reads_a_file_however_it_was_saved() {
 #[test]
 fn a_refusal_names_its_cause() {
     for (text, cause) in [
-        (RUN.replace("\"\n}", "\",\n}"), "a trailing comma"),
-        (RUN.replace("1,", "1, // always"), "a comment"),
+        (RUN.replace("1,", "1"), "a missing comma"),
+        (RUN.replace("1,", "1, /* always"), "an unclosed comment"),
         (RUN.replace("\"raft\"", "“raft”"), "smart quotes"),
         ("version: 1\nprotocol: raft\n".to_owned(), "YAML"),
     ] {
@@ -117,14 +117,14 @@ fn a_refusal_names_its_cause() {
 
 #[test]
 fn quorum_reads_indented_objects_and_names_unknown_fields() {
-    let text = "{\n  \"threshold\": {\"n\": 3, \"r\": 4, \"w\": 2}\n}\n\n{\n  \"spec\":\n  {\"majority\": {\"n\": 3}},\n}\n\
+    let text = "{\n  \"threshold\": {\"n\": 3, \"r\": 4, \"w\": 2}\n}\n\n{\n  \"spec\":\n  {\"majority\": {\"n\": 3}}\n\"n\": 3}\n\
                 {\"spec\": {\"expr\": \"reads=a*b writes=Dual\"}, \"zones\": 2}\n";
     let (code, out, errors) = with_file(&["quorum"], "indented.json", text);
     let valid: Vec<bool> = out.lines().map(|line| line.contains("\"valid\":true")).collect();
     assert_eq!((code, valid), (2, vec![false, true]), "{out}");
     assert_eq!(
         errors,
-        "quorate: indented.json:5: line: expected a JSON object, found a trailing comma at line 4 column 1\n\
+        "quorate: indented.json:5: line: expected a JSON object, found a missing comma at line 4 column 1\n\
          quorate: indented.json:9: warning: ignoring unknown fields: `zones`\n"
     );
     let answer = quorate::ask::quorum("\u{feff}{\"majority\": {\"n\": 3}, \"zones\": 2}").expect("an answer");
@@ -370,8 +370,8 @@ fn a_document_is_read_in_its_fence_with_capitals_and_a_decimal_version() {
         assert_eq!(with_file(&["unlink"], "fenced.json", &text), plain, "{text}");
         assert_eq!(quorate::ask::scenario(&text).ok(), from_json(RUN).ok());
     }
-    let (code, _, errors) = with_file(&["verify"], "fenced.json", "```json\n{\"version\": 1,\n}\n```");
-    assert!(code == 2 && errors.contains("fenced.json:3:1") && errors.contains("trailing comma"), "{errors}");
+    let (code, _, errors) = with_file(&["verify"], "fenced.json", "```json\n{\"version\": 1\n\"a\"}\n```");
+    assert!(code == 2 && errors.contains("fenced.json:3:1") && errors.contains("missing comma"), "{errors}");
     let (code, _, errors) = with_file(&["unlink"], "fenced.json", answer.repeat(2));
     assert!(code == 2 && errors.contains("a second document at line 18, column 1"), "{errors}");
     let cluster = "```json\n{\"version\": 1.0, \"system\": \"Etcd\", \"nodes\": [{\"name\": \"a\"}]}\n```\n";

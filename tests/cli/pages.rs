@@ -380,16 +380,16 @@ fn a_folder_is_read_as_a_whole() {
 fn a_folder_does_not_pass_by_leaving_out_a_scenario() {
     for (file, text, code) in [
         ("a.json", format!("\u{feff}{}", RUN.replace("\"clean\"", "{\"violated\": \"anything\"}")), 1),
-        ("a.json", RUN.replace("]}", "],}"), 2),
+        ("a.json", RUN.replace("]}", "],,}"), 2),
         ("a.JSON", RUN.replace('"', "“"), 2),
-        ("a.jsonc", format!("// Mine\n{RUN}"), 2),
+        ("a.jsonc", format!("// Mine\n{}", RUN.replace("\"clean\"", "{\"violated\": \"anything\"},")), 1),
         ("a.json", RUN.replace("protocol", "protocl"), 2),
         ("a.json", RUN.replace("version", "verison"), 2),
         ("a.json", format!("[{RUN}]"), 2),
         ("a.json", RUN.to_owned() + &" ".repeat(300 << 10), 2),
         ("a.json", "version: 1\nprotocol: raft\n".to_owned(), 2),
         ("a.ipynb", "{\"cells\": [,]}".to_owned(), 2),
-        ("a.json", "{\"strict\": true, /* not ours */}".to_owned(), 0),
+        ("a.json", "{\"strict\": yes /* not ours */}".to_owned(), 0),
         ("a.yaml", "version: 1\nprotocol: raft\n".to_owned(), 0),
         ("a.vue", "<quorate-run scenario=\"no\">".to_owned(), 0),
     ] {

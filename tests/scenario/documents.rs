@@ -242,7 +242,7 @@ fn smoke_each_refusal_names_the_place_and_what_belongs_there() {
         ),
         (
             crash(json!({ "from": "soon" })),
-            "`faults[1].from` must be a number of ms without quotes, or a time with units (ms, s, m, h) such as \"1m30s\", but got \"soon\".",
+            "`faults[1].from` must be a number of ms, or a time with units (ms, s, m, h) such as \"1m30s\", but got \"soon\".",
         ),
         (
             crash(json!({ "loss": 0.5 })),
@@ -316,8 +316,8 @@ fn smoke_each_refusal_names_the_place_and_what_belongs_there() {
         (with(json!({ "nodes": 0 })), "`nodes` must be an integer from 1 to 101, but got 0."),
         (with(json!({ "nodes": 5.5 })), "`nodes` must be an integer from 1 to 101, but got 5.5."),
         (
-            with(json!({ "nodes": 3, "weights": [1, 1, 1] })),
-            "`nodes` must be omitted, because `weights` already determines the number of nodes, but got 3.",
+            with(json!({ "nodes": 4, "weights": [1, 1, 1] })),
+            "`nodes` must be 3, the number of `weights`, but got 4.",
         ),
         (
             with(json!({ "weights": [] })),

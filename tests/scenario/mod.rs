@@ -1,6 +1,7 @@
 //! Documents, links, claims, stories and recordings.
 
 mod acts;
+mod ambiguity;
 mod anchors;
 mod answers;
 mod badge;
@@ -43,5 +44,6 @@ mod states;
 mod stories;
 mod summaries;
 mod summary_properties;
+mod typed_json;
 mod verdicts;
 mod what_changed;

@@ -181,22 +181,6 @@ fn ambiguous_names_of_clients_and_values_are_refused() {
 }
 
 #[test]
-fn a_run_that_differs_from_its_document_gets_a_warning() {
-    for (document, expected) in [
-        (json!({"names": ["a", "b", "c"]}), "also includes S4 and S5"),
-        (json!({"sites": {"east": ["S1", "S2", "S3"]}}), "leaves out S4 and S5"),
-        (json!({"nodes": 3, "names": ["a", "b", "c"], "title": "Amazon S3"}), "`words.keep`"),
-        (json!({"nodes": 3, "names": ["a", "b", "c"], "captions": [{"say": "Amazon S3"}]}), "`captions[0]`"),
-        (json!({"clients": [{"values": ["tea"]}]}), "`limit` to 1"),
-        (json!({"clients": [{"values": ["tea", "rice"], "limit": 1}]}), "before it writes “rice”"),
-        (json!({"by_hand": [{"propose": "S1", "write": {"value": "tea"}, "at": 1}]}), "default client"),
-    ] {
-        let warnings = raft(document).expect(expected).warnings();
-        assert!(warnings.len() == 1 && warnings[0].en.contains(expected), "{warnings:?}");
-    }
-}
-
-#[test]
 fn the_gallery_has_no_warnings_even_after_a_node_is_renamed() {
     for (id, scenario) in gallery() {
         assert_eq!(scenario.warnings(), [], "{id}");

@@ -95,7 +95,6 @@ fn what_is_wrong_in_itself_is_invalid_for_both() {
         json!({ "surprise": 1 }),
         json!({ "version": 2 }),
         json!({ "nodes": 102 }),
-        json!({ "nodes": 3, "weights": [1, 1, 1] }),
         json!({ "thresholds": { "decide": 3 } }),
         json!({ "settings": { "heartbeat": -5 } }),
         json!({ "settings": { "unknown": 5 } }),

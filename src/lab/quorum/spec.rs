@@ -42,7 +42,8 @@
 //! effect, and [`ignored_keys`] lists them.
 
 use super::{
-    Expr, Measure, NodeCost, Phase, Rule, StrategyRequest, SystemParameter, WEIGHT_MAX, WellKnownSystem, expr,
+    Expr, Measure, NodeCost, Phase, Rule, Stake, StrategyRequest, SystemParameter, WEIGHT_MAX,
+    WellKnownSystem, expr,
 };
 use crate::model::NODES_MAX;
 use serde_json::{Map, Value};
@@ -342,7 +343,7 @@ const MEASURE_NAMES: [(&str, Measure); 3] =
 pub(super) fn parse_strategy_request(value: &Value) -> Result<StrategyRequest, SpecError> {
     let fields = expect_object(value, "strategy", &["reads", "least", "most", "failures"])?;
     let reads =
-        fields.get("reads").map_or(Some(0.5), Value::as_f64).filter(|reads| (0.0..=1.0).contains(reads));
+        fields.get("reads").map_or(Some(0.5), parse_number).filter(|reads| (0.0..=1.0).contains(reads));
     let reads = reads.ok_or_else(|| {
         spec_error("strategy.reads", "a number from 0 to 1", describe_json_value(fields.get("reads")))
     })?;
@@ -415,14 +416,19 @@ pub(super) fn parse_integer(
     least: u32,
     most: u32,
 ) -> Result<u32, SpecError> {
-    let number = value.and_then(Value::as_u64).and_then(|number| u32::try_from(number).ok());
+    let number = value.and_then(Stake::from_json).and_then(|number| u32::try_from(number.get()).ok());
     number.filter(|number| (least..=most).contains(number)).ok_or_else(|| {
         spec_error(path, &format!("a whole number from {least} to {most}"), describe_json_value(value))
     })
 }
 
+/// Parses a number, with or without quotes.
+fn parse_number(value: &Value) -> Option<f64> {
+    value.as_f64().or_else(|| serde_json::from_str::<Value>(value.as_str()?).ok()?.as_f64())
+}
+
 fn parse_positive_number(value: Option<&Value>, path: &str) -> Result<f64, SpecError> {
-    let number = value.and_then(Value::as_f64).filter(|number| (1.0 / COST_MAX..=COST_MAX).contains(number));
+    let number = value.and_then(parse_number).filter(|number| (1.0 / COST_MAX..=COST_MAX).contains(number));
     number.ok_or_else(|| {
         spec_error(path, &format!("a number above 0, up to {COST_MAX}"), describe_json_value(value))
     })

@@ -52,6 +52,9 @@ pub(crate) enum Theme {
     Dark,
 }
 
+/// The label and the action of a button in a toast.
+pub(crate) type ToastButton = (AttrValue, Callback<()>);
+
 /// A request from a panel to the page shell, for anything that is not a session action.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ShellRequest {
@@ -60,7 +63,7 @@ pub(crate) enum ShellRequest {
     /// Show a short message.
     ShowToast(AttrValue),
     /// Show an error message, with a retry button if there is a callback.
-    ShowError(AttrValue, Option<yew::Callback<()>>),
+    ShowError(AttrValue, Option<ToastButton>),
     /// Download the wasm part that contains the scenario editing code.
     LoadEditingCode,
     /// Show a dialog.
@@ -578,9 +581,14 @@ impl Host {
         self.inner.on_request.emit(ShellRequest::ShowError(message.into(), None));
     }
 
-    /// Reports a failed download, with a button that calls `retry`.
-    pub(crate) fn offer_retry(&self, message: &'static str, retry: Callback<()>) {
-        self.inner.on_request.emit(ShellRequest::ShowError(message.into(), Some(retry)));
+    /// Shows an error message with a button that resolves it.
+    pub(crate) fn offer(
+        &self,
+        message: impl Into<AttrValue>,
+        label: impl Into<AttrValue>,
+        on_press: Callback<()>,
+    ) {
+        self.inner.on_request.emit(ShellRequest::ShowError(message.into(), Some((label.into(), on_press))));
     }
 
     /// Shows a dialog. Requesting the lesson editor while it is visible closes it.

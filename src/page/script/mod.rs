@@ -72,7 +72,7 @@ pub(crate) fn offer_retry(host: &Host, why: Text, then: Box<dyn FnOnce(&Host)>) 
     let (retrying, then) = (host.clone(), Cell::new(Some(then)));
     let retry =
         move |()| then.take().into_iter().for_each(|then| load_script_support_then(&retrying, why, then));
-    host.offer_retry(why.get(host.lang()), retry.into());
+    host.offer(why.get(host.lang()), crate::words::FETCH_AGAIN.get(host.lang()), retry.into());
 }
 
 fn load_script_support_then(host: &Host, failure: Text, then: Box<dyn FnOnce(&Host)>) {

@@ -73,7 +73,7 @@ fn render_durability_note(part: &SetupSectionProps) -> Html {
     let can_lose =
         never.is_some() || unmet(&Plan::calm(plan.rule.clone(), 0)).is_some() || host.read(is_lost);
     let warning = if can_lose { words::CAN_BE_LOST } else { words::NOT_PROMISED_KEPT };
-    let (class, text) = match (scenario.settings_warning(), why) {
+    let (class, text) = match (scenario.ignored_setup().or_else(|| scenario.settings_warning()), why) {
         (Some(objection), _) => ("bad", objection.sentence(lang).replace('`', "")),
         (None, Some(why)) => ("bad", localize(warning, lang, &[("why", why.get(lang))]).replace('`', "")),
         _ if !scenario.entry.tolerates(&plan) => ("bad", words::NOT_WITH_LIARS.get(lang).to_owned()),

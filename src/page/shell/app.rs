@@ -351,8 +351,8 @@ impl Component for App {
         match msg {
             Msg::AnimationFrame(now) => return self.on_frame(ctx, now),
             Msg::HostRequest(ShellRequest::ShowToast(text)) => self.toasts.notify(&self.host, text),
-            Msg::HostRequest(ShellRequest::ShowError(text, retry)) => {
-                self.toasts.show_error(&self.host, text, retry)
+            Msg::HostRequest(ShellRequest::ShowError(text, button)) => {
+                self.toasts.show_error(&self.host, text, button)
             }
             Msg::HostRequest(ShellRequest::AnimationFrame) => {
                 self.frame_loop.request();

@@ -6,7 +6,8 @@ use crate::host::Host;
 use crate::host::sliced::run_time_sliced;
 use crate::host::url_options::EmbedView;
 use crate::words::{self, localize};
-use quorate::scenario::{LocalizedText, Scenario, StoryChecker, is_short, read};
+use quorate::scenario::{Ambiguity, LocalizedText, Scenario, StoryChecker, is_short, read};
+use quorate::session::Action;
 use quorate::sim::Progress;
 use std::rc::Rc;
 
@@ -20,10 +21,9 @@ pub(super) async fn report_story_errors(host: Host, opened: Rc<Scenario>) {
     if !is_wanted() {
         return;
     }
-    let (warnings, lang) = (opened.warnings(), host.lang());
-    if !warnings.is_empty() {
-        let texts: Vec<&str> = warnings.iter().map(|why| why.get(lang)).collect();
-        host.show_error(texts.join(lang.marks().space));
+    // A student cannot correct a handout.
+    if opened.handout.is_none() {
+        show_warnings(&host, &opened);
     }
     // A Sequence figure omits the notes that its run does not reach.
     let options = host.page().url_options();
@@ -42,6 +42,23 @@ pub(super) async fn report_story_errors(host: Host, opened: Rc<Scenario>) {
         let lang = host.lang();
         host.show_error(localize(words::lesson::MEND, lang, &[("why", why.get(lang))]));
     }
+}
+
+/// Shows how the run may differ from its file. A button opens the other reading, except for the readers of an embed.
+fn show_warnings(host: &Host, scenario: &Scenario) {
+    let (lang, is_embedded) = (host.lang(), host.page().url_options().is_embedded);
+    for Ambiguity { cause, offer, other_reading } in scenario.ambiguities() {
+        let cause = cause.get(lang).to_owned();
+        match other_reading.filter(|_| !is_embedded) {
+            Some(other) => {
+                let own = host.clone();
+                let open = move |()| own.dispatch(Action::Open(Box::new(other.clone()), None));
+                host.offer(cause, offer.get(lang).to_owned(), open.into());
+            }
+            None => host.show_error(cause),
+        }
+    }
+    scenario.unused_input().iter().for_each(|why| host.show_error(why.get(lang).to_owned()));
 }
 
 /// Returns the first error in the story. A large run is computed only until it is known to be too long for a story.

@@ -75,10 +75,15 @@ pub struct Details {
     pub unpromised: &'static [UnguaranteedProperty],
     /// Explains why a property is not guaranteed in a run, if that depends on the run's settings or faults.
     pub conditions: Option<UnmetConditionFn>,
-    /// Returns a warning if the given weights and settings cannot work as written, which says how the protocol
-    /// interprets them instead.
+    /// Says what the real system does with settings that cannot work as intended. The run does the same.
     #[doc(hidden)]
     pub setup_warning: Option<fn(&Setup<'_>) -> Option<Witness>>,
+    /// Says which of the given weights and settings the run cannot use.
+    #[doc(hidden)]
+    pub ignored_setup: Option<fn(&Setup<'_>) -> Option<Witness>>,
+    /// The IDs of the settings for which the real system reads a number without a unit as seconds.
+    #[doc(hidden)]
+    pub settings_in_seconds: &'static [&'static str],
     /// Returns how the real system would differ from the run during a disk stall, if it would.
     #[doc(hidden)]
     pub stall_warning: Option<StallWarningFn>,
@@ -154,6 +159,8 @@ impl Details {
             unpromised: &[],
             conditions: None,
             setup_warning: None,
+            ignored_setup: None,
+            settings_in_seconds: &[],
             stall_warning: None,
             per_write_settings: &[],
             failover_duration: None,

@@ -8,8 +8,7 @@ use crate::check::{
     ClientAnswered, CoveragePoint, Goals, LeaderReplaced, ProgressRequirements, TimelyReplies,
 };
 use crate::model::{
-    Arg, FOLLOW_TIMER_NAME, PROMOTE_TIMER_NAME, Protocol, Settings, Setup, Span, Spec, Text, TopologySupport,
-    Witness,
+    Arg, FOLLOW_TIMER_NAME, PROMOTE_TIMER_NAME, Protocol, Setup, Span, Spec, Text, TopologySupport, Witness,
 };
 use crate::sim::{FaultType, ManualAction, Plan};
 
@@ -90,27 +89,4 @@ pub(super) fn setting_too_large_warning(
 pub(super) fn too_few_nodes_warning(setup: &Setup<'_>) -> Option<Witness> {
     let text = text!("The last node is the controller, so this system needs at least two nodes.");
     (setup.rule.nodes() < 2).then(|| Witness::plain(text))
-}
-
-/// Warns if a setting that the real system reads in seconds appears to have been given in milliseconds by mistake.
-/// The test is whether the value is a whole number of at most four times the default in seconds. Timeouts that are
-/// deliberately scaled down 100 times exceed that.
-pub(super) fn wrong_unit_warning(
-    spec: &Spec,
-    setup: &Setup<'_>,
-    in_seconds: &[&'static str],
-) -> Option<Witness> {
-    let defaults = Settings::defaults(spec.settings);
-    in_seconds.iter().find_map(|setting| {
-        let (us, default_seconds) = (setup.settings.span(setting).0, defaults.span(setting).0 / 1_000_000);
-        let ms = us / 1_000;
-        (us.is_multiple_of(1_000) && (1..=4 * default_seconds).contains(&ms)).then(|| Witness {
-            args: vec![("setting", Arg::Word(Text::same(setting))), ("number", Arg::Wide(ms))],
-            ..Witness::plain(text!(
-                "unit",
-                "`{setting}` is only {number} ms. The real system reads this setting in seconds. If you \
-                 mean seconds, write \"{number}s\" in the scenario file."
-            ))
-        })
-    })
 }

@@ -66,7 +66,7 @@ class Run:
     def of(scenario: str, attributes: dict[str, str]) -> "Run":
         """The run of a code block, which contains a document or a name."""
         scenario = scenario.strip()
-        if scenario.startswith("{"):
+        if _is_document(scenario):
             return Run(attributes, scenario)
         return Run({"scenario": scenario, **attributes} if scenario else attributes)
 
@@ -112,7 +112,7 @@ class Run:
             script = file.read_text(encoding="utf-8-sig", errors="replace")
         except OSError as error:
             raise QuorateError(f"cannot read {file}: {error.strerror}.") from None
-        if not script.lstrip().startswith("{"):
+        if not _is_document(script):
             raise QuorateError(f"{file} must be a JSON scenario file encoded as UTF-8.")
         return Run({name: value for name, value in self.attributes.items() if name != "src"}, script)
 
@@ -121,7 +121,7 @@ class Run:
         return f"<quorate-run{attributes}>"
 
     def html(self) -> str:
-        # In JSON, `<` occurs only in strings. Escaped, it cannot close the script.
+        # In JSON, `<` occurs only in strings and comments. Escaped, it cannot close the script.
         text = self.script.replace("<", "\\u003c")
         script = f'<script type="application/json">{text}</script>' if text else ""
         return f"<div>{self.start_tag()}{script}</quorate-run></div>"
@@ -188,9 +188,14 @@ class Run:
         return json.dumps(document)
 
 
+def _is_document(text: str) -> bool:
+    """Whether a text is JSON, which may begin with a comment, and not a name in the gallery."""
+    return text.lstrip().startswith(("{", "/", "#")) and "{" in text
+
+
 def _with_scenario(scenario: str, *arguments: str) -> str:
     """Runs a command on a document or a name in the gallery."""
-    return quorate(*arguments, "--", "-" if scenario.startswith("{") else scenario, stdin=scenario)
+    return quorate(*arguments, "--", "-" if _is_document(scenario) else scenario, stdin=scenario)
 
 
 def image(svg: str, address: str) -> str:

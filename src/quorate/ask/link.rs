@@ -22,7 +22,7 @@ pub fn link(text: &str, options: &str) -> Result<String, ApiError> {
 /// Returns the URL `base` with its fragment replaced by the encoded scenario. If the scenario's `source` is a live link,
 /// so is the result.
 pub(crate) fn scenario_url(base: &str, scenario: &Scenario, at: Option<Time>, source: &str) -> String {
-    let is_live = !source.trim_start().starts_with('{')
+    let is_live = !crate::scenario::standard_json(source).trim_start().starts_with('{')
         && source.contains('=')
         && is_live_link(&fragment_of(source).unwrap_or_else(|| source.to_owned()));
     let live = if is_live { "&live=1" } else { "" };

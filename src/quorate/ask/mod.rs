@@ -148,7 +148,8 @@ fn parse_simulated_scenario(text: &str) -> Result<(Scenario, Option<Time>), ApiE
 fn parse_scenario_and_time(text: &str) -> Result<(Scenario, Option<Time>), ApiError> {
     let text = text.trim_start_matches('\u{feff}');
     // Unlike a JSON document that contains a `#`, a link has no brace or space before the `#`.
-    let is_address = !text.trim().split('#').next().is_some_and(|site| site.contains(['{', ' ', '\n']));
+    let is_address = !text.trim().split('#').next().is_some_and(|site| site.contains(['{', ' ', '\n']))
+        && !crate::scenario::strip_comments(text).trim_start().starts_with('{');
     let fragment = fragment_of(text).filter(|fragment| is_address && !fragment.starts_with(' '));
     let found = match fragment {
         Some(fragment) => from_link(&fragment),

@@ -38,7 +38,7 @@ pub(super) fn extract_links(cell: &str) -> (&str, Vec<&str>) {
 /// a JSON document.
 #[must_use]
 pub fn is_class_list(head: &str) -> bool {
-    !crate::scenario::strip_code_fence(head.trim_start_matches('\u{feff}')).trim_start().starts_with('{')
+    !crate::scenario::standard_json(head).trim_start().starts_with('{')
         && extract_links(head).1.into_iter().any(is_scenario_link)
 }
 

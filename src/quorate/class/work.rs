@@ -2,7 +2,7 @@
 
 use crate::scenario::{
     EDITABLE_FIELDS, Goal, Scenario, Solution, decode_payload, encode_payload, fingerprint, link_field,
-    to_json, to_link,
+    to_key_json, to_link,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -35,7 +35,7 @@ impl StudentWork {
     /// Returns the storage key for the work on this copy of a handout.
     #[must_use]
     pub fn key(handout: &Scenario) -> String {
-        format!("{:016x}", fingerprint(&to_json(handout)))
+        format!("{:016x}", fingerprint(&to_key_json(handout)))
     }
 
     /// Records the answer to a question, unless one is already recorded. `None` means that the student revealed the

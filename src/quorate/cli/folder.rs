@@ -102,7 +102,8 @@ fn classify_file(path: &Path, lang: Lang) -> Option<FolderEntryKind> {
 /// Distinguishes a scenario from other JSON. It uses more than one indicator, so that a single typo cannot hide a
 /// scenario.
 pub(super) fn classify_json(text: &str) -> Option<FolderEntryKind> {
-    let Some(Ok(value)) = Deserializer::from_str(text).into_iter::<Value>().next() else {
+    let json = crate::scenario::strip_comments(text);
+    let Some(Ok(value)) = Deserializer::from_str(&json).into_iter::<Value>().next() else {
         let words = words(text);
         let has = |word: &str| words.contains(word);
         let is_ours =

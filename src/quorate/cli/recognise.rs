@@ -47,7 +47,7 @@ impl InputFileKind {
         if page.is_some_and(|page| page.find_runs(head).is_ok_and(|runs| !runs.is_empty())) {
             return Some(Self::DocumentationPage);
         }
-        let document = scenario::strip_code_fence(head);
+        let document = scenario::standard_json(head);
         let first = Deserializer::from_str(&document).into_iter::<Value>().next().and_then(Result::ok);
         let first = first.unwrap_or_default();
         let is_scenario = document.trim_start().starts_with('{')

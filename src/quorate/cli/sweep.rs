@@ -172,7 +172,11 @@ impl Arguments {
             let prepared = self.parse_overrides(scenario, lang)?.apply(scenario);
             let sweep;
             (sweep, published) = prepared.map_err(|error| CliError::invalid_scenario(name, &error, lang))?;
-            if let Some(objection) = sweep.scenario(0).ok().and_then(|(_, first)| first.settings_warning()) {
+            if let Some(objection) = sweep
+                .scenario(0)
+                .ok()
+                .and_then(|(_, first)| first.ignored_setup().or_else(|| first.settings_warning()))
+            {
                 print_diagnostic(&format_args!("{name}: {}", objection.sentence(lang)));
             }
             self.run_shard(&sweep, interrupt, lang, |measured| {

@@ -14,6 +14,7 @@ crate::model::translations!(crate::scenario);
 #[macro_use]
 mod format;
 
+mod ambiguity;
 mod byzantine;
 mod captions;
 mod claims;
@@ -44,6 +45,8 @@ mod words;
 #[doc(hidden)]
 pub use crate::verdict::MissingQuorumOverlap;
 #[doc(hidden)]
+pub use ambiguity::Ambiguity;
+#[doc(hidden)]
 pub use captions::FigureCaption;
 pub use claims::claim::{Claim, ClaimBound, DecisionScope, EventPattern, FaultSelector};
 pub use claims::occurrences::OccurrenceIndex;
@@ -61,6 +64,7 @@ pub(crate) use encoding::has_byte;
 pub(crate) use encoding::non_ascii_sample;
 pub use error::{FoundInput, InputError};
 pub(crate) use faults::preempt_clean_shutdowns;
+pub(crate) use format::comments::strip_comments;
 pub(crate) use format::conditions::trim_per_node_values;
 #[cfg(feature = "cli")]
 pub(crate) use format::document::fields_ignored_by_exec;
@@ -68,13 +72,13 @@ pub(crate) use format::document::read_seed;
 pub use format::document::{
     DEFAULT_NODE_COUNT, EDITABLE_FIELDS, from_json, register_readers, to_json, to_json_pretty,
 };
-pub(crate) use format::document::{check_version, fields_ignored_by_explorer};
+pub(crate) use format::document::{check_version, fields_ignored_by_explorer, to_key_json};
 #[doc(hidden)]
 pub use format::document::{from_json_with_any_state, register_built_in_readers};
 pub(crate) use format::duration::{as_ms, parse_ms};
 pub(crate) use format::fence::{FencedText, strip_code_fence};
-pub(crate) use format::json::parse;
 pub use format::json::too_large;
+pub(crate) use format::json::{parse, standard_json, unquoted};
 pub use format::link::{
     LINK_MAX, from_address, from_link, goal_link_params, lesson_of, time_link_param, to_link,
 };
@@ -201,7 +205,7 @@ pub struct Scenario {
     pub thresholds: Vec<u32>,
     /// The quorum system, or `None` if vote thresholds define all quorums.
     pub quorums: Option<Quorums>,
-    /// Records which thresholds the scenario file set explicitly, and which quorum rules it wrote as `dual`.
+    /// Records what the scenario file set explicitly or left open, and which quorum rules it wrote as `dual`.
     pub as_written: QuorumNotation,
     /// The protocol's settings, switches and flaws.
     pub settings: Settings,
@@ -410,7 +414,8 @@ impl Scenario {
         self.entry.promises(property, &self.plan(), &self.settings)
     }
 
-    /// Returns a warning if the settings cannot work as written, which explains how the protocol interprets them.
+    /// Says what the real system does with settings that cannot work as intended. The run does the same, so this is a
+    /// note and not one of the [warnings](Self::warnings).
     #[doc(hidden)]
     #[must_use]
     pub fn settings_warning(&self) -> Option<Witness> {

@@ -1,5 +1,7 @@
 //! Records how a scenario file specified its quorums, so that they keep their meaning when another field is varied.
 
+use super::ambiguity::Omissions;
+
 /// Records which phases have an explicitly set (pinned) threshold, even one that equals the default, and which have
 /// the quorum rule `dual`. This does not affect the run, so all values compare equal.
 #[derive(Clone, Copy, Debug, Default)]
@@ -11,6 +13,9 @@ pub struct QuorumNotation {
     /// The bit mask of phases with pinned thresholds in the second run of a comparison, or `None` if it equals the
     /// first run's.
     pub(super) second_run_pinned_phases: Option<u8>,
+    pub(super) omissions: Omissions,
+    /// Whether the scenario is being written as the [key](super::to_key_json) of a student's work.
+    pub(super) is_key: bool,
 }
 
 impl QuorumNotation {
@@ -19,6 +24,7 @@ impl QuorumNotation {
         Self {
             pinned_phases: self.second_run_pinned_phases.unwrap_or(self.pinned_phases),
             second_run_pinned_phases: Some(self.pinned_phases),
+            omissions: self.omissions.swapped(),
             ..self
         }
     }

@@ -246,12 +246,18 @@ fn read_path_map(
             place.error(words!("an object keyed by field path, such as {\"network.loss\": [0, 0.1]}"))
         );
     };
-    if paths.len() > PATHS_MAX || paths.keys().any(|path| path.chars().nth(PATH_MAX).is_some()) {
-        return Err(place.error(words!(
+    let expected = || {
+        words!(
             "an object with at most {PATHS_MAX} paths of at most {PATH_MAX} characters",
             PATHS_MAX,
             PATH_MAX
-        )));
+        )
+    };
+    if paths.len() > PATHS_MAX {
+        return Err(place.limit_error(expected(), words!("{count} paths", count = paths.len())));
+    }
+    if let Some(count) = paths.keys().map(|path| path.chars().count()).find(|count| *count > PATH_MAX) {
+        return Err(place.limit_error(expected(), words!("a path of {count} characters", count)));
     }
     let names: Vec<&str> = paths.keys().map(String::as_str).collect();
     place.read_fields(&names)?.iter().try_for_each(|(_, place)| check(&place))?;
@@ -263,12 +269,13 @@ fn read_published_results(place: &JsonCursor<'_>) -> Result<Vec<(SweepStatistic,
         || words!("an object that maps metrics to numbers, such as {\"mean\": 180.7, \"q99.9\": 603.3}");
     let Some(Value::Object(numbers)) = place.value() else { return Err(place.error(expected())) };
     if numbers.len() > FIGURES_MAX {
-        return Err(place.error(words!("an object with at most {FIGURES_MAX} numbers", FIGURES_MAX)));
+        let expected = words!("an object with at most {FIGURES_MAX} numbers", FIGURES_MAX);
+        return Err(place.limit_error(expected, words!("{count} numbers", count = numbers.len())));
     }
     let number = |(name, value): (&String, &Value)| {
         // Accept only the canonical name of a metric, so that no metric appears twice.
         let measure = SweepStatistic::parse(name).filter(|measure| measure.to_string() == *name)?;
-        Some((measure, value.as_f64()?))
+        Some((measure, super::unquoted(value)?.as_f64()?))
     };
     numbers.iter().map(|entry| number(entry).ok_or_else(|| place.error(expected()))).collect()
 }

@@ -90,6 +90,7 @@ impl Scenario {
     ///
     /// Manual client requests are kept. Claims and manual actions on messages and timers are dropped, because they
     /// refer to the old protocol. Timers fire automatically. Links become FIFO if the new protocol requires it.
+    /// Changes of weights are made by hand if it cannot make them through its log.
     #[must_use]
     pub fn with_protocol(&self, entry: &'static Entry) -> Self {
         let mut plain = Self::plain(entry, 0);
@@ -112,7 +113,8 @@ impl Scenario {
             let weights = change.rule.weights();
             PlannedReconfiguration {
                 rule: Rule::new(weights, &entry.spec.default_thresholds(weights)),
-                ..change.clone()
+                by: plain.supported_method(change.by),
+                at: change.at,
             }
         };
         let quorums = self.quorums.clone().and_then(|quorums| quorums.under(entry.spec));

@@ -1,5 +1,6 @@
 //! Custom display names for clients, values and roles. They do not affect the run.
 
+use super::format::document::READERS;
 use super::{LocalizedText, Scenario};
 use crate::model::{Alias, AliasScope, ClientId, Lang, NodeId, Op, RoleSpec, Text, TreeOp, Value, said};
 use crate::sim::{ClientPlan, ManualAction};
@@ -29,6 +30,8 @@ pub(super) struct Terminology {
     pub epoch: LocalizedText,
     pub manual_client: String,
     pub keep: Vec<String>,
+    /// The node IDs that are displayed as names. They follow from the author's texts, so a scenario does not store them.
+    pub ids: Vec<String>,
 }
 
 /// A client's display name, and the names of the values in its first requests.
@@ -59,11 +62,14 @@ impl Scenario {
     }
 
     pub(super) fn terminology(&self) -> Terminology {
-        self.vocabulary.terminology.clone()
+        let late = READERS.get().filter(|_| !self.as_written.is_key);
+        let replaced = late.map_or_else(Vec::new, |late| (late.replaced_ids)(self));
+        let ids = replaced.iter().map(|id| id.node.to_string()).collect();
+        Terminology { ids, ..self.vocabulary.terminology.clone() }
     }
 
     pub(super) fn set_terminology(&mut self, terms: Terminology) {
-        self.vocabulary.terminology = terms;
+        self.vocabulary.terminology = Terminology { ids: Vec::new(), ..terms };
     }
 
     pub(super) fn named_clients(&self) -> Vec<(ClientPlan, ClientNames)> {

@@ -102,6 +102,11 @@ impl Scenario {
         if self.entry.reconfigures { ReconfigurationMethod::Log } else { ReconfigurationMethod::Hand }
     }
 
+    /// Returns `method` if the protocol has it. Any protocol's weights can be changed by hand.
+    pub(super) fn supported_method(&self, method: ReconfigurationMethod) -> ReconfigurationMethod {
+        if method == ReconfigurationMethod::Log { self.reconfiguration_method() } else { method }
+    }
+
     /// Returns whether each key has its own replica set, within which quorums are counted.
     #[cfg(feature = "cli")]
     pub(crate) fn has_per_key_replicas(&self) -> bool {

@@ -192,6 +192,7 @@ impl Shrinker {
     /// no easier to violate.
     fn preserves_conditions(&self, candidate: &Scenario) -> bool {
         quorum_overlaps(candidate) == self.quorum_overlaps
+            && (candidate.ignored_setup().is_none() || self.best.ignored_setup().is_some())
             && (candidate.settings_warning().is_none() || self.best.settings_warning().is_some())
             && (!self.is_guaranteed || candidate.promises(self.violation.property.id))
     }

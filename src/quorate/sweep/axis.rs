@@ -4,10 +4,10 @@
 use crate::model::NODES_MAX;
 use crate::scenario::{
     DEFAULT_NODE_COUNT, FoundInput, InputError, LocalizedText, VALUES_MAX, as_ms, excerpt_for_error,
-    from_json, parse_ms, words,
+    from_json, parse_ms, unquoted, words,
 };
 use crate::sim::{RandomSource, RandomStream};
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Number, Value, json};
 use std::collections::BTreeSet;
 
 /// One dimension of a sweep, which consists of a field in the scenario's JSON and the values to try for it.
@@ -106,11 +106,12 @@ impl Axis {
         if let Some(fields) = document.as_object_mut().filter(|_| self.path == "weights") {
             fields.remove("nodes");
         }
-        if let (Some(nodes), "nodes") = (value.as_u64(), self.path.as_str()) {
+        let number = unquoted(value);
+        if let (Some(nodes), "nodes") = (number.as_ref().and_then(Number::as_u64), self.path.as_str()) {
             set_node_count(document, nodes);
             return Ok(());
         }
-        if self.path == "thresholds" && value.is_number() {
+        if self.path == "thresholds" && number.is_some() {
             let phases = from_json(&document.to_string())?.spec().phases;
             phases.iter().for_each(|phase| document["thresholds"][phase.id] = value.clone());
             if !phases.is_empty() {

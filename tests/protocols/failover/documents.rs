@@ -30,13 +30,14 @@ fn a_set_up_that_cannot_work_gets_one_sentence() {
         ("mysql-semisync", json!({"weights": [2, 1, 1]}), "the weights have no effect"),
         ("postgresql-patroni", set(1, json!({})), "needs at least two nodes"),
         ("postgresql-patroni", set(4, json!({"ttl": 20_000})), "reduces them to 1000 and 9500 ms"),
-        ("postgresql-patroni", set(4, json!({"ttl": 30, "loop_wait": 10})), "`ttl` is only 30 ms"),
-        ("redis-sentinel", set(6, json!({"min-replicas-max-lag": 10})), "write \"10s\""),
         ("kafka", set(1, json!({})), "needs at least two nodes"),
         ("kafka", set(3, json!({"min.insync.replicas": 3})), "at most 2, so Kafka uses that limit"),
     ] {
-        let objection =
-            read(system, fields).settings_warning().unwrap_or_else(|| panic!("nothing says: {said}"));
+        let scenario = read(system, fields);
+        let objection = scenario
+            .ignored_setup()
+            .or_else(|| scenario.settings_warning())
+            .unwrap_or_else(|| panic!("nothing says: {said}"));
         let [en, zh] = [Lang::En, Lang::Zh].map(|lang| objection.sentence(lang));
         assert!(en.contains(said) && zh != en && !zh.contains('{'), "{en} {zh}");
     }
@@ -105,7 +106,7 @@ fn times_can_have_units() {
     ] {
         assert_eq!(with(times.map(Value::from)), plain);
     }
-    for wrong in ["30", "s", "-1s", "1.s", ".5s", "1e1s", "", "1m30", "1m-3s", "30S", "30秒", "1h"] {
+    for wrong in ["s", "-1s", "1.s", ".5s", "1e1s", "", "1m30", "1m-3s", "30S", "30秒", "1h"] {
         let refusal = from_json(&document("kafka", json!({"duration": wrong}))).expect_err(wrong);
         let expected = if wrong == "1h" {
             "must be a time from 10 to 600000 ms"

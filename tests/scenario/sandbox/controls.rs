@@ -358,18 +358,6 @@ fn a_session_that_allows_only_weights_changes_them_live() {
 }
 
 #[test]
-fn a_change_that_the_protocol_cannot_apply_is_reported() {
-    let warnings = |protocol: &str, by: &str| {
-        let changes = format!(r#"[{{"at": 100, "by": "{by}", "weights": [1, 1, 3]}}]"#);
-        let document =
-            format!(r#"{{"version": 1, "protocol": "{protocol}", "nodes": 3, "changes": {changes}}}"#);
-        from_json(&document).expect("a valid document").warnings()
-    };
-    assert!(warnings("zab", "log")[0].en.starts_with("`changes[0]` has no effect"));
-    assert_eq!([warnings("zab", "hand"), warnings("raft", "log")], [[], []]);
-}
-
-#[test]
 fn raft_stays_safe_under_random_changes_of_majority_weights_and_faults() {
     fuzz(
         24,

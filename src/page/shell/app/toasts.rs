@@ -1,7 +1,7 @@
 //! Toast messages: notifications, errors and the notice that a run is large.
 
 use crate::controls::icons::{Icon, icon};
-use crate::host::Host;
+use crate::host::{Host, ToastButton};
 use crate::platform::dom;
 use crate::words;
 use quorate::model::Lang;
@@ -21,7 +21,7 @@ struct Toast {
     error_revision: Option<Rc<Scenario>>,
     /// The scenario as it was opened. The toast is removed when another scenario is opened.
     opened_scenario: Rc<Scenario>,
-    retry: Option<Callback<()>>,
+    button: Option<ToastButton>,
 }
 
 /// The toasts that are currently shown.
@@ -45,8 +45,8 @@ impl Toasts {
     }
 
     /// Shows a message until it is closed or the scenario changes.
-    pub(super) fn show_error(&mut self, host: &Host, text: AttrValue, retry: Option<Callback<()>>) {
-        self.add(host, text, Some(host.read(|session| Rc::clone(session.scenario_at_last_edit()))), retry);
+    pub(super) fn show_error(&mut self, host: &Host, text: AttrValue, button: Option<ToastButton>) {
+        self.add(host, text, Some(host.read(|session| Rc::clone(session.scenario_at_last_edit()))), button);
     }
 
     fn add(
@@ -54,7 +54,7 @@ impl Toasts {
         host: &Host,
         text: AttrValue,
         error_revision: Option<Rc<Scenario>>,
-        retry: Option<Callback<()>>,
+        button: Option<ToastButton>,
     ) -> u32 {
         let id = host.new_gesture_id();
         self.list.retain(|toast| toast.text != text);
@@ -62,7 +62,7 @@ impl Toasts {
             id,
             text,
             error_revision,
-            retry,
+            button,
             opened_scenario: host.read(|session| Rc::clone(session.opened())),
         });
         id
@@ -92,25 +92,26 @@ impl Toasts {
     pub(super) fn view(&self, lang: Lang) -> Html {
         let large = (self.is_large_run_notice_open == Some(true))
             .then(|| (LARGE_RUN_TOAST_ID, words::LARGE_RUN.get(lang).into(), None));
-        let toast = |(id, text, retry): (u32, AttrValue, Option<Callback<()>>)| {
-            let retry = retry.map(|retry| {
-                self.on_close.reform(move |_: MouseEvent| {
-                    retry.emit(());
+        let toast = |(id, text, button): (u32, AttrValue, Option<ToastButton>)| {
+            let button = button.map(|(label, on_press)| {
+                let onclick = self.on_close.reform(move |_: MouseEvent| {
+                    on_press.emit(());
                     id
-                })
+                });
+                (label, onclick)
             });
             let onclick = self.on_close.reform(move |_: MouseEvent| id);
             html! {
                 <p key={id} class="toast">
                     <span>{ text }</span>
-                    if let Some(onclick) = retry { <button class="btn retry" type="button" {onclick}>{ words::FETCH_AGAIN.get(lang) }</button> }
+                    if let Some((label, onclick)) = button { <button class="btn retry" type="button" {onclick}>{ label }</button> }
                     <button class="btn icon-only" type="button" aria-label={words::CLOSE.get(lang)} {onclick}>{ icon(Icon::Close) }</button>
                 </p>
             }
         };
         large
             .into_iter()
-            .chain(self.list.iter().map(|toast| (toast.id, toast.text.clone(), toast.retry.clone())))
+            .chain(self.list.iter().map(|toast| (toast.id, toast.text.clone(), toast.button.clone())))
             .map(toast)
             .collect()
     }

@@ -42,17 +42,9 @@ impl Listed for Kafka {
         }),
         setup_warning: Some(|setup| {
             let (asked, brokers) = (Set::of(setup.settings).min_isr, setup.rule.nodes() - 1);
-            too_few_nodes_warning(setup)
-                .or_else(|| {
-                    setting_too_large_warning(
-                        "min.insync.replicas",
-                        asked,
-                        brokers,
-                        text!("Kafka uses that limit"),
-                    )
-                })
-                .or_else(|| ignored_weights_warning(setup))
+            setting_too_large_warning("min.insync.replicas", asked, brokers, text!("Kafka uses that limit"))
         }),
+        ignored_setup: Some(|setup| too_few_nodes_warning(setup).or_else(|| ignored_weights_warning(setup))),
         per_write_settings: &["acks", "delivery.timeout.ms"],
         scenarios: scenarios!["kafka/" in "../scenarios/kafka/": "last-replica", "watermark"],
         keywords: "Kafka ISR in-sync replicas high watermark acks unclean election power cut lost write \

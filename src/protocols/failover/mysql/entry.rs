@@ -42,8 +42,8 @@ impl Listed for MySql {
                 replicas,
                 text!("waiting for replicas always times out"),
             )
-            .or_else(|| ignored_weights_warning(setup))
         }),
+        ignored_setup: Some(ignored_weights_warning),
         stall_warning: Some(|plan, settings, stall| {
             let config = MySql::configure(&Setup::new(&plan.rule, settings));
             let Set { enabled, timeout, .. } = config.settings;

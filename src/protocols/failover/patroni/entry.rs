@@ -5,7 +5,7 @@ use super::{Patroni, SPEC, Set};
 use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
 use crate::failover::entry::{
     LOGS_AGREE_ID, ONE_PRIMARY_ACKNOWLEDGES_ID, base_details, external_write_loss_cause,
-    ignored_weights_warning, liveness_goals, too_few_nodes_warning, wrong_unit_warning,
+    ignored_weights_warning, liveness_goals, too_few_nodes_warning,
 };
 use crate::model::{Arg, Protocol, SettingValue, Settings, Setup, Span, Text, TopologySupport, Witness};
 use crate::sim::{FaultSpec, FaultType, ManualAction, Plan};
@@ -44,6 +44,8 @@ impl Listed for Patroni {
             Span(set.ttl.0 + set.loop_wait.0)
         }),
         setup_warning: Some(setup_warning),
+        ignored_setup: Some(|setup| too_few_nodes_warning(setup).or_else(|| ignored_weights_warning(setup))),
+        settings_in_seconds: &["ttl", "loop_wait", "retry_timeout"],
         stall_warning: Some(stall_warning),
         per_write_settings: &["synchronous_commit", "bytes", "cancel-after"],
         heeds: TopologySupport::NONE.with_leader().with_priorities(),
@@ -124,16 +126,12 @@ fn setup_warning(setup: &Setup<'_>) -> Option<Witness> {
     let (written, set) = (Set::of(setup.settings), Set::effective(setup.settings));
     let ms = |span: Span| Arg::Wide(span.0 / 1_000);
     let is_shortened = (written.loop_wait, written.retry_timeout) != (set.loop_wait, set.retry_timeout);
-    let shortened = || Witness {
+    is_shortened.then(|| Witness {
         args: vec![("loop", ms(set.loop_wait)), ("retry", ms(set.retry_timeout))],
         ..Witness::plain(text!(
             "shortened",
             "`loop_wait` plus twice `retry_timeout` exceeds `ttl`, so Patroni reduces them to {loop} and \
              {retry} ms."
         ))
-    };
-    too_few_nodes_warning(setup)
-        .or_else(|| wrong_unit_warning(&SPEC, setup, &["ttl", "loop_wait", "retry_timeout"]))
-        .or_else(|| is_shortened.then(shortened))
-        .or_else(|| ignored_weights_warning(setup))
+    })
 }

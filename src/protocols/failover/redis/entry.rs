@@ -6,7 +6,7 @@ use crate::catalogue::{
 };
 use crate::failover::entry::{
     ONE_PRIMARY_ACKNOWLEDGES_ID, WRITES_KEPT, base_details, ignored_weights_warning, liveness_goals,
-    setting_too_large_warning, wrong_unit_warning,
+    setting_too_large_warning,
 };
 use crate::model::{Protocol, SettingValue, Setup, Span, TopologySupport, Witness};
 use crate::sim::{FaultSpec, FaultType};
@@ -68,6 +68,8 @@ impl Listed for Redis {
             ))
         }),
         per_write_settings: &["wait", "wait-timeout"],
+        ignored_setup: Some(ignored_setup),
+        settings_in_seconds: &["min-replicas-max-lag", "repl-timeout", "repl-ping-replica-period"],
         heeds: TopologySupport::NONE.with_leader().with_priorities(),
         scenarios: scenarios!["redis-sentinel/" in "../scenarios/redis-sentinel/": "wait", "quick-restart"],
         keywords: "Redis Valkey Sentinel WAIT failover lost write asynchronous replication split brain 哨兵 主从 故障转移 丢数据 脑裂",
@@ -91,30 +93,21 @@ fn setup_warning(setup: &Setup<'_>) -> Option<Witness> {
     let config = Redis::configure(setup);
     let (set, sentinels, replicas) = (&config.settings, config.controllers.len(), config.servers.len() - 1);
     let wait = config.all_settings().map(|set| set.wait).max().unwrap_or(0);
-    setting_too_large_warning(
-        "sentinels",
-        set.sentinels,
-        sentinels,
-        text!("the first node remains a Redis server"),
-    )
-    .or_else(|| {
-        setting_too_large_warning("quorum", set.quorum, sentinels, text!("a failover can never start"))
-    })
-    .or_else(|| {
-        setting_too_large_warning(
-            "min-replicas-to-write",
-            set.min_replicas,
-            replicas,
-            text!("every write is rejected"),
-        )
-    })
-    .or_else(|| setting_too_large_warning("wait", wait, replicas, text!("WAIT never succeeds")))
-    .or_else(|| {
-        wrong_unit_warning(
-            &SPEC,
-            setup,
-            &["min-replicas-max-lag", "repl-timeout", "repl-ping-replica-period"],
-        )
-    })
-    .or_else(|| ignored_weights_warning(setup))
+    setting_too_large_warning("quorum", set.quorum, sentinels, text!("a failover can never start"))
+        .or_else(|| {
+            setting_too_large_warning(
+                "min-replicas-to-write",
+                set.min_replicas,
+                replicas,
+                text!("every write is rejected"),
+            )
+        })
+        .or_else(|| setting_too_large_warning("wait", wait, replicas, text!("WAIT never succeeds")))
+}
+
+fn ignored_setup(setup: &Setup<'_>) -> Option<Witness> {
+    let config = Redis::configure(setup);
+    let (asked, there) = (config.settings.sentinels, config.controllers.len());
+    setting_too_large_warning("sentinels", asked, there, text!("the first node remains a Redis server"))
+        .or_else(|| ignored_weights_warning(setup))
 }

@@ -132,7 +132,7 @@ fn normalise_path(path: &Path) -> PathBuf {
 
 /// Converts a scenario parsing error to an error with a position in the page.
 pub(crate) fn locate_error(text: &SourceMappedText, refusal: &InputError, lang: Lang) -> EmbeddedRunError {
-    let json = &*crate::scenario::strip_code_fence(&text.text);
+    let json = &crate::scenario::standard_json(&text.text);
     let broken = if json.len() <= DOCUMENT_MAX { serde_json::from_str::<Value>(json).err() } else { None };
     let Some(error) = broken else {
         return EmbeddedRunError {
@@ -154,6 +154,7 @@ pub(crate) fn locate_error(text: &SourceMappedText, refusal: &InputError, lang: 
 /// The position of a field such as `faults[2].until` in a JSON document, or of its closest ancestor that
 /// exists.
 pub(crate) fn field_offset(json: &str, field: &str) -> usize {
+    let json = &*crate::scenario::strip_comments(json);
     let mut value = json.trim_start();
     for step in field.split(['.', '[']).filter(|step| !step.is_empty()) {
         let inner = match step.strip_suffix(']').map(str::parse) {

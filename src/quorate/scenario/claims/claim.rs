@@ -163,7 +163,7 @@ impl Claim {
     /// Fails if the text is not a claim, or names something that the scenario does not have.
     pub fn from_json(text: &str, about: &Scenario) -> Result<Self, InputError> {
         // A person may type a single word without quotes.
-        let value = serde_json::from_str(text).unwrap_or_else(|_| text.trim().into());
+        let value = crate::scenario::parse(text).unwrap_or_else(|_| text.trim().into());
         ClaimForm.read(&JsonCursor::with_path("claim", &value), about)
     }
 
@@ -483,9 +483,9 @@ forms! {
 
     /// A fault by its number, or faults by their kind.
     struct FaultSelectorForm: FaultSelector {
-        read(place, run) => match place.value() {
-            Some(serde_json::Value::Number(_)) => FAULT_NUMBER_FORM.read(place, run).map(FaultSelector::Nth),
-            _ => Ok(NameOrWildcardForm(FaultKindForm::TAGS).read(place, run)?.map_or(FaultSelector::Any, FaultSelector::Kind)),
+        read(place, run) => match place.as_number() {
+            Some(_) => FAULT_NUMBER_FORM.read(place, run).map(FaultSelector::Nth),
+            None => Ok(NameOrWildcardForm(FaultKindForm::TAGS).read(place, run)?.map_or(FaultSelector::Any, FaultSelector::Kind)),
         };
         write(which, _) => match *which {
             FaultSelector::Nth(number) => number.into(),

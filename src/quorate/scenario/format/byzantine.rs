@@ -93,11 +93,13 @@ pub(super) fn read(place: &JsonCursor<'_>, run: &Scenario) -> Result<Vec<NodeId>
         }
         twins.push(twin);
     }
-    if run.weights.len() + twins.len() > NODES_MAX {
-        return Err(place.error(words!(
+    let count = run.weights.len() + twins.len();
+    if count > NODES_MAX {
+        let expected = words!(
             "a shorter list (each Byzantine node adds a twin, and the limit is {NODES_MAX} nodes in total)",
             NODES_MAX
-        )));
+        );
+        return Err(place.limit_error(expected, words!("{count} nodes in total", count)));
     }
     Ok(twins)
 }

@@ -23,11 +23,12 @@ use super::sites::{
 };
 use super::state::{LogsForm, NODE_STATES_FORM};
 use super::vocabulary::TerminologyForm;
-use super::votes::{EqualWeightsForm, ReconfigurationForm, ThresholdsForm, WEIGHTS_FORM, has_single_replica};
+use super::votes::{ChangesForm, EqualWeightsForm, ThresholdsForm, WEIGHTS_FORM, has_single_replica};
 use crate::catalogue::{self, Entry, PROTOCOLS};
 use crate::machines::MachineKind;
 use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::{NodeSet, Rule};
+use crate::scenario::ambiguity::{Omissions, ReplacedId};
 use crate::scenario::captions::CAPTIONS_FORM;
 use crate::scenario::claims::claim::CLAIMS_FORM;
 use crate::scenario::series::BoxedSweepForm;
@@ -37,8 +38,8 @@ use crate::scenario::story::handout::HandoutForm;
 use crate::scenario::story::placement::StoryPosition;
 use crate::scenario::story::{StoryForm, read_step_presentations};
 use crate::scenario::{
-    CHANGES_MAX, CLIENTS_MAX, Claim, DURATION_MAX, DURATION_MIN, ID_MAX, LINK_MAX, MANUAL_ACTIONS_MAX,
-    SecondProtocol, TEXT_MAX, TITLE_MAX,
+    CLIENTS_MAX, Claim, DURATION_MAX, DURATION_MIN, ID_MAX, LINK_MAX, MANUAL_ACTIONS_MAX, SecondProtocol,
+    TEXT_MAX, TITLE_MAX,
 };
 use crate::script;
 use serde_json::Value;
@@ -66,9 +67,10 @@ document! {
     "text" [ANNOTATION]: LocalizedTextForm(TEXT_MAX) => text;
     /// The protocol that the nodes run.
     "protocol" [REQUIRED PER_PROTOCOL CLUSTER_MODEL]: ProtocolForm => entry;
-    /// The number of nodes, each with weight 1.
+    /// The number of nodes. Each has weight 1, unless `weights` gives a weight for each.
     "nodes" [ALIAS USED_BY_EXEC]: EqualWeightsForm => weights,
-        written if run.weights.len() != DEFAULT_NODE_COUNT && run.weights.iter().all(|weight| *weight == 1);
+        written if run.weights.iter().all(|weight| *weight == 1)
+            && (run.weights.len() != DEFAULT_NODE_COUNT || run.lists_some_nodes() && !run.as_written.is_key);
     /// The weight of each node.
     "weights" [GOAL_EDITABLE CLUSTER_MODEL USED_BY_EXPLORER]: WEIGHTS_FORM => weights;
     /// The node names, in order. They are displayed instead of `S1`, `S2`… and can be used wherever a node is
@@ -139,7 +141,7 @@ document! {
     /// The faults.
     "faults" [GOAL_EDITABLE USED_BY_EXEC]: FAULTS_FORM, by fault_specs and set_faults;
     /// Changes of weights and thresholds during the run.
-    "changes" [PER_PROTOCOL RARE]: ListForm(ReconfigurationForm, 0, CHANGES_MAX) => changes;
+    "changes" [PER_PROTOCOL RARE]: ChangesForm => changes;
     /// Manual actions on individual messages and nodes.
     "by_hand" [GOAL_EDITABLE PER_PROTOCOL]: ListForm(ManualActionForm, 0, MANUAL_ACTIONS_MAX) => interventions;
     /// Claims about the run, which are checked by tests.
@@ -242,9 +244,11 @@ fn read_with_any_state(value: &Value) -> Result<Scenario, InputError> {
     if let Some(late) = READERS.get() {
         run.vocabulary.manual_values = (late.collect_manual_value_names)(value);
     }
-    if fields.has("weights") {
-        fields
-            .forbid("nodes", words!("omitted, because `weights` already determines the number of nodes"))?;
+    if let (Some(nodes), Some(weights)) = (fields.get("nodes"), fields.get("weights")) {
+        let count = WEIGHTS_FORM.read(&weights, &run)?.len() as u32;
+        nodes
+            .read_u32(count, count)
+            .map_err(|_| nodes.error(words!("{count}, the number of `weights`", count)))?;
     }
     // `network` may name messages of the second protocol, which is read in full later.
     let second = fields.get("beside").and_then(|place| default_second_scenario(&place, &run).ok());
@@ -255,7 +259,10 @@ fn read_with_any_state(value: &Value) -> Result<Scenario, InputError> {
     if !matches!(MachineKind::of(&run.settings), MachineKind::Kv | MachineKind::Register) {
         require_readers(&fields.required("settings"))?;
     }
-    READERS.get().map_or(Ok(()), |late| (late.check_names)(&run))?;
+    if let Some(late) = READERS.get() {
+        (late.check_names)(&run)?;
+        run.as_written.omissions = (late.find_omissions)(value, &run);
+    }
     Ok(run)
 }
 
@@ -290,7 +297,7 @@ pub(in crate::scenario) fn read_fields(fields: &Fields<'_>, run: &mut Scenario) 
     run.as_written = crate::scenario::QuorumNotation {
         pinned_phases: phases("thresholds", |_| true),
         dual_rule_phases,
-        second_run_pinned_phases: None,
+        ..Default::default()
     };
     if has_single_replica(run) {
         // The default threshold assumes the default number of replicas.
@@ -326,6 +333,14 @@ pub fn to_json(scenario: &Scenario) -> String {
     Json::from(write_fields(FIELDS, scenario)).compact()
 }
 
+/// Serialises a handout for the key under which a student's work is stored. These bytes must never change, so they
+/// lack what [`to_json`] writes only to avoid an [ambiguity](crate::scenario::Ambiguity).
+pub(crate) fn to_key_json(handout: &Scenario) -> String {
+    let mut handout = handout.clone();
+    handout.as_written.is_key = true;
+    to_json(&handout)
+}
+
 /// Serialises a scenario as indented JSON, for files. A very large scenario is written on one line, so that it
 /// stays within the input size limit.
 #[must_use]
@@ -352,7 +367,6 @@ pub(in crate::scenario) fn schema(run: &Scenario) -> Value {
         "title": "Quorate scenario",
         "description": "Describes a simulated cluster, its quorums and faults, and claims about the run. Times are in \
              milliseconds, with microsecond precision.",
-        "dependentSchemas": { "weights": { "properties": { "nodes": false } } },
     });
     merged(describe_fields(FIELDS, run).schema(), whole)
 }
@@ -427,6 +441,9 @@ pub(in crate::scenario) struct LazyReaders {
     collect_manual_value_names: fn(&Value) -> Vec<String>,
     check_names: fn(&Scenario) -> Result<(), InputError>,
     pub aliases: fn(&Scenario, crate::model::Lang) -> Vec<crate::model::Alias>,
+    find_omissions: fn(&Value, &Scenario) -> Omissions,
+    /// Finds the node IDs in the author's text that are displayed as names.
+    pub replaced_ids: fn(&Scenario) -> Vec<ReplacedId>,
     /// Reads the starting state of a node.
     pub read_node_state: FieldReader<crate::scenario::state::NodeState>,
     /// Checks the starting state against the invariants.
@@ -468,6 +485,8 @@ impl FunctionTable for LazyReaders {
         collect_manual_value_names: super::vocabulary::manual_request_value_names,
         check_names: super::vocabulary::check_names,
         aliases: crate::scenario::vocabulary::aliases,
+        find_omissions: Omissions::find,
+        replaced_ids: Scenario::replaced_ids,
         read_node_state: super::state::read_node_state,
         check_state: Scenario::check_state,
         initial_state: crate::scenario::state::for_simulator,
@@ -579,9 +598,10 @@ forms! {
 }
 
 pub(crate) fn check_version(place: &JsonCursor<'_>) -> Result<(), InputError> {
-    let is_known = place.satisfies(|version| version.as_f64() == Some(FORMAT_VERSION.into()))
-        || matches!(place.str_or_empty(), "1" | "1.0");
-    if is_known { Ok(()) } else { Err(place.error(words!("1, the only supported format version"))) }
+    place
+        .read_u32(FORMAT_VERSION, FORMAT_VERSION)
+        .map(drop)
+        .map_err(|_| place.error(words!("1, the only supported format version")))
 }
 
 fn protocol_names() -> Vec<&'static str> {

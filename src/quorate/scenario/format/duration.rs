@@ -29,7 +29,8 @@ pub(crate) fn parse_ms(text: &str) -> Option<f64> {
     text.parse().ok().or_else(|| parse_with_unit(text))
 }
 
-/// Returns a JSON number, or the milliseconds of a string with a unit.
+/// Returns a number, or the milliseconds of a string with a unit.
 pub(crate) fn as_ms(value: &serde_json::Value) -> Option<f64> {
-    value.as_f64().or_else(|| (super::document::READERS.get()?.parse_time_with_unit)(value.as_str()?))
+    super::reader::as_number(value)
+        .or_else(|| (super::document::READERS.get()?.parse_time_with_unit)(value.as_str()?))
 }

@@ -162,7 +162,8 @@ forms! {
                 }
             }
             if faults.len() > FAULTS_MAX {
-                return Err(place.error(words!("a list of at most {FAULTS_MAX} faults (a site-wide fault counts once per node)", FAULTS_MAX)));
+                let expected = words!("a list of at most {FAULTS_MAX} faults (a site-wide fault counts once per node)", FAULTS_MAX);
+                return Err(place.limit_error(expected, words!("{count} faults", count = faults.len())));
             }
             preempt_clean_shutdowns(&mut faults);
             Ok(faults)

@@ -55,11 +55,6 @@ pub(in crate::scenario) trait Form: Sized {
         WithDefault(self, default, DefaultVisibility::Nowhere)
     }
 
-    /// Gives a field a default, but writes the field even if it has that value.
-    fn or_explicit_default(self, default: Self::Value) -> WithDefault<Self> {
-        WithDefault(self, default, DefaultVisibility::InSchemaAndOutput)
-    }
-
     /// Makes a field `None` if it is left out.
     fn optional(self) -> Optional<Self> {
         Optional(self)
@@ -74,7 +69,6 @@ pub(in crate::scenario) struct WithDefault<F: Form>(F, F::Value, DefaultVisibili
 enum DefaultVisibility {
     Nowhere,
     InSchema,
-    InSchemaAndOutput,
 }
 
 impl<F: Form<Value: Clone + PartialEq>> WithDefault<F> {
@@ -104,7 +98,7 @@ impl<F: Form<Value: Clone + PartialEq>> Form for WithDefault<F> {
     }
 
     fn write_field(&self, out: &mut OrderedJsonObject, name: &'static str, value: &F::Value, run: &Scenario) {
-        if *value != self.1 || self.2 == DefaultVisibility::InSchemaAndOutput {
+        if *value != self.1 {
             self.0.write_field(out, name, value, run);
         }
     }

@@ -1,5 +1,6 @@
-//! Parses JSON and rejects duplicate keys, because one of the two values would be silently lost.
+//! Parses JSON as people type it. Duplicate keys are rejected, because one of the two values would be silently lost.
 
+use super::comments::strip_comments;
 use super::document::READERS;
 use crate::scenario::DOCUMENT_MAX;
 use crate::scenario::error::{FoundInput, InputError};
@@ -12,8 +13,7 @@ pub(crate) fn parse(text: &str) -> Result<Value, InputError> {
     if text.len() > DOCUMENT_MAX {
         return Err(too_large(text.len()));
     }
-    let text = text.trim_start_matches('\u{feff}');
-    let text = &*READERS.get().map_or(text.into(), |late| (late.strip_code_fence)(text));
+    let text = &standard_json(text);
     serde_json::from_str(text).map(|UniqueKeyValue(value)| value).map_err(|error| {
         let (line, column) = (error.line(), error.column());
         let what = match error.classify() {
@@ -32,6 +32,20 @@ pub(crate) fn parse(text: &str) -> Result<Value, InputError> {
     })
 }
 
+/// Converts hand-typed JSON to standard JSON, by blanking out a Markdown code fence with the prose around it, comments
+/// and trailing commas. Lines and columns stay the same.
+pub(crate) fn standard_json(text: &str) -> String {
+    let text = text.trim_start_matches('\u{feff}');
+    strip_comments(&READERS.get().map_or(text.into(), |late| (late.strip_code_fence)(text))).into_owned()
+}
+
+/// Returns the number in a value such as `5` or `"5"`.
+pub(crate) fn unquoted(value: &Value) -> Option<Number> {
+    let inner =
+        value.as_str().and_then(|text| serde_json::from_str(text).ok()).map(|UniqueKeyValue(inner)| inner);
+    inner.as_ref().unwrap_or(value).as_number().cloned()
+}
+
 /// Returns the error for a document whose size, `bytes`, exceeds [`DOCUMENT_MAX`].
 #[must_use]
 pub fn too_large(bytes: usize) -> InputError {
@@ -43,9 +57,8 @@ pub fn too_large(bytes: usize) -> InputError {
 
 /// Returns the keys of the object in a top-level field, in source order.
 pub(super) fn keys_in_source_order(text: &str, field: &str) -> Vec<String> {
-    let text = super::fence::strip_code_fence(text.trim_start_matches('\u{feff}'));
     KeyOrderVisitor(Some(field))
-        .deserialize(&mut serde_json::Deserializer::from_str(&text))
+        .deserialize(&mut serde_json::Deserializer::from_str(&standard_json(text)))
         .unwrap_or_default()
 }
 

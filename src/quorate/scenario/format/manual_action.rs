@@ -5,7 +5,6 @@ use super::operation::OperationForm;
 use crate::model::{Span, Time};
 use crate::scenario::{DURATION_MAX, FAULT_END_MAX};
 use crate::sim::{ManualAction, MessageName, MessageSelector, NTH_MAX};
-use serde_json::Value;
 
 const DELAY_FORM: DurationForm = DurationForm(Span(0), DURATION_MAX);
 const TIMER_NAME_FORM: SpecItemNameForm =
@@ -97,9 +96,9 @@ forms! {
     /// A message between two nodes. Older scenario files identify a message by its sequence number in the run
     /// instead.
     struct MessageSelectorForm: MessageSelector as "message" {
-        read(place, run) => match place.value() {
-            Some(Value::Number(_)) => MESSAGE_NUMBER_FORM.read(place, run).map(MessageSelector::Numbered),
-            _ => MessageNameForm.read(place, run).map(MessageSelector::Named),
+        read(place, run) => match place.as_number() {
+            Some(_) => MESSAGE_NUMBER_FORM.read(place, run).map(MessageSelector::Numbered),
+            None => MessageNameForm.read(place, run).map(MessageSelector::Named),
         };
         write(which, run) => match which {
             MessageSelector::Numbered(number) => MESSAGE_NUMBER_FORM.write(number, run),

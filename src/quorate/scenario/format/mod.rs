@@ -5,6 +5,7 @@ mod declare;
 
 mod byzantine;
 pub(super) mod client;
+pub(super) mod comments;
 pub(super) mod conditions;
 pub(super) mod distribution;
 pub(super) mod document;

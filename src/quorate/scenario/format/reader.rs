@@ -72,6 +72,11 @@ impl<'a> JsonCursor<'a> {
         InputError { path: self.path(), expected, found }
     }
 
+    /// Returns the error for a value that exceeds a limit, with its size in place of the value.
+    pub(crate) fn limit_error(&self, expected: LocalizedText, size: LocalizedText) -> InputError {
+        InputError { path: self.path(), expected, found: FoundInput::Value(size) }
+    }
+
     /// Prefixes the path of an error from a nested document with this cursor's path.
     pub(crate) fn prefix_error_path(&self, error: InputError) -> InputError {
         InputError { path: join_path(&self.path(), &error.path), ..error }
@@ -137,9 +142,7 @@ impl<'a> JsonCursor<'a> {
         };
         let Some(Value::Array(items)) = self.value else { return Err(self.error(bounds())) };
         if items.len() < least || items.len() > most {
-            let len = items.len();
-            let found = FoundInput::Value(words!("a list of length {len}", len));
-            return Err(InputError { path: self.path(), expected: bounds(), found });
+            return Err(self.limit_error(bounds(), words!("a list of length {len}", len = items.len())));
         }
         let path: Rc<str> = self.path().into();
         let place =
@@ -164,9 +167,9 @@ impl<'a> JsonCursor<'a> {
     /// Reads a duration or a point in time, given in ms or with a unit, and rounds it to the nearest µs.
     pub(crate) fn read_duration(&self, least: Span, most: Span) -> Result<Span, InputError> {
         if self.satisfies(Value::is_string) && self.as_ms().is_none() {
-            return Err(self.error(words!(
-                "a number of ms without quotes, or a time with units (ms, s, m, h) such as \"1m30s\""
-            )));
+            return Err(
+                self.error(words!("a number of ms, or a time with units (ms, s, m, h) such as \"1m30s\""))
+            );
         }
         self.as_ms()
             .filter(|ms| (least.as_ms()..=most.as_ms()).contains(ms))
@@ -211,10 +214,14 @@ impl<'a> JsonCursor<'a> {
 
     /// Reads a string of at most `most` characters.
     pub(crate) fn read_string(&self, most: usize) -> Result<&'a str, InputError> {
-        self.value
-            .and_then(Value::as_str)
-            .filter(|text| text.chars().count() <= most)
-            .ok_or_else(|| self.error(words!("a string of at most {most} characters", most)))
+        let expected = || words!("a string of at most {most} characters", most);
+        let text = self.value.and_then(Value::as_str).ok_or_else(|| self.error(expected()))?;
+        let count = text.chars().count();
+        if count > most {
+            let size = words!("{value} ({count} characters)", value = describe_value(&text.into()), count);
+            return Err(self.limit_error(expected(), size));
+        }
+        Ok(text)
     }
 
     /// Reads one of `names` and returns its index.
@@ -290,9 +297,9 @@ impl<'a> JsonCursor<'a> {
         self.value.and_then(super::duration::as_ms)
     }
 
-    /// The value as a finite number.
-    fn as_number(&self) -> Option<f64> {
-        self.value.and_then(Value::as_f64).filter(|number| number.is_finite())
+    /// The value as a number.
+    pub(in crate::scenario) fn as_number(&self) -> Option<f64> {
+        self.value.and_then(as_number)
     }
 }
 
@@ -353,6 +360,11 @@ impl<'a> Fields<'a> {
     fn path_of(&self, name: &str) -> String {
         join_path(&self.path, name)
     }
+}
+
+/// Returns the number in a value, which may be quoted.
+pub(in crate::scenario) fn as_number(value: &Value) -> Option<f64> {
+    super::json::unquoted(value)?.as_f64()
 }
 
 fn join_path(path: &str, name: &str) -> String {

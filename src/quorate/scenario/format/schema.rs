@@ -1,8 +1,9 @@
 //! The JSON Schema of scenario files, for completion and validation in editors. It is generated from the field
 //! declarations and published as `www/scenario.schema.json`. A test checks that the file is up to date.
 //!
-//! The schema accepts every document that [`crate::scenario::from_json`] accepts. It also accepts some invalid
-//! documents, because a schema cannot express that a node exists or that `until` comes after `from`.
+//! The schema accepts every document that [`crate::scenario::from_json`] accepts, if its numbers have no quotes. It also
+//! accepts some invalid documents, because a schema cannot express that a node exists or that `until` comes after
+//! `from`.
 
 use super::document;
 use super::form::{Form, Json, Scenario};

@@ -25,12 +25,13 @@ pub(super) fn read(fields: &Fields<'_>, nodes: usize) -> Result<Scenario, InputE
     let lines: Option<Vec<&str>> = lines.and_then(|lines| lines.iter().map(Value::as_str).collect());
     // Normalise line endings, so that editors and the interpreter agree on line numbers.
     let source = lines.map(|lines| lines.join("\n").replace("\r\n", "\n").replace('\r', "\n"));
-    let source = source.filter(|source| source.len() <= SOURCE_MAX).ok_or_else(|| {
-        place.error(words!(
-            "at most {most} KB of JavaScript, as a string or a list of lines",
-            most = SOURCE_MAX / 1024
-        ))
-    })?;
+    let expected = || {
+        words!("at most {most} KB of JavaScript, as a string or a list of lines", most = SOURCE_MAX / 1024)
+    };
+    let source = source.ok_or_else(|| place.error(expected()))?;
+    if source.len() > SOURCE_MAX {
+        return Err(place.limit_error(expected(), words!("{kb} KB", kb = source.len().div_ceil(1024))));
+    }
     let mut run = Scenario::plain(script::protocol_entry(&source), nodes);
     run.settings.set_script(source.trim_start_matches('\u{feff}'));
     Ok(run)

@@ -20,7 +20,11 @@ forms! {
         write(settings, run) => {
             let mut out = OrderedJsonObject::default();
             for setting in run.spec().settings {
-                if let Some(value) = settings.get(setting.id) {
+                if let Some(SettingValue::Span(span)) = settings.get(setting.id).filter(|_| !run.as_written.is_key)
+                    && let Some(ms) = run.ms_that_resemble_seconds(setting.id, span)
+                {
+                    out.put(setting.id, format!("{ms}ms"));
+                } else if let Some(value) = settings.get(setting.id) {
                     with_default(&setting.kind).write_field(&mut out, setting.id, &value, run);
                 }
             }

@@ -162,9 +162,12 @@ fn require_protocol_support(
 
 /// Reads the sites. Validating their names requires the Unicode tables.
 pub(super) fn read(place: &JsonCursor<'_>, run: &Scenario) -> Result<Vec<Site>, InputError> {
-    let given = place.value().and_then(Value::as_object).filter(|sites| sites.len() <= SITES_MAX);
     let expected = || words!("an object that maps at most {SITES_MAX} sites to their nodes", SITES_MAX);
-    let names: Vec<&str> = given.ok_or_else(|| place.error(expected()))?.keys().map(String::as_str).collect();
+    let given = place.value().and_then(Value::as_object).ok_or_else(|| place.error(expected()))?;
+    if given.len() > SITES_MAX {
+        return Err(place.limit_error(expected(), words!("{count} sites", count = given.len())));
+    }
+    let names: Vec<&str> = given.keys().map(String::as_str).collect();
     let mut sites: Vec<Site> = Vec::new();
     for (name, members) in place.read_fields(&names)?.iter() {
         if let Some(expected) = site_name_error(name, &run.names, &sites) {

@@ -1,4 +1,4 @@
-//! Recognises common causes of JSON syntax errors, such as trailing commas and smart quotes.
+//! Recognises common causes of JSON syntax errors, such as missing commas and smart quotes.
 
 use crate::model::Text;
 
@@ -25,7 +25,7 @@ pub(crate) fn explain_syntax_error(text: &str, error: &serde_json::Error) -> Opt
         return None;
     }
     let (before, rest) = text.split_at(error_offset(text, error));
-    let (last, message) = (before.trim_end().chars().next_back(), error.to_string());
+    let message = error.to_string();
     // If a smart quote was meant to close a string, the parser only fails further on.
     let line = before.rsplit('\n').next().unwrap_or_default();
     let is_smart = line.rsplit('"').take(2).any(|part| part.matches('”').count() > part.matches('“').count());
@@ -40,8 +40,7 @@ pub(crate) fn explain_syntax_error(text: &str, error: &serde_json::Error) -> Opt
         _ if text.trim_start().starts_with(char::is_alphabetic) && text.contains('{') => {
             text!("prose before the JSON")
         }
-        '}' | ']' if last == Some(',') => text!("a trailing comma"),
-        '/' | '#' if !before.ends_with(char::is_alphanumeric) => text!("a comment"),
+        '/' if rest.starts_with("/*") => text!("an unclosed comment"),
         '，' | '：' | '｛' | '｝' | '［' | '］' => text!("full-width punctuation"),
         '\u{a0}' | '\u{200b}' | '\u{202f}' | '\u{3000}' | '\u{feff}' => {
             text!("a no-break or invisible space")
@@ -74,11 +73,7 @@ mod tests {
     #[test]
     fn a_usual_slip_is_named_and_no_other() {
         for (text, named) in [
-            ("{\"a\": 1,\n}", Some("trailing comma")),
-            (r#"{"a": [1, ]}"#, Some("trailing comma")),
-            ("{\"a\": 1, // one\n\"b\": 2}", Some("comment")),
-            ("/* mine */ {}", Some("comment")),
-            ("{} # mine", Some("comment")),
+            ("{} /* mine", Some("unclosed comment")),
             ("{“a”: 1}", Some("smart quotes")),
             ("{\"a\": \"é”,\n\"b\": 1}", Some("smart quotes")),
             (r#"{"a”: 1, "b": 1}"#, Some("smart quotes")),

@@ -2,17 +2,17 @@
 
 use super::document::require_readers;
 use super::form::*;
-use crate::model::{ClientId, Lang, Names, NodeId, Value};
+use crate::model::{ClientId, Lang, NODES_MAX, Names, NodeId, Value};
 use crate::scenario::vocabulary::Terminology;
 use crate::scenario::{MANUAL_ACTIONS_MAX, NAME_MAX, TITLE_MAX};
 
 /// The maximum number of names in a client's `values`, and of phrases in `words.keep`.
-pub(super) const LISTED_MAX: usize = 20;
+pub(in crate::scenario) const LISTED_MAX: usize = 20;
 
 object! {
     /// An author's words.
     pub(in crate::scenario) struct TerminologyForm: Terminology, |fields, run|
-    [Terminology { leader, follower, holder, epoch, manual_client, keep }] => {
+    [Terminology { leader, follower, holder, epoch, manual_client, keep, ids }] => {
         /// The word for the leader, such as `primary`.
         leader: RoleNameForm.or_dynamic_default(LocalizedText::default());
         /// The word for a node that follows the leader, such as `secondary`.
@@ -25,6 +25,9 @@ object! {
         manual_client: ClientNameForm.or_dynamic_default(String::new());
         /// Phrases in your own sentences, such as `Amazon S3`, in which node IDs are not replaced by names.
         keep: ListForm(StringForm(TITLE_MAX), 0, LISTED_MAX).or_dynamic_default(Vec::new());
+        /// The node IDs in your own sentences that stand for nodes, and are shown as their names.
+        ids: ListForm(StringForm(NAME_MAX), 0, NODES_MAX).or_dynamic_default(Vec::new()),
+            wrong if ids.iter().any(|id| NodeId::parse(id).is_none()) => words!("a list of node IDs, such as [\"S1\"]");
     }
 }
 

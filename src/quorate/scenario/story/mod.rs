@@ -157,7 +157,7 @@ impl Solution {
         if let Value::Object(fields) = &mut document {
             let changed = self.0.iter().filter(|(_, value)| !value.is_null());
             for (name, value) in changed {
-                // A document may not have both `weights` and `nodes`.
+                // The solution may have another number of nodes.
                 if name == "weights" {
                     fields.remove("nodes");
                 }
@@ -400,7 +400,10 @@ forms! {
             let is_goal = |beat: &&JsonCursor<'_>| beat.satisfies(|beat| beat.get("goal").is_some());
             let beats = place.read_list(0, STORY_STEPS_MAX)?;
             match beats.iter().filter(is_goal).nth(GOALS_MAX) {
-                Some(extra) => Err(extra.error(words!("within the limit of {GOALS_MAX} goals per story", GOALS_MAX))),
+                Some(extra) => Err(extra.limit_error(
+                    words!("within the limit of {GOALS_MAX} goals per story", GOALS_MAX),
+                    words!("{count} goals", count = beats.iter().filter(is_goal).count()),
+                )),
                 None => Ok(STEPS_FORM.read(place, run)?.into_iter().map(|(beat, ..)| beat).collect()),
             }
         };

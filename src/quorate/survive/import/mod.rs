@@ -12,7 +12,7 @@ mod line_tests;
 #[cfg(test)]
 pub(super) mod tests;
 
-use crate::scenario::{FencedText, InputError, LocalizedText, words};
+use crate::scenario::{FencedText, InputError, LocalizedText, strip_comments, words};
 use crate::survive::input::files::CombinedInput;
 use crate::survive::input::source::{InputLine, file_error};
 use crate::survive::input::unread::{self, UnreadLineKind};
@@ -233,8 +233,9 @@ fn detect_partial_format(text: &str) -> Option<&'static InputFormat> {
 }
 
 fn detect_format(head: &str) -> Option<&'static InputFormat> {
+    let plain = strip_comments(head);
     let keys =
-        json::find_first_value(head).map(|start| json::top_level_keys(&head[start..])).unwrap_or_default();
+        json::find_first_value(&plain).map(|start| json::top_level_keys(&plain[start..])).unwrap_or_default();
     // The first line of a recording has a `system` too.
     if json::has_any_key(&keys, &["protocol", "recording"]) {
         return None;
@@ -251,9 +252,10 @@ fn parse_cluster_file(text: &str, plain: &str) -> Result<Cluster, InputError> {
     let text = text.trim_start_matches('\u{feff}');
     let has_object = |line: &str| line.trim_start().starts_with('{');
     let is_fenced = FencedText::find(text, has_object).is_some_and(|fenced| has_object(&fenced.document()));
-    if is_fenced || serde_json::from_str::<IgnoredAny>(text).is_ok() {
-        return Cluster::from_json(&crate::scenario::strip_code_fence(text));
+    if is_fenced || serde_json::from_str::<IgnoredAny>(&strip_comments(text)).is_ok() {
+        return Cluster::from_json(text);
     }
+    let plain = &*strip_comments(plain);
     let start = json::find_first_value(plain).unwrap_or(0);
     // Text after the object is taken to be a shell prompt. If it looks like more JSON, a brace closed too early.
     let end = json::parse_as::<IgnoredAny>(plain, start).ok().map(|(_, end)| end);
@@ -264,7 +266,7 @@ fn parse_cluster_file(text: &str, plain: &str) -> Result<Cluster, InputError> {
 fn unknown_format_error(text: &str) -> InputError {
     // A cluster file may have a syntax error before its `system` key.
     if let Some(start) = json::find_first_value(text).filter(|_| text.len() <= FILE_BYTES_MAX)
-        && let Err(error) = json::parse(text, start)
+        && let Err(error) = json::parse(&strip_comments(text), start)
     {
         return error;
     }

@@ -5,7 +5,7 @@ use super::partitions::{PARTITIONS_MAX, TopicPartition};
 use super::{Cluster, InterSiteLatency, Member, NAME_MAX, OptionKind, SITES_MAX, System};
 use crate::model::Span;
 use crate::quorum::Stake;
-use crate::scenario::{Fields, InputError, JsonCursor, TITLE_MAX, check_version, parse, words};
+use crate::scenario::{Fields, InputError, JsonCursor, TITLE_MAX, check_version, parse, unquoted, words};
 use serde_json::{Map, Value, json};
 
 const FIELDS: &[&str] = &[
@@ -159,6 +159,14 @@ fn number_to_json(number: f64) -> Value {
     if number.fract() == 0.0 { json!(number as i64) } else { json!(number) }
 }
 
+/// Removes the quotes around a number, or around the numbers in an object.
+fn unquote_numbers(value: &Value) -> Value {
+    match value.as_object() {
+        Some(each) => each.iter().map(|(name, own)| (name.clone(), unquote_numbers(own))).collect(),
+        None => unquoted(value).map_or_else(|| value.clone(), Value::Number),
+    }
+}
+
 fn parse_system(place: &JsonCursor<'_>) -> Result<System, InputError> {
     let aliases =
         System::ALL.iter().flat_map(|system| system.profile().aliases.iter().map(|id| (*id, *system)));
@@ -181,7 +189,8 @@ fn parse_member(
         let name = place.read_string(NAME_MAX)?;
         if !are_listed && !sites.iter().any(|site| site == name) {
             if sites.len() == SITES_MAX {
-                return Err(place.error(words!("one of at most {SITES_MAX} sites", SITES_MAX)));
+                let expected = words!("one of at most {SITES_MAX} sites", SITES_MAX);
+                return Err(place.limit_error(expected, words!("site number {count}", count = SITES_MAX + 1)));
             }
             sites.push(name.to_owned());
         }
@@ -254,7 +263,8 @@ pub(super) fn parse_options(
                 let choice = choices.iter().find(|choice| choice.eq_ignore_ascii_case(&text));
                 choice.map_or_else(|| value.clone(), |choice| json!(choice))
             }
-            Some(OptionKind::Number | OptionKind::PerSite | OptionKind::Text) | None => value.clone(),
+            Some(OptionKind::Number | OptionKind::PerSite) => unquote_numbers(value),
+            Some(OptionKind::Text) | None => value.clone(),
         };
         if alias.is_some() && (given.contains_key(id) || options.contains_key(id)) {
             return Err(place.error(duplicate_alias_message(id)));

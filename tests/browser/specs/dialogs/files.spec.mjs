@@ -77,6 +77,6 @@ test("a file is opened however it was saved", { tag: "@full" }, async ({ quorate
     await load(page, bytes);
     await expect(page).toHaveTitle(`${title} · Quorate`);
   }
-  await load(page, `{"version": 1, "protocol": "raft",}`);
-  await expect(alert(page)).toContainText("but got a trailing comma");
+  await load(page, `{"version": 1, "protocol": "raft" "nodes": 3}`);
+  await expect(alert(page)).toContainText("but got a missing comma");
 });

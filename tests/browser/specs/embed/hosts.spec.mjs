@@ -236,6 +236,12 @@ test("only the page around is listened to, and only in the words that are known"
   expect(await traceOf(frame)).toBe(trace);
 });
 
+test("an inline scenario may have comments and trailing commas", async ({ page, article }) => {
+  await article(`<pre class="quorate"><code>// Mine<br>{"version": 1, "protocol": "zab", # three<br>"nodes": "3", "title": "a // b",}</code></pre>`);
+  await page.getByRole("button", { name: "Run it: a // b" }).click();
+  await expect(frameOf(page, 0).locator(".pic-nodes .node")).toHaveCount(3);
+});
+
 test("what is wrong is said in place of the picture, and the rest of the page is untouched", { tag: "@full" }, async ({ page, article, complaints }) => {
   await article(`<p id="words">Words.</p>
     <quorate-run load="now" scenario="raft/leeder-crash"></quorate-run>

@@ -103,7 +103,8 @@ plain("the bytes of a file are read however it was saved", { tag: "@full" }, asy
   for (const saved of [`\ufeff${text}`, Buffer.from(`\ufeff${text}`, "utf16le"), Buffer.from(text, "latin1")]) {
     expect((await run(saved)).digest).toBe(digest);
   }
-  await expect(run(text.replace(/}$/, ",}"))).rejects.toThrow("trailing comma");
+  expect((await run(text.replace(/}$/, ", /* mine */}"))).digest).toBe(digest);
+  await expect(run(text.replace(/}$/, ' "a"}'))).rejects.toThrow("missing comma");
 });
 
 plain("a claim that is not kept is told, with what happened", { tag: "@full" }, async () => {

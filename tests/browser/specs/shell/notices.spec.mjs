@@ -26,9 +26,23 @@ test("a lesson with a bad solution opens, with a notice that names the place", a
 });
 
 test("an embed warns about unnamed nodes and a story that stops early", async ({ page }) => {
-  const scenario = { version: 1, protocol: "raft", nodes: 3, names: ["a"], duration: 50, story: [{ when: { at: 90 }, say: "Look." }] };
+  const scenario = { version: 1, protocol: "raft", names: ["a"], duration: 50, story: [{ when: { at: 90 }, say: "Look." }] };
   await page.goto(`./?embed#json=${encodeURIComponent(JSON.stringify(scenario))}`);
-  await expect(page.locator(".toast")).toContainText(["`names` covers 1 of the 3 nodes", "the run ends at 50 ms"]);
+  await expect(page.locator(".toast")).toContainText(["`names` lists 1 of the default 5 nodes", "the run ends at 50 ms"]);
+  await expect(page.getByRole("button", { name: /^Remove/ })).toHaveCount(0);
+});
+
+test("an ambiguous scenario offers its other reading in one press, which can be undone", async ({ page }) => {
+  const typed = `// Three nodes?\n{"version": 1, "protocol": "raft", "names": ["a", "b", "c"], "duration": "500",}`;
+  await open(page, `./#json=${encodeURIComponent(typed)}&open=workbench`);
+  const nodes = page.locator(".pic-nodes .node");
+  await expect(nodes).toHaveCount(5);
+  await expect(alert(page)).toContainText("so the run also includes S4 and S5");
+  await alert(page).getByRole("button", { name: "Remove S4 and S5" }).click();
+  await expect(nodes).toHaveCount(3);
+  await expect(page.locator(".toast")).toHaveCount(0);
+  await page.keyboard.press("ControlOrMeta+z");
+  await expect(nodes).toHaveCount(5);
 });
 
 test("a lesson whose story does not come true opens, with a notice that names the step", async ({ page }) => {
