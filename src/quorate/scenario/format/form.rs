@@ -62,6 +62,7 @@ pub(in crate::scenario) trait Form: Sized {
 }
 
 /// Wraps a field's JSON format to supply a default value if the field is missing.
+#[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "only the schema needs the visibility"))]
 pub(in crate::scenario) struct WithDefault<F: Form>(F, F::Value, DefaultVisibility);
 
 /// Where a field's default value is written out.
