@@ -83,7 +83,7 @@ fn analyse_file(
         input::display_name(path),
         input::read_with_size_limit(path, input::LIST_MAX_MB, lang)?.replace("\n\u{feff}", "\n"),
     );
-    if !has_valid_query(&scenario::strip_code_fence(&text)) {
+    if !has_valid_query(&scenario::standard_json(&text)) {
         match (scenario::from_json(&text), InputFileKind::detect(path, &text)) {
             (Ok(scenario), _) => return analyse_scenario(&name, &scenario, output, lang, out),
             (Err(refusal), Some(InputFileKind::Scenario)) => {
@@ -93,7 +93,7 @@ fn analyse_file(
             (Err(_), Some(other)) => return Err(other.wrong_subcommand_error(&name, lang)),
         }
     }
-    let text = scenario::strip_code_fence(&text);
+    let text = scenario::standard_json(&text);
     let (mut code, mut rest, mut number) = (0, &*text, 1);
     while !rest.is_empty() {
         let (query, after) = rest.split_at(first_query_len(rest));

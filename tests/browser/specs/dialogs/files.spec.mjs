@@ -80,6 +80,6 @@ test("a file is opened however it was saved", { tag: "@full" }, async ({ quorate
   }
   await load(page, Buffer.from(around("Unmarked").join(""), "utf16le"));
   await expect(alert(page)).toContainText("scenario.json: this file is binary data, or UTF-16 without a byte order mark.");
-  await load(page, `{"version": 1, "protocol": "raft",}`);
-  await expect(alert(page)).toContainText("but got a trailing comma");
+  await load(page, `{"version": 1, "protocol": "raft" "nodes": 3}`);
+  await expect(alert(page)).toContainText("but got a missing comma");
 });

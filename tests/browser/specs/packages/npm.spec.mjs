@@ -108,7 +108,8 @@ plain("the bytes of a file are read however it was saved", { tag: "@full" }, asy
   const polish = Buffer.from(text.replace("Café", "\xa3ukasz Wi\x9cniewski"), "latin1");
   expect(await link(polish)).toBe(await link({ ...SCENARIO, title: "Łukasz Wiśniewski" }));
   await expect(run(Buffer.from(text, "utf16le"))).rejects.toThrow("UTF-16 without a byte order mark");
-  await expect(run(text.replace(/}$/, ",}"))).rejects.toThrow("trailing comma");
+  expect((await run(text.replace(/}$/, ", /* mine */}"))).digest).toBe(digest);
+  await expect(run(text.replace(/}$/, ' "a"}'))).rejects.toThrow("missing comma");
 });
 
 plain("a claim that is not kept is told, with what happened", { tag: "@full" }, async () => {
