@@ -3,7 +3,7 @@
 use quorate::ask::Run;
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{InputError, Scenario, from_json, locate_story_steps, to_json};
-use quorate::session::Action;
+use quorate::session::{Action, Edit, Session};
 use quorate::sim::Frame;
 use quorate::tell::{Narration, NarrationSubject};
 use serde_json::{Value, json};
@@ -35,8 +35,10 @@ fn steps_are_placed_and_survive_saving() {
         let places = locate_story_steps(&scenario.story, scenario.start, &*Run::of(&scenario).cluster);
         assert_eq!(places.iter().flatten().map(|told| told.at.0).collect::<Vec<_>>(), expected);
         assert_eq!(from_json(&to_json(&scenario)).as_ref(), Ok(&scenario));
-        let smaller = Scenario::plain(scenario.entry, 2);
-        assert_eq!(smaller.fitting(&scenario.story).len(), 4, "only the step about S3 is dropped");
+        let mut smaller = Session::new(scenario, None);
+        smaller.apply(Action::Edit(Edit::Nodes(2), None));
+        let unfit: Vec<usize> = smaller.scenario().story.iter().map(|step| step.unfit.len()).collect();
+        assert_eq!(unfit, [0, 1, 0, 0, 0], "only the step about S3 is marked");
     }
 }
 

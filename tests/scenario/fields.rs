@@ -7,8 +7,21 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 /// The members that are said about a run.
-const SAID: [&str; 11] =
-    ["id", "title", "text", "start", "claims", "story", "stagings", "captions", "sweep", "next", "handout"];
+const SAID: [&str; 13] = [
+    "id",
+    "title",
+    "text",
+    "start",
+    "claims",
+    "story",
+    "stagings",
+    "captions",
+    "sweep",
+    "next",
+    "handout",
+    "is_outdated",
+    "unfit",
+];
 /// The members that change only what is shown.
 const SHOWN: [&str; 4] = ["names", "vocabulary", "cluster", "as_written"];
 
@@ -23,7 +36,7 @@ fn members(scenario: &Scenario) -> Vec<(&'static str, String)> {
     all!(
         id title text weights names vocabulary twins lies sites latencies arbiters priorities leader stops fork_stops other_manners manner_overrides cluster
         thresholds quorums as_written settings seed duration start network disk clocks logs state timers_by_hand clients
-        consecutive_values faults changes interventions claims beside story stagings captions sweep next handout recording
+        consecutive_values faults changes interventions claims beside story stagings captions sweep next handout is_outdated unfit recording
     )
 }
 
@@ -83,6 +96,8 @@ fn samples() -> Vec<Sample> {
         ("claims", json!(["clean"])),
         ("beside", json!({"protocol": "raft", "fork": {"faults": stop}})),
         ("story", json!([{"say": "Look.", "poster": true}])),
+        ("outdated", json!(true)),
+        ("unfit", json!([{"claims": {"role": "leader", "node": "S9"}}])),
         ("captions", json!([{"values": ["1..2", 4], "label": "safe", "say": "", "claims": ["clean"]}])),
         ("sweep", json!({"seeds": 3})),
         ("cluster", json!({"system": "etcd"})),

@@ -15,6 +15,7 @@ mod figures;
 mod fuzz;
 mod gallery;
 mod goals;
+mod keeping;
 mod labels;
 mod legible;
 mod liars;

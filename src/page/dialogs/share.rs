@@ -57,7 +57,7 @@ fn ShareDialogBody(props: &ShareProps) -> Html {
     let export = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            let text = host.read(|session| to_json_pretty(session.scenario()));
+            let text = host.read(|session| to_json_pretty(&session.document()));
             let _ = dom::save_file(&format!("quorate-{name}.json"), "application/json", &text);
         })
     };

@@ -66,7 +66,7 @@ pub(crate) fn EmbeddedFigure(EmbeddedFigureProps { panel, trace, children }: &Em
     let (scenario, at, is_playing, caption) = host.read(|session| {
         let told = session.telling(lang).filter(|telling| {
             (telling.stop.said.story_step_index().is_some()
-                || state.is_autoplay && session.scenario().story.is_empty())
+                || state.is_autoplay && session.first().scenario().story.is_empty())
                 && telling.stop.at <= session.frame().at
         });
         let caption = told.map(|telling| host.apply_names(&telling.caption.text));

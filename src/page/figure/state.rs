@@ -216,7 +216,7 @@ impl FigureState {
             });
             self.ends_before_outcome.set(ends_before);
             host.refresh();
-            let has_story = host.read(|session| !session.scenario().story.is_empty());
+            let has_story = host.read(|session| !session.first().scenario().story.is_empty());
             host.dispatch(Action::SetSpeed(if has_story || self.is_autoplay {
                 Speed::Auto
             } else {

@@ -62,7 +62,7 @@ pub(crate) fn parse_outcome_bar_parameter(fragment: &str) -> Option<Parameter> {
 /// Returns whether a link to the open scenario should include the unedited original for comparison. An attempt at a
 /// goal includes its lesson instead. Lessons and students' work are not compared with an original.
 pub(crate) fn should_include_original(session: &Session) -> bool {
-    let (scenario, opened) = (session.scenario(), session.opened());
+    let (scenario, opened) = (session.first().scenario(), session.opened());
     session.is_edited()
         && !session.is_live()
         && session.goal().or(session.recording_goal_index()).is_none()
@@ -129,7 +129,7 @@ pub(crate) fn share_link(host: &Host, session: &Session, at: Option<Time>) -> St
     let goal = session.goal().filter(|_| !Rc::ptr_eq(lesson, session.scenario()));
     // A link should open in the current view. By default, a run without a story opens in the Details view.
     let defaults_to_details =
-        PageMode::default_for_link(session.scenario()) == PageMode::Details && !session.is_live();
+        PageMode::default_for_link(session.first().scenario()) == PageMode::Details && !session.is_live();
     let open = match (host.is_narrated(), defaults_to_details) {
         (true, true) => "&open=watch",
         // A lesson author's link is meant for readers, so it does not open the Details view.

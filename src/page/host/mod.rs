@@ -268,18 +268,11 @@ impl Host {
     /// Refreshes the page after an edit, and notifies the user of anything that was rejected or omitted.
     fn report_edit_result(&self) {
         let mut session = self.inner.session.borrow_mut();
-        let (fixed, is_cut, left_out) = (
-            session.take_rejected_field(),
-            session.take_story_steps_removed(),
-            session.take_removed_action_count(),
-        );
+        let (fixed, left_out) = (session.take_rejected_field(), session.take_removed_action_count());
         self.update_names(session.focused().layout());
         drop(session);
         self.refresh();
         let lang = self.lang();
-        if is_cut {
-            self.notify(words::lesson::LESSON_CUT.get(lang));
-        }
         if left_out > 0 {
             self.notify(localize(words::LEFT_OUT, lang, &[("n", &left_out.to_string())]));
         }

@@ -7,6 +7,7 @@ mod field;
 mod goal;
 mod record;
 mod steps;
+mod unfit;
 mod validation;
 
 use crate::controls::Picker;
@@ -39,6 +40,7 @@ pub(crate) struct LessonEditorProps {
 fn input_id_for_problem(scenario: &Scenario, step: usize) -> &'static str {
     let Some(story_step) = scenario.story.get(step) else { return steps::OPEN_STEP_HEADER_ID };
     match &story_step.task {
+        _ if !story_step.unfit.is_empty() => steps::OPEN_STEP_HEADER_ID,
         ReaderTask::Reach(_) if story_step.is_draft() => goal::FIRST_CONDITION_INPUT_ID,
         ReaderTask::Reach(_) => record::RECORD_BUTTON_ID,
         ReaderTask::Listen | ReaderTask::Answer(_) => steps::OPEN_STEP_HEADER_ID,
@@ -130,10 +132,11 @@ pub(crate) fn LessonEditor(props: &LessonEditorProps) -> Html {
             </div>
             <UnfinishedLessonWarning panel={props.panel.clone()} found={*reported_problem} on_go={settle} />
             <div class="tab-panel lesson">
-                { render_restore_or_clear_button(&props.panel, &scenario) }
+                { render_story_hint(&props.panel, &scenario) }
                 <LocalizedTextInput host={host.clone()} id="lesson-title" label={texts::LESSON_TITLE.get(lang)} {lang} words={scenario.title.clone()} most={TITLE_MAX} bare=true on_write={write(Edit::Title, |scenario| &scenario.title)} />
                 <p class="hint">{ texts::LESSON_LANG.get(lang) }</p>
                 <StoryStepList panel={props.panel.clone()} open={open.clone()} {findings} />
+                if !scenario.unfit.is_empty() { { unfit::render_unfit_section(&props.panel, &scenario.unfit) } }
                 <NextLessonPicker ..props.panel.clone() />
                 <details class="fold">
                     <summary><h2>{ texts::LESSON_TEXT.get(lang) }</h2></summary>
@@ -148,43 +151,43 @@ pub(crate) fn LessonEditor(props: &LessonEditorProps) -> Html {
     }
 }
 
-/// Renders a button that copies the original's text into an edited scenario, or clears a gallery lesson's text so
-/// that a new lesson can be written.
-fn render_restore_or_clear_button(panel: &PanelProps, scenario: &Scenario) -> Html {
+/// Renders a button that confirms a story whose run has changed, and one that clears a gallery lesson's text so that
+/// a new lesson can be written.
+fn render_story_hint(panel: &PanelProps, scenario: &Scenario) -> Html {
     let PanelProps { host, lang, .. } = panel;
-    let lang = *lang;
-    let original = host.read(|session| Rc::clone(session.opened()));
-    let is_bare = scenario.title.get(lang).is_empty() && scenario.text.get(lang).is_empty();
-    let title = original.title.get(lang).to_owned();
-    let is_of_gallery = !scenario.id.is_empty() && !scenario.story.is_empty();
-    let (said, done, words) = if is_of_gallery {
-        (texts::LESSON_GIVEN, texts::LESSON_EMPTY, Rc::new(scenario.without_annotations()))
-    } else if is_bare && !title.is_empty() && scenario.without_annotations() != original.without_annotations()
-    {
-        (texts::LESSON_COPY, texts::LESSON_TAKE, original)
-    } else {
-        return html! { <div /> };
+    let hint = |said: Text, done: Text, edits: Vec<Edit>| {
+        let host = host.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let gesture = Some(host.new_gesture_id());
+            edits.iter().for_each(|edit| host.dispatch(Action::Edit(edit.clone(), gesture)));
+            dom::focus_soon("lesson".to_owned());
+        });
+        html! {
+            <p class="hint">
+                { localize(said, *lang, &[("title", scenario.title.get(*lang))]) }{ " " }
+                <button class="text-button" type="button" {onclick}>{ done.get(*lang) }</button>
+            </p>
+        }
     };
-    let host = host.clone();
-    let take = Callback::from(move |_: MouseEvent| {
-        let gesture = Some(host.new_gesture_id());
-        let Scenario { title, text, claims, story, next, .. } = (*words).clone();
-        let edits = [
-            Edit::Title(title),
-            Edit::Text(text),
-            Edit::Claims(claims),
-            Edit::Story(story),
-            Edit::Next(next),
-        ];
-        edits.into_iter().for_each(|edit| host.dispatch(Action::Edit(edit, gesture)));
-        dom::focus_soon("lesson".to_owned());
+    let is_of_gallery = host.read(|session| {
+        let opened = session.opened();
+        !opened.id.is_empty()
+            && opened.title == scenario.title
+            && !scenario.story.is_empty()
+            && (!session.is_edited() || scenario.is_outdated)
     });
+    let clear = vec![
+        Edit::Title(LocalizedText::default()),
+        Edit::Text(LocalizedText::default()),
+        Edit::Claims(Vec::new()),
+        Edit::Story(Vec::new()),
+        Edit::Next(String::new()),
+        Edit::Unfit(Vec::new()),
+    ];
     html! {
         <div>
-            <p class="hint">
-                { localize(said, lang, &[("title", &title)]) }{ " " }
-                <button class="text-button" type="button" onclick={take}>{ done.get(lang) }</button>
-            </p>
+            if is_of_gallery { { hint(texts::LESSON_GIVEN, texts::LESSON_EMPTY, clear) } }
+            if scenario.is_outdated { { hint(texts::LESSON_OUTDATED, texts::LESSON_CHECKED, vec![Edit::Story(scenario.story.clone())]) } }
         </div>
     }
 }

@@ -3,6 +3,7 @@
 use super::answers::AnswersEditor;
 use super::field::LocalizedTextInput;
 use super::goal::GoalEditor;
+use super::unfit::render_unfit_parts;
 use super::validation::StoryValidation;
 use crate::controls::NodeCheckboxes;
 use crate::controls::icons::{Icon, icon};
@@ -51,6 +52,8 @@ pub(super) const fn describe_problem(problem: StoryProblem) -> Text {
         StoryProblem::Open => texts::TROUBLE_OPEN,
         StoryProblem::Reached => texts::TROUBLE_REACHED,
         StoryProblem::Unsolved => texts::TROUBLE_UNSOLVED,
+        StoryProblem::UnfitStep => texts::TROUBLE_UNFIT_STEP,
+        StoryProblem::UnfitClaim => texts::UNFIT_HELP,
     }
 }
 
@@ -96,7 +99,8 @@ pub(super) fn StoryStepList(props: &StoryStepListProps) -> Html {
             dom::focus_soon(OPEN_STEP_HEADER_ID.to_owned());
         })
     };
-    let story_problem = findings.problem_at(None);
+    // Unfit claims are listed in a section of their own.
+    let story_problem = findings.problem_at(None).filter(|problem| *problem != StoryProblem::UnfitClaim);
     let lines = scenario.story.iter().enumerate().map(|(place, story_step)| {
         let told = findings.step_position(place);
         let is_open = **open == Some(place);
@@ -385,9 +389,14 @@ fn StoryStepEditor(props: &StoryStepEditorProps) -> Html {
         });
         html! { <button class="btn" type="button" {onclick}>{ localize(texts::STEP_MOVE, lang, &[("at", &words::format_time(now))]) }</button> }
     });
+    let set_unfit = {
+        let host = host.clone();
+        Callback::from(move |parts| edit_story_step(&host, place, None, |beat| beat.unfit = parts))
+    };
     let name = texts::STEP_REMOVE.get(lang);
     html! {
         <div class="lesson-fields">
+            if !beat.unfit.is_empty() { { render_unfit_parts(&beat.unfit, &set_unfit, lang) } }
             <LocalizedTextInput host={host.clone()} id={CAPTION_INPUT_ID} label={label.get(lang)} {lang} words={beat.say.clone()} most={CAPTION_CHARS_MAX} lines=3 needed=true on_write={write(|beat| &mut beat.say)} />
             { task }
             <NodeCheckboxes host={host.clone()} label={texts::SHOW.get(lang)} nodes={beat.show} count={nodes} on_change={point} />

@@ -54,9 +54,12 @@ impl RestorableState {
         // A presenter must not lose their place in the lesson on a reload.
         let session = session.interrupted_lesson().filter(|_| mode == PageMode::Present).unwrap_or(session);
         let (scenario, original) = (Rc::clone(session.scenario_at_last_edit()), Rc::clone(session.origin()));
-        // In another browser, the link opens in the default mode of the edited scenario, which may have lost its story.
-        let link_mode =
-            if session.is_live() { PageMode::Watch } else { PageMode::default_for_link(&scenario) };
+        // In another browser, the link opens in the default mode of the edited scenario, whose story may be hidden.
+        let link_mode = if session.is_live() {
+            PageMode::Watch
+        } else {
+            PageMode::default_for_link(session.first().scenario())
+        };
         let mode =
             Some(mode).filter(|mode| (*mode, *mode) != (PageMode::default_for_session(session), link_mode));
         let as_opened = Rc::clone(session.opened());

@@ -118,7 +118,8 @@ fn is_past_fixed(session: &Session) -> bool {
 
 /// Whether an edit outside a goal has turned the story into a variant.
 fn has_left_story(session: &Session) -> bool {
-    session.is_edited() && session.goal().is_none() && !session.opened().story.is_empty()
+    let has_story = !session.opened().story.is_empty() || session.scenario().is_outdated;
+    has_story && session.goal().is_none() && session.is_what_if()
 }
 
 /// Whether the reader has reached the lesson's last goal, or has watched a lesson without goals to its end.
@@ -135,7 +136,7 @@ pub(crate) fn is_lesson_over(session: &Session) -> bool {
 
 /// Returns the result of a real cluster's simulation, once the run has settled and playback is paused.
 fn cluster_result_text(session: &Session, lang: Lang) -> Option<String> {
-    let run = session.scenario();
+    let run = session.first().scenario();
     let is_shown = run.cluster.is_some() && run.story.is_empty() && !session.playback().playing;
     let answer = Some(run.text.get(lang)).filter(|text| is_shown && !text.is_empty());
     answer.filter(|_| session.frame().at >= quorate::survive::steady_state_time(run)).map(str::to_owned)

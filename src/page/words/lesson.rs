@@ -8,11 +8,13 @@ super::words! {
     LESSON_TEXT: "Description";
     LESSON_LANG: "You are editing the English text. Press “中文” at the top to edit the Chinese text.";
     LESSON_BLANK: "This field is empty, so the previous text is kept.";
-    LESSON_COPY: "You changed this scenario, so the text of “{title}” may no longer be accurate.";
-    LESSON_TAKE: "Keep the text";
+    LESSON_OUTDATED: "The run has changed since these steps were written. Check that their text is still true.";
+    LESSON_CHECKED: "Mark as checked";
     LESSON_GIVEN: "These are the steps of “{title}”. You can change them.";
     LESSON_EMPTY: "Start from scratch";
-    LESSON_CUT: "Steps that referred to removed items were also deleted. Use Undo to restore them.";
+    UNFIT: "Parts that do not fit";
+    UNFIT_HELP: "These parts refer to something that the scenario does not have. They stay in the file until you remove them.";
+    UNFIT_REMOVE: "Remove this part";
     STEPS: "Steps";
     STEPS_NONE: "Select a point on the timeline, then add a caption or a question there. Goals go at the end of the lesson.";
     STEP_HERE: "Add at {at}";
@@ -86,6 +88,7 @@ super::words! {
     TROUBLE_OPEN: "This goal has no condition yet, so viewers do not see it.";
     TROUBLE_REACHED: "This goal is already reached without any changes.";
     TROUBLE_UNSOLVED: "This goal has no working solution yet. Record one.";
+    TROUBLE_UNFIT_STEP: "This step refers to something that the scenario does not have, so the lesson ends here.";
     DOUBT: "Step {n}: {why}";
     DOUBT_GO: "Go to step";
     DOUBT_CHECKING: "Checking the lesson…";

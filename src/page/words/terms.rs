@@ -8,12 +8,12 @@ use quorate::sim::{FaultType, Shutdown};
 
 /// Returns the scenario's title. An untitled scenario is named after its original, its protocol or its size.
 pub(crate) fn scenario_title(session: &Session, lang: Lang) -> String {
-    let scenario = session.scenario();
+    let scenario = session.first().scenario();
     match (scenario.title.get(lang), session.opened().title.get(lang)) {
         ("", original)
             if !original.is_empty()
                 && session.is_edited()
-                && scenario.spec().id == session.opened().spec().id =>
+                && (scenario.spec().id == session.opened().spec().id || session.opened().id.is_empty()) =>
         {
             // The original's title may state an outcome that the edit has changed, so it is only quoted.
             match intro_story_title(session.opened(), lang) {

@@ -6,7 +6,7 @@ use super::{CAPTION_CHARS_MAX, Claim};
 use serde_json::Value;
 
 /// The maximum number of captions in a scenario, and of items in a caption's `values`.
-const CAPTIONS_MAX: usize = 64;
+pub(super) const CAPTIONS_MAX: usize = 64;
 /// The maximum length of a label or name, in characters.
 const LABEL_CHARS_MAX: usize = 40;
 

@@ -1,7 +1,7 @@
 //! The gallery of built-in scenarios. Exercises and sandboxes are not listed in it, but can also be loaded by name.
 
 use super::format::document::SCRIPT_READERS;
-use super::{Scenario, exercises, from_json};
+use super::{Scenario, exercises, from_json, to_json};
 use crate::catalogue::{Entry, PROTOCOLS};
 use std::sync::OnceLock;
 
@@ -43,4 +43,11 @@ pub fn find(id: &str) -> Option<&'static Scenario> {
         .find(|(known, _)| *known == id)
         .map(|(_, scenario)| scenario)
         .or_else(|| exercises::find(id))
+}
+
+impl Scenario {
+    /// Returns whether this is exactly the built-in scenario that its ID names.
+    pub(crate) fn is_built_in(&self) -> bool {
+        read(&self.id).is_some_and(|original| to_json(&original) == to_json(self))
+    }
 }

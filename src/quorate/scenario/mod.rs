@@ -108,6 +108,7 @@ pub(crate) use sites::{one_expr_per_vote, resolve_node_or_site, site_id_of, site
 pub use story::handout::Handout;
 pub(crate) use story::handout::fingerprint;
 pub use story::placement::{StoryPosition, locate_story_steps};
+pub use story::unfit::UnfitPart;
 pub use story::{Goal, Question, ReaderTask, Solution, StoryStep, StoryTrigger};
 pub use tours::GalleryTour;
 #[doc(hidden)]
@@ -252,6 +253,10 @@ pub struct Scenario {
     pub next: String,
     /// The handout data, if this is a student's copy of a lesson.
     pub handout: Option<Handout>,
+    /// Whether the run was changed after the story was written, and the author has not checked the story since.
+    pub is_outdated: bool,
+    /// The annotations that an edit has made invalid, apart from those in story steps.
+    pub unfit: Vec<UnfitPart>,
     /// The run of a real cluster, which is played instead of a simulation. A scenario that has one cannot be
     /// changed, searched, or written as a document or link.
     pub recording: Option<Arc<Recording>>,
@@ -308,6 +313,8 @@ impl Scenario {
             sweep: None,
             next: String::new(),
             handout: None,
+            is_outdated: false,
+            unfit: Vec::new(),
             recording: None,
         }
     }

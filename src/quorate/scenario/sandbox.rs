@@ -220,15 +220,15 @@ impl Scenario {
         own
     }
 
-    /// Prepares the scenario for a live run by removing the story and claims, which assume that the run ends.
+    /// Prepares the scenario for a live run. A built-in scenario loses its story and claims, which assume that the run
+    /// ends. The user's own are kept.
     pub(crate) fn into_live(self) -> Self {
-        let mut live = Self {
-            title: self.title.clone(),
-            start: self.start,
-            cluster: None,
-            ..self.without_annotations()
+        let mut live = self.clone();
+        if super::read(&self.id).is_some_and(|known| Self { duration: self.duration, ..known } == self) {
+            live = Self { title: live.title, start: live.start, ..self.without_annotations() };
         }
-        .named_after(&self);
+        live.set_cluster_aside();
+        let mut live = live.named_after(&self);
         // A link extends the duration to its playhead time. Undo that, so that it neither counts as an edit nor
         // prevents a short link.
         if live.id.is_empty() || live.id.ends_with(SANDBOX_ID_SUFFIX) {

@@ -53,14 +53,6 @@ impl Default for SweepSpec {
     }
 }
 
-impl SweepSpec {
-    /// Returns whether the nodes and clients that the sweep refers to exist in a scenario of this size.
-    #[must_use]
-    pub fn fits(&self, nodes: usize, clients: usize) -> bool {
-        [self.from, self.to].iter().flatten().all(|claim| claim.fits(nodes, clients))
-    }
-}
-
 /// A statistic over the runs of a sweep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SweepStatistic {

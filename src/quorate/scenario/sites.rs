@@ -1,7 +1,7 @@
 //! Passes a scenario's sites and node configuration to the simulator, and encodes sites as node IDs.
 
 use super::format::document::{CLUSTER_MODEL_FIELDS, READERS, differs};
-use super::{ReaderTask, Scenario, StoryStep};
+use super::{ReaderTask, Scenario};
 use crate::model::{DEFAULT_PRIORITY, Expr, NodeId, NodeSet, Rule, Site, Topology, TopologySupport};
 
 /// The bit that makes a `NodeId` refer to that node's whole site, as claims may do. Real node IDs are always smaller.
@@ -97,24 +97,6 @@ impl Scenario {
             }
         }
         self
-    }
-
-    /// Updates the site IDs in claims after nodes have moved between sites, so that they refer to the same sites as
-    /// in `before`.
-    pub(crate) fn remap_site_ids_in_claims(&mut self, before: &Self) {
-        let sites = &self.sites;
-        let same = |id: NodeId| {
-            let site = site_member(id)
-                .and_then(|node| before.sites.iter().find(|site| site.nodes.contains(node)))?;
-            sites.iter().find(|own| own.name == site.name)?.nodes.iter().next().map(site_id_of)
-        };
-        let of_story = self.story.iter_mut().flat_map(StoryStep::claims_mut);
-        let second = self.beside.iter_mut().flat_map(|beside| &mut beside.claims);
-        for id in
-            self.claims.iter_mut().chain(second).chain(of_story).filter_map(|claim| claim.what.node_mut())
-        {
-            *id = same(*id).unwrap_or(*id);
-        }
     }
 
     /// Removes references to deleted nodes, sites and crashes, and puts the rest in canonical order.

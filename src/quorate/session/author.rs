@@ -2,7 +2,7 @@
 
 use super::changes::UndoEntry;
 use super::narrator::{ActiveGoal, GoalProgress};
-use super::{Edit, Session};
+use super::{Edit, Session, without_borrowed_annotations};
 use crate::model::{Lang, NoticeLevel, Text};
 use crate::scenario::{
     CAPTION_CHARS_MAX, Goal, LocalizedText, Question, ReaderTask, Scenario, Solution, StoryChecker,
@@ -137,6 +137,10 @@ impl Session {
             return None;
         }
         let mut scenario = Rc::clone(&self.scenario);
+        if self.is_what_if() {
+            // A reader is not told about a story that somebody else has written.
+            scenario = Rc::new(without_borrowed_annotations(&scenario, &self.opened_scenario));
+        }
         let is_long = !scenario.story.is_empty() && !is_short(&*self.first_run.run);
         if is_long {
             scenario = Rc::new(Scenario { story: Vec::new(), ..(*scenario).clone() });

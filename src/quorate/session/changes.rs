@@ -105,7 +105,7 @@ impl Session {
         let until_now = self.live.as_ref().map(|live| live.with_played_duration(before));
         let before = until_now.as_ref().unwrap_or(before);
         let now = PlayheadContext { at: self.next_action_time(), messages_in_flight: &self.frame().flights };
-        let Some(mut scenario) = make(before, &now) else { return false };
+        let Some(scenario) = make(before, &now) else { return false };
         if scope == EditScope::FromPlayhead {
             // The playhead moves on so that the effect is visible.
             self.playback.target_time = now.at;
@@ -120,26 +120,13 @@ impl Session {
             if self.rejected_field.is_some() {
                 return false;
             }
-            // The story belongs to the lesson and does not describe this modified run.
-            scenario.story.clear();
         }
         if scope == EditScope::NodesOrProtocol {
             self.removed_action_count =
                 self.scenario.interventions.len().saturating_sub(scenario.interventions.len());
         }
-        self.did_remove_story_steps = self.is_authoring
-            && self.active_goal.is_none()
-            && scope != EditScope::TextOnly
-            && scenario.story.len() < self.scenario.story.len();
         let scenario = self.finalize_live_edit(scope, scenario);
-        let scenario = if self.is_authoring {
-            scenario.named_after(&self.opened_scenario)
-        } else {
-            scenario.with_updated_annotations(&self.scenario, &self.opened_scenario)
-        };
-        let is_opened =
-            scenario == *self.opened_scenario && scenario.keeps_pinned_thresholds_of(&self.opened_scenario);
-        let scenario = if is_opened { Rc::clone(&self.opened_scenario) } else { Rc::new(scenario) };
+        let scenario = self.mark_edited(scope, scenario);
         if scope == EditScope::Parameter {
             self.restore_playhead_if_original(&scenario);
         }

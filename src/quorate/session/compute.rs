@@ -1,7 +1,7 @@
 //! Computes runs in slices, so that the page never blocks.
 
 use super::displayed_run::ComputeStatus;
-use super::{DirtyFlags, DisplayedRun, Session, Side, split_sides};
+use super::{DirtyFlags, DisplayedRun, Session, Side};
 use crate::model::Time;
 use crate::scenario::Scenario;
 use crate::sim::{Progress, RunPosition};
@@ -159,7 +159,7 @@ impl Session {
         let live =
             self.live.as_mut().map(|live| live.prepare_recompute(&self.scenario, self.playback.target_time));
         let horizon = self.live.as_ref().and_then(super::LiveState::horizon);
-        let (first, second) = split_sides(live.as_ref().unwrap_or(&self.scenario));
+        let (first, second) = self.displayed_scenarios(live.as_ref().unwrap_or(&self.scenario));
         // The explanation was about the previous run.
         (self.explanation, self.pending_explanation) = (None, None);
         self.deferred_actions.clear();

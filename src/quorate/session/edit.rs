@@ -1,7 +1,7 @@
 //! Edits to a scenario. The result is always valid, because values are clamped to their limits and an edit to a
 //! nonexistent item has no effect.
 
-use super::nodes::{prune_claims, set_node_count};
+use super::nodes::set_node_count;
 use super::reconcile::apply_and_reconcile;
 use super::{Side, bounds};
 use crate::catalogue::Entry;
@@ -11,7 +11,7 @@ use crate::model::{
 use crate::scenario::{
     CHANGES_MAX, CLAIMS_MAX, CLIENTS_MAX, Claim, DURATION_MAX, DURATION_MIN, FAULTS_MAX, GOALS_MAX, LINK_MAX,
     LocalizedText, MANUAL_ACTIONS_MAX, Quorums, ReaderTask, STORY_STEPS_MAX, Scenario, StoryStep, TEXT_MAX,
-    TITLE_MAX,
+    TITLE_MAX, UnfitPart,
 };
 use crate::sim::{
     ClientPlan, Delay, Fault, FaultKind, FaultSpec, FaultType, InFlightMessage, ManualAction, MessageName,
@@ -23,7 +23,7 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug)]
 pub enum Edit {
     /// Switches to another protocol under the same conditions, with its default settings and thresholds. Manual
-    /// actions and claims are removed, because they refer to the old protocol.
+    /// actions on messages and timers are removed, because they refer to the old protocol.
     Protocol(&'static Entry),
     /// Sets a second protocol to run side by side under the same conditions. `None` removes it.
     Beside(Option<&'static Entry>),
@@ -31,8 +31,8 @@ pub enum Edit {
     Fork,
     /// Renames the fork.
     ForkName(String),
-    /// Sets the number of nodes. Thresholds are reset to their defaults, and anything that refers only to removed
-    /// nodes is deleted.
+    /// Sets the number of nodes. Thresholds are reset to their defaults, and the faults and manual actions of
+    /// removed nodes are deleted.
     Nodes(usize),
     /// Sets a node's weight.
     Weight(NodeId, u8),
@@ -105,10 +105,12 @@ pub enum Edit {
     Text(LocalizedText),
     /// Replaces the claims about the run.
     Claims(Vec<Claim>),
-    /// Replaces the story.
+    /// Replaces the story, which then counts as written for the present run.
     Story(Vec<StoryStep>),
     /// Sets the scenario with which the lesson continues.
     Next(String),
+    /// Replaces the annotations that an edit has made invalid.
+    Unfit(Vec<UnfitPart>),
 }
 
 /// A manual action on a message in flight.
@@ -166,7 +168,15 @@ impl Edit {
 
     /// Returns whether the edit changes only the scenario's text, story or claims, and leaves the run unchanged.
     pub(super) const fn is_text_only(&self) -> bool {
-        matches!(self, Self::Title(_) | Self::Text(_) | Self::Claims(_) | Self::Story(_) | Self::Next(_))
+        matches!(
+            self,
+            Self::Title(_)
+                | Self::Text(_)
+                | Self::Claims(_)
+                | Self::Story(_)
+                | Self::Next(_)
+                | Self::Unfit(_)
+        )
     }
 
     /// Returns the scenario with this edit applied, or `None` if nothing changes or the scenario file would become
@@ -188,6 +198,7 @@ impl Edit {
                 | Self::Text(_)
                 | Self::Story(_)
                 | Self::Next(_)
+                | Self::Unfit(_)
         );
         apply_and_reconcile(before, (!affects_both_sides).then_some(side), self.is_text_only(), |scenario| {
             self.apply(scenario, now)
@@ -244,7 +255,6 @@ impl Edit {
                 let clients: Vec<_> = clients.collect();
                 scenario.clients != clients && {
                     scenario.set_clients(clients);
-                    prune_claims(scenario);
                     true
                 }
             }
@@ -345,8 +355,7 @@ impl Edit {
                 };
                 let story: Vec<StoryStep> =
                     story.iter().take(STORY_STEPS_MAX).filter(fits).cloned().collect();
-                let story = scenario.fitting(&story);
-                let differs = scenario.story != story;
+                let differs = std::mem::take(&mut scenario.is_outdated) || scenario.story != story;
                 scenario.set_story(story);
                 differs
             }
@@ -354,11 +363,9 @@ impl Edit {
                 next.len() <= LINK_MAX && set_and_report_change(&mut scenario.next, next.clone())
             }
             Self::Claims(claims) => {
-                let (nodes, clients) = (scenario.instances(), scenario.clients.len());
-                let claims = claims.iter().filter(|claim| claim.fits(nodes, clients)).take(CLAIMS_MAX);
-                let claims = claims.copied().collect();
-                set_and_report_change(&mut scenario.claims, claims)
+                set_and_report_change(&mut scenario.claims, claims.iter().take(CLAIMS_MAX).copied().collect())
             }
+            Self::Unfit(parts) => set_and_report_change(&mut scenario.unfit, parts.clone()),
         }
     }
 }

@@ -57,7 +57,7 @@ pub use selection::Selection;
 #[doc(hidden)]
 pub use state::StateEditorAction;
 pub use topology_edit::TopologyEdit;
-pub use variant::with_variant_title;
+pub use variant::{with_variant_title, without_borrowed_annotations};
 
 use crate::model::{Lang, Time};
 use crate::scenario::{Goal, Scenario, is_short};
@@ -126,13 +126,11 @@ pub struct Session {
     narrator: Narrator,
     /// The goal that the reader is attempting, or whose solution the author is recording.
     active_goal: Option<ActiveGoal>,
-    /// Whether an author is editing the lesson, in which case edits keep its text.
+    /// Whether an author is editing the lesson, in which case its story is narrated for an edited run too.
     is_authoring: bool,
     goal_progress: Option<GoalProgress>,
     /// The locked field that the last edit tried to change, if any.
     rejected_field: Option<&'static str>,
-    /// Whether the last edit removed story steps while authoring.
-    did_remove_story_steps: bool,
     /// The number of manual actions that the last edit removed because their targets no longer exist.
     removed_action_count: usize,
     /// The scenario fields that may be edited, or `None` if all may be.
@@ -188,7 +186,6 @@ impl Session {
             is_authoring: false,
             goal_progress: None,
             rejected_field: None,
-            did_remove_story_steps: false,
             removed_action_count: 0,
             editable_fields: None,
             comparisons: original::Comparisons::default(),
@@ -380,12 +377,6 @@ impl Session {
         self.rejected_field.take()
     }
 
-    /// Returns whether the author's last edit removed story steps that referred to something that no longer exists,
-    /// and clears the flag.
-    pub const fn take_story_steps_removed(&mut self) -> bool {
-        std::mem::replace(&mut self.did_remove_story_steps, false)
-    }
-
     /// Returns and resets the number of manual actions that the last edit removed because their targets no longer
     /// exist.
     pub const fn take_removed_action_count(&mut self) -> usize {
@@ -437,6 +428,7 @@ impl Session {
                     self.return_to_lesson();
                 }
                 self.is_authoring = begins;
+                self.update_displayed_annotations();
             }
             Some(Action::Record(story_step)) => self.start_recording_solution(story_step),
             Some(Action::RecordOn(story_step)) => self.resume_recording_solution(story_step),
@@ -451,7 +443,7 @@ impl Session {
             Some(Action::Redo) => self.undo_or_redo(false),
             Some(Action::Revert) if self.active_goal.is_some() => self.revert_goal_edits(),
             Some(Action::Revert) if self.is_edited() => {
-                self.commit_change(Rc::clone(&self.opened_scenario), None)
+                self.commit_change(self.scenario_before_what_if(), None)
             }
             Some(Action::MadeFrom(original)) => self.set_original(*original),
             Some(Action::Try(story_step)) => self.resume_goal(story_step),
@@ -669,12 +661,6 @@ mod compat {
         #[deprecated = "renamed to `take_rejected_field`"]
         pub fn take_fixed(&mut self) -> Option<&'static str> {
             self.take_rejected_field()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `take_story_steps_removed`"]
-        pub const fn take_cut(&mut self) -> bool {
-            self.take_story_steps_removed()
         }
 
         #[doc(hidden)]

@@ -318,6 +318,10 @@ impl Session {
             let solved = shown.and_then(|goal| lesson.scenario.solved(goal));
             let is_solved = solved
                 .is_some_and(|solved| solved.without_annotations() == self.scenario.without_annotations());
+            if self.scenario.is_outdated && self.is_edited() {
+                // The goal holds the lesson.
+                self.scenario = Rc::new(self.scenario.undescribed());
+            }
             lesson.revealed_solution = is_solved.then(|| Rc::clone(&self.scenario));
             self.active_goal = Some(lesson);
             self.rebuild_narration();

@@ -1,4 +1,4 @@
-//! Adapts a scenario to a different set of nodes, and deletes everything that refers to removed nodes.
+//! Adapts a scenario to a different set of nodes, and deletes what removed nodes did in the run.
 
 use super::bounds;
 use crate::model::NODES_MAX;
@@ -48,16 +48,15 @@ pub(super) fn set_node_count(scenario: &mut Scenario, count: usize) -> bool {
     true
 }
 
-/// Removes all twins and everything that refers to them.
+/// Removes all twins, with their faults and manual actions.
 pub(super) fn drop_twins(scenario: &mut Scenario) {
     if !std::mem::take(&mut scenario.twins).is_empty() {
         prune_removed_nodes(scenario);
-        scenario.story = scenario.fitting(&scenario.story);
         scenario.normalize_topology();
     }
 }
 
-/// Deletes the faults, manual actions, client targets and claims that refer to removed nodes.
+/// Deletes the faults, manual actions and client targets that refer to removed nodes.
 pub(super) fn prune_removed_nodes(scenario: &mut Scenario) {
     let (count, spec) = (scenario.instances(), scenario.spec());
     scenario.edit_faults_of_both_runs(|faults| {
@@ -71,7 +70,6 @@ pub(super) fn prune_removed_nodes(scenario: &mut Scenario) {
     for client in &mut scenario.clients {
         client.target = client.target.filter(|node| node.index() < count);
     }
-    prune_claims(scenario);
 }
 
 /// Fits weights to a number of nodes. At least one node keeps a vote.
@@ -79,16 +77,5 @@ fn resize_weights(weights: &mut Vec<u8>, nodes: usize) {
     weights.resize(nodes, 1);
     if weights.iter().all(|weight| *weight == 0) {
         weights[0] = 1;
-    }
-}
-
-/// Drops claims that mention removed nodes or clients.
-pub(super) fn prune_claims(scenario: &mut Scenario) {
-    let (nodes, clients) = (scenario.instances(), scenario.clients.len());
-    scenario.claims.retain(|claim| claim.fits(nodes, clients));
-    scenario.captions.retain(|caption| caption.claims.iter().all(|claim| claim.fits(nodes, clients)));
-    scenario.sweep = scenario.sweep.take().filter(|sweep| sweep.fits(nodes, clients));
-    if let Some(beside) = &mut scenario.beside {
-        beside.claims.retain(|claim| claim.fits(nodes, clients));
     }
 }

@@ -171,7 +171,7 @@ impl Session {
         // An author's edits build a lesson, so they are not compared with the original.
         self.comparisons.results[self.focused_side as usize]
             .as_ref()
-            .filter(|_| self.scenario.story.is_empty())
+            .filter(|_| self.first_run.scenario.story.is_empty())
     }
 
     /// Like `what_changed`, but returns `None` unless the headline is displayed instead of the narrator's caption.

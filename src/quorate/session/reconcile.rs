@@ -48,13 +48,6 @@ pub(super) fn apply_and_reconcile(
     if !is_second && !scenario.models_same_cluster(before) {
         scenario.cluster = None;
     }
-    // A description generated for a row of the cluster's table does not apply to the edited run.
-    if let Some(cluster) = before.cluster.as_deref().filter(|_| !is_second && !scenario.text.en.is_empty())
-        && (scenario.cluster.is_none() || scenario.fault_specs() != before.fault_specs())
-        && real_cluster_functions().is_some_and(|late| (late.has_generated_description)(cluster, before))
-    {
-        scenario.text = LocalizedText::default();
-    }
     // The second protocol shares the weights, and may also have a quorum system.
     let has_quorums = scenario.beside.as_ref().is_some_and(|beside| beside.quorums.is_some());
     let other = if has_quorums { scenario.swapped() } else { None };
@@ -70,14 +63,14 @@ pub(super) fn apply_and_reconcile(
     }
     if is_second {
         scenario = scenario.swapped()?;
-        let Scenario { id, title, text, start, story, stagings, sweep, .. } = before.clone();
-        let (nodes, clients) = (scenario.instances(), scenario.clients.len());
-        let sweep = sweep.filter(|sweep| sweep.fits(nodes, clients));
-        scenario = Scenario { id, title, text, start, story, stagings, sweep, ..scenario };
     }
-    if !scenario.story.is_empty() && !is_text_only {
-        // A story step that no longer fits would make the scenario file invalid.
-        scenario.story = scenario.fitting(&scenario.story);
+    scenario = scenario.clone().with_annotations_of(if is_text_only { &scenario } else { before });
+    // A description generated for a row of the cluster's table does not apply to the edited run.
+    if let Some(cluster) = before.cluster.as_deref().filter(|_| !is_second && !scenario.text.en.is_empty())
+        && (scenario.cluster.is_none() || scenario.fault_specs() != before.fault_specs())
+        && real_cluster_functions().is_some_and(|late| (late.has_generated_description)(cluster, before))
+    {
+        scenario.text = LocalizedText::default();
     }
     let length = |scenario: &Scenario| to_json(scenario).len();
     let after = length(&scenario);

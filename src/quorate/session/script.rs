@@ -22,13 +22,12 @@ impl Session {
         let gesture = Some(TYPING_GESTURE_ID - u32::from(is_second));
         let is_typing = self.last_gesture_id == gesture && self.editable_fields.is_none();
         let began = self.undo.last().filter(|_| is_typing).map(|state| Rc::clone(&state.scenario));
-        let (opened, is_authoring) = (Rc::clone(&self.opened_scenario), self.is_authoring);
         self.try_edit_with(EditScope::NodesOrProtocol, gesture, |before, _| {
             let before = began.as_deref().unwrap_or(before);
             let after = swap_if_second(
                 &swap_if_second(before)?.with_script(source).map_err(|error| result = Err(error)).ok()?,
             )?;
-            Some(if is_authoring { after } else { after.with_updated_annotations(before, &opened) })
+            Some(after.with_annotations_of(before))
         });
         result
     }

@@ -207,19 +207,20 @@ fn at(session: &Session, side: Side) -> Time {
 }
 
 #[test]
-fn a_changed_copy_says_nothing_of_its_original_until_it_is_it_again() {
+fn a_changed_copy_displays_nothing_of_its_original_until_it_is_it_again() {
     let original = crate::scenario::find("raft/leader-crash").expect("a scenario of the gallery");
     let mut session = Session::new(original.clone(), None);
     let trace = digest(&session);
     edit(&mut session, Edit::Weight(NodeId(4), 9));
-    let copy = Rc::clone(session.scenario());
+    assert_eq!((&session.scenario().title, &session.scenario().story), (&original.title, &original.story));
+    let copy = Rc::clone(session.first().scenario());
     assert!(
         copy.id.is_empty() && copy.title.en.is_empty() && copy.text.en.is_empty() && copy.claims.is_empty()
     );
     session.apply(Action::Undo);
     assert_eq!((&**session.scenario(), session.is_edited()), (original, false));
     session.apply(Action::Redo);
-    assert!(session.is_edited() && session.scenario().title.en.is_empty());
+    assert!(session.is_edited() && session.first().scenario().title.en.is_empty());
     edit(&mut session, Edit::Weight(NodeId(4), original.weights[4]));
     assert_eq!((&**session.scenario(), session.is_edited()), (original, false), "turned back by hand");
     session.compute_to_completion();
@@ -320,12 +321,14 @@ fn votes_come_back_with_their_number_of_copies() {
 
 #[test]
 fn the_link_of_a_changed_copy_names_its_original() {
-    let original =
-        Scenario { title: crate::scenario::LocalizedText::new("Mine", "我的"), ..brief("raft", 3) };
+    let original = crate::scenario::find("raft/leader-crash").expect("a scenario of the gallery").clone();
     let mut session = Session::new(original.clone(), None);
     edit(&mut session, Edit::Seed(77));
     let linked = with_variant_title(session.scenario(), &original);
-    assert_eq!([&linked.title.en, &linked.title.zh], ["Mine (variant)", "我的（变体）"]);
+    assert_eq!(
+        [&linked.title.en, &linked.title.zh],
+        ["The leader crashes mid-replication (variant)", "领导者在复制途中崩溃（变体）"]
+    );
     let mut reloaded = Session::new(linked, None);
     reloaded.apply(Action::MadeFrom(Box::new(original)));
     assert_eq!(reloaded.scenario(), session.scenario());

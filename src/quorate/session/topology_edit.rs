@@ -60,7 +60,10 @@ impl Session {
         self.try_edit_with(EditScope::WholeRun, None, |before, _| {
             let mut after = Scenario { interventions: before.interventions.clone(), ..after };
             prune_removed_nodes(&mut after);
-            Some(after)
+            // Annotations are carried over by the names of their sites, and a renamed site is still the same.
+            let is_renamed = matches!(change, TopologyEdit::Rename(..));
+            let sites = if is_renamed { &after.sites } else { &before.sites }.clone();
+            Some(after.with_annotations_of(&Scenario { sites, ..before.clone() }))
         });
         Ok(())
     }
@@ -116,14 +119,18 @@ impl Session {
             let row_actions =
                 old.as_ref().zip(shown).and_then(|(old, row)| old.run(&row.steps, row.leader).ok());
             let row_actions = row_actions.map(|run| run.interventions).unwrap_or_default();
-            let model = old.and_then(|old| old.run(&[], None).ok());
-            if model.is_some_and(|model| model.title != own.title) && own.title != LocalizedText::default() {
-                (run.title, run.text) = (own.title.clone(), own.text.clone());
-            }
-            (run.story, run.stagings, run.claims) =
-                (own.story.clone(), own.stagings.clone(), own.claims.clone());
             run.interventions
                 .extend(own.interventions.iter().filter(|action| !row_actions.contains(action)).cloned());
+        }
+        if let Some(old) = old {
+            let Scenario { title, text, start, .. } = run.clone();
+            run = Scenario { start, ..run.with_annotations_of(own) };
+            // A generated title and description are replaced, unlike the user's.
+            if own.title == LocalizedText::default()
+                || old.run(&[], None).is_ok_and(|model| model.title == own.title)
+            {
+                (run.title, run.text) = (title, text);
+            }
         }
         let at = initial_playhead_time(&run);
         self.open(run, Some(at));
@@ -185,7 +192,6 @@ impl TopologyEdit {
         if before.sites.is_sorted_by_key(|site| site.nodes.bits().trailing_zeros()) {
             after.order_sites_by_nodes();
         }
-        after.remap_site_ids_in_claims(before);
         Ok(after)
     }
 }

@@ -368,8 +368,9 @@ impl NarrationStep {
             small: small.to_owned(),
             ..Caption::default()
         };
-        let authored =
-            |text, small| plain(&scenario.mark_as_authored(text), &scenario.mark_as_authored(small));
+        let authored = |text: &str, small: &str| {
+            plain(&scenario.mark_as_authored(text), &scenario.mark_as_authored(small))
+        };
         match self.said {
             NarrationSubject::Title => {
                 let title = scenario.title.get(lang);
@@ -379,7 +380,14 @@ impl NarrationStep {
             NarrationSubject::Beat(place) => scenario
                 .story
                 .get(place)
-                .map(|story_step| authored(story_step.say.get(lang), story_step.more.get(lang)))
+                .map(|story_step| {
+                    let mut small = story_step.more.get(lang).to_owned();
+                    if scenario.is_outdated {
+                        let note = text!("The run has changed since this was written.");
+                        small = [note.get(lang), lang.marks().space, &small].concat();
+                    }
+                    authored(story_step.say.get(lang), small.trim_end())
+                })
                 .unwrap_or_default(),
             NarrationSubject::Record(place) => {
                 let Some(record) = run.trace().records().get(place) else { return Caption::default() };

@@ -18,7 +18,7 @@ use quorate::draw::PictureContent;
 use quorate::figure::{Figure, suggest_vary_attribute};
 use quorate::model::{Lang, Text};
 use quorate::scenario::{self, Scenario, ScenarioDifference, to_json};
-use quorate::session::Session;
+use quorate::session::{Session, without_borrowed_annotations};
 use snippet::{EmbedSnippet, is_local_address};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -139,7 +139,10 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
         if vary.is_some() { (FIGURE_VIEWS, figure_view) } else { (PLAYER_VIEWS, player_view) };
     let initial_view = views[*view];
 
-    let (scenario, is_large) = host.read(|session| (Rc::clone(session.scenario()), session.is_large()));
+    let (open, is_large) =
+        host.read(|session| (ByAddress(Rc::clone(session.scenario())), session.is_large()));
+    let scenario =
+        use_memo(open, |open| host.read(|session| without_borrowed_annotations(&open.0, session.origin())));
     let document = use_memo(ByAddress(Rc::clone(&scenario)), |ByAddress(scenario)| to_json(scenario));
     let figure = use_memo((ByAddress(Rc::clone(&scenario)), vary.clone(), initial_view), |_| {
         vary.as_ref().map(|vary| Figure::new(&scenario, vary, initial_view.view.unwrap_or_default()))

@@ -245,27 +245,6 @@ impl Claim {
             }
         }
     }
-
-    /// Whether the node and the client named by the claim exist in a scenario of this size.
-    #[must_use]
-    pub fn fits(&self, nodes: usize, clients: usize) -> bool {
-        let there =
-            |node: Option<NodeId>| node.is_none_or(|id| site_member(id).unwrap_or(id).index() < nodes);
-        match self.what {
-            EventPattern::Violated(_)
-            | EventPattern::Stuck(_)
-            | EventPattern::Reached(_)
-            | EventPattern::Hand(_) => true,
-            EventPattern::Role { node, .. }
-            | EventPattern::Rule { node, .. }
-            | EventPattern::Fault { node, .. } => there(node),
-            EventPattern::Decided { at: DecisionScope::Node(node), .. } => there(Some(node)),
-            EventPattern::Decided { at: DecisionScope::Anywhere | DecisionScope::Everywhere, .. } => true,
-            EventPattern::Answered { client, node } => {
-                client.is_none_or(|client| usize::from(client.0) <= clients) && there(node)
-            }
-        }
-    }
 }
 
 impl EventPattern {
@@ -301,20 +280,6 @@ impl EventPattern {
             | Self::Fault { .. }
             | Self::Hand(_)
             | Self::Answered { .. } => None,
-        }
-    }
-
-    /// The mutable version of [`Self::node`].
-    pub(in crate::scenario) const fn node_mut(&mut self) -> Option<&mut NodeId> {
-        match self {
-            Self::Role { node, .. }
-            | Self::Rule { node, .. }
-            | Self::Fault { node, .. }
-            | Self::Answered { node, .. } => node.as_mut(),
-            Self::Decided { at: DecisionScope::Node(node), .. } => Some(node),
-            Self::Decided { .. } | Self::Violated(_) | Self::Stuck(_) | Self::Reached(_) | Self::Hand(_) => {
-                None
-            }
         }
     }
 

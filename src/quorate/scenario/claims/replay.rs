@@ -38,7 +38,7 @@ pub(crate) fn replay_with(
     observe: RunObserver<'_>,
 ) -> Vec<(Option<String>, ClaimResult)> {
     let mut kept = replay_one(scenario, observe);
-    let beside = scenario.swapped().map(|other| Scenario { story: Vec::new(), ..other });
+    let beside = scenario.swapped().map(|other| Scenario { story: Vec::new(), unfit: Vec::new(), ..other });
     kept.extend(beside.iter().flat_map(|other| replay_one(other, observe)).map(|(_, kept)| (None, kept)));
     kept
 }

@@ -7,7 +7,7 @@ use crate::model::Span;
 use crate::scenario::format::reader::format_ms;
 use crate::scenario::story::placement::{locate_steps_with_index, trigger_claims};
 use crate::scenario::story::{Goal, ReaderTask, StoryTrigger};
-use crate::scenario::{LocalizedText, Scenario, TOLD_MAX, words};
+use crate::scenario::{LocalizedText, Scenario, TOLD_MAX, UnfitPart, words};
 use crate::sim::{Progress, SimulatedRun};
 
 /// A mistake in a story.
@@ -27,6 +27,10 @@ pub enum StoryProblem {
     Reached,
     /// A goal's solution does not reach the goal.
     Unsolved,
+    /// A story step refers to something that the scenario does not have.
+    UnfitStep,
+    /// A claim, a figure's caption or the sweep refers to something that the scenario does not have.
+    UnfitClaim,
 }
 
 /// The result of one check of a story against its run.
@@ -149,7 +153,9 @@ impl Scenario {
         let mut review = StoryChecker { goals_checked: self.goals().count(), ..StoryChecker::new(self, run) };
         while !review.advance(self, run) {}
         let mut checked = review.results(self, run).into_iter();
-        let why = checked.find(|line| line.trouble == Some(StoryProblem::Never))?.into_error_message()?;
+        let why = checked
+            .find(|line| matches!(line.trouble, Some(StoryProblem::Never | StoryProblem::UnfitStep)))?
+            .into_error_message()?;
         Some(LocalizedText::each(|lang| self.names(lang).apply(why.get(lang))))
     }
 
@@ -200,11 +206,27 @@ fn collect_results(
             words!("it is neither the name of a gallery scenario nor a link to a scenario"),
         ));
     }
+    let unfit = |beat: Option<usize>, trouble: StoryProblem, part: &UnfitPart| {
+        let reason = words!("it refers to something that the scenario does not have");
+        line(
+            beat,
+            "unfit",
+            Some(trouble),
+            words!("{part} must fit the scenario.", part = part.to_string()),
+            reason,
+        )
+    };
+    let unfit_claims = scenario.unfit.iter().filter(|part| !part.is_cluster());
+    checked.extend(unfit_claims.map(|part| unfit(None, StoryProblem::UnfitClaim, part)));
     let places = locate_steps_with_index(occurrences, &scenario.story, scenario.start, run);
     let first_missing = places.iter().position(Option::is_none).unwrap_or(places.len());
     let last = places.iter().flatten().next_back().map_or(scenario.start, |told| told.at);
     for ((beat, told), number) in scenario.story.iter().zip(places).zip(0..) {
         let place = Some(number);
+        if !beat.unfit.is_empty() {
+            checked.extend(beat.unfit.iter().map(|part| unfit(place, StoryProblem::UnfitStep, part)));
+            continue;
+        }
         if let Some(StoryTrigger { when, before }) = beat.cue
             && number <= first_missing
         {
@@ -301,6 +323,7 @@ impl StoryCheckResult {
             StoryProblem::Never | StoryProblem::Elsewhere => "when",
             StoryProblem::Open | StoryProblem::Reached => "goal",
             StoryProblem::Unsolved => "solution",
+            StoryProblem::UnfitStep | StoryProblem::UnfitClaim => "unfit",
         };
         Some(self.beat.map_or_else(|| field.to_owned(), |beat| format!("story[{beat}].{field}")))
     }
@@ -314,12 +337,16 @@ impl StoryCheckResult {
             StoryProblem::Reached => {
                 words!("`story[{beat}].goal` is already reached without any changes.", beat)
             }
-            StoryProblem::Never => {
+            StoryProblem::Never | StoryProblem::UnfitStep => {
                 let text =
                     LocalizedText::each(|lang| text.get(lang).trim_end_matches(lang.marks().stop).to_owned());
                 words!("{text}, but {reason}. The story stops before this step.", text, reason)
             }
-            StoryProblem::TooLong | StoryProblem::Nowhere | StoryProblem::Elsewhere | StoryProblem::Open => {
+            StoryProblem::TooLong
+            | StoryProblem::Nowhere
+            | StoryProblem::Elsewhere
+            | StoryProblem::Open
+            | StoryProblem::UnfitClaim => {
                 return None;
             }
         })

@@ -35,6 +35,7 @@ use crate::scenario::side_by_side::{SecondRunForm, default_second_scenario};
 use crate::scenario::story::anchor::{self, Anchor};
 use crate::scenario::story::handout::HandoutForm;
 use crate::scenario::story::placement::StoryPosition;
+use crate::scenario::story::unfit::UNFIT_FORM;
 use crate::scenario::story::{StoryForm, read_step_presentations};
 use crate::scenario::{
     CHANGES_MAX, CLIENTS_MAX, Claim, DURATION_MAX, DURATION_MIN, ID_MAX, LINK_MAX, MANUAL_ACTIONS_MAX,
@@ -149,6 +150,10 @@ document! {
     "beside" [RARE]: SecondRunForm.optional(), by second_run and set_second_run;
     /// A step-by-step narration of the run.
     "story" [LAST ANNOTATION]: StoryForm => story;
+    /// Whether the run was changed after the story was written. Each step is then shown with a note that says so.
+    "outdated" [ANNOTATION]: BoolForm => is_outdated;
+    /// The claims, captions, sweep or real cluster that an edit has made invalid, as they were written.
+    "unfit" [RARE ANNOTATION]: UNFIT_FORM => unfit;
     /// Your own sentences, labels and claims for the values of a figure's control.
     "captions" [RARE ANNOTATION]: CAPTIONS_FORM => captions;
     /// A parameter sweep for `quorate sweep`, which repeats the run with different field values and seeds.

@@ -43,10 +43,9 @@ const COMPRESSION_FAST: u8 = 1;
 /// Returns the URL fragment, including `#`, that opens a scenario, optionally at time `at`.
 #[must_use]
 pub fn to_link(scenario: &Scenario, at: Option<Time>) -> String {
-    let document = to_json(scenario);
-    let link = match gallery::read(&scenario.id) {
-        Some(original) if to_json(&original) == document => format!("#scenario={}", scenario.id),
-        _ => format!("#s={}", encode_payload(&document)),
+    let link = match scenario.is_built_in() {
+        true => format!("#scenario={}", scenario.id),
+        false => format!("#s={}", encode_payload(&to_json(scenario))),
     };
     link + &time_link_param(at)
 }
@@ -83,7 +82,7 @@ pub fn lesson_of(fragment: &str) -> Option<Scenario> {
 }
 
 /// Returns the link parameter that identifies the original of an edited scenario. For a scenario outside the
-/// gallery, it includes only the title and the run's configuration, because the story may contain secret solutions.
+/// gallery, it includes only the title and the run's configuration, because the edited scenario has the rest.
 #[must_use]
 pub fn original_link_param(original: &Scenario) -> String {
     match to_link(original, None).strip_prefix("#scenario=") {

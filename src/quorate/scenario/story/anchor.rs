@@ -114,12 +114,6 @@ impl Scenario {
 }
 
 impl Anchor {
-    /// Returns whether the anchor's nodes exist in a cluster of this size.
-    pub(in crate::scenario) fn is_valid_for_node_count(self, nodes: usize) -> bool {
-        let Self::Message { from, to, .. } = self else { return true };
-        from.max(to).is_none_or(|node| node.index() < nodes)
-    }
-
     fn matches(self, name: MessageName, sent: Time) -> bool {
         let Self::Message { kind, from, to, after } = self else { return false };
         (kind, from.unwrap_or(name.from), to.unwrap_or(name.to)) == (name.kind, name.from, name.to)

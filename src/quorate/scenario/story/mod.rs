@@ -26,6 +26,7 @@ pub(super) mod annotations;
 pub(super) mod handout;
 pub(super) mod placement;
 pub(super) mod solution;
+pub(super) mod unfit;
 
 use super::claims::claim::CLAIMS_FORM;
 use super::format::document::{self, EDITABLE_FIELDS, TOPOLOGY_FIELDS, to_json};
@@ -39,6 +40,7 @@ use crate::model::{Lang, NodeSet};
 use crate::script;
 use anchor::TriggerForm;
 use serde_json::{Map, Value, json};
+use unfit::{UNFIT_IN_STEP_FORM, UnfitPart};
 
 /// One step of a story: a caption, with an optional trigger and a question or goal.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -55,15 +57,8 @@ pub struct StoryStep {
     pub heard: NodeSet,
     /// The reader's task.
     pub task: ReaderTask,
-}
-
-impl StoryStep {
-    /// Returns the claims of the step's trigger and goal.
-    pub(super) fn claims_mut(&mut self) -> impl Iterator<Item = &mut Claim> {
-        let of_goal =
-            if let ReaderTask::Reach(goal) = &mut self.task { goal.claims.as_mut_slice() } else { &mut [] };
-        self.cue.iter_mut().map(|cue| &mut cue.when).chain(of_goal)
-    }
+    /// The step's fields that an edit has made invalid. The story stops before a step that has any.
+    pub unfit: Vec<UnfitPart>,
 }
 
 /// The event at which a story step is shown.
@@ -193,24 +188,15 @@ impl Scenario {
     /// Returns a copy without the story and the link to the next lesson, for analyses that only need the run.
     #[must_use]
     pub fn untold(&self) -> Self {
-        Self { story: Vec::new(), stagings: Vec::new(), next: String::new(), handout: None, ..self.clone() }
-    }
-
-    /// Returns the story steps whose nodes and clients all exist in this scenario.
-    #[must_use]
-    pub fn fitting(&self, story: &[StoryStep]) -> Vec<StoryStep> {
-        let (nodes, clients) = (self.instances(), self.clients.len());
-        let fits = |story_step: &&StoryStep| {
-            let claims = if let ReaderTask::Reach(goal) = &story_step.task { &goal.claims[..] } else { &[] };
-            claims.iter().all(|claim| claim.fits(nodes, clients))
-                && story_step.cue.is_none_or(|cue| cue.when.fits(nodes, clients))
-                && story_step
-                    .cue
-                    .and_then(|cue| cue.when.anchor())
-                    .is_none_or(|anchor| anchor.is_valid_for_node_count(nodes))
-                && story_step.show.or(story_step.heard).minus(NodeSet::full(nodes)).is_empty()
-        };
-        story.iter().filter(fits).cloned().collect()
+        Self {
+            story: Vec::new(),
+            stagings: Vec::new(),
+            next: String::new(),
+            handout: None,
+            is_outdated: false,
+            unfit: Vec::new(),
+            ..self.clone()
+        }
     }
 
     /// Returns the story's goals with their step indices, in order, skipping drafts.
@@ -319,7 +305,7 @@ pub(super) fn read_step_presentations(
 object! {
     /// A story step.
     struct StoryStepForm: (StoryStep, View, bool, LocalizedText) as "beat", |fields, run|
-    [(StoryStep { cue, say, more, show, heard, task }, view, poster, why)] => {
+    [(StoryStep { cue, say, more, show, heard, task, unfit }, view, poster, why)] => {
         /// The event or time that triggers this step. Events are counted from the previous step.
         when: TriggerForm.optional(), in cue: [Some(StoryTrigger { when, before: false })],
             wrong if when.is_some_and(is_invalid_trigger) => describe_valid_trigger();
@@ -368,6 +354,8 @@ object! {
             absent if goal.is_none() => describe_field_dependency("goal");
         /// An explanation of why the solution works, shown once the goal is reached.
         why: CAPTION_FORM.or(LocalizedText::default()), absent if goal.is_none() => describe_field_dependency("goal");
+        /// The fields of this step that an edit has made invalid, as they were written. The story ends before this step.
+        unfit: UNFIT_IN_STEP_FORM.or(Vec::new());
 
         let cue = when.or(before).map(|when| StoryTrigger { when, before: before.is_some() });
         let task = match (answers, goal) {

@@ -81,8 +81,8 @@ impl StoryPosition {
 }
 
 impl StoryStep {
-    /// Returns the step's position, given that the previous step is at `last`. Returns `None` if its trigger does
-    /// not occur or its caption is false.
+    /// Returns the step's position, given that the previous step is at `last`. Returns `None` if the step is
+    /// unfit, its trigger does not occur or its caption is false.
     fn locate_after(
         &self,
         last: StoryPosition,
@@ -90,6 +90,9 @@ impl StoryStep {
         occurrences: &OccurrenceIndex,
         run: &dyn SimulatedRun,
     ) -> Option<StoryPosition> {
+        if !self.unfit.is_empty() {
+            return None;
+        }
         let Some(StoryTrigger { when, before }) = self.cue else { return Some(last) };
         if let Some(anchor) = when.anchor() {
             return (READERS.get()?.find_anchor)(anchor, before, last_trigger == self.cue, last, run);

@@ -242,7 +242,10 @@ fn an_author_changes_the_run_and_keeps_the_words() {
     assert!(!session.is_edited(), "changed back, it is what was opened");
     session.apply(Action::Write(false));
     edit(&mut session, Edit::RemoveFault(0));
-    assert!(session.scenario().story.is_empty(), "who only tries something does not speak for the author");
+    assert!(
+        session.first().scenario().story.is_empty(),
+        "who only tries something does not speak for the author"
+    );
 }
 
 /// The goal at this beat of the open scenario's story.
@@ -328,18 +331,4 @@ fn a_goal_is_about_the_first_protocol_whichever_is_looked_at() {
             "ABD has no leader, but there is a sentence"
         );
     }
-}
-
-#[test]
-fn an_author_is_told_when_steps_go_with_what_they_spoke_of() {
-    let mut session = Session::new(find("raft/leader-crash").expect("a scenario").clone(), None);
-    session.apply(Action::Write(true));
-    let steps = session.scenario().story.len();
-    edit(&mut session, Edit::Weight(NodeId(0), 2));
-    assert!(!session.take_story_steps_removed() && session.scenario().story.len() == steps);
-    edit(&mut session, Edit::Nodes(3));
-    assert!(session.scenario().story.len() < steps && session.take_story_steps_removed());
-    assert!(!session.take_story_steps_removed(), "it is said once");
-    session.apply(Action::Undo);
-    assert_eq!(session.scenario().story.len(), steps);
 }

@@ -2,7 +2,7 @@
 //! other edit is a *what-if*, which stops the run and is compared with the scenario before it.
 
 use crate::catalogue::{Entry, PROTOCOLS};
-use crate::model::{NODES_MAX, Time};
+use crate::model::{Lang, NODES_MAX, Time};
 use crate::scenario::{NetworkCondition, Parameter, Scenario, read};
 use crate::session::changes::EditScope;
 use crate::session::reconcile::apply_and_reconcile;
@@ -66,11 +66,8 @@ impl Session {
                     .filter(|carried| !carried.faults.is_empty() || !carried.changes.is_empty())
                     .map(|_| self.playhead_target());
                 let is_setting_state = self.is_state_editor_shown();
-                self.open_scenario(
-                    Scenario::sandbox_with(other, other.sandbox.weights.len(), regions),
-                    None,
-                    true,
-                );
+                let carried = carried.map(|carried| self.with_own_annotations(carried));
+                self.open_sandbox(other, other.sandbox.weights.len(), regions);
                 self.state_editor.is_open = is_setting_state && other.starting_state_kind.is_some();
                 if let Some(carried) = carried {
                     // Apply it as an edit to the new sandbox, so that it counts as the user's work.
@@ -88,16 +85,12 @@ impl Session {
                 self.extend_runs_past(self.seekable_end());
                 self.suspend(false);
             }
-            LiveIntent::SetNodeCount(count) => {
-                self.open_scenario(Scenario::sandbox_with(entry, count.min(NODES_MAX), regions), None, true)
-            }
+            LiveIntent::SetNodeCount(count) => self.open_sandbox(entry, count.min(NODES_MAX), regions),
             LiveIntent::SetRegions(has_regions) => {
                 let lang = has_regions.then_some(self.narrator.reader.lang);
-                self.open_scenario(Scenario::sandbox_with(entry, nodes, lang), None, true)
+                self.open_sandbox(entry, nodes, lang)
             }
-            LiveIntent::StartAgain if self.is_plain_sandbox() => {
-                self.open_scenario(Scenario::sandbox_with(entry, nodes, regions), None, true)
-            }
+            LiveIntent::StartAgain if self.is_plain_sandbox() => self.open_sandbox(entry, nodes, regions),
             LiveIntent::ChangeVotes(values, gesture) => self.change_votes(&values, gesture),
             LiveIntent::ApplyVotesFromStart => self.apply_votes_from_start(),
             LiveIntent::SetNetwork(condition, value, gesture) => {
@@ -125,6 +118,14 @@ impl Session {
             LiveIntent::NextStep => self.step_live(true),
             LiveIntent::PreviousStep => self.step_live(false),
         }
+    }
+
+    fn open_sandbox(&mut self, entry: &'static Entry, nodes: usize, regions: Option<Lang>) {
+        self.open_scenario(
+            self.with_own_annotations(Scenario::sandbox_with(entry, nodes, regions)),
+            None,
+            true,
+        );
     }
 
     /// Returns whether the scenario has nothing that the user or an author has prepared and would want to run again.

@@ -18,7 +18,7 @@ pub(super) use present::InterruptedLesson;
 
 use super::compute::INITIAL_SLICES_MAX;
 use super::playback::clamp_tick_ms;
-use super::{DisplayedRun, Selection, Session, Side, Speed, split_sides};
+use super::{DisplayedRun, Selection, Session, Side, Speed};
 use crate::model::{NoticeLevel, Span, Time};
 use crate::scenario::{DURATION_MAX, DURATION_MIN, FAULTS_MAX, MANUAL_ACTIONS_MAX, Scenario, TOLD_MAX};
 use crate::sim::{Progress, RunPosition};
@@ -224,7 +224,8 @@ impl Session {
             return;
         };
         live.update_export_scenario(&self.scenario);
-        let (first, second) = split_sides(&Rc::new(live.with_played_duration(&self.scenario)));
+        let played = Rc::new(live.with_played_duration(&self.scenario));
+        let (first, second) = self.displayed_scenarios(&played);
         self.displayed_runs_mut()
             .zip([first].into_iter().chain(second))
             .for_each(|(displayed, own)| displayed.scenario = own);

@@ -5,7 +5,7 @@
 
 use super::STEP_LOOKAHEAD_MAX;
 use crate::model::Time;
-use crate::scenario::{LocalizedText, Scenario};
+use crate::scenario::Scenario;
 use crate::session::compute::FROZEN_CLOCK;
 use crate::session::displayed_run::event_time;
 use crate::session::{Action, DirtyFlags, Selection, Session};
@@ -21,12 +21,6 @@ pub(in crate::session) struct InterruptedLesson {
     session: Box<Session>,
     /// The time of the earliest live action.
     pub(super) interrupted_at: Time,
-}
-
-/// Converts a lesson to a live scenario without its text. The title is removed too, because it may state an outcome
-/// that no longer holds.
-fn lesson_to_live_scenario(lesson: Scenario) -> Scenario {
-    Scenario { title: LocalizedText::default(), ..lesson }.into_live()
 }
 
 impl Session {
@@ -123,7 +117,7 @@ impl Session {
             client.limit = Some(sent.clone().filter(|one| one.command.request.client.0 == id).count() as u32);
         }
         let mut live = Self::new_uncomputed(
-            lesson_to_live_scenario(Scenario::clone(&self.scenario)),
+            Scenario::clone(&self.scenario).into_live(),
             Some(interrupted_at),
             FROZEN_CLOCK,
             true,
@@ -137,7 +131,7 @@ impl Session {
         (self.playback.target_time, self.playback.playing) = (self.frame().at, false);
         let session = Box::new(std::mem::replace(self, live));
         self.interrupted_lesson = Some(InterruptedLesson { session, interrupted_at });
-        lesson_to_live_scenario(edited)
+        edited.into_live()
     }
 
     /// Returns to the interrupted lesson, if there is one.

@@ -1,7 +1,8 @@
 // A lesson is written in the page, by somebody who knows no JSON.
 
+import { readFile } from "node:fs/promises";
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, caption, expectTrace, faults, gallery, inspector, linkTo, open, seek, setup, stage, tab, timeOf, tool, traceAfter, traceOf, unfoldWeights, weigh } from "../../support/steps.mjs";
+import { addressWith, caption, expectTrace, faults, gallery, inspector, linkTo, node, open, seek, setup, stage, tab, timeOf, tool, traceAfter, traceOf, unfoldWeights, weigh } from "../../support/steps.mjs";
 
 const lesson = (page) => page.getByRole("region", { name: "Lesson", exact: true });
 const steps = (page) => lesson(page).getByRole("region", { name: "Steps" }).getByRole("list").first().locator("> li");
@@ -35,6 +36,7 @@ test("title, text and claims are written in the page, and a link carries them", 
   await weigh(page, "S5", 9);
   const changed = await traceAfter(page, trace);
   await write(page);
+  await lesson(page).getByRole("button", { name: "Start from scratch" }).click();
   await field(page, "Title").fill("Nine votes for S5");
   await lesson(page).getByText("Description").first().click();
   await field(page, "Description").fill("S5 decides alone.");
@@ -67,16 +69,50 @@ test("title, text and claims are written in the page, and a link carries them", 
   await expect(other).toHaveTitle(/^Nine votes for S5/);
 });
 
-test("who wants the original's words for a copy can have them", { tag: "@full" }, async ({ page }) => {
-  const before = await open(page, "./#scenario=raft/leader-crash");
-  await weigh(page, "S5", 2);
-  await traceAfter(page, before);
+test("a saved lesson is opened, gets one more vote and is saved whole, with the step that no longer fits marked", async ({ page }) => {
+  const mine = {
+    version: 1, title: "My lesson", text: "Count the votes.", protocol: "raft", leader: "S1", duration: 900, network: { delay: 5 }, claims: ["clean"],
+    story: [{ say: "Five equal nodes." }, { when: { role: "leader", node: "S1" }, say: "S1 has 3 of 5 votes.", show: ["S1"], heard: ["S2", "S3"] }],
+  };
+  const share = page.getByRole("dialog", { name: "Share" });
+  const openShare = () => page.locator("header").getByRole("button", { name: "Share", exact: true }).click();
+  const openFile = async (document) => {
+    await openShare();
+    await share.locator("input[type=file]").setInputFiles({ name: "lesson.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(document)) });
+  };
+  const save = async () => {
+    await openShare();
+    await expect(share).toContainText("Step 2: This event never occurs");
+    const download = page.waitForEvent("download");
+    await share.getByRole("button", { name: "Save as a file" }).click();
+    const text = await readFile(await (await download).path(), "utf8");
+    await page.keyboard.press("Escape");
+    return JSON.parse(text);
+  };
+  await open(page);
+  await openFile(mine);
+  await expect(page.getByRole("heading", { name: "Five equal nodes." })).toBeVisible();
+  await node(page, "S5").click();
+  const menu = page.getByRole("dialog", { name: "S5" });
+  await menu.getByRole("button", { name: "Add a vote to S5" }).click();
+  await menu.getByRole("button", { name: "Close" }).click();
+  await expect(page.getByRole("button", { name: "Back to the lesson" })).toBeVisible();
+  await expect(page.getByText("Five equal nodes.")).toHaveCount(0);
+  const saved = await save();
+  expect(saved).toEqual({ ...mine, weights: [1, 1, 1, 1, 2], outdated: true });
+
+  await addressWith(page, ({ story, weights }) => story?.length === 2 && weights?.[4] === 2);
+  await page.reload();
+  await expect(page.getByRole("button", { name: "Back to the lesson" })).toBeVisible();
+  expect(await save()).toEqual(saved);
+
+  await openFile(saved);
+  const note = page.getByText("The run has changed since this was written.");
+  await expect(note).toBeVisible();
   await write(page);
-  await lesson(page).getByRole("button", { name: "Keep the text" }).click();
-  await expect(field(page, "Title")).toHaveValue(/^The leader crashes/);
-  await lesson(page).getByRole("button", { name: "Close" }).click();
-  await page.keyboard.press("Control+z");
-  await expect(page).toHaveTitle(/^Edited copy of /);
+  await expect(steps(page).nth(1)).toContainText("This event never occurs");
+  await lesson(page).getByRole("button", { name: "Mark as checked" }).click();
+  await addressWith(page, ({ story, outdated }) => story?.length === 2 && !outdated);
 });
 
 test("a teacher writes a lesson beside the run, tries it and shares it", { tag: "@full" }, async ({ page, visitor }) => {

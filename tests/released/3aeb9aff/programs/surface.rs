@@ -3178,7 +3178,6 @@ fn _2201(a: &str, b: &Scenario) { is::<Result<Claim, quorate::scenario::Refusal>
 fn _2202(a: &Claim, b: &Scenario) { is::<String>(Claim::to_json(a, b)) }
 fn _2203(a: &quorate_protocols::catalogue::Entry, b: Time) { is::<Vec<Claim>>(Claim::examples(a, b)) }
 fn _2204(a: Claim, b: Bound) { is::<Claim>(Claim::within(a, b)) }
-fn _2205(a: &Claim, b: usize, c: usize) { is::<bool>(Claim::fits(a, b, c)) }
 fn _2206(a: &Claim, b: &Census, c: &dyn Cluster) { is::<Option<u32>>(Claim::exceeded(a, b, c)) }
 fn _2207(a: &Claim, b: &dyn Cluster, c: u32) { is::<Option<(Time, u32)>>(Claim::true_from(a, b, c)) }
 fn _2208(a: &Claim, b: &Census, c: &dyn Cluster) { is::<Option<Time>>(Claim::next_true(a, b, c)) }
@@ -3241,7 +3240,6 @@ fn _2264(a: &Scenario) { is::<Option<(Review, Box<dyn Cluster>)>>(Review::quick(
 fn _2265(a: &mut Review, b: &Scenario, c: &dyn Cluster) { is::<bool>(Review::advance(a, b, c)) }
 fn _2266(a: &Review, b: &Scenario, c: &dyn Cluster) { is::<Vec<quorate::scenario::Checked>>(Review::checked(a, b, c)) }
 fn _2267(a: &Review, b: &Scenario, c: &dyn Cluster) { is::<Option<Words>>(Review::untrue(a, b, c)) }
-fn _2268(a: Trouble) { match a { Trouble::TooLong => {} Trouble::Nowhere => {} Trouble::Never => {} Trouble::Elsewhere => {} Trouble::Open => {} Trouble::Reached => {} Trouble::Unsolved => {} } }
 fn _2269() where Trouble: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _2270(a: &Scenario, b: &dyn Cluster) { is::<Vec<quorate::scenario::Checked>>(quorate::scenario::check_story(a, b)) }
 fn _2271(a: &Scenario, b: &Scenario) { is::<Vec<bool>>(quorate::scenario::graded(a, b)) }
@@ -3254,8 +3252,6 @@ fn _2277(a: &str) { is::<Option<quorate::scenario::Measure>>(quorate::scenario::
 const fn _2278(a: quorate::scenario::Measure) { is::<bool>(quorate::scenario::Measure::is_share(a)) }
 fn _2279(a: Series) { _ = Series { vary: any::<serde_json::Map<String, serde_json::Value>>(), cases: any::<Vec<serde_json::Map<String, serde_json::Value>>>(), draw: any::<serde_json::Map<String, serde_json::Value>>(), seeds: any::<u64>(), from: any::<Option<Claim>>(), to: any::<Option<Claim>>(), uncounted: any::<Vec<&'static str>>(), published: any::<Vec<Vec<(quorate::scenario::Measure, f64)>>>() } }
 fn _2280() where Series: Send + Sync + Clone + std::fmt::Debug + PartialEq + Default {}
-fn _2281(a: &Series, b: usize, c: usize) { is::<bool>(Series::fits(a, b, c)) }
-fn _2282(a: Beat) { _ = Beat { cue: any::<Option<Cue>>(), say: any::<Words>(), more: any::<Words>(), show: any::<NodeSet>(), heard: any::<NodeSet>(), task: any::<Task>() } }
 fn _2283() where Beat: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq {}
 fn _2284(a: &Beat) { is::<bool>(Beat::is_draft(a)) }
 fn _2285(a: &str, b: &Scenario) { is::<Result<Beat, quorate::scenario::Refusal>>(Beat::from_json(a, b)) }
@@ -3307,14 +3303,12 @@ fn _2330(a: &Scenario, b: &str) { is::<bool>(Scenario::is_about(a, b)) }
 fn _2331(a: &Scenario) { is::<NodeSet>(Scenario::deciding(a)) }
 fn _2332(a: &Scenario) { is::<Option<Words>>(Scenario::no_quorums(a)) }
 fn _2333(a: &Scenario) { is::<Scenario>(Scenario::unsaid(a)) }
-fn _2334(a: Scenario, b: &Scenario, c: &Scenario) { is::<Scenario>(Scenario::said_anew(a, b, c)) }
 fn _2335(a: Scenario, b: &Scenario) { is::<Scenario>(Scenario::named_after(a, b)) }
 fn _2336(a: &Scenario, b: &Scenario) { is::<Option<&'static str>>(Scenario::fixed_for_all(a, b)) }
 fn _2337(a: &Scenario, b: &Census, c: &dyn Cluster, d: Time) { is::<Vec<Claim>>(Scenario::open_claims(a, b, c, d)) }
 fn _2338(a: &Scenario, b: Time) { is::<Vec<Claim>>(Scenario::goal_claims(a, b)) }
 fn _2339(a: &Scenario, b: &Goal) { is::<Option<Scenario>>(Scenario::solved(a, b)) }
 fn _2340(a: &Scenario) { is::<Scenario>(Scenario::untold(a)) }
-fn _2341(a: &Scenario, b: &[Beat]) { is::<Vec<Beat>>(Scenario::fitting(a, b)) }
 fn _2342(a: &Scenario) { is::<_>(Scenario::goals(a)) }
 fn _2343(a: &Scenario, b: &Goal, c: &Scenario) { is::<Option<&'static str>>(Scenario::fixed(a, b, c)) }
 fn _2344(a: &Scenario, b: &[&str], c: &Scenario) { is::<Option<&'static str>>(Scenario::changed_beside(a, b, c)) }
@@ -3423,7 +3417,6 @@ fn _2446() where quorate::session::Step: Send + Sync + Clone + Copy + std::fmt::
 fn _2447(a: Scenario, b: Option<Time>, c: quorate::session::Clock) { is::<Starting>(Starting::new(a, b, c)) }
 fn _2448(a: &mut Starting) { is::<bool>(Starting::advance(a)) }
 fn _2449(a: Starting) { is::<Session>(Starting::finish(a)) }
-fn _2450(a: Edit) { match a { Edit::Protocol { 0: a } => { is::<&'static quorate_protocols::catalogue::Entry>(a) } Edit::Beside { 0: a } => { is::<Option<&'static quorate_protocols::catalogue::Entry>>(a) } Edit::Fork => {} Edit::ForkName { 0: a } => { is::<String>(a) } Edit::Nodes { 0: a } => { is::<usize>(a) } Edit::Weight { 0: a, 1: b } => { is::<NodeId>(a); is::<u8>(b) } Edit::Threshold { 0: a, 1: b } => { is::<usize>(a); is::<u32>(b) } Edit::Majorities => {} Edit::Quorums { 0: a } => { is::<Option<quorate::scenario::Quorums>>(a) } Edit::Setting { 0: a, 1: b } => { is::<&'static str>(a); is::<SettingValue>(b) } Edit::Flaw { 0: a, 1: b } => { is::<&'static str>(a); is::<bool>(b) } Edit::Network { 0: a } => { is::<Network>(a) } Edit::Disk { 0: a } => { is::<Delay>(a) } Edit::Clients { 0: a } => { is::<Vec<ClientPlan>>(a) } Edit::Seed { 0: a } => { is::<u64>(a) } Edit::Duration { 0: a } => { is::<Span>(a) } Edit::AddFault { 0: a } => { is::<Fault>(a) } Edit::Storm => {} Edit::SetFault { 0: a, 1: b } => { is::<usize>(a); is::<Fault>(b) } Edit::EnableFault { 0: a, 1: b } => { is::<usize>(a); is::<bool>(b) } Edit::RemoveFault { 0: a } => { is::<usize>(a) } Edit::Break { 0: a, 1: b } => { is::<FaultKind>(a); is::<Span>(b) } Edit::Crash { 0: a } => { is::<NodeId>(a) } Edit::CrashUnsent { 0: a } => { is::<NodeId>(a) } Edit::Recover { 0: a } => { is::<NodeId>(a) } Edit::Pause { 0: a } => { is::<NodeId>(a) } Edit::AddChange { 0: a } => { is::<Change>(a) } Edit::SetChange { 0: a, 1: b } => { is::<usize>(a); is::<Change>(b) } Edit::RemoveChange { 0: a } => { is::<usize>(a) } Edit::Intervene { 0: a } => { is::<Intervention>(a) } Edit::Touch { 0: a, 1: b } => { is::<MessageName>(a); is::<Touch>(b) } Edit::RemoveIntervention { 0: a } => { is::<usize>(a) } Edit::Read { 0: a, 1: b } => { is::<NodeId>(a); is::<Key>(b) } Edit::Write { 0: a, 1: b, 2: c } => { is::<NodeId>(a); is::<Key>(b); is::<Option<Value>>(c) } Edit::Timeout { 0: a, 1: b } => { is::<NodeId>(a); is::<u8>(b) } Edit::PutOff { 0: a, 1: b, 2: c } => { is::<NodeId>(a); is::<u8>(b); is::<Span>(c) } Edit::TimersByHand { 0: a } => { is::<bool>(a) } Edit::Title { 0: a } => { is::<Words>(a) } Edit::Text { 0: a } => { is::<Words>(a) } Edit::Claims { 0: a } => { is::<Vec<Claim>>(a) } Edit::Story { 0: a } => { is::<Vec<Beat>>(a) } Edit::Next { 0: a } => { is::<String>(a) } } }
 fn _2451() where Edit: Send + Sync + Clone + std::fmt::Debug {}
 fn _2452() { is::<Span>(Edit::WINDOW) }
 fn _2453(a: &Edit, b: &Scenario) { is::<bool>(Edit::is_possible(a, b)) }
@@ -3490,7 +3483,6 @@ fn _2513(a: &mut Session, b: Vec<&'static str>) { Session::allow(a, b) }
 fn _2514(a: &Session) { is::<bool>(Session::may_change(a)) }
 fn _2515(a: &Session) { is::<bool>(Session::plays_recording(a)) }
 fn _2516(a: &mut Session) { is::<Option<&'static str>>(Session::take_fixed(a)) }
-const fn _2517(a: &mut Session) { is::<bool>(Session::take_cut(a)) }
 const fn _2518(a: &mut Session) { is::<usize>(Session::take_left_out(a)) }
 const fn _2519(a: &Session) { is::<&Playback>(Session::playback(a)) }
 fn _2520(a: &Session) { is::<(bool, bool)>(Session::can_undo_redo(a)) }

@@ -1694,7 +1694,6 @@ fn _2540(a: &Scenario) { is::<Option<(StoryChecker, Box<dyn SimulatedRun>)>>(Sto
 fn _2541(a: &mut StoryChecker, b: &Scenario, c: &dyn SimulatedRun) { is::<bool>(StoryChecker::advance(a, b, c)) }
 fn _2542(a: &StoryChecker, b: &Scenario, c: &dyn SimulatedRun) { is::<Vec<StoryCheckResult>>(StoryChecker::results(a, b, c)) }
 fn _2543(a: &StoryChecker, b: &Scenario, c: &dyn SimulatedRun) { is::<Option<LocalizedText>>(StoryChecker::first_error(a, b, c)) }
-fn _2544(a: StoryProblem) { match a { StoryProblem::TooLong => {} StoryProblem::Nowhere => {} StoryProblem::Never => {} StoryProblem::Elsewhere => {} StoryProblem::Open => {} StoryProblem::Reached => {} StoryProblem::Unsolved => {} } }
 fn _2545() where StoryProblem: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _2546(a: &Scenario, b: &dyn SimulatedRun) { is::<Vec<StoryCheckResult>>(quorate::scenario::check_story(a, b)) }
 fn _2547(a: &Scenario, b: &Scenario) { is::<Vec<bool>>(quorate::scenario::grade_goals(a, b)) }
@@ -1721,7 +1720,6 @@ fn _2589() { is::<&[&str]>(&quorate::scenario::PUBLISHED_EXPERIMENTS) }
 fn _2590() where QuorumNotation: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq {}
 fn _2595(a: SweepSpec) { _ = SweepSpec { vary: any::<serde_json::Map<String, serde_json::Value>>(), cases: any::<Vec<serde_json::Map<String, serde_json::Value>>>(), draw: any::<serde_json::Map<String, serde_json::Value>>(), seeds: any::<u64>(), from: any::<Option<Claim>>(), to: any::<Option<Claim>>(), uncounted: any::<Vec<&'static str>>(), published: any::<Vec<Vec<(SweepStatistic, f64)>>>() } }
 fn _2596() where SweepSpec: Send + Sync + Clone + std::fmt::Debug + PartialEq + Default {}
-fn _2597(a: &SweepSpec, b: usize, c: usize) { is::<bool>(SweepSpec::fits(a, b, c)) }
 fn _2598(a: SweepStatistic) { match a { SweepStatistic::Shortest => {} SweepStatistic::Mean => {} SweepStatistic::Longest => {} SweepStatistic::Within { 0: a } => { is::<u32>(a) } SweepStatistic::By { 0: a } => { is::<u32>(a) } SweepStatistic::Read { 0: a } => { is::<u32>(a) } SweepStatistic::Write { 0: a } => { is::<u32>(a) } SweepStatistic::Fresh => {} SweepStatistic::Messages => {} SweepStatistic::Disk => {} } }
 fn _2599() where SweepStatistic: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + std::fmt::Display {}
 fn _2600(a: &str) { is::<Option<SweepStatistic>>(SweepStatistic::parse(a)) }
@@ -1737,7 +1735,6 @@ fn _2614(a: Question) { _ = Question { answers: any::<Vec<(LocalizedText, bool)>
 fn _2617(a: &Question) { is::<&LocalizedText>(Question::right(a)) }
 fn _2618(a: ReaderTask) { match a { ReaderTask::Listen => {} ReaderTask::Answer { 0: a } => { is::<Question>(a) } ReaderTask::Reach { 0: a } => { is::<Goal>(a) } } }
 fn _2619() where ReaderTask: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq {}
-fn _2628(a: StoryStep) { _ = StoryStep { cue: any::<Option<StoryTrigger>>(), say: any::<LocalizedText>(), more: any::<LocalizedText>(), show: any::<NodeSet>(), heard: any::<NodeSet>(), task: any::<ReaderTask>() } }
 fn _2629() where StoryStep: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq {}
 fn _2630(a: &Scenario, b: &dyn SimulatedRun) { is::<StoryStep>(StoryStep::at(a, b)) }
 fn _2631(a: &StoryStep) { is::<bool>(StoryStep::is_draft(a)) }
@@ -1776,10 +1773,8 @@ fn _2684(a: &Scenario, b: &str) { is::<Result<Scenario, InputError>>(Scenario::w
 fn _2685(a: &Scenario, b: &'static quorate_protocols::catalogue::Entry) { is::<Scenario>(Scenario::with_protocol(a, b)) }
 fn _2690(a: &Scenario) { is::<Scenario>(Scenario::without_second_run(a)) }
 fn _2692(a: &Scenario) { is::<Scenario>(Scenario::without_annotations(a)) }
-fn _2693(a: Scenario, b: &Scenario, c: &Scenario) { is::<Scenario>(Scenario::with_updated_annotations(a, b, c)) }
 fn _2699(a: &Scenario, b: &OccurrenceIndex, c: &dyn SimulatedRun, d: Time) { is::<Vec<Claim>>(Scenario::open_claims(a, b, c, d)) }
 fn _2702(a: &Scenario) { is::<Option<InputError>>(Scenario::invalid_solution(a)) }
-fn _2704(a: &Scenario, b: &[StoryStep]) { is::<Vec<StoryStep>>(Scenario::fitting(a, b)) }
 fn _2707(a: &Scenario, b: &Goal, c: &Scenario) { is::<Option<&'static str>>(Scenario::first_forbidden_change(a, b, c)) }
 fn _2717(a: &Scenario) { is::<Box<dyn SimulatedRun>>(Scenario::run(a)) }
 fn _2718(a: &Scenario, b: &dyn SimulatedRun) { is::<Vec<PredictedMetric>>(Scenario::figures(a, b)) }
@@ -1828,7 +1823,6 @@ const fn _2837(a: &DisplayedRun) { is::<&std::rc::Rc<Scenario>>(DisplayedRun::sc
 const fn _2838(a: &DisplayedRun) { is::<&std::rc::Rc<Layout>>(DisplayedRun::layout(a)) }
 fn _2839(a: &DisplayedRun) { is::<&dyn SimulatedRun>(DisplayedRun::run(a)) }
 const fn _2840(a: &DisplayedRun) { is::<&Frame>(DisplayedRun::frame(a)) }
-fn _2843(a: Edit) { match a { Edit::Protocol { 0: a } => { is::<&'static quorate_protocols::catalogue::Entry>(a) } Edit::Beside { 0: a } => { is::<Option<&'static quorate_protocols::catalogue::Entry>>(a) } Edit::Fork => {} Edit::ForkName { 0: a } => { is::<String>(a) } Edit::Nodes { 0: a } => { is::<usize>(a) } Edit::Weight { 0: a, 1: b } => { is::<NodeId>(a); is::<u8>(b) } Edit::Threshold { 0: a, 1: b } => { is::<usize>(a); is::<u32>(b) } Edit::Majorities => {} Edit::Quorums { 0: a } => { is::<Option<quorate::scenario::Quorums>>(a) } Edit::Setting { 0: a, 1: b } => { is::<&'static str>(a); is::<SettingValue>(b) } Edit::Flaw { 0: a, 1: b } => { is::<&'static str>(a); is::<bool>(b) } Edit::Network { 0: a } => { is::<Network>(a) } Edit::Disk { 0: a } => { is::<Delay>(a) } Edit::Clients { 0: a } => { is::<Vec<ClientPlan>>(a) } Edit::Seed { 0: a } => { is::<u64>(a) } Edit::Duration { 0: a } => { is::<Span>(a) } Edit::AddFault { 0: a } => { is::<Fault>(a) } Edit::Storm => {} Edit::SetFault { 0: a, 1: b } => { is::<usize>(a); is::<Fault>(b) } Edit::EnableFault { 0: a, 1: b } => { is::<usize>(a); is::<bool>(b) } Edit::RemoveFault { 0: a } => { is::<usize>(a) } Edit::Break { 0: a, 1: b } => { is::<FaultKind>(a); is::<Span>(b) } Edit::Crash { 0: a } => { is::<NodeId>(a) } Edit::CrashUnsent { 0: a } => { is::<NodeId>(a) } Edit::Recover { 0: a } => { is::<NodeId>(a) } Edit::Pause { 0: a } => { is::<NodeId>(a) } Edit::AddChange { 0: a } => { is::<PlannedReconfiguration>(a) } Edit::SetChange { 0: a, 1: b } => { is::<usize>(a); is::<PlannedReconfiguration>(b) } Edit::RemoveChange { 0: a } => { is::<usize>(a) } Edit::Intervene { 0: a } => { is::<ManualAction>(a) } Edit::Touch { 0: a, 1: b } => { is::<MessageName>(a); is::<MessageAction>(b) } Edit::RemoveIntervention { 0: a } => { is::<usize>(a) } Edit::Read { 0: a, 1: b } => { is::<NodeId>(a); is::<Key>(b) } Edit::Write { 0: a, 1: b, 2: c } => { is::<NodeId>(a); is::<Key>(b); is::<Option<Value>>(c) } Edit::Timeout { 0: a, 1: b } => { is::<NodeId>(a); is::<u8>(b) } Edit::PutOff { 0: a, 1: b, 2: c } => { is::<NodeId>(a); is::<u8>(b); is::<Span>(c) } Edit::TimersByHand { 0: a } => { is::<bool>(a) } Edit::Title { 0: a } => { is::<LocalizedText>(a) } Edit::Text { 0: a } => { is::<LocalizedText>(a) } Edit::Claims { 0: a } => { is::<Vec<Claim>>(a) } Edit::Story { 0: a } => { is::<Vec<StoryStep>>(a) } Edit::Next { 0: a } => { is::<String>(a) } } }
 fn _2848(a: MessageAction) { match a { MessageAction::Drop => {} MessageAction::Deliver => {} MessageAction::Hold => {} MessageAction::Release => {} MessageAction::Delay { 0: a } => { is::<Span>(a) } MessageAction::Duplicate { 0: a } => { is::<Span>(a) } } }
 fn _2849() where MessageAction: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _2850() { is::<Span>(MessageAction::BY) }
@@ -1875,7 +1869,6 @@ fn _2916(a: &Session) { is::<Option<(&Goal, &GoalProgress)>>(Session::trial(a)) 
 fn _2918(a: &Session) { is::<Option<&TopicExplanation>>(Session::why(a)) }
 const fn _2919(a: &Session) { is::<Option<ExplanationTopic>>(Session::question(a)) }
 fn _2925(a: &mut Session) { is::<Option<&'static str>>(Session::take_rejected_field(a)) }
-const fn _2926(a: &mut Session) { is::<bool>(Session::take_story_steps_removed(a)) }
 const fn _2927(a: &mut Session) { is::<usize>(Session::take_removed_action_count(a)) }
 fn _2933(a: &mut Session, b: quorate::session::Action) { is::<Option<quorate::session::Action>>(Session::try_playback_action(a, b)) }
 fn _2934(a: &mut Session, b: f64, c: impl FnMut() -> bool) { is::<DirtyFlags>(Session::tick(a, b, c)) }
