@@ -113,7 +113,7 @@ fn edits() -> Vec<(Intent, &'static str)> {
     let paxos = catalogue::find("multi-paxos").expect("a protocol");
     let of_nodes = "weights nodes thresholds quorums names liars lies sites arbiters changes beside";
     let of_protocol = "protocol thresholds quorums settings write_settings flaws script timers changes state lies \
-                       arbiters priorities leader network beside";
+                       logs arbiters priorities leader network beside";
     vec![
         (one_more_vote(), "weights thresholds beside"),
         (edit(Edit::Weight(NodeId(1), 2)), "weights thresholds beside"),

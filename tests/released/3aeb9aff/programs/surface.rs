@@ -3302,7 +3302,6 @@ fn _2329(a: &Scenario) { is::<Option<Scenario>>(Scenario::leads_to(a)) }
 fn _2330(a: &Scenario, b: &str) { is::<bool>(Scenario::is_about(a, b)) }
 fn _2331(a: &Scenario) { is::<NodeSet>(Scenario::deciding(a)) }
 fn _2332(a: &Scenario) { is::<Option<Words>>(Scenario::no_quorums(a)) }
-fn _2333(a: &Scenario) { is::<Scenario>(Scenario::unsaid(a)) }
 fn _2335(a: Scenario, b: &Scenario) { is::<Scenario>(Scenario::named_after(a, b)) }
 fn _2336(a: &Scenario, b: &Scenario) { is::<Option<&'static str>>(Scenario::fixed_for_all(a, b)) }
 fn _2337(a: &Scenario, b: &Census, c: &dyn Cluster, d: Time) { is::<Vec<Claim>>(Scenario::open_claims(a, b, c, d)) }
