@@ -139,7 +139,7 @@ fn edits() -> Vec<(Intent, &'static str)> {
 }
 
 #[test]
-fn smoke_a_document_with_every_field_is_opened_edited_and_saved_whole() {
+fn a_document_with_every_field_is_opened_edited_and_saved_whole() {
     for (document, (intent, changed)) in
         documents().iter().flat_map(|own| edits().into_iter().map(move |edit| (own, edit)))
     {

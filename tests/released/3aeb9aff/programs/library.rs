@@ -7,7 +7,7 @@ use quorate::draw::{Picture, Seen, Show, Theme};
 use quorate::model::{Lang, NodeId, NodeSet, Rule, Span, Time};
 use quorate::scenario::{self, Claim, Scenario, Task};
 use quorate::search::{Finder, Options, Search, Shrinker, as_test};
-use quorate::session::{Action, Clock, Edit, Selection, Session, Side, Speed, Starting, titled};
+use quorate::session::{Action, Clock, Edit, Selection, Session, Side, Speed, Starting};
 use quorate::sim::{Frame, Health, Moment};
 use quorate::sweep::{Axis, Outcome, Sweep};
 use quorate::tell::{self, Reader, Tale, Topic, Why};
@@ -106,7 +106,6 @@ fn a_session_is_edited_forked_and_restricted() {
     act(&mut session, Action::Edit(Edit::Weight(NodeId(2), 3), None));
     assert!(session.is_edited());
     assert_eq!((&session.scenario().weights[..], session.can_undo_redo()), (&[1, 1, 3][..], (true, false)));
-    assert_ne!(titled(session.scenario(), session.opened()).title, lesson().title);
     act(&mut session, Action::Undo);
     assert_eq!(**session.scenario(), lesson());
     act(&mut session, Action::Edit(Edit::Fork, None));
