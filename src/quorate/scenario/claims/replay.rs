@@ -57,7 +57,7 @@ pub fn replay(scenario: &Scenario) -> Vec<ClaimResult> {
 impl Scenario {
     /// Returns the second run as a scenario. The story is about the first run.
     pub(super) fn second_run_without_story(&self) -> Option<Self> {
-        self.swapped().map(|other| Self { story: Vec::new(), ..other })
+        self.swapped().map(|other| Self { story: Vec::new(), unfit: Vec::new(), ..other })
     }
 }
 
