@@ -76,6 +76,9 @@ interface OfMessage {
 export type Fact = number | boolean | string | null;
 export type Facts = Record<string, Fact>;
 
+/** The outcome of a check, as the CLI's exit codes 0, 1 and 2. Only an input that was checked completely passes. */
+export type Judgement = "passed" | "failed" | "no-verdict";
+
 /** Runs a scenario, and checks its claims, its story and the guarantees that no claim mentions. It passes, as in
  * `quorate verify`, if every entry is `ok`. */
 export function verify(scenario: Source): Promise<Verified[]>;
@@ -83,7 +86,7 @@ export function verify(scenario: Source): Promise<Verified[]>;
 export interface Verified {
   /** Whether `judgement` is `"passed"`. */
   ok: boolean;
-  judgement: "passed" | "failed" | "no-verdict";
+  judgement: Judgement;
   /** Marks a reason for no verdict that concerns the whole scenario, such as a skipped check. Both texts contain it. */
   warning?: true;
   claim: Record<Lang, string>;
@@ -226,7 +229,7 @@ export interface CheckOptions {
 
 export interface Checked {
   /** Whether the history passed. It passes only if all of it was checked, and a reply tested something. */
-  judgement: "passed" | "failed" | "no-verdict";
+  judgement: Judgement;
   /** A history that tests nothing is linearizable too, so use `judgement` in tests. */
   verdict: "linearizable" | "not linearizable" | "not decided";
   format: string;
@@ -448,6 +451,8 @@ export interface SweepLine extends Omit<Figures, "protocol" | keyof Availability
   of: number;
   /** A fingerprint that all shards of a sweep share. */
   sweep: string;
+  /** A part of the scenario that the runs do not follow. It leaves the claims without a verdict. */
+  warning?: string;
   vary: Record<string, unknown>;
   /** Above 2⁵³ as a text. */
   seed: number | string;
@@ -494,8 +499,11 @@ export interface FindProgress {
 }
 
 export interface Searched {
-  /** Failed if a counterexample is found. Otherwise there is no verdict if no schedule was tried or a check gave up. */
+  /** Failed if a counterexample is found. Otherwise there is no verdict if no schedule was tried, a check gave up, or
+   * there is a `warning`. */
   judgement: Judgement;
+  /** Why the scenario may not run as it reads. */
+  warning?: string;
   /** The number of schedules, and of those in which a check gave up. */
   tried: number;
   undecided: number;
@@ -637,7 +645,7 @@ export interface Conditions {
 export interface AfterLosses extends Counted, Conditions {
   /** `passed` if the cluster is certain to accept writes and to lose none, `failed` if it stops or can lose
    * acknowledged writes, and `no-verdict` if the input does not determine the result. */
-  judgement: "passed" | "failed" | "no-verdict";
+  judgement: Judgement;
   /** The addresses of each node, if the input shows any. Steps accept them in place of names. */
   addresses?: Record<string, string[]>;
   system: string;

@@ -111,6 +111,9 @@ fn a_search_passes_only_with_all_its_shards() {
     let mut undecided = shards.clone();
     undecided[1]["undecided"] = 1.into();
     assert_eq!(judged("find --merge -", &lines(&undecided)).0, 2);
+    let (code, ambiguous, _) =
+        judged("find - --schedules 2", &scenario("raft", r#""names": ["a", "b", "c"]"#));
+    assert_eq!((code, judged("find --merge -", &lines(&ambiguous)).0), (2, 2));
     assert_eq!(judged("find --merge -", "").0, 2);
     assert_eq!(judged("find raft/first-election --schedules 0", "").0, 2);
 }
@@ -146,6 +149,9 @@ fn a_sweep_with_an_undecided_run_has_no_verdict_unless_a_claim_breaks() {
     assert_eq!(judged("sweep --merge -", &lines(&runs)).0, 2);
     runs[0]["broken"] = true.into();
     assert_eq!(judged("sweep --merge -", &lines(&runs)).0, 1);
+    let ignored_weights = scenario("kafka", r#""weights": [2, 1, 1, 1], "duration": 100"#);
+    let (code, runs, _) = judged("sweep - --claim clean --lines", &ignored_weights);
+    assert_eq!((code, judged("sweep --merge -", &lines(&runs)).0), (2, 2));
 }
 
 #[test]

@@ -127,7 +127,11 @@ fn calls_keep_their_exit_codes_fields_and_columns() {
             let [output, errors] = [&ended.stdout, &ended.stderr].map(|bytes| String::from_utf8_lossy(bytes));
             let line = args.join(" ");
             let corrected = CORRECTED_EXIT_CODES.iter().find(|(start, _)| line.starts_with(start));
-            assert_eq!(ended.status.code(), Some(corrected.map_or(exit, |(_, exit)| *exit)), "{line}: {errors}");
+            assert_eq!(
+                ended.status.code(),
+                Some(corrected.map_or(exit, |(_, exit)| *exit)),
+                "{line}: {errors}"
+            );
             if !fields.is_empty() {
                 assert_eq!(changed_fields(&fields, &output), [""; 0], "{args:?}");
             }

@@ -38,6 +38,8 @@ pub(crate) struct FindJob {
     query: FindOptions,
     /// A hash that identifies the reports that belong to the same search.
     fingerprint: u64,
+    /// Why the scenario may not run as it reads.
+    warning: Option<LocalizedText>,
     /// The maximum number of schedules to try.
     schedules_max: Option<u64>,
     finder: Finder,
@@ -120,6 +122,7 @@ impl FindJob {
         Self {
             query,
             fingerprint,
+            warning: scenario.warnings().into_iter().next(),
             schedules_max,
             finder,
             search_time: Duration::ZERO,
@@ -203,6 +206,9 @@ impl FindJob {
             "coverage": { "rules": coverage.rules(), "fired": coverage.fired(), "never": never },
             "found": self.counterexample().map(|(found, interesting)| counterexample_to_json(found, interesting, query.lang)),
         });
+        if let Some(warning) = &self.warning {
+            report["warning"] = warning.get(query.lang).into();
+        }
         add_judgement(&mut report);
         report
     }
@@ -213,7 +219,11 @@ pub(crate) fn add_judgement(report: &mut Value) -> Judgement {
     let is_cut_short = report["interrupted"] == true || report["missing"].is_array();
     let judgement = if !report["found"].is_null() {
         Judgement::Failed
-    } else if is_cut_short || report["tried"] == 0 || report["undecided"] != 0 {
+    } else if is_cut_short
+        || report["tried"] == 0
+        || report["undecided"] != 0
+        || report["warning"].is_string()
+    {
         Judgement::NoVerdict
     } else {
         Judgement::Passed

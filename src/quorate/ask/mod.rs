@@ -270,7 +270,7 @@ pub fn survive(cluster: &str, options: &str) -> Result<Value, ApiError> {
 
 /// Parses a query about a quorum system.
 pub(crate) fn parse_quorum_query(text: &str) -> Result<QuorumQuery, SpecError> {
-    let text = &scenario::standard_json(text);
+    let text = &crate::scenario::standard_json(text);
     let value = serde_json::from_str(text).map_err(|error| {
         let (line, column) = (error.line(), error.column());
         let slip = syntax_hints::explain_syntax_error(text, &error)

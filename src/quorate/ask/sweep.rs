@@ -82,16 +82,33 @@ pub(crate) struct SweepRunJson {
     /// The total number of runs in the sweep, across all its shards.
     #[serde(default)]
     pub of: u64,
+    #[serde(flatten)]
+    pub label: SweepLabel,
+}
+
+/// What all runs of a sweep have in common.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct SweepLabel {
     /// The [`Sweep::fingerprint`]. Stored lines may lack it.
     #[serde(default)]
     pub sweep: String,
+    /// A part of the scenario that its first run does not follow.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub warning: Option<String>,
+}
+
+impl SweepLabel {
+    pub(crate) fn of(sweep: &Sweep) -> Self {
+        let warning = sweep.scenario(0).ok().and_then(|(_, first)| first.warnings().into_iter().next());
+        Self { sweep: sweep.fingerprint(), warning: warning.map(|why| why.en) }
+    }
 }
 
 impl SweepRunJson {
     pub(crate) fn new(
         (sample, verdict, availability): MeasuredRun,
         sweep: &Sweep,
-        fingerprint: &str,
+        label: &SweepLabel,
     ) -> Self {
         let behind = verdict.lagging_nodes.iter().map(|node| node.to_string()).collect();
         Self {
@@ -100,8 +117,20 @@ impl SweepRunJson {
             behind,
             unchecked: SkippedCheck::from_checks(&verdict.skipped_checks),
             of: sweep.run_count(),
-            sweep: fingerprint.to_owned(),
+            label: label.clone(),
         }
+    }
+
+    /// Adds this run to the judgement of the `earlier` runs' claims, which is `None` if there are no claims. One run that
+    /// breaks a claim decides the sweep.
+    pub(crate) fn judge(&self, earlier: Option<Judgement>) -> Option<Judgement> {
+        let Sample { outcome, broken, ref figures, .. } = self.sample;
+        let is_undecided = outcome == RunOutcome::Undecided || figures.cut_short;
+        if earlier == Some(Judgement::Failed) || broken? && !is_undecided {
+            return Some(Judgement::Failed);
+        }
+        let is_doubtful = is_undecided || self.label.warning.is_some();
+        earlier.max(Some(if is_doubtful { Judgement::NoVerdict } else { Judgement::Passed }))
     }
 }
 
@@ -164,7 +193,7 @@ pub fn sweep(text: &str, options: &str) -> Result<Job, ApiError> {
     let ((results_by_combination, lagging_run_counts, skipped_checks), per_run_results) =
         (Default::default(), has_lines.then(Vec::new));
     Ok(Job(Box::new(SweepJob {
-        fingerprint: sweep.fingerprint(),
+        label: SweepLabel::of(&sweep),
         judgement: None,
         sweep,
         published_results,
@@ -231,7 +260,7 @@ fn read_claim(place: &JsonCursor<'_>, scenario: &Scenario) -> Result<Claim, Inpu
 /// A sweep in progress. It aggregates the results, and keeps those of individual runs only on request.
 struct SweepJob {
     sweep: Sweep,
-    fingerprint: String,
+    label: SweepLabel,
     /// The judgement of the claims in the runs so far, if there are claims.
     judgement: Option<Judgement>,
     published_results: PublishedResults,
@@ -272,9 +301,9 @@ impl IncrementalJob for SweepJob {
         let line = SweepRunJson::new(
             self.sweep.measure(point, run.parameter_values, run.seed, &*run.cluster),
             &self.sweep,
-            &self.fingerprint,
+            &self.label,
         );
-        self.judgement = line.sample.judge(self.judgement);
+        self.judgement = line.judge(self.judgement);
         if let Some(lines) = &mut self.per_run_results {
             lines.push(json!(line));
         }

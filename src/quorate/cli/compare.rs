@@ -1,6 +1,6 @@
 //! `quorate compare`: runs a scenario under several protocols and measures each in the same way.
 
-use super::{CliError, describe_skipped_checks, ignore_broken_pipe, source, table};
+use super::{CliError, describe_skipped_checks, source, table};
 use crate::ask;
 use crate::catalogue::Entry;
 use crate::compare::{Availability, Comparison, RunMetrics};
@@ -92,7 +92,7 @@ impl CompareArgs {
         }
         if self.json {
             for row in ask::comparison_rows(&comparison) {
-                ignore_broken_pipe(writeln!(out, "{row}"))?;
+                writeln!(out, "{row}")?;
             }
             return Ok(0);
         }
@@ -106,11 +106,11 @@ impl CompareArgs {
                  part.",
                 id
             );
-            ignore_broken_pipe(writeln!(out, "{note}"))?;
+            writeln!(out, "{note}")?;
         }
         for (row, note) in comparison.rows().iter().zip(unchecked) {
             if let Some(note) = note {
-                ignore_broken_pipe(writeln!(out, "{}: {note}", row.entry.id))?;
+                writeln!(out, "{}: {note}", row.entry.id)?;
             }
         }
         Ok(0)

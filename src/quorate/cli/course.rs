@@ -2,7 +2,7 @@
 
 use super::progress::ProgressTicker;
 use super::recognise::InputFileKind;
-use super::{CliError, ignore_broken_pipe, output, source};
+use super::{CliError, output, source};
 use crate::course::{EXERCISES, TestReport, exercise_of, parallel_test};
 use crate::model::{InternedText, Lang, said};
 use clap::Args;
@@ -78,17 +78,17 @@ pub(super) fn test_script(options: &TestOptions, lang: Lang, out: &mut impl Writ
     let report = test.report();
     let is_saved = (report.failure.as_ref())
         .is_none_or(|failure| output::save(options.out.as_deref(), || failure.document.clone()));
-    ignore_broken_pipe(if options.json {
+    if options.json {
         let mut object = serde_json::json!(report);
         object["judgement"] = serde_json::json!(report.judgement());
-        writeln!(out, "{object}")
+        writeln!(out, "{object}")?;
     } else {
-        print_report(&report, scenario.script().unwrap_or_default(), lang, out)
-    })?;
+        print_report(&report, scenario.script().unwrap_or_default(), lang, out)?;
+    }
     if !options.json && scenario.script().and_then(exercise_of).is_none() {
         let note =
             said!(lang, "The code does not specify an exercise, so no exercise requirements were tested.");
-        ignore_broken_pipe(writeln!(out, "{note}"))?;
+        writeln!(out, "{note}")?;
     }
     Ok(if is_saved { report.judgement().exit_code() } else { super::EXIT_OUTPUT_ERROR })
 }

@@ -43,8 +43,10 @@ pub(crate) fn merge_sweep_runs(files: &[PathBuf], lang: Lang) -> Result<Vec<Swee
                     number
                 )));
             };
-            let is_same_sweep =
-                runs.values().next().is_none_or(|known| (&known.sweep, known.of) == (&run.sweep, run.of));
+            let is_same_sweep = runs
+                .values()
+                .next()
+                .is_none_or(|known| (&known.label.sweep, known.of) == (&run.label.sweep, run.of));
             if !is_same_sweep || runs.get(&run.sample.point).is_some_and(|known| known.sample != run.sample) {
                 return Err(CliError::Input(said!(
                     lang,
@@ -73,6 +75,8 @@ struct MergedReport {
     uncovered_rules: Option<Vec<Value>>,
     first_counterexample: Option<(u64, Value)>,
     is_interrupted: bool,
+    /// Why the scenario may not run as it reads.
+    warning: Option<Value>,
 }
 
 /// The reason why a line cannot be merged with the other reports.
@@ -124,6 +128,7 @@ impl MergedReport {
         self.fingerprint_and_seed = Some(search);
         self.schedules_tried += tried;
         self.is_interrupted |= report["interrupted"] == true;
+        self.warning = report.get("warning").cloned().or(self.warning.take());
         self.inconclusive_runs += number(&report["undecided"])?;
         if self.skipped_checks.is_empty() {
             self.skipped_checks = report["unchecked"].as_array().cloned().unwrap_or_default();
@@ -168,6 +173,9 @@ impl MergedReport {
         });
         if !missing.is_empty() {
             report["missing"] = missing.into();
+        }
+        if let Some(warning) = self.warning {
+            report["warning"] = warning;
         }
         if self.is_interrupted {
             report["interrupted"] = true.into();

@@ -53,6 +53,7 @@ pub use terminal::parse_arguments;
 use crate::ask::{self, Export, TraceFormat};
 use crate::model::{Lang, Span, Time, Violation, said};
 use crate::scenario::{self, DURATION_MAX, DURATION_MIN, InputError};
+use crate::verdict::Judgement;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 use std::fmt;
@@ -222,7 +223,7 @@ enum Command {
     /// Runs the scenario repeatedly with different faults and timings. When output is piped, prints a JSON
     /// object with the number of schedules tried, the speed, the protocol rules not covered, and the
     /// counterexample (or null). The exit code is 1 if a counterexample was found. Otherwise there is no
-    /// verdict if a shard is missing, no schedule was tried or a check gave up.
+    /// verdict if a shard is missing, no schedule was tried, a check gave up or the scenario has a warning.
     Find(find::FindArgs),
     /// Run a scenario under several protocols and compare the results.
     Compare(compare::CompareArgs),
@@ -337,10 +338,8 @@ impl fmt::Display for CliError {
     }
 }
 
-/// Exit code if a claim or check fails, or a search finds a counterexample.
-const EXIT_CHECK_FAILED: u8 = 1;
 /// Exit code for invalid input; `clap` uses it as well.
-pub const EXIT_BAD_INPUT: u8 = 2;
+pub const EXIT_BAD_INPUT: u8 = Judgement::NoVerdict.exit_code();
 /// Exit code if the output could not be written.
 const EXIT_OUTPUT_ERROR: u8 = 3;
 
@@ -381,14 +380,6 @@ fn run_subcommand(
                 CliError::Output(_) => EXIT_OUTPUT_ERROR,
             })
         }
-    }
-}
-
-/// Ignores a broken pipe, for callers that must continue even if nobody reads their output.
-fn ignore_broken_pipe(written: io::Result<()>) -> Result<(), CliError> {
-    match written {
-        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
-        Ok(()) | Err(_) => Ok(()),
     }
 }
 
@@ -512,23 +503,22 @@ fn run_and_print_trace(
     }
     let run = ask::Run::of(&scenario);
     let trace = run.cluster.trace();
-    let mut printed = Ok(());
     if let Some(legend) = scenario.trace_legend(lang).filter(|_| format.is_some()) {
         print_diagnostic(&format_args!("{name}: {legend}"));
     }
     if let Some(format) = format.and_then(Format::trace_format) {
         let (mut export, mut piece, mut has_more) = (Export::new(format, lang), String::new(), true);
-        while has_more && printed.is_ok() && !terminal::is_stdout_closed() {
+        while has_more && !terminal::is_stdout_closed() {
             has_more = export.write(trace, scenario.spec(), RECORDS_PER_WRITE, &mut piece);
-            printed = out.write_all(piece.as_bytes());
+            out.write_all(piece.as_bytes())?;
             piece.clear();
         }
     } else if format.is_some() {
-        printed = ask::rounds::json_lines(&*run.cluster).try_for_each(|line| writeln!(out, "{line}"));
+        ask::rounds::json_lines(&*run.cluster).try_for_each(|line| writeln!(out, "{line}"))?;
     } else {
-        printed = writeln!(out, "{}", run.digest());
+        writeln!(out, "{}", run.digest())?;
     }
-    let printed = printed.and_then(|()| out.flush());
+    out.flush()?;
     for violation in run.cluster.violations() {
         let is_defect = run.defect().is_some_and(|defect| defect.property == violation.property);
         let what =
@@ -549,8 +539,6 @@ fn run_and_print_trace(
     for sentence in objection.into_iter().chain(describe_skipped_checks(&*run.cluster, lang)) {
         print_diagnostic(&format_args!("{name}: {sentence}"));
     }
-    // Propagate write errors only now, so that violations are reported even if the pipe was closed, as by `| head`.
-    ignore_broken_pipe(printed)?;
     if run.cut_short {
         let why = scenario::describe_size_limit(&*run.cluster);
         return Err(CliError::Input(match run.cluster.computed() > Time(DURATION_MIN.0) {

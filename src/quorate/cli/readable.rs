@@ -131,6 +131,8 @@ pub(super) fn describe_incomplete_search(result: &Value, lang: Lang) -> String {
         said!(lang, "The search is incomplete, because these shards are missing: {shards}.", shards)
     } else if result["interrupted"] == true {
         said!(lang, "interrupted after {tried} schedules, so the search is incomplete.", tried)
+    } else if let Some(reason) = result["warning"].as_str() {
+        said!(lang, "No verdict. {reason}", reason)
     } else if *undecided != 0 {
         said!(lang, "A check was inconclusive in {undecided} of the schedules.", undecided)
     } else {

@@ -1,7 +1,7 @@
 //! `quorate survive`: reports which failures a real cluster tolerates.
 
 use super::recognise::{InputFileKind, reject_scenario_argument, suggest_other_subcommand};
-use super::{CliError, ignore_broken_pipe, input, print_diagnostic};
+use super::{CliError, input, print_diagnostic};
 use crate::model::{Lang, said};
 use crate::scenario::{self, InputError};
 use crate::survive::{
@@ -150,7 +150,7 @@ pub(crate) fn execute(options: Options, lang: Lang, out: &mut impl Write) -> Res
     } else if !options.json {
         text.extend(addresses.map(|line| line + "\n"));
     }
-    ignore_broken_pipe(out.write_all(text.as_bytes()))?;
+    out.write_all(text.as_bytes())?;
     let is_asked = options.run.is_none() && !steps.is_empty();
     Ok(if is_asked { cluster.judge(&steps).exit_code() } else { 0 })
 }

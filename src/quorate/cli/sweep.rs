@@ -7,7 +7,7 @@ use super::progress::PROGRESS_INTERVAL;
 use super::terminal::is_stdout_closed;
 use super::{CliError, outcome_ranges, print_diagnostic, source, table};
 use crate::ask::csv;
-use crate::ask::sweep::{SweepOverrides, SweepRunJson};
+use crate::ask::sweep::{SweepLabel, SweepOverrides, SweepRunJson};
 use crate::model::{Lang, said};
 use crate::scenario::{Claim, InputError, LocalizedText, Scenario, SweepStatistic};
 use crate::script::sandbox::THREAD_STACK_BYTES;
@@ -60,7 +60,7 @@ the two events, and treats it as infinite if the --to event never happens.
 
 Claims given with --claim are checked in every run. Without --claim, the scenario's own claims are \
 checked if it defines a `sweep`. The exit code is 1 if a claim fails in any run. There is no verdict if a run \
-is undecided, or if --merge gets an incomplete sweep or lines from different sweeps.
+is undecided, if the scenario has a warning, or if --merge gets an incomplete sweep or lines from different sweeps.
 
 With --stretches, a single fault time, weight or threshold is varied over FROM..TO. Each output line \
 describes a range of values whose runs have the same kind of outcome. It contains the first and last \
@@ -161,7 +161,7 @@ impl Arguments {
     ) -> Result<u8, CliError> {
         let (mut lines, mut published) = (merge_sweep_runs(&self.merge, lang)?, Vec::new());
         let (merged, all) = (lines.len() as u64, lines.first().map_or(0, |line| line.of));
-        let mut judgement = lines.iter().fold(None, |earlier, line| line.sample.judge(earlier));
+        let mut judgement = lines.iter().fold(None, |earlier, line| line.judge(earlier));
         let mut is_abandoned = false;
         if let Some((name, scenario, interrupt)) = swept {
             let prepared = self.parse_overrides(scenario, lang)?.apply(scenario);
@@ -174,10 +174,10 @@ impl Arguments {
             {
                 print_diagnostic(&format_args!("{name}: {}", objection.sentence(lang)));
             }
-            let fingerprint = sweep.fingerprint();
+            let label = SweepLabel::of(&sweep);
             self.run_shard(&sweep, interrupt, lang, |measured| {
-                let line = SweepRunJson::new(measured, &sweep, &fingerprint);
-                judgement = line.sample.judge(judgement);
+                let line = SweepRunJson::new(measured, &sweep, &label);
+                judgement = line.judge(judgement);
                 if self.lines {
                     writeln!(out, "{}", serde_json::json!(line))?;
                 } else {
@@ -212,7 +212,7 @@ impl Arguments {
         if judgement == Some(Judgement::NoVerdict) {
             print_diagnostic(&said!(
                 lang,
-                "A run was cut short or a check gave up, so the claims have no verdict."
+                "The claims have no verdict, because a run is undecided or the scenario has a warning."
             ));
         }
         Ok(match judgement {

@@ -1,6 +1,6 @@
 //! Prints tables with aligned columns.
 
-use super::{CliError, ignore_broken_pipe};
+use super::CliError;
 use std::io::Write;
 
 /// Prints a table whose first row is the header. The first `names` columns are left-aligned.
@@ -14,7 +14,7 @@ pub(crate) fn print(rows: &[Vec<String>], names: usize, out: &mut impl Write) ->
             let space = " ".repeat(width - cell.chars().count());
             if column < names { format!("{cell}{space}") } else { format!("{space}{cell}") }
         });
-        ignore_broken_pipe(writeln!(out, "{}", cells.collect::<Vec<_>>().join("  ").trim_end()))?;
+        writeln!(out, "{}", cells.collect::<Vec<_>>().join("  ").trim_end())?;
     }
     Ok(())
 }

@@ -6,7 +6,7 @@ use super::pages::load::{
 };
 use super::pages::{EmbeddedRun, EmbeddedScenarioSource, PageFormat, SourceMappedText};
 use super::recognise::{InputFileKind, suggest_other_subcommand};
-use super::{CliError, ignore_broken_pipe, input, print_diagnostic, source};
+use super::{CliError, input, print_diagnostic, source};
 use crate::figure::Figure;
 use crate::model::{Lang, Text, said};
 use crate::scenario::{CAPTIONS_FIELD, DOCUMENT_MAX, Scenario, Verification, gallery};
@@ -81,7 +81,7 @@ struct Verifier<'a, W> {
 impl<W: Write> Verifier<'_, W> {
     /// Prints a line. A closed pipe is ignored, as the exit code is still needed.
     fn print_line(&mut self, line: &str) -> Result<(), CliError> {
-        ignore_broken_pipe(writeln!(self.out, "{}", line.replace('\n', " ")))
+        Ok(writeln!(self.out, "{}", line.replace('\n', " "))?)
     }
 
     /// Records that a file or a run was not checked completely.

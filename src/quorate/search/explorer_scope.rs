@@ -2,7 +2,7 @@
 
 use crate::explore::{Bounds, ExplorationStatus, Explorer};
 use crate::model::{Lang, said};
-use crate::scenario::{Scenario, fields_ignored_by_explorer};
+use crate::scenario::{LocalizedText, Scenario, fields_ignored_by_explorer};
 use crate::sim::{FaultType, ManualAction, Shutdown};
 use crate::verdict::Judgement;
 
@@ -17,6 +17,8 @@ pub(crate) struct Unexplored {
     duplicates: Option<&'static str>,
     /// Whether failovers depend on time or on an operator.
     failovers: bool,
+    /// Why the scenario may not run as it reads.
+    warning: Option<LocalizedText>,
 }
 
 impl Unexplored {
@@ -51,6 +53,7 @@ impl Unexplored {
             crashes: (crashes > bounds.crashes.into()).then_some(crashes),
             duplicates: duplicates.filter(|_| bounds.duplicates == 0),
             failovers: scenario.entry.failover_duration.is_some(),
+            warning: scenario.warnings().into_iter().next(),
         }
     }
 
@@ -99,6 +102,7 @@ impl Unexplored {
             self.failovers.then(|| {
                 said!(lang, "There is no verdict, because the explorer does not model time or operator actions, and so misses failovers.")
             }),
+            self.warning.as_ref().map(|warning| warning.get(lang).to_owned()),
         ];
         gaps.into_iter().flatten()
     }

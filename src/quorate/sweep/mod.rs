@@ -44,7 +44,7 @@ use crate::scenario::{
 };
 use crate::search::Shard;
 use crate::sim::{Progress, Record, RecordKind, SimulatedRun};
-use crate::verdict::{Judgement, RunSummary, RunVerdict};
+use crate::verdict::{RunSummary, RunVerdict};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use std::hash::Hasher;
@@ -107,18 +107,6 @@ pub struct Sample {
     /// The run's metrics, which are the same as those in a protocol comparison.
     #[serde(flatten)]
     pub figures: RunMetrics,
-}
-
-impl Sample {
-    /// Adds this run to the judgement of the `earlier` runs' claims, which is `None` if there are no claims. One run that
-    /// breaks a claim decides the sweep.
-    pub(crate) fn judge(&self, earlier: Option<Judgement>) -> Option<Judgement> {
-        let is_undecided = self.outcome == RunOutcome::Undecided || self.figures.cut_short;
-        if earlier == Some(Judgement::Failed) || self.broken? && !is_undecided {
-            return Some(Judgement::Failed);
-        }
-        earlier.max(Some(if is_undecided { Judgement::NoVerdict } else { Judgement::Passed }))
-    }
 }
 
 /// Everything that a sweep reports about one run.

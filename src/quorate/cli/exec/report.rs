@@ -7,7 +7,7 @@ use super::wire::{Completion, RegisterOperation};
 use super::workload::WorkloadDetector;
 use crate::ask;
 use crate::cli::progress::with_progress;
-use crate::cli::{CliError, ignore_broken_pipe, print_diagnostic, readable};
+use crate::cli::{CliError, print_diagnostic, readable};
 use crate::history::{self, Findings, History};
 use crate::model::{Lang, NodeId, said};
 use crate::scenario::LocalizedText;
@@ -152,7 +152,8 @@ pub(super) fn print_verdict(
     answer["faults"] = run.faults_started.into();
     answer["outcomes"] =
         json!({ "succeeded": tally.succeeded, "failed": tally.failed, "unknown": tally.unknown });
-    ignore_broken_pipe(options.output.print(&answer, format_report, lang, out).and_then(|()| out.flush()))?;
+    options.output.print(&answer, format_report, lang, out)?;
+    out.flush()?;
     if judgement == Judgement::Failed && run.misbehaviour.is_none() {
         run.workload.wrong_workload_hint(lang).inspect(|suspicion| print_diagnostic(suspicion));
     }

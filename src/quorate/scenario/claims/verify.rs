@@ -51,11 +51,10 @@ impl Scenario {
 
     /// Returns the reasons why the run may differ from what its author wrote.
     pub(crate) fn doubts(&self) -> impl Iterator<Item = (Option<String>, ClaimResult)> {
-        let settings = self.settings_warning().map(|why| LocalizedText::each(|lang| why.sentence(lang)));
         // The first backticked word in a warning is the field name.
         let doubt =
             |why: LocalizedText| (why.en.split('`').nth(1).map(str::to_owned), ClaimResult::doubt(why));
-        self.warnings().into_iter().chain(settings).map(doubt)
+        self.warnings().into_iter().map(doubt)
     }
 
     /// Checks the scenario's run and the run beside it. The claims in `checked_elsewhere` may expect violations too.

@@ -80,7 +80,7 @@ document! {
     /// Your own words for roles and for the client of manual requests. They do not change the run.
     "words" [DISPLAY_ONLY]: LazyForm(TerminologyForm, |late| late.read_terminology), by terminology and set_terminology;
     /// The Byzantine nodes. A twin can be used in place of a node in faults, manual actions, claims and
-    /// stories, and as a client's `target`. The explorer ignores this field.
+    /// stories, and as a client's `target`.
     "liars" [TOPOLOGY CLUSTER_MODEL]: ByzantineNodesForm => twins;
     /// Messages that Byzantine nodes and their twins falsify. To withhold a message, drop it in `by_hand`.
     "lies" [RARE]: LIES_FORM => lies;
@@ -130,7 +130,7 @@ document! {
     "clocks" [GOAL_EDITABLE RARE]: CLOCKS_FORM => clocks, written if run.clocks.iter().any(is_skewed);
     /// The initial log of each node, given as the term, round or epoch of each entry. The entries are no-ops. Unless
     /// `state` says otherwise, none is known to be committed, and every node starts in the highest term listed.
-    /// Multi-Paxos allows any order, and `null` for an empty slot. The explorer ignores this field.
+    /// Multi-Paxos allows any order, and `null` for an empty slot.
     "logs" [GOAL_EDITABLE RARE]: LogsForm => logs, written if run.accepts_initial_logs() && run.logs.iter().any(|log| !log.is_empty());
     /// Whether timers and client retries fire automatically or must be triggered manually.
     "timers" [GOAL_EDITABLE PER_PROTOCOL USED_BY_EXPLORER]: ChoiceForm([("run", false), ("by-hand", true)]) => timers_by_hand;
@@ -170,8 +170,7 @@ document! {
     "handout" [RARE ANNOTATION]: HandoutForm.optional() => handout;
     /// The JavaScript that the nodes run if the protocol is `script`, as a string or a list of lines.
     "script" [GOAL_EDITABLE PER_PROTOCOL RARE USED_BY_EXPLORER]: ScriptSourceForm => settings, equal if |a, b| a.script() == b.script();
-    /// The starting state in Raft or Paxos besides `logs`, keyed by node. It must satisfy the protocol's invariants. The
-    /// explorer ignores this field.
+    /// The starting state in Raft or Paxos besides `logs`, keyed by node. It must satisfy the protocol's invariants.
     "state" [GOAL_EDITABLE]: NODE_STATES_FORM => state;
 }
 
