@@ -76,7 +76,9 @@ pub(crate) use format::document::{check_version, fields_ignored_by_explorer, to_
 #[doc(hidden)]
 pub use format::document::{from_json_with_any_state, register_built_in_readers};
 pub(crate) use format::duration::{as_ms, parse_ms};
-pub(crate) use format::fence::{FencedText, strip_code_fence};
+pub(crate) use format::fence::FencedText;
+#[cfg(feature = "cli")]
+pub(crate) use format::fence::strip_code_fence;
 pub use format::json::too_large;
 pub(crate) use format::json::{parse, standard_json, unquoted};
 pub use format::link::{
