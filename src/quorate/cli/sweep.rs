@@ -172,12 +172,15 @@ impl Arguments {
             let prepared = self.parse_overrides(scenario, lang)?.apply(scenario);
             let sweep;
             (sweep, published) = prepared.map_err(|error| CliError::invalid_scenario(name, &error, lang))?;
-            if let Some(objection) = sweep
-                .scenario(0)
-                .ok()
-                .and_then(|(_, first)| first.ignored_setup().or_else(|| first.settings_warning()))
-            {
-                print_diagnostic(&format_args!("{name}: {}", objection.sentence(lang)));
+            if let Ok((_, first)) = sweep.scenario(0) {
+                // The scenario's own warnings were printed when it was loaded.
+                let known = scenario.warnings();
+                for why in first.warnings().iter().filter(|why| !known.contains(why)) {
+                    source::print_warning(name, why, lang);
+                }
+                if let Some(objection) = first.settings_warning() {
+                    print_diagnostic(&format_args!("{name}: {}", objection.sentence(lang)));
+                }
             }
             self.run_shard(&sweep, interrupt, lang, |measured| {
                 let line = SweepRunJson::new(measured, &sweep);

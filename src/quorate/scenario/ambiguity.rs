@@ -186,7 +186,7 @@ impl Scenario {
         let number = *numbers.first()?;
         Some(Ambiguity {
             cause: words!(
-                "Quorate reads {fields} in milliseconds, but the real system uses seconds. Add a unit, as in \
+                "Quorate reads {fields} in milliseconds, but the real system counts in seconds. Add a unit, as in \
                  \"{number}s\" or \"{number}ms\".",
                 fields = LocalizedText::each(|lang| join_with_and(&fields, lang)),
                 number
