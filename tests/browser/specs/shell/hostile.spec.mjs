@@ -127,12 +127,15 @@ for (const [what, bytes, sentence] of [
 
 test("a file of 10 MB is refused in one sentence, packed or not", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
-  for (const buffer of [bomb(10 << 20), Buffer.alloc(10 << 20, "[")]) {
+  for (const [buffer, sentence] of [
+    [bomb(10 << 20), "scenario.json: this file is binary data"],
+    [Buffer.alloc(10 << 20, "["), "Failed to open. The input must be at most 256 KB"],
+  ]) {
     await page.getByRole("button", { name: "Share", exact: true }).click();
     const file = { name: "scenario.json", mimeType: "application/json", buffer };
     await page.getByRole("dialog").getByLabel("Open a file…").setInputFiles(file);
     await expect(alert(page).getByRole("paragraph")).toHaveCount(1);
-    await expect(alert(page)).toContainText("Failed to open. The input must be at most 256 KB");
+    await expect(alert(page)).toContainText(sentence);
     expect(await traceOf(page)).toBe(before);
     await alert(page).getByRole("button", { name: "Close" }).click();
     await expect(alert(page).getByRole("paragraph")).toHaveCount(0);
