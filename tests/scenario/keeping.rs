@@ -239,9 +239,9 @@ fn a_story_is_not_narrated_as_true_of_a_changed_run() {
     let mut reopened = Session::new(saved(&session), None);
     reopened.compute_to_completion();
     assert!(caption(&reopened).caption.text.contains("Five equal nodes."));
-    assert!(caption(&reopened).caption.small.contains("The run has changed since this was written."));
+    assert!(caption(&reopened).caption.text.contains("Before the run was changed: "));
     perform(&mut reopened, edit(Edit::Story(short_lesson().story)));
-    assert!(!caption(&reopened).caption.small.contains("changed"), "the author has checked the story");
+    assert!(!caption(&reopened).caption.text.contains("changed"), "the author has checked the story");
 }
 
 #[test]
@@ -305,4 +305,13 @@ fn a_link_has_the_words_once_and_those_of_the_gallery_by_name() {
             (&original.story, &original.weights)
         );
     }
+}
+
+#[test]
+fn claims_written_for_an_edited_gallery_scenario_are_displayed() {
+    let mut session = Session::new(find("raft/leader-crash").expect("a scenario").clone(), None);
+    perform(&mut session, one_more_vote());
+    assert_eq!(session.first().scenario().claims, []);
+    perform(&mut session, edit(Edit::Claims(short_lesson().claims)));
+    assert_eq!(session.first().scenario().claims, short_lesson().claims);
 }

@@ -87,7 +87,7 @@ impl Session {
         (shown.title, shown.text) =
             (if_rewritten(&scenario.title, &opened.title), if_rewritten(&scenario.text, &opened.text));
         // The user's claims are displayed with their results, so they cannot mislead.
-        if opened.id.is_empty() {
+        if opened.id.is_empty() || scenario.claims.iter().any(|claim| !opened.claims.contains(claim)) {
             (shown.claims, shown.beside) = (scenario.claims.clone(), scenario.beside.clone());
         }
         split_sides(&Rc::new(shown))

@@ -381,12 +381,12 @@ impl NarrationStep {
                 .story
                 .get(place)
                 .map(|story_step| {
-                    let mut small = story_step.more.get(lang).to_owned();
-                    if scenario.is_outdated {
-                        let note = text!("The run has changed since this was written.");
-                        small = [note.get(lang), lang.marks().space, &small].concat();
-                    }
-                    authored(story_step.say.get(lang), small.trim_end())
+                    let caption = story_step.say.get(lang);
+                    // The note is part of the main line, because a small screen omits the second.
+                    let noted = scenario
+                        .is_outdated
+                        .then(|| crate::model::said!(lang, "Before the run was changed: {caption}", caption));
+                    authored(noted.as_deref().unwrap_or(caption), story_step.more.get(lang))
                 })
                 .unwrap_or_default(),
             NarrationSubject::Record(place) => {

@@ -89,7 +89,8 @@ test("a saved lesson is opened, gets one more vote and is saved whole, with the 
     await page.keyboard.press("Escape");
     return JSON.parse(text);
   };
-  await open(page);
+  await page.goto("./#scenario=raft/leader-crash");
+  await traceOf(page);
   await openFile(mine);
   await expect(page.getByRole("heading", { name: "Five equal nodes." })).toBeVisible();
   await node(page, "S5").click();
@@ -107,7 +108,7 @@ test("a saved lesson is opened, gets one more vote and is saved whole, with the 
   expect(await save()).toEqual(saved);
 
   await openFile(saved);
-  const note = page.getByText("The run has changed since this was written.");
+  const note = page.getByRole("heading", { name: "Before the run was changed: Five equal nodes." });
   await expect(note).toBeVisible();
   await write(page);
   await expect(steps(page).nth(1)).toContainText("This event never occurs");
