@@ -78,6 +78,8 @@ fn lost(released: &Value, today: &Value, path: &str) -> Vec<String> {
             let pairs = old.iter().zip(new).enumerate();
             pairs.flat_map(|(place, (old, new))| lost(old, new, &format!("{path}/{place}"))).collect()
         }
+        // A number without a unit means milliseconds. The writer spells that out where a reader might assume seconds.
+        (Value::Number(old), Value::String(new)) if *new == format!("{old}ms") => Vec::new(),
         _ if released == today => Vec::new(),
         _ => vec![format!("{path}: {released} has become {today}")],
     }

@@ -167,7 +167,8 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
     });
     let lines = lines.chain(render_unexpected(result.as_deref(), lang, |claim, text| {
         let add = set_claims([&scenario.0.claims[..], &[*claim]].concat());
-        let add = button(words::CLAIM_ADD, text, Icon::Plus, Callback::from(move |_: MouseEvent| add()));
+        let add =
+            button(words::CLAIM_ADD, text, Icon::Plus, Callback::from(move |_: MouseEvent| add.clone()()));
         html! { <span class="claim-buttons">{ add }</span> }
     }));
     let oninput = {
