@@ -404,7 +404,7 @@ export interface SweepProgress {
 export interface Swept {
   /** Whether a claim is false in some run. */
   broken: boolean;
-  /** Of the claims, or `null` without any. There is no verdict if no claim is false, but a run is undecided. */
+  /** Of the claims, or `null` without any. There is no verdict if no claim is false, but a check is skipped or gives up. */
   judgement: Judgement | null;
   rows: SweepRow[];
   lines?: SweepLine[];
@@ -451,7 +451,7 @@ export interface SweepLine extends Omit<Figures, "protocol" | keyof Availability
   of: number;
   /** A fingerprint that all shards of a sweep share. */
   sweep: string;
-  /** A part of the scenario that the runs do not follow. It leaves the claims without a verdict. */
+  /** Why the scenario may not run as it reads. It leaves the claims without a verdict. */
   warning?: string;
   vary: Record<string, unknown>;
   /** Above 2⁵³ as a text. */
@@ -499,9 +499,10 @@ export interface FindProgress {
 }
 
 export interface Searched {
-  /** Failed if a counterexample is found. Otherwise there is no verdict if no schedule was tried, a check gave up, or
-   * there is a `warning`. */
+  /** Failed if a counterexample is found. */
   judgement: Judgement;
+  /** Why there is no verdict: no schedule was tried, a check was skipped or gave up, or there is a `warning`. */
+  reason?: string;
   /** Why the scenario may not run as it reads. */
   warning?: string;
   /** The number of schedules, and of those in which a check gave up. */

@@ -75,6 +75,9 @@ fn explore_passes_only_what_it_has_modelled() {
         (wipe, " --crashes 1", Some("faults")),
         (r#""network": {"duplicates": 0.1}"#, "", Some("network")),
         (r#""network": {"duplicates": 0.1}"#, " --duplicates 1", None),
+        (r#""faults": [{"crash": "S1", "from": 5, "enabled": false}]"#, "", None),
+        (r#""clients": [{"reads": 50}]"#, "", Some("clients")),
+        (r#""clients": [{"reads": 50}]"#, " --reads 1", None),
         (r#""liars": [{"twin": "S1"}]"#, "", Some("liars")),
         (r#""logs": {"S1": [1]}"#, "", Some("logs")),
         (r#""changes": [{"at": 9, "weights": [5, 1, 1], "by": "hand"}]"#, "", Some("changes")),
@@ -152,6 +155,37 @@ fn a_sweep_with_an_undecided_run_has_no_verdict_unless_a_claim_breaks() {
     let ignored_weights = scenario("kafka", r#""weights": [2, 1, 1, 1], "duration": 100"#);
     let (code, runs, _) = judged("sweep - --claim clean --lines", &ignored_weights);
     assert_eq!((code, judged("sweep --merge -", &lines(&runs)).0), (2, 2));
+}
+
+#[test]
+fn no_command_passes_a_scenario_that_does_not_run_as_it_reads() {
+    let three_names = scenario("raft", r#""names": ["a", "b", "c"], "duration": 100"#);
+    let script = scenario(
+        "script",
+        r#""names": ["a", "b", "c"], "clients": [], "script": "export function start() {}""#,
+    );
+    for (line, document, cause) in [
+        ("sweep - --claim clean", three_names.as_str(), "`nodes`"),
+        ("explore - --requests 0 --timeouts 0", &three_names, "`nodes`"),
+        ("exec - -- true", &three_names, "`nodes`"),
+        ("test -", &script, "`nodes`"),
+        ("sweep - --vary weights[0]=1,5 --claim clean", &scenario("kafka", r#""duration": 100"#), "weights"),
+        (
+            "sweep - --claim clean",
+            &scenario("raft", r#""timers": "by-hand", "duration": 5000"#),
+            "Not checked",
+        ),
+        ("quorum", "// Nothing yet.\n", "no quorum system"),
+    ] {
+        let (code, _, errors) = judged(line, document);
+        assert!(code == 2 && errors.contains(cause), "{line}: {code} {errors}");
+    }
+    let late = scenario("raft", r#""faults": [{"crash": "S1", "from": 9000}], "claims": ["clean"]"#);
+    let output = fed(&["verify", "-"], late.as_bytes());
+    assert!(
+        code(&output) == 2 && out(&output).contains("`faults[0]` begins after the run ends"),
+        "{output:?}"
+    );
 }
 
 #[test]

@@ -33,8 +33,6 @@ const CORRECTED: (&str, [&str; 2]) = ("inputs/knossos.edn", ["--initial", "0"]);
 const CORRECTED_EXIT_CODES: &[(&str, i32)] = &[
     // `own.flaw.json` violates a property that it does not claim.
     ("verify documents/own.stall.json documents/own.flaw.json", 1),
-    // The scenario is ambiguous.
-    ("verify inputs/warning.json", 2),
     // No operation succeeds, so nothing is tested.
     ("check inputs/failed.jsonl", 2),
     // The failover can lose acknowledged writes.
@@ -48,6 +46,8 @@ const CORRECTED_EXIT_CODES: &[(&str, i32)] = &[
     ("quorum inputs/unreachable.jsonl", 1),
     // A system has an unknown field.
     ("quorum inputs/stakes.jsonl", 2),
+    // A check is skipped.
+    ("find inputs/liar.json", 2),
     // These reach the memory limit.
     ("explore documents/kafka.watermark.json", 2),
     ("explore paxos --constants acceptors=5,values=2,ballots=3 --memory 1", 2),

@@ -14,6 +14,7 @@ use crate::platform::dom;
 use crate::words::{self, localize, search as texts};
 use quorate::model::{Lang, Text};
 use quorate::task::TaskReport;
+use quorate::task::{ExploreReport, FindReport};
 use quorate::verdict::Judgement;
 use yew::prelude::*;
 
@@ -247,10 +248,10 @@ fn describe_progress(search: &BackgroundSearch, lang: Lang) -> String {
 fn outcome_class_and_label(search: &BackgroundSearch, lang: Lang) -> (&'static str, &'static str) {
     let (class, text) = match search.report.as_deref() {
         _ if search.status == SearchStatus::Failed => ("bad", texts::CHIP_FAILED),
-        Some(TaskReport::Find(find)) if find.found.is_some() => ("bad", texts::CHIP_FOUND),
-        Some(TaskReport::Find(find)) if find.undecided > 0 => ("bad", texts::NOT_DECIDED),
-        Some(TaskReport::Find(_)) => ("good", texts::CHIP_NOT_FOUND),
-        Some(TaskReport::Explore(explore)) => match explore.judgement {
+        Some(
+            TaskReport::Find(FindReport { judgement, .. })
+            | TaskReport::Explore(ExploreReport { judgement, .. }),
+        ) => match judgement {
             Judgement::Passed => ("good", texts::CHIP_NOT_FOUND),
             Judgement::Failed => ("bad", texts::CHIP_FOUND),
             Judgement::NoVerdict => ("bad", texts::NOT_DECIDED),

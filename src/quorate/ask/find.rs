@@ -5,11 +5,11 @@ use super::{
     ApiError, JsonCursor, parse, parse_simulated_scenario, read_choice_option, read_flag_option,
     read_lang_option,
 };
-use crate::model::{Fingerprint, Lang, NodeSet, PropertyKind};
+use crate::model::{Fingerprint, Lang, NodeSet, PropertyKind, said};
 use crate::scenario::{LocalizedText, Scenario, read_seed, to_json, to_link};
 use crate::search::{FailingSchedule, Finder, FinderStatus, Options, Shard, Shrinker, count_notable_events};
 use crate::sim::{Progress, SimulatedRun};
-use crate::verdict::Judgement;
+use crate::verdict::{Judgement, describe_skipped_checks};
 use serde_json::{Value, json};
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
@@ -209,27 +209,42 @@ impl FindJob {
         if let Some(warning) = &self.warning {
             report["warning"] = warning.get(query.lang).into();
         }
-        add_judgement(&mut report);
+        add_judgement(&mut report, query.lang);
         report
     }
 }
 
-/// Judges the report of a search, or the merged reports of its shards, and adds the `judgement` to it.
-pub(crate) fn add_judgement(report: &mut Value) -> Judgement {
-    let is_cut_short = report["interrupted"] == true || report["missing"].is_array();
+/// Judges the report of a search, or the merged reports of its shards. Adds the `judgement` to it, and the `reason` if
+/// there is no verdict.
+pub(crate) fn add_judgement(report: &mut Value, lang: Lang) -> Judgement {
     let judgement = if !report["found"].is_null() {
         Judgement::Failed
-    } else if is_cut_short
-        || report["tried"] == 0
-        || report["undecided"] != 0
-        || report["warning"].is_string()
-    {
+    } else if let Some(reason) = reason_for_no_verdict(report, lang) {
+        report["reason"] = reason.into();
         Judgement::NoVerdict
     } else {
         Judgement::Passed
     };
     report["judgement"] = json!(judgement);
     judgement
+}
+
+fn reason_for_no_verdict(report: &Value, lang: Lang) -> Option<String> {
+    let (tried, undecided) = (&report["tried"], &report["undecided"]);
+    if let Some(shards) = report["missing"].as_array() {
+        let shards = Vec::from_iter(shards.iter().filter_map(Value::as_str)).join(lang.marks().list);
+        Some(said!(lang, "The search is incomplete, because these shards are missing: {shards}.", shards))
+    } else if report["interrupted"] == true {
+        Some(said!(lang, "The search was interrupted after {tried} schedules, so it is incomplete.", tried))
+    } else if *tried == 0 {
+        Some(said!(lang, "No schedule was tried."))
+    } else if *undecided != 0 {
+        Some(said!(lang, "A check was inconclusive in {undecided} of the schedules.", undecided))
+    } else {
+        let unchecked = report["unchecked"].as_array().into_iter().flatten();
+        let unchecked = unchecked.filter_map(|check| check["property"].as_str().zip(check["why"].as_str()));
+        describe_skipped_checks(unchecked, lang).or_else(|| Some(report["warning"].as_str()?.to_owned()))
+    }
 }
 
 impl IncrementalJob for FindJob {

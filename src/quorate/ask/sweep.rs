@@ -92,15 +92,14 @@ pub(crate) struct SweepLabel {
     /// The [`Sweep::fingerprint`]. Stored lines may lack it.
     #[serde(default)]
     pub sweep: String,
-    /// A part of the scenario that its first run does not follow.
+    /// Why the scenario may not run as it reads.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub warning: Option<String>,
 }
 
 impl SweepLabel {
     pub(crate) fn of(sweep: &Sweep) -> Self {
-        let warning = sweep.scenario(0).ok().and_then(|(_, first)| first.warnings().into_iter().next());
-        Self { sweep: sweep.fingerprint(), warning: warning.map(|why| why.en) }
+        Self { sweep: sweep.fingerprint(), warning: sweep.warning.clone().map(|why| why.en) }
     }
 }
 
@@ -129,7 +128,7 @@ impl SweepRunJson {
         if earlier == Some(Judgement::Failed) || broken? && !is_undecided {
             return Some(Judgement::Failed);
         }
-        let is_doubtful = is_undecided || self.label.warning.is_some();
+        let is_doubtful = is_undecided || !self.unchecked.is_empty() || self.label.warning.is_some();
         earlier.max(Some(if is_doubtful { Judgement::NoVerdict } else { Judgement::Passed }))
     }
 }

@@ -65,6 +65,7 @@ pub(super) fn test_script(options: &TestOptions, lang: Lang, out: &mut impl Writ
         );
         return Err(CliError::Input(why));
     }
+    source::require_no_warnings(name, &scenario, lang)?;
     output::check_paths(&[name], &[("--out", options.out.as_deref())], lang)?;
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let (mut test, mut ticker) = (parallel_test(&scenario, cores), ProgressTicker::start());

@@ -30,7 +30,7 @@ const SUCCESSORS_PER_SLICE: u64 = 1 << 16;
 pub(crate) struct ExploreArgs {
     /// A specification from the list below, or a scenario (a file, `-` for standard input, a gallery name or
     /// a link). For a scenario, its protocol and settings are explored, and the bounds replace its
-    /// requests and delays. The bounds must allow its crashes and duplicated messages.
+    /// requests and delays. The bounds must allow its crashes, reads and duplicated messages.
     model: String,
     /// The specification's constants, as comma-separated name=value pairs.
     #[arg(long, default_value = "", hide_default_value = true, help_heading = SPECIFICATION_HELP_HEADING)]

@@ -11,7 +11,6 @@ use crate::model::{Lang, said};
 use crate::scenario;
 use crate::search::Shard;
 use crate::search::{Finder, as_test};
-use crate::verdict::Judgement;
 use clap::Args;
 use serde_json::Value;
 use std::io::Write;
@@ -153,11 +152,11 @@ impl FindArgs {
 
     /// Judges and prints a report, and returns the exit code.
     fn print(&self, mut report: Value, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
-        let judgement = add_judgement(&mut report);
+        let judgement = add_judgement(&mut report, lang);
         self.output.print(&report, readable::format_find_result, lang, out)?;
         out.flush()?;
-        if judgement == Judgement::NoVerdict {
-            print_diagnostic(&readable::describe_incomplete_search(&report, lang));
+        if let Some(reason) = report["reason"].as_str() {
+            print_diagnostic(&said!(lang, "No verdict. {reason}", reason));
         }
         Ok(judgement.exit_code())
     }

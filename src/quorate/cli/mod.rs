@@ -223,7 +223,7 @@ enum Command {
     /// Runs the scenario repeatedly with different faults and timings. When output is piped, prints a JSON
     /// object with the number of schedules tried, the speed, the protocol rules not covered, and the
     /// counterexample (or null). The exit code is 1 if a counterexample was found. Otherwise there is no
-    /// verdict if a shard is missing, no schedule was tried, a check gave up or the scenario has a warning.
+    /// verdict if a shard is missing, no schedule was tried, a check is skipped or gives up, or the scenario has a warning.
     Find(find::FindArgs),
     /// Run a scenario under several protocols and compare the results.
     Compare(compare::CompareArgs),

@@ -94,6 +94,9 @@ fn analyse_file(
         }
     }
     let text = scenario::standard_json(&text);
+    if text.trim().is_empty() {
+        return Err(CliError::Input(said!(lang, "{name}: there is no quorum system to analyse.", name)));
+    }
     let (mut code, mut rest, mut number) = (0, &*text, 1);
     while !rest.is_empty() {
         let (query, after) = rest.split_at(first_query_len(rest));

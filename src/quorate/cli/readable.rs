@@ -93,9 +93,7 @@ pub(super) fn format_find_result(result: &Value, lang: Lang) -> Vec<String> {
     let [tried, seconds] = ["tried", "seconds"].map(|name| format_value(&result[name]));
     let [fired, rules] = ["fired", "rules"].map(|name| format_value(&coverage[name]));
     let mut lines = Vec::new();
-    if found.is_null() && result["judgement"] == json!(Judgement::NoVerdict) {
-        lines.push(said!(lang, "No verdict. The search found no counterexample, but it is incomplete."));
-    } else if found.is_null() {
+    if found.is_null() {
         lines.push(said!(lang, "No counterexample was found. This does not prove that none exists."));
     } else {
         let [property, at, sentence] = ["property", "at", "sentence"].map(|name| format_value(&found[name]));
@@ -109,9 +107,6 @@ pub(super) fn format_find_result(result: &Value, lang: Lang) -> Vec<String> {
         fired,
         rules
     ));
-    let unchecked = array_items(&result["unchecked"]).iter();
-    let unchecked = unchecked.filter_map(|check| check["property"].as_str().zip(check["why"].as_str()));
-    lines.extend(crate::verdict::describe_skipped_checks(unchecked, lang));
     if found.is_null() && !array_items(&coverage["never"]).is_empty() {
         lines.push(said!(
             lang,
@@ -121,23 +116,6 @@ pub(super) fn format_find_result(result: &Value, lang: Lang) -> Vec<String> {
     }
     lines.extend(playback_hint(&found["link"], lang));
     lines
-}
-
-/// Says why a search without a counterexample has no verdict.
-pub(super) fn describe_incomplete_search(result: &Value, lang: Lang) -> String {
-    let (tried, undecided) = (&result["tried"], &result["undecided"]);
-    if result["missing"].is_array() {
-        let shards = format_list(&result["missing"], format_value);
-        said!(lang, "The search is incomplete, because these shards are missing: {shards}.", shards)
-    } else if result["interrupted"] == true {
-        said!(lang, "interrupted after {tried} schedules, so the search is incomplete.", tried)
-    } else if let Some(reason) = result["warning"].as_str() {
-        said!(lang, "No verdict. {reason}", reason)
-    } else if *undecided != 0 {
-        said!(lang, "A check was inconclusive in {undecided} of the schedules.", undecided)
-    } else {
-        said!(lang, "No schedule was tried. Raise --schedules or --seconds.")
-    }
 }
 
 fn playback_hint(link: &Value, lang: Lang) -> Option<String> {

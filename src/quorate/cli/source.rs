@@ -14,6 +14,15 @@ pub(crate) fn load_scenario(argument: &str, lang: Lang) -> Result<(Scenario, Opt
     load_without_warnings(argument, lang).inspect(|(scenario, _)| print_warnings(argument, scenario, lang))
 }
 
+/// Refuses a scenario whose warnings were printed, for a command that would spend long on a result without a verdict.
+pub(super) fn require_no_warnings(argument: &str, scenario: &Scenario, lang: Lang) -> Result<(), CliError> {
+    if scenario.warnings().is_empty() {
+        return Ok(());
+    }
+    let name = display_name(argument);
+    Err(CliError::Input(said!(lang, "{name}: resolve the warnings above to get a verdict.", name)))
+}
+
 /// Like [`load_scenario`], but only warns if the starting state in a link violates an invariant. The playground makes such
 /// links.
 pub(super) fn load_with_any_state(argument: &str, lang: Lang) -> Result<Scenario, CliError> {

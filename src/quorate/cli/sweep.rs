@@ -59,8 +59,8 @@ out (`timed_out`).
 the two events, and treats it as infinite if the --to event never happens.
 
 Claims given with --claim are checked in every run. Without --claim, the scenario's own claims are \
-checked if it defines a `sweep`. The exit code is 1 if a claim fails in any run. There is no verdict if a run \
-is undecided, if the scenario has a warning, or if --merge gets an incomplete sweep or lines from different sweeps.
+checked if it defines a `sweep`. The exit code is 1 if a claim fails in any run. There is no verdict if a check \
+is skipped or gives up, if the scenario has a warning, or if --merge gets an incomplete sweep or lines from different sweeps.
 
 With --stretches, a single fault time, weight or threshold is varied over FROM..TO. Each output line \
 describes a range of values whose runs have the same kind of outcome. It contains the first and last \
@@ -167,16 +167,12 @@ impl Arguments {
             let prepared = self.parse_overrides(scenario, lang)?.apply(scenario);
             let sweep;
             (sweep, published) = prepared.map_err(|error| CliError::invalid_scenario(name, &error, lang))?;
-            if let Ok((_, first)) = sweep.scenario(0) {
-                // The scenario's own warnings were printed when it was loaded.
-                let known = scenario.warnings();
-                for why in first.warnings().iter().filter(|why| !known.contains(why)) {
-                    source::print_warning(name, why, lang);
-                }
-                if let Some(objection) = first.settings_warning() {
-                    print_diagnostic(&format_args!("{name}: {}", objection.sentence(lang)));
-                }
-            }
+            let first = sweep.scenario(0).ok().and_then(|(_, first)| first.settings_warning());
+            first
+                .inspect(|objection| print_diagnostic(&format_args!("{name}: {}", objection.sentence(lang))));
+            // The scenario's own warnings were printed when it was loaded.
+            let of_a_value = sweep.warning.as_ref().filter(|_| scenario.warnings().is_empty());
+            of_a_value.inspect(|why| source::print_warning(source::display_name(name), why, lang));
             let label = SweepLabel::of(&sweep);
             self.run_shard(&sweep, interrupt, lang, |measured| {
                 let line = SweepRunJson::new(measured, &sweep, &label);
@@ -215,7 +211,7 @@ impl Arguments {
         if judgement == Some(Judgement::NoVerdict) {
             print_diagnostic(&said!(
                 lang,
-                "The claims have no verdict, because a run is undecided or the scenario has a warning."
+                "The claims have no verdict, because a check was skipped or gave up, or the scenario has a warning."
             ));
         }
         Ok(match judgement {

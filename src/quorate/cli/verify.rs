@@ -79,7 +79,6 @@ struct Verifier<'a, W> {
 }
 
 impl<W: Write> Verifier<'_, W> {
-    /// Prints a line. A closed pipe is ignored, as the exit code is still needed.
     fn print_line(&mut self, line: &str) -> Result<(), CliError> {
         Ok(writeln!(self.out, "{}", line.replace('\n', " "))?)
     }
@@ -299,10 +298,13 @@ impl<W: Write> Verifier<'_, W> {
         }
         let (judgement, count) = (verification.judgement(), verification.results.len());
         self.judgement = self.judgement.max(judgement);
-        self.stats.run_count += usize::from(judgement != Judgement::NoVerdict);
+        let is_broken =
+            verification.results.iter().any(|(_, result)| result.judgement() == Judgement::Failed);
+        self.stats.run_count += usize::from(is_broken || judgement == Judgement::Passed);
+        self.stats.failed_run_count += usize::from(is_broken);
         match judgement {
             Judgement::NoVerdict => self.withhold_verdict(name),
-            Judgement::Failed => self.stats.failed_run_count += 1,
+            Judgement::Failed => {}
             Judgement::Passed => self.print_line(&match verification.unclaimed_failure {
                 Some(failure) => {
                     let verdict = names.apply(failure.get(lang));

@@ -44,6 +44,9 @@ impl Figure {
         for index in indices {
             let (claims, shown) = (self.base_scenario.captions[number].claims.clone(), self.scenario(index));
             verification = Scenario { claims, ..shown.without_annotations() }.verify_runs(&shown.claims);
+            verification
+                .results
+                .extend(shown.unused_input().into_iter().map(|why| (None, ClaimResult::doubt(why))));
             if verification.judgement() == Judgement::Passed {
                 continue;
             }

@@ -1,7 +1,7 @@
 //! Decides what an exploration shows about a scenario, of which the explorer may model only a part.
 
 use crate::explore::{Bounds, ExplorationStatus, Explorer};
-use crate::model::{Lang, said};
+use crate::model::{Lang, Op, said};
 use crate::scenario::{LocalizedText, Scenario, fields_ignored_by_explorer};
 use crate::sim::{FaultType, ManualAction, Shutdown};
 use crate::verdict::Judgement;
@@ -15,6 +15,8 @@ pub(crate) struct Unexplored {
     crashes: Option<usize>,
     /// The field that duplicates messages, if the bounds allow no duplicates.
     duplicates: Option<&'static str>,
+    /// The field that sends reads, if the bounds allow no reads.
+    reads: Option<&'static str>,
     /// Whether failovers depend on time or on an operator.
     failovers: bool,
     /// Why the scenario may not run as it reads.
@@ -27,7 +29,7 @@ impl Unexplored {
     pub(crate) fn of(scenario: &Scenario, bounds: Bounds) -> Self {
         let (mut fields, mut crashes, mut is_fault_unmodelled) =
             (fields_ignored_by_explorer(scenario), 0, false);
-        for fault in scenario.fault_specs() {
+        for fault in scenario.fault_specs().into_iter().filter(|fault| fault.enabled) {
             match fault.kind {
                 FaultType::Crash { amnesia, shutdown, .. } => {
                     crashes += 1;
@@ -48,7 +50,12 @@ impl Unexplored {
             scenario.interventions.iter().any(|action| matches!(action, ManualAction::Duplicate { .. }));
         let duplicates =
             (scenario.network.duplicate_ppm > 0).then_some("network").or(by_hand.then_some("by_hand"));
+        let is_read =
+            |action: &ManualAction| matches!(action, ManualAction::Propose { op: Op::Read { .. }, .. });
+        let by_hand = scenario.interventions.iter().any(is_read).then_some("by_hand");
+        let reads = scenario.clients.iter().any(|client| client.reads > 0).then_some("clients").or(by_hand);
         Self {
+            reads: reads.filter(|_| bounds.reads == 0),
             fields,
             crashes: (crashes > bounds.crashes.into()).then_some(crashes),
             duplicates: duplicates.filter(|_| bounds.duplicates == 0),
@@ -62,7 +69,8 @@ impl Unexplored {
     pub(crate) fn fields(&self) -> Vec<&'static str> {
         let mut fields = self.fields.clone();
         fields.extend(self.crashes.map(|_| "faults").filter(|field| !self.fields.contains(field)));
-        fields.extend(self.duplicates);
+        fields.extend(self.duplicates.into_iter().chain(self.reads));
+        fields.dedup();
         fields
     }
 
@@ -82,8 +90,14 @@ impl Unexplored {
 
     /// Describes the explorer's results so far, and what keeps them from being a verdict.
     pub(crate) fn describe(&self, explorer: &Explorer, lang: Lang) -> String {
+        let is_partial = explorer.progress() == ExplorationStatus::Complete && !self.is_exhausted(explorer);
+        let status = if is_partial {
+            said!(lang, "Only a part of the scenario was explored.")
+        } else {
+            explorer.sentence(lang)
+        };
         let gaps = self.gaps(lang).filter(|_| explorer.violation().is_none());
-        Vec::from_iter(std::iter::once(explorer.sentence(lang)).chain(gaps)).join(lang.marks().space)
+        Vec::from_iter(std::iter::once(status).chain(gaps)).join(lang.marks().space)
     }
 
     fn gaps(&self, lang: Lang) -> impl Iterator<Item = String> {
@@ -99,6 +113,7 @@ impl Unexplored {
             self.duplicates.map(|_| {
                 said!(lang, "To cover the scenario's duplicated messages, raise the bound on duplicates.")
             }),
+            self.reads.map(|_| said!(lang, "To cover the scenario's reads, raise the bound on reads.")),
             self.failovers.then(|| {
                 said!(lang, "There is no verdict, because the explorer does not model time or operator actions, and so misses failovers.")
             }),

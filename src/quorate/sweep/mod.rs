@@ -124,6 +124,8 @@ pub struct Sweep {
     claims: Vec<Claim>,
     /// The names of the message types that are excluded from message counts.
     uncounted_messages: Vec<&'static str>,
+    /// The first way in which the scenario, or the scenario with one of the values, may not run as it reads.
+    pub(crate) warning: Option<LocalizedText>,
     /// The most recently parsed combination of values, with its index. It is cached because consecutive runs
     /// usually differ only in their seeds.
     cached_combination: Mutex<Option<(u64, ValueCombination)>>,
@@ -201,7 +203,8 @@ impl Sweep {
         let (seeds_per_combination, cached_combination) = (seeds_per_combination.max(1), Mutex::default());
         let (randomized_fields, uncounted_messages) = (Vec::new(), Vec::new());
         let site_order = scenario.site_names();
-        let sweep = Self {
+        let mut sweep = Self {
+            warning: scenario.warnings().into_iter().next(),
             scenario_json,
             site_order,
             axes,
@@ -234,7 +237,8 @@ impl Sweep {
             for value in &axis.values {
                 let mut scenario_json = sweep.scenario_json.clone();
                 axis.set_field(&mut scenario_json, value)?;
-                from_json(&scenario_json.to_string())?;
+                let varied = from_json(&scenario_json.to_string())?;
+                sweep.warning = sweep.warning.take().or_else(|| varied.unused_input().into_iter().next());
             }
         }
         Ok(sweep)
@@ -250,15 +254,19 @@ impl Sweep {
             field.axis.set_field(&mut document, value)?;
             from_json(&document.to_string())
         };
+        let mut warning = self.warning.clone();
         let checked = randomized_fields.into_iter().map(|field| {
-            field.axis.values.iter().try_for_each(|value| fits(&field, value).map(|_| ()))?;
+            for value in &field.axis.values {
+                let varied = fits(&field, value)?;
+                warning = warning.take().or_else(|| varied.unused_input().into_iter().next());
+            }
             // Some fields take whole numbers only.
             let is_whole =
                 field.resolution.is_some() && fits(&field, &field.value_at_fraction(0.499)).is_err();
             Ok(if is_whole { RandomizedField { resolution: Some(1.0), ..field } } else { field })
         });
         let randomized_fields = checked.collect::<Result<_, _>>()?;
-        let sweep = Self { randomized_fields, ..self };
+        let sweep = Self { randomized_fields, warning, ..self };
         if sweep.timed_interval.is_some() || !sweep.claims.is_empty() {
             sweep.check_one_protocol()?;
         }

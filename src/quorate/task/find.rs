@@ -7,6 +7,7 @@ use crate::model::NodeSet;
 use crate::scenario::{LocalizedText, Scenario, from_json, to_json};
 use crate::search::{Finder, FinderStatus, Options, Shrinker, count_notable_events};
 use crate::sim::{Progress, RecordKind, SimulatedRun};
+use crate::verdict::Judgement;
 use serde::{Deserialize, Serialize};
 
 /// A request to search for a counterexample.
@@ -36,6 +37,8 @@ pub enum FindPhase {
 pub struct FindReport {
     /// The current phase of the search.
     pub stage: FindPhase,
+    /// The judgement so far.
+    pub judgement: Judgement,
     /// The number of random fault schedules tried so far.
     pub tried: u64,
     /// The number of schedules that had no violation, but in which a property check was inconclusive.
@@ -105,6 +108,8 @@ struct FindTask {
     /// The size of the schedule in which the violation was found.
     size_before_shrinking: CounterexampleSize,
     schedules_max: u64,
+    /// Whether the scenario may not run as it reads.
+    has_warning: bool,
     phase: FindPhase,
 }
 
@@ -137,6 +142,7 @@ pub(super) fn start_task(request: &FindRequest) -> Result<Box<dyn TimeSlicedComp
     Ok(Box::new(FindTask {
         finder,
         fallback_finder,
+        has_warning: !scenario.warnings().is_empty(),
         shrinker: None,
         size_before_shrinking: CounterexampleSize::default(),
         schedules_max: request.schedules,
@@ -226,8 +232,16 @@ impl TimeSlicedComputation for FindTask {
 
     fn report(&self) -> TaskReport {
         let coverage = self.finder.coverage();
+        let is_all_checked = self.finder.undecided() == 0 && self.finder.skipped_checks().is_empty();
         TaskReport::Find(FindReport {
             stage: self.phase,
+            judgement: match self.finder.found() {
+                Some(_) => Judgement::Failed,
+                None if self.phase == FindPhase::Over && is_all_checked && !self.has_warning => {
+                    Judgement::Passed
+                }
+                None => Judgement::NoVerdict,
+            },
             tried: self.finder.tried(),
             undecided: self.finder.undecided(),
             limit: self.schedules_max,

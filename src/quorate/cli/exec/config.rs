@@ -205,13 +205,7 @@ fn load_scenario(options: &ExecArgs, lang: Lang) -> Result<Scenario, CliError> {
         return Ok(Scenario { duration: DEFAULT_DURATION, ..Scenario::plain(&PROTOCOLS[0], nodes) });
     };
     let (scenario, _) = source::load_scenario(name, lang)?;
-    if !scenario.warnings().is_empty() {
-        return Err(CliError::Input(said!(
-            lang,
-            "{name}: resolve the warnings above to get a verdict.",
-            name
-        )));
-    }
+    source::require_no_warnings(name, &scenario, lang)?;
     let nodes = scenario.weights.len();
     if let Some(count) = options.node_count.filter(|count| usize::from(*count) != nodes) {
         return Err(CliError::Input(said!(

@@ -7,7 +7,7 @@
 use super::claim::{Claim, EventPattern};
 use super::replay::{ClaimResult, replay_one};
 use super::wording::describe_inconclusive_check;
-use crate::model::{Span, Violation};
+use crate::model::{Span, Time, Violation};
 use crate::scenario::format::reader::format_ms;
 use crate::scenario::{LocalizedText, Scenario, words};
 use crate::sim::SimulatedRun;
@@ -54,7 +54,23 @@ impl Scenario {
         // The first backticked word in a warning is the field name.
         let doubt =
             |why: LocalizedText| (why.en.split('`').nth(1).map(str::to_owned), ClaimResult::doubt(why));
-        self.warnings().into_iter().map(doubt)
+        self.warnings().into_iter().chain(self.describe_event_after_end()).map(doubt)
+    }
+
+    /// Names a fault or a change of weights that never happens, so that no claim says anything about it.
+    fn describe_event_after_end(&self) -> Option<LocalizedText> {
+        let end = Time(self.duration.0);
+        let fault = self.fault_specs().iter().position(|fault| fault.enabled && fault.from > end);
+        let change = self.changes.iter().position(|change| change.at > end);
+        let (field, index) =
+            fault.map(|index| ("faults", index)).or(change.map(|index| ("changes", index)))?;
+        let end = format_ms(self.duration);
+        Some(words!(
+            "`{field}[{index}]` begins after the run ends at {end} ms. Move it, or raise `duration`.",
+            field,
+            index,
+            end
+        ))
     }
 
     /// Checks the scenario's run and the run beside it. The claims in `checked_elsewhere` may expect violations too.

@@ -15,7 +15,7 @@ const NAMES = {
   "65f35789": "quorate-playground",
 };
 /** The one assertion that is no longer right, and its replacement: a scenario with a warning has no verdict. */
-const CORRECTED = ["verified.every(({ ok }) => ok) && verified.some(({ warning }) => warning === true)", "verified.every(({ ok, warning }) => ok !== !!warning)"];
+const CORRECTED = ["verified.every(({ ok }) => ok) && verified.some(({ warning }) => warning === true)", "verified.every(({ ok, warning }) => ok !== !!warning) && verified.some(({ warning }) => warning)"];
 const TSC = createRequire(import.meta.url).resolve("typescript/bin/tsc");
 
 for (const [release, name] of Object.entries(NAMES)) {

@@ -3544,7 +3544,6 @@ fn _2587() where quorate::task::What: Send + Sync + Clone + std::fmt::Debug + Pa
 fn _2588() { is::<[u8; 7]>(quorate::task::usual_bounds()) }
 fn _2589(a: FindOrder) { _ = FindOrder { document: any::<String>(), seed: any::<u64>(), schedules: any::<u64>() } }
 fn _2590() where FindOrder: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
-fn _2591(a: FindReport) { _ = FindReport { stage: any::<quorate::task::Stage>(), tried: any::<u64>(), undecided: any::<u64>(), limit: any::<u64>(), rules: any::<u32>(), never: any::<Vec<[String; 2]>>(), tries: any::<u64>(), found: any::<Option<quorate::task::Found>>() } }
 fn _2592() where FindReport: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
 fn _2593(a: quorate::task::Found) { _ = quorate::task::Found { document: any::<String>(), property: any::<String>(), name: any::<Words>(), sentence: any::<Words>(), quorums: any::<Option<[String; 2]>>(), at_us: any::<u64>(), schedule: any::<u64>(), first: any::<Size>(), size: any::<Size>() } }
 fn _2594() where quorate::task::Found: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}

@@ -1963,7 +1963,6 @@ fn _3090(a: CounterexampleSize) { _ = CounterexampleSize { events: any::<u32>(),
 fn _3091() where CounterexampleSize: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + serde::Serialize {}
 fn _3092(a: FindPhase) { match a { FindPhase::Searching => {} FindPhase::Shrinking => {} FindPhase::Over => {} } }
 fn _3093() where FindPhase: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + serde::Serialize {}
-fn _3094(a: FindReport) { _ = FindReport { stage: any::<FindPhase>(), tried: any::<u64>(), undecided: any::<u64>(), limit: any::<u64>(), rules: any::<u32>(), never: any::<Vec<[String; 2]>>(), tries: any::<u64>(), found: any::<Option<FoundCounterexample>>() } }
 fn _3096(a: FindRequest) { _ = FindRequest { document: any::<String>(), seed: any::<u64>(), schedules: any::<u64>() } }
 fn _3097() where FindRequest: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
 fn _3098(a: FoundCounterexample) { _ = FoundCounterexample { document: any::<String>(), property: any::<String>(), name: any::<LocalizedText>(), sentence: any::<LocalizedText>(), quorums: any::<Option<[String; 2]>>(), at_us: any::<u64>(), schedule: any::<u64>(), first: any::<CounterexampleSize>(), size: any::<CounterexampleSize>() } }
