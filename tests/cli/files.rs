@@ -586,6 +586,9 @@ fn a_script_that_stops_ends_run_with_2_and_one_that_serves_nobody_fails_its_test
         assert_eq!((code, &report["judgement"]), (1, &"failed".into()), "{output}");
         assert!(output.contains("The cluster is stuck"), "{output}");
     }
+    let forgetful = r#"export function request(node, id, op) { node.reply(id, op.f === "write" ? {} : { refused: true }); }"#;
+    let (code, output, _) = with_file(&["test"], "forgetful.js", forgetful);
+    assert!(code == 2 && output.contains("no read succeeded"), "{output}");
 }
 
 #[test]

@@ -175,17 +175,25 @@ fn no_command_passes_a_scenario_that_does_not_run_as_it_reads() {
             &scenario("raft", r#""timers": "by-hand", "duration": 5000"#),
             "Not checked",
         ),
+        (
+            "find - --schedules 1",
+            &scenario("kafka", r#""nodes": 4, "changes": [{"at": 9, "weights": [5, 1, 1, 1]}]"#),
+            "weights",
+        ),
         ("quorum", "// Nothing yet.\n", "no quorum system"),
     ] {
         let (code, _, errors) = judged(line, document);
         assert!(code == 2 && errors.contains(cause), "{line}: {code} {errors}");
     }
-    let late = scenario("raft", r#""faults": [{"crash": "S1", "from": 9000}], "claims": ["clean"]"#);
-    let output = fed(&["verify", "-"], late.as_bytes());
-    assert!(
-        code(&output) == 2 && out(&output).contains("`faults[0]` begins after the run ends"),
-        "{output:?}"
-    );
+    for (field, late) in [
+        ("faults", r#""faults": [{"crash": "S1", "from": 9000}], "claims": ["clean"]"#),
+        ("changes", r#""changes": [{"at": 9000, "weights": [2, 1, 1, 1, 1]}], "claims": ["clean"]"#),
+        ("claims", r#""claims": [{"role": "leader", "from": 9000, "at_most": 0}]"#),
+    ] {
+        let output = fed(&["verify", "-"], scenario("raft", late).as_bytes());
+        let cause = format!("`{field}[0]` begins after the run ends");
+        assert!(code(&output) == 2 && out(&output).contains(&cause), "{output:?}");
+    }
 }
 
 #[test]

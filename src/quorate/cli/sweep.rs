@@ -59,8 +59,9 @@ out (`timed_out`).
 the two events, and treats it as infinite if the --to event never happens.
 
 Claims given with --claim are checked in every run. Without --claim, the scenario's own claims are \
-checked if it defines a `sweep`. The exit code is 1 if a claim fails in any run. There is no verdict if a check \
-is skipped or gives up, if the scenario has a warning, or if --merge gets an incomplete sweep or lines from different sweeps.
+checked if it defines a `sweep`. The exit code is 1 if a claim fails in any run. The claims get no \
+verdict if a check is skipped or gives up, or if the scenario has a warning. --merge refuses an incomplete \
+sweep, and lines from different sweeps.
 
 With --stretches, a single fault time, weight or threshold is varied over FROM..TO. Each output line \
 describes a range of values whose runs have the same kind of outcome. It contains the first and last \

@@ -3,7 +3,7 @@
 use super::suite::{EndCondition, TestRequirement};
 use super::{TestFailure, failure_text, wrong_refusal, wrong_reply};
 use crate::diagnosis::RuleCheck;
-use crate::model::Time;
+use crate::model::{Op, Outcome, Time};
 use crate::scenario::{Claim, ClaimResult, EventPattern, OccurrenceIndex, Scenario, words};
 use crate::script::replay::Recording;
 use crate::search::FailingSchedule;
@@ -185,7 +185,17 @@ impl Trial {
 
     fn check_service(&self) -> TrialVerdict {
         ServiceStatus::register_recovery_check();
+        let operations = self.run.history().operations().iter();
+        let mut reads = operations.filter(|it| matches!(it.command.op, Op::Read { .. })).peekable();
+        let is_unobserved =
+            reads.peek().is_some() && !reads.any(|it| matches!(it.returned, Some((.., Outcome::Value(_)))));
         match ServiceStatus::of(&*self.run) {
+            ServiceStatus::Serving if is_unobserved => {
+                let why = words!(
+                    "The test is inconclusive: no read succeeded, so nothing shows what the nodes store."
+                );
+                TrialVerdict::Inconclusive(TestFailure::inconclusive(self.scenario(), why))
+            }
             ServiceStatus::Serving => TrialVerdict::Passed,
             ServiceStatus::Stuck => {
                 let why = words!(

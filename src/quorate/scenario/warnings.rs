@@ -36,7 +36,10 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn ignored_setup(&self) -> Option<Witness> {
-        self.entry.details()?.ignored_setup?(&Setup::new(&self.rule(), &self.settings))
+        let ignored = self.entry.details()?.ignored_setup?;
+        let mut rules =
+            std::iter::once(self.rule()).chain(self.changes.iter().map(|change| change.rule.clone()));
+        rules.find_map(|rule| ignored(&Setup::new(&rule, &self.settings)))
     }
 
     fn warn_inexact_stall(&self) -> Option<LocalizedText> {

@@ -57,13 +57,14 @@ impl Scenario {
         self.warnings().into_iter().chain(self.describe_event_after_end()).map(doubt)
     }
 
-    /// Names a fault or a change of weights that never happens, so that no claim says anything about it.
+    /// Names a fault or a change of weights that never happens, or a claim about a time that is never simulated.
     fn describe_event_after_end(&self) -> Option<LocalizedText> {
         let end = Time(self.duration.0);
         let fault = self.fault_specs().iter().position(|fault| fault.enabled && fault.from > end);
         let change = self.changes.iter().position(|change| change.at > end);
-        let (field, index) =
-            fault.map(|index| ("faults", index)).or(change.map(|index| ("changes", index)))?;
+        let claim = self.claims.iter().position(|claim| claim.from > end);
+        let late = [("faults", fault), ("changes", change), ("claims", claim)];
+        let (field, index) = late.into_iter().find_map(|(field, index)| Some((field, index?)))?;
         let end = format_ms(self.duration);
         Some(words!(
             "`{field}[{index}]` begins after the run ends at {end} ms. Move it, or raise `duration`.",

@@ -14,8 +14,8 @@ const NAMES = {
   "01fed926": "quorate-playground",
   "65f35789": "quorate-playground",
 };
-/** The one assertion that is no longer right, and its replacement: a scenario with a warning has no verdict. */
-const CORRECTED = ["verified.every(({ ok }) => ok) && verified.some(({ warning }) => warning === true)", "verified.every(({ ok, warning }) => ok !== !!warning) && verified.some(({ warning }) => warning)"];
+/** The one assertion that is no longer right, and its replacement: its scenario sets `nodes`, so it needs no warning. */
+const CORRECTED = ["verified.every(({ ok }) => ok) && verified.some(({ warning }) => warning === true)", "verified.every(({ ok, warning }) => ok && !warning)"];
 const TSC = createRequire(import.meta.url).resolve("typescript/bin/tsc");
 
 for (const [release, name] of Object.entries(NAMES)) {
