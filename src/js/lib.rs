@@ -132,8 +132,9 @@ fn require_loaded<T>(fetched: Result<T, SplitLoaderError>) -> Result<T, JsValue>
 /// Parses a scenario. If that fails with only the core loaded, fetches the remaining code and tries again.
 async fn parse_scenario(text: &str) -> Result<Scenario, JsValue> {
     match from_json(text) {
-        Ok(scenario) => Ok(scenario),
-        Err(_) => (require_loaded(open_rest().await)?.parse_scenario)(text).map_err(to_js_error),
+        // Only the remaining code can redact a real cluster.
+        Ok(scenario) if scenario.cluster.is_none() => Ok(scenario),
+        _ => (require_loaded(open_rest().await)?.parse_scenario)(text).map_err(to_js_error),
     }
 }
 

@@ -1,7 +1,8 @@
 //! Documents contain no addresses, and errors contain no passwords.
 
+use quorate::ask::Run;
 use quorate::scenario;
-use quorate::survive::{CLUSTER_PRESETS, Cluster, answer, from_json, import};
+use quorate::survive::{CLUSTER_PRESETS, Cluster, answer, from_address, from_json, import};
 use serde_json::{Value, json};
 
 fn private_clusters() -> [Value; 3] {
@@ -71,10 +72,82 @@ fn an_imported_topic_keeps_its_name_only_outside_documents() {
 }
 
 #[test]
-fn a_saved_scenario_keeps_the_addresses_that_it_has() {
-    let cluster = json!({"system": "etcd", "nodes": [{"name": "10.1.2.3"}]});
-    let saved = json!({"version": 1, "protocol": "raft", "nodes": 1, "cluster": cluster});
-    assert_eq!(from_json(&saved.to_string()).expect("a scenario").cluster.as_deref(), Some(&cluster));
+fn only_the_patterns_of_addresses_are_removed_from_typed_text() {
+    let saved = |word: &str| {
+        let typed = json!({"system": "kafka", "title": format!("On ({word}), today"),
+            "nodes": [{"name": word}, {"name": "controller", "arbiter": true}],
+            "partitions": [{"topic": word, "partition": 0, "replicas": [word]}]});
+        Cluster::from_value(&typed).expect(word).to_value().to_string().matches(word).count()
+    };
+    let text = "us.east etcd-20260105 Node.js v3.5.x 8.0.Final Q3/2026 2026-01-05T10:00:00 orders.v1 env:prod \
+        etcd-3.5.12 std::vec Production/Staging/Development/Testing";
+    for word in text.split(' ') {
+        assert_eq!(saved(word), 4, "{word}");
+    }
+    let private = "10.0.0.1 ip-10-0-0-1 n_10_0_0_1 [fd00::5]:80 pod-2001-db8--1 http://db root@db db1:5432 db.local \
+        Example.COM db.prod.acme 8e9e05c52164694d cosmosvaloper1qqqsyqcyq5rqwzqfpg9scrgwpugpzysn";
+    for word in private.split(' ') {
+        assert_eq!(saved(word), 0, "{word}");
+    }
+}
+
+#[test]
+fn typed_and_imported_nodes_are_numbered_alike() {
+    let typed = r#"{"system": "etcd", "nodes": [{"name": "a.corp.example"}, {"name": "10.1.2.3"}]}"#;
+    let saved = Cluster::from_json(typed).expect("a cluster").to_value();
+    assert_eq!(saved["nodes"], json!([{"name": "a"}, {"name": "node-2"}]));
+}
+
+/// Opens a scenario as a file and as a link, and returns what Quorate writes for it.
+fn reopened(document: &Value) -> Value {
+    let stored = scenario::from_json(&document.to_string()).expect("a scenario");
+    let opened = from_json(&document.to_string()).expect("a scenario");
+    let linked = from_address(&scenario::to_link(&stored, None)).expect("a link").expect("a scenario").0;
+    assert_eq!(linked, opened);
+    assert_eq!(Run::of(&opened).cluster.trace().digest(), Run::of(&stored).cluster.trace().digest());
+    serde_json::from_str(&scenario::to_json(&opened)).expect("JSON")
+}
+
+#[test]
+fn a_cluster_in_a_scenario_is_redacted_like_a_cluster_file() {
+    for typed in private_clusters() {
+        let saved =
+            reopened(&json!({"version": 1, "protocol": "raft", "names": ["my.own.example"], "nodes": 1,
+            "cluster": typed, "unfit": [{"cluster": typed}]}));
+        let redacted = Cluster::from_value(&typed).expect("a cluster").to_value();
+        assert_eq!([&saved["cluster"], &saved["unfit"][0]["cluster"]], [&redacted; 2]);
+        assert_eq!(saved["names"], json!(["my.own.example"]));
+    }
+}
+
+#[test]
+fn a_stored_run_still_shows_its_row_after_its_names_are_redacted() {
+    let typed = r#"{"system": "etcd", "latencies": [{"between": ["site-1", "west"], "delay": 3}], "nodes": [
+        {"name": "node-1", "site": "site-1"}, {"name": "b", "site": "site-1"}, {"name": "c", "site": "west"}]}"#;
+    let run = Cluster::from_json(typed).expect("a cluster").initial_scenario(None);
+    let stored = scenario::to_json(&run).replace("node-1", "root@db").replace("site-1", "n10.1.2.0");
+    let saved = reopened(&serde_json::from_str(&stored).expect("JSON"));
+    assert_eq!(from_json(&saved.to_string()), Ok(run));
+}
+
+#[test]
+fn an_invalid_cluster_in_a_scenario_loses_its_unknown_fields_and_stays_invalid() {
+    let cluster = json!({"system": "etcd", "password": "hunter2", "options": {"token": 2_020_202},
+        "nodes": [{"name": "a", "host": "10.1.2.3", "login": {"name": "root"}}]});
+    let saved = reopened(&json!({"version": 1, "protocol": "raft", "cluster": cluster}));
+    let expected = json!({"system": "etcd", "…": "…", "options": {"…": "…"},
+        "nodes": [{"name": "a", "host": "…", "…": "…"}]});
+    assert_eq!(saved["cluster"], expected);
+    assert!(Cluster::from_value(&expected).is_err());
+}
+
+#[test]
+fn a_cluster_stays_as_written_if_it_has_no_addresses_or_is_in_a_handout() {
+    let plain = json!({"system": "ETCD", "nodes": [{"name": "a", "votes": 1}]});
+    assert_eq!(reopened(&json!({"version": 1, "protocol": "raft", "cluster": plain}))["cluster"], plain);
+    let [private, ..] = private_clusters();
+    let handout = json!({"version": 1, "protocol": "raft", "handout": {}, "cluster": private});
+    assert_eq!(reopened(&handout)["cluster"], private);
 }
 
 #[test]

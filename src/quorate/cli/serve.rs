@@ -172,6 +172,7 @@ fn scenario_fragment(word: &str, lang: Lang) -> Result<String, CliError> {
 /// link, and for cluster descriptions, whose link would omit their notes.
 fn link_info(file: &Path) -> Option<Value> {
     let scenario = from_json(&input::read(file, DOCUMENT_MAX, Lang::En).ok()?).ok()?;
+    let scenario = crate::survive::with_redacted_cluster(scenario);
     Some(json!({ "link": to_link(&scenario, None), "duration": scenario.duration.as_ms() }))
 }
 

@@ -16,7 +16,7 @@
 //! | `import`, `runs` | Format recognition; the scenario for a row |
 //!
 //! The addresses of imported nodes stay in `ImportedCluster`. Any others are removed by [`Cluster::redacted`], through
-//! which a cluster passes whenever it becomes a cluster file or a scenario.
+//! which a cluster passes whenever it becomes a cluster file or a scenario, or is opened as part of one.
 //!
 //! An importer marks each line that it understands, and common code reports the others. Whatever the importer has to
 //! assume is stored in the cluster as a `Fact`. `model::analysis` puts each question to the other clusters that the
@@ -58,9 +58,9 @@ pub use import::import_files;
 pub use import::{ImportedCluster, import, is_cluster};
 pub(crate) use links::PRESET_NAME_PREFIX;
 pub(crate) use links::from_link;
-#[cfg(feature = "cli")]
-pub(crate) use links::preset_scenario;
 pub use links::{from_address, from_json};
+#[cfg(feature = "cli")]
+pub(crate) use links::{preset_scenario, with_redacted_cluster};
 pub use model::analysis::Assumption;
 #[cfg(feature = "cli")]
 pub(crate) use model::private::without_logins;

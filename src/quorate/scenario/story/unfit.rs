@@ -112,6 +112,12 @@ impl Scenario {
         self.cluster = None;
     }
 
+    /// Returns the files of the real clusters, including those that are marked as unfit.
+    pub(crate) fn cluster_files_mut(&mut self) -> impl Iterator<Item = &mut Value> {
+        let unfit = self.unfit.iter_mut().filter(|part| part.is_cluster()).map(|part| &mut part.value);
+        self.cluster.iter_mut().map(std::sync::Arc::make_mut).chain(unfit)
+    }
+
     fn cluster_part(&self) -> Option<UnfitPart> {
         Some(UnfitPart { field: "cluster", value: self.cluster.as_deref()?.clone() })
     }

@@ -1,7 +1,8 @@
 //! Names imported nodes and sites after their hosts, or by number.
 
 use super::source::is_invisible;
-use crate::survive::model::private::{has_ipv4, redact_word};
+use crate::survive::model::private::public_name;
+use crate::survive::model::redaction::unused_variant;
 use crate::survive::model::{Member, NAME_MAX};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,21 +21,9 @@ pub(in crate::survive) fn assign(nodes: &mut [Member], numbered: impl Fn(usize) 
     for (index, (node, candidate)) in nodes.iter_mut().zip(candidates).enumerate() {
         node.name = candidate
             .filter(|candidate| counts[candidate] == 1)
-            .unwrap_or_else(|| unused_variant(&numbered(index), &taken));
+            .unwrap_or_else(|| unused_variant(&numbered(index), |name| taken.contains(name)));
         taken.insert(node.name.to_lowercase());
     }
-}
-
-/// Returns `name` if it is unused. Otherwise, returns a variant with letters instead of digits, which cannot be
-/// mistaken for the original.
-pub(super) fn unused_variant(name: &str, used: &BTreeSet<String>) -> String {
-    let letter = |c: char| c.to_digit(10).map_or(c, |digit| b"zabcdefghi"[digit as usize].into());
-    let mut free = name.to_owned();
-    while used.contains(&free.to_lowercase()) {
-        let lettered: String = free.chars().map(letter).collect();
-        free = if lettered == free { lettered + "x" } else { lettered };
-    }
-    free
 }
 
 /// Adds `name` to `taken` and returns it, with a numeric suffix if it was already taken.
@@ -47,17 +36,11 @@ pub(in crate::survive) fn reserve_unique(name: &str, taken: &mut BTreeSet<String
     free
 }
 
-/// Returns the part of a name that is safe to publish, or `None` if no part is.
+/// Returns the [`public_name`] of a name from a file, without invisible characters and short enough for a cluster.
 pub(in crate::survive) fn redact_name(name: &str) -> Option<String> {
     let printable: String =
         name.chars().filter(|&c| !is_invisible(c) && (!c.is_control() || c.is_whitespace())).collect();
-    // Commas separate the names on a command line, and backticks quote them in sentences.
-    let words = printable
-        .split(|c: char| c.is_whitespace() || matches!(c, ',' | '`'))
-        .filter(|word| !word.is_empty());
-    let name = words.map(redact_word).collect::<Option<Vec<_>>>()?.join(" ");
-    let name = name.chars().take(LENGTH_MAX).collect::<String>().trim_end().to_owned();
-    (name.contains(char::is_alphabetic) && name != "localhost" && !has_ipv4(&name)).then_some(name)
+    Some(public_name(&printable)?.chars().take(LENGTH_MAX).collect::<String>().trim_end().to_owned())
 }
 
 #[cfg(test)]

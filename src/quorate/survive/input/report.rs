@@ -4,6 +4,7 @@ use super::names;
 use super::source::{InputLine, line_number_at};
 use crate::scenario::{LocalizedText, words};
 use crate::survive::model::facts::AssumptionKind;
+use crate::survive::model::redaction::unused_variant;
 use crate::survive::model::{Cluster, FailedComponent, Member};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -56,7 +57,7 @@ impl ImportReport {
 
     /// Returns a made-up name such as `db-2`, or `db-b` if the input contains `db-2`, which may be another machine.
     pub fn placeholder_name(&self, name: &str) -> String {
-        names::unused_variant(name, &self.input_words)
+        unused_variant(name, |name| self.input_words.contains(name))
     }
 
     /// Calls [`names::assign`] with fallback names made of `stem` and the node's position in the list.

@@ -118,8 +118,7 @@ impl<'a> ClusterAnalysis<'a> {
 
     /// Returns the warnings that are shown with every result, even if they do not affect it.
     pub fn warnings(&self) -> Vec<LocalizedText> {
-        let stated = self.open_assumptions.iter().filter(|own| own.kind.is_always_shown);
-        stated.map(ActiveAssumption::describe).chain(self.rule.warnings(self.cluster)).collect()
+        self.rule.warnings(self.cluster)
     }
 
     /// Returns the assumptions that could change a result: those whose affected results satisfy `applies`, and
@@ -225,7 +224,6 @@ impl<'a> ClusterAnalysis<'a> {
             .min_by_key(|own| std::cmp::Reverse(settled(own.kind.resolving_command)))?;
         let command = best.kind.resolving_command;
         let step = match settled(command) {
-            0 if best.kind.is_always_shown => LocalizedText::default(),
             0 => best.describe(),
             count if count == self.assumptions_in(doubts).count() => {
                 words!("To settle this, add the output of `{command}`.", command)

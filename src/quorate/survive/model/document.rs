@@ -25,6 +25,7 @@ const NODE_FIELDS: &[&str] = &[
     "name", "site", "votes", "arbiter", "learner", "observer", "started", "down", "priority", "group",
     "rack", "id", "host", "sync", "nosync", "lag",
 ];
+const LATENCY_FIELDS: &[&str] = &["between", "delay"];
 pub(in crate::survive) const DELAY_MAX: Span = Span::ms(10_000);
 /// The highest member priority that MongoDB accepts.
 pub(in crate::survive) const PRIORITY_MAX: f64 = 1_000.0;
@@ -157,6 +158,13 @@ impl Cluster {
     }
 }
 
+/// Whether a cluster file can have a field or an option with this name, at any depth.
+pub(super) fn is_known_field(name: &str) -> bool {
+    let has_option = |system: &System| system.options().iter().any(|option| option.id == name);
+    [FIELDS, NODE_FIELDS, LATENCY_FIELDS, super::partitions::FIELDS].iter().any(|all| all.contains(&name))
+        || System::ALL.iter().any(has_option)
+}
+
 pub(super) fn set_unless_empty(object: &mut Value, name: &str, value: Value) {
     if ![json!(""), json!([]), json!({})].contains(&value) {
         object[name] = value;
@@ -247,7 +255,7 @@ fn parse_site_index(place: &JsonCursor<'_>, sites: &[String]) -> Result<usize, I
 }
 
 fn parse_latency(place: &JsonCursor<'_>, sites: &[String]) -> Result<InterSiteLatency, InputError> {
-    let fields = place.read_fields(&["between", "delay"])?;
+    let fields = place.read_fields(LATENCY_FIELDS)?;
     let ends = fields.required("between").read_list(2, 2)?;
     let between = [parse_site_index(&ends[0], sites)?, parse_site_index(&ends[1], sites)?];
     Ok(InterSiteLatency { between, delay: fields.required("delay").read_duration(Span(0), DELAY_MAX)? })

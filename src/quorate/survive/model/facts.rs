@@ -53,8 +53,6 @@ pub(in crate::survive) struct AssumptionKind {
     /// indices.
     pub alternative_clusters: fn(&Cluster, &str) -> Vec<Cluster>,
     pub affected_results: AffectedResults,
-    /// Whether the assumption is shown with every analysis result, even if it affects none.
-    pub is_always_shown: bool,
 }
 
 impl AssumptionKind {
@@ -70,7 +68,6 @@ impl AssumptionKind {
             is_unresolved: |_, _| true,
             alternative_clusters: |_, _| Vec::new(),
             affected_results: AffectedResults::Nothing,
-            is_always_shown: false,
         }
     }
 
@@ -92,10 +89,6 @@ impl AssumptionKind {
 
     pub const fn with_affected_results(self, affected_results: AffectedResults) -> Self {
         Self { affected_results, ..self }
-    }
-
-    pub const fn always_shown(self) -> Self {
-        Self { is_always_shown: true, ..self }
     }
 }
 

@@ -21,7 +21,7 @@ pub(super) mod phrases;
 mod premise;
 pub(super) mod private;
 pub(super) mod profile;
-mod redaction;
+pub(super) mod redaction;
 pub(super) mod rule;
 mod system;
 

@@ -11,7 +11,7 @@ use serde_json::{Map, Value, json};
 /// The maximum number of partitions that a cluster lists.
 pub(in crate::survive) const PARTITIONS_MAX: usize = 2_000;
 
-const FIELDS: &[&str] = &["topic", "partition", "replicas", "leader", "lagging", "options"];
+pub(super) const FIELDS: &[&str] = &["topic", "partition", "replicas", "leader", "lagging", "options"];
 
 /// A partition of a topic. It refers to servers by name.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,13 +1,13 @@
 //! Removes addresses from a cluster when it becomes a cluster file or a scenario, and so from links and storage.
 
 use super::Cluster;
-use super::private::{has_ipv4, is_private, omit_words, redact_word};
+use super::document::is_known_field;
+use super::private::{is_private, omit_words, public_name};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The settings in assumptions that look like host names, other than the systems' options.
-const DOTTED_SETTINGS: [&str; 4] =
-    ["zookeeper.connect", "watchdog.mode", "device.master_wins", "device.heuristics.mode"];
+/// The only setting in an assumption that looks like a host name, other than the systems' options.
+const DOTTED_SETTING: &str = "device.heuristics.mode";
 
 /// The characters between the names in an option such as `ANY 1 (a, "b")`.
 const LIST_SEPARATORS: [char; 4] = [',', '(', ')', '"'];
@@ -18,8 +18,8 @@ struct Redactor {
     replaced: BTreeMap<String, String>,
     /// The [`letters`] of the names in use.
     taken: BTreeSet<String>,
-    /// The last number that was used with each stem.
-    numbers: BTreeMap<&'static str, u32>,
+    /// The names that have been seen with each stem.
+    seen: BTreeMap<&'static str, BTreeSet<String>>,
 }
 
 /// Returns a name without case and punctuation. A cluster is invalid if its hosts or sites differ only in these.
@@ -27,24 +27,51 @@ fn letters(name: &str) -> String {
     name.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "")
 }
 
+/// Returns a made-up name such as `db-2` if it is unused. Otherwise, returns a variant with letters instead of digits,
+/// which cannot be mistaken for the original. `is_used` receives a name in lower case.
+pub(in crate::survive) fn unused_variant(name: &str, is_used: impl Fn(&str) -> bool) -> String {
+    let letter = |c: char| c.to_digit(10).map_or(c, |digit| b"zabcdefghi"[digit as usize].into());
+    let mut free = name.to_owned();
+    while is_used(&free.to_lowercase()) {
+        let lettered: String = free.chars().map(letter).collect();
+        free = if lettered == free { lettered + "x" } else { lettered };
+    }
+    free
+}
+
+/// Replaces the unknown fields and private words of an invalid cluster file with ellipses. The rest stays, so that the
+/// user can correct it.
+pub(in crate::survive) fn redact_invalid(document: &mut Value) {
+    match document {
+        Value::String(text) => *text = omit_words(text, is_private),
+        Value::Array(items) => items.iter_mut().for_each(redact_invalid),
+        Value::Object(fields) => {
+            if !fields.keys().all(|name| is_known_field(name)) {
+                fields.retain(|name, _| is_known_field(name));
+                fields.insert("…".into(), "…".into());
+            }
+            fields.values_mut().for_each(redact_invalid);
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
+}
+
 impl Redactor {
-    /// Replaces a private name with its host name without the domain, or else with `stem` and a number.
+    /// Replaces a private name as an importer does: with its [`public_name`], or else with `stem` and its position.
     fn redact(&mut self, name: &mut String, stem: &'static str) {
+        let seen = self.seen.entry(stem).or_default();
+        seen.extend((!name.is_empty()).then(|| name.clone()));
         if !name.split_whitespace().any(is_private) {
             return;
         }
         let replacement = self.replaced.entry(name.clone()).or_insert_with(|| {
+            let is_used = |own: &str| self.taken.contains(&letters(own));
             // The first part of a topic's name may be another topic, and that of a login is the user.
-            let label = redact_word(name).filter(|label| {
-                stem != "topic" && !name.contains(['@', ' ']) && label.starts_with(char::is_alphabetic)
-            });
-            let number = self.numbers.entry(stem).or_default();
-            let numbered = std::iter::repeat_with(|| {
-                *number += 1;
-                format!("{stem}-{number}")
-            });
-            let mut all = label.map(str::to_owned).into_iter().chain(numbered);
-            all.find(|own| !is_private(own) && self.taken.insert(letters(own))).unwrap_or_default()
+            let free = public_name(name)
+                .filter(|own| stem != "topic" && !name.contains('@') && !is_private(own) && !is_used(own))
+                .unwrap_or_else(|| unused_variant(&format!("{stem}-{}", seen.len()), is_used));
+            self.taken.insert(letters(&free));
+            free
         });
         name.clone_from(replacement);
     }
@@ -102,11 +129,7 @@ impl Cluster {
         options.values_mut().for_each(|value| redactor.redact_option(value));
         for id in assumptions {
             let Some((kind, subject)) = id.split_once(':') else { continue };
-            let is_setting =
-                DOTTED_SETTINGS.contains(&subject) || system.options().iter().any(|own| own.id == subject);
-            // The name of a setting can be as long as a key, so only an address counts here.
-            let is_address = !is_setting && (subject.contains(['.', ':', '@']) || has_ipv4(subject));
-            if is_address || redactor.replaced.contains_key(subject) {
+            if subject != DOTTED_SETTING && system.options().iter().all(|own| own.id != subject) {
                 let mut subject = subject.to_owned();
                 redactor.redact(&mut subject, "name");
                 *id = format!("{kind}:{subject}");

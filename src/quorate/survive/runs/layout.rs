@@ -2,7 +2,7 @@
 
 use super::names;
 use crate::model::{self, NODES_MAX, Site, SpanRange};
-use crate::scenario::{Scenario, sanitize_names};
+use crate::scenario::{self, LocalizedText, Scenario, sanitize_names};
 use crate::survive::model::profile::ArbiterRole;
 use crate::survive::model::{Cluster, InterSiteLatency};
 use crate::survive::simulation::NodeMapping;
@@ -101,6 +101,29 @@ impl Cluster {
         let is_merged = self.system.has_controller() && fitted.last() == Some(last);
         let names = if is_merged { others } else { &run.names };
         names.iter().map(|name| fitted[..self.nodes.len()].iter().position(|own| own == name)).collect()
+    }
+
+    /// Redacts the names that `run` took from this cluster, so that it is also a run of the redacted cluster. Returns
+    /// `None` if there are no private names, or if the scenario needs them to stay valid.
+    pub(in crate::survive) fn with_redacted_names(&self, run: &Scenario) -> Option<Scenario> {
+        let (redacted, replaced) = Some(self.redacted()).filter(|(redacted, _)| redacted != self)?;
+        let (mut run, old, new) = (run.clone(), self.scenario_names(), redacted.scenario_names());
+        let sites = run.sites.iter_mut().map(|site| &mut site.name);
+        let ends = run.latencies.iter_mut().flat_map(|latency| &mut latency.between);
+        for name in run.names.iter_mut().chain(sites).chain(ends) {
+            if let Some((_, new)) = old.iter().zip(&new).chain(&replaced).find(|(old, _)| *old == name) {
+                name.clone_from(new);
+            }
+        }
+        // In reverse order, `10.0.0.10` comes before `10.0.0.1`.
+        for (old, new) in [(&self.title, &redacted.title)].into_iter().chain(replaced.iter().rev()) {
+            for text in
+                [&mut run.title, &mut run.text].into_iter().filter(|text| old != new && text.en.contains(old))
+            {
+                *text = LocalizedText::each(|lang| text.get(lang).replace(old, new));
+            }
+        }
+        scenario::from_json(&scenario::to_json(&run)).ok()
     }
 
     /// Copies the cluster's names, sites and latencies into `run`.

@@ -224,7 +224,9 @@ fn the_figures_are_those_of_an_enumeration_and_advice_makes_none_worse() {
         let (survey, document) = (cluster.survey(), cluster.to_value());
         let tolerated = fewest_fatal(&cluster).checked_sub(1);
         // In another data centre, a node without a site would store other replicas.
-        let is_open = cluster.system.has_token_ring() && survey.assumptions_footnote.is_some();
+        let on_node_sites = "* Likely, unless an assumption is wrong about the nodes without a site.";
+        let is_open = cluster.system.has_token_ring()
+            && survey.assumptions_footnote.as_ref().is_some_and(|note| note.en.starts_with(on_node_sites));
         assert!(
             survey.crashes_tolerated == tolerated || is_open && survey.crashes_tolerated < tolerated,
             "{document}"

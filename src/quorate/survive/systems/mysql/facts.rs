@@ -63,7 +63,6 @@ pub(super) const ASYNC_REPLICAS: AssumptionKind =
         .with_assumption_text(|_| {
             words!("It is unknown which replicas are asynchronous, so losing any may stall commits.")
         })
-        .always_shown()
         .with_alternatives(|cluster, _| {
             semi_sync_combinations(cluster, cluster.nodes.iter().skip(1).filter(|node| !node.nosync).count())
         });
@@ -112,7 +111,6 @@ pub(super) const DELAYED_FLUSH: AssumptionKind =
                 name
             )
         })
-        .always_shown()
         .with_affected_results(AffectedResults::FailoverDurability);
 
 pub(super) const SEPARATE_HOSTS: AssumptionKind =

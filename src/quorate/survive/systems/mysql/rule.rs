@@ -1,6 +1,7 @@
 //! The failover rule for MySQL with semi-synchronous replication. MySQL has no automatic failover, so an operator
 //! is assumed to promote the most advanced replica when no replica can reach the source.
 
+use super::facts::ASYNC_REPLICAS;
 use super::{SEMI_SYNC_ENABLED, TIMEOUT, WAIT_FOR_REPLICA_COUNT, WAIT_NO_REPLICA, WAIT_POINT};
 use crate::model::NodeSet;
 use crate::scenario::{InputError, LocalizedText, words};
@@ -29,6 +30,8 @@ pub(super) struct MySqlFailover {
     waits_after_commit: bool,
     /// The servers that acknowledge commits when they are replicas.
     semi_sync_servers: NodeSet,
+    /// Whether those servers are a guess.
+    are_servers_assumed: bool,
 }
 
 impl MySqlFailover {
@@ -44,6 +47,7 @@ impl MySqlFailover {
             commit_stall_ms: timeout_ms * u32::from(waits_without_replicas),
             waits_after_commit: options.choice(WAIT_POINT)? == "AFTER_COMMIT",
             semi_sync_servers: nodes_where(&cluster.nodes, |node| !node.nosync),
+            are_servers_assumed: cluster.assumptions.iter().any(|id| id == ASYNC_REPLICAS.id),
         })
     }
 }
@@ -148,6 +152,8 @@ impl FailoverPolicy for MySqlFailover {
 
     fn warnings(&self) -> Vec<LocalizedText> {
         let mut all = Vec::new();
+        // A stall that ends with the timeout changes no verdict, so no footnote would mention it.
+        all.extend(self.are_servers_assumed.then(|| (ASYNC_REPLICAS.describe)("")));
         // The largest value is the usual way to disable the timeout.
         if self.required_acks > 0 && (DEFAULT_TIMEOUT_MS + 1..u32::MAX).contains(&self.commit_stall_ms) {
             let time = format_duration(self.commit_stall_ms);
