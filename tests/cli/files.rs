@@ -212,6 +212,20 @@ fn a_class_list_is_read_as_it_is_exported() {
          3/1/2026 9:05,Ann@example.org,ann,,<2>,\n3/1/2026 9:06,bo@example.org,Bo,<1>,,\n",
         "ID,Start time,Email,Name,Your name,Paste your link\n1,9:00,anonymous,,Ann,<1>\n2,9:05,anonymous,,Ann,\"<2>\n\"\n\
          3,9:06,anonymous,,Bo,<1>\n",
+        "Name,Link,Comment\nAnn,<1> <2>,the second is <2>\nBo,<1>,\n",
+        "Name,Link 1,Paste link 2 and explain it\nAnn,<1>,more weight: <2>\nBo,<1>,\n",
+        // Google Forms, a Moodle assignment, a Moodle quiz and a Canvas quiz.
+        "Timestamp,Name,Class,Goal 1,Goal 2,How hard was it?,Anything else?\n\
+         9:00,Ann,Monday,<1>,<2>,Easy,I would like more of these\n9:05,Bo,Friday,<1>,,Hard,Thanks\n",
+        "Identifier,Full name,Email address,Status,Grade,Grade can be changed,Last modified (submission),\
+         Online text,Feedback comments\n\
+         Participant 71,Ann,a@x.org,Submitted for grading,,Yes,\"Monday, 2 March 2026, 9:00 AM\",Mine: <1> <2>,\n\
+         Participant 72,Bo,b@x.org,Submitted for grading,,Yes,\"Monday, 2 March 2026, 9:05 AM\",<1>,\n",
+        "First name,Email address,State,Started on,Duration,Grade/10.00,Response 1,Response 2\n\
+         Ann,a@x.org,Finished,2 March 2026 9:00 AM,5 mins,Not yet graded,<1>,<2>\n\
+         Bo,b@x.org,Finished,2 March 2026 9:05 AM,9 mins,Not yet graded,<1>,-\n",
+        "name,id,section,submitted,attempt,11: Goal 1,12: Goal 2,n correct,score\n\
+         Ann,71,Evening,2026-03-02 09:00:00 UTC,1,<1>,<2>,0,0.0\nBo,72,Evening,2026-03-02 09:05:00 UTC,1,<1>,,0,0.0\n",
         "序号,提交时间,学号,1、你的姓名,2、答案链接\n1,9:00,2601,Ann,<1>\n2,9:05,2601,Ann,<2>\n3,9:06,2602,Bo,<1>\n",
     ] {
         let (code, marks, errors) = graded("exported.csv", list);
@@ -311,6 +325,8 @@ fn a_second_student_in_a_row_is_named_and_gives_nobody_a_point() {
         ("Name,Link,Bo (partner)\nAnn,<1>,<2>\n", "??? Ann\n"),
         ("Name,Link,Partner,Link\nAnn,<1>,Bo,<2>\n", "??? Ann\n"),
         ("Name,Link,Partner,Link\nCy,<1>,,\nAnn,,Bo,<2>\n", "✓·· Cy\n??? Ann\n"),
+        ("name,co-author,link,link 2\nAnn,Bo,<1>,<2>\n", "??? Ann\n"),
+        ("Name,Link,Who helped?\nAnn,<1> <2>,Bo\n", "??? Ann\n"),
         ("Name,Ann,Bo\nLink,<1>,<2>\n", "??? Link\n"),
         // The only link follows the first name.
         ("Ann,<1>,Bo,\nCy,<2>,Di,\n", "✓·· Ann\n·✓· Cy\n"),
@@ -327,6 +343,32 @@ fn a_second_student_in_a_row_is_named_and_gives_nobody_a_point() {
         assert_eq!((code, out.as_str()), (2, marks), "{list}");
         let names_bo = |line: &str| line.contains("“Bo") && line.contains("may be another student");
         assert!(errors.lines().any(names_bo), "{list}{errors}");
+    }
+}
+
+#[test]
+fn a_link_in_a_comment_is_reported_and_gives_nobody_a_point() {
+    for (list, marks) in [
+        ("name,link,comment\nAnn,<1>,Bo asked me to hand in hers: <2>\n", "✓·· Ann\n"),
+        ("name,link,comment\nAnn,<1>,this is from Bo,<2>\n", "✓·· Ann\n"),
+        ("name,link,comment\nDoe, Jo,<1>,<2>\n", "✓·· Doe, Jo\n"),
+        ("name,notes,run\nAnn,<2>,<1>\n", "✓·· Ann\n"),
+        ("name,link,Submission comments\nAnn,,<2>\n", "??? Ann\n"),
+    ] {
+        let (code, out, errors) = graded("comments.csv", list);
+        assert_eq!((code, out.as_str()), (2, marks), "{list}");
+        assert!(errors.contains("a link in a comment was not graded"), "{list}{errors}");
+    }
+}
+
+#[test]
+fn a_student_above_the_header_is_not_a_title() {
+    for (list, marks) in [
+        ("Zed,absent\nYan,link\nAnn,<1>\n", "??? Zed\n??? Yan\n✓·· Ann\n"),
+        ("Week 3,\nZed,late\nname,link\nAnn,<1>\n", "??? Zed\n✓·· Ann\n"),
+    ] {
+        let (code, out, errors) = graded("above.csv", list);
+        assert_eq!((code, out.as_str()), (2, marks), "{list}{errors}");
     }
 }
 

@@ -338,6 +338,12 @@ impl Grading {
                 text
             )
         }));
+        if entry.has_link_in_comment {
+            problems.push(words!(
+                "a link in a comment was not graded, because it may be another student’s. Move it to the link \
+                 column in its author’s row, or delete it."
+            ));
+        }
         problems.extend(self.rows[index].namesake_line.map(|line| {
             words!(
                 "line {line} may be the same student, but was graded separately. Delete the outdated row, or \

@@ -31,7 +31,7 @@ const HEADER_KEYWORDS: [(ClassListColumn, &str); 10] = [
         ClassListColumn::Comment,
         "comment comments note notes remark remarks feedback explanation explain 备注 说明 留言",
     ),
-    (ClassListColumn::Other, "file group team course class lesson assignment teacher 班级 课程"),
+    (ClassListColumn::Other, CONTEXT_KEYWORDS),
     (ClassListColumn::StudentId, "username userid studentid login account matrikelnummer 学号 账号"),
     (ClassListColumn::AmbiguousId, "id number no"),
     (
@@ -40,6 +40,13 @@ const HEADER_KEYWORDS: [(ClassListColumn, &str); 10] = [
     ),
     (ClassListColumn::Name, "student students pupil participant 学生"),
 ];
+
+/// Keywords for what a submission belongs to.
+const CONTEXT_KEYWORDS: &str = "file group team course class lesson assignment teacher 班级 课程";
+
+/// Keywords for the other columns of forms and learning platforms that hold words, but no names.
+const DETAIL_KEYWORDS: &str = "identifier status state grade marker duration started completed institution \
+                               department how why 标识 状态 成绩 评分 院系 专业 来源";
 
 /// Keywords which show that a name or ID column does not refer to a student, as in “Quiz name”.
 const NON_STUDENT_KEYWORDS: &str =
@@ -70,10 +77,22 @@ impl ClassListColumn {
         match HEADER_KEYWORDS.iter().find(|(_, words)| has(words)).map(|(column, _)| *column) {
             Some(Self::AmbiguousId) if has("student") => Self::StudentId,
             Some(Self::AmbiguousId | Self::Comment) if has("name 姓名") => Self::Name,
-            Some(Self::Link) if has("explain explanation") => Self::Comment,
+            Some(Self::Link) if has("explain explanation comment comments") => Self::Comment,
             column => column.unwrap_or(Self::Other),
         }
     }
+}
+
+/// Whether a header gives no hint of what its column holds.
+pub(super) fn is_unexplained(header: &str) -> bool {
+    ClassListColumn::from_header(header) == ClassListColumn::Other
+        && !contains_keyword(header, &[CONTEXT_KEYWORDS, DETAIL_KEYWORDS, NON_STUDENT_KEYWORDS].join(" "))
+}
+
+/// Whether a column is for comments alone, unlike “Paste your link and explain it”.
+pub(super) fn is_only_for_comments(header: &str) -> bool {
+    ClassListColumn::from_header(header) == ClassListColumn::Comment
+        && !contains_keyword(header, "link links url 链接")
 }
 
 /// Lowercases a header and removes its numbering, so that “Name 1” and “name B” compare equal.

@@ -1,6 +1,9 @@
 //! Parses a class list, which is either lines of `name,link` or a table exported from a spreadsheet or form.
 
-use super::heading::{ClassListColumn, header_score, normalise_header, side_by_side_list_starts};
+use super::heading::{
+    ClassListColumn, header_score, is_only_for_comments, is_unexplained, normalise_header,
+    side_by_side_list_starts,
+};
 use super::links::{extract_links, is_scenario_link, join_wrapped_links};
 use super::names::{is_same_name, is_similar_name};
 use csv::{ReaderBuilder, StringRecord};
@@ -15,6 +18,9 @@ const MISSING_ID_PLACEHOLDERS: &str = "na nan none null nil no unknown tbd tba �
 
 /// Words that connect or label the links of one student, as in “and goal 2”.
 const LINK_LABELS: &str = "and or for goal task link answer 和 目标 任务 链接 答案";
+
+/// The number of words above which a text under a header is a remark, and not a name.
+const NAME_WORDS_MAX: usize = 5;
 
 /// One row of a class list, with a student's identity and submitted links.
 pub(super) struct ClassListEntry {
@@ -35,6 +41,8 @@ pub(super) struct ClassListEntry {
     pub(super) stray_texts: Vec<String>,
     /// Whether the links are this student's, even if the stray texts name other students.
     pub(super) owns_links: bool,
+    /// Whether a comment holds a further link. It may be anyone's, so it is not in `links`.
+    pub(super) has_link_in_comment: bool,
 }
 
 impl ClassListEntry {
@@ -79,6 +87,7 @@ pub(super) struct UnclosedQuoteError {
     pub(super) line: usize,
 }
 
+#[derive(Clone)]
 struct CsvRow {
     line: usize,
     cells: Vec<String>,
@@ -97,6 +106,15 @@ impl CsvRow {
     /// The first column with a link to a scenario.
     fn link_column(&self) -> Option<usize> {
         self.cells.iter().position(|cell| extract_links(cell).1.into_iter().any(is_scenario_link))
+    }
+
+    fn scenario_links(&self) -> impl Iterator<Item = &str> {
+        self.cells.iter().flat_map(|cell| extract_links(cell).1).filter(|link| is_scenario_link(link))
+    }
+
+    /// Whether a row above the header has too many cells to be a title.
+    fn may_be_student(&self) -> bool {
+        self.cells.iter().filter(|cell| !cell.is_empty()).count() > 1
     }
 
     /// Returns the columns `start..end` as a new row, or `None` if they are blank or hold only times.
@@ -131,7 +149,7 @@ impl CsvRow {
     }
 }
 
-/// Parses a class list, skipping headers, blank rows and comments that start with `# `. Returns the text above the
+/// Parses a class list, skipping headers, blank rows and comments that start with `# `. Returns the title above the
 /// header, and the entries.
 pub(super) fn parse_entries(text: &str) -> Result<(String, Vec<ClassListEntry>), UnclosedQuoteError> {
     let is_note = |line: &str| {
@@ -151,14 +169,20 @@ pub(super) fn parse_entries(text: &str) -> Result<(String, Vec<ClassListEntry>),
     let link_column = rows.iter().find_map(CsvRow::link_column);
     let headings =
         above.enumerate().map(|(index, row)| (header_score(&row.cells, link_column), Reverse(index)));
-    let (title, heading, rows) = match headings.max().filter(|(likeness, _)| *likeness > 0) {
+    // Below another student, one keyword does not make a header: `Yan,link` is a student too.
+    let is_header = |&(score, Reverse(index)): &(usize, Reverse<usize>)| {
+        score > usize::from(rows[..index].iter().any(CsvRow::may_be_student))
+    };
+    let (above, heading, rows) = match headings.max().filter(is_header) {
         Some((_, Reverse(index))) => (&rows[..index], rows[index].cells.as_slice(), &rows[index + 1..]),
         None => (&[][..], &[][..], rows.as_slice()),
     };
-    let entries = match side_by_side_list_starts(heading, |column| has_links(rows, column)) {
+    let (students, title): (Vec<_>, Vec<_>) = above.iter().cloned().partition(CsvRow::may_be_student);
+    let mut entries = parse_single_list(&[], &students);
+    entries.extend(match side_by_side_list_starts(heading, |column| has_links(rows, column)) {
         Some(starts) => parse_side_by_side_lists(heading, rows, &starts),
         None => parse_single_list(heading, rows),
-    };
+    });
     let title: Vec<String> = title.iter().map(|row| collapse_whitespace(&row.cells.join(" "))).collect();
     Ok((title.join(" / "), entries))
 }
@@ -192,7 +216,8 @@ fn parse_single_list(heading: &[String], rows: &[CsvRow]) -> Vec<ClassListEntry>
     let mut columns: Vec<ClassListColumn> =
         heading.iter().map(|head| ClassListColumn::from_header(head)).collect();
     let headed = columns.iter().position(|column| *column == ClassListColumn::Link);
-    let link_column = headed.or_else(|| rows.iter().find_map(CsvRow::link_column));
+    let link_column = headed
+        .or_else(|| rows.iter().filter_map(CsvRow::link_column).find(|column| !is_comment(heading, *column)));
     let zeros = |column: usize| {
         rows.iter().filter(|row| row.cells.get(column).is_some_and(|cell| is_zero(cell))).count()
     };
@@ -203,6 +228,7 @@ fn parse_single_list(heading: &[String], rows: &[CsvRow]) -> Vec<ClassListEntry>
         link_columns
             .extend((0..row.cells.len()).filter(|column| has_links(std::slice::from_ref(row), *column)));
     }
+    link_columns.retain(|column| !is_comment(heading, *column));
     // "Link 2" next to "Link 1" is a column for links, as is an empty "Their link", but "Submission time" is not.
     let link_stems: BTreeSet<_> = link_columns
         .iter()
@@ -228,6 +254,11 @@ fn parse_single_list(heading: &[String], rows: &[CsvRow]) -> Vec<ClassListEntry>
         account_column,
     };
     rows.iter().filter(|row| row.cells != heading).map(|row| table.parse_entry(row)).collect()
+}
+
+/// Whether a column holds comments. An unquoted comment in the last column may continue beyond the header.
+fn is_comment(heading: &[String], column: usize) -> bool {
+    heading.get(column).or(heading.last()).is_some_and(|head| is_only_for_comments(head))
 }
 
 /// Marks the columns that belong to a second student: a repeated name column, and any column that links separate from
@@ -318,18 +349,21 @@ struct ClassListLayout<'a> {
 }
 
 impl ClassListLayout<'_> {
-    fn parse_entry(&self, row: &CsvRow) -> ClassListEntry {
-        let found = row.cells.iter().flat_map(|cell| extract_links(cell).1);
-        let mut links: Vec<String> = found.filter(|link| is_scenario_link(link)).map(str::to_owned).collect();
+    fn parse_entry(&self, whole_row: &CsvRow) -> ClassListEntry {
         let usual = self.link_column.filter(|column| *column > 0 || !self.columns.is_empty());
-        let column = row.link_column().or(usual).unwrap_or((row.cells.len() - 1).max(1));
+        let link_column = |row: &CsvRow| row.link_column().or(usual).unwrap_or((row.cells.len() - 1).max(1));
+        // An unquoted name that contains a comma shifts the following cells to the right.
+        let is_moved =
+            whole_row.cells.len() > self.columns.len() && Some(link_column(whole_row)) > self.link_column;
+        let row = &self.without_comment_links(whole_row, is_moved);
+        let mut links: Vec<String> = row.scenario_links().map(str::to_owned).collect();
+        let has_link_in_comment = whole_row.scenario_links().any(|link| !links.iter().any(|own| own == link));
+        let column = link_column(row);
         if links.is_empty() {
             links.extend(
                 row.cells.get(column).filter(|cell| !cell.is_empty()).map(|cell| collapse_whitespace(cell)),
             );
         }
-        // An unquoted name that contains a comma shifts the following cells to the right.
-        let is_moved = row.cells.len() > self.columns.len() && Some(column) > self.link_column;
         let mut cells = row.cells.clone();
         for (cell, column) in cells.iter_mut().zip(&self.columns).filter(|_| !is_moved) {
             if column.is_identifier() && is_placeholder(cell) {
@@ -376,14 +410,27 @@ impl ClassListLayout<'_> {
             owns_links: strays.iter().all(follows_the_only_link),
             stray_texts: strays.into_iter().map(|stray| stray.text).collect(),
             links,
+            has_link_in_comment,
         }
+    }
+
+    /// Returns a copy of a row in which the comments that contain links are blank.
+    fn without_comment_links(&self, whole_row: &CsvRow, is_moved: bool) -> CsvRow {
+        let shift = whole_row.link_column().zip(self.link_column).filter(|_| is_moved);
+        let shift = shift.map_or(0, |(found, usual)| found - usual);
+        let mut row = whole_row.clone();
+        for (column, cell) in row.cells.iter_mut().skip(shift).enumerate() {
+            if is_comment(self.heading, column) && !extract_links(cell).1.is_empty() {
+                cell.clear();
+            }
+        }
+        row
     }
 
     /// Returns the texts in a row that may name another student, whether or not that student has a link. `own` holds
     /// the student's name and ID according to the header, and `guessed` the parts of a name that was guessed instead.
     fn stray_texts(&self, row: &CsvRow, is_moved: bool, own: &[String], guessed: &[String]) -> Vec<RowText> {
-        let links = row.cells.iter().flat_map(|cell| extract_links(cell).1);
-        let link_count = links.filter(|link| is_scenario_link(link)).count();
+        let link_count = row.scenario_links().count();
         // `Doe,Jo,LINK` is one student, but `Ann,,Bo,LINK` and `Ann,Bo,LINK,LINK` may be two.
         let mut before_link = row.cells.iter().take(row.link_column().unwrap_or(0)).skip(1);
         let may_be_two = link_count > 1 || before_link.any(|cell| !cell.contains(char::is_alphanumeric));
@@ -404,7 +451,13 @@ impl ClassListLayout<'_> {
                 && match kind {
                     Some(ClassListColumn::Comment | ClassListColumn::Time) => false,
                     Some(kind) => {
-                        !is_placeholder(text) && (is_between_links || kind == ClassListColumn::Partner)
+                        let may_own_a_link = link_count > 1
+                            && !self.link_columns.contains(column)
+                            && is_unexplained(&self.heading[*column])
+                            && is_name_like(text)
+                            && text.split(' ').count() <= NAME_WORDS_MAX;
+                        !is_placeholder(text)
+                            && (is_between_links || may_own_a_link || kind == ClassListColumn::Partner)
                     }
                     // A number before the links only counts the rows.
                     None => text.contains(char::is_alphabetic) || Some(*column) > self.link_column,
