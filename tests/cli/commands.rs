@@ -405,8 +405,9 @@ fn smoke_check_tells_linearizable_histories_from_others() {
     assert_eq!(code(&output), 1);
     assert!(out(&output).contains("没有任何操作顺序能解释"), "{}", out(&output));
 
-    let edn = "{:process 0, :type :invoke, :f :read, :value nil} {:process 0, :type :ok, :f :read, :value 0}";
-    let args = ["check", "-", "--format", "knossos", "--model", "register", "--initial", "0"];
+    let edn =
+        "{:process 0, :type :invoke, :f :cas, :value [0 1]} {:process 0, :type :ok, :f :cas, :value [0 1]}";
+    let args = ["check", "-", "--format", "knossos", "--model", "cas-register", "--initial", "0"];
     let output = fed(&args, edn.as_bytes());
     assert_eq!(code(&output), 0, "{}", err(&output));
     let output = fed(&args[..6], edn.as_bytes());

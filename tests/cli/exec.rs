@@ -21,7 +21,7 @@ case $line in *'"node_id":"n1"'*) ;; *) exec cat >/dev/null;; esac
 "#;
 
 /// The reason why a run has no verdict if its clients only write.
-const UNTESTED: &str = "No reply showed a written value";
+const UNTESTED: &str = "No reply shows a written value";
 
 /// A folder with a scenario, in which the command runs.
 struct Folder(PathBuf);
@@ -105,6 +105,13 @@ impl Ended {
         );
         self
     }
+
+    #[track_caller]
+    fn is_untested(&self) -> &Self {
+        let sentence = self.is(2, "").answer["sentence"].as_str().unwrap_or_default();
+        assert!(sentence.starts_with(UNTESTED), "{}{}", self.errors, self.answer);
+        self
+    }
 }
 
 fn client(target: &str, reads: u8, limit: u32) -> Value {
@@ -171,7 +178,7 @@ fn a_message_within_a_site_is_not_delayed_like_one_between_cities() {
     });
     let folder = Folder::new("sites", scenario);
     let script = r#"read -r line; for n in n2 n3 n4; do say $n ''; done; answer '"type":"write_ok"'; cat"#;
-    folder.shell(script).is(2, UNTESTED);
+    folder.shell(script).is_untested();
     let delay_us =
         |event: &Value| Some((event["arrives"].as_f64()? - event["at"].as_f64()? - 60_000.0) * 1e3);
     let delays: Vec<f64> = folder.events().iter().filter_map(delay_us).map(f64::round).collect();
@@ -276,7 +283,7 @@ fn a_run_in_which_no_write_is_read_has_no_verdict() {
     {
         let ended =
             Folder::new("unread", json!({"clients": clients})).exec(&["python3", "-c", &python("pass")]);
-        assert_eq!(ended.is(2, UNTESTED).answer["judgement"], "no-verdict");
+        assert_eq!(ended.is_untested().answer["judgement"], "no-verdict");
     }
 }
 
@@ -301,7 +308,7 @@ fn a_paused_node_answers_when_it_resumes() {
     let faults = json!([{"pause": "S1", "from": 0, "until": 400}]);
     let folder = Folder::new("pause", json!({"faults": faults, "clients": [client("S1", 0, 1)]}));
     let ended = folder.shell(r#"read -r line; answer '"type":"write_ok"'; cat"#);
-    ended.is(2, UNTESTED);
+    ended.is_untested();
     assert_eq!(folder.types().replace(" invoke", ""), "pause resume ok");
 }
 
@@ -558,7 +565,7 @@ fn every_delivered_message_has_a_unique_id_and_its_original_body() {
         echo '{{"id":0,"src":"n1","dest":"n1","body":{body}}}'; say lin-tso '"type":"ts","msg_id":1'
         head -n 2 >> got; answer '"type":"write_ok"'; cat"#
     );
-    folder.shell(&script).is(2, UNTESTED);
+    folder.shell(&script).is_untested();
     let got = folder.read("got");
     let ids = got.lines().map(|line| line.parse::<Value>().unwrap()["id"].as_u64().unwrap());
     assert!(BTreeSet::from_iter(ids).len() == 4 && got.contains(body), "{got}");

@@ -98,7 +98,8 @@ fn the_page_takes_an_initial_value_and_tells_the_same() {
         let TaskReport::Check(report) = task.report() else { panic!("a verdict") };
         report
     };
-    let order = CheckRequest { text: edn(&serial(&[("read", "nil", "0")])), ..CheckRequest::default() };
+    let text = edn(&serial(&[("read", "nil", "0"), ("write", "1", "1"), ("read", "nil", "1")]));
+    let order = CheckRequest { text, ..CheckRequest::default() };
     let from_nil = report(order.clone());
     assert_eq!(from_nil.judgement, Some(Judgement::Failed));
     assert!(from_nil.sentence.en.ends_with("the history would be linearizable."), "{from_nil:?}");

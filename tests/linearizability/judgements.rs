@@ -53,13 +53,15 @@ fn a_map_starts_at_nil_or_at_the_empty_string() {
     for empty in ["nil", "\"\""] {
         let get = ["0 invoke get nil", &format!("0 ok get {empty}")];
         let put = ["0 invoke put \"a\"", "0 ok put \"a\""];
-        assert_eq!([[get, put], [put, get]].map(|all| judged(&edn(&all.concat()))), ["passed", "failed"]);
+        let got = ["0 invoke get nil", "0 ok get \"a\""];
+        let orders = [[get, put, got], [put, get, got]];
+        assert_eq!(orders.map(|all| judged(&edn(&all.concat()))), ["passed", "failed"]);
     }
 }
 
 #[test]
 fn a_history_that_tests_nothing_has_no_verdict() {
-    let (nothing, blind) = (Some("No operation succeeded (0 of 1)"), Some("No reply shows the stored data"));
+    let (nothing, blind) = (Some("No operation succeeded (0 of 1)"), Some("No reply shows a written value"));
     for (call, reply, doubt) in [
         ("write 1", "info write 1", nothing),
         ("write 1", "fail write 1", nothing),
@@ -68,10 +70,11 @@ fn a_history_that_tests_nothing_has_no_verdict() {
         ("append 1", "ok append 1", blind),
         ("enqueue 1", "ok enqueue 1", blind),
         ("add 1", "ok add 1", blind),
-        ("add 1", "ok add true", None),
-        ("read nil", "ok read nil", None),
+        ("add 1", "ok add true", blind),
+        ("read nil", "ok read nil", blind),
         ("cas [nil 1]", "ok cas [nil 1]", None),
-        ("contains 1", "ok contains false", None),
+        ("contains 1", "ok contains false", blind),
+        ("dequeue nil", "ok dequeue nil", blind),
     ] {
         let text = jsonl(&[&format!("0 invoke {call}"), &format!("0 {reply}")]);
         assert_eq!(judged(&text), if doubt.is_some() { "no-verdict" } else { "passed" }, "{text}");
@@ -81,6 +84,28 @@ fn a_history_that_tests_nothing_has_no_verdict() {
     }
     let unanswered = [&LOST_WRITE[..3], &["1 info read nil"]].concat();
     assert_eq!(judged(&edn(&unanswered)), "no-verdict");
+}
+
+#[test]
+fn a_history_passes_only_if_a_reply_shows_a_written_value() {
+    for (events, judgement) in [
+        ("invoke write 1; fail write 1; invoke read nil; ok read nil", "no-verdict"),
+        ("invoke write [1 5]; ok write [1 5]; invoke read [2 nil]; ok read [2 nil]", "no-verdict"),
+        ("invoke write [1 5]; ok write [1 5]; invoke read [1 nil]; ok read [1 5]", "passed"),
+        (
+            "invoke write 1; ok write 1; invoke write nil; ok write nil; invoke read nil; ok read nil",
+            "passed",
+        ),
+        ("invoke add 1; fail add 1; invoke read nil; ok read []", "no-verdict"),
+        ("invoke add 1; ok add 1; invoke read nil; ok read [1]", "passed"),
+        ("invoke add 1; fail add 1; invoke read nil; ok read 0", "no-verdict"),
+        ("invoke add 1; ok add 1; invoke read nil; ok read 1", "passed"),
+        ("invoke add 1; ok add true; invoke contains 1; ok contains true", "passed"),
+        ("invoke enqueue 1; ok enqueue 1; invoke dequeue nil; ok dequeue 1", "passed"),
+    ] {
+        let lines = Vec::from_iter(events.split("; ").map(|event| format!("0 {event}")));
+        assert_eq!(judged(&edn(&lines)), judgement, "{events}");
+    }
 }
 
 #[test]
@@ -122,6 +147,12 @@ fn the_usual_fields_of_jepsen_do_not_prevent_a_verdict() {
 fn a_client_may_be_named_by_a_keyword() {
     let lines = [&FRESH_READ[..], &[":c2 invoke read nil", ":c2 ok read 7", ":clock info bump 5"]].concat();
     assert_eq!([judged(&edn(&lines)), judged(&log("", &lines))], ["failed"; 2]);
+    let misspelt = [&FRESH_READ[..], &[":c1 ok reed 7"]].concat();
+    for why in [refused(&edn(&misspelt)), refused(&log("", &misspelt))] {
+        assert!(why.starts_with("Line 5: ") && why.contains("reed"), "{why}");
+    }
+    let timed_out = [":c1 invoke write 1", ":c1 info write 1", ":c1 invoke read nil", ":c1 ok read 1"];
+    assert_eq!(judged(&edn(&timed_out)), "passed");
 }
 
 #[test]

@@ -1,11 +1,14 @@
 //! The reasons for which a history neither passes nor fails, although the search for a linearization has finished.
 
+use super::reasons::written_value;
 use super::totals::CumulativeObject;
 use super::{History, run_to_completion};
 use crate::check::linear::{
-    Budget, Call, LinearizabilityVerdict, LinearizabilityViolation, Model, ObjectOperation, ObjectResponse,
+    Budget, Call, Datum, LinearizabilityVerdict, LinearizabilityViolation, Model, ObjectOperation,
+    ObjectResponse,
 };
 use crate::scenario::{LocalizedText, words};
+use std::collections::BTreeSet;
 use std::mem::discriminant;
 
 impl History {
@@ -29,27 +32,37 @@ impl History {
                 count = self.calls.len() + self.failed_calls.len()
             ));
         }
-        (!self.calls.iter().any(|call| self.is_tested_by(call))).then(|| {
+        (!self.shows_written_value()).then(|| {
             words!(
-                "No reply shows the stored data, so this history does not show that the system works. Add \
-                 operations that read the data."
+                "No reply shows a written value, so this history does not show that the system works. Add \
+                 operations that read the keys that are written."
             )
         })
     }
 
-    /// Whether the call has a reply that is wrong in some states of the object.
-    fn is_tested_by(&self, call: &Call) -> bool {
-        let Some((_, reply)) = call.returned else { return false };
+    /// Whether any reply shows what happened to a write. A system that stores nothing could give all other replies.
+    fn shows_written_value(&self) -> bool {
+        let initial = self.object.initial();
+        let resets = self.calls.iter().filter(|call| written_value(call) == Some(initial));
+        let reset_keys: BTreeSet<u32> = resets.map(|call| call.key).collect();
         let is_versioned = matches!(self.special_checker, Some(CumulativeObject::Versioned(_)));
-        match (call.doing, reply) {
+        if let Some(CumulativeObject::Set(reads)) = &self.special_checker {
+            return reads.values().any(|elements| !elements.is_empty());
+        }
+        let shows = |call: &Call, reply| match (call.doing, reply) {
+            (ObjectOperation::Read, ObjectResponse::Value(value)) => {
+                value != initial || reset_keys.contains(&call.key)
+            }
+            (ObjectOperation::Take, ObjectResponse::Value(value)) => value != Datum::NIL,
             // A read without a value is a wildcard.
-            (ObjectOperation::Read, ObjectResponse::Done)
-            | (ObjectOperation::Append(_) | ObjectOperation::Put(_), _) => false,
+            (ObjectOperation::Read | ObjectOperation::Append(_) | ObjectOperation::Put(_), _) => false,
             // The reply to a proposal tells which value was decided.
             (ObjectOperation::Write(_), _) => self.object.model() == Model::Once || is_versioned,
-            (ObjectOperation::Add(_), _) => self.special_checker.is_none(),
-            _ => true,
-        }
+            // The set already had the value.
+            (ObjectOperation::Add(_), _) => reply == ObjectResponse::Differs,
+            _ => reply != ObjectResponse::Differs,
+        };
+        self.calls.iter().any(|call| call.returned.is_some_and(|(_, reply)| shows(call, reply)))
     }
 
     /// A log that ends without a line break may have been cut within its last value.

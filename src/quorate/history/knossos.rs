@@ -21,9 +21,11 @@ pub(super) fn parse_events(text: &str, sink: EventSink<'_>) -> Result<(), BadHis
     Ok(())
 }
 
-/// Whether a process that is named by a keyword is a client. The others, such as `:nemesis`, inject faults.
-pub(super) fn is_client(process: &str, operation: &str) -> bool {
-    process != "nemesis" && (operation == TXN || OperationName::from_name(operation).is_some())
+/// Whether an event of a process that is named by a keyword is a client's. Other processes inject faults, which they
+/// report as `:info`. So does a client whose operation has an unknown outcome.
+pub(super) fn is_client(process: &str, kind: &str, operation: &str) -> bool {
+    process != "nemesis"
+        && (kind != "info" || operation == TXN || OperationName::from_name(operation).is_some())
 }
 
 /// Parses an event; `None` if it does not belong to a client.
@@ -43,18 +45,17 @@ pub(super) fn parse<'a>(line: u32, event: &'a Value<'a>) -> Result<Option<RawEve
         (_, [process, kind, function, ..]) => (process, kind, function),
         _ => return Err(expected(line, Format::Knossos.expected_syntax(), &event.canonical_text())),
     };
+    let [kind_name, operation] = [kind, function].map(|value| value.as_name().unwrap_or_default());
     let process = match process {
         Value::Integer(number) => &**number,
         Value::Atom(name) | Value::Text(name) => name.trim_start_matches('\''),
-        Value::Keyword(name) if is_client(name, function.as_name().unwrap_or_default()) => name,
+        Value::Keyword(name) if is_client(name, kind_name, operation) => name,
         Value::Keyword(_) => return Ok(None),
         Value::Nil | Value::List(_) | Value::Set(_) | Value::Map(_) => {
             return Err(expected(line, text!("a process number"), &process.canonical_text()));
         }
     };
-    let kind = kind
-        .as_name()
-        .and_then(HistoryEventType::from_name)
+    let kind = HistoryEventType::from_name(kind_name)
         .filter(|kind| *kind != HistoryEventType::Differs)
         .ok_or_else(|| expected(line, text!(":invoke, :ok, :fail or :info"), &kind.canonical_text()))?;
     let name = function

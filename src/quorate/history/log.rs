@@ -73,7 +73,8 @@ pub(super) fn parse_events(text: &str, sink: EventSink<'_>) -> Result<(), BadHis
         };
         has_begun = true;
         let keyword = |index| event.split_ascii_whitespace().nth(index)?.strip_prefix(':');
-        if keyword(0).is_some_and(|process| !knossos::is_client(process, keyword(2).unwrap_or_default())) {
+        let [kind, operation] = [1, 2].map(|index| keyword(index).unwrap_or_default());
+        if keyword(0).is_some_and(|process| !knossos::is_client(process, kind, operation)) {
             may_continue = true;
             sink(None)?;
             continue;

@@ -39,20 +39,12 @@ pub(super) struct OperationCounts {
     unknown: u64,
     /// For each kind of operation that was tried, whether one succeeded.
     has_succeeded_by_kind: BTreeMap<&'static str, bool>,
-    /// Whether a read returned a value or a compare-and-set succeeded. All keys start empty, so only these replies
-    /// show what happened to a write.
-    has_seen_written_value: bool,
 }
 
 impl OperationCounts {
     pub fn record(&mut self, call: RegisterOperation, completion: &Completion) {
         *self.has_succeeded_by_kind.entry(call.name()).or_default() |=
             matches!(completion, Completion::Ok(_));
-        self.has_seen_written_value |= match (call, completion) {
-            (RegisterOperation::Read, Completion::Ok(value)) => !value.is_null(),
-            (RegisterOperation::Cas(..), Completion::Ok(_)) => true,
-            _ => false,
-        };
         match completion {
             Completion::Ok(_) => self.succeeded += 1,
             Completion::CasMismatch | Completion::Fail => self.failed += 1,
@@ -70,16 +62,8 @@ impl OperationCounts {
             ));
         }
         let has_always_failed = |kind: &&str| self.has_succeeded_by_kind.get(kind) == Some(&false);
-        if let Some(kind) = ["read", "write"].into_iter().find(has_always_failed) {
-            return Some(said!(lang, "No `{kind}` operation succeeded, so the run is inconclusive.", kind));
-        }
-        (!self.has_seen_written_value).then(|| {
-            said!(
-                lang,
-                "No reply showed a written value, so the run is inconclusive. The clients must read the keys \
-                 that they write, so adjust their `reads` and `key` settings."
-            )
-        })
+        let kind = ["read", "write"].into_iter().find(has_always_failed)?;
+        Some(said!(lang, "No `{kind}` operation succeeded, so the run is inconclusive.", kind))
     }
 }
 
@@ -139,6 +123,7 @@ pub(super) fn print_verdict(
     let (history, mut findings) = check_recording(recording, &name, lang)?;
     // If nothing was stored, `read` may belong to a different workload, so its result does not prove a violation.
     let is_violated = findings.judgement() == Judgement::Failed && run.workload.has_stored_value;
+    let is_untested = doubt.is_none() && findings.doubt.is_some();
     if let Some(doubt) = doubt.filter(|_| !is_violated || run.misbehaviour.is_some()).inspect(print_doubt)
         && !is_violated
     {
@@ -154,7 +139,7 @@ pub(super) fn print_verdict(
         json!({ "succeeded": tally.succeeded, "failed": tally.failed, "unknown": tally.unknown });
     options.output.print(&answer, format_report, lang, out)?;
     out.flush()?;
-    if judgement == Judgement::Failed && run.misbehaviour.is_none() {
+    if is_untested || judgement == Judgement::Failed && run.misbehaviour.is_none() {
         run.workload.wrong_workload_hint(lang).inspect(|suspicion| print_diagnostic(suspicion));
     }
     let network = &conditions.plan.network;
