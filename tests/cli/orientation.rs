@@ -180,7 +180,7 @@ fn smoke_new_starts_a_valid_scenario_and_never_overwrites() {
 
 #[test]
 fn commands_warn_once_about_unnamed_nodes_and_a_broken_story() {
-    let document = r#"{"version": 1, "protocol": "raft", "duration": 100, "nodes": 3,
+    let document = r#"{"version": 1, "protocol": "raft", "duration": 100,
         "names": ["a", "b"], "story": [{"when": {"at": 200}, "say": "Look."}]}"#;
     let here = folder("warnings", &[("my.json", document), ("told.json", &document.replace("200", "50"))]);
     for command in ["run", "tell", "render", "link", "unlink", "compare --protocols raft"] {

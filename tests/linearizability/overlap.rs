@@ -2,7 +2,7 @@
 //! what cannot be decided is reported as such.
 
 use quorate::check::LINEARIZABLE;
-use quorate::scenario::{ClaimResult, Scenario, from_json, replay};
+use quorate::scenario::{Claim, ClaimResult, Scenario, from_json, replay};
 use quorate::sim::Progress;
 use serde_json::{Value, json};
 
@@ -98,7 +98,9 @@ fn what_is_not_decided_is_neither_true_nor_broken() {
     assert!(
         run.undecided().iter().any(|doubt| *doubt.property == LINEARIZABLE) && run.violations().is_empty()
     );
-    let kept: Vec<ClaimResult> = scenario.claims.iter().map(|claim| claim.check(&*run)).collect();
+    // The rest of the run is not computed, which alone would leave every claim undecided.
+    let so_far = |claim: &Claim| Claim { by: Some(run.computed()), ..*claim }.check(&*run);
+    let kept: Vec<ClaimResult> = scenario.claims.iter().map(so_far).collect();
     assert_eq!(kept.iter().map(|kept| kept.ok).collect::<Vec<_>>(), [false, false, true]);
     assert!(kept[0].reason.en.starts_with("inconclusive") && kept[0].reason.zh.starts_with("无法判定"));
 }
