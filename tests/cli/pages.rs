@@ -357,7 +357,8 @@ fn a_folder_is_read_as_a_whole() {
     );
     fs::write(folder.join("docs/binary.md"), [0xff, 0x00, 0xfe].repeat(10_000)).expect("the file is written");
     let (code, lines, errors) = verified(&folder, "docs");
-    assert_eq!((code, errors), (2, Vec::new()));
+    assert_eq!((code, errors.len()), (2, 1));
+    assert!(errors[0].starts_with("quorate: docs/binary.md: this file is binary data"), "{errors:?}");
     assert_eq!(
         lines,
         [
@@ -367,7 +368,7 @@ fn a_folder_is_read_as_a_whole() {
             "ok docs/zebra.md:1: /runs/one.json: 1 claim",
             "no verdict docs/zebra.md:2: the scenario file is on another server",
             "skipped (hidden or ignored by git): docs/.hidden",
-            "checked 4 runs in 6 files: 0 broken; could not check docs/zebra.md:2",
+            "checked 4 runs in 5 files: 0 broken; could not check docs/binary.md, docs/zebra.md:2",
         ]
     );
     let (code, lines, _) = verified(&site("empty", &[("src/main.c", "int main;")]), "src");

@@ -238,7 +238,7 @@ impl Sweep {
                 let mut scenario_json = sweep.scenario_json.clone();
                 axis.set_field(&mut scenario_json, value)?;
                 let varied = from_json(&scenario_json.to_string())?;
-                sweep.warning = sweep.warning.take().or_else(|| varied.unused_input().into_iter().next());
+                sweep.warning = sweep.warning.take().or_else(|| varied.warnings().into_iter().next());
             }
         }
         Ok(sweep)
@@ -258,7 +258,7 @@ impl Sweep {
         let checked = randomized_fields.into_iter().map(|field| {
             for value in &field.axis.values {
                 let varied = fits(&field, value)?;
-                warning = warning.take().or_else(|| varied.unused_input().into_iter().next());
+                warning = warning.take().or_else(|| varied.warnings().into_iter().next());
             }
             // Some fields take whole numbers only.
             let is_whole =
