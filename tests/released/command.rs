@@ -80,7 +80,8 @@ fn collect_types(value: &Value, path: String, types: &mut BTreeMap<String, BTree
 }
 
 /// The released fields that an output lacks, or has with another type. An event's paths begin with its `kind`.
-fn changed_fields(released: &BTreeMap<String, Vec<String>>, output: &str) -> Vec<String> {
+/// A corrected call may have `null` where it used to give a wrong answer.
+fn changed_fields(released: &BTreeMap<String, Vec<String>>, output: &str, is_corrected: bool) -> Vec<String> {
     let mut today = BTreeMap::new();
     for value in values::<Value>(output) {
         collect_types(&value, value["kind"].as_str().unwrap_or_default().to_owned(), &mut today);
@@ -88,7 +89,11 @@ fn changed_fields(released: &BTreeMap<String, Vec<String>>, output: &str) -> Vec
     let fields = released.iter().flat_map(|(types, paths)| paths.iter().map(move |path| (path, types)));
     let changed = fields.filter(|(path, types)| {
         // A field that was always `null` has not shown its type.
-        let fits = |name: &&str| *types == "null" || types.split('|').any(|known| known == *name);
+        let fits = |name: &&str| {
+            *types == "null"
+                || is_corrected && *name == "null"
+                || types.split('|').any(|known| known == *name)
+        };
         !today.get(*path).is_some_and(|names| names.iter().all(fits))
     });
     changed.map(|(path, types)| format!("{path} was {types}, and is {:?}", today.get(path))).collect()
@@ -133,7 +138,7 @@ fn calls_keep_their_exit_codes_fields_and_columns() {
                 "{line}: {errors}"
             );
             if !fields.is_empty() {
-                assert_eq!(changed_fields(&fields, &output), [""; 0], "{args:?}");
+                assert_eq!(changed_fields(&fields, &output, corrected.is_some()), [""; 0], "{args:?}");
             }
             if let Some(whole) = whole {
                 assert_eq!(output, whole, "{args:?}");
