@@ -5,7 +5,9 @@ use crate::support::any_scenario::{self, Dice};
 use quorate::catalogue::{PROTOCOLS, find};
 use quorate::class::StudentWork;
 use quorate::model::{NodeId, SettingValue, Span};
-use quorate::scenario::{Scenario, from_json, from_link, gallery, replay, to_json, to_json_pretty, to_link};
+use quorate::scenario::{
+    Ambiguity, Scenario, from_json, from_link, gallery, replay, to_json, to_json_pretty, to_link,
+};
 use quorate::session::{Action, Edit, Session};
 use quorate::sim::ReconfigurationMethod;
 use quorate::survive::CLUSTER_PRESETS;
@@ -71,7 +73,7 @@ fn each_reading_of_an_ambiguous_file_can_be_spelt_out() {
         (redis(json!(5)), "`beside.settings.min-replicas-max-lag`", redis(json!("5ms")), redis(json!("5s"))),
         (
             titled,
-            "“S3” in `title` is shown as “c”",
+            "“S3” in `title` is read as the node “c”",
             json!({"words": {"ids": ["S3"]}}),
             json!({"words": {"keep": ["S3"]}}),
         ),
@@ -79,9 +81,11 @@ fn each_reading_of_an_ambiguous_file_can_be_spelt_out() {
         let (scenario, as_read, other) = (read(&[&file]), read(&[&file, &as_read]), read(&[&file, &other]));
         let warnings = scenario.warnings();
         assert!(warnings.len() == 1 && warnings[0].en.contains(cause), "{warnings:?}");
-        let offered = scenario.ambiguities().remove(0).other_reading.expect(cause);
-        assert_eq!((&scenario, &offered), (&as_read, &other), "{cause}");
-        assert_eq!([as_read.warnings(), other.warnings(), offered.warnings()], [[], [], []], "{cause}");
+        let Ambiguity { notice, readings, .. } = scenario.ambiguities().remove(0);
+        let [(_, kept), (_, offered)] = &readings[..] else { panic!("two readings: {cause}") };
+        assert!(!notice.en.contains('`') && !notice.zh.contains('`'), "{notice:?}");
+        assert_eq!([&scenario, kept, offered], [&as_read, &as_read, &other], "{cause}");
+        assert!([&as_read, &other, kept, offered].iter().all(|one| one.warnings().is_empty()), "{cause}");
         assert_written_plainly(&scenario);
     }
 }
@@ -89,13 +93,13 @@ fn each_reading_of_an_ambiguous_file_can_be_spelt_out() {
 #[test]
 fn taking_one_offer_leaves_the_others_and_an_invalid_reading_is_not_offered() {
     let both = read(&[&json!({"names": ["a", "b", "c"], "title": "Amazon S3"})]).ambiguities();
-    let left = |index: usize| both[index].other_reading.as_ref().expect("a reading").warnings();
+    let left = |index: usize| both[index].readings[1].1.warnings();
     assert_eq!([left(0), left(1)], [[both[1].cause.clone()], [both[0].cause.clone()]]);
     for file in [
         json!({"names": ["a", "b", "c"], "faults": [{"crash": "S5", "from": 1}]}),
         json!({"sites": {"east": ["S1", "S5"]}}),
     ] {
-        assert_eq!(read(&[&file]).ambiguities()[0].other_reading, None, "{file}");
+        assert_eq!(read(&[&file]).ambiguities()[0].readings.len(), 1, "{file}");
     }
 }
 
@@ -118,7 +122,87 @@ fn a_change_uses_the_method_that_the_protocol_has() {
     let stored = read(&[&file, &by_log]);
     assert!(stored.warnings()[0].en.starts_with("`changes[0]` has no effect"));
     assert_eq!(from_json(&to_json(&stored)).as_ref(), Ok(&stored));
-    assert_eq!(stored.ambiguities().remove(0).other_reading, Some(paxos));
+    let readings = stored.ambiguities().remove(0).readings;
+    assert_eq!((&readings[0].1.changes[..], &readings[1].1), (&[][..], &paxos));
+    assert_eq!(paxos.with_protocol(raft.entry).changes, raft.changes);
+}
+
+fn edit(session: &mut Session, edit: Edit) {
+    session.apply(Action::Edit(edit, None));
+}
+
+fn switch_to(protocol: &str) -> Edit {
+    Edit::Protocol(find(protocol).expect("a protocol"))
+}
+
+/// Presses the button with this label, and returns the notice that it belongs to.
+fn answer(session: &mut Session, label: &str) -> String {
+    let Ambiguity { notice, readings, .. } = session.ambiguity().expect("a question");
+    let (_, reading) = readings.into_iter().find(|(own, _)| own.en == label).expect(label);
+    session.apply(Action::Open(Box::new(reading), None));
+    notice.en
+}
+
+fn reloaded(session: &Session) -> Session {
+    Session::new(from_json(&to_json(&session.document())).expect("a file"), None)
+}
+
+#[test]
+fn questions_come_one_at_a_time_and_stay_through_edits_until_they_are_answered() {
+    let file = json!({"names": ["a", "b", "c"], "title": "Amazon S3", "story": [{"say": "S1 leads."}]});
+    let mut session = Session::new(read(&[&file]), None);
+    edit(&mut session, Edit::Weight(NodeId(0), 2));
+    assert_written_plainly(&session.document());
+    assert_eq!(answer(&mut session, "Keep 5 nodes"), "This scenario lists only 3 of its 5 nodes.");
+    edit(&mut session, switch_to("zab"));
+    assert_eq!(answer(&mut session, "Keep “S3”"), "“S3” in the text is read as the node “c”.");
+    answer(&mut session, "Use “a”");
+    assert!(session.ambiguity().is_none());
+    let saved: Value = serde_json::from_str(&to_json(&session.document())).expect("JSON");
+    assert_eq!(saved["words"], json!({"keep": ["S3"], "ids": ["S1"]}));
+    assert_eq!((&saved["weights"], &saved["protocol"]), (&json!([2, 1, 1, 1, 1]), &json!("zab")));
+    session.apply(Action::Undo);
+    assert!(session.ambiguity().is_some());
+}
+
+/// Returns a story whose steps refer to this node.
+fn story_about(node: &str) -> Value {
+    json!({"story": [
+        {"say": "Look.", "show": [node]},
+        {"say": "Stop it.", "goal": [{"role": "leader", "at_most": 0}], "solution": {"faults": [{"crash": node, "from": 0}]}},
+    ]})
+}
+
+#[test]
+fn a_story_about_a_removed_node_is_kept_and_fits_again_when_the_node_is_back() {
+    let mut answered = Session::new(read(&[&json!({"names": ["a", "b", "c"]}), &story_about("S5")]), None);
+    answer(&mut answered, "Remove S4 and S5");
+    let mut edited =
+        Session::new(read(&[&json!({"names": ["a", "b", "c", "d", "e"]}), &story_about("e")]), None);
+    edit(&mut edited, Edit::Nodes(3));
+    for mut session in [reloaded(&answered), reloaded(&edited)] {
+        let fits =
+            |lesson: &Scenario| [lesson.story[0].unfit.is_empty(), lesson.invalid_solution().is_none()];
+        assert_eq!((session.scenario().weights.len(), fits(session.scenario())), (3, [false; 2]));
+        edit(&mut session, Edit::Nodes(5));
+        assert_eq!(fits(session.scenario()), [true; 2]);
+    }
+}
+
+#[test]
+fn a_change_returns_to_the_log_with_the_protocol_unless_it_is_known_to_be_by_hand() {
+    use ReconfigurationMethod::{Hand, Log};
+    for (by, expected) in [("log", Log), ("hand", Hand)] {
+        let file = json!({"nodes": 3, "changes": [{"at": 300, "by": by, "weights": [2, 1, 1]}]});
+        let mut session = Session::new(read(&[&file]), None);
+        edit(&mut session, switch_to("kafka"));
+        edit(&mut session, switch_to("zab"));
+        assert_eq!(session.scenario().changes[0].by, Hand);
+        for (mut session, expected) in [(reloaded(&session), Log), (session, expected)] {
+            edit(&mut session, switch_to("raft"));
+            assert_eq!(session.scenario().changes[0].by, expected, "{by}");
+        }
+    }
 }
 
 #[test]

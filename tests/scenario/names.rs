@@ -198,5 +198,5 @@ fn only_the_authors_own_names_get_a_warning() {
     assert_eq!(scenario.warnings(), []);
     document["names"] = json!(["", "Bank", ""]);
     let warnings = from_json(&document.to_string()).expect("a scenario").warnings();
-    assert!(warnings.len() == 1 && warnings[0].en.contains("is shown as “Bank”"), "{warnings:?}");
+    assert!(warnings.len() == 1 && warnings[0].en.contains("is read as the node “Bank”"), "{warnings:?}");
 }

@@ -6,8 +6,7 @@ use crate::host::Host;
 use crate::host::sliced::run_time_sliced;
 use crate::host::url_options::EmbedView;
 use crate::words::{self, localize};
-use quorate::scenario::{Ambiguity, LocalizedText, Scenario, StoryChecker, is_short, read};
-use quorate::session::Action;
+use quorate::scenario::{LocalizedText, Scenario, StoryChecker, is_short, read};
 use quorate::sim::Progress;
 use std::rc::Rc;
 
@@ -44,19 +43,13 @@ pub(super) async fn report_story_errors(host: Host, opened: Rc<Scenario>) {
     }
 }
 
-/// Shows how the run may differ from its file. A button opens the other reading, except for the readers of an embed.
+/// Shows how the run may differ from its file. Only an embed names an ambiguity here, because the full page asks.
 fn show_warnings(host: &Host, scenario: &Scenario) {
-    let (lang, is_embedded) = (host.lang(), host.page().url_options().is_embedded);
-    for Ambiguity { cause, offer, other_reading } in scenario.ambiguities() {
-        let cause = cause.get(lang).to_owned();
-        match other_reading.filter(|_| !is_embedded) {
-            Some(other) => {
-                let own = host.clone();
-                let open = move |()| own.dispatch(Action::Open(Box::new(other.clone()), None));
-                host.offer(cause, offer.get(lang).to_owned(), open.into());
-            }
-            None => host.show_error(cause),
-        }
+    let lang = host.lang();
+    if host.page().url_options().is_embedded
+        && let Some(first) = scenario.ambiguities().first()
+    {
+        host.show_error(first.notice.get(lang).to_owned());
     }
     scenario.unused_input().iter().for_each(|why| host.show_error(why.get(lang).to_owned()));
 }

@@ -30,6 +30,8 @@ struct RunOmissions {
     units: u32,
     /// A bit for each change without `by`.
     methods: u32,
+    /// Whether every change was by hand under the last protocol that offered a choice.
+    has_chosen_hand: bool,
 }
 
 impl Omissions {
@@ -42,6 +44,7 @@ impl Omissions {
             RunOmissions {
                 units: bit_mask(entry.settings_in_seconds.iter().map(is_bare)),
                 methods: bit_mask(changes.into_iter().flat_map(items).map(|change| change["by"].is_null())),
+                has_chosen_hand: false,
             }
         };
         let second = run.beside.as_ref().map(|beside| of_run(&document["beside"], beside.entry));
@@ -55,6 +58,11 @@ impl Omissions {
             unlisted_ids: named.map(|(node, _)| node).filter(|node| !listed.contains(*node)).collect(),
             runs: [of_run(document, run.entry), second.unwrap_or_default()],
         }
+    }
+
+    /// Returns what is still open after the first run's protocol is replaced.
+    pub(super) fn without_first_run(self) -> Self {
+        Self { runs: [RunOmissions::default(), self.runs[1]], ..self }
     }
 
     /// Returns a copy in which the two compared runs are swapped.
@@ -80,10 +88,10 @@ fn bit_mask(flags: impl Iterator<Item = bool>) -> u32 {
 pub struct Ambiguity {
     /// Says how the file is read, and how to spell out each reading.
     pub cause: LocalizedText,
-    /// The label of a button for the other reading.
-    pub offer: LocalizedText,
-    /// The scenario in the other reading, or `None` if that would be invalid.
-    pub other_reading: Option<Scenario>,
+    /// Says briefly how the scenario is read, for someone who does not see the file.
+    pub notice: LocalizedText,
+    /// The present reading, and then the other one if it is valid. Each has the label of its button.
+    pub readings: Vec<(LocalizedText, Scenario)>,
 }
 
 /// A node ID in the author's text that is displayed as the node's name.
@@ -102,10 +110,9 @@ impl Scenario {
         let mut all = Vec::from_iter(self.ambiguous_size());
         all.extend(of_run(self, "").into_iter().flatten());
         for second in self.swapped().iter().flat_map(|second| of_run(second, "beside.")).flatten() {
-            all.push(Ambiguity {
-                other_reading: second.other_reading.and_then(|run| run.swapped()),
-                ..second
-            });
+            let readings =
+                second.readings.into_iter().filter_map(|(label, run)| Some((label, run.swapped()?)));
+            all.push(Ambiguity { readings: readings.collect(), ..second });
         }
         let is_unlisted = |id: &ReplacedId| self.as_written.omissions.unlisted_ids.contains(id.node);
         all.extend(self.replaced_ids().into_iter().filter(is_unlisted).map(|id| self.ambiguous_id(id)));
@@ -136,6 +143,9 @@ impl Scenario {
         let rest: Vec<_> =
             self.nodes().filter(|node| !listed.contains(*node)).map(|node| node.to_string()).collect();
         let (count, rest) = (listed.len(), LocalizedText::each(|lang| join_with_and(&rest, lang)));
+        let mut as_read = self.clone();
+        as_read.as_written.omissions.has_no_size = false;
+        let smaller = as_read.with_first_nodes(count).map(|smaller| (words!("Remove {rest}", rest), smaller));
         Some(Ambiguity {
             cause: words!(
                 "`{field}` lists {count} of the default {DEFAULT_NODE_COUNT} nodes, so the run also includes \
@@ -145,21 +155,28 @@ impl Scenario {
                 DEFAULT_NODE_COUNT,
                 rest
             ),
-            offer: words!("Remove {rest}", rest),
-            other_reading: self.with_first_nodes(count),
+            notice: words!(
+                "This scenario lists only {count} of its {DEFAULT_NODE_COUNT} nodes.",
+                count,
+                DEFAULT_NODE_COUNT
+            ),
+            readings: [(words!("Keep {DEFAULT_NODE_COUNT} nodes", DEFAULT_NODE_COUNT), as_read)]
+                .into_iter()
+                .chain(smaller)
+                .collect(),
         })
     }
 
-    /// Returns the scenario that the file would describe with `"nodes": count`, if that is valid.
+    /// Returns the scenario that the file would describe with `"nodes": count`, if its run is valid.
     fn with_first_nodes(&self, count: usize) -> Option<Self> {
-        let mut document: Value = serde_json::from_str(&to_json(self)).ok()?;
+        let mut document: Value = serde_json::from_str(&to_json(&self.undescribed())).ok()?;
         document["nodes"] = count.into();
         if let Some(Value::Array(weights)) = document.get_mut("weights") {
             weights.truncate(count);
         }
         let mut smaller = document::read(&document).ok()?.with_site_order(&self.site_names());
-        smaller.as_written.omissions = Omissions { has_no_size: false, ..self.as_written.omissions };
-        smaller.invalid_solution().is_none().then_some(smaller)
+        smaller.as_written.omissions = self.as_written.omissions;
+        Some(smaller.with_annotations_of(self))
     }
 
     /// Returns the milliseconds of a setting if, written without a unit, they could be meant as seconds. That is a whole
@@ -173,33 +190,39 @@ impl Scenario {
 
     /// Finds the settings that lack a unit. They are read together, because an author does not mix the two units.
     fn ambiguous_units(&self, prefix: &str) -> Option<Ambiguity> {
-        let (mut in_seconds, mut found) = (self.clone(), Vec::new());
+        let mut as_read = self.clone();
+        as_read.as_written.omissions.runs[0].units = 0;
+        let (mut in_seconds, mut found) = (as_read.clone(), Vec::new());
         for (bit, id) in self.entry.settings_in_seconds.iter().enumerate() {
             if self.as_written.omissions.runs[0].units >> bit & 1 == 1
                 && let Some(number) = self.ms_that_resemble_seconds(id, self.settings.span(id))
             {
                 in_seconds.settings.set(id, SettingValue::Span(Span::ms(number * 1_000)));
-                found.push((format!("`{prefix}settings.{id}`"), number));
+                found.push((id, number));
             }
         }
-        let (fields, numbers): (Vec<_>, Vec<_>) = found.into_iter().unzip();
-        let number = *numbers.first()?;
+        let number = found.first()?.1;
+        let list = |open: &str, close: &str| {
+            let ids = Vec::from_iter(found.iter().map(|(id, _)| format!("{open}{id}{close}")));
+            LocalizedText::each(|lang| join_with_and(&ids, lang))
+        };
         Some(Ambiguity {
             cause: words!(
                 "Quorate reads {fields} in milliseconds, but the real system counts in seconds. Add a unit, as in \
                  \"{number}s\" or \"{number}ms\".",
-                fields = LocalizedText::each(|lang| join_with_and(&fields, lang)),
+                fields = list(&format!("`{prefix}settings."), "`"),
                 number
             ),
-            offer: words!("Use seconds"),
-            other_reading: Some(in_seconds),
+            notice: words!("The real system counts {settings} in seconds.", settings = list("“", "”")),
+            readings: vec![(words!("Keep milliseconds"), as_read), (words!("Use seconds"), in_seconds)],
         })
     }
 
     fn unsupported_change(&self, prefix: &str) -> Option<Ambiguity> {
         let is_unsupported = |change: &PlannedReconfiguration| change.by != self.supported_method(change.by);
         let index = self.changes.iter().position(is_unsupported)?;
-        let mut by_hand = self.clone();
+        let (mut as_read, mut by_hand) = (self.clone(), self.clone());
+        as_read.changes.retain(|change| !is_unsupported(change));
         by_hand.changes.iter_mut().for_each(|change| change.by = ReconfigurationMethod::Hand);
         Some(Ambiguity {
             cause: words!(
@@ -208,18 +231,41 @@ impl Scenario {
                 prefix,
                 index
             ),
-            offer: words!("Switch all nodes at once"),
-            other_reading: Some(by_hand),
+            notice: words!("This protocol ignores a change of weights through its log."),
+            readings: vec![
+                (words!("Remove the change"), as_read),
+                (words!("Switch all nodes at once"), by_hand),
+            ],
         })
+    }
+
+    /// Returns whether the change at this index has its method only because the file omits `by`.
+    pub(super) fn has_default_method(&self, index: usize) -> bool {
+        self.changes.get(index).is_some_and(|change| change.by == self.reconfiguration_method())
+            && self.as_written.omissions.runs[0].methods.unbounded_shr(index as u32) & 1 == 1
+    }
+
+    /// Completes a switch from the protocol of `before`. A change that was by hand for lack of a choice goes through
+    /// the log again if it can, because that is the safe method.
+    pub(crate) fn restore_change_methods(&mut self, before: &Self) {
+        let (method, had_choice) = (self.reconfiguration_method(), before.entry.reconfigures);
+        let has_chosen_hand = if had_choice {
+            before.changes.iter().all(|change| change.by == ReconfigurationMethod::Hand)
+                && !before.changes.is_empty()
+        } else {
+            before.as_written.omissions.runs[0].has_chosen_hand
+        };
+        self.as_written.omissions.runs[0].has_chosen_hand = has_chosen_hand;
+        if !had_choice && !has_chosen_hand {
+            self.changes.iter_mut().for_each(|change| change.by = method);
+        }
     }
 
     /// Returns the `by` to write for the change at this index. A handout that omits it keeps doing so, and its
     /// [key](document::to_key_json) has `"log"`, the default when students' work was first stored.
     pub(super) fn written_method(&self, index: usize) -> Option<ReconfigurationMethod> {
         let by = self.changes.get(index)?.by;
-        let is_omitted = self.handout.is_some()
-            && by == self.reconfiguration_method()
-            && self.as_written.omissions.runs[0].methods.unbounded_shr(index as u32) & 1 == 1;
+        let is_omitted = self.handout.is_some() && self.has_default_method(index);
         if is_omitted { self.as_written.is_key.then_some(ReconfigurationMethod::Log) } else { Some(by) }
     }
 
@@ -256,16 +302,20 @@ impl Scenario {
     fn ambiguous_id(&self, ReplacedId { node, field }: ReplacedId) -> Ambiguity {
         let (id, name, mut kept) = (node.to_string(), self.names[node.index()].as_str(), self.clone());
         kept.vocabulary.terminology.keep.push(id.clone());
+        let kept =
+            (kept.vocabulary.terminology.keep.len() <= LISTED_MAX).then(|| (words!("Keep “{id}”", id), kept));
+        let mut as_read = self.clone();
+        as_read.as_written.omissions.unlisted_ids.remove(node);
         Ambiguity {
             cause: words!(
-                "“{id}” in `{field}` is shown as “{name}”. If you mean that node, write “{name}” or add “{id}” \
-                 to `words.ids`. Otherwise, add “{id}” to `words.keep`.",
+                "“{id}” in `{field}` is read as the node “{name}”. If you mean that node, write “{name}” or add \
+                 “{id}” to `words.ids`. Otherwise, add “{id}” to `words.keep`.",
                 id,
                 field,
                 name
             ),
-            offer: words!("Keep “{id}”", id),
-            other_reading: (kept.vocabulary.terminology.keep.len() <= LISTED_MAX).then_some(kept),
+            notice: words!("“{id}” in the text is read as the node “{name}”.", id, name),
+            readings: [(words!("Use “{name}”", name), as_read)].into_iter().chain(kept).collect(),
         }
     }
 }

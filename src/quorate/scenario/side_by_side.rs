@@ -109,11 +109,12 @@ impl Scenario {
         let threshold =
             |id| known(id).and_then(|place| self.thresholds.get(place)).copied().filter(|own| *own <= most);
         let phases = entry.spec.phases.iter().zip(entry.spec.default_thresholds(&self.weights));
-        let change = |change: &PlannedReconfiguration| {
+        let change = |(index, change): (usize, &PlannedReconfiguration)| {
             let weights = change.rule.weights();
+            let by = if self.has_default_method(index) { plain.reconfiguration_method() } else { change.by };
             PlannedReconfiguration {
                 rule: Rule::new(weights, &entry.spec.default_thresholds(weights)),
-                by: plain.supported_method(change.by),
+                by: plain.supported_method(by),
                 at: change.at,
             }
         };
@@ -126,11 +127,12 @@ impl Scenario {
             ..self.without_annotations()
         };
         document::reset::<PER_PROTOCOL>(&mut other, &plain);
+        other.as_written.omissions = self.as_written.omissions.without_first_run();
         other.set_second_run(None);
         other.quorums = quorums;
         other.thresholds = phases.map(|(phase, usual)| threshold(phase.id).unwrap_or(usual)).collect();
         other.network = self.network_for(&[entry]);
-        other.changes = self.changes.iter().map(change).collect();
+        other.changes = self.changes.iter().enumerate().map(change).collect();
         other.interventions = self.interventions.iter().filter(by_asking).copied().collect();
         other.remove_invalid_lies();
         if entry != self.entry && !other.is_runnable() {

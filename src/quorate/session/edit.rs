@@ -441,6 +441,7 @@ fn set_protocol(scenario: &mut Scenario, entry: &'static Entry) -> bool {
     let network = scenario.network_for(&entries);
     let (second, lies) = (scenario.second_run(), std::mem::take(&mut scenario.lies));
     let mut other = scenario.with_protocol(entry);
+    other.restore_change_methods(scenario);
     if entry.takes_logs && entry.starting_state_kind.is_some() {
         // Keep the logs even if they are invalid for the new protocol, because the state editor explains the problem.
         other.logs.clone_from(&scenario.logs);

@@ -6,7 +6,7 @@
 use super::changes::EditScope;
 use super::{Session, split_sides};
 use crate::model::said;
-use crate::scenario::{LocalizedText, Scenario, TITLE_MAX};
+use crate::scenario::{Ambiguity, LocalizedText, Scenario, TITLE_MAX};
 use std::rc::Rc;
 
 /// Returns the original's title with the suffix “(variant)”.
@@ -70,6 +70,15 @@ impl Session {
             Some(task) => with_outdated_annotations(scenario, &task.scenario),
             None => scenario,
         }
+    }
+
+    /// Returns the first question that the scenario's file left open. Opening one of its readings answers it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ambiguity(&self) -> Option<Ambiguity> {
+        let lesson = self.active_goal.as_ref().map_or(&self.scenario, |task| &task.scenario);
+        // A student cannot correct a handout.
+        lesson.handout.is_none().then(|| lesson.ambiguities().into_iter().next())?
     }
 
     /// Splits a scenario into one for each displayed run, without the annotations that may be false of a what-if.

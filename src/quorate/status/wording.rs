@@ -210,34 +210,16 @@ impl StatusContext<'_> {
             let [_, detail] = self.describe_violation(index, lang);
             return vec![detail];
         }
-        // This comes first, because a phone shows only the first lines beside the button that undoes the change.
-        let mut clauses = Vec::from_iter(
-            self.blocking_change(facts)
-                .map(|_| said!(lang, "undoing the change rewinds time, but a real cluster would stay down")),
-        );
-        clauses.extend(facts.sides.map(|own| describe_partition(own, lang)));
+        if let Some(clauses) = self.describe_stuck_change(facts, lang) {
+            return clauses.map(|clause| sentence(clause, lang)).collect();
+        }
+        let mut clauses = Vec::from_iter(facts.sides.map(|own| describe_partition(own, lang)));
         clauses.extend(describe_faults(
             facts,
             NetworkCondition::Delay.value_at(self.scenario, self.frame.at),
             lang,
         ));
         clauses.extend(facts.route.and_then(|route| self.describe_cost(route, lang)));
-        if let Some((node, old, new)) = self.leader_awaiting_joint_quorum(facts) {
-            let reached = self.running_nodes(|other| {
-                !node.unreachable.contains(other.id) && !other.unreachable.contains(node.id)
-            });
-            clauses.push(said!(
-                lang,
-                "{node} needs a quorum of both the old and the new votes, and reaches {old} of {old_total} and {new} of {new_total}",
-                node = node.id,
-                old = old.weight(reached),
-                old_total = old.total(),
-                new = new.weight(reached),
-                new_total = new.total()
-            ));
-            clauses.extend(facts.violation.is_none().then(|| said!(lang, "safety has held so far")));
-            return clauses.into_iter().map(|clause| sentence(clause, lang)).collect();
-        }
         let stale = [
             text!("{nodes} still believes that it leads, but cannot complete a new request"),
             text!("{nodes} still believe that they lead, but cannot complete a new request"),
@@ -258,6 +240,35 @@ impl StatusContext<'_> {
         clauses.extend(self.describe_losing_proposal(facts, lang).filter(|_| facts.violation.is_none()));
         clauses.extend(facts.new_round_blocker.map(|lack| outage::cause(lack, lang)));
         clauses.into_iter().map(|clause| sentence(clause, lang)).collect()
+    }
+
+    /// Says why a change of weights cannot complete, and what undoing it means. This fills the status box.
+    fn describe_stuck_change(
+        &self,
+        facts: &StatusFacts,
+        lang: Lang,
+    ) -> Option<impl Iterator<Item = String> + use<>> {
+        let undo = self
+            .blocking_change(facts)
+            .map(|_| said!(lang, "undoing it rewinds time; a real cluster would stay down"));
+        let cause = match self.leader_awaiting_joint_quorum(facts) {
+            Some((node, old, new)) => {
+                let reached = self.running_nodes(|other| {
+                    !node.unreachable.contains(other.id) && !other.unreachable.contains(node.id)
+                });
+                said!(
+                    lang,
+                    "the change needs both quorums: {node} has {old} of {old_total} old and {new} of {new_total} new votes",
+                    node = node.id,
+                    old = old.weight(reached),
+                    old_total = old.total(),
+                    new = new.weight(reached),
+                    new_total = new.total()
+                )
+            }
+            None => undo.as_ref().map(|_| said!(lang, "the change has no quorum"))?,
+        };
+        Some([cause].into_iter().chain(undo))
     }
 
     /// Returns the headline and the detail for a violation. If an unsafe change of weights came before it, the harm and

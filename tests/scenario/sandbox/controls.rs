@@ -191,15 +191,12 @@ fn multi_paxos_loses_writes_to_a_change_during_a_partition_and_raft_waits() {
     play(&mut session, 2_000);
     assert!(session.playback().playing && session.run().violations().is_empty());
     assert_eq!(note(&session), "The change is waiting for a quorum.");
-    assert!(
-        text(&session).contains("reaches 3 of 5 and 3 of 7. Safety has held so far."),
-        "{}",
-        text(&session)
-    );
     assert_eq!(status(&session).suggestions, [Suggestion::Heal, Suggestion::UndoChange(0)]);
     let detail = &status(&session).detail;
-    assert!(detail.en.starts_with("Undoing the change rewinds time, but a real cluster would stay down."));
-    assert!(detail.get(Lang::Zh).starts_with("撤销变更相当于让时间倒流"));
+    assert!(detail.en.starts_with("The change needs both quorums: S"), "{detail:?}");
+    let end = "has 3 of 5 old and 3 of 7 new votes. Undoing it rewinds time; a real cluster would stay down.";
+    assert!(detail.en.ends_with(end), "{detail:?}");
+    assert!(detail.get(Lang::Zh).contains("票。撤销相当于让时间倒流"));
     act(&mut session, Edit::RemoveChange(0));
     assert_eq!((status(&session).facts.state, weights(&session)), (ServiceState::Serving, vec![1; 5]));
     assert!(!text(&session).contains("rewinds"));

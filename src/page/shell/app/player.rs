@@ -111,10 +111,14 @@ fn on_session_change(app: &mut App) {
     let is_repeated = app.url_options.is_figure && !app.last_checked_story.ptr_eq(&Weak::new());
     if !is_repeated && !app.last_checked_story.ptr_eq(&Rc::downgrade(&opened)) {
         app.last_checked_story = Rc::downgrade(&opened);
+        app.toasts.is_question_closed = false;
         if let Some(parameter) = links::parse_outcome_bar_parameter(&dom::url_fragment()) {
             app.host.set_active_parameter(parameter, false);
         }
         spawn_local(review::report_story_errors(app.host.clone(), opened));
+    }
+    if !app.url_options.is_embedded {
+        app.toasts.update_question(&app.host);
     }
     if full_page_functions().is_none() && !app.url_options.is_figure {
         prefetch_next_lesson(app);

@@ -81,7 +81,15 @@ impl Scenario {
         // Node IDs stay valid if a node is renamed later.
         let from = Self { names: Vec::new(), ..source.clone() };
         let parts = from.parts_with_references(self.cluster.is_none());
-        let story = from.story.iter().map(|step| step.carried_over(&from, &self)).collect();
+        let mut story = Vec::from_iter(from.story.iter().map(|step| step.carried_over(&from, &self)));
+        for step in story.iter_mut().filter(|_| !self.names.starts_with(&source.names)) {
+            // A removed node loses its name, so a solution can find it again only by its ID.
+            if let ReaderTask::Reach(goal) = &mut step.task
+                && goal.solution.apply_to(&self).is_err()
+            {
+                goal.solution = goal.solution.with_names(source, &[]);
+            }
+        }
         let Self { id, title, text, start, stagings, next, mut handout, is_outdated, .. } = from;
         handout.iter_mut().for_each(|own| own.renames = own.renames.and(NodeSet::full(self.instances())));
         self = Self { id, title, text, start, story, stagings, next, handout, is_outdated, ..self };

@@ -28,7 +28,7 @@ test("a lesson with a bad solution opens, with a notice that names the place", a
 test("an embed warns about unnamed nodes and a story that stops early", async ({ page }) => {
   const scenario = { version: 1, protocol: "raft", names: ["a"], duration: 50, story: [{ when: { at: 90 }, say: "Look." }] };
   await page.goto(`./?embed#json=${encodeURIComponent(JSON.stringify(scenario))}`);
-  await expect(page.locator(".toast")).toContainText(["`names` lists 1 of the default 5 nodes", "the run ends at 50 ms"]);
+  await expect(page.locator(".toast")).toContainText(["lists only 1 of its 5 nodes", "the run ends at 50 ms"]);
   await expect(page.getByRole("button", { name: /^Remove/ })).toHaveCount(0);
 });
 
@@ -37,12 +37,25 @@ test("an ambiguous scenario offers its other reading in one press, which can be 
   await open(page, `./#json=${encodeURIComponent(typed)}&open=workbench`);
   const nodes = page.locator(".pic-nodes .node");
   await expect(nodes).toHaveCount(5);
-  await expect(alert(page)).toContainText("so the run also includes S4 and S5");
+  await expect(alert(page)).toContainText("lists only 3 of its 5 nodes");
   await alert(page).getByRole("button", { name: "Remove S4 and S5" }).click();
   await expect(nodes).toHaveCount(3);
   await expect(page.locator(".toast")).toHaveCount(0);
   await page.keyboard.press("ControlOrMeta+z");
   await expect(nodes).toHaveCount(5);
+});
+
+test("ambiguities are asked one at a time, and stay through an edit", async ({ page }) => {
+  const before = await open(page, `${run({ names: ["a", "b", "c"], title: "Amazon S3", duration: 500 })}&open=workbench`);
+  const toast = page.locator(".toast");
+  await expect(toast).toContainText(["lists only 3 of its 5 nodes"]);
+  await expect(toast).toHaveCount(1);
+  await toast.getByRole("button", { name: "Keep 5 nodes" }).click();
+  await weigh(page, "a", 3);
+  await traceAfter(page, before);
+  await expect(toast).toContainText("“S3” in the text is read as the node “c”.");
+  await toast.getByRole("button", { name: "Keep “S3”" }).click();
+  await expect(toast).toHaveCount(0);
 });
 
 test("a lesson whose story does not come true opens, with a notice that names the step", async ({ page }) => {

@@ -175,7 +175,7 @@ test("a change of weights during a partition loses writes in Multi-Paxos, but no
   await expect(page).toHaveTitle(/^Raft sandbox/);
   await expect(note(page)).toHaveText("The change is waiting for a quorum.");
   await expectPlaying(page, { stops: 1, forMs: 1_000 });
-  await expect(status(page)).toContainText("Safety has held so far.");
+  await expect(status(page)).toContainText(/The change needs both quorums: .* a real cluster would stay down\./);
 });
 
 test("Write sends the existing client's next letter", async ({ page }) => {
