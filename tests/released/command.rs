@@ -181,7 +181,7 @@ fn smoke_protocols_keep_their_names() {
 #[test]
 fn a_field_may_be_added_but_not_removed_or_retyped() {
     let released = BTreeMap::from([("null|number".to_owned(), vec!["/a/*/b".to_owned()])]);
-    let changes = |output| changed_fields(&released, output).len();
+    let changes = |output| changed_fields(&released, output, false).len();
     assert_eq!(changes(r#"{"a": [{"b": 1, "c": ""}], "d": []} {"a": [{"b": null}]}"#), 0);
     assert_eq!([r#"{"a": [{"b": "1"}]}"#, r#"{"a": [{"c": 1}]}"#, ""].map(changes), [1; 3]);
 }
