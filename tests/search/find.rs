@@ -62,7 +62,8 @@ fn is_a_lesson(small: &ShrinkResult, around: &Scenario, name: &str) {
     let ShrinkResult { scenario, violation, interesting, .. } = small;
     assert!(*interesting <= INTERESTING_MAX, "{name}: {interesting} events to follow");
     assert_eq!(scenario.settings, around.settings, "{name}: the settings and flaws are the user's");
-    assert_eq!(scenario.claims.len(), 1);
+    let run = quorate::ask::Run::of(scenario);
+    assert_eq!(scenario.claims.len(), run.cluster.violations().len(), "{name}: one claim for each violation");
     assert!(replay(scenario).iter().all(|kept| kept.ok), "{name}: does not claim what it shows");
     assert_eq!(from_json(&to_json(scenario)).as_ref(), Ok(scenario), "{name}");
     let opened = from_link(&to_link(scenario, None)).expect("a link").expect("a scenario");
