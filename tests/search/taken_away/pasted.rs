@@ -17,7 +17,7 @@ fn paxos_found_by_search_agreement_is_violated() {
   "clients": [{"limit": 1, "think": 25}],
   "faults": [{"crash": "S3", "from": 0, "until": 40}, {"crash": "S1", "from": 50, "until": 51}],
   "by_hand": [{"propose": "S3", "write": {"value": "yd"}, "at": 40}],
-  "claims": [{"violated": "agreement"}]
+  "claims": [{"violated": "agreement"}, {"violated": "p2c"}, {"violated": "chosen-stable"}]
 }"#;
     let scenario = quorate::scenario::from_json(document).expect("a scenario");
     let mut run = scenario.run();

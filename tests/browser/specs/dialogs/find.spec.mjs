@@ -38,7 +38,7 @@ test("a failure is found, made small, opened, and undone", { tag: ["@smoke", "@h
   const coming = page.waitForEvent("download");
   await inDialog(page, "Save as a file").click();
   const document = JSON.parse(await readFile(await (await coming).path(), "utf8"));
-  expect(document.claims).toHaveLength(1);
+  expect(document.claims).toEqual([{ violated: "chosen-stable" }, { violated: "agreement" }]);
 
   await inDialog(page, "Open run").click();
   await expect(dialog(page)).toHaveCount(0);
