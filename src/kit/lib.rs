@@ -47,13 +47,6 @@ pub use quorate::sim::{Nodes, ObservedClientEvent, ObservedStep};
 pub use quorate::{check, machines, model, quorum};
 pub use replayed::{Replay, Replayed};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ObservedClientEvent as Heard, ObservedStep as Step, ProtocolSummary as About,
-    UnguaranteedProperty as Unpromised,
-};
-
 /// The names that nearly every protocol needs.
 pub mod prelude {
     pub use crate::model::declare::{
@@ -65,12 +58,6 @@ pub mod prelude {
         PropertySpec, Protocol, RequestId, Setup, Span, SpanRange, Spec, StepContext, Value, Weight, Witness,
     };
     pub use crate::{Details, Listed, Nodes, ObservedStep, check, model, scenarios};
-
-    // Names from earlier releases.
-    #[doc(hidden)]
-    pub use self::{
-        InspectorField as Field, ObservedStep as Step, PropertySpec as PropertyWord, StepContext as Turn,
-    };
 }
 
 /// Creates a text that is the same in every interface language. The declaration macros also use this macro, so

@@ -49,15 +49,3 @@ fn a_system_is_known_by_its_first_five_letters() {
         [Some("PostgreSQL"), None, None]
     );
 }
-
-#[test]
-#[expect(deprecated, reason = "released programs still call it")]
-fn the_deprecated_search_requires_every_word() {
-    for (system, _, id) in TABLES.into_iter().flat_map(|(_, page)| rows(page)) {
-        let scenario = find(id).expect("a scenario");
-        assert!(
-            scenario.is_about(system) && !scenario.is_about(&format!("{system} xyzzy")),
-            "{system}: {id}"
-        );
-    }
-}

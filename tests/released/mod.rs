@@ -6,36 +6,6 @@ mod lessons;
 mod numbers;
 mod stored;
 
-#[cfg(feature = "cli")]
-#[rustfmt::skip]
-#[allow(warnings, clippy::all, reason = "frozen")]
-#[path = "3aeb9aff/programs/mod.rs"]
-mod programs_3aeb9aff;
-
-#[cfg(feature = "cli")]
-#[rustfmt::skip]
-#[allow(warnings, clippy::all, reason = "frozen")]
-#[path = "ea51be13/programs/mod.rs"]
-mod programs_ea51be13;
-
-#[cfg(feature = "cli")]
-#[rustfmt::skip]
-#[allow(warnings, clippy::all, reason = "frozen")]
-#[path = "b030bc42/programs/mod.rs"]
-mod programs_b030bc42;
-
-#[cfg(feature = "cli")]
-#[rustfmt::skip]
-#[allow(warnings, clippy::all, reason = "frozen")]
-#[path = "01fed926/programs/mod.rs"]
-mod programs_01fed926;
-
-#[cfg(feature = "cli")]
-#[rustfmt::skip]
-#[allow(warnings, clippy::all, reason = "frozen")]
-#[path = "65f35789/programs/mod.rs"]
-mod programs_65f35789;
-
 use crate::support::folders::listed;
 use serde::de::DeserializeOwned;
 use serde_json::Value;

@@ -401,17 +401,6 @@ fn a_range_that_only_loses_a_write_is_red() {
 }
 
 #[test]
-#[allow(deprecated, reason = "b030bc42 recommends this type")]
-fn the_search_for_ranges_keeps_its_released_names() {
-    let scenario = find("raft/in-both").expect("a scenario");
-    let mut search = quorate::sweep::Stretching::new(scenario, Parameter::Fault(1), 280_000..=340_000, 96)
-        .expect("a range");
-    while search.advance() {}
-    let stretches: Vec<quorate::sweep::Stretch> = search.stretches();
-    assert!(stretches.iter().any(|one| one.say.en == "a write arrives but times out" && !one.is_mixed));
-}
-
-#[test]
 fn a_script_without_clients_is_not_fine_without_a_quorum() {
     let script = Scenario::of_script(include_str!("../script/other-election.js")).expect("a scenario");
     for (down, outcome) in [(1, RunOutcome::Fine), (2, RunOutcome::Undecided), (3, RunOutcome::Stuck)] {

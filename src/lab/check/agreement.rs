@@ -144,19 +144,6 @@ fn find_bypassed_quorum(
     Some((later.map(|quorum| quorum.members).rfind(|promised| promised.and(holders).is_empty())?, holders))
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Agreement {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `requiring_overlap`"]
-        pub const fn resting_on(self, a: Phase, b: Phase) -> Self {
-            self.requiring_overlap(a, b)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

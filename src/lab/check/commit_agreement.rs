@@ -83,19 +83,6 @@ impl Property for CommitAgreement {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl CommitAgreement {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `requiring_overlap`"]
-        pub const fn resting_on(a: Phase, b: Phase) -> Self {
-            Self::requiring_overlap(a, b)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

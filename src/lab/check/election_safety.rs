@@ -126,19 +126,6 @@ impl Property for ElectionSafety {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl ElectionSafety {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `with_names`"]
-        pub const fn called(self, word: &'static PropertySpec, epoch: Text) -> Self {
-            self.with_names(word, epoch)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

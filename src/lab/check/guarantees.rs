@@ -27,12 +27,6 @@ use crate::model::{
 use crate::sim::Operation;
 use std::collections::BTreeMap;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    GuaranteeViolation as Lapse, SessionGuaranteeChecker as Judging, SessionGuaranteeReport as Sessions,
-};
-
 /// The name and description of the *read your writes* guarantee.
 pub static READ_YOUR_WRITES: PropertySpec = PropertySpec {
     id: "read-your-writes",

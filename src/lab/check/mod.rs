@@ -100,18 +100,6 @@ use crate::model::{ForkEvidence, Inspection, PropertySpec, Witness};
 use crate::sim::{Nodes, ObservedStep};
 use std::hash::{Hash, Hasher};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    AllParticipantsDecide as Settles, ClientAnswered as Answered, CompetingBallots as Contended,
-    CoveragePoint as Point, NoConflictingVotes as Blameless, NoStarvation as LockForEach,
-    ProgressRequirements as Ground, PropertyState as Memory, RecoveryPhase as Calm,
-    RegisterWriteTracker as Written, TimelyDecision as Decides, TimelyElection as Leads,
-    TimelyPropagation as Spreads, TimelyReplies as Answers, TooShortTimeout as Hasty, WaitState as Wait,
-    all_lagging_nodes as all_left_behind, find_lost_writes as lost, first_stuck_deadline as really_stuck,
-    lagging_nodes as left_behind,
-};
-
 /// A safety property, which must hold at all times.
 ///
 /// A property keeps any history that it needs in its own fields, and only examines what each step changed. It

@@ -520,19 +520,6 @@ impl Observer for Monitor {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Monitor {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `recheck_inconclusive`"]
-        pub fn settle(&mut self) {
-            self.recheck_inconclusive()
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

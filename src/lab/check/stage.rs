@@ -9,10 +9,6 @@ use crate::model::{
 use crate::quorum::Rule;
 use crate::sim::{Nodes, ObservedStep};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{FakeCluster as Stage, TEST_REQUIREMENTS as GROUND};
-
 /// The progress requirements of a test protocol with an election phase and a commit phase.
 pub const TEST_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
     phases: &[(0, text!("Elect")), (1, text!("Commit"))],

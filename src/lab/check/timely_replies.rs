@@ -206,25 +206,6 @@ impl Eventually for TimelyReplies {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl TimelyReplies {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `with_ring`"]
-        pub fn by_keepers(self, ring: Ring) -> Self {
-            self.with_ring(ring)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `answered_by_target`"]
-        pub const fn by_whom_it_asked(self) -> Self {
-            self.answered_by_target()
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -65,11 +65,3 @@ pub use explorer::{Counts, ExplorationStatus, ExploredStep, Explorer, Limits, Pr
 pub use models::{MODELS, Specification, model};
 pub use quorums::{Quorums, SETS_MAX};
 pub use system::{Action, Expect, PROPERTIES_MAX, StateProperty, SuccessorBuffer, Symmetry, System};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    BoundedSystem as Bounded, ExplorationStatus as Progress, ExploreError as Refusal,
-    ExploredEvent as Choice, ExploredStep as Step, PropertyDiscovery as Found, Specification as Model,
-    StateProperty as Property, SuccessorBuffer as Next,
-};

@@ -112,25 +112,6 @@ impl fmt::Display for Quorums {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Quorums {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `has_quorum_in`"]
-        pub fn within(&self, set: u32) -> bool {
-            self.has_quorum_in(set)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `is_invariant_under`"]
-        pub fn keeps(&self, permutation: &[u8]) -> bool {
-            self.is_invariant_under(permutation)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

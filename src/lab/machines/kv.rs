@@ -211,19 +211,6 @@ impl Kv {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Kv {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `mark_applied`"]
-        pub fn note(&mut self, request: RequestId) {
-            self.mark_applied(request)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

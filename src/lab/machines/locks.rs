@@ -227,25 +227,6 @@ impl Locks {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Locks {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `with_flaws`"]
-        pub const fn mistaken(self, careless: bool, same_token: bool) -> Self {
-            self.with_flaws(careless, same_token)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `mark_applied`"]
-        pub fn note(&mut self, request: RequestId) {
-            self.mark_applied(request)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

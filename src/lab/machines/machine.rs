@@ -389,19 +389,6 @@ const fn is_register_op(op: Op) -> bool {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Machine {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `mark_applied`"]
-        pub fn note(&mut self, request: RequestId) {
-            self.mark_applied(request)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -18,7 +18,3 @@ pub use machine::{LogClock, MACHINE, Machine, MachineChoice, MachineKind, Machin
 pub use namespace::{FileSystemItem, Namespace};
 pub use sessions::Sessions;
 pub use shard::{SHARDS_MAX, Shard, ShardPlacement};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{FileSystemItem as Item, MachineChoice as Offered, ShardPlacement as Partition};

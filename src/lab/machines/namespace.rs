@@ -187,19 +187,6 @@ impl Namespace {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Namespace {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `mark_applied`"]
-        pub fn note(&mut self, request: RequestId) {
-            self.mark_applied(request)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -333,19 +333,6 @@ impl Shard {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Shard {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `mark_applied`"]
-        pub fn note(&mut self, request: RequestId) {
-            self.mark_applied(request)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

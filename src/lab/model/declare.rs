@@ -296,7 +296,7 @@ macro_rules! timers {
             pub const WORDS: &'static [$crate::model::TimerSpec] = &[$( $crate::model::TimerSpec {
                 name: stringify!($timer),
                 label: text!(concat!("timer.", stringify!($timer)), $label),
-                shown: matches!($crate::model::declare::Arc::$arc, $crate::model::declare::Arc::Shown),
+                shown: matches!($crate::model::declare::TimerVisibility::$arc, $crate::model::declare::TimerVisibility::Shown),
             } ),+];
         }
 
@@ -526,9 +526,3 @@ pub enum StorageLocation {
 }
 
 pub use {choices, fields, first, flaws, messages, phases, reasons, roles, settings, timers, variants};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    StorageLocation as Place, TimerVisibility as Arc, infer_arg_kind as kind, setting_value as set,
-};

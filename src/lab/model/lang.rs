@@ -15,10 +15,6 @@
 use super::fill_template;
 use std::fmt::{Display, Write as _};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{LocalizedDisplay as Said, Punctuation as Marks};
-
 /// Passes the list of languages to the macro `then`, which generates code from it. To add a language, add a line
 /// here and a file next to each `zh.txt`. The first language is the one used in the source code.
 ///

@@ -426,19 +426,6 @@ impl fmt::Debug for Log {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Log {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `approx_bytes`"]
-        pub fn weight(&self) -> usize {
-            self.approx_bytes()
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -104,19 +104,3 @@ pub use violation::{PropertySpec, Violation, Witness};
 pub use weight::Weight;
 #[doc(hidden)]
 pub use write_path::{OutageCause, WritePath};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ActiveConfiguration as InForce, CausalContext as Context, ChoiceSpec as ChoiceWord, Citation as Source,
-    ClientOperation as Deed, DEFAULT_PRIORITY as PRIORITY_USUAL,
-    DISPLAYED_VECTOR_ENTRIES_MAX as VECTOR_SHOWN, EpochSpec as Epoch, FILE_NAME_COUNT as NAMES,
-    ForkEvidence as Evidence, InconclusivePeriod as Undecided, InspectorField as Field,
-    InternedText as Quote, LocalizedDisplay as Said, LogBase as Base, MessageSpec as MessageWord,
-    MessageTone as Tone, MissedDeadline as Stuck, NoticeLevel as Notice, OverlapRequirement as MeetRule,
-    PhaseSpec as PhaseWord, PredictedMetric as Figure, PropertyResult as Standing,
-    PropertySpec as PropertyWord, PropertyStatus as Fate, Punctuation as Marks, QuorumProgress as Gathering,
-    RegisterVersion as Held, ResourceAccess as Access, RoleSpec as RoleWord, RuleSpec as RuleWord,
-    StateCell as Cell, StepContext as Turn, StoredRegister as Stored, TimerSpec as TimerWord,
-    TopologySupport as Heeds, VoteLock as Lock, fill_template as fill, write_arg as shown,
-};

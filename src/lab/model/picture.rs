@@ -16,13 +16,6 @@
 
 use super::{Arg, CellState, Key, Lang, Names, NodeId, NodeSet, Packed, Phase, Spec, Text};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    GroupArrangement as Places, GroupFrame as Frame, LogDisplay as Logs, MessageLabelTemplate as Label,
-    NodeCardRow as Row, NodeGroup as Group, NodeShape as Body,
-};
-
 /// How a protocol's nodes are arranged in the diagram, and how its messages and quorums are labelled.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]

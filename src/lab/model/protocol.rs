@@ -598,24 +598,3 @@ impl Durable for () {
     type Write = ();
     fn apply(&mut self, (): &()) {}
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl<'a> Setup<'a> {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `placement_weights`"]
-        pub fn dealt(&self) -> &'a [u8] {
-            self.placement_weights()
-        }
-    }
-
-    impl<P: Protocol> StepContext<'_, P> {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `broadcast`"]
-        pub fn tell(&mut self, nodes: NodeSet, message: impl Into<P::Message>) {
-            self.broadcast(nodes, message)
-        }
-    }
-}

@@ -512,37 +512,6 @@ fn max_reached_value<V: Copy + Ord + Default>(values: &[V], is_reached: impl Fn(
     reached
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Rule {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `phase_expr`"]
-        pub fn other(&self, phase: Phase) -> Option<&Expr> {
-            self.phase_expr(phase)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `phase_exprs`"]
-        pub fn others(&self) -> &[Option<Expr>] {
-            self.phase_exprs()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `supporting_weight`"]
-        pub fn behind<V: Copy + Ord>(&self, phase: Phase, values: &[V], least: V) -> Weight {
-            self.supporting_weight(phase, values, least)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `restricted_to`"]
-        pub fn within(&self, part: NodeSet) -> Self {
-            self.restricted_to(part)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -294,24 +294,3 @@ pub struct Flaw {
     /// The ID of the property that the flaw violates.
     pub breaks: &'static str,
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Spec {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `default_thresholds`"]
-        pub fn usual(&self, weights: &[u8]) -> Vec<u32> {
-            self.default_thresholds(weights)
-        }
-    }
-
-    impl RoleSpec {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `is_stable_leader`"]
-        pub const fn is_office(&self) -> bool {
-            self.is_stable_leader()
-        }
-    }
-}

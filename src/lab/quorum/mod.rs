@@ -108,17 +108,3 @@ pub use tally::{Tally, VoteResult};
 pub use verdict::{PhaseAnalysis, PhasePairOverlap, QuorumAnalysis, SMALLEST_SHOWN_MAX, verdict};
 pub use weight_reduction::small_weights;
 pub use well_known::{SystemParameter, WellKnownSystem};
-
-// Names from earlier releases.
-#[cfg(feature = "strategies")]
-#[doc(hidden)]
-pub use self::StrategyOptimizer as Strategist;
-#[doc(hidden)]
-pub use self::{
-    HaltAndForkSets as Thirds, IntersectionCheck as Meeting, MinimalQuorumStats as MinimalProfile,
-    PhaseAnalysis as PhaseVerdict, PhasePairOverlap as MustMeet, PreferenceList as Keepers,
-    QuorumAnalysis as Verdict, QuorumAnalysisError as Unanswered, QuorumCrashTolerance as Survival,
-    StrategyRequest as Wish, SystemParameter as Part, VoteResult as Standing, WellKnownSystem as System,
-    check_intersection as meeting, find_disjoint_quorums as apart, halt_and_fork_sets as thirds,
-    register_expr_analysis as fill, stale_read_probability as missed,
-};

@@ -51,10 +51,6 @@ use std::fmt;
 
 pub use super::query::{QuorumQuery, VOTERS_MAX};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{QuorumQuery as Question, RuleQuery as Row, ignored_keys as ignored};
-
 /// The phase for reads.
 pub const READ: Phase = 0;
 

@@ -77,15 +77,3 @@ pub use world::World;
 #[doc(hidden)]
 pub use world::{LatestRunState, RunContinuation};
 pub use writes::Writes;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ActiveFaults as Weather, CompletedQuorum as Gathered, EpochCost as Spent, InFlightMessage as Flight,
-    LossReason as Loss, ManualAction as Intervention, MessageRecordSearch as Journeys,
-    MessageRecords as Journey, MessageSelector as Which, ObservedClientEvent as Heard, ObservedStep as Step,
-    PlannedReconfiguration as Change, RandomSource as Force, RandomStream as Stream,
-    ReconfigurationMethod as Way, RecordDetail as Detail, RecordFilter as Sieve, RecordKind as Kind,
-    RunPosition as Moment, SimulatedRun as Cluster, TimerNoEffectReason as Vain, WorkloadKind as Asks,
-    epoch_cost as spent, random_faults as storm,
-};

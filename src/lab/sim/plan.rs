@@ -241,22 +241,3 @@ impl Plan {
         }
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Plan {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `message_chain_time`"]
-        pub fn hops(&self) -> Span {
-            self.message_chain_time()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `client_failover_time`"]
-        pub fn asking(&self, retries: bool) -> Span {
-            self.client_failover_time(retries)
-        }
-    }
-}

@@ -125,11 +125,6 @@ pub trait SimulatedRun {
     fn undecided(&self) -> &[InconclusivePeriod];
     /// Returns all checked properties with their current status.
     fn standings(&self) -> Vec<PropertyResult>;
-    /// Frees a part of a run that is no longer needed, and returns whether there was one.
-    #[deprecated = "drop the run"]
-    fn shed(&mut self) -> bool {
-        false
-    }
     /// Moves the cursor to a position, or to the last one computed if that is earlier.
     fn seek(&mut self, to: RunPosition);
     /// Returns the event from which seeking to a position would start replaying, or `None` if this kind of run

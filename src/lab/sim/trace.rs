@@ -451,16 +451,3 @@ fn write_named_args(out: &mut String, names: &[(&str, ArgKind)], fact: &Fact) {
         write_arg(out, Arg::Packed(*kind, *word), Lang::En);
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Trace {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `first_difference_time`"]
-        pub fn parts_from(&self, other: &Self) -> Option<Time> {
-            self.first_difference_time(other)
-        }
-    }
-}

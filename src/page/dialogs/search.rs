@@ -236,7 +236,6 @@ fn describe_progress(search: &BackgroundSearch, lang: Lang) -> String {
         Some(
             TaskReport::Check(_)
             | TaskReport::Sweep(_)
-            | TaskReport::WhatIf(_)
             | TaskReport::Systems(_)
             | TaskReport::Strategy(_)
             | TaskReport::Refused(_),
@@ -263,10 +262,9 @@ fn outcome_class_and_label(search: &BackgroundSearch, lang: Lang) -> (&'static s
             Some(Judgement::NoVerdict) | None => ("bad", texts::NOT_DECIDED),
         },
         Some(TaskReport::Sweep(_)) => ("good", words::sweep::RAN),
-        Some(
-            TaskReport::WhatIf(_) | TaskReport::Systems(_) | TaskReport::Strategy(_) | TaskReport::Refused(_),
-        )
-        | None => ("bad", texts::CHIP_FAILED),
+        Some(TaskReport::Systems(_) | TaskReport::Strategy(_) | TaskReport::Refused(_)) | None => {
+            ("bad", texts::CHIP_FAILED)
+        }
     };
     (class, text.get(lang))
 }

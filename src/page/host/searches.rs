@@ -234,11 +234,7 @@ fn progress_count(report: &TaskReport) -> u64 {
         TaskReport::Explore(explore) => explore.generated,
         TaskReport::Compare(compare) => u64::from(compare.part),
         TaskReport::Sweep(sweep) => sweep.done,
-        TaskReport::Check(_)
-        | TaskReport::WhatIf(_)
-        | TaskReport::Systems(_)
-        | TaskReport::Strategy(_)
-        | TaskReport::Refused(_) => 0,
+        TaskReport::Check(_) | TaskReport::Systems(_) | TaskReport::Strategy(_) | TaskReport::Refused(_) => 0,
     }
 }
 

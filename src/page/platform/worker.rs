@@ -184,10 +184,7 @@ fn runs_script(request: &TaskRequest) -> bool {
         TaskRequest::Explore(ExploreRequest { what: ExploreTarget::Scenario { document, .. }, .. }) => {
             document
         }
-        TaskRequest::Explore(_)
-        | TaskRequest::Check(_)
-        | TaskRequest::Strategy(_)
-        | TaskRequest::WhatIf(_) => return false,
+        TaskRequest::Explore(_) | TaskRequest::Check(_) | TaskRequest::Strategy(_) => return false,
     };
     from_json(document).is_ok_and(|scenario| scenario.has_script())
 }

@@ -7,7 +7,6 @@ use crate::host::Host;
 use crate::words::{self, localize};
 use quorate::draw::round;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
-use quorate::quorum::HaltAndForkSets as Sets;
 use quorate::scenario::Scenario;
 use yew::prelude::*;
 

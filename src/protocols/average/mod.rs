@@ -89,10 +89,6 @@ use crate::model::{
 };
 use std::collections::BTreeMap;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::shape_and_scheme as chosen;
-
 type StepContext<'a> = model::StepContext<'a, Average>;
 
 variants! {
@@ -565,18 +561,5 @@ impl model::Message for Message {
     fn promises(&self) -> bool {
         // Every message transfers mass, which the sender must not regain by crashing.
         true
-    }
-}
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Config {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `initial_values`"]
-        pub fn own(&self) -> &[i64] {
-            self.initial_values()
-        }
     }
 }

@@ -37,13 +37,6 @@ use crate::sim::{
 };
 use std::sync::Arc;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    PredictedMetricsFn as Figures, ProtocolSummary as About, TimeoutBudget as Wait,
-    UnguaranteedProperty as Unpromised, UnmetConditionFn as Conditions,
-};
-
 /// A protocol that can be listed in the catalogue.
 #[diagnostic::on_unimplemented(
     message = "`{Self}` does not declare its guarantees",
@@ -461,23 +454,4 @@ fn build_configs<P: Protocol>(setup: &Setup<'_>, plan: &Plan) -> (P::Config, Con
         ReconfigurationMethod::Log => Arc::clone(&unused),
     };
     (config(setup), changes.iter().zip(&plan.changes).map(after_change).collect())
-}
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Entry {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `unmet_condition`"]
-        pub fn unmet(&self, property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
-            self.unmet_condition(property, plan, settings)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `property_specs`"]
-        pub fn words(&self) -> Vec<(PropertyKind, &'static PropertySpec)> {
-            self.property_specs()
-        }
-    }
 }

@@ -228,16 +228,3 @@ pub fn config(id: &str, setup: &Setup<'_>) -> Option<Config> {
 
 /// The coordinator in 2PC and 3PC.
 const DEFAULT_COORDINATOR: NodeId = NodeId(0);
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Config {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `has_predicted_cost`"]
-        pub fn begins_as_foretold(&self, manager: NodeId) -> bool {
-            self.has_predicted_cost(manager)
-        }
-    }
-}

@@ -237,16 +237,3 @@ impl model::Durable for Durable {
         size_of::<Self>() + 8 * self.outcomes.count as usize + 64 * self.prepared.len()
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Durable {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `acceptor_record`"]
-        pub fn poll(&self, tx: Ballot) -> Option<&AcceptorRecord> {
-            self.acceptor_record(tx)
-        }
-    }
-}

@@ -165,10 +165,6 @@ use crate::model::{
 use config::CommitProtocolKind;
 use node::Node;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{AcceptorRecord as Poll, ParticipantState as Reached, TransactionInfo as Deal};
-
 /// A transaction's command, participants and coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TransactionInfo {

@@ -34,14 +34,6 @@ use crate::quorum::Rule;
 use crate::redirects::RedirectTracker;
 use std::collections::BTreeMap;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    CriticalSection as Section, HeldLease as Hold, LockActions as Then, LockDiskWrite as Put,
-    LockNodeRoles as Crew, LockingConfig as Terms, SERVER_ROLE_OFFSET as SERVER,
-    grant_quorum_rule as granting, max_hold_time_us as turn, max_lock_wait_us as turns,
-};
-
 /// The assignment of nodes to the lock server, client and storage roles.
 #[derive(Clone, Debug)]
 pub struct LockNodeRoles {

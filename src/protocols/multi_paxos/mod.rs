@@ -127,9 +127,5 @@ pub use why::Why;
 
 use crate::model;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::ChosenSlotsReport as Told;
-
 /// The context through which a server emits effects during one step.
 type StepContext<'a> = model::StepContext<'a, MultiPaxos>;

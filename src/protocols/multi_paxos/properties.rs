@@ -5,10 +5,6 @@ use crate::model::{Entry, Index, Inspection, NodeId, PropertySpec, RequestId};
 use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::LeaderOrderBroken as Overtaken;
-
 /// Detects that a node executes a leader's command without having executed a command that the same leader proposed
 /// earlier in the same epoch. Agreement allows this, but primary order (Zab, §III-A) does not.
 ///

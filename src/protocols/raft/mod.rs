@@ -173,11 +173,5 @@ pub use why::Why;
 
 use crate::model;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ConfigHistory as Members, HeartbeatRounds as Rounds, LeaderReadMode as Reads, LoggedConfig as Step,
-};
-
 /// The context through which a server sends messages, sets timers and writes to disk while it handles one input.
 type StepContext<'a> = model::StepContext<'a, Raft>;

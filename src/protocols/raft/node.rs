@@ -521,16 +521,3 @@ impl Raft {
         }
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Raft {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `assert_invariants`"]
-        pub fn invariants(&self, config: &Config) {
-            self.assert_invariants(config)
-        }
-    }
-}

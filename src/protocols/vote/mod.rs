@@ -89,10 +89,6 @@ use crate::quorum::Rule;
 use coordinator::Coordinator;
 use voter::Voter;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::MotionRecord as Record;
-
 type StepContext<'a> = model::StepContext<'a, Vote>;
 
 variants! {

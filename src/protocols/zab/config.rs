@@ -47,16 +47,3 @@ impl Config {
         !self.voters.contains(node)
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Config {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `is_observer`"]
-        pub fn observes(&self, node: NodeId) -> bool {
-            self.is_observer(node)
-        }
-    }
-}

@@ -163,22 +163,3 @@ impl Durable {
         Some(Snapshot { base, counter, machine: Arc::new(machine.clone()) })
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Durable {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `index_before_epoch`"]
-        pub fn before(&self, epoch: Epoch) -> Option<Index> {
-            self.index_before_epoch(epoch)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `last_index_up_to_epoch`"]
-        pub fn last_not_above(&self, epoch: Epoch) -> Index {
-            self.last_index_up_to_epoch(epoch)
-        }
-    }
-}

@@ -147,9 +147,5 @@ pub use crate::model::Term as Epoch;
 
 use crate::model;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{ElectionState as Stance, HistoryPosition as Summary};
-
 /// The context through which a server sends messages, sets timers and writes to disk while it handles one input.
 type StepContext<'a> = model::StepContext<'a, Zab>;

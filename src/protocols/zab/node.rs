@@ -325,16 +325,3 @@ impl Zab {
         }
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Zab {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `assert_invariants`"]
-        pub fn invariants(&self, config: &Config) {
-            self.assert_invariants(config)
-        }
-    }
-}

@@ -51,10 +51,6 @@ use crate::survive::{from_json, from_link};
 use crate::verdict::Judgement;
 use serde_json::{Map, Value, json};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::ApiError as Wrong;
-
 /// The number of simulation events to compute in each call to a run's `advance` method.
 const EVENTS_PER_SLICE: u32 = 10_000;
 

@@ -177,16 +177,3 @@ impl Grades {
         row
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Person {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `goals_reached`"]
-        pub fn reached(&self) -> impl Iterator<Item = bool> {
-            self.goals_reached()
-        }
-    }
-}

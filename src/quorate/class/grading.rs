@@ -562,16 +562,3 @@ fn group_identical_submissions(people: &mut [Person]) {
         group.into_iter().for_each(|index| people[index].group = Some(number));
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Grading {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `with_lesson_inference`"]
-        pub fn or_by_their_lesson(self) -> Self {
-            self.with_lesson_inference()
-        }
-    }
-}

@@ -24,7 +24,3 @@ pub use homework::{assigned_exercise, is_assignable};
 pub use links::is_class_list;
 pub use manifest::scorm_manifest;
 pub use work::StudentWork;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{GradingProblem as Problem, LessonSource as Source, StudentWork as Work};

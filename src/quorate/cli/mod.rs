@@ -63,10 +63,6 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use terminal::{EscapingWriter, Stdout, escape_controls};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::EXIT_BAD_INPUT as BAD_INPUT;
-
 /// Run, verify and share simulations of consensus protocols, and analyse quorum systems.
 #[derive(Parser)]
 #[command(

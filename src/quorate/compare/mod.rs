@@ -43,13 +43,6 @@ use crate::scenario::Scenario;
 use crate::sim::{Progress, SimulatedRun};
 use crate::verdict::{RunOutcome, RunSummary};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ComparedProtocol as Row, OutcomeCounts as Bucket, RequestOutcome as Deed, RequestOutcomes as Deeds,
-    RunMetrics as Figures, approx_message_bytes as bytes,
-};
-
 /// Returns the values of acknowledged writes that were lost, because they are on no disk or the cluster continued
 /// without them.
 #[must_use]
@@ -146,18 +139,5 @@ fn scenario_for_protocol(scenario: &Scenario, entry: &'static Entry) -> Scenario
     match scenario.swapped() {
         Some(other) if other.entry == entry => other.without_second_run(),
         Some(_) | None => scenario.with_protocol(entry),
-    }
-}
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Comparison {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `progress`"]
-        pub fn part(&self) -> f64 {
-            self.progress()
-        }
     }
 }

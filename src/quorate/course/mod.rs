@@ -34,10 +34,6 @@ use crate::model::Lang;
 use crate::scenario::exercises::declared_exercise_id;
 use crate::scenario::{InputError, Scenario, exercises};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{TestCheck as Check, TestFailure as Failure};
-
 /// Returns a scenario that runs a script. If the script names an exercise, that exercise's scenario is used.
 ///
 /// # Errors

@@ -22,8 +22,6 @@ crate::model::translations!(crate::draw);
 
 mod animation;
 mod caption;
-#[cfg_attr(not(test), deprecated = "use `ClusterDiagram`")]
-mod compat;
 #[doc(hidden)]
 pub mod figure;
 mod lane_decorations;
@@ -41,8 +39,6 @@ mod story;
 mod stylesheet;
 mod svg;
 
-#[allow(deprecated, reason = "they keep their paths")]
-pub use compat::*;
 pub use lane_decorations::{
     AXIS_HEIGHT_PX, custom_lane_label, fault_box, fault_box_label, fault_label_width, hatches, lane_label,
     name_size, stop_sign_path, ticks, violation_flag_path, violation_line,
@@ -59,14 +55,3 @@ pub use stage::{
 pub use stage::{CrashPosition, FigureSamples, SequenceDrawing, SequenceExcerpt, StillSequence};
 pub use svg::Theme;
 pub(crate) use svg::escape_xml as xml_escaped;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    AXIS_HEIGHT_PX as AXIS, ClusterDiagram as Stage, DiagramInput as Sight, DiagramMention as Tie,
-    InteractiveItem as Thing, LaneRenderer as Bars, MessageLabel as Label, PictureContent as Show,
-    PictureSubject as Seen, SequenceStepId as Moment, StrokeStyle as Line, TapTarget as Target,
-    TextStyle as Letters, custom_lane_label as named, decision_marker_position as mark_at, fault_box as pane,
-    fault_box_label as pane_label, find_mentions as tied, lane_label as name, stop_sign_path as sign,
-    violation_flag_path as flag, violation_line as broken,
-};

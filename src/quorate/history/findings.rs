@@ -299,16 +299,3 @@ impl History {
         (!sentences.is_empty()).then(|| sentences.join(lang.marks().space))
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl History {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `describe_assumptions`"]
-        pub fn assumed(&self, findings: &Findings, lang: Lang) -> Option<String> {
-            self.describe_assumptions(findings, lang)
-        }
-    }
-}

@@ -84,10 +84,6 @@ use crate::check::linear::{
 };
 use crate::model::{Lang, Text, said};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::AlternativeInitialValue as OtherStart;
-
 /// The maximum number of operations in a history.
 pub const OPERATIONS_MAX: usize = 1_000_000;
 
@@ -470,17 +466,4 @@ fn load_events(
         Ok(true)
     })?;
     Ok(builder)
-}
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl History {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `start_check`"]
-        pub fn checking(&self, budget: Budget) -> LinearizabilityCheck {
-            self.start_check(budget)
-        }
-    }
 }

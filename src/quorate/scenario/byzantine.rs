@@ -117,22 +117,3 @@ impl Scenario {
         fault_free
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Scenario {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `is_byzantine`"]
-        pub fn is_liar(&self, node: NodeId) -> bool {
-            self.is_byzantine(node)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `halting_and_forking_nodes`"]
-        pub fn thirds(&self) -> HaltAndForkSets {
-            self.halting_and_forking_nodes()
-        }
-    }
-}

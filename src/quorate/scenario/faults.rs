@@ -185,16 +185,3 @@ impl Scenario {
         });
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Scenario {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `fault_group_range`"]
-        pub fn together(&self, place: usize) -> Range<usize> {
-            self.fault_group_range(place)
-        }
-    }
-}

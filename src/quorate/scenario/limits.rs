@@ -3,16 +3,6 @@
 
 use crate::model::Span;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    CAPTION_CHARS_MAX as SAY_MAX, CLIENT_REQUESTS_MAX as LIMIT_MAX, DIFFICULTY_MAX as GRADE_MAX,
-    DURATION_MIN as DURATION_LEAST, FAULT_END_MAX as UNTIL_MAX, MANUAL_ACTIONS_MAX as INTERVENTIONS_MAX,
-    MIXTURE_COMPONENTS_MAX as MIXED_MAX, PARETO_ALPHA_MAX as ALPHA_MAX, PARETO_ALPHA_MIN as ALPHA_LEAST,
-    PUBLISHED_CASES_MAX as PUBLISHED_MAX, REQUEST_INTERVAL_MIN as EVERY_LEAST,
-    RETRY_TIMEOUT_MIN as RETRY_LEAST, STORY_STEPS_MAX as BEATS_MAX, STUDENT_NAME_MAX as STUDENT_MAX,
-};
-
 /// The maximum size of a scenario file, in bytes.
 pub const DOCUMENT_MAX: usize = 256 * 1024;
 /// The minimum number of nodes.

@@ -18,7 +18,6 @@ mod ambiguity;
 mod byzantine;
 mod captions;
 mod claims;
-mod compat;
 mod deviation;
 mod encoding;
 mod error;
@@ -57,7 +56,6 @@ pub use claims::review::{StoryCheckResult, StoryChecker, StoryProblem, check_sto
 #[cfg(feature = "cli")]
 pub(crate) use claims::verify::CAPTIONS_FIELD;
 pub use claims::verify::Verification;
-pub use compat::*;
 #[doc(hidden)]
 pub use deviation::ScenarioDifference;
 pub(crate) use encoding::has_byte;
@@ -131,20 +129,6 @@ use crate::sim::{
     ClientPlan, Clock, Delay, Fault, ManualAction, Network, Plan, PlannedReconfiguration, SimulatedRun,
 };
 use std::sync::Arc;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ClaimBound as Bound, ClaimResult as Kept, DEFAULT_NODE_COUNT as NODES_USUAL, DecisionScope as Where,
-    EDITABLE_FIELDS as EDITABLE, EventPattern as What, FaultSelector as Faults, FoundInput as Found,
-    GalleryTour as Path, InputError as Refusal, LocalizedText as Words, OccurrenceIndex as Census,
-    PUBLISHED_EXPERIMENTS as PUBLISHED, QuorumNotation as AsWritten, ReaderTask as Task,
-    SecondProtocol as Beside, StepPresentation as Staging, StoryCheckResult as Checked,
-    StoryChecker as Review, StoryPosition as Told, StoryProblem as Trouble, StoryStep as Beat,
-    StoryTrigger as Cue, SweepSpec as Series, SweepStatistic as Measure, goal_link_params as of_goal,
-    grade_goals as graded, locate_story_steps as told, register_readers as fill,
-    time_link_param as of_moment,
-};
 
 /// A fault that can be enabled or disabled. A disabled fault stays in the scenario but is not injected.
 #[derive(Clone, Debug, PartialEq)]

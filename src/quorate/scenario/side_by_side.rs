@@ -372,25 +372,6 @@ pub(super) fn default_second_scenario(
     Ok(second)
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Scenario {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `with_protocol`"]
-        pub fn under(&self, entry: &'static Entry) -> Self {
-            self.with_protocol(entry)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `without_second_run`"]
-        pub fn alone(&self) -> Self {
-            self.without_second_run()
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

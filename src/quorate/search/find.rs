@@ -338,27 +338,6 @@ impl Finder {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Coverage {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `unfired_rules`"]
-        pub fn never(&self) -> impl Iterator<Item = &'static RuleSpec> + '_ {
-            self.unfired_rules()
-        }
-    }
-
-    impl FailingSchedule {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `with_description`"]
-        pub fn retold(&self) -> Self {
-            self.with_description()
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

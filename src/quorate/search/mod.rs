@@ -44,11 +44,3 @@ pub(crate) use mutations::with_events_delayed;
 pub use schedule::Schedules;
 pub(crate) use shrink::truncate_scenario;
 pub use shrink::{ShrinkResult, Shrinker, count_notable_events};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    FailingSchedule as Found, FinderStatus as Search, PathReplayError as Odd, ShrinkResult as Shrunk,
-    count_notable_events as interesting, scenario_reaching_state as way_to,
-    shortest_counterexample as shortest,
-};

@@ -239,22 +239,3 @@ fn describe_event(scenario: &Scenario, run: &dyn SimulatedRun, event: u32, lang:
     let said = spoken.max_by_key(|record| run.trace().notice(record, run.spec()))?;
     Some(scenario.names(lang).apply(&record_caption(said, run, lang).text)).filter(|text| !text.is_empty())
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Session {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `story_with_step_at_playhead`"]
-        pub fn told_now(&self, index: usize) -> Option<(usize, Vec<StoryStep>)> {
-            self.story_with_step_at_playhead(index)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `recording_goal_index`"]
-        pub fn recorded(&self) -> Option<usize> {
-            self.recording_goal_index()
-        }
-    }
-}

@@ -246,22 +246,3 @@ impl Session {
         self.pending_seek.is_some() || is_later && self.computing().is_some()
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Session {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `compute_to_completion`"]
-        pub fn settle(&mut self) {
-            self.compute_to_completion()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `is_seek_pending`"]
-        pub fn is_awaited(&self) -> bool {
-            self.is_seek_pending()
-        }
-    }
-}

@@ -145,28 +145,3 @@ fn subtract_links(links: Vec<(NodeSet, NodeSet)>, a: NodeSet, b: NodeSet) -> Vec
         });
     pieces.filter(|(from, to)| !from.is_empty() && !to.is_empty() && from.or(*to).len() > 1).collect()
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Session {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `edits_to_repair_links`"]
-        pub fn mending(&self, one: NodeSet, other: NodeSet) -> Vec<Edit> {
-            self.edits_to_repair_links(one, other)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `edits_to_heal_partition`"]
-        pub fn healing(&self) -> Vec<Edit> {
-            self.edits_to_heal_partition()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `edits_to_partition`"]
-        pub fn splitting(&self, side: NodeSet) -> Vec<Edit> {
-            self.edits_to_partition(side)
-        }
-    }
-}

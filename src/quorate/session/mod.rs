@@ -68,15 +68,6 @@ use live::LiveState;
 use narrator::{ActiveGoal, Narrator};
 use std::rc::Rc;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    DirtyFlags as Changed, DisplayedRun as Lab, GoalProgress as Trial, MessageAction as Touch,
-    NarrationView as Telling, QuestionResponse as Answer, SessionLoader as Starting,
-    StoryProblems as Troubles, StoryStepKind as Step, TopologyEdit as Arrange, WallClock as Clock,
-    with_variant_title as titled,
-};
-
 /// The amount of simulation work between two reads of the wall clock. See [`SimulatedRun::advance`].
 const WORK_PER_SLICE: u32 = 32;
 
@@ -630,49 +621,6 @@ fn split_sides(scenario: &Rc<Scenario>) -> (Rc<Scenario>, Option<Rc<Scenario>>) 
                 ..other.without_second_run()
             };
             (Rc::new(scenario.without_second_run()), Some(Rc::new(second)))
-        }
-    }
-}
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Session {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `is_authoring`"]
-        pub const fn is_written(&self) -> bool {
-            self.is_authoring()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `playhead_target`"]
-        pub const fn wanted(&self) -> Time {
-            self.playhead_target()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `narration_step_index`"]
-        pub const fn stop(&self) -> usize {
-            self.narration_step_index()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `take_rejected_field`"]
-        pub fn take_fixed(&mut self) -> Option<&'static str> {
-            self.take_rejected_field()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `take_removed_action_count`"]
-        pub const fn take_left_out(&mut self) -> usize {
-            self.take_removed_action_count()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `try_playback_action`"]
-        pub fn steer(&mut self, action: Action) -> Option<Action> {
-            self.try_playback_action(action)
         }
     }
 }

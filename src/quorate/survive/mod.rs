@@ -72,13 +72,3 @@ pub use presets::{CLUSTER_PRESETS, ClusterPreset};
 pub use runs::{compare_settings, describe_client_impact, initial_playhead_time, steady_state_time};
 pub(crate) use runs::{has_row_schedule, reason_not_simulated};
 pub use table::{Advice, FailureCategory, FailureTableRow, FaultToleranceReport};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    CLUSTER_PRESETS as READY, ClusterCapabilities as Outcome, ClusterPreset as Ready,
-    FailedComponent as Loss, FailureCategory as Group, FailureStep as Step, FailureTableRow as Row,
-    FaultToleranceReport as Survey, ImportedCluster as Imported, InterSiteLatency as Latency,
-    OptionSpec as OptionWord, describe_client_impact as figures, initial_playhead_time as best_moment,
-    steady_state_time as settled,
-};

@@ -169,16 +169,3 @@ impl GroupAccumulator {
         groups
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl SweepGroup {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `metric_mean`"]
-        pub fn figure(&self, figure: SweepMetric) -> Option<f64> {
-            self.metric_mean(figure)
-        }
-    }
-}

@@ -17,8 +17,6 @@
 crate::model::translations!(crate::sweep);
 
 mod axis;
-#[cfg_attr(not(test), deprecated = "use `sweep::Sweep`")]
-mod compat;
 mod confidence;
 mod group;
 mod metric;
@@ -26,9 +24,6 @@ mod ranges;
 
 pub use crate::verdict::RunOutcome;
 pub use axis::{Axis, RandomizedField};
-#[doc(hidden)]
-#[allow(deprecated, reason = "they keep their paths")]
-pub use compat::{STRETCHES_MAX, Stretch, Stretching};
 pub(crate) use group::{GroupAccumulator, group_key};
 pub use group::{SweepGroup, group_samples};
 pub use metric::SweepMetric;
@@ -49,13 +44,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use std::hash::Hasher;
 use std::sync::Mutex;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    RandomizedField as Drawn, RunOutcome as Outcome, SweepGroup as Group, SweepMetric as Figure,
-    TimedInterval as Clock, group_samples as grouped,
-};
 
 /// The maximum number of runs in a sweep.
 pub const POINTS_MAX: u64 = 100_000_000;
@@ -456,30 +444,5 @@ impl Sweep {
         };
         verdict.lagging_nodes = verdict.lagging_nodes.or(crate::check::cut_off_at_end(run));
         (sample, verdict, Availability::from_summary(&summary))
-    }
-}
-
-/// Method names from earlier releases.
-mod compat_methods {
-    use super::*;
-
-    impl Sweep {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `with_randomized_fields`"]
-        pub fn drawing(self, randomized_fields: Vec<RandomizedField>) -> Result<Self, InputError> {
-            self.with_randomized_fields(randomized_fields)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `with_claims`"]
-        pub fn claiming(self, claims: Vec<Claim>) -> Result<Self, InputError> {
-            self.with_claims(claims)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `run_count`"]
-        pub fn points(&self) -> u64 {
-            self.run_count()
-        }
     }
 }

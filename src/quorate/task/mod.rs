@@ -18,8 +18,6 @@ crate::model::translations!(crate::task);
 
 mod check;
 mod compare;
-#[cfg_attr(not(test), deprecated = "use `sweep::Sweep`")]
-mod compat;
 mod explore;
 mod find;
 mod strategy;
@@ -28,8 +26,6 @@ mod systems;
 
 pub use check::{CheckReport, CheckRequest, HistoryOperationBar, is_history};
 pub use compare::{CompareReport, CompareRequest};
-#[allow(deprecated, reason = "they keep their paths")]
-pub use compat::{Fate, Tone, Varied, WhatIfOrder, WhatIfReport, stretches, tones, worst};
 pub use explore::{
     BOUNDS, CounterexampleStep, ExploreReport, ExploreRequest, ExploreStatus, ExploreTarget,
     ExploredProperty, default_bounds,
@@ -41,19 +37,6 @@ pub use systems::{QuorumSystemCost, QuorumSystemsRequest, SystemsReport, compara
 
 use crate::scenario::{InputError, LocalizedText};
 use serde::{Deserialize, Serialize};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    CheckRequest as CheckOrder, CompareRequest as CompareOrder, CounterexampleSize as Size,
-    CounterexampleStep as Line, ExploreRequest as ExploreOrder, ExploreStatus as Reached,
-    ExploreTarget as What, ExploredProperty as Judged, FindPhase as Stage, FindRequest as FindOrder,
-    FoundCounterexample as Found, HistoryOperationBar as Bar, OptimalStrategy as Best,
-    OptimalStrategyRequest as StrategyOrder, QuorumSystemCost as Cost, QuorumSystemsRequest as SystemsOrder,
-    QuorumUsage as Turns, ReproducedResult as Repeated, SweepRequest as SweepOrder, TaskReport as Report,
-    TaskRequest as Order, TaskUpdate as Said, comparable_quorum_systems as systems,
-    default_bounds as usual_bounds, scenario_for_run as opened, workload_phases as asked_phases,
-};
 
 /// A request for a long-running computation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -68,9 +51,6 @@ pub enum TaskRequest {
     Compare(CompareRequest),
     /// Run the parameter sweep that a scenario file defines.
     Sweep(SweepRequest),
-    /// Try other values for one parameter of a scenario.
-    #[allow(deprecated, reason = "the variant was released")]
-    WhatIf(WhatIfOrder),
     /// Compare quorum systems.
     Systems(QuorumSystemsRequest),
     /// Find the load-optimal strategy for choosing among a scenario's quorums.
@@ -90,9 +70,6 @@ pub enum TaskReport {
     Compare(CompareReport),
     /// The report of a parameter sweep.
     Sweep(SweepReport),
-    /// The outcomes of rerunning a scenario with other values for one of its parameters.
-    #[allow(deprecated, reason = "the variant was released")]
-    WhatIf(WhatIfReport),
     /// The costs of quorum systems.
     Systems(SystemsReport),
     /// The load-optimal quorum strategy.
@@ -137,8 +114,6 @@ impl Task {
             TaskRequest::Check(request) => Ok(check::start_task(request)),
             TaskRequest::Compare(request) => compare::start_task(request),
             TaskRequest::Sweep(request) => sweep::start_task(request),
-            #[allow(deprecated, reason = "the variant was released")]
-            TaskRequest::WhatIf(request) => compat::begin(request),
             TaskRequest::Systems(request) => systems::start_task(request),
             TaskRequest::Strategy(request) => strategy::start_task(request),
         };

@@ -124,19 +124,6 @@ impl TimeSlicedComputation for OptimalStrategy {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl OptimalStrategy {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `mean_quorum_size`"]
-        pub fn asked(&self) -> f64 {
-            self.mean_quorum_size()
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

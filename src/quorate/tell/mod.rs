@@ -41,17 +41,6 @@ use crate::view::{self, Caption};
 use failure::SCRIPT_FAILURE_NARRATOR;
 use std::collections::BTreeMap;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    CausalStep as Cause, ExplanationTopic as Topic, Narration as Tale, NarrationStep as Stop,
-    NarrationSubject as Said, TopicExplanation as Why, current_position as here, fast_forward_speed as hurry,
-    replayed_events_max as replayed_max, slowdown_start as approach,
-};
-#[doc(hidden)]
-#[allow(deprecated, reason = "released names")]
-pub use compat::{quorum_completed_by, quorum_completed_by as won};
-
 /// The maximum number of times that the narrator captions each kind of protocol event before it skips further
 /// occurrences.
 const NARRATIONS_PER_EVENT_KIND: u32 = 2;
@@ -615,45 +604,3 @@ fn arrival_and_send_records(trace: &Trace, event: u32) -> Option<(Record, Record
 
 #[cfg(test)]
 mod tests;
-
-/// Functions and method names from earlier releases.
-mod compat {
-    use super::*;
-
-    /// Returns the quorum that an event completed, with all its votes, or `None` if it did not complete a quorum. The
-    /// run's position is restored afterwards.
-    #[deprecated = "use the tallies of `rounds::Rounds`"]
-    pub fn quorum_completed_by(run: &mut dyn SimulatedRun, event: u32) -> Option<view::TallyRing> {
-        let (position, mut before) = (current_position(run), Frame::default());
-        run.seek(RunPosition::Event(event.checked_sub(1)?));
-        run.frame(&mut before);
-        run.seek(RunPosition::Event(event));
-        let ring = completed_quorum::completed_quorum_in_frame(run, event, &before);
-        run.seek(position);
-        ring
-    }
-
-    impl NarrationSubject {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `story_step_index`"]
-        pub const fn beat(self) -> Option<usize> {
-            self.story_step_index()
-        }
-    }
-
-    impl Narration {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `steps`"]
-        pub fn stops(&self) -> &[NarrationStep] {
-            self.steps()
-        }
-    }
-
-    impl NarrationStep {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `story_highlights`"]
-        pub fn show(&self, scenario: &Scenario) -> NodeSet {
-            self.story_highlights(scenario)
-        }
-    }
-}

@@ -49,18 +49,14 @@ fn every_stop_of_the_gallery_has_a_sentence_that_can_be_read() {
 #[test]
 fn the_winning_vote_is_seen_whole() {
     let scenario = find("raft/leader-crash").expect("a scenario");
-    let mut run = whole(scenario);
+    let run = whole(scenario);
     let trace = run.trace();
     let wins = trace.records().iter().position(|record| {
         record.role().is_some_and(|role| run.spec().roles[usize::from(role)].id == "leader")
     });
     let event = trace.event_of(wins.expect("a leader"));
-    let moment = run.moment();
-    #[allow(deprecated, reason = "the released function seeks, and must seek back")]
-    let ring = quorum_completed_by(&mut *run, event).expect("a quorum");
-    assert_eq!(completed_quorum(&*run, event).map(|ring| ring.yes), Some(ring.yes));
+    let ring = completed_quorum(&*run, event).expect("a quorum");
     assert_eq!((ring.weight, ring.threshold, ring.yes.len()), (5, 5, 2));
-    assert_eq!(run.moment(), moment);
 }
 
 #[test]

@@ -255,32 +255,3 @@ fn origin_record(trace: &Trace, spec: &Spec, group: NodeSet, place: usize) -> Op
         None => (rank > 1).then_some(sent),
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl TopicExplanation {
-        #[doc(hidden)]
-        #[deprecated = "use `of`, which replays no events"]
-        pub fn with_replay_limit(
-            run: &mut dyn SimulatedRun,
-            topic: ExplanationTopic,
-            _: u32,
-        ) -> Option<Self> {
-            Self::of(run, topic)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "use `of`, which replays no events"]
-        pub fn within(run: &mut dyn SimulatedRun, topic: ExplanationTopic, _: u32) -> Option<Self> {
-            Self::of(run, topic)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `is_valid_in_frame`"]
-        pub fn holds(&self, frame: &Frame) -> bool {
-            self.is_valid_in_frame(frame)
-        }
-    }
-}

@@ -44,10 +44,6 @@ use crate::model::{InconclusivePeriod, Lang, NodeSet, PropertyResult, PropertySp
 use crate::sim::SimulatedRun;
 use serde::{Deserialize, Serialize};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::RunOutcome as Outcome;
-
 /// Returns whether the reply to `operation` caused `violation`.
 #[doc(hidden)]
 #[must_use]

@@ -156,19 +156,6 @@ pub fn property_result_time<'a>(
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl CheckStatus {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `style`"]
-        pub const fn face(self) -> StatusStyle {
-            self.style()
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -38,22 +38,3 @@ impl ComparableSummary {
         )
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl ComparableSummary {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `describe_change`"]
-        pub fn since(&self, before: &Self, lang: Lang) -> String {
-            self.describe_change(before, lang)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `describe_change_with_names`"]
-        pub fn told(&self, before: &Self, names: [&str; 2], lang: Lang) -> String {
-            self.describe_change_with_names(before, names, lang)
-        }
-    }
-}

@@ -207,19 +207,6 @@ impl LaneState {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl LaneHistory {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `read_new_records_up_to`"]
-        pub fn follow_some(&mut self, run: &dyn SimulatedRun, records_max: usize) -> bool {
-            self.read_new_records_up_to(run, records_max)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

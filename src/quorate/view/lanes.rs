@@ -204,31 +204,6 @@ fn format_tick_label(at: f64, step: f64) -> String {
     format!("{ms:.digits$} ms")
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Lanes {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `pixels_per_us`"]
-        pub fn pixels(&self) -> f64 {
-            self.pixels_per_us()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `panned_to`"]
-        pub fn begun(&self, from: f64, run_length: f64) -> (f64, f64) {
-            self.panned_to(from, run_length)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `zoom_anchor`"]
-        pub fn held(&self, playhead: f64) -> f64 {
-            self.zoom_anchor(playhead)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

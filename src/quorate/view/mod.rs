@@ -32,8 +32,6 @@ mod badge;
 mod caption;
 mod checks;
 pub(crate) mod commands;
-#[cfg_attr(not(test), deprecated = "use `draw::ClusterDiagram`")]
-mod compat;
 mod current_round;
 mod fault_bars;
 mod flights;
@@ -66,8 +64,6 @@ pub use caption::{
 };
 pub(crate) use caption::{has_caption, missed_deadline_caption};
 pub use checks::{CheckStatus, StatusStyle, lagging_nodes, property_result_time};
-#[allow(deprecated, reason = "they keep their paths")]
-pub use compat::*;
 #[doc(hidden)]
 pub use current_round::CurrentRound;
 pub(crate) use current_round::register_round_describer;
@@ -96,20 +92,3 @@ pub use stored_data::{StoredItem, StoredItemGroup, StoredItemRow, StoredVersion,
 pub use tally::{TallyRing, TallyVoteState, VoterArc};
 pub use terms::annotate_terms;
 pub use trace_query::TraceQuery;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    CaptionKind as Mood, CaptionMode as Told, CheckStatus as Check, ComparableSummary as Gist,
-    DEFAULT_FLIGHT_SECONDS as FLIGHT_S, DecisionMarker as Mark, FaultBarRect as Pane, LaneHistory as History,
-    LaneSegment as Stretch, LaneState as Doing, LeaderBar as Reign, LevelChart as Levels,
-    LinearizationFinder as Ordering, LinearizationPoints as Order, LinearizationRef as Explained,
-    MessageColour as Ink, PartialLinearization as Known, StatusStyle as Face, StoredItem as Held,
-    StoredItemGroup as HeldGroup, StoredItemRow as HeldRow, StoredVersion as HeldCell,
-    TRAFFIC_BUCKET_PX as PART, TallyVoteState as Answer, TimelineFaultBar as WindowMark,
-    TraceQuery as Sought, VoterArc as Share, annotate_terms as explained, fault_bars as windows,
-    flight_progress as share, is_describable as speaks, lagging_nodes as behind, leader_bars as reigns,
-    memory_cells as memory, message_colour as ink, property_result_time as turning_point,
-    record_caption as of_record, reply_label as answer, stored_data_table as held, stuck_caption as of_stuck,
-    violation_caption as of_violation, visible_leader_bars as drawn_reigns,
-};

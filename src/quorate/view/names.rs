@@ -10,13 +10,6 @@ use crate::wording;
 
 pub use crate::wording::senders_and_receivers;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    fault_accessible_name as window, message_id as touched, message_type_name as message_word,
-    mid_sentence_case as within, senders_and_receivers as ends,
-};
-
 /// The label for a crashed node.
 pub const CRASHED: Text = text!("crashed");
 /// The label for a paused node.

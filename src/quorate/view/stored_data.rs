@@ -79,19 +79,6 @@ fn format_arg(arg: Arg, lang: Lang) -> String {
     out
 }
 
-/// A value and its version on one line: `x = a (v3)`.
-pub(super) fn format_cell(cell: &StateCell, lang: Lang) -> String {
-    let mut out = format_arg(cell.name, lang);
-    out.push_str(" = ");
-    write_arg(&mut out, cell.value, lang);
-    if let Some(version) = cell.version {
-        out.push_str(" (v");
-        write_arg(&mut out, version, lang);
-        out.push(')');
-    }
-    out
-}
-
 /// Builds the table of stored data at the run's current position. Groups appear in the order in which the nodes
 /// report them.
 #[must_use]
@@ -158,19 +145,6 @@ fn mark_differences(row: &mut StoredItemRow) {
     let most_common = most_common.filter(|_| most_frequent.next().is_none());
     for item in &mut row.nodes {
         item.differs = settled(item) && most_common.as_ref() != Some(&item.cells);
-    }
-}
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl StoredItemGroup {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `should_transpose`"]
-        pub fn stands(&self, width_chars: usize) -> bool {
-            self.should_transpose(width_chars)
-        }
     }
 }
 

@@ -280,31 +280,6 @@ fn in_flight_votes(frame: &Frame) -> impl Iterator<Item = &InFlightMessage> {
     frame.flights.iter().filter(|flight| flight.counts && flight.lost.is_none())
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl TallyRing {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `format_yes_votes`"]
-        pub fn sum(&self) -> String {
-            self.format_yes_votes()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `threshold_fraction`"]
-        pub fn notch(&self) -> f64 {
-            self.threshold_fraction()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `deciding_voters`"]
-        pub fn tipping(&self, rule: &Rule) -> &[NodeId] {
-            self.deciding_voters(rule)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

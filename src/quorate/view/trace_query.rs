@@ -66,19 +66,6 @@ impl TraceQuery {
     }
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl TraceQuery {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `matches_record`"]
-        pub fn fits(&self, trace: &Trace, record: &Record, spec: &Spec) -> bool {
-            self.matches_record(trace, record, spec)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -258,9 +258,3 @@ fn a_forgetful_acceptor_keeps_its_starting_state_until_it_restarts() {
     let decided = run.inspect(NodeId(2)).decided.and_then(|command| command.op.value());
     assert_eq!(decided, quorate::model::Value::parse("x"));
 }
-
-#[test]
-#[expect(deprecated, reason = "released programs use this constant")]
-fn new_editable_fields_come_after_the_released_ones() {
-    assert_eq!(quorate::scenario::OF_RUN.last(), Some(&"by_hand"));
-}

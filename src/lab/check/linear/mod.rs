@@ -65,16 +65,6 @@ pub use whole::{LinearizabilityCheck, LinearizabilityReport, check};
 
 use crate::model::TreeOp;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ClientHistoryChecker as Clients, ConsistencyChecker as Fits, HistoryNames as Names,
-    InconclusiveRange as Doubt, IncrementalHistoryCheck as Following, LinearizabilityCheck as Checking,
-    LinearizabilityReport as Checked, LinearizabilityVerdict as Verdict, LinearizabilityViolation as Failure,
-    ObjectOperation as Doing, ObjectResponse as Answer, OnlineVerdict as SoFar,
-    calls_from_history as of_history, describe_call as deed,
-};
-
 // The initial capacities of the vectors that grow with every operation. They differ so that the vectors of a long
 // run are not all reallocated in the same event, which would freeze the page.
 const INITIAL_OPERATIONS_CAPACITY: usize = 5;

@@ -5,10 +5,6 @@
 
 use std::collections::BTreeMap;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::ordered_events as in_order;
-
 /// The invocation or the return of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {

@@ -7,7 +7,3 @@ mod mean;
 
 pub use convergence::{MeanAtRisk, ValuesConverge};
 pub use mean::{MeanMoved, MeanPreserved};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::ValuesConverge as Close;

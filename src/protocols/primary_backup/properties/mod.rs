@@ -7,7 +7,3 @@ mod one_primary;
 pub use acknowledged_writes::AcknowledgedWritesSurvive;
 pub use logs_converge::LogsConverge;
 pub use one_primary::OnePrimary;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::AcknowledgedWritesSurvive as AnsweredKept;

@@ -10,10 +10,6 @@ use crate::quorum::Rule;
 use crate::sim::{Nodes, ObservedStep};
 use std::hash::{Hash, Hasher};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::PerGroupProperty as OfGroups;
-
 /// Checks a property for each group of nodes ([`Inspection::group`]) in isolation.
 pub struct PerGroupProperty {
     property_template: Box<dyn Property>,

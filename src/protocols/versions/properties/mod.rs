@@ -12,9 +12,3 @@ pub use acknowledged_writes::{ACKNOWLEDGED_KEPT, NoAcknowledgedWriteLost};
 pub use converges::{AGREE_AGAIN, Converges, ReplicasReconverge};
 pub use points::{FALLBACK_STORES_HINT, WRITE_OVERRULED, WRITES_CONFLICT};
 pub use vectors_grow::{VECTORS_GROW, VectorsGrow};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    FALLBACK_STORES_HINT as STANDS_IN, NoAcknowledgedWriteLost as Kept, ReplicasReconverge as AgreeAgain,
-};

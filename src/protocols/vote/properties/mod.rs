@@ -7,7 +7,3 @@ mod points;
 pub use doubt::VotersLearnOutcome;
 pub use enough_votes::DecisionsHaveEnoughVotes;
 pub use points::{CARRIED, REJECTED};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{DecisionsHaveEnoughVotes as Backed, VotersLearnOutcome as Doubt};

@@ -641,34 +641,3 @@ struct DrawingBuilder<'a> {
 pub(super) fn translated(shape: Shape, (x, y): Point) -> Shape {
     shape.with("transform", format!("translate({} {})", round(x), round(y)))
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl ClusterDiagram {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `still_image`"]
-        pub fn still(&self, sight: &DiagramInput) -> Shape {
-            self.still_image(sight)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `hit_test`"]
-        pub fn at(&self, sight: &DiagramInput, is_still: bool, point: (f64, f64)) -> Option<TapTarget> {
-            self.hit_test(sight, is_still, point)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `node_or_site_at`"]
-        pub fn under(&self, point: (f64, f64)) -> Option<TapTarget> {
-            self.node_or_site_at(point)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `nodes_left_of`"]
-        pub fn beside(&self, from: (f64, f64), to: (f64, f64)) -> NodeSet {
-            self.nodes_left_of(from, to)
-        }
-    }
-}

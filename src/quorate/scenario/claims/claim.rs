@@ -494,27 +494,6 @@ fn with_wildcard(names: &[&'static str]) -> Vec<&'static str> {
     [names, &[WILDCARD]].concat()
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Claim {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `with_bound`"]
-        pub fn within(self, bound: ClaimBound) -> Self {
-            self.with_bound(bound)
-        }
-    }
-
-    impl EventPattern {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `location_variants`"]
-        pub fn places(self, nodes: usize) -> Vec<Self> {
-            self.location_variants(nodes)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

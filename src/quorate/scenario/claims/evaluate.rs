@@ -190,16 +190,3 @@ impl EventPattern {
         }
     }
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Claim {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `explain_failure`"]
-        pub fn obstacle(&self, index: &OccurrenceIndex, run: &dyn SimulatedRun) -> Option<LocalizedText> {
-            self.explain_failure(index, run)
-        }
-    }
-}

@@ -137,34 +137,3 @@ impl Scenario {
 fn uses_message_number(action: &ManualAction) -> bool {
     matches!(action.message(), Some(MessageSelector::Numbered(_)))
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Scenario {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `has_numbered_messages`"]
-        pub fn has_numbers(&self) -> bool {
-            self.has_numbered_messages()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `with_named_messages`"]
-        pub fn named(&self) -> Self {
-            self.with_named_messages()
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `start_message_search`"]
-        pub fn journeys(&self, trace: &Trace) -> MessageRecordSearch {
-            self.start_message_search(trace)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `manual_action_times`"]
-        pub fn hits_of(&self, trace: &Trace, journeys: &MessageRecordSearch) -> Vec<Option<Time>> {
-            self.manual_action_times(trace, journeys)
-        }
-    }
-}

@@ -374,28 +374,3 @@ pub(crate) fn grade_untrusted_copy(lesson: &Scenario, copy: &Scenario) -> Option
     let (lesson, copy) = (lesson.clone(), copy.clone());
     crate::script::sandbox::run_unless_timed_out(move || grade_goals(&lesson, &copy))
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl StoryChecker {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `run_and_start_check`"]
-        pub fn quick(scenario: &Scenario) -> Option<(Self, Box<dyn SimulatedRun>)> {
-            Self::run_and_start_check(scenario)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `results`"]
-        pub fn checked(&self, scenario: &Scenario, run: &dyn SimulatedRun) -> Vec<StoryCheckResult> {
-            self.results(scenario, run)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `first_error`"]
-        pub fn untrue(&self, scenario: &Scenario, run: &dyn SimulatedRun) -> Option<LocalizedText> {
-            self.first_error(scenario, run)
-        }
-    }
-}

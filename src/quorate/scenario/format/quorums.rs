@@ -330,19 +330,6 @@ fn write(quorums: &Quorums, run: &Scenario) -> Json {
     out.into()
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Scenario {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `quorum_system_error`"]
-        pub fn no_quorums(&self) -> Option<LocalizedText> {
-            self.quorum_system_error()
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

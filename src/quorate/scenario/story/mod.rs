@@ -459,16 +459,3 @@ fn is_blank(sentence: &LocalizedText) -> bool {
 fn describe_field_dependency(owner: &str) -> LocalizedText {
     words!("omitted unless `{owner}` is set", owner)
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Scenario {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `first_forbidden_change`"]
-        pub fn fixed(&self, goal: &Goal, copy: &Self) -> Option<&'static str> {
-            self.first_forbidden_change(goal, copy)
-        }
-    }
-}

@@ -129,28 +129,3 @@ fn rename_in_list(list: &str, old: &str, new: &str) -> String {
     };
     list.split_inclusive(SEPARATORS).map(replace).collect()
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl Cluster {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `move_to_site`"]
-        pub fn put(&mut self, node: usize, site: &str) {
-            self.move_to_site(node, site)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `set_quorum_group`"]
-        pub fn group(&mut self, node: usize, group: Option<u64>) {
-            self.set_quorum_group(node, group)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `set_member_role`"]
-        pub fn appoint(&mut self, node: usize, role: Option<Attribute>) {
-            self.set_member_role(node, role)
-        }
-    }
-}

@@ -234,24 +234,3 @@ pub(crate) fn reason_not_simulated(scenario: &Scenario) -> Option<LocalizedText>
     let cluster = scenario.cluster.as_deref().filter(|_| is_bare)?;
     Cluster::from_value(cluster).ok()?.run(&[], None).err()
 }
-
-/// Method names from earlier releases.
-mod compat {
-    use crate::scenario::{LocalizedText, Scenario};
-    use crate::survive::model::Cluster;
-    use crate::survive::table::FailureTableRow;
-
-    impl Cluster {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `initial_scenario`"]
-        pub fn opening(&self, lost: Option<&LocalizedText>) -> Scenario {
-            self.initial_scenario(lost)
-        }
-
-        #[doc(hidden)]
-        #[deprecated = "renamed to `simulated_row_index`"]
-        pub fn shown(&self, run: &Scenario, rows: &[FailureTableRow]) -> Option<usize> {
-            self.simulated_row_index(run, rows)
-        }
-    }
-}

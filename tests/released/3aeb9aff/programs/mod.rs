@@ -1,5 +1,4 @@
 mod library;
-mod surface;
 
 // Written by `quorate find --test`. It reproduces a failure, so `#[should_panic]` is added.
 mod exported;

@@ -413,24 +413,6 @@ fn merge_linearizations(calls: &[Call], orders: &[Vec<u32>]) -> (Vec<u32>, Vec<O
     (timed.into_iter().map(|(_, op_index)| op_index).collect(), points)
 }
 
-/// Method names from earlier releases.
-mod compat {
-    use super::*;
-
-    impl LinearizabilityCheck {
-        #[doc(hidden)]
-        #[deprecated = "renamed to `from_results`"]
-        pub fn decided(
-            calls: &[Call],
-            linearizations: Vec<Vec<u32>>,
-            failures: Vec<LinearizabilityViolation>,
-            exceeded_limit: Option<Limit>,
-        ) -> Self {
-            Self::from_results(calls, linearizations, failures, exceeded_limit)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::super::ObjectResponse;
