@@ -136,7 +136,7 @@ impl Busy {
                 fifo: true,
                 ..Network::default()
             },
-            interventions: vec![ManualAction::Timeout { node: LEADER, timer: 0, at: Time(1) }],
+            manual_actions: vec![ManualAction::Timeout { node: LEADER, timer: 0, at: Time(1) }],
             clients: vec![ClientPlan {
                 start: Time::ms(1),
                 target: Some(LEADER),

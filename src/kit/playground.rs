@@ -161,7 +161,8 @@ fn find_counterexample(
     property: Option<&'static str>,
     schedules: u64,
 ) -> Option<FailingSchedule> {
-    let options = Options { schedules: Some(schedules), property, promised_only: true, ..Options::default() };
+    let options =
+        Options { schedules: Some(schedules), property, guaranteed_only: true, ..Options::default() };
     let mut finder = Finder::new(base_scenario, options);
     while finder.advance(WORK_PER_SLICE) == FinderStatus::Running && finder.cut_short() == 0 {}
     assert!(finder.cut_short() == 0, "A schedule {EVENT_LIMIT_MESSAGE}");

@@ -80,7 +80,7 @@ fn conditions(entry: &'static Entry, seed: u64) -> Scenario {
         let (node, key) = (NodeId::at(dice.below(nodes as u64) as usize), dice.below(3) as u8);
         let op = Op::Write { key: Key(key), value: Value(700 + number as u32) };
         let at = Time(dice.below(made.duration.0 / 2));
-        made.interventions.push(ManualAction::Propose { node, op, at });
+        made.manual_actions.push(ManualAction::Propose { node, op, at });
     }
     made
 }
@@ -113,7 +113,7 @@ fn what_is_promised_under_assumptions_holds_where_they_do() {
     }
 }
 
-/// There are two primaries although nothing fails: the settings, links, disks, clocks or interventions
+/// There are two primaries although nothing fails: the settings, links, disks, clocks or manual actions
 /// violate an assumption, which is named.
 #[test]
 fn what_breaks_an_assumption_without_a_fault_is_named() {

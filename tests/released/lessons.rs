@@ -122,7 +122,7 @@ fn the_page_opens_a_released_solution_with_its_goal_reached() {
             session.apply(Action::MadeFrom(Box::new(original_lesson(&link, None).expect("a lesson"))));
             session.apply(Action::Try(beat));
             session.tick(0.0, || true);
-            let trial = session.trial().map(|(_, trial)| (trial.beat, trial.is_reached()));
+            let trial = session.trial().map(|(_, trial)| (trial.step, trial.is_reached()));
             assert_eq!(trial, Some((beat, true)), "{}", lesson.id);
         }
     }

@@ -75,11 +75,11 @@ fn an_intervention_is_moved_in_its_place_and_a_drop_goes_to_another_message() {
     });
     let (at, name) = flying.expect("a message in flight");
     act(&mut session, at, |_| vec![Edit::Touch(name, MessageAction::Drop)]);
-    let before = session.scenario().interventions.clone();
+    let before = session.scenario().manual_actions.clone();
     let shift = |session: &mut Session, place: usize, by: i64, is_step: bool| {
         session.move_intervention(place, &before[place], by, is_step, 1);
         session.tick(0.0, || true);
-        session.scenario().interventions.clone()
+        session.scenario().manual_actions.clone()
     };
     let dropped = |hands: &[ManualAction]| match hands[1].message() {
         Some(MessageSelector::Named(other)) if MessageName { nth: name.nth, ..other } == name => other.nth,
@@ -98,7 +98,7 @@ fn an_intervention_is_moved_in_its_place_and_a_drop_goes_to_another_message() {
         "both still have an effect"
     );
     session.apply(Action::Undo);
-    assert_eq!(session.scenario().interventions, before);
+    assert_eq!(session.scenario().manual_actions, before);
     session.allow(vec!["faults"]);
     assert_eq!(shift(&mut session, 0, 50_000, false), before);
 }
@@ -169,13 +169,13 @@ fn a_hold_that_is_dragged_gets_an_end_and_keeps_its_start() {
         "by_hand": [{"hold": {"from": "S1", "to": "S2", "kind": "RequestVote"}, "at": 15}]}"#;
     let mut session = Session::new(from_json(document).expect("a scenario"), None);
     act(&mut session, 0, |_| Vec::new());
-    let held = session.scenario().interventions[0];
+    let held = session.scenario().manual_actions[0];
     session.move_intervention(0, &held, -10_000, true, 1);
-    assert_eq!(session.scenario().interventions, [held]);
+    assert_eq!(session.scenario().manual_actions, [held]);
     session.move_intervention(0, &held, 50_000, false, 2);
     let message = held.message().expect("a message");
     let ended = ManualAction::Hold { message, at: Time::ms(15), until: Some(Time::ms(65)) };
-    assert_eq!(session.scenario().interventions, [ended]);
+    assert_eq!(session.scenario().manual_actions, [ended]);
 }
 
 #[test]

@@ -66,7 +66,7 @@ fn seeking_distinguishes_steps_with_no_event_between_them() {
         session.apply(Action::Seek(Time::ms(at)));
         assert_eq!(
             session.telling(Lang::En).expect("a step").stop.said,
-            NarrationSubject::Beat(beat),
+            NarrationSubject::StoryStep(beat),
             "at {at} ms"
         );
     }

@@ -36,7 +36,7 @@ fn members(scenario: &Scenario) -> Vec<(&'static str, String)> {
     all!(
         id title text weights names vocabulary twins lies sites latencies arbiters priorities leader stops fork_stops other_manners manner_overrides cluster
         thresholds quorums as_written settings seed duration start network disk clocks logs state timers_by_hand clients
-        consecutive_values faults changes interventions claims beside story stagings captions sweep next handout is_outdated unfit recording
+        consecutive_values faults changes manual_actions claims beside story stagings captions sweep next handout is_outdated unfit recording
     )
 }
 

@@ -234,7 +234,8 @@ fn a_story_is_not_narrated_as_true_of_a_changed_run() {
     let mut session = Session::new(short_lesson(), None);
     perform(&mut session, one_more_vote());
     assert!(
-        session.what_changed().is_some() && !matches!(caption(&session).stop.said, NarrationSubject::Beat(_))
+        session.what_changed().is_some()
+            && !matches!(caption(&session).stop.said, NarrationSubject::StoryStep(_))
     );
     let mut reopened = Session::new(saved(&session), None);
     reopened.compute_to_completion();

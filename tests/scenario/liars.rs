@@ -136,11 +136,11 @@ fn twins_come_and_go_with_what_names_them() {
     assert!(session.scenario().twins == [NodeId(0), NodeId(1)] && is_readable(&session));
     session.arrange(&TopologyEdit::Honest).expect("a change");
     assert!(session.scenario().twins.is_empty() && is_readable(&session));
-    assert_eq!(session.scenario().interventions, story.interventions);
+    assert_eq!(session.scenario().manual_actions, story.manual_actions);
     session.apply(Action::Undo);
     session.apply(Action::Edit(Edit::Nodes(5), None));
     assert!(session.scenario().twins.is_empty() && is_readable(&session));
-    assert_eq!(session.scenario().interventions, story.interventions, "no new node inherits from a twin");
+    assert_eq!(session.scenario().manual_actions, story.manual_actions, "no new node inherits from a twin");
 }
 
 #[test]

@@ -140,7 +140,7 @@ fn edit(dice: &mut Dice, now: &Scenario, other: &Scenario) -> Edit {
         14 if taken => Edit::Read(node, Key(place as u8)),
         14 => Edit::Write(node, Key(place as u8), None),
         15 => Edit::Timeout(node, place as u8),
-        16 => match other.interventions.first() {
+        16 => match other.manual_actions.first() {
             Some(hand) if taken => Edit::Intervene(*hand),
             _ => Edit::Intervene(odd_hand(dice)),
         },
@@ -284,7 +284,7 @@ fn what_a_session_makes_can_be_shared() {
 #[test]
 fn what_a_document_may_say_is_left_alone() {
     for seed in 0..300 {
-        let Scenario { network, disk, clients, faults, interventions, weights, entry, duration, .. } =
+        let Scenario { network, disk, clients, faults, manual_actions, weights, entry, duration, .. } =
             any_scenario::scenario(seed);
         // With manual timers, a run is not continued to see whether it is stuck, which takes long with these delays.
         let mut session =
@@ -301,12 +301,12 @@ fn what_a_document_may_say_is_left_alone() {
         for Planned { fault, .. } in &faults {
             session.apply(Action::Edit(Edit::AddFault(fault.clone()), None));
         }
-        for hand in &interventions {
+        for hand in &manual_actions {
             session.apply(Action::Edit(Edit::Intervene(*hand), None));
         }
         let made = session.scenario();
         assert_eq!((&made.network, &made.disk, made.duration), (&network, &disk, duration));
-        assert_eq!((&made.clients, &made.interventions), (&clients, &interventions));
+        assert_eq!((&made.clients, &made.manual_actions), (&clients, &manual_actions));
         assert!(made.faults.iter().map(|planned| &planned.fault).eq(faults.iter().map(|p| &p.fault)));
     }
 }

@@ -40,9 +40,9 @@ fn an_edit_keeps_the_moment_and_the_interventions_that_still_have_a_message() {
     session.set_script(&format!("const other = {{type: 'first'}};\n{GREETS}")).expect("a short source");
     assert!(lines(&*finished(session.scenario())).iter().any(|line| line.ends_with("hello #1 dropped")));
     session.set_script(&GREETS.replace("hello", "hi")).expect("a short source");
-    assert_eq!((session.scenario().interventions.len(), session.take_removed_action_count()), (0, 1));
+    assert_eq!((session.scenario().manual_actions.len(), session.take_removed_action_count()), (0, 1));
     session.set_script(&format!("{GREETS};")).expect("a short source");
-    assert_eq!(session.scenario().interventions, original.interventions, "they come back with the name");
+    assert_eq!(session.scenario().manual_actions, original.manual_actions, "they come back with the name");
     assert_eq!(session.set_script(&" ".repeat(70_000)).map_err(|refusal| refusal.path), Err("script".into()));
     assert_eq!(session.playhead_target(), Time::ms(7));
     session.apply(Action::Undo);

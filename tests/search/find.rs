@@ -107,7 +107,7 @@ fn every_flaw_is_found_from_the_default_scenario_and_made_small() {
             if flaw.id == "trusts-own-tag" {
                 // In this protocol, the writer only changes by intervention.
                 around = find("abd/new-writer").expect("a scenario").clone();
-                around.interventions.clear();
+                around.manual_actions.clear();
             }
             around.settings.set_flaw(flaw.id, true);
             if flaw.id == "early-change" {
@@ -119,7 +119,7 @@ fn every_flaw_is_found_from_the_default_scenario_and_made_small() {
             let options = Options {
                 schedules: Some(BUDGET),
                 property: Some(flaw.breaks),
-                promised_only: true,
+                guaranteed_only: true,
                 ..Options::default()
             };
             let finder = searched(&around, options);
@@ -167,7 +167,7 @@ fn nothing_is_found_where_nothing_is_wrong() {
         let others = SCHEDULES.div_ceil(sound.len().max(2) as u64 - 1);
         for around in &sound {
             let each = if around.id == entry.scenarios[0].0 { SCHEDULES } else { others };
-            let options = Options { schedules: Some(each), promised_only: true, ..Options::default() };
+            let options = Options { schedules: Some(each), guaranteed_only: true, ..Options::default() };
             let finder = searched(around, options);
             let found = finder.found().map(|found| (found.schedule, found.sentence(Lang::En)));
             assert_eq!((found, finder.tried()), (None, each), "{}", around.id);
@@ -187,7 +187,7 @@ fn a_long_search_finds_nothing_where_nothing_is_wrong() {
     println!("| protocol | schedules | not decided | rules that fired | found |\n|---|--:|--:|--:|---|");
     let work = || {
         while let Some(entry) = entries.get(next.fetch_add(1, Ordering::Relaxed)) {
-            let options = Options { schedules: Some(schedules), promised_only: true, ..Options::default() };
+            let options = Options { schedules: Some(schedules), guaranteed_only: true, ..Options::default() };
             let finder = searched(&default_scenario(entry), options);
             let (id, tried, coverage) = (entry.spec.id, finder.tried(), finder.coverage());
             let failure = finder.found().map(|found| {

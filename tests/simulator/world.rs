@@ -1,4 +1,4 @@
-//! The simulated world, seen from outside: links, interventions, and the cost of runs.
+//! The simulated world, seen from outside: links, manual actions, and the cost of runs.
 
 use crate::support::systems;
 use quorate::catalogue::PROTOCOLS;
@@ -117,7 +117,7 @@ fn smoke_what_a_cut_swallows_takes_what_is_behind_it_along() {
     let run = raft(|scenario| {
         scenario.network = Network { delay: Delay::Constant(300_000), ..FIFO };
         scenario.faults = vec![cut(1_000, 1_020)];
-        scenario.interventions = vec![ManualAction::Timeout { node: NodeId(0), timer: 0, at: Time(0) }];
+        scenario.manual_actions = vec![ManualAction::Timeout { node: NodeId(0), timer: 0, at: Time(0) }];
         scenario.clients[0].start = Time::ms(650);
     });
     assert_like_tcp(&*run);
@@ -189,7 +189,7 @@ fn hands_keep_the_order_of_a_fifo_link() {
             };
             let run = raft(|scenario| {
                 scenario.network = FIFO;
-                scenario.interventions = vec![hand];
+                scenario.manual_actions = vec![hand];
             });
             assert_like_tcp(&*run);
         }
@@ -210,7 +210,7 @@ fn delivered_by_hand_passes_a_cut_but_not_a_crash() {
         let by_hand = |crash: bool| {
             raft(|scenario| {
                 (scenario.network, scenario.faults) = (network.clone(), vec![cut.clone()]);
-                scenario.interventions = vec![ManualAction::Deliver { message: message.into(), at }];
+                scenario.manual_actions = vec![ManualAction::Deliver { message: message.into(), at }];
                 if crash {
                     let kind = FaultKind::Crash { node: sent.peer, amnesia: false };
                     let fault = Fault { kind, from: sent.at(), until: None };
@@ -247,11 +247,11 @@ fn a_touched_message_stays_the_same_whatever_is_done_to_others() {
     let doubled = |name: &MessageName| ManualAction::Duplicate { message: (*name).into(), by: Span(1) };
     let by_hand = raft(|scenario| {
         even(scenario);
-        scenario.interventions = others.iter().map(doubled).chain([drop]).collect();
+        scenario.manual_actions = others.iter().map(doubled).chain([drop]).collect();
     });
     let by_chance = raft(|scenario| {
         even(scenario);
-        (scenario.network.duplicate_ppm, scenario.interventions) = (1_000_000, vec![drop]);
+        (scenario.network.duplicate_ppm, scenario.manual_actions) = (1_000_000, vec![drop]);
     });
     for run in [by_hand, by_chance] {
         let (end, now) = (end_of(&*run, touched), sent(&*run, touched));
@@ -269,7 +269,7 @@ fn of_a_message_that_arrives_twice_either_is_dropped_alone() {
         let (dropped, other) = (MessageName { copy, ..name }, MessageName { copy: !copy, ..name });
         let run = raft(|scenario| {
             double(scenario);
-            scenario.interventions = vec![ManualAction::Drop { message: dropped.into(), at: sent.at() }];
+            scenario.manual_actions = vec![ManualAction::Drop { message: dropped.into(), at: sent.at() }];
         });
         assert_eq!(
             (end_of(&*run, dropped).kind, end_of(&*run, other).kind),
@@ -321,7 +321,7 @@ fn what_comes_to_nothing_is_told() {
         scenario.faults = vec![Planned { fault, enabled: true }];
         scenario.clients[0].target = Some(NodeId(1));
         scenario.clients[0].start = Time::ms(200);
-        scenario.interventions = [(0, 50), (1, 150)]
+        scenario.manual_actions = [(0, 50), (1, 150)]
             .map(|(node, at)| ManualAction::Timeout { node: NodeId(node), timer: 0, at: Time::ms(at) })
             .to_vec();
     });
@@ -396,7 +396,7 @@ fn timers_by_hand_wait_for_a_hand() {
     let run = raft(|scenario| {
         scenario.timers_by_hand = true;
         let node = NodeId(2);
-        scenario.interventions = vec![ManualAction::Timeout { node, timer: 0, at: Time::ms(500) }];
+        scenario.manual_actions = vec![ManualAction::Timeout { node, timer: 0, at: Time::ms(500) }];
     });
     assert_eq!(of(&*run, RecordKind::Timer), 1);
     let leads = run.trace().records().iter().filter(|record| record.leads());
@@ -534,17 +534,17 @@ fn what_comes_to_nothing_is_known_to_do_so() {
     let hold = |at| ManualAction::Hold { message: name.into(), at, until: None };
     let double =
         |copy, by| ManualAction::Duplicate { message: MessageName { copy, ..name }.into(), by: Span::ms(by) };
-    let hits = |interventions: Vec<ManualAction>| {
-        let run = raft(|scenario| scenario.interventions.clone_from(&interventions));
+    let hits = |manual_actions: Vec<ManualAction>| {
+        let run = raft(|scenario| scenario.manual_actions.clone_from(&manual_actions));
         let mut scenario = read(r#"{"version": 1, "protocol": "raft"}"#);
-        scenario.interventions = interventions;
+        scenario.manual_actions = manual_actions;
         let mut journeys = scenario.start_message_search(run.trace());
         journeys.follow(run.trace(), scenario.spec(), usize::MAX);
         scenario.manual_action_times(run.trace(), &journeys)
     };
     assert_eq!(hits(vec![hold(arrives + Span::ms(10))]), [None], "it has arrived by then");
     assert_eq!(hits(vec![hold(sent.at())]), [Some(sent.at())]);
-    let late = raft(|scenario| scenario.interventions = vec![hold(arrives + Span::ms(10))]);
+    let late = raft(|scenario| scenario.manual_actions = vec![hold(arrives + Span::ms(10))]);
     assert_eq!(end_of(&*late, name).at(), arrives);
     let doubled = vec![double(false, 5), double(true, 5), double(false, 9)];
     assert_eq!(

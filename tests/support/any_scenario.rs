@@ -380,7 +380,7 @@ pub fn scenario_of(entry: &'static Entry, dice: &mut Dice) -> Scenario {
         }
     }
     made.faults = dice.times(5, |dice| fault(dice, nodes));
-    made.interventions = dice.times(5, |dice| hand(dice, nodes, entry.spec));
+    made.manual_actions = dice.times(5, |dice| hand(dice, nodes, entry.spec));
     made.changes = dice.times(2, |dice| change(dice, nodes, entry.spec.phases.len()));
     made.claims = dice.times(4, |dice| claim(dice, &made));
     made.sweep = (dice.below(4) == 0).then(|| Box::new(series(dice, &made)));
@@ -390,7 +390,7 @@ pub fn scenario_of(entry: &'static Entry, dice: &mut Dice) -> Scenario {
         for flaw in other.spec.flaws {
             swapped.settings.set_flaw(flaw.id, dice.coin());
         }
-        swapped.interventions = dice.times(3, |dice| hand(dice, nodes, other.spec));
+        swapped.manual_actions = dice.times(3, |dice| hand(dice, nodes, other.spec));
         swapped.claims = dice.times(3, |dice| claim(dice, &swapped));
         made = swapped.swapped().expect("there are two");
         if dice.coin() {

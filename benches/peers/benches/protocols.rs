@@ -21,7 +21,7 @@ fn busy(entry: &Entry) -> Scenario {
     scenario.duration = DURATION;
     scenario.faults.clear();
     scenario.changes.clear();
-    scenario.interventions.clear();
+    scenario.manual_actions.clear();
     scenario.timers_by_hand = false;
     for client in &mut scenario.clients {
         client.limit = None;

@@ -150,7 +150,7 @@ impl Monitor {
     /// affects the properties added so far.
     #[must_use]
     pub fn without_promise(mut self, unpromised: impl Fn(&str) -> bool) -> Self {
-        self.results.iter_mut().for_each(|result| result.promised = !unpromised(result.word.id));
+        self.results.iter_mut().for_each(|result| result.guaranteed = !unpromised(result.word.id));
         self
     }
 
@@ -187,7 +187,7 @@ impl Monitor {
             fate: PropertyStatus::Open,
             due: None,
             of_clients,
-            promised: true,
+            guaranteed: true,
         });
         self.results.len() - 1
     }

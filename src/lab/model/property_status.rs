@@ -106,5 +106,5 @@ pub struct PropertyResult {
     /// Whether the property concerns the responses to clients instead of the nodes' state.
     pub of_clients: bool,
     /// Whether the protocol guarantees the property. If not, a violation is instructive but is not a bug.
-    pub promised: bool,
+    pub guaranteed: bool,
 }

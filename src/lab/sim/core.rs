@@ -108,7 +108,7 @@ impl SimCore {
         let clients = plans.map(client).collect();
         let mut core = Self {
             faults: faults.into(),
-            message_actions: Arc::new(ManualMessageActions::new(&plan.interventions)),
+            message_actions: Arc::new(ManualMessageActions::new(&plan.manual_actions)),
             now: Time(0),
             event_count: 0,
             queue: Queue::new(),
@@ -126,7 +126,7 @@ impl SimCore {
         for index in 0..core.faults.len() as u16 {
             core.schedule_fault(index);
         }
-        for (index, action) in plan.interventions.iter().enumerate() {
+        for (index, action) in plan.manual_actions.iter().enumerate() {
             // Manual actions on messages are applied when the messages are sent.
             if let Some(at) = action.at().filter(|_| action.message().is_none()) {
                 core.queue.push(at, SimEvent::ManualAction { index: index as u16 });

@@ -1,4 +1,4 @@
-//! Manual interventions on messages and nodes, and the combined effect of the faults that are active.
+//! Manual actions on messages and nodes, and the combined effect of the faults that are active.
 
 use super::delay::Delay;
 use super::message_name::MessageSelector;

@@ -351,9 +351,9 @@ struct ManualMessageEffects {
 }
 
 impl ManualMessageActions {
-    pub(super) fn new(interventions: &[ManualAction]) -> Self {
+    pub(super) fn new(manual_actions: &[ManualAction]) -> Self {
         let mut by_message: BTreeMap<MessageSelector, Vec<ManualAction>> = BTreeMap::new();
-        for action in interventions {
+        for action in manual_actions {
             if let Some(message) = action.message() {
                 by_message.entry(message).or_default().push(*action);
             }

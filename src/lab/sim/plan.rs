@@ -33,7 +33,7 @@ pub struct Plan {
     /// The faults, each with its time.
     pub faults: Vec<Fault>,
     /// The manual actions.
-    pub interventions: Vec<ManualAction>,
+    pub manual_actions: Vec<ManualAction>,
     /// The planned changes of the quorum rule.
     pub changes: Vec<PlannedReconfiguration>,
     /// The clients and their requests.
@@ -115,7 +115,7 @@ impl Plan {
     #[must_use]
     pub fn calm_from(&self, end: Time) -> Time {
         let windows = self.faults.iter().flat_map(|fault| [Some(fault.from), fault.until]).flatten();
-        let action_times = self.interventions.iter().filter_map(|action| match action {
+        let action_times = self.manual_actions.iter().filter_map(|action| match action {
             ManualAction::Drop { at, .. }
             | ManualAction::Deliver { at, .. }
             | ManualAction::Timeout { at, .. }
@@ -135,7 +135,7 @@ impl Plan {
     /// includes all permanent sources of delay, and any backward clock jumps.
     #[must_use]
     pub fn message_chain_time(&self) -> Span {
-        let manual_delays = self.interventions.iter().map(|action| match action {
+        let manual_delays = self.manual_actions.iter().map(|action| match action {
             ManualAction::Delay { by, .. } | ManualAction::Duplicate { by, .. } => by.0,
             ManualAction::Drop { .. }
             | ManualAction::Deliver { .. }
@@ -234,7 +234,7 @@ impl Plan {
             clocks: Vec::new(),
             logs: Vec::new(),
             faults: Vec::new(),
-            interventions: Vec::new(),
+            manual_actions: Vec::new(),
             changes: Vec::new(),
             clients: Vec::new(),
             timers_by_hand: false,

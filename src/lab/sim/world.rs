@@ -426,7 +426,7 @@ impl<P: Protocol> World<P> {
             SimEvent::Reconfigure { index } => self.apply_rule_change(index, recorder),
             SimEvent::ManualAction { index } => {
                 let plan = Arc::clone(&self.core.plan);
-                match plan.interventions[usize::from(index)] {
+                match plan.manual_actions[usize::from(index)] {
                     ManualAction::Timeout { node, timer, .. } => {
                         let health = self.health(node);
                         if let Some(recorder) = recorder.as_deref_mut() {

@@ -86,7 +86,7 @@ fn describe_edit(
             )
         }),
         ScenarioDifference::ManualAction(indices) => item(indices, &|scenario, index| {
-            describe_manual_action(host, &scenario.interventions[index], spec, lang)
+            describe_manual_action(host, &scenario.manual_actions[index], spec, lang)
         }),
         ScenarioDifference::Field(name) => said!(
             lang,

@@ -154,24 +154,24 @@ fn render_report(grades: &Rc<Grades>, lang: Lang) -> Html {
     let source = source.into_iter().find(|(source, _)| *source == grades.source);
     let names = lesson.names(lang);
     let said = |words: &LocalizedText| names.apply_to_authored(words.get(lang));
-    let goals = lesson.goals().enumerate().map(|(goal, (beat, _))| {
+    let goals = lesson.goals().enumerate().map(|(goal, (step, _))| {
         let reached = people.iter().filter(|person| person.goals_reached().nth(goal) == Some(true)).count();
         html! {
-            <section key={beat}>
-                <h3>{ numbered_label(words::GOAL, goal, lang) }{ lang.marks().colon }{ said(&lesson.story[beat].say) }</h3>
+            <section key={step}>
+                <h3>{ numbered_label(words::GOAL, goal, lang) }{ lang.marks().colon }{ said(&lesson.story[step].say) }</h3>
                 <ul class="class-bars">{ render_count_bar(words::REACHED.get(lang), true, reached, graded) }</ul>
             </section>
         }
     });
-    let questions = lesson.questions().enumerate().map(|(number, (beat, question))| {
+    let questions = lesson.questions().enumerate().map(|(number, (step, question))| {
         let count = |answer| people.iter().filter(|one| one.is_graded && one.answers[number] == answer).count();
         let answers = question.answers.iter().enumerate().map(|(index, (text, is_right))| {
             render_count_bar(&format!("{}. {}", answer_letter(index), said(text)), *is_right, count(Some(index)), graded)
         });
         let none = render_count_bar(words::UNANSWERED.get(lang), false, count(None), graded);
         html! {
-            <section key={beat}>
-                <h3>{ numbered_label(words::QUESTION, number, lang) }{ lang.marks().colon }{ said(&lesson.story[beat].say) }</h3>
+            <section key={step}>
+                <h3>{ numbered_label(words::QUESTION, number, lang) }{ lang.marks().colon }{ said(&lesson.story[step].say) }</h3>
                 <ul class="class-bars">{ for answers.chain([none]) }</ul>
             </section>
         }

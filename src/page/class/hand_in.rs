@@ -46,27 +46,27 @@ pub(super) fn HandInDialogBody(props: &ClassDialogProps) -> Html {
         return html! { <div class="share">{ lead }{ render_code_submission(host, &work, lang) }</div> };
     }
     let Some((work, is_reported)) = work_tracker::current_work(host) else { return name() };
-    let unanswered = |beat| if work.is_skipped(beat) { words::SKIPPED } else { words::UNANSWERED };
-    let questions = handout.questions().map(|(beat, _)| (beat, [unanswered(beat), words::ANSWERED]));
-    let goals = handout.goals().map(|(beat, _)| (beat, [words::UNREACHED, words::REACHED]));
+    let unanswered = |step| if work.is_skipped(step) { words::SKIPPED } else { words::UNANSWERED };
+    let questions = handout.questions().map(|(step, _)| (step, [unanswered(step), words::ANSWERED]));
+    let goals = handout.goals().map(|(step, _)| (step, [words::UNREACHED, words::REACHED]));
     let mut tasks: Vec<_> = questions.chain(goals).collect();
-    tasks.sort_by_key(|(beat, _)| *beat);
-    let tasks = tasks.into_iter().map(|(beat, states)| {
-        let is_done = work.is_done(beat) && !work.is_skipped(beat);
-        let question = handout.questions().find(|(own, _)| *own == beat);
-        let answer = question.and_then(|(_, question)| question.answers.get(work.first_answer(beat)?));
-        let attempt = work.attempt_scenario(&handout, beat).filter(|_| is_own);
+    tasks.sort_by_key(|(step, _)| *step);
+    let tasks = tasks.into_iter().map(|(step, states)| {
+        let is_done = work.is_done(step) && !work.is_skipped(step);
+        let question = handout.questions().find(|(own, _)| *own == step);
+        let answer = question.and_then(|(_, question)| question.answers.get(work.first_answer(step)?));
+        let attempt = work.attempt_scenario(&handout, step).filter(|_| is_own);
         // A tick beside a wrong answer would read as “correct”.
         let is_wrong = answer.is_some_and(|(_, is_right)| !is_right);
         let state = if is_wrong { words::INCORRECT } else { states[usize::from(is_done)] };
         let is_good = is_done && !is_wrong;
         html! {
-            <li key={beat} class={is_good.then_some("good")}>
+            <li key={step} class={is_good.then_some("good")}>
                 { icon(if is_good { Icon::Check } else { Icon::Dash }) }
                 <span>
-                    { host.format_author_text(handout.story[beat].say.get(lang)) }
+                    { host.format_author_text(handout.story[step].say.get(lang)) }
                     if let Some((answer, _)) = answer { <b>{ host.format_author_text(answer.get(lang)) }</b> }
-                    if let Some(attempt) = attempt { { render_reopen_button(props, beat, attempt) } }
+                    if let Some(attempt) = attempt { { render_reopen_button(props, step, attempt) } }
                 </span>
                 <small>{ state.get(lang) }</small>
             </li>

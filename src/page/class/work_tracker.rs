@@ -187,7 +187,7 @@ impl WorkTracker {
         if let Some((_, trial)) = session.trial().filter(|_| !self.last_attempt.ptr_eq(&Rc::downgrade(copy)))
         {
             self.last_attempt = Rc::downgrade(copy);
-            self.work.attempt(&lesson, trial.beat, copy, trial.is_reached());
+            self.work.attempt(&lesson, trial.step, copy, trial.is_reached());
         }
     }
 

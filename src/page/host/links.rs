@@ -113,12 +113,12 @@ pub(crate) fn goal_link_suffix(
     host: &Host,
     scenario: &Rc<Scenario>,
     lesson: &Rc<Scenario>,
-    beat: usize,
+    step: usize,
 ) -> String {
     if Rc::ptr_eq(scenario, lesson) {
-        format!("&goal={beat}")
+        format!("&goal={step}")
     } else {
-        goal_link_params(&link_to(host, lesson, lesson), beat)
+        goal_link_params(&link_to(host, lesson, lesson), step)
     }
 }
 

@@ -355,7 +355,7 @@ fn render_property_card(props: &PanelProps, view: &PropertyView, selected: Selec
 
 /// Explains why the protocol does not guarantee a property. Returns an empty string if it does.
 fn explain_missing_guarantee(props: &PanelProps, property: &Stands) -> String {
-    if property.promised {
+    if property.guaranteed {
         return String::new();
     }
     let lang = props.lang;

@@ -74,10 +74,10 @@ pub(crate) fn FaultsTab(props: &PanelProps) -> Html {
                 <ol class="cards">{ for (0..scenario.faults.len()).map(fault) }</ol>
             }
             <h2>{ words::HANDS_TITLE.get(lang) }</h2>
-            if scenario.interventions.is_empty() {
+            if scenario.manual_actions.is_empty() {
                 <p class="hint">{ words::NO_HANDS.get(lang) }</p>
             } else {
-                <ol class="hands">{ for named.interventions.iter().enumerate().map(hand) }</ol>
+                <ol class="hands">{ for named.manual_actions.iter().enumerate().map(hand) }</ol>
             }
             if !scenario.twins.is_empty() {
                 <h2>{ words::LIES_TITLE.get(lang) }</h2>

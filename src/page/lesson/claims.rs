@@ -26,7 +26,7 @@ fn use_claim_results(props: &PanelProps) -> (ByAddress, Option<Rc<ClaimResults>>
     let (scenario, run) = props
         .host
         .read(|session| (Rc::clone(session.focused().scenario()), run_cache_key(session, session.run())));
-    let triggers = Vec::from_iter(scenario.story.iter().map(|step| step.cue));
+    let triggers = Vec::from_iter(scenario.story.iter().map(|step| step.trigger));
     let result: Option<Rc<ClaimResults>> =
         use_time_sliced(&props.host, (scenario.claims.clone(), triggers, run), |session| {
             let scenario = Rc::clone(session.focused().scenario());

@@ -221,7 +221,7 @@ fn add_step_button(
     let onclick = Callback::from(move |_: MouseEvent| {
         host.dispatch(Action::Pause);
         let (place, story_step) = host.read(|session| session.new_step(step, lang));
-        let has_trigger = story_step.cue.is_some();
+        let has_trigger = story_step.trigger.is_some();
         let mut story = scenario.story.clone();
         story.insert(place, story_step);
         host.dispatch(Action::Edit(Edit::Story(story), None));
@@ -259,7 +259,7 @@ fn describe_step_time(session: &Session, told: Option<StoryPosition>, place: usi
         return texts::STEP_UNTOLD.get(lang).to_owned();
     };
     let at = words::format_time(told.at);
-    match session.scenario().story.get(place).and_then(|story_step| story_step.cue) {
+    match session.scenario().story.get(place).and_then(|story_step| story_step.trigger) {
         Some(trigger) => {
             let when = trigger.text(session.first().run(), told);
             localize(texts::STEP_AT, lang, &[("at", &at), ("when", when.get(lang))])
@@ -316,16 +316,16 @@ pub(super) fn edit_story_step(
 fn StoryStepEditor(props: &StoryStepEditorProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let (lang, place) = (*lang, props.place);
-    let (beat, last, nodes, now) = host.read(|session| {
+    let (step, last, nodes, now) = host.read(|session| {
         let scenario = session.scenario();
         let (story, nodes) = (&scenario.story, scenario.instances());
         (story.get(place).cloned(), story.len().saturating_sub(1), nodes, session.frame().at)
     });
-    let Some(beat) = beat else { return html! { <div /> } };
+    let Some(step) = step else { return html! { <div /> } };
     let write = |change: fn(&mut StoryStep) -> &mut LocalizedText| {
         let host = host.clone();
         Callback::from(move |(words, gesture)| {
-            edit_story_step(&host, place, Some(gesture), |beat| *change(beat) = words);
+            edit_story_step(&host, place, Some(gesture), |step| *change(step) = words);
         })
     };
     let tool = |id: &'static str, name: Text, mark: Icon, to: Option<usize>| {
@@ -358,10 +358,10 @@ fn StoryStepEditor(props: &StoryStepEditorProps) -> Html {
             }
         })
     };
-    let (label, task) = match &beat.task {
+    let (label, task) = match &step.task {
         ReaderTask::Listen => (
             texts::SAY,
-            html! { <LocalizedTextInput host={host.clone()} id="lesson-more" label={texts::SAY_MORE.get(lang)} {lang} words={beat.more.clone()} most={CAPTION_CHARS_MAX} on_write={write(|beat| &mut beat.more)} /> },
+            html! { <LocalizedTextInput host={host.clone()} id="lesson-more" label={texts::SAY_MORE.get(lang)} {lang} words={step.more.clone()} most={CAPTION_CHARS_MAX} on_write={write(|step| &mut step.more)} /> },
         ),
         ReaderTask::Answer(question) => (
             texts::QUESTION,
@@ -373,11 +373,11 @@ fn StoryStepEditor(props: &StoryStepEditorProps) -> Html {
     };
     let point = {
         let host = host.clone();
-        Callback::from(move |nodes| edit_story_step(&host, place, None, |beat| beat.show = nodes))
+        Callback::from(move |nodes| edit_story_step(&host, place, None, |step| step.show = nodes))
     };
     // Goals are not tied to a time, and long runs are not narrated.
     let is_movable =
-        !matches!(beat.task, ReaderTask::Reach(_)) && host.read(|session| is_short(session.first().run()));
+        !matches!(step.task, ReaderTask::Reach(_)) && host.read(|session| is_short(session.first().run()));
     let is_here = props.told.is_some_and(|told| words::format_time(told.at) == words::format_time(now));
     let move_here_button = (is_movable && !is_here).then(|| {
         let (host, on_moved) = (host.clone(), props.on_moved.clone());
@@ -391,15 +391,15 @@ fn StoryStepEditor(props: &StoryStepEditorProps) -> Html {
     });
     let set_unfit = {
         let host = host.clone();
-        Callback::from(move |parts| edit_story_step(&host, place, None, |beat| beat.unfit = parts))
+        Callback::from(move |parts| edit_story_step(&host, place, None, |step| step.unfit = parts))
     };
     let name = texts::STEP_REMOVE.get(lang);
     html! {
         <div class="lesson-fields">
-            if !beat.unfit.is_empty() { { render_unfit_parts(&beat.unfit, &set_unfit, lang) } }
-            <LocalizedTextInput host={host.clone()} id={CAPTION_INPUT_ID} label={label.get(lang)} {lang} words={beat.say.clone()} most={CAPTION_CHARS_MAX} lines=3 needed=true on_write={write(|beat| &mut beat.say)} />
+            if !step.unfit.is_empty() { { render_unfit_parts(&step.unfit, &set_unfit, lang) } }
+            <LocalizedTextInput host={host.clone()} id={CAPTION_INPUT_ID} label={label.get(lang)} {lang} words={step.say.clone()} most={CAPTION_CHARS_MAX} lines=3 needed=true on_write={write(|step| &mut step.say)} />
             { task }
-            <NodeCheckboxes host={host.clone()} label={texts::SHOW.get(lang)} nodes={beat.show} count={nodes} on_change={point} />
+            <NodeCheckboxes host={host.clone()} label={texts::SHOW.get(lang)} nodes={step.show} count={nodes} on_change={point} />
             <div class="buttons">
                 { for move_here_button }
                 { tool(MOVE_UP_BUTTON_ID, texts::STEP_UP, Icon::ArrowUp, place.checked_sub(1)) }

@@ -55,7 +55,7 @@ fn is_replaying(session: &Session) -> bool {
     let plan = session.run().plan();
     let faults = session.run().faults().iter().flat_map(|fault| [Some(fault.from), fault.until]);
     faults
-        .chain(plan.interventions.iter().map(|action| action.at()))
+        .chain(plan.manual_actions.iter().map(|action| action.at()))
         .flatten()
         .chain(plan.changes.iter().map(|change| change.at))
         .any(|at| session.playhead_target() < at && at <= session.seekable_end())

@@ -54,7 +54,7 @@ pub(crate) fn SetupPanel(SetupProps { panel: props, votes }: &SetupProps) -> Htm
     // While a goal is active, scroll to the first section that the goal lets the user edit.
     let goal = props.host.read(|session| {
         let fields = |goal: &Goal| goal.solution.fields().map(str::to_owned).collect::<Vec<_>>();
-        session.trial().map(|(goal, trial)| (trial.beat, fields(goal)))
+        session.trial().map(|(goal, trial)| (trial.step, fields(goal)))
     });
     let fields = goal.as_ref().map(|(_, fields)| fields.clone()).unwrap_or_default();
     use_effect_with(goal, |goal| {

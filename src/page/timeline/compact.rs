@@ -121,10 +121,10 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
     use_playhead(host, &head, lanes);
     let scenario = host.read(|session| Rc::clone(session.scenario()));
     let (at, has_pins) = host.read(|session| {
-        let is_own = |action| !session.origin().interventions.contains(action) && !is_next_write(action);
+        let is_own = |action| !session.origin().manual_actions.contains(action) && !is_next_write(action);
         let shows_change = is_live && scenario.changes.iter().any(|change| change.at <= known);
         let has_lied = scenario.lies.iter().any(|lie| !session.origin().lies.contains(lie));
-        (session.frame().at, has_lied || shows_change || scenario.interventions.iter().any(is_own))
+        (session.frame().at, has_lied || shows_change || scenario.manual_actions.iter().any(is_own))
     });
     let listed = listed_faults(host, &scenario, is_live.then(|| (lanes.begin(), known)));
     // A live run's faults mostly follow each other, so they share rows.

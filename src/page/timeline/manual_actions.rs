@@ -18,7 +18,8 @@ const TRACE_RECORDS_PER_TIME_SLICE: usize = 2_000;
 pub(crate) fn resolve_action_targets(
     session: &Session,
 ) -> Option<IncrementalTask<(Scenario, Vec<Option<Time>>)>> {
-    let scenario = Some(Rc::clone(session.focused().scenario())).filter(|it| !it.interventions.is_empty())?;
+    let scenario =
+        Some(Rc::clone(session.focused().scenario())).filter(|it| !it.manual_actions.is_empty())?;
     let mut journeys = scenario.start_message_search(session.run().trace());
     Some(Box::new(move |session| {
         let trace = session.run().trace();

@@ -74,7 +74,7 @@ fn ActionMarkers(props: &ActionMarkersProps) -> Html {
     // Dragging a marker recomputes the run, so keep using the previous result in the meantime.
     let known = use_mut_ref(|| None);
     // A live run keeps growing, so search it again only if an action refers to a message.
-    let has_messages = scenario.interventions.iter().any(|action| action.message().is_some());
+    let has_messages = scenario.manual_actions.iter().any(|action| action.message().is_some());
     let begin = move |session: &Session| {
         if has_messages || !session.is_live() { resolve_action_targets(session) } else { None }
     };
@@ -82,12 +82,12 @@ fn ActionMarkers(props: &ActionMarkersProps) -> Html {
         *known.borrow_mut() = Some(run);
     }
     let known = known.borrow();
-    let known = known.as_deref().filter(|(_, hits)| hits.len() == scenario.interventions.len());
-    let actions = scenario.interventions.iter().enumerate();
+    let known = known.as_deref().filter(|(_, hits)| hits.len() == scenario.manual_actions.len());
+    let actions = scenario.manual_actions.iter().enumerate();
     let mut shown: Vec<_> = actions
-        .filter(|(_, hand)| line.is_none() || !lesson.interventions.contains(hand) && !is_next_write(hand))
+        .filter(|(_, hand)| line.is_none() || !lesson.manual_actions.contains(hand) && !is_next_write(hand))
         .filter_map(|(place, hand)| {
-            let named = known.and_then(|(named, _)| named.interventions[place].message());
+            let named = known.and_then(|(named, _)| named.manual_actions[place].message());
             let is_numbered = matches!(hand.message(), Some(MessageSelector::Numbered(_)));
             let hand = named.filter(|_| is_numbered).map_or(*hand, |name| hand.with_message(name));
             let hit = known.map(|(_, hits)| hits[place]);
@@ -196,7 +196,7 @@ fn ActionMarker(props: &ActionMarkerProps) -> Html {
             let step = |by: i64| {
                 // The result of the last key may not be rendered yet.
                 let hand =
-                    host.read(|session| session.focused().scenario().interventions.get(place).copied());
+                    host.read(|session| session.focused().scenario().manual_actions.get(place).copied());
                 if let Some(hand) = hand {
                     let gesture = gestures.current_id();
                     host.perform(Intent::MoveIntervention { place, hand, by, is_step: true, gesture });

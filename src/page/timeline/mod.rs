@@ -394,7 +394,7 @@ fn render_lane_overlays(
                         }
                     }) }
                 </g>
-                if !scenario.interventions.is_empty() || !scenario.lies.is_empty() {
+                if !scenario.manual_actions.is_empty() || !scenario.lies.is_empty() {
                     { host.render_action_markers(ActionMarkersProps { panel: panel.clone(), lanes: *lanes, line: None }) }
                 }
             </svg>

@@ -56,7 +56,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
         use_memo(known, |known| known.as_ref().is_some_and(|(id, goal)| storage::is_goal_reached(id, *goal)));
     let Some((goal, trial)) = found else { return html! { <div class="goal"></div> } };
     let was_reached =
-        *before || student::recorded_result(host, trial.beat) == Some(RecordedResult::GoalReached);
+        *before || student::recorded_result(host, trial.step) == Some(RecordedResult::GoalReached);
     let (number, all) = trial.number;
     let is_proving = host.read(quorate::session::Session::is_playing_to_goal);
     let reached = trial.is_reached() && !is_proving;
@@ -105,7 +105,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
             { for sentence }
             if !reached && hint.is_empty() { { for solve.clone() } }
             if !hint.is_empty() {
-                <details key={trial.beat} id="hint" hidden={reached} ontoggle={|_| crate::platform::dom::scroll_into_view("hint")}>
+                <details key={trial.step} id="hint" hidden={reached} ontoggle={|_| crate::platform::dom::scroll_into_view("hint")}>
                     <summary>{ words::GOAL_HINT.get(lang) }</summary>
                     <p>{ hint }</p>
                     { for solve }

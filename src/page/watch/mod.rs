@@ -267,7 +267,7 @@ fn use_scroll_reset(host: &Host, snapshot: &WatchSnapshot) -> NodeRef {
     {
         let (main, opened) = (main.clone(), ByAddress(host.read(|session| Rc::clone(session.opened()))));
         let place = snapshot.narration.as_ref().map(|narration| narration.place);
-        let told = (opened, place, snapshot.goal.as_ref().map(|trial| trial.beat));
+        let told = (opened, place, snapshot.goal.as_ref().map(|trial| trial.step));
         // Do not scroll after an edit, so that the control stays under the user's finger.
         let is_answer = snapshot.has_changes_table;
         use_effect_with(told, move |_| {
@@ -419,7 +419,7 @@ fn current_caption(host: &Host, snapshot: &WatchSnapshot, lang: Lang) -> Caption
     if let Some(trial) = snapshot.goal.as_ref().filter(|_| !snapshot.playing || snapshot.is_replaying_goal) {
         let (say, more) = (trial.say.0.get(lang), trial.say.1.get(lang));
         let why =
-            host.read(|session| session.origin().staging(trial.beat).map(|staging| staging.why.clone()));
+            host.read(|session| session.origin().staging(trial.step).map(|staging| staging.why.clone()));
         let why = why.as_ref().map(|why| why.get(lang)).filter(|why| !why.is_empty());
         let (text, small) = if trial.is_reached() && !snapshot.is_replaying_goal {
             (goal::reached_message(trial).get(lang), why.unwrap_or(say))

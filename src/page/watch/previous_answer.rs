@@ -17,8 +17,8 @@ pub(crate) fn render_earlier_answer(panel: &PanelProps) -> Html {
 fn EarlierAnswer(PanelProps { host, lang, .. }: &PanelProps) -> Html {
     let asked = host.read(|session| {
         let telling = session.telling(*lang)?;
-        let (beat, question) = (telling.stop.said.story_step_index()?, telling.ask?);
-        Some((question_storage_key(session.scenario(), beat, &question)?, telling.answer, beat, question))
+        let (step, question) = (telling.stop.said.story_step_index()?, telling.ask?);
+        Some((question_storage_key(session.scenario(), step, &question)?, telling.answer, step, question))
     });
     // Answers to a handout belong to its student, not to the browser.
     let is_handout = host.read(super::is_handout);
@@ -30,8 +30,8 @@ fn EarlierAnswer(PanelProps { host, lang, .. }: &PanelProps) -> Html {
             }
         },
     );
-    let note = asked.and_then(|(key, answer, beat, question)| {
-        let (text, earlier) = match student::recorded_result(host, beat) {
+    let note = asked.and_then(|(key, answer, step, question)| {
+        let (text, earlier) = match student::recorded_result(host, step) {
             Some(RecordedResult::Answer(first)) if answer == Some(first) => return None,
             Some(RecordedResult::Answer(QuestionResponse::Shown)) => {
                 return Some(words::ANSWER_SKIPPED.get(*lang).to_owned());

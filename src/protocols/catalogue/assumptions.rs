@@ -61,7 +61,7 @@ impl Assumption {
             ) => None,
         });
         let manual = || {
-            plan.interventions.iter().find_map(|manual| match (self, manual) {
+            plan.manual_actions.iter().find_map(|manual| match (self, manual) {
                 (Self::Heard, ManualAction::Drop { .. }) => Some(MESSAGES_LOST_TEXT),
                 (Self::InTime(_), ManualAction::Delay { .. } | ManualAction::Hold { .. }) => {
                     Some(MESSAGES_DELAYED_TEXT)

@@ -40,7 +40,7 @@ pub(super) fn liveness_goals(spec: &Spec, deadline_us: u64) -> Goals {
 /// Returns whether an operator issues the named command during the run.
 fn has_operator_command(spec: &Spec, plan: &Plan, name: &str) -> bool {
     let is_it = |action: &ManualAction| matches!(action, ManualAction::Timeout { timer, .. } if Some(*timer) == spec.timer_code(name));
-    plan.interventions.iter().any(is_it)
+    plan.manual_actions.iter().any(is_it)
 }
 
 /// Describes any operator action or disk loss in this run that can lose a write regardless of the settings.

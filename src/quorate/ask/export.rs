@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 
 /// The file format of an exported trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Format {
+pub enum TraceFormat {
     /// Plain text with one line per trace record, in which arrows show messages.
     Text,
     /// A JSON object per line.
@@ -24,7 +24,7 @@ const CSV_HEADER: &str = "ms,event,kind,node,peer,name,line\n";
 /// The first line of a ShiViz log, which is the regular expression that ShiViz uses to parse the rest.
 const SHIVIZ_HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
 
-impl Format {
+impl TraceFormat {
     /// All formats with their names and file extensions.
     pub const ALL: [(Self, &'static str, &'static str); 4] = [
         (Self::Text, "text", "txt"),
@@ -37,7 +37,7 @@ impl Format {
 /// A trace export in progress.
 #[derive(Debug)]
 pub struct Export {
-    format: Format,
+    format: TraceFormat,
     lang: Lang,
     next_record: usize,
     clocks: VectorClocks,
@@ -46,32 +46,32 @@ pub struct Export {
 impl Export {
     /// Starts an export. `lang` is the language of the explanations in the JSON format.
     #[must_use]
-    pub fn new(format: Format, lang: Lang) -> Self {
+    pub fn new(format: TraceFormat, lang: Lang) -> Self {
         Self { format, lang, next_record: 0, clocks: VectorClocks::default() }
     }
 
     /// Appends the next records, up to the given number. Returns whether there are more.
     pub fn write(&mut self, trace: &Trace, spec: &Spec, records_max: usize, out: &mut String) -> bool {
         match self.format {
-            Format::Csv if self.next_record == 0 => out.push_str(CSV_HEADER),
-            Format::ShiViz if self.next_record == 0 => out.push_str(SHIVIZ_HEADER),
-            Format::Text | Format::Json | Format::Csv | Format::ShiViz => {}
+            TraceFormat::Csv if self.next_record == 0 => out.push_str(CSV_HEADER),
+            TraceFormat::ShiViz if self.next_record == 0 => out.push_str(SHIVIZ_HEADER),
+            TraceFormat::Text | TraceFormat::Json | TraceFormat::Csv | TraceFormat::ShiViz => {}
         }
         let records = trace.records();
         let until = self.next_record.saturating_add(records_max).min(records.len());
         for (index, record) in records.iter().enumerate().take(until).skip(self.next_record) {
             // Writing to a String cannot fail.
             let _ = match self.format {
-                Format::Text => writeln!(out, "{}", trace.line(record, spec)),
-                Format::Json => {
+                TraceFormat::Text => writeln!(out, "{}", trace.line(record, spec)),
+                TraceFormat::Json => {
                     writeln!(
                         out,
                         "{}",
                         event::record_to_json(trace, trace.event_of(index), record, spec, self.lang)
                     )
                 }
-                Format::Csv => writeln!(out, "{}", format_csv_row(trace, index, spec)),
-                Format::ShiViz => {
+                TraceFormat::Csv => writeln!(out, "{}", format_csv_row(trace, index, spec)),
+                TraceFormat::ShiViz => {
                     let clock = self.clocks.tick(index, record);
                     writeln!(out, "{clock}\n{}", trace.line(record, spec))
                 }
@@ -199,7 +199,7 @@ mod tests {
     use super::*;
     use crate::ask::{Run, scenario};
 
-    fn written(format: Format, records_max: usize) -> (Run, String) {
+    fn written(format: TraceFormat, records_max: usize) -> (Run, String) {
         let run = Run::of(&scenario("raft/leader-crash").expect("a scenario"));
         let (mut export, mut out) = (Export::new(format, Lang::En), String::new());
         while export.write(run.cluster.trace(), run.cluster.spec(), records_max, &mut out) {}
@@ -208,14 +208,14 @@ mod tests {
 
     #[test]
     fn a_file_is_the_same_in_pieces_of_any_size() {
-        for (format, name, _) in Format::ALL {
+        for (format, name, _) in TraceFormat::ALL {
             let (run, whole) = written(format, usize::MAX);
             assert!(whole == written(format, 7).1, "{name}");
             let records = run.cluster.trace().records().len();
             let lines = match format {
-                Format::ShiViz => 2 + records * 2,
-                Format::Csv => 1 + records,
-                Format::Text | Format::Json => records,
+                TraceFormat::ShiViz => 2 + records * 2,
+                TraceFormat::Csv => 1 + records,
+                TraceFormat::Text | TraceFormat::Json => records,
             };
             assert_eq!(whole.lines().count(), lines, "{name}");
         }
@@ -223,7 +223,7 @@ mod tests {
 
     #[test]
     fn a_row_has_a_cell_for_each_head() {
-        let (_, table) = written(Format::Csv, usize::MAX);
+        let (_, table) = written(TraceFormat::Csv, usize::MAX);
         let grant = table.lines().find(|line| line.contains("GrantVote")).expect("a vote");
         assert!(
             grant.ends_with(",because,S2,,GrantVote,\"166.848 S2 : GrantVote candidate=S1 term=1\""),
@@ -235,7 +235,7 @@ mod tests {
     /// that its sender knew.
     #[test]
     fn clocks_order_an_arrival_after_its_sending() {
-        let (run, log) = written(Format::ShiViz, usize::MAX);
+        let (run, log) = written(TraceFormat::ShiViz, usize::MAX);
         let lines: Vec<&str> = log.lines().skip(2).step_by(2).collect();
         let clocks: Vec<(&str, BTreeMap<String, u32>)> = lines
             .iter()

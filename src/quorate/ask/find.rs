@@ -114,7 +114,7 @@ impl FindJob {
             shard: query.shard,
             schedules: schedules_max,
             property: query.property,
-            promised_only: query.guaranteed_properties_only,
+            guaranteed_only: query.guaranteed_properties_only,
         };
         let mut fingerprint = Fingerprint::after(0);
         (to_json(scenario), query.property, query.guaranteed_properties_only).hash(&mut fingerprint);

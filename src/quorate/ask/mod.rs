@@ -27,7 +27,7 @@ pub(crate) mod render;
 pub(crate) mod rounds;
 pub(crate) mod sweep;
 
-pub use export::{Export, Format as TraceFormat};
+pub use export::{Export, TraceFormat};
 pub use find::find;
 pub use history::{check, findings};
 pub use job::Job;

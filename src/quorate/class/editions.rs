@@ -5,7 +5,7 @@
 //! `tests/released/lessons.rs` generates the file.
 
 use super::submission::{Submission, has_same_tasks, normalise_attempt};
-use crate::scenario::{Scenario, from_json, grade_untrusted_copy, lesson_of, link_field, read, to_link};
+use crate::scenario::{Scenario, from_json, grade_untrusted_copy, lesson_of, link_param, read, to_link};
 use std::collections::{BTreeMap, BTreeSet};
 
 const EARLIER_EDITIONS_JSONL: &str = include_str!("editions.jsonl");
@@ -19,7 +19,7 @@ pub fn original_lesson(link: &str, stored: Option<Scenario>) -> Option<Scenario>
     let is_stored = stored.is_some();
     let lesson = stored.or_else(|| lesson_of(link))?;
     let edition = || {
-        let submission = link_field(link, "goal").and_then(|_| Submission::parse(link).ok())?;
+        let submission = link_param(link, "goal").and_then(|_| Submission::parse(link).ok())?;
         let allows = |lesson: &Scenario| count_allowed_attempts(lesson, &[&submission]) > 0;
         if is_stored && allows(&lesson) {
             return None;

@@ -1,7 +1,7 @@
 //! Extracts scenario links from typed or pasted text.
 
 use super::work::{self, StudentWork};
-use crate::scenario::{LINK_MAX, fragment_of, from_link, lesson_of, link_field};
+use crate::scenario::{LINK_MAX, fragment_of, from_link, lesson_of, link_param};
 
 const URL_SCHEMES: [&str; 5] = ["https://", "http://", "file://", "https%3A", "http%3A"];
 /// The URL fragment fields that specify a scenario.
@@ -130,7 +130,7 @@ fn is_complete_link(link: &str) -> bool {
     let fragment = fragment_of(link).unwrap_or_else(|| link.to_owned());
     let has_lesson = || !fragment.contains("&of=") || lesson_of(&fragment).is_some();
     let has_work = || {
-        link_field(&fragment, work::WORK_LINK_FIELD).is_none_or(|work| StudentWork::unpacked(&work).is_some())
+        link_param(&fragment, work::WORK_LINK_FIELD).is_none_or(|work| StudentWork::unpacked(&work).is_some())
     };
     from_link(&fragment).is_ok_and(|found| found.is_some()) && has_lesson() && has_work()
 }

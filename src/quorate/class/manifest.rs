@@ -1,7 +1,7 @@
 //! The manifest of a SCORM 1.2 package.
 
 use super::StudentWork;
-use crate::draw::xml_escaped;
+use crate::draw::escape_xml;
 use crate::model::Lang;
 use crate::scenario::Scenario;
 
@@ -10,7 +10,7 @@ use crate::scenario::Scenario;
 #[must_use]
 pub fn scorm_manifest(handout: &Scenario, lang: Lang) -> String {
     let title = Some(handout.title.get(lang)).filter(|title| !title.trim().is_empty());
-    let title = xml_escaped(title.unwrap_or(handout.spec().name.get(lang)));
+    let title = escape_xml(title.unwrap_or(handout.spec().name.get(lang)));
     let key = StudentWork::key(handout);
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>

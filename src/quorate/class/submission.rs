@@ -5,7 +5,7 @@ use super::homework::assigned_exercise;
 use super::work::{self, StudentWork};
 use crate::model::Lang;
 use crate::scenario::{
-    Handout, LocalizedText, ReaderTask, Scenario, StoryStep, fragment_of, from_link, lesson_of, link_field,
+    Handout, LocalizedText, ReaderTask, Scenario, StoryStep, fragment_of, from_link, lesson_of, link_param,
     words,
 };
 
@@ -28,7 +28,7 @@ impl Submission {
         let fragment = fragment_of(link).unwrap_or_else(|| link.to_owned());
         let found = from_link(&fragment).map_err(|error| LocalizedText::each(|lang| error.sentence(lang)))?;
         let (scenario, _) = found.ok_or_else(|| words!("“{link}” is not a link to a scenario.", link))?;
-        match link_field(&fragment, work::WORK_LINK_FIELD) {
+        match link_param(&fragment, work::WORK_LINK_FIELD) {
             Some(work) => {
                 let work = StudentWork::unpacked(&work).ok_or_else(corrupted_answers_error)?;
                 Ok(Self { lesson: Some(scenario), content: SubmissionContent::HandoutWork(work) })
@@ -45,7 +45,7 @@ impl Submission {
                 "this link contains the lesson but no answers. Use the link shown under “Submit”."
             )),
             None => {
-                let story_step = link_field(&fragment, "goal").and_then(|story_step| story_step.parse().ok());
+                let story_step = link_param(&fragment, "goal").and_then(|story_step| story_step.parse().ok());
                 Ok(Self {
                     lesson: lesson_of(&fragment),
                     content: SubmissionContent::Attempt(story_step, Box::new(scenario)),

@@ -1,7 +1,7 @@
 //! A student's work on a handout, and its encoding in the link that the student submits.
 
 use crate::scenario::{
-    EDITABLE_FIELDS, Goal, Scenario, Solution, decode_payload, encode_payload, fingerprint, link_field,
+    EDITABLE_FIELDS, Goal, Scenario, Solution, decode_payload, encode_payload, fingerprint, link_param,
     to_key_json, to_link,
 };
 use serde::{Deserialize, Serialize};
@@ -126,7 +126,7 @@ impl StudentWork {
     /// Decodes the work in a URL fragment. Returns `None` unless it was done on this student's copy of the handout.
     #[must_use]
     pub fn from_link(fragment: &str, handout: &Scenario) -> Option<Self> {
-        Self::unpacked(&link_field(fragment, WORK_LINK_FIELD)?)
+        Self::unpacked(&link_param(fragment, WORK_LINK_FIELD)?)
             .filter(|work| work.student == Self::new(handout).student)
     }
 

@@ -196,8 +196,8 @@ impl Suite {
             ..own.without_annotations()
         };
         healed.edit_faults(|faults| faults.retain(|fault| fault.until.is_some()));
-        healed.interventions.retain(|action| matches!(action, ManualAction::Propose { .. }));
-        let has_requests = !healed.clients.is_empty() || !healed.interventions.is_empty();
+        healed.manual_actions.retain(|action| matches!(action, ManualAction::Propose { .. }));
+        let has_requests = !healed.clients.is_empty() || !healed.manual_actions.is_empty();
         let serving = TestRequirement { end_condition: Some(EndCondition::Serving), ..healed.into() };
         Self {
             checks: std::iter::once(own.clone().into()).chain(has_requests.then_some(serving)).collect(),
@@ -242,7 +242,7 @@ fn reads_clock(source: &str) -> bool {
 /// Makes a node's clock jump ahead just before each of its manual timeouts.
 pub(super) fn with_clock_jumps(mut scenario: Scenario) -> Scenario {
     let mut jumps = Vec::new();
-    for action in &scenario.interventions {
+    for action in &scenario.manual_actions {
         if let ManualAction::Timeout { node, at, .. } = *action {
             let kind = FaultType::Jump { nodes: NodeSet::only(node), by_ms: CLOCK_JUMP_MS };
             jumps.push(FaultSpec::new(kind, Time(at.0.saturating_sub(500)), None));

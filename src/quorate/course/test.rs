@@ -357,11 +357,11 @@ fn undisturbed(FailingSchedule { scenario, violation, .. }: &FailingSchedule) ->
             && let Some(name) = trace.message(&event[0], run.spec())
         {
             scenario
-                .interventions
+                .manual_actions
                 .push(ManualAction::Delay { message: MessageSelector::Named(name), by: Span(2 * by.0) });
         }
     }
-    scenario.interventions.truncate(MANUAL_ACTIONS_MAX);
+    scenario.manual_actions.truncate(MANUAL_ACTIONS_MAX);
     scenario
 }
 

@@ -54,4 +54,4 @@ pub use stage::{
 #[doc(hidden)]
 pub use stage::{CrashPosition, FigureSamples, SequenceDrawing, SequenceExcerpt, StillSequence};
 pub use svg::Theme;
-pub(crate) use svg::escape_xml as xml_escaped;
+pub(crate) use svg::escape_xml;

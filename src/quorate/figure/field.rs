@@ -166,7 +166,7 @@ fn resolve_delay_field(path: &str, scenario: &Scenario, document: &Value) -> Opt
 fn resolve_action_field(path: &str, scenario: &Scenario) -> Option<ResolvedField> {
     let time = match (parse_indexed_path(path, "clients"), parse_indexed_path(path, "by_hand")) {
         (Some((index, ".start")), _) => scenario.clients.get(index)?.start,
-        (_, Some((index, ".at"))) => scenario.interventions.get(index)?.at()?,
+        (_, Some((index, ".at"))) => scenario.manual_actions.get(index)?.at()?,
         _ => return None,
     };
     Some(ResolvedField {

@@ -196,7 +196,7 @@ impl Figure {
             )
         });
         let is_about_quorums = run.faults().is_empty()
-            && (self.view == View::Quorums || varies_votes && scenario.interventions.is_empty());
+            && (self.view == View::Quorums || varies_votes && scenario.manual_actions.is_empty());
         self.statement_for_diagram(
             scenario,
             run,

@@ -38,11 +38,11 @@ impl Figure {
         };
         let missing = Vec::from_iter((0..scenario.story.len()).filter(is_missing));
         for index in 0..self.control().map_or(0, |control| control.value_count()) {
-            if missing.iter().all(|step| scenario.story[*step].cue.is_none()) {
+            if missing.iter().all(|step| scenario.story[*step].trigger.is_none()) {
                 break;
             }
             for (step, ..) in self.notes(&*self.scenario(index).run_with_size_limit().0) {
-                scenario.story[step].cue.take_if(|_| missing.contains(&step));
+                scenario.story[step].trigger.take_if(|_| missing.contains(&step));
             }
         }
         scenario

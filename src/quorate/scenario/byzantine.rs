@@ -104,11 +104,11 @@ impl Scenario {
     /// actions, clients or a story.
     #[must_use]
     pub fn with_liars(&self, byzantine_nodes: NodeSet) -> Self {
-        let (twins, (lies, interventions, clients)) = (byzantine_nodes.iter().collect(), Default::default());
+        let (twins, (lies, manual_actions, clients)) = (byzantine_nodes.iter().collect(), Default::default());
         let mut fault_free = Self {
             twins,
             lies,
-            interventions,
+            manual_actions,
             clients,
             cluster: None,
             ..self.without_second_run().without_annotations()

@@ -55,10 +55,10 @@ impl ScenarioDifference {
         all.extend(
             faults.into_iter().map(|(old, new)| Self::Fault((first_of(&before, old), first_of(&now, new)))),
         );
-        let interventions = changed_items(&original.interventions, &copy.interventions, |a, b| {
+        let manual_actions = changed_items(&original.manual_actions, &copy.manual_actions, |a, b| {
             std::mem::discriminant(a) == std::mem::discriminant(b)
         });
-        all.extend(interventions.into_iter().map(Self::ManualAction));
+        all.extend(manual_actions.into_iter().map(Self::ManualAction));
         let others = fields_without_flags(ANNOTATION | DISPLAY_ONLY | ALIAS)
             .filter(|name| !ITEMISED_FIELDS.contains(name));
         all.extend(others.filter(|name| differs(name, original, copy)).map(Self::Field));
@@ -124,7 +124,7 @@ impl ScenarioDifference {
                 copy.set_faults(now.concat());
             }
             Self::ManualAction(indices) => {
-                restore_item(indices, &original.interventions, &mut copy.interventions)
+                restore_item(indices, &original.manual_actions, &mut copy.manual_actions)
             }
             Self::Field(name) => copy_field(name, copy, original),
         }

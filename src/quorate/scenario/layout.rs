@@ -57,10 +57,14 @@ impl Scenario {
                 layout.aliases.push((lang, (late.aliases)(self, lang)));
             }
         }
-        layout.narrates_votes = self.story.iter().filter_map(|story_step| story_step.cue).any(|cue| {
-            let EventPattern::Rule { rule, .. } = cue.when.what else { return false };
-            self.spec().rules.get(usize::from(rule)).is_some_and(|rule| Some(rule.name) == layout.vote_rule)
-        });
+        layout.narrates_votes =
+            self.story.iter().filter_map(|story_step| story_step.trigger).any(|trigger| {
+                let EventPattern::Rule { rule, .. } = trigger.when.what else { return false };
+                self.spec()
+                    .rules
+                    .get(usize::from(rule))
+                    .is_some_and(|rule| Some(rule.name) == layout.vote_rule)
+            });
         let mut layout = layout.completed(self.weights.len());
         if let Some(quorums) = &self.quorums {
             let voters =

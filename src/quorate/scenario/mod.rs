@@ -81,9 +81,7 @@ pub(crate) use format::json::{parse, standard_json, unquoted};
 pub use format::link::{
     LINK_MAX, from_address, from_link, goal_link_params, lesson_of, time_link_param, to_link,
 };
-pub(crate) use format::link::{
-    decode_payload, encode_payload, fragment_of, link_param as link_field, parse_time as link_moment,
-};
+pub(crate) use format::link::{decode_payload, encode_payload, fragment_of, link_param, parse_time};
 #[doc(hidden)]
 pub use format::link::{
     from_link_with_any_state, is_live_link, link_has_original, original_from_link, original_link_param,
@@ -224,7 +222,7 @@ pub struct Scenario {
     /// Changes of weights and thresholds during the run.
     pub changes: Vec<PlannedReconfiguration>,
     /// The manual actions on messages and nodes.
-    pub interventions: Vec<ManualAction>,
+    pub manual_actions: Vec<ManualAction>,
     /// The author's claims about the run; tests replay them.
     pub claims: Vec<Claim>,
     /// A second protocol that runs under the same conditions.
@@ -293,7 +291,7 @@ impl Scenario {
             consecutive_values: false,
             faults: Vec::new(),
             changes: Vec::new(),
-            interventions: Vec::new(),
+            manual_actions: Vec::new(),
             claims: Vec::new(),
             beside: None,
             story: Vec::new(),
@@ -392,7 +390,7 @@ impl Scenario {
             clocks: self.clocks.clone(),
             logs,
             faults: self.faults.iter().filter(|planned| planned.enabled).map(|p| p.fault.clone()).collect(),
-            interventions: self.interventions.clone(),
+            manual_actions: self.manual_actions.clone(),
             changes: self.changes.iter().map(kept).collect(),
             timers_by_hand: self.timers_by_hand,
             clients: self.clients.clone(),

@@ -255,8 +255,8 @@ impl Scenario {
             self.set_fork_faults(Vec::new());
         }
         if manual {
-            self.interventions.clear();
-            self.beside.iter_mut().for_each(|beside| beside.interventions.clear());
+            self.manual_actions.clear();
+            self.beside.iter_mut().for_each(|beside| beside.manual_actions.clear());
         }
     }
 
@@ -266,7 +266,7 @@ impl Scenario {
             faults.retain(|fault| fault.from <= now);
             faults.iter_mut().for_each(|fault| _ = fault.until.take_if(|until| *until > now));
         });
-        self.interventions.retain_mut(|action| {
+        self.manual_actions.retain_mut(|action| {
             if let ManualAction::Hold { until, .. } = action {
                 until.take_if(|until| *until > now);
             }

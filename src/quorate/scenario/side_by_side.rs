@@ -32,7 +32,7 @@ pub struct SecondProtocol {
     /// Changes of weights and thresholds during the run.
     pub changes: Vec<PlannedReconfiguration>,
     /// The manual actions in the second run.
-    pub interventions: Vec<ManualAction>,
+    pub manual_actions: Vec<ManualAction>,
     /// Claims about the second run.
     pub claims: Vec<Claim>,
     /// The second run's own weights and faults, or `None` if it shares the first run's.
@@ -66,7 +66,7 @@ impl SecondProtocol {
     #[must_use]
     pub(super) fn from_scenario(scenario: Scenario) -> Self {
         let Scenario { entry, thresholds, quorums, settings, timers_by_hand, changes, .. } = scenario;
-        let Scenario { interventions, claims, .. } = scenario;
+        let Scenario { manual_actions, claims, .. } = scenario;
         Self {
             entry,
             thresholds,
@@ -74,7 +74,7 @@ impl SecondProtocol {
             settings,
             timers_by_hand,
             changes,
-            interventions,
+            manual_actions,
             claims,
             fork: None,
         }
@@ -133,7 +133,7 @@ impl Scenario {
         other.thresholds = phases.map(|(phase, usual)| threshold(phase.id).unwrap_or(usual)).collect();
         other.network = self.network_for(&[entry]);
         other.changes = self.changes.iter().enumerate().map(change).collect();
-        other.interventions = self.interventions.iter().filter(by_asking).copied().collect();
+        other.manual_actions = self.manual_actions.iter().filter(by_asking).copied().collect();
         other.remove_invalid_lies();
         if entry != self.entry && !other.is_runnable() {
             // Only Multi-Paxos can start from logs that have holes or are out of order.
@@ -243,7 +243,7 @@ impl Scenario {
             settings,
             timers_by_hand,
             changes,
-            interventions,
+            manual_actions,
             claims,
             fork,
         } = (**self.beside.as_ref()?).clone();
@@ -262,7 +262,7 @@ impl Scenario {
             settings,
             timers_by_hand,
             changes,
-            interventions,
+            manual_actions,
             claims,
             as_written: self.as_written.swapped(),
             ..self.clone()
@@ -385,14 +385,14 @@ mod tests {
         let mut scenario = Scenario::plain(first, 5);
         scenario.weights = vec![3, 1, 1, 1, 1];
         let ask = ManualAction::Propose { node: NodeId(0), op: Op::Noop, at: Time(1) };
-        scenario.interventions =
+        scenario.manual_actions =
             vec![ManualAction::Drop { message: MessageSelector::Numbered(1), at: Time(1) }, ask];
         scenario.timers_by_hand = true;
         scenario.claims = vec![Claim::CLEAN];
         let carried = scenario.with_protocol(other);
         assert_eq!((carried.entry, &carried.weights), (other, &scenario.weights));
         assert!(carried.thresholds.iter().all(|threshold| *threshold == 4), "{:?}", carried.thresholds);
-        assert_eq!(carried.interventions, [ask]);
+        assert_eq!(carried.manual_actions, [ask]);
         assert!(!carried.timers_by_hand && carried.claims.is_empty());
         scenario.thresholds[0] = 6;
         assert_eq!(scenario.with_protocol(first).thresholds[0], 6, "a phase of the same name");

@@ -159,7 +159,7 @@ impl Scenario {
             }
             *value = Value(first + index as u32);
         };
-        for action in &mut self.interventions {
+        for action in &mut self.manual_actions {
             let ManualAction::Propose { op, .. } = action else { continue };
             if let Op::Cas { expect, .. } = op {
                 renumber(expect);

@@ -25,7 +25,7 @@ pub(super) fn generate(draft: &mut ScheduleBuilder, number: u64) {
     draft.reseed();
     if draft.one_in(2) {
         draft.scenario.set_faults(Vec::new());
-        draft.scenario.interventions.clear();
+        draft.scenario.manual_actions.clear();
         draft.scenario.lies.clear();
     }
     if draft.one_in(3) {
@@ -62,7 +62,7 @@ pub(super) fn generate(draft: &mut ScheduleBuilder, number: u64) {
 fn add_split_brain(draft: &mut ScheduleBuilder, [mut one, mut other]: [NodeSet; 2], is_varied: bool) {
     let scenario = &mut draft.scenario;
     scenario.set_faults(Vec::new());
-    (scenario.interventions, scenario.lies, scenario.changes) = Default::default();
+    (scenario.manual_actions, scenario.lies, scenario.changes) = Default::default();
     scenario.duration = Span(DURATION_US_MAX);
     let client = |side: NodeSet| ClientPlan {
         limit: Some(1),

@@ -66,7 +66,7 @@ impl PathReplayError {
 /// let mut explorer = search::explorer(scenario, bounds, Limits::default());
 /// while explorer.advance(10_000) == ExplorationStatus::Running {}
 /// let found = search::shortest_counterexample(&mut explorer, scenario).expect("a violation").expect("a scenario");
-/// assert_eq!(found.interventions.len(), 5);
+/// assert_eq!(found.manual_actions.len(), 5);
 /// ```
 #[must_use]
 pub fn explorer(scenario: &Scenario, bounds: Bounds, limits: Limits) -> Explorer {
@@ -224,7 +224,7 @@ fn scenario_from_choices(
         state: Vec::new(),
         timers_by_hand: true,
         clients: Vec::new(),
-        interventions: actions,
+        manual_actions: actions,
         // The explorer does not model Byzantine nodes.
         twins: Vec::new(),
         lies: Vec::new(),

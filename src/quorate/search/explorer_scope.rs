@@ -47,12 +47,12 @@ impl Unexplored {
         }
         fields.extend(is_fault_unmodelled.then_some("faults"));
         let by_hand =
-            scenario.interventions.iter().any(|action| matches!(action, ManualAction::Duplicate { .. }));
+            scenario.manual_actions.iter().any(|action| matches!(action, ManualAction::Duplicate { .. }));
         let duplicates =
             (scenario.network.duplicate_ppm > 0).then_some("network").or(by_hand.then_some("by_hand"));
         let is_read =
             |action: &ManualAction| matches!(action, ManualAction::Propose { op: Op::Read { .. }, .. });
-        let by_hand = scenario.interventions.iter().any(is_read).then_some("by_hand");
+        let by_hand = scenario.manual_actions.iter().any(is_read).then_some("by_hand");
         let reads = scenario.clients.iter().any(|client| client.reads > 0).then_some("clients").or(by_hand);
         Self {
             reads: reads.filter(|_| bounds.reads == 0),

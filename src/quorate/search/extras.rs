@@ -35,9 +35,9 @@ fn read_from_all_nodes(scenario: &mut Scenario, rng: &mut RandomStream) {
     for _ in 0..1 + rng.below(3) {
         let at = Time(rng.below(scenario.duration.0) / 1_000 * 1_000);
         for node in scenario.nodes() {
-            if scenario.interventions.len() < MANUAL_ACTIONS_MAX {
+            if scenario.manual_actions.len() < MANUAL_ACTIONS_MAX {
                 let op = Op::Read { key: Key(0) };
-                scenario.interventions.push(ManualAction::Propose { node, op, at });
+                scenario.manual_actions.push(ManualAction::Propose { node, op, at });
             }
         }
     }
@@ -113,7 +113,7 @@ pub(super) fn add_conflicting_weight_changes(scenario: &mut Scenario, seed: u64,
     let quarter = |count: u64| Time(begin + unit * count / 4);
     let mut start_election = |node: NodeId, at: Time, times: u64| {
         let action = ManualAction::Timeout { node, timer: timer as u8, at };
-        scenario.interventions.extend((0..times).map(|_| action));
+        scenario.manual_actions.extend((0..times).map(|_| action));
     };
     // Each leader is elected within one round trip, and is then cut off from most nodes.
     let (again, more) = (1 + rng.below(2), 1 + rng.below(3));
@@ -147,11 +147,11 @@ pub(super) fn provoke_stale_read(scenario: &mut Scenario, seed: u64, unit: u64) 
     for (value, other) in (INJECTED_VALUE_BASE..).zip(scenario.nodes().filter(|other| *other != node)) {
         let op = Op::Write { key: Key(0), value: Value(value) };
         let at = at(24 + rng.below(16));
-        scenario.interventions.push(ManualAction::Propose { node: other, op, at });
+        scenario.manual_actions.push(ManualAction::Propose { node: other, op, at });
     }
     for _ in 0..3 {
         let at = at(28 + rng.below(36));
-        scenario.interventions.push(ManualAction::Propose { node, op: Op::Read { key: Key(0) }, at });
+        scenario.manual_actions.push(ManualAction::Propose { node, op: Op::Read { key: Key(0) }, at });
     }
 }
 
@@ -159,7 +159,7 @@ pub(super) fn provoke_stale_read(scenario: &mut Scenario, seed: u64, unit: u64) 
 /// µs, and extends the run to last `units` message delays beyond it if possible.
 fn reset_to_fault_free(scenario: &mut Scenario, rng: &mut RandomStream, unit: u64, units: u64) -> u64 {
     scenario.set_faults(Vec::new());
-    scenario.interventions.clear();
+    scenario.manual_actions.clear();
     let Network { delay, loss_ppm, duplicate_ppm, .. } = &mut scenario.network;
     (*delay, *loss_ppm, *duplicate_ppm) = (Delay::Constant(unit), 0, 0);
     scenario.disk = Delay::NONE;

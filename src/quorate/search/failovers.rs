@@ -51,7 +51,7 @@ impl FailoverSchedules {
     pub(super) fn new(scenario: &Scenario, unit: u64) -> Option<Self> {
         let failover_period_us =
             scenario.entry.failover_duration?(&scenario.settings).0.clamp(16 * unit, DURATION_MAX.0 / 6);
-        let mut fault_free = Scenario { interventions: Vec::new(), ..scenario.without_annotations() };
+        let mut fault_free = Scenario { manual_actions: Vec::new(), ..scenario.without_annotations() };
         fault_free.set_faults(Vec::new());
         let run = fault_free.run();
         let servers: Vec<NodeId> = fault_free.nodes().filter(|node| run.log(*node).is_some()).collect();
@@ -62,7 +62,7 @@ impl FailoverSchedules {
         Some(Self {
             failover_period_us,
             has_manual_promotion: servers.len() == scenario.weights.len()
-                || scenario.interventions.iter().any(promotes),
+                || scenario.manual_actions.iter().any(promotes),
             original_duration_us: scenario
                 .duration
                 .0
@@ -125,7 +125,7 @@ impl FailoverScheduleBuilder<'_> {
         draft.scenario.duration = DURATION_MAX;
         draft.perturb_original_events();
         let (faults, actions) =
-            (draft.scenario.fault_specs(), std::mem::take(&mut draft.scenario.interventions));
+            (draft.scenario.fault_specs(), std::mem::take(&mut draft.scenario.manual_actions));
         draft.scenario.set_faults(Vec::new());
         draft.reseed();
         draft.randomize_network();
@@ -163,7 +163,7 @@ impl FailoverScheduleBuilder<'_> {
     fn try_add(&mut self, add: impl FnOnce(&mut ScheduleBuilder)) {
         let (faults, actions) = (
             self.schedule_builder.scenario.fault_specs(),
-            self.schedule_builder.scenario.interventions.len(),
+            self.schedule_builder.scenario.manual_actions.len(),
         );
         add(&mut self.schedule_builder);
         let scenario = &mut self.schedule_builder.scenario;
@@ -171,7 +171,7 @@ impl FailoverScheduleBuilder<'_> {
         if !self.preserved_guarantees.iter().all(|id| scenario.entry.promises(id, &plan, &scenario.settings))
         {
             scenario.set_faults(faults);
-            scenario.interventions.truncate(actions);
+            scenario.manual_actions.truncate(actions);
         }
     }
 

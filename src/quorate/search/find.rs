@@ -56,12 +56,12 @@ pub struct Options {
     /// Whether to ignore violations of properties that the protocol does not guarantee under the schedule's
     /// conditions. Such a violation still counts if a flaw causes it, that is, if the property holds when the
     /// schedule runs without flaws.
-    pub promised_only: bool,
+    pub guaranteed_only: bool,
 }
 
 impl Default for Options {
     fn default() -> Self {
-        Self { seed: 0, shard: Shard::WHOLE, schedules: None, property: None, promised_only: false }
+        Self { seed: 0, shard: Shard::WHOLE, schedules: None, property: None, guaranteed_only: false }
     }
 }
 
@@ -253,14 +253,14 @@ impl Finder {
             }
         }
         run.records_scanned = records.len();
-        let Options { property, promised_only, .. } = self.options;
+        let Options { property, guaranteed_only, .. } = self.options;
         let Scenario { entry, settings, .. } = &run.scenario;
         let wanted = |violation: &&Violation| property.is_none_or(|wanted| wanted == violation.property.id);
-        let promised = |violation: &&Violation| {
-            !promised_only || entry.promises(violation.property.id, run.simulation.plan(), settings)
+        let is_guaranteed = |violation: &&Violation| {
+            !guaranteed_only || entry.promises(violation.property.id, run.simulation.plan(), settings)
         };
         let mut broken = run.simulation.violations().iter().filter(wanted);
-        let violation = broken.clone().find(promised).cloned();
+        let violation = broken.clone().find(is_guaranteed).cloned();
         if violation.is_none() && progress == Progress::Running {
             return;
         }

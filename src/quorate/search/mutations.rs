@@ -36,7 +36,7 @@ pub(super) fn map_event_times(scenario: &mut Scenario, mut change: impl FnMut(us
             }
         }
     });
-    for action in &mut scenario.interventions {
+    for action in &mut scenario.manual_actions {
         match action {
             ManualAction::Drop { at, .. }
             | ManualAction::Deliver { at, .. }
@@ -222,7 +222,7 @@ pub(super) fn without_node(best: &Scenario, index: usize) -> Option<Scenario> {
         kind => kind.node().and_then(new_id).map(|node| *kind = kind.with_node(node)).is_some(),
     });
     scenario.set_faults(faults);
-    scenario.interventions.retain_mut(|action| match action {
+    scenario.manual_actions.retain_mut(|action| match action {
         ManualAction::Timeout { node, .. }
         | ManualAction::PutOff { node, .. }
         | ManualAction::Propose { node, .. } => remap_node_id(node, new_id),

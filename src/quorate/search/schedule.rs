@@ -438,7 +438,7 @@ mod tests {
                 let waits = scenario.entry.failover_duration.is_some();
                 assert!(drawn.duration <= if waits { DURATION_MAX } else { Span(DURATION_US_MAX) });
                 assert!(drawn.faults.len() <= FAULTS_MAX);
-                assert!(drawn.interventions.len() <= MANUAL_ACTIONS_MAX);
+                assert!(drawn.manual_actions.len() <= MANUAL_ACTIONS_MAX);
                 assert_eq!(drawn, drawn.without_annotations());
             }
         }

@@ -146,17 +146,17 @@ impl ScheduleBuilder {
         };
         let faults = self.scenario.fault_specs().into_iter().filter_map(admitted).collect();
         self.scenario.set_faults(faults);
-        let actions = std::mem::take(&mut self.scenario.interventions);
+        let actions = std::mem::take(&mut self.scenario.manual_actions);
         actions.into_iter().for_each(|action| self.add_manual_action(action));
     }
 
     pub(super) fn add_manual_action(&mut self, action: ManualAction) {
-        let plan = Plan { interventions: vec![action], ..Plan::calm(self.quorum_rule.clone(), 0) };
+        let plan = Plan { manual_actions: vec![action], ..Plan::calm(self.quorum_rule.clone(), 0) };
         if self.assumptions.iter().any(|one| one.broken_by(&plan, &self.scenario.settings).is_some()) {
             return;
         }
-        if self.scenario.interventions.len() < MANUAL_ACTIONS_MAX {
-            self.scenario.interventions.push(action);
+        if self.scenario.manual_actions.len() < MANUAL_ACTIONS_MAX {
+            self.scenario.manual_actions.push(action);
         }
     }
 
@@ -271,7 +271,7 @@ impl ScheduleBuilder {
                 }
             }
         });
-        scenario.interventions.retain(|_| rng.below(2) == 0);
+        scenario.manual_actions.retain(|_| rng.below(2) == 0);
     }
 
     pub(super) fn randomize_network(&mut self) {

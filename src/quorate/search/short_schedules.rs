@@ -28,7 +28,7 @@ pub(super) fn generate(builder: &mut ScheduleBuilder, number: u64, has_elections
     let clients = &builder.scenario.clients;
     let (mut has_writes, mut has_reads) =
         (!clients.is_empty(), clients.iter().any(|client| client.reads > 0));
-    for action in &builder.scenario.interventions {
+    for action in &builder.scenario.manual_actions {
         if let ManualAction::Propose { op, .. } = action {
             has_writes = true;
             has_reads |= matches!(op, Op::Read { .. });
@@ -57,7 +57,7 @@ impl ShortScheduleBuilder<'_> {
         }
         if !self.has_writes {
             let is_request = |action: &_| matches!(action, ManualAction::Propose { .. });
-            self.builder.scenario.interventions.retain(|action| !is_request(action));
+            self.builder.scenario.manual_actions.retain(|action| !is_request(action));
         }
     }
 
@@ -66,7 +66,7 @@ impl ShortScheduleBuilder<'_> {
         let scenario = &mut self.builder.scenario;
         scenario.clients.clear();
         scenario.set_faults(Vec::new());
-        scenario.interventions.clear();
+        scenario.manual_actions.clear();
         scenario.changes.clear();
         scenario.duration = Span(0);
         self.builder.extend_duration(INITIAL_DURATION_UNITS);

@@ -109,7 +109,7 @@ pub(crate) fn truncate_scenario(scenario: &mut Scenario, at: Time) {
     let withholds =
         |action: &ManualAction| matches!(action, ManualAction::Deliver { .. } | ManualAction::Drop { .. });
     scenario
-        .interventions
+        .manual_actions
         .retain(|action| withholds(action) || action.at().is_none_or(|moment| moment <= at));
 }
 

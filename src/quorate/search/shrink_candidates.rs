@@ -172,7 +172,7 @@ impl CandidateCursor {
 
 /// Counts the faults, manual actions, weight changes and lies.
 fn removable_event_count(scenario: &Scenario) -> usize {
-    scenario.faults.len() + scenario.interventions.len() + scenario.changes.len() + scenario.lies.len()
+    scenario.faults.len() + scenario.manual_actions.len() + scenario.changes.len() + scenario.lies.len()
 }
 
 /// Removing pairs is only tried if there are at most this many removable events.
@@ -194,10 +194,10 @@ fn without_events(best: &Scenario, removed: &[usize]) -> Scenario {
     let mut order: Vec<(Time, usize)> = Vec::with_capacity(removable_event_count(best));
     order.extend(best.faults.iter().enumerate().map(|(index, planned)| (planned.fault.from, index)));
     let faults = best.faults.len();
-    let actions = best.interventions.iter().enumerate();
+    let actions = best.manual_actions.iter().enumerate();
     order.extend(actions.map(|(index, action)| (action.at().unwrap_or(Time(0)), faults + index)));
     let changes = best.changes.iter().enumerate();
-    let actions = best.interventions.len();
+    let actions = best.manual_actions.len();
     order.extend(changes.map(|(index, change)| (change.at, faults + actions + index)));
     order.extend((order.len()..removable_event_count(best)).map(|lie| (Time(0), lie)));
     order.sort_unstable();
@@ -211,7 +211,7 @@ fn without_events(best: &Scenario, removed: &[usize]) -> Scenario {
         removed.binary_search(&(index - 1)).is_err()
     };
     scenario.edit_faults(|faults| faults.retain(|_| stays()));
-    scenario.interventions.retain(|_| stays());
+    scenario.manual_actions.retain(|_| stays());
     scenario.changes.retain(|_| stays());
     scenario.lies.retain(|_| stays());
     scenario

@@ -282,7 +282,7 @@ mod tests {
             // This includes some of the pairs.
             for number in 0..sweep.total_mutations() + 1_000 {
                 let ScheduleBuilder { scenario, .. } = sweep.nth(number);
-                let all = format!("{:?} {:?}", scenario.faults, scenario.interventions);
+                let all = format!("{:?} {:?}", scenario.faults, scenario.manual_actions);
                 assert!(seen.insert(all), "{id}: {number} has been there");
             }
         }
@@ -291,10 +291,10 @@ mod tests {
     #[test]
     fn every_message_arrives_late_and_twice_at_every_later_turning_point() {
         let (sweep, trial) = sweep("paxos/two-proposers");
-        let before = sweep.base.scenario.interventions.len();
+        let before = sweep.base.scenario.manual_actions.len();
         let mut made = BTreeSet::new();
         for number in 0..sweep.total_mutations() {
-            match sweep.nth(number).scenario.interventions[before..] {
+            match sweep.nth(number).scenario.manual_actions[before..] {
                 [ManualAction::Deliver { message: MessageSelector::Named(message), at }] => {
                     made.insert((message, at, false));
                 }

@@ -143,7 +143,7 @@ fn probe_cluster(draft: &mut ScheduleBuilder, trial: &TrialRunSummary, rare_even
         }
         _ => send_random_requests(draft, trial, rare_event.at.0),
     }
-    let actions = draft.scenario.interventions.iter().filter_map(ManualAction::at);
+    let actions = draft.scenario.manual_actions.iter().filter_map(ManualAction::at);
     let faults = draft.scenario.faults.iter().map(|planned| planned.fault.from);
     actions
         .chain(faults)

@@ -54,7 +54,7 @@ impl Session {
                 let mut before = story[..index].to_vec();
                 before.push(story_step.clone());
                 let own = story_step
-                    .cue
+                    .trigger
                     .and_then(|_| locate_story_steps(&before, scenario.start, run).pop().flatten());
                 let said = own.and_then(|own| describe_event(scenario, run, own.event, lang));
                 (
@@ -88,7 +88,7 @@ impl Session {
                     solution: Solution::placeholder(),
                 };
                 let say = words(DEFAULT_GOAL_PROMPT.get(lang));
-                (story.len(), StoryStep { cue: None, say, task: ReaderTask::Reach(goal), ..story_step })
+                (story.len(), StoryStep { trigger: None, say, task: ReaderTask::Reach(goal), ..story_step })
             }
         }
     }
@@ -122,9 +122,9 @@ impl Session {
         let mut scenario = (*self.first_run.scenario).clone();
         let is_movable = index < scenario.story.len() && is_short(&*self.first_run.run);
         let story_step = is_movable.then(|| scenario.story.remove(index))?;
-        let StoryStep { cue, heard, .. } = StoryStep::at(&scenario, &*self.first_run.run);
+        let StoryStep { trigger, heard, .. } = StoryStep::at(&scenario, &*self.first_run.run);
         let index = self.step_index_at_playhead(&scenario.story);
-        scenario.story.insert(index, StoryStep { cue, heard, ..story_step });
+        scenario.story.insert(index, StoryStep { trigger, heard, ..story_step });
         Some((index, scenario.story))
     }
 
@@ -150,7 +150,7 @@ impl Session {
             let run = &*session.first_run.run;
             review.advance(&scenario, run).then(|| {
                 let checked = review.results(&scenario, run).into_iter();
-                let troubles = checked.filter_map(|checked| Some((checked.beat, checked.trouble?)));
+                let troubles = checked.filter_map(|checked| Some((checked.step, checked.trouble?)));
                 is_long.then_some((None, StoryProblem::TooLong)).into_iter().chain(troubles).collect()
             })
         })

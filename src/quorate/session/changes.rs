@@ -123,7 +123,7 @@ impl Session {
         }
         if scope == EditScope::NodesOrProtocol {
             self.removed_action_count =
-                self.scenario.interventions.len().saturating_sub(scenario.interventions.len());
+                self.scenario.manual_actions.len().saturating_sub(scenario.manual_actions.len());
         }
         let scenario = self.finalize_live_edit(scope, scenario);
         let scenario = self.mark_edited(scope, scenario);
@@ -180,10 +180,10 @@ impl Session {
         }
         let mut scenario = (*self.scenario).clone();
         if let Some(first) = first {
-            scenario.interventions = first.interventions;
+            scenario.manual_actions = first.manual_actions;
         }
         if let (Some(beside), Some(second)) = (&mut scenario.beside, second) {
-            beside.interventions = second.interventions;
+            beside.manual_actions = second.manual_actions;
         }
         Some(scenario)
     }

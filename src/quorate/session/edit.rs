@@ -318,9 +318,9 @@ impl Edit {
             }
             Self::Intervene(action) => add_manual_action(scenario, action),
             Self::RemoveIntervention(index) => {
-                let exists = *index < scenario.interventions.len();
+                let exists = *index < scenario.manual_actions.len();
                 if exists {
-                    scenario.interventions.remove(*index);
+                    scenario.manual_actions.remove(*index);
                 }
                 exists
             }
@@ -389,7 +389,7 @@ fn apply_message_action(scenario: &mut Scenario, name: MessageName, what: Messag
         MessageAction::Delay(by) => ManualAction::Delay { message, by },
         MessageAction::Duplicate(by) => ManualAction::Duplicate { message, by },
         MessageAction::Release => {
-            let held = scenario.interventions.iter_mut().rev().find_map(|action| {
+            let held = scenario.manual_actions.iter_mut().rev().find_map(|action| {
                 let ManualAction::Hold { message: held, at: from, until } = action else { return None };
                 let is_held = *held == message && *from <= at && until.is_none_or(|until| until > at);
                 is_held.then_some(until)
@@ -541,9 +541,9 @@ fn add_manual_action(scenario: &mut Scenario, action: &ManualAction) -> bool {
     let Some(action) = bounds::clamp_manual_action(action, scenario.instances(), scenario.spec()) else {
         return false;
     };
-    let has_room = scenario.interventions.len() < MANUAL_ACTIONS_MAX;
+    let has_room = scenario.manual_actions.len() < MANUAL_ACTIONS_MAX;
     if has_room {
-        scenario.interventions.push(action);
+        scenario.manual_actions.push(action);
     }
     has_room
 }
@@ -553,7 +553,7 @@ fn add_manual_action(scenario: &mut Scenario, action: &ManualAction) -> bool {
 /// Of every `clients + 1` consecutive values, each client uses one, and the last is reserved for manual requests.
 fn fresh_value(scenario: &Scenario) -> Value {
     let used: BTreeSet<Value> = scenario
-        .interventions
+        .manual_actions
         .iter()
         .filter_map(|action| match action {
             ManualAction::Propose { op, .. } => op.value(),

@@ -43,7 +43,7 @@ impl Session {
         self.try_edit_with(EditScope::WholeRun, Some(gesture), |before, now| {
             let mut scenario = edit.applied_to(before, focus, now)?;
             let second = scenario.beside.as_mut().filter(|_| focus == Side::Second);
-            let actions = second.map_or(&mut scenario.interventions, |second| &mut second.interventions);
+            let actions = second.map_or(&mut scenario.manual_actions, |second| &mut second.manual_actions);
             // The new action was appended, so this moves it into the old action's position.
             (index + 1 < actions.len()).then(|| actions.swap_remove(index))?;
             (scenario != *before).then_some(scenario)

@@ -75,7 +75,7 @@ impl Session {
         self.refresh_comparisons(&mut || false);
         let story_step = self.active_goal.as_ref().map(|task| task.step_index);
         if self.first_run.pending_run.is_some()
-            && story_step == self.goal_progress.as_ref().map(|trial| trial.beat)
+            && story_step == self.goal_progress.as_ref().map(|trial| trial.step)
         {
             // The old run is still displayed, so keep its result.
             return;
@@ -84,7 +84,7 @@ impl Session {
         self.playback.play_to_goal = None;
         self.playback.playing &= !was_proving;
         let is_open =
-            |trial: GoalProgress| Some(trial.beat) == story_step && (was_proving || !trial.is_reached());
+            |trial: GoalProgress| Some(trial.step) == story_step && (was_proving || !trial.is_reached());
         let was_open = self.goal_progress.take().is_some_and(is_open);
         self.narrator.goal_status = None;
         let run = &*self.first_run.run;

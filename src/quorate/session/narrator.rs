@@ -65,8 +65,8 @@ impl Narrator {
         } else {
             Narration::plain(scenario, run)
         };
-        let mut own = scenario.interventions.clone();
-        own.retain(|act| !origin.interventions.contains(act));
+        let mut own = scenario.manual_actions.clone();
+        own.retain(|act| !origin.manual_actions.contains(act));
         self.narration = narration.with_manual_actions(&own, run);
         let event = run.moment().1;
         match self.narration.steps().iter().position(|stop| Some(*stop) == last) {
@@ -119,8 +119,11 @@ impl Narrator {
 
     /// Makes the given story step the current narration step.
     pub(super) fn return_to_story_step(&mut self, story_step: usize) {
-        let found =
-            self.narration.steps().iter().position(|stop| stop.said == NarrationSubject::Beat(story_step));
+        let found = self
+            .narration
+            .steps()
+            .iter()
+            .position(|stop| stop.said == NarrationSubject::StoryStep(story_step));
         self.step_index = found.unwrap_or(self.step_index);
     }
 
@@ -397,7 +400,7 @@ pub struct GoalProgress {
     /// The sentence of the goal, and the smaller text below it.
     pub say: (LocalizedText, LocalizedText),
     /// The index of the goal's story step.
-    pub beat: usize,
+    pub step: usize,
     /// For each claim of the goal, whether it is true.
     pub claims: Vec<bool>,
     /// Why the first unmet claim is false, if there is a simple explanation.
@@ -443,20 +446,20 @@ impl GoalProgress {
         census: &OccurrenceIndex,
         run: &dyn SimulatedRun,
     ) -> Option<Self> {
-        let (story, beat) = (&lesson.scenario.story, lesson.step_index);
+        let (story, step) = (&lesson.scenario.story, lesson.step_index);
         let claims = &lesson.goal_for(run)?.claims;
         let claim_results: Vec<bool> = claims.iter().map(|claim| claim.is_true(census, run)).collect();
         let missed = claims.iter().zip(&claim_results).find(|(_, ok)| !**ok);
-        let (said, goals) = (story.get(beat)?, || lesson.scenario.goals());
+        let (said, goals) = (story.get(step)?, || lesson.scenario.goals());
         Some(Self {
             id: lesson_storage_key(&lesson.scenario),
             say: (said.say.clone(), said.more.clone()),
-            beat,
+            step,
             obstacle: missed.and_then(|(claim, _)| claim.explain_failure(census, run)),
             claims: claim_results,
             is_shown: lesson.revealed_solution.as_ref().is_some_and(|shown| Rc::ptr_eq(shown, scenario)),
             is_last: lesson.next_step_index().is_none(),
-            number: (goals().take_while(|(other, _)| *other < beat).count(), goals().count()),
+            number: (goals().take_while(|(other, _)| *other < step).count(), goals().count()),
         })
     }
 

@@ -62,10 +62,10 @@ pub(super) fn prune_removed_nodes(scenario: &mut Scenario) {
     scenario.edit_faults_of_both_runs(|faults| {
         *faults = faults.iter().filter_map(|fault| bounds::clamp_fault(fault, count)).collect()
     });
-    scenario.interventions.retain(|action| bounds::clamp_manual_action(action, count, spec).is_some());
+    scenario.manual_actions.retain(|action| bounds::clamp_manual_action(action, count, spec).is_some());
     if let Some(beside) = &mut scenario.beside {
         let spec = beside.entry.spec;
-        beside.interventions.retain(|action| bounds::clamp_manual_action(action, count, spec).is_some());
+        beside.manual_actions.retain(|action| bounds::clamp_manual_action(action, count, spec).is_some());
     }
     for client in &mut scenario.clients {
         client.target = client.target.filter(|node| node.index() < count);

@@ -74,7 +74,7 @@ impl Session {
             && scenario.has_starting_state()
             && scenario.faults.len() == scenario.initially_down().len()
             && scenario.faults.iter().all(|crash| crash.fault.until.is_none())
-            && scenario.interventions.is_empty();
+            && scenario.manual_actions.is_empty();
         self.update_state_editor();
         self.changed.moment = true;
     }

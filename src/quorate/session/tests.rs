@@ -171,7 +171,7 @@ fn another_scenario_is_not_shown_with_the_run_before() {
 fn a_value_proposed_by_hand_is_new() {
     let mut session = settled(short(), 0);
     let values = |session: &Session| -> Vec<String> {
-        let hands = session.scenario().interventions.iter();
+        let hands = session.scenario().manual_actions.iter();
         hands
             .filter_map(|hand| match hand {
                 ManualAction::Propose { op, .. } => op.value().map(|value| value.to_string()),
@@ -247,7 +247,7 @@ fn a_message_that_a_document_has_as_a_number_is_touched_by_its_name_from_the_fir
     edit(&mut session, Edit::RemoveIntervention(1));
     session.compute_to_completion();
     assert_eq!(dropped(&session), before);
-    assert_eq!(session.scenario().interventions[1].message(), Some(before.into()));
+    assert_eq!(session.scenario().manual_actions[1].message(), Some(before.into()));
     session.apply(Action::Undo);
     assert_eq!(to_json(session.scenario()), to_json(&from_json(document).expect("a document")));
 }

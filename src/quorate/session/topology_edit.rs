@@ -58,7 +58,7 @@ impl Session {
         }
         after.cluster = after.cluster.take().filter(|_| after.models_same_cluster(&self.scenario));
         self.try_edit_with(EditScope::WholeRun, None, |before, _| {
-            let mut after = Scenario { interventions: before.interventions.clone(), ..after };
+            let mut after = Scenario { manual_actions: before.manual_actions.clone(), ..after };
             prune_removed_nodes(&mut after);
             // Annotations are carried over by the names of their sites, and a renamed site is still the same.
             let is_renamed = matches!(change, TopologyEdit::Rename(..));
@@ -113,14 +113,14 @@ impl Session {
                 run.text = LocalizedText::default();
                 run.set_faults(own.fault_specs());
                 run.duration = own.duration;
-                run.interventions.clear();
+                run.manual_actions.clear();
             }
             // Operator commands generated for the old table row are not user additions.
             let row_actions =
                 old.as_ref().zip(shown).and_then(|(old, row)| old.run(&row.steps, row.leader).ok());
-            let row_actions = row_actions.map(|run| run.interventions).unwrap_or_default();
-            run.interventions
-                .extend(own.interventions.iter().filter(|action| !row_actions.contains(action)).cloned());
+            let row_actions = row_actions.map(|run| run.manual_actions).unwrap_or_default();
+            run.manual_actions
+                .extend(own.manual_actions.iter().filter(|action| !row_actions.contains(action)).cloned());
         }
         if let Some(old) = old {
             let Scenario { title, text, start, .. } = run.clone();

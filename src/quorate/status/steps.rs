@@ -88,7 +88,7 @@ fn user_request(run: &dyn SimulatedRun, event: u32) -> Option<(&Record, Command)
         let is_users = if let Op::Reweigh { .. } = command.op {
             !is_retry
         } else {
-            plan.interventions.iter().any(is_manual)
+            plan.manual_actions.iter().any(is_manual)
         };
         is_users.then_some((record, command))
     })

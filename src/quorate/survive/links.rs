@@ -53,12 +53,12 @@ pub(crate) fn preset_scenario(name: &str) -> Option<Scenario> {
 }
 
 fn parse_cluster_link(fragment: &str, error: InputError) -> ParsedLink {
-    let field = |name| scenario::link_field(fragment, name);
+    let field = |name| scenario::link_param(fragment, name);
     let run = match field("json").filter(|text| is_cluster(text)) {
         Some(text) => Cluster::from_json(&text)?.initial_scenario(None),
         None => field("scenario").and_then(|name| preset_scenario(&name)).ok_or(error)?,
     };
-    let at = field("t").map(|text| scenario::link_moment(&text, &run)).transpose()?;
+    let at = field("t").map(|text| scenario::parse_time(&text, &run)).transpose()?;
     Ok(Some((run, at)))
 }
 

@@ -195,7 +195,7 @@ impl CounterexampleSize {
         Self {
             events: count_notable_events(&*run, end),
             nodes: scenario.weights.len() as u16,
-            faults: (faults + scenario.interventions.len() + scenario.lies.len()) as u16,
+            faults: (faults + scenario.manual_actions.len() + scenario.lies.len()) as u16,
             commands: (0..=end).map(calls).sum::<usize>() as u32,
             length_us: scenario.duration.0,
         }

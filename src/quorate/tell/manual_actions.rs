@@ -96,7 +96,7 @@ pub(super) fn describe_action(record: &Record, run: &dyn SimulatedRun, lang: Lan
     }
     let actions = run
         .plan()
-        .interventions
+        .manual_actions
         .iter()
         .filter(|action| record.kind == RecordKind::Send && targeted_message(action, run) == Some(name));
     let is_own = &mut |_, other: &Record| trace.message(other, spec) == Some(name);

@@ -122,7 +122,7 @@ pub enum NarrationSubject {
     /// The scenario's title, which is shown before anything happens.
     Title,
     /// The caption is the author's text for the step with this index in the scenario's story.
-    Beat(usize),
+    StoryStep(usize),
     /// The caption describes the record with this index in the run's trace.
     Record(usize),
     /// The violation with this index in the run's list of violations.
@@ -141,7 +141,7 @@ impl NarrationSubject {
     /// Returns the index of the story step, or `None` for any other subject.
     #[must_use]
     pub const fn story_step_index(self) -> Option<usize> {
-        if let Self::Beat(place) = self { Some(place) } else { None }
+        if let Self::StoryStep(place) = self { Some(place) } else { None }
     }
 }
 
@@ -216,7 +216,7 @@ impl Narration {
         let actions = LAZY_NARRATOR
             .get()
             .filter(|_| story.is_empty())
-            .map(|lazy| (lazy.manual_action_steps)(&run.plan().interventions, run));
+            .map(|lazy| (lazy.manual_action_steps)(&run.plan().manual_actions, run));
         let mut actions = actions.unwrap_or_default();
         actions.retain(|step| step.event >= first);
         stops.extend(actions);
@@ -341,7 +341,7 @@ impl NarrationStep {
     pub fn anchor_message(&self, scenario: &Scenario, frame: &Frame) -> Option<MessageName> {
         let story_steps =
             scenario.story.get(..=self.said.story_step_index()?).filter(|_| frame.at == self.at)?;
-        story_steps.iter().rfind(|story_step| story_step.cue.is_some())?.anchored_message(frame)
+        story_steps.iter().rfind(|story_step| story_step.trigger.is_some())?.anchored_message(frame)
     }
 
     /// Returns this step's caption, which has a main sentence and smaller text below it.
@@ -366,7 +366,7 @@ impl NarrationStep {
                 let name = if title.is_empty() { run.spec().name.get(lang) } else { title };
                 authored(name, first_sentence(scenario.text.get(lang)))
             }
-            NarrationSubject::Beat(place) => scenario
+            NarrationSubject::StoryStep(place) => scenario
                 .story
                 .get(place)
                 .map(|story_step| {
@@ -425,7 +425,7 @@ fn steps_from_story(story: &[StoryStep], start: Time, run: &dyn SimulatedRun) ->
         place.map(|place| NarrationStep {
             at: place.at,
             event: place.event,
-            said: NarrationSubject::Beat(story_step),
+            said: NarrationSubject::StoryStep(story_step),
         })
     };
     places.filter_map(step).collect()

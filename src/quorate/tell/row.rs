@@ -15,7 +15,7 @@ pub(super) fn is_table_row_scenario(scenario: &Scenario) -> bool {
     // MySQL failover is driven by operator commands.
     let commands = [PROMOTE_TIMER_NAME, FOLLOW_TIMER_NAME].map(|name| scenario.spec().timer_code(name));
     let is_command = |action: &ManualAction| matches!(action, ManualAction::Timeout { timer, .. } if commands.contains(&Some(*timer)));
-    is_answered && has_row_schedule(scenario) && scenario.interventions.iter().all(is_command)
+    is_answered && has_row_schedule(scenario) && scenario.manual_actions.iter().all(is_command)
 }
 
 /// Returns the narration steps after the event `first`, or `None` if the scenario does not illustrate a table row,

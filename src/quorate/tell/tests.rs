@@ -19,7 +19,7 @@ fn each_kind_of_event_is_told_twice_at_the_most() {
         let said = narration.steps().iter().filter_map(|stop| match stop.said {
             NarrationSubject::Record(place) => Some(run.trace().records()[place]),
             NarrationSubject::Title
-            | NarrationSubject::Beat(_)
+            | NarrationSubject::StoryStep(_)
             | NarrationSubject::Broken(_)
             | NarrationSubject::Stuck(_)
             | NarrationSubject::Changed
@@ -102,7 +102,7 @@ fn what_came_of_a_change_for_a_goal_is_told_in_words_that_were_introduced() {
     const SEEN: [&str; 4] = ["leader", "领导者", "primary", "主节点"];
     let mut events = 0;
     for (id, lesson) in gallery() {
-        for (beat, goal) in lesson.goals() {
+        for (step, goal) in lesson.goals() {
             let run = whole(&lesson.solved(goal).expect("a scenario"));
             let narration = Narration::plain(lesson, &*run);
             events += narration
@@ -119,7 +119,7 @@ fn what_came_of_a_change_for_a_goal_is_told_in_words_that_were_introduced() {
                     let Caption { text, small, .. } = stop.caption(lesson, &*run, lang);
                     let unknown = terms(&format!("{text} {small}"), lang);
                     let is_plain = unknown.iter().all(|term| SEEN.contains(&&**term));
-                    assert!(!text.is_empty() && is_plain, "{id}, {beat}: {text} {small}");
+                    assert!(!text.is_empty() && is_plain, "{id}, {step}: {text} {small}");
                 }
             }
         }

@@ -65,7 +65,7 @@ fn a_fork_is_found_and_made_small_wherever_the_stakes_allow_one() {
                 let mut shrinker = Shrinker::new(&fork);
                 while !shrinker.advance(100_000) {}
                 let small = shrinker.shrunk().expect(&name).scenario;
-                assert!(small.faults.len() + small.interventions.len() + small.lies.len() <= 3, "{name}");
+                assert!(small.faults.len() + small.manual_actions.len() + small.lies.len() <= 3, "{name}");
             }
         }
     }

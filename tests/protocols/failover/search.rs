@@ -35,7 +35,7 @@ fn loss(around: &Scenario) -> FailingSchedule {
 fn promotes(scenario: &Scenario) -> bool {
     let promote = scenario.spec().timer_code(PROMOTE_TIMER_NAME);
     scenario
-        .interventions
+        .manual_actions
         .iter()
         .any(|hand| matches!(hand, ManualAction::Timeout { timer, .. } if Some(*timer) == promote))
 }
@@ -165,7 +165,7 @@ fn nothing_promised_breaks(seed: u64, schedules: u64) {
     let options = Options {
         seed,
         schedules: Some(schedules / safe().len() as u64),
-        promised_only: true,
+        guaranteed_only: true,
         ..Options::default()
     };
     let found = safe().into_iter().filter_map(|(around, _)| search(&around, options.clone()));

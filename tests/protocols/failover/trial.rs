@@ -70,14 +70,14 @@ impl Trial {
     }
 
     pub fn ask(&mut self, node: NodeId, op: Op, at: Time) {
-        self.scenario.interventions.push(ManualAction::Propose { node, op, at });
+        self.scenario.manual_actions.push(ManualAction::Propose { node, op, at });
     }
 
     /// Lets a timer run out by hand.
     pub fn fire(&mut self, node: NodeId, name: &str, at: Time) {
         let timer =
             self.scenario.spec().timer_code(name).unwrap_or_else(|| panic!("no timer is named `{name}`"));
-        self.scenario.interventions.push(ManualAction::Timeout { node, timer, at });
+        self.scenario.manual_actions.push(ManualAction::Timeout { node, timer, at });
     }
 
     /// The scenario that ends at a time.

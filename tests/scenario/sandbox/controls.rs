@@ -314,8 +314,8 @@ fn a_write_is_the_clients_next_letter_and_does_not_change_its_pace() {
     assert!(session.run().history().operations().iter().all(|one| one.command.request.client.0 == 0));
     let document = to_json(session.scenario());
     assert_eq!(
-        from_json(&document).expect("a valid document").interventions,
-        session.scenario().interventions
+        from_json(&document).expect("a valid document").manual_actions,
+        session.scenario().manual_actions
     );
 }
 

@@ -97,7 +97,7 @@ fn fencing_failure_reason(plan: &Plan, set: &Set) -> Option<Text> {
     } else if has(|kind| matches!(kind, FaultType::Jump { .. }))
         || plan.clocks.iter().any(|clock| clock.drift_ppm != 0)
         || plan.timers_by_hand
-        || plan.interventions.iter().any(is_timed)
+        || plan.manual_actions.iter().any(is_timed)
     {
         Some(text!("leases depend on accurate clocks and timers"))
     } else {
@@ -112,7 +112,7 @@ fn stall_warning(plan: &Plan, settings: &Settings, stall: &FaultSpec) -> Option<
     let overlaps = |other: &FaultSpec| stall.lasts_at(other.from) || other.lasts_at(stall.from);
     let may_fail_over = plan.fault_specs().iter().any(|other| !is_on_member(other) && overlaps(other))
         || plan
-            .interventions
+            .manual_actions
             .iter()
             .any(|action| matches!(action, ManualAction::Timeout { at, .. } if stall.lasts_at(*at)));
     (is_on_member(stall) && may_fail_over).then_some(text!(

@@ -45,7 +45,7 @@ fn run_storms<P: FailoverSystem>(nodes: usize) {
             }
         }
         let (node, at) = (NodeId::at(chance.below(3)), Time::ms(chance.below(3_000) as u64));
-        plan.interventions.extend(
+        plan.manual_actions.extend(
             P::SPEC.timer_code(PROMOTE_TIMER_NAME).map(|timer| ManualAction::Timeout { node, timer, at }),
         );
         let mut run = catalogue::open(catalogue_entry::<P>(), plan, &random_settings::<P>(&mut chance), end);

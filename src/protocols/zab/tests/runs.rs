@@ -66,12 +66,12 @@ fn multi_paxos_may_deliver_b_without_a_and_zab_does_not() {
     let asked = |hand: &&ManualAction| matches!(hand, ManualAction::Propose { .. });
     let mut same = Scenario {
         faults: paxos.faults.clone(),
-        interventions: paxos.interventions.iter().filter(asked).copied().collect(),
+        manual_actions: paxos.manual_actions.iter().filter(asked).copied().collect(),
         clients: Vec::new(),
         duration: Span::ms(1_500),
         ..Scenario::plain(zab, 3)
     };
-    assert!(same.faults.len() >= 2 && same.interventions.len() >= 4);
+    assert!(same.faults.len() >= 2 && same.manual_actions.len() >= 4);
     same.network = Network { delay: Delay::Uniform { least: 1_000, most: 30_000 }, ..same.network };
     let (mut some, mut in_order) = (0, 0);
     for seed in 0..200 {
@@ -97,7 +97,7 @@ fn multi_paxos_may_deliver_b_without_a_and_zab_does_not() {
 #[test]
 fn the_run_of_the_figure_ends_otherwise_under_zab() {
     let zab = find("zab/figure-1").expect("a scenario of the gallery");
-    let writes = zab.interventions.iter().filter_map(|hand| {
+    let writes = zab.manual_actions.iter().filter_map(|hand| {
         let ManualAction::Propose { op: Op::Write { value, .. }, .. } = hand else { return None };
         Some(value.0)
     });

@@ -126,7 +126,7 @@ impl StatementBuilder<'_> {
     fn has_manual_timer_action(&self) -> bool {
         let is_timer =
             |act: &ManualAction| matches!(act, ManualAction::Timeout { .. } | ManualAction::PutOff { .. });
-        self.scenario.interventions.iter().any(is_timer)
+        self.scenario.manual_actions.iter().any(is_timer)
     }
 
     /// Returns the start time of the first fault, or time zero if there are no faults.

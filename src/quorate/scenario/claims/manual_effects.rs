@@ -14,7 +14,7 @@ impl Scenario {
     /// Returns whether any manual action identifies its message by number, as older scenario files do.
     #[must_use]
     pub fn has_numbered_messages(&self) -> bool {
-        self.interventions.iter().any(uses_message_number)
+        self.manual_actions.iter().any(uses_message_number)
     }
 
     /// Returns a copy whose manual actions identify messages by name instead of by number. Runs the scenario to
@@ -39,7 +39,7 @@ impl Scenario {
     #[must_use]
     pub fn with_names(&self, trace: &Trace) -> Self {
         let mut named = self.clone();
-        for action in &mut named.interventions {
+        for action in &mut named.manual_actions {
             let Some(MessageSelector::Numbered(number)) = action.message() else { continue };
             let name = trace.numbered(number, self.spec());
             if let Some(name) = name.filter(|_| !self.may_also_drop_duplicate(action)) {
@@ -53,7 +53,7 @@ impl Scenario {
     #[must_use]
     pub fn start_message_search(&self, trace: &Trace) -> MessageRecordSearch {
         let touched: Vec<MessageSelector> =
-            self.interventions.iter().filter_map(ManualAction::message).collect();
+            self.manual_actions.iter().filter_map(ManualAction::message).collect();
         MessageRecordSearch::new(&touched, trace, self.spec())
     }
 
@@ -68,7 +68,7 @@ impl Scenario {
             let end = || end.map(|end| &records[end]);
             let is_held_forever = || {
                 let holds = |other: &&ManualAction| matches!(other, ManualAction::Hold { until: None, .. });
-                self.interventions.iter().filter(holds).any(|other| other.message() == Some(which))
+                self.manual_actions.iter().filter(holds).any(|other| other.message() == Some(which))
             };
             let is_dropped =
                 |end: &Record| matches!(end.detail(), RecordDetail::Vanish { why: LossReason::Hand, .. });
@@ -114,7 +114,7 @@ impl Scenario {
                 of_node(node, at, |detail| matches!(detail, RecordDetail::Call { .. }))
             }
         };
-        self.interventions.iter().map(hit).collect()
+        self.manual_actions.iter().map(hit).collect()
     }
 
     /// Returns whether a later manual action duplicates the same message and therefore overrides this one.
@@ -122,7 +122,7 @@ impl Scenario {
         let doubles = |other: &&ManualAction| {
             matches!(other, ManualAction::Duplicate { .. }) && other.message() == action.message()
         };
-        self.interventions.iter().rfind(doubles).is_some_and(|last| !std::ptr::eq(last, action))
+        self.manual_actions.iter().rfind(doubles).is_some_and(|last| !std::ptr::eq(last, action))
     }
 
     fn may_also_drop_duplicate(&self, action: &ManualAction) -> bool {
@@ -130,7 +130,7 @@ impl Scenario {
             matches!(other, ManualAction::Duplicate { .. }) && other.message() == action.message()
         };
         matches!(action, ManualAction::Drop { .. })
-            && (self.network.duplicate_ppm > 0 || self.interventions.iter().any(doubles))
+            && (self.network.duplicate_ppm > 0 || self.manual_actions.iter().any(doubles))
     }
 }
 

@@ -175,7 +175,7 @@ impl OccurrenceList {
                 }
             }
         } else if let EventPattern::Hand(name) = pattern {
-            for action in &run.plan().interventions {
+            for action in &run.plan().manual_actions {
                 if name.is_none_or(|name| manual_action::ManualActionForm::tag(action) == name) {
                     // Delays and duplicates have no time of their own; they are counted at the start of the run.
                     let at = action.at().unwrap_or_default();

@@ -37,7 +37,7 @@ pub enum StoryProblem {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoryCheckResult {
     /// The index of the story step that was checked, or `None` for the story as a whole.
-    pub beat: Option<usize>,
+    pub step: Option<usize>,
     /// The problem found in the story, or `None` if this check passed.
     pub trouble: Option<StoryProblem>,
     /// A description of the result, which names the field in the scenario file.
@@ -177,14 +177,14 @@ fn collect_results(
     occurrences: &OccurrenceIndex,
     solved: &[usize],
 ) -> Vec<StoryCheckResult> {
-    let line = |beat: Option<usize>,
+    let line = |step: Option<usize>,
                 field: &str,
                 trouble: Option<StoryProblem>,
                 expected: LocalizedText,
                 reason: LocalizedText| {
-        let place = beat.map_or_else(|| format!("`{field}`"), |beat| format!("`story[{beat}].{field}`"));
+        let place = step.map_or_else(|| format!("`{field}`"), |step| format!("`story[{step}].{field}`"));
         let text = words!("{place}: {expected}", place, expected);
-        StoryCheckResult { beat, trouble, kept: ClaimResult::decided(trouble.is_none(), text, reason) }
+        StoryCheckResult { step, trouble, kept: ClaimResult::decided(trouble.is_none(), text, reason) }
     };
     let unless = |is_so: bool, trouble: StoryProblem| (!is_so).then_some(trouble);
     let mut checked = Vec::new();
@@ -206,10 +206,10 @@ fn collect_results(
             words!("it is neither the name of a gallery scenario nor a link to a scenario"),
         ));
     }
-    let unfit = |beat: Option<usize>, trouble: StoryProblem, part: &UnfitPart| {
+    let unfit = |step: Option<usize>, trouble: StoryProblem, part: &UnfitPart| {
         let reason = words!("it refers to something that the scenario does not have");
         line(
-            beat,
+            step,
             "unfit",
             Some(trouble),
             words!("{part} must fit the scenario.", part = part.to_string()),
@@ -221,13 +221,13 @@ fn collect_results(
     let places = locate_steps_with_index(occurrences, &scenario.story, scenario.start, run);
     let first_missing = places.iter().position(Option::is_none).unwrap_or(places.len());
     let last = places.iter().flatten().next_back().map_or(scenario.start, |told| told.at);
-    for ((beat, told), number) in scenario.story.iter().zip(places).zip(0..) {
+    for ((step, told), number) in scenario.story.iter().zip(places).zip(0..) {
         let place = Some(number);
-        if !beat.unfit.is_empty() {
-            checked.extend(beat.unfit.iter().map(|part| unfit(place, StoryProblem::UnfitStep, part)));
+        if !step.unfit.is_empty() {
+            checked.extend(step.unfit.iter().map(|part| unfit(place, StoryProblem::UnfitStep, part)));
             continue;
         }
-        if let Some(StoryTrigger { when, before }) = beat.cue
+        if let Some(StoryTrigger { when, before }) = step.trigger
             && number <= first_missing
         {
             let field = if before { "before" } else { "when" };
@@ -236,7 +236,7 @@ fn collect_results(
                     let at = format_ms(Span(told.at.0));
                     words!("it happens at {at} ms", at)
                 }
-                None if beat.heard.is_empty() => {
+                None if step.heard.is_empty() => {
                     let why = when.anchor().and_then(|anchor| anchor.why_missing(last, run));
                     why.unwrap_or_else(|| words!("this never happens after the previous story step"))
                 }
@@ -247,7 +247,7 @@ fn collect_results(
             };
             let trouble = unless(told.is_some(), StoryProblem::Never);
             checked.push(line(place, field, trouble, when.text_at(run.spec(), sites(run)), reason));
-            if told.is_some() && !beat.is_anchored() && !when.names_one_of(beat.show) {
+            if told.is_some() && !step.is_anchored() && !when.names_one_of(step.show) {
                 checked.push(line(
                     place,
                     field,
@@ -257,7 +257,7 @@ fn collect_results(
                 ));
             }
         }
-        if beat.is_draft() {
+        if step.is_draft() {
             checked.push(line(
                 place,
                 "goal",
@@ -265,7 +265,7 @@ fn collect_results(
                 words!("The goal has a condition."),
                 words!("it has no condition yet"),
             ));
-        } else if let ReaderTask::Reach(goal) = &beat.task {
+        } else if let ReaderTask::Reach(goal) = &step.task {
             checked.push(line(
                 place,
                 "goal",
@@ -317,7 +317,7 @@ impl StoryCheckResult {
         let field = match self.trouble? {
             StoryProblem::TooLong => "story",
             StoryProblem::Nowhere => "next",
-            StoryProblem::Never | StoryProblem::Elsewhere if scenario.story[self.beat?].cue?.before => {
+            StoryProblem::Never | StoryProblem::Elsewhere if scenario.story[self.step?].trigger?.before => {
                 "before"
             }
             StoryProblem::Never | StoryProblem::Elsewhere => "when",
@@ -325,17 +325,17 @@ impl StoryCheckResult {
             StoryProblem::Unsolved => "solution",
             StoryProblem::UnfitStep | StoryProblem::UnfitClaim => "unfit",
         };
-        Some(self.beat.map_or_else(|| field.to_owned(), |beat| format!("story[{beat}].{field}")))
+        Some(self.step.map_or_else(|| field.to_owned(), |step| format!("story[{step}].{field}")))
     }
 
     /// Describes the problem in a sentence, if it means that the story contradicts the run.
     fn into_error_message(self) -> Option<LocalizedText> {
-        let Self { beat, trouble, kept: ClaimResult { text, reason, .. } } = self;
-        let beat = beat.unwrap_or_default();
+        let Self { step, trouble, kept: ClaimResult { text, reason, .. } } = self;
+        let step = step.unwrap_or_default();
         Some(match trouble? {
-            StoryProblem::Unsolved => words!("`story[{beat}].solution` does not reach the goal.", beat),
+            StoryProblem::Unsolved => words!("`story[{step}].solution` does not reach the goal.", step),
             StoryProblem::Reached => {
-                words!("`story[{beat}].goal` is already reached without any changes.", beat)
+                words!("`story[{step}].goal` is already reached without any changes.", step)
             }
             StoryProblem::Never | StoryProblem::UnfitStep => {
                 let text =

@@ -144,7 +144,7 @@ document! {
     /// Changes of weights and thresholds during the run.
     "changes" [PER_PROTOCOL RARE]: ChangesForm => changes;
     /// Manual actions on individual messages and nodes.
-    "by_hand" [GOAL_EDITABLE PER_PROTOCOL USED_BY_EXPLORER]: ListForm(ManualActionForm, 0, MANUAL_ACTIONS_MAX) => interventions;
+    "by_hand" [GOAL_EDITABLE PER_PROTOCOL USED_BY_EXPLORER]: ListForm(ManualActionForm, 0, MANUAL_ACTIONS_MAX) => manual_actions;
     /// Claims about the run, which are checked by tests.
     "claims" [PER_PROTOCOL ANNOTATION]: ScenarioClaimsForm => claims;
     /// A second protocol to run under the same conditions. Specify its name, or an object with its

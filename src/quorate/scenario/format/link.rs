@@ -65,9 +65,9 @@ pub fn time_link_param(at: Option<Time>) -> String {
 /// Returns the link parameters for an attempt at a goal. They identify the goal's story step and the lesson, so
 /// that the goal is shown wherever the attempt is opened.
 #[must_use]
-pub fn goal_link_params(lesson: &str, beat: usize) -> String {
+pub fn goal_link_params(lesson: &str, step: usize) -> String {
     let (_, value) = lesson.split_once('=').unwrap_or_default();
-    format!("&goal={beat}&of={value}")
+    format!("&goal={step}&of={value}")
 }
 
 /// Returns the lesson that a fragment's `of` parameter refers to, or `None` if it is missing or invalid.

@@ -142,7 +142,7 @@ pub(super) fn format_value(value: Value, run: &Scenario) -> String {
     };
     let exists = |name: &str| {
         !run.vocabulary.manual_values.iter().any(|own| own == name)
-            || run.interventions.iter().any(introduces)
+            || run.manual_actions.iter().any(introduces)
     };
     let named = run.named_values().into_iter().find(|(own, name)| *own == value && exists(name));
     named.map_or_else(|| format!("{value:#}"), |(_, name)| name.to_owned())

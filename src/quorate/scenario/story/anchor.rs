@@ -73,12 +73,12 @@ impl StoryStep {
     /// Returns whether the story step is tied to a time, message or weight change, and may therefore fall between
     /// two events.
     pub(crate) fn is_anchored(&self) -> bool {
-        self.cue.is_some_and(|cue| cue.when.anchor().is_some())
+        self.trigger.is_some_and(|trigger| trigger.when.anchor().is_some())
     }
 
     /// Returns the in-flight message in `frame` that this step is anchored to.
     pub(crate) fn anchored_message(&self, frame: &Frame) -> Option<MessageName> {
-        let anchor = self.cue.filter(|cue| !cue.before)?.when.anchor()?;
+        let anchor = self.trigger.filter(|trigger| !trigger.before)?.when.anchor()?;
         Some(frame.flights.iter().find(|flight| anchor.matches(flight.name(), flight.sent))?.name())
     }
 }
@@ -89,16 +89,16 @@ impl Scenario {
     pub(crate) fn locate_note(&self, step: usize, run: &dyn SimulatedRun) -> Option<(Time, Option<usize>)> {
         let (story_step, earlier, trace) = (&self.story[step], &self.story[..step], run.trace());
         let anchor =
-            story_step.cue.filter(|_| matches!(story_step.task, ReaderTask::Listen))?.when.anchor()?;
+            story_step.trigger.filter(|_| matches!(story_step.task, ReaderTask::Listen))?.when.anchor()?;
         if let Anchor::At(at) = anchor {
             return (at <= run.computed()).then_some((at, None));
         }
         // As in a story, the message must follow the last time anchor, and a repeated trigger selects the next message.
         let (mut since, mut repeats) = (self.start, 0);
         for other in earlier {
-            match other.cue.and_then(|cue| cue.when.anchor()) {
+            match other.trigger.and_then(|trigger| trigger.when.anchor()) {
                 Some(Anchor::At(at)) => (since, repeats) = (at, 0),
-                _ => repeats += usize::from(other.cue == story_step.cue),
+                _ => repeats += usize::from(other.trigger == story_step.trigger),
             }
         }
         let mut found = trace.of_kind(RecordKind::Send).filter_map(|(place, record)| {
@@ -275,7 +275,9 @@ pub(in crate::scenario) fn read(
     run: &Scenario,
     mut error: InputError,
 ) -> Result<Claim, InputError> {
-    let has = |tags: &[&str]| tags.iter().any(|tag| place.value().is_some_and(|cue| cue.get(tag).is_some()));
+    let has = |tags: &[&str]| {
+        tags.iter().any(|tag| place.value().is_some_and(|trigger| trigger.get(tag).is_some()))
+    };
     if has(EventPatternForm::TAGS) {
         return Err(error);
     }
@@ -295,7 +297,7 @@ forms! {
     /// A claim or an anchor.
     pub(super) struct TriggerForm: Claim {
         read(place, run) => ClaimForm.read(place, run).or_else(|refusal| (require_readers(place)?.read_anchor)(place, run, refusal));
-        write(cue, run) => cue.anchor().map_or_else(|| ClaimForm.write(cue, run), |anchor| AnchorForm.write(&anchor, run));
+        write(trigger, run) => trigger.anchor().map_or_else(|| ClaimForm.write(trigger, run), |anchor| AnchorForm.write(&anchor, run));
         schema(run) => schema::one_of([ClaimForm.schema(run), AnchorForm.schema(run)]);
     }
 }

@@ -46,7 +46,7 @@ use unfit::{UNFIT_IN_STEP_FORM, UnfitPart};
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StoryStep {
     /// The event at which the step is shown. If `None`, the step directly follows the previous step.
-    pub cue: Option<StoryTrigger>,
+    pub trigger: Option<StoryTrigger>,
     /// The caption.
     pub say: LocalizedText,
     /// Additional text, shown in a smaller font below the caption.
@@ -134,9 +134,9 @@ impl Solution {
     }
 
     /// Returns the error if the solution cannot be applied to `scenario`. The error's path names the given story step.
-    pub(super) fn validation_error(&self, scenario: &Scenario, beat: usize) -> Option<InputError> {
+    pub(super) fn validation_error(&self, scenario: &Scenario, step: usize) -> Option<InputError> {
         let error = self.apply_to(scenario).err()?;
-        Some(JsonCursor::with_path(&format!("story[{beat}].solution"), &Value::Null).prefix_error_path(error))
+        Some(JsonCursor::with_path(&format!("story[{step}].solution"), &Value::Null).prefix_error_path(error))
     }
 
     /// Returns `scenario` with the solution applied, and without its story and other annotations.
@@ -305,12 +305,12 @@ pub(super) fn read_step_presentations(
 object! {
     /// A story step.
     struct StoryStepForm: (StoryStep, View, bool, LocalizedText) as "beat", |fields, run|
-    [(StoryStep { cue, say, more, show, heard, task, unfit }, view, poster, why)] => {
+    [(StoryStep { trigger, say, more, show, heard, task, unfit }, view, poster, why)] => {
         /// The event or time that triggers this step. Events are counted from the previous step.
-        when: TriggerForm.optional(), in cue: [Some(StoryTrigger { when, before: false })],
+        when: TriggerForm.optional(), in trigger: [Some(StoryTrigger { when, before: false })],
             wrong if when.is_some_and(is_invalid_trigger) => describe_valid_trigger();
         /// Like `when`, but the run stops before that event.
-        before: TriggerForm.optional(), in cue: [Some(StoryTrigger { when: before, before: true })],
+        before: TriggerForm.optional(), in trigger: [Some(StoryTrigger { when: before, before: true })],
             absent if when.is_some() => words!("omitted, because `when` is set"),
             wrong if before.is_some_and(is_invalid_trigger) => describe_valid_trigger();
         /// The caption.
@@ -327,7 +327,7 @@ object! {
         /// it, or if these nodes' votes do not match the numbers in the caption (such as 3 + 2 = 5, or 3 of
         /// 5).
         heard: NodeSetForm.or(NodeSet::EMPTY),
-            absent if when.or(before).is_some_and(|cue| cue.anchor().is_some()) =>
+            absent if when.or(before).is_some_and(|trigger| trigger.anchor().is_some()) =>
                 words!("omitted unless the step waits for a claim");
         /// The possible answers to a question, exactly one of which is correct. Playback waits for the reader
         /// to answer.
@@ -357,7 +357,7 @@ object! {
         /// The fields of this step that an edit has made invalid, as they were written. The story ends before this step.
         unfit: UNFIT_IN_STEP_FORM.or(Vec::new());
 
-        let cue = when.or(before).map(|when| StoryTrigger { when, before: before.is_some() });
+        let trigger = when.or(before).map(|when| StoryTrigger { when, before: before.is_some() });
         let task = match (answers, goal) {
             (Some(answers), _) => ReaderTask::Answer(Question { answers, then }),
             (None, Some(claims)) => {
@@ -385,21 +385,21 @@ forms! {
     /// The story of a scenario whose other fields have been read.
     pub(super) struct StoryForm: Vec<StoryStep> {
         read(place, run) => {
-            let is_goal = |beat: &&JsonCursor<'_>| beat.satisfies(|beat| beat.get("goal").is_some());
-            let beats = place.read_list(0, STORY_STEPS_MAX)?;
-            match beats.iter().filter(is_goal).nth(GOALS_MAX) {
+            let is_goal = |step: &&JsonCursor<'_>| step.satisfies(|step| step.get("goal").is_some());
+            let steps = place.read_list(0, STORY_STEPS_MAX)?;
+            match steps.iter().filter(is_goal).nth(GOALS_MAX) {
                 Some(extra) => Err(extra.limit_error(
                     words!("within the limit of {GOALS_MAX} goals per story", GOALS_MAX),
-                    words!("{count} goals", count = beats.iter().filter(is_goal).count()),
+                    words!("{count} goals", count = steps.iter().filter(is_goal).count()),
                 )),
-                None => Ok(STEPS_FORM.read(place, run)?.into_iter().map(|(beat, ..)| beat).collect()),
+                None => Ok(STEPS_FORM.read(place, run)?.into_iter().map(|(step, ..)| step).collect()),
             }
         };
         write(story, run) => {
-            let staged = |(place, beat): (usize, &StoryStep)| {
+            let staged = |(place, step): (usize, &StoryStep)| {
                 let staging = run.presentation_in_story(story, place);
                 let StepPresentation { view, is_poster, why, .. } = staging.cloned().unwrap_or_default();
-                (beat.clone(), view, is_poster, why)
+                (step.clone(), view, is_poster, why)
             };
             STEPS_FORM.write(&story.iter().enumerate().map(staged).collect(), run)
         };

@@ -28,7 +28,7 @@ pub fn locate_story_steps(
 
 /// Returns the claims that trigger the steps of a story.
 pub(in crate::scenario) fn trigger_claims(story: &[StoryStep]) -> Vec<Claim> {
-    story.iter().filter_map(|story_step| Some(story_step.cue?.when)).collect()
+    story.iter().filter_map(|story_step| Some(story_step.trigger?.when)).collect()
 }
 
 /// Like [`locate_story_steps`], but uses an existing occurrence index for the story's triggers.
@@ -42,7 +42,7 @@ pub(in crate::scenario) fn locate_steps_with_index(
     let mut last_trigger = None;
     let place = |story_step: &StoryStep| {
         last = last.and_then(|last| story_step.locate_after(last, last_trigger, occurrences, run));
-        last_trigger = story_step.cue.or(last_trigger);
+        last_trigger = story_step.trigger.or(last_trigger);
         last
     };
     story.iter().map(place).collect()
@@ -93,9 +93,9 @@ impl StoryStep {
         if !self.unfit.is_empty() {
             return None;
         }
-        let Some(StoryTrigger { when, before }) = self.cue else { return Some(last) };
+        let Some(StoryTrigger { when, before }) = self.trigger else { return Some(last) };
         if let Some(anchor) = when.anchor() {
-            return (READERS.get()?.find_anchor)(anchor, before, last_trigger == self.cue, last, run);
+            return (READERS.get()?.find_anchor)(anchor, before, last_trigger == self.trigger, last, run);
         }
         let (at, event, node) = when.satisfying_occurrence(occurrences, run, last.event + 1)?;
         let hit = StoryPosition { at, event };
@@ -141,7 +141,7 @@ impl StoryStep {
         let first = trace.events_until(scenario.start);
         let last =
             position.map(|position| position.event).filter(|event| *event <= until).fold(first, u32::max);
-        let cue = |event: u32, least: NoticeLevel| {
+        let trigger = |event: u32, least: NoticeLevel| {
             let of_note =
                 trace.event(event).iter().filter_map(|record| trigger_candidate(record, run, least));
             let when = Claim::once(of_note.max_by_key(|(rank, _)| *rank)?.1);
@@ -156,9 +156,9 @@ impl StoryStep {
             };
             [when, later].into_iter().find(is_it).map(|when| StoryTrigger { when, before: false })
         };
-        let latest = |least: NoticeLevel| (last + 1..=until).rev().find_map(|event| cue(event, least));
-        let cue = latest(NoticeLevel::Notable).or_else(|| latest(NoticeLevel::Step));
-        Self { cue, ..Self::default() }
+        let latest = |least: NoticeLevel| (last + 1..=until).rev().find_map(|event| trigger(event, least));
+        let trigger = latest(NoticeLevel::Notable).or_else(|| latest(NoticeLevel::Step));
+        Self { trigger, ..Self::default() }
     }
 }
 

@@ -217,7 +217,11 @@ mod tests {
             |copy| copy.clients.clear(),
             |copy| copy.faults.clear(),
             |copy| {
-                copy.interventions.push(ManualAction::Timeout { node: NodeId(0), timer: 0, at: Time::ms(3) });
+                copy.manual_actions.push(ManualAction::Timeout {
+                    node: NodeId(0),
+                    timer: 0,
+                    at: Time::ms(3),
+                });
             },
         ];
         let all = |copy: &mut Scenario| changed.iter().for_each(|change| change(copy));

@@ -167,7 +167,7 @@ impl StoryStep {
     /// Returns this step of the scenario `from` as a step of the scenario `to`.
     fn carried_over(&self, from: &Scenario, to: &Scenario) -> Self {
         let (mut step, mut parts) = (self.clone(), Vec::new());
-        if let Some(StoryTrigger { when, before }) = step.cue.take() {
+        if let Some(StoryTrigger { when, before }) = step.trigger.take() {
             parts.push(UnfitPart::write(if before { "before" } else { "when" }, &TriggerForm, &when, from));
         }
         for (field, nodes) in [("show", take(&mut step.show)), ("heard", take(&mut step.heard))] {
@@ -200,7 +200,8 @@ impl StoryStep {
             ("when" | "before", _) => {
                 let when = part.read(&TriggerForm, run).filter(|when| !is_invalid_trigger(*when))?;
                 let is_allowed = self.heard.is_empty() || when.anchor().is_none();
-                self.cue = Some(is_allowed.then_some(StoryTrigger { when, before: part.field == "before" })?);
+                self.trigger =
+                    Some(is_allowed.then_some(StoryTrigger { when, before: part.field == "before" })?);
             }
             ("show", _) => self.show = part.read(&NodeSetForm, run)?,
             ("heard", _) if !is_anchored => self.heard = part.read(&NodeSetForm, run)?,

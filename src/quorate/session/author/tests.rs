@@ -248,7 +248,7 @@ fn an_author_changes_the_run_and_keeps_the_words() {
     );
 }
 
-/// The goal at this beat of the open scenario's story.
+/// The goal at this step of the open scenario's story.
 fn goal_of(session: &Session, place: usize) -> &crate::scenario::Goal {
     session.scenario().goals().find(|(story_step, _)| *story_step == place).expect("a goal").1
 }

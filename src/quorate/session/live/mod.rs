@@ -186,7 +186,7 @@ impl Session {
                 && displayed.run.trace().records().len() < LIVE_TRACE_RECORDS_MAX
                 && displayed.run.end().0 < DURATION_MAX.0
                 && displayed.scenario.faults.len() < FAULTS_MAX
-                && displayed.scenario.interventions.len() < MANUAL_ACTIONS_MAX
+                && displayed.scenario.manual_actions.len() < MANUAL_ACTIONS_MAX
         })
     }
 

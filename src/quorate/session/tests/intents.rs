@@ -19,7 +19,7 @@ fn lesson(field: &str) -> Scenario {
 /// An intent of each kind that changes the lesson.
 fn samples() -> Vec<Intent> {
     let cluster = survive::Cluster::new(survive::System::Etcd, ["a", "b", "c"].map(Member::new).to_vec());
-    let hand = lesson("seed").interventions[0];
+    let hand = lesson("seed").manual_actions[0];
     vec![
         Intent::Act(Action::Edit(Edit::Crash(NodeId(1)), None)),
         Intent::Rename(NodeId(0), "ams".into()),

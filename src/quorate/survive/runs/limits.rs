@@ -14,7 +14,7 @@ pub(super) fn check(run: &Scenario) -> Result<(), InputError> {
     // Racks are shown as sites, and a cluster can have more racks than sites.
     check_count("sites", run.sites.len(), SITES_MAX)?;
     check_count("faults", run.faults.len(), FAULTS_MAX)?;
-    check_count("by_hand", run.interventions.len(), MANUAL_ACTIONS_MAX)?;
+    check_count("by_hand", run.manual_actions.len(), MANUAL_ACTIONS_MAX)?;
     for lang in Lang::ALL {
         JsonCursor::with_path("text", &run.text.own(*lang).as_str().into()).read_string(TEXT_MAX)?;
     }

@@ -280,7 +280,7 @@ impl RangeSearch {
         (self.pending_priority_values, self.pending_low_priority_values) =
             (nearest_last(relevant), nearest_last(routine));
         self.is_safety_guaranteed =
-            run.standings().iter().all(|standing| standing.promised) && !self.scenario.has_script();
+            run.standings().iter().all(|standing| standing.guaranteed) && !self.scenario.has_script();
     }
 
     fn next_value(&mut self) -> Option<u64> {
@@ -396,7 +396,7 @@ impl RangeSearch {
     /// The label of runs in which nothing of note happens.
     fn uneventful_label(&self, lang: Lang) -> String {
         match self.parameter.fault() {
-            _ if self.scenario.clients.is_empty() && self.scenario.interventions.is_empty() => {
+            _ if self.scenario.clients.is_empty() && self.scenario.manual_actions.is_empty() => {
                 said!(lang, "no failure was found")
             }
             Some(_) => said!(lang, "no later request fails"),

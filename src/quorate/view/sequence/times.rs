@@ -52,7 +52,7 @@ impl Diagram {
             let is_manual = is_about_timing
                 && step.order == StepOrdering::Global
                 && (is_client || step.heading.is_some())
-                && plan.interventions.iter().any(|action| {
+                && plan.manual_actions.iter().any(|action| {
                     action.at() == Some(step.at)
                         || !is_client && matches!(action, ManualAction::PutOff { .. })
                 });

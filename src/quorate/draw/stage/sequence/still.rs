@@ -302,7 +302,7 @@ fn first_authored_event_time(
     let faults = run.faults().iter().map(|fault| fault.from).filter(|from| *from > Time(0));
     let call = run.trace().of_kind(RecordKind::Call).next().map(|(_, call)| call.at());
     let actions =
-        scenario.interventions.iter().filter(|action| !matches!(action, ManualAction::PutOff { .. }));
+        scenario.manual_actions.iter().filter(|action| !matches!(action, ManualAction::PutOff { .. }));
     // If the clients are nodes, manual actions before their first request only set up the servers.
 
     let actions = actions.filter(|_| call.is_none() || !has_client_nodes(words.layout));

@@ -45,7 +45,7 @@ pub(super) fn build_scenario(
                 ((index as u64 + 1) * FAILURE_STEP_INTERVAL.0 + after.0) * cluster.timeout_scale_factor(),
             );
             let order = |timer| ManualAction::Timeout { node: NodeId::at(node), timer, at };
-            run.interventions.extend(run.spec().timer_code(command).map(order));
+            run.manual_actions.extend(run.spec().timer_code(command).map(order));
         }
     }
     Ok(run)
