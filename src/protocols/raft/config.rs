@@ -1,9 +1,8 @@
 //! The static configuration of a Raft server: its quorum rules, settings and enabled flaws.
 
 use super::reads::LeaderReadMode;
-use super::spec::{COMMIT, ChangesBy, ELECT, Flaws, NewerFlaws, ReadsBy, STALLED_LEADER, Set, StalledLeader};
+use super::spec::{COMMIT, ChangesBy, ELECT, Flaws, ReadsBy, Set};
 use crate::machines::MachineSetup;
-use crate::model::declare::Settable;
 use crate::model::{ActiveConfiguration, NodeId, NodeSet, Setup, Span, SpanRange};
 use crate::quorum::{Rule, find_disjoint_quorums};
 use std::sync::{Arc, OnceLock};
@@ -38,8 +37,6 @@ pub struct Config {
     pub machine: MachineSetup,
     /// The protocol bugs that are deliberately enabled.
     pub flaws: Flaws,
-    pub(super) newer_flaws: NewerFlaws,
-    pub(super) stalled_leader: StalledLeader,
 }
 
 /// The factor by which the `lease-drifts` flaw slows the leader's clock, which lengthens its lease.
@@ -73,13 +70,6 @@ impl Config {
             machine: MachineSetup::of(setup.settings),
             set,
             flaws,
-            newer_flaws: NewerFlaws::of(setup.settings),
-            // Callers may build their settings from `Set::SETTINGS`, which lacks this one.
-            stalled_leader: setup
-                .settings
-                .get(STALLED_LEADER.id)
-                .and_then(StalledLeader::of)
-                .unwrap_or(StalledLeader::Continues),
         }
     }
 

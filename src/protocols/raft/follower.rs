@@ -67,7 +67,7 @@ impl Follower {
         let mut entries = Cow::Borrowed(entries);
         let (beat, sent) = (entries.is_empty(), prev.index + entries.len());
         // hashicorp/raft answers heartbeats outside the loop that waits for the disk (`processHeartbeat`).
-        let repeats = beat && acknowledged && ctx.config.stalled_leader == StalledLeader::Hangs;
+        let repeats = beat && acknowledged && ctx.config.set.stalled_leader == StalledLeader::Hangs;
         let (log, base) = (&server.durable.log, server.durable.log.base());
         if prev.index < base.index {
             // The snapshot replaces committed entries, which are the same in every log.
@@ -94,7 +94,7 @@ impl Follower {
             return;
         }
         // The flaw: a message only waits for earlier writes, so this one does not wait for the new entries.
-        let acks_early = ctx.config.newer_flaws.acks_before_durable && !beat;
+        let acks_early = ctx.config.flaws.acks_before_durable && !beat;
         if acks_early {
             ctx.send(leader, Appended { term, matched: sent, beat, repeats, round });
         }

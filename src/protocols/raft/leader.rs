@@ -108,7 +108,7 @@ impl Leader {
             in_flight_limit: vec![IN_FLIGHT_ENTRIES_MAX; nodes],
             probing: config.others(server.me).collect::<NodeSet>().minus(config.arbiters),
             recently_active: NodeSet::EMPTY,
-            may_lack_term: match config.stalled_leader {
+            may_lack_term: match config.set.stalled_leader {
                 StalledLeader::Hangs => config.servers.minus(voters),
                 StalledLeader::Continues | StalledLeader::Replaced => NodeSet::EMPTY,
             },
@@ -374,7 +374,10 @@ impl Leader {
         let probing = self.probing.contains(to);
         let next = if probing { self.next_index[peer] } else { self.match_index[peer] + 1 };
         let is_probe = next.max(first) > self.match_index[peer] + 1;
-        if is_probe && ctx.config.stalled_leader == StalledLeader::Hangs && !self.may_lack_term.contains(to) {
+        if is_probe
+            && ctx.config.set.stalled_leader == StalledLeader::Hangs
+            && !self.may_lack_term.contains(to)
+        {
             // The reply to a probe waits for the disk. A heartbeat of hashicorp/raft names no entry, and does not wait.
             self.send_append(server, ctx, to, Index(1), 0);
         }

@@ -65,7 +65,7 @@ impl Protocol for Raft {
     }
 
     fn sends_after_writes(config: &Config, message: &Message) -> bool {
-        match config.stalled_leader {
+        match config.set.stalled_leader {
             StalledLeader::Continues => false,
             // hashicorp/raft stores entries before it replicates them, and sends heartbeats from other threads.
             StalledLeader::Hangs => {
@@ -77,7 +77,10 @@ impl Protocol for Raft {
     }
 
     fn write_path(&self, config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
-        WritePath { needs_own_disk: config.stalled_leader != StalledLeader::Continues, ..WritePath::QUORUM }
+        WritePath {
+            needs_own_disk: config.set.stalled_leader != StalledLeader::Continues,
+            ..WritePath::QUORUM
+        }
     }
 
     fn plan(config: &mut Config, changes: &[Rule]) {

@@ -143,7 +143,7 @@ impl Leader {
 
     /// Returns whether the leader cannot start a round for a read, because it waits for its own write.
     pub(super) fn hangs_on_disk(&self, server: &Server, config: &Config) -> bool {
-        config.stalled_leader == StalledLeader::Hangs
+        config.set.stalled_leader == StalledLeader::Hangs
             && self.match_index(server.me) < server.durable.log.last_index()
     }
 

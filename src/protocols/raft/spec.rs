@@ -1,7 +1,6 @@
 //! The static description of the protocol: its phases, roles, timers and settings, with their display names.
 
 use super::Message;
-use crate::inside::{joined_flaws, joined_settings};
 use crate::machines::{MACHINE, MachineChoice};
 use crate::model::declare::{choices, flaws, number, phases, range, roles, settings, span, switch, timers};
 use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, Span, SpanRange, Spec};
@@ -47,8 +46,8 @@ pub const SPEC: Spec = Spec {
     messages: Message::WORDS,
     rules: super::node_config::RULE_DESCRIPTIONS,
     timers: Timer::WORDS,
-    settings: &joined_settings::<{ Set::SETTINGS.len() + 1 }>(Set::SETTINGS, &[STALLED_LEADER]),
-    flaws: &joined_flaws::<{ Flaws::FLAWS.len() + NewerFlaws::FLAWS.len() }>(Flaws::FLAWS, NewerFlaws::FLAWS),
+    settings: Set::SETTINGS,
+    flaws: Flaws::FLAWS,
     byzantine: None,
     rounds: &[&super::rounds::ROUNDS],
 };
@@ -113,6 +112,15 @@ choices! {
     }
 }
 
+choices! {
+    /// What becomes of a leader whose disk stalls.
+    pub enum StalledLeader {
+        Continues = "continues" "continues",
+        Hangs = "hangs" "hangs",
+        Replaced = "replaced" "is replaced",
+    }
+}
+
 settings! {
     /// What can be set.
     pub struct Set {
@@ -148,23 +156,10 @@ settings! {
         /// long, so reply deadlines are not checked when it is selected.
         back_up: LogBacktracking = ("back-up", "Log backtracking", Switch, LogBacktracking::KIND),
         machine: MachineChoice = (MACHINE),
+        /// A leader whose disk stalls continues if it sends entries while it writes them. It hangs if its entries
+        /// wait for the disk, as in Consul. It is replaced if its heartbeats wait too, as in etcd.
+        stalled_leader: StalledLeader = ("stalled-leader", "Leader with a stalled disk", Switch, StalledLeader::KIND),
     }
-}
-
-choices! {
-    /// What becomes of a leader whose disk stalls.
-    pub(super) enum StalledLeader {
-        Continues = "continues" "continues",
-        Hangs = "hangs" "hangs",
-        Replaced = "replaced" "is replaced",
-    }
-}
-
-// `Set` is released, so it cannot gain a field.
-settings! {
-    /// A leader whose disk stalls continues if it sends entries while it writes them. It hangs if its entries
-    /// wait for the disk, as in Consul. It is replaced if its heartbeats wait too, as in etcd.
-    pub(super) const STALLED_LEADER = ("stalled-leader", "Leader with a stalled disk", Switch, StalledLeader::KIND);
 }
 
 flaws! {
@@ -183,12 +178,6 @@ flaws! {
         forgets_promise = "forgets-promise"
             "forgets the leader's lease when the term changes" breaks "linearizable",
         lease_drifts = "lease-drifts" "relies on a lease timed by a slow clock" breaks "linearizable",
-    }
-}
-
-flaws! {
-    /// Mistakes that were added after the release of [`Flaws`], which cannot gain fields.
-    pub(super) struct NewerFlaws {
         acks_before_durable = "acks-before-durable"
             "acknowledges entries before they are on disk" breaks "leader-completeness",
     }
