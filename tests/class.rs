@@ -52,10 +52,7 @@ fn every_lesson_of_the_gallery_can_be_handed_out_solved_and_graded() {
         let copy = lesson.handed_out(true).signed("Ann Lee");
         assert_eq!(from_json(&to_json(&copy)).as_ref(), Ok(&copy), "{id}");
         assert!(copy.goals().all(|(_, goal)| !goal.solution.is_recorded()), "{id}");
-        assert!(
-            copy.stagings.iter().all(|staging| staging.why.en.is_empty()) && copy.next.is_empty(),
-            "{id}"
-        );
+        assert!(copy.goals().all(|(_, goal)| goal.why.en.is_empty()) && copy.next.is_empty(), "{id}");
         assert!(replay(&copy).iter().all(|kept| kept.ok), "{id}: the story stays true");
         assert_eq!(copy.signed(""), lesson.handed_out(true), "{id}");
         let list = format!("Ann Lee,{SITE}{}", work(lesson, &copy, usize::MAX, None).link(&copy));

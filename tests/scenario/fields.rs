@@ -7,14 +7,13 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 /// The members that are said about a run.
-const SAID: [&str; 13] = [
+const SAID: [&str; 12] = [
     "id",
     "title",
     "text",
     "start",
     "claims",
     "story",
-    "stagings",
     "captions",
     "sweep",
     "next",
@@ -36,7 +35,7 @@ fn members(scenario: &Scenario) -> Vec<(&'static str, String)> {
     all!(
         id title text weights names vocabulary twins lies sites latencies arbiters priorities leader stops fork_stops other_manners manner_overrides cluster
         thresholds quorums as_written settings seed duration start network disk clocks logs state timers_by_hand clients
-        consecutive_values faults changes manual_actions claims beside story stagings captions sweep next handout is_outdated unfit recording
+        consecutive_values faults changes manual_actions claims beside story captions sweep next handout is_outdated unfit recording
     )
 }
 
@@ -183,6 +182,7 @@ fn smoke_a_field_is_only_words_or_else_changes_the_run_and_is_noticed_by_a_goal(
         hint: Default::default(),
         secret: false,
         solution: Solution::default(),
+        why: Default::default(),
     };
     for Sample { field, without, with } in samples() {
         let changed = differing(&without, &with);

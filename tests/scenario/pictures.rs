@@ -71,7 +71,7 @@ fn each_node_value_and_ballot_of_a_sentence_is_in_the_scene() {
         let beats = tale.steps().iter().filter_map(|stop| Some((stop.said.story_step_index()?, stop)));
         for (beat, stop) in beats {
             for &lang in Lang::ALL {
-                let view = scenario.staging(beat).map_or(View::Scene, |staging| staging.view);
+                let view = scenario.story[beat].view;
                 let moment = stop.moment(&*run);
                 let (_, texts) =
                     drawn(scenario, &mut *run, moment, |sight| (sight.lang, sight.view) = (lang, view));
@@ -275,10 +275,7 @@ fn steps_with_the_same_sentence_keep_their_own_views() {
     let story = r#"[{"say": "Look."}, {"when": {"role": "leader"}, "say": "Look.", "view": "sequence"}]"#;
     let scenario = from_json(&format!(r#"{{"version": 1, "protocol": "raft", "story": {story}}}"#));
     let again = from_json(&quorate::scenario::to_json(&scenario.expect("a scenario"))).expect("a scenario");
-    assert_eq!(
-        [0, 1].map(|beat| again.staging(beat).map(|staging| staging.view)),
-        [None, Some(View::Sequence)]
-    );
+    assert_eq!([0, 1].map(|beat| again.story[beat].view), [View::Scene, View::Sequence]);
 }
 
 #[test]

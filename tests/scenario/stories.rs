@@ -190,7 +190,7 @@ fn a_beat_that_is_written_at_a_moment_comes_there() {
     for at in [180, 180, 180, 220, 1_010, 1_252] {
         run.seek(RunPosition::Time(Time::ms(at)));
         let mut beat = StoryStep::at(&copy, &*run);
-        kinds.push(beat.trigger.map(|trigger| trigger.when.text(copy.spec()).en));
+        kinds.push(beat.trigger.map(|trigger| trigger.when.text_at(copy.spec(), &[]).en));
         beat.say.en = "Look.".into();
         copy.story.push(beat);
     }

@@ -182,11 +182,11 @@ impl DiagramState {
         let mut story = self.is_narrated.then(|| session.telling(lang)).flatten().map_or_else(
             NarrationHighlights::default,
             |telling| {
-                let staging = telling
+                let step = telling
                     .stop
                     .said
                     .story_step_index()
-                    .and_then(|story_step| session.focused().scenario().staging(story_step));
+                    .and_then(|story_step| session.focused().scenario().story.get(story_step));
                 NarrationHighlights {
                     event: telling.stop.event,
                     nodes: telling.show,
@@ -197,7 +197,7 @@ impl DiagramState {
                     } else {
                         None
                     },
-                    view: staging.map(|staging| staging.view).unwrap_or_default(),
+                    view: step.map(|step| step.view).unwrap_or_default(),
                 }
             },
         );

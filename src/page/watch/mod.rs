@@ -418,8 +418,9 @@ fn current_caption(host: &Host, snapshot: &WatchSnapshot, lang: Lang) -> Caption
         snapshot.narration.as_ref().map(|narration| narration.caption.clone()).unwrap_or_default();
     if let Some(trial) = snapshot.goal.as_ref().filter(|_| !snapshot.playing || snapshot.is_replaying_goal) {
         let (say, more) = (trial.say.0.get(lang), trial.say.1.get(lang));
-        let why =
-            host.read(|session| session.origin().staging(trial.step).map(|staging| staging.why.clone()));
+        let why = host.read(|session| {
+            session.origin().goals().find(|(step, _)| *step == trial.step).map(|(_, goal)| goal.why.clone())
+        });
         let why = why.as_ref().map(|why| why.get(lang)).filter(|why| !why.is_empty());
         let (text, small) = if trial.is_reached() && !snapshot.is_replaying_goal {
             (goal::reached_message(trial).get(lang), why.unwrap_or(say))

@@ -89,8 +89,8 @@ impl Picture {
         let stop = subject.stop.filter(|stop| self.is_story_mode() && stop.at == subject.frame.at);
         let story_step = stop.and_then(|stop| stop.said.story_step_index());
         story_step
-            .and_then(|story_step| subject.scenario.staging(story_step))
-            .map_or(View::Scene, |staging| staging.view)
+            .and_then(|story_step| subject.scenario.story.get(story_step))
+            .map_or(View::Scene, |step| step.view)
     }
 
     /// Like [`draw_with`](Self::draw_with), but uses `view` instead of the view that the story selects.

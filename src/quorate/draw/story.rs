@@ -52,7 +52,7 @@ fn reached_steps(scenario: &Scenario, run: &dyn SimulatedRun, lang: Lang) -> Opt
         let caption = stop.caption(scenario, run, lang);
         Some(LocalizedStoryStep {
             narration_step: *stop,
-            view: scenario.staging(index).map_or(View::Scene, |staging| staging.view),
+            view: scenario.story[index].view,
             sentence: names.apply(&caption.text),
             detail: names.apply(&caption.small),
             answer: names.apply_to_authored(&answer),

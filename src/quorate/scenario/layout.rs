@@ -1,7 +1,6 @@
-//! The scenario-specific parts of the diagram: node names, the arrangement of the quorum system, and the view for
-//! each story step.
+//! The scenario-specific parts of the diagram: node names and the arrangement of the quorum system.
 
-use super::{EventPattern, LocalizedText, Quorums, Scenario, StoryStep};
+use super::{EventPattern, Quorums, Scenario, StoryStep};
 use crate::model::picture::{GroupArrangement, GroupFrame, Layout, NodeGroup};
 use crate::model::{Expr, Lang, Names, NodeId, NodeSet, Setup};
 use crate::quorum::WellKnownSystem;
@@ -25,20 +24,6 @@ impl View {
         [("scene", Self::Scene), ("sequence", Self::Sequence), ("quorums", Self::Quorums)];
 }
 
-/// The display options of a story step.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct StepPresentation {
-    /// Identifies the step even if it is moved, by its caption and the number of earlier steps with the same caption.
-    pub(super) step_key: (LocalizedText, usize),
-    /// The kind of diagram that is shown during the story step.
-    pub view: View,
-    /// Whether this step is the story's key moment, which is used for its preview image.
-    pub is_poster: bool,
-    /// The explanation to show when the step's goal is reached.
-    pub why: LocalizedText,
-}
-
 impl Scenario {
     /// Returns the protocol's diagram layout, with the scenario's node names and the nodes arranged to match its
     /// quorum system.
@@ -57,14 +42,10 @@ impl Scenario {
                 layout.aliases.push((lang, (late.aliases)(self, lang)));
             }
         }
-        layout.narrates_votes =
-            self.story.iter().filter_map(|story_step| story_step.trigger).any(|trigger| {
-                let EventPattern::Rule { rule, .. } = trigger.when.what else { return false };
-                self.spec()
-                    .rules
-                    .get(usize::from(rule))
-                    .is_some_and(|rule| Some(rule.name) == layout.vote_rule)
-            });
+        layout.narrates_votes = self.story.iter().filter_map(StoryStep::trigger_claim).any(|claim| {
+            let EventPattern::Rule { rule, .. } = claim.what else { return false };
+            self.spec().rules.get(usize::from(rule)).is_some_and(|rule| Some(rule.name) == layout.vote_rule)
+        });
         let mut layout = layout.completed(self.weights.len());
         if let Some(quorums) = &self.quorums {
             let voters =
@@ -104,56 +85,6 @@ impl Scenario {
         (layout.names, layout.aliases) = (self.names.clone(), self.layout().aliases);
         layout.names(lang)
     }
-
-    /// Returns the display options of a story step, or `None` if it uses the defaults.
-    #[must_use]
-    pub fn staging(&self, story_step: usize) -> Option<&StepPresentation> {
-        self.presentation_in_story(&self.story, story_step)
-    }
-
-    /// Returns the display options of a step in `story`, which may be an edited version of this scenario's story.
-    pub(super) fn presentation_in_story(
-        &self,
-        story: &[StoryStep],
-        story_step: usize,
-    ) -> Option<&StepPresentation> {
-        let (say, earlier) = step_key(story, story_step)?;
-        self.stagings.iter().find(|staging| staging.step_key.0 == *say && staging.step_key.1 == earlier)
-    }
-
-    /// Replaces the story. A step keeps its display options if only its caption changed.
-    pub(crate) fn set_story(&mut self, story: Vec<StoryStep>) {
-        let reworded = self.story.iter().zip(&story).filter(|(old, new)| old.say != new.say).count();
-        let known = if self.story.len() == story.len() && reworded == 1 { &self.story } else { &story };
-        self.stagings = collect_presentations(&story, |story_step| {
-            self.presentation_in_story(known, story_step).cloned()
-        });
-        self.story = story;
-    }
-
-    /// Removes the display options of deleted steps, and sorts the rest into story order.
-    pub(super) fn normalize_presentations(&mut self) {
-        self.stagings = collect_presentations(&self.story, |story_step| self.staging(story_step).cloned());
-    }
-}
-
-/// Returns the [`StepPresentation::step_key`] of a story step.
-fn step_key(story: &[StoryStep], story_step: usize) -> Option<(&LocalizedText, usize)> {
-    let say = &story.get(story_step)?.say;
-    Some((say, story[..story_step].iter().filter(|earlier| earlier.say == *say).count()))
-}
-
-/// Collects the display options that `given` returns for each story step's index, and records which step each
-/// belongs to.
-pub(super) fn collect_presentations(
-    story: &[StoryStep],
-    given: impl Fn(usize) -> Option<StepPresentation>,
-) -> Vec<StepPresentation> {
-    let tied = |story_step| {
-        let (staging, (say, earlier)) = (given(story_step)?, step_key(story, story_step)?);
-        Some(StepPresentation { step_key: (say.clone(), earlier), ..staging })
-    };
-    (0..story.len()).filter_map(tied).collect()
 }
 
 /// Arranges a group of nodes to show the structure of the quorum system. The group must contain all `voters`.

@@ -94,8 +94,8 @@ pub(crate) use format::reader::{Fields, JsonCursor, excerpt, excerpt_for_error};
 pub use format::schema::schema;
 pub(crate) use format::syntax_hints;
 pub use gallery::{find, gallery, read};
+pub use layout::View;
 pub(crate) use layout::shadows_node_id;
-pub use layout::{StepPresentation, View};
 pub use limits::*;
 pub use parameter::Parameter;
 pub use published::PUBLISHED_EXPERIMENTS;
@@ -106,11 +106,13 @@ pub use sandbox::NetworkCondition;
 pub use series::{SweepSpec, SweepStatistic};
 pub use side_by_side::{Fork, SecondProtocol};
 pub(crate) use sites::{one_expr_per_vote, resolve_node_or_site, site_id_of, site_member};
+pub use story::anchor::Anchor;
 pub use story::handout::Handout;
 pub(crate) use story::handout::fingerprint;
 pub use story::placement::{StoryPosition, locate_story_steps};
+pub use story::trigger::{StoryTrigger, Trigger};
 pub use story::unfit::UnfitPart;
-pub use story::{Goal, Question, ReaderTask, Solution, StoryStep, StoryTrigger};
+pub use story::{Goal, Question, ReaderTask, Solution, StoryStep};
 pub use tours::GalleryTour;
 #[doc(hidden)]
 pub use vocabulary::CustomNames;
@@ -229,8 +231,6 @@ pub struct Scenario {
     pub beside: Option<Box<SecondProtocol>>,
     /// The story steps that narrate the run.
     pub story: Vec<StoryStep>,
-    /// Display options for the story steps that do not use the default diagram.
-    pub stagings: Vec<StepPresentation>,
     /// The captions that a figure shows for the values of its control.
     #[doc(hidden)]
     pub captions: Vec<FigureCaption>,
@@ -295,7 +295,6 @@ impl Scenario {
             claims: Vec::new(),
             beside: None,
             story: Vec::new(),
-            stagings: Vec::new(),
             captions: Vec::new(),
             sweep: None,
             next: String::new(),

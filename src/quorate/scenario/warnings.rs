@@ -80,9 +80,8 @@ impl Scenario {
                 ReaderTask::Answer(question) => {
                     texts.extend(question.answers.iter().map(|(say, _)| say).chain([&question.then]))
                 }
-                ReaderTask::Reach(goal) => texts.push(&goal.hint),
+                ReaderTask::Reach(goal) => texts.extend([&goal.hint, &goal.why]),
             }
-            texts.extend(self.staging(index).map(|staging| &staging.why));
             all.push((format!("story[{index}]"), texts));
         }
         for (index, caption) in self.captions.iter().enumerate() {

@@ -86,6 +86,7 @@ impl Session {
                     hint: LocalizedText::default(),
                     secret: false,
                     solution: Solution::placeholder(),
+                    why: LocalizedText::default(),
                 };
                 let say = words(DEFAULT_GOAL_PROMPT.get(lang));
                 (story.len(), StoryStep { trigger: None, say, task: ReaderTask::Reach(goal), ..story_step })

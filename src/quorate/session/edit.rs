@@ -356,7 +356,7 @@ impl Edit {
                 let story: Vec<StoryStep> =
                     story.iter().take(STORY_STEPS_MAX).filter(fits).cloned().collect();
                 let differs = std::mem::take(&mut scenario.is_outdated) || scenario.story != story;
-                scenario.set_story(story);
+                scenario.story = story;
                 differs
             }
             Self::Next(next) => {

@@ -614,12 +614,7 @@ fn split_sides(scenario: &Rc<Scenario>) -> (Rc<Scenario>, Option<Rc<Scenario>>) 
         None => (Rc::clone(scenario), None),
         // The story and the sweep are only about the first protocol.
         Some(other) => {
-            let second = Scenario {
-                story: Vec::new(),
-                stagings: Vec::new(),
-                sweep: None,
-                ..other.without_second_run()
-            };
+            let second = Scenario { story: Vec::new(), sweep: None, ..other.without_second_run() };
             (Rc::new(scenario.without_second_run()), Some(Rc::new(second)))
         }
     }

@@ -13,8 +13,7 @@ pub fn poster(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<NarrationSt
     let narration = Narration::of(scenario, &scenario.story, true, run);
     let story_steps =
         || narration.steps().iter().filter_map(|stop| Some((stop.said.story_step_index()?, *stop)));
-    let marked = story_steps()
-        .find(|(story_step, _)| scenario.staging(*story_step).is_some_and(|staging| staging.is_poster));
+    let marked = story_steps().find(|(story_step, _)| scenario.story[*story_step].is_poster);
     if marked.is_none() && scenario.start.0 > 0 {
         return None;
     }

@@ -81,7 +81,7 @@ async fn load_url_scenario(url_options: UrlOptions) -> Result<Option<ScenarioAtT
 
 /// Fetches the Sequence view if a story step uses it, so that playback does not wait for it.
 pub(super) async fn fetch_story_views(scenario: Option<&Scenario>) -> Result<(), Missing> {
-    if scenario.is_some_and(|scenario| scenario.stagings.iter().any(|step| step.view == View::Sequence)) {
+    if scenario.is_some_and(|scenario| scenario.story.iter().any(|step| step.view == View::Sequence)) {
         sequence::fetch().await?;
     }
     Ok(())

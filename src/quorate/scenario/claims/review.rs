@@ -6,7 +6,8 @@ use super::wording::sites;
 use crate::model::Span;
 use crate::scenario::format::reader::format_ms;
 use crate::scenario::story::placement::{locate_steps_with_index, trigger_claims};
-use crate::scenario::story::{Goal, ReaderTask, StoryTrigger};
+use crate::scenario::story::trigger::StoryTrigger;
+use crate::scenario::story::{Goal, ReaderTask};
 use crate::scenario::{LocalizedText, Scenario, TOLD_MAX, UnfitPart, words};
 use crate::sim::{Progress, SimulatedRun};
 
@@ -247,7 +248,7 @@ fn collect_results(
             };
             let trouble = unless(told.is_some(), StoryProblem::Never);
             checked.push(line(place, field, trouble, when.text_at(run.spec(), sites(run)), reason));
-            if told.is_some() && !step.is_anchored() && !when.names_one_of(step.show) {
+            if told.is_some() && when.claim().is_some_and(|claim| !claim.names_one_of(step.show)) {
                 checked.push(line(
                     place,
                     field,

@@ -122,7 +122,7 @@ impl Scenario {
         run: &dyn SimulatedRun,
         checked_elsewhere: &[Claim],
     ) -> Vec<(Claim, ClaimResult)> {
-        let triggers = self.story.iter().filter_map(|step| Some(&step.trigger.as_ref()?.when));
+        let triggers = self.story.iter().filter_map(crate::scenario::StoryStep::trigger_claim);
         let claims = Vec::from_iter(self.claims.iter().chain(checked_elsewhere).chain(triggers));
         // A script's error has its own result.
         let is_unexpected = |violation: &&Violation| {

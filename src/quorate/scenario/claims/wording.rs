@@ -5,8 +5,8 @@ use super::occurrences::Occurrence;
 use crate::model::{InconclusivePeriod, NodeId, Site, Span, Spec, Time, Witness};
 use crate::scenario::format::reader::format_ms;
 use crate::scenario::format::{fault, manual_action};
-use crate::scenario::story::StoryTrigger;
 use crate::scenario::story::placement::StoryPosition;
+use crate::scenario::story::trigger::{StoryTrigger, Trigger};
 use crate::scenario::{LocalizedText, words};
 use crate::sim::SimulatedRun;
 
@@ -22,9 +22,6 @@ impl Claim {
     pub fn text_at(&self, spec: &Spec, sites: &[Site]) -> LocalizedText {
         if *self == Self::CLEAN {
             return words!("No property is ever violated.");
-        }
-        if let Some(anchor) = self.anchor() {
-            return words!("the step waits until {what}.", what = anchor.describe(spec));
         }
         let subject = self.what.describe(spec, sites);
         let times = match (self.at_least, self.at_most) {
@@ -131,19 +128,35 @@ impl EventPattern {
     }
 }
 
+impl Trigger {
+    /// Describes what the step waits for in one line, using the names in `sites`.
+    #[must_use]
+    pub fn text_at(&self, spec: &Spec, sites: &[Site]) -> LocalizedText {
+        match self {
+            Self::Claim(claim) => claim.text_at(spec, sites),
+            Self::Anchor(anchor) => words!("the step waits until {what}.", what = anchor.describe(spec)),
+        }
+    }
+}
+
 impl StoryTrigger {
     /// Describes the trigger at the point in the run where it fired, for example “when S1 becomes “leader””.
     #[must_use]
     pub fn text(&self, run: &dyn SimulatedRun, told: StoryPosition) -> LocalizedText {
-        let what = if let EventPattern::Rule { rule, .. } = self.when.what {
-            describe_rule_action(run, told.event + u32::from(self.before), rule)
-        } else {
-            self.when.anchor().map(|anchor| anchor.describe(run.spec()))
+        let (what, times) = match self.when {
+            Trigger::Claim(Claim { what, at_least, .. }) => {
+                let action = if let EventPattern::Rule { rule, .. } = what {
+                    describe_rule_action(run, told.event + u32::from(self.before), rule)
+                } else {
+                    None
+                };
+                (action.unwrap_or_else(|| what.describe(run.spec(), sites(run))), at_least)
+            }
+            Trigger::Anchor(anchor) => (anchor.describe(run.spec()), 1),
         };
-        let what = what.unwrap_or_else(|| self.when.what.describe(run.spec(), sites(run)));
         // Chinese has a space after Latin letters.
         let gap = if what.zh.ends_with(|last: char| last.is_ascii()) { " " } else { "" };
-        match (self.before, self.when.at_least) {
+        match (self.before, times) {
             (true, _) => words!("before {what}", what, gap),
             (false, 0 | 1) => words!("when {what}", what, gap),
             (false, times) => words!("when {what} ({times} times)", what, gap, times),

@@ -33,11 +33,11 @@ use crate::scenario::captions::CAPTIONS_FORM;
 use crate::scenario::claims::claim::CLAIMS_FORM;
 use crate::scenario::series::BoxedSweepForm;
 use crate::scenario::side_by_side::{SecondRunForm, default_second_scenario};
+use crate::scenario::story::StoryForm;
 use crate::scenario::story::anchor::{self, Anchor};
 use crate::scenario::story::handout::HandoutForm;
 use crate::scenario::story::placement::StoryPosition;
 use crate::scenario::story::unfit::UNFIT_FORM;
-use crate::scenario::story::{StoryForm, read_step_presentations};
 use crate::scenario::{
     CLIENTS_MAX, Claim, DURATION_MAX, DURATION_MIN, ID_MAX, LINK_MAX, MANUAL_ACTIONS_MAX, SecondProtocol,
     TEXT_MAX, TITLE_MAX,
@@ -320,15 +320,10 @@ pub(in crate::scenario) fn read_fields(fields: &Fields<'_>, run: &mut Scenario) 
         (require_readers(&place)?.read_rare_fields)(fields, run)?;
     }
     if let Some(place) = first(LAST) {
-        let read = if cfg!(feature = "story") { read_story } else { require_readers(&place)?.read_story };
+        let read =
+            if cfg!(feature = "story") { read_stage::<LAST> } else { require_readers(&place)?.read_story };
         read(fields, run)?;
     }
-    Ok(())
-}
-
-fn read_story(fields: &Fields<'_>, run: &mut Scenario) -> Result<(), InputError> {
-    read_stage::<LAST>(fields, run)?;
-    run.stagings = read_step_presentations(&fields.required("story"), run)?;
     Ok(())
 }
 
@@ -432,7 +427,7 @@ pub(in crate::scenario) struct LazyReaders {
     read_story: fn(&Fields<'_>, &mut Scenario) -> Result<(), InputError>,
     read_claims: FieldReader<Vec<Claim>>,
     /// Parses a story step's anchor, which specifies the point in the run at which the step is shown.
-    pub read_anchor: fn(&JsonCursor<'_>, &Scenario, InputError) -> Result<Claim, InputError>,
+    pub read_anchor: fn(&JsonCursor<'_>, &Scenario, InputError) -> Result<Anchor, InputError>,
     /// Finds the position in a run that a story step's anchor refers to.
     pub find_anchor:
         fn(Anchor, bool, bool, StoryPosition, &dyn crate::sim::SimulatedRun) -> Option<StoryPosition>,
@@ -480,7 +475,7 @@ pub(in crate::scenario) struct LazyReaders {
 impl FunctionTable for LazyReaders {
     const TABLE: &'static Self = &Self {
         read_rare_fields: read_stage::<RARE>,
-        read_story,
+        read_story: read_stage::<LAST>,
         read_claims: |place, run| CLAIMS_FORM.read(place, run),
         read_anchor: anchor::read,
         find_anchor: Anchor::find,

@@ -1,72 +1,33 @@
 //! Anchors attach a story step to a time, a message or a weight change, none of which a claim can express.
-//!
-//! [`StoryTrigger`](super::StoryTrigger) and [`EventPattern`] are released types that cannot be extended. An anchor
-//! is therefore stored as a claim about a reserved fault number that no scenario file can use. Only this file knows
-//! that encoding.
 
 use super::placement::StoryPosition;
 use super::{ReaderTask, StoryStep};
 use crate::model::{MessageTone, NodeId, Op, Outcome, Span, Spec, Time};
-use crate::scenario::claims::claim::{ClaimForm, EventPatternForm};
-use crate::scenario::format::document::require_readers;
+use crate::scenario::claims::claim::EventPatternForm;
 use crate::scenario::format::form::*;
 use crate::scenario::format::manual_action::MessageKindForm;
 use crate::scenario::format::reader::format_ms;
-use crate::scenario::{CHANGES_MAX, Claim, EventPattern, FaultSelector, FoundInput};
+use crate::scenario::{CHANGES_MAX, FoundInput};
 use crate::sim::{Frame, MessageName, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 
-/// The point in a run at which a story step is shown.
+/// A point in a run that a claim cannot express.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::scenario) enum Anchor {
+pub enum Anchor {
     /// A fixed time.
     At(Time),
-    /// A message in flight that was sent no earlier than `after`. `None` matches any node.
-    Message { kind: u8, from: Option<NodeId>, to: Option<NodeId>, after: Time },
+    /// A message in flight.
+    Message {
+        /// The message's type, as in [`MessageName::kind`].
+        kind: u8,
+        /// The sender. `None` matches any node.
+        from: Option<NodeId>,
+        /// The receiver. `None` matches any node.
+        to: Option<NodeId>,
+        /// Messages that are sent before this time are ignored.
+        after: Time,
+    },
     /// The change of weights with this number, counted from 1.
     WeightChange(u8),
-}
-
-// These tags are stored in the highest byte of the fault number.
-const TIME_ANCHOR_TAG: u8 = 1;
-const MESSAGE_ANCHOR_TAG: u8 = 2;
-const WEIGHT_CHANGE_ANCHOR_TAG: u8 = 3;
-const ANY_NODE: u8 = u8::MAX;
-
-impl From<Anchor> for Claim {
-    fn from(anchor: Anchor) -> Self {
-        let byte = |node: Option<NodeId>| node.map_or(ANY_NODE, |node| node.0);
-        let (bytes, from) = match anchor {
-            Anchor::At(at) => ([TIME_ANCHOR_TAG, 0, 0, 0], at),
-            Anchor::Message { kind, from, to, after } => {
-                ([MESSAGE_ANCHOR_TAG, kind, byte(from), byte(to)], after)
-            }
-            Anchor::WeightChange(number) => ([WEIGHT_CHANGE_ANCHOR_TAG, number, 0, 0], Time(0)),
-        };
-        Self {
-            from,
-            ..Self::once(EventPattern::Fault {
-                which: FaultSelector::Nth(u32::from_be_bytes(bytes)),
-                node: None,
-            })
-        }
-    }
-}
-
-impl Claim {
-    /// Decodes the story anchor (a time, message or weight change) that this claim encodes. Returns `None` for an
-    /// ordinary claim.
-    pub(in crate::scenario) fn anchor(&self) -> Option<Anchor> {
-        let EventPattern::Fault { which: FaultSelector::Nth(number), .. } = self.what else { return None };
-        let node = |byte| (byte != ANY_NODE).then_some(NodeId(byte));
-        match number.to_be_bytes() {
-            [TIME_ANCHOR_TAG, ..] => Some(Anchor::At(self.from)),
-            [MESSAGE_ANCHOR_TAG, kind, from, to] => {
-                Some(Anchor::Message { kind, from: node(from), to: node(to), after: self.from })
-            }
-            [WEIGHT_CHANGE_ANCHOR_TAG, number, ..] => Some(Anchor::WeightChange(number)),
-            _ => None,
-        }
-    }
 }
 
 impl StoryStep {
@@ -274,7 +235,7 @@ pub(in crate::scenario) fn read(
     place: &JsonCursor<'_>,
     run: &Scenario,
     mut error: InputError,
-) -> Result<Claim, InputError> {
+) -> Result<Anchor, InputError> {
     let has = |tags: &[&str]| {
         tags.iter().any(|tag| place.value().is_some_and(|trigger| trigger.get(tag).is_some()))
     };
@@ -282,7 +243,7 @@ pub(in crate::scenario) fn read(
         return Err(error);
     }
     if has(AnchorForm::TAGS) {
-        return AnchorForm.read(place, run).map(Claim::from);
+        return AnchorForm.read(place, run);
     }
     error.expected = match error.found == FoundInput::UnknownField {
         true => LocalizedText::each(|lang| {
@@ -291,13 +252,4 @@ pub(in crate::scenario) fn read(
         false => words!("a claim, or an object with `at`, `message` or `change`"),
     };
     Err(error)
-}
-
-forms! {
-    /// A claim or an anchor.
-    pub(super) struct TriggerForm: Claim {
-        read(place, run) => ClaimForm.read(place, run).or_else(|refusal| (require_readers(place)?.read_anchor)(place, run, refusal));
-        write(trigger, run) => trigger.anchor().map_or_else(|| ClaimForm.write(trigger, run), |anchor| AnchorForm.write(&anchor, run));
-        schema(run) => schema::one_of([ClaimForm.schema(run), AnchorForm.schema(run)]);
-    }
 }

@@ -10,7 +10,7 @@ impl Scenario {
     /// Returns a copy without the title, text, claims, story and other annotations.
     #[must_use]
     pub fn without_annotations(&self) -> Self {
-        let mut unsaid = Self { stagings: Vec::new(), ..self.clone() };
+        let mut unsaid = self.clone();
         reset::<ANNOTATION>(&mut unsaid, &Self::plain(self.entry, 0));
         if let Some(beside) = &mut unsaid.beside {
             beside.claims.clear();
@@ -44,7 +44,6 @@ impl Scenario {
     /// cleared, because it stands for exactly that scenario.
     #[must_use]
     pub fn named_after(mut self, original: &Self) -> Self {
-        self.normalize_presentations();
         let id = std::mem::replace(&mut self.id, original.id.clone());
         if self != *original {
             self.id = if gallery::read(&id).is_some() { String::new() } else { id };

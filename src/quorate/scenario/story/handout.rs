@@ -3,8 +3,8 @@
 
 use super::{ReaderTask, Solution};
 use crate::model::{Lang, NodeId, NodeSet};
+use crate::scenario::STUDENT_NAME_MAX;
 use crate::scenario::format::form::*;
-use crate::scenario::{STUDENT_NAME_MAX, StepPresentation};
 
 /// The pool of node names for personalised handouts.
 const NODE_NAME_POOL: [&str; 32] = [
@@ -51,12 +51,9 @@ impl Scenario {
         for story_step in &mut copy.story {
             if let ReaderTask::Reach(goal) = &mut story_step.task {
                 goal.solution = Solution::default().allowing_all_of(&goal.solution);
+                goal.why = LocalizedText::default();
             }
         }
-        copy.stagings.iter_mut().for_each(|staging| staging.why = LocalizedText::default());
-        copy.stagings.retain(|staging| {
-            *staging != StepPresentation { step_key: staging.step_key.clone(), ..StepPresentation::default() }
-        });
         crate::scenario::trim_per_node_values(&mut copy.names, self.weights.len());
         let names = copy.names(Lang::En);
         let is_bare = |node: &NodeId| varies && names.apply(&node.to_string()) == node.to_string();

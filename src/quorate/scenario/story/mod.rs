@@ -26,6 +26,7 @@ pub(super) mod annotations;
 pub(super) mod handout;
 pub(super) mod placement;
 pub(super) mod solution;
+pub(super) mod trigger;
 pub(super) mod unfit;
 
 use super::claims::claim::CLAIMS_FORM;
@@ -33,13 +34,12 @@ use super::format::document::{self, EDITABLE_FIELDS, TOPOLOGY_FIELDS, to_json};
 use super::format::field_flags::{ALIAS, ANNOTATION, DISPLAY_ONLY, GOAL_EDITABLE, TOPOLOGY};
 use super::format::form::*;
 use super::{
-    ANSWERS_MAX, CAPTION_CHARS_MAX, Claim, DIFFICULTY_MAX, FoundInput, GOALS_MAX, STORY_STEPS_MAX,
-    StepPresentation, View,
+    ANSWERS_MAX, CAPTION_CHARS_MAX, Claim, DIFFICULTY_MAX, FoundInput, GOALS_MAX, STORY_STEPS_MAX, View,
 };
 use crate::model::{Lang, NodeSet};
 use crate::script;
-use anchor::TriggerForm;
 use serde_json::{Map, Value, json};
+use trigger::{StoryTrigger, Trigger, TriggerForm};
 use unfit::{UNFIT_IN_STEP_FORM, UnfitPart};
 
 /// One step of a story: a caption, with an optional trigger and a question or goal.
@@ -53,22 +53,16 @@ pub struct StoryStep {
     pub more: LocalizedText,
     /// The nodes that the step is about.
     pub show: NodeSet,
+    /// The kind of diagram that is shown during the step.
+    pub view: View,
+    /// Whether this step is the story's key moment, which is used for its preview image.
+    pub is_poster: bool,
     /// The nodes whose replies must cause the trigger event. Empty if any nodes may.
     pub heard: NodeSet,
     /// The reader's task.
     pub task: ReaderTask,
     /// The step's fields that an edit has made invalid. The story stops before a step that has any.
     pub unfit: Vec<UnfitPart>,
-}
-
-/// The event at which a story step is shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct StoryTrigger {
-    /// The condition that triggers the story step when it becomes true. A time, message or weight change is encoded
-    /// as a claim about a reserved fault number, which is valid only in a trigger.
-    pub when: Claim,
-    /// Whether the run stops just before the event instead of after it.
-    pub before: bool,
 }
 
 /// What a story step asks the reader to do.
@@ -120,6 +114,8 @@ pub struct Goal {
     pub secret: bool,
     /// The field values that reach the goal. The reader may change only these fields.
     pub solution: Solution,
+    /// The explanation that is shown when the goal is reached.
+    pub why: LocalizedText,
 }
 
 /// A goal's solution, given as new values for top-level scenario fields. A `null` value means that the reader may
@@ -190,7 +186,6 @@ impl Scenario {
     pub fn untold(&self) -> Self {
         Self {
             story: Vec::new(),
-            stagings: Vec::new(),
             next: String::new(),
             handout: None,
             is_outdated: false,
@@ -266,21 +261,9 @@ impl StoryStep {
         matches!(&self.task, ReaderTask::Reach(goal) if goal.claims.is_empty())
     }
 
-    /// Parses a story step for the scenario `about` from JSON.
-    ///
-    /// # Errors
-    /// Fails if the text is not a story step, or mentions something that the scenario does not have.
-    pub fn from_json(text: &str, about: &Scenario) -> Result<Self, InputError> {
-        // Text that is not a JSON object becomes the caption of a new step.
-        let is_document = text.trim_start().starts_with('{');
-        let value = if is_document { super::parse(text)? } else { json!({ "say": text.trim() }) };
-        StoryStepForm.read(&JsonCursor::with_path("story", &value), about).map(|(story_step, ..)| story_step)
-    }
-
-    /// Serialises the step in the format of scenario files.
-    #[must_use]
-    pub fn to_json(&self, about: &Scenario) -> String {
-        StoryStepForm.write(&(self.clone(), View::Scene, false, LocalizedText::default()), about).compact()
+    /// Returns the claim that the step waits for, or `None` if it has an anchor or no trigger.
+    pub(super) fn trigger_claim(&self) -> Option<&Claim> {
+        self.trigger.as_ref()?.when.claim()
     }
 }
 
@@ -289,30 +272,17 @@ const ANSWERS_FORM: ListForm<AnswerChoiceForm> = ListForm(AnswerChoiceForm, 2, A
 const CAPTION_FORM: LocalizedTextForm = LocalizedTextForm(CAPTION_CHARS_MAX);
 const VIEW_FORM: ChoiceForm<View, 3> = ChoiceForm(View::NAMED);
 
-/// Reads the display options of each story step. `run` must already contain the parsed story.
-pub(super) fn read_step_presentations(
-    place: &JsonCursor<'_>,
-    run: &Scenario,
-) -> Result<Vec<StepPresentation>, InputError> {
-    let story_steps = STEPS_FORM.read(place, run)?;
-    Ok(super::layout::collect_presentations(&run.story, |story_step| {
-        let (_, view, is_poster, why) = story_steps.get(story_step)?.clone();
-        Some(StepPresentation { view, is_poster, why, ..StepPresentation::default() })
-            .filter(|own| *own != StepPresentation::default())
-    }))
-}
-
 object! {
     /// A story step.
-    struct StoryStepForm: (StoryStep, View, bool, LocalizedText) as "beat", |fields, run|
-    [(StoryStep { trigger, say, more, show, heard, task, unfit }, view, poster, why)] => {
+    struct StoryStepForm: StoryStep as "beat", |fields, run|
+    [StoryStep { trigger, say, more, show, view, is_poster: poster, heard, task, unfit }] => {
         /// The event or time that triggers this step. Events are counted from the previous step.
         when: TriggerForm.optional(), in trigger: [Some(StoryTrigger { when, before: false })],
-            wrong if when.is_some_and(is_invalid_trigger) => describe_valid_trigger();
+            wrong if when.is_some_and(Trigger::is_invalid) => describe_valid_trigger();
         /// Like `when`, but the run stops before that event.
         before: TriggerForm.optional(), in trigger: [Some(StoryTrigger { when: before, before: true })],
             absent if when.is_some() => words!("omitted, because `when` is set"),
-            wrong if before.is_some_and(is_invalid_trigger) => describe_valid_trigger();
+            wrong if before.is_some_and(Trigger::is_invalid) => describe_valid_trigger();
         /// The caption.
         say: CAPTION_FORM, wrong if is_blank(&say) => words!("a sentence");
         /// Additional text, shown in smaller type below the caption.
@@ -353,7 +323,8 @@ object! {
         solution: SolutionForm.optional(), in task: [ReaderTask::Reach(Goal { solution, .. })],
             absent if goal.is_none() => describe_field_dependency("goal");
         /// An explanation of why the solution works, shown once the goal is reached.
-        why: CAPTION_FORM.or(LocalizedText::default()), absent if goal.is_none() => describe_field_dependency("goal");
+        why: CAPTION_FORM.or(LocalizedText::default()), in task: [ReaderTask::Reach(Goal { why, .. })],
+            absent if goal.is_none() => describe_field_dependency("goal");
         /// The fields of this step that an edit has made invalid, as they were written. The story ends before this step.
         unfit: UNFIT_IN_STEP_FORM.or(Vec::new());
 
@@ -363,7 +334,7 @@ object! {
             (None, Some(claims)) => {
                 // A goal requires its solution.
                 let solution = solution.map_or_else(|| SolutionForm.read_field(&fields, "solution", run), Ok)?;
-                ReaderTask::Reach(Goal { claims, grade, hint, secret, solution })
+                ReaderTask::Reach(Goal { claims, grade, hint, secret, solution, why })
             }
             (None, None) => ReaderTask::Listen,
         };
@@ -392,17 +363,10 @@ forms! {
                     words!("within the limit of {GOALS_MAX} goals per story", GOALS_MAX),
                     words!("{count} goals", count = steps.iter().filter(is_goal).count()),
                 )),
-                None => Ok(STEPS_FORM.read(place, run)?.into_iter().map(|(step, ..)| step).collect()),
+                None => STEPS_FORM.read(place, run),
             }
         };
-        write(story, run) => {
-            let staged = |(place, step): (usize, &StoryStep)| {
-                let staging = run.presentation_in_story(story, place);
-                let StepPresentation { view, is_poster, why, .. } = staging.cloned().unwrap_or_default();
-                (step.clone(), view, is_poster, why)
-            };
-            STEPS_FORM.write(&story.iter().enumerate().map(staged).collect(), run)
-        };
+        write(story, run) => STEPS_FORM.write(story, run);
         schema(run) => STEPS_FORM.schema(run);
     }
 
@@ -442,10 +406,6 @@ forms! {
         };
         schema(_) => schema::object(EDITABLE_FIELDS.iter().map(|&name| (name, format!("The new `{name}`, or `null`."), json!({}))), false);
     }
-}
-
-fn is_invalid_trigger(claim: Claim) -> bool {
-    claim.at_least == 0 || claim.at_most.is_some()
 }
 
 fn describe_valid_trigger() -> LocalizedText {

@@ -1,6 +1,7 @@
 //! Finds the point in a run at which each story step is shown, and checks that its caption is true there.
 
-use super::{ReaderTask, StoryStep, StoryTrigger};
+use super::trigger::{StoryTrigger, Trigger};
+use super::{ReaderTask, StoryStep};
 use crate::model::{NodeId, NodeSet, NoticeLevel, Time};
 use crate::scenario::format::document::READERS;
 use crate::scenario::{Claim, EventPattern, FaultSelector, OccurrenceIndex, Scenario};
@@ -28,7 +29,7 @@ pub fn locate_story_steps(
 
 /// Returns the claims that trigger the steps of a story.
 pub(in crate::scenario) fn trigger_claims(story: &[StoryStep]) -> Vec<Claim> {
-    story.iter().filter_map(|story_step| Some(story_step.trigger?.when)).collect()
+    story.iter().filter_map(StoryStep::trigger_claim).copied().collect()
 }
 
 /// Like [`locate_story_steps`], but uses an existing occurrence index for the story's triggers.
@@ -94,10 +95,13 @@ impl StoryStep {
             return None;
         }
         let Some(StoryTrigger { when, before }) = self.trigger else { return Some(last) };
-        if let Some(anchor) = when.anchor() {
-            return (READERS.get()?.find_anchor)(anchor, before, last_trigger == self.trigger, last, run);
-        }
-        let (at, event, node) = when.satisfying_occurrence(occurrences, run, last.event + 1)?;
+        let claim = match when {
+            Trigger::Claim(claim) => claim,
+            Trigger::Anchor(anchor) => {
+                return (READERS.get()?.find_anchor)(anchor, before, last_trigger == self.trigger, last, run);
+            }
+        };
+        let (at, event, node) = claim.satisfying_occurrence(occurrences, run, last.event + 1)?;
         let hit = StoryPosition { at, event };
         let is_accurate = node.is_none_or(|node| self.matches_actual_votes(run, node, last.event, event));
         is_accurate.then(|| if before { hit.before(run) } else { hit })
@@ -154,7 +158,10 @@ impl StoryStep {
                 when.satisfying_occurrence(&occurrences, run, last + 1)
                     .is_some_and(|(_, first, _)| first == event)
             };
-            [when, later].into_iter().find(is_it).map(|when| StoryTrigger { when, before: false })
+            [when, later]
+                .into_iter()
+                .find(is_it)
+                .map(|claim| StoryTrigger { when: Trigger::Claim(claim), before: false })
         };
         let latest = |least: NoticeLevel| (last + 1..=until).rev().find_map(|event| trigger(event, least));
         let trigger = latest(NoticeLevel::Notable).or_else(|| latest(NoticeLevel::Step));

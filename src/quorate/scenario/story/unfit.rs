@@ -4,8 +4,8 @@
 //! as JSON in an `unfit` list, so that the file still opens, and it returns to its field after an edit that makes it
 //! valid again. The reader of each field decides what is valid.
 
-use super::anchor::TriggerForm;
-use super::{ReaderTask, StoryStep, StoryTrigger, is_invalid_trigger};
+use super::trigger::{StoryTrigger, TriggerForm};
+use super::{ReaderTask, StoryStep};
 use crate::model::NodeSet;
 use crate::scenario::CLAIMS_MAX;
 use crate::scenario::captions::{CAPTIONS_MAX, CaptionForm};
@@ -90,9 +90,9 @@ impl Scenario {
                 goal.solution = goal.solution.with_names(source, &[]);
             }
         }
-        let Self { id, title, text, start, stagings, next, mut handout, is_outdated, .. } = from;
+        let Self { id, title, text, start, next, mut handout, is_outdated, .. } = from;
         handout.iter_mut().for_each(|own| own.renames = own.renames.and(NodeSet::full(self.instances())));
-        self = Self { id, title, text, start, story, stagings, next, handout, is_outdated, ..self };
+        self = Self { id, title, text, start, story, next, handout, is_outdated, ..self };
         (self.claims, self.captions, self.sweep, self.unfit) = Default::default();
         self.beside.iter_mut().for_each(|beside| beside.claims.clear());
         for part in parts {
@@ -111,7 +111,7 @@ impl Scenario {
         own.len() == other.len()
             && own.iter().all(|part| other.contains(part))
             && (&self.title, &self.text, &self.next) == (&carried.title, &carried.text, &carried.next)
-            && (&self.story, &self.stagings) == (&carried.story, &carried.stagings)
+            && self.story == carried.story
     }
 
     /// Marks the real cluster as one that this scenario does not model.
@@ -198,7 +198,7 @@ impl StoryStep {
         let is_anchored = self.is_anchored();
         match (part.field, &mut self.task) {
             ("when" | "before", _) => {
-                let when = part.read(&TriggerForm, run).filter(|when| !is_invalid_trigger(*when))?;
+                let when = part.read(&TriggerForm, run).filter(|when| !when.is_invalid())?;
                 let is_allowed = self.heard.is_empty() || when.anchor().is_none();
                 self.trigger =
                     Some(is_allowed.then_some(StoryTrigger { when, before: part.field == "before" })?);
