@@ -11,7 +11,7 @@ use quorate::rounds::VoterResponse;
 use quorate::scenario::{Parameter, Scenario, find, from_json};
 use quorate::session::{Action, Edit, Intent, Session};
 use quorate::sim::{Fault, FaultKind, Progress};
-use quorate::task::{CompareRequest, Task, TaskRequest};
+use quorate::task::{CompareRequest, Task, TaskReport, TaskRequest};
 use quorate::tell::Narration;
 use quorate::verdict::{RunOutcome, RunSummary, ServiceStatus};
 use serde_json::{Value, json};
@@ -232,7 +232,8 @@ fn a_comparison_of_protocols_says_whose_leader_the_faults_miss() {
         protocols: ["raft", "zab", "abd"].map(String::from).into(),
     }));
     while task.advance() {}
-    assert_eq!(Vec::from_iter(task.downtimes().iter().map(|one| one.spares_leader)), [false, true, false]);
+    let TaskReport::Compare(report) = task.report() else { panic!("a comparison") };
+    assert_eq!(Vec::from_iter(report.downtimes.iter().map(|one| one.spares_leader)), [false, true, false]);
 }
 
 #[test]
@@ -472,7 +473,8 @@ fn a_comparison_of_protocols_has_the_outages_of_the_summary() {
         protocols: vec!["raft".into()],
     }));
     while task.advance() {}
-    let [downtime] = task.downtimes() else { panic!("one row") };
+    let TaskReport::Compare(report) = task.report() else { panic!("a comparison") };
+    let [downtime] = report.downtimes[..] else { panic!("one row") };
     assert_eq!(downtime.own, summary(document).downtime().0);
     assert!(
         downtime.range.0 < downtime.range.1 && (downtime.range.0..=downtime.range.1).contains(&downtime.own)

@@ -14,7 +14,7 @@ use quorate::compare::{Downtime, RunMetrics};
 use quorate::model::{Lang, PropertySpec, Text};
 use quorate::scenario::{LocalizedText, Scenario, to_json};
 use quorate::session::{Action, Edit};
-use quorate::task::{CompareRequest, TaskReport, TaskRequest};
+use quorate::task::{CompareReport, CompareRequest, TaskReport, TaskRequest};
 use yew::prelude::*;
 
 #[component]
@@ -122,7 +122,7 @@ fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
             { render_search_title(search, lang) }
             <p class="search-said" aria-hidden="true">{ status.clone() }</p>
             <div class="search-line">{ is_running.then(|| render_progress_bar(lang, texts::COMPARE, Some(f64::from(report.part) / 1e3))) }</div>
-            { render_table(props, &report.rows, &search.downtimes) }
+            { render_table(props, report) }
         </div>
     }
 }
@@ -141,7 +141,7 @@ const COLUMNS: [(Text, Option<Text>); 10] = [
     (texts::COL_BROKEN, None),
 ];
 
-fn render_table(props: &SearchProps, rows: &[(String, Option<RunMetrics>)], downtimes: &[Downtime]) -> Html {
+fn render_table(props: &SearchProps, CompareReport { rows, downtimes, .. }: &CompareReport) -> Html {
     let lang = props.panel.lang;
     let open = props.panel.host.read(|session| session.scenario().entry);
     let find = |id: &str| if id == open.spec.id { Some(open) } else { catalogue::find(id) };

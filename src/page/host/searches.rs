@@ -55,8 +55,6 @@ pub(crate) struct BackgroundSearch {
     pub(crate) title: Rc<LocalizedText>,
     /// The latest progress report or result from the search's worker.
     pub(crate) report: Option<Rc<TaskReport>>,
-    /// For a protocol comparison, the downtime of each protocol measured so far.
-    pub(crate) downtimes: Rc<[quorate::compare::Downtime]>,
     pub(crate) status: SearchStatus,
     /// The wall-clock time from the start of the search to the latest report, in ms.
     pub(crate) elapsed_ms: f64,
@@ -132,7 +130,6 @@ impl Searches {
             request,
             title,
             report: None,
-            downtimes: Rc::default(),
             status,
             elapsed_ms: 0.0,
             last_progress_ms: 0.0,
@@ -165,13 +162,13 @@ impl Searches {
     fn on_worker_event(&self, kind: SearchKind, event: WorkerEvent) {
         match event {
             WorkerEvent::Failed => self.finish(kind, SearchStatus::Failed),
-            WorkerEvent::Report(update, downtimes) => {
+            WorkerEvent::Report(update) => {
                 if let Some(search) = self.slot(kind).search.borrow_mut().as_mut() {
                     search.elapsed_ms = dom::now_ms() - search.started_at_ms;
                     if progress_count(&update.report) > search.report.as_deref().map_or(0, progress_count) {
                         search.last_progress_ms = update.ms.into();
                     }
-                    (search.report, search.downtimes) = (Some(Rc::new(update.report)), downtimes.into());
+                    search.report = Some(Rc::new(update.report));
                 }
                 if !update.goes_on {
                     self.finish(kind, SearchStatus::Done);

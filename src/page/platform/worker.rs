@@ -8,7 +8,6 @@ use super::parts::later;
 use super::{dom, interpreter};
 use crate::words::NO_INTERPRETER;
 use js_sys::{Object, Reflect};
-use quorate::compare::Downtime;
 use quorate::course::{Test, TestReport};
 use quorate::scenario::{LocalizedText, from_json};
 use quorate::task::{ExploreRequest, ExploreTarget, Task, TaskReport, TaskRequest, TaskUpdate};
@@ -34,9 +33,8 @@ extern "C" {
 
 /// An event that the page receives from a worker.
 pub(crate) enum WorkerEvent {
-    /// A progress report, which also indicates whether more reports will follow. A protocol comparison adds each
-    /// protocol's downtime.
-    Report(Box<TaskUpdate>, Vec<Downtime>),
+    /// A progress report, which also indicates whether more reports will follow.
+    Report(Box<TaskUpdate>),
     /// The worker did not start, or crashed.
     Failed,
 }
@@ -62,9 +60,10 @@ impl WorkerHandle {
         on_event: impl Fn(WorkerEvent) + 'static,
     ) -> Option<Self> {
         Self::spawn(to_js_value(request)?, file, move |update| {
-            on_event(from_value(update).map_or(WorkerEvent::Failed, |(update, downtimes)| {
-                WorkerEvent::Report(Box::new(update), downtimes)
-            }))
+            on_event(
+                from_value(update)
+                    .map_or(WorkerEvent::Failed, |update| WorkerEvent::Report(Box::new(update))),
+            )
         })
     }
 
@@ -170,8 +169,7 @@ impl WorkerTask {
                 TaskReport::Refused(LocalizedText::each(|lang| NO_INTERPRETER.get(lang).to_owned()))
             }
         };
-        let downtimes = if let Self::Analysis(task) = self { task.downtimes() } else { &[] };
-        to_js_value(&(TaskUpdate { report, goes_on, ms }, downtimes))
+        to_js_value(&TaskUpdate { report, goes_on, ms })
     }
 }
 

@@ -29,7 +29,7 @@ pub(super) fn StrategySection(props: &SetupSectionProps) -> Html {
     use_effect_with(order.clone(), move |order| {
         let order = order.clone();
         let job = WorkerHandle::start(&TaskRequest::Strategy(order.clone()), move |event| {
-            if let WorkerEvent::Report(response, _) = event {
+            if let WorkerEvent::Report(response) = event {
                 setter.set(Some((order.clone(), response.report)));
             }
         });

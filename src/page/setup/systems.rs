@@ -172,7 +172,7 @@ fn QuorumSystemComparison(props: &SetupSectionProps) -> Html {
             let document = document.clone();
             let job =
                 WorkerHandle::start(&TaskRequest::Systems(QuorumSystemsRequest { document }), move |event| {
-                    if let WorkerEvent::Report(response, _) = event
+                    if let WorkerEvent::Report(response) = event
                         && let TaskReport::Systems(report) = response.report
                     {
                         costs.set(Rc::new(report.costs));

@@ -37,7 +37,7 @@ pub use sweep::sweep;
 
 use crate::catalogue::Entry;
 use crate::check::{Property, WellBehaved};
-use crate::compare::{Comparison, RunMetrics};
+use crate::compare::Comparison;
 use crate::history::{BadHistory, recording};
 use crate::model::{Lang, Span, Time, Violation};
 use crate::quorum::QuorumAnalysisError;
@@ -305,25 +305,12 @@ pub fn compare(scenario: &Scenario, options: &str) -> Result<Value, ApiError> {
     Ok(comparison_rows(&comparison).collect())
 }
 
-/// Returns a JSON row for each finished run of a comparison, with its metrics ([`figures`]), `outcome`, `outages`,
-/// `first_try` and `timed_out`.
+/// Returns a JSON row for each finished run of a comparison, with its `protocol`, its `outcome` and its metrics.
 pub(crate) fn comparison_rows(comparison: &Comparison) -> impl Iterator<Item = Value> {
-    comparison.finished_rows().map(|(id, own, outcome, availability)| {
-        let mut row = figures(id, own);
+    comparison.finished_rows().map(|(id, figures, outcome)| {
+        let mut row = json!(figures);
+        row["protocol"] = json!(id);
         row["outcome"] = json!(outcome);
-        if let (Some(row), Value::Object(fields)) = (row.as_object_mut(), json!(availability)) {
-            row.extend(fields);
-        }
         row
     })
-}
-
-/// Returns the metrics of a run, and its `protocol`, as a JSON object.
-#[must_use]
-pub fn figures(protocol: &str, figures: &RunMetrics) -> Value {
-    let mut all = Map::from_iter([("protocol".to_owned(), json!(protocol))]);
-    if let Value::Object(fields) = json!(figures) {
-        all.extend(fields);
-    }
-    Value::Object(all)
 }

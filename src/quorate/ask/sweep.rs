@@ -2,7 +2,6 @@
 
 use super::job::{CALLER_HANDLED_OPTIONS, IncrementalJob, Job, WORK_PER_SLICE, read_shard_option};
 use super::{ApiError, JsonCursor, parse, parse_simulated_scenario, read_flag_option};
-use crate::compare::Availability;
 use crate::model::{InconclusivePeriod, Lang};
 use crate::scenario::{
     CLAIMS_MAX, Claim, Fields, InputError, LocalizedText, PATHS_MAX, SEEDS_MAX, Scenario, SweepStatistic,
@@ -70,9 +69,6 @@ impl SweepOverrides {
 pub(crate) struct SweepRunJson {
     #[serde(flatten)]
     pub sample: Sample,
-    /// The run's availability metrics, or `None` if this JSON line was written by an earlier release.
-    #[serde(flatten)]
-    availability: Option<Availability>,
     /// The names of the nodes that failed to catch up with the rest of the cluster.
     #[serde(default)]
     pub behind: Vec<String>,
@@ -104,15 +100,10 @@ impl SweepLabel {
 }
 
 impl SweepRunJson {
-    pub(crate) fn new(
-        (sample, verdict, availability): MeasuredRun,
-        sweep: &Sweep,
-        label: &SweepLabel,
-    ) -> Self {
+    pub(crate) fn new((sample, verdict): MeasuredRun, sweep: &Sweep, label: &SweepLabel) -> Self {
         let behind = verdict.lagging_nodes.iter().map(|node| node.to_string()).collect();
         Self {
             sample,
-            availability: Some(availability),
             behind,
             unchecked: SkippedCheck::from_checks(&verdict.skipped_checks),
             of: sweep.run_count(),

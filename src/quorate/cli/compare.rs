@@ -3,7 +3,7 @@
 use super::{CliError, describe_skipped_checks, source, table};
 use crate::ask;
 use crate::catalogue::Entry;
-use crate::compare::{Availability, Comparison, RunMetrics};
+use crate::compare::{Comparison, RunMetrics};
 use crate::model::{Lang, said};
 use crate::verdict::RunOutcome;
 use clap::Args;
@@ -129,10 +129,8 @@ fn format_ms(us: u64) -> String {
     format!("{:.1}", us as f64 / 1e3)
 }
 
-fn format_row(
-    (id, figures, outcome, availability): (&str, &RunMetrics, RunOutcome, &Availability),
-) -> Vec<String> {
-    let outage = availability.outages.iter().map(|outage| outage.until - outage.from).fold(0.0, f64::max);
+fn format_row((id, figures, outcome): (&str, &RunMetrics, RunOutcome)) -> Vec<String> {
+    let outage = figures.outages.iter().map(|outage| outage.until - outage.from).fold(0.0, f64::max);
     let none = || "-".to_owned();
     let latency = match (figures.median_us, figures.p95_us) {
         (Some(median), Some(p95)) => format!("{} / {} ms", format_ms(median), format_ms(p95)),

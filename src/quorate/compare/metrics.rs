@@ -4,7 +4,7 @@ use super::chain;
 use super::request_outcomes::RequestOutcomes;
 use crate::model::{Outcome, Spec, Time};
 use crate::sim::{ClientPlan, Operation, RecordKind, SimulatedRun};
-use crate::verdict::RunSummary;
+use crate::verdict::{RequestStatus, RunSummary};
 use serde::{Deserialize, Serialize};
 
 /// The estimated size of a message's header, in bytes: sender, receiver and type.
@@ -13,9 +13,11 @@ pub const HEADER_BYTES: u64 = 16;
 pub const WORD_BYTES: u64 = 4;
 /// The maximum number of replies to trace back to their requests when counting sequential messages.
 const TRACED_REPLIES_MAX: usize = 2_000;
+/// The maximum number of outages to list.
+const OUTAGES_MAX: usize = 20;
 
-/// The request counts, message counts and latencies of a run.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// The request counts, message counts, latencies and outages of a run.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RunMetrics {
     /// Number of requests from clients.
     pub asked: u32,
@@ -50,6 +52,27 @@ pub struct RunMetrics {
     pub violations: Vec<String>,
     /// Whether the run stopped before its end because it grew too large.
     pub cut_short: bool,
+    // Stored lines of `quorate sweep --lines` may lack the following fields.
+    /// The longest outages, in chronological order.
+    #[serde(default)]
+    pub outages: Vec<OutageEntry>,
+    /// Number of requests that succeeded before any timeout.
+    #[serde(default)]
+    pub first_try: usize,
+    /// Number of requests with at least one attempt that timed out.
+    #[serde(default)]
+    pub timed_out: usize,
+}
+
+/// An outage in [`RunMetrics`].
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct OutageEntry {
+    /// The start, in ms.
+    pub from: f64,
+    /// The end, in ms.
+    pub until: f64,
+    /// The ID of the main cause.
+    pub cause: String,
 }
 
 /// Estimates a message's size in bytes, as a header plus one word for each field that the protocol declares. Its
@@ -106,6 +129,15 @@ impl RunMetrics {
             }
         }
         metrics.cut_short = run.computed() < run.end();
+        let outages = summary.longest_outages(OUTAGES_MAX).into_iter().map(|outage| OutageEntry {
+            from: outage.start_time().as_ms(),
+            until: outage.until.as_ms(),
+            cause: outage.cause().id().to_owned(),
+        });
+        metrics.outages = outages.collect();
+        metrics.first_try =
+            summary.requests.iter().filter(|one| one.outcome == RequestStatus::Succeeded).count();
+        metrics.timed_out = summary.requests.iter().filter(|one| one.first_timeout_at.is_some()).count();
         metrics
     }
 }

@@ -23,7 +23,6 @@
 //! assert!(figures[0].answered > 0 && figures[0].violations.is_empty());
 //! ```
 
-mod availability;
 mod chain;
 mod downtime;
 mod metrics;
@@ -31,10 +30,9 @@ mod request_outcomes;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use availability::Availability;
 #[doc(hidden)]
 pub use downtime::Downtime;
-pub use metrics::{HEADER_BYTES, RunMetrics, WORD_BYTES, approx_message_bytes};
+pub use metrics::{HEADER_BYTES, OutageEntry, RunMetrics, WORD_BYTES, approx_message_bytes};
 pub use request_outcomes::{OutcomeCounts, RequestOutcome, RequestOutcomes};
 
 use crate::catalogue::Entry;
@@ -58,13 +56,13 @@ pub struct ComparedProtocol {
     pub scenario: Scenario,
     /// The run's metrics, or `None` until the run has finished.
     pub figures: Option<RunMetrics>,
+    /// The run's outcome, or `None` until the run has finished.
+    pub outcome: Option<RunOutcome>,
 }
 
 /// A comparison of several protocols under the same conditions. They are run one after the other.
 pub struct Comparison {
     rows: Vec<ComparedProtocol>,
-    /// The outcome and the availability of each protocol whose run has finished, in the order of `rows`.
-    results: Vec<(RunOutcome, Availability)>,
     current_run: Option<Box<dyn SimulatedRun>>,
 }
 
@@ -77,8 +75,9 @@ impl Comparison {
             entry,
             scenario: scenario_for_protocol(scenario, entry),
             figures: None,
+            outcome: None,
         };
-        Self { rows: entries.iter().map(row).collect(), results: Vec::new(), current_run: None }
+        Self { rows: entries.iter().map(row).collect(), current_run: None }
     }
 
     /// Does roughly the work of simulating `events` events. Returns whether there is more to do.
@@ -96,8 +95,7 @@ impl Comparison {
         let run = self.current_run.get_or_insert_with(|| row.scenario.run());
         if run.advance(events) != Progress::Running {
             row.figures = Some(RunMetrics::of(&**run));
-            let summary = RunSummary::of(&**run);
-            self.results.push((summary.verdict.outcome(), Availability::from_summary(&summary)));
+            row.outcome = Some(RunSummary::of(&**run).verdict.outcome());
             on_finish(&row.scenario, &**run);
             self.current_run = None;
         }
@@ -110,14 +108,9 @@ impl Comparison {
         &self.rows
     }
 
-    /// Returns the ID, metrics, outcome and availability of each protocol whose run has finished.
-    pub(crate) fn finished_rows(
-        &self,
-    ) -> impl Iterator<Item = (&'static str, &RunMetrics, RunOutcome, &Availability)> + Clone {
-        let rows = self.rows.iter().zip(&self.results);
-        rows.filter_map(|(row, (outcome, availability))| {
-            Some((row.entry.id, row.figures.as_ref()?, *outcome, availability))
-        })
+    /// Returns the ID, metrics and outcome of each protocol whose run has finished.
+    pub(crate) fn finished_rows(&self) -> impl Iterator<Item = (&'static str, &RunMetrics, RunOutcome)> {
+        self.rows.iter().filter_map(|row| Some((row.entry.id, row.figures.as_ref()?, row.outcome?)))
     }
 
     /// Returns the overall progress, from 0 to 1.

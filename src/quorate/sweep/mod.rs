@@ -32,7 +32,7 @@ pub use ranges::{OutcomeRange, RangeSearch};
 
 use axis::invalid_axis_error;
 
-use crate::compare::{Availability, RunMetrics};
+use crate::compare::RunMetrics;
 use crate::model::{Fingerprint, Op, Time};
 use crate::scenario::{
     Claim, FoundInput, InputError, LocalizedText, Scenario, SweepSpec, from_json, to_json, words,
@@ -98,7 +98,7 @@ pub struct Sample {
 }
 
 /// Everything that a sweep reports about one run.
-pub(crate) type MeasuredRun = (Sample, RunVerdict, Availability);
+pub(crate) type MeasuredRun = (Sample, RunVerdict);
 
 /// A scenario, the fields that are varied, and the number of seeds for each combination of their values.
 pub struct Sweep {
@@ -391,10 +391,10 @@ impl Sweep {
     /// # Errors
     /// Fails in the same cases as [`Sweep::scenario`].
     pub fn run(&self, point: u64) -> Result<Sample, InputError> {
-        self.run_with_verdict(point).map(|(sample, ..)| sample)
+        self.run_with_verdict(point).map(|(sample, _)| sample)
     }
 
-    /// Simulates and measures a run, and also returns its verdict and availability.
+    /// Simulates and measures a run, and also returns its verdict.
     pub(crate) fn run_with_verdict(&self, point: u64) -> Result<MeasuredRun, InputError> {
         let (vary, scenario) = self.scenario(point)?;
         let mut run = scenario.run();
@@ -443,6 +443,6 @@ impl Sweep {
             figures,
         };
         verdict.lagging_nodes = verdict.lagging_nodes.or(crate::check::cut_off_at_end(run));
-        (sample, verdict, Availability::from_summary(&summary))
+        (sample, verdict)
     }
 }

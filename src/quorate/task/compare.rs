@@ -22,6 +22,8 @@ pub struct CompareReport {
     pub part: u16,
     /// Each protocol's name, with its metrics once its run has finished.
     pub rows: Vec<(String, Option<RunMetrics>)>,
+    /// The downtimes that have been measured so far, in the order of `rows`.
+    pub downtimes: Vec<Downtime>,
 }
 
 /// The simulation work per time slice, in the units of [`crate::sim::SimulatedRun::advance`].
@@ -75,10 +77,7 @@ impl TimeSlicedComputation for CompareTask {
         TaskReport::Compare(CompareReport {
             part: (self.comparison.progress() * 1e3) as u16,
             rows: self.comparison.rows().iter().map(row).collect(),
+            downtimes: self.downtimes.clone(),
         })
-    }
-
-    fn downtimes(&self) -> &[Downtime] {
-        &self.downtimes
     }
 }

@@ -95,10 +95,6 @@ trait TimeSlicedComputation {
     fn advance(&mut self) -> bool;
     /// The progress or the result so far.
     fn report(&self) -> TaskReport;
-    /// Returns the downtimes measured so far, if this task is a protocol comparison.
-    fn downtimes(&self) -> &[crate::compare::Downtime] {
-        &[]
-    }
 }
 
 /// A computation in progress, which executes a request in short time slices.
@@ -129,14 +125,6 @@ impl Task {
     #[must_use]
     pub fn report(&self) -> TaskReport {
         self.0.report()
-    }
-
-    /// Returns the downtimes measured so far for the rows of a comparison. They are separate from [`CompareReport`]
-    /// because adding a field would break the public API.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn downtimes(&self) -> &[crate::compare::Downtime] {
-        self.0.downtimes()
     }
 }
 
