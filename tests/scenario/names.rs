@@ -60,13 +60,7 @@ fn markup_in_a_name_stays_text() {
         width: 1_000.0,
         has_ground: true,
     };
-    let svg = picture.draw(&PictureSubject {
-        scenario: &scenario,
-        run: &*run,
-        frame: &frame,
-        stop: None,
-        won: None,
-    });
+    let svg = picture.draw(&PictureSubject { scenario: &scenario, run: &*run, frame: &frame, stop: None });
     let document = roxmltree::Document::parse(&svg).expect("well-formed XML");
     assert!(document.descendants().any(|node| node.text() == Some("<i>&")));
     assert!(document.descendants().all(|node| node.tag_name().name() != "i"));

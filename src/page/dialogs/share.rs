@@ -174,13 +174,7 @@ fn SaveImageControls(props: &PanelProps) -> Html {
                 .await;
                 let (name, text) = host.read(|session| {
                     let (lab, frame) = (session.focused(), session.frame());
-                    let seen = PictureSubject {
-                        scenario: lab.scenario(),
-                        run: lab.run(),
-                        frame,
-                        stop: None,
-                        won: None,
-                    };
+                    let seen = PictureSubject { scenario: lab.scenario(), run: lab.run(), frame, stop: None };
                     let picture =
                         Picture { show, theme: Theme::Auto, lang, width: IMAGE_WIDTH_PX, has_ground: true };
                     let name = format!("quorate-{}-{:.0}.svg", lab.run().spec().id, frame.at.as_ms());

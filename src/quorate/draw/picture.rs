@@ -15,7 +15,7 @@ use crate::model::{Fingerprint, Lang, Time};
 use crate::scenario::{LocalizedText, Scenario, View};
 use crate::sim::{Frame, InFlightMessage, RunPosition, SimulatedRun};
 use crate::tell::{Narration, NarrationStep};
-use crate::view::{self, Caption, CaptionMode, LaneHistory, Lanes, TallyRing, TimelineFaultBar};
+use crate::view::{self, Caption, CaptionMode, LaneHistory, Lanes, TimelineFaultBar};
 use std::hash::Hasher as _;
 
 pub(super) const DESKTOP_FONT_SIZE: f64 = 13.0;
@@ -66,9 +66,6 @@ pub struct PictureSubject<'a> {
     pub frame: &'a Frame,
     /// The narration step at the time being drawn, if any.
     pub stop: Option<NarrationStep>,
-    /// The quorum that the displayed event completed. This may be `None`, because the renderer finds the quorum in
-    /// the run.
-    pub won: Option<TallyRing>,
 }
 
 impl Picture {
@@ -154,7 +151,7 @@ impl Picture {
         let captions = stops.steps().iter().filter(|stop| (from..=until).contains(&stop.at));
         let captions: Vec<String> =
             captions.map(|stop| stop.caption(scenario, run, self.lang).text).collect();
-        let subject = PictureSubject { scenario, run, frame: &frame, stop: None, won: None };
+        let subject = PictureSubject { scenario, run, frame: &frame, stop: None };
         let title = format!(
             "{} · {}–{} ms",
             self.scenario_title(scenario),

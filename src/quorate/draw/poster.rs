@@ -31,7 +31,7 @@ impl Picture {
             let (still, sentence) =
                 StillSequence::with_sentence(&Figure::still_sequence(scenario, at), scenario, run, excerpt);
             let frame = frame_at(RunPosition::Time(still.end_time()), run);
-            let seen = PictureSubject { scenario, run, frame: &frame, stop: None, won: None };
+            let seen = PictureSubject { scenario, run, frame: &frame, stop: None };
             return self.draw_view(&seen, Default::default(), View::Sequence, Some((still, sentence)));
         }
         // In story mode, show the narration step's event instead of the last event with the same timestamp.
@@ -50,7 +50,7 @@ impl Picture {
             stop.map_or(RunPosition::Time(at.unwrap_or(scenario.start)), |stop| stop.moment(run)),
             run,
         );
-        let seen = PictureSubject { scenario, run, frame: &frame, stop, won: None };
+        let seen = PictureSubject { scenario, run, frame: &frame, stop };
         self.draw_as(&seen, Default::default(), view.unwrap_or_else(|| self.story_view(&seen)))
     }
 

@@ -6,10 +6,10 @@ use crate::model::picture::Layout;
 use crate::model::{NoticeLevel, Time};
 use crate::scenario::Scenario;
 use crate::sim::{Frame, Progress, Record, RecordFilter, RecordKind, RunPosition, SimulatedRun, Trace};
-use crate::tell::{completed_quorum, replayed_events_max};
+use crate::tell::replayed_events_max;
 use crate::verdict::{RunSummary, RunVerdict, ServiceStatus};
 use crate::view::CurrentRound;
-use crate::view::{TallyRing, VerdictBadge};
+use crate::view::VerdictBadge;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -252,12 +252,6 @@ impl DisplayedRun {
         };
         let farthest = self.run.replays_from(to)? + replayed_events_max(&*self.run);
         (farthest < event).then_some(RunPosition::Event(farthest))
-    }
-
-    /// Returns the quorum that `event` completed, if any.
-    pub(super) fn quorum_completed_by(&self, event: u32) -> Option<TallyRing> {
-        // Only library users need this, because the playground's scene finds the quorums itself.
-        if cfg!(feature = "parts") { None } else { completed_quorum(&*self.run, event) }
     }
 
     pub(super) fn refresh_frame(&mut self) {

@@ -308,13 +308,6 @@ impl Session {
         Some((task.goal()?, trial))
     }
 
-    /// Returns whether the diagram should delay new messages until the viewer has seen the completed quorum that
-    /// caused them.
-    #[must_use]
-    pub fn holds_back(&self) -> bool {
-        self.narrator.shows_completed_quorum(self.frame().event)
-    }
-
     /// Returns the most recently requested explanation, if it still applies at the playhead.
     #[must_use]
     pub fn why(&self) -> Option<&TopicExplanation> {

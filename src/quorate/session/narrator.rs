@@ -8,7 +8,7 @@ use crate::model::{Lang, NodeSet, Text, Time};
 use crate::scenario::{Goal, LocalizedText, OccurrenceIndex, Question, ReaderTask, Scenario, fingerprint};
 use crate::sim::{Record, RunPosition, SimulatedRun};
 use crate::tell::{Narration, NarrationStep, NarrationSubject, Reader, reading_ms};
-use crate::view::{Caption, TallyRing};
+use crate::view::Caption;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -30,8 +30,6 @@ pub(super) struct Narrator {
     pub(super) step_index: usize,
     /// The remaining display time of the current caption, in ms.
     pub(super) caption_remaining_ms: f64,
-    /// The quorum that the current step's event completed, if any.
-    completed_quorum: Option<TallyRing>,
     /// The progress towards the reader's goal.
     pub(super) goal_status: Option<GoalStatus>,
     /// The answers to the story's questions, by story step index.
@@ -70,10 +68,7 @@ impl Narrator {
         self.narration = narration.with_manual_actions(&own, run);
         let event = run.moment().1;
         match self.narration.steps().iter().position(|stop| Some(*stop) == last) {
-            Some(index) if event == self.narration.steps()[index].event => {
-                self.step_index = index;
-                self.completed_quorum = displayed.quorum_completed_by(event);
-            }
+            Some(index) if event == self.narration.steps()[index].event => self.step_index = index,
             Some(_) | None => self.sync_to_playhead(displayed),
         }
     }
@@ -93,10 +88,6 @@ impl Narrator {
             .position(|stop| stop.said == NarrationSubject::End && stop.at <= now && stop.event <= event);
         self.step_index = end.or(self.narration.step_index_at((now, event))).unwrap_or(0);
         self.caption_remaining_ms = 0.0;
-        self.completed_quorum = self
-            .current_step()
-            .filter(|stop| stop.event == event)
-            .and_then(|_| displayed.quorum_completed_by(event));
     }
 
     pub(super) fn current_step(&self) -> Option<&NarrationStep> {
@@ -133,7 +124,6 @@ impl Narrator {
         let index = self.step_index.checked_add_signed(by as isize)?;
         let stop = *self.narration.steps().get(index)?;
         self.step_index = index;
-        self.completed_quorum = displayed.quorum_completed_by(stop.event);
         self.caption_remaining_ms = self.reading_time_ms(&self.caption(
             &stop,
             &displayed.scenario,
@@ -271,11 +261,6 @@ impl Narrator {
         self.narration.steps().iter().skip(self.step_index).find(is_open)
     }
 
-    /// Returns whether `event` belongs to the current step and completed a quorum.
-    pub(super) fn shows_completed_quorum(&self, event: u32) -> bool {
-        self.completed_quorum.is_some() && self.current_step().is_some_and(|stop| stop.event == event)
-    }
-
     /// Drops the narration, which a live run does not have.
     pub(super) fn clear(&mut self) {
         *self = Self { reader: self.reader, ..Self::default() };
@@ -309,9 +294,8 @@ impl Narrator {
         }
         let show = stop.highlighted_nodes(scenario, run);
         let stops = self.narration.steps().len();
-        let (place, won, is_goal) =
-            (self.step_index, self.completed_quorum.clone(), self.current_goal_index(scenario).is_some());
-        Some(NarrationView { stop, caption, ask, answer, show, won, place, stops, is_goal })
+        let (place, is_goal) = (self.step_index, self.current_goal_index(scenario).is_some());
+        Some(NarrationView { stop, caption, ask, answer, show, place, stops, is_goal })
     }
 }
 
@@ -328,8 +312,6 @@ pub struct NarrationView {
     pub answer: Option<QuestionResponse>,
     /// The nodes to highlight, because the caption is about them.
     pub show: NodeSet,
-    /// The quorum that the event completed, with all its votes.
-    pub won: Option<TallyRing>,
     /// The index of the step in the narration.
     pub place: usize,
     /// The number of steps in the narration.

@@ -5,7 +5,7 @@ use crate::model::rounds::RequiredReplies;
 use crate::model::{MessageTone, NodeId, NodeSet, QuorumProgress, Rule};
 use crate::rounds::{MessageRole, Round, RoundMessage, RoundResult, Rounds, Tally};
 use crate::sim::{Frame, NodeFrame, RecordKind, SimulatedRun};
-use crate::view::TallyRing;
+use crate::view::QuorumTally;
 use crate::view::sequence::window;
 use std::ops::Range;
 
@@ -17,31 +17,22 @@ struct Votes {
 }
 
 /// Returns the quorum that an event completed, without the votes that were still in flight.
-pub(crate) fn completed_quorum(run: &dyn SimulatedRun, event: u32) -> Option<TallyRing> {
-    let mut frame = Frame::default();
-    run.frame(&mut frame);
-    frame.flights.clear();
-    completed_quorum_in_frame(run, event, &frame)
-}
-
-/// Returns the quorum that an event completed. The frame supplies the state of the voters that had not replied.
-pub(super) fn completed_quorum_in_frame(
-    run: &dyn SimulatedRun,
-    event: u32,
-    frame: &Frame,
-) -> Option<TallyRing> {
+pub(super) fn completed_quorum(run: &dyn SimulatedRun, event: u32) -> Option<QuorumTally> {
     let trace = run.trace();
     let records = trace.records_until(event.checked_sub(1)?)..trace.records_until(event);
     let rounds = window::rounds_in_range(run, &records);
     // If an event commits several entries, the voters for the last one have stored them all.
     let counted = rounds.rounds.iter().rev().find_map(|round| round_votes(run, &rounds, round, &records));
     let Votes { node, mut progress, rule } = counted.or_else(|| votes_without_round(run, event))?;
+    let mut frame = Frame::default();
+    run.frame(&mut frame);
+    frame.flights.clear();
     let node = frame.nodes.get(node.index())?;
     // A request for a lock or a value has no epoch of its own.
     progress.epoch = if progress.epoch == 0 { node.epoch } else { progress.epoch };
     let node = NodeFrame { gathering: Some(progress), rule: None, ..node.clone() };
     // A round that began before the records that were read may lack votes.
-    TallyRing::of(frame, &node, &rule, run.spec()).filter(TallyRing::is_won)
+    QuorumTally::of(&frame, &node, &rule, run.spec()).filter(QuorumTally::is_won)
 }
 
 /// Returns the votes with which a node won a round in the records of one event. A learner has no tally, so its votes

@@ -22,7 +22,6 @@ mod why;
 
 pub use crate::wording::first_sentence;
 pub use causes::{CausalStep, causes};
-pub(crate) use completed_quorum::completed_quorum;
 pub use failure::{faulty_event, faulty_event_and_line, register_script_failure_narrator};
 pub use pace::{
     Reader, current_position, fast_forward_speed, reading_ms, replayed_events_max, slowdown_start,

@@ -55,8 +55,8 @@ fn the_winning_vote_is_seen_whole() {
         record.role().is_some_and(|role| run.spec().roles[usize::from(role)].id == "leader")
     });
     let event = trace.event_of(wins.expect("a leader"));
-    let ring = completed_quorum(&*run, event).expect("a quorum");
-    assert_eq!((ring.weight, ring.threshold, ring.yes.len()), (5, 5, 2));
+    let tally = super::completed_quorum::completed_quorum(&*run, event).expect("a quorum");
+    assert_eq!((tally.weight, tally.threshold, tally.yes.len()), (5, 5, 2));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use crate::sim::{
     Frame, Health, MessageName, NodeFrame, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun,
     Trace,
 };
-use crate::view::{TallyRing, names};
+use crate::view::{QuorumTally, names};
 
 /// An element of the diagram for which the user can request an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ struct RecordCause {
     /// The trace records of the protocol rules that led to the explained record, starting with the most direct cause.
     rules: Vec<Record>,
     /// The quorum that led to the record, with all its votes.
-    quorum: Option<TallyRing>,
+    quorum: Option<QuorumTally>,
 }
 
 impl RecordCause {
@@ -154,12 +154,12 @@ impl TopicExplanation {
                 });
                 named = Some(at);
             }
-            sentences.extend(quorum.iter().map(|ring| {
+            sentences.extend(quorum.iter().map(|tally| {
                 // Some rules already state the votes received and the votes needed.
-                let sum = [ring.weight, ring.threshold];
+                let sum = [tally.weight, tally.threshold];
                 let mut facts = rules.iter().filter_map(Record::rule);
                 let is_count_stated = facts.any(|rule| rule.args.windows(2).any(|pair| pair == sum));
-                names::quorum(ring, is_count_stated, lang)
+                names::quorum(tally, is_count_stated, lang)
             }));
         }
         sentences.join(lang.marks().space)

@@ -1,6 +1,6 @@
 //! Describes the current state of a run in one sentence, for the caption above the diagram and for screen readers.
 
-use super::{TallyRing, names};
+use super::{QuorumTally, names};
 use crate::model::{
     Arg, Lang, MissedDeadline, NodeId, NodeSet, NoticeLevel, Packed as _, Spec, Violation, said,
 };
@@ -75,14 +75,14 @@ pub fn caption(frame: &Frame, run: &dyn SimulatedRun, told: CaptionMode, lang: L
     };
     let mut caption = match (step, &gathering) {
         (Some(record), _) => record_caption(record, run, lang),
-        (None, Some(ring)) => pending_quorum_caption(ring, frame, spec, rule, lang),
+        (None, Some(tally)) => pending_quorum_caption(tally, frame, spec, rule, lang),
         (None, None) => notable.map(|(record, _)| record_caption(record, run, lang)).unwrap_or_default(),
     };
-    if let (Some(_), Some(ring)) = (step, &gathering) {
+    if let (Some(_), Some(tally)) = (step, &gathering) {
         if !caption.small.is_empty() {
             caption.small.push_str(" · ");
         }
-        caption.small.push_str(&format_quorum_progress(ring, spec, lang));
+        caption.small.push_str(&format_quorum_progress(tally, spec, lang));
     }
     caption.alert = broken.map(|violation| format_violation_alert(violation, lang));
     caption.alert = caption.alert.or_else(|| {
@@ -182,20 +182,26 @@ fn format_violation_alert(violation: &Violation, lang: Lang) -> String {
 
 /// Returns the most important incomplete quorum. Elections take priority over a leader's routine quorums, and later
 /// epochs over earlier epochs.
-fn main_pending_quorum(frame: &Frame, spec: &Spec, rule: &Rule) -> Option<TallyRing> {
+fn main_pending_quorum(frame: &Frame, spec: &Spec, rule: &Rule) -> Option<QuorumTally> {
     let rank = |role: u8| spec.roles.get(usize::from(role)).map_or(0, |word| word.rank);
-    let open = frame.nodes.iter().zip(TallyRing::each(frame, rule, spec)).filter_map(|(node, ring)| {
-        let ring = ring.filter(|ring| !ring.is_won())?;
-        Some(((rank(node.role) == 1, ring.epoch, ring.weight), ring))
+    let open = frame.nodes.iter().zip(QuorumTally::each(frame, rule, spec)).filter_map(|(node, tally)| {
+        let tally = tally.filter(|tally| !tally.is_won())?;
+        Some(((rank(node.role) == 1, tally.epoch, tally.weight), tally))
     });
-    open.max_by_key(|(key, _)| *key).map(|(_, ring)| ring)
+    open.max_by_key(|(key, _)| *key).map(|(_, tally)| tally)
 }
 
-fn pending_quorum_caption(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang: Lang) -> Caption {
-    let rule = frame.nodes.get(ring.gatherer.index()).and_then(|node| node.rule.as_ref()).unwrap_or(rule);
-    let TallyRing { gatherer, weight, threshold, .. } = ring;
-    let epoch = names::epoch(spec, ring.epoch, lang);
-    let phase = spec.phases.get(ring.phase).map_or("", |phase| phase.name.get(lang));
+fn pending_quorum_caption(
+    tally: &QuorumTally,
+    frame: &Frame,
+    spec: &Spec,
+    rule: &Rule,
+    lang: Lang,
+) -> Caption {
+    let rule = frame.nodes.get(tally.gatherer.index()).and_then(|node| node.rule.as_ref()).unwrap_or(rule);
+    let QuorumTally { gatherer, weight, threshold, .. } = tally;
+    let epoch = names::epoch(spec, tally.epoch, lang);
+    let phase = spec.phases.get(tally.phase).map_or("", |phase| phase.name.get(lang));
     let phase = names::mid_sentence_case(phase);
     let mut text = said!(
         lang,
@@ -206,15 +212,15 @@ fn pending_quorum_caption(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &R
         phase,
         epoch
     );
-    if ring.total < *threshold {
-        let total = ring.total;
+    if tally.total < *threshold {
+        let total = tally.total;
         text.push_str(lang.marks().space);
         text.push_str(&said!(
             lang,
             "It can never reach a quorum because the cluster has only {total} votes in total.",
             total
         ));
-    } else if let voters @ [_, ..] = ring.deciding_voters(rule) {
+    } else if let voters @ [_, ..] = tally.deciding_voters(rule) {
         let (from, is_one) = (names::nodes_or_count(voters, lang), voters.len() == 1);
         text.push_str(lang.marks().space);
         text.push_str(&if is_one {
@@ -222,16 +228,16 @@ fn pending_quorum_caption(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &R
         } else {
             said!(lang, "The votes in flight from {from} will complete the quorum.", from)
         });
-    } else if ring.possible < *threshold {
-        let possible = ring.possible;
+    } else if tally.possible < *threshold {
+        let possible = tally.possible;
         text.push_str(lang.marks().space);
         text.push_str(&said!(
             lang,
             "It can get at most {possible} votes because the other nodes have refused or are unreachable.",
             possible
         ));
-    } else if !ring.coming.is_empty() {
-        let coming = names::nodes_or_count(&ring.coming, lang);
+    } else if !tally.coming.is_empty() {
+        let coming = names::nodes_or_count(&tally.coming, lang);
         text.push_str(lang.marks().space);
         text.push_str(&said!(
             lang,
@@ -243,7 +249,8 @@ fn pending_quorum_caption(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &R
         if set.len() <= 8 { names::nodes(set.iter(), lang) } else { set.len().to_string() }
     };
     let mut parts = Vec::new();
-    for (set, what) in [(ring.yes, text!("yes")), (ring.no, text!("no")), (ring.open, text!("no reply yet"))]
+    for (set, what) in
+        [(tally.yes, text!("yes")), (tally.no, text!("no")), (tally.open, text!("no reply yet"))]
     {
         if !set.is_empty() {
             parts.push(format!("{}{}{}", what.get(lang), lang.marks().colon, list(set)));
@@ -253,11 +260,11 @@ fn pending_quorum_caption(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &R
 }
 
 /// Progress of a quorum in brief: `S3 has 4 of 5 votes needed to commit`.
-fn format_quorum_progress(ring: &TallyRing, spec: &Spec, lang: Lang) -> String {
-    let TallyRing { gatherer, weight, threshold, .. } = ring;
+fn format_quorum_progress(tally: &QuorumTally, spec: &Spec, lang: Lang) -> String {
+    let QuorumTally { gatherer, weight, threshold, .. } = tally;
     let phase = spec
         .phases
-        .get(ring.phase)
+        .get(tally.phase)
         .map(|phase| names::mid_sentence_case(phase.name.get(lang)))
         .unwrap_or_default();
     said!(
@@ -436,8 +443,8 @@ mod tests {
         let rule = Rule::new(weights, &[threshold]);
         let mut frame = frame(weights);
         change(&mut frame);
-        let ring = main_pending_quorum(&frame, &SPEC, &rule).unwrap();
-        pending_quorum_caption(&ring, &frame, &SPEC, &rule, lang)
+        let tally = main_pending_quorum(&frame, &SPEC, &rule).unwrap();
+        pending_quorum_caption(&tally, &frame, &SPEC, &rule, lang)
     }
 
     #[test]
@@ -524,10 +531,10 @@ mod tests {
                 "a term that nobody is in"
             );
             for node in &frame.nodes {
-                let Some(ring) = TallyRing::of(&frame, node, run.rule(), spec) else { continue };
+                let Some(tally) = QuorumTally::of(&frame, node, run.rule(), spec) else { continue };
                 let group = run.inspect(node.id).group;
-                let named = ring.shares.iter().map(|share| share.node).collect::<NodeSet>().or(ring.open);
-                assert_eq!((ring.threshold, ring.total, named), (2, 3, group), "{ms} ms, {}", node.id);
+                let named = tally.yes.or(tally.no).or(tally.open).or(tally.coming.iter().copied().collect());
+                assert_eq!((tally.threshold, tally.total, named), (2, 3, group), "{ms} ms, {}", node.id);
                 gathered += 1;
             }
             let text = caption(&frame, &*run, CaptionMode::Watching, Lang::En).text;

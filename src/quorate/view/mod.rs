@@ -4,7 +4,7 @@
 //! | what | where |
 //! |---|---|
 //! | colour of a term or ballot | [`hue`] |
-//! | progress of a quorum | [`TallyRing`] |
+//! | progress of a quorum | [`QuorumTally`] |
 //! | nodes, logs, quorums and messages at a moment | `scene`, which [`crate::draw::ClusterDiagram`] draws |
 //! | the round at a moment, in a line | `CurrentRound` |
 //! | rounds and messages in order | `sequence`, which it also draws |
@@ -89,6 +89,6 @@ pub use scene::actors::node_details;
 #[doc(hidden)]
 pub use scene::count::{VotesBarState, weights_matter};
 pub use stored_data::{StoredItem, StoredItemGroup, StoredItemRow, StoredVersion, stored_data_table};
-pub use tally::{TallyRing, TallyVoteState, VoterArc};
+pub use tally::QuorumTally;
 pub use terms::annotate_terms;
 pub use trace_query::TraceQuery;

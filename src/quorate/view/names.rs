@@ -1,6 +1,6 @@
 //! Localised names of nodes, messages, quorums and faults, for labels, tooltips and screen readers.
 
-use super::tally::{TallyRing, TallyVoteState, VoterArc};
+use super::tally::QuorumTally;
 use crate::model::{Arg, Fact, Lang, NodeId, Spec, Text, Time, join_with_and, said, write_arg};
 use crate::quorum::Rule;
 use crate::sim::{
@@ -105,19 +105,16 @@ pub(crate) fn nodes_or_count(list: &[NodeId], lang: Lang) -> String {
 /// Describes which nodes formed a quorum and, unless `is_count_stated`, how many votes were needed. If any weight
 /// differs from 1, each node is followed by its weight.
 #[must_use]
-pub fn quorum(ring: &TallyRing, is_count_stated: bool, lang: Lang) -> String {
-    let yes: Vec<&VoterArc> =
-        ring.shares.iter().filter(|share| share.answer == TallyVoteState::Yes).collect();
-    let is_equal = ring.shares.iter().all(|share| ring.weight_of(share) == 1);
-    let name = |share: &&VoterArc| match is_equal {
-        true => share.node.to_string(),
-        false => said!(lang, "{node} ({share})", node = share.node, share = ring.weight_of(share)),
+pub fn quorum(tally: &QuorumTally, is_count_stated: bool, lang: Lang) -> String {
+    let name = |&(node, share): &(NodeId, u32)| match tally.is_weighted {
+        true => said!(lang, "{node} ({share})", node, share),
+        false => node.to_string(),
     };
-    let who = match yes.len() {
-        0..=LISTED_MAX => join_with_and(&yes.iter().map(name).collect::<Vec<_>>(), lang),
+    let who = match tally.counted.len() {
+        0..=LISTED_MAX => join_with_and(&tally.counted.iter().map(name).collect::<Vec<_>>(), lang),
         count => said!(lang, "{count} nodes", count),
     };
-    let TallyRing { weight, total, threshold, .. } = ring;
+    let QuorumTally { weight, total, threshold, .. } = tally;
     let is_all = threshold == total && *total > 1;
     let text = match (is_count_stated, is_all) {
         (true, _) => said!(lang, "{who} voted yes.", who),
@@ -131,7 +128,7 @@ pub fn quorum(ring: &TallyRing, is_count_stated: bool, lang: Lang) -> String {
             threshold
         ),
     };
-    let Some(TallyRing { weight, total, threshold, .. }) = ring.next.as_deref() else { return text };
+    let Some(QuorumTally { weight, total, threshold, .. }) = tally.next.as_deref() else { return text };
     let next = said!(
         lang,
         "Under the new weights, that is {weight} of {total} votes ({threshold} needed).",
