@@ -312,7 +312,8 @@ fn unknown_scenario_error(id: &str) -> InputError {
         return error;
     }
     let mut names: Vec<&str> = gallery::documents().map(|(known, _)| known).collect();
-    names.sort_by_cached_key(|known| edit_distance(known, id) as u64);
+    let typed: String = id.chars().take(ID_MAX).collect();
+    names.sort_by_cached_key(|known| strsim::levenshtein(known, &typed) as u64);
     names.truncate(SUGGESTIONS_MAX);
     link_error(
         "#scenario",
@@ -327,20 +328,6 @@ fn unknown_scenario_error(id: &str) -> InputError {
     )
 }
 
-/// Returns the Levenshtein distance between two names.
-fn edit_distance(meant: &str, typed: &str) -> usize {
-    let mut row: Vec<usize> = (0..=typed.len().min(ID_MAX)).collect();
-    for (line, meant) in meant.bytes().enumerate() {
-        let mut before = std::mem::replace(&mut row[0], line + 1);
-        for (place, typed) in typed.bytes().take(ID_MAX).enumerate() {
-            let either = row[place].min(row[place + 1]) + 1;
-            let same = before + usize::from(meant != typed);
-            before = std::mem::replace(&mut row[place + 1], either.min(same));
-        }
-    }
-    row.last().copied().unwrap_or_default()
-}
-
 fn quoted(text: &str) -> LocalizedText {
     LocalizedText::each(|_| format!("\"{}\"", excerpt_for_error(text)))
 }
@@ -351,23 +338,7 @@ fn link_error(path: &str, expected: LocalizedText, found: LocalizedText) -> Inpu
 
 /// Decodes percent escapes: some programs write `%2F` for `/` when they pass on a link.
 fn percent_decode(text: &str) -> String {
-    let bytes = text.as_bytes();
-    let mut out = Vec::with_capacity(bytes.len());
-    let mut place = 0;
-    let digit = |place: usize| bytes.get(place).and_then(|byte| char::from(*byte).to_digit(16));
-    while let Some(byte) = bytes.get(place) {
-        match (byte, digit(place + 1), digit(place + 2)) {
-            (b'%', Some(high), Some(low)) => {
-                out.push((high << 4 | low) as u8);
-                place += 3;
-            }
-            _ => {
-                out.push(*byte);
-                place += 1;
-            }
-        }
-    }
-    String::from_utf8_lossy(&out).into_owned()
+    percent_encoding::percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
 #[cfg(test)]
@@ -378,10 +349,6 @@ mod tests {
     fn a_mistyped_name_is_answered_by_the_nearest() {
         let refusal = from_address("#scenario=raft/leeder-crsh").expect_err("there is none").to_string();
         assert!(refusal.contains("such as raft/leader-crash,"), "{refusal}");
-        assert_eq!(
-            (edit_distance("kitten", "sitting"), edit_distance("", "abc"), edit_distance("abc", "")),
-            (3, 3, 3)
-        );
         for typed in ["", "é", &"a".repeat(9_000)] {
             assert!(from_address(&format!("#scenario={typed}")).is_err());
         }
