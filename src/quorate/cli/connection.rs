@@ -1,4 +1,4 @@
-//! A minimal HTTP server for `quorate serve`. Each connection has its own thread and carries one request.
+//! A minimal HTTP server for the `serve` commands. Each connection has its own thread and carries one request.
 //!
 //! This uses `httparse` instead of the `oxhttp` server, which hard-codes its header limit, the Content-Length
 //! header of HEAD responses and the printing of its errors.

@@ -48,6 +48,7 @@ pub mod www;
 pub use installed::{full_command, main};
 #[doc(hidden)]
 pub use output::write_file;
+pub use serve::serve_files;
 pub use terminal::parse_arguments;
 
 use crate::ask::{self, Export, TraceFormat};

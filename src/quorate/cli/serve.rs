@@ -62,11 +62,7 @@ pub(super) fn serve(
     }
     let followed = options.scenario.as_deref().filter(|_| file.is_some());
     let server = thread::Builder::new().spawn(move || {
-        connection::accept_loop(&listener, &|request| match request {
-            Ok(request) => reject_disallowed_request(&request, address, lang)
-                .unwrap_or_else(|| handle_request(&request, &page, file.as_deref())),
-            Err(status) => bad_request_response(status, address, lang),
-        });
+        serve_requests(&listener, address, lang, &|request| handle_request(request, &page, file.as_deref()));
     })?;
     let query = if lang == Lang::En { String::new() } else { format!("?lang={}", lang.code()) };
     let link = format!("http://{address}/{query}{fragment}");
@@ -90,6 +86,45 @@ pub(super) fn serve(
         print_diagnostic(&said!(lang, "warning: could not open a browser."));
     }
     server.join().map_err(|panic| std::panic::resume_unwind(panic))
+}
+
+/// Serves files until the process ends. `read` receives a path without its leading slash, and returns the contents,
+/// `None` if there is no such file, or an error message for the browser to show.
+///
+/// # Errors
+/// Fails if the listener has no address.
+pub fn serve_files(
+    listener: &TcpListener,
+    read: &(dyn Fn(&str) -> Result<Option<Vec<u8>>, String> + Sync),
+) -> std::io::Result<()> {
+    serve_requests(listener, listener.local_addr()?, Lang::En, &|request| {
+        let name = requested_name(request);
+        match read(name) {
+            Ok(Some(bytes)) => content_response(name, bytes),
+            Ok(None) => empty_response(StatusCode::NOT_FOUND),
+            Err(why) => error_response(StatusCode::INTERNAL_SERVER_ERROR, &why),
+        }
+    });
+    Ok(())
+}
+
+/// Passes each valid and permitted request to `respond`, and rejects the others.
+fn serve_requests(
+    listener: &TcpListener,
+    address: SocketAddr,
+    lang: Lang,
+    respond: &(dyn Fn(&Request<()>) -> Response<Vec<u8>> + Sync),
+) {
+    connection::accept_loop(listener, &|request| match request {
+        Ok(request) => {
+            reject_disallowed_request(&request, address, lang).unwrap_or_else(|| respond(&request))
+        }
+        Err(status) => bad_request_response(status, address, lang),
+    });
+}
+
+fn requested_name(request: &Request<()>) -> &str {
+    Some(request.uri().path().trim_start_matches('/')).filter(|name| !name.is_empty()).unwrap_or(INDEX)
 }
 
 /// The response to a request that could not be parsed.
@@ -145,8 +180,7 @@ fn reject_disallowed_request(
 }
 
 fn handle_request(request: &Request<()>, page: &PlaygroundFiles, file: Option<&Path>) -> Response<Vec<u8>> {
-    let name =
-        Some(request.uri().path().trim_start_matches('/')).filter(|name| !name.is_empty()).unwrap_or(INDEX);
+    let name = requested_name(request);
     match (name, file, page.0.get(name)) {
         // Some editors remove a file for a moment while they save it.
         ("file", Some(file), _) => {
