@@ -7,7 +7,7 @@ const { $defs, ...document } = JSON.parse(readFileSync(process.argv[2], "utf8"))
 const nameOf = (def) => def.replace(/(?:^|_)(.)/g, (_, letter) => letter.toUpperCase());
 const doc = ({ description }) => (description ? `/** ${description} */\n` : "");
 const indented = (text) => text.replace(/^/gm, "  ");
-// Programs read these types too, so a field cannot gain alternatives: a time is a number, and a beat's moment is a claim.
+// Programs read these types too, so a field cannot gain alternatives: a time is a number, and a story step's trigger is a claim.
 const isTyped = ({ $ref }) => $ref !== "#/$defs/anchor";
 const either = (schemas) => [...new Set(schemas.filter(isTyped).map(type))].join(" | ");
 

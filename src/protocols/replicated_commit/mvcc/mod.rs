@@ -1,7 +1,8 @@
 //! Commit timestamps, versions, and read-only transactions without locks (Corbett et al., §4.1 and §4.2).
 //!
 //! [`MvccNode`] wraps a [`ReplicatedCommit`] and has no effect unless the `versions` setting is enabled. It is a
-//! separate type because the released message, timer and rule enums cannot be extended.
+//! separate layer because it acts on the effects of the wrapped node: it adds timestamps to messages and holds
+//! back those that reveal a commit. Its codes follow those of Raft, and a trace's digest depends on that order.
 //!
 //! - `versions.rs`: timestamps go through the log, as an entry before each record. All replicas derive the same versions
 //!   and the same safe time from them.
