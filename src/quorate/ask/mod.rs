@@ -49,7 +49,7 @@ use crate::scenario::{
 use crate::sim::{Progress, SimulatedRun};
 use crate::survive::{from_json, from_link};
 use crate::verdict::Judgement;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 /// The number of simulation events to compute in each call to a run's `advance` method.
 const EVENTS_PER_SLICE: u32 = 10_000;
