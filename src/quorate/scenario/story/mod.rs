@@ -38,7 +38,7 @@ use super::{
 };
 use crate::model::{Lang, NodeSet};
 use crate::script;
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value};
 use trigger::{StoryTrigger, Trigger, TriggerForm};
 use unfit::{UNFIT_IN_STEP_FORM, UnfitPart};
 
