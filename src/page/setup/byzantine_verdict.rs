@@ -7,6 +7,7 @@ use crate::host::Host;
 use crate::words::{self, localize};
 use quorate::draw::round;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
+use quorate::quorum::HaltAndForkSets;
 use quorate::scenario::Scenario;
 use yew::prelude::*;
 
@@ -45,7 +46,7 @@ pub(super) fn ByzantineVerdict(props: &SetupSectionProps) -> Html {
         }
         None => (of(words::LIARS_TOO_LIGHT, byzantine_nodes), words::BEYOND_BOUND.get(lang).to_owned()),
     };
-    let Sets { halt, fork, shared, is_exact, .. } = *sets;
+    let HaltAndForkSets { halt, fork, shared, is_exact, .. } = *sets;
     let notes = [
         match fork {
             Some(fork) if Some(fork) == danger => None,

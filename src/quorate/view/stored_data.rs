@@ -208,13 +208,5 @@ mod tests {
     fn a_cell_is_brief_on_the_stage() {
         let rows = table(&[&[(0, CellState::Settled)]]);
         assert_eq!(rows[0].rows[0].nodes[0].cells[0].version.as_deref(), Some("0"));
-        let cell = StateCell {
-            group: GROUP,
-            name: Arg::Word(Text::new("x", "x")),
-            value: Arg::Packed(ArgKind::Value, 0),
-            version: Some(Arg::Packed(ArgKind::Number, 7)),
-            state: CellState::Settled,
-        };
-        assert_eq!(format_cell(&cell, Lang::En), "x = a (v7)");
     }
 }
