@@ -6,7 +6,7 @@ use quorate::explore::{self, Bounds, Constants, Explorer, Limits, System};
 use quorate::model::{NodeId, Protocol, SettingValue, Settings, Setup, Span, SpanRange, Time};
 use quorate::protocols::raft::{Config, Raft};
 use quorate::quorum::Rule;
-use quorate::scenario::{Planned, Scenario};
+use quorate::scenario::Scenario;
 use quorate::session::{Action, Edit, Session};
 use quorate::sim::{
     ClientPlan, Delay, Fault, FaultKind, ManualAction, Network, Nodes, Pace, Plan, Progress, RandomSource,
@@ -225,12 +225,8 @@ fn minute(protocol: &str, nodes: usize) -> Call {
 /// A crash is dragged along the timeline: timed until the new run's frame is there.
 fn drag() -> Call {
     let mut scenario = steady(Span::ms(5_000), Span::ms(50));
-    let crash = |from| Fault {
-        kind: FaultKind::Crash { node: LEADER, amnesia: false },
-        from,
-        until: Some(from + Span::ms(800)),
-    };
-    scenario.faults.push(Planned { fault: crash(Time::ms(500)), enabled: true });
+    let crash = |from| Fault::new(FaultKind::crash(LEADER), from, Some(from + Span::ms(800)));
+    scenario.faults.push(crash(Time::ms(500)));
     let mut session = Session::new(scenario, Some(Time::ms(2_500)));
     session.compute_to_completion();
     Box::new(move |call| {

@@ -7,7 +7,7 @@ mod find_digests;
 
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Fingerprint, Span, SpanRange, Time};
-use quorate::scenario::{Planned, Scenario, gallery};
+use quorate::scenario::{Scenario, gallery};
 use quorate::sim::{ClientPlan, Clock, Delay, Network, Pace, Progress, random_faults};
 use std::fmt::Write as _;
 use std::hash::Hasher as _;
@@ -49,10 +49,7 @@ fn scenarios() -> Vec<(String, Scenario)> {
                 keys: 3,
                 ..ClientPlan::default()
             }];
-            scenario.faults = random_faults(1, 5, 8, Time(0), Time::ms(2_000))
-                .into_iter()
-                .map(|fault| Planned { fault, enabled: true })
-                .collect();
+            scenario.faults = random_faults(1, 5, 8, Time(0), Time::ms(2_000));
             list.push((format!("{}-{law}", entry.spec.id), scenario));
         }
     }

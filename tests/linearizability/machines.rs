@@ -9,7 +9,7 @@ use quorate::model::{
     ClientId, Command, Key, Lang, NodeSet, Op, Outcome, Path, PropertyStatus, RequestId, SettingValue, Span,
     SpanRange, Time, TreeOp, Value,
 };
-use quorate::scenario::{Planned, Scenario};
+use quorate::scenario::Scenario;
 use quorate::sim::{
     ClientPlan, Clock, Delay, Fault, FaultKind, Pace, SimulatedRun, WorkloadKind, random_faults,
 };
@@ -313,10 +313,7 @@ fn stormy(protocol: &str, machine: u8, asks: WorkloadKind, seed: u64) -> Scenari
         ..ClientPlan::default()
     };
     scenario.clients = vec![client; 3];
-    scenario.faults = random_faults(seed, 5, 10, Time(0), Time::ms(3_000))
-        .into_iter()
-        .map(|fault| Planned { fault, enabled: true })
-        .collect();
+    scenario.faults = random_faults(seed, 5, 10, Time(0), Time::ms(3_000));
     scenario
 }
 
@@ -453,7 +450,7 @@ fn a_lock_is_free_again_only_where_a_lease_can_be_over() {
     assert_eq!(model(&|scenario| scenario.duration = Span::ms(1_000)), Some(Model::Leased));
     let jump = |scenario: &mut Scenario| {
         let kind = FaultKind::Jump { nodes: NodeSet::full(5), by_ms: 20 };
-        scenario.faults = vec![Planned { fault: Fault { kind, from: Time(0), until: None }, enabled: true }];
+        scenario.faults = vec![Fault::new(kind, Time(0), None)];
     };
     assert_eq!(model(&jump), Some(Model::Leased));
     let machine =

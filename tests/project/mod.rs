@@ -3,7 +3,6 @@
 mod complete;
 mod languages;
 mod layers;
-mod manners;
 mod readme;
 mod styles;
 mod systems;

@@ -4,7 +4,7 @@
 use crate::support::any_scenario::Dice;
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{Key, Lang, NodeId, Op, SettingKind, SettingValue, Span, SpanRange, Time, Value};
-use quorate::scenario::{Planned, Scenario, find, from_json, to_json};
+use quorate::scenario::{Scenario, find, from_json, to_json};
 use quorate::sim::{Clock, Delay, Fault, FaultKind, ManualAction, Progress};
 
 /// The number of scenarios tried per protocol; `QUORATE_CONDITIONS` overrides it.
@@ -72,8 +72,8 @@ fn conditions(entry: &'static Entry, seed: u64) -> Scenario {
     for _ in 0..dice.below(3) {
         let node = NodeId::at(dice.below(nodes as u64) as usize);
         let from = Time(dice.below(made.duration.0));
-        let kind = FaultKind::Crash { node, amnesia: false };
-        made.faults.push(Planned { fault: Fault { kind, from, until: None }, enabled: true });
+        let kind = FaultKind::crash(node);
+        made.faults.push(Fault::new(kind, from, None));
     }
     // Requests that overlap.
     for number in 0..dice.below(30) {

@@ -9,7 +9,7 @@
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::compare::Comparison;
 use quorate::model::{NodeId, NodeSet, Op, Outcome, Span, Time};
-use quorate::scenario::{Planned, Scenario};
+use quorate::scenario::Scenario;
 use quorate::sim::{ClientPlan, Delay, Fault, FaultKind, Progress};
 
 const END: u64 = 4_000;
@@ -30,7 +30,7 @@ fn two_sides(entry: &'static Entry, faults: Vec<FaultKind>) -> Scenario {
         retry: Span::ms(100),
         ..ClientPlan::default()
     };
-    let planned = |kind| Planned { fault: Fault { kind, from: Time(0), until: None }, enabled: true };
+    let planned = |kind| Fault::new(kind, Time(0), None);
     Scenario {
         duration: Span::ms(END),
         clients: vec![client(3, 1_500, 0), client(0, 2_500, 100)],

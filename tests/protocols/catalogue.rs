@@ -8,7 +8,7 @@ use quorate::model::{
     Span, SpanRange, Text, Time,
 };
 use quorate::quorum::{Rule, verdict};
-use quorate::scenario::{Planned, Scenario};
+use quorate::scenario::Scenario;
 use quorate::sim::{
     ClientPlan, Delay, Network, Pace, PlannedReconfiguration, Progress, RandomSource, RandomStream,
     ReconfigurationMethod, RecordKind, RunPosition, SimulatedRun, WorkloadKind, random_faults,
@@ -124,10 +124,7 @@ pub(super) fn stormy(entry: &'static Entry, seed: u64) -> Scenario {
     let other =
         if transacts { ClientPlan { asks: WorkloadKind::Pairs, ..client.clone() } } else { client.clone() };
     scenario.clients = vec![client, other];
-    scenario.faults = random_faults(seed, 5, 14, Time(0), CALM)
-        .into_iter()
-        .map(|fault| Planned { fault, enabled: true })
-        .collect();
+    scenario.faults = random_faults(seed, 5, 14, Time(0), CALM);
     scenario
 }
 

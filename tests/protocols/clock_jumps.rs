@@ -4,12 +4,12 @@ use crate::support::runs::finished;
 use crate::support::systems;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{NodeId, NodeSet, Span, Time};
-use quorate::scenario::{Planned, Scenario};
+use quorate::scenario::Scenario;
 use quorate::sim::{ClientPlan, Fault, FaultKind, RandomSource, RandomStream};
 
-fn jump(nodes: NodeSet, by_ms: i32, from: u64, until: Option<u64>) -> Planned {
+fn jump(nodes: NodeSet, by_ms: i32, from: u64, until: Option<u64>) -> Fault {
     let kind = FaultKind::Jump { nodes, by_ms };
-    Planned { fault: Fault { kind, from: Time::ms(from), until: until.map(Time::ms) }, enabled: true }
+    Fault::new(kind, Time::ms(from), until.map(Time::ms))
 }
 
 /// Adds clock jumps of up to some seconds in both directions, most of which are undone later.
@@ -58,7 +58,7 @@ fn only_what_rests_on_clocks_breaks() {
 }
 
 /// The time of the first election, in ms.
-fn first_election(fault: Option<Planned>) -> u64 {
+fn first_election(fault: Option<Fault>) -> u64 {
     let mut scenario = Scenario::plain(quorate::catalogue::find("raft").expect("it is there"), 3);
     (scenario.seed, scenario.duration) = (4, Span::ms(1_500));
     scenario.clients.clear();
@@ -94,9 +94,7 @@ fn a_fence_holds_where_a_majority_does_not() {
     };
     let off = |scenario: &mut Scenario| {
         let jumps = scenario.faults.iter_mut();
-        jumps
-            .filter(|one| matches!(one.fault.kind, FaultKind::Jump { .. }))
-            .for_each(|one| one.enabled = false);
+        jumps.filter(|one| matches!(one.kind, FaultKind::Jump { .. })).for_each(|one| one.enabled = false);
     };
     assert_eq!(run("majority-lock/clock-jump", |_| ()), ["lease-exclusion", "mutual-exclusion"]);
     assert_eq!(run("lock-service/clock-jump", |_| ()), ["lease-exclusion"]);
@@ -105,7 +103,7 @@ fn a_fence_holds_where_a_majority_does_not() {
     // The safety margin covers such a small jump.
     let less = |scenario: &mut Scenario| {
         scenario.faults.iter_mut().for_each(|one| {
-            if let FaultKind::Jump { by_ms, .. } = &mut one.fault.kind {
+            if let FaultKind::Jump { by_ms, .. } = &mut one.kind {
                 *by_ms = 10;
             }
         });

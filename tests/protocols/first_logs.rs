@@ -2,7 +2,7 @@
 
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Index, Term, Time, Violation};
-use quorate::scenario::{Planned, Scenario, from_json, to_json};
+use quorate::scenario::{Scenario, from_json, to_json};
 use quorate::sim::{Progress, RandomSource, RandomStream, RunPosition, SimulatedRun, random_faults};
 use serde_json::{Value, json};
 
@@ -114,8 +114,7 @@ fn any_logs_are_repaired_in_time() {
 fn storms_break_no_promise() {
     for mut scenario in with_figure_7().filter(|scenario| scenario.entry.takes_logs) {
         for seed in 0..20 {
-            let faults = random_faults(seed, 7, 10, Time(0), Time::ms(2_000)).into_iter();
-            scenario.faults = faults.map(|fault| Planned { fault, enabled: true }).collect();
+            scenario.faults = random_faults(seed, 7, 10, Time(0), Time::ms(2_000));
             scenario.seed = seed;
             assert_eq!(broken(&scenario, &*finished(&scenario)), None, "{}, seed {seed}", scenario.entry.id);
         }

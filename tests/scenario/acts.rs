@@ -2,7 +2,7 @@
 
 use quorate::ask::Run;
 use quorate::model::{Key, Lang, NodeId, NodeSet, Span, Time};
-use quorate::scenario::{Planned, Scenario, find, from_json};
+use quorate::scenario::{Scenario, find, from_json};
 use quorate::session::{Action, Edit, MessageAction, Session};
 use quorate::sim::{Fault, FaultKind, ManualAction, MessageName, MessageSelector};
 use quorate::tell::Narration;
@@ -23,7 +23,7 @@ fn act(session: &mut Session, at: u64, edits: impl FnOnce(&Session) -> Vec<Edit>
 
 /// The side, start and end of each partition.
 fn partitions(session: &Session) -> Vec<(NodeSet, Time, Option<Time>)> {
-    let faults = session.scenario().faults.iter().map(|planned| &planned.fault);
+    let faults = session.scenario().faults.iter();
     let side = |kind: &FaultKind| {
         if let FaultKind::Partition { groups } = kind { groups[0] } else { panic!("{kind:?}") }
     };
@@ -130,7 +130,7 @@ fn a_split_late_in_a_story_is_told_with_what_follows() {
     let mut scenario = find("raft/in-both").expect("a scenario of the gallery").without_annotations();
     scenario.duration = Span::ms(3_000);
     let kind = FaultKind::Partition { groups: vec![NodeSet::from_bits(0b110)] };
-    scenario.faults.push(Planned { fault: Fault { kind, from: Time::ms(800), until: None }, enabled: true });
+    scenario.faults.push(Fault::new(kind, Time::ms(800), None));
     let run = Run::of(&scenario).cluster;
     let tale = Narration::of(&scenario, &[], true, &*run);
     let later = tale.steps().iter().filter(|stop| stop.at >= Time::ms(800));
@@ -159,7 +159,7 @@ fn a_cut_within_a_partition_is_not_told() {
     };
     assert!(tells_cut(&scenario));
     let kind = FaultKind::Partition { groups: vec![NodeSet::from_bits(0b11)] };
-    scenario.faults.push(Planned { fault: Fault { kind, from: Time::ms(250), until: None }, enabled: true });
+    scenario.faults.push(Fault::new(kind, Time::ms(250), None));
     assert!(!tells_cut(&scenario));
 }
 

@@ -24,7 +24,7 @@ pub(super) fn row(session: &Session, label: &str) -> Option<[String; 2]> {
 }
 
 fn add(session: &mut Session, kind: FaultKind, from: u64, until: u64) {
-    let fault = Fault { kind, from: Time::ms(from), until: Some(Time::ms(until)) };
+    let fault = Fault::new(kind, Time::ms(from), Some(Time::ms(until)));
     session.apply(Action::Edit(Edit::AddFault(fault), None));
     session.compute_to_completion();
 }
@@ -74,7 +74,7 @@ fn votes_that_leave_a_run_as_it_was_are_said_to_and_its_loss_is_repeated() {
 #[test]
 fn another_chosen_value_is_told_first() {
     let mut session = story("paxos/adopts");
-    add(&mut session, FaultKind::Crash { node: NodeId(2), amnesia: false }, 150, 199);
+    add(&mut session, FaultKind::crash(NodeId(2)), 150, 199);
     set(&mut session, Parameter::Start(0), 12_000);
     assert_eq!(headline(&session), "“b” is chosen instead of “a”.");
     set(&mut session, Parameter::Start(0), 140_000);

@@ -4,7 +4,7 @@ use crate::support::systems;
 use quorate::catalogue::PROTOCOLS;
 use quorate::history::recording;
 use quorate::model::{NodeId, Span, Time};
-use quorate::scenario::{Planned, Scenario, find, from_json};
+use quorate::scenario::{Scenario, find, from_json};
 use quorate::session::{Action, Edit, Session, SessionLoader};
 use quorate::sim::{Fault, FaultKind, random_faults};
 use quorate::sweep::{RunOutcome, Sweep};
@@ -81,10 +81,10 @@ fn they_agree_on_random_runs_of_every_protocol() {
             let mut faults = random_faults(seed, 4, 3, Time::ms(100), Time::ms(900));
             // Some faults last for good, and up to three nodes stay down.
             faults.iter_mut().step_by(2).filter(|_| seed % 3 == 0).for_each(|fault| fault.until = None);
-            let crash = |node| FaultKind::Crash { node, amnesia: false };
+            let crash = |node| FaultKind::crash(node);
             let down = NodeId::all((seed % 4) as usize);
-            faults.extend(down.map(|node| Fault { kind: crash(node), from: Time::ms(700), until: None }));
-            scenario.faults = faults.into_iter().map(|fault| Planned { fault, enabled: true }).collect();
+            faults.extend(down.map(|node| Fault::new(crash(node), Time::ms(700), None)));
+            scenario.faults = faults;
             seen.insert(agreed(&scenario));
         }
     }

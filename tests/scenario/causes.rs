@@ -45,13 +45,13 @@ pub(super) fn assert_has(text: &str, part: &str) {
 }
 
 fn add(session: &mut Session, kind: FaultKind, from: u64, until: Option<u64>) {
-    let fault = Fault { kind, from: Time::ms(from), until: until.map(Time::ms) };
+    let fault = Fault::new(kind, Time::ms(from), until.map(Time::ms));
     session.apply(Action::Edit(Edit::AddFault(fault), None));
     session.compute_to_completion();
 }
 
 const fn crash(node: u8) -> FaultKind {
-    FaultKind::Crash { node: NodeId(node), amnesia: false }
+    FaultKind::crash(NodeId(node))
 }
 
 pub(super) fn bars(session: &Session) -> [VotesBar; 2] {

@@ -42,7 +42,7 @@ fn compare(scenario: &Scenario, fault: usize, fifths: &[u64]) -> usize {
         for moved in
             fifths.iter().filter_map(|fifths| parameter.with(scenario, least + (most - least) * fifths / 5))
         {
-            let start = moved.faults[fault].fault.from;
+            let start = moved.faults[fault].from;
             let (mut checkpoint, mut run) = (paused(&latest, Time(start.0 * 3 / 4)), moved.run());
             // The outcome bar resumes from copies that were themselves resumed.
             let mut copy = latest.run();
@@ -92,7 +92,7 @@ fn a_checkpoint_after_the_start_of_the_fault_is_refused() {
 fn a_run_resumes_during_a_fault_whose_end_is_moved() {
     let mut count = 0;
     for story in GalleryTour::Start.scenarios() {
-        for (index, fault) in story.faults.iter().map(|planned| &planned.fault).enumerate() {
+        for (index, fault) in story.faults.iter().enumerate() {
             let Some(until) = fault.until else { continue };
             let Some(later) = Parameter::End(index).with(story, until.0 + 50_000) else { continue };
             assert!(!resume(&mut *story.run(), &mut *paused(&later, until)), "{}", story.id);
@@ -117,7 +117,7 @@ fn a_resumed_run_keeps_a_fault_that_begins_at_the_time_of_its_checkpoint() {
     let earlier = Parameter::End(0).with(scenario, 80_000).expect("a valid time");
     let later = Parameter::End(0).with(scenario, 200_000).expect("a valid time");
     let mut run = earlier.run();
-    assert_eq!(earlier.faults[0].fault.from, Time(0));
+    assert_eq!(earlier.faults[0].from, Time(0));
     assert!(resume(&mut *run, &mut *later.run()));
     assert_same(run, &earlier);
 }

@@ -9,7 +9,7 @@ use quorate::rounds::{Rounds, VoterResponse};
 use quorate::scenario::{Scenario, from_link, to_link};
 use quorate::search::Schedules;
 use quorate::session::{Action, Edit};
-use quorate::sim::{FaultType, Record, RecordDetail, RecordKind};
+use quorate::sim::{FaultKind, Record, RecordDetail, RecordKind};
 use quorate::verdict::{RunSummary, ServiceStatus};
 use serde_json::{Value, json};
 
@@ -90,7 +90,7 @@ fn an_outage_names_the_disk_and_only_a_permanent_stall_is_stuck() {
 #[test]
 fn a_stall_survives_dragging_and_a_link_and_is_named_as_the_cause() {
     let mut session = told(&pair(0, &[stall("S2", 600, 1_200)]));
-    let moved = session.scenario().faults[0].fault.moved_to(Time::ms(150));
+    let moved = session.scenario().faults[0].moved_to(Time::ms(150));
     session.apply(Action::Edit(Edit::SetFault(0, moved), None));
     session.compute_to_completion();
     let (linked, _) = from_link(&to_link(session.scenario(), None)).expect("a link").expect("a scenario");
@@ -104,7 +104,7 @@ fn a_round_that_waits_equally_long_in_both_runs_is_not_shown() {
         "protocol": "raft", "nodes": 3, "leader": "S1", "duration": 1800, "network": {"delay": 10},
         "faults": [stall("S1", 300, 1_400), stall("S2", 700, 1_400)],
     })));
-    let moved = session.scenario().faults[1].fault.moved_to(Time::ms(710));
+    let moved = session.scenario().faults[1].moved_to(Time::ms(710));
     session.apply(Action::Edit(Edit::SetFault(1, moved), None));
     session.compute_to_completion();
     let changed = session.what_changed().expect("a comparison");
@@ -131,8 +131,8 @@ fn the_search_adds_stalls_only_if_the_scenario_has_one() {
     let stalls_s1 = |faults: &[Value]| {
         let schedules = Schedules::new(&pair(0, faults), 0);
         (0..30)
-            .flat_map(|number| schedules.nth(number).fault_specs())
-            .any(|fault| fault.kind == FaultType::DiskStall { node: NodeId(0) })
+            .flat_map(|number| schedules.nth(number).faults)
+            .any(|fault| fault.kind == FaultKind::DiskStall { node: NodeId(0) })
     };
     assert!(stalls_s1(&[stall("S2", 150, 900)]) && !stalls_s1(&[]));
 }

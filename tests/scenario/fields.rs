@@ -33,7 +33,7 @@ fn members(scenario: &Scenario) -> Vec<(&'static str, String)> {
         }};
     }
     all!(
-        id title text weights names vocabulary twins lies sites latencies arbiters priorities leader stops fork_stops other_manners manner_overrides cluster
+        id title text weights names vocabulary twins lies sites latencies arbiters priorities leader cluster
         thresholds quorums as_written settings seed duration start network disk clocks logs state timers_by_hand clients
         consecutive_values faults changes manual_actions claims beside story captions sweep next handout is_outdated unfit recording
     )
@@ -145,13 +145,11 @@ fn smoke_a_link_keeps_every_field() {
 
 #[test]
 fn another_protocol_gets_all_but_what_is_said_and_what_is_the_first_ones_own() {
-    let own = ["entry", "settings", "timers_by_hand", "as_written", "cluster", "beside", "fork_stops"];
+    let own = ["entry", "settings", "timers_by_hand", "as_written", "cluster", "beside"];
     let other = find("multi-paxos").expect("a protocol");
     for Sample { field, without, with } in samples() {
         let mut kept = differing(&without, &with);
         kept.retain(|member| !SAID.contains(member) && !own.contains(member));
-        // Those of a fork are stored with the run's own.
-        kept.retain(|member| field != "beside" || !["other_manners", "manner_overrides"].contains(member));
         let mut lost = differing(&with, &with.with_protocol(with.entry));
         lost.retain(|member| kept.contains(member));
         assert_eq!(lost, [].into(), "{field}");

@@ -159,8 +159,7 @@ fn what_is_safe_and_without_flaw_is_clean_and_the_rest_says_what_breaks() {
             // Properties that are not promised may break, and the scenario must then say so. The same holds
             // for properties that depend on clocks if a clock jumps.
             for property in &broken {
-                let jumps =
-                    scenario.faults.iter().any(|one| matches!(one.fault.kind, FaultKind::Jump { .. }));
+                let jumps = scenario.faults.iter().any(|one| matches!(one.kind, FaultKind::Jump { .. }));
                 let is_unpromised =
                     scenario.entry.unpromised(property).is_some() || !scenario.promises(property);
                 assert!(is_unpromised || jumps, "{id}: {property}");
@@ -248,7 +247,7 @@ fn decided(run: &dyn SimulatedRun) -> BTreeSet<String> {
 
 #[test]
 fn a_crash_before_the_entry_sets_out_leaves_nothing_to_commit_from_the_old_term() {
-    let run = changed("raft/leader-crash", |scenario| scenario.faults[0].fault.from = Time::ms(1_005));
+    let run = changed("raft/leader-crash", |scenario| scenario.faults[0].from = Time::ms(1_005));
     assert_eq!((fired(&*run, "CommitBefore"), broken(&*run)), (0, vec![]));
 }
 
@@ -282,7 +281,7 @@ fn a_real_majority_elects_no_two_leaders() {
 fn in_figure_8_e_the_entry_is_safe_even_with_the_flaw() {
     let run = changed("raft/figure-8", |scenario| {
         let last = scenario.faults.last_mut().expect("the second crash of S1");
-        last.fault.from = Time(last.fault.from.0 + 20_000);
+        last.from = Time(last.from.0 + 20_000);
     });
     assert_eq!((fired(&*run, "CommitOldTerm"), broken(&*run)), (1, vec![]));
     let run = changed("raft/figure-8", |scenario| scenario.settings.set_flaw("counts-old-term", false));
@@ -292,14 +291,14 @@ fn in_figure_8_e_the_entry_is_safe_even_with_the_flaw() {
 
 #[test]
 fn a_later_cut_lets_the_change_be_accepted_in_time() {
-    let run = changed("caspaxos/took-effect", |scenario| scenario.faults[0].fault.from = Time::ms(42));
+    let run = changed("caspaxos/took-effect", |scenario| scenario.faults[0].from = Time::ms(42));
     assert_eq!((fired(&*run, "TookEffect"), broken(&*run)), (0, vec![]));
 }
 
 #[test]
 fn a_primary_that_is_heard_longer_gets_both_changes_through() {
     for (id, until) in [("zab/figure-1", 325), ("multi-paxos/figure-1", 340)] {
-        let run = changed(id, |scenario| scenario.faults[0].fault.from = Time::ms(until));
+        let run = changed(id, |scenario| scenario.faults[0].from = Time::ms(until));
         let decided = decided(&*run);
         assert!(decided.contains("a") && decided.contains("b") && broken(&*run).is_empty(), "{id}");
     }
@@ -307,7 +306,7 @@ fn a_primary_that_is_heard_longer_gets_both_changes_through() {
 
 #[test]
 fn a_restart_after_the_second_request_gives_no_second_vote() {
-    let run = changed("raft/forgets-vote", |scenario| scenario.faults[1].fault.until = Some(Time::ms(175)));
+    let run = changed("raft/forgets-vote", |scenario| scenario.faults[1].until = Some(Time::ms(175)));
     assert_eq!(broken(&*run), [] as [&str; 0]);
 }
 
@@ -333,7 +332,7 @@ fn either_threshold_higher_by_one_makes_paxos_safe_again() {
 
 /// Removes the fault that begins at this time, in ms.
 fn without_cut(at: u64) -> impl FnOnce(&mut Scenario) {
-    move |scenario| scenario.faults.retain(|planned| planned.fault.from != Time::ms(at))
+    move |scenario| scenario.faults.retain(|fault| fault.from != Time::ms(at))
 }
 
 #[test]
@@ -349,7 +348,7 @@ fn where_nothing_is_lost_there_is_no_gap_to_fill() {
 fn without_the_first_leader_nobody_reports_what_it_proposed() {
     let run = changed("multi-paxos/leader-order", |scenario| {
         if let Some(crash) = scenario.faults.last_mut() {
-            crash.fault.kind = FaultKind::Crash { node: NodeId(0), amnesia: false };
+            crash.kind = FaultKind::crash(NodeId(0));
         }
     });
     assert_eq!((fired(&*run, "ProposeAgain"), broken(&*run)), (0, vec![]));
@@ -389,7 +388,7 @@ fn a_weight_less_is_just_enough_and_two_are_too_many() {
 #[test]
 fn a_later_crash_lets_the_decision_out() {
     let run = changed("vote/in-doubt", |scenario| {
-        let fault = &mut scenario.faults[0].fault;
+        let fault = &mut scenario.faults[0];
         fault.from = Time(fault.from.0 + 10_000);
     });
     let others = run.trace().records().iter().filter(|r| r.kind == RecordKind::Decide && r.node.0 > 0);
@@ -399,7 +398,7 @@ fn a_later_crash_lets_the_decision_out() {
 #[test]
 fn a_token_that_comes_before_the_next_one_is_fine() {
     let run = changed("lock-service/fencing", |scenario| {
-        scenario.faults[0].fault.until = Some(Time::ms(900));
+        scenario.faults[0].until = Some(Time::ms(900));
     });
     assert_eq!((fired(&*run, "WriteLate"), fired(&*run, "RefuseToken"), broken(&*run)), (1, 0, vec![]));
 }

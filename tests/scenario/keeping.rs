@@ -1,7 +1,7 @@
 //! An edit keeps what the user wrote, and marks what does not fit the edited scenario.
 
 use quorate::catalogue;
-use quorate::model::{Lang, Manner, NodeId, Span, Time};
+use quorate::model::{Lang, NodeId, Span, Time};
 use quorate::scenario::{
     LocalizedText, Parameter, Scenario, find, from_json, from_link, original_from_link, original_link_param,
     replay, schema, to_json, to_json_pretty, to_link,
@@ -9,6 +9,7 @@ use quorate::scenario::{
 use quorate::session::{
     Action, Edit, Intent, LiveIntent, Session, SessionLoader, TopologyEdit, with_variant_title,
 };
+use quorate::sim::{FaultKind, Shutdown};
 use quorate::tell::NarrationSubject;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -124,7 +125,10 @@ fn edits() -> Vec<(Intent, &'static str)> {
         (edit(Edit::Flaw("local-reads", false)), "flaws"),
         (edit(Edit::Clients(Vec::new())), "clients"),
         (edit(Edit::RemoveFault(0)), "faults beside"),
-        (Intent::Fail(NodeId(0), Manner::Clean), "faults beside"),
+        (
+            Intent::Fail(FaultKind::Crash { node: NodeId(0), amnesia: false, shutdown: Shutdown::Clean }),
+            "faults beside",
+        ),
         (edit(Edit::RemoveChange(0)), "changes"),
         (edit(Edit::Nodes(3)), of_nodes),
         (edit(Edit::Nodes(7)), of_nodes),

@@ -151,7 +151,7 @@ fn a_crash_lasts_until_the_restart_and_an_action_after_a_rewind_replaces_the_fut
     let before = session.scenario().faults.clone();
     session.apply(Action::Seek(Time::ms(1_500)));
     act(&mut session, Edit::Pause(NodeId(4)));
-    assert_eq!(Vec::from_iter(session.scenario().faults.iter().map(|own| own.fault.until)), [None, None]);
+    assert_eq!(Vec::from_iter(session.scenario().faults.iter().map(|own| own.until)), [None, None]);
     play(&mut session, 2_000);
     assert_eq!(session.frame().nodes[first.index()].health, Health::Crashed);
     assert!(session.what_changed().is_none());
@@ -179,7 +179,7 @@ fn a_what_if_is_compared_up_to_the_playhead_and_keeps_the_live_actions_in_both_r
     assert!(session.what_changed().is_none());
     assert!(text(&session).contains("4 of the 5 votes"), "{}", text(&session));
     set(&mut session, Parameter::End(0), 4_000_000);
-    assert_eq!(session.scenario().faults[0].fault.until, Some(Time::ms(4_000)));
+    assert_eq!(session.scenario().faults[0].until, Some(Time::ms(4_000)));
     assert_eq!(session.what_changed().expect("a comparison").edits.len(), 1);
 }
 

@@ -201,7 +201,7 @@ fn a_crash_lands_in_the_gap_to_which_it_is_moved() {
     // After the last vote has arrived, the coordinator has decided.
     for (place, is_won) in [(0, false), (current + 1, true)] {
         let mut moved = scenario.clone();
-        moved.faults[0].fault.from = positions[place].at;
+        moved.faults[0].from = positions[place].at;
         let (now, wins) = at(&moved, 100, look);
         assert_eq!(
             (now.iter().position(|position| position.is_current), wins),

@@ -4,11 +4,11 @@ use crate::support::any_scenario::{self, Dice};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Key, NodeId, NodeSet, Op, SettingKind, SettingValue, Span, SpanRange, Time, Value};
 use quorate::quorum::Rule;
-use quorate::scenario::{DOCUMENT_MAX, Planned, Scenario, from_json, to_json, to_json_pretty};
+use quorate::scenario::{DOCUMENT_MAX, Scenario, from_json, to_json, to_json_pretty};
 use quorate::session::{Action, Edit, Selection, Session, Speed};
 use quorate::sim::{
     ClientPlan, Delay, Fault, FaultKind, ManualAction, MessageName, MessageSelector, Network, Pace,
-    PlannedReconfiguration, ReconfigurationMethod, WorkloadKind,
+    PlannedReconfiguration, ReconfigurationMethod, Shutdown, WorkloadKind,
 };
 
 /// Values that no slider produces.
@@ -45,7 +45,7 @@ fn odd_delay(dice: &mut Dice) -> Delay {
 fn odd_fault(dice: &mut Dice) -> Fault {
     let node = NodeId(dice.below(121) as u8);
     let kind = match dice.below(7) {
-        0 => FaultKind::Crash { node, amnesia: dice.below(2) == 0 },
+        0 => FaultKind::Crash { node, amnesia: dice.below(2) == 0, shutdown: Shutdown::Killed },
         1 => FaultKind::Pause { node },
         2 => FaultKind::Partition { groups: (0..dice.below(4)).map(|_| odd_set(dice)).collect() },
         3 => FaultKind::Cut { from: odd_set(dice), to: odd_set(dice) },
@@ -53,7 +53,7 @@ fn odd_fault(dice: &mut Dice) -> Fault {
         5 => FaultKind::Loss { ppm: odd(dice) as u32 },
         _ => FaultKind::Jump { nodes: odd_set(dice), by_ms: odd(dice) as i32 },
     };
-    Fault { kind, from: Time(odd(dice)), until: (dice.below(2) == 0).then(|| Time(odd(dice))) }
+    Fault::new(kind, Time(odd(dice)), (dice.below(2) == 0).then(|| Time(odd(dice))))
 }
 
 fn odd_client(dice: &mut Dice) -> ClientPlan {
@@ -131,7 +131,7 @@ fn edit(dice: &mut Dice, now: &Scenario, other: &Scenario) -> Edit {
         7 => Edit::Seed(odd(dice)),
         8 => Edit::Duration(Span(odd(dice))),
         9 | 10 => match other.faults.first() {
-            Some(planned) if taken => Edit::AddFault(planned.fault.clone()),
+            Some(fault) if taken => Edit::AddFault(fault.clone()),
             _ => Edit::AddFault(odd_fault(dice)),
         },
         11 => Edit::EnableFault(place, taken),
@@ -298,7 +298,7 @@ fn what_a_document_may_say_is_left_alone() {
         for edit in edits {
             session.apply(Action::Edit(edit, None));
         }
-        for Planned { fault, .. } in &faults {
+        for fault in &faults {
             session.apply(Action::Edit(Edit::AddFault(fault.clone()), None));
         }
         for hand in &manual_actions {
@@ -307,7 +307,7 @@ fn what_a_document_may_say_is_left_alone() {
         let made = session.scenario();
         assert_eq!((&made.network, &made.disk, made.duration), (&network, &disk, duration));
         assert_eq!((&made.clients, &made.manual_actions), (&clients, &manual_actions));
-        assert!(made.faults.iter().map(|planned| &planned.fault).eq(faults.iter().map(|p| &p.fault)));
+        assert_eq!(made.faults, faults);
     }
 }
 
@@ -320,7 +320,7 @@ fn what_would_be_too_large_for_a_document_is_not_added() {
     for from in 0..40 {
         let (some, all) = (NodeSet::only(NodeId(0)), NodeSet::full(3));
         let kind = FaultKind::Slow { from: some, to: all, extra: extra.clone() };
-        let fault = Fault { kind, from: Time(from), until: None };
+        let fault = Fault::new(kind, Time(from), None);
         session.apply(Action::Edit(Edit::AddFault(fault), None));
     }
     let text = to_json_pretty(session.scenario());

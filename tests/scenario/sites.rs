@@ -8,7 +8,7 @@ use quorate::model::{Lang, NodeId, NodeSet, Span, Time};
 use quorate::scenario::{InputError, Scenario, from_json, replay, to_json, to_link};
 use quorate::search::Schedules;
 use quorate::session::{Action, Edit, Session, TopologyEdit};
-use quorate::sim::{Frame, RecordDetail, random_faults};
+use quorate::sim::{FaultKind, Frame, RecordDetail, Shutdown, random_faults};
 use quorate::survive;
 use serde_json::{Value, json};
 
@@ -135,11 +135,13 @@ fn duties_and_clean_stops_break_no_promise_in_a_storm() {
             "network": {"duplicates": 0.1, "loss": 0.05},
         }))
         .expect("a scenario");
-        for fault in random_faults(seed, 5, 10, Time(0), Time::ms(3_000)) {
-            if let quorate::sim::FaultKind::Crash { node, .. } = fault.kind {
-                scenario.stops.extend((node.0 % 2 == 0).then_some((node, fault.from)));
+        for mut fault in random_faults(seed, 5, 10, Time(0), Time::ms(3_000)) {
+            if let FaultKind::Crash { node, shutdown, .. } = &mut fault.kind
+                && node.0 % 2 == 0
+            {
+                *shutdown = Shutdown::Clean;
             }
-            scenario.faults.push(quorate::scenario::Planned { fault, enabled: true });
+            scenario.faults.push(fault);
         }
         let run = Run::of(&scenario);
         assert!(run.cluster.violations().is_empty(), "{}", to_json(&scenario));
@@ -212,9 +214,15 @@ fn a_fault_of_a_site_moves_as_one_and_a_clean_stop_stays_clean() {
     let scenario =
         read(json!({"faults": [{"crash": "Frankfurt", "from": 1000, "clean": true}]})).expect("a scenario");
     let mut session = Session::new(scenario.clone(), None);
-    session.apply(Action::Edit(Edit::SetFault(1, scenario.faults[1].fault.moved_to(Time::ms(700))), None));
+    session.apply(Action::Edit(Edit::SetFault(1, scenario.faults[1].moved_to(Time::ms(700))), None));
     let written = to_json(session.scenario());
     assert!(written.contains(r#""faults":[{"crash":"Frankfurt","from":700,"clean":true}]"#), "{written}");
+}
+
+/// The node and start time of each clean shutdown.
+fn clean_stops(scenario: &Scenario) -> Vec<(NodeId, Time)> {
+    let stops = scenario.faults.iter().filter(|fault| fault.kind.shutdown() == Some(Shutdown::Clean));
+    stops.filter_map(|fault| Some((fault.kind.node()?, fault.from))).collect()
 }
 
 #[test]
@@ -222,7 +230,7 @@ fn a_search_that_moves_a_clean_stop_keeps_it_clean() {
     let scenario =
         read(json!({"faults": [{"crash": "par-1", "from": 1000, "clean": true}]})).expect("a scenario");
     let schedules = Schedules::new(&scenario, 0);
-    let stops: Vec<_> = (0..300).flat_map(|number| schedules.nth(number).stops).collect();
+    let stops: Vec<_> = (0..300).flat_map(|number| clean_stops(&schedules.nth(number))).collect();
     assert!(stops.iter().all(|(node, _)| *node == NodeId(4)));
     assert!(stops.iter().any(|(_, at)| *at != Time::ms(1000)), "{stops:?}");
 }
@@ -230,7 +238,7 @@ fn a_search_that_moves_a_clean_stop_keeps_it_clean() {
 #[test]
 fn a_stop_does_not_make_a_crash_at_the_same_time_clean() {
     let faults = json!([{"crash": "Paris", "from": 9, "clean": true, "enabled": false}, {"crash": "par-1", "from": 9}]);
-    assert_eq!(holds(json!({ "faults": faults })).stops, []);
+    assert_eq!(clean_stops(&holds(json!({ "faults": faults }))), []);
 }
 
 #[test]

@@ -59,7 +59,10 @@ fn is_on_path(fault: &Fault, write: &RequestSummary, run: &dyn SimulatedRun) -> 
     let path = if asks_all { NodeSet::full(run.rule().nodes()) } else { asked.or(led.into_iter().collect()) };
     let is_cut = |side: &NodeSet| !path.and(*side).is_empty();
     match &fault.kind {
-        FaultKind::Crash { node, .. } | FaultKind::Pause { node } => path.contains(*node),
+        FaultKind::Crash { node, .. }
+        | FaultKind::Pause { node }
+        | FaultKind::AgentPause { node }
+        | FaultKind::DiskStall { node } => path.contains(*node),
         FaultKind::Partition { groups } => {
             let rest =
                 groups.iter().fold(NodeSet::full(run.rule().nodes()), |rest, group| rest.minus(*group));

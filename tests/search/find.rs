@@ -53,7 +53,7 @@ fn is_safe(scenario: &Scenario) -> bool {
         _ => u32::MAX,
     };
     let drifts = scenario.clocks.iter().any(|clock| clock.drift_ppm.unsigned_abs() > allowed);
-    let jumps = scenario.faults.iter().any(|fault| matches!(fault.fault.kind, FaultKind::Jump { .. }));
+    let jumps = scenario.faults.iter().any(|fault| matches!(fault.kind, FaultKind::Jump { .. }));
     verdict(&scenario.rule(), &pairs).is_safe() && !by_hand && !drifts && !jumps
 }
 

@@ -3,7 +3,7 @@
 use crate::support::systems;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, NodeId, NodeSet, NoticeLevel, Span, Spec, Time};
-use quorate::scenario::{Planned, Scenario, from_json, replay};
+use quorate::scenario::{Scenario, from_json, replay};
 use quorate::sim::{
     Delay, Fault, FaultKind, LossReason, ManualAction, MessageName, Network, Progress, Record, RecordDetail,
     RecordKind, RunPosition, SimulatedRun, Trace, random_faults,
@@ -33,10 +33,10 @@ fn raft(change: impl Fn(&mut Scenario)) -> Box<dyn SimulatedRun> {
     run
 }
 
-fn cut(from: u64, until: u64) -> Planned {
+fn cut(from: u64, until: u64) -> Fault {
     let everyone = NodeSet::full(5);
     let kind = FaultKind::Cut { from: everyone, to: everyone };
-    Planned { fault: Fault { kind, from: Time::ms(from), until: Some(Time::ms(until)) }, enabled: true }
+    Fault::new(kind, Time::ms(from), Some(Time::ms(until)))
 }
 
 /// A message with the records of its sending and, if it has one, its end.
@@ -102,8 +102,7 @@ fn a_fifo_link_has_no_gaps_and_keeps_the_order() {
             let mut scenario = systems::plain(entry, 5);
             (scenario.seed, scenario.network) = (seed, FIFO);
             scenario.clients = vec![scenario.clients[0].clone(); 3];
-            let faults = random_faults(seed, 5, 14, Time(0), Time::ms(2_500));
-            scenario.faults = faults.into_iter().map(|fault| Planned { fault, enabled: true }).collect();
+            scenario.faults = random_faults(seed, 5, 14, Time(0), Time::ms(2_500));
             let mut run = scenario.run();
             while run.advance(10_000) == Progress::Running {}
             assert_like_tcp(&*run);
@@ -140,11 +139,8 @@ fn a_new_connection_does_not_wait_for_the_old_one() {
     let run = raft(|scenario| {
         scenario.network = Network { delay: Delay::Constant(10_000), ..FIFO };
         let slow = FaultKind::Slow { from: everyone, to: everyone, extra: Delay::Constant(5_000_000) };
-        let crash = |node| FaultKind::Crash { node: NodeId(node), amnesia: false };
-        let fault = |kind, from, until| Planned {
-            fault: Fault { kind, from: Time::ms(from), until: Some(Time::ms(until)) },
-            enabled: true,
-        };
+        let crash = |node| FaultKind::crash(NodeId(node));
+        let fault = |kind, from, until| Fault::new(kind, Time::ms(from), Some(Time::ms(until)));
         scenario.faults = vec![fault(slow, 0, 500)];
         scenario.faults.extend((0..5).map(|node| fault(crash(node), 500, 510)));
     });
@@ -212,9 +208,9 @@ fn delivered_by_hand_passes_a_cut_but_not_a_crash() {
                 (scenario.network, scenario.faults) = (network.clone(), vec![cut.clone()]);
                 scenario.manual_actions = vec![ManualAction::Deliver { message: message.into(), at }];
                 if crash {
-                    let kind = FaultKind::Crash { node: sent.peer, amnesia: false };
-                    let fault = Fault { kind, from: sent.at(), until: None };
-                    scenario.faults.push(Planned { fault, enabled: true });
+                    let kind = FaultKind::crash(sent.peer);
+                    let fault = Fault::new(kind, sent.at(), None);
+                    scenario.faults.push(fault);
                 }
             })
         };
@@ -292,9 +288,9 @@ fn smoke_what_waited_for_a_paused_node_comes_before_what_arrives_as_it_goes_on()
         };
         let run = raft(|scenario| {
             let kind = FaultKind::Pause { node: *node };
-            let fault = Fault { kind, from: since, until: Some(third.at()) };
+            let fault = Fault::new(kind, since, Some(third.at()));
             scenario.network = network.clone();
-            scenario.faults = vec![Planned { fault, enabled: true }];
+            scenario.faults = vec![fault];
         });
         let mut last = BTreeMap::new();
         for record in run.trace().records().iter().filter(comes_in) {
@@ -316,9 +312,9 @@ fn an_idle_leader_is_no_news() {
 #[test]
 fn what_comes_to_nothing_is_told() {
     let run = raft(|scenario| {
-        let kind = FaultKind::Crash { node: NodeId(1), amnesia: false };
-        let fault = Fault { kind, from: Time::ms(100), until: None };
-        scenario.faults = vec![Planned { fault, enabled: true }];
+        let kind = FaultKind::crash(NodeId(1));
+        let fault = Fault::new(kind, Time::ms(100), None);
+        scenario.faults = vec![fault];
         scenario.clients[0].target = Some(NodeId(1));
         scenario.clients[0].start = Time::ms(200);
         scenario.manual_actions = [(0, 50), (1, 150)]

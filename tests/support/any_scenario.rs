@@ -7,12 +7,12 @@ use quorate::model::{
 };
 use quorate::quorum::Rule;
 use quorate::scenario::{
-    Claim, DecisionScope, EventPattern, FaultSelector, Fork, LocalizedText, Planned, Scenario, SweepSpec,
+    Claim, DecisionScope, EventPattern, FaultSelector, Fork, LocalizedText, Scenario, SweepSpec,
     SweepStatistic,
 };
 use quorate::sim::{
     ClientPlan, Clock, Delay, Fault, FaultKind, ManualAction, MessageName, MessageSelector, Network, Pace,
-    PlannedReconfiguration, RandomSource, RandomStream, ReconfigurationMethod, WorkloadKind,
+    PlannedReconfiguration, RandomSource, RandomStream, ReconfigurationMethod, Shutdown, WorkloadKind,
 };
 
 use serde_json::{Map, Value as Json, json};
@@ -105,10 +105,10 @@ fn plain_law(dice: &mut Dice) -> Delay {
     }
 }
 
-fn fault(dice: &mut Dice, nodes: usize) -> Planned {
+fn fault(dice: &mut Dice, nodes: usize) -> Fault {
     let links = |dice: &mut Dice| if dice.coin() { NodeSet::full(nodes) } else { dice.set(nodes) };
     let kind = match dice.below(7) {
-        0 => FaultKind::Crash { node: dice.node(nodes), amnesia: dice.coin() },
+        0 => FaultKind::Crash { node: dice.node(nodes), amnesia: dice.coin(), shutdown: Shutdown::Killed },
         1 => FaultKind::Pause { node: dice.node(nodes) },
         2 => {
             let one = dice.set(nodes);
@@ -122,7 +122,7 @@ fn fault(dice: &mut Dice, nodes: usize) -> Planned {
     };
     let from = dice.us(0, 2_000_000);
     let until = dice.coin().then(|| Time(dice.us(from + 1, 3_000_000)));
-    Planned { fault: Fault { kind, from: Time(from), until }, enabled: dice.coin() }
+    Fault { kind, from: Time(from), until, enabled: dice.coin() }
 }
 
 /// A message that the protocol can send, given by its name or by a number.

@@ -21,7 +21,7 @@ use crate::model::{
     RoleSpec, Span, Time, TreeOp, Value,
 };
 use crate::sim::{
-    ClientPlan, FAILURES_MAX, FaultSpec, FaultType, Operation, Plan, Recorder, RunContinuation, SimulatedRun,
+    ClientPlan, FAILURES_MAX, Fault, FaultKind, Operation, Plan, Recorder, RunContinuation, SimulatedRun,
     WorkloadKind,
 };
 
@@ -118,8 +118,8 @@ pub(super) fn start_recovery_check(run: &dyn SimulatedRun) -> RecoveryCheckState
 
 /// Returns the time by which a fault has ended and the messages that it delayed have arrived, or `None` if the
 /// fault is permanent.
-fn repair_time(fault: &FaultSpec) -> Option<Time> {
-    let FaultType::Slow { extra, .. } = &fault.kind else { return fault.until };
+fn repair_time(fault: &Fault) -> Option<Time> {
+    let FaultKind::Slow { extra, .. } = &fault.kind else { return fault.until };
     Some(fault.until? + extra.seldom_exceeded(true))
 }
 

@@ -96,7 +96,7 @@ pub use spec::{
     OverlapRequirement, PROMOTE_TIMER_NAME, PhaseSpec, RoleSpec, Spec, TimerSpec,
 };
 pub use time::{LocalTime, Span, SpanRange, Time};
-pub use topology::{DEFAULT_PRIORITY, FaultKey, Latency, Manner, Manners, Site, Topology, TopologySupport};
+pub use topology::{DEFAULT_PRIORITY, Latency, Site, Topology, TopologySupport};
 pub use transaction::{StoredRegister, Transaction, TransactionStage};
 pub use tree::{DEPTH_MAX, FILE_NAME_COUNT, Path, TreeOp};
 pub use version_vector::{CausalContext, Version, VersionVector};

@@ -1,6 +1,6 @@
 //! The cluster's sites, and node configuration such as arbiters and election priorities.
 
-use super::{InitialNode, Lie, NodeId, NodeSet, Phase, SpanRange, Time};
+use super::{InitialNode, Lie, NodeId, NodeSet, Phase, SpanRange};
 
 /// A node's default election priority.
 pub const DEFAULT_PRIORITY: u16 = 1;
@@ -25,45 +25,6 @@ pub struct Latency {
     pub delay: SpanRange,
 }
 
-/// The way in which a fault happens, beyond its kind.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
-pub enum Manner {
-    /// As its kind says.
-    Plain,
-    /// A crash that is a clean stop: the node finishes its writes, and tells the others if its protocol can.
-    Clean,
-    /// A crash that is a power cut: it takes what was written but not flushed, and closes no connection.
-    PowerCut,
-    /// A pause of only the node's agent, such as Patroni beside its database. A node that has none pauses whole.
-    Agent,
-}
-
-/// The manners of a list of faults, on their way between the fields that store them.
-#[doc(hidden)]
-#[derive(Clone, Debug, Default)]
-pub struct Manners {
-    /// The clean stops, each by its node and its start, in order.
-    pub clean: Vec<(NodeId, Time)>,
-    /// The faults of any other manner that is not plain.
-    pub others: Vec<(NodeId, Time, Manner)>,
-    /// The manners of faults that their node and start time do not identify.
-    pub overrides: Vec<(FaultKey, Manner)>,
-}
-
-/// Identifies one crash or pause in a list of released faults.
-#[doc(hidden)]
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct FaultKey {
-    pub(crate) node: NodeId,
-    /// Whether the crash erases the disk, or `None` for a pause.
-    pub(crate) amnesia: Option<bool>,
-    pub(crate) from: Time,
-    pub(crate) until: Option<Time>,
-    /// The number of equal faults earlier in the list.
-    pub(crate) occurrence: usize,
-}
-
 /// The cluster's configuration apart from its votes. It is passed to the simulator in the [`Rule`](super::Rule).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[non_exhaustive]
@@ -78,15 +39,8 @@ pub struct Topology {
     pub priorities: Vec<u16>,
     /// The initial leader.
     pub leader: Option<NodeId>,
-    /// The node and start time of each crash that is a clean shutdown.
-    pub stops: Vec<(NodeId, Time)>,
     /// The false messages and replies of Byzantine nodes and their twins.
     pub lies: Vec<Lie>,
-    /// The faults that are neither plain nor clean stops, each by its node and its start.
-    #[doc(hidden)]
-    pub other_manners: Vec<(NodeId, Time, Manner)>,
-    /// See [`Manners::overrides`].
-    manner_overrides: Vec<(FaultKey, Manner)>,
     /// Whether simulated clients write the values `a`, `b`, `c` and so on without skipping the values that are
     /// reserved for manual requests.
     #[doc(hidden)]
@@ -109,19 +63,6 @@ pub struct TopologySupport {
     pub priorities: bool,
     /// Whether an initial leader can be chosen. See [`Protocol::lead`](super::Protocol::lead).
     pub leader: bool,
-}
-
-impl Manner {
-    /// Its name in documents.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Plain => "plain",
-            Self::Clean => "clean",
-            Self::PowerCut => "power_cut",
-            Self::Agent => "agent",
-        }
-    }
 }
 
 impl Site {
@@ -165,23 +106,6 @@ impl Topology {
     pub fn priority(&self, node: NodeId) -> u16 {
         let own = self.priorities.get(node.index()).copied().unwrap_or(DEFAULT_PRIORITY);
         if self.arbiters.contains(node) { 0 } else { own }
-    }
-
-    /// Whether the crash of a node at this time is a clean stop.
-    #[must_use]
-    pub fn is_stop(&self, node: NodeId, at: Time) -> bool {
-        self.stops.contains(&(node, at))
-    }
-
-    /// The manners of the run's faults.
-    pub(crate) fn manners(&self) -> Manners {
-        let overrides = self.manner_overrides.clone();
-        Manners { clean: self.stops.clone(), others: self.other_manners.clone(), overrides }
-    }
-
-    #[doc(hidden)]
-    pub fn set_manners(&mut self, Manners { clean, others, overrides }: Manners) {
-        (self.stops, self.other_manners, self.manner_overrides) = (clean, others, overrides);
     }
 }
 

@@ -1,8 +1,8 @@
 //! The part of the world that does not depend on the protocol, so that it is compiled only once: the event
 //! queue, the links, the hosts with their timers and disks, and the clients.
 
+use super::active_faults::ActiveFaults;
 use super::clients::{Client, ClientPlan, ClientTimeoutAction, OutstandingRequest, Pace, ReplyHandling};
-use super::faults::ActiveFaults;
 use super::host::SimulatedHost;
 use super::network::{ManualMessageActions, SimulatedNetwork};
 use super::plan::Plan;
@@ -15,7 +15,7 @@ use crate::model::{
     RequestId, Span, SpanRange, Spec, Time, Value, Weight,
 };
 use crate::quorum::Rule;
-use crate::sim::FaultSpec;
+use crate::sim::Fault;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -58,8 +58,8 @@ pub(super) struct ClientLinkHop {
 #[derive(Clone, Debug)]
 pub(super) struct SimCore {
     pub(super) plan: Arc<Plan>,
-    /// The plan's faults, converted once at the start of the run.
-    pub(super) faults: Arc<[FaultSpec]>,
+    /// The plan's [effective faults](Plan::effective_faults).
+    pub(super) faults: Arc<[Fault]>,
     pub(super) message_actions: Arc<ManualMessageActions>,
     pub(super) now: Time,
     pub(super) event_count: u32,
@@ -91,10 +91,6 @@ impl SimCore {
         has_agent: bool,
         diskless: NodeSet,
     ) -> Self {
-        let mut faults = plan.fault_specs_for(diskless);
-        if !has_agent {
-            faults.iter_mut().for_each(|fault| fault.kind.widen_agent_pause());
-        }
         let nodes = plan.rule.nodes();
         let clock = |node: usize| plan.clocks.get(node).copied().unwrap_or_default();
         let writers = plan.clients.len() as u32 + u32::from(!plan.rule.topology().writes_consecutive_values);
@@ -107,7 +103,7 @@ impl SimCore {
         };
         let clients = plans.map(client).collect();
         let mut core = Self {
-            faults: faults.into(),
+            faults: plan.effective_faults(diskless, has_agent).into(),
             message_actions: Arc::new(ManualMessageActions::new(&plan.manual_actions)),
             now: Time(0),
             event_count: 0,

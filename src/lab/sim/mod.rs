@@ -1,6 +1,7 @@
 //! The simulator, which has one file for each part of the environment, such as the network, clocks and faults, and
 //! the timeline that records a run.
 
+mod active_faults;
 mod change;
 mod clients;
 mod clock;
@@ -8,12 +9,12 @@ mod core;
 mod costs;
 mod delay;
 mod executor;
-mod fault_spec;
-mod faults;
+mod fault;
 mod frame;
 mod host;
 mod legacy_numbers;
 mod link_delays;
+mod manual_action;
 mod memo;
 mod message_name;
 mod message_search;
@@ -27,7 +28,6 @@ mod reach;
 mod record;
 mod record_filter;
 mod recorder;
-mod released_faults;
 mod suspicion;
 mod timeline;
 mod trace;
@@ -35,6 +35,7 @@ mod transit;
 mod world;
 mod writes;
 
+pub use active_faults::ActiveFaults;
 pub use change::{PlannedReconfiguration, ReconfigurationMethod};
 #[doc(hidden)]
 pub use clients::TimedOutAttempt;
@@ -43,11 +44,10 @@ pub use clock::Clock;
 pub use costs::{EpochCost, epoch_cost};
 pub use delay::{DELAY_MAX, Delay};
 pub use executor::{Executor, carry_out, finish_write};
-#[doc(hidden)]
-pub use fault_spec::{FaultSpec, FaultType, Shutdown};
-pub use faults::{ActiveFaults, ManualAction};
+pub use fault::{Fault, FaultKind, Shutdown};
 pub use frame::{Frame, InFlightMessage, NodeFrame};
 pub use host::{Health, Timer};
+pub use manual_action::ManualAction;
 #[doc(hidden)]
 pub use memo::RunResultCache;
 pub use message_name::{MessageName, MessageSelector, NTH_MAX};
@@ -65,7 +65,6 @@ pub use record_filter::RecordFilter;
 pub use recorder::Recorder;
 #[doc(hidden)]
 pub use recorder::{HeldSignature, WritePathChange};
-pub use released_faults::{Fault, FaultKind};
 pub(crate) use suspicion::FAILURES_MAX;
 pub use timeline::{
     EVENTS_MAX, PENDING_WORK_ITEMS_MAX, Progress, RECORDS_MAX, RunPosition, SimulatedRun, Timeline,

@@ -2,7 +2,6 @@
 //! recompute them.
 
 use super::delay::Delay;
-use super::faults::{ActiveFaults, ManualAction};
 use super::legacy_numbers::LegacyMessageCounter;
 use super::link_delays::LinkDelays;
 use super::message_name::{MessageName, MessageSelector};
@@ -10,6 +9,7 @@ use super::plan::Plan;
 use super::random::{RandomSource, RandomStream};
 use super::record::LossReason;
 use super::transit::TransitOutcome;
+use super::{ActiveFaults, ManualAction};
 use crate::model::{Fact, LegacyMessageNumbering, NodeId, Span, Spec, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -4,11 +4,10 @@ use super::change::PlannedReconfiguration;
 use super::clients::ClientPlan;
 use super::clock::Clock;
 use super::delay::Delay;
-use super::faults::ManualAction;
-use super::released_faults::Fault;
+use super::fault::{Fault, FaultKind, Shutdown};
+use super::manual_action::ManualAction;
 use crate::model::{NodeSet, Span, Term, Time};
 use crate::quorum::Rule;
-use crate::sim::FaultType;
 
 /// The number of sequential messages between nodes that answering a request, or meeting another liveness goal, may
 /// take.
@@ -30,7 +29,7 @@ pub struct Plan {
     /// The terms of each node's initial log entries, if the protocol has a log. Nodes beyond the end of the list
     /// start with an empty log.
     pub logs: Vec<Vec<Term>>,
-    /// The faults, each with its time.
+    /// The faults, all of which are enabled. See also [`Self::effective_faults`].
     pub faults: Vec<Fault>,
     /// The manual actions.
     pub manual_actions: Vec<ManualAction>,
@@ -96,16 +95,33 @@ impl Network {
 }
 
 impl Plan {
+    /// Returns the faults as they take effect in a protocol, in the same order. The `diskless` nodes use no disk.
+    ///
+    /// A clean shutdown during a disk stall becomes an ordinary crash, because the node cannot finish its writes.
+    /// Without an agent, an agent pause suspends the whole node.
+    #[must_use]
+    pub fn effective_faults(&self, diskless: NodeSet, has_agent: bool) -> Vec<Fault> {
+        let mut faults = self.faults.clone();
+        for fault in &mut faults {
+            if let FaultKind::Crash { node, shutdown: Shutdown::Clean, .. } = fault.kind
+                && !diskless.contains(node)
+                && self.faults.iter().any(|other| other.stalls_disk(node, fault.from))
+            {
+                fault.kind.simplify();
+            }
+            if !has_agent {
+                fault.kind.widen_agent_pause();
+            }
+        }
+        faults
+    }
+
     /// Returns the time after which conditions are stable until `end`. By then, every temporary fault has ended,
     /// every permanent fault has started, and no more manual actions affect messages or timers.
     ///
     /// ```
     /// use quorate_lab::{model::{NodeId, Time}, quorum::Rule, sim::{Fault, FaultKind, Plan}};
-    /// let crash = |from, until| Fault {
-    ///     kind: FaultKind::Crash { node: NodeId(0), amnesia: false },
-    ///     from: Time::ms(from),
-    ///     until,
-    /// };
+    /// let crash = |from, until| Fault::new(FaultKind::crash(NodeId(0)), Time::ms(from), until);
     /// let mut plan = Plan::calm(Rule::majority(3, 1), 1);
     /// assert_eq!(plan.calm_from(Time::ms(900)), Time(0));
     /// plan.faults = vec![crash(100, Some(Time::ms(400))), crash(500, None)];
@@ -144,8 +160,8 @@ impl Plan {
             | ManualAction::PutOff { .. }
             | ManualAction::Propose { .. } => 0,
         });
-        let slow = self.fault_specs().into_iter().map(|fault| match (fault.kind, fault.until) {
-            (FaultType::Slow { extra, .. }, None) => extra.seldom_exceeded(true).0,
+        let slow = self.faults.iter().map(|fault| match (&fault.kind, fault.until) {
+            (FaultKind::Slow { extra, .. }, None) => extra.seldom_exceeded(true).0,
             _ => 0,
         });
         let added = manual_delays.max().unwrap_or(0) + slow.max().unwrap_or(0);
@@ -170,9 +186,9 @@ impl Plan {
 
     /// The extra time, in µs, that timers and leases take because clocks jump back while they run.
     fn clock_rewind_delay_us(&self) -> u64 {
-        let jumps = self.fault_specs().into_iter().map(|fault| match (fault.kind, fault.until) {
+        let jumps = self.faults.iter().map(|fault| match (&fault.kind, fault.until) {
             // A clock that jumped ahead jumps back when the fault ends.
-            (FaultType::Jump { by_ms, .. }, until) if by_ms < 0 || until.is_some() => {
+            (FaultKind::Jump { by_ms, .. }, until) if *by_ms < 0 || until.is_some() => {
                 by_ms.unsigned_abs().into()
             }
             _ => 0u64,
@@ -186,7 +202,7 @@ impl Plan {
     /// write at another node.
     #[must_use]
     pub fn client_failover_time(&self, retries: bool) -> Span {
-        let permanent = self.fault_specs().into_iter().filter(|fault| fault.until.is_none());
+        let permanent = self.faults.iter().filter(|fault| fault.until.is_none());
         let gone: NodeSet = permanent.filter_map(|fault| fault.kind.node()).collect();
         let retry =
             self.clients.iter().map(|client| self.client_timeout(client, retries).0).max().unwrap_or(0);
@@ -203,10 +219,9 @@ impl Plan {
             if retries { 0 } else { self.deliver_and_persist_us(false).saturating_mul(MESSAGE_HOPS_MAX) };
         let wait = client.retry.max(Span(least));
         let Some(at) = client.colocated_node() else { return wait };
-        let faults = self.fault_specs();
         let slow = |is_request: bool| {
-            let extra = faults.iter().filter_map(|fault| {
-                let FaultType::Slow { from, to, extra } = &fault.kind else { return None };
+            let extra = self.faults.iter().filter_map(|fault| {
+                let FaultKind::Slow { from, to, extra } = &fault.kind else { return None };
                 let ends = if is_request { from } else { to };
                 ends.contains(at).then(|| extra.seldom_exceeded(false).0)
             });

@@ -1,8 +1,8 @@
 //! Generates random faults. They go in the same list as the user's faults, so each can be inspected, moved and removed.
 
 use super::delay::Delay;
+use super::fault::{Fault, FaultKind};
 use super::random::{RandomSource, RandomStream};
-use super::released_faults::{Fault, FaultKind};
 use crate::model::{NodeId, NodeSet, Time};
 
 /// Generates up to `count` random crashes, pauses and network faults that start and end between `from` and `until`.
@@ -23,11 +23,7 @@ pub fn random_faults(seed: u64, nodes: usize, count: usize, from: Time, until: T
             // The number of halvings is random, so that short faults are as likely as long ones.
             let length = (window_us >> stream.below(6)).max(1_000);
             let end = begin.saturating_add(1 + stream.below(length)).min(until.0.max(begin + 1));
-            Fault {
-                kind: random_fault_kind(&mut stream, nodes),
-                from: Time(begin),
-                until: Some(Time(end.min(until.0))),
-            }
+            Fault::new(random_fault_kind(&mut stream, nodes), Time(begin), Some(Time(end.min(until.0))))
         })
         .filter(|fault| fault.until > Some(fault.from))
         .collect();
@@ -43,7 +39,7 @@ fn random_fault_kind(stream: &mut RandomStream, nodes: usize) -> FaultKind {
         if drawn.is_empty() { NodeSet::only(node) } else { drawn }
     };
     match stream.below(100) {
-        0..35 => FaultKind::Crash { node, amnesia: false },
+        0..35 => FaultKind::crash(node),
         35..50 => FaultKind::Pause { node },
         50..65 => FaultKind::Partition { groups: vec![random_nodes(stream)] },
         65..80 => {

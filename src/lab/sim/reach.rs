@@ -1,7 +1,7 @@
 //! Determines which nodes can reach each other, and how quickly. The property checks, the recovery check and the
 //! outage analysis all share this model.
 
-use super::faults::ActiveFaults;
+use super::active_faults::ActiveFaults;
 use super::plan::Plan;
 use super::transit::RESENDS_MAX;
 use crate::model::{NodeId, NodeSet, Span};

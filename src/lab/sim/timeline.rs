@@ -22,7 +22,7 @@ use crate::model::{
     PropertyResult, PropertySpec, Protocol, Span, Spec, StateCell, Time, Violation,
 };
 use crate::quorum::Rule;
-use crate::sim::FaultSpec;
+use crate::sim::Fault;
 use std::cell::RefCell;
 use std::sync::Arc;
 
@@ -63,11 +63,8 @@ pub trait SimulatedRun {
     fn spec(&self) -> &'static Spec;
     /// Returns the simulator's input for this run.
     fn plan(&self) -> &Plan;
-    /// Returns the faults of the run, in the same order as in its plan.
-    #[doc(hidden)]
-    fn faults(&self) -> &[FaultSpec] {
-        self.plan().interned_fault_specs()
-    }
+    /// Returns the faults [as they take effect](Plan::effective_faults), in the same order as in the plan.
+    fn faults(&self) -> &[Fault];
     /// Returns the nodes on which a disk stall has no effect.
     #[doc(hidden)]
     fn diskless_nodes(&self) -> NodeSet {
@@ -418,7 +415,7 @@ impl<P: Protocol> SimulatedRun for Timeline<P> {
         self.latest_world.plan()
     }
 
-    fn faults(&self) -> &[FaultSpec] {
+    fn faults(&self) -> &[Fault] {
         self.latest_world.faults()
     }
 

@@ -1,8 +1,8 @@
 //! Samples a message's delay, loss and duplication under the active faults. Both the simulator and runs of real
 //! processes use this module.
 
+use super::active_faults::ActiveFaults;
 use super::delay::Delay;
-use super::faults::ActiveFaults;
 use super::plan::Plan;
 use super::random::RandomStream;
 use super::record::LossReason;

@@ -16,8 +16,8 @@ pub use continuation::RunContinuation;
 pub use head::LatestRunState;
 
 use super::core::{SimCore, SimEvent};
-use super::faults::ManualAction;
 use super::host::{Health, Timer};
+use super::manual_action::ManualAction;
 use super::network::Envelope;
 use super::observe::{Nodes, ObservedStep};
 use super::plan::Plan;
@@ -29,7 +29,7 @@ use crate::model::{
     Command, Durable, Effect, Effects, Input, Inspection, Key, MessageTone, NodeId, NodeSet, Op, Protocol,
     QuorumProgress, RequestId, Span, StepContext, Time, TimerKind, WritePath,
 };
-use crate::sim::FaultSpec;
+use crate::sim::Fault;
 use std::sync::Arc;
 
 /// The approximate limit on the bytes of node state that are cloned in one frame to test whether in-flight replies
@@ -229,7 +229,7 @@ impl<P: Protocol> World<P> {
         &self.core.plan
     }
 
-    pub(super) fn faults(&self) -> &[FaultSpec] {
+    pub(super) fn faults(&self) -> &[Fault] {
         &self.core.faults
     }
 

@@ -78,7 +78,7 @@ fn describe_edit(
             text.with(lang, &[("name", &flaw.name)])
         }
         ScenarioDifference::Fault(indices) => item(indices, &|scenario, index| {
-            let fault = &scenario.fault_specs()[index];
+            let fault = &scenario.faults[index];
             host.fault_name(
                 &wording::fault::title_with_times(fault, scenario.instances(), fault.enabled, lang),
                 &fault.kind,

@@ -99,7 +99,7 @@ fn shift_parameter(
 fn fault_outlasts_run(host: &Host, parameter: Parameter) -> bool {
     host.read(|session| {
         let scenario = session.focused().scenario();
-        let until = parameter.fault().and_then(|index| scenario.faults.get(index)?.fault.until);
+        let until = parameter.fault().and_then(|index| scenario.faults.get(index)?.until);
         until.is_some_and(|until| until.0 > scenario.duration.0)
     })
 }

@@ -3,12 +3,12 @@
 
 use super::Host;
 use crate::words;
-use crate::words::manner_text;
+use crate::words::fault_variant_label;
 use quorate::figure::parameter_name;
 use quorate::model::picture::Layout;
 use quorate::model::{Lang, Names, NodeId, NodeSet, Setting, SettingKind, SettingValue};
 use quorate::scenario::{Parameter, Scenario};
-use quorate::sim::FaultType;
+use quorate::sim::FaultKind;
 use std::rc::Rc;
 
 /// The maximum number of nodes in a list before it is truncated.
@@ -119,8 +119,8 @@ impl Host {
     }
 
     /// Applies the display names to a fault's label, and appends its variant, such as a power failure, if it has one.
-    pub(crate) fn fault_name(&self, name: &str, kind: &FaultType, lang: Lang) -> String {
-        let note = manner_text(kind).map(|text| format!(" ({})", text.get(lang)));
+    pub(crate) fn fault_name(&self, name: &str, kind: &FaultKind, lang: Lang) -> String {
+        let note = fault_variant_label(kind).map(|text| format!(" ({})", text.get(lang)));
         self.apply_names(name) + &note.unwrap_or_default()
     }
 

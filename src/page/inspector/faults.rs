@@ -12,7 +12,7 @@ use crate::words::{self, localize};
 use quorate::model::{Lang, Lie, NodeId, NodeSet, Text, Time};
 use quorate::scenario::JUMP_MAX;
 use quorate::session::{Action, Edit, Selection};
-use quorate::sim::{FaultSpec, FaultType, ManualAction};
+use quorate::sim::{Fault, FaultKind, ManualAction};
 
 use quorate::wording;
 use std::rc::Rc;
@@ -47,7 +47,7 @@ pub(crate) fn FaultsTab(props: &PanelProps) -> Html {
     };
     let fault = |place: usize| {
         let chosen = selected == Selection::Fault(place);
-        let Some(fault) = scenario.fault_spec(place) else { return Html::default() };
+        let Some(fault) = scenario.faults.get(place) else { return Html::default() };
         html! {
             <li key={place}>
                 <FaultCard host={host.clone()} {lang} {place} {chosen} nodes={count} fault={fault.clone()} enabled={fault.enabled} />
@@ -163,13 +163,13 @@ struct FaultCardProps {
     place: usize,
     chosen: bool,
     nodes: usize,
-    fault: FaultSpec,
+    fault: Fault,
     enabled: bool,
 }
 
 impl FaultCardProps {
-    fn update_fault(&self, fault: FaultSpec, gesture: Option<u32>) {
-        self.host.dispatch(Action::Edit(Edit::SetFault(self.place, fault.to_released()), gesture));
+    fn update_fault(&self, fault: Fault, gesture: Option<u32>) {
+        self.host.dispatch(Action::Edit(Edit::SetFault(self.place, fault), gesture));
     }
 }
 
@@ -244,9 +244,9 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
     let kind = props.fault.kind.clone();
     let set = {
         let props = props.clone();
-        move |kind: FaultType, gesture| props.update_fault(props.fault.with_kind(kind), gesture)
+        move |kind: FaultKind, gesture| props.update_fault(props.fault.with_kind(kind), gesture)
     };
-    let node_picker = |node: NodeId, make: Rc<dyn Fn(NodeId) -> FaultType>| {
+    let node_picker = |node: NodeId, make: Rc<dyn Fn(NodeId) -> FaultKind>| {
         let set = set.clone();
         let options = NodeId::all(props.nodes)
             .map(|node| AttrValue::from(props.host.node_name(node)))
@@ -259,70 +259,69 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
             </div>
         }
     };
-    let set_picker = |label: quorate::model::Text, nodes: NodeSet, make: Rc<dyn Fn(NodeSet) -> FaultType>| {
+    let set_picker = |label: quorate::model::Text, nodes: NodeSet, make: Rc<dyn Fn(NodeSet) -> FaultKind>| {
         let set = set.clone();
         let change = Callback::from(move |nodes| set(make(nodes), None));
         html! { <NodeCheckboxes host={props.host.clone()} label={label.get(lang)} {nodes} count={props.nodes} on_change={change} /> }
     };
-    #[expect(clippy::wildcard_enum_match_arm, reason = "all single-node faults are handled alike")]
     match kind {
-        FaultType::Crash { node, amnesia, shutdown } => {
+        FaultKind::Crash { node, amnesia, shutdown } => {
             let switch = {
                 let set = set.clone();
-                Callback::from(move |amnesia| set(FaultType::Crash { node, amnesia, shutdown }, None))
+                Callback::from(move |amnesia| set(FaultKind::Crash { node, amnesia, shutdown }, None))
             };
             html! {
                 <div>
-                    { node_picker(node, Rc::new(move |node| FaultType::Crash { node, amnesia, shutdown })) }
+                    { node_picker(node, Rc::new(move |node| FaultKind::Crash { node, amnesia, shutdown })) }
                     <Toggle label={words::LOSES_DISK.get(lang)} on={amnesia} on_switch={switch} />
                 </div>
             }
         }
-        FaultType::Partition { groups } => {
+        FaultKind::Partition { groups } => {
             let group = |place: usize| {
                 let all = groups.clone();
                 let with = move |nodes| {
                     // A node belongs to only one group.
                     let mut groups: Vec<NodeSet> = all.iter().map(|group| group.minus(nodes)).collect();
                     groups[place] = nodes;
-                    FaultType::Partition { groups }
+                    FaultKind::Partition { groups }
                 };
                 set_picker(words::GROUP_A, groups[place], Rc::new(with))
             };
             html! { <div>{ for (0..groups.len()).map(group) }</div> }
         }
-        FaultType::Cut { from, to } => html! {
+        FaultKind::Cut { from, to } => html! {
             <div>
-                { set_picker(words::SENDERS, from, Rc::new(move |from| FaultType::Cut { from, to })) }
-                { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultType::Cut { from, to })) }
+                { set_picker(words::SENDERS, from, Rc::new(move |from| FaultKind::Cut { from, to })) }
+                { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultKind::Cut { from, to })) }
             </div>
         },
-        FaultType::Slow { from, to, extra } => {
+        FaultKind::Slow { from, to, extra } => {
             let change = {
                 let set = set.clone();
-                Callback::from(move |(extra, gesture)| set(FaultType::Slow { from, to, extra }, gesture))
+                Callback::from(move |(extra, gesture)| set(FaultKind::Slow { from, to, extra }, gesture))
             };
             let (one, other) = (extra.clone(), extra.clone());
             html! {
                 <div>
-                    { set_picker(words::SENDERS, from, Rc::new(move |from| FaultType::Slow { from, to, extra: one.clone() })) }
-                    { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultType::Slow { from, to, extra: other.clone() })) }
+                    { set_picker(words::SENDERS, from, Rc::new(move |from| FaultKind::Slow { from, to, extra: one.clone() })) }
+                    { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultKind::Slow { from, to, extra: other.clone() })) }
                     <DelayEditor host={props.host.clone()} label={words::SLOWER_BY.get(lang)} delay={extra} {lang} on_change={change} />
                 </div>
             }
         }
-        FaultType::Loss { ppm } => loss_slider(props, ppm, set),
-        FaultType::Jump { nodes, by_ms } => {
+        FaultKind::Loss { ppm } => loss_slider(props, ppm, set),
+        FaultKind::Jump { nodes, by_ms } => {
             let change = {
                 let set = set.clone();
                 Callback::from(move |ms: Option<f64>| {
-                    set(FaultType::Jump { nodes, by_ms: ms.unwrap_or(0.0) as i32 }, None);
+                    set(FaultKind::Jump { nodes, by_ms: ms.unwrap_or(0.0) as i32 }, None);
                 })
             };
             let (label, most) = (words::JUMPS_BY.get(lang), JUMP_MAX as f64);
             html! {
                 <div>
-                    { set_picker(words::CLOCKS_OF, nodes, Rc::new(move |nodes| FaultType::Jump { nodes, by_ms })) }
+                    { set_picker(words::CLOCKS_OF, nodes, Rc::new(move |nodes| FaultKind::Jump { nodes, by_ms })) }
                     <div class="row">
                         <span class="row-label">{ label }</span>
                         <NumberBox {label} value={Some(f64::from(by_ms))} min={-most} max={most} on_change={change} />
@@ -331,19 +330,19 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
                 </div>
             }
         }
-        kind => {
-            let picker = kind.node().map(|node| node_picker(node, Rc::new(move |node| kind.with_node(node))));
+        FaultKind::Pause { node } | FaultKind::AgentPause { node } | FaultKind::DiskStall { node } => {
+            let picker = node_picker(node, Rc::new(move |node| kind.with_node(node)));
             html! { <div>{ picker }</div> }
         }
     }
 }
 
 /// Renders the slider for the percentage of messages that a fault drops.
-fn loss_slider(props: &FaultCardProps, ppm: u32, set: impl Fn(FaultType, Option<u32>) + 'static) -> Html {
+fn loss_slider(props: &FaultCardProps, ppm: u32, set: impl Fn(FaultKind, Option<u32>) + 'static) -> Html {
     let lang = props.lang;
     let text = words::format_ppm_as_percent(ppm);
     let slide = Callback::from(move |(value, gesture): (u64, u32)| {
-        set(FaultType::Loss { ppm: value as u32 * 10_000 }, Some(gesture));
+        set(FaultKind::Loss { ppm: value as u32 * 10_000 }, Some(gesture));
     });
     html! {
         <div class="row">

@@ -11,7 +11,7 @@ use quorate::history::recording::Reader;
 use quorate::model::{Key, Lang, NodeId, Text, Value};
 use quorate::scenario::Scenario;
 use quorate::session::Action;
-use quorate::sim::FaultSpec;
+use quorate::sim::Fault;
 
 use quorate::wording;
 use std::rc::Rc;
@@ -124,7 +124,7 @@ fn render_name_row(shown: String, name: &str) -> Html {
 #[component]
 pub(crate) fn RecordedFaultList(props: &PanelProps) -> Html {
     let (scenario, lang) = (props.host.read(|session| Rc::clone(session.scenario())), props.lang);
-    let item = |fault: &FaultSpec| {
+    let item = |fault: &Fault| {
         let (host, at) = (props.host.clone(), fault.from);
         let onclick = Callback::from(move |_: MouseEvent| host.dispatch(Action::Seek(at)));
         let name = props.host.apply_names(&wording::fault::title_with_times(
@@ -139,7 +139,7 @@ pub(crate) fn RecordedFaultList(props: &PanelProps) -> Html {
         if scenario.faults.is_empty() {
             <p class="hint">{ texts::NO_RECORDED_FAULTS.get(lang) }</p>
         } else {
-            <ul class="plain-list">{ for scenario.fault_specs().iter().map(item) }</ul>
+            <ul class="plain-list">{ for scenario.faults.iter().map(item) }</ul>
         }
     }
 }

@@ -6,9 +6,7 @@ use crate::host::{Host, TopologyGesture};
 use crate::words::{format_span, localize};
 use quorate::model::{FOLLOW_TIMER_NAME, Key, Lang, NodeId, NodeSet, PROMOTE_TIMER_NAME, Span, Text, Time};
 use quorate::session::{Action, DisplayedRun, Edit, Intent, LiveIntent, MessageAction, Session};
-use quorate::sim::{
-    Delay, FaultSpec, FaultType, Health, InFlightMessage, ManualAction, MessageName, NodeFrame,
-};
+use quorate::sim::{Delay, Fault, FaultKind, Health, InFlightMessage, ManualAction, MessageName, NodeFrame};
 
 /// The additional delay of a link that is slowed down.
 const SLOW_LINK_EXTRA_DELAY: Span = Span::ms(100);
@@ -100,8 +98,8 @@ impl<'a> MenuBuilder<'a> {
                     self.add_manual_action(words::TIME_OUT, Edit::Timeout(id, code), false);
                 }
                 self.add_fault_action(words::PAUSE_NODE, vec![Edit::Pause(id)], true);
-                let pauses = |fault: &FaultSpec| {
-                    fault.kind == FaultType::AgentPause { node: id } && fault.lasts_at(frame.at)
+                let pauses = |fault: &Fault| {
+                    fault.kind == FaultKind::AgentPause { node: id } && fault.lasts_at(frame.at)
                 };
                 if run.faults().iter().any(pauses) {
                     self.add_fault_action(words::RESUME_AGENT, vec![Edit::Recover(id)], false);
@@ -117,12 +115,8 @@ impl<'a> MenuBuilder<'a> {
             let others = NodeSet::full(frame.nodes.len()).minus(only);
             self.add_fault_action(words::REJOIN, self.session.edits_to_repair_links(only, others), false);
         } else {
-            let alone = FaultType::Partition { groups: vec![only] };
-            self.add_fault_action(
-                words::ISOLATE,
-                vec![Edit::Break(alone.to_released(), Edit::FOR_GOOD)],
-                true,
-            );
+            let alone = FaultKind::Partition { groups: vec![only] };
+            self.add_fault_action(words::ISOLATE, vec![Edit::Break(alone, Edit::FOR_GOOD)], true);
             if let [one, other] = sides {
                 let own = if one.contains(id) { one } else { other };
                 self.add_fault_action(words::CROSS, self.session.edits_to_partition(own.minus(only)), false);
@@ -143,7 +137,7 @@ impl<'a> MenuBuilder<'a> {
         }
         self.in_advanced_section = true;
         if !is_stalled {
-            let stall = FaultType::DiskStall { node: id }.to_released();
+            let stall = FaultKind::DiskStall { node: id };
             self.add_fault_action(words::STALL_DISK, vec![Edit::Break(stall, Edit::FOR_GOOD)], true);
         }
         // On ordered links, messages in flight are lost in a crash anyway.
@@ -168,29 +162,25 @@ impl<'a> MenuBuilder<'a> {
         let down = || nodes.iter().filter(|node| frame.nodes[node.index()].health != Health::Up);
         self.add_fault_action(words::RESTART, down().map(Edit::Recover).collect(), false);
         if down().count() < nodes.len() {
-            let crash = |node| Edit::Break(FaultType::crash(node).to_released(), Edit::FOR_GOOD);
+            let crash = |node| Edit::Break(FaultKind::crash(node), Edit::FOR_GOOD);
             self.add_fault_action(words::CRASH, nodes.iter().map(crash).collect(), true);
         }
         let others = NodeSet::full(frame.nodes.len()).minus(nodes);
         if sides.contains(&nodes) {
             self.add_fault_action(words::REJOIN, self.session.edits_to_repair_links(nodes, others), false);
         } else if !nodes.is_empty() && !others.is_empty() {
-            let alone = FaultType::Partition { groups: vec![nodes] };
-            self.add_fault_action(
-                words::ISOLATE,
-                vec![Edit::Break(alone.to_released(), Edit::FOR_GOOD)],
-                true,
-            );
+            let alone = FaultKind::Partition { groups: vec![nodes] };
+            self.add_fault_action(words::ISOLATE, vec![Edit::Break(alone, Edit::FOR_GOOD)], true);
         }
     }
 
     /// Adds the actions for the link between two nodes or sites. Each end is given with its name.
     pub(super) fn add_link_actions(&mut self, one: (NodeSet, &str), other: (NodeSet, &str)) {
         let (a, b) = (one.0, other.0);
-        let cut = |from, to| Edit::Break(FaultType::Cut { from, to }.to_released(), Edit::FOR_GOOD);
+        let cut = |from, to| Edit::Break(FaultKind::Cut { from, to }, Edit::FOR_GOOD);
         let slow = |from, to| {
             Edit::Break(
-                FaultType::Slow { from, to, extra: Delay::Constant(SLOW_LINK_EXTRA_DELAY.0) }.to_released(),
+                FaultKind::Slow { from, to, extra: Delay::Constant(SLOW_LINK_EXTRA_DELAY.0) },
                 Edit::FOR_GOOD,
             )
         };

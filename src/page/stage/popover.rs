@@ -10,11 +10,11 @@ use crate::host::{ContextMenuAnchor, Host};
 use crate::platform::dom;
 use crate::words::{WHY_WAITS, localize};
 use quorate::draw::TapTarget;
-use quorate::model::{Lang, Manner, NodeId, NodeSet, Text};
+use quorate::model::{Lang, NodeId, NodeSet, Text};
 use quorate::quorum::WEIGHT_MAX;
 use quorate::scenario::Parameter;
 use quorate::session::{Action, DisplayedRun, Intent, Session};
-use quorate::sim::{Health, NodeFrame};
+use quorate::sim::{FaultKind, Health, NodeFrame, Shutdown};
 use quorate::tell::ExplanationTopic;
 use quorate::view::sequence::{MessageDetails, describe_event_rules};
 use quorate::view::{names, node_details, weights_matter};
@@ -251,15 +251,16 @@ fn render_shutdown_buttons(host: &Host, place: &ContextMenuAnchor, node: NodeId,
         let is_up = lab.frame().nodes[node.index()].health == Health::Up;
         [session.may_edit("faults") && is_up, is_server, is_server && lab.scenario().entry.has_agent]
     });
+    let crash = |shutdown| FaultKind::Crash { node, amnesia: false, shutdown };
     let all = [
-        (Manner::Clean, words::STOP_CLEANLY, true),
-        (Manner::PowerCut, words::CUT_POWER, has_cache),
-        (Manner::Agent, words::PAUSE_AGENT, has_agent),
+        (crash(Shutdown::Clean), words::STOP_CLEANLY, true),
+        (crash(Shutdown::PowerLoss), words::CUT_POWER, has_cache),
+        (FaultKind::AgentPause { node }, words::PAUSE_AGENT, has_agent),
     ];
-    let buttons = all.into_iter().filter(|(.., is_offered)| *is_offered).map(|(manner, text, _)| {
+    let buttons = all.into_iter().filter(|(.., is_offered)| *is_offered).map(|(kind, text, _)| {
         let (host, close) = (host.clone(), place.on_close.clone());
         let onclick = Callback::from(move |_| {
-            host.perform(Intent::Fail(node, manner));
+            host.perform(Intent::Fail(kind.clone()));
             close.emit(());
         });
         html! { <button class="btn" type="button" {onclick}>{ text.get(lang) }</button> }

@@ -14,7 +14,7 @@ use quorate::draw::{Shape, fault_box_label, fault_label_width, round};
 use quorate::model::{Lang, Names, Time, Value, said};
 use quorate::scenario::{NetworkCondition, Scenario};
 use quorate::session::{Action, Session};
-use quorate::sim::{FaultSpec, ManualAction};
+use quorate::sim::{Fault, ManualAction};
 use quorate::verdict::{Impairment, ImpairmentKind, RunSummary};
 use quorate::view::{FaultBarRect, Lanes, TimelineFaultBar};
 use quorate::wording;
@@ -157,7 +157,7 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
             line: Some(top + (lines + 0.5) * row),
         })
     });
-    let has_faults = scenario.faults.iter().any(|planned| planned.enabled);
+    let has_faults = scenario.faults.iter().any(|fault| fault.enabled);
     let hint = if has_faults { crate::words::STRIP_HINT } else { crate::words::STRIP_NO_FAULT };
     let strip = has_strip.then(|| {
         let hint = || (!is_live).then(|| html! { <div class="strip timed"><p>{ if *movable { hint.get(lang) } else { "" } }</p></div> });
@@ -209,7 +209,7 @@ fn use_playhead(host: &Host, head: &NodeRef, lanes: Lanes) {
 /// Returns the indices of the faults to draw. A live run may have many faults, so it shows only those that overlap
 /// `live_window` or are being dragged.
 fn listed_faults(host: &Host, scenario: &Scenario, live_window: Option<(Time, Time)>) -> Vec<usize> {
-    let is_listed = |fault: &FaultSpec| {
+    let is_listed = |fault: &Fault| {
         live_window
             .is_none_or(|(start, end)| fault.from <= end && fault.until.is_none_or(|until| until >= start))
     };
@@ -219,15 +219,16 @@ fn listed_faults(host: &Host, scenario: &Scenario, live_window: Option<(Time, Ti
         .get()
         .filter(|_| host.active_parameter().is_dragged.get())
         .and_then(|parameter| parameter.fault());
-    Vec::from_iter((0..scenario.faults.len()).filter(|index| {
-        dragged == Some(*index) || scenario.fault_spec(*index).as_ref().is_some_and(is_listed)
-    }))
+    Vec::from_iter(
+        (0..scenario.faults.len())
+            .filter(|index| dragged == Some(*index) || scenario.faults.get(*index).is_some_and(is_listed)),
+    )
 }
 
 /// Returns the largest number of the listed faults that are in effect together.
 fn rows_without_overlap(scenario: &Scenario, listed: &[usize]) -> usize {
-    let faults = Vec::from_iter(listed.iter().filter_map(|index| scenario.fault_spec(*index)));
-    let at_start = |fault: &FaultSpec| faults.iter().filter(|other| other.lasts_at(fault.from)).count();
+    let faults = Vec::from_iter(listed.iter().filter_map(|index| scenario.faults.get(*index)));
+    let at_start = |fault: &&Fault| faults.iter().filter(|other| other.lasts_at(fault.from)).count();
     faults.iter().map(at_start).max().unwrap_or(0)
 }
 
@@ -345,9 +346,8 @@ fn layout_fault_bars(
 ) -> Vec<TimelineFaultBar> {
     let scenario = session.scenario();
     let (known, end) = (recent::revealed_until(session), lanes.end());
-    let faults = scenario.fault_specs();
     let all = Lanes { nodes: scenario.instances(), from: 0.0, ..*lanes };
-    let marks = quorate::view::fault_windows(&faults, &all, end, lang).into_iter();
+    let marks = quorate::view::fault_windows(&scenario.faults, &all, end, lang).into_iter();
     // Faults that overlap in time go on different rows.
     let mut free = [0.0_f64; FAULT_ROWS_MAX];
     let shown = marks.filter_map(|mark| {

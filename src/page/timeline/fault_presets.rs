@@ -4,7 +4,7 @@ use crate::host::Host;
 use crate::words;
 use quorate::model::{NodeId, NodeSet, Span, Text};
 use quorate::session::{Action, Edit, Selection, Session};
-use quorate::sim::{Delay, FaultType, Health};
+use quorate::sim::{Delay, FaultKind, Health};
 
 /// A kind of fault that can be added with one click.
 #[derive(Clone, Copy)]
@@ -14,7 +14,7 @@ pub(crate) struct FaultPreset {
     /// An explanation of the fault's effect.
     pub(crate) help: Text,
     /// Creates the fault, given the target node and the cluster size.
-    create_fault: fn(NodeId, usize) -> FaultType,
+    create_fault: fn(NodeId, usize) -> FaultKind,
 }
 
 /// All presets, in display order.
@@ -22,22 +22,22 @@ pub(crate) const FAULT_PRESETS: [FaultPreset; 8] = [
     FaultPreset {
         name: words::ADD_CRASH,
         help: words::CRASH_HELP,
-        create_fault: |node, _| FaultType::crash(node),
+        create_fault: |node, _| FaultKind::crash(node),
     },
     FaultPreset {
         name: words::ADD_PAUSE,
         help: words::PAUSE_HELP,
-        create_fault: |node, _| FaultType::Pause { node },
+        create_fault: |node, _| FaultKind::Pause { node },
     },
     FaultPreset {
         name: words::ADD_PARTITION,
         help: words::PARTITION_HELP,
-        create_fault: |node, count| FaultType::Partition { groups: vec![minority_containing(node, count)] },
+        create_fault: |node, count| FaultKind::Partition { groups: vec![minority_containing(node, count)] },
     },
     FaultPreset {
         name: words::ADD_CUT,
         help: words::CUT_HELP,
-        create_fault: |node, count| FaultType::Cut {
+        create_fault: |node, count| FaultKind::Cut {
             from: NodeSet::only(node),
             to: all_nodes_except(node, count),
         },
@@ -45,7 +45,7 @@ pub(crate) const FAULT_PRESETS: [FaultPreset; 8] = [
     FaultPreset {
         name: words::ADD_SLOW,
         help: words::SLOW_HELP,
-        create_fault: |node, count| FaultType::Slow {
+        create_fault: |node, count| FaultKind::Slow {
             from: NodeSet::only(node),
             to: all_nodes_except(node, count),
             extra: Delay::Uniform { least: 40_000, most: 80_000 },
@@ -54,17 +54,17 @@ pub(crate) const FAULT_PRESETS: [FaultPreset; 8] = [
     FaultPreset {
         name: words::ADD_LOSS,
         help: words::LOSS_HELP,
-        create_fault: |_, _| FaultType::Loss { ppm: 333_000 },
+        create_fault: |_, _| FaultKind::Loss { ppm: 333_000 },
     },
     FaultPreset {
         name: words::ADD_JUMP,
         help: words::JUMP_HELP,
-        create_fault: |node, _| FaultType::Jump { nodes: NodeSet::only(node), by_ms: 500 },
+        create_fault: |node, _| FaultKind::Jump { nodes: NodeSet::only(node), by_ms: 500 },
     },
     FaultPreset {
         name: words::ADD_DISK_STALL,
         help: words::DISK_STALL_HELP,
-        create_fault: |node, _| FaultType::DiskStall { node },
+        create_fault: |node, _| FaultKind::DiskStall { node },
     },
 ];
 
@@ -73,7 +73,7 @@ impl FaultPreset {
     pub(crate) fn add(self, host: &Host, duration: Span) {
         let kind =
             host.read(|session| (self.create_fault)(target_node(session), session.scenario().instances()));
-        host.dispatch(Action::Edit(Edit::Break(kind.to_released(), duration), None));
+        host.dispatch(Action::Edit(Edit::Break(kind, duration), None));
     }
 }
 

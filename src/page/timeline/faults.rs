@@ -9,7 +9,7 @@ use quorate::draw::{self, fault_box_label, round};
 use quorate::model::{Lang, Text, Time, said};
 use quorate::scenario::{Parameter, Scenario};
 use quorate::session::{Action, Edit, Selection, Session};
-use quorate::sim::FaultSpec;
+use quorate::sim::Fault;
 use quorate::view::{FaultBarRect, Lanes, TimelineFaultBar};
 use quorate::wording;
 use std::rc::Rc;
@@ -47,8 +47,8 @@ impl PartialEq for ScenarioFaultRef {
 }
 
 impl ScenarioFaultRef {
-    fn get(&self) -> Option<FaultSpec> {
-        self.0.fault_spec(self.1)
+    fn get(&self) -> Option<&Fault> {
+        self.0.faults.get(self.1)
     }
 }
 
@@ -168,7 +168,7 @@ pub(super) fn FaultToolbar(props: &FaultToolbarProps) -> Html {
     let place = mark.place;
     let node = use_node_ref();
     let pane = mark.panes.first().copied();
-    let on = planned.get().is_some_and(|planned| planned.enabled);
+    let on = planned.get().is_some_and(|fault| fault.enabled);
     let times = planned.get().map(|fault| format_time_range(&fault)).unwrap_or_default();
     {
         let node = node.clone();
@@ -209,7 +209,7 @@ pub(super) fn FaultToolbar(props: &FaultToolbarProps) -> Html {
 }
 
 /// Formats the start and end times of a fault.
-pub(super) fn format_time_range(fault: &FaultSpec) -> String {
+pub(super) fn format_time_range(fault: &Fault) -> String {
     let from = fault.from.as_ms();
     fault
         .until
@@ -236,14 +236,14 @@ pub(super) fn layout_fault_bars(
     lanes: &Lanes,
     lang: Lang,
 ) -> Vec<TimelineFaultBar> {
-    let faults = scenario.fault_specs();
+    let faults = &scenario.faults;
     let named = |mark: TimelineFaultBar| {
         let kind = &faults[mark.place].kind;
-        let label = crate::words::manner_text(kind)
+        let label = crate::words::fault_variant_label(kind)
             .map_or_else(|| host.apply_names(&mark.label), |text| text.get(lang).to_owned());
         TimelineFaultBar { name: host.fault_name(&mark.name, kind, lang), label, ..mark }
     };
-    quorate::view::fault_windows(&faults, lanes, end, lang).into_iter().map(named).collect()
+    quorate::view::fault_windows(faults, lanes, end, lang).into_iter().map(named).collect()
 }
 
 /// Removes the focused item from the timeline and moves the focus to the playhead.

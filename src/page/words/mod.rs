@@ -20,7 +20,7 @@ pub(crate) use chrome::*;
 pub(crate) use controls::*;
 pub(crate) use inspect::*;
 pub(crate) use setup::*;
-pub(crate) use terms::{field_label, intro_story_title, manner_text, round_name, scenario_title};
+pub(crate) use terms::{fault_variant_label, field_label, intro_story_title, round_name, scenario_title};
 pub(crate) use watch::*;
 
 use quorate::model::{Lang, Span, Text, Time, fill_template};

@@ -4,7 +4,7 @@ use super::localize;
 use quorate::model::{Lang, Spec, Text};
 use quorate::scenario::Scenario;
 use quorate::session::Session;
-use quorate::sim::{FaultType, Shutdown};
+use quorate::sim::{FaultKind, Shutdown};
 
 /// Returns the scenario's title. An untitled scenario is named after its original, its protocol or its size.
 pub(crate) fn scenario_title(session: &Session, lang: Lang) -> String {
@@ -60,11 +60,11 @@ pub(crate) fn field_label(field: &str) -> Text {
 }
 
 /// Returns the label of a fault variant, such as a clean shutdown, or `None` for a plain fault.
-pub(crate) const fn manner_text(kind: &FaultType) -> Option<Text> {
+pub(crate) const fn fault_variant_label(kind: &FaultKind) -> Option<Text> {
     match kind.shutdown() {
         Some(Shutdown::Clean) => Some(super::CLEAN_STOP),
         Some(Shutdown::PowerLoss) => Some(super::POWER_CUT),
-        None if matches!(kind, FaultType::AgentPause { .. }) => Some(super::AGENT_PAUSE),
+        None if matches!(kind, FaultKind::AgentPause { .. }) => Some(super::AGENT_PAUSE),
         Some(Shutdown::Killed) | None => None,
     }
 }

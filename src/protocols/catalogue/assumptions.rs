@@ -1,7 +1,7 @@
 //! A protocol's assumptions, and the conditions of a run that break them.
 
 use crate::model::{Settings, Span, Text};
-use crate::sim::{Clock, FaultType, ManualAction, Plan};
+use crate::sim::{Clock, Fault, FaultKind, ManualAction, Plan};
 
 /// An assumption of a protocol.
 #[derive(Clone, Copy, Debug)]
@@ -34,32 +34,36 @@ impl Assumption {
         }
     }
 
+    /// Describes how one of the plan's faults violates the assumption, if it does.
+    fn broken_by_fault(self, fault: &Fault, plan: &Plan) -> Option<Text> {
+        // Several nodes may compete to replace a silent node, including that node itself if it recovers.
+        if matches!(self, Self::Apart) && fault.kind.node().is_some() {
+            return (plan.rule.nodes() > 2 || fault.until.is_some())
+                .then_some(text!("two timeouts may expire at the same time"));
+        }
+        let needs_timing = matches!(self, Self::InTime(_));
+        let (is_broken, how) = match fault.kind {
+            FaultKind::Crash { .. } => {
+                (matches!(self, Self::CrashStop) && fault.until.is_some(), text!("a node restarts"))
+            }
+            FaultKind::Pause { .. } | FaultKind::AgentPause { .. } => (needs_timing, text!("a node pauses")),
+            FaultKind::DiskStall { .. } => (needs_timing, text!("a disk stalls")),
+            FaultKind::Partition { .. } => (matches!(self, Self::Whole), text!("the network is partitioned")),
+            FaultKind::Cut { .. } => (matches!(self, Self::Whole), text!("links are cut")),
+            FaultKind::Slow { .. } => (needs_timing, MESSAGES_DELAYED_TEXT),
+            // FIFO links retransmit lost messages, so loss causes delay instead.
+            FaultKind::Loss { .. } if plan.network.fifo => (needs_timing, MESSAGES_DELAYED_TEXT),
+            FaultKind::Loss { .. } => (matches!(self, Self::Heard), MESSAGES_LOST_TEXT),
+            FaultKind::Jump { .. } => (needs_timing, text!("a clock jumps")),
+        };
+        is_broken.then_some(how)
+    }
+
     /// Describes how this run violates the assumption, phrased as a list item, or returns `None` if the assumption
     /// holds.
     #[must_use]
     pub fn broken_by(self, plan: &Plan, settings: &Settings) -> Option<Text> {
-        let fault = plan.fault_specs().iter().find_map(|fault| match (self, &fault.kind) {
-            (Self::Whole, FaultType::Partition { .. }) => Some(text!("the network is partitioned")),
-            (Self::Whole, FaultType::Cut { .. }) => Some(text!("links are cut")),
-            // FIFO links retransmit lost messages, so loss causes delay instead.
-            (Self::Heard, FaultType::Loss { .. }) if !plan.network.fifo => Some(MESSAGES_LOST_TEXT),
-            (Self::InTime(_), FaultType::Loss { .. }) if plan.network.fifo => Some(MESSAGES_DELAYED_TEXT),
-            (Self::InTime(_), FaultType::Slow { .. }) => Some(MESSAGES_DELAYED_TEXT),
-            (Self::InTime(_), kind) if kind.is_pause() => Some(text!("a node pauses")),
-            (Self::InTime(_), FaultType::DiskStall { .. }) => Some(text!("a disk stalls")),
-            (Self::InTime(_), FaultType::Jump { .. }) => Some(text!("a clock jumps")),
-            (Self::CrashStop, FaultType::Crash { .. }) => fault.until.map(|_| text!("a node restarts")),
-            // Several nodes may compete to replace a silent node, including that node itself if it recovers.
-            (Self::Apart, kind)
-                if kind.node().is_some() && (plan.rule.nodes() > 2 || fault.until.is_some()) =>
-            {
-                Some(text!("two timeouts may expire at the same time"))
-            }
-            (
-                Self::Whole | Self::Heard | Self::InTime(_) | Self::CrashStop | Self::Timers | Self::Apart,
-                _,
-            ) => None,
-        });
+        let fault = plan.faults.iter().find_map(|fault| self.broken_by_fault(fault, plan));
         let manual = || {
             plan.manual_actions.iter().find_map(|manual| match (self, manual) {
                 (Self::Heard, ManualAction::Drop { .. }) => Some(MESSAGES_LOST_TEXT),

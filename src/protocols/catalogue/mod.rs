@@ -32,8 +32,8 @@ use crate::model::{
 };
 use crate::quorum::Rule;
 use crate::sim::{
-    FaultSpec, FaultType, Observer, Plan, PlannedReconfiguration, ReconfigurationMethod, SimulatedRun,
-    Timeline, WorkloadKind,
+    Fault, FaultKind, Observer, Plan, PlannedReconfiguration, ReconfigurationMethod, SimulatedRun, Timeline,
+    WorkloadKind,
 };
 use std::sync::Arc;
 
@@ -47,7 +47,7 @@ pub trait Listed: Protocol {
     const DETAILS: Details;
 }
 
-type StallWarningFn = fn(&Plan, &Settings, &FaultSpec) -> Option<Text>;
+type StallWarningFn = fn(&Plan, &Settings, &Fault) -> Option<Text>;
 
 /// A protocol's specification, properties and scenarios.
 #[derive(Debug)]
@@ -332,7 +332,7 @@ impl Entry {
 
 /// Returns whether a lease outlasts the whole run on every node's clock.
 fn lease_outlasts_run(lease: Span, plan: &Plan, end: Time) -> bool {
-    if plan.fault_specs().iter().any(|fault| matches!(fault.kind, FaultType::Jump { .. })) {
+    if plan.faults.iter().any(|fault| matches!(fault.kind, FaultKind::Jump { .. })) {
         return false;
     }
     let fastest = plan.clocks.iter().map(|clock| clock.drift_ppm.max(0)).max().unwrap_or_default();

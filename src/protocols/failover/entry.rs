@@ -10,7 +10,7 @@ use crate::check::{
 use crate::model::{
     Arg, FOLLOW_TIMER_NAME, PROMOTE_TIMER_NAME, Protocol, Setup, Span, Spec, Text, TopologySupport, Witness,
 };
-use crate::sim::{FaultType, ManualAction, Plan};
+use crate::sim::{FaultKind, ManualAction, Plan};
 
 pub(super) const ONE_PRIMARY_ACKNOWLEDGES_ID: &str = "one-acknowledges";
 pub(super) const LOGS_AGREE_ID: &str = "logs-agree";
@@ -47,11 +47,7 @@ fn has_operator_command(spec: &Spec, plan: &Plan, name: &str) -> bool {
 pub(super) fn external_write_loss_cause(spec: &Spec, plan: &Plan) -> Option<Text> {
     if has_operator_command(spec, plan, PROMOTE_TIMER_NAME) {
         Some(text!("an operator promotes a node that may be missing writes"))
-    } else if plan
-        .fault_specs()
-        .iter()
-        .any(|fault| matches!(fault.kind, FaultType::Crash { amnesia: true, .. }))
-    {
+    } else if plan.faults.iter().any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. })) {
         Some(text!("a node loses its disk"))
     } else {
         has_operator_command(spec, plan, FOLLOW_TIMER_NAME)

@@ -14,7 +14,7 @@ use crate::check::{
 };
 use crate::model::{NodeId, Protocol, Settings, Span, Text, Time};
 use crate::raft::{COMMIT, ELECT};
-use crate::sim::{FaultType, Plan};
+use crate::sim::{FaultKind, Plan};
 
 impl Listed for ReplicatedCommit {
     const DETAILS: Details = Details {
@@ -118,8 +118,8 @@ impl Listed for MvccNode {
 /// Returns how far the node's clock can be ahead of and behind true time until `end`, in µs.
 fn clock_error(plan: &Plan, node: NodeId, end: Time) -> (u64, u64) {
     let (mut ahead, mut behind) = (0, 0);
-    for fault in &plan.fault_specs() {
-        if let FaultType::Jump { nodes, by_ms } = fault.kind
+    for fault in &plan.faults {
+        if let FaultKind::Jump { nodes, by_ms } = fault.kind
             && nodes.contains(node)
         {
             *(if by_ms > 0 { &mut ahead } else { &mut behind }) += Span::ms(by_ms.unsigned_abs().into()).0;

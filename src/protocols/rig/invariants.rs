@@ -5,7 +5,7 @@ use super::{TestRng, catalogue_entry};
 use crate::catalogue;
 use crate::model::{Forgery, Lie, NodeId, NodeSet, Protocol, Settings, Time};
 use crate::quorum::Rule;
-use crate::sim::{ClientPlan, Delay, Fault, FaultKind, Plan, Progress};
+use crate::sim::{ClientPlan, Delay, Fault, FaultKind, Plan, Progress, Shutdown};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// An invariant's panic message, and a function that corrupts a node's state to violate that invariant.
@@ -70,10 +70,10 @@ fn byzantine_plan<P: Protocol>(threshold: u32, seed: u64) -> Plan {
     for start in (0..2_000).step_by(500) {
         let side: NodeSet = all.iter().filter(|_| rng.below(2) == 0).collect();
         let kind = FaultKind::Partition { groups: vec![side, all.minus(side)] };
-        plan.faults.push(Fault { kind, from: Time::ms(start), until: Some(Time::ms(start + 400)) });
+        plan.faults.push(Fault::new(kind, Time::ms(start), Some(Time::ms(start + 400))));
         let (node, from) = (NodeId::at(rng.below(rule.nodes())), start + rng.below(450) as u64);
-        let kind = FaultKind::Crash { node, amnesia: rng.below(8) == 0 };
-        plan.faults.push(Fault { kind, from: Time::ms(from), until: Some(Time::ms(from + 30)) });
+        let kind = FaultKind::Crash { node, amnesia: rng.below(8) == 0, shutdown: Shutdown::Killed };
+        plan.faults.push(Fault::new(kind, Time::ms(from), Some(Time::ms(from + 30))));
     }
     plan
 }

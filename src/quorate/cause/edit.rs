@@ -146,7 +146,7 @@ impl EditedRuns<'_> {
 
     pub(super) fn added_fault(self) -> Option<Impairment> {
         let [ScenarioDifference::Fault((None, Some(index)))] = self.edits else { return None };
-        Some(self.runs.edited.impairment(&self.runs.edited.scenario.fault_spec(*index)?))
+        Some(self.runs.edited.impairment(self.runs.edited.scenario.faults.get(*index)?))
     }
 
     /// Marks a reason as being about the original run, if the edit changes the quorums or a fault that the reason blames.

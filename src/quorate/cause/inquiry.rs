@@ -253,8 +253,8 @@ impl ComparedScenarios {
             }
             ScenarioDifference::Fault((old, new)) => {
                 let spec = new
-                    .and_then(|index| scenario.fault_spec(index))
-                    .or_else(|| self.original.fault_spec(old?));
+                    .and_then(|index| scenario.faults.get(index))
+                    .or_else(|| self.original.faults.get(old?));
                 let title =
                     spec.map(|spec| fault::title(&spec.kind, scenario.instances(), lang)).unwrap_or_default();
                 let text = match (old, new) {

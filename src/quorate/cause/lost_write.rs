@@ -4,7 +4,7 @@ use super::reason::{LostWrite, Obstacle};
 use super::run::RunExplainer;
 use crate::model::{ArgKind, NodeSet, Packed as _, Time};
 use crate::rounds::{MessageRole, Round, RoundMessage};
-use crate::sim::FaultType;
+use crate::sim::FaultKind;
 use crate::verdict::RequestSummary;
 
 impl RunExplainer<'_> {
@@ -39,12 +39,12 @@ impl RunExplainer<'_> {
         let erasing_crash = |node, until: Time| {
             let crashes = self.cluster.faults().iter().filter(|fault| {
                 (called..until).contains(&fault.from)
-                    && matches!(fault.kind, FaultType::Crash { node: own, .. } if own == node)
+                    && matches!(fault.kind, FaultKind::Crash { node: own, .. } if own == node)
             });
             crashes
                 .min_by_key(|fault| {
                     !fault.kind.cuts_power_of(node)
-                        && matches!(fault.kind, FaultType::Crash { amnesia: false, .. })
+                        && matches!(fault.kind, FaultKind::Crash { amnesia: false, .. })
                 })
                 .map(|fault| self.impairment(fault))
         };

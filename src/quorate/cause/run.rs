@@ -7,7 +7,7 @@ use crate::model::picture::Layout;
 use crate::model::{Names, NodeId, NoticeLevel, Time};
 use crate::rounds::{Round, RoundMessage, RoundResult, Rounds};
 use crate::scenario::{LocalizedText, Scenario};
-use crate::sim::{ActiveFaults, FaultSpec, FaultType, Record, RecordKind, SimulatedRun};
+use crate::sim::{ActiveFaults, Fault, FaultKind, Record, RecordKind, SimulatedRun};
 use crate::verdict::{Connectivity, Impairment, RunSummary};
 use crate::view;
 use crate::view::scene::wording::SceneFormatter;
@@ -99,7 +99,7 @@ impl<'a> RunExplainer<'a> {
         Connectivity::at_time(self.cluster, !self.summary.leaders.is_empty(), at)
     }
 
-    pub(super) fn impairment(&self, fault: &FaultSpec) -> Impairment {
+    pub(super) fn impairment(&self, fault: &Fault) -> Impairment {
         Impairment::from_fault(fault, self.cluster.rule().nodes())
     }
 
@@ -107,7 +107,7 @@ impl<'a> RunExplainer<'a> {
     pub(super) fn find_fault(
         &self,
         (from, until): (Time, Time),
-        predicate: &dyn Fn(&FaultSpec) -> bool,
+        predicate: &dyn Fn(&Fault) -> bool,
     ) -> Option<Impairment> {
         let faults =
             self.cluster.faults().iter().filter(|fault| predicate(fault)).map(|fault| self.impairment(fault));
@@ -121,7 +121,7 @@ impl<'a> RunExplainer<'a> {
 
     /// Returns a fault that stalls the disk of `node` at some time in `period`.
     pub(super) fn disk_stall_of(&self, node: NodeId, period: (Time, Time)) -> Option<Impairment> {
-        self.find_fault(period, &|fault| fault.kind == FaultType::DiskStall { node })
+        self.find_fault(period, &|fault| fault.kind == FaultKind::DiskStall { node })
             .filter(|_| !self.cluster.diskless_nodes().contains(node))
     }
 
@@ -141,14 +141,14 @@ impl<'a> RunExplainer<'a> {
 
     /// Returns the fault that delays a message sent at `at`. On TCP-like links, packet loss also causes a delay.
     pub(super) fn delaying_fault(&self, sender: NodeId, receiver: NodeId, at: Time) -> Option<Impairment> {
-        let is_slow = |fault: &FaultSpec| matches!(fault.kind, FaultType::Slow { from, to, .. } if from.contains(sender) && to.contains(receiver));
+        let is_slow = |fault: &Fault| matches!(fault.kind, FaultKind::Slow { from, to, .. } if from.contains(sender) && to.contains(receiver));
         let resent = || self.packet_loss_at(at).filter(|_| self.cluster.plan().network.fifo);
         self.find_fault((at, at), &is_slow).or_else(resent).filter(|_| sender != receiver)
     }
 
     /// Returns the packet loss fault that is active at `at`.
     pub(super) fn packet_loss_at(&self, at: Time) -> Option<Impairment> {
-        self.find_fault((at, at), &|fault| matches!(fault.kind, FaultType::Loss { .. }))
+        self.find_fault((at, at), &|fault| matches!(fault.kind, FaultKind::Loss { .. }))
     }
 
     pub(super) fn record_importance(&self, record: usize) -> NoticeLevel {

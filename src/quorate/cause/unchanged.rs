@@ -87,10 +87,10 @@ impl EditedRuns<'_> {
                 Some(Reason::UnusedSetting(LocalizedText::each(|lang| name.get(lang).to_owned())))
             }
             [ScenarioDifference::Fault((Some(old), Some(new)))] => {
-                let (old, new) = (original.scenario.fault_spec(old)?, edited.scenario.fault_spec(new)?);
+                let (old, new) = (original.scenario.faults.get(old)?, edited.scenario.faults.get(new)?);
                 let end = edited.summary.end;
                 let [old_end, new_end] =
-                    [&old, &new].map(|fault| fault.until.map_or(end, |until| until.min(end)));
+                    [old, new].map(|fault| fault.until.map_or(end, |until| until.min(end)));
                 let (one, other) = match (old.from == new.from, old_end == new_end) {
                     (false, true) => (old.from, new.from),
                     (true, false) => (old_end, new_end),

@@ -1,7 +1,6 @@
 use super::*;
 use crate::catalogue::PROTOCOLS;
 use crate::model::{NodeId, Span, SpanRange, Time};
-use crate::scenario::Planned;
 use crate::sim::{ClientPlan, Delay, Fault, FaultKind, Network, Pace};
 
 /// A scenario with links of exactly 10 ms and a client that writes every 100 ms.
@@ -70,14 +69,8 @@ fn a_write_that_is_told_another_value_is_refused() {
 #[test]
 fn a_wait_beyond_patience_is_refused_service_and_unavailable_time() {
     let mut scenario = steady(&PROTOCOLS[0]);
-    let majority_down = [0, 1, 2].map(|node| Planned {
-        fault: Fault {
-            kind: FaultKind::Crash { node: NodeId(node), amnesia: false },
-            from: Time::ms(1_500),
-            until: Some(Time::ms(2_500)),
-        },
-        enabled: true,
-    });
+    let majority_down = [0, 1, 2]
+        .map(|node| Fault::new(FaultKind::crash(NodeId(node)), Time::ms(1_500), Some(Time::ms(2_500))));
     scenario.faults = majority_down.to_vec();
     let run = finished(&scenario);
     let figures = RunMetrics::of(&*run);
@@ -119,9 +112,8 @@ fn a_client_beside_a_node_is_cut_off_with_it() {
     }
     let group = |nodes: &[u8]| nodes.iter().map(|node| NodeId(*node)).collect();
     let groups = vec![group(&[0, 1, 2]), group(&[3, 4])];
-    let fault =
-        Fault { kind: FaultKind::Partition { groups }, from: Time::ms(1_500), until: Some(Time::ms(2_200)) };
-    scenario.faults = vec![Planned { fault, enabled: true }];
+    let fault = Fault::new(FaultKind::Partition { groups }, Time::ms(1_500), Some(Time::ms(2_200)));
+    scenario.faults = vec![fault];
     let run = finished(&scenario);
     let answered = |client: u16, from: u64, until: u64| {
         let own = run.history().operations().iter().filter(|one| one.command.request.client.0 == client);

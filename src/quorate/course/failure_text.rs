@@ -4,7 +4,7 @@ use crate::model::{
     Arg, ClientId, ClientOperation, Inspection, KeyValueLiterals, NodeId, Time, Violation, Witness, said,
 };
 use crate::scenario::{Claim, EventPattern, LocalizedText, Scenario, words};
-use crate::sim::{FaultType, SimulatedRun};
+use crate::sim::{FaultKind, SimulatedRun};
 use crate::verdict::{RequestStatus, RequestSummary, RunSummary};
 
 /// Joins sentences into a paragraph, skipping empty ones.
@@ -38,8 +38,8 @@ fn describe_restarts(
     from: Time,
     until: Time,
 ) -> impl Iterator<Item = (Time, LocalizedText)> {
-    scenario.fault_specs().into_iter().filter(|fault| fault.enabled).filter_map(move |fault| {
-        let FaultType::Crash { node, .. } = fault.kind else { return None };
+    scenario.faults.iter().filter(|fault| fault.enabled).filter_map(move |fault| {
+        let FaultKind::Crash { node, .. } = fault.kind else { return None };
         let at = fault.until.filter(|at| (from..=until).contains(at))?;
         Some((at, words!("{node} restarted at {ms} ms.", node, ms = whole_ms(at))))
     })

@@ -6,7 +6,7 @@ use crate::diagnosis::is_raft_exercise;
 use crate::model::{InternedText, Lang, NodeSet, Spec, Time};
 use crate::scenario::exercises::scenario_with_script;
 use crate::scenario::{EventPattern, FAULTS_MAX, LocalizedText, MANUAL_ACTIONS_MAX, Scenario, words};
-use crate::sim::{FaultSpec, FaultType, ManualAction};
+use crate::sim::{Fault, FaultKind, ManualAction};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -195,7 +195,7 @@ impl Suite {
             timers_by_hand: false,
             ..own.without_annotations()
         };
-        healed.edit_faults(|faults| faults.retain(|fault| fault.until.is_some()));
+        healed.faults.retain(|fault| fault.until.is_some());
         healed.manual_actions.retain(|action| matches!(action, ManualAction::Propose { .. }));
         let has_requests = !healed.clients.is_empty() || !healed.manual_actions.is_empty();
         let serving = TestRequirement { end_condition: Some(EndCondition::Serving), ..healed.into() };
@@ -244,13 +244,13 @@ pub(super) fn with_clock_jumps(mut scenario: Scenario) -> Scenario {
     let mut jumps = Vec::new();
     for action in &scenario.manual_actions {
         if let ManualAction::Timeout { node, at, .. } = *action {
-            let kind = FaultType::Jump { nodes: NodeSet::only(node), by_ms: CLOCK_JUMP_MS };
-            jumps.push(FaultSpec::new(kind, Time(at.0.saturating_sub(500)), None));
+            let kind = FaultKind::Jump { nodes: NodeSet::only(node), by_ms: CLOCK_JUMP_MS };
+            jumps.push(Fault::new(kind, Time(at.0.saturating_sub(500)), None));
         }
     }
     jumps.dedup();
     jumps.truncate(FAULTS_MAX.saturating_sub(scenario.faults.len()));
-    scenario.edit_faults(|faults| faults.extend(jumps));
+    scenario.faults.extend(jumps);
     scenario
 }
 

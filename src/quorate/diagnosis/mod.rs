@@ -30,7 +30,7 @@ use crate::model::{Lang, NodeId, Text, Time, said};
 use crate::scenario::exercises::exercise_of;
 use crate::scenario::{Claim, EventPattern, LocalizedText, OccurrenceIndex, Scenario};
 use crate::script::replay::{EVENTS_MAX, HandlerCall, Recording, Replay};
-use crate::sim::{FaultType, SimulatedRun};
+use crate::sim::{FaultKind, SimulatedRun};
 use finding::FaultyStep;
 use history::HandlerHistory;
 use std::cell::Cell;
@@ -172,7 +172,7 @@ fn examine<T>(
     let (source, violation) = (scenario.script()?, run.violations().first());
     let is_defect = crate::script::defect(run).is_some_and(|(_, defect)| Some(defect) == violation);
     let loses_disk =
-        run.faults().iter().any(|fault| matches!(fault.kind, FaultType::Crash { amnesia: true, .. }));
+        run.faults().iter().any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. }));
     // A script error has its own report, and even a correct script can fail after losing a disk.
     if is_defect || loses_disk {
         return None;

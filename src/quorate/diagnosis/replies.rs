@@ -3,7 +3,7 @@
 use crate::model::{KeyValueLiterals, Op, Outcome, Span, Time};
 use crate::scenario::exercises::exercise_of;
 use crate::scenario::{EventPattern, LocalizedText, Scenario, words};
-use crate::sim::{FaultType, RecordKind, SimulatedRun};
+use crate::sim::{FaultKind, RecordKind, SimulatedRun};
 
 /// The time that a node may take to show a decision after it has acknowledged the write.
 const SHOW_WITHIN: Span = Span::ms(400);
@@ -28,7 +28,7 @@ pub fn wrong_reply(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<(Local
 fn premature_acknowledgement(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<(LocalizedText, Time)> {
     let is_timely = !scenario.timers_by_hand
         && scenario.claims.iter().any(|claim| matches!(claim.what, EventPattern::Decided { .. }))
-        && run.faults().iter().all(|fault| matches!(fault.kind, FaultType::Partition { .. }));
+        && run.faults().iter().all(|fault| matches!(fault.kind, FaultKind::Partition { .. }));
     let decided = run.trace().of_kind(RecordKind::Decide).next().map(|(_, decision)| decision.at());
     run.history().operations().iter().find_map(|write| {
         let ((at, node, outcome), value) = (write.returned?, write.command.op.value()?);

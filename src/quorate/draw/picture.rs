@@ -423,9 +423,8 @@ impl Picture {
             .chain(run.stuck().iter().map(|stuck| (lanes.x(stuck.at), true)))
             .filter(|(x, _)| (lanes.left..=lanes.width).contains(x))
             .collect();
-        let faults = scenario.fault_specs();
         let (mut faults, known) =
-            (view::fault_windows(&faults, &lanes, end, self.lang), scenario.names(self.lang));
+            (view::fault_windows(&scenario.faults, &lanes, end, self.lang), scenario.names(self.lang));
         faults.iter_mut().for_each(|mark| mark.label = known.apply(&mark.label));
         let breaks = wrong.iter().map(|(x, stuck)| violation_line(&lanes, *x, *stuck));
         let windows = breaks.chain(faults.iter().map(|mark| draw_fault(mark, lanes.scale))).collect();

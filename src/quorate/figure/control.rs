@@ -6,7 +6,7 @@ use crate::model::{Lang, SettingKind, said};
 use crate::scenario::{
     InputError, LocalizedText, Parameter, Scenario, as_ms, excerpt_for_error, from_json, to_json, words,
 };
-use crate::sim::FaultType;
+use crate::sim::FaultKind;
 use crate::sweep::Axis;
 use crate::wording;
 use serde_json::Value;
@@ -171,11 +171,11 @@ impl FigureControl {
 #[must_use]
 pub fn parameter_name(parameter: Parameter, scenario: &Scenario, layout: &Layout, lang: Lang) -> String {
     let spec = scenario.spec();
-    if let Some(fault) = parameter.fault().and_then(|index| scenario.fault_spec(index)) {
+    if let Some(fault) = parameter.fault().and_then(|index| scenario.faults.get(index)) {
         let what = wording::fault::title(&fault.kind, scenario.instances(), lang);
         return if matches!(parameter, Parameter::End(_)) {
             said!(lang, "{what}, ending at", what)
-        } else if matches!(fault.kind, FaultType::Crash { .. }) {
+        } else if matches!(fault.kind, FaultKind::Crash { .. }) {
             said!(lang, "{what} at", what)
         } else {
             said!(lang, "{what}, starting at", what)

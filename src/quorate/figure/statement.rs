@@ -7,7 +7,7 @@ use crate::cause::{Reason, RunExplainer, outage_reason};
 use crate::explain::{RunFact, Tone, configuration_facts, facts};
 use crate::model::{Lang, NodeSet, Span, Time};
 use crate::scenario::{LocalizedText, Scenario, words};
-use crate::sim::{FaultType, Frame, RecordKind, SimulatedRun};
+use crate::sim::{Frame, RecordKind, SimulatedRun};
 use crate::verdict::{
     RequestStatus, RequestSummary, RunOutcome, RunResult, RunSummary, ServiceStatus, WorstMoment,
 };
@@ -518,9 +518,11 @@ impl StatementBuilder<'_> {
     /// Describes a run without requests or outages. Availability is not claimed if there are slow links, lossy
     /// links or clock jumps, because only requests would reveal their effect.
     fn describe_idle_run(&self) -> OutcomeStatement {
-        let needs_requests = self.run.faults().iter().any(|fault| {
-            matches!(fault.kind, FaultType::Slow { .. } | FaultType::Loss { .. } | FaultType::Jump { .. })
-        });
+        let needs_requests = self
+            .run
+            .faults()
+            .iter()
+            .any(|fault| fault.kind.degrades_links() || fault.kind.only_affects_timing());
         let has_leader = self.summary.leaders.iter().any(|leader| leader.until.is_none());
         match self.worst_fault_moment.as_ref().map_or(has_leader, |peak| !peak.available_servers.is_empty())
             && !needs_requests

@@ -113,7 +113,7 @@ impl Scenario {
             cluster: None,
             ..self.without_second_run().without_annotations()
         };
-        fault_free.set_faults(Vec::new());
+        fault_free.faults.clear();
         fault_free
     }
 }

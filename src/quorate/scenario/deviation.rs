@@ -4,7 +4,7 @@ use super::format::document::{copy_field, differs, fields_without_flags};
 use super::format::field_flags::{ALIAS, ANNOTATION, DISPLAY_ONLY};
 use super::{Parameter, Scenario};
 use crate::model::NodeId;
-use crate::sim::FaultSpec;
+use crate::sim::Fault;
 
 /// The scenario fields for which each changed item is reported separately, instead of the field as a whole.
 const ITEMISED_FIELDS: [&str; 6] = ["weights", "thresholds", "settings", "flaws", "faults", "by_hand"];
@@ -48,10 +48,10 @@ impl ScenarioDifference {
         let flaws = spec.flaws.iter().enumerate().filter(|(_, one)| before.flaw(one.id) != now.flaw(one.id));
         all.extend(flaws.map(|(index, _)| Self::Flaw(index)));
         let [before, now] = [original, copy].map(fault_groups);
-        let first_of = |groups: &[Vec<FaultSpec>], group: Option<usize>| {
+        let first_of = |groups: &[Vec<Fault>], group: Option<usize>| {
             group.map(|group| groups[..group].iter().map(Vec::len).sum())
         };
-        let faults = changed_items(&before, &now, |a, b| a[0].kind.to_released() == b[0].kind.to_released());
+        let faults = changed_items(&before, &now, |a, b| a[0].kind.simplified() == b[0].kind.simplified());
         all.extend(
             faults.into_iter().map(|(old, new)| Self::Fault((first_of(&before, old), first_of(&now, new)))),
         );
@@ -81,8 +81,8 @@ impl ScenarioDifference {
                 )
             }
             Self::Fault((before, Some(index))) => {
-                let now = &copy.faults[index].fault;
-                match before.map(|before| &original.faults[before].fault) {
+                let now = &copy.faults[index];
+                match before.map(|before| &original.faults[before]) {
                     Some(before) if before.until == now.until => Parameter::Start(index),
                     Some(before) if before.from == now.from => Parameter::End(index),
                     Some(_) | None => Parameter::Fault(index),
@@ -113,7 +113,7 @@ impl ScenarioDifference {
             }
             Self::Fault((old, new)) => {
                 let [before, mut now] = [original, copy].map(fault_groups);
-                let group_of = |groups: &[Vec<FaultSpec>], fault: Option<usize>| {
+                let group_of = |groups: &[Vec<Fault>], fault: Option<usize>| {
                     groups
                         .iter()
                         .enumerate()
@@ -121,7 +121,7 @@ impl ScenarioDifference {
                         .nth(fault?)
                 };
                 restore_item((group_of(&before, old), group_of(&now, new)), &before, &mut now);
-                copy.set_faults(now.concat());
+                copy.faults = now.concat();
             }
             Self::ManualAction(indices) => {
                 restore_item(indices, &original.manual_actions, &mut copy.manual_actions)
@@ -144,8 +144,8 @@ fn unedited_thresholds(original: &Scenario, copy: &Scenario) -> Vec<u32> {
 }
 
 /// Groups the faults so that each site-wide fault forms one group.
-fn fault_groups(scenario: &Scenario) -> Vec<Vec<FaultSpec>> {
-    let (mut entries, mut groups) = (scenario.fault_specs(), Vec::new());
+fn fault_groups(scenario: &Scenario) -> Vec<Vec<Fault>> {
+    let (mut entries, mut groups) = (scenario.faults.clone(), Vec::new());
     while !entries.is_empty() {
         groups.push(entries.drain(..scenario.site_fault_len(&entries)).collect());
     }

@@ -121,23 +121,14 @@ pub use words::{LocalizedText, escape_controls};
 
 use crate::catalogue::{self, Entry};
 use crate::model::{
-    FaultKey, Latency, Lie, Manner, Manners, NodeId, NodeSet, PhaseSpec, PredictedMetric, Settings, Setup,
-    Site, Span, Spec, Term, Time, Witness,
+    Latency, Lie, NodeId, NodeSet, PhaseSpec, PredictedMetric, Settings, Setup, Site, Span, Spec, Term, Time,
+    Witness,
 };
 use crate::quorum::Rule;
 use crate::sim::{
     ClientPlan, Clock, Delay, Fault, ManualAction, Network, Plan, PlannedReconfiguration, SimulatedRun,
 };
 use std::sync::Arc;
-
-/// A fault that can be enabled or disabled. A disabled fault stays in the scenario but is not injected.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Planned {
-    /// The fault and its time window.
-    pub fault: Fault,
-    /// Whether the fault happens in the run.
-    pub enabled: bool,
-}
 
 /// Everything that determines a run, together with the author's annotations. The parsers return only valid
 /// scenarios. Fields may be added, so construct a scenario with struct update syntax (`..`).
@@ -174,17 +165,6 @@ pub struct Scenario {
     pub priorities: Vec<u16>,
     /// The initial leader.
     pub leader: Option<NodeId>,
-    /// The node and start time of each crash that is a clean shutdown, sorted.
-    pub stops: Vec<(NodeId, Time)>,
-    /// The node and start time of each clean shutdown in the second run of a side-by-side comparison, if that run
-    /// has its own faults.
-    pub fork_stops: Vec<(NodeId, Time)>,
-    /// The faults of any other manner, and the same for a fork.
-    #[doc(hidden)]
-    pub other_manners: [Vec<(NodeId, Time, Manner)>; 2],
-    /// The manners of faults that their node and start time do not identify, for this run and for its fork.
-    #[doc(hidden)]
-    pub manner_overrides: [Vec<(FaultKey, Manner)>; 2],
     /// The JSON description of the real cluster that this scenario models. See [`crate::survive`].
     pub cluster: Option<Arc<serde_json::Value>>,
     /// The number of votes that a quorum needs in each phase of the protocol.
@@ -220,7 +200,7 @@ pub struct Scenario {
     #[doc(hidden)]
     pub consecutive_values: bool,
     /// The faults, enabled or not.
-    pub faults: Vec<Planned>,
+    pub faults: Vec<Fault>,
     /// Changes of weights and thresholds during the run.
     pub changes: Vec<PlannedReconfiguration>,
     /// The manual actions on messages and nodes.
@@ -270,10 +250,6 @@ impl Scenario {
             arbiters: NodeSet::EMPTY,
             priorities: Vec::new(),
             leader: None,
-            stops: Vec::new(),
-            fork_stops: Vec::new(),
-            other_manners: Default::default(),
-            manner_overrides: Default::default(),
             cluster: None,
             quorums: None,
             as_written: QuorumNotation::default(),
@@ -303,25 +279,6 @@ impl Scenario {
             unfit: Vec::new(),
             recording: None,
         }
-    }
-
-    /// The manners of the faults, and of a fork's. Only this and [`Self::set_manners`] know where they are stored.
-    fn manners(&self) -> [Manners; 2] {
-        let [own, of_fork] = self.other_manners.clone();
-        [
-            Manners { clean: self.stops.clone(), others: own, overrides: self.manner_overrides[0].clone() },
-            Manners {
-                clean: self.fork_stops.clone(),
-                others: of_fork,
-                overrides: self.manner_overrides[1].clone(),
-            },
-        ]
-    }
-
-    fn set_manners(&mut self, [own, of_fork]: [Manners; 2]) {
-        (self.stops, self.fork_stops) = (own.clean, of_fork.clean);
-        self.other_manners = [own.others, of_fork.others];
-        self.manner_overrides = [own.overrides, of_fork.overrides];
     }
 
     /// The protocol's description.
@@ -388,7 +345,7 @@ impl Scenario {
             disk: self.disk.clone(),
             clocks: self.clocks.clone(),
             logs,
-            faults: self.faults.iter().filter(|planned| planned.enabled).map(|p| p.fault.clone()).collect(),
+            faults: self.faults.iter().filter(|fault| fault.enabled).cloned().collect(),
             manual_actions: self.manual_actions.clone(),
             changes: self.changes.iter().map(kept).collect(),
             timers_by_hand: self.timers_by_hand,

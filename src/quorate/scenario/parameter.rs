@@ -3,7 +3,7 @@
 use super::Scenario;
 use crate::model::{NodeId, Setting, SettingKind, SettingValue, Span, Time};
 use crate::quorum::WEIGHT_MAX;
-use crate::sim::FaultSpec;
+use crate::sim::Fault;
 use std::ops::RangeInclusive;
 
 /// The minimum duration to which a user can shorten a fault by dragging its start or end.
@@ -39,8 +39,8 @@ impl Parameter {
         }
     }
 
-    pub(crate) fn fault_in(self, scenario: &Scenario) -> Option<FaultSpec> {
-        scenario.fault_spec(self.fault()?)
+    pub(crate) fn fault_in(self, scenario: &Scenario) -> Option<Fault> {
+        scenario.faults.get(self.fault()?).cloned()
     }
 
     /// Returns the top-level JSON field that contains the parameter.
@@ -195,7 +195,7 @@ impl Parameter {
                 }
             }
         }
-        let is_backwards = |fault: FaultSpec| fault.until.is_some_and(|until| until <= fault.from);
+        let is_backwards = |fault: Fault| fault.until.is_some_and(|until| until <= fault.from);
         (!self.fault_in(&changed).is_some_and(is_backwards)).then_some(changed)
     }
 }

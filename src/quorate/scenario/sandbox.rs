@@ -4,7 +4,7 @@ use super::{DURATION_MAX, Scenario};
 use crate::catalogue::{self, Entry, Problem};
 use crate::model::{Lang, Latency, NodeId, NodeSet, Site, Span, SpanRange, Text, Time};
 use crate::sim::{
-    ClientPlan, Delay, FaultSpec, FaultType, ManualAction, Pace, PlannedReconfiguration, SimulatedRun,
+    ClientPlan, Delay, Fault, FaultKind, ManualAction, Pace, PlannedReconfiguration, SimulatedRun,
     WorkloadKind,
 };
 
@@ -41,22 +41,22 @@ impl NetworkCondition {
         }
     }
 
-    pub(crate) fn fault(self, value: u64, nodes: usize) -> FaultType {
+    pub(crate) fn fault(self, value: u64, nodes: usize) -> FaultKind {
         let all = NodeSet::full(nodes);
         match self {
-            Self::Delay => FaultType::Slow { from: all, to: all, extra: Delay::Constant(Span::ms(value).0) },
-            Self::Loss => FaultType::Loss { ppm: (value * PPM_PER_PERCENT) as u32 },
+            Self::Delay => FaultKind::Slow { from: all, to: all, extra: Delay::Constant(Span::ms(value).0) },
+            Self::Loss => FaultKind::Loss { ppm: (value * PPM_PER_PERCENT) as u32 },
         }
     }
 
     /// Returns the value that a fault sets in a cluster of this many nodes, or `None` for any other kind of fault.
     #[must_use]
-    pub fn value_of(self, fault: &FaultType, nodes: usize) -> Option<u64> {
+    pub fn value_of(self, fault: &FaultKind, nodes: usize) -> Option<u64> {
         match (self, fault) {
-            (Self::Delay, FaultType::Slow { from, to, extra: Delay::Constant(us) }) => {
+            (Self::Delay, FaultKind::Slow { from, to, extra: Delay::Constant(us) }) => {
                 (from.and(*to) == NodeSet::full(nodes)).then(|| us.div_ceil(1_000))
             }
-            (Self::Loss, FaultType::Loss { ppm }) => Some(u64::from(*ppm).div_ceil(PPM_PER_PERCENT)),
+            (Self::Loss, FaultKind::Loss { ppm }) => Some(u64::from(*ppm).div_ceil(PPM_PER_PERCENT)),
             _ => None,
         }
     }
@@ -64,8 +64,8 @@ impl NetworkCondition {
     /// Returns the sum of the faults that are in effect at a time.
     #[must_use]
     pub fn value_at(self, scenario: &Scenario, at: Time) -> u64 {
-        let is_active = |fault: &FaultSpec| fault.enabled && fault.lasts_at(at);
-        let active = scenario.fault_specs().into_iter().filter(is_active);
+        let is_active = |fault: &&Fault| fault.enabled && fault.lasts_at(at);
+        let active = scenario.faults.iter().filter(is_active);
         active.filter_map(|fault| self.value_of(&fault.kind, scenario.instances())).sum()
     }
 }
@@ -201,7 +201,7 @@ impl Scenario {
         if entry.takes_logs && entry.starting_state_kind.is_some() {
             other.logs.clone_from(&self.logs);
         }
-        other.set_faults(self.fault_specs());
+        other.faults.clone_from(&self.faults);
         Some(other)
     }
 
@@ -250,9 +250,8 @@ impl Scenario {
         if faults {
             // Servers that are down from the start are part of a starting state.
             let down = if self.has_starting_state() { self.initially_down() } else { NodeSet::EMPTY };
-            self.set_faults(Vec::new());
+            self.fault_lists_mut().for_each(Vec::clear);
             self.set_initially_down(down);
-            self.set_fork_faults(Vec::new());
         }
         if manual {
             self.manual_actions.clear();
@@ -262,10 +261,8 @@ impl Scenario {
 
     /// Removes the faults, repairs and manual actions after a time.
     pub(crate) fn remove_actions_after(&mut self, now: Time) {
-        self.edit_faults(|faults| {
-            faults.retain(|fault| fault.from <= now);
-            faults.iter_mut().for_each(|fault| _ = fault.until.take_if(|until| *until > now));
-        });
+        self.faults.retain(|fault| fault.from <= now);
+        self.faults.iter_mut().for_each(|fault| _ = fault.until.take_if(|until| *until > now));
         self.manual_actions.retain_mut(|action| {
             if let ManualAction::Hold { until, .. } = action {
                 until.take_if(|until| *until > now);

@@ -9,11 +9,11 @@ use super::format::fault::FAULTS_FORM;
 use super::format::field_flags::PER_PROTOCOL;
 use super::format::form::*;
 use super::format::votes::ReplacementWeightsForm;
-use super::{Claim, Planned, QuorumNotation, Quorums, TITLE_MAX};
+use super::{Claim, QuorumNotation, Quorums, TITLE_MAX};
 use crate::catalogue::Entry;
 use crate::model::{COPIES, SettingValue, Settings};
 use crate::quorum::{Rule, find_disjoint_quorums};
-use crate::sim::{FaultSpec, ManualAction, Network, PlannedReconfiguration};
+use crate::sim::{Fault, ManualAction, Network, PlannedReconfiguration};
 use serde_json::Value;
 
 /// The configuration of the second protocol in a side-by-side scenario.
@@ -47,16 +47,13 @@ pub struct Fork {
     /// The weight of each node.
     pub weights: Vec<u8>,
     /// The faults, enabled or not.
-    pub faults: Vec<Planned>,
+    pub faults: Vec<Fault>,
 }
 
-/// The complete configuration of the second run in a side-by-side comparison, including the fault details and
-/// explicitly set thresholds that a [`Fork`] cannot store.
+/// The complete configuration of the second run in a side-by-side comparison.
 #[derive(PartialEq)]
 pub(crate) struct SecondRun {
     protocol: Box<SecondProtocol>,
-    /// The second run's own faults, which are used instead of the `faults` field of its `Fork`.
-    fork_faults: Vec<FaultSpec>,
     /// Which of the second run's quorum thresholds were set explicitly instead of being left at their defaults.
     quorum_notation: QuorumNotation,
 }
@@ -184,26 +181,22 @@ impl Scenario {
     /// one run.
     pub(crate) fn second_run(&self) -> Option<SecondRun> {
         let (protocol, quorum_notation) = (self.beside.clone()?, self.as_written.swapped());
-        Some(SecondRun { protocol, fork_faults: self.fork_fault_specs(), quorum_notation })
+        Some(SecondRun { protocol, quorum_notation })
     }
 
     /// Sets or removes the second run of a side-by-side comparison.
     pub(crate) fn set_second_run(&mut self, second: Option<SecondRun>) {
         self.as_written.second_run_pinned_phases =
             second.as_ref().map(|second| second.quorum_notation.pinned_phases);
-        let (beside, fork_faults) = second.map(|second| (second.protocol, second.fork_faults)).unzip();
-        self.beside = beside;
-        self.set_fork_faults(fork_faults.unwrap_or_default());
+        self.beside = second.map(|second| second.protocol);
     }
 
-    /// Returns a copy with the second run replaced or removed, and the network adapted to both protocols. A fork
-    /// inherits the first run's faults.
+    /// Returns a copy with the second run replaced or removed, and the network adapted to both protocols.
     fn with_second_run(&self, beside: Option<SecondProtocol>) -> Self {
         let second = beside.as_ref().map_or(self.entry, |beside| beside.entry);
         let network = self.network_for(&[self.entry, second]);
         let mut paired = Self { beside: beside.map(Box::new), network, ..self.clone() };
         paired.as_written.second_run_pinned_phases = None;
-        paired.set_fork_faults(self.fault_specs());
         paired
     }
 
@@ -218,7 +211,7 @@ impl Scenario {
     /// faults and settings.
     #[must_use]
     pub fn forked(&self) -> Self {
-        let fork = Fork { weights: self.weights.clone(), ..Fork::default() };
+        let fork = Fork { name: String::new(), weights: self.weights.clone(), faults: self.faults.clone() };
         self.with_second_run(Some(SecondProtocol {
             claims: Vec::new(),
             fork: Some(fork),
@@ -267,10 +260,6 @@ impl Scenario {
             as_written: self.as_written.swapped(),
             ..self.clone()
         };
-        if fork.is_some() {
-            let [first, second] = self.manners();
-            other.set_manners([second, first]);
-        }
         other.beside = Some(Box::new(SecondProtocol { fork, ..SecondProtocol::from_scenario(self.clone()) }));
         Some(other)
     }
@@ -315,14 +304,11 @@ forms! {
                 second.clients.clone_from(&run.clients);
                 document::read_fields(&fields, &mut second)?;
             }
-            let split = |ForkFields { name, weights, faults }| (Fork { name, weights, faults: Vec::new() }, faults);
-            let (fork, faults) = fork.map(split).unzip();
-            Ok(SecondRun { quorum_notation: second.as_written, protocol: Box::new(SecondProtocol { fork, ..SecondProtocol::from_scenario(second) }), fork_faults: faults.unwrap_or_default() })
+            Ok(SecondRun { quorum_notation: second.as_written, protocol: Box::new(SecondProtocol { fork, ..SecondProtocol::from_scenario(second) }) })
         };
-        write(SecondRun { protocol: beside, fork_faults, .. }, run) => {
+        write(SecondRun { protocol: beside, .. }, run) => {
             let mut out = run.swapped().map(|second| document::write_fields(&PER_PROTOCOL_FIELDS, &second)).unwrap_or_default();
-            let fields = |fork: &Fork| ForkFields { name: fork.name.clone(), weights: fork.weights.clone(), faults: fork_faults.clone() };
-            ForkForm.optional().write_field(&mut out, FORK_KEY, &beside.fork.as_ref().map(fields), run);
+            ForkForm.optional().write_field(&mut out, FORK_KEY, &beside.fork, run);
             if out.len() == 1 { ProtocolForm.write(&beside.entry, run) } else { out.into() }
         };
         schema(run) => {
@@ -334,23 +320,16 @@ forms! {
     }
 }
 
-/// The name, weights and faults of an independently configured second run, as stored in a scenario file's `fork` field.
-struct ForkFields {
-    name: String,
-    weights: Vec<u8>,
-    faults: Vec<FaultSpec>,
-}
-
 object! {
     /// A fork.
-    struct ForkForm: ForkFields, |fields, run|
-    [ForkFields { name, weights, faults }] => {
+    struct ForkForm: Fork, |fields, run|
+    [Fork { name, weights, faults }] => {
         /// The name of the second run.
         name: StringForm(TITLE_MAX).or(String::new());
         /// The weight of each node. Defaults to the weights of the first run.
         weights: ReplacementWeightsForm.or_dynamic_default(run.weights.clone());
         /// The faults. Defaults to the faults of the first run.
-        faults: FAULTS_FORM.or_dynamic_default(run.fault_specs());
+        faults: FAULTS_FORM.or_dynamic_default(run.faults.clone());
     }
 }
 

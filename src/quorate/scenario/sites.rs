@@ -3,6 +3,7 @@
 use super::format::document::{CLUSTER_MODEL_FIELDS, READERS, differs};
 use super::{ReaderTask, Scenario};
 use crate::model::{DEFAULT_PRIORITY, Expr, NodeId, NodeSet, Rule, Site, Topology, TopologySupport};
+use crate::sim::Fault;
 
 /// The bit that makes a `NodeId` refer to that node's whole site, as claims may do. Real node IDs are always smaller.
 const SITE_ID_BIT: u8 = 128;
@@ -29,7 +30,6 @@ impl Scenario {
         let (support, mut topology) = (self.entry.heeds, Topology::default());
         topology.sites.clone_from(&self.sites);
         topology.latencies.clone_from(&self.latencies);
-        topology.set_manners(self.manners_in_run());
         topology.lies.clone_from(&self.lies);
         topology.writes_consecutive_values = self.consecutive_values;
         topology.leader = self.leader.filter(|_| support.leader);
@@ -57,7 +57,13 @@ impl Scenario {
     pub(crate) fn has_topology(&self) -> bool {
         let mut plain = Topology::default();
         plain.writes_consecutive_values = self.consecutive_values;
-        *self.rule().topology() != plain || !self.twins.is_empty() || !self.state.is_empty()
+        let is_variant = |fault: &Fault| {
+            fault.enabled && fault.kind.is_variant() && (self.entry.has_agent || !fault.kind.is_pause())
+        };
+        *self.rule().topology() != plain
+            || self.faults.iter().any(is_variant)
+            || !self.twins.is_empty()
+            || !self.state.is_empty()
     }
 
     /// Returns whether both scenarios model the same cluster, even if their faults or workloads differ.
@@ -99,7 +105,7 @@ impl Scenario {
         self
     }
 
-    /// Removes references to deleted nodes, sites and crashes, and puts the rest in canonical order.
+    /// Removes references to deleted nodes and sites, and puts the rest in canonical order.
     pub(crate) fn normalize_topology(&mut self) {
         let all = NodeSet::full(self.weights.len());
         self.sites.iter_mut().for_each(|site| site.nodes = site.nodes.and(all));
@@ -114,7 +120,6 @@ impl Scenario {
         self.leader = self.leader.filter(|node| self.can_lead(*node));
         self.priorities.truncate(all.len());
         while self.priorities.pop_if(|priority| *priority == DEFAULT_PRIORITY).is_some() {}
-        self.fit_manners();
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{LocalizedText, ReaderTask, Scenario, words};
 use crate::model::{Lang, Setup, Witness};
-use crate::sim::FaultType;
+use crate::sim::FaultKind;
 
 impl Scenario {
     /// Returns every way in which the run or its texts may differ from what the author wrote.
@@ -43,8 +43,8 @@ impl Scenario {
     }
 
     fn warn_inexact_stall(&self) -> Option<LocalizedText> {
-        let (warn, faults) = (self.entry.details()?.stall_warning?, self.fault_specs());
-        let mut stalls = faults.iter().filter(|fault| matches!(fault.kind, FaultType::DiskStall { .. }));
+        let warn = self.entry.details()?.stall_warning?;
+        let mut stalls = self.faults.iter().filter(|fault| matches!(fault.kind, FaultKind::DiskStall { .. }));
         let difference =
             LocalizedText::from(stalls.find_map(|stall| warn(&self.plan(), &self.settings, stall))?);
         Some(words!("`faults` has a disk stall that Quorate cannot model exactly. {difference}", difference))

@@ -8,7 +8,7 @@ use super::schedule_builder::{DURATION_US_MAX, ScheduleBuilder};
 use super::trial_run::{ObservedMessage, TrialRunSummary};
 use crate::model::{Forgery, Key, Lie, NodeId, NodeSet, Op, Span};
 use crate::scenario::LIES_MAX;
-use crate::sim::{ClientPlan, FaultType};
+use crate::sim::{ClientPlan, FaultKind};
 
 /// One in this many schedules uses a permanent partition that is computed from the weights.
 const SPLIT_BRAIN_ONE_IN: u64 = 16;
@@ -24,7 +24,7 @@ pub(super) fn generate(draft: &mut ScheduleBuilder, number: u64) {
     }
     draft.reseed();
     if draft.one_in(2) {
-        draft.scenario.set_faults(Vec::new());
+        draft.scenario.faults.clear();
         draft.scenario.manual_actions.clear();
         draft.scenario.lies.clear();
     }
@@ -53,7 +53,7 @@ pub(super) fn generate(draft: &mut ScheduleBuilder, number: u64) {
         // Isolate the Byzantine nodes permanently, so that the others must continue without them.
         let (groups, from) =
             (vec![draft.quorum_rule.liars()], draft.random_duration_in_quarter_delays(0, 160));
-        draft.add_fault(FaultType::Partition { groups }, from, u64::MAX);
+        draft.add_fault(FaultKind::Partition { groups }, from, u64::MAX);
     }
 }
 
@@ -61,7 +61,7 @@ pub(super) fn generate(draft: &mut ScheduleBuilder, number: u64) {
 /// its own client.
 fn add_split_brain(draft: &mut ScheduleBuilder, [mut one, mut other]: [NodeSet; 2], is_varied: bool) {
     let scenario = &mut draft.scenario;
-    scenario.set_faults(Vec::new());
+    scenario.faults.clear();
     (scenario.manual_actions, scenario.lies, scenario.changes) = Default::default();
     scenario.duration = Span(DURATION_US_MAX);
     let client = |side: NodeSet| ClientPlan {
@@ -82,7 +82,7 @@ fn add_split_brain(draft: &mut ScheduleBuilder, [mut one, mut other]: [NodeSet; 
         one.insert(node);
         other.insert(twin);
     }
-    draft.add_fault(FaultType::Partition { groups: vec![one, other] }, 0, u64::MAX);
+    draft.add_fault(FaultKind::Partition { groups: vec![one, other] }, 0, u64::MAX);
 }
 
 /// Adds a few rounds, each with a new random partition. The first round starts when a message is sent.
@@ -101,11 +101,11 @@ fn add_partition_rounds(draft: &mut ScheduleBuilder) {
         let (side, everyone) = (random_partition_side(draft), draft.all_nodes());
         let (rest, alone) = (everyone.minus(side), NodeSet::only(draft.random_node()));
         let kind = match draft.rng.below(8) {
-            0 => FaultType::Cut { from: everyone, to: side },
-            1 => FaultType::Cut { from: side, to: rest },
-            2 => FaultType::Cut { from: everyone, to: everyone.minus(alone) },
-            3 => FaultType::Partition { groups: vec![alone] },
-            _ => FaultType::Partition { groups: vec![side] },
+            0 => FaultKind::Cut { from: everyone, to: side },
+            1 => FaultKind::Cut { from: side, to: rest },
+            2 => FaultKind::Cut { from: everyone, to: everyone.minus(alone) },
+            3 => FaultKind::Partition { groups: vec![alone] },
+            _ => FaultKind::Partition { groups: vec![side] },
         };
         if !side.is_empty() && !rest.is_empty() {
             draft.add_fault(kind, now, end);

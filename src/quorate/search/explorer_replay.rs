@@ -8,7 +8,7 @@ use crate::explore::{Bounds, ExploredEvent, Explorer, Limits};
 use crate::model::{Lang, NodeId, PropertySpec, Span, Time, said};
 use crate::scenario::{Claim, EventPattern, LocalizedText, MANUAL_ACTIONS_MAX, Scenario, TEXT_MAX, words};
 use crate::sim::{
-    DELAY_MAX, Delay, FaultSpec, FaultType, ManualAction, MessageName, MessageSelector, Network, Progress,
+    DELAY_MAX, Delay, Fault, FaultKind, ManualAction, MessageName, MessageSelector, Network, Progress,
 };
 use std::collections::BTreeMap;
 
@@ -172,7 +172,7 @@ fn scenario_from_choices(
 ) -> Result<Scenario, PathReplayError> {
     let mut deliveries: BTreeMap<MessageName, MessageDeliveries> = BTreeMap::new();
     let mut actions = Vec::new();
-    let mut faults: Vec<FaultSpec> = Vec::new();
+    let mut faults: Vec<Fault> = Vec::new();
     let mut at = Time(0);
     for choice in choices {
         at = at + STEP_INTERVAL;
@@ -189,8 +189,8 @@ fn scenario_from_choices(
                 actions.push(ManualAction::Propose { node, op, at: Time(at.0 - REQUEST_LATENCY.0) });
             }
             ExploredEvent::Crash { node } => {
-                let kind = FaultType::crash(node);
-                faults.push(FaultSpec::new(kind, at, None));
+                let kind = FaultKind::crash(node);
+                faults.push(Fault::new(kind, at, None));
             }
             ExploredEvent::Restart { node } => {
                 let down = faults.iter_mut().rev().find(|planned| is_crash_of(&planned.kind, node));
@@ -234,10 +234,10 @@ fn scenario_from_choices(
             scenario.without_second_run().without_annotations()
         }
     };
-    run.set_faults(faults);
+    run.faults = faults;
     Ok(run)
 }
 
-fn is_crash_of(kind: &FaultType, node: NodeId) -> bool {
-    matches!(kind, FaultType::Crash { node: down, .. } if *down == node)
+fn is_crash_of(kind: &FaultKind, node: NodeId) -> bool {
+    matches!(kind, FaultKind::Crash { node: down, .. } if *down == node)
 }

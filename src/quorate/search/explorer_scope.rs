@@ -3,7 +3,7 @@
 use crate::explore::{Bounds, ExplorationStatus, Explorer};
 use crate::model::{Lang, Op, said};
 use crate::scenario::{LocalizedText, Scenario, fields_ignored_by_explorer};
-use crate::sim::{FaultType, ManualAction, Shutdown};
+use crate::sim::{FaultKind, ManualAction, Shutdown};
 use crate::verdict::Judgement;
 
 /// The behaviour of a scenario that an exploration does not cover. The default, for a specification, is none.
@@ -29,20 +29,20 @@ impl Unexplored {
     pub(crate) fn of(scenario: &Scenario, bounds: Bounds) -> Self {
         let (mut fields, mut crashes, mut is_fault_unmodelled) =
             (fields_ignored_by_explorer(scenario), 0, false);
-        for fault in scenario.fault_specs().into_iter().filter(|fault| fault.enabled) {
+        for fault in scenario.faults.iter().filter(|fault| fault.enabled) {
             match fault.kind {
-                FaultType::Crash { amnesia, shutdown, .. } => {
+                FaultKind::Crash { amnesia, shutdown, .. } => {
                     crashes += 1;
                     is_fault_unmodelled |= amnesia || shutdown == Shutdown::Clean;
                 }
-                FaultType::AgentPause { .. } | FaultType::DiskStall { .. } | FaultType::Jump { .. } => {
+                FaultKind::AgentPause { .. } | FaultKind::DiskStall { .. } | FaultKind::Jump { .. } => {
                     is_fault_unmodelled = true;
                 }
-                FaultType::Pause { .. }
-                | FaultType::Partition { .. }
-                | FaultType::Cut { .. }
-                | FaultType::Slow { .. }
-                | FaultType::Loss { .. } => {}
+                FaultKind::Pause { .. }
+                | FaultKind::Partition { .. }
+                | FaultKind::Cut { .. }
+                | FaultKind::Slow { .. }
+                | FaultKind::Loss { .. } => {}
             }
         }
         fields.extend(is_fault_unmodelled.then_some("faults"));

@@ -8,7 +8,7 @@ use crate::model::{Key, NodeId, NodeSet, Op, Span, Time, Value};
 use crate::quorum::{Rule, find_disjoint_quorums};
 use crate::scenario::{MANUAL_ACTIONS_MAX, Scenario};
 use crate::sim::{
-    Delay, FaultSpec, FaultType, ManualAction, Network, PlannedReconfiguration, RandomSource, RandomStream,
+    Delay, Fault, FaultKind, ManualAction, Network, PlannedReconfiguration, RandomSource, RandomStream,
     ReconfigurationMethod,
 };
 
@@ -46,7 +46,7 @@ fn read_from_all_nodes(scenario: &mut Scenario, rng: &mut RandomStream) {
 /// Picks a time for a weight change. It is usually the start of a fault, when the leader or the connectivity has
 /// just changed.
 fn pick_weight_change_time(scenario: &Scenario, rng: &mut RandomStream) -> Time {
-    let begins: Vec<Time> = scenario.faults.iter().map(|planned| planned.fault.from).collect();
+    let begins: Vec<Time> = scenario.faults.iter().map(|fault| fault.from).collect();
     let at = match begins.get(rng.below(begins.len() as u64 + 1) as usize) {
         Some(at) if rng.below(8) > 0 => *at,
         _ => Time(rng.below(scenario.duration.0)),
@@ -158,7 +158,7 @@ pub(super) fn provoke_stale_read(scenario: &mut Scenario, seed: u64, unit: u64) 
 /// Removes all faults and manual actions, and sets every message delay to `unit` µs. Returns a random start time in
 /// µs, and extends the run to last `units` message delays beyond it if possible.
 fn reset_to_fault_free(scenario: &mut Scenario, rng: &mut RandomStream, unit: u64, units: u64) -> u64 {
-    scenario.set_faults(Vec::new());
+    scenario.faults.clear();
     scenario.manual_actions.clear();
     let Network { delay, loss_ppm, duplicate_ppm, .. } = &mut scenario.network;
     (*delay, *loss_ppm, *duplicate_ppm) = (Delay::Constant(unit), 0, 0);
@@ -170,6 +170,6 @@ fn reset_to_fault_free(scenario: &mut Scenario, rng: &mut RandomStream, unit: u6
 }
 
 fn isolate_group(scenario: &mut Scenario, group: NodeSet, from: Time, until: Time) {
-    let kind = FaultType::Partition { groups: vec![group] };
-    scenario.push_fault(FaultSpec::new(kind, from, Some(until)));
+    let kind = FaultKind::Partition { groups: vec![group] };
+    scenario.faults.push(Fault::new(kind, from, Some(until)));
 }

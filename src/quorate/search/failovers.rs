@@ -10,7 +10,7 @@ use super::schedule_builder::{DURATION_US_MAX, ScheduleBuilder};
 use super::targeted_faults::{self, NotableEvent};
 use crate::model::{FOLLOW_TIMER_NAME, NodeId, NodeSet, PROMOTE_TIMER_NAME, PropertyKind, Span, SpanRange};
 use crate::scenario::{DURATION_MAX, Scenario};
-use crate::sim::{Delay, FaultType, ManualAction, Pace, Shutdown};
+use crate::sim::{Delay, FaultKind, ManualAction, Pace, Shutdown};
 
 /// The number of initial schedules without a manual promotion, unless the system or the scenario needs one.
 const SCHEDULES_BEFORE_MANUAL_PROMOTION: u64 = 640;
@@ -52,7 +52,7 @@ impl FailoverSchedules {
         let failover_period_us =
             scenario.entry.failover_duration?(&scenario.settings).0.clamp(16 * unit, DURATION_MAX.0 / 6);
         let mut fault_free = Scenario { manual_actions: Vec::new(), ..scenario.without_annotations() };
-        fault_free.set_faults(Vec::new());
+        fault_free.faults.clear();
         let run = fault_free.run();
         let servers: Vec<NodeId> = fault_free.nodes().filter(|node| run.log(*node).is_some()).collect();
         let always =
@@ -125,8 +125,7 @@ impl FailoverScheduleBuilder<'_> {
         draft.scenario.duration = DURATION_MAX;
         draft.perturb_original_events();
         let (faults, actions) =
-            (draft.scenario.fault_specs(), std::mem::take(&mut draft.scenario.manual_actions));
-        draft.scenario.set_faults(Vec::new());
+            (std::mem::take(&mut draft.scenario.faults), std::mem::take(&mut draft.scenario.manual_actions));
         draft.reseed();
         draft.randomize_network();
         draft.randomize_clients();
@@ -145,8 +144,8 @@ impl FailoverScheduleBuilder<'_> {
         let commands =
             [PROMOTE_TIMER_NAME, FOLLOW_TIMER_NAME].map(|name| draft.scenario.spec().timer_code(name));
         for entry in faults {
-            if promotes_manually || !matches!(entry.kind, FaultType::Crash { amnesia: true, .. }) {
-                self.try_add(|draft| draft.scenario.edit_faults(|faults| faults.push(entry)));
+            if promotes_manually || !matches!(entry.kind, FaultKind::Crash { amnesia: true, .. }) {
+                self.try_add(|draft| draft.scenario.faults.push(entry));
             }
         }
         for action in actions {
@@ -162,7 +161,7 @@ impl FailoverScheduleBuilder<'_> {
     /// Calls `add`, and reverts its additions if they violate a precondition of a preserved guarantee.
     fn try_add(&mut self, add: impl FnOnce(&mut ScheduleBuilder)) {
         let (faults, actions) = (
-            self.schedule_builder.scenario.fault_specs(),
+            self.schedule_builder.scenario.faults.clone(),
             self.schedule_builder.scenario.manual_actions.len(),
         );
         add(&mut self.schedule_builder);
@@ -170,7 +169,7 @@ impl FailoverScheduleBuilder<'_> {
         let plan = scenario.plan();
         if !self.preserved_guarantees.iter().all(|id| scenario.entry.promises(id, &plan, &scenario.settings))
         {
-            scenario.set_faults(faults);
+            scenario.faults = faults;
             scenario.manual_actions.truncate(actions);
         }
     }
@@ -250,29 +249,29 @@ impl FailoverScheduleBuilder<'_> {
         let shutdowns =
             [Shutdown::Killed, Shutdown::Killed, Shutdown::Clean, Shutdown::PowerLoss, Shutdown::PowerLoss];
         let shutdown = self.schedule_builder.pick(&shutdowns).unwrap_or(Shutdown::Killed);
-        let crash = |node| FaultType::Crash { node, amnesia: false, shutdown };
+        let crash = |node| FaultKind::Crash { node, amnesia: false, shutdown };
         let kinds = match self.schedule_builder.rng.below(12) {
             0..4 => vec![crash(node)],
             4 => group.iter().take(FAILURES_MAX as usize).map(crash).collect(),
             5 if self.schedule_builder.scenario.entry.has_agent && !self.schedule_builder.one_in(3) => {
-                vec![FaultType::AgentPause { node }]
+                vec![FaultKind::AgentPause { node }]
             }
-            5 => vec![FaultType::Pause { node }],
-            6 | 7 if !rest.is_empty() => vec![FaultType::Partition { groups: vec![group] }],
+            5 => vec![FaultKind::Pause { node }],
+            6 | 7 if !rest.is_empty() => vec![FaultKind::Partition { groups: vec![group] }],
             8 | 9 if !rest.is_empty() => {
                 let (from, to) = if self.schedule_builder.one_in(2) { (alone, rest) } else { (rest, alone) };
-                vec![FaultType::Cut { from, to }]
+                vec![FaultKind::Cut { from, to }]
             }
             10 if !rest.is_empty() => {
                 let (from, to) = if self.schedule_builder.one_in(2) { (alone, rest) } else { (rest, alone) };
                 let extra = self.random_fraction_of_failover_time(1, 12).min(crate::sim::DELAY_MAX.0);
-                vec![FaultType::Slow {
+                vec![FaultKind::Slow {
                     from,
                     to,
                     extra: Delay::Constant(self.schedule_builder.round_time(extra)),
                 }]
             }
-            _ => vec![FaultType::Partition { groups: vec![alone] }],
+            _ => vec![FaultKind::Partition { groups: vec![alone] }],
         };
         for kind in kinds {
             self.try_add(|draft| draft.add_fault(kind, from, until.unwrap_or(u64::MAX)));

@@ -3,7 +3,7 @@
 use crate::model::{NodeId, NodeSet, Span, Spec, Time};
 use crate::quorum::Rule;
 use crate::scenario::{DURATION_MAX, Scenario};
-use crate::sim::{FaultType, ManualAction, MessageSelector};
+use crate::sim::{FaultKind, ManualAction, MessageSelector};
 
 /// The minimum duration of a fault, in µs.
 const FAULT_DURATION_US_MIN: u64 = 1_000;
@@ -27,15 +27,13 @@ pub(super) fn map_event_times(scenario: &mut Scenario, mut change: impl FnMut(us
         *at = change(index, *at);
         index += 1;
     };
-    scenario.edit_faults(|faults| {
-        for fault in faults {
-            changed(&mut fault.from);
-            if let Some(until) = &mut fault.until {
-                changed(until);
-                *until = (*until).max(Time(fault.from.0 + FAULT_DURATION_US_MIN));
-            }
+    for fault in &mut scenario.faults {
+        changed(&mut fault.from);
+        if let Some(until) = &mut fault.until {
+            changed(until);
+            *until = (*until).max(Time(fault.from.0 + FAULT_DURATION_US_MIN));
         }
-    });
+    }
     for action in &mut scenario.manual_actions {
         match action {
             ManualAction::Drop { at, .. }
@@ -132,9 +130,9 @@ pub(super) fn with_shifted_time(best: &Scenario, index: usize) -> Option<Scenari
 pub(super) fn with_changed_partition(best: &Scenario, index: usize) -> Option<Scenario> {
     let nodes = best.instances();
     let mut scenario = best.clone();
-    let mut fault = best.fault_spec(index / nodes)?;
+    let mut fault = best.faults.get(index / nodes)?.clone();
     let node = NodeSet::only(NodeId::at(index % nodes));
-    if let FaultType::Partition { groups } = &mut fault.kind
+    if let FaultKind::Partition { groups } = &mut fault.kind
         && let [group] = groups.as_mut_slice()
     {
         let other = if group.and(node).is_empty() { group.or(node) } else { group.minus(node) };
@@ -153,7 +151,7 @@ const CANDIDATES_PER_FAULT: usize = 5;
 pub(super) fn with_extended_fault(best: &Scenario, place: usize) -> Option<Scenario> {
     let (which, how) = (place / CANDIDATES_PER_FAULT, place % CANDIDATES_PER_FAULT);
     let mut scenario = best.clone();
-    let mut faults = best.fault_specs();
+    let mut faults = best.faults.clone();
     let name = faults.get(which)?.kind.name();
     let mut later = (which + 1..faults.len()).filter(|index| faults[*index].kind.name() == name);
     if how == 0 {
@@ -163,7 +161,7 @@ pub(super) fn with_extended_fault(best: &Scenario, place: usize) -> Option<Scena
         let until = faults.remove(other).until;
         faults[which].until = faults[which].until.zip(until).map(|(one, two)| one.max(two));
     }
-    scenario.set_faults(faults);
+    scenario.faults = faults;
     Some(scenario)
 }
 
@@ -202,26 +200,26 @@ pub(super) fn without_node(best: &Scenario, index: usize) -> Option<Scenario> {
         std::cmp::Ordering::Greater => Some(NodeId::at(node.index() - 1)),
     };
     let set = |set: NodeSet| set.iter().filter_map(new_id).collect::<NodeSet>();
-    let mut faults = scenario.fault_specs();
-    #[expect(clippy::wildcard_enum_match_arm, reason = "all single-node faults are handled alike")]
-    faults.retain_mut(|entry| match &mut entry.kind {
-        FaultType::Partition { groups } => {
+    scenario.faults.retain_mut(|entry| match &mut entry.kind {
+        FaultKind::Partition { groups } => {
             groups.iter_mut().for_each(|group| *group = set(*group));
             groups.retain(|group| !group.is_empty());
             !groups.is_empty()
         }
-        FaultType::Cut { from, to } | FaultType::Slow { from, to, .. } => {
+        FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } => {
             (*from, *to) = (set(*from), set(*to));
             true
         }
-        FaultType::Loss { .. } => true,
-        FaultType::Jump { nodes, .. } => {
+        FaultKind::Loss { .. } => true,
+        FaultKind::Jump { nodes, .. } => {
             *nodes = set(*nodes);
             !nodes.is_empty()
         }
-        kind => kind.node().and_then(new_id).map(|node| *kind = kind.with_node(node)).is_some(),
+        FaultKind::Crash { node, .. }
+        | FaultKind::Pause { node }
+        | FaultKind::AgentPause { node }
+        | FaultKind::DiskStall { node } => remap_node_id(node, new_id),
     });
-    scenario.set_faults(faults);
     scenario.manual_actions.retain_mut(|action| match action {
         ManualAction::Timeout { node, .. }
         | ManualAction::PutOff { node, .. }

@@ -7,7 +7,7 @@
 use super::schedule_builder::ScheduleBuilder;
 use crate::model::{NodeId, NodeSet};
 use crate::quorum::Phase;
-use crate::sim::{Delay, FaultType};
+use crate::sim::{Delay, FaultKind};
 
 /// The maximum number of rounds in a schedule.
 const ROUNDS_MAX: u64 = 60;
@@ -74,7 +74,7 @@ pub(super) fn add_rounds(draft: &mut ScheduleBuilder) {
                 1 => end,
                 _ => end + draft.random_duration_in_quarter_delays(tempo.0, 6 * tempo.1),
             };
-            draft.add_fault(FaultType::crash(node), now, back);
+            draft.add_fault(FaultKind::crash(node), now, back);
         }
         actor = if draft.one_in(8) { draft.random_node() } else { draft.pick(&actors).unwrap_or(actor) };
         let mut group = draft.pick(&groups).unwrap_or(everyone);
@@ -102,14 +102,14 @@ fn add_round_fault(draft: &mut ScheduleBuilder, actor: NodeId, group: NodeSet, f
         return;
     }
     match draft.rng.below(12) {
-        0..7 => draft.add_fault(FaultType::Partition { groups: vec![group] }, from, until),
-        7 => draft.add_fault(FaultType::Cut { from: alone, to: others }, from, until),
-        8 => draft.add_fault(FaultType::Cut { from: others, to: alone }, from, until),
+        0..7 => draft.add_fault(FaultKind::Partition { groups: vec![group] }, from, until),
+        7 => draft.add_fault(FaultKind::Cut { from: alone, to: others }, from, until),
+        8 => draft.add_fault(FaultKind::Cut { from: others, to: alone }, from, until),
         9 => {
             let extra = Delay::Constant(draft.random_duration_in_quarter_delays(4, 40));
-            draft.add_fault(FaultType::Slow { from: alone, to: others, extra }, from, until);
+            draft.add_fault(FaultKind::Slow { from: alone, to: others, extra }, from, until);
         }
-        10 => draft.add_fault(FaultType::Pause { node: actor }, from, until),
+        10 => draft.add_fault(FaultKind::Pause { node: actor }, from, until),
         _ => {}
     }
 }

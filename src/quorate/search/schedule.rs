@@ -15,7 +15,7 @@ use crate::check::linear::Model;
 use crate::model::{Span, Time};
 use crate::quorum::Rule;
 use crate::scenario::{Scenario, preempt_clean_shutdowns};
-use crate::sim::{Delay, FaultType, RandomSource, RandomStream};
+use crate::sim::{Delay, FaultKind, RandomSource, RandomStream};
 use std::cell::{OnceCell, RefCell, RefMut};
 use std::cmp::Reverse;
 
@@ -95,14 +95,14 @@ fn get_or_build<T>(last: &SingleEntryCache<T>, number: u64, make: impl FnOnce() 
 
 /// Adds up to two disk stalls. Half of them lead up to a crash of their node, which loses the waiting writes.
 fn add_disk_stalls(draft: &mut ScheduleBuilder) {
-    let crashes = draft.scenario.fault_specs().into_iter().filter(|fault| fault.kind.shutdown().is_some());
+    let crashes = draft.scenario.faults.iter().filter(|fault| fault.kind.shutdown().is_some());
     let crashes = Vec::from_iter(crashes.filter_map(|fault| Some((fault.kind.node()?, fault.from.0))));
     for _ in 0..draft.rng.below(3) {
         let length = draft.duration_us();
         let anywhere = (draft.random_node(), draft.rng.below(length));
         let (node, at) = draft.pick(&crashes).filter(|_| draft.one_in(2)).unwrap_or(anywhere);
         let from = at.saturating_sub(draft.random_duration_in_quarter_delays(4, 160));
-        draft.add_fault(FaultType::DiskStall { node }, from, at + draft.time_unit_us);
+        draft.add_fault(FaultKind::DiskStall { node }, from, at + draft.time_unit_us);
     }
 }
 
@@ -134,9 +134,9 @@ impl Schedules {
         Self {
             stalls_disks: base_scenario
                 .plan()
-                .fault_specs()
+                .faults
                 .iter()
-                .any(|fault| matches!(fault.kind, FaultType::DiskStall { .. })),
+                .any(|fault| matches!(fault.kind, FaultKind::DiskStall { .. })),
             quorum_rule,
             base_scenario,
             seed,
@@ -276,7 +276,7 @@ impl Schedules {
         let mut schedule = self.nth_without_new_stalls(number);
         // A schedule must equal its saved document, which is normalised in these two ways when it is read.
         schedule.renumber_manual_values();
-        schedule.edit_faults(|faults| preempt_clean_shutdowns(faults));
+        preempt_clean_shutdowns(&mut schedule.faults);
         if !self.stalls_disks || sweep_index(number).is_some() {
             return schedule;
         }

@@ -6,7 +6,7 @@ use crate::model::{Key, NodeId, NodeSet, Op, Span, SpanRange, Time, Value};
 use crate::quorum::Rule;
 use crate::scenario::{FAULTS_MAX, MANUAL_ACTIONS_MAX, REQUEST_INTERVAL_MIN, Scenario};
 use crate::sim::{
-    Delay, FaultSpec, FaultType, ManualAction, Network, Pace, Plan, RandomSource, RandomStream, random_faults,
+    Delay, Fault, FaultKind, ManualAction, Network, Pace, Plan, RandomSource, RandomStream, random_faults,
 };
 
 /// The maximum duration of a schedule, in µs. It does not apply to the schedules in `failovers`.
@@ -100,27 +100,27 @@ impl ScheduleBuilder {
     }
 
     /// Adds a fault, with its window rounded for easier reading.
-    pub(super) fn add_fault(&mut self, kind: FaultType, from: u64, until: u64) {
+    pub(super) fn add_fault(&mut self, kind: FaultKind, from: u64, until: u64) {
         self.add_unrounded_fault(kind, self.round_time(from), self.round_time(until));
     }
 
     /// Adds a fault without rounding its times, if the schedule [allows](Self::constrain_fault) it.
-    pub(super) fn add_unrounded_fault(&mut self, kind: FaultType, from: u64, until: u64) {
+    pub(super) fn add_unrounded_fault(&mut self, kind: FaultKind, from: u64, until: u64) {
         if self.scenario.faults.len() < FAULTS_MAX
             && let Some(fault) = self.constrain_fault(kind, from, until)
         {
-            self.scenario.push_fault(fault);
+            self.scenario.faults.push(fault);
         }
     }
 
     /// Adjusts a fault to the run's duration and assumptions, or returns `None` if that is impossible. A fault that
     /// would reach the end of the run becomes permanent.
-    fn constrain_fault(&self, kind: FaultType, from: u64, until: u64) -> Option<FaultSpec> {
+    fn constrain_fault(&self, kind: FaultKind, from: u64, until: u64) -> Option<Fault> {
         if from >= self.duration_us() || until <= from {
             return None;
         }
         let until = (until < self.duration_us()).then_some(Time(until));
-        let fault = FaultSpec::new(kind, Time(from), until);
+        let fault = Fault::new(kind, Time(from), until);
         if self.satisfies_assumptions(&fault) {
             return Some(fault);
         }
@@ -129,9 +129,9 @@ impl ScheduleBuilder {
     }
 
     /// Returns whether a fault satisfies all assumptions of the schedule.
-    fn satisfies_assumptions(&self, fault: &FaultSpec) -> bool {
+    fn satisfies_assumptions(&self, fault: &Fault) -> bool {
         self.assumptions.is_empty() || {
-            let plan = Plan { faults: vec![fault.to_released()], ..Plan::calm(self.quorum_rule.clone(), 0) };
+            let plan = Plan { faults: vec![fault.clone()], ..Plan::calm(self.quorum_rule.clone(), 0) };
             self.assumptions.iter().all(|one| one.broken_by(&plan, &self.scenario.settings).is_none())
         }
     }
@@ -140,12 +140,11 @@ impl ScheduleBuilder {
     /// manual actions that violate them.
     pub(super) fn enforce_assumptions(&mut self, assumptions: &'static [Assumption]) {
         self.assumptions = assumptions;
-        let admitted = |fault: FaultSpec| {
+        let admitted = |fault: Fault| {
             let until = self.round_time(fault.until.map_or(u64::MAX, |until| until.0));
             self.constrain_fault(fault.kind, self.round_time(fault.from.0), until)
         };
-        let faults = self.scenario.fault_specs().into_iter().filter_map(admitted).collect();
-        self.scenario.set_faults(faults);
+        self.scenario.faults = self.scenario.faults.iter().cloned().filter_map(admitted).collect();
         let actions = std::mem::take(&mut self.scenario.manual_actions);
         actions.into_iter().for_each(|action| self.add_manual_action(action));
     }
@@ -258,19 +257,17 @@ impl ScheduleBuilder {
             return;
         }
         let Self { scenario, rng, time_unit_us, .. } = self;
-        scenario.edit_faults(|faults| {
-            faults.retain(|_| rng.below(2) == 0);
-            for fault in faults {
-                if rng.below(2) == 0 {
-                    continue;
-                }
-                let shift = rng.below(16 * *time_unit_us);
-                let back = shift.min(fault.from.0) * rng.below(2);
-                for at in [Some(&mut fault.from), fault.until.as_mut()].into_iter().flatten() {
-                    at.0 = if back > 0 { at.0 - back } else { at.0 + shift };
-                }
+        scenario.faults.retain(|_| rng.below(2) == 0);
+        for fault in &mut scenario.faults {
+            if rng.below(2) == 0 {
+                continue;
             }
-        });
+            let shift = rng.below(16 * *time_unit_us);
+            let back = shift.min(fault.from.0) * rng.below(2);
+            for at in [Some(&mut fault.from), fault.until.as_mut()].into_iter().flatten() {
+                at.0 = if back > 0 { at.0 - back } else { at.0 + shift };
+            }
+        }
         scenario.manual_actions.retain(|_| rng.below(2) == 0);
     }
 
@@ -334,11 +331,7 @@ impl ScheduleBuilder {
         let count = 1 + self.rng.below(10) as usize;
         let until = self.duration_us();
         for fault in random_faults(self.rng.bits(), self.node_count(), count, Time(0), Time(until)) {
-            self.add_fault(
-                FaultType::from(&fault.kind),
-                fault.from.0,
-                fault.until.map_or(until, |until| until.0),
-            );
+            self.add_fault(fault.kind, fault.from.0, fault.until.map_or(until, |until| until.0));
         }
         for _ in 0..self.rng.below(6) {
             let (node, at) = (self.random_node(), self.rng.below(until));
@@ -349,12 +342,10 @@ impl ScheduleBuilder {
     pub(super) fn finish(self) -> Scenario {
         let mut scenario = self.scenario;
         let end = Time(scenario.duration.0);
-        scenario.edit_faults(|faults| {
-            faults.retain(|entry| entry.enabled && entry.from < end);
-            for entry in faults {
-                entry.until = entry.until.filter(|until| *until < end);
-            }
-        });
+        scenario.faults.retain(|entry| entry.enabled && entry.from < end);
+        for entry in &mut scenario.faults {
+            entry.until = entry.until.filter(|until| *until < end);
+        }
         scenario.normalize_topology();
         scenario
     }

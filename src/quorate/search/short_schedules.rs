@@ -7,7 +7,7 @@
 use super::rounds::{self, random_quorum};
 use super::schedule_builder::ScheduleBuilder;
 use crate::model::{Key, NodeId, NodeSet, Op, Span};
-use crate::sim::{Delay, FaultType, ManualAction};
+use crate::sim::{Delay, FaultKind, ManualAction};
 
 /// The provisional duration of a schedule while it is being built, in typical message delays.
 const INITIAL_DURATION_UNITS: u64 = 200;
@@ -65,7 +65,7 @@ impl ShortScheduleBuilder<'_> {
     fn clear(&mut self) {
         let scenario = &mut self.builder.scenario;
         scenario.clients.clear();
-        scenario.set_faults(Vec::new());
+        scenario.faults.clear();
         scenario.manual_actions.clear();
         scenario.changes.clear();
         scenario.duration = Span(0);
@@ -82,7 +82,7 @@ impl ShortScheduleBuilder<'_> {
         let rivals = self.pick_competing_nodes();
         if self.builder.one_in(2) {
             for [from, to] in [rivals, [rivals[1], rivals[0]]].map(|pair| pair.map(NodeSet::only)) {
-                self.builder.add_fault(FaultType::Cut { from, to }, 0, u64::MAX);
+                self.builder.add_fault(FaultKind::Cut { from, to }, 0, u64::MAX);
             }
         }
         let (mut now, restarts) = (unit, self.builder.one_in(2));
@@ -181,7 +181,7 @@ impl ShortScheduleBuilder<'_> {
                 let (from, to, most) =
                     if self.builder.one_in(2) { (leader, others, 16) } else { (others, leader, 100) };
                 let extra = Delay::Constant(self.builder.random_duration_in_quarter_delays(most / 2, most));
-                self.builder.add_fault(FaultType::Slow { from, to, extra }, now, now + unit + unit / 2);
+                self.builder.add_fault(FaultKind::Slow { from, to, extra }, now, now + unit + unit / 2);
             }
             self.maybe_send_write(actor, now);
             now += 2 * unit;
@@ -193,12 +193,12 @@ impl ShortScheduleBuilder<'_> {
 
     fn isolate_group(&mut self, group: NodeSet, from: u64, until: u64) {
         if group != self.builder.all_nodes() {
-            self.builder.add_fault(FaultType::Partition { groups: vec![group] }, from, until);
+            self.builder.add_fault(FaultKind::Partition { groups: vec![group] }, from, until);
         }
     }
 
     fn restart(&mut self, node: NodeId, at: u64) {
-        self.builder.add_fault(FaultType::crash(node), at, at + self.builder.time_unit_us / 4);
+        self.builder.add_fault(FaultKind::crash(node), at, at + self.builder.time_unit_us / 4);
     }
 
     fn maybe_send_write(&mut self, node: NodeId, at: u64) {

@@ -98,12 +98,10 @@ pub(crate) fn truncate_scenario(scenario: &mut Scenario, at: Time) {
     // A little longer, so that the last event can be seen.
     let end = Span((at.0 / 10_000 + 2) * 10_000);
     scenario.duration = scenario.duration.min(end.max(DURATION_MIN));
-    scenario.edit_faults(|faults| {
-        faults.retain(|entry| entry.enabled && entry.from <= at);
-        for entry in faults {
-            entry.until = entry.until.filter(|until| *until <= at);
-        }
-    });
+    scenario.faults.retain(|entry| entry.enabled && entry.from <= at);
+    for entry in &mut scenario.faults {
+        entry.until = entry.until.filter(|until| *until <= at);
+    }
     scenario.changes.retain(|change| change.at <= at);
     // Keep later `Deliver` and `Drop` actions, because they already stop the message from arriving earlier.
     let withholds =

@@ -192,7 +192,7 @@ fn without_event_pair(best: &Scenario, index: usize) -> Option<Scenario> {
 /// are indexed together in time order.
 fn without_events(best: &Scenario, removed: &[usize]) -> Scenario {
     let mut order: Vec<(Time, usize)> = Vec::with_capacity(removable_event_count(best));
-    order.extend(best.faults.iter().enumerate().map(|(index, planned)| (planned.fault.from, index)));
+    order.extend(best.faults.iter().enumerate().map(|(index, fault)| (fault.from, index)));
     let faults = best.faults.len();
     let actions = best.manual_actions.iter().enumerate();
     order.extend(actions.map(|(index, action)| (action.at().unwrap_or(Time(0)), faults + index)));
@@ -210,7 +210,7 @@ fn without_events(best: &Scenario, removed: &[usize]) -> Scenario {
         index += 1;
         removed.binary_search(&(index - 1)).is_err()
     };
-    scenario.edit_faults(|faults| faults.retain(|_| stays()));
+    scenario.faults.retain(|_| stays());
     scenario.manual_actions.retain(|_| stays());
     scenario.changes.retain(|_| stays());
     scenario.lies.retain(|_| stays());
@@ -220,10 +220,10 @@ fn without_events(best: &Scenario, removed: &[usize]) -> Scenario {
 /// Returns the scenario with one fault replaced by its plain variant. A clean shutdown is kept if only the user can
 /// have added it.
 fn with_plain_fault(best: &Scenario, index: usize) -> Option<Scenario> {
-    let shutdown = best.fault_spec(index)?.kind.shutdown();
+    let shutdown = best.faults.get(index)?.kind.shutdown();
     let mut scenario = best.clone();
     if shutdown != Some(Shutdown::Clean) || best.entry.failover_duration.is_some() {
-        scenario.edit_faults(|faults| faults[index].kind.simplify());
+        scenario.faults[index].kind.simplify();
     }
     Some(scenario)
 }

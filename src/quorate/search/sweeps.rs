@@ -12,7 +12,7 @@
 use super::schedule_builder::ScheduleBuilder;
 use super::trial_run::{EventSignature, ObservedMessage, TrialRunSummary};
 use crate::model::{NodeId, Span, Time};
-use crate::sim::{FaultType, ManualAction, RandomSource, RandomStream};
+use crate::sim::{FaultKind, ManualAction, RandomSource, RandomStream};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The possible downtimes of a crashed node, in quarters of the typical message delay. `None` means that it never
@@ -237,7 +237,7 @@ fn deliver_late(draft: &mut ScheduleBuilder, sent: &ObservedMessage, at: Time, t
 /// Crashes a node for `downtime` quarters of the typical message delay, or permanently if `downtime` is `None`.
 fn crash_node(draft: &mut ScheduleBuilder, node: NodeId, from: Time, downtime: Option<u64>) {
     let until = downtime.map_or(u64::MAX, |quarters| from.0 + (draft.time_unit_us * quarters / 4).max(1));
-    draft.add_unrounded_fault(FaultType::crash(node), from.0, until);
+    draft.add_unrounded_fault(FaultKind::crash(node), from.0, until);
 }
 
 /// Permutes the numbers below `count` so that neighbours end up far apart.

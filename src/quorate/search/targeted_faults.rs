@@ -4,7 +4,7 @@
 use super::schedule_builder::ScheduleBuilder;
 use crate::model::{Log, NodeId, NodeSet, NoticeLevel, Span, Time};
 use crate::scenario::Scenario;
-use crate::sim::{Delay, FaultType, Progress, RecordKind, RunPosition as SeekTo, SimulatedRun};
+use crate::sim::{Delay, FaultKind, Progress, RecordKind, RunPosition as SeekTo, SimulatedRun};
 use std::collections::BTreeSet;
 
 /// The time and node of a notable event in the trial run.
@@ -98,13 +98,13 @@ pub(super) fn add_targeted_faults(draft: &mut ScheduleBuilder, events: &[Notable
         let until = from + draft.random_duration_in_quarter_delays(2, most);
         let (alone, everyone) = (NodeSet::only(node), NodeSet::full(draft.node_count()));
         match draft.rng.below(10) {
-            0..3 => draft.add_fault(FaultType::crash(node), from, until),
-            3 => draft.add_fault(FaultType::Pause { node }, from, until),
-            4 => draft.add_fault(FaultType::Partition { groups: vec![alone] }, from, until),
-            5 => draft.add_fault(FaultType::Cut { from: alone, to: everyone.minus(alone) }, from, until),
+            0..3 => draft.add_fault(FaultKind::crash(node), from, until),
+            3 => draft.add_fault(FaultKind::Pause { node }, from, until),
+            4 => draft.add_fault(FaultKind::Partition { groups: vec![alone] }, from, until),
+            5 => draft.add_fault(FaultKind::Cut { from: alone, to: everyone.minus(alone) }, from, until),
             6 => {
                 let extra = Delay::Constant(draft.random_duration_in_quarter_delays(4, 40));
-                draft.add_fault(FaultType::Slow { from: alone, to: everyone, extra }, from, until);
+                draft.add_fault(FaultKind::Slow { from: alone, to: everyone, extra }, from, until);
             }
             7 => draft.send_write(node, from),
             _ => draft.fire_visible_timer(node, from),

@@ -12,7 +12,7 @@ use super::rounds;
 use super::schedule_builder::ScheduleBuilder;
 use super::trial_run::{EventFrequencies, EventSignature, ObservedMessage, RuleEvent, TrialRunSummary};
 use crate::model::{Key, NodeId, NodeSet, Op, Span, Time};
-use crate::sim::{Delay, FaultType, ManualAction, MessageName, RandomStream};
+use crate::sim::{Delay, FaultKind, ManualAction, MessageName, RandomStream};
 use std::collections::BTreeMap;
 
 /// The number of mutated runs that are examined to find the rare event around which a group of fault schedules is
@@ -144,7 +144,7 @@ fn probe_cluster(draft: &mut ScheduleBuilder, trial: &TrialRunSummary, rare_even
         _ => send_random_requests(draft, trial, rare_event.at.0),
     }
     let actions = draft.scenario.manual_actions.iter().filter_map(ManualAction::at);
-    let faults = draft.scenario.faults.iter().map(|planned| planned.fault.from);
+    let faults = draft.scenario.faults.iter().map(|fault| fault.from);
     actions
         .chain(faults)
         .map(|at| at.0)
@@ -255,7 +255,7 @@ fn apply_random_mutation(
             let (alone, extra) =
                 (NodeSet::only(node), Delay::Constant(draft.random_duration_in_quarter_delays(8, 80)));
             let until = when + draft.random_duration_in_quarter_delays(4, 24);
-            draft.add_fault(FaultType::Slow { from: draft.all_nodes(), to: alone, extra }, when, until);
+            draft.add_fault(FaultKind::Slow { from: draft.all_nodes(), to: alone, extra }, when, until);
         }
         _ => {
             let op = draft.random_operation(Key(0), trial);
@@ -267,7 +267,7 @@ fn apply_random_mutation(
 /// Stops a node for a while. In half of the cases its messages in flight are lost, as if it had crashed
 /// between writing to disk and sending.
 fn crash(draft: &mut ScheduleBuilder, trial: &TrialRunSummary, node: NodeId, (from, until): (u64, u64)) {
-    draft.add_fault(FaultType::crash(node), from, until);
+    draft.add_fault(FaultKind::crash(node), from, until);
     if draft.one_in(2) {
         let is_lost = |sent: &&ObservedMessage| {
             sent.message.from == node && (sent.sent_at.0..sent.arrives_at.0).contains(&draft.round_time(from))
@@ -327,7 +327,7 @@ pub(super) fn prepare_base_run(draft: &mut ScheduleBuilder) -> (TrialRunSummary,
         draft.randomize_network();
     }
     if draft.one_in(2) {
-        draft.scenario.set_faults(Vec::new());
+        draft.scenario.faults.clear();
     }
     if draft.one_in(6) {
         send_request_burst(draft);
@@ -380,8 +380,8 @@ fn restrict_to_bare_quorum(draft: &mut ScheduleBuilder, trial: &TrialRunSummary)
     let (alone, rest) = (NodeSet::only(leader), draft.all_nodes().minus(quorum));
     let lasts = draft.random_duration_in_quarter_delays(80, 320);
     let (until, before) = (at.0 + lasts, draft.scenario.faults.len());
-    draft.add_fault(FaultType::Cut { from: alone, to: rest }, at.0, until);
-    draft.add_fault(FaultType::Cut { from: rest, to: alone }, at.0, until);
+    draft.add_fault(FaultKind::Cut { from: alone, to: rest }, at.0, until);
+    draft.add_fault(FaultKind::Cut { from: rest, to: alone }, at.0, until);
     let period = BareQuorumPeriod { from: Time(at.0 + lasts / 2), until: Time(until), quorum };
     (draft.scenario.faults.len() > before).then_some(period)
 }
@@ -399,10 +399,10 @@ fn depose_leader(draft: &mut ScheduleBuilder, trial: &TrialRunSummary, rare_even
     }
     let until = from + draft.random_duration_in_quarter_delays(60, 160);
     if draft.one_in(2) {
-        draft.add_fault(FaultType::Partition { groups: vec![alone] }, from, until);
+        draft.add_fault(FaultKind::Partition { groups: vec![alone] }, from, until);
     } else {
         let extra = Delay::Constant(draft.random_duration_in_quarter_delays(16, 80));
-        draft.add_fault(FaultType::Slow { from: everyone, to: alone, extra }, from, until);
+        draft.add_fault(FaultKind::Slow { from: everyone, to: alone, extra }, from, until);
     }
     let mut now = at.0 + draft.random_duration_in_quarter_delays(1, 8);
     for _ in 0..[1, 1, 2, 3][draft.rng.below(4) as usize] {

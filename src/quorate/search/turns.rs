@@ -9,7 +9,7 @@ use super::rounds::{random_near_quorum, random_quorum};
 use super::schedule_builder::ScheduleBuilder;
 use super::targeted_faults;
 use crate::model::{NodeId, NodeSet, Span};
-use crate::sim::FaultType;
+use crate::sim::FaultKind;
 
 /// The maximum number of leadership turns in a fault schedule. In each turn, a node briefly reaches a quorum and is
 /// then cut off.
@@ -138,7 +138,7 @@ impl LeadershipTurnGenerator {
             let back = now + draft.random_duration_in_quarter_delays(1, 6);
             let voters: Vec<NodeId> = group.iter().collect();
             let node = draft.pick(&voters).unwrap_or(actor);
-            draft.add_fault(FaultType::crash(node), now, back);
+            draft.add_fault(FaultKind::crash(node), now, back);
         }
         for _ in 0..draft.rng.below(4) {
             let units = [1, 2, 4, 6][draft.rng.below(4) as usize];
@@ -154,7 +154,7 @@ impl LeadershipTurnGenerator {
         }
         if draft.rng.below(10) < self.crash_chance_tenths {
             let back = now + draft.random_duration_in_quarter_delays(1, 40);
-            draft.add_fault(FaultType::crash(actor), now, back);
+            draft.add_fault(FaultKind::crash(actor), now, back);
         }
         now
     }
@@ -163,6 +163,6 @@ impl LeadershipTurnGenerator {
 /// Partitions `group` from the other nodes between `from` and `until`.
 fn isolate_group(draft: &mut ScheduleBuilder, everyone: NodeSet, group: NodeSet, from: u64, until: u64) {
     if group != everyone {
-        draft.add_fault(FaultType::Partition { groups: vec![group] }, from, until);
+        draft.add_fault(FaultKind::Partition { groups: vec![group] }, from, until);
     }
 }

@@ -8,7 +8,7 @@ use crate::scenario::{
     PARETO_ALPHA_MAX, PARETO_ALPHA_MIN, REQUEST_INTERVAL_MIN, RETRY_TIMEOUT_MIN, SIGMA_MAX, WINDOW_MAX,
 };
 use crate::sim::{
-    ClientPlan, DELAY_MAX, Delay, FaultSpec, FaultType, ManualAction, MessageName, MessageSelector, NTH_MAX,
+    ClientPlan, DELAY_MAX, Delay, Fault, FaultKind, ManualAction, MessageName, MessageSelector, NTH_MAX,
     Network, Pace, PlannedReconfiguration,
 };
 use std::sync::Arc;
@@ -148,11 +148,10 @@ pub(super) fn clamp_client(plan: &ClientPlan, nodes: usize) -> ClientPlan {
 }
 
 /// Restricts a fault to the existing nodes, or returns `None` if it no longer applies.
-pub(super) fn clamp_fault(fault: &FaultSpec, nodes: usize) -> Option<FaultSpec> {
+pub(super) fn clamp_fault(fault: &Fault, nodes: usize) -> Option<Fault> {
     let everyone = NodeSet::full(nodes);
-    #[expect(clippy::wildcard_enum_match_arm, reason = "all single-node faults are handled alike")]
     let kind = match &fault.kind {
-        FaultType::Partition { groups } => {
+        FaultKind::Partition { groups } => {
             let mut free = everyone;
             let mut kept = Vec::new();
             for group in groups.iter().map(|group| group.and(everyone)) {
@@ -166,18 +165,21 @@ pub(super) fn clamp_fault(fault: &FaultSpec, nodes: usize) -> Option<FaultSpec> 
             if kept.is_empty() {
                 return None;
             }
-            FaultType::Partition { groups: kept }
+            FaultKind::Partition { groups: kept }
         }
-        FaultType::Cut { from, to } => FaultType::Cut { from: from.and(everyone), to: to.and(everyone) },
-        FaultType::Slow { from, to, extra } => {
-            FaultType::Slow { from: from.and(everyone), to: to.and(everyone), extra: clamp_delay(extra) }
+        FaultKind::Cut { from, to } => FaultKind::Cut { from: from.and(everyone), to: to.and(everyone) },
+        FaultKind::Slow { from, to, extra } => {
+            FaultKind::Slow { from: from.and(everyone), to: to.and(everyone), extra: clamp_delay(extra) }
         }
-        FaultType::Loss { ppm } => FaultType::Loss { ppm: clamp_ppm(*ppm) },
-        FaultType::Jump { nodes, by_ms } => {
+        FaultKind::Loss { ppm } => FaultKind::Loss { ppm: clamp_ppm(*ppm) },
+        FaultKind::Jump { nodes, by_ms } => {
             let most = JUMP_MAX as i32;
-            FaultType::Jump { nodes: nodes.and(everyone), by_ms: (*by_ms).clamp(-most, most) }
+            FaultKind::Jump { nodes: nodes.and(everyone), by_ms: (*by_ms).clamp(-most, most) }
         }
-        kind => kind.with_node(kind.node().filter(|node| node.index() < nodes)?),
+        kind @ (FaultKind::Crash { .. }
+        | FaultKind::Pause { .. }
+        | FaultKind::AgentPause { .. }
+        | FaultKind::DiskStall { .. }) => kind.with_node(kind.node().filter(|node| node.index() < nodes)?),
     };
     let from = clamp_time(fault.from);
     let until = fault

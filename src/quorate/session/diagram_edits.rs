@@ -4,7 +4,7 @@
 use super::{Edit, Session, fork};
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::InputError;
-use crate::sim::{FaultSpec, FaultType};
+use crate::sim::{Fault, FaultKind};
 use std::rc::Rc;
 
 impl Session {
@@ -45,7 +45,6 @@ impl Session {
     /// links are unaffected. If the two sets cover all nodes and `one` is a side of a partition, it joins the
     /// largest other side.
     #[must_use]
-    #[expect(clippy::wildcard_enum_match_arm, reason = "no other fault affects particular links")]
     pub fn edits_to_repair_links(&self, one: NodeSet, other: NodeSet) -> Vec<Edit> {
         let all = NodeSet::full(self.scenario.instances());
         let others = |links: (NodeSet, NodeSet)| {
@@ -53,22 +52,27 @@ impl Session {
             (replacements != [links]).then(|| replacements.into_iter())
         };
         self.edits_to_end_faults(|kind| match kind {
-            FaultType::Partition { groups } => {
+            FaultKind::Partition { groups } => {
                 let mut sides: Vec<NodeSet> =
                     crate::wording::fault::partition_sides(groups, all.len()).collect();
                 sides.remove(sides.iter().position(|side| *side == one && one.or(other) == all)?);
                 let largest = sides.iter().copied().max_by_key(|side| side.len());
                 sides.retain(|side| Some(*side) != largest);
-                Some(Vec::from_iter((!sides.is_empty()).then_some(FaultType::Partition { groups: sides })))
+                Some(Vec::from_iter((!sides.is_empty()).then_some(FaultKind::Partition { groups: sides })))
             }
-            FaultType::Cut { from, to } => {
-                Some(others((*from, *to))?.map(|(from, to)| FaultType::Cut { from, to }).collect())
+            FaultKind::Cut { from, to } => {
+                Some(others((*from, *to))?.map(|(from, to)| FaultKind::Cut { from, to }).collect())
             }
-            FaultType::Slow { from, to, extra } => {
-                let slow = |(from, to)| FaultType::Slow { from, to, extra: extra.clone() };
+            FaultKind::Slow { from, to, extra } => {
+                let slow = |(from, to)| FaultKind::Slow { from, to, extra: extra.clone() };
                 Some(others((*from, *to))?.map(slow).collect())
             }
-            _ => None,
+            FaultKind::Crash { .. }
+            | FaultKind::Pause { .. }
+            | FaultKind::AgentPause { .. }
+            | FaultKind::DiskStall { .. }
+            | FaultKind::Loss { .. }
+            | FaultKind::Jump { .. } => None,
         })
     }
 
@@ -77,7 +81,7 @@ impl Session {
     #[must_use]
     pub fn edits_to_heal_partition(&self) -> Vec<Edit> {
         let partitions = self.edits_to_partition(NodeSet::EMPTY);
-        let cuts = || self.edits_to_end_faults(|kind| matches!(kind, FaultType::Cut { .. }).then(Vec::new));
+        let cuts = || self.edits_to_end_faults(|kind| matches!(kind, FaultKind::Cut { .. }).then(Vec::new));
         if partitions.is_empty() { cuts() } else { partitions }
     }
 
@@ -92,7 +96,7 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn repairing_disk(&self, node: NodeId) -> Vec<Edit> {
-        self.edits_to_end_faults(|kind| (*kind == FaultType::DiskStall { node }).then(Vec::new))
+        self.edits_to_end_faults(|kind| (*kind == FaultKind::DiskStall { node }).then(Vec::new))
     }
 
     /// Returns the edits that partition `side` from the other nodes from the playhead on, replacing any active
@@ -100,14 +104,11 @@ impl Session {
     #[must_use]
     pub fn edits_to_partition(&self, side: NodeSet) -> Vec<Edit> {
         let mut edits =
-            self.edits_to_end_faults(|kind| matches!(kind, FaultType::Partition { .. }).then(Vec::new));
+            self.edits_to_end_faults(|kind| matches!(kind, FaultKind::Partition { .. }).then(Vec::new));
         let others = NodeSet::full(self.scenario.instances()).minus(side);
         if !side.is_empty() && !others.is_empty() {
             let smaller = if side.len() <= others.len() { side } else { others };
-            edits.push(Edit::Break(
-                FaultType::Partition { groups: vec![smaller] }.to_released(),
-                Edit::FOR_GOOD,
-            ));
+            edits.push(Edit::Break(FaultKind::Partition { groups: vec![smaller] }, Edit::FOR_GOOD));
         }
         edits
     }
@@ -115,22 +116,18 @@ impl Session {
     /// Returns the edits that end each active fault for which `replacements` returns `Some`, and start the returned
     /// faults instead. A fault that starts exactly at the playhead is removed. Faults are edited in reverse order
     /// so that their indices stay valid.
-    fn edits_to_end_faults(&self, replacements: impl Fn(&FaultType) -> Option<Vec<FaultType>>) -> Vec<Edit> {
+    fn edits_to_end_faults(&self, replacements: impl Fn(&FaultKind) -> Option<Vec<FaultKind>>) -> Vec<Edit> {
         let (at, mut edits) = (self.frame().at, Vec::new());
         for (index, fault) in fork::faults_on_side(&self.scenario, self.focused_side).iter().enumerate().rev()
         {
-            let FaultSpec { ref kind, from, until, .. } = *fault;
+            let Fault { ref kind, from, until, .. } = *fault;
             let is_present = fault.enabled && fault.lasts_at(at);
             let Some(replacements) = replacements(kind).filter(|_| is_present) else { continue };
             edits.push(match from < at {
-                true => Edit::SetFault(index, fault.with_end(Some(at)).to_released()),
+                true => Edit::SetFault(index, fault.with_end(Some(at))),
                 false => Edit::RemoveFault(index),
             });
-            edits.extend(
-                replacements
-                    .into_iter()
-                    .map(|kind| Edit::AddFault(FaultSpec::new(kind, at, until).to_released())),
-            );
+            edits.extend(replacements.into_iter().map(|kind| Edit::AddFault(Fault::new(kind, at, until))));
         }
         edits
     }

@@ -14,8 +14,8 @@ use crate::scenario::{
     TITLE_MAX, UnfitPart,
 };
 use crate::sim::{
-    ClientPlan, Delay, Fault, FaultKind, FaultSpec, FaultType, InFlightMessage, ManualAction, MessageName,
-    Network, PlannedReconfiguration, random_faults,
+    ClientPlan, Delay, Fault, FaultKind, InFlightMessage, ManualAction, MessageName, Network,
+    PlannedReconfiguration, random_faults,
 };
 use std::collections::BTreeSet;
 
@@ -262,39 +262,40 @@ impl Edit {
             Self::Duration(span) => {
                 set_and_report_change(&mut scenario.duration, (*span).clamp(DURATION_MIN, DURATION_MAX))
             }
-            Self::AddFault(fault) => add_fault(scenario, &fault.into()),
+            Self::AddFault(fault) => add_fault(scenario, fault),
             Self::Storm => add_random_faults(scenario, at),
             Self::SetFault(index, fault) => {
-                let Some(old) = scenario.fault_spec(*index) else { return false };
-                let fault = bounds::clamp_fault(&old.overwritten_by(fault), scenario.instances());
-                fault.filter(|new| *new != old).map(|fault| scenario.set_fault(*index, fault)).is_some()
+                let Some(old) = scenario.faults.get(*index) else { return false };
+                let fault = Fault { enabled: old.enabled, ..fault.clone() };
+                let fault = bounds::clamp_fault(&fault, scenario.instances());
+                fault.filter(|new| new != old).map(|fault| scenario.set_fault(*index, fault)).is_some()
             }
             Self::EnableFault(index, on) => scenario
                 .faults
                 .get_mut(*index)
-                .is_some_and(|planned| set_and_report_change(&mut planned.enabled, *on)),
+                .is_some_and(|fault| set_and_report_change(&mut fault.enabled, *on)),
             Self::RemoveFault(index) => {
                 let exists = *index < scenario.faults.len();
                 if exists {
-                    scenario.edit_faults(|faults| _ = faults.remove(*index));
+                    scenario.faults.remove(*index);
                 }
                 exists
             }
             Self::Break(kind, long) => {
                 let until = (*long != Self::FOR_GOOD).then(|| at + *long);
-                add_fault(scenario, &FaultSpec::new(kind.into(), at, until))
+                add_fault(scenario, &Fault::new(kind.clone(), at, until))
             }
             Self::Crash(node) => {
-                add_fault(scenario, &fault_with_default_duration(FaultType::crash(*node), at))
+                add_fault(scenario, &fault_with_default_duration(FaultKind::crash(*node), at))
             }
             Self::CrashUnsent(node) => {
                 for name in last_sent_messages(messages_in_flight, *node) {
                     apply_message_action(scenario, name, MessageAction::Drop, at);
                 }
-                add_fault(scenario, &fault_with_default_duration(FaultType::crash(*node), at))
+                add_fault(scenario, &fault_with_default_duration(FaultKind::crash(*node), at))
             }
             Self::Pause(node) => {
-                add_fault(scenario, &fault_with_default_duration(FaultType::Pause { node: *node }, at))
+                add_fault(scenario, &fault_with_default_duration(FaultKind::Pause { node: *node }, at))
             }
             Self::Recover(node) => recover(scenario, *node, at),
             Self::AddChange(change) => {
@@ -491,15 +492,15 @@ fn set_setting(scenario: &mut Scenario, id: &str, value: SettingValue) -> bool {
     differs
 }
 
-fn fault_with_default_duration(kind: FaultType, from: Time) -> FaultSpec {
-    FaultSpec::new(kind, from, Some(from + Edit::WINDOW))
+fn fault_with_default_duration(kind: FaultKind, from: Time) -> Fault {
+    Fault::new(kind, from, Some(from + Edit::WINDOW))
 }
 
-fn add_fault(scenario: &mut Scenario, fault: &FaultSpec) -> bool {
+fn add_fault(scenario: &mut Scenario, fault: &Fault) -> bool {
     let Some(fault) = bounds::clamp_fault(fault, scenario.instances()) else { return false };
     let has_room = scenario.faults.len() < FAULTS_MAX;
     if has_room {
-        scenario.push_fault(fault);
+        scenario.faults.push(fault);
     }
     has_room
 }
@@ -515,7 +516,7 @@ fn add_random_faults(scenario: &mut Scenario, now: Time) -> bool {
     for fault in
         random_faults(scenario.seed ^ now.0, scenario.instances(), RANDOM_FAULT_COUNT, now, recovery_start)
     {
-        add_fault(scenario, &FaultSpec::from(&fault));
+        add_fault(scenario, &fault);
     }
     scenario.faults.len() > before
 }
@@ -523,16 +524,14 @@ fn add_random_faults(scenario: &mut Scenario, now: Time) -> bool {
 /// Ends every crash or pause of `node` that is active at `now`. A fault that starts exactly at `now` is removed.
 fn recover(scenario: &mut Scenario, node: NodeId, now: Time) -> bool {
     let mut changed = false;
-    scenario.edit_faults(|faults| {
-        faults.retain_mut(|fault| {
-            let holds = fault.kind.node() == Some(node) && (fault.kind.halts_node() || fault.kind.is_pause());
-            if !holds || !fault.enabled || !fault.lasts_at(now) {
-                return true;
-            }
-            changed = true;
-            fault.until = Some(now);
-            fault.from < now
-        })
+    scenario.faults.retain_mut(|fault| {
+        let holds = fault.kind.node() == Some(node) && (fault.kind.halts_node() || fault.kind.is_pause());
+        if !holds || !fault.enabled || !fault.lasts_at(now) {
+            return true;
+        }
+        changed = true;
+        fault.until = Some(now);
+        fault.from < now
     });
     changed
 }

@@ -6,16 +6,12 @@
 use super::changes::UndoEntry;
 use super::{Session, Side};
 use crate::scenario::Scenario;
-use crate::sim::FaultSpec;
+use crate::sim::Fault;
 use std::rc::Rc;
 
 /// Returns the planned faults of one of the two side-by-side runs. They differ only if the scenario is forked.
-pub(super) fn faults_on_side(scenario: &Scenario, side: Side) -> Vec<FaultSpec> {
-    if side == Side::Second && scenario.fork().is_some() {
-        scenario.fork_fault_specs()
-    } else {
-        scenario.fault_specs()
-    }
+pub(super) fn faults_on_side(scenario: &Scenario, side: Side) -> &[Fault] {
+    scenario.fork().filter(|_| side == Side::Second).map_or(&scenario.faults, |fork| &fork.faults)
 }
 
 /// The side of a fork that an edit has changed; `None` if it has changed both or neither, or there is no fork.

@@ -1,9 +1,9 @@
 //! The entry point for changing a session. Every user request is an [`Intent`].
 
 use super::{Action, Session, TopologyEdit};
-use crate::model::{Manner, NodeId};
+use crate::model::NodeId;
 use crate::scenario::{InputError, Parameter, ScenarioDifference};
-use crate::sim::{FaultType, ManualAction};
+use crate::sim::{FaultKind, ManualAction, Shutdown};
 use crate::survive::Cluster;
 
 /// A user's request to a session. Unlike [`Action`] and [`Edit`](super::Edit), this enum can gain variants.
@@ -19,9 +19,8 @@ pub enum Intent {
     Arrange(TopologyEdit),
     /// Shuts a node down cleanly and permanently at the playhead.
     StopCleanly(NodeId),
-    /// Permanently crashes a node, or pauses its failover agent, at the playhead. The second field selects how the
-    /// node fails.
-    Fail(NodeId, Manner),
+    /// Adds a permanent fault at the playhead.
+    Fail(FaultKind),
     /// Opens a run that models another real cluster. It simulates the same failures as the current run, if the new
     /// cluster's failure table includes them.
     SetCluster(Box<Cluster>),
@@ -101,8 +100,10 @@ impl Session {
             Intent::Act(action) => self.perform_action(action),
             Intent::Rename(node, name) => self.rename_node(node, &name)?,
             Intent::Arrange(change) => self.edit_topology(&change)?,
-            Intent::StopCleanly(node) => self.add_fault(&FaultType::from_manner(node, Manner::Clean)),
-            Intent::Fail(node, manner) => self.add_fault(&FaultType::from_manner(node, manner)),
+            Intent::StopCleanly(node) => {
+                self.add_fault(&FaultKind::Crash { node, amnesia: false, shutdown: Shutdown::Clean })
+            }
+            Intent::Fail(kind) => self.add_fault(&kind),
             Intent::SetCluster(_) => self.rejected_field = Some("cluster"),
             Intent::SetScript(_) => self.rejected_field = Some("script"),
             Intent::MoveIntervention { place, hand, by, is_step, gesture } => {

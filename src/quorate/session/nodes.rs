@@ -59,9 +59,9 @@ pub(super) fn drop_twins(scenario: &mut Scenario) {
 /// Deletes the faults, manual actions and client targets that refer to removed nodes.
 pub(super) fn prune_removed_nodes(scenario: &mut Scenario) {
     let (count, spec) = (scenario.instances(), scenario.spec());
-    scenario.edit_faults_of_both_runs(|faults| {
-        *faults = faults.iter().filter_map(|fault| bounds::clamp_fault(fault, count)).collect()
-    });
+    for faults in scenario.fault_lists_mut() {
+        *faults = faults.iter().filter_map(|fault| bounds::clamp_fault(fault, count)).collect();
+    }
     scenario.manual_actions.retain(|action| bounds::clamp_manual_action(action, count, spec).is_some());
     if let Some(beside) = &mut scenario.beside {
         let spec = beside.entry.spec;

@@ -67,7 +67,7 @@ pub(super) fn apply_and_reconcile(
     scenario = scenario.clone().with_annotations_of(if is_text_only { &scenario } else { before });
     // A description generated for a row of the cluster's table does not apply to the edited run.
     if let Some(cluster) = before.cluster.as_deref().filter(|_| !is_second && !scenario.text.en.is_empty())
-        && (scenario.cluster.is_none() || scenario.fault_specs() != before.fault_specs())
+        && (scenario.cluster.is_none() || scenario.faults != before.faults)
         && real_cluster_functions().is_some_and(|late| (late.has_generated_description)(cluster, before))
     {
         scenario.text = LocalizedText::default();

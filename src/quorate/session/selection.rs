@@ -37,7 +37,7 @@ impl Selection {
         match self {
             Self::Node(node) if node.index() < to.instances() => self,
             Self::Fault(index) => {
-                index_after_edit(index, &faults_on_side(from, side), &faults_on_side(to, side))
+                index_after_edit(index, faults_on_side(from, side), faults_on_side(to, side))
                     .map_or(Self::Nothing, Self::Fault)
             }
             Self::Nothing | Self::Node(_) | Self::Message(_) | Self::Violation(_) | Self::Stuck(_) => {

@@ -73,7 +73,7 @@ impl Session {
         self.state_editor.is_open = self.is_live()
             && scenario.has_starting_state()
             && scenario.faults.len() == scenario.initially_down().len()
-            && scenario.faults.iter().all(|crash| crash.fault.until.is_none())
+            && scenario.faults.iter().all(|crash| crash.until.is_none())
             && scenario.manual_actions.is_empty();
         self.update_state_editor();
         self.changed.moment = true;

@@ -2,10 +2,10 @@
 
 use super::changes::EditScope;
 use super::nodes::{drop_twins, prune_removed_nodes};
-use super::{Edit, Session, Side};
+use super::{Edit, Session};
 use crate::model::{DEFAULT_PRIORITY, Lang, Latency, Lie, NodeId, NodeSet, Site, Span, SpanRange, said};
 use crate::scenario::{InputError, LIES_MAX, LocalizedText, PRIORITY_MAX, Scenario};
-use crate::sim::{DELAY_MAX, FaultType};
+use crate::sim::{DELAY_MAX, FaultKind};
 use crate::survive::{Cluster, initial_playhead_time};
 
 /// An edit to a scenario's sites, node config or Byzantine nodes. Sites are identified by name.
@@ -68,18 +68,10 @@ impl Session {
         Ok(())
     }
 
-    pub(super) fn add_fault(&mut self, kind: &FaultType) {
-        let (edit, focus) = (Edit::Break(kind.to_released(), Edit::FOR_GOOD), self.focused_side);
-        let is_added = self.try_edit_with(EditScope::FromPlayhead, None, |before, now| {
-            let mut after = edit.applied_to(before, focus, now)?;
-            let is_forks =
-                focus == Side::Second && after.beside.as_ref().is_some_and(|own| own.fork.is_some());
-            if is_forks {
-                after = after.swapped()?;
-            }
-            after.edit_faults(|faults| faults.last_mut().into_iter().for_each(|new| new.kind = kind.clone()));
-            if is_forks { after.swapped() } else { Some(after) }
-        });
+    pub(super) fn add_fault(&mut self, kind: &FaultKind) {
+        let (edit, focus) = (Edit::Break(kind.clone(), Edit::FOR_GOOD), self.focused_side);
+        let is_added = self
+            .try_edit_with(EditScope::FromPlayhead, None, |before, now| edit.applied_to(before, focus, now));
         if is_added {
             self.select_last_fault();
         }
@@ -111,7 +103,7 @@ impl Session {
         if (run.entry, &run.names) == (own.entry, &own.names) && !run.names.is_empty() {
             if shown.is_none() {
                 run.text = LocalizedText::default();
-                run.set_faults(own.fault_specs());
+                run.faults.clone_from(&own.faults);
                 run.duration = own.duration;
                 run.manual_actions.clear();
             }

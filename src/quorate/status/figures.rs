@@ -7,7 +7,7 @@ use super::facts::EXAMINED_REQUESTS_MAX;
 use crate::model::{NodeId, NodeSet, Op, Site, Span, Time};
 use crate::quorum::WEIGHT_MAX;
 use crate::scenario::Parameter;
-use crate::sim::{FaultType, ReconfigurationMethod};
+use crate::sim::ReconfigurationMethod;
 use crate::verdict::{Connectivity, RequestSummary};
 use crate::view::weights_matter;
 
@@ -79,7 +79,7 @@ impl StatusContext<'_> {
     pub(super) fn time_before_changes(&self) -> Option<Time> {
         let mut actions = Vec::from_iter(self.scenario.changes.iter().map(|change| (change.at, true)));
         for fault in self.run.faults() {
-            let is_condition = matches!(fault.kind, FaultType::Slow { .. } | FaultType::Loss { .. });
+            let is_condition = fault.kind.degrades_links();
             actions
                 .extend([Some(fault.from), fault.until].into_iter().flatten().map(|at| (at, is_condition)));
         }

@@ -191,7 +191,7 @@ impl CounterexampleSize {
         let end = broken(&*run).unwrap_or(run.trace().events());
         let calls =
             |event| run.trace().event(event).iter().filter(|record| record.kind == RecordKind::Call).count();
-        let faults = scenario.faults.iter().filter(|planned| planned.enabled).count();
+        let faults = scenario.faults.iter().filter(|fault| fault.enabled).count();
         Self {
             events: count_notable_events(&*run, end),
             nodes: scenario.weights.len() as u16,

@@ -8,7 +8,7 @@ use crate::check::ServiceStatus;
 
 use crate::model::{Lang, NoticeLevel, OutageCause, Time, said};
 use crate::scenario::Scenario;
-use crate::sim::{FaultType, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
+use crate::sim::{FaultKind, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 use crate::verdict::{Connectivity, Finding, Outage, OutagePhase, RequestSummary, RunSummary};
 use crate::view::{self, Caption, CaptionKind, names};
 use crate::wording::{self, outage, sentence, verdict, votes};
@@ -274,7 +274,7 @@ fn explain_tolerated_fault(
     if summary.outages.iter().any(|outage| outage.covers(fault.from)) {
         return None;
     }
-    if matches!(fault.kind, FaultType::Slow { .. } | FaultType::Loss { .. }) {
+    if fault.kind.degrades_links() {
         let mut affected = summary.requests.iter().filter(|one| {
             one.ended_at().is_none_or(|at| at > fault.from)
                 && fault.until.is_none_or(|until| one.operation.called < until)
@@ -345,7 +345,7 @@ pub(super) fn extend_final_caption(
     let is_unsafe = findings.iter().any(|finding| matches!(finding, Finding::Violated(..)));
     sentences.extend(is_unsafe.then(|| said!(lang, "A safety property has been violated.")));
     if !summary.can_detect_lost_writes
-        && faults.iter().any(|fault| matches!(fault.kind, FaultType::Crash { amnesia: true, .. }))
+        && faults.iter().any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. }))
     {
         sentences.push(said!(
             lang,

@@ -33,7 +33,7 @@ use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::{Lang, MissedDeadline, NodeId, NodeSet, NoticeLevel, Spec, Text, Time};
 use crate::scenario::{ReaderTask, Scenario, StoryStep, TOLD_MAX, is_short, locate_story_steps};
 use crate::sim::{
-    FaultSpec, FaultType, Frame, ManualAction, MessageName, Record, RecordDetail, RecordFilter, RecordKind,
+    Fault, FaultKind, Frame, ManualAction, MessageName, Record, RecordDetail, RecordFilter, RecordKind,
     RunPosition, SimulatedRun, Trace,
 };
 use crate::view::{self, Caption};
@@ -526,7 +526,7 @@ fn steps_for_events(
             let kind = run.faults().get(which).map(|fault| &fault.kind);
             if opens
                 && partitions < NARRATIONS_PER_EVENT_KIND
-                && matches!(kind, Some(FaultType::Partition { .. }))
+                && matches!(kind, Some(FaultKind::Partition { .. }))
             {
                 partitions += 1;
                 counts_by_kind.clear();
@@ -560,8 +560,7 @@ fn starts_permanent_fault(run: &dyn SimulatedRun, record: &Record) -> bool {
     if let RecordDetail::Fault { which, .. } = record.detail() {
         return faults.get(which).is_some_and(|fault| fault.until.is_none());
     }
-    let is_own =
-        |fault: &FaultSpec| matches!(fault.kind, FaultType::Crash { node, .. } if node == record.node);
+    let is_own = |fault: &Fault| matches!(fault.kind, FaultKind::Crash { node, .. } if node == record.node);
     record.kind == RecordKind::Crash
         && faults.iter().any(|fault| is_own(fault) && (fault.from, fault.until) == (record.at(), None))
 }
@@ -570,7 +569,7 @@ fn starts_permanent_fault(run: &dyn SimulatedRun, record: &Record) -> bool {
 /// `which` cuts. In that case, the start and end of the cut have no effect.
 fn partition_masks_cut(run: &dyn SimulatedRun, open: usize, which: usize) -> bool {
     let kind = |place: usize| run.faults().get(place).map(|fault| &fault.kind);
-    let (Some(FaultType::Partition { groups }), Some(FaultType::Cut { from, to })) =
+    let (Some(FaultKind::Partition { groups }), Some(FaultKind::Cut { from, to })) =
         (kind(open), kind(which))
     else {
         return false;

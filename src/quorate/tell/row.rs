@@ -88,7 +88,7 @@ mod tests {
             assert!(is_table_row_scenario(&row), "{}", row.text.en);
             let mut without_losses = cluster.run(&[], None).expect("a run");
             assert!(!is_table_row_scenario(&without_losses));
-            without_losses.set_faults(row.fault_specs());
+            without_losses.faults.clone_from(&row.faults);
             assert!(!is_table_row_scenario(&without_losses));
             assert!(!is_table_row_scenario(&Scenario { text: LocalizedText::default(), ..row.clone() }));
             assert!(!is_table_row_scenario(&Scenario { cluster: None, ..row }));

@@ -1,7 +1,7 @@
 use super::*;
 use crate::catalogue::PROTOCOLS;
 use crate::model::Index;
-use crate::scenario::{Planned, find, gallery};
+use crate::scenario::{find, gallery};
 use crate::sim::{Fault, FaultKind, Frame, Progress, RecordDetail, RunPosition};
 
 fn whole(scenario: &Scenario) -> Box<dyn SimulatedRun> {
@@ -74,8 +74,8 @@ fn who_leads_is_told_each_time_that_a_leader_is_lost() {
         run.frame(&mut frame);
         let node = frame.nodes.iter().find(|node| node.leads).expect("a leader").id;
         let until = Some(Time(at.0 + 400_000));
-        let fault = Fault { kind: FaultKind::Crash { node, amnesia: false }, from: at, until };
-        scenario.faults.push(Planned { fault, enabled: true });
+        let fault = Fault::new(FaultKind::crash(node), at, until);
+        scenario.faults.push(fault);
         lost.push(at);
     }
     let run = whole(&scenario);

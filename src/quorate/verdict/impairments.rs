@@ -1,7 +1,7 @@
 //! Describes how and when each fault in a run affects the cluster.
 
 use crate::model::{NodeId, NodeSet, Time};
-use crate::sim::{FaultSpec, FaultType, Shutdown, SimulatedRun};
+use crate::sim::{Fault, FaultKind, Shutdown, SimulatedRun};
 
 /// The effect of an active fault on nodes or links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,14 +64,14 @@ pub struct Impairment {
 impl Impairment {
     /// Returns what a fault does to a cluster of this many nodes.
     #[must_use]
-    pub fn from_fault(fault: &FaultSpec, nodes: usize) -> Self {
+    pub fn from_fault(fault: &Fault, nodes: usize) -> Self {
         let kind = match fault.kind {
-            FaultType::Crash { node, shutdown: Shutdown::PowerLoss, .. } => ImpairmentKind::Unpowered(node),
-            FaultType::Crash { node, .. } => ImpairmentKind::Down(node),
-            FaultType::AgentPause { node } => ImpairmentKind::AgentPaused(node),
-            FaultType::Pause { node } => ImpairmentKind::Paused(node),
-            FaultType::DiskStall { node } => ImpairmentKind::DiskStalled(node),
-            FaultType::Partition { ref groups } => {
+            FaultKind::Crash { node, shutdown: Shutdown::PowerLoss, .. } => ImpairmentKind::Unpowered(node),
+            FaultKind::Crash { node, .. } => ImpairmentKind::Down(node),
+            FaultKind::AgentPause { node } => ImpairmentKind::AgentPaused(node),
+            FaultKind::Pause { node } => ImpairmentKind::Paused(node),
+            FaultKind::DiskStall { node } => ImpairmentKind::DiskStalled(node),
+            FaultKind::Partition { ref groups } => {
                 let rest = groups.iter().fold(NodeSet::full(nodes), |rest, group| rest.minus(*group));
                 match (&groups[..], rest.is_empty()) {
                     (&[one, other], true) => {
@@ -83,15 +83,15 @@ impl Impairment {
                     _ => ImpairmentKind::Split(groups.len() + usize::from(!rest.is_empty())),
                 }
             }
-            FaultType::Cut { from, to } => {
+            FaultKind::Cut { from, to } => {
                 ImpairmentKind::Unreachable(from, if from.len() == 1 { to.minus(from) } else { to })
             }
-            FaultType::Slow { from, to, .. } => {
+            FaultKind::Slow { from, to, .. } => {
                 let [from, to] = [from, to].map(|some| Some(some).filter(|some| some.len() < nodes));
                 ImpairmentKind::Slow(from, to)
             }
-            FaultType::Loss { ppm } => ImpairmentKind::Lossy(ppm),
-            FaultType::Jump { nodes, .. } => ImpairmentKind::WrongClock(nodes),
+            FaultKind::Loss { ppm } => ImpairmentKind::Lossy(ppm),
+            FaultKind::Jump { nodes, .. } => ImpairmentKind::WrongClock(nodes),
         };
         Self { kind, from: fault.from, until: fault.until }
     }

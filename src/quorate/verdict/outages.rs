@@ -8,9 +8,7 @@ use super::connectivity::Connectivity;
 use super::{RequestStatus, RequestSummary, SummaryWindow};
 use crate::check::{ServiceStatus, shards, writes_end_time};
 use crate::model::{NodeSet, OutageCause, Span, Time};
-use crate::sim::{
-    ClientPlan, FaultSpec, FaultType, Operation, Record, RecordFilter, RecordKind, SimulatedRun,
-};
+use crate::sim::{ClientPlan, Fault, FaultKind, Operation, Record, RecordFilter, RecordKind, SimulatedRun};
 use std::collections::BTreeSet;
 
 /// The time allowed for start-up, in addition to five round trips, if the first leader is appointed rather than
@@ -264,7 +262,7 @@ fn is_unnoticed_coordinator_crash(
     };
     let mut permanent =
         run.faults().iter().filter(|fault| fault.until.is_none() && fault.from <= outage.start_time());
-    permanent.any(|fault| matches!(fault.kind, FaultType::Crash { node, .. } if node == coordinator))
+    permanent.any(|fault| matches!(fault.kind, FaultKind::Crash { node, .. } if node == coordinator))
         && writes.iter().all(|write| {
             write.ended_at().is_some_and(|at| at <= outage.start_time() + run.plan().round_trip())
         })
@@ -348,9 +346,7 @@ fn without_startup(outage: &Outage, run: &dyn SimulatedRun, is_stuck: bool) -> O
     let plan = run.plan();
     let due = Time(STARTUP_GRACE_PERIOD.0 + 5 * plan.round_trip().0);
     // A slow link or a wrong clock blocks no message, so it is not to blame if start-up ends on time.
-    let may_block = |fault: &&FaultSpec| {
-        outage.until > due || !matches!(fault.kind, FaultType::Slow { .. } | FaultType::Jump { .. })
-    };
+    let may_block = |fault: &&Fault| outage.until > due || !fault.kind.only_affects_timing();
     let is_by_fault = |phase: &&OutagePhase| {
         phase.cause.electing_as_no_leader() != OutageCause::NoLeader
             && run.faults().iter().filter(may_block).any(|fault| fault.lasts_at(phase.from.0))

@@ -5,7 +5,7 @@ use crate::model::{
     Arg, Lang, MissedDeadline, NodeId, NodeSet, NoticeLevel, Packed as _, Spec, Violation, said,
 };
 use crate::quorum::Rule;
-use crate::sim::{FaultType, Frame, Record, RecordDetail, RecordKind, SimulatedRun, Trace};
+use crate::sim::{FaultKind, Frame, Record, RecordDetail, RecordKind, SimulatedRun, Trace};
 use crate::verdict::RunSummary;
 use crate::wording::fault;
 
@@ -303,7 +303,7 @@ pub fn is_describable(record: &Record) -> bool {
 pub(crate) fn has_caption(record: &Record, run: &dyn SimulatedRun) -> bool {
     let RecordDetail::Fault { which, .. } = record.detail() else { return is_describable(record) };
     run.faults().get(which).is_some_and(|fault| {
-        if let FaultType::Cut { from, to } | FaultType::Slow { from, to, .. } = fault.kind {
+        if let FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } = fault.kind {
             // A node always reaches itself.
             return from.or(to).len() > 1 && !to.is_empty();
         }

@@ -2,7 +2,7 @@
 
 use super::Lanes;
 use crate::model::{Lang, NodeId, NodeSet, Time};
-use crate::sim::{Fault, FaultSpec};
+use crate::sim::Fault;
 
 /// One rectangle of a fault's timeline bar, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -48,26 +48,9 @@ impl TimelineFaultBar {
     }
 }
 
-/// Lays out a timeline bar for each fault. Each item in `faults` is a fault and whether it is enabled.
-#[must_use]
-pub fn fault_bars<'a>(
-    faults: impl IntoIterator<Item = (&'a Fault, bool)>,
-    lanes: &Lanes,
-    end: Time,
-    lang: Lang,
-) -> Vec<TimelineFaultBar> {
-    let convert = |(fault, enabled)| {
-        let mut spec = FaultSpec::from(fault);
-        spec.enabled = enabled;
-        spec
-    };
-    fault_windows(&Vec::from_iter(faults.into_iter().map(convert)), lanes, end, lang)
-}
-
 /// Lays out the boxes of faults over the lanes of the timeline.
-#[doc(hidden)]
 #[must_use]
-pub fn fault_windows(faults: &[FaultSpec], lanes: &Lanes, end: Time, lang: Lang) -> Vec<TimelineFaultBar> {
+pub fn fault_windows(faults: &[Fault], lanes: &Lanes, end: Time, lang: Lang) -> Vec<TimelineFaultBar> {
     let marks = faults.iter().enumerate().map(|(place, fault)| {
         let (everyone, over) = (NodeSet::full(lanes.nodes), fault.kind.marked_nodes(lanes.nodes));
         let (kind, enabled) = (fault.kind.name(), fault.enabled);
@@ -126,14 +109,14 @@ mod tests {
 
     fn marks(kind: FaultKind, until: Option<u64>) -> Vec<TimelineFaultBar> {
         let lanes = Lanes::new(1440.0, 200.0, 5, (0.0, 2e6), 1.0);
-        let fault = Fault { kind, from: Time::ms(1_000), until: until.map(Time::ms) };
-        fault_bars([(&fault, true)], &lanes, Time::ms(2_000), Lang::En)
+        let fault = Fault::new(kind, Time::ms(1_000), until.map(Time::ms));
+        fault_windows(&[fault], &lanes, Time::ms(2_000), Lang::En)
     }
 
     #[test]
     fn a_crash_lies_on_its_bar() {
         let lanes = Lanes::new(1440.0, 200.0, 5, (0.0, 2e6), 1.0);
-        let mark = &marks(FaultKind::Crash { node: NodeId(2), amnesia: false }, Some(1_500))[0];
+        let mark = &marks(FaultKind::crash(NodeId(2)), Some(1_500))[0];
         assert_eq!(
             (mark.class.as_str(), mark.label.as_str(), mark.solid),
             ("pic-fault crash", "crash", true)

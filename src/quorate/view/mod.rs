@@ -13,7 +13,7 @@
 //! | leaders over time, on one line | [`leader_bars`] |
 //! | positions of times and lanes on the timeline | [`Lanes`] |
 //! | messages drawn between lanes | [`arrows`] |
-//! | windows of faults | [`fault_bars`] |
+//! | windows of faults | [`fault_windows`] |
 //! | what is happening, in a sentence | [`caption`] |
 //! | status of the properties | [`CheckStatus`] |
 //! | the verdict on the run, as seen from a moment | `VerdictBadge` |
@@ -67,7 +67,7 @@ pub use checks::{CheckStatus, StatusStyle, lagging_nodes, property_result_time};
 #[doc(hidden)]
 pub use current_round::CurrentRound;
 pub(crate) use current_round::register_round_describer;
-pub use fault_bars::{FaultBarRect, TimelineFaultBar, fault_bars, fault_windows};
+pub use fault_bars::{FaultBarRect, TimelineFaultBar, fault_windows};
 pub(crate) use flights::message_hue;
 pub use flights::{
     Curve, DEFAULT_FLIGHT_SECONDS, MessageColour, flight_progress, message_colour, reply_label,

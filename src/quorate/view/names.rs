@@ -3,10 +3,7 @@
 use super::tally::QuorumTally;
 use crate::model::{Arg, Fact, Lang, NodeId, Spec, Text, Time, join_with_and, said, write_arg};
 use crate::quorum::Rule;
-use crate::sim::{
-    Fault, FaultKind, FaultSpec, Health, InFlightMessage, MessageName, MessageSelector, NodeFrame,
-};
-use crate::wording;
+use crate::sim::{Fault, Health, InFlightMessage, MessageName, MessageSelector, NodeFrame};
 
 pub use crate::wording::senders_and_receivers;
 
@@ -18,7 +15,7 @@ pub const PAUSED: Text = text!("paused");
 /// Returns a short note if a node is running, but its disk is stalled at time `at`.
 #[doc(hidden)]
 #[must_use]
-pub fn disk_status(faults: &[FaultSpec], node: &NodeFrame, at: Time, lang: Lang) -> Option<String> {
+pub fn disk_status(faults: &[Fault], node: &NodeFrame, at: Time, lang: Lang) -> Option<String> {
     let is_stalled = node.health == Health::Up && faults.iter().any(|fault| fault.stalls_disk(node.id, at));
     is_stalled.then(|| said!(lang, "disk stalled"))
 }
@@ -156,24 +153,13 @@ pub fn mid_sentence_case(name: &str) -> String {
     chars.next().map_or_else(String::new, |first| format!("{}{}", first.to_ascii_lowercase(), chars.as_str()))
 }
 
-/// Returns the label for a fault's timeline bar in a cluster of `nodes` nodes, such as `crash` or
-/// `partition {S4, S5} | rest`.
-#[must_use]
-pub fn fault(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
-    wording::fault::label(&kind.into(), nodes, lang)
-}
-
-/// Returns the description of a fault for screen readers, such as "Crash of S1 from 1010 to 1600 ms".
-#[must_use]
-pub fn fault_accessible_name(what: &Fault, nodes: usize, enabled: bool, lang: Lang) -> String {
-    wording::fault::title_with_times(&what.into(), nodes, enabled, lang)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::model::{NodeSet, Time};
+    use crate::sim::FaultKind;
     use crate::view::testing::{SPEC, frame, in_flight_message};
+    use crate::wording::fault::title_with_times;
 
     #[test]
     fn nodes_and_messages_have_names_in_both_languages() {
@@ -190,19 +176,19 @@ mod tests {
 
     #[test]
     fn windows_say_what_and_when() {
-        let crash = FaultKind::Crash { node: NodeId(0), amnesia: false };
-        let what = Fault { kind: crash, from: Time::ms(1010), until: Some(Time::ms(1600)) };
-        assert_eq!(fault_accessible_name(&what, 5, true, Lang::En), "Crash of S1 from 1010 to 1600 ms");
-        assert_eq!(fault_accessible_name(&what, 5, false, Lang::Zh), "S1 崩溃，1010 至 1600 ms，已停用");
+        let crash = FaultKind::crash(NodeId(0));
+        let what = Fault::new(crash, Time::ms(1010), Some(Time::ms(1600)));
+        assert_eq!(title_with_times(&what, 5, true, Lang::En), "Crash of S1 from 1010 to 1600 ms");
+        assert_eq!(title_with_times(&what, 5, false, Lang::Zh), "S1 崩溃，1010 至 1600 ms，已停用");
         let groups = vec![[NodeId(3), NodeId(4)].into_iter().collect()];
-        let what = Fault { kind: FaultKind::Partition { groups }, from: Time(0), until: None };
+        let what = Fault::new(FaultKind::Partition { groups }, Time(0), None);
         assert_eq!(
-            fault_accessible_name(&what, 5, true, Lang::En),
+            title_with_times(&what, 5, true, Lang::En),
             "Partition isolating S4 and S5 from 0 ms onwards"
         );
         let back = FaultKind::Jump { nodes: NodeSet::only(NodeId(2)), by_ms: -250 };
-        let what = Fault { kind: back, from: Time::ms(40), until: Some(Time::ms(90)) };
-        assert_eq!(fault_accessible_name(&what, 5, true, Lang::En), "Clock {S3} −250 ms from 40 to 90 ms");
-        assert_eq!(fault_accessible_name(&what, 5, true, Lang::Zh), "时钟跳变 {S3} −250 ms，40 至 90 ms");
+        let what = Fault::new(back, Time::ms(40), Some(Time::ms(90)));
+        assert_eq!(title_with_times(&what, 5, true, Lang::En), "Clock {S3} −250 ms from 40 to 90 ms");
+        assert_eq!(title_with_times(&what, 5, true, Lang::Zh), "时钟跳变 {S3} −250 ms，40 至 90 ms");
     }
 }

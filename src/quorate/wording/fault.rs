@@ -11,7 +11,7 @@
 use super::listed_with_and;
 use super::phrases::{affected_receivers, node_set_or_count, senders_and_receivers};
 use crate::model::{Lang, NodeId, NodeSet, Text, said};
-use crate::sim::{FaultSpec, FaultType, Record, RecordDetail, Shutdown, SimulatedRun};
+use crate::sim::{Fault, FaultKind, Record, RecordDetail, Shutdown, SimulatedRun};
 use crate::verdict::ImpairmentKind;
 
 /// Converts a loss rate from parts per million to a percentage.
@@ -97,34 +97,34 @@ pub(crate) fn transition(kind: ImpairmentKind, is_start: bool, lang: Lang) -> St
 
 /// Returns the short label of a fault, such as `crash`.
 #[must_use]
-pub fn label(kind: &FaultType, nodes: usize, lang: Lang) -> String {
+pub fn label(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
     let pick = |text: Text| text.get(lang).to_owned();
     match kind {
-        FaultType::Crash { amnesia: false, .. } => pick(text!("crash")),
-        FaultType::Crash { amnesia: true, .. } => pick(text!("crash, disk lost")),
-        FaultType::Pause { .. } | FaultType::AgentPause { .. } => pick(text!("pause")),
-        FaultType::DiskStall { node } => said!(lang, "stalled disk on {node}", node),
-        FaultType::Partition { groups } => {
+        FaultKind::Crash { amnesia: false, .. } => pick(text!("crash")),
+        FaultKind::Crash { amnesia: true, .. } => pick(text!("crash, disk lost")),
+        FaultKind::Pause { .. } | FaultKind::AgentPause { .. } => pick(text!("pause")),
+        FaultKind::DiskStall { node } => said!(lang, "stalled disk on {node}", node),
+        FaultKind::Partition { groups } => {
             let mut names: Vec<String> = groups.iter().map(|set| node_set_or_count(*set, lang)).collect();
             if groups.iter().map(|set| set.len()).sum::<usize>() < nodes {
                 names.push(pick(text!("rest")));
             }
             format!("{} {}", pick(text!("partition")), names.join(" | "))
         }
-        FaultType::Cut { from, to } => {
+        FaultKind::Cut { from, to } => {
             let (from, to) =
                 (node_set_or_count(*from, lang), node_set_or_count(affected_receivers(*from, *to), lang));
             said!(lang, "cut {from} → {to}", from, to)
         }
-        FaultType::Slow { from, to, .. } => {
+        FaultKind::Slow { from, to, .. } => {
             let (from, to) =
                 (node_set_or_count(*from, lang), node_set_or_count(affected_receivers(*from, *to), lang));
             said!(lang, "slow {from} → {to}", from, to)
         }
-        FaultType::Loss { ppm } => {
+        FaultKind::Loss { ppm } => {
             said!(lang, "{percent}% loss", percent = percent(*ppm))
         }
-        FaultType::Jump { nodes, by_ms } => {
+        FaultKind::Jump { nodes, by_ms } => {
             let (whose, sign, by) =
                 (node_set_or_count(*nodes, lang), if *by_ms < 0 { '−' } else { '+' }, by_ms.unsigned_abs());
             said!(lang, "clock {whose} {sign}{by} ms", whose, sign, by)
@@ -134,23 +134,23 @@ pub fn label(kind: &FaultType, nodes: usize, lang: Lang) -> String {
 
 /// Returns the title of a fault without its times, such as "Crash of S1".
 #[must_use]
-pub fn title(kind: &FaultType, nodes: usize, lang: Lang) -> String {
+pub fn title(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
     match kind {
-        FaultType::Crash { node, .. } => said!(lang, "Crash of {node}", node),
-        FaultType::Pause { node } | FaultType::AgentPause { node } => said!(lang, "Pause of {node}", node),
-        FaultType::DiskStall { node } => said!(lang, "Disk stall on {node}", node),
-        FaultType::Partition { groups } if groups.len() == 1 && groups[0].len() < nodes => {
+        FaultKind::Crash { node, .. } => said!(lang, "Crash of {node}", node),
+        FaultKind::Pause { node } | FaultKind::AgentPause { node } => said!(lang, "Pause of {node}", node),
+        FaultKind::DiskStall { node } => said!(lang, "Disk stall on {node}", node),
+        FaultKind::Partition { groups } if groups.len() == 1 && groups[0].len() < nodes => {
             said!(
                 lang,
                 "Partition isolating {side}",
                 side = senders_and_receivers(groups[0], NodeSet::EMPTY, lang).0
             )
         }
-        FaultType::Partition { .. }
-        | FaultType::Cut { .. }
-        | FaultType::Slow { .. }
-        | FaultType::Loss { .. }
-        | FaultType::Jump { .. } => {
+        FaultKind::Partition { .. }
+        | FaultKind::Cut { .. }
+        | FaultKind::Slow { .. }
+        | FaultKind::Loss { .. }
+        | FaultKind::Jump { .. } => {
             let word = label(kind, nodes, lang);
             let mut letters = word.chars();
             letters.next().map_or_else(String::new, |first| {
@@ -162,7 +162,7 @@ pub fn title(kind: &FaultType, nodes: usize, lang: Lang) -> String {
 
 /// Returns the title of a fault with its interval, such as `Crash of S3 from 1000 to 1500 ms`.
 #[must_use]
-pub fn title_with_times(what: &FaultSpec, nodes: usize, enabled: bool, lang: Lang) -> String {
+pub fn title_with_times(what: &Fault, nodes: usize, enabled: bool, lang: Lang) -> String {
     let mut out = title(&what.kind, nodes, lang);
     let from = what.from.as_ms().round();
     let until = what.until.map(|until| until.as_ms().round());
@@ -182,8 +182,8 @@ pub(crate) fn announce(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> O
     if let RecordDetail::Fault { which, opens } = detail {
         return Some(describe_fault_in_run(run.faults().get(which)?, opens, record, run, lang));
     }
-    let is_wiped = |fault: &FaultSpec| {
-        matches!(fault.kind, FaultType::Crash { node, amnesia: true, .. } if node == me)
+    let is_wiped = |fault: &Fault| {
+        matches!(fault.kind, FaultKind::Crash { node, amnesia: true, .. } if node == me)
             && fault.until == Some(record.at())
     };
     let text = match (detail, Shutdown::most_abrupt(run.faults(), me, record.at())) {
@@ -204,19 +204,19 @@ pub(crate) fn announce(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> O
 
 /// Describes the start or end of a fault at `record`, taking the run's network and other faults into account.
 fn describe_fault_in_run(
-    fault: &FaultSpec,
+    fault: &Fault,
     opens: bool,
     record: &Record,
     run: &dyn SimulatedRun,
     lang: Lang,
 ) -> String {
-    let is_partitioning = |other: &FaultSpec| {
-        matches!(other.kind, FaultType::Partition { .. })
+    let is_partitioning = |other: &Fault| {
+        matches!(other.kind, FaultKind::Partition { .. })
             && other.from < record.at()
             && other.lasts_at(record.at())
     };
     match (&fault.kind, opens) {
-        (FaultType::Loss { ppm }, true) if run.plan().network.fifo => {
+        (FaultKind::Loss { ppm }, true) if run.plan().network.fifo => {
             said!(
                 lang,
                 "The network starts dropping {percent}% of packets. TCP retransmits them, so \
@@ -224,13 +224,13 @@ fn describe_fault_in_run(
                 percent = percent(*ppm)
             )
         }
-        (FaultType::Partition { .. }, false) if run.faults().iter().any(is_partitioning) => {
+        (FaultKind::Partition { .. }, false) if run.faults().iter().any(is_partitioning) => {
             said!(lang, "One network fault ends, but the network is still partitioned.")
         }
-        (FaultType::DiskStall { node }, true) if run.diskless_nodes().contains(*node) => {
+        (FaultKind::DiskStall { node }, true) if run.diskless_nodes().contains(*node) => {
             said!(lang, "The disk on {node} stalls, but {node} keeps its data in memory.", node)
         }
-        (FaultType::DiskStall { node }, false)
+        (FaultKind::DiskStall { node }, false)
             if run.faults().iter().any(|other| other.stalls_disk(*node, record.at())) =>
         {
             said!(lang, "One fault ends, but the disk on {node} is still stalled.", node)
@@ -247,18 +247,18 @@ pub(crate) fn partition_sides(groups: &[NodeSet], nodes: usize) -> impl Iterator
 
 /// Describes the start or end of a fault. Returns an empty string for crashes and pauses, which the node's own
 /// records report.
-fn describe_fault(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> String {
+fn describe_fault(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
     match kind {
-        FaultType::Crash { .. } | FaultType::Pause { .. } => String::new(),
-        FaultType::DiskStall { node } if opens => {
+        FaultKind::Crash { .. } | FaultKind::Pause { .. } => String::new(),
+        FaultKind::DiskStall { node } if opens => {
             said!(lang, "The disk on {node} stalls, so it cannot finish any writes.", node)
         }
-        FaultType::DiskStall { node } => said!(lang, "The disk on {node} recovers.", node),
-        FaultType::AgentPause { node } if opens => {
+        FaultKind::DiskStall { node } => said!(lang, "The disk on {node} recovers.", node),
+        FaultKind::AgentPause { node } if opens => {
             said!(lang, "The agent on {node} pauses, but the rest of the node keeps running.", node)
         }
-        FaultType::AgentPause { node } => said!(lang, "The agent on {node} resumes.", node),
-        FaultType::Partition { groups } => {
+        FaultKind::AgentPause { node } => said!(lang, "The agent on {node} resumes.", node),
+        FaultKind::Partition { groups } => {
             let sides = partition_sides(groups, nodes)
                 .map(|side| senders_and_receivers(side, NodeSet::EMPTY, lang).0);
             let sides = sides.collect::<Vec<_>>().join(" | ");
@@ -268,7 +268,7 @@ fn describe_fault(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> St
                 said!(lang, "The network heals after being split into {sides}.", sides)
             }
         }
-        FaultType::Cut { from, to } => {
+        FaultKind::Cut { from, to } => {
             let (from, to) = senders_and_receivers(*from, *to, lang);
             if opens {
                 said!(lang, "Messages from {from} no longer reach {to}.", from, to)
@@ -276,7 +276,7 @@ fn describe_fault(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> St
                 said!(lang, "The link from {from} to {to} is restored.", from, to)
             }
         }
-        FaultType::Slow { from, to, extra } => {
+        FaultKind::Slow { from, to, extra } => {
             let ((from, to), ms) =
                 (senders_and_receivers(*from, *to, lang), extra.seldom_exceeded(false).as_ms().round());
             if opens && extra.bounds().0 == extra.bounds().1 {
@@ -293,7 +293,7 @@ fn describe_fault(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> St
                 said!(lang, "Messages from {from} to {to} are no longer delayed.", from, to)
             }
         }
-        FaultType::Loss { ppm } => {
+        FaultKind::Loss { ppm } => {
             let percent = percent(*ppm);
             if opens {
                 said!(lang, "The network starts dropping {percent}% of messages.", percent)
@@ -301,7 +301,7 @@ fn describe_fault(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> St
                 said!(lang, "The period of {percent}% message loss ends.", percent)
             }
         }
-        FaultType::Jump { nodes, by_ms } => describe_clock_jump(*nodes, *by_ms, opens, lang),
+        FaultKind::Jump { nodes, by_ms } => describe_clock_jump(*nodes, *by_ms, opens, lang),
     }
 }
 

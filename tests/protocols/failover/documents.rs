@@ -48,7 +48,7 @@ fn a_set_up_that_cannot_work_gets_one_sentence() {
 }
 
 #[test]
-fn manners_and_settings_of_a_write_are_refused_where_they_mean_nothing() {
+fn fault_variants_and_settings_of_a_write_are_refused_where_they_mean_nothing() {
     let fault = |fault: Value| json!({"faults": [fault]});
     let own = |settings: Value| json!({"write_settings": settings});
     for (system, fields, said) in [

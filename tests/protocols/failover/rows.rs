@@ -1,9 +1,9 @@
 //! Turns a row of the oracle into a run, and reads its outcome from the clients' history and the logs.
 
 use super::trial::{SYSTEMS, Trial, primaries};
-use quorate::model::{Arg, Key, Manner, NodeId, NodeSet, Op, Outcome, Span, Time, Value};
+use quorate::model::{Arg, Key, NodeId, NodeSet, Op, Outcome, Span, Time, Value};
 use quorate::scenario::{DURATION_MAX, PRIORITY_MAX, from_json, to_json};
-use quorate::sim::{Delay, Fault, FaultKind, Progress, RecordKind, RunPosition, SimulatedRun};
+use quorate::sim::{Delay, Fault, FaultKind, Progress, RecordKind, RunPosition, Shutdown, SimulatedRun};
 use serde_json::{Value as Json, json};
 
 /// The time between two events that follow "at once": enough for a few messages, and less than any time-out.
@@ -168,7 +168,7 @@ impl<'a> Play<'a> {
             (event["do"].as_str().expect("an action"), self.nodes(&event["nodes"]), self.now);
         let name = [vec![what], words(&event["nodes"])].concat().join(" ");
         self.moments.push((name, self.trial.clone(), now));
-        let lasting = |kind| Fault { kind, from: now, until: None };
+        let lasting = |kind| Fault::new(kind, now, None);
         match what {
             "write" => self.write(event),
             "read" => {
@@ -187,8 +187,8 @@ impl<'a> Play<'a> {
             }
             "cut" => {
                 let [one, other] = [0, 1].map(|side| self.nodes(&event["between"][side]));
-                self.trial.add(lasting(FaultKind::Cut { from: one, to: other }), Manner::Plain);
-                self.trial.add(lasting(FaultKind::Cut { from: other, to: one }), Manner::Plain);
+                self.trial.add(lasting(FaultKind::Cut { from: one, to: other }));
+                self.trial.add(lasting(FaultKind::Cut { from: other, to: one }));
             }
             "heal" => _ = self.trial.end(now, |kind| matches!(kind, FaultKind::Cut { .. })),
             "wait" => self.now = now + seconds(&event["seconds"]),
@@ -198,31 +198,29 @@ impl<'a> Play<'a> {
     }
 
     fn perform_at(&mut self, node: NodeId, what: &str, event: &Json) {
-        let (now, crash) = (self.now, FaultKind::Crash { node, amnesia: false });
-        let lasting = |kind| Fault { kind, from: now, until: None };
+        let (now, crash) = (self.now, |shutdown| FaultKind::Crash { node, amnesia: false, shutdown });
+        let lasting = |kind| Fault::new(kind, now, None);
         let first_lost = list(&event["loses"]).map(|id| self.writes[self.place(id)].at).min();
         if ["crash", "stop", "restart"].contains(&what) {
-            self.trial.end(now + Span(10), |kind| *kind == FaultKind::Pause { node });
+            self.trial.end(now + Span(10), |kind| kind.simplified() == FaultKind::Pause { node });
         }
         match what {
             "crash" if event["loses"].is_array() => {
                 if self.trial.scenario.entry.id == "kafka" {
                     self.trial.fire(node, "Writeback", first_lost.unwrap_or(Time(now.0 - 1)));
                 }
-                self.trial.add(lasting(crash), Manner::PowerCut);
+                self.trial.add(lasting(crash(Shutdown::PowerLoss)));
             }
-            "crash" => self.trial.add(lasting(crash), Manner::Plain),
-            "stop" => self.trial.add(lasting(crash), Manner::Clean),
+            "crash" => self.trial.add(lasting(FaultKind::crash(node))),
+            "stop" => self.trial.add(lasting(crash(Shutdown::Clean))),
             "restart" => {
-                if !self.trial.end(now, |kind| *kind == crash) {
-                    self.trial.add(Fault { until: Some(now + Span(50)), ..lasting(crash) }, Manner::Plain);
+                if !self.trial.end(now, |kind| kind.simplified() == FaultKind::crash(node)) {
+                    self.trial.add(Fault { until: Some(now + Span(50)), ..lasting(FaultKind::crash(node)) });
                 }
             }
-            "pause" if event["only"] == "agent" => {
-                self.trial.add(lasting(FaultKind::Pause { node }), Manner::Agent)
-            }
-            "pause" => self.trial.add(lasting(FaultKind::Pause { node }), Manner::Plain),
-            "resume" => assert!(self.trial.end(now, |kind| *kind == FaultKind::Pause { node })),
+            "pause" if event["only"] == "agent" => self.trial.add(lasting(FaultKind::AgentPause { node })),
+            "pause" => self.trial.add(lasting(FaultKind::Pause { node })),
+            "resume" => assert!(self.trial.end(now, |kind| kind.simplified() == FaultKind::Pause { node })),
             "promote" => self.trial.fire(node, "Promote", now),
             "follow" => {
                 assert_eq!(self.node(event["of"].as_str().expect("a node")), self.node("primary"));
@@ -272,8 +270,7 @@ impl<'a> Play<'a> {
             fact.is_some_and(|fact| fact.args[1] == place as u32)
         };
         let closes = |fault: &Fault| {
-            fault.kind == FaultKind::Crash { node, amnesia: false }
-                && fault.until.is_none_or(|until| until > at)
+            fault.kind.simplified() == FaultKind::crash(node) && fault.until.is_none_or(|until| until > at)
         };
         let is_late = |told: Time| event["timeout_s"].is_number() && told - at > seconds(&event["timeout_s"]);
         match answer(run, place) {

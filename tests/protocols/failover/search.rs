@@ -1,10 +1,10 @@
 //! The search around set-ups of the four systems: it finds the losses that are there, and no others.
 
 use super::documents::read;
-use quorate::model::{Lang, Manner, NodeId, PROMOTE_TIMER_NAME};
+use quorate::model::{Lang, NodeId, PROMOTE_TIMER_NAME};
 use quorate::scenario::{Scenario, find, from_json, replay, to_json};
 use quorate::search::{FailingSchedule, Finder, FinderStatus, Options, Schedules, Shrinker};
-use quorate::sim::{ClientPlan, Fault, FaultKind, ManualAction};
+use quorate::sim::{ClientPlan, FaultKind, ManualAction, Shutdown};
 use serde_json::{Value, json};
 
 const WRITES_KEPT: &str = "writes-kept";
@@ -40,9 +40,8 @@ fn promotes(scenario: &Scenario) -> bool {
         .any(|hand| matches!(hand, ManualAction::Timeout { timer, .. } if Some(*timer) == promote))
 }
 
-fn manners(scenario: &Scenario) -> Vec<Manner> {
-    let all = scenario.faults.iter().map(|planned| scenario.manner(&planned.fault));
-    all.filter(|manner| *manner != Manner::Plain).collect()
+fn variants(scenario: &Scenario) -> Vec<FaultKind> {
+    scenario.faults.iter().map(|fault| fault.kind.clone()).filter(FaultKind::is_variant).collect()
 }
 
 /// The settings and nodes of a story, and nothing that happens in it.
@@ -98,20 +97,23 @@ fn a_loss_is_found_with_the_real_time_outs() {
 }
 
 #[test]
-fn shrinking_keeps_the_manners_that_are_needed_and_no_others() {
-    let cut = manners(&shrunk(&loss(&set_up("kafka/last-replica"))));
-    assert!(!cut.is_empty() && cut.iter().all(|manner| *manner == Manner::PowerCut), "{cut:?}");
+fn shrinking_keeps_the_variants_that_are_needed_and_no_others() {
+    let cut = variants(&shrunk(&loss(&set_up("kafka/last-replica"))));
+    assert!(
+        !cut.is_empty() && cut.iter().all(|kind| kind.shutdown() == Some(Shutdown::PowerLoss)),
+        "{cut:?}"
+    );
     let options =
         Options { schedules: Some(3_000), property: Some("one-acknowledges"), ..Options::default() };
     let found = search(&patroni(json!({})), options).expect("two primaries");
     println!("two primaries: schedule {}", found.schedule);
     let small = shrunk(&found);
-    assert_eq!(manners(&small), [Manner::Agent], "{}", to_json(&small));
+    assert!(matches!(variants(&small)[..], [FaultKind::AgentPause { .. }]), "{}", to_json(&small));
     // Redis without a file forgets in any crash.
     let faults = json!([{"crash": "S1", "from": 400, "until": 500, "power_cut": true}]);
     let scenario = read("redis-sentinel", json!({"nodes": 6, "faults": faults}));
     let violation = quorate::ask::Run::of(&scenario).cluster.violations().first().cloned().expect("a loss");
-    assert_eq!(manners(&shrunk(&FailingSchedule { schedule: 0, scenario, violation })), []);
+    assert_eq!(variants(&shrunk(&FailingSchedule { schedule: 0, scenario, violation })), []);
 }
 
 /// A system with the time-outs of the storms, and further settings.
@@ -150,12 +152,8 @@ fn most_schedules_keep_the_conditions_of_a_promise_and_all_are_documents() {
         assert!(kept.clone().count() > 36, "{}", to_json(&around));
         let takes_power_cuts =
             around.entry.id != "kafka" || around.settings.switch("eligible.leader.replicas");
-        let cuts_the_primary = |one: &Scenario| {
-            let of_first = |fault: &Fault| matches!(fault.kind, FaultKind::Crash { node: NodeId(0), .. });
-            one.faults
-                .iter()
-                .any(|planned| of_first(&planned.fault) && one.manner(&planned.fault) == Manner::PowerCut)
-        };
+        let cuts_the_primary =
+            |one: &Scenario| one.faults.iter().any(|fault| fault.kind.cuts_power_of(NodeId(0)));
         assert_eq!(kept.clone().any(cuts_the_primary), takes_power_cuts, "{}", to_json(&around));
         drawn.iter().for_each(|one| assert_eq!(from_json(&to_json(one)).as_ref(), Ok(one)));
     }

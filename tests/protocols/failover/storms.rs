@@ -2,9 +2,10 @@
 
 use super::trial::{Trial, primaries};
 use crate::support::systems::short_time_outs;
-use quorate::model::{Lang, Manner, NodeId, Outcome, Span, SpanRange, Time};
+use quorate::model::{Lang, NodeId, Outcome, Span, SpanRange, Time};
 use quorate::sim::{
-    ClientPlan, Delay, FaultKind, Pace, RandomSource, RandomStream, RecordKind, SimulatedRun, random_faults,
+    ClientPlan, Delay, FaultKind, Pace, RandomSource, RandomStream, RecordKind, Shutdown, SimulatedRun,
+    random_faults,
 };
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -50,15 +51,16 @@ fn stormy(system: &str, more: &Value, seed: u64) -> Box<dyn SimulatedRun> {
             _ => trial.set(id, value),
         }
     }
-    for fault in random_faults(seed, nodes, 4 + random.below(14) as usize, Time::ms(100), CALM) {
-        let is_crash = matches!(fault.kind, FaultKind::Crash { .. });
-        let manner = match random.below(3) {
-            0 if is_crash => Manner::Clean,
-            1 if is_crash && more["power_cuts"] == true => Manner::PowerCut,
-            0 | 1 => Manner::Agent,
-            _ => Manner::Plain,
-        };
-        trial.add(fault, manner);
+    for mut fault in random_faults(seed, nodes, 4 + random.below(14) as usize, Time::ms(100), CALM) {
+        match (&mut fault.kind, random.below(3)) {
+            (FaultKind::Crash { shutdown, .. }, 0) => *shutdown = Shutdown::Clean,
+            (FaultKind::Crash { shutdown, .. }, 1) if more["power_cuts"] == true => {
+                *shutdown = Shutdown::PowerLoss
+            }
+            (&mut FaultKind::Pause { node }, 0 | 1) => fault.kind = FaultKind::AgentPause { node },
+            _ => {}
+        }
+        trial.add(fault);
     }
     trial.scenario.seed = seed;
     // The promises hold without ordered links too.

@@ -1,8 +1,8 @@
 //! A scenario of one of the systems that is put together step by step.
 
 use quorate::catalogue;
-use quorate::model::{Manner, Manners, NodeId, Op, SettingKind, SettingValue, Span, Time, Value};
-use quorate::scenario::{Planned, Scenario};
+use quorate::model::{NodeId, Op, SettingKind, SettingValue, Span, Time, Value};
+use quorate::scenario::Scenario;
 use quorate::sim::{Fault, FaultKind, ManualAction, Progress, SimulatedRun};
 
 pub const SYSTEMS: [&str; 4] = ["redis-sentinel", "mysql-semisync", "postgresql-patroni", "kafka"];
@@ -10,13 +10,12 @@ pub const SYSTEMS: [&str; 4] = ["redis-sentinel", "mysql-semisync", "postgresql-
 #[derive(Clone)]
 pub struct Trial {
     pub scenario: Scenario,
-    manners: Manners,
 }
 
 impl Trial {
     pub fn new(system: &str, nodes: usize) -> Self {
         let plain = Scenario::plain(catalogue::find(system).expect("a system"), nodes);
-        Self { scenario: Scenario { clients: Vec::new(), ..plain }, manners: Manners::default() }
+        Self { scenario: Scenario { clients: Vec::new(), ..plain } }
     }
 
     /// A setting with a value as documents would have it: times in ms, and choices by name.
@@ -50,21 +49,13 @@ impl Trial {
         self.scenario.settings.set_write_override(write, id, value);
     }
 
-    pub fn add(&mut self, fault: Fault, manner: Manner) {
-        match (&fault.kind, manner) {
-            (FaultKind::Crash { node, .. }, Manner::Clean) => self.manners.clean.push((*node, fault.from)),
-            (FaultKind::Crash { node, .. }, Manner::PowerCut)
-            | (FaultKind::Pause { node }, Manner::Agent) => {
-                self.manners.others.push((*node, fault.from, manner))
-            }
-            _ => {}
-        }
-        self.scenario.faults.push(Planned { fault, enabled: true });
+    pub fn add(&mut self, fault: Fault) {
+        self.scenario.faults.push(fault);
     }
 
     /// Ends the lasting faults of some kind.
     pub fn end(&mut self, at: Time, is_meant: impl Fn(&FaultKind) -> bool) -> bool {
-        let faults = self.scenario.faults.iter_mut().map(|planned| &mut planned.fault);
+        let faults = self.scenario.faults.iter_mut();
         let lasting = faults.filter(|fault| fault.until.is_none() && is_meant(&fault.kind));
         lasting.map(|fault| fault.until = Some(at)).count() > 0
     }
@@ -82,13 +73,7 @@ impl Trial {
 
     /// The scenario that ends at a time.
     pub fn until(&self, end: Time) -> Scenario {
-        let Manners { clean, others, .. } = self.manners.clone();
-        Scenario {
-            duration: Span(end.0),
-            stops: clean,
-            other_manners: [others, Vec::new()],
-            ..self.scenario.clone()
-        }
+        Scenario { duration: Span(end.0), ..self.scenario.clone() }
     }
 
     pub fn run(&self, end: Time) -> Box<dyn SimulatedRun> {

@@ -4,7 +4,7 @@ use super::{FRAME_MS, perform, sandbox, status, text};
 use crate::support::fuzz::{Random, fuzz};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Key, NodeId, NodeSet, Op, Outcome, Span, Time};
-use quorate::scenario::{NetworkCondition, Parameter, Planned, Scenario};
+use quorate::scenario::{NetworkCondition, Parameter, Scenario};
 use quorate::session::{Action, Edit, LiveIntent, Session};
 use quorate::sim::{Fault, FaultKind, Health, Progress, RecordDetail, RecordKind};
 use quorate::status::ServiceState;
@@ -191,15 +191,14 @@ fn check_spare_crashes(session: &Session) -> Result<(), &'static str> {
     }
     let mut running = Vec::from_iter(session.frame().nodes.iter().filter(|node| node.health == Health::Up));
     running.sort_by_key(|node| std::cmp::Reverse((node.leads, node.weight)));
-    for Planned { fault, .. } in &mut scenario.faults {
+    for fault in &mut scenario.faults {
         if matches!(fault.kind, FaultKind::Slow { .. } | FaultKind::Loss { .. }) {
             fault.until.get_or_insert(now);
         }
     }
     for node in running.iter().take(count as usize) {
-        let fault =
-            Fault { kind: FaultKind::Crash { node: node.id, amnesia: false }, from: now, until: None };
-        scenario.faults.push(Planned { fault, enabled: true });
+        let fault = Fault::new(FaultKind::crash(node.id), now, None);
+        scenario.faults.push(fault);
     }
     scenario.duration = Span((now + Span::ms(20_000)).0);
     let mut run = scenario.run();

@@ -4,7 +4,7 @@ use super::said;
 use quorate::catalogue::find;
 use quorate::model::{Index, NodeId, Span, Term, Time};
 use quorate::scenario::state::{NodeState, StartingState, StartingStateCell};
-use quorate::scenario::{Planned, Scenario, from_json, to_json};
+use quorate::scenario::{Scenario, from_json, to_json};
 use quorate::session::Session;
 use quorate::sim::{Progress, RandomSource, RandomStream, RunPosition, SimulatedRun, random_faults};
 use serde_json::{Value, json};
@@ -22,9 +22,7 @@ pub(super) fn finished(scenario: &Scenario) -> Box<dyn SimulatedRun> {
 }
 
 fn with_faults(mut scenario: Scenario) -> Scenario {
-    let faults =
-        random_faults(scenario.seed, scenario.weights.len(), 10, Time(0), Time::ms(2_000)).into_iter();
-    scenario.faults = faults.map(|fault| Planned { fault, enabled: true }).collect();
+    scenario.faults = random_faults(scenario.seed, scenario.weights.len(), 10, Time(0), Time::ms(2_000));
     scenario
 }
 

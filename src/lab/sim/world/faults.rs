@@ -9,7 +9,7 @@ use crate::sim::observe::Nodes;
 use crate::sim::record::{LossReason, Record, RecordDetail};
 use crate::sim::recorder::Recorder;
 use crate::sim::writes::Writes;
-use crate::sim::{FaultType, Shutdown};
+use crate::sim::{FaultKind, Shutdown};
 use std::sync::Arc;
 
 impl<P: Protocol> World<P> {
@@ -25,7 +25,7 @@ impl<P: Protocol> World<P> {
             recorder.push(Record::new(self.core.now, NodeId(0), fault));
         }
         match self.core.faults[usize::from(which)].kind {
-            FaultType::AgentPause { node } => {
+            FaultKind::AgentPause { node } => {
                 let host = &mut self.core.hosts[node.index()];
                 host.active_agent_pauses =
                     if opens { host.active_agent_pauses + 1 } else { host.active_agent_pauses - 1 };
@@ -33,34 +33,34 @@ impl<P: Protocol> World<P> {
                     self.replay_backlog(node);
                 }
             }
-            FaultType::Crash { node, amnesia, shutdown } if opens => {
+            FaultKind::Crash { node, amnesia, shutdown } if opens => {
                 let shutdown =
                     Shutdown::most_abrupt(&self.core.faults, node, self.core.now).unwrap_or(shutdown);
                 self.crash(node, amnesia, shutdown, recorder);
             }
-            FaultType::Crash { node, .. } => {
+            FaultKind::Crash { node, .. } => {
                 if !self.core.active_faults.is_crashed(node) {
                     self.restart(node, recorder);
                 }
             }
-            FaultType::Pause { node } if opens => {
+            FaultKind::Pause { node } if opens => {
                 if self.health(node) == Health::Up {
                     self.core.hosts[node.index()].health = Health::Paused;
                     self.record_event(node, RecordDetail::Pause, recorder);
                 }
             }
-            FaultType::Pause { node } => self.resume(node, recorder),
-            FaultType::DiskStall { node } => {
+            FaultKind::Pause { node } => self.resume(node, recorder),
+            FaultKind::DiskStall { node } => {
                 self.maybe_resume_disk(node);
                 if P::DISK_INPUTS.is_some() && !opens && self.health(node) == Health::Up {
                     self.replay_backlog(node);
                 }
             }
-            FaultType::Partition { .. }
-            | FaultType::Cut { .. }
-            | FaultType::Slow { .. }
-            | FaultType::Loss { .. } => {}
-            FaultType::Jump { nodes, by_ms } => {
+            FaultKind::Partition { .. }
+            | FaultKind::Cut { .. }
+            | FaultKind::Slow { .. }
+            | FaultKind::Loss { .. } => {}
+            FaultKind::Jump { nodes, by_ms } => {
                 self.core.jump_clocks(nodes, if opens { by_ms.into() } else { -i64::from(by_ms) });
             }
         }

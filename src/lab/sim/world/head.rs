@@ -3,7 +3,7 @@
 use super::World;
 use crate::model::{Protocol, Time};
 use crate::sim::core::{SimCore, SimEvent};
-use crate::sim::{FaultSpec, Recorder};
+use crate::sim::{Fault, Recorder};
 use std::any::Any;
 use std::sync::Arc;
 
@@ -73,11 +73,11 @@ impl<'a> LatestRunState<'a> {
         let (faults, their_faults) =
             (Arc::clone(&self.world.core().faults), Arc::clone(&other.world.core().faults));
         let moved = || faults.iter().zip(&*their_faults).zip(0..).filter(|((own, other), _)| own != other);
-        let is_later = |own: &FaultSpec, other: &FaultSpec| {
+        let is_later = |own: &Fault, other: &Fault| {
             own.kind == other.kind && own.first_difference(other).is_none_or(|at| now < at)
         };
         debug_assert_eq!((plan.seed, plan.faults.len()), (theirs.seed, theirs.faults.len()));
-        if !plan.has_same_rule(&theirs)
+        if plan.rule != theirs.rule
             || !moved().all(|((own, other), _)| is_later(own, other))
             || !self.world.copy(&*other.world)
         {
@@ -115,13 +115,6 @@ impl<'a> LatestRunState<'a> {
             current_write_paths: current_write_paths.clone(),
             signatures: signatures.clone(),
         };
-        // A topology also holds the times of some faults, such as power failures.
-        if plan.rule != theirs.rule {
-            let changes = self.recorder.write_path_changes.iter_mut();
-            for change in changes.filter(|change| change.rule.topology() == theirs.rule.topology()) {
-                change.rule = change.rule.with_topology(plan.rule.topology().clone());
-            }
-        }
         true
     }
 }

@@ -85,11 +85,8 @@ fn suggested_fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<FormPre
     let end = scenario.duration.as_ms();
     let mut list = vec![(texts::ONLY_SEEDS.get(lang).to_owned(), String::new())];
     // Paths index the faults as they appear in the JSON, where a site failure is a single fault.
-    let written = scenario
-        .fault_specs()
-        .into_iter()
-        .enumerate()
-        .filter(|(own, _)| scenario.fault_group_range(*own).start == *own);
+    let written =
+        scenario.faults.iter().enumerate().filter(|(own, _)| scenario.fault_group_range(*own).start == *own);
     for (place, (_, fault)) in written.enumerate() {
         let name = wording::fault::label(&fault.kind, nodes, lang);
         list.push((localize(texts::WHEN, lang, &[("what", &name)]), format!("faults[{place}]=0..{end}/41")));

@@ -57,7 +57,7 @@ impl CrashSliderProps {
         let (host, side) = (self.hands.0.host(), self.hands.0.props.borrow().side);
         let index = host.read(|session| {
             let faults = run_on_side(session, side).scenario().faults.iter().enumerate();
-            faults.filter(|(_, planned)| planned.enabled).nth(self.fault).map(|(index, _)| index)
+            faults.filter(|(_, fault)| fault.enabled).nth(self.fault).map(|(index, _)| index)
         });
         if let Some((index, position)) =
             index.zip(self.snap_positions().get(place)).filter(|(_, own)| !own.is_current)

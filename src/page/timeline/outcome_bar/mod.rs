@@ -22,7 +22,7 @@ use quorate::explain::severity;
 use quorate::model::{Lang, Time, said};
 use quorate::scenario::{Parameter, Scenario};
 use quorate::session::Session;
-use quorate::sim::{FaultSpec, FaultType};
+use quorate::sim::{Fault, FaultKind};
 use quorate::sweep::OutcomeRange;
 use quorate::view::Lanes;
 use std::cell::RefCell;
@@ -52,8 +52,8 @@ pub(crate) fn parameter_to_show(host: &Host, session: &Session) -> Option<Parame
     let edited = session.what_changed().into_iter().flat_map(|changed| {
         changed.edits.iter().rev().filter_map(|edit| edit.parameter(&changed.original, &changed.edited))
     });
-    let is_crash = |fault: &FaultSpec| fault.enabled && matches!(fault.kind, FaultType::Crash { .. });
-    let faults = scenario.fault_specs();
+    let is_crash = |fault: &Fault| fault.enabled && matches!(fault.kind, FaultKind::Crash { .. });
+    let faults = &scenario.faults;
     let fault = faults.iter().rposition(is_crash).or(faults.iter().rposition(|fault| fault.enabled));
     let defaults = edited.chain(fault.map(Parameter::Start)).filter(|_| {
         host.is_narrated()

@@ -3,7 +3,7 @@
 
 use quorate::catalogue;
 use quorate::model::{Arg, NodeId, PredictedMetric, SettingValue, Span, link_bit};
-use quorate::scenario::{Planned, Scenario, find};
+use quorate::scenario::{Scenario, find};
 use quorate::sim::{Delay, Fault, FaultKind, Network, Progress, RunPosition, SimulatedRun};
 use std::f64::consts::FRAC_1_SQRT_2;
 
@@ -121,19 +121,16 @@ fn push_sum_comes_to_the_mean_as_fast_as_foretold() {
 #[test]
 fn push_sum_holds_the_mean_beside_the_silent() {
     let alone = FaultKind::Partition { groups: vec![[NodeId(0)].into_iter().collect()] };
-    let down = FaultKind::Crash { node: NodeId(0), amnesia: false };
+    let down = FaultKind::crash(NodeId(0));
     for (kind, until) in
         [(down.clone(), None), (alone.clone(), None), (alone, Some(9_000)), (down, Some(9_000))]
     {
         let mut scenario = find("average/push-sum").expect("a lesson").clone();
         scenario.network.loss_ppm = 0;
         scenario.duration = Span::ms(12_000);
-        let fault = Fault {
-            kind: kind.clone(),
-            from: quorate::model::Time::ms(1_500),
-            until: until.map(quorate::model::Time::ms),
-        };
-        scenario.faults = vec![Planned { fault, enabled: true }];
+        let fault =
+            Fault::new(kind.clone(), quorate::model::Time::ms(1_500), until.map(quorate::model::Time::ms));
+        scenario.faults = vec![fault];
         let mut run = finished(&scenario);
         assert_eq!(run.violations(), []);
         assert!(run.stuck().is_empty(), "{kind:?}");

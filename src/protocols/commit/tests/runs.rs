@@ -6,7 +6,7 @@
 use quorate::catalogue;
 use quorate::check::linear::{ClientHistoryChecker, Model, OnlineVerdict};
 use quorate::model::{Arg, NodeId, SettingValue, Span, SpanRange, Time};
-use quorate::scenario::{Planned, Scenario};
+use quorate::scenario::Scenario;
 use quorate::sim::{
     ClientPlan, Delay, Fault, FaultKind, Network, Pace, Progress, RandomSource, RandomStream, Record,
     RunPosition, WorkloadKind, random_faults,
@@ -148,8 +148,8 @@ fn three_phases_agree_where_crashes_are_for_good_and_messages_come_in_time() {
         for first in [true, false] {
             let node = NodeId(if first && chance.below(3) > 0 { 0 } else { chance.below(5) as u8 });
             let from = Time(200_000 + chance.below(1_200_000));
-            let kind = FaultKind::Crash { node, amnesia: false };
-            scenario.faults.push(Planned { fault: Fault { kind, from, until: None }, enabled: true });
+            let kind = FaultKind::crash(node);
+            scenario.faults.push(Fault::new(kind, from, None));
         }
         let mut run = scenario.run();
         while run.advance(10_000) == Progress::Running {}
@@ -173,10 +173,7 @@ fn clients_of_single_registers_see_one_copy() {
     for protocol in ["two-phase-commit", "paxos-commit"] {
         for seed in 0..60 {
             let mut scenario = busy(protocol, seed);
-            scenario.faults = random_faults(seed, 5, 8, Time(0), Time::ms(2_500))
-                .into_iter()
-                .map(|fault| Planned { fault, enabled: true })
-                .collect();
+            scenario.faults = random_faults(seed, 5, 8, Time(0), Time::ms(2_500));
             let mut run = scenario.run();
             while run.advance(10_000) == Progress::Running {}
             let clients = ClientHistoryChecker::of(Model::Kv, run.history(), run.end());
@@ -197,10 +194,7 @@ fn transactions_of_two_registers_leave_both_the_same() {
             for client in &mut scenario.clients {
                 (client.asks, client.limit) = (WorkloadKind::Pairs, Some(40));
             }
-            scenario.faults = random_faults(seed, 5, 8, Time(0), Time::ms(2_500))
-                .into_iter()
-                .map(|fault| Planned { fault, enabled: true })
-                .collect();
+            scenario.faults = random_faults(seed, 5, 8, Time(0), Time::ms(2_500));
             scenario.settings.set("touched_only", SettingValue::Switch(seed % 2 == 0));
             let mut run = scenario.run();
             while run.advance(10_000) == Progress::Running {}
@@ -240,8 +234,7 @@ fn tried(id: &str, change: impl FnOnce(&mut Scenario)) -> (Vec<String>, Vec<&'st
 /// The experiments that the texts of the scenarios suggest.
 #[test]
 fn what_the_texts_tell_readers_to_try() {
-    let (decided, broken) =
-        tried("two-phase-commit/both-or-neither", |s| s.faults[0].fault.from = Time::ms(335));
+    let (decided, broken) = tried("two-phase-commit/both-or-neither", |s| s.faults[0].from = Time::ms(335));
     assert_eq!(decided.iter().filter(|line| line.ends_with("=b")).count(), 3, "its log says commit");
     assert!(broken.is_empty());
     let (decided, _) = tried("two-phase-commit/one-says-no", |s| {
@@ -250,7 +243,7 @@ fn what_the_texts_tell_readers_to_try() {
     assert_eq!(decided.len(), 3);
     assert!(decided.iter().all(|line| line.ends_with("=a")), "{decided:?}");
     let (decided, broken) =
-        tried("replicated-commit/coordinator-crash", |s| s.faults[0].fault.from = Time::ms(150));
+        tried("replicated-commit/coordinator-crash", |s| s.faults[0].from = Time::ms(150));
     assert_eq!(decided.iter().filter(|line| line.ends_with("=a")).count(), 5, "its group's log says commit");
     assert!(broken.is_empty());
     for (flaw, committed) in [("votes-unreplicated", 6), ("decides-unreplicated", 0)] {
@@ -260,21 +253,21 @@ fn what_the_texts_tell_readers_to_try() {
         assert!(broken.is_empty(), "{flaw}: {broken:?}");
     }
     let (_, broken) = tried("three-phase-commit/partition", |s| {
-        s.faults[0].fault.until = Some(Time::ms(110));
+        s.faults[0].until = Some(Time::ms(110));
     });
     assert_eq!(broken, [] as [&str; 0], "healed in time");
     let (decided, broken) = tried("three-phase-commit/last-one-knows", |s| {
-        let kind = FaultKind::Crash { node: NodeId(2), amnesia: false };
-        let fault = Fault { kind, from: Time::ms(55), until: None };
-        s.faults.push(Planned { fault, enabled: true });
+        let kind = FaultKind::crash(NodeId(2));
+        let fault = Fault::new(kind, Time::ms(55), None);
+        s.faults.push(fault);
     });
     assert!(decided.iter().all(|line| line.ends_with('∅')) && !decided.is_empty(), "{decided:?}");
     assert!(broken.is_empty());
     let (decided, _) = tried("paxos-commit/any-acceptor-ends-it", |s| {
         for node in [1, 2] {
-            let kind = FaultKind::Crash { node: NodeId(node), amnesia: false };
-            let fault = Fault { kind, from: Time::ms(56), until: None };
-            s.faults.push(Planned { fault, enabled: true });
+            let kind = FaultKind::crash(NodeId(node));
+            let fault = Fault::new(kind, Time::ms(56), None);
+            s.faults.push(fault);
         }
     });
     assert!(decided.is_empty(), "nobody can end it: {decided:?}");

@@ -7,8 +7,8 @@ use crate::failover::entry::{
     LOGS_AGREE_ID, base_details, external_write_loss_cause, ignored_weights_warning, liveness_goals,
     setting_too_large_warning, too_few_nodes_warning,
 };
-use crate::model::{Protocol, SettingValue, Settings, Setup, Span, Text};
-use crate::sim::{FaultSpec, FaultType, Plan, Shutdown};
+use crate::model::{NodeSet, Protocol, SettingValue, Settings, Setup, Span, Text};
+use crate::sim::{Fault, FaultKind, Plan, Shutdown};
 
 impl Listed for Kafka {
     const DETAILS: Details = Details {
@@ -66,8 +66,9 @@ impl Listed for Kafka {
 
 fn unmet_condition(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
     let config = Kafka::configure(&Setup::new(&plan.rule, settings));
-    let is_of_broker = |fault: &&FaultSpec| matches!(fault.kind, FaultType::Crash { node, .. } if config.servers.contains(node));
-    let faults = plan.fault_specs();
+    let is_of_broker =
+        |fault: &&Fault| matches!(fault.kind, FaultKind::Crash { node, .. } if config.servers.contains(node));
+    let faults = plan.effective_faults(NodeSet::EMPTY, false);
     let stops = faults.iter().filter(is_of_broker).filter_map(|fault| fault.kind.shutdown());
     let has_power_cut = stops.clone().any(|shutdown| shutdown == Shutdown::PowerLoss);
     // The controller cannot tell a killed process from a power cut. If it trusts no broker, it elects the last leader.

@@ -7,7 +7,7 @@ use crate::failover::entry::{
     setting_too_large_warning,
 };
 use crate::model::{Protocol, SettingValue, Setup, Span};
-use crate::sim::FaultSpec;
+use crate::sim::Fault;
 
 impl Listed for MySql {
     const DETAILS: Details = Details {
@@ -48,10 +48,9 @@ impl Listed for MySql {
         stall_warning: Some(|plan, settings, stall| {
             let config = MySql::configure(&Setup::new(&plan.rule, settings));
             let Set { enabled, timeout, .. } = config.settings;
-            let stalls_source = |fault: &FaultSpec, at| fault.stalls_disk(config.initial_primary, at);
+            let stalls_source = |fault: &Fault, at| fault.stalls_disk(config.initial_primary, at);
             // Several stalls in a row can outlast the timeout together.
-            let outlasts_timeout =
-                plan.fault_specs().iter().any(|other| stalls_source(other, stall.from + timeout));
+            let outlasts_timeout = plan.faults.iter().any(|other| stalls_source(other, stall.from + timeout));
             (enabled && stalls_source(stall, stall.from) && outlasts_timeout).then_some(text!(
                 "stall",
                 "A real MySQL source starts to wait for replicas only after its own write, so its stall would \

@@ -8,7 +8,7 @@ use crate::failover::entry::{
     ignored_weights_warning, liveness_goals, too_few_nodes_warning,
 };
 use crate::model::{Arg, Protocol, SettingValue, Settings, Setup, Span, Text, TopologySupport, Witness};
-use crate::sim::{FaultSpec, FaultType, ManualAction, Plan};
+use crate::sim::{Fault, FaultKind, ManualAction, Plan};
 
 impl Listed for Patroni {
     const DETAILS: Details = Details {
@@ -89,12 +89,12 @@ fn unmet_condition(property: &str, plan: &Plan, settings: &Settings) -> Option<T
 
 /// Returns the reason why a primary may outlive its lease in this run, if there is one.
 fn fencing_failure_reason(plan: &Plan, set: &Set) -> Option<Text> {
-    let has = |is_it: fn(&FaultType) -> bool| plan.fault_specs().iter().any(|fault| is_it(&fault.kind));
+    let has = |is_it: fn(&FaultKind) -> bool| plan.faults.iter().any(|fault| is_it(&fault.kind));
     let is_timed =
         |action: &ManualAction| matches!(action, ManualAction::Timeout { .. } | ManualAction::PutOff { .. });
-    if has(FaultType::is_pause) {
+    if has(FaultKind::is_pause) {
         Some(text!("a paused agent cannot demote its database in time"))
-    } else if has(|kind| matches!(kind, FaultType::Jump { .. }))
+    } else if has(|kind| matches!(kind, FaultKind::Jump { .. }))
         || plan.clocks.iter().any(|clock| clock.drift_ppm != 0)
         || plan.timers_by_hand
         || plan.manual_actions.iter().any(is_timed)
@@ -105,12 +105,11 @@ fn fencing_failure_reason(plan: &Plan, set: &Set) -> Option<Text> {
     }
 }
 
-fn stall_warning(plan: &Plan, settings: &Settings, stall: &FaultSpec) -> Option<Text> {
+fn stall_warning(plan: &Plan, settings: &Settings, stall: &Fault) -> Option<Text> {
     let servers = Patroni::configure(&Setup::new(&plan.rule, settings)).servers;
-    let is_on_member =
-        |fault: &FaultSpec| servers.iter().any(|node| fault.kind == FaultType::DiskStall { node });
-    let overlaps = |other: &FaultSpec| stall.lasts_at(other.from) || other.lasts_at(stall.from);
-    let may_fail_over = plan.fault_specs().iter().any(|other| !is_on_member(other) && overlaps(other))
+    let is_on_member = |fault: &Fault| servers.iter().any(|node| fault.kind == FaultKind::DiskStall { node });
+    let overlaps = |other: &Fault| stall.lasts_at(other.from) || other.lasts_at(stall.from);
+    let may_fail_over = plan.faults.iter().any(|other| !is_on_member(other) && overlaps(other))
         || plan
             .manual_actions
             .iter()

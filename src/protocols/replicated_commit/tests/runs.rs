@@ -1,7 +1,7 @@
 //! Snapshot reads in whole runs, with clocks: what they find, and their promises in storms.
 
 use quorate::model::{Key, Lang, NodeId, NodeSet, Op, Outcome, SettingValue, Span, SpanRange, Time, Value};
-use quorate::scenario::{Planned, Scenario, find};
+use quorate::scenario::{Scenario, find};
 use quorate::sim::{
     ClientPlan, Clock, Delay, Fault, FaultKind, Pace, Progress, RandomSource, RandomStream, SimulatedRun,
     WorkloadKind, random_faults,
@@ -80,8 +80,7 @@ fn stormy(seed: u64, offset: u64) -> Scenario {
         client(WorkloadKind::Registers, 50, 0),
     ];
     scenario.clients.extend([reader.clone(), reader]);
-    let faults = random_faults(seed, 6, 8, Time(0), Time::ms(3_000));
-    scenario.faults = faults.into_iter().map(|fault| Planned { fault, enabled: true }).collect();
+    scenario.faults = random_faults(seed, 6, 8, Time(0), Time::ms(3_000));
     scenario
 }
 
@@ -140,7 +139,7 @@ fn fresh_reads_are_promised_only_while_clocks_stay_within_the_bound() {
     // The clock of S1 is 40 ms ahead.
     for (by_ms, is_within) in [(1, false), (-80, true), (-81, false)] {
         let kind = FaultKind::Jump { nodes: NodeSet::only(NodeId(0)), by_ms };
-        let jump = Planned { fault: Fault { kind, from: Time::ms(200), until: None }, enabled: true };
+        let jump = Fault::new(kind, Time::ms(200), None);
         assert_eq!(promised(&|scenario| scenario.faults.push(jump.clone())), is_within, "{by_ms}");
     }
 }
@@ -153,7 +152,7 @@ fn a_long_commit_wait_is_not_stuck_and_a_shard_without_a_quorum_is() {
         let waits = run.history().operations().iter().any(|one| one.returned.is_none());
         (findings.iter().any(|finding| finding.outcome() == verdict::RunOutcome::Stuck), waits)
     };
-    let lasting = |kind| Planned { fault: Fault { kind, from: Time::ms(50), until: None }, enabled: true };
+    let lasting = |kind| Fault::new(kind, Time::ms(50), None);
     let jump = |nodes, by_ms| lasting(FaultKind::Jump { nodes, by_ms });
     let [mut ahead, mut jumped, mut behind, mut drifting] = [(); 4].map(|()| story());
     ahead.clocks.resize(6, Clock::default());

@@ -9,7 +9,7 @@ use crate::model::{Lang, NodeId, Span, SpanRange, Time, said};
 use crate::scenario::{
     CLIENTS_MAX, DURATION_MAX, DURATION_MIN, FAULTS_MAX, Scenario, fields_unsupported_by_exec, find,
 };
-use crate::sim::{ClientPlan, FaultType, Pace, Plan, Shutdown, WorkloadKind};
+use crate::sim::{ClientPlan, FaultKind, Pace, Plan, Shutdown, WorkloadKind};
 use std::collections::BTreeSet;
 use std::hash::{BuildHasher, RandomState};
 use std::ops::RangeInclusive;
@@ -79,9 +79,7 @@ impl ExecConfig {
         } else if options.nemesis_interval.is_some() {
             return Err(CliError::Input(said!(lang, "--nemesis-interval requires --nemesis partition.")));
         }
-        if let Some(late) =
-            scenario.fault_specs().iter().find(|fault| fault.enabled && fault.from.0 >= duration.0)
-        {
+        if let Some(late) = scenario.faults.iter().find(|fault| fault.enabled && fault.from.0 >= duration.0) {
             return Err(CliError::Input(said!(
                 lang,
                 "the `{kind}` fault at {from} ms would not be injected, because the run ends at {end} ms. \
@@ -94,11 +92,9 @@ impl ExecConfig {
         let unresponsive_timeout = Duration::from_micros(length("--timeout", options.timeout)?.0);
         let warm_up =
             checked_span("--warm-up", options.warm_up, Span(0)..=Span(DURATION_MAX.0 - duration.0), lang)?;
-        scenario.edit_faults(|faults| {
-            for fault in faults {
-                *fault = fault.moved_to(fault.from + warm_up);
-            }
-        });
+        for fault in &mut scenario.faults {
+            *fault = fault.moved_to(fault.from + warm_up);
+        }
         let (nodes, mut plan) = (scenario.weights.len(), scenario.plan());
         let asked = options.concurrency.map(|concurrency| concurrency.client_count(nodes));
         if plan.clients.is_empty() || plan.clients == [ClientPlan::default()] {
@@ -181,10 +177,8 @@ fn add_partitions(
 ) -> Result<(), CliError> {
     let nodes = scenario.weights.len();
     let mut partitions = nemesis::random_partitions(nodes, duration, interval, seed);
-    scenario.edit_faults(|faults| {
-        let room = FAULTS_MAX.saturating_sub(faults.len());
-        faults.extend(partitions.by_ref().take(room));
-    });
+    let room = FAULTS_MAX.saturating_sub(scenario.faults.len());
+    scenario.faults.extend(partitions.by_ref().take(room));
     let why = if nodes == 1 {
         said!(lang, "a single-node cluster cannot be partitioned. Add nodes, or omit --nemesis.")
     } else if partitions.next().is_some() {
@@ -248,18 +242,18 @@ fn default_clients(nodes: usize, asked: Option<usize>) -> Vec<ClientPlan> {
 }
 
 /// Returns the JSON field that makes a fault impossible to inject into a real process.
-fn unsupported_fault_field(kind: &FaultType) -> Option<&'static str> {
+fn unsupported_fault_field(kind: &FaultKind) -> Option<&'static str> {
     match kind {
-        FaultType::Crash { shutdown: Shutdown::Clean, .. } => (!group::CAN_TERMINATE).then_some("clean"),
-        FaultType::Crash { shutdown: Shutdown::PowerLoss, .. } => Some("power_cut"),
-        FaultType::Pause { .. } => (!group::CAN_PAUSE).then_some(kind.name()),
-        FaultType::AgentPause { .. } => Some("agent"),
-        FaultType::DiskStall { .. } | FaultType::Jump { .. } => Some(kind.name()),
-        FaultType::Crash { shutdown: Shutdown::Killed, .. }
-        | FaultType::Partition { .. }
-        | FaultType::Cut { .. }
-        | FaultType::Slow { .. }
-        | FaultType::Loss { .. } => None,
+        FaultKind::Crash { shutdown: Shutdown::Clean, .. } => (!group::CAN_TERMINATE).then_some("clean"),
+        FaultKind::Crash { shutdown: Shutdown::PowerLoss, .. } => Some("power_cut"),
+        FaultKind::Pause { .. } => (!group::CAN_PAUSE).then_some(kind.name()),
+        FaultKind::AgentPause { .. } => Some("agent"),
+        FaultKind::DiskStall { .. } | FaultKind::Jump { .. } => Some(kind.name()),
+        FaultKind::Crash { shutdown: Shutdown::Killed, .. }
+        | FaultKind::Partition { .. }
+        | FaultKind::Cut { .. }
+        | FaultKind::Slow { .. }
+        | FaultKind::Loss { .. } => None,
     }
 }
 
@@ -270,7 +264,7 @@ fn unsupported_fields(scenario: &Scenario) -> BTreeSet<&'static str> {
     names.extend(
         scenario.clients.iter().any(|client| client.asks != WorkloadKind::Registers).then_some("asks"),
     );
-    let faults = scenario.fault_specs().into_iter().filter(|fault| fault.enabled);
+    let faults = scenario.faults.iter().filter(|fault| fault.enabled);
     names.extend(faults.filter_map(|fault| unsupported_fault_field(&fault.kind)));
     names
 }

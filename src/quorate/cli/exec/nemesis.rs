@@ -4,7 +4,7 @@
 //! half. Jepsen's ring of overlapping majorities is omitted, because a recording cannot represent it.
 
 use crate::model::{NodeId, Span, SpanRange, Time};
-use crate::sim::{FaultSpec, FaultType, RandomSource, RandomStream};
+use crate::sim::{Fault, FaultKind, RandomSource, RandomStream};
 
 /// Generates random partitions. The first starts within the first third of the run, so that short runs get a
 /// partition too.
@@ -13,7 +13,7 @@ pub(super) fn random_partitions(
     duration: Span,
     interval: Span,
     seed: u64,
-) -> impl Iterator<Item = FaultSpec> {
+) -> impl Iterator<Item = Fault> {
     let mut stream = RandomStream::of(seed, RandomSource::Storm, 0, 0);
     let around = |mean: u64| SpanRange { least: Span(mean / 2), most: Span(mean + mean / 2) };
     let mut next = Time(0) + stream.span(around(interval.0.min(duration.0 / 5)));
@@ -24,7 +24,7 @@ pub(super) fn random_partitions(
         let size = [1, ((nodes - 1) / 3).max(1), nodes / 2][stream.below(3) as usize];
         let mut rest = Vec::from_iter(NodeId::all(nodes));
         let side = (0..size).map(|_| rest.swap_remove(stream.below(rest.len() as u64) as usize)).collect();
-        Some(FaultSpec::new(FaultType::Partition { groups: vec![side] }, from, Some(until)))
+        Some(Fault::new(FaultKind::Partition { groups: vec![side] }, from, Some(until)))
     })
 }
 
@@ -40,7 +40,7 @@ mod tests {
             assert!((10..=30).contains(&faults.len()));
             assert!(faults.windows(2).all(|two| two[0].until < Some(two[1].from)));
             for fault in faults {
-                let FaultType::Partition { groups } = fault.kind else { panic!("no partition") };
+                let FaultKind::Partition { groups } = fault.kind else { panic!("no partition") };
                 sizes.insert(groups[0].len());
             }
             let first = random_partitions(2, Span::ms(300), Span::ms(10_000), seed).next();

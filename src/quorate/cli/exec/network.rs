@@ -1,7 +1,7 @@
 //! Decides whether and when each message arrives, based on the scenario's delays and the active faults.
 
 use crate::model::{NodeId, NodeSet, Span, Time};
-use crate::sim::{ActiveFaults, FaultSpec, FaultType, Plan, RandomSource, RandomStream, TransitOutcome};
+use crate::sim::{ActiveFaults, Fault, FaultKind, Plan, RandomSource, RandomStream, TransitOutcome};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A directed network link, as a (sender, recipient) pair.
@@ -17,7 +17,7 @@ pub(super) struct DeliveryOutcome {
 pub(super) struct EmulatedNetwork<'a> {
     plan: &'a Plan,
     node_count: usize,
-    pub faults: Vec<FaultSpec>,
+    pub faults: Vec<Fault>,
     pub active_faults: ActiveFaults,
     active_fault_indices: BTreeSet<u16>,
     rng: RandomStream,
@@ -31,7 +31,7 @@ impl<'a> EmulatedNetwork<'a> {
         Self {
             plan,
             node_count,
-            faults: plan.fault_specs(),
+            faults: plan.faults.clone(),
             active_faults,
             active_fault_indices: BTreeSet::new(),
             rng,
@@ -57,7 +57,7 @@ impl<'a> EmulatedNetwork<'a> {
     pub fn partition_groups(&self) -> Vec<NodeSet> {
         let mut sides = vec![NodeSet::full(self.node_count)];
         for fault in &self.active_fault_indices {
-            let FaultType::Partition { groups } = &self.faults[usize::from(*fault)].kind else {
+            let FaultKind::Partition { groups } = &self.faults[usize::from(*fault)].kind else {
                 continue;
             };
             for group in groups {

@@ -2,8 +2,8 @@
 
 use crate::model::{Fact, KeyValueLiterals, NodeId, NodeSet, Spec, Time};
 use crate::sim::{
-    ActiveFaults, FaultSpec, FaultType, Health, InFlightMessage, LossReason, MessageName, Record,
-    RecordDetail, Trace,
+    ActiveFaults, Fault, FaultKind, Health, InFlightMessage, LossReason, MessageName, Record, RecordDetail,
+    Trace,
 };
 use std::collections::BTreeMap;
 
@@ -38,7 +38,7 @@ struct MessageLifetime {
 #[derive(Default)]
 pub(super) struct RecordedEvents {
     pub(super) trace: Trace,
-    pub(super) faults: Vec<FaultSpec>,
+    pub(super) faults: Vec<Fault>,
     pub(super) key_value_literals: KeyValueLiterals,
     /// The time of the events that are added next.
     pub(super) now: Time,
@@ -140,7 +140,7 @@ impl RecordedEvents {
 
     /// Starts or restarts a node.
     pub(super) fn start_node(&mut self, node: NodeId) {
-        self.end_fault(|kind| *kind == FaultType::crash(node));
+        self.end_fault(|kind| *kind == FaultKind::crash(node));
         self.push_event(node, &[RecordDetail::Boot, RecordDetail::Role { role: 0, epoch: 0, leads: false }]);
         self.set_state(
             node,
@@ -149,8 +149,8 @@ impl RecordedEvents {
     }
 
     pub(super) fn crash(&mut self, node: NodeId) {
-        self.end_fault(|kind| *kind == FaultType::Pause { node });
-        self.begin_fault(FaultType::crash(node));
+        self.end_fault(|kind| *kind == FaultKind::Pause { node });
+        self.begin_fault(FaultKind::crash(node));
         self.push_event(node, &[RecordDetail::Crash { amnesia: false }]);
         self.set_state(
             node,
@@ -159,13 +159,13 @@ impl RecordedEvents {
     }
 
     pub(super) fn pause(&mut self, node: NodeId) {
-        self.begin_fault(FaultType::Pause { node });
+        self.begin_fault(FaultKind::Pause { node });
         self.push_event(node, &[RecordDetail::Pause]);
         self.set_state(node, RecordedNodeState { health: Health::Paused, ..self.latest_state(node) });
     }
 
     pub(super) fn resume(&mut self, node: NodeId) {
-        self.end_fault(|kind| *kind == FaultType::Pause { node });
+        self.end_fault(|kind| *kind == FaultKind::Pause { node });
         self.push_event(node, &[RecordDetail::Resume]);
         self.set_state(node, RecordedNodeState { health: Health::Up, ..self.latest_state(node) });
     }
@@ -173,13 +173,13 @@ impl RecordedEvents {
     /// Starts a partition, replacing any earlier one.
     pub(super) fn partition(&mut self, groups: Vec<NodeSet>) {
         self.heal();
-        self.begin_fault(FaultType::Partition { groups });
+        self.begin_fault(FaultKind::Partition { groups });
         self.set_partition_active(self.faults.len() - 1, true);
     }
 
     /// Ends the partition, if there is one.
     pub(super) fn heal(&mut self) {
-        if let Some(which) = self.end_fault(|kind| matches!(kind, FaultType::Partition { .. })) {
+        if let Some(which) = self.end_fault(|kind| matches!(kind, FaultKind::Partition { .. })) {
             self.set_partition_active(which, false);
         }
     }
@@ -196,12 +196,12 @@ impl RecordedEvents {
         }
     }
 
-    fn begin_fault(&mut self, kind: FaultType) {
-        self.faults.push(FaultSpec::new(kind, self.now, None));
+    fn begin_fault(&mut self, kind: FaultKind) {
+        self.faults.push(Fault::new(kind, self.now, None));
     }
 
     /// Ends the first active fault that matches the predicate, and returns its index.
-    fn end_fault(&mut self, predicate: impl Fn(&FaultType) -> bool) -> Option<usize> {
+    fn end_fault(&mut self, predicate: impl Fn(&FaultKind) -> bool) -> Option<usize> {
         let which = self.faults.iter().position(|fault| fault.until.is_none() && predicate(&fault.kind))?;
         self.faults[which].until = Some(self.now);
         Some(which)

@@ -9,7 +9,7 @@ use crate::model::{
 };
 use crate::scenario::Scenario;
 use crate::sim::{
-    FaultSpec, Frame, Health, History, NodeFrame, ObservedClientEvent, Observer, Plan, Progress, Record,
+    Fault, Frame, Health, History, NodeFrame, ObservedClientEvent, Observer, Plan, Progress, Record,
     RecordDetail, RunPosition, SimulatedRun, Trace,
 };
 use std::sync::Arc;
@@ -97,7 +97,7 @@ impl SimulatedRun for RecordingPlayer {
         &self.plan
     }
 
-    fn faults(&self) -> &[FaultSpec] {
+    fn faults(&self) -> &[Fault] {
         &self.recorded.faults
     }
 

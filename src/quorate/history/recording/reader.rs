@@ -11,7 +11,7 @@ use super::player::RecordingPlayer;
 use crate::catalogue::Entry;
 use crate::history::BadHistory;
 use crate::model::{Lang, NodeId, Span, Text, Time};
-use crate::scenario::{DURATION_MIN, FAULTS_MAX, LocalizedText, Planned, Recording, Scenario, words};
+use crate::scenario::{DURATION_MIN, FAULTS_MAX, LocalizedText, Recording, Scenario, words};
 use crate::sim::Health;
 use std::sync::Arc;
 
@@ -206,11 +206,7 @@ impl BodyParser {
             text: spec.summary.into(),
             duration: Span(recorded.now.0).max(DURATION_MIN),
             clients: Vec::new(),
-            faults: recorded
-                .faults
-                .iter()
-                .map(|fault| Planned { fault: fault.to_released(), enabled: true })
-                .collect(),
+            faults: recorded.faults.clone(),
             recording: Some(Arc::new(Recording {
                 legend,
                 layout: header.layout.clone(),

@@ -60,7 +60,7 @@ impl Scenario {
     /// Names a fault or a change of weights that never happens, or a claim about a time that is never simulated.
     fn describe_event_after_end(&self) -> Option<LocalizedText> {
         let end = Time(self.duration.0);
-        let fault = self.fault_specs().iter().position(|fault| fault.enabled && fault.from > end);
+        let fault = self.faults.iter().position(|fault| fault.enabled && fault.from > end);
         let change = self.changes.iter().position(|change| change.at > end);
         let claim = self.claims.iter().position(|claim| claim.from > end);
         let late = [("faults", fault), ("changes", change), ("claims", claim)];

@@ -140,7 +140,7 @@ document! {
     /// The clients. Defaults to one client with default settings.
     "clients" [GOAL_EDITABLE USED_BY_EXEC USED_BY_EXPLORER]: ListForm(LazyForm(ClientForm, |late| late.read_client), 0, CLIENTS_MAX), by named_clients and set_named_clients;
     /// The faults.
-    "faults" [GOAL_EDITABLE USED_BY_EXEC USED_BY_EXPLORER]: FAULTS_FORM, by fault_specs and set_faults;
+    "faults" [GOAL_EDITABLE USED_BY_EXEC USED_BY_EXPLORER]: FAULTS_FORM => faults;
     /// Changes of weights and thresholds during the run.
     "changes" [PER_PROTOCOL RARE]: ChangesForm => changes;
     /// Manual actions on individual messages and nodes.

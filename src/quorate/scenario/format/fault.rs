@@ -7,7 +7,7 @@ use crate::model::{NodeId, NodeSet, Span, Time};
 use crate::scenario::{
     FAULT_END_MAX, FAULTS_MAX, JUMP_MAX, preempt_clean_shutdowns, resolve_node_or_site, site_id_of,
 };
-use crate::sim::{FaultSpec, FaultType, Shutdown};
+use crate::sim::{Fault, FaultKind, Shutdown};
 
 /// The JSON format of a run's fault list.
 pub(in crate::scenario) const FAULTS_FORM: FaultListForm = FaultListForm;
@@ -17,7 +17,7 @@ const UNEXPANDED_FAULTS_FORM: ListForm<FaultForm> = ListForm(FaultForm, 0, FAULT
 /// A fault as it appears in a document, where an agent pause is a `pause` with the flag `agent`.
 #[derive(Clone, PartialEq)]
 struct WrittenFault {
-    kind: FaultType,
+    kind: FaultKind,
     from: Time,
     until: Option<Time>,
     agent: bool,
@@ -25,18 +25,21 @@ struct WrittenFault {
 }
 
 impl WrittenFault {
-    fn new(fault: FaultSpec) -> Self {
-        let FaultSpec { mut kind, from, until, enabled, .. } = fault;
-        let agent = matches!(kind, FaultType::AgentPause { .. });
+    fn new(fault: Fault) -> Self {
+        let Fault { mut kind, from, until, enabled } = fault;
+        let agent = matches!(kind, FaultKind::AgentPause { .. });
         kind.widen_agent_pause();
         Self { kind, from, until, agent, enabled }
     }
 
-    fn into_spec(self) -> FaultSpec {
-        let agent_pause = self.kind.node().filter(|_| self.agent).map(|node| FaultType::AgentPause { node });
-        let mut fault = FaultSpec::new(agent_pause.unwrap_or(self.kind), self.from, self.until);
-        fault.enabled = self.enabled;
-        fault
+    fn into_fault(self) -> Fault {
+        let agent_pause = self.kind.node().filter(|_| self.agent).map(|node| FaultKind::AgentPause { node });
+        Fault {
+            kind: agent_pause.unwrap_or(self.kind),
+            enabled: self.enabled,
+            from: self.from,
+            until: self.until,
+        }
     }
 }
 
@@ -51,20 +54,20 @@ object! {
         until: TimeForm(Time(0), FAULT_END_MAX).optional(), wrong if until.is_some_and(|until| until <= from)
             => words!("a time after `from` ({from} ms)", from = format_ms(Span(from.0)));
         /// Whether the node also loses the data on its disk.
-        amnesia: BoolForm.or(false), in kind: [FaultType::Crash { amnesia, .. }],
-            absent if !matches!(kind, FaultType::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
+        amnesia: BoolForm.or(false), in kind: [FaultKind::Crash { amnesia, .. }],
+            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
         /// Whether this is a clean shutdown. The node finishes its writes and notifies the other nodes if the
         /// protocol supports it.
         clean: BoolForm.or(false), get kind.shutdown() == Some(Shutdown::Clean),
-            absent if !matches!(kind, FaultType::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
+            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
         /// Whether this is a power failure, in which the node loses all unflushed writes.
         power_cut: BoolForm.or(false), get kind.shutdown() == Some(Shutdown::PowerLoss),
-            absent if !matches!(kind, FaultType::Crash { .. }) => words!("omitted, because it only applies to a `crash`"),
+            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("omitted, because it only applies to a `crash`"),
             wrong if power_cut && clean => words!("omitted, because this is a `clean` shutdown");
         /// Whether to pause only the node's agent (for example, Patroni but not its database). If the node
         /// has no agent, the whole node pauses.
         agent: BoolForm.or(false),
-            absent if !matches!(kind, FaultType::Pause { .. }) => words!("omitted, because it only applies to a `pause`");
+            absent if !matches!(kind, FaultKind::Pause { .. }) => words!("omitted, because it only applies to a `pause`");
         /// Whether the fault is enabled. A disabled fault stays in the list but has no effect.
         enabled: BoolForm.or(true);
 
@@ -73,7 +76,7 @@ object! {
             (_, true) => Shutdown::PowerLoss,
             _ => Shutdown::Killed,
         };
-        let kind = if let FaultType::Crash { node, .. } = kind { FaultType::Crash { node, amnesia, shutdown } } else { kind };
+        let kind = if let FaultKind::Crash { node, .. } = kind { FaultKind::Crash { node, amnesia, shutdown } } else { kind };
     }
     schema(fault) => for shape in fault["oneOf"].as_array_mut().into_iter().flatten() {
         let Some(fields) = shape["properties"].as_object_mut() else { continue };
@@ -87,8 +90,8 @@ object! {
 
 variants! {
     /// The kind of a fault, and the nodes or links that it hits.
-    pub(in crate::scenario) struct FaultKindForm: FaultType, |run|
-    [FaultType::Crash { node: crash, amnesia, shutdown }] said text!("a crash") => {
+    pub(in crate::scenario) struct FaultKindForm: FaultKind, |run|
+    [FaultKind::Crash { node: crash, amnesia, shutdown }] said text!("a crash") => {
         /// Crashes this node, or every node in this site. A crashed node loses all state that is not on disk,
         /// and restarts when the fault ends.
         crash: NodeOrSiteForm;
@@ -96,16 +99,16 @@ variants! {
         let amnesia = false;
         let shutdown = Shutdown::Killed;
     }
-    [FaultType::Pause { node: pause }] said text!("a pause") => {
+    [FaultKind::Pause { node: pause }] said text!("a pause") => {
         /// Pauses this node, or every node in this site. A paused node keeps its state and resumes when the
         /// fault ends.
         pause: NodeOrSiteForm;
     }
-    [FaultType::Partition { groups: partition }] said text!("a partition") => {
+    [FaultKind::Partition { groups: partition }] said text!("a partition") => {
         /// Partitions the network into these groups of nodes. Any unlisted nodes form one additional group.
         partition: PartitionGroupsForm;
     }
-    [FaultType::Cut { from, to }] said text!("a cut link") => {
+    [FaultKind::Cut { from, to }] said text!("a cut link") => {
         /// Drops all messages in one direction.
         cut {
             /// The senders. Defaults to all nodes.
@@ -114,7 +117,7 @@ variants! {
             to: nodes_defaulting_to_all(run);
         }
     }
-    [FaultType::Slow { from, to, extra: by }] said text!("a slow link") => {
+    [FaultKind::Slow { from, to, extra: by }] said text!("a slow link") => {
         /// Delays messages.
         slow {
             /// The senders. Defaults to all nodes.
@@ -125,11 +128,11 @@ variants! {
             by: DistributionForm;
         }
     }
-    [FaultType::Loss { ppm: loss }] said text!("message loss") => {
+    [FaultKind::Loss { ppm: loss }] said text!("message loss") => {
         /// The fraction of messages lost on every link.
         loss: ProbabilityForm;
     }
-    [FaultType::Jump { nodes, by_ms: by }] said text!("a clock jump") => {
+    [FaultKind::Jump { nodes, by_ms: by }] said text!("a clock jump") => {
         /// Makes clocks jump. The jump is reversed when the fault ends.
         jump {
             /// The nodes whose clocks jump. Defaults to all nodes.
@@ -138,12 +141,12 @@ variants! {
             by: IntegerForm(-JUMP_MAX as i32, JUMP_MAX as i32);
         }
     }
-    [FaultType::DiskStall { node: disk_stall }] said text!("a disk stall") => {
+    [FaultKind::DiskStall { node: disk_stall }] said text!("a disk stall") => {
         /// Stalls the disk of this node, or of every node in this site. The node keeps running, but
         /// its writes wait until the fault ends.
         disk_stall: NodeOrSiteForm;
     }
-    else FaultType::AgentPause { .. } => unreachable!("`WrittenFault` has a flag instead");
+    else FaultKind::AgentPause { .. } => unreachable!("`WrittenFault` has a flag instead");
 }
 
 fn nodes_defaulting_to_all(run: &Scenario) -> WithDefault<NodeSetForm> {
@@ -152,10 +155,10 @@ fn nodes_defaulting_to_all(run: &Scenario) -> WithDefault<NodeSetForm> {
 
 forms! {
     /// A list of faults.
-    pub(in crate::scenario) struct FaultListForm: Vec<FaultSpec> {
+    pub(in crate::scenario) struct FaultListForm: Vec<Fault> {
         read(place, run) => {
             let mut faults = Vec::new();
-            for entry in UNEXPANDED_FAULTS_FORM.read(place, run)?.into_iter().map(WrittenFault::into_spec) {
+            for entry in UNEXPANDED_FAULTS_FORM.read(place, run)?.into_iter().map(WrittenFault::into_fault) {
                 match entry.kind.node() {
                     Some(id) => resolve_node_or_site(id, &run.sites).iter().for_each(|node| faults.push(entry.with_kind(entry.kind.with_node(node)))),
                     None => faults.push(entry),
@@ -208,8 +211,8 @@ pub(in crate::scenario) fn describe_kind(name: &str) -> LocalizedText {
 }
 
 /// Whether the fault hits `node` itself or one of its links, in a cluster of `nodes` nodes.
-pub(in crate::scenario) fn affects_node(kind: &FaultType, node: NodeId, nodes: usize) -> bool {
-    let FaultType::Partition { groups } = kind else { return kind.affected_nodes(nodes).contains(node) };
+pub(in crate::scenario) fn affects_node(kind: &FaultKind, node: NodeId, nodes: usize) -> bool {
+    let FaultKind::Partition { groups } = kind else { return kind.affected_nodes(nodes).contains(node) };
     let rest = groups.iter().fold(NodeSet::full(nodes), |rest, group| rest.minus(*group));
     groups.iter().find(|group| group.contains(node)).unwrap_or(&rest).len() < nodes
 }

@@ -25,7 +25,7 @@ use crate::catalogue::StartingStateKind;
 use crate::model::{
     Index, InitialNode, NodeId, NodeSet, Phase, Rule, Term, Text, Time, Value, join_with_and,
 };
-use crate::sim::{FaultSpec, FaultType};
+use crate::sim::{Fault, FaultKind};
 
 /// The index of the election (Raft) or prepare (Paxos) phase. The commit or accept phase follows it.
 const ELECTION_PHASE: Phase = 0;
@@ -307,11 +307,11 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn initially_down(&self) -> NodeSet {
-        self.fault_specs().iter().filter_map(|fault| self.node_kept_down(fault)).collect()
+        self.faults.iter().filter_map(|fault| self.node_kept_down(fault)).collect()
     }
 
-    fn node_kept_down(&self, fault: &FaultSpec) -> Option<NodeId> {
-        let FaultType::Crash { node, amnesia: false, .. } = fault.kind else { return None };
+    fn node_kept_down(&self, fault: &Fault) -> Option<NodeId> {
+        let FaultKind::Crash { node, amnesia: false, .. } = fault.kind else { return None };
         let is_raft = matches!(self.entry.starting_state_kind, Some(StartingStateKind::Raft(_)));
         (is_raft && fault.enabled && fault.from == Time(0)).then_some(node)
     }
@@ -319,9 +319,9 @@ impl Scenario {
     /// Keeps exactly these servers down from the start. Other faults stay.
     pub(crate) fn set_initially_down(&mut self, nodes: NodeSet) {
         if nodes != self.initially_down() {
-            let others = self.fault_specs().into_iter().filter(|fault| self.node_kept_down(fault).is_none());
-            let crashes = nodes.iter().map(|node| FaultSpec::new(FaultType::crash(node), Time(0), None));
-            self.set_faults(others.chain(crashes).collect());
+            let others = self.faults.iter().filter(|fault| self.node_kept_down(fault).is_none()).cloned();
+            let crashes = nodes.iter().map(|node| Fault::new(FaultKind::crash(node), Time(0), None));
+            self.faults = others.chain(crashes).collect();
         }
     }
 

@@ -238,7 +238,7 @@ fn an_author_changes_the_run_and_keeps_the_words() {
     session.compute_to_completion();
     assert_eq!((&session.scenario().story, &session.scenario().title), (&scenario.story, &scenario.title));
     assert!(troubles(&session).contains(&(Some(5), StoryProblem::Never)), "{:?}", troubles(&session));
-    edit(&mut session, Edit::AddFault(scenario.faults[0].fault.clone()));
+    edit(&mut session, Edit::AddFault(scenario.faults[0].clone()));
     assert!(!session.is_edited(), "changed back, it is what was opened");
     session.apply(Action::Write(false));
     edit(&mut session, Edit::RemoveFault(0));

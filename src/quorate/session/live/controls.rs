@@ -5,7 +5,7 @@ use crate::scenario::{CHANGES_MAX, FAULTS_MAX, NetworkCondition, Parameter, Scen
 use crate::session::changes::EditScope;
 use crate::session::reconcile::apply_and_reconcile;
 use crate::session::{Edit, Session, Speed};
-use crate::sim::{FaultSpec, PlannedReconfiguration, RecordFilter, RecordKind};
+use crate::sim::{Fault, PlannedReconfiguration, RecordFilter, RecordKind};
 use crate::status::changes::current_change;
 use crate::view::weights_matter;
 use std::rc::Rc;
@@ -165,25 +165,23 @@ impl Session {
         self.try_edit_with(EditScope::FromPlayhead, gesture, |before, now| {
             apply_and_reconcile(before, Some(side), false, |scenario| {
                 let (nodes, is_new) = (scenario.instances(), condition.value_at(scenario, now.at) != value);
-                scenario.edit_faults(|faults| {
-                    let mut from = now.at;
-                    faults.retain_mut(|fault| {
-                        if !fault.enabled
-                            || !fault.lasts_at(now.at)
-                            || condition.value_of(&fault.kind, nodes).is_none()
-                        {
-                            return true;
-                        }
-                        let is_passing = now.at - fault.from < duration_min;
-                        // The new value takes the place of a passing one, so that the network has no gap without either.
-                        from = if is_passing { from.min(fault.from) } else { from };
-                        fault.until = Some(now.at);
-                        !is_passing
-                    });
-                    faults.extend(
-                        (value > 0).then(|| FaultSpec::new(condition.fault(value, nodes), from, None)),
-                    );
+                let mut from = now.at;
+                scenario.faults.retain_mut(|fault| {
+                    if !fault.enabled
+                        || !fault.lasts_at(now.at)
+                        || condition.value_of(&fault.kind, nodes).is_none()
+                    {
+                        return true;
+                    }
+                    let is_passing = now.at - fault.from < duration_min;
+                    // The new value takes the place of a passing one, so that the network has no gap without either.
+                    from = if is_passing { from.min(fault.from) } else { from };
+                    fault.until = Some(now.at);
+                    !is_passing
                 });
+                scenario
+                    .faults
+                    .extend((value > 0).then(|| Fault::new(condition.fault(value, nodes), from, None)));
                 is_new && scenario.faults.len() <= FAULTS_MAX
             })
         });

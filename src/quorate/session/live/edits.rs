@@ -193,13 +193,13 @@ impl Session {
             .iter_mut()
             .for_each(|detour| detour.interrupted_at = detour.interrupted_at.min(now));
         let truncated = apply_and_reconcile(&edited, Some(self.focused_side), false, |scenario| {
-            let (faults, actions) = (scenario.fault_specs(), scenario.manual_actions.clone());
+            let (faults, actions) = (scenario.faults.clone(), scenario.manual_actions.clone());
             scenario.changes.retain(|change| change.at <= now || self.is_locked_change(change));
             scenario.remove_actions_after(now);
             scenario.manual_actions.retain(|action| !self.targets_unsent_message(action));
             // An embed's author may have locked the faults or the manual actions.
             if !self.may_edit("faults") {
-                scenario.set_faults(faults);
+                scenario.faults = faults;
             }
             if !self.may_edit("by_hand") {
                 scenario.manual_actions = actions;

@@ -111,9 +111,9 @@ impl LiveState {
     /// permanent, so that the result does not depend on future repairs.
     fn scenario_for_comparison(&self, scenario: &Scenario) -> Rc<Scenario> {
         let mut compared = self.with_played_duration(scenario);
-        compared.edit_faults_of_both_runs(|faults| {
-            faults.iter_mut().for_each(|fault| _ = fault.until.take_if(|until| *until > self.played_until));
-        });
+        for fault in compared.fault_lists_mut().flatten() {
+            fault.until.take_if(|until| *until > self.played_until);
+        }
         Rc::new(compared)
     }
 

@@ -30,7 +30,7 @@ fn watched(session: &mut Session) -> Vec<(String, f64, Time)> {
 #[test]
 fn the_first_minute_comes_to_its_crash_and_every_sentence_can_be_read() {
     let scenario = crate::scenario::find("raft/in-both").expect("a scenario").clone();
-    let crash = scenario.faults[0].fault.from;
+    let crash = scenario.faults[0].from;
     let mut session = Session::new(scenario, None);
     let said = watched(&mut session);
     let mut again = Session::new((**session.origin()).clone(), None);

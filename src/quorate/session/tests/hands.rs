@@ -156,7 +156,7 @@ fn the_list_knows_what_is_touched_now_and_what_hits_nothing_any_more() {
     assert!(found[2].is_some() && found[3].is_some());
     // A node that is down has no timers, and sends no message that could be dropped.
     let end = Some(Time::ms(600));
-    let crash = |node| Fault { kind: FaultKind::Crash { node, amnesia: false }, from: Time(0), until: end };
+    let crash = |node| Fault::new(FaultKind::crash(node), Time(0), end);
     edit(&mut session, Edit::AddFault(crash(node)));
     edit(&mut session, Edit::AddFault(crash(NodeId(1))));
     session.compute_to_completion();
@@ -179,10 +179,7 @@ fn a_touch_that_changes_nothing_is_told_from_one_that_does() {
     assert_eq!(touches.map(|touch| hit(&session, touch)), [Some(at); 3]);
     // A message that never arrives is neither delivered, nor late, nor doubled.
     let (node, until) = (sent[0].to, Some(Time::ms(600)));
-    edit(
-        &mut session,
-        Edit::AddFault(Fault { kind: FaultKind::Crash { node, amnesia: false }, from: at, until }),
-    );
+    edit(&mut session, Edit::AddFault(Fault::new(FaultKind::crash(node), at, until)));
     session.compute_to_completion();
     assert_eq!(touches.map(|touch| hit(&session, touch)), [None; 3]);
 }

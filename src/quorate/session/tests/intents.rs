@@ -25,7 +25,11 @@ fn samples() -> Vec<Intent> {
         Intent::Rename(NodeId(0), "ams".into()),
         Intent::Arrange(TopologyEdit::Put(NodeSet::only(NodeId(0)), "Paris".into())),
         Intent::StopCleanly(NodeId(2)),
-        Intent::Fail(NodeId(2), crate::model::Manner::PowerCut),
+        Intent::Fail(crate::sim::FaultKind::Crash {
+            node: NodeId(2),
+            amnesia: false,
+            shutdown: crate::sim::Shutdown::PowerLoss,
+        }),
         Intent::SetCluster(Box::new(cluster)),
         Intent::SetScript("export function start(node) {}".into()),
         Intent::MoveIntervention { place: 0, hand, by: 10_000, is_step: false, gesture: 1 },

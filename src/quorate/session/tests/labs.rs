@@ -90,7 +90,7 @@ fn a_fork_is_changed_alone_and_undone() {
     session.compute_to_completion();
     let first = session.first().run().trace().digest();
     assert_eq!(digest(&session), first, "nothing was changed yet");
-    let later = session.focused().scenario().faults[0].fault.moved_to(Time::ms(1_400));
+    let later = session.focused().scenario().faults[0].moved_to(Time::ms(1_400));
     edit(&mut session, Edit::SetFault(0, later));
     edit(&mut session, Edit::Weight(NodeId(1), 3));
     session.compute_to_completion();

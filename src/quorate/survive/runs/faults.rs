@@ -2,7 +2,7 @@
 
 use crate::model::{NodeId, NodeSet, Span, Time};
 use crate::scenario::Scenario;
-use crate::sim::{FaultSpec, FaultType, Shutdown};
+use crate::sim::{Fault, FaultKind, Shutdown};
 use crate::survive::model::failure_state::FailureState;
 use crate::survive::model::{Cluster, FailedComponent, FailureStep};
 use crate::survive::simulation::{
@@ -38,7 +38,7 @@ impl Cluster {
         steps: &[FailureStep],
         holders: &[usize],
         mapping: &NodeMapping,
-    ) -> Vec<FaultSpec> {
+    ) -> Vec<Fault> {
         let mut faults = mapping.setup_faults.clone();
         let mut down = NodeSet::EMPTY;
         let (at, holding) =
@@ -51,17 +51,17 @@ impl Cluster {
                 at(FAILURE_STEP_INTERVAL.0 - REPLICATION_LAG.0),
                 Some(at(FAILURE_STEP_INTERVAL.0 + 2 * UNSCALED_LATENCY_MAX.0)),
             );
-            faults.push(FaultSpec::new(FaultType::Cut { from: holding, to }, from, until));
+            faults.push(Fault::new(FaultKind::Cut { from: holding, to }, from, until));
         }
-        let mut crash = |nodes: NodeSet, from, shutdown, faults: &mut Vec<FaultSpec>| {
+        let mut crash = |nodes: NodeSet, from, shutdown, faults: &mut Vec<Fault>| {
             for node in nodes.minus(down).iter() {
                 // In Cassandra, the write is only lost once the nodes that stored it are replaced by empty nodes.
                 let amnesia = self.system.has_token_ring() && holding.contains(node);
                 let (kind, until) = (
-                    FaultType::Crash { node, amnesia, shutdown },
+                    FaultKind::Crash { node, amnesia, shutdown },
                     amnesia.then(|| at(2 * FAILURE_STEP_INTERVAL.0)),
                 );
-                faults.push(FaultSpec::new(kind, from, until));
+                faults.push(Fault::new(kind, from, until));
             }
             down = down.or(nodes);
         };
@@ -87,9 +87,7 @@ impl Cluster {
                     &mut faults,
                 );
                 faults.extend(
-                    self.network_faults(*loss, mapping)
-                        .into_iter()
-                        .map(|kind| FaultSpec::new(kind, from, None)),
+                    self.network_faults(*loss, mapping).into_iter().map(|kind| Fault::new(kind, from, None)),
                 );
             }
         }
@@ -98,7 +96,7 @@ impl Cluster {
     }
 
     /// Returns the network faults that simulate a failed link or an isolated node.
-    fn network_faults(&self, loss: FailedComponent, mapping: &NodeMapping) -> Vec<FaultType> {
+    fn network_faults(&self, loss: FailedComponent, mapping: &NodeMapping) -> Vec<FaultKind> {
         match loss {
             FailedComponent::Isolation(node) if self.system.has_external_failover() => {
                 let island = self.nodes_failing_with(node);
@@ -110,7 +108,7 @@ impl Cluster {
                     group.insert(NodeId::at(mapping.nodes.len()));
                 }
                 let splits = (1..mapping.node_count()).contains(&group.len());
-                if splits { vec![FaultType::Partition { groups: vec![group] }] } else { Vec::new() }
+                if splits { vec![FaultKind::Partition { groups: vec![group] }] } else { Vec::new() }
             }
             FailedComponent::Link(one, other) => {
                 let at = |site| mapping.ids_where(&|node| self.nodes[node].site == Some(site));
@@ -122,7 +120,7 @@ impl Cluster {
 
     /// Builds the faults for the one simulated node that represents all controllers. It is cut off from the servers
     /// that cannot use it, and crashes when the controllers lose their quorum.
-    fn controller_faults(&self, steps: &[FailureStep], mapping: &NodeMapping) -> Vec<FaultSpec> {
+    fn controller_faults(&self, steps: &[FailureStep], mapping: &NodeMapping) -> Vec<Fault> {
         let Some(MergedController { cut_off_servers_by_step }) = &mapping.controller else {
             return Vec::new();
         };
@@ -134,12 +132,12 @@ impl Cluster {
                 .minus(mapping.simulated_ids(&FailureState::from_steps(&steps[..count]).isolated_nodes));
             let (from, until) = (at(count), (count < steps.len()).then(|| at(count + 1)));
             let cuts = bidirectional_cut(servers, NodeSet::only(node));
-            faults.extend(cuts.into_iter().map(|kind| FaultSpec::new(kind, from, until)));
+            faults.extend(cuts.into_iter().map(|kind| Fault::new(kind, from, until)));
         }
         if cut_off_servers_by_step.len() <= steps.len() {
             let from = at(cut_off_servers_by_step.len())
                 .max(Time(CONTROLLER_STARTUP_TIME.0 * self.timeout_scale_factor()));
-            faults.push(FaultSpec::new(FaultType::crash(node), from, None));
+            faults.push(Fault::new(FaultKind::crash(node), from, None));
         }
         faults
     }
@@ -157,22 +155,22 @@ pub(crate) fn has_row_schedule(run: &Scenario) -> bool {
         let is_step = |at: Time| {
             [0, 2 * latency * pace].contains(&(at.0 % (interval * pace))) && at.0 / (interval * pace) <= steps
         };
-        let fits = |fault: &FaultSpec| {
+        let fits = |fault: &Fault| {
             // Nothing recovers in a row. A cut only models lag or a controller's reach, and an empty node is a new one.
             let may_end =
-                matches!(fault.kind, FaultType::Cut { .. } | FaultType::Crash { amnesia: true, .. });
+                matches!(fault.kind, FaultKind::Cut { .. } | FaultKind::Crash { amnesia: true, .. });
             let early = [(interval - lag) * pace, CONTROLLER_STARTUP_TIME.0 * pace];
             (is_step(fault.from) || early.contains(&fault.from.0)) && (fault.until.is_none() || may_end)
         };
         (run.start.0, run.duration.0) == (start * pace, (steps + 2) * interval * pace)
             && steps > 0
-            && run.fault_specs().iter().all(fits)
+            && run.faults.iter().all(fits)
     })
 }
 
-fn bidirectional_cut(one: NodeSet, other: NodeSet) -> Vec<FaultType> {
+fn bidirectional_cut(one: NodeSet, other: NodeSet) -> Vec<FaultKind> {
     if one.is_empty() || other.is_empty() {
         return Vec::new();
     }
-    vec![FaultType::Cut { from: one, to: other }, FaultType::Cut { from: other, to: one }]
+    vec![FaultKind::Cut { from: one, to: other }, FaultKind::Cut { from: other, to: one }]
 }

@@ -64,7 +64,7 @@ impl Cluster {
         let mut eligible =
             eligible.filter_map(|node| mapping.simulated_id(node)).filter(|id| run.can_lead(*id));
         run.leader = run.leader.or(eligible.next().filter(|_| run.entry.heeds.leader));
-        run.set_faults(self.simulator_faults(steps, &holders, &mapping));
+        run.faults = self.simulator_faults(steps, &holders, &mapping);
         let (pace, last) = (self.timeout_scale_factor(), steps.len() as u64);
         scale_timings(&mut run, pace);
         run.start = Time(
@@ -148,7 +148,7 @@ impl Cluster {
                 .zip(run.leader)
                 .is_none_or(|(node, leader)| mapping.simulated_id(node) == Some(leader))
             && self.simulator_faults(&row.steps, &self.lost_write_holders(&row.steps, row.leader), &mapping)
-                == run.fault_specs()
+                == run.faults
     }
 
     fn node_mapping(&self, steps: &[FailureStep], leader: Option<usize>) -> NodeMapping {

@@ -1,7 +1,7 @@
 //! Maps the nodes of a cluster to the nodes of a run.
 
 use crate::model::{NodeId, NodeSet};
-use crate::sim::FaultSpec;
+use crate::sim::Fault;
 use crate::survive::model::Cluster;
 
 /// Selects the cluster's nodes that are simulated, and maps them to simulator IDs.
@@ -11,7 +11,7 @@ pub(in crate::survive) struct NodeMapping {
     /// An extra simulated node with the last ID. It exists if the cluster's store or controller has several members.
     pub controller: Option<MergedController>,
     /// Faults that put the protocol into the state that the cluster describes.
-    pub setup_faults: Vec<FaultSpec>,
+    pub setup_faults: Vec<Fault>,
     /// The fields and options in use that the protocol lacks or only approximates.
     pub unmodelled_settings: Vec<&'static str>,
 }

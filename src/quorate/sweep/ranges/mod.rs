@@ -248,7 +248,7 @@ impl RangeSearch {
                 let faults = self
                     .scenario
                     .fault_group_range(fault)
-                    .filter_map(|index| self.scenario.fault_spec(index));
+                    .filter_map(|index| self.scenario.faults.get(index));
                 let affected = faults
                     .fold(NodeSet::EMPTY, |all, one| all.or(one.kind.affected_nodes(run.rule().nodes())));
                 let moved = self

@@ -7,7 +7,7 @@ use super::wording::{ChipFill, FormattedChip, SceneFormatter};
 use super::{Scene, SceneNode};
 use crate::model::picture::Card;
 use crate::model::{Command, Index, Inspection, NodeId, NodeSet, Time, said};
-use crate::sim::{FaultSpec, FaultType, Frame, Health, NodeFrame, RecordFilter, RecordKind};
+use crate::sim::{Fault, FaultKind, Frame, Health, NodeFrame, RecordFilter, RecordKind};
 use crate::verdict::RunSummary;
 use crate::view::HUES;
 
@@ -199,7 +199,7 @@ fn explain_missing_write(
             node = words.names.of(write.acknowledged_by)
         ));
     }
-    let is_power_cut = |fault: &FaultSpec| {
+    let is_power_cut = |fault: &Fault| {
         fault.kind.cuts_power_of(primary) && (write.acknowledged_at..=frame.at).contains(&fault.from)
     };
     words.run.faults().iter().any(is_power_cut).then(|| said!(words.lang, "after power failure"))
@@ -217,7 +217,7 @@ fn label_node_fault(words: &SceneFormatter, frame: &Frame, actor: &mut SceneNode
     {
         actor.role.insert(said!(lang, "no power")).clone()
     } else if actor.health == Health::Up
-        && active_faults(words, frame).any(|kind| *kind == FaultType::AgentPause { node: actor.id })
+        && active_faults(words, frame).any(|kind| *kind == FaultKind::AgentPause { node: actor.id })
     {
         let paused = said!(lang, "agent paused");
         let tags = || vec![FormattedChip::new(paused.clone(), 0, ChipFill::Refused)];
@@ -308,7 +308,7 @@ fn promotable_replicas(
             || 2 * willing.len() > controllers
                 && willing.iter().all(|card| willing.len() >= card.promotion_quorum_size))
             && !words.run.card(node.id).refuses_own_promotion
-            && !active_faults(words, frame).any(|kind| *kind == FaultType::AgentPause { node: node.id })
+            && !active_faults(words, frame).any(|kind| *kind == FaultKind::AgentPause { node: node.id })
     };
     let replicas =
         up().filter(|node| servers.contains(node.id) && primary.is_none_or(|primary| primary.id != node.id));
@@ -316,7 +316,7 @@ fn promotable_replicas(
 }
 
 /// Returns the faults that are active in a frame.
-fn active_faults<'a>(words: &'a SceneFormatter, frame: &'a Frame) -> impl Iterator<Item = &'a FaultType> {
+fn active_faults<'a>(words: &'a SceneFormatter, frame: &'a Frame) -> impl Iterator<Item = &'a FaultKind> {
     words.run.faults().iter().filter(|fault| fault.lasts_at(frame.at)).map(|fault| &fault.kind)
 }
 

@@ -3,7 +3,7 @@
 use super::wording::SceneFormatter;
 use super::{DETAILED_NODES_MAX, active_quorum_rules};
 use crate::model::{NodeId, NodeSet, Rule, Weight, said};
-use crate::sim::{Delay, FaultType, Frame, Health};
+use crate::sim::{Delay, FaultKind, Frame, Health};
 
 /// The maximum number of links to draw in a large cluster.
 const LINKS_MAX: usize = 120;
@@ -130,7 +130,7 @@ pub(super) fn visible_links(
     let lasting = words.run.faults().iter().filter(|fault| fault.lasts_at(frame.at));
     let slow: Vec<_> = lasting
         .filter_map(|fault| {
-            if let FaultType::Slow { from, to, extra } = &fault.kind { Some((from, to, extra)) } else { None }
+            if let FaultKind::Slow { from, to, extra } = &fault.kind { Some((from, to, extra)) } else { None }
         })
         .collect();
     // A label on every link would hide the diagram, so a delay on all of them is drawn on one.

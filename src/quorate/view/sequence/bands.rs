@@ -3,7 +3,7 @@
 use super::steps::SequenceBuilder;
 use super::{ColouredText, LaneMark, MarkKind, NodeStateBand, SequenceColour, StepOrdering};
 use crate::model::{NodeId, said};
-use crate::sim::{FaultSpec, FaultType, Record, RecordDetail, RecordFilter, RecordKind};
+use crate::sim::{Fault, FaultKind, Record, RecordDetail, RecordFilter, RecordKind};
 use crate::view::names;
 
 impl SequenceBuilder<'_> {
@@ -88,9 +88,9 @@ impl SequenceBuilder<'_> {
     }
 
     pub(super) fn on_health_change(&mut self, place: usize, record: &Record) {
-        let is_active_pause = |fault: &FaultSpec| {
+        let is_active_pause = |fault: &Fault| {
             let is_now = fault.from <= record.at() && fault.until.is_none_or(|until| record.at() < until);
-            is_now && fault.kind == FaultType::Pause { node: record.node }
+            is_now && fault.kind == FaultKind::Pause { node: record.node }
         };
         // A node that restarts during a pause does nothing until that ends.
         if record.kind == RecordKind::Boot

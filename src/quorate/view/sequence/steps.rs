@@ -11,7 +11,7 @@ use super::{
 };
 use crate::model::{Fact, NodeId, NodeSet, RequestId, Span, Time, said};
 use crate::rounds::{MessageRole, RoundResult, Rounds};
-use crate::sim::{FaultSpec, FaultType, LossReason, Record, RecordDetail, RecordFilter, RecordKind, Trace};
+use crate::sim::{Fault, FaultKind, LossReason, Record, RecordDetail, RecordFilter, RecordKind, Trace};
 
 use crate::view::scene::wording::SceneFormatter;
 use std::cell::OnceCell;
@@ -425,7 +425,7 @@ impl<'a> SequenceBuilder<'a> {
         } else if let RecordDetail::Fault { which, opens } = detail {
             let Some(fault) = self.formatter.run.faults().get(which) else { return };
             if !self.is_fault_visible_in_lanes(fault) {
-                let is_partition = matches!(fault.kind, FaultType::Partition { .. });
+                let is_partition = matches!(fault.kind, FaultKind::Partition { .. });
                 let fault = self.formatter.names.apply(&crate::wording::fault::label(
                     &fault.kind,
                     self.roles.len(),
@@ -465,8 +465,8 @@ impl<'a> SequenceBuilder<'a> {
 
     /// Returns whether a fault is already visible from the crash, pause or lost-message symbols in the lanes, so
     /// that it needs no divider.
-    fn is_fault_visible_in_lanes(&self, fault: &FaultSpec) -> bool {
-        let FaultType::Cut { from, .. } = fault.kind else {
+    fn is_fault_visible_in_lanes(&self, fault: &Fault) -> bool {
+        let FaultKind::Cut { from, .. } = fault.kind else {
             return fault.kind.halts_node() || fault.kind.is_pause();
         };
         let drawn = self

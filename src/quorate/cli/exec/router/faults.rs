@@ -7,11 +7,11 @@ use super::{Router, RouterEvent};
 use crate::cli::CliError;
 use crate::cli::exec::node::RunningNode;
 use crate::model::NodeId;
-use crate::sim::{FaultType, Shutdown};
+use crate::sim::{FaultKind, Shutdown};
 
 impl Router<'_> {
     pub(super) fn schedule_faults(&mut self) {
-        for (index, fault) in (0..).zip(self.config.plan.fault_specs()) {
+        for (index, fault) in (0..).zip(self.config.plan.faults.clone()) {
             for (at, is_start) in [(Some(fault.from), true), (fault.until, false)] {
                 if let Some(at) = at.filter(|at| *at < self.config.end) {
                     self.pending_fault_events += 1;
@@ -36,7 +36,7 @@ impl Router<'_> {
             self.recorder.record_partition(self.now(), &sides);
         }
         let fault = &self.network.faults[usize::from(index)];
-        if is_start && let FaultType::Crash { node: id, amnesia, shutdown } = fault.kind {
+        if is_start && let FaultKind::Crash { node: id, amnesia, shutdown } = fault.kind {
             // As in the simulator, a paused node cannot shut down.
             match self.nodes.get_mut(&id).filter(|node| shutdown == Shutdown::Clean && !node.is_paused) {
                 Some(node) => node.shut_down(amnesia),

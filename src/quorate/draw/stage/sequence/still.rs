@@ -15,7 +15,7 @@ use crate::figure::Figure;
 use crate::model::{Lang, NodeSet, Op, RequestId, Span, Time, said};
 use crate::rounds::Rounds;
 use crate::scenario::{LocalizedText, Scenario};
-use crate::sim::{FaultType, ManualAction, RecordFilter, RecordKind, SimulatedRun};
+use crate::sim::{FaultKind, ManualAction, RecordFilter, RecordKind, SimulatedRun};
 
 use crate::view::scene::wording::SceneFormatter;
 use crate::view::sequence::window::{self, first_record};
@@ -127,7 +127,7 @@ impl StillSequence {
             notes,
             lost_writes: lost_writes(run),
             has_slow_links: scenario.sites.len() > 1
-                || run.faults().iter().any(|fault| matches!(fault.kind, FaultType::Slow { .. })),
+                || run.faults().iter().any(|fault| matches!(fault.kind, FaultKind::Slow { .. })),
             has_control: figure.control().is_some(),
             step_times: Vec::new(),
             end_time: last_time,

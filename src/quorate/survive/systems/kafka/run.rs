@@ -5,7 +5,7 @@ use super::topic::weakest_partition;
 use crate::model::SettingValue::{Number, Switch};
 use crate::model::{NodeId, Time};
 use crate::scenario::{LocalizedText, Scenario, words};
-use crate::sim::{FaultSpec, FaultType};
+use crate::sim::{Fault, FaultKind};
 use crate::survive::model::failure_state::FailureState;
 use crate::survive::model::{Cluster, FailureStep};
 use crate::survive::simulation::{NodeMapping, localize_error};
@@ -68,11 +68,7 @@ pub(super) fn select_simulated_nodes(
             cast.ids_where(&|node| nodes.contains(&node) && cluster.nodes[node].started).minus(in_sync);
         if !lagging.is_empty() {
             // Drop the lagging replicas' fetch requests, so that they leave the ISR before the first failure step.
-            cast.setup_faults.push(FaultSpec::new(
-                FaultType::Cut { from: lagging, to: in_sync },
-                Time(0),
-                None,
-            ));
+            cast.setup_faults.push(Fault::new(FaultKind::Cut { from: lagging, to: in_sync }, Time(0), None));
             cast.unmodelled_settings.push("lagging");
         }
     }

@@ -8,7 +8,7 @@ use super::standbys::StandbyNames;
 use crate::model::SettingValue::Switch;
 use crate::model::{Span, Time};
 use crate::scenario::{LocalizedText, Scenario};
-use crate::sim::{FaultSpec, FaultType};
+use crate::sim::{Fault, FaultKind};
 use crate::survive::model::{Cluster, FailureStep, Member};
 use crate::survive::simulation::{NodeMapping, integer_priorities, localize_error};
 use crate::survive::systems::failover::run::{choice_setting, millis_setting};
@@ -92,7 +92,7 @@ pub(super) fn select_simulated_nodes(
     if patroni.synchronous_mode == "on" && any(&|node| node.sync) && !others.is_empty() {
         // The other standbys connect late, so that the primary chooses the one that the cluster names.
         let until = Some(Time(SYNC_STANDBY_HEAD_START.0 * cluster.timeout_scale_factor()));
-        cast.setup_faults.push(FaultSpec::new(FaultType::Cut { from: others, to: primary }, Time(0), until));
+        cast.setup_faults.push(Fault::new(FaultKind::Cut { from: others, to: primary }, Time(0), until));
     }
     cast.unmodelled_settings =
         gaps.into_iter().filter_map(|(name, is_used)| is_used.then_some(name)).collect();

@@ -1,16 +1,33 @@
-//! A fault keeps its manner, whatever is done to it.
+//! A clean shutdown, a power failure and an agent pause stay what they are, whatever is done to them.
 
 use quorate::ask::Run;
 use quorate::catalogue::find;
-use quorate::model::{Manner, NodeId, Time};
-use quorate::scenario::{Planned, Scenario, from_json, from_link, to_json, to_link};
+use quorate::model::{NodeId, Time};
+use quorate::scenario::{Scenario, from_json, from_link, to_json, to_link};
 use quorate::search::{FailingSchedule, Schedules, Shrinker};
 use quorate::session::{Action, Edit, Session, Side};
-use quorate::sim::{Fault, FaultKind, RecordKind};
+use quorate::sim::{Fault, FaultKind, RecordKind, Shutdown};
 use quorate::sweep::{Axis, Sweep};
 use serde_json::json;
 
-use Manner::{Agent, Clean, Plain, PowerCut};
+use Variant::{Agent, Clean, Plain, PowerCut};
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Variant {
+    Plain,
+    Clean,
+    PowerCut,
+    Agent,
+}
+
+fn variant_of(kind: &FaultKind) -> Variant {
+    match kind.shutdown() {
+        Some(Shutdown::Clean) => Clean,
+        Some(Shutdown::PowerLoss) => PowerCut,
+        None if matches!(kind, FaultKind::AgentPause { .. }) => Agent,
+        Some(Shutdown::Killed) | None => Plain,
+    }
+}
 
 /// S1 is stopped cleanly, and S2 crashes.
 fn stop_and_crash() -> Scenario {
@@ -19,15 +36,14 @@ fn stop_and_crash() -> Scenario {
     from_json(&json!({"version": 1, "protocol": "raft", "faults": faults}).to_string()).expect("a scenario")
 }
 
-/// The start in ms and the manner of each fault, as the run has them. Asserts that a document keeps just these.
-fn manners(scenario: &Scenario) -> Vec<(u64, Manner)> {
+/// The start in ms and the variant of each fault, as the run has them. Asserts that a document keeps just these.
+fn variants(scenario: &Scenario) -> Vec<(u64, Variant)> {
     assert_eq!(from_json(&to_json(scenario)).as_ref(), Ok(scenario));
-    let plan = scenario.plan();
-    plan.faults.iter().map(|fault| (fault.from.0 / 1_000, plan.manner(fault))).collect()
+    scenario.run().faults().iter().map(|fault| (fault.from.0 / 1_000, variant_of(&fault.kind))).collect()
 }
 
 fn drag(session: &mut Session, place: usize, ms: u64) {
-    let fault = session.scenario().faults[place].fault.moved_to(Time::ms(ms));
+    let fault = session.scenario().faults[place].moved_to(Time::ms(ms));
     session.apply(Action::Edit(Edit::SetFault(place, fault), None));
 }
 
@@ -36,17 +52,17 @@ fn a_clean_stop_survives_dragging() {
     let mut session = Session::new(stop_and_crash(), None);
     drag(&mut session, 0, 900);
     drag(&mut session, 1, 500);
-    assert_eq!(manners(session.scenario()), [(900, Clean), (500, Plain)]);
+    assert_eq!(variants(session.scenario()), [(900, Clean), (500, Plain)]);
     let varied = quorate::scenario::Parameter::Fault(0).with(session.scenario(), 20_000).expect("a fault");
-    assert_eq!(manners(&varied), [(20, Clean), (500, Plain)]);
+    assert_eq!(variants(&varied), [(20, Clean), (500, Plain)]);
 }
 
 #[test]
 fn a_pause_in_the_place_of_a_clean_stop_is_plain() {
     let mut session = Session::new(stop_and_crash(), None);
-    let pause = Fault { kind: FaultKind::Pause { node: NodeId(0) }, from: Time::ms(500), until: None };
+    let pause = Fault::new(FaultKind::Pause { node: NodeId(0) }, Time::ms(500), None);
     session.apply(Action::Edit(Edit::SetFault(0, pause), None));
-    assert_eq!(manners(session.scenario()), [(500, Plain), (900, Plain)]);
+    assert_eq!(variants(session.scenario()), [(500, Plain), (900, Plain)]);
 }
 
 #[test]
@@ -59,24 +75,24 @@ fn a_clean_stop_survives_forking_and_each_run_has_its_own() {
     session.stop_cleanly(NodeId(2));
     session.apply(Action::Look(Side::First));
     session.apply(Action::Edit(Edit::Protocol(find("zab").expect("a protocol")), None));
-    assert_eq!(manners(session.scenario()), [(500, Clean), (900, Plain)]);
+    assert_eq!(variants(session.scenario()), [(500, Clean), (900, Plain)]);
     let second = session.scenario().swapped().expect("two runs");
-    assert_eq!(manners(&second), [(100, Clean), (900, Plain), (0, Clean)]);
+    assert_eq!(variants(&second), [(100, Clean), (900, Plain), (0, Clean)]);
 }
 
 #[test]
 fn a_clean_stop_survives_sweeping() {
     let axis = Axis::parse("faults[0]=0..200/3").expect("an axis");
     let sweep = Sweep::new(&stop_and_crash(), vec![axis], 1, None).expect("a sweep");
-    let all = (0..sweep.run_count()).map(|point| manners(&sweep.scenario(point).expect("a point").1));
+    let all = (0..sweep.run_count()).map(|point| variants(&sweep.scenario(point).expect("a point").1));
     assert_eq!(Vec::from_iter(all), [0, 100, 200].map(|ms| [(ms, Clean), (900, Plain)]));
 }
 
 #[test]
-fn a_search_leaves_no_manner_behind_its_fault() {
+fn the_faults_of_a_schedule_survive_its_document() {
     let schedules = Schedules::new(&stop_and_crash(), 0);
     for schedule in (0..100).map(|number| schedules.nth(number)) {
-        assert_eq!(from_json(&to_json(&schedule)).expect("a scenario").plan().rule, schedule.plan().rule);
+        assert_eq!(from_json(&to_json(&schedule)).expect("a scenario").faults, schedule.faults);
     }
 }
 
@@ -93,7 +109,7 @@ fn a_clean_stop_survives_shrinking() {
     let violation = Run::of(&scenario).cluster.violations().first().cloned().expect("a violation");
     let mut shrinker = Shrinker::new(&FailingSchedule { schedule: 0, scenario, violation });
     while !shrinker.advance(100_000) {}
-    let shrunk = manners(&shrinker.shrunk().expect("a failure").scenario);
+    let shrunk = variants(&shrinker.shrunk().expect("a failure").scenario);
     assert!(matches!(shrunk[..], [(..613, Clean)]), "{shrunk:?}");
 }
 
@@ -117,15 +133,15 @@ fn a_power_cut_and_a_pause_of_an_agent_survive_dragging_forking_and_a_link() {
     session.apply(Action::Look(Side::Second));
     drag(&mut session, 1, 100);
     let (linked, _) = from_link(&to_link(session.scenario(), None)).expect("a link").expect("a scenario");
-    assert_eq!(manners(&linked), [(900, PowerCut), (600, Agent), (500, Plain)]);
-    assert_eq!(manners(&linked.swapped().expect("two runs")), [(900, PowerCut), (100, Agent), (500, Plain)]);
+    assert_eq!(variants(&linked), [(900, PowerCut), (600, Agent), (500, Plain)]);
+    assert_eq!(variants(&linked.swapped().expect("two runs")), [(900, PowerCut), (100, Agent), (500, Plain)]);
 }
 
 #[test]
-fn a_node_without_an_agent_pauses_whole_and_the_document_keeps_the_manner() {
+fn a_node_without_an_agent_pauses_whole_and_the_document_keeps_the_variant() {
     let raft = cut_and_frozen().with_protocol(find("raft").expect("a protocol"));
-    assert_eq!(manners(&raft), [(500, PowerCut), (600, Plain), (900, Plain)]);
-    assert_eq!(manners(&raft.with_protocol(cut_and_frozen().entry)), manners(&cut_and_frozen()));
+    assert_eq!(variants(&raft), [(500, PowerCut), (600, Plain), (900, Plain)]);
+    assert_eq!(variants(&raft.with_protocol(cut_and_frozen().entry)), variants(&cut_and_frozen()));
 }
 
 fn patroni(faults: serde_json::Value) -> Scenario {
@@ -145,7 +161,7 @@ fn an_agent_pause_and_a_full_pause_that_start_together_both_take_effect() {
         let full = json!({"pause": "S1", "from": 500, "until": until});
         for (faults, expected) in [([&agent, &full], [Agent, Plain]), ([&full, &agent], [Plain, Agent])] {
             let scenario = patroni(json!(faults));
-            assert_eq!(manners(&scenario), expected.map(|manner| (500, manner)));
+            assert_eq!(variants(&scenario), expected.map(|variant| (500, variant)));
             assert_eq!(
                 [RecordKind::Pause, RecordKind::Resume].map(|kind| times_of(kind, &scenario)),
                 [[500], [until]]
@@ -153,7 +169,7 @@ fn an_agent_pause_and_a_full_pause_that_start_together_both_take_effect() {
             for edit in [Edit::RemoveFault(0), Edit::EnableFault(0, false)] {
                 let mut session = Session::new(scenario.clone(), None);
                 session.apply(Action::Edit(edit, None));
-                assert_eq!(manners(session.scenario()), [(500, expected[1])]);
+                assert_eq!(variants(session.scenario()), [(500, expected[1])]);
             }
         }
     }
@@ -163,7 +179,7 @@ fn an_agent_pause_and_a_full_pause_that_start_together_both_take_effect() {
 fn smoke_a_crash_and_a_power_failure_that_start_together_stay_distinct() {
     let power = json!({"crash": "S1", "from": 500, "until": 600, "power_cut": true});
     let scenario = patroni(json!([{"crash": "S1", "from": 500, "until": 900}, power]));
-    assert_eq!(manners(&scenario), [(500, Plain), (500, PowerCut)]);
+    assert_eq!(variants(&scenario), [(500, Plain), (500, PowerCut)]);
     assert_eq!(times_of(RecordKind::Boot, &scenario).last(), Some(&900));
 }
 
@@ -186,14 +202,4 @@ fn a_crash_overrides_a_simultaneous_clean_shutdown_in_either_order() {
     assert_ne!(sends(json!([clean])), expected);
     assert_eq!(sends(json!([crash, clean])), expected);
     assert_eq!(sends(json!([clean, crash])), expected);
-}
-
-#[test]
-fn programs_can_write_to_the_released_fields() {
-    let mut scenario = cut_and_frozen();
-    scenario.faults[0].fault.until = None;
-    scenario.stops.push((NodeId(2), Time::ms(900)));
-    let fault = Fault { kind: FaultKind::Pause { node: NodeId(1) }, from: Time::ms(600), until: None };
-    scenario.faults.push(Planned { fault, enabled: true });
-    assert_eq!(manners(&scenario), [(500, PowerCut), (600, Agent), (900, Clean), (600, Plain)]);
 }

@@ -1,125 +1,7 @@
-//! Manual actions on messages and nodes, and the combined effect of the faults that are active.
+//! The combined effect of the faults that are active.
 
-use super::delay::Delay;
-use super::message_name::MessageSelector;
-use crate::model::{NodeId, NodeSet, Op, Span, Time};
-use crate::sim::{FaultSpec, FaultType};
-
-/// A manual action on one message or one node.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum ManualAction {
-    /// Drops a message at the given time, or at its arrival if that is sooner. On a FIFO link this
-    /// breaks the connection.
-    Drop {
-        /// The message.
-        message: MessageSelector,
-        /// The time of the loss.
-        at: Time,
-    },
-    /// Delivers a message at the given time, even if the network would lose it; only a receiver that is down
-    /// still loses it. On a FIFO link it does not overtake earlier messages.
-    Deliver {
-        /// The message.
-        message: MessageSelector,
-        /// The time of arrival.
-        at: Time,
-    },
-    /// Holds a message in transit, temporarily or permanently. On a FIFO link, later messages wait too.
-    Hold {
-        /// The message.
-        message: MessageSelector,
-        /// The time at which the hold starts.
-        at: Time,
-        /// The time at which the message is released, or `None` if it never is.
-        until: Option<Time>,
-    },
-    /// Delays a message. On a FIFO link, the messages behind it are delayed too.
-    Delay {
-        /// The message.
-        message: MessageSelector,
-        /// The additional delay.
-        by: Span,
-    },
-    /// Duplicates a message. On a FIFO link, both copies arrive before the messages behind it.
-    Duplicate {
-        /// The message.
-        message: MessageSelector,
-        /// The time between the arrivals of the two copies.
-        by: Span,
-    },
-    /// Fires a node's timer immediately.
-    Timeout {
-        /// The node.
-        node: NodeId,
-        /// The timer to fire, as an index into the protocol's timers.
-        timer: u8,
-        /// The time of the action.
-        at: Time,
-    },
-    /// Postpones a running timer of a node.
-    PutOff {
-        /// The node.
-        node: NodeId,
-        /// The timer to postpone, as an index into the protocol's timers.
-        timer: u8,
-        /// How long the timer is postponed.
-        by: Span,
-        /// The time of the action.
-        at: Time,
-    },
-    /// Makes a client send a request to a node.
-    Propose {
-        /// The node.
-        node: NodeId,
-        /// The operation requested.
-        op: Op,
-        /// The time of the request.
-        at: Time,
-    },
-}
-
-impl ManualAction {
-    /// Returns the message that the action applies to, if any.
-    #[must_use]
-    pub const fn message(&self) -> Option<MessageSelector> {
-        match self {
-            Self::Drop { message, .. }
-            | Self::Deliver { message, .. }
-            | Self::Hold { message, .. }
-            | Self::Delay { message, .. }
-            | Self::Duplicate { message, .. } => Some(*message),
-            Self::Timeout { .. } | Self::PutOff { .. } | Self::Propose { .. } => None,
-        }
-    }
-
-    /// Returns the time of the action, or `None` for a delay or a duplicate, which have no time of their own.
-    #[must_use]
-    pub const fn at(&self) -> Option<Time> {
-        match self {
-            Self::Drop { at, .. }
-            | Self::Deliver { at, .. }
-            | Self::Hold { at, .. }
-            | Self::Timeout { at, .. }
-            | Self::PutOff { at, .. }
-            | Self::Propose { at, .. } => Some(*at),
-            Self::Delay { .. } | Self::Duplicate { .. } => None,
-        }
-    }
-
-    /// Retargets the action at another message. Actions that do not apply to a message are unchanged.
-    #[must_use]
-    pub fn with_message(mut self, other: MessageSelector) -> Self {
-        match &mut self {
-            Self::Drop { message, .. }
-            | Self::Deliver { message, .. }
-            | Self::Hold { message, .. }
-            | Self::Delay { message, .. }
-            | Self::Duplicate { message, .. } => *message = other,
-            Self::Timeout { .. } | Self::PutOff { .. } | Self::Propose { .. } => {}
-        }
-        self
-    }
-}
+use super::{Delay, Fault, FaultKind};
+use crate::model::{NodeId, NodeSet, Time};
 
 /// The combined effect of all active faults on links and nodes. It is recomputed whenever a fault starts or ends.
 #[derive(Clone, Debug, Default)]
@@ -166,7 +48,7 @@ impl ActiveFaults {
 
     /// Starts or ends the fault at index `which`.
     #[doc(hidden)]
-    pub fn set_active(&mut self, faults: &[FaultSpec], which: u16, opens: bool) {
+    pub fn set_active(&mut self, faults: &[Fault], which: u16, opens: bool) {
         if opens {
             self.fault_indices.push(which);
         } else {
@@ -179,7 +61,7 @@ impl ActiveFaults {
         (self.loss_ppm, self.crashed, self.paused, self.stalled_disks) = Default::default();
         for open in &self.fault_indices {
             match &faults[usize::from(*open)].kind {
-                FaultType::Partition { groups } => {
+                FaultKind::Partition { groups } => {
                     let grouped = groups.iter().fold(NodeSet::EMPTY, |all, group| all.or(*group));
                     let rest = everyone.minus(grouped);
                     for group in groups.iter().chain([&rest]) {
@@ -189,20 +71,20 @@ impl ActiveFaults {
                         }
                     }
                 }
-                FaultType::Cut { from, to } => {
+                FaultKind::Cut { from, to } => {
                     for node in from.iter().filter(|node| node.index() < nodes) {
                         let lost = &mut self.unreachable_by_sender[node.index()];
                         *lost = lost.or(*to);
                     }
                 }
-                FaultType::Slow { from, to, extra } => {
+                FaultKind::Slow { from, to, extra } => {
                     self.slow_fault_indices.push((*from, *to, extra.clone()))
                 }
-                FaultType::Loss { ppm } => self.loss_ppm = self.loss_ppm.saturating_add(*ppm).min(1_000_000),
-                FaultType::Crash { node, .. } => _ = self.crashed.insert(*node),
-                FaultType::Pause { node } => _ = self.paused.insert(*node),
-                FaultType::DiskStall { node } => _ = self.stalled_disks.insert(*node),
-                FaultType::AgentPause { .. } | FaultType::Jump { .. } => {}
+                FaultKind::Loss { ppm } => self.loss_ppm = self.loss_ppm.saturating_add(*ppm).min(1_000_000),
+                FaultKind::Crash { node, .. } => _ = self.crashed.insert(*node),
+                FaultKind::Pause { node } => _ = self.paused.insert(*node),
+                FaultKind::DiskStall { node } => _ = self.stalled_disks.insert(*node),
+                FaultKind::AgentPause { .. } | FaultKind::Jump { .. } => {}
             }
         }
     }

@@ -5,10 +5,9 @@ use crate::model::{NodeId, NodeSet, Time};
 
 /// A fault and the interval in which it is active.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub struct FaultSpec {
+pub struct Fault {
     /// The kind of fault, with its parameters.
-    pub kind: FaultType,
+    pub kind: FaultKind,
     /// The start time.
     pub from: Time,
     /// The end time, or `None` if the fault is permanent.
@@ -17,16 +16,16 @@ pub struct FaultSpec {
     pub enabled: bool,
 }
 
-impl FaultSpec {
+impl Fault {
     /// Creates an enabled fault.
     #[must_use]
-    pub const fn new(kind: FaultType, from: Time, until: Option<Time>) -> Self {
+    pub const fn new(kind: FaultKind, from: Time, until: Option<Time>) -> Self {
         Self { kind, from, until, enabled: true }
     }
 
     /// Returns a copy with a different kind.
     #[must_use]
-    pub const fn with_kind(&self, kind: FaultType) -> Self {
+    pub const fn with_kind(&self, kind: FaultKind) -> Self {
         Self { kind, ..*self }
     }
 
@@ -57,25 +56,13 @@ impl FaultSpec {
     /// Returns whether this fault stalls the disk of `node` at time `at`.
     #[must_use]
     pub fn stalls_disk(&self, node: NodeId, at: Time) -> bool {
-        self.kind == FaultType::DiskStall { node } && self.lasts_at(at)
+        self.kind == FaultKind::DiskStall { node } && self.lasts_at(at)
     }
 
     /// Returns the first time at which only one of two faults begins or ends, or `None` if their times are equal.
     pub(super) fn first_difference(&self, other: &Self) -> Option<Time> {
         let edges = [[Some(self.from), Some(other.from)], [self.until, other.until]];
         edges.into_iter().find(|[own, other]| own != other)?.into_iter().flatten().min()
-    }
-}
-
-/// Turns each clean shutdown during a disk stall into an ordinary crash, because the node cannot finish its writes.
-pub(super) fn abort_stalled_shutdowns(faults: &mut [FaultSpec], diskless: NodeSet) {
-    for index in 0..faults.len() {
-        if let FaultType::Crash { node, shutdown: Shutdown::Clean, .. } = faults[index].kind
-            && !diskless.contains(node)
-            && faults.iter().any(|other| other.stalls_disk(node, faults[index].from))
-        {
-            faults[index].kind.simplify();
-        }
     }
 }
 
@@ -94,7 +81,7 @@ impl Shutdown {
     /// Returns how `node` goes down at time `at`. Of several crashes that start together, the most abrupt one decides,
     /// so that their order in the list does not matter.
     #[must_use]
-    pub fn most_abrupt(faults: &[FaultSpec], node: NodeId, at: Time) -> Option<Self> {
+    pub fn most_abrupt(faults: &[Fault], node: NodeId, at: Time) -> Option<Self> {
         let starting = faults.iter().filter(|fault| fault.from == at && fault.kind.node() == Some(node));
         [Self::PowerLoss, Self::Killed, Self::Clean]
             .into_iter()
@@ -102,9 +89,12 @@ impl Shutdown {
     }
 }
 
-/// The kinds of faults. Prefer the methods to an exhaustive `match`, so that adding a kind changes few files.
+/// The kinds of faults.
+///
+/// Code that must decide something for each kind matches on all of them, or calls a method that does. The compiler
+/// then lists the decisions that a new kind needs.
 #[derive(Clone, Debug, PartialEq)]
-pub enum FaultType {
+pub enum FaultKind {
     /// A node stops, loses all state that is not on disk, and restarts when the fault ends.
     Crash {
         /// The node that crashes.
@@ -165,7 +155,7 @@ pub enum FaultType {
     },
 }
 
-impl FaultType {
+impl FaultKind {
     /// Creates an ordinary crash: the process is killed, and its disk survives.
     #[must_use]
     pub const fn crash(node: NodeId) -> Self {
@@ -207,12 +197,16 @@ impl FaultType {
     #[must_use]
     pub fn with_node(&self, target: NodeId) -> Self {
         let mut kind = self.clone();
-        if let Self::Crash { node, .. }
-        | Self::Pause { node }
-        | Self::AgentPause { node }
-        | Self::DiskStall { node } = &mut kind
-        {
-            *node = target;
+        match &mut kind {
+            Self::Crash { node, .. }
+            | Self::Pause { node }
+            | Self::AgentPause { node }
+            | Self::DiskStall { node } => *node = target,
+            Self::Partition { .. }
+            | Self::Cut { .. }
+            | Self::Slow { .. }
+            | Self::Loss { .. }
+            | Self::Jump { .. } => {}
         }
         kind
     }
@@ -220,7 +214,16 @@ impl FaultType {
     /// Returns whether the fault keeps its node from running at all.
     #[must_use]
     pub const fn halts_node(&self) -> bool {
-        matches!(self, Self::Crash { .. } | Self::Pause { .. })
+        match self {
+            Self::Crash { .. } | Self::Pause { .. } => true,
+            Self::AgentPause { .. }
+            | Self::DiskStall { .. }
+            | Self::Partition { .. }
+            | Self::Cut { .. }
+            | Self::Slow { .. }
+            | Self::Loss { .. }
+            | Self::Jump { .. } => false,
+        }
     }
 
     /// Returns whether the fault pauses a node or its agent.
@@ -232,7 +235,44 @@ impl FaultType {
     /// Returns whether the fault drops or delays messages.
     #[must_use]
     pub const fn affects_network(&self) -> bool {
-        matches!(self, Self::Partition { .. } | Self::Cut { .. } | Self::Slow { .. } | Self::Loss { .. })
+        match self {
+            Self::Partition { .. } | Self::Cut { .. } | Self::Slow { .. } | Self::Loss { .. } => true,
+            Self::Crash { .. }
+            | Self::Pause { .. }
+            | Self::AgentPause { .. }
+            | Self::DiskStall { .. }
+            | Self::Jump { .. } => false,
+        }
+    }
+
+    /// Returns whether the fault makes links worse without cutting them.
+    #[must_use]
+    pub const fn degrades_links(&self) -> bool {
+        match self {
+            Self::Slow { .. } | Self::Loss { .. } => true,
+            Self::Crash { .. }
+            | Self::Pause { .. }
+            | Self::AgentPause { .. }
+            | Self::DiskStall { .. }
+            | Self::Partition { .. }
+            | Self::Cut { .. }
+            | Self::Jump { .. } => false,
+        }
+    }
+
+    /// Returns whether the fault only changes when things happen, and blocks no message, node or write.
+    #[must_use]
+    pub const fn only_affects_timing(&self) -> bool {
+        match self {
+            Self::Slow { .. } | Self::Jump { .. } => true,
+            Self::Crash { .. }
+            | Self::Pause { .. }
+            | Self::AgentPause { .. }
+            | Self::DiskStall { .. }
+            | Self::Partition { .. }
+            | Self::Cut { .. }
+            | Self::Loss { .. } => false,
+        }
     }
 
     /// Returns how the node goes down, or `None` if the fault is not a crash.
@@ -264,13 +304,32 @@ impl FaultType {
     /// Returns the nodes over whose timeline lanes the fault is drawn, such as the smallest group of a partition.
     #[must_use]
     pub fn marked_nodes(&self, count: usize) -> NodeSet {
-        if let Self::Partition { groups } = self {
-            groups.iter().copied().min_by_key(|group| group.len()).unwrap_or_default()
-        } else if let Self::Cut { from, .. } | Self::Slow { from, .. } = self {
-            *from
-        } else {
-            self.affected_nodes(count)
+        match self {
+            Self::Partition { groups } => {
+                groups.iter().copied().min_by_key(|group| group.len()).unwrap_or_default()
+            }
+            Self::Cut { from, .. } | Self::Slow { from, .. } => *from,
+            Self::Crash { .. }
+            | Self::Pause { .. }
+            | Self::AgentPause { .. }
+            | Self::DiskStall { .. }
+            | Self::Loss { .. }
+            | Self::Jump { .. } => self.affected_nodes(count),
         }
+    }
+
+    /// Returns whether this is a variant of a simpler kind, which [`Self::simplify`] would turn it into.
+    #[must_use]
+    pub fn is_variant(&self) -> bool {
+        self.simplified() != *self
+    }
+
+    /// Returns a [simplified](Self::simplify) copy.
+    #[must_use]
+    pub fn simplified(&self) -> Self {
+        let mut kind = self.clone();
+        kind.simplify();
+        kind
     }
 
     /// Turns a clean shutdown or power failure into an ordinary crash, and an agent pause into a full pause.
