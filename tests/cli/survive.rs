@@ -40,12 +40,10 @@ fn a_likely_verdict_has_one_footnote_and_a_cautious_exit_code() {
 }
 
 #[test]
-fn options_accept_the_numbered_name_of_a_node_that_is_named_after_its_host() {
+fn options_accept_a_node_that_is_named_after_its_host() {
     let replicas = "Server_Id Host Port Source_Id\n2 elm 3306 1\n3 fir 3306 1\n";
-    let numbered = survive(replicas, &["--site", "east=db-1,db-2", "--site", "west=db-3", "--stop", "db-2"]);
-    let named = survive(replicas, &["--site", "east=db-1,elm", "--site", "west=fir", "--stop", "elm"]);
-    assert!(named.1.starts_with("After a clean stop of elm: "), "{}", named.1);
-    assert_eq!(numbered, named);
+    let (_, answer) = survive(replicas, &["--site", "east=db-1,elm", "--site", "west=fir", "--stop", "elm"]);
+    assert!(answer.starts_with("After a clean stop of elm: "), "{answer}");
 }
 
 #[test]

@@ -83,57 +83,19 @@ fn resolved(text: &str, given: &str) -> Option<String> {
 }
 
 #[test]
-fn a_numbered_name_is_accepted_for_a_node_that_is_named_after_its_host() {
-    let mysql = format!("{REPLICAS}hostname oak");
-    let patroni = "| Member | Host | Role | State | Lag in MB |\n| a | db1 | Leader | running | |\n\
-        | b | db2 | Replica | streaming | 0 |\nname: a\netcd3:\n  hosts: oak:2379,elm:2379,fir:2379\n";
-    let displaced = replica_set(&["10.1.0.1:1", "mongo-1:1"]);
-    for (text, given, name) in [
-        (SENTINEL, "redis-1", "server-on-oak"),
-        (SENTINEL, "redis-3", "server-on-fir"),
-        (SENTINEL, "sentinel-2", "sentinel-on-elm"),
-        (SENTINEL, "host-1", "oak"),
-        (SENTINEL, "redis-1..", "server-on-oak.."),
-        (SENTINEL, "host-1..host-2", "oak..elm"),
-        (SENTINEL, "oak~host-3", "oak..fir"),
-        (mysql.as_str(), "db-1", "oak"),
-        (mysql.as_str(), "db-2", "elm"),
-        (patroni, "etcd-2", "elm"),
-        (displaced.as_str(), "mongo-1-2", "mongo-a"),
-    ] {
-        assert_eq!(resolved(text, given).as_deref(), Some(name), "{given}");
-    }
-    for wrong in ["redis-4", "host-4", "db-1", "host-1..host-1"] {
-        assert_eq!(resolved(SENTINEL, wrong), None, "{wrong}");
+fn a_node_that_is_named_after_its_host_has_no_numbered_name() {
+    assert_eq!(resolved(SENTINEL, "server-on-oak").as_deref(), Some("server-on-oak"));
+    for (text, given) in [(SENTINEL, "redis-1"), (SENTINEL, "host-1"), (REPLICAS, "db-2")] {
+        assert_eq!(resolved(text, given), None, "{given}");
     }
 }
 
 #[test]
 fn a_numbered_name_in_the_input_keeps_its_meaning() {
-    let redis = SENTINEL.replace("elm", "redis-1");
-    assert_eq!(resolved(&redis, "redis-1").as_deref(), Some("redis-1"));
-    assert_eq!(resolved(&redis, "host-2").as_deref(), Some("redis-1"));
-    let mysql = REPLICAS.replace("fir", "db-2");
-    assert_eq!(resolved(&mysql, "db-2").as_deref(), Some("db-2"));
+    assert_eq!(resolved(&SENTINEL.replace("elm", "redis-1"), "redis-1").as_deref(), Some("redis-1"));
+    assert_eq!(resolved(&REPLICAS.replace("fir", "db-2"), "db-2").as_deref(), Some("db-2"));
     // The input does not show which node runs on the machine in the prompt.
-    let pasted = format!("root@redis-1:~# cat sentinel.conf\n{SENTINEL}");
-    assert_eq!(resolved(&pasted, "redis-1"), None);
-    assert_eq!(resolved(&pasted, "redis-2").as_deref(), Some("server-on-elm"));
-}
-
-#[test]
-fn numbered_names_are_refused_if_the_input_numbers_its_hosts_differently() {
-    let mysql = format!("{}hostname db-0", REPLICAS.replace("elm", "db-1").replace("fir", "db-2"));
-    assert_eq!(resolved(&mysql, "db-0,db-1,db-2").as_deref(), Some("db-0"));
-    assert_eq!(resolved(&mysql, "db-1,db-2,db-3"), None);
-    assert_eq!(resolved(&SENTINEL.replace("elm", "redis-1"), "redis-2"), None);
-}
-
-#[test]
-fn a_replica_that_has_left_keeps_its_number() {
-    let text = format!("{REPLICAS}{}", REPLICAS.replace("2 elm 3306 1\n", ""));
-    assert_eq!(resolved(&text, "db-3").as_deref(), Some("fir"));
-    assert_eq!(resolved(&text, "db-2"), None);
+    assert_eq!(resolved(&format!("root@redis-1:~# cat sentinel.conf\n{SENTINEL}"), "redis-1"), None);
 }
 
 #[test]

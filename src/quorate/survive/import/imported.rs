@@ -4,8 +4,7 @@ use crate::scenario::{InputError, LocalizedText};
 use crate::survive::input::addresses::{NodeAddress, find_matching, parse_host_and_port, parse_port};
 use crate::survive::input::hosts::{is_same_host, normalized_host};
 use crate::survive::model::private::conceal_name;
-use crate::survive::model::{Cluster, FailureStep, LINK_SEPARATORS};
-use std::collections::BTreeMap;
+use crate::survive::model::{Cluster, FailureStep};
 
 /// A cluster that was read from a file.
 #[derive(Clone, Debug, PartialEq)]
@@ -16,8 +15,6 @@ pub struct ImportedCluster {
     /// Remarks on the input, such as lines that were not used. Assumptions are stored in the cluster.
     pub notes: Vec<LocalizedText>,
     pub(in crate::survive) addresses: Vec<NodeAddress>,
-    /// Maps a numbered name such as `redis-1` to the name of its node or site.
-    pub(in crate::survive) numbered_names: BTreeMap<String, String>,
 }
 
 impl ImportedCluster {
@@ -54,14 +51,14 @@ impl ImportedCluster {
         groups
     }
 
-    /// Like [`Cluster::parse_failure_step`], but also accepts addresses and numbered names.
+    /// Like [`Cluster::parse_failure_step`], but also accepts addresses.
     pub(crate) fn parse_failure_step(&self, names: &str, clean: bool) -> Result<FailureStep, InputError> {
         self.cluster
             .parse_failure_step(&self.resolve_addresses(names, |own| &own.machine), clean)
             .map_err(conceal_name)
     }
 
-    /// Like [`Cluster::assign_site`], but also accepts addresses and numbered names.
+    /// Like [`Cluster::assign_site`], but also accepts addresses.
     #[cfg(feature = "cli")]
     pub(crate) fn assign_site(&mut self, assignment: &str) -> Result<(), InputError> {
         let (site, names) = assignment.split_at(assignment.find('=').map_or(assignment.len(), |at| at + 1));
@@ -69,7 +66,7 @@ impl ImportedCluster {
         self.cluster.assign_site(&assignment).and_then(|()| self.cluster.check()).map_err(conceal_name)
     }
 
-    /// Replaces the addresses and numbered names in a comma-separated list with names. `name_for_host` chooses the
+    /// Replaces the addresses in a comma-separated list with names. `name_for_host` chooses the
     /// name for an address without a port.
     fn resolve_addresses(&self, list: &str, name_for_host: fn(&NodeAddress) -> &str) -> String {
         let resolve = |given: &str| {
@@ -83,25 +80,8 @@ impl ImportedCluster {
             (!names.is_empty()).then(|| names.join(","))
         };
         list.split(',')
-            .map(|given| {
-                resolve(given)
-                    .or_else(|| self.replace_numbered_names(given.trim()))
-                    .unwrap_or_else(|| given.into())
-            })
+            .map(|given| resolve(given).unwrap_or_else(|| given.into()))
             .collect::<Vec<_>>()
             .join(",")
-    }
-
-    /// Replaces the numbered names in the name of a node, site or link. Returns `None` if the result is not a valid name.
-    fn replace_numbered_names(&self, given: &str) -> Option<String> {
-        let is_known = |name: &str| self.cluster.resolve_components(name).is_ok();
-        let separator =
-            LINK_SEPARATORS.into_iter().find(|own| given.contains(*own)).unwrap_or(LINK_SEPARATORS[0]);
-        let ends: Vec<&str> = given
-            .split(separator)
-            .map(|end| self.numbered_names.get(end).filter(|_| !is_known(end)).map_or(end, String::as_str))
-            .collect();
-        let name = ends.join(separator);
-        (!is_known(given) && is_known(&name)).then_some(name)
     }
 }

@@ -21,7 +21,6 @@ use crate::survive::model::profile::ReplicationDesign;
 use crate::survive::model::{Cluster, System};
 pub use imported::ImportedCluster;
 use serde::de::IgnoredAny;
-use std::collections::BTreeMap;
 
 /// The maximum input size. Only a genesis file may be larger, because it also lists every account.
 const FILE_BYTES_MAX: usize = 1 << 20;
@@ -70,12 +69,7 @@ fn import_all(files: &[(&str, &str)]) -> Result<ImportedCluster, InputError> {
             let expected = words!("a configuration file or command output");
             return Err(InputError { path: (*name).into(), ..file_error(expected, found) });
         }
-        return Ok(ImportedCluster {
-            cluster: cluster?,
-            notes: Vec::new(),
-            addresses: Vec::new(),
-            numbered_names: BTreeMap::new(),
-        });
+        return Ok(ImportedCluster { cluster: cluster?, notes: Vec::new(), addresses: Vec::new() });
     }
     let size = files.iter().map(|(_, text)| text.len()).sum();
     if size > FILE_BYTES_MAX
@@ -89,8 +83,7 @@ fn import_all(files: &[(&str, &str)]) -> Result<ImportedCluster, InputError> {
     let (cluster, report, _) =
         parse_rejoining_wrapped_lines(&files).map_err(|error| files.remap_error_lines(error))?;
     let notes = report.notes.iter().map(|note| files.remap_line_numbers(note)).collect();
-    let numbered_names = report.resolve_numbered_names(&cluster);
-    Ok(ImportedCluster { addresses: addresses::collect(&cluster, &report), numbered_names, cluster, notes })
+    Ok(ImportedCluster { addresses: addresses::collect(&cluster, &report), cluster, notes })
 }
 
 /// Reads a cluster file, or a scenario that contains a cluster. Returns `None` for any other text.

@@ -3,10 +3,10 @@
 use super::names;
 use super::source::{InputLine, line_number_at};
 use crate::scenario::{LocalizedText, words};
+use crate::survive::model::Member;
 use crate::survive::model::facts::AssumptionKind;
 use crate::survive::model::redaction::unused_variant;
-use crate::survive::model::{Cluster, FailedComponent, Member};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The notes, assumptions and addresses from an import. An importer also marks each line that it understands, so
 /// that shared code can report the others.
@@ -20,8 +20,6 @@ pub(in crate::survive) struct ImportReport {
     pub addresses: Vec<(String, String)>,
     /// Pairs of a node's name and the private name that it replaces. They are accepted like addresses.
     pub aliases: Vec<(String, String)>,
-    /// Numbered names such as `redis-1`, which scripts may use even if the node or site is named after its host.
-    pub numbered_names: Vec<(String, FailedComponent)>,
     /// Whether the importer created one site per machine, so that a site failure represents a machine failure.
     pub sites_are_machines: bool,
     /// All words of the input in lower case, which generated node names must avoid.
@@ -63,28 +61,6 @@ impl ImportReport {
     /// Calls [`names::assign`] with fallback names made of `stem` and the node's position in the list.
     pub fn name_nodes(&self, nodes: &mut [Member], stem: &str) {
         names::assign(nodes, |index| self.placeholder_name(&format!("{stem}-{}", index + 1)));
-    }
-
-    /// Maps each numbered name to the name that its node or site has in `cluster`. A name that appears in the input is
-    /// omitted, because it may refer to another machine. If another node or site is named `db-1`, every
-    /// `db-N` is omitted, because a list such as `db-1,db-3` would otherwise mix two numberings.
-    pub fn resolve_numbered_names(&self, cluster: &Cluster) -> BTreeMap<String, String> {
-        let names: BTreeSet<&String> =
-            cluster.nodes.iter().map(|node| &node.name).chain(&cluster.sites).collect();
-        let stem = |alias: &str| alias.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();
-        let numbered = self.numbered_names.iter().map(|(alias, own)| (alias.clone(), cluster.name_of(*own)));
-        let clashes = numbered.clone().filter(|(alias, name)| alias != name && names.contains(alias));
-        let taken_stems: BTreeSet<String> = clashes.map(|(alias, _)| stem(&alias)).collect();
-        let numbered = numbered.filter(|(alias, _)| !taken_stems.contains(&stem(alias)));
-        // If another node has taken the name `etcd-1`, then `etcd-a` also has the numbered name `etcd-1-2`.
-        let displaced = names.iter().filter_map(|taken| {
-            let variant = self.placeholder_name(taken);
-            (variant != **taken && names.contains(&variant)).then(|| (format!("{taken}-2"), variant))
-        });
-        numbered
-            .chain(displaced)
-            .filter(|(alias, name)| alias != name && !self.input_words.contains(alias))
-            .collect()
     }
 
     /// Marks all lines in this byte range of `text` as handled.

@@ -7,7 +7,7 @@ use super::{Cluster, ClusterCapabilities, Member, phrases};
 use crate::scenario::{InputError, LocalizedText, words};
 
 /// The accepted separators between the two sites in a link's name. Output uses the first.
-pub(in crate::survive) const LINK_SEPARATORS: [&str; 3] = ["..", "~", "–"];
+const LINK_SEPARATORS: [&str; 3] = ["..", "~", "–"];
 
 /// The maximum number of node names in an error message.
 const LISTED_MAX: usize = 12;

@@ -27,6 +27,5 @@ mod system;
 
 pub use cluster::{Cluster, InterSiteLatency, Member, System};
 pub use finding::{Answer, ClusterCapabilities};
-pub(super) use loss::LINK_SEPARATORS;
 pub use loss::{FailedComponent, FailureStep};
 pub use system::{Attribute, NAME_MAX, NODES_MAX, OptionKind, OptionSpec, RACKS_MAX, SITES_MAX, STEPS_MAX};

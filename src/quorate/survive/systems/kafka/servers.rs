@@ -6,7 +6,7 @@ use super::facts;
 use crate::survive::input::hosts::{self, HostKind, host_kind};
 use crate::survive::input::source::non_blank_lines;
 use crate::survive::input::{ImportReport, names};
-use crate::survive::model::{Cluster, FailedComponent, Member, SITES_MAX, System};
+use crate::survive::model::{Cluster, Member, SITES_MAX, System};
 use crate::survive::systems::kraft::import::{PUBLIC_ID_MAX, Voter};
 use crate::survive::systems::kraft::properties::KafkaProperty;
 use std::collections::BTreeSet;
@@ -178,7 +178,6 @@ fn build_members(
         nodes[index].host =
             neighbour(index).map(|node| nodes[node].machine_name().into()).unwrap_or_default();
         report.record_address(&nodes[index].name, &server.hosts.join(","));
-        report.numbered_names.push((numbered[index].clone(), FailedComponent::Node(index)));
     }
     nodes
 }

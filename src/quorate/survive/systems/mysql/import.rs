@@ -13,9 +13,8 @@ use crate::survive::input::{ImportReport, hosts};
 use crate::survive::model::facts::{
     LAST_MEMBER_LIST_IS_CURRENT, UNMODELLED_DURABILITY_SETTING, UNMODELLED_SETTING,
 };
-use crate::survive::model::{Cluster, FailedComponent, Member, System};
+use crate::survive::model::{Cluster, Member, System};
 use serde_json::{Map, Value};
-use std::collections::BTreeSet;
 
 const SEMI_SYNC_CLIENTS: &str = "rpl_semi_sync_source_clients";
 const SEMI_SYNC_STATUS: &str = "rpl_semi_sync_source_status";
@@ -372,28 +371,10 @@ impl MySqlParser {
         let mut nodes: Vec<_> =
             (0..=count).map(|index| Member::new(neighbour(index).map_or(addresses[index], |_| ""))).collect();
         report.name_nodes(&mut nodes, "db");
-        self.record_numbered_names(listed, report);
         for (index, address) in addresses.iter().enumerate() {
             report.record_address(&nodes[index].name, address);
             nodes[index].host = neighbour(index).map(|first| nodes[first].name.clone()).unwrap_or_default();
         }
         nodes
-    }
-
-    /// Records `db-1` for the source, and the following numbers for the replicas in the order in which they first
-    /// appear. A replica that only an earlier list contains keeps its number, so that no other replica gets it.
-    fn record_numbered_names(&self, listed: &[(String, String)], report: &mut ImportReport) {
-        let earlier = self.replica_lists.rsplit(Vec::is_empty).next().unwrap_or_default();
-        let mut seen = BTreeSet::new();
-        let ids =
-            earlier.iter().flatten().chain(listed).map(|own| own.0.as_str()).filter(|id| seen.insert(*id));
-        report.numbered_names.push(("db-1".into(), FailedComponent::Node(0)));
-        for (position, id) in ids.enumerate() {
-            if let Some(index) = listed.iter().position(|own| own.0 == id) {
-                report
-                    .numbered_names
-                    .push((format!("db-{}", position + 2), FailedComponent::Node(index + 1)));
-            }
-        }
     }
 }

@@ -3,7 +3,7 @@
 use super::facts;
 use super::files::{RedisConfigFile, RedisRole};
 use crate::survive::input::{ImportReport, hosts, names};
-use crate::survive::model::{Cluster, FailedComponent, Member, System};
+use crate::survive::model::{Cluster, Member, System};
 use std::collections::BTreeSet;
 
 const DEFAULT_PRIORITY: u32 = 100;
@@ -330,12 +330,6 @@ fn assign_names(
         None => format!("redis-{}", index + 1),
     };
     names::assign(&mut cluster.nodes, |index| report.placeholder_name(&numbered(index)));
-    for node in 0..cluster.nodes.len() {
-        report.numbered_names.push((numbered(node), FailedComponent::Node(node)));
-    }
-    for site in 0..cluster.sites.len() {
-        report.numbered_names.push((format!("host-{}", site + 1), FailedComponent::Site(site)));
-    }
     for (node, address) in cluster.nodes.iter().zip(addresses) {
         let Some(RedisAddress { host, port }) = address else { continue };
         let text = if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") };

@@ -7,8 +7,8 @@ use crate::scenario::InputError;
 use crate::survive::input::hosts::{host_kind, normalized_host};
 use crate::survive::input::settings::{matches_word_list, parse_bool};
 use crate::survive::input::{ImportReport, hosts, names};
+use crate::survive::model::Member;
 use crate::survive::model::facts::UNMODELLED_SETTING;
-use crate::survive::model::{FailedComponent, Member};
 use crate::survive::systems::etcd;
 use crate::survive::systems::patroni::facts;
 
@@ -109,10 +109,6 @@ fn find_store_members(
             machines.iter().map(|own| Member::new(host(own).unwrap_or_default())).collect();
         let stem = if uses_other_store { "store" } else { "etcd" };
         report.name_nodes(&mut nodes, stem);
-        for index in 0..nodes.len() {
-            let node = FailedComponent::Node(servers.len() + index);
-            report.numbered_names.push((format!("{stem}-{}", index + 1), node));
-        }
         return Ok(nodes.into_iter().zip(machines).collect());
     }
     report.record_assumption(&facts::STORE_ON_SEPARATE_HOSTS, "");
