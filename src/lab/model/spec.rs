@@ -46,7 +46,7 @@ pub struct Spec {
 /// Its thresholds default to more than two thirds, and the playground shows weights as stakes, divided into thirds.
 /// The protocol also implements [`vouchers`](super::Protocol::vouchers) for its clients, and
 /// [`Message::vote`](super::Message::vote) to provide evidence of forks. It sets
-/// [`find_student_copy`](super::Inspection::signed) for the stake bars and `check::NoConflictingVotes`, and
+/// [`signed`](super::Inspection::signed) for the stake bars and `check::NoConflictingVotes`, and
 /// [`certificate`](super::Inspection::certificate) so that a property can recount the votes.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
